@@ -64,7 +64,7 @@ function(yizhan_test name)
   add_test(NAME ${name} COMMAND ${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 
-foreach(folder base picture lang domain db catalogue store members mechanisms trust desk counter sync content entry face ui render slip speech prepare intent app chrome plan work lending upkeep riders screens hub shell ctl)
+foreach(folder base picture lang domain db catalogue store members reststop mechanisms trust desk counter sync content entry face ui render slip speech prepare intent app chrome plan work lending upkeep riders screens hub shell ctl)
   if(EXISTS ${PROJECT_SOURCE_DIR}/src/${folder}/CMakeLists.txt)
     add_subdirectory(src/${folder})
   endif()

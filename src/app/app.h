@@ -24,7 +24,7 @@
 #include "desk/agenda.h"
 #include "domain/rider.h"
 #include "intent/draft.h"
-#include "mechanisms/thing.h"
+#include "reststop/thing.h"
 #include "slip/printer.h"
 #include "slip/slip.h"
 #include "store/query.h"

@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "desk/rider.h"
 #include "domain/code.h"
-#include "mechanisms/card.h"
+#include "reststop/card.h"
 #include "trust/badge.h"
 #include "trust/ticket.h"
 
@@ -223,9 +223,9 @@ static bool take_lent(struct app *app, const char *body)
     struct stock_row other;
     for (size_t i = 0; i < catalogue->lendables_len; i++) {
         const struct lendable *lendable = &catalogue->lendables[i];
-        if (catalogue_is_for(lendable->station, app->setup.station) &&
-            begins_with(body, lendable->group) &&
-            (!found || strlen(lendable->group) > strlen(found->group))) {
+        if (catalogue_is_for(lendable->article.station, app->setup.station) &&
+            begins_with(body, lendable->article.group) &&
+            (!found || strlen(lendable->article.group) > strlen(found->article.group))) {
             found = lendable;
         }
     }
@@ -233,7 +233,7 @@ static bool take_lent(struct app *app, const char *body)
         return false;
     }
     app_forget(app, SCREEN_THING);
-    app_go(app, SCREEN_THING, found ? found->id : "");
+    app_go(app, SCREEN_THING, found ? found->article.id : "");
     str_copy(app_location_mutable(app)->filter, CONTENT_ID_SIZE, body);
     app_load(app);
     return true;

@@ -76,15 +76,20 @@ struct text catalogue_programme(const struct catalogue *catalogue, bool is_reque
 
 const struct lendable *catalogue_find_lendable(const struct catalogue *catalogue, const char *id)
 {
-    FIND(catalogue->lendables, catalogue->lendables_len, id);
+    for (size_t i = 0; i < catalogue->lendables_len; i++) {
+        if (strcmp(catalogue->lendables[i].article.id, id) == 0) {
+            return &catalogue->lendables[i];
+        }
+    }
+    return NULL;
 }
 
 const struct lendable *catalogue_find_group(const struct catalogue *catalogue, const char *station,
                                             const char *group)
 {
     for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        if (strcmp(catalogue->lendables[i].group, group) == 0 &&
-            strcmp(catalogue->lendables[i].station, station) == 0) {
+        if (strcmp(catalogue->lendables[i].article.group, group) == 0 &&
+            strcmp(catalogue->lendables[i].article.station, station) == 0) {
             return &catalogue->lendables[i];
         }
     }
@@ -95,7 +100,7 @@ bool catalogue_lends(const struct catalogue *catalogue, const char *station)
 {
     size_t i = 0;
     while (i < catalogue->lendables_len &&
-           !catalogue_is_for(catalogue->lendables[i].station, station)) {
+           !catalogue_is_for(catalogue->lendables[i].article.station, station)) {
         i++;
     }
     return i < catalogue->lendables_len;

@@ -288,16 +288,21 @@ struct gift {
     uint32_t weekday_mask;  /* bit 0 Monday … */
 };
 
-/* 借的东西: a group of things that a station lends. */
-struct lendable {
+/* A group of things that a station keeps stock of. */
+struct article {
     const char *id, *station, *icon;
-    const char *group; /* how the codes on them begin, the same word at all stations */
+    const char *group; /* the same word at all stations; codes on such things begin with it */
     struct text name, line;
     struct text instead; /* what would do as well when there is none */
     const char *unit;    /* the measure word in 还有 3 把, or "" */
+    int32_t count;       /* that belong to this station */
+};
+
+/* 借的东西: one that is lent. */
+struct lendable {
+    struct article article;
     enum lent lent;
     struct loan_term term;
-    int32_t count; /* that belong to this station */
     struct contact_policy contact;
 };
 

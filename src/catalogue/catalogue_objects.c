@@ -264,16 +264,16 @@ void read_lendable(struct reader *reader, const json_t *row, void *out)
 {
     enum { HOURS_MAX = 24 * 30, DAYS_MAX = 365, COUNT_MAX = 100000 };
     struct lendable *lendable = out;
-    lendable->id = read_string(reader, row, "id");
-    lendable->station = read_string(reader, row, "station");
-    lendable->icon = read_string(reader, row, "icon");
-    lendable->group = read_string(reader, row, "group");
-    lendable->name = read_text(reader, row, "name");
-    lendable->line = read_text(reader, row, "line");
-    lendable->instead = read_text(reader, row, "instead");
-    lendable->unit = read_string(reader, row, "unit");
+    lendable->article.id = read_string(reader, row, "id");
+    lendable->article.station = read_string(reader, row, "station");
+    lendable->article.icon = read_string(reader, row, "icon");
+    lendable->article.group = read_string(reader, row, "group");
+    lendable->article.name = read_text(reader, row, "name");
+    lendable->article.line = read_text(reader, row, "line");
+    lendable->article.instead = read_text(reader, row, "instead");
+    lendable->article.unit = read_string(reader, row, "unit");
     lendable->lent = (enum lent)read_word(reader, row, "lent", words_lent, LENT_COUNTED);
-    lendable->count = read_int(reader, row, "count", 0, 0, COUNT_MAX);
+    lendable->article.count = read_int(reader, row, "count", 0, 0, COUNT_MAX);
     lendable->term = (struct loan_term){
         .hours = read_int(reader, row, "hours", 0, 0, HOURS_MAX),
         .days = read_int(reader, row, "days", 0, 0, DAYS_MAX),

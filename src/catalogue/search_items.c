@@ -82,12 +82,12 @@ static void add_lendables(struct items *items)
 {
     for (size_t i = 0; i < items->catalogue->lendables_len; i++) {
         const struct lendable *lendable = &items->catalogue->lendables[i];
-        add(items, lendable->station,
+        add(items, lendable->article.station,
             &(struct search_item){.kind = CONTENT_LENDABLE,
-                                  .id = lendable->id,
-                                  .title = of(items, lendable->name),
-                                  .line = of(items, lendable->line),
-                                  .more = of(items, lendable->instead)});
+                                  .id = lendable->article.id,
+                                  .title = of(items, lendable->article.name),
+                                  .line = of(items, lendable->article.line),
+                                  .more = of(items, lendable->article.instead)});
     }
 }
 

@@ -1,5 +1,6 @@
 yizhan_library(chrome
   SOURCES
+    answers.c
     bars.c
     chrome.c
     column.c

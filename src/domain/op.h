@@ -47,7 +47,7 @@
  *   card      card                  (a rider's card, by the hash of its code: trust/card.h)
  *   present   what [grid]           (somebody is there: rider. Whose card it is stands in the
  *                                         envelope for a day)
- *   lend      ticket item group [thing]   (mechanisms/thing.h; thing: the code of one that has one)
+ *   lend      ticket item group [thing]   (reststop/thing.h; thing: the code of one that has one)
  *   return    group [thing] [n] [how](broken, lost)
  *   count     group n by [station]    (staff counted: so many are here from now on)
  *   move      group n to by [station] (staff took so many to another station)

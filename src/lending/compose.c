@@ -12,7 +12,7 @@ static void fill(struct intent *intent, enum op_kind kind, const struct thing *t
     str_copy(intent->thing.group, sizeof intent->thing.group, thing->group);
     str_copy(intent->thing.code, sizeof intent->thing.code, thing->code);
     str_copy(intent->thing.item, sizeof intent->thing.item,
-             thing->lendable ? thing->lendable->id : "");
+             thing->lendable ? thing->lendable->article.id : "");
 }
 
 /* Who it is from, where content asks for it; it is sealed before anything is written. */
@@ -38,12 +38,12 @@ void lending_take(struct app *app, const struct thing *thing, struct effects *ef
     struct draft *draft = &app->visit.draft;
     struct intent intent;
     bool is_asked = contact_is_asked(&thing->lendable->contact);
-    bool is_begun = draft->kind == DRAFT_LOAN && str_equal(draft->ref, thing->lendable->id);
+    bool is_begun = draft->kind == DRAFT_LOAN && str_equal(draft->ref, thing->lendable->article.id);
     if (is_asked && !is_begun) {
-        draft_begin(draft, DRAFT_LOAN, thing->lendable->id);
+        draft_begin(draft, DRAFT_LOAN, thing->lendable->article.id);
     }
     if (is_asked && !draft_contact_is_complete(&draft->contact, &thing->lendable->contact)) {
-        app_go(app, SCREEN_CONTACT, thing->lendable->id);
+        app_go(app, SCREEN_CONTACT, thing->lendable->article.id);
         return;
     }
     fill(&intent, OP_LEND, thing);

@@ -10,10 +10,10 @@ void lending_load(struct app *app)
         arena_array(&app->model.arena, catalogue->lendables_len, sizeof *stock);
     for (size_t i = 0; i < catalogue->lendables_len; i++) {
         const struct lendable *lendable = &catalogue->lendables[i];
-        stock[i].left = lendable->count;
+        stock[i].left = lendable->article.count;
         if (app->setup.store) {
-            stock_read(app->setup.store, lendable->station, lendable->group, lendable->count,
-                       &stock[i]);
+            stock_read(app->setup.store, lendable->article.station, lendable->article.group,
+                       lendable->article.count, &stock[i]);
         }
     }
     app->model.lending.stock = stock;
@@ -28,8 +28,8 @@ const struct stock_row *thing_stock(const struct app *app, const struct lendable
 
 const char *thing_amount(const struct canvas *canvas, const struct lendable *lendable, int32_t n)
 {
-    const char *unit =
-        lendable && lendable->unit[0] != '\0' ? lendable->unit : T(canvas, MSG_LEND_UNIT);
+    const char *unit = lendable && lendable->article.unit[0] != '\0' ? lendable->article.unit
+                                                                     : T(canvas, MSG_LEND_UNIT);
     return canvas->lang == LANG_ZH ? arena_printf(canvas->arena, "%d %s", (int)n, unit)
                                    : TN(canvas, n);
 }
@@ -62,15 +62,15 @@ static void body(const struct canvas *canvas, struct column *column)
     for (size_t i = 0; i < catalogue->lendables_len; i++) {
         const struct lendable *lendable = &catalogue->lendables[i];
         int32_t left = thing_stock(app, lendable)->left;
-        if (!catalogue_is_for(lendable->station, app->setup.station)) {
+        if (!catalogue_is_for(lendable->article.station, app->setup.station)) {
             continue;
         }
         rows[n++] = (struct row){
-            .tap = {.id = arena_printf(canvas->arena, "item.%s", lendable->id),
-                    .action = {ACT_GO, SCREEN_THING, lendable->id}},
-            .icon = lendable->icon,
-            .title = canvas_text(canvas, lendable->name),
-            .line = canvas_text(canvas, lendable->line),
+            .tap = {.id = arena_printf(canvas->arena, "item.%s", lendable->article.id),
+                    .action = {ACT_GO, SCREEN_THING, lendable->article.id}},
+            .icon = lendable->article.icon,
+            .title = canvas_text(canvas, lendable->article.name),
+            .line = canvas_text(canvas, lendable->article.line),
             .tag = {.label = left > 0
                                  ? TF(canvas, MSG_LEND_LEFT, thing_amount(canvas, lendable, left))
                                  : T(canvas, MSG_LEND_NONE),

@@ -3,7 +3,7 @@
 #define LENDING_LENDING_H
 
 #include "chrome/chrome.h"
-#include "mechanisms/thing.h"
+#include "reststop/thing.h"
 
 /* The thing that a page is about: what this station lends, or a code of a group that it does not,
  * of which it only takes things back. */

@@ -77,7 +77,7 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_hero(canvas, &rest,
                 &(struct page_hero){.title = T(canvas, outcome.title),
                                     .line = outcome.line != MSG_COUNT ? T(canvas, outcome.line)
-                                            : lendable ? canvas_text(canvas, lendable->name)
+                                            : lendable ? canvas_text(canvas, lendable->article.name)
                                                        : NULL,
                                     .icon = outcome.is_good ? "check" : "close",
                                     .icon_kind = HERO_SEAL});

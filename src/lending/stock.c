@@ -26,8 +26,8 @@ static void load(struct app *app)
     lending->loans_n = loan_open(app->setup.store, app->setup.station, lending->loans, LOANS_MOST);
     if (lendable) {
         lending->elsewhere_n =
-            stock_elsewhere(app->setup.store, app->setup.station, lendable->group, INT32_MIN,
-                            lending->elsewhere, LENDING_ELSEWHERE);
+            stock_elsewhere(app->setup.store, app->setup.station, lendable->article.group,
+                            INT32_MIN, lending->elsewhere, LENDING_ELSEWHERE);
     }
 }
 
@@ -37,7 +37,7 @@ static const char *stock_line(const struct canvas *canvas, const struct lendable
 {
     const struct stock_row *stock = thing_stock(canvas->app, lendable);
     const char *line =
-        TF(canvas, MSG_STOCK_LINE, TN(canvas, lendable->count), TN(canvas, stock->out));
+        TF(canvas, MSG_STOCK_LINE, TN(canvas, lendable->article.count), TN(canvas, stock->out));
     const char *parts[] = {line, TF(canvas, MSG_STOCK_BROKEN, TN(canvas, stock->broken))};
     return stock->broken > 0 ? text_join(canvas->arena, canvas->lang, parts, 2) : line;
 }
@@ -48,7 +48,7 @@ static struct tag stock_tag(const struct canvas *canvas, const struct lendable *
     if (left < 0) {
         return (struct tag){.label = T(canvas, MSG_STOCK_COUNT), .icon = "alert", .tone = TONE_RED};
     }
-    bool is_low = left * 100 <= lendable->count * LOW_PERCENT;
+    bool is_low = left * 100 <= lendable->article.count * LOW_PERCENT;
     return (struct tag){.label = thing_amount(canvas, lendable, left),
                         .tone = is_low ? TONE_YELLOW : TONE_GREY};
 }
@@ -61,15 +61,15 @@ static void put_stock(const struct canvas *canvas, struct column *column)
     size_t n = 0;
     for (size_t i = 0; i < catalogue->lendables_len; i++) {
         const struct lendable *lendable = &catalogue->lendables[i];
-        if (catalogue_is_for(lendable->station, app->setup.station)) {
-            rows[n++] =
-                (struct row){.tap = {.id = arena_printf(canvas->arena, "stock.%s", lendable->id),
-                                     .action = {ACT_GO, SCREEN_STOCK, lendable->id}},
-                             .icon = lendable->icon,
-                             .title = canvas_text(canvas, lendable->name),
-                             .line = stock_line(canvas, lendable),
-                             .tag = stock_tag(canvas, lendable, thing_stock(app, lendable)->left),
-                             .end = ROW_CHEVRON};
+        if (catalogue_is_for(lendable->article.station, app->setup.station)) {
+            rows[n++] = (struct row){
+                .tap = {.id = arena_printf(canvas->arena, "stock.%s", lendable->article.id),
+                        .action = {ACT_GO, SCREEN_STOCK, lendable->article.id}},
+                .icon = lendable->article.icon,
+                .title = canvas_text(canvas, lendable->article.name),
+                .line = stock_line(canvas, lendable),
+                .tag = stock_tag(canvas, lendable, thing_stock(app, lendable)->left),
+                .end = ROW_CHEVRON};
         }
     }
     if (n > 0) {
@@ -84,7 +84,7 @@ static const char *loan_name(const struct canvas *canvas, const struct loan_row 
 {
     const struct lendable *lendable =
         catalogue_find_lendable(canvas->app->setup.catalogue, loan->item);
-    const char *name = lendable ? canvas_text(canvas, lendable->name) : loan->group;
+    const char *name = lendable ? canvas_text(canvas, lendable->article.name) : loan->group;
     return loan->thing[0] != '\0' ? arena_printf(canvas->arena, "%s %s", name, loan->thing) : name;
 }
 
@@ -161,10 +161,10 @@ static void put_one(const struct canvas *canvas, struct column *column,
                     const struct lendable *lendable)
 {
     const struct app *app = canvas->app;
-    column_title(column, canvas_text(canvas, lendable->name), stock_line(canvas, lendable));
+    column_title(column, canvas_text(canvas, lendable->article.name), stock_line(canvas, lendable));
     work_put_news(canvas, column);
     column_figure(column, &(struct figure){
-                              .icon = lendable->icon,
+                              .icon = lendable->article.icon,
                               .label = T(canvas, is_typed(app) ? MSG_STOCK_COUNTED : MSG_STOCK_IS),
                               .value = is_typed(app) ? app->visit.staff.looked_for
                                                      : TN(canvas, thing_stock(app, lendable)->left),
@@ -232,7 +232,7 @@ static void submit(struct app *app, enum op_kind kind, const char *to, struct ef
         return;
     }
     struct intent intent = {.kind = kind, .is_signed = true};
-    str_copy(intent.thing.group, sizeof intent.thing.group, lendable->group);
+    str_copy(intent.thing.group, sizeof intent.thing.group, lendable->article.group);
     str_copy(intent.thing.station, sizeof intent.thing.station, app->setup.station);
     str_copy(intent.thing.to, sizeof intent.thing.to, to);
     str_copy(intent.thing.by, sizeof intent.thing.by, staff->clerk.member.id);

@@ -12,9 +12,9 @@ bool thing_shown(const struct canvas *canvas, struct thing *out)
     const struct stock_row *other = &app->model.lending.other;
     *out = (struct thing){.lendable = lendable, .code = location->filter};
     if (lendable) {
-        out->group = lendable->group;
-        out->icon = lendable->icon;
-        out->name = canvas_text(canvas, lendable->name);
+        out->group = lendable->article.group;
+        out->icon = lendable->article.icon;
+        out->name = canvas_text(canvas, lendable->article.name);
         return true;
     }
     out->group = other->group;
@@ -36,8 +36,8 @@ static void load(struct app *app)
     if (!lendable) {
         (void)stock_find(store, location->filter, &lending->other);
     } else if (thing_stock(app, lendable)->left <= 0) {
-        lending->elsewhere_n = stock_elsewhere(store, app->setup.station, lendable->group, 1,
-                                               lending->elsewhere, LENDING_ELSEWHERE);
+        lending->elsewhere_n = stock_elsewhere(store, app->setup.station, lendable->article.group,
+                                               1, lending->elsewhere, LENDING_ELSEWHERE);
     }
     lending->is_out =
         location->filter[0] != '\0' && loan_of_thing(store, location->filter, &lending->loan);
@@ -68,7 +68,7 @@ static void put_elsewhere(const struct canvas *canvas, struct column *column,
 static void put_none(const struct canvas *canvas, struct column *column,
                      const struct lendable *lendable)
 {
-    const char *instead = canvas_text(canvas, lendable->instead);
+    const char *instead = canvas_text(canvas, lendable->article.instead);
     column_banner(column, &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_LEND_NONE_HERE),
                                            instead[0] != '\0' ? instead : NULL});
     put_elsewhere(canvas, column, lendable);
@@ -84,7 +84,7 @@ static void put_facts(const struct canvas *canvas, struct column *column,
     const struct fact facts[] = {
         {.icon = "pin",
          .label = T(canvas, MSG_LEND_WHERE),
-         .value = canvas_text(canvas, lendable->line)},
+         .value = canvas_text(canvas, lendable->article.line)},
         {.icon = "clock", .label = T(canvas, MSG_LEND_UNTIL), .value = until},
         {.icon = "home",
          .label = T(canvas, MSG_LEND_BACK_TO),

@@ -115,9 +115,9 @@ static void add_pages(struct speak_texts *out, const struct catalogue *catalogue
         add(out, catalogue->amenities[i].line);
     }
     for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        add(out, catalogue->lendables[i].name);
-        add(out, catalogue->lendables[i].line);
-        add(out, catalogue->lendables[i].instead);
+        add(out, catalogue->lendables[i].article.name);
+        add(out, catalogue->lendables[i].article.line);
+        add(out, catalogue->lendables[i].article.instead);
     }
     for (size_t i = 0; i < catalogue->notices_len; i++) {
         add(out, catalogue->notices[i].title);

@@ -1,7 +1,6 @@
 yizhan_library(screens
   SOURCES
     activities.c
-    answers.c
     attract.c
     call.c
     contact.c

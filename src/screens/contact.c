@@ -1,6 +1,6 @@
+#include "chrome/answers.h"
 #include "chrome/chrome.h"
 #include "chrome/writing.h"
-#include "screens/answers.h"
 #include "screens/flow.h"
 #include "screens/screens.h"
 

@@ -1,6 +1,6 @@
 #include "screens/flow.h"
 
-#include "screens/answers.h"
+#include "chrome/answers.h"
 
 /* place.arg: the form's page, and whether the review opened it. */
 enum { EDIT_BIT = 0x100, PAGE_MASK = 0xff };

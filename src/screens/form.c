@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "chrome/answers.h"
 #include "chrome/chrome.h"
 #include "chrome/writing.h"
-#include "screens/answers.h"
 #include "screens/flow.h"
 
 /* Any request's form, from content. Short questions share a page; a text, a date, half-days and a

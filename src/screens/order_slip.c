@@ -5,10 +5,10 @@
 
 #include "app/staff.h"
 #include "base/str.h"
+#include "chrome/answers.h"
 #include "chrome/canvas.h"
 #include "domain/number.h"
 #include "domain/request.h"
-#include "screens/answers.h"
 #include "screens/screens.h"
 #include "store/query.h"
 

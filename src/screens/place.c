@@ -1,4 +1,4 @@
-#include "screens/answers.h"
+#include "chrome/answers.h"
 #include "screens/form.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
+#include "chrome/answers.h"
 #include "chrome/chrome.h"
 #include "intent/compose.h"
-#include "screens/answers.h"
 #include "screens/flow.h"
 #include "screens/form.h"
 

@@ -63,7 +63,8 @@ static bool hit_texts(const struct catalogue *catalogue, const struct search_hit
         *icon = request->icon, *title = request->name, *line = request->line;
     } else if (hit->kind == CONTENT_LENDABLE &&
                (lendable = catalogue_find_lendable(catalogue, hit->id)) != NULL) {
-        *icon = lendable->icon, *title = lendable->name, *line = lendable->line;
+        *icon = lendable->article.icon, *title = lendable->article.name,
+        *line = lendable->article.line;
     } else if (hit->kind == CONTENT_PAGE &&
                (page = catalogue_find_page(catalogue, hit->id)) != NULL) {
         *icon = page->icon, *title = page->name, *line = page->line;

@@ -396,7 +396,7 @@ static const char migration_6_cards[] =
     ") STRICT;";
 
 static const char migration_6_things[] =
-    /* What is lent (mechanisms/thing.h), by the op that lent it. */
+    /* What is lent (reststop/thing.h), by the op that lent it. */
     "CREATE TABLE loan("
     "  op INTEGER PRIMARY KEY REFERENCES op(n),"
     "  ticket TEXT NOT NULL UNIQUE,"

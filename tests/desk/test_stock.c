@@ -4,7 +4,7 @@
 #include "base/str.h"
 #include "check.h"
 #include "desk/hire.h"
-#include "mechanisms/thing.h"
+#include "reststop/thing.h"
 
 static struct verdict count(struct world *world, const struct clerk *clerk, int32_t n,
                             struct verdict *there)

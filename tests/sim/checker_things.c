@@ -5,7 +5,7 @@
 
 #include "base/str.h"
 #include "db/db.h"
-#include "mechanisms/thing.h"
+#include "reststop/thing.h"
 
 #include "programme.h"
 #include "trace.h"

@@ -12,7 +12,7 @@ target_link_libraries(make_store PRIVATE flags store_fixture)
 target_include_directories(make_store PRIVATE ${PROJECT_SOURCE_DIR}/src)
 add_test(NAME test_sql COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_sql.py
   $<TARGET_FILE:make_store> ${PROJECT_SOURCE_DIR}/src/catalogue
-  ${PROJECT_SOURCE_DIR}/src/store ${PROJECT_SOURCE_DIR}/src/mechanisms)
+  ${PROJECT_SOURCE_DIR}/src/store ${PROJECT_SOURCE_DIR}/src/mechanisms ${PROJECT_SOURCE_DIR}/src/reststop)
 
 yizhan_test(test_search_text SOURCES test_search_text.c LINKS catalogue)
 yizhan_test(test_sayings SOURCES test_sayings.c LINKS catalogue)

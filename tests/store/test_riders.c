@@ -7,7 +7,7 @@
 #include "db/db.h"
 #include "desk/rider.h"
 #include "domain/rider.h"
-#include "mechanisms/card.h"
+#include "reststop/card.h"
 #include "store/world.h"
 #include "trust/card.h"
 

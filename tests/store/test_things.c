@@ -6,7 +6,7 @@
 #include "check.h"
 #include "db/db.h"
 #include "domain/number.h"
-#include "mechanisms/thing.h"
+#include "reststop/thing.h"
 #include "store/world.h"
 
 static const char lendables[] =

@@ -31,7 +31,7 @@ static void begin(struct walk *walk)
 static void take_scanned(struct walk *walk, const struct lendable *lendable)
 {
     begin(walk);
-    scan(walk, lendable->group);
+    scan(walk, lendable->article.group);
     walk_tap(walk, "#submit");
     if (app_location(&walk->world->app)->screen == SCREEN_CONTACT) {
         world_type(walk->world, "13800376021", 100);
@@ -43,7 +43,7 @@ static void take_scanned(struct walk *walk, const struct lendable *lendable)
         walk_tap(walk, "#submit");
     }
     walk_look_through(walk);
-    scan(walk, lendable->group);
+    scan(walk, lendable->article.group);
     walk_tap(walk, "#thing.back");
     walk_look_through(walk);
 }
@@ -56,11 +56,11 @@ static void count_none(struct walk *walk, const struct lendable *lendable)
     struct verdict verdict;
     char body[160];
     (void)snprintf(body, sizeof body, "{\"group\":\"%s\",\"n\":0,\"station\":\"%s\",\"by\":\"li\"}",
-                   lendable->group, lendable->station);
+                   lendable->article.group, lendable->article.station);
     if (store_submit(world->store, OP_COUNT, body, NULL, &context, NULL, &verdict) != OK ||
         verdict.code != VERDICT_ACCEPTED) {
         walk->problems++;
-        printf("nobody can count %s\n", lendable->id);
+        printf("nobody can count %s\n", lendable->article.id);
     }
 }
 
@@ -69,14 +69,14 @@ void walk_lend(struct walk *walk)
     struct app *app = &walk->world->app;
     for (size_t i = 0; i < app->setup.catalogue->lendables_len; i++) {
         const struct lendable *lendable = &app->setup.catalogue->lendables[i];
-        if (!catalogue_is_for(lendable->station, app->setup.station)) {
+        if (!catalogue_is_for(lendable->article.station, app->setup.station)) {
             continue;
         }
         if (lendable->lent == LENT_SCANNED) {
             take_scanned(walk, lendable);
         }
         begin(walk);
-        app_go(app, SCREEN_THING, lendable->id);
+        app_go(app, SCREEN_THING, lendable->article.id);
         walk_look_through(walk);
         if (lendable->lent == LENT_COUNTED) {
             walk_tap(walk, "#submit");
@@ -84,8 +84,8 @@ void walk_lend(struct walk *walk)
         }
         count_none(walk, lendable);
         begin(walk);
-        app_go(app, SCREEN_THING, lendable->id);
-        (void)snprintf(walk->way, sizeof walk->way, "no %s left", lendable->id);
+        app_go(app, SCREEN_THING, lendable->article.id);
+        (void)snprintf(walk->way, sizeof walk->way, "no %s left", lendable->article.id);
         walk_look_through(walk);
     }
     app_go(app, SCREEN_LENDING, "");

@@ -1,5 +1,5 @@
-/* Lending: what is taken, brought back, counted and moved (mechanisms/thing.h). */
-#include "mechanisms/thing.h"
+/* Lending: what is taken, brought back, counted and moved (reststop/thing.h). */
+#include "reststop/thing.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -7,8 +7,8 @@
  *
  * The hub tells every terminal the stock of all stations; a terminal adds what it has done itself
  * and not been answered yet. Under zero means that somebody has to count. */
-#ifndef MECHANISMS_THING_H
-#define MECHANISMS_THING_H
+#ifndef RESTSTOP_THING_H
+#define RESTSTOP_THING_H
 
 #include <stdbool.h>
 #include <stddef.h>

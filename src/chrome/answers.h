@@ -1,6 +1,6 @@
 /* What was answered, in words. */
-#ifndef SCREENS_ANSWERS_H
-#define SCREENS_ANSWERS_H
+#ifndef CHROME_ANSWERS_H
+#define CHROME_ANSWERS_H
 
 #include "chrome/canvas.h"
 

@@ -1,8 +1,8 @@
 /* Riders' cards (domain/rider.h). Every terminal has the ids of all, so that one is known wherever
  * it is scanned; of two that were made for one phone number the later one is in force, which the
  * hub finds out by the contact keys in their envelopes and says in the verdict. */
-#ifndef MECHANISMS_CARD_H
-#define MECHANISMS_CARD_H
+#ifndef RESTSTOP_CARD_H
+#define RESTSTOP_CARD_H
 
 #include <stdint.h>
 

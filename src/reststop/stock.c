@@ -1,4 +1,4 @@
-/* How many of a group are at a station (mechanisms/thing.h). */
+/* How many of a group are at a station (reststop/thing.h). */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -6,7 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "mechanisms/thing.h"
+#include "reststop/thing.h"
 #include "store/internal.h"
 
 enum { KEY_SIZE_MAX = KIOSK_ID_SIZE + GROUP_SIZE };
@@ -24,7 +24,7 @@ static void tell_missing(struct application *a, const char *station, const char 
     char ref[KEY_SIZE_MAX], day[16];
     const struct lendable *lendable =
         catalogue_find_group(store_catalogue_locked(a->store), station, group);
-    if (stock_left(a->store, station, group, lendable != NULL ? lendable->count : 0) < 0) {
+    if (stock_left(a->store, station, group, lendable != NULL ? lendable->article.count : 0) < 0) {
         snprintf(ref, sizeof ref, "%s/%s", station, group);
         snprintf(day, sizeof day, "%d", (int)day_of_instant(a->judged_at));
         staff_add(a, "count", ref, day);
@@ -151,13 +151,13 @@ static void name_row(struct store *store, const struct lendable *lendable, struc
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct station *station = catalogue_find_station(catalogue, row->station);
     for (size_t i = 0; lendable == NULL && i < catalogue->lendables_len; i++) {
-        if (str_equal(catalogue->lendables[i].group, row->group)) {
+        if (str_equal(catalogue->lendables[i].article.group, row->group)) {
             lendable = &catalogue->lendables[i];
         }
     }
     if (lendable != NULL) {
-        str_copy(row->zh, sizeof row->zh, lendable->name.zh);
-        str_copy(row->en, sizeof row->en, lendable->name.en);
+        str_copy(row->zh, sizeof row->zh, lendable->article.name.zh);
+        str_copy(row->en, sizeof row->en, lendable->article.name.en);
     }
     if (station != NULL) {
         str_copy(row->place_zh, sizeof row->place_zh, station->name.zh);
@@ -210,13 +210,14 @@ static size_t elsewhere_by_content(struct store *store, const char *station, con
     size_t n = 0;
     for (size_t i = 0; i < catalogue->lendables_len && n < max; i++) {
         const struct lendable *lendable = &catalogue->lendables[i];
-        if (!str_equal(lendable->group, group) || str_equal(lendable->station, station)) {
+        if (!str_equal(lendable->article.group, group) ||
+            str_equal(lendable->article.station, station)) {
             continue;
         }
         struct stock_row *row = &out[n];
-        *row = (struct stock_row){.left =
-                                      stock_left(store, lendable->station, group, lendable->count)};
-        str_copy(row->station, sizeof row->station, lendable->station);
+        *row = (struct stock_row){
+            .left = stock_left(store, lendable->article.station, group, lendable->article.count)};
+        str_copy(row->station, sizeof row->station, lendable->article.station);
         str_copy(row->group, sizeof row->group, group);
         name_row(store, lendable, row);
         n += row->left >= least;
@@ -259,15 +260,15 @@ static bool find_by_content(struct store *store, const char *code, struct stock_
     const struct lendable *found = NULL;
     for (size_t i = 0; i < catalogue->lendables_len; i++) {
         const struct lendable *lendable = &catalogue->lendables[i];
-        if (begins_with(code, lendable->group) &&
-            (found == NULL || strlen(lendable->group) > strlen(found->group))) {
+        if (begins_with(code, lendable->article.group) &&
+            (found == NULL || strlen(lendable->article.group) > strlen(found->article.group))) {
             found = lendable;
         }
     }
     if (found != NULL) {
         *out = (struct stock_row){.left = 0};
-        str_copy(out->station, sizeof out->station, found->station);
-        str_copy(out->group, sizeof out->group, found->group);
+        str_copy(out->station, sizeof out->station, found->article.station);
+        str_copy(out->group, sizeof out->group, found->article.group);
         name_row(store, found, out);
     }
     return found != NULL;
@@ -303,7 +304,7 @@ static void put_row(struct store *store, const char *station, const char *group,
     snprintf(key, sizeof key, "%.19s/%.15s", station, group);
     str_copy(row.station, sizeof row.station, station);
     str_copy(row.group, sizeof row.group, group);
-    row.left = stock_left(store, station, group, lendable != NULL ? lendable->count : 0);
+    row.left = stock_left(store, station, group, lendable != NULL ? lendable->article.count : 0);
     name_row(store, lendable, &row);
     buf_printf(&body, "{\"n\":%d", (int)row.left);
     put_int(&body, "out", row.out);
@@ -364,7 +365,7 @@ static void heard(struct application *a)
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
     for (size_t i = 0; i < catalogue->lendables_len; i++) {
         const struct lendable *lendable = &catalogue->lendables[i];
-        put_row(a->store, lendable->station, lendable->group, lendable);
+        put_row(a->store, lendable->article.station, lendable->article.group, lendable);
     }
     forget_dropped(a->store);
 }

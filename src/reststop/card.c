@@ -1,5 +1,5 @@
 /* 骑手卡: cards for riders, by the op that made them. */
-#include "mechanisms/card.h"
+#include "reststop/card.h"
 
 #include <string.h>
 

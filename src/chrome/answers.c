@@ -1,4 +1,4 @@
-#include "screens/answers.h"
+#include "chrome/answers.h"
 
 #include <string.h>
 
