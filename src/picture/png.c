@@ -17,6 +17,7 @@ enum status picture_decode_png(const void *bytes, size_t len, struct samples *ou
         return ERR_LIMIT;
     }
     image.format = PNG_FORMAT_BGR;
+    image.flags |= PNG_IMAGE_FLAG_16BIT_sRGB; /* else taken as linear light, and so pale */
     *out =
         (struct samples){.width_px = (int)image.width, .height_px = (int)image.height, .step = 3};
     out->bytes = xalloc(PNG_IMAGE_SIZE(image));
