@@ -20,9 +20,16 @@
 #   confidential: true needs shown, the neutral title on slips and lists
 #   for_staff: true: no visitor sees it; staff who are signed in note down with it what somebody
 #     wants who came or rang (记一笔)
+#   on_the_way: true: 随手报. From a tile with quick: true it is filed by its first choice and its
+#     place (spot, class: open) alone; who reports the same nearby is shown it, and may join it.
+#     Let the options name things, never people
+#   for_amenities: true: what is filed when somebody touches 坏了 on an amenity
+#   in_public: {answer_hours: 12}: staff take it up within so many hours; everybody reads how often
+#     that and the due time were kept, and of the last ones the first choice and the closing words
 requests:
   - id: fire-risk
     category: report
+    on_the_way: true
     icon: fire
     name: {zh: 消防隐患, en: Fire hazard}
     line: {zh: 堵通道、飞线充电，2 小时内整改, en: "Blocked exits, unsafe charging: fixed in 2 hours"}
@@ -90,6 +97,7 @@ requests:
 
   - id: road
     category: report
+    on_the_way: true
     icon: cone
     name: {zh: 路面破损, en: Damaged road}
     line: {zh: 坑、井盖、路灯，24 小时到场, en: "Holes, covers, lamps: seen to in 24 hours"}
@@ -123,6 +131,7 @@ requests:
 
   - id: looks
     category: report
+    on_the_way: true
     icon: trash
     name: {zh: 市容环境, en: Street tidiness}
     line: {zh: 垃圾、乱停、噪音，24 小时内处理, en: "Litter, parking, noise: within 24 hours"}
@@ -145,10 +154,24 @@ requests:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内处理, en: Dealt with within 24 hours}, within: {unit: hours, n: 24}}
     contact: {phone: optional, name: surname}
 
+  - id: amenity-repair
+    category: report
+    for_amenities: true
+    icon: wrench
+    name: {zh: 驿站设施坏了, en: Broken at the station}
+    line: {zh: 1 个工作日内来看, en: Looked at within 1 working day}
+    cost: {zh: 免费, en: Free}
+    fields:
+      - {id: what, kind: text, max: 40, required: true, label: {zh: 什么坏了, en: What is broken}}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内来看, en: Looked at within 1 working day}, within: {unit: working-days, n: 1}}
+    contact: {phone: none, name: none}
+
   - id: rider-voice
     category: voice
     icon: scooter
     audiences: [rider]
+    in_public: {answer_hours: 12}
     name: {zh: 骑手诉求, en: Riders' concerns}
     line: {zh: 12 小时答复，7 天办结, en: "Answer in 12 hours, settled in 7 days"}
     whom: {zh: 骑手、快递员和户外工作者, en: "Riders, couriers, outdoor workers"}

@@ -1,13 +1,18 @@
 # 站内设施 What stands ready at the station, free for everybody, without a name.
-# To add one: an id, a picture from assets/icons, a name of at most 8 characters, one line.
+# Each needs id, icon (the name of a file in assets/icons), name (at most 8 characters) and line.
 # things: how the codes on its things begin after YZT-, so that a scan of one leads here.
+# places: how many people can use it at once. Terminals then say about how many are free: of those
+#   who checked in during the last `minutes` (30), so many `percent` (100) count as using one.
+#   Anybody may touch 已满, which holds for as many minutes.
+# 坏了 files the request that has for_amenities: true (requests.yaml); without one it is not offered.
+# Riders' home shows the first ones, a page with lists: amenities (pages.yaml) all of them.
 amenities:
   - {id: water, icon: cup, name: {zh: 饮水, en: Water}, line: {zh: 冷热都有，一次性杯在旁边, en: Hot and cold}}
-  - {id: toilet, icon: wc, name: {zh: 厕所, en: Toilet}, line: {zh: 24 小时，大厅右手边, en: "Day and night, right of the hall"}}
-  - {id: seats, icon: sofa, name: {zh: 座位, en: Seats}, line: {zh: 20 个，其中躺椅 4 个, en: "20, four of them recliners"}}
-  - {id: phone-charge, icon: bolt, name: {zh: 手机充电, en: Phone charging}, line: {zh: 16 位，各种接头, en: "16 places, all plugs"}}
-  - {id: battery, icon: swap, name: {zh: 换电柜, en: Battery locker}, line: {zh: 12 格，在站外东侧, en: "12 boxes, outside, east side"}}
-  - {id: microwave, icon: microwave, name: {zh: 微波炉, en: Microwave}, line: {zh: 2 台, en: Two here}}
+  - {id: toilet, icon: wc, name: {zh: 厕所, en: Toilet}, line: {zh: 大厅右手边, en: Right of the hall}}
+  - {id: seats, icon: sofa, places: 20, name: {zh: 座位, en: Seats}, line: {zh: 20 个，其中躺椅 4 个, en: "20, four of them recliners"}}
+  - {id: phone-charge, icon: bolt, places: 16, percent: 50, name: {zh: 手机充电, en: Phone charging}, line: {zh: 16 位，各种接头, en: "16 places, all plugs"}}
+  - {id: battery, icon: swap, places: 12, minutes: 120, percent: 20, name: {zh: 换电柜, en: Battery locker}, line: {zh: 12 格，在站外东侧, en: "12 boxes, outside, east side"}}
+  - {id: microwave, icon: microwave, places: 2, minutes: 5, percent: 30, name: {zh: 微波炉, en: Microwave}, line: {zh: 2 台, en: Two here}}
   - {id: fridge, icon: fridge, name: {zh: 冰箱, en: Fridge}, line: {zh: 放自己的饭，贴上日期, en: "For your own meal, dated"}}
   - {id: warm, icon: warm, name: {zh: 空调, en: Air conditioning}, line: {zh: 冬暖夏凉，6:00–24:00, en: "Warm or cool, 6:00–24:00"}}
   - {id: medkit, icon: medkit, name: {zh: 急救药箱, en: First-aid kit}, line: {zh: 用了什么请登记一下, en: Please note what you used}}

@@ -1,5 +1,5 @@
 # 借的东西 What this station lends. Nobody pays, nobody leaves a deposit, any station takes it back.
-#   id       keep it when anything else changes
+#   id       one that no other station has; keep it when anything else changes
 #   icon     a picture from assets/icons
 #   group    small letters and digits that the codes on these things begin with, the same word at
 #            every station: a wheelchair with YZT-CHAI-R000-1-… is one of the group "chair". Codes have

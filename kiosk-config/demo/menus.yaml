@@ -1,9 +1,12 @@
 # 首页 Home tiles, one menu per audience: resident, elder, family, rider.
+# A menu has id, audience, items and perhaps a greeting; an item id, icon, name, target and perhaps line.
 # Items appear in this order: two of size large, up to nine normal ones, and bar at the bottom.
 # target says what opens: services, activities or requests (ref: a category, or none for all),
 # rooms, tickets, plan (the map; ref: a kind of place such as gate, or none), lend (ref: a thing of
-# lendables.yaml, or none), or one service, series, request or page (ref: its id). name: at most 8
-# characters.
+# lendables.yaml, or none), supplies (ref: one of supplies.yaml, or none), or one service, series,
+# request or page (ref: its id). name: at most 8 characters.
+# quick: true leaves out the forms. Of requests, those with on_the_way are reported by what and where;
+# a request with a text field is spoken and sent, where the station has a microphone.
 menus:
   - id: demo-resident
     audience: resident
@@ -50,13 +53,14 @@ menus:
     audience: rider
     greeting: {zh: 辛苦了，来歇一会儿, en: "You've earned a rest"}
     items:
-      - {id: report, size: large, icon: cone, name: {zh: 随手报, en: Report}, line: {zh: 路坏、隐患、市容, en: "Roads, hazards, litter"}, target: requests, ref: report}
-      - {id: voice, size: large, icon: talk, name: {zh: 说诉求, en: Speak up}, line: {zh: 12 小时内答复, en: Answer in 12 hours}, target: request, ref: rider-voice}
+      - {id: report, size: large, icon: cone, name: {zh: 随手报, en: Report}, line: {zh: 路坏、隐患、市容, en: "Roads, hazards, litter"}, target: requests, ref: report, quick: true}
+      - {id: voice, size: large, icon: talk, name: {zh: 说诉求, en: Speak up}, line: {zh: 12 小时内答复, en: Answer in 12 hours}, target: request, ref: rider-voice, quick: true}
       - {id: plan, icon: map, name: {zh: 小区地图, en: Map}, line: {zh: 走哪个门、停哪里, en: "Gates, parking"}, target: plan, ref: gate}
+      - {id: lend, icon: raincoat, name: {zh: 借雨衣, en: Raincoats}, line: {zh: 还有雨伞、充电宝, en: "Umbrellas, power banks"}, target: lend, ref: raincoats}
+      - {id: supplies, icon: gift, name: {zh: 领物资, en: Supplies}, line: {zh: 按季节，免费, en: "Free, by season"}, target: supplies}
       - {id: around, icon: pin, name: {zh: 周边信息, en: Around here}, line: {zh: 公厕、停车、修车, en: "Toilets, parking"}, target: page, ref: rider-info}
       - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水、充电、微波炉, en: "Water, charging"}, target: page, ref: facilities}
       - {id: papers, icon: doc, name: {zh: 代办证件, en: Papers}, line: {zh: 居住证、参保、入学, en: "Residence, school"}, target: request, ref: errand-paper}
-      - {id: lend, icon: raincoat, name: {zh: 借雨衣, en: Raincoats}, line: {zh: 还有雨伞、充电宝, en: "Umbrellas, power banks"}, target: lend, ref: raincoats}
       - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 茶话会、坐诊, en: "Tea, doctor"}, target: activities}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 参保、职业伤害, en: "Insurance, injury"}, target: page, ref: policies}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}

@@ -1,7 +1,7 @@
 # 地点 Places: what a visitor taps instead of typing an address.
 #   estates  院落: buildings first to last that are alike, how many units, floors, and rooms per
 #            floor in a unit; the grid is that of the whole estate
-#   roads    路段: with the landmarks people name; each landmark has its grid
+#   roads    路段: with the landmarks and crossings people name, in their order along it; each landmark has its grid
 estates:
   - {id: fangji, grid: g1, name: {zh: 纺机新村, en: Fangji New Village}, buildings: [{first: 1, last: 12, units: 3, floors: 6, rooms: 2}]}
   - {id: wutong-1, grid: g1, name: {zh: 梧桐里一区, en: Wutongli 1}, buildings: [{first: 1, last: 10, units: 4, floors: 6, rooms: 2}]}

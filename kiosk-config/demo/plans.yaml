@@ -5,7 +5,8 @@
 #      Save it beside this file. Best without numbers and signs: the terminal writes them itself.
 #   2. `yizhanctl grid PICTURE.jpg GRID.png` draws a grid over it with numbers along the edges. Open
 #      GRID.png: x is the number above a place (0 left, 100 right), y the one beside it (0 top, 100 bottom).
-#   3. One line for each place, below. `yizhanctl check` says what is missing.
+#   3. Give the plan id, name and picture, and under points one line for each place, as below.
+#      `yizhanctl check` says what is missing.
 #
 #   id      letters and digits. With the id of one of the station's amenities, such as water, whoever
 #           touches that on the riders' home gets the place here
@@ -19,11 +20,13 @@
 #   way     of a building: the corners on the way from that gate, [x, y, x, y …]; the map draws the line
 #   code    what a phone reads, such as the address of this place on a map service; without it the words
 #
-# A station has one plan. Its kinds become buttons in the order above.
+# A station has one plan. Its kinds become buttons in the order above. grid: who gets what is reported at
+# its places (随手报).
 plans:
   - id: demo-plan
     name: {zh: 纺机新村, en: Fangji New Village}
     picture: plan.png
+    grid: g1
     points:
       - {id: here, kind: here, name: {zh: 驿站, en: Station}, x: 52, y: 95}
 

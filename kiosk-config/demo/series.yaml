@@ -16,6 +16,7 @@
 #   confidential: true needs shown, the neutral title on slips and lists
 #   contact: phone required, optional or none (optional); name surname, full or none (surname)
 #   category (of: activities), icon, name (≤14), line (≤28); cost is always said
+#   answers: a request with in_public, whose results are told there: its page leads to them
 series:
   - id: fair-25
     category: together
@@ -282,6 +283,7 @@ series:
     opens_days: 30
 
   - id: rider-tea
+    answers: rider-voice
     category: council
     icon: scooter
     grid: g3

@@ -10,6 +10,7 @@ static void act_common(struct app *app, const struct action *action, struct effe
     switch ((enum action_kind)action->kind) {
     case ACT_BACK:
         app_back(app);
+        staff_follow(app, effects); /* what they did meanwhile shows in their lists */
         break;
     case ACT_HOME:
         staff_home(app, effects); /* theirs is the list of matters */

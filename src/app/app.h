@@ -24,6 +24,9 @@
 #include "desk/agenda.h"
 #include "domain/rider.h"
 #include "intent/draft.h"
+#include "reststop/amenity.h"
+#include "reststop/concern.h"
+#include "reststop/sighting.h"
 #include "reststop/thing.h"
 #include "slip/printer.h"
 #include "slip/slip.h"
@@ -63,11 +66,23 @@
     X(CARD, card)                                                                                  \
     X(CARD_MADE, card_made)                                                                        \
     X(PRESENT, present)                                                                            \
+    X(AMENITY, amenity)                                                                            \
+    X(SIGHTING, sighting)                                                                          \
+    X(SPOT, spot)                                                                                  \
+    X(SIGHTING_SEND, sighting_send)                                                                \
+    X(JOINED, joined)                                                                              \
+    X(CONCERNS, concerns)                                                                          \
     X(SEARCH, search)                                                                              \
     X(NOTE, note)                                                                                  \
     X(LENDING, lending)                                                                            \
     X(THING, thing)                                                                                \
     X(LENT, lent)                                                                                  \
+    X(SUPPLIES, supplies)                                                                          \
+    X(SUPPLY, supply)                                                                              \
+    X(SUPPLY_PHONE, supply_phone)                                                                  \
+    X(GIVEN, given)                                                                                \
+    X(RECEIPTS, receipts)                                                                          \
+    X(SHELF, shelf)                                                                                \
     X(STOCK, stock)                                                                                \
     X(SIGN_IN, sign_in)                                                                            \
     X(DESK, desk)                                                                                  \
@@ -171,12 +186,13 @@ struct rider {
     bool has_card;               /* and it counts, as far as is known here */
     char card[CARD_ID_SIZE];
     unsigned char who[HASH_SIZE]; /* card_presence */
-    char phone[PHONE_SIZE];       /* as typed so far, for a new card */
+    char phone[PHONE_SIZE];       /* as typed so far, for a new card or a hand-out */
     int64_t ask_id; /* what became of their last request: asked; 0: no answer awaited */
     char question[CARD_ID_SIZE + 32];
     char last[CONTENT_ID_SIZE]; /* … of this kind; "": there is none, or nobody could be asked */
     char last_state[LOOKUP_WORD_SIZE];
     struct lookup_title last_title;
+    int64_t accepted; /* of what they reported on the way */
 };
 
 /* The keyboard's place (ring.h). */
@@ -263,9 +279,9 @@ struct visit {
     struct lookup lookup;
     struct call call;
     struct submission submission;
-    int64_t plan_job; /* the slip that shows the way; 0: none */
-    enum printer_job_state plan_job_state;
-    bool prints_plan;         /* it was printed last, not what was submitted */
+    int64_t page_job; /* the slip of what a page shows (app_print_page); 0: none */
+    enum printer_job_state page_job_state;
+    bool prints_page;         /* it was printed last, not what was submitted */
     struct staff_state staff; /* signed in */
     struct pausing pausing;
 };
@@ -273,14 +289,20 @@ struct visit {
 /* What is lent, for the screens of lending. */
 enum { LENDING_ELSEWHERE = 3 };
 struct lending {
-    const struct stock_row *stock;                 /* by the catalogue's lendables */
+    const struct stock_row *stock;                 /* in the order of catalogue_article */
     struct stock_row elsewhere[LENDING_ELSEWHERE]; /* other stations that have it */
     size_t elsewhere_n;
     struct stock_row other; /* what was scanned, and this station does not lend */
     bool is_out;            /* what was scanned counts as lent: */
     struct loan_row loan;
-    struct loan_row *loans; /* staff: what is out */
-    size_t loans_n;
+};
+
+/* The station's boards (reststop/board.h), as far as the screen shows them. */
+struct boards {
+    const struct amenity_news *amenities; /* by the catalogue's; NULL: not read */
+    const struct sighting *sightings;
+    size_t sightings_n;
+    struct concerns concerns;
 };
 
 /* What the present screen shows of the database; made by its load. */
@@ -290,6 +312,7 @@ struct model {
     struct session_info session;
     bool has_session;
     struct lending lending;
+    struct boards boards;
     int64_t open_matters; /* what nobody has closed, as far as this terminal knows */
 };
 

@@ -94,8 +94,9 @@ void finder_refresh(struct app *app)
                                      : FINDER_FOUND;
 }
 
-void finder_follow(struct app *app)
+void finder_follow(struct app *app, struct effects *effects)
 {
+    (void)effects;
     const struct finder *finder = &app->visit.finder;
     char now[FINDER_ASKED_SIZE];
     whole(app, now);

@@ -10,6 +10,7 @@
 #include "catalogue/search.h"
 
 struct app;
+struct effects;
 
 enum finder_state {
     FINDER_EMPTY, /* nothing is typed that can be looked for */
@@ -36,7 +37,7 @@ struct finder {
 /* Starts over with this text. */
 void finder_set(struct app *app, const char *text);
 /* Asks if what is typed, or the language, is not what was asked last. */
-void finder_follow(struct app *app);
+void finder_follow(struct app *app, struct effects *effects);
 /* Asks again: the index or the sessions may be others now. */
 void finder_refresh(struct app *app);
 /* Forgets everything and lets go of the index's file. */

@@ -167,8 +167,31 @@ static void start(struct app *app, struct effects *effects)
 {
     wipe(&app->visit.note);
     app->visit.note.id = app_number(app);
+    app->visit.note.is_to_send = false;
     app->visit.note.state = NOTE_WAITS;
     ask(app, NOTE_RECORD, effects);
+}
+
+bool note_can_be_whole(const struct app *app, const struct request_kind *kind)
+{
+    return kind && app->setup.can_record && kind->contact.phone != PHONE_REQUIRED &&
+           request_first_field(kind, FIELD_TEXT, FIELD_CLASS_PERSONAL);
+}
+
+void note_open_whole(struct app *app, const struct request_kind *kind, struct effects *effects)
+{
+    const struct field *field = request_first_field(kind, FIELD_TEXT, FIELD_CLASS_PERSONAL);
+    draft_begin_request(&app->visit.draft, kind);
+    (void)note_open(app, kind, (size_t)(field - kind->fields), NOTE_TAP_OPEN);
+    if (app_location(app)->screen == SCREEN_NOTE) {
+        app_location_mutable(app)->arg = 1;
+        start(app, effects);
+    }
+}
+
+bool note_is_whole(const struct app *app)
+{
+    return app_location(app)->screen == SCREEN_NOTE && app_location(app)->arg != 0;
 }
 
 bool note_act(struct app *app, const struct action *action, struct effects *effects)
@@ -184,7 +207,9 @@ bool note_act(struct app *app, const struct action *action, struct effects *effe
             start(app, effects);
         }
         break;
+    case NOTE_TAP_SEND:
     case NOTE_TAP_STOP:
+        app->visit.note.is_to_send = action->arg == NOTE_TAP_SEND;
         if (state == NOTE_LISTENS) {
             app->visit.note.state = NOTE_WAITS;
             ask(app, NOTE_STOP, effects);

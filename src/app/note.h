@@ -31,7 +31,8 @@ struct note {
     enum note_state state;
     int64_t id; /* of the recording */
     int seconds;
-    struct buf ogg; /* of what is there or was kept */
+    bool is_to_send; /* as soon as it is there */
+    struct buf ogg;  /* of what is there or was kept */
 };
 
 /* What ACT_NOTE means, its arg. */
@@ -44,12 +45,19 @@ enum note_tap {
     NOTE_TAP_HUSH,
     NOTE_TAP_DROP,
     NOTE_TAP_KEEP,
+    NOTE_TAP_SEND,
 };
 
 /* Whether the field may be spoken: it is personal, and no other one of the draft is. */
 bool note_is_offered(const struct app *app, const struct field *field);
 /* The form's two taps. */
 bool note_open(struct app *app, const struct request_kind *kind, size_t field, enum note_tap tap);
+
+/* A note as the whole request, without its other questions: whether this kind can be filed so here;
+ * the screen, which listens at once; and whether it is shown for that. */
+bool note_can_be_whole(const struct app *app, const struct request_kind *kind);
+void note_open_whole(struct app *app, const struct request_kind *kind, struct effects *effects);
+bool note_is_whole(const struct app *app);
 
 /* The field that the note is for; NULL: the content has it no more. */
 const struct field *note_field(const struct app *app);

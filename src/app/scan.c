@@ -58,6 +58,7 @@ static void take_last(struct rider *rider, const char *text)
                            json_string_value(json_object_get(title, "zh")),
                            json_string_value(json_object_get(title, "en"))};
     if (words[0] && words[1]) {
+        rider->accepted = row_int(answer, "accepted");
         (void)str_copy(rider->last, sizeof rider->last, words[0]);
         (void)str_copy(rider->last_state, sizeof rider->last_state, words[1]);
         (void)str_copy(rider->last_title.zh, LOOKUP_TITLE_SIZE, words[2] ? words[2] : "");
@@ -72,7 +73,7 @@ static void ask_last(struct app *app, struct effects *effects)
 {
     struct rider *rider = &app->visit.rider;
     struct buf out = {0};
-    if (!rider->has_card || rider->last[0] != '\0') {
+    if (!rider->has_card) {
         return;
     }
     if (app->link.state == LINK_NONE && app->setup.store) {
@@ -110,8 +111,7 @@ static const struct station *station_of(const struct app *app)
 bool rider_is_offered(const struct app *app)
 {
     const struct station *station = station_of(app);
-    return station && station->check_in.hours > 0 && app->setup.store &&
-           store_hub_takes(app->setup.store, op_kind_word(OP_PRESENT));
+    return station && station->check_in.hours > 0 && app_can_send(app, OP_PRESENT);
 }
 
 void rider_make_card(struct app *app, struct effects *effects)
@@ -158,20 +158,38 @@ void rider_submitted(struct app *app, const struct event *event, struct effects 
     }
 }
 
+void rider_sign(const struct app *app, int32_t erase_days, struct intent_person *person)
+{
+    if (!app->visit.rider.has_card) {
+        return;
+    }
+    (void)str_copy(person->card, sizeof person->card, app->visit.rider.card);
+    if (person->json[0] == '\0') {
+        (void)str_copy(person->json, sizeof person->json, "{}");
+    }
+    person->erase_days = erase_days;
+}
+
 static void take_card(struct app *app, const struct code *code)
 {
     know_rider(app, code);
-    if (!visit_has_menu(app, VISITOR_RIDER)) {
-        tell(app, SCAN_NO_RIDERS, "");
-    } else if (has_draft(app)) {
-        tell(app, SCAN_ASK_RIDER, "");
-    } else {
-        go_to_riders(app);
-        if (app->visit.rider.standing == CARD_REPLACED) {
-            tell(app, SCAN_CARD_REPLACED, "");
-        } else if (app->visit.rider.standing == CARD_EXPIRED) {
-            tell(app, SCAN_CARD_EXPIRED, "");
+    app->is_stale = true;
+    if (app_location(app)->screen == SCREEN_SUPPLY_PHONE) {
+        int is_for_other = app_location(app)->arg;
+        app_back(app); /* instead of the number */
+        app_location_mutable(app)->arg = is_for_other;
+    }
+    if (!app_screen(app)->takes_card) {
+        if (!visit_has_menu(app, VISITOR_RIDER) || has_draft(app)) {
+            tell(app, visit_has_menu(app, VISITOR_RIDER) ? SCAN_ASK_RIDER : SCAN_NO_RIDERS, "");
+            return;
         }
+        go_to_riders(app);
+    }
+    if (app->visit.rider.standing == CARD_REPLACED) {
+        tell(app, SCAN_CARD_REPLACED, "");
+    } else if (app->visit.rider.standing == CARD_EXPIRED) {
+        tell(app, SCAN_CARD_EXPIRED, "");
     }
 }
 
@@ -200,6 +218,15 @@ static const struct amenity *amenity_of(const struct app *app, const char *body)
         }
     }
     return found;
+}
+
+void amenities_load(struct app *app)
+{
+    if (app->setup.store) {
+        app->model.boards.amenities =
+            amenity_read(app->setup.store, app->setup.catalogue, app->setup.station, app->setup.now,
+                         &app->model.arena);
+    }
 }
 
 const struct page *page_of_amenities(const struct app *app)
@@ -251,8 +278,7 @@ static void take_thing(struct app *app, const char *body)
     }
     const struct page *page = page_of_amenities(app);
     const char *shown = app_location(app)->ref;
-    bool is_there = page && app_location(app)->screen == SCREEN_PAGE &&
-                    (str_equal(shown, page->id) || str_equal(shown, amenity->id));
+    bool is_there = page && app_location(app)->screen == SCREEN_PAGE && str_equal(shown, page->id);
     if (page && !is_there) {
         app_go(app, SCREEN_PAGE, page->id);
     }

@@ -32,11 +32,15 @@ bool rider_is_offered(const struct app *app);
 void rider_make_card(struct app *app, struct effects *effects);
 /* They are here: leads to screen `present`. */
 void rider_check_in(struct app *app, struct effects *effects);
+/* Has it count for the card that was scanned in this visit, if there is one. */
+void rider_sign(const struct app *app, int32_t erase_days, struct intent_person *person);
 /* An intent was answered: perhaps the one for a card, which is known and printed then. */
 void rider_submitted(struct app *app, const struct event *event, struct effects *effects);
 /* The hub's answer came; false: it is not for this. */
 bool rider_answered(struct app *app, const struct event *event);
 
+/* Reads into the model how the station's amenities are. */
+void amenities_load(struct app *app);
 /* The page of this station that lists what stands ready (scan.c); NULL when none does. */
 const struct page *page_of_amenities(const struct app *app);
 

@@ -89,6 +89,7 @@ struct screen {
     enum screen_phase phase;
     bool is_entering;   /* one thinks, asks somebody or looks for a paper here: it waits longer */
     bool takes_letters; /* letters under way count as they stand */
+    bool takes_card;    /* a rider's card says who does this, and leads nowhere else */
     int digits_max;     /* a number of at most so many is typed here; 0: text, or nothing */
     void (*load)(struct app *app);
     void (*view)(const struct app *app, struct canvas *canvas);
@@ -99,7 +100,7 @@ struct screen {
     /* Whether it shows a keyboard or pad to write with now; NULL: never. */
     bool (*types)(const struct app *app);
     /* After every update while it is shown; NULL: nothing. */
-    void (*follow)(struct app *app);
+    void (*follow)(struct app *app, struct effects *effects);
 };
 
 /* All of them, handed in at the start: the application knows none by its functions. */
@@ -174,6 +175,12 @@ bool submission_warning(const struct app *app, struct draft_warning *out);
 /* Prints a slip of the ticket that is looked at, as it stands now; its token is known. */
 void submission_renew_slip(struct app *app, struct effects *effects);
 void submission_print(struct app *app, enum slip_mark mark, struct effects *effects);
+/* What the page shows, such as the plan, rather than what was submitted. */
+void app_print_page(struct app *app, struct effects *effects);
+/* The page shows something else now: a slip that waits for paper is wanted no more. */
+void app_drop_page_slip(struct app *app, struct effects *effects);
+/* Whether the hub would understand it: what it would not is not offered. */
+bool app_can_send(const struct app *app, enum op_kind kind);
 
 /* ---- look-ups (lookup.c) ---- */
 void lookup_scan(struct app *app, const char *number, const char *token, struct effects *effects);

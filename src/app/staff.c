@@ -393,6 +393,10 @@ void staff_follow(struct app *app, struct effects *effects)
         staff_ask(app, CLERK_ASKED_GUESTS, "", app->visit.staff.looked_for, effects);
     } else if (screen == SCREEN_TELL) {
         staff_ask(app, CLERK_ASKED_CONCERNED, "", "", effects);
+    } else if (screen == SCREEN_SHELF) {
+        staff_ask(app, CLERK_ASKED_SHELF, "", "", effects);
+    } else if (screen == SCREEN_RECEIPTS) {
+        staff_ask(app, CLERK_ASKED_RECEIPTS, "", app_location(app)->ref, effects);
     } else if (screen == SCREEN_SESSION_OFF) {
         staff_ask(app, CLERK_ASKED_SESSIONS, "", "", effects);
     } else if (screen == SCREEN_MATTER &&

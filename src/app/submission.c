@@ -6,7 +6,13 @@
 #include "domain/booking.h"
 #include "domain/op.h"
 #include "domain/request.h"
+#include "reststop/hand_out.h"
 #include "store/query.h"
+
+bool app_can_send(const struct app *app, enum op_kind kind)
+{
+    return app->setup.store && store_hub_takes(app->setup.store, op_kind_word(kind));
+}
 
 void app_submit(struct app *app, struct intent *intent, struct effects *effects)
 {
@@ -75,13 +81,22 @@ void app_send(struct app *app, const struct intent *intent, struct effects *effe
     app->is_stale = true;
 }
 
+/* Who says in passing that the microwave is broken wants neither a number nor paper. */
+static bool is_about_amenity(const struct intent *intent)
+{
+    return intent->kind == OP_FILE && str_starts(intent->file.spot, AMENITY_SPOT);
+}
+
 bool submission_gives_slip(const struct submission *submission)
 {
     const struct intent_answer *answer = &submission->answer;
     bool is_card = submission->intent.kind == OP_CARD && answer->verdict.code != VERDICT_REFUSED;
-    bool is_ticket = op_makes_ticket(submission->intent.kind) && submission->intent.kind != OP_LEND;
+    bool is_ticket = op_makes_ticket(submission->intent.kind) &&
+                     submission->intent.kind != OP_LEND && !is_about_amenity(&submission->intent);
+    bool is_receipt = submission->intent.kind == OP_HAND_OUT &&
+                      submission->intent.hand_out.has_slip && hand_out_is_given(&answer->verdict);
     return submission->state == SUBMISSION_ANSWERED && answer->status == OK &&
-           (submission->intent.kind == OP_PRESENT ||
+           (submission->intent.kind == OP_PRESENT || is_receipt ||
             ((is_card || is_ticket) && answer->qr[0] != '\0'));
 }
 
@@ -100,7 +115,7 @@ void submission_print(struct app *app, enum slip_mark mark, struct effects *effe
     if (submission->job != 0) {
         effects_add(effects, &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = submission->job});
     }
-    app->visit.prints_plan = false;
+    app->visit.prints_page = false;
     submission->mark = mark;
     submission->job = app_number(app);
     submission->is_slip_old = false;
@@ -108,6 +123,27 @@ void submission_print(struct app *app, enum slip_mark mark, struct effects *effe
     if (app->printer != PRINTER_NONE) {
         effects_add(effects, &(struct effect){.kind = EFFECT_PRINT, .arg = submission->job});
     }
+}
+
+void app_print_page(struct app *app, struct effects *effects)
+{
+    struct visit *visit = &app->visit;
+    if (visit->page_job != 0) {
+        effects_add(effects, &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = visit->page_job});
+    }
+    visit->page_job = app_number(app);
+    visit->page_job_state = PRINTER_JOB_QUEUED;
+    visit->prints_page = true;
+    effects_add(effects, &(struct effect){.kind = EFFECT_PRINT, .arg = visit->page_job});
+}
+
+void app_drop_page_slip(struct app *app, struct effects *effects)
+{
+    struct visit *visit = &app->visit;
+    if (visit->page_job != 0 && visit->page_job_state == PRINTER_JOB_WAITING) {
+        effects_add(effects, &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = visit->page_job});
+    }
+    visit->page_job = 0;
 }
 
 /* The intent that the ticket came of, as far as its slip says anything of it. */
@@ -241,6 +277,10 @@ void submission_answered(struct app *app, const struct event *event, struct effe
     app->is_stale = true;
     if (submission->intent.kind == OP_LEND || submission->intent.kind == OP_RETURN) {
         show_lent(app);
+    } else if (submission->intent.kind == OP_HAND_OUT || submission->intent.kind == OP_JOIN ||
+               submission->intent.kind == OP_CONDITION || is_about_amenity(&submission->intent)) {
+        app_load(app); /* the page that is shown tells what became of it */
+        submission_print(app, SLIP_FIRST, effects);
     } else if (op_makes_ticket(submission->intent.kind)) {
         bool is_done =
             submission->answer.status == OK && submission->answer.verdict.code != VERDICT_REFUSED;
@@ -320,6 +360,10 @@ void submission_follow(struct app *app, struct effects *effects)
     }
     answer->verdict = verdict;
     answer->hub_answered = true;
+    if (answer->kind == OP_HAND_OUT && app->visit.submission.job == 0) {
+        app->visit.idle.since_ms = app->setup.at_ms; /* time to read it */
+        submission_print(app, SLIP_FIRST, effects);
+    }
     take_rebooked(app, effects);
     app->is_stale = true;
 }
@@ -329,8 +373,8 @@ void submission_printed(struct app *app, const struct event *event)
     app->printer = event->printer;
     if (event->job == app->visit.submission.job) {
         app->visit.submission.job_state = (enum printer_job_state)event->job_state;
-    } else if (event->job == app->visit.plan_job) {
-        app->visit.plan_job_state = (enum printer_job_state)event->job_state;
+    } else if (event->job == app->visit.page_job) {
+        app->visit.page_job_state = (enum printer_job_state)event->job_state;
     }
     app->is_stale = true;
 }

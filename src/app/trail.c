@@ -12,6 +12,7 @@ void app_load(struct app *app)
     app->model.agenda = (struct agenda){0};
     app->model.has_session = false;
     app->model.lending = (struct lending){0};
+    app->model.boards = (struct boards){0};
     if (screen->load && (app_is_in_use(app) || screen->phase == SCREEN_OF_STAFF)) {
         screen->load(app);
     }
@@ -28,7 +29,8 @@ static void arrive(struct app *app)
 bool app_is_step_of_form(enum screen_id screen)
 {
     return screen == SCREEN_FORM || screen == SCREEN_NOTE || screen == SCREEN_CONTACT ||
-           screen == SCREEN_NAME || screen == SCREEN_REVIEW;
+           screen == SCREEN_NAME || screen == SCREEN_REVIEW || screen == SCREEN_SPOT ||
+           screen == SCREEN_SIGHTING_SEND || screen == SCREEN_SUPPLY_PHONE;
 }
 
 void app_go(struct app *app, enum screen_id screen, const char *ref)
@@ -84,6 +86,7 @@ static void forget_entered(struct app *app)
     finder_wipe(app);
     memset(app->visit.lookup.number, 0, sizeof app->visit.lookup.number);
     memset(app->visit.lookup.phone, 0, sizeof app->visit.lookup.phone);
+    memset(app->visit.rider.phone, 0, sizeof app->visit.rider.phone);
     if (!app->has_entered) {
         return;
     }

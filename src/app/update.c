@@ -132,7 +132,7 @@ static void follow_all(struct app *app, const struct event *event, struct effect
 {
     note_follow(app, effects);
     if (app_screen(app)->follow) {
-        app_screen(app)->follow(app);
+        app_screen(app)->follow(app, effects);
     }
     app->setup.screens->follow(app, event, effects);
     speak_follow(app, effects);
@@ -230,7 +230,7 @@ static bool is_printing(int64_t job, enum printer_job_state state)
 bool app_is_settled(const struct app *app)
 {
     bool prints = is_printing(app->visit.submission.job, app->visit.submission.job_state) ||
-                  is_printing(app->visit.plan_job, app->visit.plan_job_state);
+                  is_printing(app->visit.page_job, app->visit.page_job_state);
     return app->visit.burst.len == 0 && app->visit.submission.state != SUBMISSION_SENT &&
            !app->visit.call.is_sending && app->lasting.call_off.id == 0 && !prints &&
            !app->visit.lookup.is_asking && app->visit.rider.ask_id == 0 && staff_is_settled(app) &&

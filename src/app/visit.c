@@ -70,6 +70,7 @@ static bool shows_personal(const struct app *app)
     case SCREEN_CARD_MADE:
         return true;
     case SCREEN_CARD:
+    case SCREEN_SUPPLY_PHONE:
         return draft_phone_is_whole(visit->rider.phone);
     case SCREEN_TICKET_NUMBER:
         return visit->lookup.number[TICKET_SIZE - 2] != '\0';
@@ -89,16 +90,20 @@ static bool is_at_it(const struct app *app)
            app->is_speaking;
 }
 
-/* All is said, and the next one waits. */
-static bool ends_itself(const struct app *app)
+bool visit_ends_itself(const struct app *app)
 {
-    return app_location(app)->screen == SCREEN_PRESENT && !clerk_is_in(&app->visit.staff.clerk) &&
-           app->visit.scan.news == SCAN_NOTHING;
+    const struct submission *submission = &app->visit.submission;
+    /* Else the next one would use up the share of this card. */
+    bool is_given = app_location(app)->screen == SCREEN_GIVEN && app->visit.rider.has_card &&
+                    submission->state == SUBMISSION_ANSWERED &&
+                    submission->answer.verdict.reason != REASON_AWAITING_HUB;
+    return (app_location(app)->screen == SCREEN_PRESENT || is_given) &&
+           !clerk_is_in(&app->visit.staff.clerk) && app->visit.scan.news == SCAN_NOTHING;
 }
 
 int64_t visit_idle_ms(const struct app *app)
 {
-    if (ends_itself(app)) {
+    if (visit_ends_itself(app)) {
         return IDLE_DONE_S * 1000;
     }
     enum call_state call = call_state_of(app);
@@ -134,7 +139,8 @@ void visit_time(struct app *app, struct effects *effects)
         app->visit.idle.since_ms = app->setup.at_ms;
         return;
     }
-    if (app->visit.idle.state == IDLE_NO && idle_ms >= visit_idle_ms(app) && ends_itself(app)) {
+    if (app->visit.idle.state == IDLE_NO && idle_ms >= visit_idle_ms(app) &&
+        visit_ends_itself(app)) {
         app_wipe(app, SCREEN_ATTRACT, effects);
         return;
     }
@@ -183,9 +189,9 @@ void app_wipe(struct app *app, enum screen_id then, struct effects *effects)
         effects_add(effects, &(struct effect){.kind = EFFECT_PRINT_CANCEL,
                                               .arg = app->visit.submission.job});
     }
-    if (app->visit.plan_job != 0) {
+    if (app->visit.page_job != 0) {
         effects_add(effects,
-                    &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = app->visit.plan_job});
+                    &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = app->visit.page_job});
     }
     speak_end(app, effects);
     typing_end(app, effects);

@@ -33,4 +33,7 @@ void visit_watch_staff(struct app *app, struct effects *effects);
 /* The catalogue changed: what the visitor looks at may be gone. */
 void visit_new_content(struct app *app);
 
+/* All is said, and the next one waits: it ends after IDLE_DONE_S, without a question. */
+bool visit_ends_itself(const struct app *app);
+
 #endif

@@ -96,6 +96,86 @@ const struct lendable *catalogue_find_group(const struct catalogue *catalogue, c
     return NULL;
 }
 
+const struct supply *catalogue_find_supply(const struct catalogue *catalogue, const char *id)
+{
+    for (size_t i = 0; i < catalogue->supplies_len; i++) {
+        if (strcmp(catalogue->supplies[i].article.id, id) == 0) {
+            return &catalogue->supplies[i];
+        }
+    }
+    return NULL;
+}
+
+const struct article *catalogue_article(const struct catalogue *catalogue, size_t n)
+{
+    if (n < catalogue->lendables_len) {
+        return &catalogue->lendables[n].article;
+    }
+    n -= catalogue->lendables_len;
+    return n < catalogue->supplies_len ? &catalogue->supplies[n].article : NULL;
+}
+
+const struct article *catalogue_find_article(const struct catalogue *catalogue, const char *station,
+                                             const char *group)
+{
+    const struct article *article;
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
+        if (strcmp(article->group, group) == 0 && strcmp(article->station, station) == 0) {
+            break;
+        }
+    }
+    return article;
+}
+
+const struct supply *catalogue_supply_of(const struct catalogue *catalogue,
+                                         const struct article *article)
+{
+    const struct supply *supply = catalogue_find_supply(catalogue, article->id);
+    return supply != NULL && &supply->article == article ? supply : NULL;
+}
+
+bool catalogue_has_stock(const struct catalogue *catalogue, const char *station)
+{
+    const struct article *article;
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
+        if (catalogue_is_for(article->station, station)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct amenity *catalogue_find_amenity(const struct catalogue *catalogue, const char *id)
+{
+    FIND(catalogue->amenities, catalogue->amenities_len, id);
+}
+
+/* The station's own goes before that of all. */
+const struct request_kind *catalogue_find_repair(const struct catalogue *catalogue,
+                                                 const char *station)
+{
+    const struct request_kind *found = NULL;
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        if (kind->is_for_amenities && catalogue_is_for(kind->station, station) &&
+            (found == NULL || kind->station[0] != '\0')) {
+            found = kind;
+        }
+    }
+    return found;
+}
+
+const struct field *request_first_field(const struct request_kind *kind, enum field_kind of,
+                                        enum field_class class)
+{
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        if (kind->fields[i].kind == of) {
+            return kind->fields[i].class == class ? &kind->fields[i] : NULL;
+        }
+    }
+    return NULL;
+}
+
 bool catalogue_lends(const struct catalogue *catalogue, const char *station)
 {
     size_t i = 0;

@@ -16,10 +16,12 @@
 #include "base/arena.h"
 #include "base/lang.h"
 #include "base/status.h"
+#include "domain/amenity.h"
 #include "domain/booking.h"
 #include "domain/calendar.h"
 #include "domain/content.h"
 #include "domain/session.h"
+#include "domain/supply.h"
 #include "domain/thing.h"
 
 #define X(name, word) VISITOR_##name,
@@ -112,6 +114,11 @@ struct station {
         int32_t hours;    /* within which somebody's counts once; 0: there is none here */
         const char *grid; /* whose people they are; "": no grid's */
     } check_in;
+    struct platform { /* the city's own, which takes pictures from the road */
+        struct text name;
+        const char *code; /* what a phone reads; "": there is none */
+    } platform;
+    struct text return_box; /* where borrowed things are left while nobody is there, or empty */
 };
 
 struct grid {
@@ -144,6 +151,7 @@ struct series {
     struct text name, line;
     struct facts facts; /* when: the rhythm in words */
     bool is_room;
+    const char *answers; /* the kind of request whose results are told there, or "" */
     bool is_confidential;
     struct text shown; /* on slips, lists and tickets' pages: neutral if confidential, else name */
     struct contact_policy contact;
@@ -191,6 +199,9 @@ struct request_kind {
     struct contact_policy contact;
     /* So many days after it was done somebody rings up and asks how it went; 0: nobody does. */
     int32_t follow_up_days;
+    bool is_on_the_way;    /* what was seen where is all that it needs (reststop/sighting.h) */
+    bool is_for_amenities; /* what is filed when somebody says that one is broken */
+    int32_t answer_hours;  /* counted in public (reststop/concern.h); 0: it is not */
 };
 
 struct menu_item {
@@ -200,6 +211,7 @@ struct menu_item {
     enum menu_target target;
     const char *ref;
     enum menu_size size;
+    bool is_quick; /* past the forms: requests by what was seen where, a request by voice */
 };
 
 struct menu {
@@ -269,6 +281,7 @@ struct plan_point {
 struct ground_plan {
     const char *id, *station;
     struct text name;
+    const char *grid;    /* of what is reported at its points, or "" */
     const char *picture; /* its hash (store/parts.h), or "" */
     int32_t width, height;
     const struct plan_point *points;
@@ -279,6 +292,7 @@ struct amenity {
     const char *id, *station, *icon;
     struct text name, line;
     const char *things; /* how the codes on its things begin (domain/code.h), or "" */
+    struct amenity_use use;
 };
 
 struct gift {
@@ -304,6 +318,14 @@ struct lendable {
     enum lent lent;
     struct loan_term term;
     struct contact_policy contact;
+};
+
+/* 三送, 慰问品: one that is handed out. */
+struct supply {
+    struct article article;
+    struct text whom; /* it is meant for; nobody proves it at a terminal */
+    struct supply_terms terms;
+    bool is_signed; /* for, at the desk: there is a slip, and a line on the sheet (签领表) */
 };
 
 struct notice {
@@ -395,6 +417,8 @@ struct catalogue {
     size_t gifts_len;
     const struct lendable *lendables;
     size_t lendables_len;
+    const struct supply *supplies;
+    size_t supplies_len;
     const struct notice *notices;
     size_t notices_len;
     const struct session_change *changes;
@@ -464,6 +488,21 @@ const struct lendable *catalogue_find_lendable(const struct catalogue *catalogue
 /* What this station lends of a group; NULL: it has none. */
 const struct lendable *catalogue_find_group(const struct catalogue *catalogue, const char *station,
                                             const char *group);
+const struct supply *catalogue_find_supply(const struct catalogue *catalogue, const char *id);
+/* The n-th of all that is lent, then of all that is handed out, anywhere; NULL: no more. */
+const struct article *catalogue_article(const struct catalogue *catalogue, size_t n);
+/* Either kind, by what stock is kept under. */
+const struct article *catalogue_find_article(const struct catalogue *catalogue, const char *station,
+                                             const char *group);
+/* NULL: the article is lent. */
+const struct supply *catalogue_supply_of(const struct catalogue *catalogue,
+                                         const struct article *article);
+/* Whether the station keeps stock of anything. */
+bool catalogue_has_stock(const struct catalogue *catalogue, const char *station);
+const struct amenity *catalogue_find_amenity(const struct catalogue *catalogue, const char *id);
+/* What a broken amenity is filed as there; NULL: content has no such kind. */
+const struct request_kind *catalogue_find_repair(const struct catalogue *catalogue,
+                                                 const char *station);
 /* Whether it lends anything. */
 bool catalogue_lends(const struct catalogue *catalogue, const char *station);
 const struct page *catalogue_find_page(const struct catalogue *catalogue, const char *id);
@@ -520,6 +559,9 @@ const struct notice *catalogue_find_session_notice(const struct catalogue *catal
 struct text catalogue_session_why(const struct catalogue *catalogue, const char *session_id);
 
 const struct field *request_find_field(const struct request_kind *kind, const char *id);
+/* Its first question of this kind, if the answer is of that class; else NULL. */
+const struct field *request_first_field(const struct request_kind *kind, enum field_kind of,
+                                        enum field_class class);
 const struct option *field_find_option(const struct field *field, const char *id);
 /* NULL when the kind has none of this id. */
 const struct urgency *request_find_urgency(const struct request_kind *kind, const char *id);

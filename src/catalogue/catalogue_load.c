@@ -35,6 +35,7 @@ static const struct list lists[] = {
     LIST(CONTENT_AMENITY, struct amenity, read_amenity, amenities),
     LIST(CONTENT_GIFT, struct gift, read_gift, gifts),
     LIST(CONTENT_LENDABLE, struct lendable, read_lendable, lendables),
+    LIST(CONTENT_SUPPLY, struct supply, read_supply, supplies),
     LIST(CONTENT_NOTICE, struct notice, read_notice, notices),
     LIST(CONTENT_CHANGE, struct session_change, read_change, changes),
     LIST(CONTENT_STAFF, struct staff, read_staff, staff),

@@ -89,6 +89,10 @@ void read_station(struct reader *reader, const json_t *row, void *out)
     const json_t *check_in = json_object_get(row, "check_in");
     station->check_in.hours = read_int(reader, check_in, "hours", 0, 0, 24);
     station->check_in.grid = read_string(reader, check_in, "grid");
+    const json_t *platform = json_object_get(row, "platform");
+    station->platform = (struct platform){read_text(reader, platform, "name"),
+                                          read_string(reader, platform, "code")};
+    station->return_box = read_text(reader, row, "return_box");
     if (station->desk.closes_s <= station->desk.opens_s) {
         read_fail(reader, "desk", "open before it closes");
     }
@@ -145,7 +149,38 @@ static struct menu_item read_menu_item(struct reader *reader, const json_t *item
             (enum menu_target)read_word(reader, item, "target", words_menu_target, MENU_SERVICES),
         .ref = read_string(reader, item, "ref"),
         .size = (enum menu_size)read_word(reader, item, "size", words_menu_size, MENU_SIZE_NORMAL),
+        .is_quick = read_bool(reader, item, "quick"),
     };
+}
+
+/* Those that stand apart (MENU_LATER) say where among all of them they belong. */
+static void read_menu_items(struct reader *reader, const json_t *row, struct menu *menu)
+{
+    enum { LISTS = 3 };
+    static const char *const members[LISTS] = {"items", MENU_LATER, MENU_LATEST};
+    const json_t *lists[LISTS];
+    size_t taken[LISTS] = {0}, all = 0;
+    for (size_t i = 0, len; i < LISTS; i++) {
+        lists[i] = read_array(reader, row, members[i], &len);
+        all += len;
+    }
+    struct menu_item *items = arena_array(reader->arena, all, sizeof *items);
+    for (size_t at = 0; at < all; at++) {
+        size_t from = 0;
+        for (size_t i = 1; i < LISTS; i++) {
+            const json_t *next = json_array_get(lists[i], taken[i]);
+            bool is_due = json_integer_value(json_object_get(next, "at")) <= (json_int_t)at;
+            if (next != NULL && (is_due || taken[from] == json_array_size(lists[from]))) {
+                from = i;
+            }
+        }
+        const json_t *item = json_array_get(lists[from], taken[from]++);
+        if (from < LISTS - 1 ||
+            words_find(words_menu_target, read_string(reader, item, "target")) >= 0) {
+            items[menu->items_len++] = read_menu_item(reader, item);
+        }
+    }
+    menu->items = items;
 }
 
 void read_menu(struct reader *reader, const json_t *row, void *out)
@@ -156,20 +191,7 @@ void read_menu(struct reader *reader, const json_t *row, void *out)
     menu->visitor =
         (enum visitor)read_word(reader, row, "audience", words_visitor, VISITOR_RESIDENT);
     menu->greeting = read_text(reader, row, "greeting");
-    size_t usual_len, later_len, taken = 0;
-    const json_t *usual = read_array(reader, row, "items", &usual_len);
-    const json_t *later = read_array(reader, row, MENU_LATER, &later_len);
-    menu->items_len = usual_len + later_len;
-    struct menu_item *items = arena_array(reader->arena, menu->items_len, sizeof *items);
-    /* Those that came later say where among all of them they stand. */
-    for (size_t i = 0; i < menu->items_len; i++) {
-        const json_t *next = json_array_get(later, taken);
-        json_int_t at = json_integer_value(json_object_get(next, "at"));
-        bool is_next = next != NULL && (i - taken >= usual_len || at <= (json_int_t)i);
-        items[i] = read_menu_item(reader, is_next ? next : json_array_get(usual, i - taken));
-        taken += is_next;
-    }
-    menu->items = items;
+    read_menu_items(reader, row, menu);
 }
 
 void read_page(struct reader *reader, const json_t *row, void *out)
@@ -244,6 +266,11 @@ void read_amenity(struct reader *reader, const json_t *row, void *out)
     amenity->name = read_text(reader, row, "name");
     amenity->line = read_text(reader, row, "line");
     amenity->things = read_string(reader, row, "things");
+    amenity->use = (struct amenity_use){
+        .places = read_int(reader, row, "places", 0, 0, INT16_MAX),
+        .minutes = read_int(reader, row, "minutes", AMENITY_MINUTES_USUAL, 1, AMENITY_MINUTES_MAX),
+        .percent = read_int(reader, row, "percent", 100, 0, 100),
+    };
 }
 
 void read_gift(struct reader *reader, const json_t *row, void *out)
@@ -260,20 +287,55 @@ void read_gift(struct reader *reader, const json_t *row, void *out)
     gift->weekday_mask = days != 0 ? days : (1U << words_weekday.len) - 1;
 }
 
+static struct article read_article(struct reader *reader, const json_t *row)
+{
+    enum { COUNT_MAX = 100000 };
+    return (struct article){
+        .id = read_string(reader, row, "id"),
+        .station = read_string(reader, row, "station"),
+        .icon = read_string(reader, row, "icon"),
+        .group = read_string(reader, row, "group"),
+        .name = read_text(reader, row, "name"),
+        .line = read_text(reader, row, "line"),
+        .instead = read_text(reader, row, "instead"),
+        .unit = read_string(reader, row, "unit"),
+        .count = read_int(reader, row, "count", 0, 0, COUNT_MAX),
+    };
+}
+
+void read_supply(struct reader *reader, const json_t *row, void *out)
+{
+    enum { FEW = 99, MONTHS = 12 };
+    struct supply *supply = out;
+    const json_t *quota = json_object_get(row, "quota");
+    supply->article = read_article(reader, row);
+    supply->whom = read_text(reader, row, "whom");
+    supply->is_signed = read_bool(reader, row, "signed");
+    supply->terms = (struct supply_terms){
+        .from = read_day(reader, row, "from"),
+        .until = read_day(reader, row, "until"),
+        .each = read_int(reader, row, "each", 1, 1, FEW),
+        .times = read_int(reader, quota, "times", 0, 0, FEW),
+        .per = (enum period)read_word(reader, quota, "per", words_period, PERIOD_DAY),
+    };
+    size_t len;
+    const json_t *months = read_array(reader, row, "months", &len);
+    for (size_t i = 0; i < len; i++) {
+        json_int_t month = json_integer_value(json_array_get(months, i));
+        if (month < 1 || month > MONTHS) {
+            read_fail(reader, "months", "a list of 1 … 12");
+            return;
+        }
+        supply->terms.month_mask |= 1U << (month - 1);
+    }
+}
+
 void read_lendable(struct reader *reader, const json_t *row, void *out)
 {
-    enum { HOURS_MAX = 24 * 30, DAYS_MAX = 365, COUNT_MAX = 100000 };
+    enum { HOURS_MAX = 24 * 30, DAYS_MAX = 365 };
     struct lendable *lendable = out;
-    lendable->article.id = read_string(reader, row, "id");
-    lendable->article.station = read_string(reader, row, "station");
-    lendable->article.icon = read_string(reader, row, "icon");
-    lendable->article.group = read_string(reader, row, "group");
-    lendable->article.name = read_text(reader, row, "name");
-    lendable->article.line = read_text(reader, row, "line");
-    lendable->article.instead = read_text(reader, row, "instead");
-    lendable->article.unit = read_string(reader, row, "unit");
+    lendable->article = read_article(reader, row);
     lendable->lent = (enum lent)read_word(reader, row, "lent", words_lent, LENT_COUNTED);
-    lendable->article.count = read_int(reader, row, "count", 0, 0, COUNT_MAX);
     lendable->term = (struct loan_term){
         .hours = read_int(reader, row, "hours", 0, 0, HOURS_MAX),
         .days = read_int(reader, row, "days", 0, 0, DAYS_MAX),

@@ -44,6 +44,7 @@ void read_plan(struct reader *reader, const json_t *row, void *out)
     struct ground_plan *plan = out;
     plan->id = read_string(reader, row, "id");
     plan->station = read_string(reader, row, "station");
+    plan->grid = read_string(reader, row, "grid");
     plan->name = read_text(reader, row, "name");
     plan->picture = read_string(reader, row, "picture");
     plan->width = read_int(reader, row, "width", PERMILLE, 1, SIDE_MAX);

@@ -82,6 +82,7 @@ void read_series(struct reader *reader, const json_t *row, void *out)
     series->station = read_string(reader, row, "station");
     series->category = read_string(reader, row, "category");
     series->icon = read_string(reader, row, "icon");
+    series->answers = read_string(reader, row, "answers");
     series->grid = read_string(reader, row, "grid");
     series->visitors = read_visitors(reader, row);
     series->name = read_text(reader, row, "name");
@@ -230,4 +231,8 @@ void read_request(struct reader *reader, const json_t *row, void *out)
     kind->shown = kind->is_confidential ? read_text(reader, row, "shown") : kind->name;
     kind->contact = read_contact(reader, row);
     kind->follow_up_days = read_int(reader, row, "follow_up_days", 0, 0, FOLLOW_UP_DAYS_MAX);
+    kind->is_on_the_way = read_bool(reader, row, "on_the_way");
+    kind->is_for_amenities = read_bool(reader, row, "for_amenities");
+    kind->answer_hours =
+        read_int(reader, json_object_get(row, "in_public"), "answer_hours", 0, 0, INT16_MAX);
 }

@@ -68,7 +68,7 @@ enum search_rank {
 };
 
 struct search_hit {
-    enum content_kind kind; /* service, series, room, request, lendable or page */
+    enum content_kind kind; /* service, series, room, request, lendable, supply or page */
     char id[CONTENT_ID_SIZE];
     enum search_rank rank;
 };

@@ -78,16 +78,17 @@ static const char *listed(const struct items *items, const struct page *page)
     return all;
 }
 
-static void add_lendables(struct items *items)
+static void add_articles(struct items *items)
 {
-    for (size_t i = 0; i < items->catalogue->lendables_len; i++) {
-        const struct lendable *lendable = &items->catalogue->lendables[i];
-        add(items, lendable->article.station,
-            &(struct search_item){.kind = CONTENT_LENDABLE,
-                                  .id = lendable->article.id,
-                                  .title = of(items, lendable->article.name),
-                                  .line = of(items, lendable->article.line),
-                                  .more = of(items, lendable->article.instead)});
+    const struct article *article;
+    for (size_t i = 0; (article = catalogue_article(items->catalogue, i)) != NULL; i++) {
+        bool is_supply = catalogue_supply_of(items->catalogue, article) != NULL;
+        add(items, article->station,
+            &(struct search_item){.kind = is_supply ? CONTENT_SUPPLY : CONTENT_LENDABLE,
+                                  .id = article->id,
+                                  .title = of(items, article->name),
+                                  .line = of(items, article->line),
+                                  .more = of(items, article->instead)});
     }
 }
 
@@ -112,7 +113,8 @@ struct search_item *search_items(struct arena *arena, const struct catalogue *ca
                                  const char *station, enum lang lang, size_t *n)
 {
     size_t most = catalogue->services_len + catalogue->series_len + catalogue->rooms_len +
-                  catalogue->requests_len + catalogue->lendables_len + catalogue->pages_len;
+                  catalogue->requests_len + catalogue->lendables_len + catalogue->supplies_len +
+                  catalogue->pages_len;
     struct items items = {.arena = arena,
                           .catalogue = catalogue,
                           .station = station,
@@ -141,7 +143,7 @@ struct search_item *search_items(struct arena *arena, const struct catalogue *ca
                                   .line = line_of(&items, kind->line, kind->category),
                                   .more = facts_of(&items, &kind->facts)});
     }
-    add_lendables(&items);
+    add_articles(&items);
     add_pages(&items);
     *n = items.n;
     return items.list;

@@ -2,8 +2,10 @@
 
 #include <string.h>
 
+#include "app/scan.h"
 #include "base/buf.h"
 #include "base/str.h"
+#include "intent/compose.h"
 
 static const struct landmark *find_landmark(const struct road *road, const char *id)
 {
@@ -24,8 +26,16 @@ const char *place_words(const struct canvas *canvas, const struct draft_place *p
         if (!landmark) {
             return road ? canvas_text(canvas, road->name) : "";
         }
-        return TF(canvas, MSG_PLACE_NEAR, canvas_text(canvas, road->name),
-                  canvas_text(canvas, landmark->name));
+        const char *parts[] = {TF(canvas, MSG_PLACE_NEAR, canvas_text(canvas, road->name),
+                                  canvas_text(canvas, landmark->name)),
+                               text_word(canvas->lang, "side", place->side)};
+        return text_join(canvas->arena, canvas->lang, parts, parts[1] ? 2 : 1);
+    }
+    const struct plan_point *point = place_point(place, catalogue);
+    if (point) {
+        return TF(canvas, MSG_PLACE_NEAR,
+                  canvas_text(canvas, catalogue_find_plan(catalogue, place->station)->name),
+                  plan_name(canvas, point));
     }
     const struct estate *estate = catalogue_find_estate(catalogue, place->estate);
     const char *parts[4];
@@ -132,4 +142,50 @@ const char *name_words(const struct canvas *canvas)
 const struct contact_policy *draft_policy(const struct app *app)
 {
     return draft_asks(&app->visit.draft, app->setup.catalogue);
+}
+
+struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind)
+{
+    const struct app *app = canvas->app;
+    return (struct banner){
+        TONE_BLUE, "clock",
+        app->link.state == LINK_OFFLINE
+            ? T(canvas, MSG_FORM_UNTOLD)
+            : canvas_text(canvas, draft_urgency(&app->visit.draft, kind)->promise),
+        NULL};
+}
+
+/* What the visitor read of a request goes with it. */
+static bool show(const struct app *app, struct intent *intent)
+{
+    const struct request_kind *kind =
+        intent->kind == OP_FILE ? catalogue_find_request(app->setup.catalogue, intent->file.request)
+                                : NULL;
+    if (!kind) {
+        return true;
+    }
+    struct arena arena = {0};
+    struct canvas canvas = {.app = app, .arena = &arena, .lang = app->visit.lang};
+    struct draft_words words[DRAFT_ANSWERS_MAX];
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        words[i] = (struct draft_words){canvas_text(&canvas, kind->fields[i].label),
+                                        answer_words(&canvas, kind, i)};
+    }
+    bool fits = intent_show(&app->visit.draft, kind, words, intent);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return fits;
+}
+
+void answers_send(struct app *app, enum answers_sent how, struct effects *effects)
+{
+    struct intent intent;
+    if (intent_compose(&app->visit.draft, app->setup.catalogue, day_of_instant(app->setup.now),
+                       &app->visit.note.ogg, &intent) &&
+        show(app, &intent)) {
+        if (how == SENT_WITH_CARD) {
+            rider_sign(app, intent.person.erase_days, &intent.person);
+        }
+        app_send(app, &intent, effects);
+    }
 }

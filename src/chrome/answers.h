@@ -1,4 +1,4 @@
-/* What was answered, in words. */
+/* What was answered, in words, and sent with them. */
 #ifndef CHROME_ANSWERS_H
 #define CHROME_ANSWERS_H
 
@@ -15,5 +15,11 @@ const char *name_words(const struct canvas *canvas);
 
 /* What the draft's series or request kind asks of the visitor; never NULL for a draft begun. */
 const struct contact_policy *draft_policy(const struct app *app);
+
+/* What happens by when, by the answers so far; without a line, that nobody will have heard. */
+struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind);
+/* WITH_CARD: nobody was asked who they are, and it counts for the rider's card, if there is one. */
+enum answers_sent { SENT_AS_IT_IS, SENT_WITH_CARD };
+void answers_send(struct app *app, enum answers_sent how, struct effects *effects);
 
 #endif

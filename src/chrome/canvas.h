@@ -26,6 +26,8 @@ const char *canvas_text(const struct canvas *canvas, struct text text);
 const char *programme_words(const struct canvas *canvas, struct text title);
 /* What the main button of the bottom bar says: the brief words where the full ones do not fit. */
 const char *button_words(const struct canvas *canvas, const char *full, const char *brief);
+/* "12 号楼", or what content calls it. */
+const char *plan_name(const struct canvas *canvas, const struct plan_point *point);
 /* A session's places as a tag, and as a sentence. */
 struct tag session_tag(const struct canvas *canvas, const struct session_info *info);
 const char *session_words(const struct canvas *canvas, const struct session_info *info);
@@ -52,6 +54,10 @@ struct banner warning_banner(const struct canvas *canvas, const struct draft_war
 const char *due_words(const struct canvas *canvas, const char *request, const char *urgency);
 /* What stands in a time limit's place while nobody has received what it would be for. */
 struct figure untold_figure(const struct canvas *canvas);
+/* At a slip's foot; NULL while nobody knows the time. */
+const char *slip_printed_at(const struct canvas *canvas);
+/* Its action is ACT_REPRINT, for app_print_page; then it says what the printer does. */
+struct button print_page_button(const struct canvas *canvas, const char *id, enum msg label);
 /* What a visitor wants to know before starting, as rows for widget_facts; returns how many. */
 enum { FACTS_MAX = 8 };
 size_t facts_of(const struct canvas *canvas, const struct facts *facts, struct fact out[FACTS_MAX]);

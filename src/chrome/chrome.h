@@ -160,6 +160,15 @@ bool column_is_narrow(const struct column *column);
 /* Keys to tap, such as buildings or surnames. */
 void column_words(struct column *column, const struct word_key *words, size_t n, int columns);
 
+/* A whole page for visit.rider.phone (phone.c): its view; its keys, true when the number is whole
+ * and is to be sent; and its taps, which become the screen's keys. */
+struct phone_page {
+    enum msg title, hint, consent, go;
+};
+void chrome_phone_page(struct canvas *canvas, const struct phone_page *page);
+bool chrome_phone_key(struct app *app, uint32_t key);
+bool chrome_phone_act(struct app *app, const struct action *action, struct effects *effects);
+
 /* Instead of a screen about something that the content does not know any more. */
 void chrome_gone(const struct canvas *canvas, struct box rest);
 

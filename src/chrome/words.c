@@ -208,3 +208,43 @@ size_t facts_of(const struct canvas *canvas, const struct facts *facts, struct f
     }
     return n;
 }
+
+struct button print_page_button(const struct canvas *canvas, const char *id, enum msg label)
+{
+    const struct visit *visit = &canvas->app->visit;
+    if (visit->page_job != 0) {
+        label = visit->page_job_state == PRINTER_JOB_CONFIRMED ||
+                        visit->page_job_state == PRINTER_JOB_UNCONFIRMED
+                    ? MSG_PLAN_PRINTED
+                : visit->page_job_state == PRINTER_JOB_FAILED ||
+                        visit->page_job_state == PRINTER_JOB_WAITING
+                    ? MSG_PLAN_NOT_PRINTED
+                    : MSG_PLAN_PRINTING;
+    }
+    return (struct button){
+        .tap = {.id = id,
+                .action = {.kind = ACT_REPRINT},
+                .state = label == MSG_PLAN_PRINTING ? TAP_BUSY : TAP_NORMAL},
+        .label = T(canvas, label),
+        .icon = "print",
+        .kind = BUTTON_FILLED,
+    };
+}
+
+const char *plan_name(const struct canvas *canvas, const struct plan_point *point)
+{
+    return text_is_empty(point->name) && point->number > 0
+               ? TF(canvas, MSG_PLACE_BUILDING_NAME, TN(canvas, point->number))
+               : canvas_text(canvas, point->name);
+}
+
+const char *slip_printed_at(const struct canvas *canvas)
+{
+    instant now = canvas->app->setup.now;
+    if (canvas->app->setup.has_lost_time) {
+        return NULL;
+    }
+    return TF(canvas, MSG_SLIP_PRINTED_AT,
+              arena_printf(canvas->arena, "%s %s", text_day(canvas->arena, canvas->lang, now),
+                           text_clock(canvas->arena, now)));
+}

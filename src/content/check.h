@@ -174,6 +174,8 @@ void check_station(struct checker *checker, const struct node *node);
 void check_desk(struct checker *checker, const struct node *node);
 void check_desk_printer(struct checker *checker, const struct node *node);
 void check_lendable(struct checker *checker, const struct node *node);
+void check_supply(struct checker *checker, const struct node *node);
+void check_platform(struct checker *checker, const struct node *node);
 void check_groups(struct checker *checker, const struct object *const *objects, size_t len);
 void check_estate(struct checker *checker, const struct node *node);
 void check_run(struct checker *checker, const struct node *node);

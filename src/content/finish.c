@@ -124,39 +124,38 @@ void plan_finish(struct checker *checker, const struct node *node, json_t *json)
 
 /* ---- tiles ---- */
 
-/* Terminals of the first releases know the targets up to `page`. */
-static bool is_later(const char *target)
+/* The member of a menu that a tile with this target goes to; NULL: it stays among the items. */
+static const char *member_for(const char *target)
 {
 #define WORD(name, word) word,
     static const char *const words[] = {MENU_TARGET_LIST(WORD)};
 #undef WORD
-    bool is_past_page = false;
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        if (is_past_page && strcmp(words[i], target) == 0) {
-            return true;
-        }
-        is_past_page = is_past_page || strcmp(words[i], "page") == 0;
+    const char *member = NULL;
+    for (size_t i = 0; i < sizeof words / sizeof words[0] && strcmp(words[i], target) != 0; i++) {
+        member = strcmp(words[i], "page") == 0   ? MENU_LATER
+                 : strcmp(words[i], "lend") == 0 ? MENU_LATEST
+                                                 : member;
     }
-    return false;
+    return member;
 }
 
 void menu_finish(json_t *json)
 {
-    json_t *items = json_object_get(json, "items"), *later = json_array();
+    json_t *items = json_object_get(json, "items");
     size_t left = 0;
     for (size_t at = 0, n = json_array_size(items); at < n; at++) {
         json_t *item = json_array_get(items, left);
         const char *target = json_string_value(json_object_get(item, "target"));
-        if (target == NULL || !is_later(target)) {
+        const char *member = target != NULL ? member_for(target) : NULL;
+        if (member == NULL) {
             left++;
             continue;
         }
         json_object_set_new(item, "at", json_integer((json_int_t)at));
-        json_array_append(later, item);
+        if (json_object_get(json, member) == NULL) {
+            json_object_set_new(json, member, json_array());
+        }
+        json_array_append(json_object_get(json, member), item);
         json_array_remove(items, left);
     }
-    if (json_array_size(later) > 0) {
-        json_object_set(json, MENU_LATER, later);
-    }
-    json_decref(later);
 }

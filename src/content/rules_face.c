@@ -48,6 +48,7 @@ static const struct target menu_targets[] = {
     {"page", REF_MUST, CONTENT_PAGE, NULL},
     {"plan", REF_MAY, CONTENT_PLAN, NULL},
     {"lend", REF_MAY, CONTENT_LENDABLE, NULL},
+    {"supplies", REF_MAY, CONTENT_SUPPLY, NULL},
 };
 
 static const struct target service_targets[] = {
@@ -91,6 +92,12 @@ static void check_target(struct checker *checker, const struct node *node,
 void check_menu_item(struct checker *checker, const struct node *node)
 {
     check_target(checker, node, menu_targets, sizeof menu_targets / sizeof menu_targets[0]);
+    const char *target = node_word(node, "target");
+    if (node_flag(node, "quick") && strcmp(target, "request") != 0 &&
+        strcmp(target, "requests") != 0) {
+        check_error(checker, yaml_get(node, "quick")->key_at,
+                    "\"quick\" means nothing here; expected \"target: request\" or \"requests\"");
+    }
 }
 
 /* More of a size than the home screen has room for. */
@@ -177,6 +184,17 @@ void check_desk_printer(struct checker *checker, const struct node *node)
     check_paper(checker, node);
     (void)node_int(node, "paper_mm", &paper_mm);
     check_dots(checker, node, paper_mm);
+}
+
+/* What a QR code holds is counted in bytes. */
+void check_platform(struct checker *checker, const struct node *node)
+{
+    enum { CODE_BYTES_MAX = 150 };
+    if (strlen(node_word(node, "code")) > CODE_BYTES_MAX) {
+        check_error(checker, yaml_get(node, "code")->at,
+                    "too long for a code on a card; expected an address of at most %d letters",
+                    CODE_BYTES_MAX);
+    }
 }
 
 void check_station(struct checker *checker, const struct node *node)

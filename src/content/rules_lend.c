@@ -1,4 +1,4 @@
-/* What the tables cannot say of things that are lent. */
+/* What the tables cannot say of things that are lent or handed out. */
 #include <string.h>
 
 #include "content/check.h"
@@ -46,13 +46,33 @@ void check_lendable(struct checker *checker, const struct node *node)
     check_named(checker, node);
 }
 
+void check_supply(struct checker *checker, const struct node *node)
+{
+    enum { SEASON_DAYS_MAX = 366 };
+    day_number from, until;
+    check_group(checker, node);
+    check_notice(checker, node); /* its dates */
+    /* Who had it is remembered for as long. */
+    if (strcmp(node_word(yaml_get(node, "quota"), "per"), "season") == 0 &&
+        node_day(node, "from", &from) && node_day(node, "until", &until) &&
+        until - from >= SEASON_DAYS_MAX) {
+        check_error(checker, yaml_get(node, "until")->at,
+                    "a season of more than a year; expected an earlier date, or \"months\" alone");
+    }
+}
+
+static bool has_stock(const struct object *object)
+{
+    return object->kind == CONTENT_LENDABLE || object->kind == CONTENT_SUPPLY;
+}
+
 /* Stock is kept by station and group. */
 void check_groups(struct checker *checker, const struct object *const *objects, size_t len)
 {
     for (size_t i = 0; i < len; i++) {
         const char *group = node_word(objects[i]->node, "group");
-        for (size_t j = 0; objects[i]->kind == CONTENT_LENDABLE && j < i; j++) {
-            if (objects[j]->kind == CONTENT_LENDABLE && group[0] != '\0' &&
+        for (size_t j = 0; has_stock(objects[i]) && j < i; j++) {
+            if (has_stock(objects[j]) && group[0] != '\0' &&
                 strcmp(objects[j]->station, objects[i]->station) == 0 &&
                 strcmp(node_word(objects[j]->node, "group"), group) == 0) {
                 checker->file = objects[i]->file;

@@ -161,6 +161,54 @@ static void check_follow_up(struct checker *checker, const struct node *node)
     }
 }
 
+/* The first question of this kind; NULL: none. */
+static const struct node *find_field(const struct node *request, const char *kind)
+{
+    const struct node *fields = yaml_get(request, "fields");
+    const struct node *field = fields != NULL && fields->kind == NODE_LIST ? fields->first : NULL;
+    while (field != NULL && strcmp(node_word(field, "kind"), kind) != 0) {
+        field = field->next;
+    }
+    return field;
+}
+
+static bool is_open(const struct node *field)
+{
+    const char *class = node_word(field, "class");
+    return field != NULL && (class[0] == '\0' || strcmp(class, "open") == 0);
+}
+
+/* What the next visitor is shown, and what is filed without being asked for a phone number. */
+static void check_in_the_open(struct checker *checker, const struct node *node)
+{
+    const struct node *place = find_field(node, "place");
+    const struct node *key = node_flag(node, "on_the_way")      ? yaml_get(node, "on_the_way")
+                             : node_flag(node, "for_amenities") ? yaml_get(node, "for_amenities")
+                                                                : yaml_get(node, "in_public");
+    if (key == NULL) {
+        return;
+    }
+    if (node_flag(node, "confidential") || node_flag(node, "for_staff")) {
+        check_error(
+            checker, key->key_at,
+            "\"%s\" shows it to everybody; expected neither \"confidential\" nor \"for_staff\"",
+            key->key);
+    }
+    if (key != yaml_get(node, "in_public") &&
+        strcmp(node_word(yaml_get(node, "contact"), "phone"), "required") == 0) {
+        check_error(checker, key->key_at,
+                    "\"%s\" asks nobody for a number; expected \"phone: optional\" or \"none\"",
+                    key->key);
+    }
+    if (node_flag(node, "on_the_way") &&
+        (!is_open(find_field(node, "choice")) || strcmp(node_word(place, "class"), "open") != 0 ||
+         strcmp(node_word(place, "place"), "spot") != 0)) {
+        check_error(
+            checker, key->key_at,
+            "nothing says what and where; expected a field of \"kind: choice\" and one with \"place: spot\", both of \"class: open\"");
+    }
+}
+
 void check_request(struct checker *checker, const struct node *node)
 {
     check_refer_category(checker, yaml_get(node, "category"), "requests");
@@ -183,6 +231,7 @@ void check_request(struct checker *checker, const struct node *node)
                     "\"grid\" beside a place field; expected one of them");
     }
     check_follow_up(checker, node);
+    check_in_the_open(checker, node);
     bool is_confidential = node_flag(node, "confidential");
     if (is_confidential != (yaml_get(node, "shown") != NULL)) {
         check_error(checker, node->at,

@@ -1,88 +1,8 @@
 /* The schema: which keys an object of content has, and what stands under each. Lengths are those
  * that fit the screens at their normal size; they count Chinese characters. The JSON of a row has
  * the same keys, and `order` and `station` besides; store/catalogue*.c reads it. */
-#include "content/check.h"
-
-/* How long a text may be, by the place it is shown in. */
-enum {
-    TILE = 8,     /* a tile's title */
-    NAME = 14,    /* a title */
-    LINE = 28,    /* one line below a title */
-    FACT = 72,    /* an answer on an item page */
-    LABEL = 20,   /* a question in a form */
-    CHOICE = 14,  /* an answer to tap */
-    PROMISE = 40, /* what happens by when */
-    BODY = 600,   /* paragraphs */
-    MANY = 500,   /* entries of a list */
-    SEATS = 100000,
-    FOLLOW_UP_DAYS = 60,
-    MINUTES = 60 * 24 * 366,
-};
-
-#define KIND(name) (1U << CONTENT_##name)
-#define LEN(array) (sizeof(array) / sizeof(array)[0])
-#define SHAPE(name, noun, check)                                                                   \
-    static const struct shape name##_shape = {noun, name##_rules, LEN(name##_rules), check}
-#define WORD(name, word) word,
-#define VOCABULARY(name, LIST) static const char *const name##_list[] = {LIST(WORD)}
-#define WORDS(name)                                                                                \
-    {                                                                                              \
-        name##_list, LEN(name##_list)                                                              \
-    }
-
-#define ID                                                                                         \
-    {                                                                                              \
-        .key = "id", .type = VALUE_ID, .presence = REQUIRED                                        \
-    }
-#define TEXT(k, p, n)                                                                              \
-    {                                                                                              \
-        .key = k, .type = VALUE_TEXT, .presence = p, .max = n                                      \
-    }
-#define INT(k, p, from, to)                                                                        \
-    {                                                                                              \
-        .key = k, .type = VALUE_INT, .presence = p, .min = from, .max = to                         \
-    }
-#define TENTHS(k, p, from, to)                                                                     \
-    {                                                                                              \
-        .key = k, .type = VALUE_TENTHS, .presence = p, .min = (from)*10, .max = (to)*10            \
-    }
-#define FLAG(k)                                                                                    \
-    {                                                                                              \
-        .key = k, .type = VALUE_FLAG                                                               \
-    }
-#define DATE(k, p)                                                                                 \
-    {                                                                                              \
-        .key = k, .type = VALUE_DATE, .presence = p                                                \
-    }
-#define CLOCK(k, p)                                                                                \
-    {                                                                                              \
-        .key = k, .type = VALUE_CLOCK, .presence = p                                               \
-    }
-#define PHONE_NUMBER(k, p)                                                                         \
-    {                                                                                              \
-        .key = k, .type = VALUE_PHONE, .presence = p                                               \
-    }
-#define ICON(p)                                                                                    \
-    {                                                                                              \
-        .key = "icon", .type = VALUE_ICON, .presence = p                                           \
-    }
-#define REF(k, p, kinds)                                                                           \
-    {                                                                                              \
-        .key = k, .type = VALUE_REF, .presence = p, .refs = kinds                                  \
-    }
-/* Which categories fit is for the check function. */
-#define CATEGORY                                                                                   \
-    {                                                                                              \
-        .key = "category", .type = VALUE_ID, .presence = REQUIRED                                  \
-    }
-#define OBJECT(k, p, s)                                                                            \
-    {                                                                                              \
-        .key = k, .type = VALUE_OBJECT, .presence = p, .shape = s                                  \
-    }
-#define LIST_OF(k, p, i, from, to)                                                                 \
-    {                                                                                              \
-        .key = k, .type = VALUE_LIST, .presence = p, .item = i, .min = from, .max = to             \
-    }
+#include "content/schema_rules.h"
+#include "domain/amenity.h"
 
 VOCABULARY(visitor, VISITOR_LIST);
 VOCABULARY(weekday, WEEKDAY_LIST);
@@ -98,15 +18,11 @@ VOCABULARY(place_scope, PLACE_SCOPE_LIST);
 VOCABULARY(phone_need, PHONE_NEED_LIST);
 VOCABULARY(name_need, NAME_NEED_LIST);
 VOCABULARY(lent, LENT_LIST);
+VOCABULARY(period, PERIOD_LIST);
 VOCABULARY(notice_kind, NOTICE_KIND_LIST);
 VOCABULARY(point_kind, PLAN_POINT_LIST);
 VOCABULARY(every, EVERY_LIST);
 VOCABULARY(term_unit, TERM_UNIT_LIST);
-
-#define VALUE_OF(k, p, words_)                                                                     \
-    {                                                                                              \
-        .key = k, .type = VALUE_WORD, .presence = p, .words = WORDS(words_)                        \
-    }
 
 static const struct rule visitor_item = {.type = VALUE_WORD, .words = WORDS(visitor)};
 static const struct rule weekday_item = {.type = VALUE_WORD, .words = WORDS(weekday)};
@@ -151,6 +67,12 @@ static const struct rule check_in_rules[] = {
 };
 SHAPE(check_in, "a check-in", NULL);
 
+static const struct rule platform_rules[] = {
+    TEXT("name", REQUIRED, NAME),
+    {.key = "code", .type = VALUE_STRING, .presence = REQUIRED, .max = 200},
+};
+SHAPE(platform, "a platform", check_platform);
+
 static const struct rule station_rules[] = {
     ID,
     TEXT("name", REQUIRED, NAME),
@@ -168,6 +90,8 @@ static const struct rule station_rules[] = {
     FLAG("microphone"),
     FLAG("counter_page"),
     OBJECT("check_in", OPTIONAL, &check_in_shape),
+    OBJECT("platform", OPTIONAL, &platform_shape),
+    TEXT("return_box", OPTIONAL, LINE),
 };
 SHAPE(station, "a station", check_station);
 
@@ -231,7 +155,8 @@ SHAPE(repeat, "a rhythm", check_repeat);
         FLAG("confidential"), TEXT("shown", OPTIONAL, NAME),                                       \
         OBJECT("contact", OPTIONAL, &contact_shape)
 
-static const struct rule series_rules[] = {BOOKABLE, CATEGORY, FLAG("overnight")};
+static const struct rule series_rules[] = {BOOKABLE, CATEGORY, FLAG("overnight"),
+                                           REF("answers", OPTIONAL, KIND(REQUEST))};
 SHAPE(series, "an activity", check_series);
 
 static const struct rule room_rules[] = {BOOKABLE, INT("slot_minutes", REQUIRED, 10, 720)};
@@ -279,6 +204,9 @@ static const struct rule urgency_rules[] = {
 SHAPE(urgency, "an urgency", NULL);
 static const struct rule urgency_item = {.type = VALUE_OBJECT, .shape = &urgency_shape};
 
+static const struct rule in_public_rules[] = {INT("answer_hours", REQUIRED, 1, 720)};
+SHAPE(in_public, "a public count", NULL);
+
 static const struct rule request_rules[] = {
     ID,
     CATEGORY,
@@ -291,6 +219,9 @@ static const struct rule request_rules[] = {
     LIST_OF("fields", OPTIONAL, &field_item, 1, 12),
     LIST_OF("urgencies", REQUIRED, &urgency_item, 1, 5),
     FLAG("for_staff"),
+    FLAG("for_amenities"),
+    FLAG("on_the_way"),
+    OBJECT("in_public", OPTIONAL, &in_public_shape),
     FLAG("confidential"),
     TEXT("shown", OPTIONAL, NAME),
     OBJECT("contact", OPTIONAL, &contact_shape),
@@ -306,6 +237,7 @@ static const struct rule menu_item_rules[] = {
     VALUE_OF("target", REQUIRED, menu_target),
     {.key = "ref", .type = VALUE_NAME},
     VALUE_OF("size", OPTIONAL, menu_size),
+    FLAG("quick"),
 };
 SHAPE(menu_item, "a menu entry", check_menu_item);
 static const struct rule menu_item_item = {.type = VALUE_OBJECT, .shape = &menu_item_shape};
@@ -388,6 +320,7 @@ static const struct rule plan_rules[] = {
     ID,
     TEXT("name", REQUIRED, NAME),
     {.key = "picture", .type = VALUE_STRING, .presence = REQUIRED, .max = 60},
+    REF("grid", OPTIONAL, KIND(GRID)),
     LIST_OF("points", REQUIRED, &point_item, 1, 200),
 };
 SHAPE(plan, "a plan", check_plan);
@@ -398,6 +331,9 @@ static const struct rule amenity_rules[] = {
     TEXT("name", REQUIRED, TILE),
     TEXT("line", REQUIRED, LINE),
     {.key = "things", .type = VALUE_ID},
+    INT("places", OPTIONAL, 1, 999),
+    INT("minutes", OPTIONAL, 1, AMENITY_MINUTES_MAX),
+    INT("percent", OPTIONAL, 0, 100),
 };
 SHAPE(amenity, "an amenity", NULL);
 
@@ -412,23 +348,41 @@ static const struct rule gift_rules[] = {
 };
 SHAPE(gift, "a gift", check_notice);
 
+#define ARTICLE                                                                                    \
+    ID, ICON(REQUIRED), {.key = "group", .type = VALUE_ID, .presence = REQUIRED},                  \
+        TEXT("name", REQUIRED, TILE), TEXT("line", REQUIRED, LINE),                                \
+        INT("count", REQUIRED, 0, SEATS), {.key = "unit", .type = VALUE_STRING, .max = 2},         \
+        TEXT("instead", OPTIONAL, LINE)
+
 static const struct rule lendable_rules[] = {
-    ID,
-    ICON(REQUIRED),
-    {.key = "group", .type = VALUE_ID, .presence = REQUIRED},
-    TEXT("name", REQUIRED, TILE),
-    TEXT("line", REQUIRED, LINE),
+    ARTICLE,
     VALUE_OF("lent", REQUIRED, lent),
     INT("hours", OPTIONAL, 1, 720),
     INT("days", OPTIONAL, 1, 365),
-    INT("count", REQUIRED, 0, SEATS),
-    {.key = "unit", .type = VALUE_STRING, .max = 2},
-    TEXT("instead", OPTIONAL, LINE),
     INT("pause_after_days", OPTIONAL, 1, 365),
     INT("pause_days", OPTIONAL, 1, 365),
     OBJECT("contact", OPTIONAL, &contact_shape),
 };
 SHAPE(lendable, "a thing to borrow", check_lendable);
+
+static const struct rule quota_rules[] = {
+    INT("times", REQUIRED, 1, 99),
+    VALUE_OF("per", REQUIRED, period),
+};
+SHAPE(quota, "a quota", NULL);
+
+static const struct rule month_item = {.type = VALUE_INT, .min = 1, .max = 12};
+static const struct rule supply_rules[] = {
+    ARTICLE,
+    TEXT("whom", OPTIONAL, LINE),
+    LIST_OF("months", OPTIONAL, &month_item, 1, 12),
+    DATE("from", OPTIONAL),
+    DATE("until", OPTIONAL),
+    INT("each", OPTIONAL, 1, 99),
+    OBJECT("quota", OPTIONAL, &quota_shape),
+    FLAG("signed"),
+};
+SHAPE(supply, "a supply", check_supply);
 
 static const struct rule session_item = {.type = VALUE_NAME};
 static const struct rule notice_rules[] = {
@@ -561,6 +515,7 @@ const struct section sections[] = {
     {"amenities", CONTENT_AMENITY, SECTION_LIST, SCOPE_STATION, &amenity_shape},
     {"gifts", CONTENT_GIFT, SECTION_LIST, SCOPE_STATION, &gift_shape},
     {"lendables", CONTENT_LENDABLE, SECTION_LIST, SCOPE_STATION, &lendable_shape},
+    {"supplies", CONTENT_SUPPLY, SECTION_LIST, SCOPE_STATION, &supply_shape},
     {"notices", CONTENT_NOTICE, SECTION_LIST, SCOPE_ANY, &notice_shape},
     {"changes", CONTENT_CHANGE, SECTION_LIST, SCOPE_STATION, &change_shape},
     {"calendar", CONTENT_CALENDAR, SECTION_ONE, SCOPE_ALL, &calendar_shape},

@@ -96,6 +96,11 @@ void page_hand_over(struct html *html, const struct session *session, const stru
                     const struct json_t *answer);
 /* Whom the member has opened last: name, phone number, and what was sealed of the answers. */
 void page_person(struct html *html, const struct session *session);
+/* What is out, late or runs out: in a line of the list, and as a page, the answer to “shelf”. */
+void page_shelf_line(struct html *html, const struct json_t *list);
+void page_shelf(struct html *html, const struct session *session, const struct json_t *answer);
+/* 签领表, the answer to “receipts”. */
+void page_receipts(struct html *html, const struct session *session, const struct json_t *answer);
 /* Who has to be told of a change, the answer to “concerned”. */
 void page_tell(struct html *html, const struct session *session, const struct json_t *answer);
 /* Who comes today, or who is found by `find`, with a button for who is there. there: what lets

@@ -267,6 +267,7 @@ void page_overview(struct html *html, const struct session *session, const json_
     html_put(html, "<div id=\"live\">\n");
     put_calls(html, json_object_get(answer, "calls"), chosen);
     put_to_tell(html, row_int(answer, "to_tell"));
+    page_shelf_line(html, answer);
     put_views(html, session, matters);
     put_rows(html, session, matters, chosen);
     html_put(html, "<p class=\"as-of\">");

@@ -96,6 +96,10 @@ static void put_head(struct html *html, const json_t *matter)
     if (row_text(matter, "owner_name")[0] != '\0') {
         put_fact(html, MSG_COUNTER_OWNER, row_text(matter, "owner_name"));
     }
+    const char *promise = row_text(matter, html->lang == LANG_EN ? "promise_en" : "promise");
+    if (promise[0] != '\0') {
+        put_fact(html, MSG_STAFF_PROMISED, promise);
+    }
     put_agreed(html, matter);
     put_answers(html, json_object_get(matter, "answers"));
     buf_printf(&html->out, "</dl>\n<p class=\"again\"><a href=\"" COUNTER_ROOT "/slip/%s#matter\">",
@@ -547,6 +551,11 @@ void page_matter(struct html *html, const struct session *session, const struct 
     page_outcome(html, session, matter);
     if (json_is_object(matter)) {
         put_head(html, matter);
+        if (row_int(matter, "is_public") != 0) {
+            html_put(html, "<p class=\"notice\">");
+            html_msg(html, MSG_STAFF_IS_PUBLIC);
+            html_put(html, "</p>");
+        }
         html_put(html, "<div class=\"columns\"><div>");
         put_moves(html, session, member, matter);
         html_put(html, "</div><div>");

@@ -215,12 +215,12 @@ static void show_desk(struct turn *turn, const char *ticket)
 }
 
 /* A page of its own beside the list: what the desk says of it. */
-static void show_beside(struct turn *turn, const char *what,
+static void show_beside(struct turn *turn, const char *what, const char *text,
                         void (*put)(struct html *, const struct session *, const json_t *))
 {
     struct html html;
     json_t *list = counter_ask_desk(turn, "list", "", ""),
-           *answer = counter_ask_desk(turn, what, "", "");
+           *answer = counter_ask_desk(turn, what, "", text);
     counter_begin_page(turn, &html);
     html_put(&html, "<main class=\"desk\">\n");
     page_overview(&html, turn->session, list, "");
@@ -279,7 +279,7 @@ static bool take_query(struct turn *turn)
 
 void counter_show(struct turn *turn)
 {
-    static const char matter[] = "/matter/";
+    static const char matter[] = "/matter/", receipts[] = "/receipts/";
     const char *path = turn->request->path;
     char ticket[TICKET_SIZE] = "";
     if (str_equal(path, "/here")) {
@@ -292,17 +292,25 @@ void counter_show(struct turn *turn)
     }
     if (str_equal(path, "/sessions") && turn->found == SESSION_IN &&
         page_has_sessions(&turn->member)) {
-        show_beside(turn, "sessions", page_sessions);
+        show_beside(turn, "sessions", "", page_sessions);
         return;
     }
     struct jot_form form;
     if (str_equal(path, "/jot") && turn->found == SESSION_IN &&
         jot_find(turn->store, turn->member.id, &form)) {
-        show_beside(turn, "list", page_jot);
+        show_beside(turn, "list", "", page_jot);
         return;
     }
     if (str_equal(path, "/tell") && turn->found == SESSION_IN) {
-        show_beside(turn, "concerned", page_tell);
+        show_beside(turn, "concerned", "", page_tell);
+        return;
+    }
+    if (str_equal(path, "/shelf") && turn->found == SESSION_IN) {
+        show_beside(turn, "shelf", "", page_shelf);
+        return;
+    }
+    if (str_starts(path, receipts) && turn->found == SESSION_IN) {
+        show_beside(turn, "receipts", path + strlen(receipts), page_receipts);
         return;
     }
     bool is_matter = str_starts(path, matter) && number_parse(path + strlen(matter), ticket);

@@ -31,9 +31,9 @@ void clerk_enter(struct clerk *clerk, const struct member *member, const struct 
 void clerk_ask(struct clerk *clerk, enum clerk_asked what, int64_t ask_id, const char *kiosk,
                instant now, const char *ticket, const char *note)
 {
-    static const char *const words[] = {"",     "list",   "matter",    "open",
-                                        "copy", "guests", "concerned", "sessions",
-                                        "day",  "guest",  "slip"};
+    static const char *const words[] = {"",       "list",      "matter",   "open", "copy",
+                                        "guests", "concerned", "sessions", "day",  "guest",
+                                        "slip",   "shelf",     "receipts"};
     struct buf question = {0};
     keys_wipe(clerk->day, sizeof clerk->day); /* it is on paper */
     buf_puts(&question, "{\"ask\":\"desk\"");
@@ -44,7 +44,8 @@ void clerk_ask(struct clerk *clerk, enum clerk_asked what, int64_t ask_id, const
         put_text(&question, "ticket", ticket);
     }
     if (note[0] != '\0') {
-        put_text(&question, what == CLERK_ASKED_GUESTS ? "text" : "note", note);
+        bool is_text = what == CLERK_ASKED_GUESTS || what == CLERK_ASKED_RECEIPTS;
+        put_text(&question, is_text ? "text" : "note", note);
     }
     buf_putc(&question, '}');
     desk_sign(&clerk->keys, kiosk, &question);
@@ -82,6 +83,7 @@ static void take_matter(const json_t *json, struct clerk_matter *out)
                                  .is_to_ring = row_int(json, "is_to_ring") != 0,
                                  .has_person = row_int(json, "has_person") != 0,
                                  .is_own = row_int(json, "is_own") != 0,
+                                 .is_public = row_int(json, "is_public") != 0,
                                  .is_said = row_int(json, "is_said") != 0,
                                  .is_of_own_grid = row_int(json, "is_of_own_grid") != 0};
     TAKE(out->ticket, row_text(json, "ticket"));
@@ -103,6 +105,7 @@ static void take_list(struct clerk *clerk, const json_t *answer)
     clerk->has_list = true;
     clerk->matters_n = clerk->calls_n = 0;
     clerk->to_tell = row_int(answer, "to_tell");
+    clerk->shelf.sums = shelf_take_sums(answer);
     json_array_foreach(json_object_get(answer, "matters"), i, row)
     {
         if (clerk->matters_n < CLERK_MATTERS_MAX) {
@@ -165,6 +168,8 @@ static void take_one(struct clerk *clerk, const json_t *matter)
     str_copy(before, sizeof before, clerk->one.ticket);
     clerk->has_one = json_is_object(matter);
     take_matter(matter, &clerk->one);
+    TAKE(clerk->promise_zh, row_text(matter, "promise"));
+    TAKE(clerk->promise_en, row_text(matter, "promise_en"));
     clerk->answers_n = take_pairs(json_object_get(matter, "answers"), clerk->answers);
     take_events(clerk, json_object_get(matter, "events"));
     clerk->may_open = row_int(matter, "may_open") != 0;
@@ -399,6 +404,13 @@ static void take_answer(struct clerk *clerk, json_t *answer)
         break;
     case CLERK_ASKED_DAY:
         take_day(clerk, answer);
+        break;
+    case CLERK_ASKED_SHELF:
+        shelf_take(answer, &clerk->shelf);
+        clerk->has_shelf = true;
+        break;
+    case CLERK_ASKED_RECEIPTS:
+        receipts_take(answer, &clerk->receipts);
         break;
     case CLERK_ASKED_NOTHING:
         break;

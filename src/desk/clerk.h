@@ -6,6 +6,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "desk/receipts.h"
+#include "desk/shelf.h"
 #include "desk/sign_in.h"
 #include "domain/request.h"
 #include "store/body.h"
@@ -46,6 +48,7 @@ struct clerk_matter {
     char door_word[DOOR_WORD_SIZE];  /* … and what they say; "": not for this member */
     bool has_person, is_own, is_of_own_grid;
     bool is_said;    /* … in somebody's own words, which are not for the hall to hear */
+    bool is_public;  /* everybody will read the words that it is closed with */
     bool is_to_ring; /* it is done; somebody rings up and asks how it went */
 };
 struct clerk_call {
@@ -112,6 +115,8 @@ enum clerk_asked {
     CLERK_ASKED_DAY,
     CLERK_ASKED_GUEST,
     CLERK_ASKED_SLIP,
+    CLERK_ASKED_SHELF,
+    CLERK_ASKED_RECEIPTS,
 };
 enum clerk_news {
     CLERK_NO_NEWS,
@@ -157,6 +162,10 @@ struct clerk {
     struct clerk_session sessions[CLERK_SESSIONS_MAX];
     int sessions_n;
 
+    bool has_shelf; /* its rows; the sums come with the list */
+    struct shelf shelf;
+    struct receipts receipts;
+
     char day[CLERK_DAY_SIZE]; /* desk/day.h, for the sheet at the counter; "": not asked for */
 
     struct clerk_colleague {
@@ -166,6 +175,7 @@ struct clerk {
 
     bool has_one;
     struct clerk_matter one;
+    char promise_zh[160], promise_en[160]; /* which may be more than the due time */
     struct clerk_pair answers[CLERK_PAIRS_MAX];
     int answers_n;
     struct clerk_event events[CLERK_EVENTS_MAX]; /* the newest ones */
@@ -185,7 +195,7 @@ void clerk_begin(struct clerk *clerk, const char *badge);
 void clerk_enter(struct clerk *clerk, const struct member *member, const struct member_keys *keys);
 
 /* Writes and signs a question (desk/desk.h) that this terminal asks at `now`; of the list ticket
- * and note are "". Of guests note is what they are looked for by. */
+ * and note are "". Of guests note is what they are looked for by, of receipts which ones. */
 void clerk_ask(struct clerk *clerk, enum clerk_asked what, int64_t ask_id, const char *kiosk,
                instant now, const char *ticket, const char *note);
 /* The answer to the last question, "" when there was none. */

@@ -12,7 +12,9 @@
 #include "desk/hand_over.h"
 #include "desk/held.h"
 #include "desk/noted.h"
+#include "desk/receipts.h"
 #include "desk/sessions.h"
+#include "desk/shelf.h"
 #include "desk/there.h"
 #include "domain/call.h"
 #include "mechanisms/call.h"
@@ -224,6 +226,7 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
         matter_put_open(desk->store, &desk->member, out);
         put_calls(desk, out);
         put_int(out, "to_tell", (int64_t)guests_count_concerned(desk));
+        shelf_put_sums(desk, out);
         buf_putc(out, '}');
     } else if (str_equal(what, "matter")) {
         buf_puts(out, "{\"matter\":");
@@ -249,6 +252,10 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
         there_put(desk, out);
     } else if (str_equal(what, "hand_over")) {
         hand_over_put(desk, row_text(question, "text"), out);
+    } else if (str_equal(what, "shelf")) {
+        shelf_put(desk, out);
+    } else if (str_equal(what, "receipts")) {
+        receipts_put(desk, row_text(question, "text"), out);
     } else if (str_equal(what, "copy")) {
         put_copy(desk, ticket, out);
     } else if (str_equal(what, "open")) {

@@ -17,6 +17,8 @@
  *   there                   what lets people in now who have not booked (desk/there.h)
  *   hand_over [text]        what is the member's, and cannot go to the colleague `text`
  *                           (desk/hand_over.h)
+ *   shelf                   what is out, late or runs out (desk/shelf.h)
+ *   receipts text           a sheet to sign for hand-outs on (desk/receipts.h)
  *   copy     ticket          {"copy":{"box","key"}} or {"refused":REASON}; the terminal that took
  *                           it only, for when there is no network
  *   open     ticket [note]  {"person":{…},"answers":[…]} or {"refused":REASON}; note: why, of what

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "catalogue/catalogue.h"
 #include "db/db.h"
+#include "reststop/card.h"
 #include "store/body.h"
 #include "store/query.h"
 
@@ -15,29 +16,53 @@ static bool may_tell(struct store *store, const char *programme)
     return kind != NULL && !kind->is_confidential;
 }
 
-void rider_put_last(struct store *store, const char *card, struct buf *out)
+struct told {
+    char programme[CONTENT_ID_SIZE], state[24];
+    int64_t turn; /* when something happened to it last */
+    int64_t accepted;
+};
+
+static void gather(struct store *store, const unsigned char key[HASH_SIZE], struct told *told)
 {
-    char programme[CONTENT_ID_SIZE] = "", state[24] = "";
-    struct query *query =
-        db_query(store_db(store),
-                 "SELECT r.kind, r.state FROM card c JOIN envelope v ON v.op = c.op"
-                 " JOIN envelope e ON e.contact = v.contact JOIN request r ON r.op = e.op"
-                 " WHERE c.id = ?1 AND c.ended_at IS NULL ORDER BY r.filed_at DESC, r.op DESC",
-                 "s", card);
+    struct query *query = db_query(
+        store_db(store),
+        "SELECT r.kind, r.state, coalesce((SELECT max(v.turn) FROM ticket_event v"
+        "  WHERE v.ticket = r.ticket), max(o.turn)),"
+        " r.state IN('taken','working','done','confirmed')"
+        "  AND EXISTS (SELECT 1 FROM sighting s WHERE s.op = r.op)"
+        " FROM envelope e JOIN op o ON o.n = e.op JOIN request r ON r.ticket = o.ticket"
+        " WHERE e.contact = ?1 AND o.kind IN('file','join') AND o.code = 'accepted' GROUP BY r.op",
+        "b", key, (size_t)HASH_SIZE);
     while (query_next(query)) {
-        if (may_tell(store, query_text(query, 0))) {
-            (void)str_copy(programme, sizeof programme, query_text(query, 0));
-            (void)str_copy(state, sizeof state, query_text(query, 1));
-            break;
+        told->accepted += query_int(query, 3);
+        if (query_int(query, 2) > told->turn && may_tell(store, query_text(query, 0))) {
+            (void)str_copy(told->programme, sizeof told->programme, query_text(query, 0));
+            (void)str_copy(told->state, sizeof told->state, query_text(query, 1));
+            told->turn = query_int(query, 2);
         }
     }
     query_end(query);
+}
+
+void rider_put_last(struct store *store, const char *card, struct buf *out)
+{
+    struct told told = {0};
+    struct holder holder = {0};
+    if (strlen(card) == HASH_SIZE &&
+        db_int(store_db(store), 0, "SELECT 1 FROM card WHERE id = ?1 AND ended_at IS NULL", "s",
+               card) != 0) {
+        card_find_holder(store, (const unsigned char *)card, &holder);
+    }
+    for (size_t i = 0; i < holder.n; i++) {
+        gather(store, holder.keys[i], &told);
+    }
     buf_puts(out, "{");
-    if (programme[0] != '\0') {
+    if (told.programme[0] != '\0') {
         buf_puts(out, "\"title\":");
-        query_title_json(store, programme, true, out);
-        put_text(out, "programme", programme);
-        put_text(out, "state", state);
+        query_title_json(store, told.programme, true, out);
+        put_text(out, "programme", told.programme);
+        put_text(out, "state", told.state);
+        put_int(out, "accepted", told.accepted);
     }
     buf_puts(out, "}");
 }

@@ -5,9 +5,10 @@
 #include "base/buf.h"
 #include "store/store.h"
 
-/* Hub: how the last request of the card's phone number stands: {"programme":…,"title":{"zh","en"},
- * "state":…}, or {} when there is none; never one in confidence. card: its id (trust/card.h), may
- * be hostile. Appends. */
+/* Hub: how that request of the card's holder stands which moved last, and how many of their
+ * sightings staff have accepted, as long as envelopes tell whose they are:
+ * {"programme":…,"title":{"zh","en"},"state":…, "accepted":…}, or {} when there is none; never one
+ * in confidence. card: its id (trust/card.h), may be hostile. Appends. */
 void rider_put_last(struct store *store, const char *card, struct buf *out);
 
 #endif

@@ -33,6 +33,7 @@ enum { CONTENT_NAME_MAX = 32 };
     X(AMENITY, "amenity")   /* what stands ready at the station */                                 \
     X(GIFT, "gift")         /* what there is for whoever checks in at the station */               \
     X(LENDABLE, "lendable") /* what is lent, and for how long */                                   \
+    X(SUPPLY, "supply")     /* what is handed out, when, and how often to one person */            \
     X(NOTICE, "notice")     /* news, or sessions that fall out */                                  \
     X(CHANGE, "change")     /* one session of an activity at another time */                       \
     X(CALENDAR, "calendar") /* holidays, shifted working days, school terms of a year */           \
@@ -78,11 +79,15 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
     X(TICKETS, "tickets")       /* my tickets */                                                   \
     X(PAGE, "page")             /* static information; ref: a page */                              \
     X(PLAN, "plan")             /* the station's plan; ref: a kind of point, or none */            \
-    X(LEND, "lend")             /* what is lent; ref: one of them, or none */
+    X(LEND, "lend")             /* what is lent; ref: one of them, or none */                      \
+    X(SUPPLIES, "supplies")     /* what is handed out; ref: one of them, or none */
 
-/* Which member of a menu has the tiles that lead to targets after `page`: terminals of the first
- * releases refuse a menu with a word that they do not know, and pass over such a member. */
+/* Older terminals refuse a menu with a target that they do not know, and pass over members that
+ * they do not know. So tiles stand in `items` up to the target `page`, in MENU_LATER up to `lend`,
+ * and all others in MENU_LATEST, where a terminal leaves out just the tile that it does not know.
+ */
 #define MENU_LATER "later"
+#define MENU_LATEST "latest"
 
 /* What a point of a plan is. */
 #define PLAN_POINT_LIST(X)                                                                         \
@@ -152,6 +157,12 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
 #define LENT_LIST(X)                                                                               \
     X(COUNTED, "counted") /* one is as good as another, and nobody is named */                     \
     X(SCANNED, "scanned") /* each has a code of its own (domain/code.h) */
+
+/* What a quota counts in (domain/supply.h). */
+#define PERIOD_LIST(X)                                                                             \
+    X(DAY, "day")                                                                                  \
+    X(WEEK, "week")                                                                                \
+    X(SEASON, "season")
 
 #define NOTICE_KIND_LIST(X)                                                                        \
     X(NEWS, "news")                                                                                \

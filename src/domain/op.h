@@ -12,6 +12,8 @@
  *   accept    ticket token          (who moved up from the waiting list comes)
  *   lapse     ticket                (made by time: … has not answered)
  *   file      ticket request grid urgency fields{open and staff class only}
+ *             [spot what](where what was seen: reststop/sighting.h)
+ *   join      ticket [spot]         (somebody has seen the same)
  *   withdraw confirm reopen rate    ticket token [rating 1…5] [note]
  *   take work done refuse transfer  ticket by note [to]
  *   delay     ticket by note number   (another due time, an instant, agreed or with a reason)
@@ -52,6 +54,8 @@
  *   count     group n by [station]    (staff counted: so many are here from now on)
  *   move      group n to by [station] (staff took so many to another station)
  *   forgive   ticket by               (kept too long, and nothing follows from it)
+ *   hand_out  item group n [for_other] [is_given](1: no hub was asked; reststop/hand_out.h)
+ *   condition amenity how           (full, free, mended: reststop/amenity.h)
  *   change    session [starts_at ends_at]             (made by time: content in force has it then,
  *                                                      or, without times, not any more) */
 #ifndef DOMAIN_OP_H
@@ -114,7 +118,10 @@
     X(RETURN, "return")                                                                            \
     X(COUNT, "count")                                                                              \
     X(MOVE, "move")                                                                                \
-    X(FORGIVE, "forgive")
+    X(FORGIVE, "forgive")                                                                          \
+    X(HAND_OUT, "hand_out")                                                                        \
+    X(CONDITION, "condition")                                                                      \
+    X(JOIN, "join")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

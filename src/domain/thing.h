@@ -17,6 +17,7 @@
     X(BACK, "back")                                                                                \
     X(BROKEN, "broken")   /* here, and of no use until it is mended */                             \
     X(LOST, "lost")       /* will not come back, as far as anybody knows */                        \
+    X(GIVEN, "given")     /* handed out for good */                                                \
     X(COUNTED, "counted") /* by staff: the number from then on */                                  \
     X(MOVED, "moved")     /* from one station to another */
 

@@ -45,6 +45,8 @@ enum verdict_code {
     X(TO_CONFIDENTIAL, "to_confidential")     /* told in confidence, and not to whom it goes */    \
     X(TO_OTHER_STATION, "to_other_station")   /* whom it goes to works elsewhere */                \
     X(ALREADY_HERE, "already_here")           /* a stay counts once; it ends at `until` */         \
+    X(QUOTA, "quota")                         /* had it `limit` times; anew from `until` */        \
+    X(OUT_OF_STOCK, "out_of_stock")           /* none is left to hand out */                       \
     X(OVERDUE, "overdue")                     /* lent; something else was due back at `until` */   \
     X(PAUSED, "paused")                       /* lent; asked to borrow no more before `until` */
 
@@ -61,7 +63,7 @@ struct verdict {
     enum verdict_code code;
     enum reason reason;
     instant judged_at;
-    int32_t rank;               /* WAITING: 1 is next */
+    int32_t rank;               /* WAITING: 1 is next; QUOTA: domain/supply.h */
     int32_t limit;              /* the number a refusal speaks of */
     int32_t left;               /* places left for others afterwards, when it matters; else -1 */
     instant until;              /* NOT_OPEN, CLOSED: when; else 0 */

@@ -16,6 +16,13 @@ static void add_text(struct buf *out, const char *name, const char *text)
     buf_put_json(out, text);
 }
 
+static void add_if_there(struct buf *out, const char *name, const char *text)
+{
+    if (text[0]) {
+        add_text(out, name, text);
+    }
+}
+
 static void add_int(struct buf *out, const char *name, int32_t value)
 {
     put_name(out, name);
@@ -44,6 +51,8 @@ static void put_file(const struct intent *intent, struct buf *out)
     add_text(out, "request", intent->file.request);
     add_text(out, "grid", intent->file.grid);
     add_text(out, "urgency", intent->file.urgency);
+    add_if_there(out, "spot", intent->file.spot);
+    add_if_there(out, "what", intent->file.what);
     put_name(out, "fields");
     buf_puts(out, intent->file.fields[0] ? intent->file.fields : "{}");
     if (intent->file.shown[0]) {
@@ -105,13 +114,6 @@ static void put_call(const struct intent *intent, struct buf *out)
     }
 }
 
-static void add_if_there(struct buf *out, const char *name, const char *text)
-{
-    if (text[0]) {
-        add_text(out, name, text);
-    }
-}
-
 static void put_thing(const struct intent *intent, struct buf *out)
 {
     add_text(out, "group", intent->thing.group);
@@ -123,6 +125,26 @@ static void put_thing(const struct intent *intent, struct buf *out)
         add_text(out, "station", intent->thing.station);
         add_if_there(out, "to", intent->thing.to);
         add_text(out, "by", intent->thing.by);
+    }
+}
+
+/* A card's code is made when all else is ready (intent.c). */
+static void put_rest_stop(const struct intent *intent, struct buf *out)
+{
+    if (intent->kind == OP_PRESENT) {
+        add_text(out, "what", "rider");
+        add_if_there(out, "grid", intent->present.grid);
+    } else if (intent->kind == OP_HAND_OUT) {
+        add_text(out, "item", intent->hand_out.item);
+        add_text(out, "group", intent->hand_out.group);
+        add_int(out, "n", intent->hand_out.n);
+        add_int(out, "for_other", intent->hand_out.is_for_other);
+        add_int(out, "is_given", intent->link == INTENT_LINK_OFFLINE);
+    } else if (intent->kind == OP_CONDITION) {
+        add_text(out, "amenity", intent->condition.amenity);
+        add_text(out, "how", intent->condition.how);
+    } else if (intent->kind == OP_JOIN) {
+        add_text(out, "spot", intent->join.spot);
     }
 }
 
@@ -169,12 +191,11 @@ static void put_own(const struct intent *intent, const char *pool, struct buf *o
         put_call(intent, out);
         break;
     case OP_CARD:
-        break; /* its code is made when all else is ready (intent.c) */
     case OP_PRESENT:
-        add_text(out, "what", "rider");
-        if (intent->present.grid[0]) {
-            add_text(out, "grid", intent->present.grid);
-        }
+    case OP_HAND_OUT:
+    case OP_CONDITION:
+    case OP_JOIN:
+        put_rest_stop(intent, out);
         break;
     case OP_RETIRE:
         add_text(out, "kiosk", intent->retire.kiosk);

@@ -13,6 +13,12 @@ static void put_place_json(const struct draft_place *place, struct buf *out)
         buf_put_json(out, place->road);
         buf_puts(out, ",\"landmark\":");
         buf_put_json(out, place->landmark);
+        if (place->side[0]) {
+            put_text(out, "side", place->side);
+        }
+    } else if (place->way == PLACE_WAY_PLAN) {
+        buf_puts(out, "{\"point\":");
+        buf_put_json(out, place->point);
     } else {
         buf_puts(out, "{\"estate\":");
         buf_put_json(out, place->estate);
@@ -167,6 +173,11 @@ static bool fill_request(const struct draft *draft, const struct request_kind *k
     str_copy(out->file.request, sizeof out->file.request, kind->id);
     str_copy(out->file.grid, sizeof out->file.grid, draft_grid(draft, kind, catalogue));
     str_copy(out->file.urgency, sizeof out->file.urgency, draft_urgency(draft, kind)->id);
+    struct draft_sighting sighting;
+    if (draft_sighting(draft, kind, &sighting)) {
+        place_to_spot(sighting.place, out->file.spot);
+        str_copy(out->file.what, sizeof out->file.what, sighting.what->id);
+    }
     struct buf fields = {0};
     put_answers(draft, kind, ANSWERS_OPEN, today, &fields);
     bool fits = str_copy(out->file.fields, sizeof out->file.fields, fields.data);

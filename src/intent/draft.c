@@ -39,6 +39,9 @@ static bool place_is_complete(const struct draft_place *place, enum place_scope 
     if (place->way == PLACE_WAY_STREET) {
         return place->road[0] != '\0' && place->landmark[0] != '\0';
     }
+    if (place->way == PLACE_WAY_PLAN) {
+        return place->point[0] != '\0';
+    }
     return place->way == PLACE_WAY_HOME && is_home_complete(place, scope);
 }
 
@@ -109,6 +112,9 @@ static const char *place_grid(const struct draft_place *place, const struct cata
         const struct estate *estate = catalogue_find_estate(catalogue, place->estate);
         return estate ? estate->grid : "";
     }
+    if (place_point(place, catalogue)) {
+        return catalogue_find_plan(catalogue, place->station)->grid;
+    }
     const struct road *road = catalogue_find_road(catalogue, place->road);
     for (size_t i = 0; road && i < road->landmarks_len; i++) {
         if (str_equal(road->landmarks[i].id, place->landmark)) {
@@ -147,6 +153,35 @@ static size_t chosen_options(const struct draft *draft, const struct request_kin
         }
     }
     return n;
+}
+
+bool draft_sighting(const struct draft *draft, const struct request_kind *kind,
+                    struct draft_sighting *out)
+{
+    const struct field *what = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
+    const struct field *where = request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN);
+    if (!kind->is_on_the_way || !what || !where) {
+        return false;
+    }
+    const struct option *chosen[DRAFT_OPTIONS_MAX];
+    size_t i = (size_t)(what - kind->fields), k = (size_t)(where - kind->fields);
+    if (draft_is_sealed(draft, kind, i) || draft_is_sealed(draft, kind, k) ||
+        !draft_is_answered(draft, kind, k) || chosen_options(draft, kind, i, chosen) == 0) {
+        return false;
+    }
+    *out = (struct draft_sighting){chosen[0], &draft->answers[k].place};
+    return true;
+}
+
+void draft_set_place(struct draft *draft, const struct catalogue *catalogue,
+                     const struct draft_place *place)
+{
+    const struct request_kind *kind = catalogue_find_request(catalogue, draft->ref);
+    const struct field *where =
+        kind ? request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN) : NULL;
+    if (where) {
+        draft->answers[where - kind->fields].place = *place;
+    }
 }
 
 const struct urgency *draft_urgency(const struct draft *draft, const struct request_kind *kind)

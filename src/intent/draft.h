@@ -9,6 +9,7 @@
 #include "catalogue/catalogue.h"
 #include "domain/calendar.h"
 #include "domain/phone.h"
+#include "reststop/sighting.h"
 
 enum {
     DRAFT_ANSWERS_MAX = 16,
@@ -22,7 +23,7 @@ enum {
 
 enum draft_kind { DRAFT_NONE, DRAFT_BOOKING, DRAFT_REQUEST, DRAFT_LOAN };
 
-enum place_way { PLACE_WAY_NONE, PLACE_WAY_HOME, PLACE_WAY_STREET };
+enum place_way { PLACE_WAY_NONE, PLACE_WAY_HOME, PLACE_WAY_STREET, PLACE_WAY_PLAN };
 
 /* A place as it was tapped, from the large to the small. */
 struct draft_place {
@@ -32,7 +33,20 @@ struct draft_place {
     char room[DRAFT_ROOM_SIZE];
     char road[CONTENT_ID_SIZE];
     char landmark[CONTENT_ID_SIZE];
+    char station[KIOSK_ID_SIZE], point[CONTENT_ID_SIZE]; /* on that station's plan */
+    char side[8]; /* of the road: east, west, north, south, middle; "": not said */
 };
+
+/* Of the plan; NULL: the place is on none. */
+const struct plan_point *place_point(const struct draft_place *place,
+                                     const struct catalogue *catalogue);
+/* As the spot of a sighting, and back; false: the spot is none of these. */
+void place_to_spot(const struct draft_place *place, char out[SPOT_SIZE]);
+bool place_from_spot(const char *spot, struct draft_place *out);
+/* The same, or so near that one thing may be reported at both: the next landmark along a road, the
+ * next building, an eighth of the plan away. */
+bool place_is_near(const struct draft_place *a, const struct draft_place *b,
+                   const struct catalogue *catalogue);
 
 /* The answer to one field; which member counts is the field's kind. */
 struct draft_answer {
@@ -108,6 +122,17 @@ bool draft_is_answered(const struct draft *draft, const struct request_kind *kin
 bool draft_is_personal(const struct draft *draft, const struct catalogue *catalogue);
 /* Whether one of the answers is a spoken note. */
 bool draft_has_note(const struct draft *draft);
+/* What was seen where, of a kind that is reported on the way; false: it is another, or one of both
+ * is not answered. */
+struct draft_sighting {
+    const struct option *what;
+    const struct draft_place *place;
+};
+bool draft_sighting(const struct draft *draft, const struct request_kind *kind,
+                    struct draft_sighting *out);
+/* Answers where it was seen; nothing if the kind asks that no more. */
+void draft_set_place(struct draft *draft, const struct catalogue *catalogue,
+                     const struct draft_place *place);
 /* The grid the request belongs to: the kind's, else the place's, else "". */
 const char *draft_grid(const struct draft *draft, const struct request_kind *kind,
                        const struct catalogue *catalogue);

@@ -60,6 +60,8 @@ const char *intent_ticket(const struct intent *intent)
     case OP_REDO:
     case OP_FORGIVE:
         return intent->work.ticket;
+    case OP_JOIN:
+        return intent->join.ticket;
     default:
         return "";
     }
@@ -166,6 +168,10 @@ static enum status make_envelope(struct op_maker *maker, const struct intent_per
     enum status status = envelope_seal(maker->store, maker->env, maker->cost, &personal,
                                        person->phone, box, envelope);
     envelope->erase_days = person->erase_days;
+    if (!envelope->has_contact && person->card[0] != '\0') {
+        envelope->has_contact = true;
+        memcpy(envelope->contact, person->card, sizeof envelope->contact);
+    }
     keys_wipe(personal.data, personal.len);
     buf_fini(&personal);
     return status;
@@ -219,7 +225,8 @@ static enum token_proof prove(struct op_maker *maker, const struct intent *inten
 {
     struct ticket said;
     const char *ticket = intent_ticket(intent);
-    bool is_move = ticket[0] != '\0' && op_is_of_kiosks(maker->store, intent->kind);
+    bool is_move =
+        ticket[0] != '\0' && intent->kind != OP_JOIN && op_is_of_kiosks(maker->store, intent->kind);
     if (intent->is_signed) {
         return PROOF_GENUINE;
     }

@@ -19,8 +19,10 @@
 #include "domain/code.h"
 #include "domain/op.h"
 #include "domain/verdict.h"
+#include "reststop/sighting.h"
 #include "store/body.h"
 #include "store/store.h"
+#include "trust/card.h"
 #include "trust/keys.h"
 #include "trust/member.h"
 #include "trust/personal.h"
@@ -46,6 +48,7 @@ static inline bool intent_draws_on_own_pool(enum intent_link link)
 struct intent_person {
     char json[INTENT_JSON_MAX]; /* an object; "" when there is nothing */
     char phone[PHONE_SIZE];     /* digits; "": none, so no contact key */
+    char card[CARD_ID_SIZE];    /* stands for that key where there is no phone; "": none */
     /* A spoken note, Ogg with Opus; becomes the object's member "note", in base64. Not owned. */
     const void *note; /* NULL: none */
     size_t note_len;
@@ -80,6 +83,7 @@ struct intent {
             char fields[INTENT_JSON_MAX]; /* JSON object of the open and staff answers */
             /* The same as the visitor read them, {"ID": [question, answer]}; "": not noted. */
             char shown[INTENT_SHOWN_MAX];
+            char spot[SPOT_SIZE], what[CONTENT_ID_SIZE]; /* of a sighting, else "" */
         } file;
         struct { /* CANCEL, REBOOK, CHECK_IN, ACCEPT, WITHDRAW, CONFIRM, REOPEN, RATE: who holds the
                     slip */
@@ -119,6 +123,18 @@ struct intent {
             char to[KIOSK_ID_SIZE];               /* MOVE: … and where to */
             char by[CONTENT_ID_SIZE];             /* COUNT, MOVE: staff */
         } thing;
+        struct { /* HAND_OUT */
+            char item[CONTENT_ID_SIZE], group[16];
+            int32_t n;
+            bool is_for_other;
+            bool has_slip; /* it is signed for at the desk */
+        } hand_out;
+        struct { /* CONDITION */
+            char amenity[CONTENT_ID_SIZE], how[8];
+        } condition;
+        struct { /* JOIN */
+            char ticket[TICKET_SIZE], spot[SPOT_SIZE];
+        } join;
         struct { /* RETIRE */
             char kiosk[KIOSK_ID_SIZE];
         } retire;

@@ -96,6 +96,9 @@ static int count_bits(uint64_t bits)
 
 static bool is_place_there(const struct draft_place *place, const struct catalogue *catalogue)
 {
+    if (place->way == PLACE_WAY_PLAN) {
+        return place_point(place, catalogue) != NULL;
+    }
     if (place->way != PLACE_WAY_STREET) {
         return place->estate[0] == '\0' || catalogue_find_estate(catalogue, place->estate);
     }

@@ -67,6 +67,7 @@ enum status intent_seal_more(const struct catalogue *catalogue, const struct int
     if (has_moved) {
         struct intent *own = xalloc(sizeof *own);
         *own = *intent;
+        own->file.spot[0] = own->file.what[0] = '\0'; /* they repeat answers */
         if (intent->person.json[0] == '\0') {
             own->person.erase_days = kind->contact.erase_days;
         }

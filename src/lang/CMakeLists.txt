@@ -10,7 +10,7 @@ add_custom_command(
 add_custom_target(lang_generated DEPENDS ${generated}/lang/msg.c ${generated}/lang/msg.h)
 
 yizhan_library(lang
-  SOURCES door.c ready.c text.c ${generated}/lang/msg.c
+  SOURCES door.c ready.c shelf.c text.c ${generated}/lang/msg.c
   LINKS base domain)
 target_include_directories(lang PUBLIC ${generated})
 add_dependencies(lang lang_generated)

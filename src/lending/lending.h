@@ -1,4 +1,4 @@
-/* What the pages of lending share. */
+/* What the pages of lending and of hand-outs share. */
 #ifndef LENDING_LENDING_H
 #define LENDING_LENDING_H
 
@@ -16,9 +16,9 @@ struct thing {
 bool thing_shown(const struct canvas *canvas, struct thing *out);
 
 /* “3 件”; in English the number alone. */
-const char *thing_amount(const struct canvas *canvas, const struct lendable *lendable, int32_t n);
+const char *thing_amount(const struct canvas *canvas, const struct article *article, int32_t n);
 /* How many are here, and out, by app->model.lending. */
-const struct stock_row *thing_stock(const struct app *app, const struct lendable *lendable);
+const struct stock_row *thing_stock(const struct app *app, const struct article *article);
 /* Until when it may be kept, in plain words: an hour, or a whole day. */
 const char *thing_due(const struct canvas *canvas, instant due_at);
 /* The same while the terminal does not know what time it is. */
@@ -26,6 +26,19 @@ const char *thing_term(const struct canvas *canvas, const struct lendable *lenda
 
 /* Reads how many of each there are. */
 void lending_load(struct app *app);
+/* … and which other stations have at least so many of one. */
+void lending_load_elsewhere(struct app *app, const struct article *article, int32_t least);
+/* None here: where the next one is, and what would do instead. */
+void thing_put_none(const struct canvas *canvas, struct column *column,
+                    const struct article *article);
+
+/* Whether something is handed out here these days. */
+bool supplies_are_offered(const struct app *app);
+/* “每人每天 1 次” */
+const char *supply_quota(const struct canvas *canvas, const struct supply *supply);
+/* 领取单, for what was just handed out; and 签领表, if that is what is to be printed. */
+void given_slip_fill(const struct app *app, struct arena *arena, struct slip_data *out);
+bool receipts_slip(const struct app *app, struct arena *arena, struct slip_data *out);
 
 /* compose.c: a visitor takes this thing, or says something of it (domain/thing.h). */
 void lending_take(struct app *app, const struct thing *thing, struct effects *effects);

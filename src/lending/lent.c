@@ -53,8 +53,12 @@ static void put_due(const struct canvas *canvas, struct column *column)
                                                    : TF(canvas, MSG_REASON_OVERDUE, when),
                                                NULL});
     }
-    const char *lines[] = {T(canvas, MSG_LEND_POINT_ANYWHERE), T(canvas, MSG_LEND_POINT_BROKEN)};
-    column_points(column, &(struct points){T(canvas, MSG_LEND_AFTER), lines, 2, 0});
+    const struct station *station =
+        catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
+    const char *lines[] = {T(canvas, MSG_LEND_POINT_ANYWHERE), T(canvas, MSG_LEND_POINT_BROKEN),
+                           station ? canvas_text(canvas, station->return_box) : ""};
+    column_points(column,
+                  &(struct points){T(canvas, MSG_LEND_AFTER), lines, lines[2][0] ? 3 : 2, 0});
 }
 
 static void body(const struct canvas *canvas, struct column *column)

@@ -1,4 +1,4 @@
-/* For staff: how many of each are here, what is out, and what is late. One group on a page of its
+/* For staff: how many of each are here. One group on a page of its
  * own is counted, or some of it sent to another station. */
 #include <string.h>
 
@@ -7,49 +7,44 @@
 #include "lending/lending.h"
 #include "work/work.h"
 
-enum { DIGITS = 4, SOON_S = 7 * DAY_S, LOANS_MOST = 60, LOW_PERCENT = 20 };
+enum { DIGITS = 4, LOW_PERCENT = 20 };
 
-static const struct lendable *chosen(const struct app *app)
+static const struct article *chosen(const struct app *app)
 {
-    return catalogue_find_lendable(app->setup.catalogue, app_location(app)->ref);
+    return catalogue_find_article(app->setup.catalogue, app->setup.station, app_location(app)->ref);
 }
 
 static void load(struct app *app)
 {
-    struct lending *lending = &app->model.lending;
-    const struct lendable *lendable = chosen(app);
     lending_load(app);
-    if (!app->setup.store) {
-        return;
-    }
-    lending->loans = arena_array(&app->model.arena, LOANS_MOST, sizeof *lending->loans);
-    lending->loans_n = loan_open(app->setup.store, app->setup.station, lending->loans, LOANS_MOST);
-    if (lendable) {
-        lending->elsewhere_n =
-            stock_elsewhere(app->setup.store, app->setup.station, lendable->article.group,
-                            INT32_MIN, lending->elsewhere, LENDING_ELSEWHERE);
+    if (chosen(app)) {
+        lending_load_elsewhere(app, chosen(app), INT32_MIN);
     }
 }
 
 /* ---- all of them ---- */
 
-static const char *stock_line(const struct canvas *canvas, const struct lendable *lendable)
+static const char *stock_line(const struct canvas *canvas, const struct article *article)
 {
-    const struct stock_row *stock = thing_stock(canvas->app, lendable);
+    const struct supply *supply = catalogue_supply_of(canvas->app->setup.catalogue, article);
+    if (supply) {
+        return supply_quota(canvas, supply);
+    }
+    const struct stock_row *stock = thing_stock(canvas->app, article);
     const char *line =
-        TF(canvas, MSG_STOCK_LINE, TN(canvas, lendable->article.count), TN(canvas, stock->out));
+        TF(canvas, MSG_STOCK_LINE, TN(canvas, article->count), TN(canvas, stock->out));
     const char *parts[] = {line, TF(canvas, MSG_STOCK_BROKEN, TN(canvas, stock->broken))};
     return stock->broken > 0 ? text_join(canvas->arena, canvas->lang, parts, 2) : line;
 }
 
-static struct tag stock_tag(const struct canvas *canvas, const struct lendable *lendable,
+static struct tag stock_tag(const struct canvas *canvas, const struct article *article,
                             int32_t left)
 {
     if (left < 0) {
         return (struct tag){.label = T(canvas, MSG_STOCK_COUNT), .icon = "alert", .tone = TONE_RED};
     }
-    bool is_low = left * 100 <= lendable->article.count * LOW_PERCENT;
-    return (struct tag){.label = thing_amount(canvas, lendable, left),
+    bool is_low = left * 100 <= article->count * LOW_PERCENT;
+    return (struct tag){.label = thing_amount(canvas, article, left),
                         .tone = is_low ? TONE_YELLOW : TONE_GREY};
 }
 
@@ -57,19 +52,20 @@ static void put_stock(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct catalogue *catalogue = app->setup.catalogue;
-    struct row *rows = arena_array(canvas->arena, catalogue->lendables_len, sizeof *rows);
+    size_t all = catalogue->lendables_len + catalogue->supplies_len;
+    struct row *rows = arena_array(canvas->arena, all, sizeof *rows);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        const struct lendable *lendable = &catalogue->lendables[i];
-        if (catalogue_is_for(lendable->article.station, app->setup.station)) {
-            rows[n++] = (struct row){
-                .tap = {.id = arena_printf(canvas->arena, "stock.%s", lendable->article.id),
-                        .action = {ACT_GO, SCREEN_STOCK, lendable->article.id}},
-                .icon = lendable->article.icon,
-                .title = canvas_text(canvas, lendable->article.name),
-                .line = stock_line(canvas, lendable),
-                .tag = stock_tag(canvas, lendable, thing_stock(app, lendable)->left),
-                .end = ROW_CHEVRON};
+    for (size_t i = 0; i < all; i++) {
+        const struct article *article = catalogue_article(catalogue, i);
+        if (catalogue_is_for(article->station, app->setup.station)) {
+            rows[n++] =
+                (struct row){.tap = {.id = arena_printf(canvas->arena, "stock.%s", article->id),
+                                     .action = {ACT_GO, SCREEN_STOCK, article->group}},
+                             .icon = article->icon,
+                             .title = canvas_text(canvas, article->name),
+                             .line = stock_line(canvas, article),
+                             .tag = stock_tag(canvas, article, thing_stock(app, article)->left),
+                             .end = ROW_CHEVRON};
         }
     }
     if (n > 0) {
@@ -80,52 +76,21 @@ static void put_stock(const struct canvas *canvas, struct column *column)
     }
 }
 
-static const char *loan_name(const struct canvas *canvas, const struct loan_row *loan)
+/* The sheets of what is signed for. */
+static void put_receipts(const struct canvas *canvas, struct column *column)
 {
-    const struct lendable *lendable =
-        catalogue_find_lendable(canvas->app->setup.catalogue, loan->item);
-    const char *name = lendable ? canvas_text(canvas, lendable->article.name) : loan->group;
-    return loan->thing[0] != '\0' ? arena_printf(canvas->arena, "%s %s", name, loan->thing) : name;
-}
-
-/* What is late, and what is due within the week. */
-static void put_loans(const struct canvas *canvas, struct column *column)
-{
-    const struct lending *lending = &canvas->app->model.lending;
-    instant now = canvas->app->setup.now;
-    struct row *rows = arena_array(canvas->arena, LOANS_MOST, sizeof *rows);
-    size_t n = 0;
-    for (size_t i = 0; i < lending->loans_n; i++) {
-        const struct loan_row *loan = &lending->loans[i];
-        if (loan->due_at > now + SOON_S) {
-            continue;
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    for (size_t i = 0; i < catalogue->supplies_len; i++) {
+        const struct article *article = &catalogue->supplies[i].article;
+        struct row row = {.tap = {.id = arena_printf(canvas->arena, "receipts.%s", article->id),
+                                  .action = {ACT_GO, SCREEN_RECEIPTS, article->id}},
+                          .icon = "pen",
+                          .title = TF(canvas, MSG_RECEIPTS_OF, canvas_text(canvas, article->name)),
+                          .end = ROW_CHEVRON};
+        if (catalogue->supplies[i].is_signed &&
+            catalogue_is_for(article->station, canvas->app->setup.station)) {
+            column_rows(column, &row, 1);
         }
-        bool is_late = loan->due_at < now;
-        const struct lendable *lendable =
-            catalogue_find_lendable(canvas->app->setup.catalogue, loan->item);
-        struct button *forgive = NULL;
-        if (is_late && !loan->is_forgiven && lendable && lendable->term.pause_days > 0) {
-            forgive = arena_alloc(canvas->arena, sizeof *forgive);
-            *forgive = (struct button){
-                .tap = {.id = arena_printf(canvas->arena, "forgive.%s", loan->ticket),
-                        .action = {ACT_MOVE, OP_FORGIVE, loan->ticket}},
-                .label = T(canvas, MSG_STOCK_FORGIVE),
-                .size = BUTTON_INLINE};
-        }
-        rows[n++] =
-            (struct row){.title = loan_name(canvas, loan),
-                         .line = thing_due(canvas, loan->due_at),
-                         .tag = {.label = T(canvas, is_late ? MSG_STOCK_LATE : MSG_STOCK_OUT),
-                                 .icon = is_late ? "alert" : NULL,
-                                 .tone = is_late ? TONE_RED : TONE_GREY},
-                         .button = forgive};
-    }
-    column_section(column, T(canvas, MSG_STOCK_LOANS), NULL);
-    if (n > 0) {
-        column_rows(column, rows, n);
-    } else {
-        column_banner(column,
-                      &(struct banner){TONE_GOOD, "check", T(canvas, MSG_STOCK_NO_LOANS), NULL});
     }
 }
 
@@ -140,16 +105,18 @@ static void put_moves(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct lending *lending = &app->model.lending;
-    const char *typed = app->visit.staff.looked_for;
+    int64_t n = 0;
+    int32_t left = thing_stock(app, chosen(app))->left;
+    bool is_there = left > 0 && str_to_int(app->visit.staff.looked_for, 1, left, &n);
     struct chip *chips = arena_array(canvas->arena, LENDING_ELSEWHERE, sizeof *chips);
     for (size_t i = 0; i < lending->elsewhere_n; i++) {
         const struct stock_row *row = &lending->elsewhere[i];
-        chips[i] = (struct chip){
-            .tap = {.id = arena_printf(canvas->arena, "move.%s", row->station),
-                    .action = {ACT_MOVE, OP_MOVE, row->station},
-                    .state = is_typed(app) && !str_equal(typed, "0") ? TAP_NORMAL : TAP_DISABLED},
-            .label = canvas_text(canvas, (struct text){row->place_zh, row->place_en}),
-            .icon = "send"};
+        chips[i] =
+            (struct chip){.tap = {.id = arena_printf(canvas->arena, "move.%s", row->station),
+                                  .action = {ACT_MOVE, OP_MOVE, row->station},
+                                  .state = is_there ? TAP_NORMAL : TAP_DISABLED},
+                          .label = canvas_text(canvas, (struct text){row->place_zh, row->place_en}),
+                          .icon = "send"};
     }
     if (lending->elsewhere_n > 0) {
         column_section(column, T(canvas, MSG_STOCK_MOVE), NULL);
@@ -158,38 +125,38 @@ static void put_moves(const struct canvas *canvas, struct column *column)
 }
 
 static void put_one(const struct canvas *canvas, struct column *column,
-                    const struct lendable *lendable)
+                    const struct article *article)
 {
     const struct app *app = canvas->app;
-    column_title(column, canvas_text(canvas, lendable->article.name), stock_line(canvas, lendable));
+    column_title(column, canvas_text(canvas, article->name), stock_line(canvas, article));
     work_put_news(canvas, column);
     column_figure(column, &(struct figure){
-                              .icon = lendable->article.icon,
+                              .icon = article->icon,
                               .label = T(canvas, is_typed(app) ? MSG_STOCK_COUNTED : MSG_STOCK_IS),
                               .value = is_typed(app) ? app->visit.staff.looked_for
-                                                     : TN(canvas, thing_stock(app, lendable)->left),
+                                                     : TN(canvas, thing_stock(app, article)->left),
                               .type = TYPE_CODE});
     put_moves(canvas, column);
 }
 
 static void body(const struct canvas *canvas, struct column *column)
 {
-    const struct lendable *lendable = chosen(canvas->app);
-    if (lendable) {
-        put_one(canvas, column, lendable);
+    const struct article *article = chosen(canvas->app);
+    if (article) {
+        put_one(canvas, column, article);
         return;
     }
     column_title(column, T(canvas, MSG_STOCK_TITLE), T(canvas, MSG_STOCK_SCAN));
     work_put_news(canvas, column);
     column_content(column);
+    put_receipts(canvas, column);
     put_stock(canvas, column);
-    put_loans(canvas, column);
 }
 
 static void view(const struct app *app, struct canvas *canvas)
 {
-    const struct lendable *lendable = chosen(app);
-    canvas->has_keys = lendable != NULL;
+    const struct article *article = chosen(app);
+    canvas->has_keys = article != NULL;
     struct box rest = chrome_begin(canvas);
     struct button count = {.tap = {.id = "submit",
                                    .action = {.kind = ACT_SUBMIT},
@@ -200,8 +167,8 @@ static void view(const struct app *app, struct canvas *canvas)
                            .label = T(canvas, MSG_STOCK_SAY),
                            .icon = "check",
                            .kind = BUTTON_FILLED};
-    chrome_bottom(canvas, &rest, &count, lendable ? 1 : 0);
-    if (lendable) {
+    chrome_bottom(canvas, &rest, &count, article ? 1 : 0);
+    if (article) {
         struct box box = box_inset(rest, app->style.margin_px, app->style.gap_px);
         struct keys keys = chrome_keys(canvas);
         int above = box.h / 2;
@@ -226,13 +193,13 @@ static void key(struct app *app, uint32_t code, struct effects *effects)
 static void submit(struct app *app, enum op_kind kind, const char *to, struct effects *effects)
 {
     struct staff_state *staff = &app->visit.staff;
-    const struct lendable *lendable = chosen(app);
+    const struct article *article = chosen(app);
     int64_t n = 0;
-    if (!lendable || !str_to_int(staff->looked_for, 0, 9999, &n)) {
+    if (!article || !str_to_int(staff->looked_for, 0, 9999, &n)) {
         return;
     }
     struct intent intent = {.kind = kind, .is_signed = true};
-    str_copy(intent.thing.group, sizeof intent.thing.group, lendable->article.group);
+    str_copy(intent.thing.group, sizeof intent.thing.group, article->group);
     str_copy(intent.thing.station, sizeof intent.thing.station, app->setup.station);
     str_copy(intent.thing.to, sizeof intent.thing.to, to);
     str_copy(intent.thing.by, sizeof intent.thing.by, staff->clerk.member.id);
@@ -248,6 +215,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         app->visit.staff.looked_for[0] = '\0';
         app->visit.staff.has_moved = false;
         app_go(app, (enum screen_id)action->arg, action->ref);
+        app->visit.staff.clerk.receipts = (struct receipts){0};
+        app_drop_page_slip(app, effects);
+        staff_follow(app, effects);
         return true;
     case ACT_KEY:
         key(app, (uint32_t)action->arg, effects);
@@ -256,11 +226,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         submit(app, OP_COUNT, "", effects);
         return true;
     case ACT_MOVE:
-        if (action->arg == OP_FORGIVE) {
-            staff_do(app, OP_FORGIVE, action->ref, "", effects);
-        } else {
-            submit(app, OP_MOVE, action->ref, effects);
-        }
+        submit(app, OP_MOVE, action->ref, effects);
         return true;
     default:
         return false;

@@ -2,6 +2,8 @@
  * Taking an umbrella is one touch; what has a code of its own is scanned first. */
 #include "lending/lending.h"
 
+#include <string.h>
+
 #include "base/str.h"
 
 bool thing_shown(const struct canvas *canvas, struct thing *out)
@@ -35,44 +37,14 @@ static void load(struct app *app)
     }
     if (!lendable) {
         (void)stock_find(store, location->filter, &lending->other);
-    } else if (thing_stock(app, lendable)->left <= 0) {
-        lending->elsewhere_n = stock_elsewhere(store, app->setup.station, lendable->article.group,
-                                               1, lending->elsewhere, LENDING_ELSEWHERE);
+    } else if (thing_stock(app, &lendable->article)->left <= 0) {
+        lending_load_elsewhere(app, &lendable->article, 1);
     }
     lending->is_out =
         location->filter[0] != '\0' && loan_of_thing(store, location->filter, &lending->loan);
 }
 
 /* ---- what there is ---- */
-
-static void put_elsewhere(const struct canvas *canvas, struct column *column,
-                          const struct lendable *lendable)
-{
-    const struct lending *lending = &canvas->app->model.lending;
-    struct row *rows = arena_array(canvas->arena, LENDING_ELSEWHERE, sizeof *rows);
-    for (size_t i = 0; i < lending->elsewhere_n; i++) {
-        const struct stock_row *row = &lending->elsewhere[i];
-        rows[i] = (struct row){
-            .icon = "pin",
-            .title = canvas_text(canvas, (struct text){row->place_zh, row->place_en}),
-            .tag = {.label = TF(canvas, MSG_LEND_LEFT, thing_amount(canvas, lendable, row->left)),
-                    .tone = TONE_GOOD}};
-    }
-    if (lending->elsewhere_n > 0) {
-        column_section(column, T(canvas, MSG_LEND_ELSEWHERE), NULL);
-        column_rows(column, rows, lending->elsewhere_n);
-    }
-}
-
-/* None here: where the next one is, and what would do instead. */
-static void put_none(const struct canvas *canvas, struct column *column,
-                     const struct lendable *lendable)
-{
-    const char *instead = canvas_text(canvas, lendable->article.instead);
-    column_banner(column, &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_LEND_NONE_HERE),
-                                           instead[0] != '\0' ? instead : NULL});
-    put_elsewhere(canvas, column, lendable);
-}
 
 static void put_facts(const struct canvas *canvas, struct column *column,
                       const struct lendable *lendable)
@@ -171,14 +143,21 @@ static void body(const struct canvas *canvas, struct column *column)
         return;
     }
     bool is_scanned = thing.code[0] != '\0';
+    if (is_scanned && thing.lendable &&
+        strstr(thing_stock(canvas->app, &thing.lendable->article)->broken_things,
+               arena_printf(canvas->arena, " %s ", thing.code))) {
+        column_banner(
+            column, &(struct banner){TONE_YELLOW, "wrench", T(canvas, MSG_LEND_WAS_BROKEN), NULL});
+    }
     if (lending->is_out) {
         column_banner(column, &(struct banner){TONE_BLUE, "clock",
                                                TF(canvas, MSG_LEND_IS_OUT,
                                                   thing_due(canvas, lending->loan.due_at)),
                                                NULL});
     }
-    if (thing.lendable && !is_scanned && thing_stock(canvas->app, thing.lendable)->left <= 0) {
-        put_none(canvas, column, thing.lendable);
+    if (thing.lendable && !is_scanned &&
+        thing_stock(canvas->app, &thing.lendable->article)->left <= 0) {
+        thing_put_none(canvas, column, &thing.lendable->article);
     } else if (thing.lendable && !lending->is_out) {
         put_facts(canvas, column, thing.lendable);
         if (is_scanned) {
@@ -195,16 +174,17 @@ static void body(const struct canvas *canvas, struct column *column)
 static bool can_take(const struct app *app, const struct thing *thing)
 {
     return thing->lendable &&
-           (thing->code[0] != '\0' ||
-            (thing->lendable->lent == LENT_COUNTED && thing_stock(app, thing->lendable)->left > 0));
+           (thing->code[0] != '\0' || (thing->lendable->lent == LENT_COUNTED &&
+                                       thing_stock(app, &thing->lendable->article)->left > 0));
 }
 
 static const char *line_of(const struct canvas *canvas, const struct thing *thing)
 {
-    int32_t left = thing->lendable ? thing_stock(canvas->app, thing->lendable)->left : 0;
+    int32_t left = thing->lendable ? thing_stock(canvas->app, &thing->lendable->article)->left : 0;
     return !thing->lendable || thing->code[0] != '\0' ? thing->code
-           : left > 0 ? TF(canvas, MSG_LEND_LEFT, thing_amount(canvas, thing->lendable, left))
-                      : T(canvas, MSG_LEND_NONE);
+           : left > 0
+               ? TF(canvas, MSG_LEND_LEFT, thing_amount(canvas, &thing->lendable->article, left))
+               : T(canvas, MSG_LEND_NONE);
 }
 
 static void view(const struct app *app, struct canvas *canvas)
@@ -223,10 +203,10 @@ static void view(const struct app *app, struct canvas *canvas)
                                   : (struct action){.kind = ACT_SUBMIT},
                 .state = app->visit.submission.state == SUBMISSION_SENT ? TAP_BUSY : TAP_NORMAL,
                 .is_submit = true},
-        .label = is_back ? T(canvas, MSG_LEND_RETURN)
-                 : is_counted
-                     ? TF(canvas, MSG_LEND_TAKE_ONE, thing_amount(canvas, thing.lendable, 1))
-                     : T(canvas, MSG_LEND_TAKE),
+        .label = is_back      ? T(canvas, MSG_LEND_RETURN)
+                 : is_counted ? TF(canvas, MSG_LEND_TAKE_ONE,
+                                   thing_amount(canvas, &thing.lendable->article, 1))
+                              : T(canvas, MSG_LEND_TAKE),
         .icon = is_back ? "undo" : "check",
         .kind = BUTTON_FILLED,
     };

@@ -60,6 +60,15 @@ static void follow_waiting(struct store *store, const char *ticket, struct agree
     query_end(query);
 }
 
+instant agreed_due(struct store *store, const char *ticket, instant due_at)
+{
+    struct agreed agreed = {0};
+    if (!is_hub(store)) {
+        follow_waiting(store, ticket, &agreed);
+    }
+    return due_at != 0 && due_at < agreed.until ? agreed.until : due_at;
+}
+
 void agreed_read(struct store *store, const char *ticket, struct agreed *out)
 {
     *out = (struct agreed){0};

@@ -2,22 +2,28 @@
 
 #include <jansson.h>
 
+#include <string.h>
+
 #include "base/str.h"
 #include "domain/request.h"
 #include "mechanisms/agreed.h"
 #include "members/member.h"
 #include "members/standing.h"
+#include "reststop/amenity.h"
+#include "reststop/card.h"
 #include "store/internal.h"
 #include "store/query.h"
 
-#define MATTER_COLUMNS                                                                             \
-    "SELECT r.ticket, r.kind, r.state, r.urgency, r.grid, r.owner, coalesce(m.name, r.owner),"     \
-    " r.filed_at, r.due_at, e.op IS NOT NULL AND e.box IS NOT NULL, r.op, coalesce(r.rating, 0),"  \
-    " coalesce((SELECT max(v.at) FROM ticket_event v WHERE v.ticket = r.ticket"                    \
-    "           AND v.kind = 'reopen'), r.filed_at), r.closed_at, r.rings, r.rung_at,"             \
-    " e.op IS NOT NULL AND e.contact IS NOT NULL"                                                  \
-    " FROM request r LEFT JOIN kiosk k ON k.id = r.kiosk LEFT JOIN member m ON m.id = r.owner"     \
-    " LEFT JOIN envelope e ON e.op = r.op"
+/* What is counted in public is due for its answer first (reststop/concern.h). */
+#define MATTER_COLUMNS                                                                                \
+    "SELECT r.ticket, r.kind, r.state, r.urgency, r.grid, r.owner, coalesce(m.name, r.owner),"        \
+    " r.filed_at, CASE WHEN c.op IS NOT NULL AND c.answered_at IS NULL THEN c.answer_by"              \
+    " ELSE r.due_at END AS due, e.op IS NOT NULL AND e.box IS NOT NULL, r.op, coalesce(r.rating, 0)," \
+    " coalesce((SELECT max(v.at) FROM ticket_event v WHERE v.ticket = r.ticket"                       \
+    "           AND v.kind = 'reopen'), r.filed_at), r.closed_at, r.rings, r.rung_at,"                \
+    " e.contact, (SELECT s.spot FROM sighting s WHERE s.op = r.op)"                                   \
+    " FROM request r LEFT JOIN kiosk k ON k.id = r.kiosk LEFT JOIN member m ON m.id = r.owner"        \
+    " LEFT JOIN envelope e ON e.op = r.op LEFT JOIN concern c ON c.op = r.op"
 enum {
     TICKET,
     KIND,
@@ -35,7 +41,8 @@ enum {
     CLOSED_AT,
     RINGS,
     RUNG_AT,
-    PHONE
+    CONTACT,
+    SPOT
 };
 /* Whoever was not rung up by then has forgotten what it was about. */
 enum { TO_RING_MAX = 20, TO_RING_LATE_S = 14 * DAY_S };
@@ -66,10 +73,15 @@ void matter_put_title(struct store *store, const struct member *member, const ch
     }
 }
 
-static void put_grid(struct store *store, const char *id, struct buf *out)
+/* Where it is: in this grid, or at the amenity that the spot names. */
+static void put_grid(struct store *store, const char *id, const char *spot, struct buf *out)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    struct text name = {"", ""};
+    const struct amenity *amenity =
+        catalogue != NULL && str_starts(spot, AMENITY_SPOT)
+            ? catalogue_find_amenity(catalogue, spot + strlen(AMENITY_SPOT))
+            : NULL;
+    struct text name = amenity != NULL ? amenity->name : (struct text){"", ""};
     for (size_t i = 0; catalogue != NULL && i < catalogue->grids_len; i++) {
         name = str_equal(catalogue->grids[i].id, id) ? catalogue->grids[i].name : name;
     }
@@ -107,7 +119,7 @@ static void put_row(struct store *store, const struct member *member, struct que
     put_text(out, "state", request_state_word(standing.state));
     put_int(out, "is_pending", standing.is_pending);
     put_text(out, "urgency", query_text(query, URGENCY));
-    put_grid(store, query_text(query, GRID), out);
+    put_grid(store, query_text(query, GRID), query_text(query, SPOT), out);
     put_text(out, "owner", standing.owner);
     put_text(out, "owner_name",
              is_another                  ? owner.name
@@ -115,13 +127,20 @@ static void put_row(struct store *store, const struct member *member, struct que
                                          : query_text(query, OWNER_NAME));
     put_int(out, "filed_at", query_int(query, FILED_AT));
     put_int(out, "began_at", query_int(query, BEGAN_AT));
-    put_int(out, "due_at", query_int(query, DUE_AT));
+    put_int(out, "due_at", agreed_due(store, query_text(query, TICKET), query_int(query, DUE_AT)));
     put_int(out, "closed_at", query_int(query, CLOSED_AT));
     put_int(out, "has_person", query_int(query, PERSON));
     put_int(out, "is_own", str_equal(standing.owner, member->id));
     put_int(out, "is_of_own_grid", member_has_grid(member, query_text(query, GRID)));
     put_agreed(store, member, query_text(query, TICKET), str_equal(standing.owner, member->id),
                out);
+}
+
+static bool has_phone(struct query *query)
+{
+    size_t len = 0;
+    const unsigned char *contact = query_blob(query, CONTACT, &len);
+    return len == HASH_SIZE && !card_is_key(contact);
 }
 
 static bool is_to_ring(struct store *store, const struct member *member, struct query *query,
@@ -133,7 +152,7 @@ static bool is_to_ring(struct store *store, const struct member *member, struct 
     }
     instant at = request_follow_up_at(query_int(query, CLOSED_AT), days,
                                       (int32_t)query_int(query, RINGS), query_int(query, RUNG_AT));
-    return at != 0 && at <= now && query_int(query, PHONE) != 0 && query_int(query, RATING) == 0 &&
+    return at != 0 && at <= now && has_phone(query) && query_int(query, RATING) == 0 &&
            member_matter(store, member, query_text(query, TICKET), &matter) &&
            member_may(member->role, right_of_move(OP_FOLLOW_UP), &matter);
 }
@@ -181,7 +200,7 @@ void matter_put_open(struct store *store, const struct member *member, struct bu
                                 "  ON k.id = r.kiosk WHERE r.closed_at IS NULL"
                                 "  AND (?1 = '' OR k.station = ?1)"
                                 "  ORDER BY r.owner <> ?3, r.due_at, r.op LIMIT ?2)"
-                                " ORDER BY r.due_at, r.op",
+                                " ORDER BY due, r.op",
                  "sis", member->station, (int64_t)(MATTERS_MAX - n), member->id);
     while (query_next(query)) {
         buf_puts(out, separator);
@@ -343,6 +362,11 @@ bool matter_put(struct store *store, const struct member *member, const char *ti
     put_int(out, "rating", query_int(query, RATING));
     const struct request_kind *of = catalogue_find_request(store_catalogue_locked(store), kind);
     put_int(out, "is_noted", of != NULL && of->visitors == 0); /* by staff */
+    put_int(out, "is_public", of != NULL && of->answer_hours > 0);
+    struct text promise =
+        catalogue_promise(store_catalogue_locked(store), kind, query_text(query, URGENCY));
+    put_text(out, "promise", text_in(promise, LANG_ZH));
+    put_text(out, "promise_en", text_in(promise, LANG_EN));
     put_int(out, "is_to_ring",
             of != NULL && is_to_ring(store, member, query, of->follow_up_days,
                                      store->env->wall(store->env->ctx)));

@@ -23,6 +23,11 @@
     X(member)                                                                                      \
     X(card)                                                                                        \
     X(presence)                                                                                    \
+    X(hand_out)                                                                                    \
+    X(amenity)                                                                                     \
+    X(sighting)                                                                                    \
+    X(concern)                                                                                     \
+    X(boards)                                                                                      \
     X(ticket)                                                                                      \
     X(shared)                                                                                      \
     X(tidy)

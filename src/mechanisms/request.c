@@ -8,6 +8,8 @@
 #include "members/owner.h"
 #include "members/right.h"
 #include "members/standing.h"
+#include "reststop/concern.h"
+#include "reststop/sighting.h"
 #include "store/internal.h"
 
 /* ---- file ---- */
@@ -96,6 +98,10 @@ static void file_effect(struct application *a)
            "issssssii", a->n, a->body.ticket, kiosk_of(a), a->body.request, a->body.grid,
            a->body.urgency, request_state_word(state), a->judged_at, a->verdict.due_at);
     a->stays_open = true;
+    if (is_hub(a->store)) {
+        sighting_filed(a);
+        concern_filed(a);
+    }
 }
 
 /* ---- moves ---- */
@@ -277,6 +283,8 @@ static void move_effect(struct application *a)
         return;
     }
     set_state(a, &row, to);
+    sighting_moved(a);
+    concern_moved(a, row.op);
     if (a->kind == OP_TAKE || a->kind == OP_TRANSFER) {
         db_run(a->store->db, "UPDATE request SET owner = ?2 WHERE op = ?1", "is", row.op,
                a->kind == OP_TAKE ? a->body.by : a->body.to);
@@ -357,7 +365,7 @@ static bool put_request(struct store *store, const char *ticket, struct buf *out
     put_text(out, "urgency", query_text(query, 2));
     put_text(out, "state", query_text(query, 3));
     put_int(out, "created_at", query_int(query, 4));
-    put_int(out, "due_at", query_int(query, 5));
+    put_int(out, "due_at", agreed_due(store, ticket, query_int(query, 5)));
     put_int(out, "closed_at", query_int(query, 6));
     put_int(out, "rating", query_int(query, 7));
     put_text(out, "owner", query_text(query, 8));

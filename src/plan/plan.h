@@ -12,16 +12,19 @@ struct plan_look {
     const struct plan_point *point; /* NULL: none is chosen yet */
 };
 struct plan_look plan_look(const struct app *app);
+/* Takes the plan's part off *rest: at the left of a wide window, above in a high one; where the
+ * content is low it stands above that, for reading. Its points are ACT_CHOOSE. */
+void plan_put_map(const struct canvas *canvas, struct box *rest, const struct plan_look *look);
 
 /* ---- words.c ---- */
 enum msg plan_kind_word(enum point_kind kind);
 const char *plan_kind_icon(enum point_kind kind);
-/* "12 号楼", or what content calls it. */
-const char *plan_name(const struct canvas *canvas, const struct plan_point *point);
 /* Through which gate; "" where that is not known. */
 const char *plan_gate_words(const struct canvas *canvas, const struct ground_plan *plan,
                             const struct plan_point *point);
-/* "开着，到 22:00"; NULL: it is always open, or nobody knows the time. */
+/* It is an amenity, and of no use now. */
+bool plan_is_broken(const struct app *app, const struct plan_point *point);
+/* "开着，到 22:00", or that it is broken; NULL: it is always open, or nobody knows the time. */
 const char *plan_hours(const struct canvas *canvas, const struct plan_point *point);
 /* What a telephone reads: a code of content's choice, or the way in plain words. */
 const char *plan_code(const struct canvas *canvas, const struct plan_look *look);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/scan.h"
 #include "base/str.h"
 
 /* The plan, one kind of point on it, and below or beside it the answer: the list of them, or how to
@@ -186,7 +187,8 @@ static void put_points(const struct canvas *canvas, struct column *column,
             continue;
         }
         const char *hours = plan_hours(canvas, point);
-        bool is_open = point_is_open(point, second_of_instant(canvas->app->setup.now));
+        bool is_open = !plan_is_broken(canvas->app, point) &&
+                       point_is_open(point, second_of_instant(canvas->app->setup.now));
         rows[n++] = (struct row){
             .tap = {.id = arena_printf(canvas->arena, "row.%s", point->id),
                     .action = {ACT_CHOOSE, 0, point->id}},
@@ -228,32 +230,7 @@ static void body(const struct canvas *canvas, struct column *column)
 
 /* ---- the page ---- */
 
-static struct button print_button(const struct canvas *canvas)
-{
-    const struct visit *visit = &canvas->app->visit;
-    enum msg label = MSG_PLAN_PRINT;
-    if (visit->plan_job != 0) {
-        label = visit->plan_job_state == PRINTER_JOB_CONFIRMED ||
-                        visit->plan_job_state == PRINTER_JOB_UNCONFIRMED
-                    ? MSG_PLAN_PRINTED
-                : visit->plan_job_state == PRINTER_JOB_FAILED ||
-                        visit->plan_job_state == PRINTER_JOB_WAITING
-                    ? MSG_PLAN_NOT_PRINTED
-                    : MSG_PLAN_PRINTING;
-    }
-    return (struct button){
-        .tap = {.id = "plan.print",
-                .action = {.kind = ACT_REPRINT},
-                .state = label == MSG_PLAN_PRINTING ? TAP_BUSY : TAP_NORMAL},
-        .label = T(canvas, label),
-        .icon = "print",
-        .kind = BUTTON_FILLED,
-    };
-}
-
-/* Takes the plan's part off *rest: at the left of a wide window, above in a high one; where the
- * content is low it stands above that, for reading. */
-static void view_map(const struct canvas *canvas, struct box *rest, const struct plan_look *look)
+void plan_put_map(const struct canvas *canvas, struct box *rest, const struct plan_look *look)
 {
     const struct style *style = &canvas->app->style;
     int margin = style->margin_px;
@@ -283,37 +260,32 @@ static void view(const struct app *app, struct canvas *canvas)
         chrome_gone(canvas, rest);
         return;
     }
-    struct button print = print_button(canvas);
-    chrome_bottom(canvas, &rest, &print, app->printer == PRINTER_NONE ? 0 : 1);
-    view_map(canvas, &rest, &look);
+    struct button buttons[2];
+    size_t n = 0;
+    if (look.point && catalogue_find_amenity(app->setup.catalogue, look.point->id) &&
+        app->style.type_scale == SCALE_NORMAL) {
+        buttons[n++] = (struct button){
+            .tap = {.id = "plan.amenity", .action = {ACT_GO, SCREEN_AMENITY, look.point->id}},
+            .label = T(canvas, MSG_AMENITY_WRONG)};
+    }
+    if (app->printer != PRINTER_NONE) {
+        buttons[n] = print_page_button(canvas, "plan.print", MSG_PLAN_PRINT);
+        buttons[n].icon = n > 0 ? NULL : buttons[n].icon; /* the words need the width */
+        n++;
+    }
+    chrome_bottom(canvas, &rest, buttons, n);
+    plan_put_map(canvas, &rest, &look);
     chrome_column(canvas, rest, "list.plan", canvas_text(canvas, look.plan->name), body);
 }
 
 static void choose(struct app *app, const char *filter, const char *ref, struct effects *effects)
 {
-    struct visit *visit = &app->visit;
-    if (visit->plan_job != 0 && visit->plan_job_state == PRINTER_JOB_WAITING) {
-        /* Nobody wants it any more when there is paper again. */
-        effects_add(effects, &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = visit->plan_job});
-    }
+    app_drop_page_slip(app, effects);
     struct location *location = app_location_mutable(app);
     str_copy(location->filter, sizeof location->filter, filter);
     str_copy(location->ref, sizeof location->ref, ref);
     location->page = 0;
     location->arg = 0;
-    visit->plan_job = 0;
-}
-
-static void print(struct app *app, struct effects *effects)
-{
-    struct visit *visit = &app->visit;
-    if (visit->plan_job != 0) {
-        effects_add(effects, &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = visit->plan_job});
-    }
-    visit->plan_job = app_number(app);
-    visit->plan_job_state = PRINTER_JOB_QUEUED;
-    visit->prints_plan = true;
-    effects_add(effects, &(struct effect){.kind = EFFECT_PRINT, .arg = visit->plan_job});
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
@@ -326,7 +298,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         choose(app, "", action->ref, effects);
         return true;
     case ACT_REPRINT:
-        print(app, effects);
+        app_print_page(app, effects);
         return true;
     default:
         return false;
@@ -355,4 +327,4 @@ static void key(struct app *app, uint32_t typed, struct effects *effects)
 }
 
 const struct screen screen_plan = {
-    .name = "plan", .digits_max = 3, .view = view, .act = act, .key = key};
+    .name = "plan", .load = amenities_load, .digits_max = 3, .view = view, .act = act, .key = key};

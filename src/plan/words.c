@@ -31,13 +31,6 @@ const char *plan_kind_icon(enum point_kind kind)
     return kinds[kind].icon;
 }
 
-const char *plan_name(const struct canvas *canvas, const struct plan_point *point)
-{
-    return text_is_empty(point->name) && point->number > 0
-               ? TF(canvas, MSG_PLACE_BUILDING_NAME, TN(canvas, point->number))
-               : canvas_text(canvas, point->name);
-}
-
 const char *plan_gate_words(const struct canvas *canvas, const struct ground_plan *plan,
                             const struct plan_point *point)
 {
@@ -45,9 +38,20 @@ const char *plan_gate_words(const struct canvas *canvas, const struct ground_pla
     return gate ? TF(canvas, MSG_PLAN_BY_GATE, plan_name(canvas, gate)) : "";
 }
 
+bool plan_is_broken(const struct app *app, const struct plan_point *point)
+{
+    const struct amenity *amenity = catalogue_find_amenity(app->setup.catalogue, point->id);
+    const struct amenity_news *all = app->model.boards.amenities;
+    return amenity && all && amenity->use.places <= 1 &&
+           all[amenity - app->setup.catalogue->amenities].state.is_broken;
+}
+
 const char *plan_hours(const struct canvas *canvas, const struct plan_point *point)
 {
     instant now = canvas->app->setup.now;
+    if (plan_is_broken(canvas->app, point)) {
+        return T(canvas, MSG_AMENITY_BROKEN);
+    }
     if (point->opens_s == point->closes_s || canvas->app->setup.has_lost_time) {
         return NULL;
     }

@@ -114,10 +114,14 @@ static void add_pages(struct speak_texts *out, const struct catalogue *catalogue
         add(out, catalogue->amenities[i].name);
         add(out, catalogue->amenities[i].line);
     }
-    for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        add(out, catalogue->lendables[i].article.name);
-        add(out, catalogue->lendables[i].article.line);
-        add(out, catalogue->lendables[i].article.instead);
+    for (size_t i = 0; i < catalogue->supplies_len; i++) {
+        add(out, catalogue->supplies[i].whom);
+    }
+    const struct article *article;
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
+        add(out, article->name);
+        add(out, article->line);
+        add(out, article->instead);
     }
     for (size_t i = 0; i < catalogue->notices_len; i++) {
         add(out, catalogue->notices[i].title);

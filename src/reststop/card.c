@@ -72,9 +72,10 @@ static void card_effect(struct application *a)
         return;
     }
     db_run(a->store->db,
-           "INSERT INTO card(id, op, made_at) VALUES(?1, ?2, ?3) ON CONFLICT(id) DO UPDATE"
-           " SET op = excluded.op, made_at = excluded.made_at",
-           "sii", id, a->n, a->judged_at);
+           "INSERT INTO card(id, op, made_at, former)"
+           " VALUES(?1, ?2, ?3, nullif(nullif(?4, ''), ?1)) ON CONFLICT(id) DO UPDATE"
+           " SET op = excluded.op, made_at = excluded.made_at, former = excluded.former",
+           "siis", id, a->n, a->judged_at, a->verdict.next);
     if (a->verdict.next[0] != '\0') {
         end_card(a->store, a->verdict.next, a->judged_at);
     }
@@ -114,6 +115,73 @@ enum card_standing card_find(struct store *store, const char *id, instant now)
     enum card_standing standing = card_stands(query_int(query, 0), query_int(query, 1), now);
     query_end(query);
     return standing;
+}
+
+_Static_assert((int)ID_LEN == (int)HASH_SIZE, "a card's id stands for a contact key");
+
+bool card_is_key(const unsigned char contact[HASH_SIZE])
+{
+    char id[ID_SIZE] = "";
+    memcpy(id, contact, ID_LEN);
+    return strspn(id, "0123456789abcdef") == ID_LEN;
+}
+
+static void add_key(struct holder *holder, const void *key)
+{
+    bool is_new = holder->n < HOLDER_KEYS_MAX;
+    for (size_t i = 0; i < holder->n; i++) {
+        is_new = is_new && memcmp(holder->keys[i], key, HASH_SIZE) != 0;
+    }
+    if (is_new) {
+        memcpy(holder->keys[holder->n++], key, HASH_SIZE);
+    }
+}
+
+/* Ends the query; id, which it may be bound to, stays as it is if there is no row. */
+static bool read_id(struct query *query, char id[ID_SIZE])
+{
+    char found[ID_SIZE] = "";
+    if (query_next(query)) {
+        (void)str_copy(found, sizeof found, query_text(query, 0));
+        query_end(query);
+    }
+    return strlen(found) == ID_LEN && str_copy(id, ID_SIZE, found);
+}
+
+void card_find_holder(struct store *store, const unsigned char contact[HASH_SIZE],
+                      struct holder *out)
+{
+    struct db *db = store->db;
+    char id[ID_SIZE] = "";
+    out->n = 0;
+    add_key(out, contact);
+    if (card_is_key(contact)) {
+        memcpy(id, contact, ID_LEN);
+    } else if (!read_id(db_query(db,
+                                 "SELECT c.id FROM envelope e JOIN card c ON c.op = e.op"
+                                 " WHERE e.contact = ?1 AND c.ended_at IS NULL",
+                                 "b", contact, (size_t)HASH_SIZE),
+                        id)) {
+        return;
+    }
+    bool has_more = true;
+    for (int i = 0; i < HOLDER_KEYS_MAX && has_more; i++) {
+        has_more = read_id(db_query(db, "SELECT id FROM card WHERE former = ?1", "s", id), id);
+    }
+    struct query *query = db_query(db,
+                                   "SELECT e.contact FROM card c JOIN envelope e ON e.op = c.op"
+                                   " WHERE c.id = ?1 AND length(e.contact) = 32",
+                                   "s", id);
+    if (query_next(query)) {
+        size_t len = 0;
+        add_key(out, query_blob(query, 0, &len));
+        query_end(query);
+    }
+    has_more = true;
+    for (int i = 0; i < HOLDER_KEYS_MAX && has_more; i++) {
+        add_key(out, id);
+        has_more = read_id(db_query(db, "SELECT former FROM card WHERE id = ?1", "s", id), id);
+    }
 }
 
 /* ---- replication ---- */
@@ -171,6 +239,6 @@ static const struct replica_row rows[] = {
     {"card", PHASE_LAST, put_row, merge_row, drop_rows, NULL, NULL},
     {0},
 };
-static const struct derived_row derived[] = {{"card", "id, op, made_at, ended_at"}, {0}};
+static const struct derived_row derived[] = {{"card", "id, op, made_at, ended_at, former"}, {0}};
 const struct mechanism mechanism_card = {
     .ops = ops, .rows = rows, .derived = derived, .follow = follow_verdict};

@@ -18,13 +18,23 @@ void stock_mark(struct store *store, const char *station, const char *group)
     feed_mark(store, "stock", key);
 }
 
+void stock_add_act(struct application *a, const struct thing_said *said, const char *station,
+                   int32_t delta, int32_t spare)
+{
+    db_run(a->store->db,
+           "INSERT INTO thing_act(op, station, grp, thing, act, at, delta, spare)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
+           "issssiii", a->n, station, said->group, said->thing, thing_act_word(said->act),
+           a->judged_at, (int64_t)delta, (int64_t)spare);
+}
+
 /* Somebody has to count: told once a day. */
 static void tell_missing(struct application *a, const char *station, const char *group)
 {
     char ref[KEY_SIZE_MAX], day[16];
-    const struct lendable *lendable =
-        catalogue_find_group(store_catalogue_locked(a->store), station, group);
-    if (stock_left(a->store, station, group, lendable != NULL ? lendable->article.count : 0) < 0) {
+    const struct article *article =
+        catalogue_find_article(store_catalogue_locked(a->store), station, group);
+    if (stock_left(a->store, station, group, article != NULL ? article->count : 0) < 0) {
         snprintf(ref, sizeof ref, "%s/%s", station, group);
         snprintf(day, sizeof day, "%d", (int)day_of_instant(a->judged_at));
         staff_add(a, "count", ref, day);
@@ -141,23 +151,48 @@ static void read_row(struct query *query, struct stock_row *out)
     read_text_of(says, "en", out->en);
     read_text_of(says, "place_zh", out->place_zh);
     read_text_of(says, "place_en", out->place_en);
+    read_text_of(says, "broken_things", out->broken_things);
+    if (out->zh[0] == '\0') { /* no content names it any more */
+        str_copy(out->zh, sizeof out->zh, out->group);
+    }
     json_decref(says);
 }
 
-/* A hub has the content itself, and so has a terminal that is its own. lendable: NULL where the
- * station lends none of the group. */
-static void name_row(struct store *store, const struct lendable *lendable, struct stock_row *row)
+static void read_broken(struct store *store, struct stock_row *row)
+{
+    struct query *query =
+        db_query(store->db,
+                 "SELECT t.thing, t.thing <> '' AND NOT EXISTS (SELECT 1 FROM thing_act l"
+                 "  WHERE l.thing = t.thing AND l.thing <> '' AND (l.at, l.op) > (t.at, t.op))"
+                 " FROM thing_act t WHERE t.station = ?1 AND t.grp = ?2 AND t.act = 'broken'"
+                 " AND t.at > coalesce((SELECT s.counted_at FROM stock s WHERE s.station = ?1"
+                 "  AND s.grp = ?2), 0) ORDER BY t.at DESC",
+                 "ss", row->station, row->group);
+    while (query_next(query)) {
+        size_t len = strlen(row->broken_things);
+        row->broken++;
+        if (query_int(query, 1) != 0) {
+            snprintf(row->broken_things + len, sizeof row->broken_things - len, " %s ",
+                     query_text(query, 0));
+        }
+    }
+    query_end(query);
+}
+
+/* A hub has the content itself, and so has a terminal that is its own. article: NULL where the
+ * station keeps none of the group. */
+static void name_row(struct store *store, const struct article *article, struct stock_row *row)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct station *station = catalogue_find_station(catalogue, row->station);
-    for (size_t i = 0; lendable == NULL && i < catalogue->lendables_len; i++) {
-        if (str_equal(catalogue->lendables[i].article.group, row->group)) {
-            lendable = &catalogue->lendables[i];
+    for (size_t i = 0; article == NULL && catalogue_article(catalogue, i) != NULL; i++) {
+        if (str_equal(catalogue_article(catalogue, i)->group, row->group)) {
+            article = catalogue_article(catalogue, i);
         }
     }
-    if (lendable != NULL) {
-        str_copy(row->zh, sizeof row->zh, lendable->article.name.zh);
-        str_copy(row->en, sizeof row->en, lendable->article.name.en);
+    if (article != NULL) {
+        str_copy(row->zh, sizeof row->zh, article->name.zh);
+        str_copy(row->en, sizeof row->en, article->name.en);
     }
     if (station != NULL) {
         str_copy(row->place_zh, sizeof row->place_zh, station->name.zh);
@@ -167,12 +202,7 @@ static void name_row(struct store *store, const struct lendable *lendable, struc
                                "SELECT count(*) FROM loan WHERE station = ?1 AND grp = ?2"
                                " AND returned_at IS NULL AND is_lost = 0",
                                "ss", row->station, row->group);
-    row->broken = (int32_t)db_int(
-        store->db, 0,
-        "SELECT count(*) FROM thing_act t WHERE t.station = ?1 AND t.grp = ?2 AND t.act = 'broken'"
-        " AND t.at > coalesce((SELECT s.counted_at FROM stock s WHERE s.station = ?1"
-        "  AND s.grp = ?2), 0)",
-        "ss", row->station, row->group);
+    read_broken(store, row);
 }
 
 void stock_read(struct store *store, const char *station, const char *group, int32_t belongs,
@@ -182,7 +212,8 @@ void stock_read(struct store *store, const char *station, const char *group, int
     str_copy(row.station, sizeof row.station, station);
     str_copy(row.group, sizeof row.group, group);
     if (is_hub(store)) {
-        name_row(store, catalogue_find_group(store_catalogue_locked(store), station, group), &row);
+        name_row(store, catalogue_find_article(store_catalogue_locked(store), station, group),
+                 &row);
     } else {
         struct query *query = db_query(
             store->db, "SELECT station, grp, n, says FROM stock WHERE station = ?1 AND grp = ?2",
@@ -208,18 +239,17 @@ static size_t elsewhere_by_content(struct store *store, const char *station, con
 {
     const struct catalogue *catalogue = store_catalogue(store);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->lendables_len && n < max; i++) {
-        const struct lendable *lendable = &catalogue->lendables[i];
-        if (!str_equal(lendable->article.group, group) ||
-            str_equal(lendable->article.station, station)) {
+    const struct article *article;
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL && n < max; i++) {
+        if (!str_equal(article->group, group) || str_equal(article->station, station)) {
             continue;
         }
         struct stock_row *row = &out[n];
-        *row = (struct stock_row){
-            .left = stock_left(store, lendable->article.station, group, lendable->article.count)};
-        str_copy(row->station, sizeof row->station, lendable->article.station);
+        *row =
+            (struct stock_row){.left = stock_left(store, article->station, group, article->count)};
+        str_copy(row->station, sizeof row->station, article->station);
         str_copy(row->group, sizeof row->group, group);
-        name_row(store, lendable, row);
+        name_row(store, article, row);
         n += row->left >= least;
     }
     qsort(out, n, sizeof *out, by_most);
@@ -269,15 +299,15 @@ static bool find_by_content(struct store *store, const char *code, struct stock_
         *out = (struct stock_row){.left = 0};
         str_copy(out->station, sizeof out->station, found->article.station);
         str_copy(out->group, sizeof out->group, found->article.group);
-        name_row(store, found, out);
+        name_row(store, &found->article, out);
     }
     return found != NULL;
 }
 
 bool stock_find(struct store *store, const char *code, struct stock_row *out)
 {
-    if (is_hub(store)) {
-        return find_by_content(store, code, out);
+    if (is_hub(store) && find_by_content(store, code, out)) {
+        return true;
     }
     struct query *query =
         db_query(store->db,
@@ -294,9 +324,9 @@ bool stock_find(struct store *store, const char *code, struct stock_row *out)
 
 /* ---- replication ---- */
 
-/* lendable: as in name_row. Nothing is told twice: loading content looks at all of them. */
+/* article: as in name_row. Nothing is told twice: loading content looks at all of them. */
 static void put_row(struct store *store, const char *station, const char *group,
-                    const struct lendable *lendable)
+                    const struct article *article)
 {
     char key[KEY_SIZE_MAX];
     struct stock_row row = {0};
@@ -304,11 +334,12 @@ static void put_row(struct store *store, const char *station, const char *group,
     snprintf(key, sizeof key, "%.19s/%.15s", station, group);
     str_copy(row.station, sizeof row.station, station);
     str_copy(row.group, sizeof row.group, group);
-    row.left = stock_left(store, station, group, lendable != NULL ? lendable->article.count : 0);
-    name_row(store, lendable, &row);
+    row.left = stock_left(store, station, group, article != NULL ? article->count : 0);
+    name_row(store, article, &row);
     buf_printf(&body, "{\"n\":%d", (int)row.left);
     put_int(&body, "out", row.out);
     put_int(&body, "broken", row.broken);
+    put_text(&body, "broken_things", row.broken_things);
     put_text(&body, "zh", row.zh);
     put_text(&body, "en", row.en);
     put_text(&body, "place_zh", row.place_zh);
@@ -329,7 +360,7 @@ static void put_stock(struct store *store, const char *key)
     if (group != NULL) {
         *group++ = '\0';
         put_row(store, station, group,
-                catalogue_find_group(store_catalogue_locked(store), station, group));
+                catalogue_find_article(store_catalogue_locked(store), station, group));
     }
 }
 
@@ -349,7 +380,7 @@ static void forget_dropped(struct store *store)
         if (group != NULL) {
             *group++ = '\0';
         }
-        if (group == NULL || catalogue_find_group(catalogue, station, group) == NULL) {
+        if (group == NULL || catalogue_find_article(catalogue, station, group) == NULL) {
             feed_put(store, "stock", query_text(query, 0), "*", NULL);
         }
     }
@@ -363,9 +394,9 @@ static void heard(struct application *a)
         return;
     }
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
-    for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        const struct lendable *lendable = &catalogue->lendables[i];
-        put_row(a->store, lendable->article.station, lendable->article.group, lendable);
+    const struct article *article;
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
+        put_row(a->store, article->station, article->group, article);
     }
     forget_dropped(a->store);
 }

@@ -62,7 +62,7 @@ static bool read_n(struct application *a, struct thing_said *said)
     said->n = (int32_t)value;
     return (n == NULL || json_is_integer(n)) &&
            (n != NULL || a->kind == OP_RETURN || !is_counted) && value >= (is_counted ? 0 : 1) &&
-           value <= (is_counted ? COUNT_MAX : MANY) &&
+           value <= (is_counted || a->kind == OP_MOVE ? COUNT_MAX : MANY) &&
            (value == 1 || (said->thing[0] == '\0' && a->kind != OP_LEND));
 }
 
@@ -149,16 +149,6 @@ static void lend_judge(struct application *a)
 }
 
 /* ---- acts, in the order in which they happened ---- */
-
-static void act_add(struct application *a, const struct thing_said *said, const char *station,
-                    int32_t delta, int32_t spare)
-{
-    db_run(a->store->db,
-           "INSERT INTO thing_act(op, station, grp, thing, act, at, delta, spare)"
-           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
-           "issssiii", a->n, station, said->group, said->thing, thing_act_word(said->act),
-           a->judged_at, (int64_t)delta, (int64_t)spare);
-}
 
 /* What is personal of a loan is erased some time after it ended. */
 static void loan_ended(struct application *a, int64_t op)
@@ -247,7 +237,7 @@ static void place_scanned(struct application *a, const struct thing_said *said)
     struct neighbour before = neighbour_of(a, said->thing, a->judged_at, a->n, false);
     struct neighbour after = neighbour_of(a, said->thing, a->judged_at, a->n, true);
     int32_t delta = thing_delta(said->act, before.act);
-    act_add(a, said, said->station, delta, 0);
+    stock_add_act(a, said, said->station, delta, 0);
     stock_change(a, said->station, said->group, delta);
     if (after.act >= 0) {
         stock_change_again(a, after.op, thing_delta((enum thing_act)after.act, (int)said->act));
@@ -283,7 +273,7 @@ static void lend_counted(struct application *a, const struct thing_said *said)
         at = query_int(query, 1);
         query_end(query);
     }
-    act_add(a, said, said->station, -1, 0);
+    stock_add_act(a, said, said->station, -1, 0);
     stock_change(a, said->station, said->group, -1);
     if (back != 0) {
         db_run(a->store->db, "UPDATE thing_act SET spare = spare - 1 WHERE op = ?1", "i", back);
@@ -322,7 +312,7 @@ static void return_counted(struct application *a, const struct thing_said *said)
 {
     int32_t delta = thing_delta_counted(said->act) * said->n;
     int32_t closed = close_oldest(a, said);
-    act_add(a, said, said->station, delta, said->act == THING_LOST ? 0 : said->n - closed);
+    stock_add_act(a, said, said->station, delta, said->act == THING_LOST ? 0 : said->n - closed);
     stock_change(a, said->station, said->group, delta);
 }
 
@@ -342,7 +332,7 @@ static void lend_effect(struct application *a)
            item[0] != '\0' ? item : said.group, said.group, said.thing, a->judged_at,
            a->verdict.due_at);
     if (!is_hub(a->store)) {
-        act_add(a, &said, said.station, -1, 0);
+        stock_add_act(a, &said, said.station, -1, 0);
     } else if (said.thing[0] != '\0') {
         place_scanned(a, &said);
     } else {
@@ -392,7 +382,7 @@ static void return_effect(struct application *a)
         return;
     }
     if (!is_hub(a->store)) {
-        act_add(a, &said, said.station, thing_delta_counted(said.act) * said.n, 0);
+        stock_add_act(a, &said, said.station, thing_delta_counted(said.act) * said.n, 0);
     } else if (said.thing[0] != '\0') {
         place_scanned(a, &said);
     } else {
@@ -408,7 +398,7 @@ static void count_effect(struct application *a)
 {
     struct thing_said said;
     if (read_said(a, &said)) {
-        act_add(a, &said, said.station, said.n, 0);
+        stock_add_act(a, &said, said.station, said.n, 0);
         stock_count(a, &said);
     }
 }
@@ -417,8 +407,8 @@ static void move_effect(struct application *a)
 {
     struct thing_said said;
     if (read_said(a, &said)) {
-        act_add(a, &said, said.station, -said.n, 0);
-        act_add(a, &said, said.to, said.n, 0);
+        stock_add_act(a, &said, said.station, -said.n, 0);
+        stock_add_act(a, &said, said.to, said.n, 0);
         stock_change(a, said.station, said.group, -said.n);
         stock_change(a, said.to, said.group, said.n);
     }
@@ -506,6 +496,7 @@ static void follow_verdict(struct store *store, int64_t op, const struct verdict
 static void forget_loans(struct store *store, instant before)
 {
     db_run(store->db, "DELETE FROM thing_act WHERE op IN " OLD_OPS, "i", before);
+    db_run(store->db, "DELETE FROM hand_out WHERE op IN " OLD_OPS, "i", before);
     db_run(
         store->db,
         "DELETE FROM loan WHERE (returned_at < ?1 OR is_lost = 1 OR thing = '') AND op IN " OLD_OPS,
@@ -537,28 +528,13 @@ static void read_loan(struct query *query, struct loan_row *out)
     str_copy(out->thing, sizeof out->thing, query_text(query, 3));
 }
 
-#define LOAN_COLUMNS "SELECT ticket, item, grp, thing, lent_at, due_at, is_forgiven FROM loan"
-
-size_t loan_open(struct store *store, const char *station, struct loan_row *out, size_t max)
-{
-    size_t n = 0;
-    struct query *query = db_query(store->db,
-                                   LOAN_COLUMNS " WHERE station = ?1 AND returned_at IS NULL"
-                                                " AND is_lost = 0 ORDER BY due_at, op LIMIT ?2",
-                                   "si", station, (int64_t)max);
-    while (n < max && query_next(query)) {
-        read_loan(query, &out[n++]);
-    }
-    query_end(query);
-    return n;
-}
-
 bool loan_of_thing(struct store *store, const char *thing, struct loan_row *out)
 {
     struct query *query =
         db_query(store->db,
-                 LOAN_COLUMNS " WHERE returned_at IS NULL AND op = (SELECT max(op) FROM thing_act"
-                              " WHERE thing = ?1 AND thing <> '' AND act = 'lent')",
+                 "SELECT ticket, item, grp, thing, lent_at, due_at, is_forgiven FROM loan"
+                 " WHERE returned_at IS NULL AND op = (SELECT max(op) FROM thing_act"
+                 " WHERE thing = ?1 AND thing <> '' AND act = 'lent')",
                  "s", thing);
     bool is_there = query_next(query);
     if (is_there) {

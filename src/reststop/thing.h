@@ -26,8 +26,9 @@ struct stock_row {
     char station[KIOSK_ID_SIZE];
     char group[GROUP_SIZE];
     int32_t left;
-    int32_t out;    /* lent there and not back, anywhere */
-    int32_t broken; /* brought there since staff have counted last */
+    int32_t out;                         /* lent there and not back, anywhere */
+    int32_t broken;                      /* brought there since staff have counted last */
+    char broken_things[STOCK_TEXT_SIZE]; /* the latest that still lie there: " CODE " each */
     /* What it and its station are called; a terminal has no content of other stations. */
     char zh[STOCK_TEXT_SIZE], en[STOCK_TEXT_SIZE];
     char place_zh[STOCK_TEXT_SIZE], place_en[STOCK_TEXT_SIZE];
@@ -52,9 +53,6 @@ struct loan_row {
     instant lent_at, due_at;
     bool is_forgiven; /* staff see to it that nothing follows from its being late */
 };
-/* What is out that was lent at this station, the earliest due first; on a terminal what was lent at
- * it. */
-size_t loan_open(struct store *store, const char *station, struct loan_row *out, size_t max);
 /* The open loan of a thing with a code, as far as this node knows. */
 bool loan_of_thing(struct store *store, const char *thing, struct loan_row *out);
 
@@ -73,6 +71,9 @@ void stock_change(struct application *a, const char *station, const char *group,
 /* The act has another effect on the stock than before, since something came that happened earlier
  * (hub). */
 void stock_change_again(struct application *a, int64_t op, int32_t delta);
+/* Notes the act itself; spare: so many came back of which no loan is known. */
+void stock_add_act(struct application *a, const struct thing_said *said, const char *station,
+                   int32_t delta, int32_t spare);
 void stock_count(struct application *a, const struct thing_said *said);
 void stock_mark(struct store *store, const char *station, const char *group);
 

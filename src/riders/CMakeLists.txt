@@ -1,4 +1,2 @@
-# What riders have: a card that a scanner knows them by, and the check-in.
-yizhan_library(riders
-  SOURCES card.c present.c
-  LINKS chrome app catalogue lang slip ui trust domain base)
+# What riders have: card and check-in, what is free, reports on the way, what became of concerns.
+yizhan_library(riders LINKS plan chrome app reststop catalogue lang slip ui trust domain base)

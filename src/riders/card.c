@@ -4,100 +4,20 @@
 
 #include "app/scan.h"
 #include "chrome/chrome.h"
-#include "chrome/writing.h"
 
 /* 骑手卡: a phone number, and a card comes out. */
 
-static int digits_left(const struct app *app)
-{
-    return DRAFT_PHONE_DIGITS - (int)strlen(app->visit.rider.phone);
-}
-
-/* The number, and the one sentence that whoever goes on agrees to; returns how high they are. */
-static int put_field(const struct canvas *canvas, struct box box)
-{
-    const struct app *app = canvas->app;
-    int top = box.y;
-    bool is_tight = app->style.orientation == LANDSCAPE && app->style.type_scale == SCALE_LARGE;
-    chrome_title(canvas, &box, T(canvas, MSG_CARD_TITLE),
-                 is_tight ? NULL : T(canvas, MSG_CARD_HINT));
-    bool is_wrong = digits_left(app) == 0 && !draft_phone_is_whole(app->visit.rider.phone);
-    struct input input = {
-        .tap = {.id = "field.phone", .action = {ACT_FOCUS, 0, "phone"}},
-        .name = T(canvas, MSG_CONTACT_PHONE),
-        .text = text_groups(canvas->arena, app->visit.rider.phone, ' '),
-        .hint = T(canvas, MSG_CONTACT_PHONE_EMPTY),
-        .is_bold = true,
-        .focus = FIELD_CURSOR,
-        .error = is_wrong ? T(canvas, MSG_CONTACT_PHONE_BAD) : NULL,
-    };
-    struct box natural = {box.x, box.y, box.w, 0};
-    natural.y += input_field(&canvas->ui, natural, &input) + app->style.gap_px;
-    natural.y +=
-        widget_banner(&canvas->ui, natural,
-                      &(struct banner){TONE_BLUE, "shield", T(canvas, MSG_CARD_CONSENT), NULL}) +
-        app->style.gap_px;
-    return natural.y - top;
-}
-
 static void view(const struct app *app, struct canvas *canvas)
 {
-    const struct style *style = &app->style;
-    bool is_whole = draft_phone_is_whole(app->visit.rider.phone);
-    bool is_busy = app->visit.submission.state == SUBMISSION_SENT;
-    canvas->has_keys = true;
-    struct box rest = chrome_begin(canvas);
-    struct button go = {
-        .tap = {.id = "submit",
-                .action = {.kind = ACT_SUBMIT},
-                .state = is_busy    ? TAP_BUSY
-                         : is_whole ? TAP_NORMAL
-                                    : TAP_DISABLED},
-        .label = digits_left(app) > 0
-                     ? TF(canvas, MSG_CONTACT_PHONE_LEFT_BUTTON, TN(canvas, digits_left(app)))
-                     : T(canvas, MSG_CARD_GO),
-        .kind = BUTTON_FILLED,
-    };
-    chrome_bottom(canvas, &rest, &go, 1);
-    struct box box = box_inset(rest, style->margin_px, style->gap_px);
-    struct canvas measuring = *canvas;
-    measuring.ui = widget_dry(&canvas->ui);
-    struct box pad = chrome_pad(canvas, &box, put_field(&measuring, box), 0);
-    put_field(canvas, box);
-    struct keys keys = chrome_keys(canvas);
-    input_digit_pad(&canvas->ui, pad, &keys);
-}
-
-static void make(struct app *app, struct effects *effects)
-{
-    if (draft_phone_is_whole(app->visit.rider.phone)) {
-        rider_make_card(app, effects);
-    }
+    (void)app;
+    chrome_phone_page(
+        canvas, &(struct phone_page){MSG_CARD_TITLE, MSG_CARD_HINT, MSG_CARD_CONSENT, MSG_CARD_GO});
 }
 
 static void key(struct app *app, uint32_t code, struct effects *effects)
 {
-    if (app->visit.submission.state == SUBMISSION_SENT) {
-        return;
-    }
-    if (code == EVENT_KEY_ENTER) {
-        make(app, effects);
-    } else {
-        digits_type(app->visit.rider.phone, DRAFT_PHONE_DIGITS, code);
-    }
-}
-
-static bool act(struct app *app, const struct action *action, struct effects *effects)
-{
-    switch ((enum action_kind)action->kind) {
-    case ACT_KEY:
-        key(app, (uint32_t)action->arg, effects);
-        return true;
-    case ACT_SUBMIT:
-        make(app, effects);
-        return true;
-    default:
-        return false;
+    if (chrome_phone_key(app, code)) {
+        rider_make_card(app, effects);
     }
 }
 
@@ -105,7 +25,7 @@ const struct screen screen_card = {.name = "card",
                                    .is_entering = true,
                                    .digits_max = DRAFT_PHONE_DIGITS,
                                    .view = view,
-                                   .act = act,
+                                   .act = chrome_phone_act,
                                    .key = key};
 
 /* ---- it is made ---- */
@@ -217,4 +137,9 @@ void card_slip_fill(const struct app *app, struct arena *arena, struct slip_data
                                 text_number(arena, date.month));
     }
     out->privacy = text_get(lang, MSG_CARD_PRIVACY);
+    if (station && strlen(station->platform.code) <= SLIP_QR_MAX) {
+        out->link = (struct slip_field){
+            text_fmt(arena, lang, MSG_SIGHTING_PLATFORM, text_in(station->platform.name, lang)),
+            station->platform.code};
+    }
 }

@@ -108,8 +108,14 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     struct row *rows = arena_array(canvas->arena, ROWS_MAX, sizeof *rows);
     size_t n = warning_rows(canvas, rows, 2);
-    n += gift_rows(canvas, rows + n, ROWS_MAX - 1 - n);
+    n += gift_rows(canvas, rows + n, ROWS_MAX - 2 - n);
     n += last_row(canvas, rows + n);
+    if (canvas->app->visit.rider.accepted > 0) {
+        rows[n++] = (struct row){.icon = "star",
+                                 .title = T(canvas, MSG_PRESENT_THANKS),
+                                 .line = TF(canvas, MSG_PRESENT_ACCEPTED,
+                                            TN(canvas, canvas->app->visit.rider.accepted))};
+    }
     if (n > 0) {
         column_rows(column, rows, n);
     }
@@ -194,10 +200,5 @@ void present_slip_fill(const struct app *app, struct arena *arena, struct slip_d
         bool has_line = rows[i].line && rows[i].line[0] != '\0';
         out->uses[i] = text_join(arena, canvas.lang, parts, has_line ? 2 : 1);
     }
-    if (!app->setup.has_lost_time) {
-        out->printed_at =
-            TF(&canvas, MSG_SLIP_PRINTED_AT,
-               arena_printf(arena, "%s %s", text_day(arena, canvas.lang, app->setup.now),
-                            text_clock(arena, app->setup.now)));
-    }
+    out->printed_at = slip_printed_at(&canvas);
 }

@@ -1,8 +1,8 @@
-/* Riders' card and check-in: what other screens show of them. */
+/* Riders' pages: what other screens show of them. */
 #ifndef RIDERS_RIDERS_H
 #define RIDERS_RIDERS_H
 
-#include "chrome/canvas.h"
+#include "chrome/chrome.h"
 #include "slip/slip.h"
 
 /* On riders' home, in the bar at the foot, within reach of a hand that holds a phone: their card
@@ -11,6 +11,19 @@
 size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t n, size_t max);
 /* What home says to whoever scanned a card; NULL: nothing. */
 const char *rider_greeting(const struct canvas *canvas);
+
+/* How an amenity is, after amenities_load, in a few words, without a label where
+ * there is nothing to say. BRIEF: for a cell. */
+enum amenity_words { AMENITY_WHOLE, AMENITY_BRIEF };
+struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenity,
+                       enum amenity_words words);
+/* For the street outside: what is free, full or broken; "": nothing is known. */
+const char *amenities_line(const struct canvas *canvas);
+
+/* Whether something of this category ("": any) is reported on the way here, and at some place. */
+bool sighting_is_offered(const struct app *app, const char *category);
+/* The way to what became of this kind of request; nothing where it is not counted in public. */
+void concerns_put_row(const struct canvas *canvas, struct column *column, const char *request);
 
 /* The card that was just made, to be cut out. */
 void card_slip_fill(const struct app *app, struct arena *arena, struct slip_data *out);

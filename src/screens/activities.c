@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "domain/calendar.h"
+#include "riders/riders.h"
 
 /* Activities by day and by kind, and the dates of one series. */
 
@@ -397,6 +398,7 @@ static void body_series(const struct canvas *canvas, struct column *column)
     size_t n = facts_of(canvas, &series->facts, facts);
     column_facts(column, FACTS_BESIDE, facts, n);
     column_content(column);
+    concerns_put_row(canvas, column, series->answers);
     struct listing listing = listing_make(canvas);
     for (size_t i = 0; i < app->model.agenda.n; i++) {
         listing_add(canvas, &listing, &app->model.agenda.items[i], LEAD_DAY_ONLY);

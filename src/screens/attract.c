@@ -1,5 +1,7 @@
+#include "app/scan.h"
 #include "chrome/chrome.h"
 #include "plan/plan.h"
+#include "riders/riders.h"
 #include "screens/screens.h"
 #include "store/query.h"
 
@@ -19,6 +21,7 @@ static void load(struct app *app)
     struct agenda_range range = {
         .of = AGENDA_ACTIVITIES, .from = day_of_instant(app->setup.now), .days = 2};
     app->model.agenda = agenda_load(&source, &range, &app->model.arena);
+    amenities_load(app);
     app->model.open_matters =
         app->setup.store ? query_open_matters(app->setup.store, app->setup.now) : 0;
 }
@@ -93,12 +96,19 @@ static void view_waiting(const struct canvas *canvas, const struct ui *ui, struc
     widget_text(ui, (struct box){box.x + gap, box.y, w, 0}, &mark);
 }
 
-/* Which door is open, below time and day. */
+/* Which door is open and what is free, below time and day. */
 static int view_doors(const struct canvas *canvas, const struct ui *ui, struct box box)
 {
-    struct text_block doors = head_text(ui, plan_doors(canvas), TYPE_TILE, FACE_BOLD);
-    return doors.utf8[0] == '\0' ? 0
-                                 : widget_text(ui, (struct box){box.x, box.y, box.w, 0}, &doors);
+    const struct text_block lines[] = {
+        head_text(ui, plan_doors(canvas), TYPE_TILE, FACE_BOLD),
+        head_text(ui, amenities_line(canvas), TYPE_LEAD, FACE_REGULAR)};
+    int used = 0;
+    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+        if (lines[i].utf8[0] != '\0') {
+            used += widget_text(ui, (struct box){box.x, box.y + used, box.w, 0}, &lines[i]);
+        }
+    }
+    return used;
 }
 
 /* The day stands beside the time, on its foot, or below it where there is no width. */

@@ -26,12 +26,22 @@ static enum screen_id target_screen(enum menu_target target)
         [MENU_PAGE] = SCREEN_PAGE,
         [MENU_PLAN] = SCREEN_PLAN,
         [MENU_LEND] = SCREEN_LENDING,
+        [MENU_SUPPLIES] = SCREEN_SUPPLIES,
     };
     return of[target];
 }
 
-static struct action menu_action(const struct menu_item *item)
+static struct action menu_action(const struct app *app, const struct menu_item *item)
 {
+    if (item->is_quick && item->target == MENU_REQUESTS && sighting_is_offered(app, item->ref)) {
+        return (struct action){ACT_GO, SCREEN_SIGHTING, item->ref};
+    }
+    if (item->is_quick && item->target == MENU_REQUEST) {
+        return (struct action){ACT_NOTE, NOTE_TAP_OPEN, item->ref};
+    }
+    if (item->target == MENU_SUPPLIES && item->ref[0] != '\0') {
+        return (struct action){ACT_GO, SCREEN_SUPPLY, item->ref};
+    }
     if (item->target == MENU_LEND && item->ref[0] != '\0') {
         return (struct action){ACT_GO, SCREEN_THING, item->ref};
     }
@@ -48,7 +58,7 @@ static const struct menu *menu_of(const struct app *app)
 static struct tile menu_tile(const struct canvas *canvas, const struct menu_item *item)
 {
     return (struct tile){
-        .tap = {.id = item->id, .action = menu_action(item)},
+        .tap = {.id = item->id, .action = menu_action(canvas->app, item)},
         .title = canvas_text(canvas, item->name),
         .line = canvas_text(canvas, item->line),
         .icon = item->icon,
@@ -434,7 +444,7 @@ static size_t bar_buttons(const struct canvas *canvas, const struct menu *menu,
             continue;
         }
         buttons[n++] = (struct button){
-            .tap = {.id = item->id, .action = menu_action(item)},
+            .tap = {.id = item->id, .action = menu_action(canvas->app, item)},
             .label = canvas_text(canvas, item->name),
             .line = canvas_text(canvas, item->line),
             .icon = item->icon,
@@ -464,11 +474,24 @@ static void view(const struct app *app, struct canvas *canvas)
     }
 }
 
+static void speak_up(struct app *app, const char *request, struct effects *effects)
+{
+    const struct request_kind *kind = catalogue_find_request(app->setup.catalogue, request);
+    if (note_can_be_whole(app, kind)) {
+        note_open_whole(app, kind, effects);
+    } else {
+        app_go(app, SCREEN_REQUEST, request);
+    }
+}
+
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     switch ((enum action_kind)action->kind) {
     case ACT_PRESENT:
         rider_check_in(app, effects);
+        return true;
+    case ACT_NOTE:
+        speak_up(app, action->ref, effects);
         return true;
     case ACT_VISITOR:
         app->visit.visitor = (enum visitor)action->arg;

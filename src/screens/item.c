@@ -4,6 +4,8 @@
 
 #include "app/scan.h"
 #include "base/str.h"
+#include "lending/lending.h"
+#include "riders/riders.h"
 
 /* One thing of the catalogue, with everything a visitor wants to know before starting: a service, a
  * kind of request, or a page of information. */
@@ -178,6 +180,7 @@ static void body_request(const struct canvas *canvas, struct column *column)
     if (canvas->app->link.state != LINK_OFFLINE) {
         put_promises(canvas, kind, column);
     }
+    concerns_put_row(canvas, column, kind->id);
     put_steps(canvas, column, kind);
 }
 
@@ -212,33 +215,16 @@ const struct screen screen_request = {.name = "request", .view = view_request};
 
 /* ---- a page of information ---- */
 
-/* Whoever asked for one thing of the station gets the page of all of them. */
 static const struct page *page_of(const struct app *app)
 {
-    const struct catalogue *catalogue = app->setup.catalogue;
-    const char *ref = app_location(app)->ref;
-    const struct page *page = catalogue_find_page(catalogue, ref);
-    for (size_t i = 0; !page && i < catalogue->amenities_len; i++) {
-        if (str_equal(catalogue->amenities[i].id, ref)) {
-            page = page_of_amenities(app);
-        }
-    }
-    return page;
-}
-
-/* What was asked for stands first, so that it is on the first page. */
-static void row_to_front(struct row *rows, size_t n)
-{
-    struct row asked = rows[n];
-    memmove(rows + 1, rows, n * sizeof *rows);
-    rows[0] = asked;
+    return catalogue_find_page(app->setup.catalogue, app_location(app)->ref);
 }
 
 static void put_amenities(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct catalogue *catalogue = app->setup.catalogue;
-    struct row *rows = arena_array(canvas->arena, catalogue->amenities_len + 1, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, catalogue->amenities_len + 2, sizeof *rows);
     size_t n = 0;
     if (catalogue_lends(catalogue, app->setup.station)) {
         rows[n++] =
@@ -248,15 +234,25 @@ static void put_amenities(const struct canvas *canvas, struct column *column)
                          .line = T(canvas, MSG_LEND_LINE),
                          .end = ROW_CHEVRON};
     }
+    if (supplies_are_offered(app)) {
+        rows[n++] =
+            (struct row){.tap = {.id = "item.supplies", .action = {ACT_GO, SCREEN_SUPPLIES, ""}},
+                         .icon = "gift",
+                         .title = T(canvas, MSG_SUPPLY_TITLE),
+                         .line = T(canvas, MSG_SUPPLY_LINE),
+                         .end = ROW_CHEVRON};
+    }
     for (size_t i = 0; i < catalogue->amenities_len; i++) {
         const struct amenity *amenity = &catalogue->amenities[i];
         if (catalogue_is_for(amenity->station, app->setup.station)) {
-            rows[n++] = (struct row){.icon = amenity->icon,
-                                     .title = canvas_text(canvas, amenity->name),
-                                     .line = canvas_text(canvas, amenity->line)};
-            if (str_equal(amenity->id, app_location(app)->ref)) {
-                row_to_front(rows, n - 1);
-            }
+            rows[n++] =
+                (struct row){.tap = {.id = arena_printf(canvas->arena, "amenity.%s", amenity->id),
+                                     .action = {ACT_GO, SCREEN_AMENITY, amenity->id}},
+                             .icon = amenity->icon,
+                             .title = canvas_text(canvas, amenity->name),
+                             .line = canvas_text(canvas, amenity->line),
+                             .tag = amenity_tag(canvas, amenity, AMENITY_WHOLE),
+                             .end = ROW_CHEVRON};
         }
     }
     column_rows(column, rows, n);
@@ -363,4 +359,4 @@ static void view_page(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.page", name, body_page);
 }
 
-const struct screen screen_page = {.name = "page", .view = view_page};
+const struct screen screen_page = {.name = "page", .load = amenities_load, .view = view_page};

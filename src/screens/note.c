@@ -1,5 +1,7 @@
 /* A spoken note: said, heard again and kept (app/note.h). */
+#include "chrome/answers.h"
 #include "chrome/chrome.h"
+#include "riders/riders.h"
 
 enum { BAR_PX = 28, CARD_PAD_PX = 28, BUTTON_GAP_PX = 24 };
 
@@ -20,9 +22,10 @@ static struct page_hero hero_of(const struct canvas *canvas)
         return (struct page_hero){
             .title = T(canvas, MSG_NOTE_WAIT), .line = T(canvas, MSG_NOTE_WHO), .icon = "talk"};
     case NOTE_LISTENS:
-        return (struct page_hero){.title = T(canvas, MSG_NOTE_LISTENS),
-                                  .line = T(canvas, MSG_NOTE_LISTENS_HINT),
-                                  .icon = "talk"};
+        return (struct page_hero){
+            .title = T(canvas, MSG_NOTE_LISTENS),
+            .line = T(canvas, note_is_whole(app) ? MSG_NOTE_WHOLE_HINT : MSG_NOTE_LISTENS_HINT),
+            .icon = "talk"};
     case NOTE_IS_THERE:
     case NOTE_PLAYS:
         return (struct page_hero){.title = T(canvas, MSG_NOTE_IS_THERE),
@@ -139,17 +142,41 @@ static void put_button(const struct canvas *canvas, struct column *column,
     column_put(column, widget_button, button);
 }
 
+/* What the form would have said of the request, and the way to it. */
+static void put_whole(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct request_kind *kind =
+        catalogue_find_request(app->setup.catalogue, app->visit.draft.ref);
+    if (!kind) {
+        return;
+    }
+    struct banner promise = answers_promise(canvas, kind);
+    column_banner(column, &promise);
+    if (app->visit.rider.has_card) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "scan", T(canvas, MSG_NOTE_ON_CARD), NULL});
+    }
+    struct row form = {.tap = {.id = "note.form", .action = {ACT_GO, SCREEN_REQUEST, kind->id}},
+                       .icon = "list",
+                       .title = T(canvas, MSG_NOTE_FORM),
+                       .end = ROW_CHEVRON};
+    column_rows(column, &form, 1);
+    concerns_put_row(canvas, column, kind->id);
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct field *field = note_field(app);
     enum note_state state = app->visit.note.state;
-    if (field) {
+    if (field && !note_is_whole(app)) {
         column_section(column, canvas_text(canvas, field->label), NULL);
     }
     if (!app->setup.can_record) {
-        column_banner(column, &(struct banner){TONE_RED, "alert", T(canvas, MSG_NOTE_FAILED),
-                                               T(canvas, MSG_NOTE_FAILED_HINT)});
+        column_banner(
+            column, &(struct banner){TONE_RED, "alert", T(canvas, MSG_NOTE_FAILED),
+                                     note_is_whole(app) ? NULL : T(canvas, MSG_NOTE_FAILED_HINT)});
     }
     if (state != NOTE_NONE) {
         put_seconds(canvas, column);
@@ -168,7 +195,9 @@ static void body(const struct canvas *canvas, struct column *column)
                                              .type = TYPE_LEAD,
                                              .role = ROLE_TEXT,
                                              .back = app->style.bg});
-    if (app->setup.can_record && !is_said(app)) {
+    if (note_is_whole(app)) {
+        put_whole(canvas, column);
+    } else if (app->setup.can_record && !is_said(app)) {
         put_examples(canvas, column);
     }
 }
@@ -190,6 +219,15 @@ static struct button main_of(const struct canvas *canvas)
         button.tap.state = app->visit.note.state == NOTE_WAITS ? TAP_BUSY : TAP_NORMAL;
         break;
     }
+    if (note_is_whole(app) && app->visit.note.state != NOTE_NONE) {
+        bool is_busy =
+            app->visit.note.state == NOTE_WAITS || app->visit.submission.state == SUBMISSION_SENT;
+        button = button_of(canvas, "submit", NOTE_TAP_SEND, MSG_NOTE_SEND, "send");
+        button.tap.is_submit = true;
+        button.tap.state = is_busy                       ? TAP_BUSY
+                           : app->visit.note.seconds > 0 ? TAP_NORMAL
+                                                         : TAP_DISABLED;
+    }
     button.kind = BUTTON_FILLED;
     return button;
 }
@@ -204,5 +242,29 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.note", hero.title, body);
 }
 
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    if (app->visit.submission.state == SUBMISSION_SENT) {
+        return action->kind != ACT_END;
+    }
+    if (action->kind == ACT_GO) { /* what was said is not kept behind another page */
+        app_forget(app, SCREEN_NOTE);
+        draft_wipe(&app->visit.draft);
+    }
+    return note_act(app, action, effects);
+}
+
+static void follow(struct app *app, struct effects *effects)
+{
+    const struct field *field = note_field(app);
+    if (app->visit.note.is_to_send && is_said(app) && field) {
+        const struct request_kind *kind =
+            catalogue_find_request(app->setup.catalogue, app->visit.draft.ref);
+        app->visit.note.is_to_send = false;
+        app->visit.draft.answers[field - kind->fields].note_s = app->visit.note.seconds;
+        answers_send(app, SENT_WITH_CARD, effects);
+    }
+}
+
 const struct screen screen_note = {
-    .name = "note", .is_entering = true, .view = view, .act = note_act};
+    .name = "note", .is_entering = true, .view = view, .act = act, .follow = follow};

@@ -173,7 +173,12 @@ static const char *helper_words(const struct canvas *canvas, const char *id)
 void order_slip_begin(const struct app *app, const struct intent *intent, struct order *order)
 {
     struct canvas canvas = canvas_for(app, order);
-    if (intent->kind == OP_FILE) {
+    if (intent->kind == OP_FILE && str_starts(intent->file.spot, AMENITY_SPOT)) { /* by no form */
+        const struct amenity *amenity =
+            catalogue_find_amenity(app->setup.catalogue, intent->file.spot + strlen(AMENITY_SPOT));
+        order->slip.asked[0] =
+            (struct slip_field){T(&canvas, MSG_AMENITY_WHICH), amenity ? amenity->name.zh : NULL};
+    } else if (intent->kind == OP_FILE) {
         begin_request(&canvas, intent->file.request, order);
     } else if (intent->kind == OP_BOOK) {
         begin_booking(&canvas, intent, order);

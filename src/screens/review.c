@@ -1,6 +1,5 @@
 #include "chrome/answers.h"
 #include "chrome/chrome.h"
-#include "intent/compose.h"
 #include "screens/flow.h"
 #include "screens/form.h"
 
@@ -288,26 +287,6 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.review", T(canvas, MSG_REVIEW_TITLE), body);
 }
 
-/* What the visitor read of a request goes with it. */
-static bool show(const struct app *app, struct intent *intent)
-{
-    const struct request_kind *kind = kind_of(app);
-    if (!kind) {
-        return true;
-    }
-    struct arena arena = {0};
-    struct canvas canvas = {.app = app, .arena = &arena, .lang = app->visit.lang};
-    struct draft_words words[DRAFT_ANSWERS_MAX];
-    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
-        words[i] = (struct draft_words){canvas_text(&canvas, kind->fields[i].label),
-                                        answer_words(&canvas, kind, i)};
-    }
-    bool fits = intent_show(&app->visit.draft, kind, words, intent);
-    arena_wipe(&arena);
-    arena_fini(&arena);
-    return fits;
-}
-
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     /* While an intent is on its way nothing may change under it; one may leave, though. */
@@ -326,15 +305,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
             flow_edit(app, FLOW_FORM, (int)action->arg);
         }
         return true;
-    case ACT_SUBMIT: {
-        struct intent intent;
-        if (intent_compose(&app->visit.draft, app->setup.catalogue, day_of_instant(app->setup.now),
-                           &app->visit.note.ogg, &intent) &&
-            show(app, &intent)) {
-            app_send(app, &intent, effects);
-        }
+    case ACT_SUBMIT:
+        answers_send(app, SENT_AS_IT_IS, effects);
         return true;
-    }
     default:
         return false;
     }

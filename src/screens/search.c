@@ -25,6 +25,8 @@ static enum screen_id screen_of(enum content_kind kind)
         return SCREEN_ROOM;
     case CONTENT_REQUEST:
         return SCREEN_REQUEST;
+    case CONTENT_SUPPLY:
+        return SCREEN_SUPPLY;
     case CONTENT_LENDABLE:
         return SCREEN_THING;
     default:
@@ -38,6 +40,7 @@ static struct tag kind_tag(const struct canvas *canvas, enum content_kind kind)
                    : kind == CONTENT_SERIES   ? MSG_SEARCH_KIND_SERIES
                    : kind == CONTENT_ROOM     ? MSG_SEARCH_KIND_ROOM
                    : kind == CONTENT_REQUEST  ? MSG_SEARCH_KIND_REQUEST
+                   : kind == CONTENT_SUPPLY   ? MSG_SUPPLY_TITLE
                    : kind == CONTENT_LENDABLE ? MSG_SEARCH_KIND_THING
                                               : MSG_SEARCH_KIND_PAGE;
     return (struct tag){.label = T(canvas, msg), .tone = TONE_ACCENT};
@@ -51,6 +54,7 @@ static bool hit_texts(const struct catalogue *catalogue, const struct search_hit
     const struct series *bookable = NULL;
     const struct request_kind *request = NULL;
     const struct lendable *lendable = NULL;
+    const struct supply *supply = NULL;
     const struct page *page = NULL;
     if (hit->kind == CONTENT_SERVICE &&
         (service = catalogue_find_service(catalogue, hit->id)) != NULL) {
@@ -65,6 +69,9 @@ static bool hit_texts(const struct catalogue *catalogue, const struct search_hit
                (lendable = catalogue_find_lendable(catalogue, hit->id)) != NULL) {
         *icon = lendable->article.icon, *title = lendable->article.name,
         *line = lendable->article.line;
+    } else if (hit->kind == CONTENT_SUPPLY &&
+               (supply = catalogue_find_supply(catalogue, hit->id)) != NULL) {
+        *icon = supply->article.icon, *title = supply->article.name, *line = supply->article.line;
     } else if (hit->kind == CONTENT_PAGE &&
                (page = catalogue_find_page(catalogue, hit->id)) != NULL) {
         *icon = page->icon, *title = page->name, *line = page->line;

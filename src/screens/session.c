@@ -2,6 +2,7 @@
 #include "screens/flow.h"
 
 #include "base/str.h"
+#include "riders/riders.h"
 
 /* One session: what, when, where, how many places are left, and for how many to book. */
 
@@ -203,6 +204,7 @@ static void column_seats(const struct canvas *canvas, struct column *column)
         column_banner(column,
                       &(struct banner){TONE_YELLOW, "info", session_words(canvas, info), NULL});
     }
+    concerns_put_row(canvas, column, info->series->answers);
 }
 
 /* No terminal checks anybody in, and until somebody has nobody is taken to be absent: a place comes

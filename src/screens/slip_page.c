@@ -5,6 +5,7 @@
 #include "chrome/canvas.h"
 #include "domain/booking.h"
 #include "domain/number.h"
+#include "lending/lending.h"
 #include "plan/plan.h"
 #include "riders/riders.h"
 #include "screens/screens.h"
@@ -106,23 +107,9 @@ static const char *remark(const struct app *app, struct arena *arena, enum lang 
     }
 }
 
-bool submission_slip(const struct app *app, struct arena *arena, struct slip_data *out)
+static void fill_ticket(const struct app *app, struct arena *arena, struct slip_data *out)
 {
     const struct submission *submission = &app->visit.submission;
-    if (plan_slip(app, arena, out)) {
-        return true;
-    }
-    if (!submission_gives_slip(submission) || !app->setup.catalogue) {
-        return false;
-    }
-    if (submission->intent.kind == OP_CARD) {
-        card_slip_fill(app, arena, out);
-        return true;
-    }
-    if (submission->intent.kind == OP_PRESENT) {
-        present_slip_fill(app, arena, out);
-        return true;
-    }
     enum lang lang = app->visit.lang;
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
@@ -159,11 +146,30 @@ bool submission_slip(const struct app *app, struct arena *arena, struct slip_dat
     out->qr = submission->answer.qr;
     bool is_booking = submission->intent.kind == OP_BOOK;
     out->uses[0] = text_get(lang, is_booking ? MSG_SLIP_FOOTER_BOOKING : MSG_SLIP_FOOTER);
-    if (!app->setup.has_lost_time) {
-        out->printed_at =
-            text_fmt(arena, lang, MSG_SLIP_PRINTED_AT,
-                     arena_printf(arena, "%s %s", text_day(arena, lang, app->setup.now),
-                                  text_clock(arena, app->setup.now)));
+    out->printed_at = slip_printed_at(&(struct canvas){.app = app, .arena = arena, .lang = lang});
+}
+
+bool submission_slip(const struct app *app, struct arena *arena, struct slip_data *out)
+{
+    if (plan_slip(app, arena, out) || receipts_slip(app, arena, out)) {
+        return true;
+    }
+    if (!submission_gives_slip(&app->visit.submission) || !app->setup.catalogue) {
+        return false;
+    }
+    switch (app->visit.submission.intent.kind) {
+    case OP_CARD:
+        card_slip_fill(app, arena, out);
+        break;
+    case OP_PRESENT:
+        present_slip_fill(app, arena, out);
+        break;
+    case OP_HAND_OUT:
+        given_slip_fill(app, arena, out);
+        break;
+    default:
+        fill_ticket(app, arena, out);
+        break;
     }
     return true;
 }

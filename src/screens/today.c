@@ -8,6 +8,7 @@
 
 /* Things in a row upright and in a wide window, rows of them upright; sessions told. */
 enum { THINGS_UPRIGHT = 5, THINGS_WIDE = 3, THING_ROWS_UPRIGHT = 2, THINGS_MAX = 15, SESSIONS = 3 };
+enum { THINGS_LARGE_UPRIGHT = 4, THINGS_LARGE_WIDE = 2 };
 
 /* What is not over and for whoever stands there, each series once. */
 static bool is_offered(const struct app *app, const struct agenda *kept,
@@ -37,6 +38,9 @@ void today_load(struct app *app)
         }
     }
     app->model.agenda = kept;
+    if (app->visit.visitor == VISITOR_RIDER) {
+        amenities_load(app);
+    }
 }
 
 /* ---- what is on ---- */
@@ -160,27 +164,26 @@ static int view_card_head(const struct canvas *canvas, const struct ui *ui, stru
 
 /* ---- what stands ready ---- */
 
-/* Each thing leads to where it is on the plan, or to the page that tells about all of them, it
- * first; without such a page there are none. */
-static size_t thing_cells(const struct canvas *canvas, const struct page *page, struct cell *cells)
+/* Each thing leads to where it is on the plan, unless it is of no use now, else to its own page. */
+static size_t thing_cells(const struct canvas *canvas, struct cell *cells)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     const struct ground_plan *plan = catalogue_find_plan(catalogue, canvas->app->setup.station);
     size_t n = 0;
-    for (size_t i = 0; page && i < catalogue->amenities_len && n < THINGS_MAX; i++) {
+    for (size_t i = 0; i < catalogue->amenities_len && n < THINGS_MAX; i++) {
         const struct amenity *amenity = &catalogue->amenities[i];
         if (!catalogue_is_for(amenity->station, canvas->app->setup.station)) {
             continue;
         }
-        /* A page may have the thing's id; then that of all things opens as it is. */
-        const char *ref = catalogue_find_page(catalogue, amenity->id) ? page->id : amenity->id;
-        bool is_on_plan = plan && plan_find_point(plan, amenity->id);
+        struct tag state = amenity_tag(canvas, amenity, AMENITY_BRIEF);
+        bool is_on_plan = state.tone == TONE_GOOD && plan && plan_find_point(plan, amenity->id);
         cells[n++] = (struct cell){
             .tap = {.id = arena_printf(canvas->arena, "amenity.%s", amenity->id),
-                    .action = {ACT_GO, is_on_plan ? SCREEN_PLAN : SCREEN_PAGE,
-                               is_on_plan ? amenity->id : ref}},
+                    .action = {ACT_GO, is_on_plan ? SCREEN_PLAN : SCREEN_AMENITY, amenity->id}},
             .icon = amenity->icon,
             .label = canvas_text(canvas, amenity->name),
+            .state = state.label ? state.label : T(canvas, MSG_AMENITY_WORKS),
+            .is_out = state.tone != TONE_GOOD,
         };
     }
     return n;
@@ -196,7 +199,7 @@ static int view_things_head(const struct canvas *canvas, const struct ui *ui, st
                                .line_height = LINES_TITLE,
                                .role = ROLE_TITLE,
                                .back = style->surface};
-    struct text_block hint = {.utf8 = canvas_text(canvas, page->line),
+    struct text_block hint = {.utf8 = page ? canvas_text(canvas, page->line) : "",
                               .type = TYPE_SMALL,
                               .align = ALIGN_RIGHT,
                               .role = ROLE_TEXT,
@@ -204,7 +207,7 @@ static int view_things_head(const struct canvas *canvas, const struct ui *ui, st
                               .back = style->surface};
     int title_w = widget_text_width(ui, &title), hint_w = widget_text_width(ui, &hint);
     int height = style->type[TYPE_LEAD].title_line_px;
-    bool is_beside = title_w + style->gap_px + hint_w < box.w;
+    bool is_beside = page && title_w + style->gap_px + hint_w < box.w;
     int used = widget_text(ui, (struct box){box.x, box.y, box.w, is_beside ? height : 0}, &title);
     if (is_beside) {
         widget_text(ui, (struct box){box.x, box.y, box.w, height}, &hint);
@@ -230,6 +233,7 @@ struct wish {
 static const struct wish usual_wishes[] = {
     {0, 3, 1, 1}, {0, 2, 1, 1}, {0, 2, 1, 0}, {0, 1, 1, 0}, {0, 1, 0, 0}};
 static const struct wish large_wishes[] = {{0, 1, 1, 0}, {0, 1, 0, 0}};
+static const struct wish large_rider_wishes[] = {{2, 0, 0, 0}, {1, 0, 0, 0}, {0, 1, 0, 0}};
 static const struct wish rider_wishes[] = {{4, 3, 0, 1}, {4, 2, 0, 1}, {4, 1, 0, 1},
                                            {4, 0, 0, 1}, {3, 0, 0, 1}, {2, 0, 0, 1},
                                            {2, 0, 0, 0}, {1, 0, 0, 0}, {0, 1, 0, 0}};
@@ -263,7 +267,10 @@ static void put_things(const struct canvas *canvas, struct today *today, int row
 {
     bool is_upright = canvas->app->style.orientation == PORTRAIT;
     int most = is_upright ? THINGS_UPRIGHT : THINGS_WIDE;
-    size_t n = thing_cells(canvas, page_of_amenities(canvas->app), today->cells);
+    if (canvas->app->style.type_scale == SCALE_LARGE) {
+        most = is_upright ? THINGS_LARGE_UPRIGHT : THINGS_LARGE_WIDE;
+    }
+    size_t n = thing_cells(canvas, today->cells);
     int whole = ((int)n + most - 1) / most;
     if (is_upright && rows > THING_ROWS_UPRIGHT) {
         rows = THING_ROWS_UPRIGHT;
@@ -298,7 +305,9 @@ static int view_things(const struct canvas *canvas, const struct ui *ui, struct 
     int pad = style_px(ui->style, 20), y = box.y + style_px(ui->style, 20);
     size_t card = widget_card_begin(ui, box, CARD_RAISED);
     struct box in = {box.x + pad, y, box.w - 2 * pad, 0};
-    in.y += view_things_head(canvas, ui, in) + style_px(ui->style, 14);
+    if (ui->style->type_scale != SCALE_LARGE) {
+        in.y += view_things_head(canvas, ui, in) + style_px(ui->style, 14);
+    }
     in.y += card_cells(ui, in, today->cells, today->n_cells, today->columns) + pad;
     widget_card_end(ui, card, in.y);
     return in.y - box.y;
@@ -360,6 +369,10 @@ static struct today pick(const struct canvas *canvas, struct box box, int room_p
     size_t n = is_large                              ? sizeof large_wishes / sizeof *wishes
                : app->visit.visitor == VISITOR_RIDER ? sizeof rider_wishes / sizeof *wishes
                                                      : sizeof usual_wishes / sizeof *wishes;
+    if (is_large && app->visit.visitor == VISITOR_RIDER) {
+        wishes = large_rider_wishes;
+        n = sizeof large_rider_wishes / sizeof *wishes;
+    }
     struct ui quiet = widget_dry(&canvas->ui);
     struct today today = {0};
     for (size_t i = 0; i < n; i++) {

@@ -520,6 +520,11 @@ static int lay_out(struct pen *pen, const struct slip_data *data, int height_px)
     put_qr(pen, data->qr);
     put_uses(pen, data);
     put_foot(pen, data);
+    if (has_text(data->link.text)) {
+        put_rule(pen, EDGE_DASHED);
+        put_line(pen, FACE_REGULAR, pen->sizes->use, ALIGN_CENTRE, "slip.link", data->link.label);
+        put_qr(pen, data->link.text);
+    }
     put_remark(pen, "slip.destroy", data->destroy);
     return pen->y;
 }

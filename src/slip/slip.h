@@ -75,7 +75,9 @@ struct slip_data {
     const char *uses_title;                  /* what the slip is good for */
     const char *uses[SLIP_USES_MAX];
     const char *printed_at;
-    const char *privacy;          /* the last line */
+    const char *privacy; /* the last line */
+    struct slip_field
+        link; /* for a phone: a second code, out of the sight of a scanner at the first */
     const char *destroy;          /* what becomes of the paper: framed, the very last */
     const struct slip_plan *plan; /* below the remark; not of a slip that is kept */
 };

@@ -18,6 +18,12 @@ void verdict_set(struct application *application, enum verdict_code code, enum r
     application->verdict.reason = reason;
 }
 
+bool station_of_op(struct application *a, char out[KIOSK_ID_SIZE])
+{
+    const struct chain_head *head = head_find(a->store, a->op->kiosk);
+    return head != NULL && str_copy(out, KIOSK_ID_SIZE, head->station) && out[0] != '\0';
+}
+
 bool move_settle_proof(struct application *a, bool is_known)
 {
     enum token_proof proof = a->context->proof;

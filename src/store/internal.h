@@ -70,6 +70,8 @@ struct application {
 
 /* apply.c */
 void verdict_set(struct application *application, enum verdict_code code, enum reason reason);
+/* Of the terminal that made it; false: the hub did. */
+bool station_of_op(struct application *application, char out[KIOSK_ID_SIZE]);
 /* A move about a ticket this node does not have, or only the hub may decide. Returns whether the
  * verdict is already settled by proof and knowledge alone. */
 bool move_settle_proof(struct application *application, bool is_known);

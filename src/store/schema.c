@@ -448,6 +448,62 @@ static const char migration_6_pictures[] =
     "  bytes BLOB NOT NULL"
     ") STRICT;";
 
+static const char migration_7[] =
+    /* The card whose place it took: what is counted for a person goes on (reststop/card.h). */
+    "ALTER TABLE card ADD COLUMN former TEXT;"
+    "UPDATE card SET former = (SELECT nullif(data ->> 'next', card.id) FROM op WHERE n = card.op);"
+    "CREATE INDEX card_former ON card(former) WHERE former IS NOT NULL;"
+    "CREATE INDEX presence_at ON presence(at);"
+
+    /* reststop/hand_out.h. Who had it stands in the op's envelope while a quota needs that. */
+    "CREATE TABLE hand_out("
+    "  op INTEGER PRIMARY KEY,"
+    "  station TEXT NOT NULL,"
+    "  item TEXT NOT NULL," /* content id */
+    "  grp TEXT NOT NULL,"
+    "  n INTEGER NOT NULL,"
+    "  at INTEGER NOT NULL,"
+    "  number INTEGER NOT NULL,"
+    "  is_for_other INTEGER NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX hand_out_item ON hand_out(item, at);"
+
+    /* Hub: when each of full, free and mended was last said (reststop/amenity.h). */
+    "CREATE TABLE amenity_word("
+    "  station TEXT NOT NULL,"
+    "  amenity TEXT NOT NULL,"
+    "  how TEXT NOT NULL,"
+    "  at INTEGER NOT NULL,"
+    "  op INTEGER NOT NULL,"
+    "  PRIMARY KEY(station, amenity, how)"
+    ") STRICT, WITHOUT ROWID;"
+
+    /* Hub: reststop/sighting.h, by the op that filed or joined a request. */
+    "CREATE TABLE sighting("
+    "  op INTEGER PRIMARY KEY,"
+    "  ticket TEXT NOT NULL,"
+    "  station TEXT NOT NULL,"
+    "  spot TEXT NOT NULL,"
+    "  what TEXT NOT NULL,"
+    "  at INTEGER NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX sighting_ticket ON sighting(ticket);"
+
+    /* Hub: reststop/concern.h, by the op that filed the request. */
+    "CREATE TABLE concern("
+    "  op INTEGER PRIMARY KEY,"
+    "  station TEXT NOT NULL,"
+    "  kind TEXT NOT NULL,"
+    "  what TEXT NOT NULL,"
+    "  answer_by INTEGER NOT NULL,"
+    "  settle_by INTEGER NOT NULL," /* as first promised, however it was put off */
+    "  answered_at INTEGER"
+    ") STRICT;"
+    "CREATE INDEX concern_kind ON concern(station, kind, op);"
+
+    /* Terminals: reststop/board.h. */
+    "CREATE TABLE board(key TEXT PRIMARY KEY, body TEXT NOT NULL) STRICT, WITHOUT ROWID;";
+
 enum { PARTS_MAX = 16 };
 
 static const char *const migrations[][PARTS_MAX] = {
@@ -459,6 +515,7 @@ static const char *const migrations[][PARTS_MAX] = {
      migration_5_copies, migration_5_desk_slips, migration_5_member_keys, migration_5_sessions_off,
      migration_5_desk_orders, migration_5_calls, migration_5_offers},
     {migration_6_cards, migration_6_things, migration_6_pictures},
+    {migration_7},
 };
 
 int schema_version_latest(void)

@@ -47,12 +47,13 @@ void ticket_event_add(struct application *a, const char *ticket, const char *kin
 
 /* ---- reading ---- */
 
-/* Which colleague goes on with it is nothing that visitors are told. */
+/* Which colleague goes on with it, and what others said of it, is nothing that visitors are told.
+ */
 static void put_events(struct store *store, const char *number, struct buf *out)
 {
     struct query *query = db_query(store->db,
                                    "SELECT turn, at, kind, note FROM ticket_event WHERE ticket = ?1"
-                                   " AND kind <> 'hand_over' ORDER BY turn",
+                                   " AND kind NOT IN('hand_over','join','mended') ORDER BY turn",
                                    "s", number);
     const char *separator = "";
     buf_puts(out, ",\"events\":[");

@@ -25,6 +25,9 @@ static const char views[] =
     " ELSE 'lent' END AS state, " ISO("lent_at") " AS lent_at, " ISO("due_at") " AS due_at,"
     " " ISO("returned_at") " AS returned_at FROM loan;"
 
+    "DROP VIEW IF EXISTS report_hand_out;"
+    "CREATE VIEW report_hand_out AS SELECT station, item, n, number, is_for_other,"
+    " " ISO("at") " AS at FROM hand_out;"
 
     /* The subject is empty a day later, and where somebody had no card. */
     "DROP VIEW IF EXISTS report_presence;"

@@ -172,13 +172,16 @@ static int cell_height(const struct ui *ui, int width_px, const struct cell *cel
         struct text_block label = cell_label(&cells[i]);
         text = part_max(text, widget_text(&dry, (struct box){0, 0, width_px, 0}, &label));
     }
-    return part_max(text + part_px(ui, 64 + 8 + 2 * 18), ui->style->touch_px);
+    int with_state = n > 0 && cells[0].state
+                         ? part_px(ui, 48 + 2 * 8) + ui->style->type[TYPE_TAG].title_line_px
+                         : 0;
+    return part_max(text + part_max(with_state, part_px(ui, 64 + 8 + 2 * 18)), ui->style->touch_px);
 }
 
 int card_cells(const struct ui *ui, struct box box, const struct cell *cells, size_t n, int columns)
 {
     const struct style *st = ui->style;
-    int gap = st->key_gap_px, pad = part_px(ui, 8), icon = part_px(ui, 64);
+    int gap = st->key_gap_px, pad = part_px(ui, 8);
     int rows = ((int)n + columns - 1) / columns;
     int height = cell_height(ui, box_column(box, 0, columns, gap).w - 2 * pad, cells, n);
     box.h = rows * height + (rows - 1) * gap;
@@ -186,17 +189,26 @@ int card_cells(const struct ui *ui, struct box box, const struct cell *cells, si
         struct box line = box_row(box, (int)i / columns, rows, gap);
         struct box at = box_column(line, (int)i % columns, columns, gap);
         struct look look = part_look(ui, &cells[i].tap, st->tile_line, st->line_px);
-        look.fill = st->accent.tint;
+        look.fill = cells[i].is_out ? st->bg : st->accent.tint;
         part_surface(ui, at, st->radius_key_px, &cells[i].tap, &look);
         struct text_block label = cell_label(&cells[i]);
         label.ink = look.ink;
         label.back = look.fill;
-        struct box inner = box_inset(at, pad, part_px(ui, 18));
+        int icon = part_px(ui, cells[i].state ? 48 : 64);
+        struct box inner = box_inset(at, pad, part_px(ui, cells[i].state ? 8 : 18));
+        if (cells[i].state) {
+            struct text_block state = label;
+            state.utf8 = cells[i].state;
+            state.type = TYPE_TAG;
+            state.face = cells[i].is_out ? FACE_BOLD : FACE_REGULAR;
+            state.line_height = LINES_TITLE;
+            widget_text(ui, box_cut_bottom(&inner, st->type[TYPE_TAG].title_line_px), &state);
+        }
         part_icon(ui, box_cut_top(&inner, icon), icon, cells[i].icon, st->accent.deep,
                   st->accent.mid);
-        box_cut_top(&inner, part_px(ui, 8));
+        box_cut_top(&inner, cells[i].state ? 0 : part_px(ui, 8));
         widget_text(ui, inner, &label);
-        part_tap_node(ui, at, ROLE_BUTTON, &cells[i].tap, cells[i].label, NULL);
+        part_tap_node(ui, at, ROLE_BUTTON, &cells[i].tap, cells[i].label, cells[i].state);
     }
     return rows > 0 ? box.h : 0;
 }

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "domain/number.h"
 #include "domain/request.h"
+#include "lang/shelf.h"
 
 /* Of a panel 1080 wide, in normal type: a picture with five characters below it. */
 enum { DOOR_LEAST_PX = 156 };
@@ -268,39 +269,41 @@ static void put_doors(const struct canvas *canvas, struct column *column)
         struct cell cell;
         bool is_there;
     } all[] = {
-        {{{.id = "staff.guests", .action = {ACT_GO, SCREEN_GUESTS, ""}},
-          "users",
-          T(canvas, MSG_STAFF_GUESTS)},
+        {{.tap = {.id = "staff.guests", .action = {ACT_GO, SCREEN_GUESTS, ""}},
+          .icon = "users",
+          .label = T(canvas, MSG_STAFF_GUESTS)},
          true},
-        {{{.id = "staff.lost", .action = {.kind = ACT_LOOK_UP}},
-          "ticket",
-          T(canvas, MSG_STAFF_LOST)},
+        {{.tap = {.id = "staff.lost", .action = {.kind = ACT_LOOK_UP}},
+          .icon = "ticket",
+          .label = T(canvas, MSG_STAFF_LOST)},
          true},
-        {{{.id = "staff.jot", .action = {ACT_GO, SCREEN_FORM, jot ? jot->id : ""}},
-          "pen",
-          jot ? canvas_text(canvas, jot->name) : ""},
+        {{.tap = {.id = "staff.jot", .action = {ACT_GO, SCREEN_FORM, jot ? jot->id : ""}},
+          .icon = "pen",
+          .label = jot ? canvas_text(canvas, jot->name) : ""},
          jot && staff_may(app, RIGHT_JOT, jot->is_confidential)},
-        {{{.id = "staff.tell", .action = {ACT_GO, SCREEN_TELL, ""}}, "phone", tell_words(canvas)},
+        {{.tap = {.id = "staff.tell", .action = {ACT_GO, SCREEN_TELL, ""}},
+          .icon = "phone",
+          .label = tell_words(canvas)},
          true},
-        {{{.id = "staff.off", .action = {ACT_GO, SCREEN_SESSION_OFF, ""}},
-          "close",
-          T(canvas, MSG_STAFF_OFF)},
+        {{.tap = {.id = "staff.off", .action = {ACT_GO, SCREEN_SESSION_OFF, ""}},
+          .icon = "close",
+          .label = T(canvas, MSG_STAFF_OFF)},
          true}, /* whoever may not reads there who may */
-        {{{.id = "staff.sheet", .action = {.kind = ACT_PRINT_DAY}},
-          "print",
-          T(canvas, MSG_STAFF_SHEET)},
+        {{.tap = {.id = "staff.sheet", .action = {.kind = ACT_PRINT_DAY}},
+          .icon = "print",
+          .label = T(canvas, MSG_STAFF_SHEET)},
          has_sheet},
-        {{{.id = "staff.stock", .action = {ACT_GO, SCREEN_STOCK, ""}},
-          "umbrella",
-          T(canvas, MSG_STOCK_TITLE)},
-         catalogue_lends(app->setup.catalogue, app->setup.station)},
-        {{{.id = "staff.hand-over", .action = {ACT_GO, SCREEN_HAND_OVER, ""}},
-          "swap",
-          T(canvas, MSG_STAFF_HAND_OVER)},
+        {{.tap = {.id = "staff.stock", .action = {ACT_GO, SCREEN_STOCK, ""}},
+          .icon = "umbrella",
+          .label = T(canvas, MSG_STOCK_TITLE)},
+         catalogue_has_stock(app->setup.catalogue, app->setup.station)},
+        {{.tap = {.id = "staff.hand-over", .action = {ACT_GO, SCREEN_HAND_OVER, ""}},
+          .icon = "swap",
+          .label = T(canvas, MSG_STAFF_HAND_OVER)},
          true},
-        {{{.id = "staff.machine", .action = {ACT_GO, SCREEN_MACHINE, ""}},
-          "wrench",
-          T(canvas, MSG_STAFF_MACHINE)},
+        {{.tap = {.id = "staff.machine", .action = {ACT_GO, SCREEN_MACHINE, ""}},
+          .icon = "wrench",
+          .label = T(canvas, MSG_STAFF_MACHINE)},
          staff_may(app, RIGHT_MACHINE, false)},
     };
     struct cell *cells = arena_array(canvas->arena, sizeof all / sizeof all[0], sizeof *cells);
@@ -373,6 +376,20 @@ static void put_sheet(const struct canvas *canvas, struct column *column)
     }
 }
 
+/* What is out, late or runs out, in one line that leads to all of it. */
+static void put_shelf(const struct canvas *canvas, struct column *column)
+{
+    const struct shelf_sums *sums = &canvas->app->visit.staff.clerk.shelf.sums;
+    struct row row = {.tap = {.id = "staff.shelf", .action = {ACT_GO, SCREEN_SHELF, ""}},
+                      .icon = sums->wrong + sums->late + sums->short_of > 0 ? "alert" : "umbrella",
+                      .title = T(canvas, MSG_SHELF_TITLE),
+                      .line = text_shelf_sums(canvas->arena, canvas->lang, sums),
+                      .end = ROW_CHEVRON};
+    if (row.line[0] != '\0') {
+        column_rows(column, &row, 1);
+    }
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -386,6 +403,7 @@ static void body(const struct canvas *canvas, struct column *column)
     put_doors(canvas, column);
     put_chips(canvas, column);
     column_content(column);
+    put_shelf(canvas, column);
     for (int i = 0; i < clerk->matters_n; i++) {
         const struct clerk_matter *matter = &clerk->matters[i];
         if (!is_shown(matter, app->visit.staff.shows)) {
@@ -456,6 +474,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
             staff->words = 0;
             staff->looked_for[0] = '\0';
             staff->clerk.has_guests = false;
+            staff->clerk.has_shelf = false;
             app_go(app, (enum screen_id)action->arg, "");
             staff_follow(app, effects);
         }

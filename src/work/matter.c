@@ -98,7 +98,8 @@ static void put_follow_up(const struct canvas *canvas, struct column *column)
     const struct staff_state *staff = &canvas->app->visit.staff;
     const struct clerk *clerk = &staff->clerk;
     bool is_done = str_equal(clerk->one.state, request_state_word(REQUEST_DONE));
-    bool has_rung = clerk->person.is_open && !is_done && is_possible(clerk, OP_FOLLOW_UP);
+    bool has_rung = clerk->person.is_open && clerk->person.phone[0] != '\0' && !is_done &&
+                    is_possible(clerk, OP_FOLLOW_UP);
     size_t first = clerk->one.is_to_ring ? 0 : ALL - 1, n = 0;
     struct row *rows = arena_array(canvas->arena, ALL, sizeof *rows);
     if (!clerk->one.is_to_ring && !has_rung) {
@@ -136,6 +137,26 @@ static void put_answers(const struct canvas *canvas, struct column *column)
     }
     if (n > 0) {
         column_section(column, T(canvas, MSG_STAFF_WHAT), NULL);
+        column_facts(column, FACTS_STACKED, facts, n);
+    }
+}
+
+/* Below the moves, which stay on the first page. */
+static void put_terms(const struct canvas *canvas, struct column *column)
+{
+    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
+    struct fact facts[2];
+    size_t n = 0;
+    if (clerk->promise_zh[0] != '\0') {
+        facts[n++] = (struct fact){
+            .label = T(canvas, MSG_STAFF_PROMISED),
+            .value = canvas_text(canvas, (struct text){clerk->promise_zh, clerk->promise_en})};
+    }
+    if (!clerk->one.is_own && clerk->one.owner_name[0] != '\0' && clerk->moves != 0) {
+        facts[n++] =
+            (struct fact){.label = T(canvas, MSG_COUNTER_OWNER), .value = clerk->one.owner_name};
+    }
+    if (n > 0) {
         column_facts(column, FACTS_STACKED, facts, n);
     }
 }
@@ -307,6 +328,10 @@ static void body(const struct canvas *canvas, struct column *column)
                      due[0] != '\0' ? arena_printf(canvas->arena, "%s · %s", number, due) : number,
                      &tag);
     work_put_news(canvas, column);
+    if (one->is_public && !has_page(staff->wants)) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "eye", T(canvas, MSG_STAFF_IS_PUBLIC), NULL});
+    }
     if (ready_is_for(staff->wants)) {
         put_words(canvas, column);
         return;
@@ -322,6 +347,7 @@ static void body(const struct canvas *canvas, struct column *column)
     put_follow_up(canvas, column);
     put_answers(canvas, column);
     put_others(canvas, column);
+    put_terms(canvas, column);
     put_events(canvas, column);
 }
 

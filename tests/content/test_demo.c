@@ -302,7 +302,9 @@ static void test_plans(const struct catalogue *catalogue)
     const struct menu *riders = catalogue_find_menu(catalogue, "demo", VISITOR_RIDER);
     CHECK_STR(riders->items[2].id, "menu.plan");
     CHECK_INT(riders->items[2].target, MENU_PLAN);
-    CHECK_STR(riders->items[3].id, "menu.around");
+    CHECK_STR(riders->items[3].id, "menu.lend");
+    CHECK_STR(riders->items[4].id, "menu.supplies");
+    CHECK_STR(riders->items[5].id, "menu.around");
 }
 
 static void count_text(void *ctx, const char *text)

@@ -83,7 +83,8 @@ static const struct {
      "s/x.yaml:1:13: nested too deeply; expected at most 12 levels"},
     {"just words\n",
      "s/x.yaml:1:1: not a map; expected one of: station, grids, categories, services, series, "
-     "rooms, requests, menus, pages, estates, roads, plans, amenities, gifts, lendables, notices, changes, calendar, limits, names, "
+     "rooms, requests, menus, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "
+     "notices, changes, calendar, limits, names, "
      "readings, staff, duties, sounds, texts"},
     {"lendables: [{id: a, icon: cup, group: rain-1, name: {zh: 伞, en: U}, line: {zh: 架, en: R},"
      " lent: counted, count: 3, hours: 2, days: 1, pause_days: 7, contact: {phone: required}}]\n",
@@ -97,9 +98,20 @@ static const struct {
      " line: {zh: 架, en: R}, lent: counted, count: 3}\n",
      "s/x.yaml:3:3: nothing says for how long; expected \"hours\" or \"days\"\n"
      "s/x.yaml:3:29: \"a\" has this group already in s/x.yaml:2; expected one of its own"},
+    {"supplies: [{id: a, icon: cup, group: tea, name: N, line: L, count: 3, months: [13],\n"
+     "  quota: {times: 1, per: season}, from: 2026-01-01, until: 2027-06-01}]\n",
+     "s/x.yaml:1:80: \"13\" does not fit; expected a whole number from 1 to 12\n"
+     "s/x.yaml:2:60: a season of more than a year; expected an earlier date, or \"months\" alone"},
+    {REQUEST URGENCY "    on_the_way: true\n",
+     "s/x.yaml:9:5: nothing says what and where; expected a field of \"kind: choice\" and one "
+     "with \"place: spot\", both of \"class: open\""},
+    {REQUEST URGENCY "    in_public: {answer_hours: 12}\n    confidential: true\n    shown: S\n",
+     "s/x.yaml:9:5: \"in_public\" shows it to everybody; expected neither \"confidential\" nor "
+     "\"for_staff\""},
     {"servces: []\n",
      "s/x.yaml:1:1: unknown key \"servces\"; expected one of: station, grids, categories, services, "
-     "series, rooms, requests, menus, pages, estates, roads, plans, amenities, gifts, lendables, notices, changes, calendar, limits, "
+     "series, rooms, requests, menus, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "
+     "notices, changes, calendar, limits, "
      "names, readings, staff, duties, sounds, texts"},
     {"services: x\n", "s/x.yaml:1:11: not a list; expected a list (- …) of a service"},
     {"limits: {id: limits, open_per_contact: 3, per_kiosk_10_min: 6}\n",
@@ -140,14 +152,14 @@ static const struct {
     {"amenities: [{id: a, icon: cup, name: \"a\\nb\", line: L}]\n",
      "s/x.yaml:1:38: a line break or control character in a text; expected one line of letters"},
     {"amenities: [{id: a, icon: cup, colour: red, name: N, line: L}]\n",
-     "s/x.yaml:1:32: unknown key \"colour\" in an amenity; expected one of: id, icon, name, line, things"},
+     "s/x.yaml:1:32: unknown key \"colour\" in an amenity; expected one of: id, icon, name, line, things, places, minutes, percent"},
     {"amenities:\n- {id: a, icon: cup, name: N}\n",
      "s/x.yaml:2:3: \"line\" is missing in an amenity; expected a text of at most 28 characters, "
      "or {zh: …, en: …}"},
     {"amenities:\n- {id: a, icon: cup, name: N, line: L}\n- {id: a, icon: cup, name: N, line: L}\n",
      "s/x.yaml:3:8: \"a\" is there already in s/x.yaml:2; expected an id of its own"},
     {"amenities: [3]\n",
-     "s/x.yaml:1:13: not a map; expected an amenity with: id, icon, name, line, things"},
+     "s/x.yaml:1:13: not a map; expected an amenity with: id, icon, name, line, things, places, minutes, percent"},
     /* Activities. */
     {SERIES TIMES DAILY "    capacity: many\n",
      "s/x.yaml:11:15: \"many\" does not fit; expected a whole number from 0 to 100000"},
@@ -284,7 +296,7 @@ static const struct {
      "s/x.yaml:2:3: the station has the plan \"p\" already; expected one plan, with all points"},
     {"menus: [{id: n, audience: rider, items: [{id: l, icon: cup, name: N, target: lending}]}]\n",
      "s/x.yaml:1:78: \"lending\" does not fit; expected one of: services, service, activities, "
-     "series, rooms, requests, request, tickets, page, plan, lend"},
+     "series, rooms, requests, request, tickets, page, plan, lend, supplies"},
     {"menus: [{id: n, audience: rider, items: [{id: l, icon: cup, name: N, target: series, ref: "
      "no}, {id: l, icon: cup, name: N, target: page}]}]\n",
      "s/x.yaml:1:91: there is no series \"no\"; expected the id of one that exists\n"

@@ -11,7 +11,7 @@ yizhan_test(test_counter_stead SOURCES test_stead.c browser.c LINKS store_fixtur
 
 # In a real browser.
 if(TARGET yizhan-hub AND TARGET yizhanctl)
-  foreach(name IN ITEMS page day rebook trouble)
+  foreach(name IN ITEMS page day rebook shelf trouble)
     add_test(NAME counter_${name}
       COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
       WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

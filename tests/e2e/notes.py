@@ -16,8 +16,9 @@ TONE_HZ = 500
 
 
 def add_microphone(content):
-    with open(os.path.join(content, "demo", "station.yaml"), "a", encoding="utf-8") as file:
-        file.write("  microphone: true\n")
+    with open(os.path.join(content, "demo", "station.yaml"), "r+", encoding="utf-8") as file:
+        if "microphone: true" not in file.read():
+            file.write("  microphone: true\n")
 
 
 def microphone(folder):

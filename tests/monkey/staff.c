@@ -64,19 +64,22 @@ static void scan_badge(struct monkey *monkey, bool is_colleagues)
 /* From the list of matters on, as far as it goes. */
 static void run_errand(struct monkey *monkey)
 {
-    static const char *const errands[][ERRAND_TAPS] = {{"matter.1", "move.take", "person.0"},
-                                                       {"matter.2", "move.take", "move.agree"},
-                                                       {"matter.1", "move.done", "words.1"},
-                                                       {"staff.hand-over", "colleague.1", "submit"},
-                                                       {"staff.hand-over", "colleague.1", "submit"},
-                                                       {"staff.guests", "guests.there", "there.1"},
-                                                       {"staff.guests", "guests.find"},
-                                                       {"staff.lost", "guests.name"},
-                                                       {"staff.tell", "concerned.1", "person.0"},
-                                                       {"staff.off", "off.undo"},
-                                                       {"staff.jot", "key.a", "form.next"},
-                                                       {"staff.all", "matter.3"},
-                                                       {"staff.to-ring", "matter.1"}};
+    static const char *const errands[][ERRAND_TAPS] = {
+        {"matter.1", "move.take", "person.0"},
+        {"matter.2", "move.take", "move.agree"},
+        {"matter.1", "move.done", "words.1"},
+        {"staff.hand-over", "colleague.1", "submit"},
+        {"staff.hand-over", "colleague.1", "submit"},
+        {"staff.guests", "guests.there", "there.1"},
+        {"staff.guests", "guests.find"},
+        {"staff.lost", "guests.name"},
+        {"staff.tell", "concerned.1", "person.0"},
+        {"staff.shelf", "staff.stock"},
+        {"staff.stock", "receipts.winter-parcels", "receipts.print"},
+        {"staff.off", "off.undo"},
+        {"staff.jot", "key.a", "form.next"},
+        {"staff.all", "matter.3"},
+        {"staff.to-ring", "matter.1"}};
     size_t which =
         (size_t)rng_range(&monkey->rng, 0, (int64_t)(sizeof errands / sizeof errands[0]) - 1);
     (void)monkey_tap_id(monkey, "nav.home");

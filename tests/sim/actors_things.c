@@ -50,6 +50,23 @@ static void at_terminal(struct world *world, struct kiosk_node *kiosk, struct rn
     }
 }
 
+/* Gloves, by the hub's word or the terminal's own; or a word about the seats. */
+static void in_passing(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
+{
+    static const char *const hows[] = {"full", "free", "mended"};
+    char members[96];
+    if (rng_chance(rng, 700)) {
+        snprintf(members, sizeof members,
+                 "\"item\":\"gloves\",\"group\":\"glove\",\"n\":1,\"is_given\":%d",
+                 (int)rng_range(rng, 0, 1));
+        actors_say(world, kiosk, rng, OP_HAND_OUT, members, false, true);
+    } else {
+        snprintf(members, sizeof members, "\"amenity\":\"seats\",\"how\":\"%s\"",
+                 hows[rng_range(rng, 0, 2)]);
+        actors_say(world, kiosk, rng, OP_CONDITION, members, false, false);
+    }
+}
+
 static void forgive(struct world *world)
 {
     struct db *db = store_db(world->hub.ctl);
@@ -91,7 +108,9 @@ void actors_things(struct world *world)
 {
     struct rng rng = rng_fork(&world->rng, 5000000 + (uint64_t)world->now_ms);
     struct kiosk_node *kiosk = &world->kiosks[rng_range(&rng, 0, world->kiosks_len - 1)];
-    if (kiosk->is_up) {
+    if (kiosk->is_up && rng_chance(&rng, 200)) {
+        in_passing(world, kiosk, &rng);
+    } else if (kiosk->is_up) {
         at_terminal(world, kiosk, &rng);
     }
     if (world->hub.is_up && rng_chance(&rng, 60)) {

@@ -28,7 +28,7 @@ static const char all[] =
     " coalesce(k.station, o.body ->> 'station'), coalesce(o.body ->> 'to', ''),"
     " o.body ->> 'group', coalesce(o.body ->> 'thing', ''), coalesce(o.body ->> 'n', 1)"
     " FROM op o LEFT JOIN kiosk k ON k.id = o.kiosk"
-    " WHERE o.kind IN('lend','return','count','move') AND o.code = 'accepted'"
+    " WHERE o.kind IN('lend','return','count','move','hand_out') AND o.code = 'accepted'"
     " ORDER BY o.judged_at, o.n";
 
 static void read_history(struct db *db, struct history *out)
@@ -83,6 +83,9 @@ static int64_t change_of(const struct history *history, size_t i, const char *st
     }
     if (!str_equal(said->station, station)) {
         return 0;
+    }
+    if (str_equal(said->kind, "hand_out")) {
+        return -said->n;
     }
     if (said->thing[0] != '\0') {
         return (is_back(said) ? 1 : 0) - (lay_there(history, i) ? 1 : 0);

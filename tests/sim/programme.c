@@ -28,10 +28,12 @@ static const struct request_pick requests[] = {
 };
 
 const struct lent_pick lent[LENT_PICKS] = {
-    {"coats", "demo", "coat", 12, false},
-    {"chairs", "demo", "chair", 8, true},
-    {"west-coats", "west", "coat", 5, false},
-    {"west-chairs", "west", "chair", 2, true},
+    {"coats", "demo", "coat", 12, false, false},
+    {"chairs", "demo", "chair", 8, true, false},
+    {"west-coats", "west", "coat", 5, false, false},
+    {"west-chairs", "west", "chair", 2, true, false},
+    {"gloves", "demo", "glove", 6, false, true},
+    {"west-gloves", "west", "glove", 2, false, true},
 };
 
 static void put_row(struct buf *out, const char *kind, const char *id, const char *rest)
@@ -97,7 +99,8 @@ void programme_publish_body(int64_t revision, struct buf *out)
                    "\"hours\":1,\"count\":%d",
                    lent[i].station, lent[i].group, lent[i].is_scanned ? "scanned" : "counted",
                    (int)lent[i].count);
-        put_row(out, "lendable", lent[i].id, rest.data);
+        buf_puts(&rest, lent[i].is_supply ? ",\"quota\":{\"times\":1,\"per\":\"day\"}" : "");
+        put_row(out, lent[i].is_supply ? "supply" : "lendable", lent[i].id, rest.data);
         buf_fini(&rest);
     }
     put_row(out, "staff", "officer-1", "\"name\":\"王师傅\",\"badge\":\"00\"");

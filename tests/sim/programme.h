@@ -37,11 +37,11 @@ struct request_pick {
 struct request_pick programme_pick_request(struct rng *rng);
 
 /* What both stations lend. */
-enum { LENT_PICKS = 4 };
+enum { LENT_PICKS = 6 };
 extern const struct lent_pick {
     const char *id, *station, *group;
     int32_t count;
-    bool is_scanned;
+    bool is_scanned, is_supply;
 } lent[LENT_PICKS];
 
 #endif

@@ -2,7 +2,7 @@ add_library(store_fixture STATIC fixture.c link.c world.c)
 target_include_directories(store_fixture PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(store_fixture PRIVATE flags PUBLIC hub sync mechanisms store trust domain base)
 
-foreach(test calls changes clocks desk_orders desk_slips disputes feed files growth journal last_word line link offers ops pictures pools rebook refused requests riders sessions
+foreach(test calls changes clocks desk_orders desk_slips disputes feed files growth journal last_word line link offers ops pictures pools rebook refused requests reststop riders sessions
     stations things time)
   yizhan_test(test_${test} SOURCES test_${test}.c LINKS store_fixture)
 endforeach()

@@ -150,7 +150,7 @@ static void test_last_request(void)
     world_settle(&world);
     out.len = 0;
     rider_put_last(world.hub.store, card, &out);
-    CHECK(strstr(out.data, "\"programme\":\"hazard\",\"state\":\"filed\"}") != NULL);
+    CHECK(strstr(out.data, "\"programme\":\"hazard\",\"state\":\"filed\",") != NULL);
     CHECK(strstr(out.data, ticket) == NULL);
     make(&world.kiosks[0], 7, next);
     world_settle(&world);

@@ -13,7 +13,7 @@ import tempfile
 from pathlib import Path
 
 GROWING = {"op", "ticket", "booking", "request", "envelope", "feed", "ticket_event", "pool", "session",
-           "call", "loan", "thing_act"}
+           "call", "loan", "thing_act", "presence", "hand_out", "sighting", "concern"}
 
 # (file, words of the text): why it may look at everything.
 MAY_SCAN = [

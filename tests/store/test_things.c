@@ -22,24 +22,7 @@ static const char lendables[] =
 
 static void start(struct world *world, int kiosks)
 {
-    struct buf body = {0};
-    struct verdict verdict;
-    struct apply_context context = {.arrived_at = TEST_NOW, .by_staff = true};
-    world_start(world, kiosks);
-    buf_printf(&body, "{\"revision\":2,\"objects\":[%s", lendables);
-    struct query *query = db_query(store_db(world->hub.store),
-                                   "SELECT '[\"' || kind || '\",\"' || id || '\",' || body || ']'"
-                                   " FROM content",
-                                   "");
-    while (query_next(query)) {
-        buf_printf(&body, ",%s", query_text(query, 0));
-    }
-    buf_puts(&body, "]}");
-    CHECK_INT(store_submit(world->hub.store, OP_PUBLISH, body.data, NULL, &context, NULL, &verdict),
-              OK);
-    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
-    buf_fini(&body);
-    world_settle(world);
+    world_start_with(world, kiosks, lendables);
 }
 
 static struct verdict say(struct store *store, instant at, enum op_kind kind, const char *members)

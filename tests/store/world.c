@@ -319,3 +319,27 @@ int64_t world_int(struct store *store, const char *sql)
 {
     return db_int(store_db(store), -1, sql, "");
 }
+
+void world_start_with(struct world *world, int kiosks, const char *objects)
+{
+    struct buf body = {0};
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = TEST_NOW, .by_staff = true};
+    world_start(world, kiosks);
+    buf_printf(&body, "{\"revision\":2,\"objects\":[%s", objects);
+    struct query *query = db_query(store_db(world->hub.store),
+                                   "SELECT '[\"' || kind || '\",\"' || id || '\",' || body || ']'"
+                                   " FROM content",
+                                   "");
+    while (query_next(query)) {
+        buf_printf(&body, ",%s", query_text(query, 0));
+    }
+    buf_puts(&body, "]}");
+    if (store_submit(world->hub.store, OP_PUBLISH, body.data, NULL, &context, NULL, &verdict) !=
+            OK ||
+        verdict.code != VERDICT_ACCEPTED) {
+        abort();
+    }
+    buf_fini(&body);
+    world_settle(world);
+}

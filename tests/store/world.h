@@ -20,6 +20,8 @@ extern const char large[];
 extern const char small[];
 
 void world_start(struct world *world, int kiosks);
+/* With more content: [KIND, ID, OBJECT], … */
+void world_start_with(struct world *world, int kiosks, const char *objects);
 /* Checks world_holds first when the hub is open. */
 void world_stop(struct world *world);
 /* Everybody exchanges until there is nothing more to say. */

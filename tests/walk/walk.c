@@ -63,10 +63,10 @@ static void put_key(const struct app *app, char *key, size_t size)
 
 static bool leads_on(const char *id)
 {
-    static const char *const not_here[] = {"nav.back",  "nav.home",     "nav.end",   "nav.lang",
-                                           "nav.large", "nav.theme",    "nav.reach", "nav.speak",
-                                           "nav.call",  "item.go",      "field.",    "key.",
-                                           "place.",    "session.book", "tickets.go"};
+    static const char *const not_here[] = {
+        "nav.back",  "nav.home",     "nav.end",    "nav.lang",   "nav.large", "nav.theme",
+        "nav.reach", "nav.speak",    "nav.call",   "item.go",    "field.",    "key.",
+        "place.",    "session.book", "tickets.go", "menu.voice", "say.",      "seen."};
     for (size_t i = 0; i < sizeof not_here / sizeof not_here[0]; i++) {
         if (str_starts(id, not_here[i])) {
             return false;
@@ -170,8 +170,8 @@ static void walk_station(struct walk *walk, const char *station, const char *roo
     if (str_equal(station, "demo")) {
         walk_flows(walk);
         walk_lend(walk);
-        walk_staff(walk);
         walk_riders(walk);
+        walk_staff(walk);
     }
     world_close(world);
 }

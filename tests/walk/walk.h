@@ -45,6 +45,8 @@ void walk_start(struct walk *walk);
 bool walk_is_new(struct walk *walk, const char *what);
 /* Taps and settles; false: there is no such thing to be tapped. */
 bool walk_tap(struct walk *walk, const char *what);
+/* The same on whichever page it is; a problem where it is on none. */
+void walk_find(struct walk *walk, const char *id);
 /* All pageful of the screen shown. */
 void walk_look_through(struct walk *walk);
 

@@ -88,6 +88,8 @@ void walk_lend(struct walk *walk)
         (void)snprintf(walk->way, sizeof walk->way, "no %s left", lendable->article.id);
         walk_look_through(walk);
     }
+    scan(walk, "pump"); /* stays out, for staff's list */
+    walk_tap(walk, "#submit");
     app_go(app, SCREEN_LENDING, "");
     walk_look_through(walk);
     walk_start(walk);

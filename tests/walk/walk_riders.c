@@ -60,11 +60,53 @@ static void look_at_present(struct walk *walk)
     (void)str_copy(app->visit.rider.last, sizeof app->visit.rider.last,
                    app->setup.catalogue->requests[0].id);
     (void)str_copy(app->visit.rider.last_state, sizeof app->visit.rider.last_state, "working");
+    app->visit.rider.accepted = 12;
     look(walk, "checked in");
     submission->answer.verdict.reason = REASON_ALREADY_HERE;
     look(walk, "checked in before");
     submission->answer.status = ERR_FULL;
     look(walk, "not checked in");
+}
+
+enum { ERRAND_STEPS = 9 };
+
+/* From riders' home; digits are typed. */
+static void look_at_errands(struct walk *walk)
+{
+    static const char *const errands[][ERRAND_STEPS] = {
+        {"#menu.about", "#amenity.seats", "#say.full", "#say.broken", "#nav.back", "#amenity.water",
+         "#say.broken", "#nav.home"},
+        {"#menu.report", "#seen.fire-risk.charging", "#place.river-road.arcade-west", "#side.east",
+         "#submit"},
+        {"#menu.report", "#seen.fire-risk.charging", "#place.river-road.arcade-east", "#join.1"},
+        {"#menu.report", "#seen.road.hole", "#place.plan", "#place.east", "#submit"},
+        {"#menu.voice", "#submit"},
+        {"#menu.voice", "#item.concerns"},
+        {"#menu.supplies", "#item.winter-parcels", "#supply.other", "13900002222", "#submit"},
+        {"#menu.supplies", "#item.heat-packs", "#submit", "13900002222", "#submit"},
+        {"#menu.supplies", "#item.heat-packs", "#submit", "13900002222", "#submit"},
+    };
+    for (size_t i = 0; i < sizeof errands / sizeof errands[0]; i++) {
+        walk_start(walk);
+        walk->world->app.visit.visitor = VISITOR_RIDER;
+        app_restyle(&walk->world->app);
+        if (!draw_find_id(app_frame(&walk->world->app), errands[i][0] + 1)) {
+            walk_tap(walk, "#home.more");
+        }
+        for (const char *const *step = errands[i]; *step != NULL; step++) {
+            if (**step == '#') {
+                walk_find(walk, *step);
+            } else {
+                world_type(walk->world, *step, 100);
+                world_wait(walk->world, 100);
+            }
+            if (walk->world->app.visit.note.state == NOTE_LISTENS) {
+                walk_look(walk); /* calling somebody would end it */
+            } else {
+                walk_look_through(walk);
+            }
+        }
+    }
 }
 
 void walk_riders(struct walk *walk)
@@ -78,5 +120,6 @@ void walk_riders(struct walk *walk)
     walk_tap(walk, "#nav.home");
     look_at_home(walk);
     look_at_present(walk);
+    look_at_errands(walk);
     walk_start(walk);
 }

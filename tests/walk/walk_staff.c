@@ -40,7 +40,7 @@ static bool find(struct walk *walk, const char *id)
     return false;
 }
 
-static void must_find(struct walk *walk, const char *id)
+void walk_find(struct walk *walk, const char *id)
 {
     if (!find(walk, id)) {
         printf("no %s on %s\n", id, app_screen_name(&walk->world->app));
@@ -51,9 +51,9 @@ static void must_find(struct walk *walk, const char *id)
 /* A move with words for the visitor: chosen, and left again. */
 static void choose_words(struct walk *walk, const char *move)
 {
-    must_find(walk, move);
+    walk_find(walk, move);
     walk_look_through(walk);
-    must_find(walk, "#words.1");
+    walk_find(walk, "#words.1");
     walk_look_through(walk);
     walk_tap(walk, "#nav.back");
 }
@@ -91,25 +91,25 @@ static void look_at_follow_up(struct walk *walk)
     }
     walk_tap(walk, "#nav.home");
     scan(walk, ticket);
-    must_find(walk, "#move.take");
-    must_find(walk, "#move.done");
-    must_find(walk, "#words.1");
+    walk_find(walk, "#move.take");
+    walk_find(walk, "#move.done");
+    walk_find(walk, "#words.1");
     walk->world->now += days * DAY_S;
     world_event(walk->world, (struct event){.kind = EVENT_TIME});
     walk_tap(walk, "#nav.home");
-    must_find(walk, "#staff.to-ring");
+    walk_find(walk, "#staff.to-ring");
     walk_look_through(walk);
-    must_find(walk, "#matter.1");
+    walk_find(walk, "#matter.1");
     walk_look_through(walk);
-    must_find(walk, "#ring.redo");
+    walk_find(walk, "#ring.redo");
     walk_look_through(walk);
 }
 
 static void look_at_matter(struct walk *walk)
 {
-    must_find(walk, "#matter.1");
+    walk_find(walk, "#matter.1");
     walk_look_through(walk);
-    must_find(walk, "#move.take");
+    walk_find(walk, "#move.take");
     walk_look_through(walk);
     if (find(walk, "#person.0")) { /* not everybody has left something */
         walk_look_through(walk);
@@ -117,13 +117,13 @@ static void look_at_matter(struct walk *walk)
     choose_words(walk, "#move.delay");
     choose_words(walk, "#move.transfer");
     choose_words(walk, "#move.refuse");
-    must_find(walk, "#move.agree");
+    walk_find(walk, "#move.agree");
     walk_look_through(walk);
-    must_find(walk, "#day.1");
-    must_find(walk, "#time.1");
+    walk_find(walk, "#day.1");
+    walk_find(walk, "#time.1");
     walk_look_through(walk);
-    must_find(walk, "#move.done");
-    must_find(walk, "#words.1");
+    walk_find(walk, "#move.done");
+    walk_find(walk, "#words.1");
     walk_look_through(walk);
 }
 
@@ -132,12 +132,12 @@ static void look_at_receiver(struct walk *walk)
 {
     struct clerk *clerk = &walk->world->app.visit.staff.clerk;
     walk_tap(walk, "#nav.home");
-    must_find(walk, "#staff.hand-over");
+    walk_find(walk, "#staff.hand-over");
     clerk->matters_n = clerk->matters_n > 0 ? clerk->matters_n : 1;
     clerk->matters[0].is_own = true; /* all of theirs are settled by now */
     clerk->matters[0].is_to_ring = false;
-    must_find(walk, "#colleague.1");
-    must_find(walk, "#submit");
+    walk_find(walk, "#colleague.1");
+    walk_find(walk, "#submit");
     walk_look_through(walk);
     scan(walk, world_badge); /* not theirs */
     walk_look_through(walk);
@@ -149,8 +149,8 @@ static void look_at_receiver(struct walk *walk)
 
 void walk_staff(struct walk *walk)
 {
-    static const char *const doors[] = {"#staff.guests", "#staff.tell", "#staff.off",
-                                        "#staff.stock", "#staff.hand-over"};
+    static const char *const doors[] = {"#staff.guests", "#staff.tell",  "#staff.off",
+                                        "#staff.shelf",  "#staff.stock", "#staff.hand-over"};
     world_hire(walk->world, "li", "Li", MEMBER_HEAD);
     world_hire(walk->world, "zhao", "Zhao", MEMBER_OFFICER);
     walk_start(walk);
@@ -170,12 +170,18 @@ void walk_staff(struct walk *walk)
     look_at_matter(walk);
     for (size_t i = 0; i < sizeof doors / sizeof doors[0]; i++) {
         walk_tap(walk, "#nav.home");
-        must_find(walk, doors[i]);
+        walk_find(walk, doors[i]);
         walk_look_through(walk);
         if (walk_tap(walk, "#guests.find") || walk_tap(walk, "#stock.raincoats")) {
             walk_look_through(walk);
         }
     }
+    walk_tap(walk, "#nav.home");
+    walk_find(walk, "#staff.stock");
+    walk_find(walk, "#receipts.winter-parcels");
+    walk_look_through(walk);
+    walk_tap(walk, "#nav.home");
+    walk_find(walk, "#staff.hand-over");
     look_at_receiver(walk);
     look_at_follow_up(walk); /* the days that go by take today's guests along */
 }

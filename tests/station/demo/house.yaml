@@ -30,12 +30,14 @@ menus:
     greeting: {zh: 辛苦了，来歇一会儿, en: "You've earned a rest"}
     items:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 课堂、演出、议事, en: "Classes, shows, talks"}, target: activities}
-      - {id: report, size: large, icon: cone, name: {zh: 报修诉求, en: Report}, line: {zh: 路灯、积水、隐患, en: "Lamps, leaks"}, target: requests, ref: report}
+      - {id: report, size: large, icon: cone, name: {zh: 报修诉求, en: Report}, line: {zh: 路灯、积水、隐患, en: "Lamps, leaks"}, target: requests, ref: report, quick: true}
       - {id: plan, icon: map, name: {zh: 小区地图, en: Map}, line: {zh: 走哪个门、停哪里, en: "Gates, parking"}, target: plan, ref: gate}
       - {id: services, icon: search, name: {zh: 找服务, en: Services}, line: {zh: 理发、体检、代办, en: "Haircuts, check-ups"}, target: services}
       - {id: request, icon: doc, name: {zh: 办事情, en: Requests}, line: {zh: 代买、上门、约谈, en: "Errands, visits"}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
       - {id: lend, icon: raincoat, name: {zh: 借雨衣, en: Raincoats}, line: {zh: 还有雨伞、充电宝, en: "Umbrellas, power banks"}, target: lend, ref: raincoats}
+      - {id: supplies, icon: gift, name: {zh: 领物资, en: Supplies}, line: {zh: 按季节，免费, en: "Free, by season"}, target: supplies}
+      - {id: voice, icon: talk, name: {zh: 说诉求, en: Speak up}, target: request, ref: rider-voice, quick: true}
       - {id: about, icon: info, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水、厕所、充电, en: "Water, toilet"}, target: page, ref: facilities}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 grids:
@@ -58,6 +60,7 @@ amenities:
   - {id: rack, icon: umbrella, things: rain, name: {zh: 雨具架, en: Rain rack}, line: {zh: 湿雨衣挂这里, en: Hang wet raincoats here}}
   - {id: tools, icon: wrench, things: tool, name: {zh: 充气筒和工具, en: Pump and tools}, line: {zh: 在门口右侧, en: Right of the door}}
   - {id: water, icon: cup, name: {zh: 饮水, en: Water}, line: {zh: 冷热都有, en: Hot and cold}}
+  - {id: seats, icon: sofa, places: 8, name: {zh: 座位, en: Seats}, line: {zh: 在休息区, en: "In the riders' room"}}
 pages:
   - id: facilities
     icon: cup

@@ -1,5 +1,6 @@
 series:
   - id: rider-tea
+    answers: rider-voice
     category: council
     icon: scooter
     grid: g1
@@ -154,6 +155,7 @@ services:
     ref: home-repair
 requests:
   - id: fire-risk
+    on_the_way: true
     category: report
     icon: fire
     name: {zh: 消防隐患, en: Fire hazard}

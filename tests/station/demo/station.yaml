@@ -8,3 +8,4 @@ station:
   night_phone: 000-0102
   desk: {opens: 08:30, closes: 17:30}
   check_in: {hours: 3}
+  platform: {name: {zh: 城市随手拍, en: City photo line}, code: "https://example.org/report"}

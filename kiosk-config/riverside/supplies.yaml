@@ -1,0 +1,11 @@
+# 领的东西 What is handed out here; the head of ../demo/supplies.yaml tells how.
+supplies:
+  - id: rs-gloves
+    icon: hand
+    group: glove
+    name: {zh: 防寒手套, en: Gloves}
+    line: {zh: 在门口的柜子里, en: In the cupboard by the door}
+    months: [11, 12, 1, 2]
+    count: 40
+    unit: 副
+    quota: {times: 1, per: season}

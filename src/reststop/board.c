@@ -1,0 +1,26 @@
+#include "reststop/board.h"
+
+#include <stdio.h>
+
+#include <jansson.h>
+
+#include "store/internal.h"
+
+void board_mark(struct store *store, const struct board *board, const char *station)
+{
+    char key[CONTENT_ID_SIZE];
+    snprintf(key, sizeof key, "%s/%s", station, board->topic);
+    feed_mark(store, "board", key);
+}
+
+json_t *board_read(struct store *store, const struct board *board, const char *station)
+{
+    if (is_hub(store)) {
+        return board->make(store, station);
+    }
+    struct query *query = db_query(store->db, "SELECT body FROM board WHERE key = ?1 || '/' || ?2",
+                                   "ss", station, board->topic);
+    json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    query_end(query);
+    return body;
+}

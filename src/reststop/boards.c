@@ -1,0 +1,57 @@
+/* The boards there are (reststop/board.h), as rows of the feed under STATION/TOPIC. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "reststop/amenity.h"
+#include "reststop/concern.h"
+#include "reststop/sighting.h"
+#include "store/internal.h"
+
+static const struct board *const boards[] = {&amenity_board, &sighting_board, &concern_board};
+
+static void put_board(struct store *store, const char *key)
+{
+    char station[KIOSK_ID_SIZE], scope[CONTENT_ID_SIZE];
+    int len = (int)strcspn(key, "/");
+    snprintf(station, sizeof station, "%.*s", len, key);
+    snprintf(scope, sizeof scope, "station:%s", station);
+    for (size_t i = 0; i < sizeof boards / sizeof boards[0]; i++) {
+        if (!str_equal(boards[i]->topic, key + len + 1)) {
+            continue;
+        }
+        json_t *body = boards[i]->make(store, station);
+        char *text = json_dumps(body, JSON_COMPACT);
+        if (db_int(store->db, 0,
+                   "SELECT 1 FROM feed WHERE tbl = 'board' AND key = ?1 AND body = ?2", "ss", key,
+                   text) == 0) {
+            feed_put(store, "board", key, scope, text);
+        }
+        free(text);
+        json_decref(body);
+    }
+}
+
+static void merge_board(struct store *store, const char *key, const char *text, const json_t *body)
+{
+    db_run(store->db,
+           "INSERT INTO board(key, body) VALUES(?1, ?2)"
+           " ON CONFLICT(key) DO UPDATE SET body = excluded.body",
+           "ss", key, body != NULL ? text : "{}");
+}
+
+static void drop_boards(struct store *store, const char *own)
+{
+    (void)own;
+    db_run(store->db,
+           "DELETE FROM board WHERE key NOT IN (SELECT key FROM stage WHERE tbl = 'board')", "");
+}
+
+static const struct replica_row rows[] = {
+    {"board", PHASE_LAST, put_board, merge_board, drop_boards, NULL, NULL},
+    {0},
+};
+const struct mechanism mechanism_boards = {.rows = rows};

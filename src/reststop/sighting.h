@@ -1,0 +1,31 @@
+/* 随手报: what somebody has seen where. The first sighting is a request whose op names a spot; who
+ * sees the same joins it, so that the desk has one matter and knows how many it troubles. Spots are
+ * written by terminals (intent/draft.h, reststop/amenity.h) and only compared here. */
+#ifndef RESTSTOP_SIGHTING_H
+#define RESTSTOP_SIGHTING_H
+
+#include "base/arena.h"
+#include "domain/verdict.h"
+#include "reststop/board.h"
+
+struct application;
+
+enum { SPOT_SIZE = 96, SIGHTINGS_MAX = 100 };
+
+struct sighting {
+    const char *ticket, *request, *state;
+    const char *spot, *what; /* what: the id of an option */
+    instant at;
+    int64_t n; /* how often it was seen */
+};
+/* What is not settled around the station, the newest SIGHTINGS_MAX, in the arena. */
+size_t sighting_read(struct store *store, const char *station, struct arena *arena,
+                     const struct sighting **out);
+
+/* Effects of requests, at a hub: one was filed, or has moved. */
+void sighting_filed(struct application *a);
+void sighting_moved(struct application *a);
+
+extern const struct board sighting_board;
+
+#endif
