@@ -91,6 +91,7 @@ static void test_agreed(void)
     read_agreed(world.kiosks[0].store, ticket, &here, &arena);
     CHECK_INT(here.agreed_at, from);
     CHECK_INT(here.agreed_until, until);
+    CHECK_INT(here.due_at, until);
     CHECK(strchr(here.door_word, ' ') != NULL);
     /* Its holder may do what they could do before. */
     char pending[OP_KIND_SIZE];
