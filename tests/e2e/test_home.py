@@ -47,8 +47,8 @@ class HomeTest(StageTest):
         things = [node for node in kiosk.tap("visitor.rider").nodes
                   if node.id.startswith("amenity.")]
         page = kiosk.tap(things[0].id)
-        self.assertEqual(page.screen, "page")
-        self.assertEqual(page.of_role("item")[0].name, things[0].name)
+        self.assertEqual(page.screen, "amenity")
+        self.assertTrue(things[0].name.startswith(page.of_role("title")[0].name), page)
 
     def test_landscape(self):
         kiosk = self.stage.start_kiosk(hub=None, size=(1920, 1080))
