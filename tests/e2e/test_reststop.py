@@ -81,7 +81,7 @@ class RestStopTest(MemberTest, NoteStage):
         taps(there, "staff.stock", "receipts.winter-parcels")
         self.assertIn("代领", reads(there, "%d 号" % given["number"]).text())
         there.tap("receipts.print")
-        sheet, = there.slips()
+        sheet, = wait_until(there.slips, "the sheet")
         self.assertGreater(len(sheet.ink_rows()), 40)
 
     def test_free_and_broken(self):
