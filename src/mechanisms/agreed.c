@@ -62,11 +62,23 @@ static void follow_waiting(struct store *store, const char *ticket, struct agree
 
 instant agreed_due(struct store *store, const char *ticket, instant due_at)
 {
-    struct agreed agreed = {0};
-    if (!is_hub(store)) {
-        follow_waiting(store, ticket, &agreed);
+    if (is_hub(store)) {
+        return due_at;
     }
-    return due_at != 0 && due_at < agreed.until ? agreed.until : due_at;
+    struct query *query = db_query(
+        store->db,
+        "SELECT kind, body ->> 'number', body ->> 'until' FROM op WHERE ticket = ?1 AND acked = 0"
+        " AND code = 'provisional' AND kind IN('agree', 'delay') ORDER BY n",
+        "s", ticket);
+    while (query_next(query)) {
+        if (str_equal(query_text(query, 0), op_kind_word(OP_DELAY))) {
+            due_at = query_int(query, 1);
+        } else if (due_at != 0 && due_at < query_int(query, 2)) {
+            due_at = query_int(query, 2);
+        }
+    }
+    query_end(query);
+    return due_at;
 }
 
 void agreed_read(struct store *store, const char *ticket, struct agreed *out)

@@ -34,7 +34,7 @@ void agreed_put(const struct agreed *agreed, bool has_word, struct buf *out);
 /* Kiosk: takes over what the hub tells of it. */
 void agreed_merge(struct store *store, const char *ticket, const struct json_t *body);
 
-/* The due time as the hub will have it once it hears of what was agreed at this terminal. */
+/* The due time as the hub will have it once it hears what was agreed or put off here. */
 instant agreed_due(struct store *store, const char *ticket, instant due_at);
 
 #endif

@@ -111,6 +111,7 @@ static void put_follow_up(const struct canvas *canvas, struct column *column)
                                          .state = staff->is_moving ? TAP_BUSY : TAP_NORMAL},
                                  .icon = all[i].icon,
                                  .title = T(canvas, all[i].label),
+                                 .line = has_rung ? T(canvas, MSG_STAFF_RING_REACHED) : NULL,
                                  .end = ROW_CHEVRON};
     }
     if (clerk->one.is_to_ring) {

@@ -146,6 +146,18 @@ static void test_put_off(void)
         CHECK_INT(told.agreed_at, 0);
         CHECK_STR(told.door_word, "");
     }
+    /* Without a network the new day stands at the terminal at once. */
+    static struct intent later = {.kind = OP_DELAY, .work = {.note = "N", .by = "li"}};
+    struct op_maker maker = maker_of(&world.kiosks[0]);
+    struct intent_answer answer;
+    later.is_signed = true;
+    later.signer = li.keys;
+    later.work.until = until + DAY_S;
+    str_copy(later.work.ticket, sizeof later.work.ticket, ticket);
+    intent_submit(&maker, &later, &answer);
+    CHECK_INT(answer.verdict.code, VERDICT_PROVISIONAL);
+    read_agreed(maker.store, ticket, &told, &arena);
+    CHECK_INT(told.due_at, until + DAY_S);
     arena_fini(&arena);
     world_stop(&world);
 }
