@@ -12,6 +12,8 @@ struct loader {
     const struct yaml_sink *sink;
     const char *text;
     size_t len;
+    size_t skipped;          /* bytes of a byte order mark before text */
+    size_t characters, byte; /* one place in text, counted both ways */
     int nodes;
     bool has_failed; /* the parser is of no more use */
 };
@@ -19,6 +21,35 @@ struct loader {
 static struct place place_of(yaml_mark_t mark)
 {
     return (struct place){(int)mark.line + 1, (int)mark.column + 1};
+}
+
+static bool is_inside_character(char byte)
+{
+    return ((unsigned char)byte & 0xC0) == 0x80;
+}
+
+/* The parser counts characters. Its marks come nearly in order, so the way is short. */
+static size_t byte_of(struct loader *loader, yaml_mark_t mark)
+{
+    for (; loader->characters < mark.index && loader->byte < loader->len; loader->characters++) {
+        do {
+            loader->byte++;
+        } while (loader->byte < loader->len && is_inside_character(loader->text[loader->byte]));
+    }
+    for (; loader->characters > mark.index; loader->characters--) {
+        do {
+            loader->byte--;
+        } while (loader->byte > 0 && is_inside_character(loader->text[loader->byte]));
+    }
+    return loader->skipped + loader->byte;
+}
+
+/* A block ends with its last child: the parser's mark stands behind the comments that follow. */
+static void note_end(struct loader *loader, struct node *node, const yaml_event_t *event)
+{
+    if (!node->is_block) {
+        node->end = byte_of(loader, event->end_mark);
+    }
 }
 
 /* Where byte `offset` stands: the parser gives no mark for bytes it cannot decode. */
@@ -146,6 +177,7 @@ static void append(struct node *parent, struct node ***tail, struct node *child)
         *tail = &parent->first;
     }
     **tail = child;
+    parent->end = child->end;
     *tail = &child->next;
 }
 
@@ -156,6 +188,9 @@ static void read_list(struct loader *loader, struct node *list, int depth)
     while (next_event(loader, &event)) {
         bool is_end = event.type == YAML_SEQUENCE_END_EVENT;
         struct node *child = is_end ? NULL : read_node(loader, &event, depth);
+        if (is_end) {
+            note_end(loader, list, &event);
+        }
         yaml_event_delete(&event);
         if (is_end) {
             return;
@@ -191,7 +226,12 @@ static void read_map(struct loader *loader, struct node *map, int depth)
             fail(loader, map->at, "too many keys; expected at most 100 in one map");
         }
         struct place at = place_of(event.start_mark);
+        size_t key_begin = byte_of(loader, event.start_mark);
+        size_t key_end = byte_of(loader, event.end_mark);
         const char *key = is_end ? NULL : read_key(loader, &event, depth);
+        if (is_end) {
+            note_end(loader, map, &event);
+        }
         yaml_event_delete(&event);
         if (is_end || !next_event(loader, &event)) {
             return;
@@ -208,6 +248,8 @@ static void read_map(struct loader *loader, struct node *map, int depth)
         }
         child->key = key;
         child->key_at = at;
+        child->key_begin = key_begin;
+        child->key_end = key_end;
         append(map, &tail, child);
     }
 }
@@ -219,12 +261,23 @@ static void fill_scalar(struct loader *loader, const yaml_event_t *event, struct
     if (memchr(text, '\0', len) != NULL) {
         tell(loader, node->at, "a NUL character; expected text");
     }
-    /* The line break at the end of a block is layout, not text. */
-    while (len > 0 && text[len - 1] == '\n') {
+    yaml_scalar_style_t style = event->data.scalar.style;
+    node->is_block = style == YAML_LITERAL_SCALAR_STYLE || style == YAML_FOLDED_SCALAR_STYLE;
+    /* The line break at the end of a block is layout, not text; "\n" is written on purpose. */
+    while (style != YAML_DOUBLE_QUOTED_SCALAR_STYLE && len > 0 && text[len - 1] == '\n') {
         len--;
     }
+    /* Nor do the empty lines behind a block belong to it. */
+    const char *whole = loader->text - loader->skipped;
+    for (size_t at = node->end; node->is_block && at > node->begin; at--) {
+        if (whole[at - 1] == '\n' || whole[at - 1] == '\r') {
+            node->end = at - 1;
+        } else if (whole[at - 1] != ' ') {
+            break;
+        }
+    }
     node->text = arena_strndup(loader->arena, text, len);
-    node->is_quoted = event->data.scalar.style != YAML_PLAIN_SCALAR_STYLE;
+    node->is_quoted = style != YAML_PLAIN_SCALAR_STYLE;
 }
 
 /* NULL for an alias, or when the parser failed or a limit was passed. */
@@ -246,11 +299,15 @@ static struct node *read_node(struct loader *loader, const yaml_event_t *event, 
     refuse_marks(loader, event);
     struct node *node = arena_alloc(loader->arena, sizeof *node);
     node->at = at;
+    node->begin = byte_of(loader, event->start_mark);
+    node->end = byte_of(loader, event->end_mark);
     if (event->type == YAML_SEQUENCE_START_EVENT) {
         node->kind = NODE_LIST;
+        node->is_block = event->data.sequence_start.style == YAML_BLOCK_SEQUENCE_STYLE;
         read_list(loader, node, depth + 1);
     } else if (event->type == YAML_MAPPING_START_EVENT) {
         node->kind = NODE_MAP;
+        node->is_block = event->data.mapping_start.style == YAML_BLOCK_MAPPING_STYLE;
         read_map(loader, node, depth + 1);
     } else {
         fill_scalar(loader, event, node);
@@ -294,7 +351,13 @@ struct node *yaml_read(struct arena *arena, const char *text, size_t len,
         fail(&loader, (struct place){1, 1}, "no memory to read it; expected some");
         return NULL;
     }
-    yaml_parser_set_input_string(&loader.parser, (const unsigned char *)text, len);
+    /* The parser would take a byte order mark for the first line's indentation. */
+    if (len >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0) {
+        loader.skipped = 3;
+        loader.text += loader.skipped;
+        loader.len -= loader.skipped;
+    }
+    yaml_parser_set_input_string(&loader.parser, (const unsigned char *)loader.text, loader.len);
     yaml_parser_set_encoding(&loader.parser, YAML_UTF8_ENCODING);
     struct node *root = read_stream(&loader);
     yaml_parser_delete(&loader.parser);

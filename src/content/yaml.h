@@ -31,6 +31,12 @@ struct node {
     struct place key_at;
     struct node *first; /* LIST, MAP: children in the file's order */
     struct node *next;
+    /* For whoever changes the text in place; all zero in a node that was not read from one. Bytes
+     * from the text's first: quotes and brackets belong to a node, blanks and comments behind its
+     * last sign do not. */
+    size_t begin, end, key_begin, key_end;
+    bool is_block; /* laid out by lines: a list of dashes, a map without braces, a text after | or >
+                    */
 };
 
 /* Called for each mistake; text is a whole "what; expected …". */
