@@ -40,20 +40,18 @@ static bool has_picture(const struct checker *checker, const char *hash)
 }
 
 static const char *add_picture(struct checker *checker, const struct node *node,
-                               const struct picture *picture)
+                               const struct buf *packed)
 {
-    struct buf packed = {0}, text = {0};
-    picture_pack(picture, &packed);
+    struct buf text = {0};
     char *hash = arena_alloc(checker->arena, HASH_NAME_SIZE);
-    hash_name(packed.data, packed.len, hash);
+    hash_name(packed->data, packed->len, hash);
     if (!has_picture(checker, hash)) {
-        buf_put_json_hex(&text, packed.data, packed.len);
+        buf_put_json_hex(&text, packed->data, packed->len);
         json_t *json = json_object();
         json_object_set_new(json, "id", json_string(hash));
         json_object_set_new(json, "bytes", json_loads(text.data, JSON_DECODE_ANY, NULL));
         check_add(checker, CONTENT_PICTURE, hash, node, json);
     }
-    buf_fini(&packed);
     buf_fini(&text);
     return hash;
 }
@@ -66,7 +64,8 @@ static const char *folder_of(struct checker *checker)
                          slash != NULL ? (size_t)(slash - checker->file) + 1 : 0);
 }
 
-static bool read_picture(struct checker *checker, const struct node *name, struct picture *out)
+static bool read_picture(struct checker *checker, const struct node *name, struct picture *out,
+                         struct buf *packed)
 {
     struct arena arena = {0};
     char *bytes = NULL;
@@ -94,6 +93,9 @@ static bool read_picture(struct checker *checker, const struct node *name, struc
             status = ERR_PARSE;
         }
     }
+    if (status == OK) {
+        picture_pack_file(bytes, len, out, packed);
+    }
     arena_fini(&arena);
     return status == OK;
 }
@@ -102,6 +104,7 @@ void plan_finish(struct checker *checker, const struct node *node, json_t *json)
 {
     const struct node *name = yaml_get(node, "picture");
     struct picture picture = {0};
+    struct buf packed = {0};
     json_object_set_new(json, "picture", json_string(""));
     if (name == NULL || name->kind != NODE_SCALAR || !checker->is_folder) {
         return;
@@ -114,11 +117,12 @@ void plan_finish(struct checker *checker, const struct node *node, json_t *json)
             check_quote(checker, name->text));
         return;
     }
-    if (read_picture(checker, name, &picture)) {
+    if (read_picture(checker, name, &picture, &packed)) {
         json_object_set_new(json, "width", json_integer(picture.width_px));
         json_object_set_new(json, "height", json_integer(picture.height_px));
-        json_object_set_new(json, "picture", json_string(add_picture(checker, name, &picture)));
+        json_object_set_new(json, "picture", json_string(add_picture(checker, name, &packed)));
     }
+    buf_fini(&packed);
     picture_fini(&picture);
 }
 

@@ -1,7 +1,9 @@
 /* What goes to the terminals, and what goes on paper. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/arena.h"
+#include "base/hash.h"
 #include "picture/internal.h"
 
 void picture_pack(const struct picture *picture, struct buf *out)
@@ -23,6 +25,33 @@ void picture_pack(const struct picture *picture, struct buf *out)
     buf_append(out, is_photo ? jpeg.data : png.data, is_photo ? jpeg.len : png.len);
     buf_fini(&png);
     buf_fini(&jpeg);
+}
+
+/* Behind the picture's end, where no reader looks; the hash of all before it follows. */
+#define MARK "\npacked by yizhan "
+enum { MARK_LEN = sizeof MARK - 1, TRAILER_LEN = MARK_LEN + HASH_NAME_SIZE - 1 };
+
+void picture_save_packed(const void *packed, size_t len, struct buf *out)
+{
+    char hash[HASH_NAME_SIZE];
+    hash_name(packed, len, hash);
+    buf_append(out, packed, len);
+    buf_printf(out, MARK "%s", hash);
+}
+
+void picture_pack_file(const void *file, size_t len, const struct picture *picture, struct buf *out)
+{
+    const char *bytes = file;
+    if (len > TRAILER_LEN && memcmp(bytes + len - TRAILER_LEN, MARK, MARK_LEN) == 0) {
+        char hash[HASH_NAME_SIZE];
+        size_t packed_len = len - TRAILER_LEN;
+        hash_name(bytes, packed_len, hash);
+        if (memcmp(bytes + packed_len + MARK_LEN, hash, HASH_NAME_SIZE - 1) == 0) {
+            buf_append(out, bytes, packed_len);
+            return;
+        }
+    }
+    picture_pack(picture, out);
 }
 
 static unsigned light_of(uint32_t dot)

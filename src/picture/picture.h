@@ -35,6 +35,13 @@ const char *picture_expects(void);
 /* Appends it as PNG, or as JPEG where that is much smaller; at most PICTURE_PACKED_MAX bytes, for
  * which a photo loses some of its sharpness. */
 void picture_pack(const struct picture *picture, struct buf *out);
+/* Packing a JPEG again gives other bytes, and so another name. This appends what was packed as a
+ * file that any program shows, and that picture_pack_file knows as long as nobody changes it. */
+void picture_save_packed(const void *packed, size_t len, struct buf *out);
+/* picture_pack for what picture_read made of this file; of a file of picture_save_packed, the very
+ * bytes that were saved. */
+void picture_pack_file(const void *file, size_t len, const struct picture *picture,
+                       struct buf *out);
 
 /* Appends it as PNG, as it is. */
 void picture_encode_png(const struct picture *picture, struct buf *out);
