@@ -1,17 +1,13 @@
 #include "store/revision.h"
 
 #include <inttypes.h>
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
 
 #include "base/str.h"
 #include "store/internal.h"
-
-/* Kept beside the revision, to tell whether a directory is what is in force without reading the
- * content back. */
-#define META_CONTENT_HASH "content_hash"
 
 /* Rows by what they are called; the rows of a station by its id. */
 static bool has_row(const struct content_row *rows, size_t n, const char *kind, const char *id)
@@ -112,23 +108,83 @@ bool revision_find_clash(struct store *store, const struct content_row *rows, si
     return is_found;
 }
 
-static void hash_of(const struct store *store, const char *objects, size_t len,
-                    char out[2 * HASH_SIZE + 1])
+/* ---- whether it is what is in force ---- */
+
+struct ranked {
+    const char *kind, *id;
+    const char *list, *station; /* among whom its order counts */
+    int64_t order;
+    json_t *object; /* without its order */
+};
+
+static int compare_ranked(const void *a, const void *b)
 {
-    unsigned char hash[HASH_SIZE];
-    store->env->hash(store->env->ctx, objects, len, hash);
-    hex_encode(hash, sizeof hash, out);
+    const struct ranked *left = a, *right = b;
+    int sign = strcmp(left->list, right->list);
+    sign = sign != 0 ? sign : strcmp(left->station, right->station);
+    sign = sign != 0 ? sign : (left->order > right->order) - (left->order < right->order);
+    return sign != 0 ? sign : strcmp(left->id, right->id);
 }
 
-static enum revision_match compare(struct store *store, const char *hash, int64_t *revision)
+/* The [kind, id, object]s in the order that is seen; takes `order` out of them. */
+static struct ranked *rank(struct arena *arena, const json_t *objects)
 {
-    char last[META_VALUE_MAX];
+    size_t n = json_array_size(objects);
+    struct ranked *all = arena_array(arena, n, sizeof *all);
+    for (size_t i = 0; i < n; i++) {
+        const json_t *row = json_array_get(objects, i);
+        struct ranked *one = &all[i];
+        one->kind = json_string_value(json_array_get(row, 0));
+        one->id = json_string_value(json_array_get(row, 1));
+        one->object = json_array_get(row, 2);
+        /* What staff jot down stands among the requests; years have an order of their own. */
+        bool is_jot = str_equal(one->kind, content_kind_word(CONTENT_JOT));
+        bool is_year = str_equal(one->kind, content_kind_word(CONTENT_CALENDAR));
+        bool is_station = str_equal(one->kind, content_kind_word(CONTENT_STATION));
+        one->list = is_jot ? content_kind_word(CONTENT_REQUEST) : one->kind;
+        one->station = is_station ? one->id : row_text(one->object, "station");
+        one->order = is_year ? 0 : json_integer_value(json_object_get(one->object, "order"));
+        json_object_del(one->object, "order");
+    }
+    qsort(all, n, sizeof *all, compare_ranked);
+    return all;
+}
+
+static json_t *objects_in_force(struct store *store)
+{
+    json_t *objects = json_array();
+    struct query *query =
+        db_query(store->db, "SELECT kind, id, body FROM content ORDER BY kind, id", "");
+    while (query_next(query)) {
+        json_array_append_new(objects,
+                              json_pack("[s, s, o?]", query_text(query, 0), query_text(query, 1),
+                                        json_loads(query_text(query, 2), 0, NULL)));
+    }
+    query_end(query);
+    return objects;
+}
+
+/* objects: of put_objects. The numbers in `order` need not be the same: what is edited in the
+ * database leaves gaps, which a directory cannot say. */
+static enum revision_match compare(struct store *store, const struct buf *objects,
+                                   int64_t *revision)
+{
     *revision = revision_in_force(store);
     if (*revision == 0) {
         return REVISION_NONE;
     }
-    bool is_same =
-        store_meta_get(store, META_CONTENT_HASH, last, sizeof last) && str_equal(last, hash);
+    struct arena arena = {0};
+    json_t *coming = json_loadb(objects->data, objects->len, 0, NULL);
+    json_t *present = objects_in_force(store);
+    const struct ranked *left = rank(&arena, coming), *right = rank(&arena, present);
+    bool is_same = coming != NULL && json_array_size(coming) == json_array_size(present);
+    for (size_t i = 0; is_same && i < json_array_size(coming); i++) {
+        is_same = str_equal(left[i].kind, right[i].kind) && str_equal(left[i].id, right[i].id) &&
+                  json_equal(left[i].object, right[i].object);
+    }
+    json_decref(coming);
+    json_decref(present);
+    arena_fini(&arena);
     return is_same ? REVISION_SAME : REVISION_OTHER;
 }
 
@@ -136,27 +192,20 @@ enum revision_match revision_compare(struct store *store, const struct content_r
                                      int64_t *revision)
 {
     struct buf objects = {0};
-    char hash[2 * HASH_SIZE + 1];
     put_objects(store, rows, n, NULL, &objects);
-    hash_of(store, objects.data, objects.len, hash);
+    enum revision_match match = compare(store, &objects, revision);
     buf_fini(&objects);
-    return compare(store, hash, revision);
+    return match;
 }
 
-#define OBJECTS ",\"objects\":"
-
+/* Nothing is remembered of a publication: the table itself is compared. */
 void revision_note(struct store *store, const struct op *op)
 {
-    char hash[2 * HASH_SIZE + 1] = "";
-    const char *objects = strstr(op->body, OBJECTS);
-    if (objects != NULL) { /* they end the body, see submit */
-        objects += strlen(OBJECTS);
-        hash_of(store, objects, strlen(objects) - 1, hash);
-    }
-    if (store_meta_set(store, META_CONTENT_HASH, hash) != OK) {
-        return; /* sticks in the db and fails the op */
-    }
+    (void)store;
+    (void)op;
 }
+
+/* ---- publishing ---- */
 
 static enum status submit(struct store *store, const struct buf *objects,
                           const struct buf *pictures, int64_t revision)
@@ -171,7 +220,7 @@ static enum status submit(struct store *store, const struct buf *objects,
         buf_append(&body, pictures->data, pictures->len);
         buf_putc(&body, '}');
     }
-    buf_puts(&body, OBJECTS);
+    buf_puts(&body, ",\"objects\":");
     buf_append(&body, objects->data, objects->len);
     buf_putc(&body, '}');
     enum status status = store_submit(store, OP_PUBLISH, body.data, NULL, &context, NULL, &verdict);
@@ -183,7 +232,6 @@ enum status revision_publish(struct store *store, const struct content_row *rows
                              const char *removed, int64_t *out)
 {
     struct buf objects = {0}, pictures = {0};
-    char hash[2 * HASH_SIZE + 1];
     int64_t revision = 0;
     enum status status = store_begin(store);
     if (status != OK) {
@@ -191,10 +239,9 @@ enum status revision_publish(struct store *store, const struct content_row *rows
     }
     struct revision_clash clash;
     put_objects(store, rows, n, removed, &objects);
-    hash_of(store, objects.data, objects.len, hash);
     if (revision_find_clash(store, rows, n, removed, &clash)) {
         status = ERR_PARSE;
-    } else if (compare(store, hash, &revision) != REVISION_SAME) {
+    } else if (compare(store, &objects, &revision) != REVISION_SAME) {
         /* Kiosks tell revisions apart by number alone, and a hub that went back to a copy must not
          * give one twice. */
         instant now = store->env->wall(store->env->ctx);

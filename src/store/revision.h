@@ -14,10 +14,11 @@
 
 enum revision_match {
     REVISION_NONE, /* nothing was ever published */
-    REVISION_SAME, /* these rows were the last to be loaded */
+    REVISION_SAME, /* publishing these rows would change nothing */
     REVISION_OTHER,
 };
-/* *revision: the one in force, 0 when there is none. */
+/* Compares with the content itself, however it came there. Of `order` only counts who stands before
+ * whom within a kind and station. *revision: the one in force, 0 when there is none. */
 enum revision_match revision_compare(struct store *store, const struct content_row *rows, size_t n,
                                      int64_t *revision);
 
@@ -30,8 +31,8 @@ struct revision_clash {
 bool revision_find_clash(struct store *store, const struct content_row *rows, size_t n,
                          const char *removed, struct revision_clash *out);
 
-/* Publishes the rows, which must be sorted as content_read gives them, unless they are what was
- * loaded last. removed: a station that goes although the rows do not have it; NULL: none does.
+/* Publishes the rows, which must be sorted as content_read gives them, unless they are what is
+ * in force. removed: a station that goes although the rows do not have it; NULL: none does.
  * *out: the revision in force afterwards; a new one is the UTC second, or the last plus one where
  * that is more. ERR_PARSE: the rows are refused as a whole, for a clash or for what other stations
  * need of them; else the store's failures. */
