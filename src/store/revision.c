@@ -268,3 +268,44 @@ enum status revision_publish(struct store *store, const struct content_row *rows
     buf_fini(&objects);
     return status;
 }
+
+/* ---- reading it back ---- */
+
+static const char *picture_json(struct arena *arena, const char *hash, const void *bytes,
+                                size_t len)
+{
+    char *hex = arena_alloc(arena, 2 * len + 1);
+    hex_encode(bytes, len, hex);
+    return arena_printf(arena, "{\"bytes\":\"%s\",\"id\":\"%s\"}", hex, hash);
+}
+
+enum status revision_read(struct store *store, struct arena *arena, const struct content_row **rows,
+                          size_t *n)
+{
+    struct buf all = {0};
+    /* One statement sees one state, whatever is published meanwhile. */
+    struct query *query = db_query(store->db,
+                                   "SELECT kind, id, body, NULL FROM content"
+                                   " UNION ALL SELECT ?1, hash, '', bytes FROM picture",
+                                   "s", content_kind_word(CONTENT_PICTURE));
+    while (query_next(query)) {
+        struct content_row row = {arena_strdup(arena, query_text(query, 0)),
+                                  arena_strdup(arena, query_text(query, 1)),
+                                  arena_strdup(arena, query_text(query, 2))};
+        if (is_picture(&row)) {
+            size_t len = 0;
+            const void *bytes = query_blob(query, 3, &len);
+            row.json = picture_json(arena, row.id, bytes, len);
+        }
+        buf_append(&all, &row, sizeof row);
+    }
+    query_end(query);
+    struct content_row *list = arena_alloc(arena, all.len);
+    if (all.len > 0) {
+        memcpy(list, all.data, all.len);
+    }
+    *rows = list;
+    *n = all.len / sizeof *list;
+    buf_fini(&all);
+    return db_status(store->db);
+}

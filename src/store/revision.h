@@ -8,6 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/arena.h"
 #include "base/status.h"
 #include "domain/content.h"
 #include "store/store.h"
@@ -38,5 +39,11 @@ bool revision_find_clash(struct store *store, const struct content_row *rows, si
  * need of them; else the store's failures. */
 enum status revision_publish(struct store *store, const struct content_row *rows, size_t n,
                              const char *removed, int64_t *out) MUST_CHECK;
+
+/* What is in force, in no order, in the arena; none where nothing was published. Pictures are rows
+ * as content_read gives them, and some may be among them that no plan names any more. Fails as the
+ * store does. */
+enum status revision_read(struct store *store, struct arena *arena, const struct content_row **rows,
+                          size_t *n) MUST_CHECK;
 
 #endif
