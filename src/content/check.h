@@ -200,6 +200,8 @@ void check_span(struct checker *checker, const struct node *node);
 void plan_finish(struct checker *checker, const struct node *node, json_t *json);
 /* Tiles that terminals of the first releases do not know go apart. */
 void menu_finish(json_t *json);
+/* Its inverse: all tiles stand in `items` again, in their order. */
+void menu_gather(json_t *json);
 /* One more object; takes json. */
 void check_add(struct checker *checker, enum content_kind kind, const char *id,
                const struct node *node, json_t *json);

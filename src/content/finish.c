@@ -163,3 +163,29 @@ void menu_finish(json_t *json)
         json_array_remove(items, left);
     }
 }
+
+void menu_gather(json_t *json)
+{
+    json_t *items = json_object_get(json, "items"), *apart = json_array(), *list;
+    const char *key;
+    void *next;
+    json_object_foreach_safe(json, next, key, list)
+    {
+        if (json_object_get(json_array_get(list, 0), "at") != NULL) {
+            json_array_extend(apart, list);
+            json_object_del(json, key);
+        }
+    }
+    /* From the front, so that all before a tile are there when it comes. */
+    for (size_t at = 0, n = json_array_size(items) + json_array_size(apart); at < n; at++) {
+        for (size_t i = 0; i < json_array_size(apart); i++) {
+            json_t *item = json_array_get(apart, i);
+            const json_t *place = json_object_get(item, "at");
+            if (place != NULL && json_integer_value(place) == (json_int_t)at) {
+                json_object_del(item, "at");
+                json_array_insert(items, at, item);
+            }
+        }
+    }
+    json_decref(apart);
+}
