@@ -14,6 +14,7 @@ static const struct command {
 } commands[] = {
     {"check", "DIR", "name every mistake in a content directory", ctl_check},
     {"load", "DIR --db PATH", "make a content directory the revision in force", ctl_load},
+    {"export", "DIR --db PATH", "write the content in force into a content directory", ctl_export},
     {"enroll", "--db PATH --station ID", "print a token that enrols one kiosk within 24 hours",
      ctl_enroll},
     {"retire", "KIOSK --db PATH", "end a kiosk: its key counts no more", ctl_retire},
