@@ -497,7 +497,7 @@ static void patch_node(struct patch *p, const struct node *node, const struct wa
         node->first != NULL && (node->is_block || strchr("[{", p->text[node->begin]) != NULL);
     if (is_text && wanted->kind == NODE_SCALAR && node->kind == NODE_MAP && has_children) {
         /* A text without English may be written {zh: …} as well. */
-        struct wanted chinese = {.type = wanted->type, .key = "zh", .text = wanted->text};
+        struct wanted chinese = {.type = VALUE_STRING, .key = "zh", .text = wanted->text};
         patch_children(p, node, &(struct wanted){.kind = NODE_MAP, .first = &chinese});
     } else if (node->kind == wanted->kind && has_children) {
         patch_children(p, node, wanted);

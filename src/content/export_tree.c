@@ -94,8 +94,8 @@ static struct wanted *make(struct arena *arena, const struct rule *rule, const j
         }
     } else if (json_is_object(json)) {
         wanted->kind = NODE_MAP;
-        add_member(arena, wanted, &(struct rule){.key = "zh", .type = rule->type}, json);
-        add_member(arena, wanted, &(struct rule){.key = "en", .type = rule->type}, json);
+        add_member(arena, wanted, &(struct rule){.key = "zh", .type = VALUE_STRING}, json);
+        add_member(arena, wanted, &(struct rule){.key = "en", .type = VALUE_STRING}, json);
     } else {
         wanted->text = spell(arena, rule->type, json);
     }

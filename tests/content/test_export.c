@@ -220,6 +220,8 @@ static const struct change {
      "texts:\n- id: a\n  text: C # c\n\n# end\n"},
     {"./s/texts.yaml", "texts:\n- id: a\n  text:\n    zh: A # c\n    en: B\n",
      "texts:\n- id: a\n  text:\n    zh: C # c\n"},
+    {"./s/texts.yaml", "texts:\n- {id: a, text: {zh: {zh: B}, en: [C]}}\n",
+     "texts:\n- {id: a, text: {zh: A, en: C}}\n"},
     /* a block would swallow the comment */
     {"./s/notices.yaml", "notices:\n" NOTICE("a") "\n        # far\n",
      "notices:\n" NOTICE(
@@ -274,7 +276,8 @@ static void test_changes(struct arena *arena)
     for (size_t i = 0; i < LEN(changes); i++) {
         const struct change *change = &changes[i];
         const char *station = str_starts(change->path, "./s/") ? "s" : "";
-        for (int manner = PLAIN; manner < (change->before != NULL ? MANNERS : 1); manner++) {
+        for (enum manner manner = PLAIN; manner < (change->before != NULL ? MANNERS : 1);
+             manner++) {
             struct folder folder = least(), after = least();
             put(&folder, change->path, station, saved_as(arena, change->before, manner));
             put(&after, change->path, station, saved_as(arena, change->after, manner));
