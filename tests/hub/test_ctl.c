@@ -55,16 +55,16 @@ static void test_words(void)
 {
     begin();
     RUN(&ran, CTL);
-    EXPECT(2, NULL, "no command; expected one of check, load, enroll");
+    EXPECT(2, NULL, "no command; expected one of check, load, export, enroll");
     RUN(&ran, CTL, "chek");
     EXPECT(2, NULL, "“chek” is no command; expected one of check");
     RUN(&ran, CTL, "--help");
     EXPECT(0, "restore FILE --db PATH", NULL);
     RUN(&ran, CTL, "--version");
     EXPECT(0, "yizhanctl " YIZHAN_VERSION, NULL);
-    static const char *const commands[] = {"check",  "load",    "enroll",  "retire",
-                                           "status", "backup",  "restore", "request",
-                                           "call",   "rebuild", "printer", "staff"};
+    static const char *const commands[] = {"check",   "load",    "enroll",  "retire", "status",
+                                           "backup",  "restore", "request", "call",   "rebuild",
+                                           "printer", "staff",   "export"};
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
         RUN(&ran, CTL, commands[i], "--help");
         EXPECT(0, "Usage: yizhanctl ", NULL);
