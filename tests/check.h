@@ -9,9 +9,10 @@
 #include <stdio.h>
 #include <string.h>
 
-/* How many checks failed so far, and what the first one said; one per test program. */
-static int check_failures;
-static char check_first[1000];
+/* How many checks failed so far, and what the first one said; one per test program, so weak: a
+ * check in a file that tests share counts as well. */
+__attribute__((weak)) int check_failures;
+__attribute__((weak)) char check_first[1000];
 
 static inline void check_fail(const char *format, ...) __attribute__((format(printf, 1, 2)));
 static inline void check_fail(const char *format, ...)
