@@ -21,7 +21,7 @@ foreach(pair
     "SDL:sdl2" "TTF:SDL2_ttf" "X11:x11" "XRANDR:xrandr" "FREETYPE:freetype2" "SQLITE:sqlite3"
     "QRENCODE:libqrencode" "CURL:libcurl" "MICROHTTPD:libmicrohttpd" "SODIUM:libsodium"
     "GNUTLS:gnutls" "JANSSON:jansson" "YAML:yaml-0.1" "PINYIN:libpinyin" "ZINNIA:zinnia"
-    "ESPEAK:espeak-ng" "OPUSENC:libopusenc" "ZLIB:zlib")
+    "ESPEAK:espeak-ng" "OPUSENC:libopusenc" "ZLIB:zlib" "JPEG:libjpeg" "PNG:libpng")
   string(REPLACE ":" ";" pair "${pair}")
   list(GET pair 0 name)
   list(GET pair 1 module)
@@ -64,7 +64,7 @@ function(yizhan_test name)
   add_test(NAME ${name} COMMAND ${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 
-foreach(folder base picture lang domain db catalogue store members reststop mechanisms trust desk counter sync content entry face ui render slip speech prepare intent app chrome plan work lending upkeep riders screens hub shell ctl)
+foreach(folder base picture lang domain content edit db catalogue store members reststop mechanisms trust desk studio counter sync entry face ui render slip speech prepare intent app chrome plan work lending upkeep riders arrange screens hub shell ctl)
   if(EXISTS ${PROJECT_SOURCE_DIR}/src/${folder}/CMakeLists.txt)
     add_subdirectory(src/${folder})
   endif()

@@ -8,7 +8,6 @@ yizhan_library(app
     foresight.c
     frame.c
     glance.c
-    inspect.c
     keys.c
     lookup.c
     note.c
@@ -17,6 +16,7 @@ yizhan_library(app
     scan.c
     speak.c
     staff.c
+    staff_work.c
     submission.c
     touch.c
     trail.c

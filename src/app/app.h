@@ -91,6 +91,8 @@
     X(TELL, tell)                                                                                  \
     X(HAND_OVER, hand_over)                                                                        \
     X(SESSION_OFF, session_off)                                                                    \
+    X(STUDIO, studio)                                                                              \
+    X(PREVIEW, preview)                                                                            \
     X(ATTRACT, attract)                                                                            \
     X(ENROLL, enroll)                                                                              \
     X(MACHINE, machine)                                                                            \
@@ -132,6 +134,7 @@ struct touch_point {
     int64_t down_ms, late_ms;
     int from_x, from_y;
     bool has_target, has_ref;
+    bool drags;           /* it has taken a tile away from its place */
     uint64_t target;      /* glance_target */
     struct action action; /* its ref is below */
     char ref[CONTENT_ID_SIZE];
@@ -149,6 +152,10 @@ struct touch {
     char id[CONTENT_ID_SIZE];
     uint64_t tapped; /* the thing that was tapped last (glance_target) */
     struct touch_point points[TOUCH_POINTS_MAX];
+    struct drag {
+        char tile[CONTENT_ID_SIZE], onto[CONTENT_ID_SIZE]; /* their ids; "": none */
+        int x, y;
+    } drag;
 };
 
 /* Keys held back because they may be a scan (keys.h). */
@@ -313,7 +320,8 @@ struct model {
     bool has_session;
     struct lending lending;
     struct boards boards;
-    int64_t open_matters; /* what nobody has closed, as far as this terminal knows */
+    const char *unpublished[LANG_COUNT]; /* studio_reminder */
+    int64_t open_matters;                /* what nobody has closed, as far as this terminal knows */
 };
 
 /* What goes on over the visits: numbers that are given once, and limits that nobody ends by
@@ -377,6 +385,7 @@ struct sheet {
     int tries;
 };
 
+struct editing;
 struct screens;
 
 struct app_setup {
@@ -410,6 +419,9 @@ struct app {
     int printer; /* enum printer_state */
     struct desk_news desk;
     struct sheet sheet;
+    struct editing
+        *editing;      /* of who is signed in; NULL: they have not begun (arrange/editing.h) */
+    int64_t draft_id;  /* of the EFFECT_DRAFT that is not answered yet; else 0 */
     struct buf spoken; /* what the voice is given */
     bool is_speaking;  /* the terminal is; nobody is warned meanwhile */
 

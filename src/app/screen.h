@@ -72,6 +72,9 @@ enum action_kind {
     ACT_TRY,       /* arg: enum machine_part */
     ACT_PAUSE,
     ACT_RESUME,
+    ACT_STUDIO, /* ref: the id of a part of its page (studio/studio.h) */
+    ACT_TILE,   /* the same of a tile, which can be dragged */
+    ACT_DROP,   /* … and was: visit.touch.drag says where */
 };
 
 struct canvas;
@@ -90,6 +93,7 @@ struct screen {
     bool is_entering;   /* one thinks, asks somebody or looks for a paper here: it waits longer */
     bool takes_letters; /* letters under way count as they stand */
     bool takes_card;    /* a rider's card says who does this, and leads nowhere else */
+    bool takes_content; /* new content waits for no visit to end: it is what is edited here */
     int digits_max;     /* a number of at most so many is typed here; 0: text, or nothing */
     void (*load)(struct app *app);
     void (*view)(const struct app *app, struct canvas *canvas);
@@ -110,6 +114,8 @@ struct screens {
     void (*view)(const struct app *app, struct draw_list *list);
     /* What looks after the machine itself: each event, once the rest has taken it. */
     void (*follow)(struct app *app, const struct event *event, struct effects *effects);
+    /* Gives back what they have hung on the application. */
+    void (*destroy)(struct app *app);
 };
 /* The screen shown. */
 const struct screen *app_screen(const struct app *app);

@@ -36,6 +36,7 @@ enum badge_notice {
     BADGE_RETIRED,
     BADGE_LOCKED,
     BADGE_ENDED, /* that of who was signed in a moment ago */
+    BADGE_ASKED, /* somebody has held the head of home */
 };
 
 /* Whose matters the list shows. */
@@ -60,7 +61,10 @@ struct staff_state {
     enum op_kind wants;  /* the move that words are chosen for */
     bool has_sheet;      /* the day's went to the counter's printer */
     int words;           /* which of the ready ones, from 1; 0: none yet */
-    int day;             /* on which somebody comes, from today */
+    char helper_badge[BADGE_CODE_SIZE]; /* of a member who only helps: the PIN is all that is
+                                           missing */
+    bool wants_studio;                  /* who signs in has held home */
+    int day;                            /* on which somebody comes, from today */
 };
 
 /* What the worker found of badge and PIN. */
@@ -77,6 +81,10 @@ bool staff_scan(struct app *app, const char *text);
 void staff_help_end(struct app *app);
 /* Signed in no longer: keys and all that was asked are gone from memory. */
 void staff_leave(struct app *app);
+/* Whether holding a finger on what is shown asks for the studio: on home, anywhere with staff
+ * beside it, else on its head. */
+bool staff_can_hold(const struct app *app, bool is_head);
+void staff_hold(struct app *app);
 /* Who was asked for a PIN only helps. */
 void staff_only_help(struct app *app);
 
@@ -126,6 +134,8 @@ void staff_agree(struct app *app, instant from, instant until, struct effects *e
  * beside them for that: SCREEN_SIGN_IN asks for badge and PIN, clerk.try holds them, and try.id is
  * not 0 while both are looked at. */
 void staff_hand_over(struct app *app);
+/* The PIN of whoever takes over was looked at. Once they have left the page it is no yes. */
+void staff_receive(struct app *app, const struct signed_in *found, struct effects *effects);
 /* Whose badge and PIN are asked for beside who is signed in; NULL: nobody's. */
 const struct clerk_colleague *staff_receiver(const struct app *app);
 /* The session does not take place, and why in both languages; or, without a sentence, it does after

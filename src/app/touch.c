@@ -147,6 +147,9 @@ static void down(struct app *app, const struct event *event)
 {
     struct touch *touch = &app->visit.touch;
     struct touch_point *made = place_for(app, event);
+    if (made->drags) {
+        touch->drag = (struct drag){0}; /* it ended without a word */
+    }
     *made = (struct touch_point){.state = POINT_TAP,
                                  .pointer = event->pointer,
                                  .finger = event->finger,
@@ -188,9 +191,50 @@ static bool is_drop(const struct touch_point *point, int64_t at_ms)
            at_ms - point->down_ms + point->late_ms < TOUCH_DROP_MS;
 }
 
+/* A tile of the studio goes along with the finger, once that is further away than it trembles. */
+static void drag(struct app *app, struct touch_point *point, const struct event *event)
+{
+    struct drag *drag = &app->visit.touch.drag;
+    int64_t far = style_px(&app->style, TOUCH_DRAG_PX);
+    int64_t dx = event->x - point->from_x, dy = event->y - point->from_y;
+    point->drags = point->drags || (drag->tile[0] == '\0' && dx * dx + dy * dy > far * far);
+    if (!point->drags) {
+        return;
+    }
+    const struct draw_cmd *hit = draw_hit(app_frame(app), event->x, event->y);
+    (void)str_copy(drag->onto, sizeof drag->onto,
+                   hit && hit->node.action.kind == ACT_TILE ? hit->node.id : "");
+    (void)str_copy(drag->tile, sizeof drag->tile, point->id);
+    drag->x = event->x;
+    drag->y = event->y;
+    show_press(app, false);
+    visit_touched(app, event->at_ms);
+    app->is_stale = true;
+}
+
+/* Let go over no tile it stays where it was; over itself it was tapped. */
+static void drop(struct app *app, struct touch_point *point, const struct event *event,
+                 struct effects *effects)
+{
+    struct touch *touch = &app->visit.touch;
+    bool counts = point->state == POINT_TAP;
+    drag(app, point, event);
+    memset(point, 0, sizeof *point);
+    if (counts && touch->drag.onto[0] != '\0') {
+        bool has_moved = !str_equal(touch->drag.onto, touch->drag.tile);
+        app_act(app, &(struct action){has_moved ? ACT_DROP : ACT_TILE, 0, touch->drag.tile},
+                effects);
+    }
+    touch->drag = (struct drag){0};
+}
+
 static void move(struct app *app, const struct event *event)
 {
     struct touch_point *point = point_of(app, event);
+    if (point && point->state == POINT_TAP && point->has_target && point->action.kind == ACT_TILE) {
+        drag(app, point, event);
+        return;
+    }
     if (point && draws(point)) {
         visit_touched(app, event->at_ms);
         pen_move(app, event);
@@ -226,6 +270,10 @@ static void up(struct app *app, const struct event *event, struct effects *effec
     struct touch *touch = &app->visit.touch;
     struct touch_point *point = point_of(app, event);
     if (!point) {
+        return;
+    }
+    if (point->drags) {
+        drop(app, point, event, effects);
         return;
     }
     struct touch_point was = *point;
@@ -305,21 +353,32 @@ void touch_take(struct app *app, const struct event *event, struct effects *effe
 
 /* ---- time ---- */
 
-static bool is_timed(const struct touch_point *point)
+/* Nobody rests a hand up there. */
+static bool holds_home(const struct app *app, const struct touch_point *point)
 {
-    return point->state == POINT_TAP && point->pointer == POINTER_FINGER;
+    return staff_can_hold(app, !point->has_target && point->from_y < app->style.header_px);
+}
+
+/* Who holds a tile thinks about where it is to go. */
+static bool is_timed(const struct app *app, const struct touch_point *point)
+{
+    return point->state == POINT_TAP && point->action.kind != ACT_TILE &&
+           (point->pointer == POINTER_FINGER || holds_home(app, point));
 }
 
 void touch_time(struct app *app)
 {
     for (size_t i = 0; i < TOUCH_POINTS_MAX; i++) {
         struct touch_point *point = &app->visit.touch.points[i];
-        if (!is_timed(point) || app->setup.at_ms - point->down_ms < TOUCH_REST_MS) {
+        if (!is_timed(app, point) || app->setup.at_ms - point->down_ms < TOUCH_REST_MS) {
             continue;
         }
         point->state = POINT_RESTS;
         if (is_shown(app, point)) {
             show_press(app, false);
+        }
+        if (holds_home(app, point)) {
+            staff_hold(app);
         }
     }
 }
@@ -330,7 +389,7 @@ int64_t touch_deadline_ms(const struct app *app)
     for (size_t i = 0; i < TOUCH_POINTS_MAX; i++) {
         const struct touch_point *point = &app->visit.touch.points[i];
         int64_t rests_ms = point->down_ms + TOUCH_REST_MS;
-        if (is_timed(point) && rests_ms < at) {
+        if (is_timed(app, point) && rests_ms < at) {
             at = rests_ms;
         }
     }

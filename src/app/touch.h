@@ -14,6 +14,8 @@
  *              hand one leans on. An elder's slow press is over within two seconds. The pressed
  * look goes when the time is over, so that one sees it will not count.
  *
+ * For staff on home a rest is no loss but the way to the studio, whose tiles can be dragged.
+ *
  * SDL tells neither the area of a point nor, on X11, its pressure: time and company have to do.
  * Pure: times are the events'. Main thread. */
 #ifndef APP_TOUCH_H
@@ -26,7 +28,8 @@ enum {
     TOUCH_TOGETHER_MS = 80,
     TOUCH_LEANS_MS = 500,
     TOUCH_REST_MS = 3000,
-    TOUCH_SLOP_PX = 16 /* of a panel 1080 wide */
+    TOUCH_SLOP_PX = 16, /* of a panel 1080 wide, as is the next */
+    TOUCH_DRAG_PX = 40
 };
 
 /* EVENT_TOUCH_DOWN, _MOVE, _UP and _LOST. */

@@ -13,6 +13,7 @@ void app_load(struct app *app)
     app->model.has_session = false;
     app->model.lending = (struct lending){0};
     app->model.boards = (struct boards){0};
+    memset(app->model.unpublished, 0, sizeof app->model.unpublished);
     if (screen->load && (app_is_in_use(app) || screen->phase == SCREEN_OF_STAFF)) {
         screen->load(app);
     }

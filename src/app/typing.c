@@ -490,3 +490,12 @@ void typing_end(struct app *app, struct effects *effects)
         effects_add(effects, &(struct effect){.kind = EFFECT_ENTRY, .entry = &close});
     }
 }
+
+void typing_write_in(struct app *app, enum lang lang)
+{
+    struct typing *typing = &app->visit.typing;
+    if ((typing_mode(app) == PAD_LATIN) != (lang == LANG_EN) || typing_mode(app) == PAD_SIGNS) {
+        typing->mode = typing->letters_mode = lang == LANG_EN ? PAD_LATIN : PAD_PINYIN;
+        typing->is_chosen = true;
+    }
+}

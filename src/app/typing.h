@@ -13,6 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/lang.h"
 #include "base/status.h"
 #include "entry/entry.h"
 #include "ui/pad.h"
@@ -62,6 +63,8 @@ struct typing {
 /* Whether the screen shown is written on now. */
 bool typing_is_on(const struct app *app);
 enum pad_mode typing_mode(const struct app *app);
+/* What is written next is in this language, whichever the screen speaks. */
+void typing_write_in(struct app *app, enum lang lang);
 /* The letters under way, to be shown behind the text; "" when there are none. */
 const char *typing_composed(const struct app *app);
 

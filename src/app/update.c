@@ -24,6 +24,7 @@ void app_init(struct app *app, const struct app_setup *setup)
 
 void app_destroy(struct app *app)
 {
+    app->setup.screens->destroy(app);
     arena_fini(&app->model.arena);
     buf_fini(&app->spoken);
     note_destroy(&app->visit.note);
@@ -234,8 +235,8 @@ bool app_is_settled(const struct app *app)
     return app->visit.burst.len == 0 && app->visit.submission.state != SUBMISSION_SENT &&
            !app->visit.call.is_sending && app->lasting.call_off.id == 0 && !prints &&
            !app->visit.lookup.is_asking && app->visit.rider.ask_id == 0 && staff_is_settled(app) &&
-           !app->link.is_busy && typing_is_settled(app) && !app->machine.is_printing &&
-           app->visit.note.state != NOTE_WAITS;
+           app->draft_id == 0 && !app->link.is_busy && typing_is_settled(app) &&
+           !app->machine.is_printing && app->visit.note.state != NOTE_WAITS;
 }
 
 const char *app_screen_name(const struct app *app)

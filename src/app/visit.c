@@ -321,7 +321,7 @@ static bool has_read_what_is_gone(const struct app *app)
 
 bool visit_takes_content(const struct app *app, int64_t since_ms)
 {
-    return !is_visited(app) || has_read_what_is_gone(app) ||
+    return !is_visited(app) || has_read_what_is_gone(app) || app_screen(app)->takes_content ||
            app->setup.at_ms - since_ms >= CONTENT_WAITS_MS;
 }
 

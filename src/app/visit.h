@@ -22,7 +22,7 @@ int64_t visit_idle_ms(const struct app *app);
 /* The clock went on from `before`: what was entered by the day stays what it was. */
 void visit_turn_day(struct app *app, instant before);
 /* Whether new content that has been there since then may be put in place: whoever stands there ends
- * on what they began with, unless that takes too long. */
+ * on what they began with, unless that takes too long, or content is what they edit. */
 enum { CONTENT_WAITS_MS = 10 * MINUTE_S * 1000 };
 bool visit_takes_content(const struct app *app, int64_t since_ms);
 /* Staff took the terminal out of use, or put it into use again; NULL: it could not be kept, and is

@@ -284,6 +284,31 @@ const struct menu *catalogue_find_menu(const struct catalogue *catalogue, const 
     return first;
 }
 
+const struct menu *catalogue_menu_of_day(const struct catalogue *catalogue, const char *station,
+                                         enum visitor visitor, day_number day)
+{
+    const struct menu *usual = catalogue_find_menu(catalogue, station, visitor);
+    for (size_t i = 0; usual != NULL && i < catalogue->seasons_len; i++) {
+        const struct menu *season = &catalogue->seasons[i];
+        if (strcmp(season->station, station) == 0 && season->visitor == usual->visitor &&
+            season->from <= day && day <= season->until) {
+            return season;
+        }
+    }
+    return usual;
+}
+
+bool menu_item_is_shown(const struct menu_item *item, instant at)
+{
+    day_number day = day_of_instant(at);
+    int32_t second = second_of_instant(at);
+    bool has_opened = second >= item->opens_s, has_closed = second >= item->closes_s;
+    bool is_hour =
+        item->opens_s < item->closes_s ? has_opened && !has_closed : has_opened || !has_closed;
+    return !item->is_hidden && is_hour && day >= item->from &&
+           (item->until == 0 || day <= item->until);
+}
+
 struct text catalogue_text(const struct catalogue *catalogue, const char *id)
 {
     for (size_t i = 0; i < catalogue->texts_len; i++) {

@@ -212,7 +212,13 @@ struct menu_item {
     const char *ref;
     enum menu_size size;
     bool is_quick; /* past the forms: requests by what was seen where, a request by voice */
+    bool has_colour;
+    enum visitor colour; /* whose accent it has then */
+    bool is_hidden;
+    day_number from, until;    /* shown on these days; 0: no limit */
+    int32_t opens_s, closes_s; /* … and between these seconds of the day, also over midnight */
 };
+bool menu_item_is_shown(const struct menu_item *item, instant at);
 
 struct menu {
     const char *id, *station;
@@ -220,6 +226,8 @@ struct menu {
     struct text greeting;
     const struct menu_item *items;
     size_t items_len;
+    struct text name;       /* of a season */
+    day_number from, until; /* … and its first and last day */
 };
 
 struct page_section {
@@ -293,6 +301,7 @@ struct amenity {
     struct text name, line;
     const char *things; /* how the codes on its things begin (domain/code.h), or "" */
     struct amenity_use use;
+    day_number broken_until; /* of no use until this day is over; 0: staff have said nothing */
 };
 
 struct gift {
@@ -403,6 +412,8 @@ struct catalogue {
     size_t requests_len;
     const struct menu *menus;
     size_t menus_len;
+    const struct menu *seasons;
+    size_t seasons_len;
     const struct page *pages;
     size_t pages_len;
     const struct estate *estates;
@@ -532,6 +543,9 @@ const struct gift *catalogue_gift(const struct catalogue *catalogue, const char 
 /* The station's menu for this visitor, else its first one, else NULL. */
 const struct menu *catalogue_find_menu(const struct catalogue *catalogue, const char *station,
                                        enum visitor visitor);
+/* The same as it is shown on that day: a season's, where one has it. */
+const struct menu *catalogue_menu_of_day(const struct catalogue *catalogue, const char *station,
+                                         enum visitor visitor, day_number day);
 /* A sentence by id; empty when content has none. */
 struct text catalogue_text(const struct catalogue *catalogue, const char *id);
 

@@ -28,6 +28,7 @@ static const struct list lists[] = {
     LIST(CONTENT_ROOM, struct series, read_room, rooms),
     LIST(CONTENT_REQUEST, struct request_kind, read_request, requests),
     LIST(CONTENT_MENU, struct menu, read_menu, menus),
+    LIST(CONTENT_SEASON, struct menu, read_menu, seasons),
     LIST(CONTENT_PAGE, struct page, read_page, pages),
     LIST(CONTENT_ESTATE, struct estate, read_estate, estates),
     LIST(CONTENT_ROAD, struct road, read_road, roads),

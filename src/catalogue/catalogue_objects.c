@@ -140,6 +140,12 @@ void read_service(struct reader *reader, const json_t *row, void *out)
 
 static struct menu_item read_menu_item(struct reader *reader, const json_t *item)
 {
+#define WORD(name, word) word,
+    static const char *const colours[VISITOR_COUNT] = {TILE_COLOUR_LIST(WORD)};
+#undef WORD
+    /* One that a later release has added is as good as none. */
+    int colour =
+        words_find((struct words){colours, VISITOR_COUNT}, read_string(reader, item, "colour"));
     return (struct menu_item){
         .id = arena_printf(reader->arena, "menu.%s", read_string(reader, item, "id")),
         .icon = read_string(reader, item, "icon"),
@@ -150,14 +156,21 @@ static struct menu_item read_menu_item(struct reader *reader, const json_t *item
         .ref = read_string(reader, item, "ref"),
         .size = (enum menu_size)read_word(reader, item, "size", words_menu_size, MENU_SIZE_NORMAL),
         .is_quick = read_bool(reader, item, "quick"),
+        .has_colour = colour >= 0,
+        .colour = colour >= 0 ? (enum visitor)colour : VISITOR_RESIDENT,
+        .is_hidden = read_bool(reader, item, "hidden"),
+        .from = read_day(reader, item, "from"),
+        .until = read_day(reader, item, "until"),
+        .opens_s = read_clock(reader, item, "opens"),
+        .closes_s = read_clock(reader, item, "closes"),
     };
 }
 
 /* Those that stand apart (MENU_LATER) say where among all of them they belong. */
 static void read_menu_items(struct reader *reader, const json_t *row, struct menu *menu)
 {
-    enum { LISTS = 3 };
-    static const char *const members[LISTS] = {"items", MENU_LATER, MENU_LATEST};
+    enum { LISTS = 4, STRICT_LISTS = 2 };
+    static const char *const members[LISTS] = {"items", MENU_LATER, MENU_LATEST, MENU_TIMED};
     const json_t *lists[LISTS];
     size_t taken[LISTS] = {0}, all = 0;
     for (size_t i = 0, len; i < LISTS; i++) {
@@ -175,7 +188,7 @@ static void read_menu_items(struct reader *reader, const json_t *row, struct men
             }
         }
         const json_t *item = json_array_get(lists[from], taken[from]++);
-        if (from < LISTS - 1 ||
+        if (from < STRICT_LISTS ||
             words_find(words_menu_target, read_string(reader, item, "target")) >= 0) {
             items[menu->items_len++] = read_menu_item(reader, item);
         }
@@ -191,6 +204,9 @@ void read_menu(struct reader *reader, const json_t *row, void *out)
     menu->visitor =
         (enum visitor)read_word(reader, row, "audience", words_visitor, VISITOR_RESIDENT);
     menu->greeting = read_text(reader, row, "greeting");
+    menu->name = read_text(reader, row, "name");
+    menu->from = read_day(reader, row, "from");
+    menu->until = read_day(reader, row, "until");
     read_menu_items(reader, row, menu);
 }
 
@@ -266,6 +282,7 @@ void read_amenity(struct reader *reader, const json_t *row, void *out)
     amenity->name = read_text(reader, row, "name");
     amenity->line = read_text(reader, row, "line");
     amenity->things = read_string(reader, row, "things");
+    amenity->broken_until = read_day(reader, row, "broken_until");
     amenity->use = (struct amenity_use){
         .places = read_int(reader, row, "places", 0, 0, INT16_MAX),
         .minutes = read_int(reader, row, "minutes", AMENITY_MINUTES_USUAL, 1, AMENITY_MINUTES_MAX),

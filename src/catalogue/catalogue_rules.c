@@ -43,6 +43,7 @@ static struct recurrence read_recurrence(struct reader *reader, const json_t *ro
         .until = read_day(reader, repeat, "until"),
     };
     recurrence.dates = read_days(reader, repeat, "dates", &recurrence.dates_len);
+    recurrence.also = read_days(reader, repeat, "also", &recurrence.also_len);
     recurrence.except = read_days(reader, repeat, "except", &recurrence.except_len);
     return recurrence;
 }

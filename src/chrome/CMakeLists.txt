@@ -5,6 +5,7 @@ yizhan_library(chrome
     chrome.c
     column.c
     dialogs.c
+    menu.c
     phone.c
     question.c
     timeline.c

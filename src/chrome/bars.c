@@ -102,6 +102,7 @@ void chrome_offline(const struct canvas *canvas, struct page_header *header)
 struct bar {
     const char *text, *button, *icon;
     enum role role;
+    bool leads_back;
 };
 
 static struct bar bar_of(const struct canvas *canvas)
@@ -109,18 +110,24 @@ static struct bar bar_of(const struct canvas *canvas)
     static const enum msg notices[] = {[BADGE_UNKNOWN] = MSG_HELP_UNKNOWN,
                                        [BADGE_RETIRED] = MSG_HELP_RETIRED,
                                        [BADGE_LOCKED] = MSG_HELP_LOCKED,
-                                       [BADGE_ENDED] = MSG_HELP_ENDED};
+                                       [BADGE_ENDED] = MSG_HELP_ENDED,
+                                       [BADGE_ASKED] = MSG_STUDIO_SCAN};
     const struct app *app = canvas->app;
+    if (app_location(app)->screen == SCREEN_PREVIEW) {
+        return (struct bar){T(canvas, MSG_STUDIO_PREVIEW_LINE), T(canvas, MSG_STUDIO_PREVIEW_END),
+                            "eye", ROLE_TEXT, true};
+    }
     if (app->visit.badge != BADGE_QUIET) {
         return (struct bar){T(canvas, notices[app->visit.badge]), T(canvas, MSG_HELP_NOTED),
-                            "alert", ROLE_ALERT};
+                            "alert", ROLE_ALERT, false};
     }
     if (app->visit.helper[0] == '\0' || !app->setup.catalogue) {
         return (struct bar){0};
     }
     const struct staff *staff = catalogue_find_staff(app->setup.catalogue, app->visit.helper);
     const char *name = staff ? canvas_text(canvas, staff->name) : app->visit.helper_name;
-    return (struct bar){TF(canvas, MSG_HELP_BY, name), T(canvas, MSG_HELP_END), "user", ROLE_TEXT};
+    return (struct bar){TF(canvas, MSG_HELP_BY, name), T(canvas, MSG_HELP_END), "user", ROLE_TEXT,
+                        false};
 }
 
 int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest)
@@ -133,7 +140,8 @@ int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest
     struct accent *accent = arena_alloc(canvas->arena, sizeof *accent);
     *accent = style_accent(style, AUDIENCE_STAFF);
     struct button button = {
-        .tap = {.id = "help.end", .action = {.kind = ACT_HELPER_END}},
+        .tap = {.id = bar.leads_back ? "nav.back" : "help.end",
+                .action = {.kind = bar.leads_back ? ACT_BACK : ACT_HELPER_END}},
         .label = bar.button,
         .size = BUTTON_INLINE,
         .accent = accent,

@@ -16,6 +16,7 @@ struct canvas {
     struct press press;
     struct arena *arena;
     enum lang lang;
+    const void *subject; /* what a view has worked out once, for its column's body; else NULL */
 };
 
 #define T(canvas, msg) text_get((canvas)->lang, (msg))
@@ -31,8 +32,8 @@ const char *plan_name(const struct canvas *canvas, const struct plan_point *poin
 /* A session's places as a tag, and as a sentence. */
 struct tag session_tag(const struct canvas *canvas, const struct session_info *info);
 const char *session_words(const struct canvas *canvas, const struct session_info *info);
-/* The i-th notice shown at this station today, those first that something falls out or changes;
- * NULL past the last. */
+/* The i-th notice shown at this station today, those first that are new or that something falls out
+ * or changes; NULL past the last. */
 const struct notice *notice_shown(const struct app *app, size_t i);
 /* What it says in one line; of a session that staff called off, which one. */
 const char *notice_title(const struct canvas *canvas, const struct notice *notice);

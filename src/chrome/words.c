@@ -84,18 +84,19 @@ static bool notice_is_due(const struct app *app, const struct notice *notice)
 }
 
 /* What nobody knew of yesterday comes first, news last. */
-static int notice_turn(const struct notice *notice)
+static int notice_turn(const struct notice *notice, day_number today)
 {
-    return notice->is_sudden ? 0 : notice->kind == NOTICE_NEWS ? 2 : 1;
+    return notice->is_sudden ? 0 : notice->from == today ? 1 : notice->kind == NOTICE_NEWS ? 3 : 2;
 }
 
 const struct notice *notice_shown(const struct app *app, size_t i)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
-    for (int turn = 0; turn < 3; turn++) {
+    for (int turn = 0; turn < 4; turn++) {
         for (size_t k = 0; catalogue && k < catalogue->notices_len; k++) {
             const struct notice *notice = &catalogue->notices[k];
-            if (notice_turn(notice) == turn && notice_is_due(app, notice) && i-- == 0) {
+            if (notice_turn(notice, day_of_instant(app->setup.now)) == turn &&
+                notice_is_due(app, notice) && i-- == 0) {
                 return notice;
             }
         }

@@ -10,8 +10,10 @@
 #include <jansson.h>
 
 #include "content/content.h"
+#include "content/keys.h"
 #include "content/yaml.h"
 #include "domain/session.h"
+#include "lang/text.h"
 
 /* One object of content that was read. */
 struct object {
@@ -50,13 +52,23 @@ struct checker {
     struct reference *references;
     int64_t order[CONTENT_KIND_COUNT]; /* of the next object of each kind */
     bool is_folder;                    /* files beside the YAML can be looked at */
-    bool has_unread;                   /* a file could not be parsed: what it defines is unknown */
+    enum lang lang;                    /* of what is said by check_say */
+    bool is_edit;    /* it was edited on a screen: nobody sees files, and nothing is said of them */
+    bool has_unread; /* a file could not be parsed: what it defines is unknown */
 };
 
 void check_error(struct checker *checker, struct place at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* Of files alone. */
 void check_warn(struct checker *checker, struct place at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* What staff can bring about on a screen is said by the catalogues, and so in the same words
+ * everywhere: an error, or a warning. */
+#define check_say(checker, at, msg, ...)                                                           \
+    check_note(checker, CONTENT_ERROR, at,                                                         \
+               text_fmt((checker)->arena, (checker)->lang, msg, __VA_ARGS__))
+void check_note(struct checker *checker, enum content_severity severity, struct place at,
+                const char *text);
 /* Foreign text fit for a message: one line, no controls, cut to 24 characters. */
 const char *check_quote(struct checker *checker, const char *text);
 /* node's text must be the id of an object of one of `kinds`. */
@@ -67,25 +79,6 @@ void check_refer_category(struct checker *checker, const struct node *node, cons
 void check_refer_session(struct checker *checker, const struct node *node);
 
 /* ---- schema ---- */
-enum value_type {
-    VALUE_ID,     /* [a-z0-9-]+ */
-    VALUE_TEXT,   /* one line, zh or {zh, en}; at most max characters of Chinese */
-    VALUE_BODY,   /* the same with line breaks */
-    VALUE_STRING, /* a word without languages, at most max characters */
-    VALUE_PHONE,  /* digits and dashes */
-    VALUE_INT,    /* min … max */
-    VALUE_TENTHS, /* at most one decimal; min, max and its JSON are tenths */
-    VALUE_FLAG,   /* true, false */
-    VALUE_WORD,   /* one of words */
-    VALUE_DATE,   /* YYYY-MM-DD */
-    VALUE_CLOCK,  /* HH:MM */
-    VALUE_ICON,
-    VALUE_REF,    /* the id of an object of one of refs */
-    VALUE_NAME,   /* an id or another key that a check function judges */
-    VALUE_OBJECT, /* of shape */
-    VALUE_LIST,   /* of item, min … max of them */
-};
-
 enum presence { OPTIONAL, REQUIRED };
 
 struct vocabulary {
@@ -107,11 +100,13 @@ struct rule {
 };
 
 struct shape {
+    const char *word; /* "field" */
     const char *noun; /* "a field" */
     const struct rule *rules;
     size_t len;
     /* What rules cannot say; called when the node is a map, whatever else is wrong with it. */
     void (*check)(struct checker *checker, const struct node *node);
+    const char *daily; /* keys with a space between them (content/keys.h) */
 };
 
 /* A top-level key of a file and what stands under it. */
@@ -130,6 +125,11 @@ struct section {
 };
 extern const struct section sections[];
 extern const size_t sections_len;
+/* NULL: there is none. */
+const struct section *section_of_kind(enum content_kind kind);
+/* By a kind's word, alone or as in "menu/resident". NULL: no file has such a section. */
+const struct section *section_of_name(const char *name);
+const struct rule *rule_find(const struct shape *shape, const char *key);
 
 /* ---- walking ---- */
 /* The JSON of a value, or NULL when it is not what the rule wants (reported). */
@@ -143,9 +143,15 @@ void check_file(struct checker *checker, const struct node *root);
 /* What only shows when everything is read: ids twice, references, stations, calendars. The
  * objects, sorted by kind and id. */
 const struct object **check_whole(struct checker *checker, size_t *len);
+/* As much of that as an edit can upset. */
+void check_edited(struct checker *checker);
 
 /* What a rule wants, in words: "a whole number from 1 to 31". */
-const char *rule_expects(struct arena *arena, const struct rule *rule);
+const char *rule_expects(const struct checker *checker, const struct rule *rule);
+/* Of a text: how many characters it may have. */
+int32_t rule_most(const struct rule *rule, enum lang of);
+/* What the catalogues have under WHAT.SHAPE.NAME; NULL: staff never see that key. */
+const char *key_words(enum lang lang, const char *what, const char *shape, const char *name);
 
 /* ---- quiet reading of siblings, for check functions: false when absent or not in the form ---- */
 bool node_int(const struct node *map, const char *key, int32_t *out);
@@ -168,6 +174,11 @@ void check_request(struct checker *checker, const struct node *node);
 void check_field(struct checker *checker, const struct node *node);
 void check_within(struct checker *checker, const struct node *node);
 void check_menu(struct checker *checker, const struct node *node);
+void check_season(struct checker *checker, const struct node *node);
+/* Each stands in for a menu, and no two on the same day. */
+void check_seasons(struct checker *checker, const struct object *const *objects, size_t len);
+/* until is not before from. */
+void check_dates(struct checker *checker, const struct node *node);
 void check_menu_item(struct checker *checker, const struct node *node);
 void check_service(struct checker *checker, const struct node *node);
 void check_station(struct checker *checker, const struct node *node);
@@ -198,6 +209,8 @@ void check_span(struct checker *checker, const struct node *node);
 /* ---- what an object's JSON gets besides, when it was checked ---- */
 /* Its picture's hash and size; the picture itself becomes an object. */
 void plan_finish(struct checker *checker, const struct node *node, json_t *json);
+/* An announced year says the last day that it speaks for. */
+void calendar_finish(json_t *json);
 /* Tiles that terminals of the first releases do not know go apart. */
 void menu_finish(json_t *json);
 /* Its inverse: all tiles stand in `items` again, in their order. */

@@ -133,8 +133,12 @@ static enum status read_all(struct checker *checker, const struct content_file *
 static void checker_init(struct checker *checker, struct arena *arena, day_number today,
                          const char *folder)
 {
-    *checker = (struct checker){
-        .arena = arena, .today = today, .file = folder, .folder = folder, .station = ""};
+    *checker = (struct checker){.arena = arena,
+                                .today = today,
+                                .file = folder,
+                                .folder = folder,
+                                .station = "",
+                                .lang = LANG_EN};
     checker->objects_tail = &checker->objects;
 }
 

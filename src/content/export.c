@@ -67,17 +67,6 @@ static bool is_kind(const char *word, enum content_kind kind)
     return str_equal(word, words[kind]);
 }
 
-static const struct section *section_of_kind(const char *word)
-{
-    for (size_t i = 0; i < sections_len; i++) {
-        if (is_kind(word, sections[i].kind) ||
-            (sections[i].kind == CONTENT_REQUEST && is_kind(word, CONTENT_JOT))) {
-            return &sections[i];
-        }
-    }
-    return NULL;
-}
-
 static int compare_entries(const void *a, const void *b)
 {
     const struct entry *left = a, *right = b;
@@ -98,7 +87,7 @@ static struct entries entries_make(struct job *job, const struct content_row *ro
         json_t *json = json_loads(row->json, 0, NULL);
         const char *station =
             is_kind(row->kind, CONTENT_STATION) ? row->id : member(json, "station");
-        struct entry entry = {section_of_kind(row->kind), row->kind, row->id, station, 0, json};
+        struct entry entry = {section_of_name(row->kind), row->kind, row->id, station, 0, json};
         if (entry.section == NULL || json == NULL || !id_is_valid(row->id) ||
             (station[0] != '\0' && !id_is_valid(station))) {
             fail(job,

@@ -126,6 +126,15 @@ void plan_finish(struct checker *checker, const struct node *node, json_t *json)
     picture_fini(&picture);
 }
 
+void calendar_finish(json_t *json)
+{
+    const char *year = json_string_value(json_object_get(json, "id"));
+    json_object_del(json, "known_until");
+    if (year != NULL && json_is_true(json_object_get(json, "announced"))) {
+        json_object_set_new(json, "known_until", json_sprintf("%s-12-31", year));
+    }
+}
+
 /* ---- tiles ---- */
 
 /* The member of a menu that a tile with this target goes to; NULL: it stays among the items. */
@@ -143,6 +152,12 @@ static const char *member_for(const char *target)
     return member;
 }
 
+/* A terminal that knows no times shows a tile always or never. Never, where that is how it ends. */
+static bool is_timed(const json_t *item)
+{
+    return json_is_true(json_object_get(item, "hidden")) || json_object_get(item, "until") != NULL;
+}
+
 void menu_finish(json_t *json)
 {
     json_t *items = json_object_get(json, "items");
@@ -150,7 +165,9 @@ void menu_finish(json_t *json)
     for (size_t at = 0, n = json_array_size(items); at < n; at++) {
         json_t *item = json_array_get(items, left);
         const char *target = json_string_value(json_object_get(item, "target"));
-        const char *member = target != NULL ? member_for(target) : NULL;
+        const char *member = is_timed(item)   ? MENU_TIMED
+                             : target != NULL ? member_for(target)
+                                              : NULL;
         if (member == NULL) {
             left++;
             continue;

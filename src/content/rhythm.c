@@ -87,6 +87,7 @@ static struct recurrence recurrence_of(struct checker *checker, const struct nod
     (void)node_day(repeat, "from", &recurrence.from);
     (void)node_day(repeat, "until", &recurrence.until);
     recurrence.dates = days_of(checker, repeat, "dates", &recurrence.dates_len);
+    recurrence.also = days_of(checker, repeat, "also", &recurrence.also_len);
     recurrence.except = days_of(checker, repeat, "except", &recurrence.except_len);
     return recurrence;
 }

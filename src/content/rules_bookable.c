@@ -83,12 +83,7 @@ void check_repeat(struct checker *checker, const struct node *node)
     if (node_int(node, "nth", &nth) && nth == 0) {
         check_error(checker, *place_of_key(node, "nth"), "0 is no count; expected 1 to 5, or -1");
     }
-    day_number from;
-    day_number until;
-    if (node_day(node, "from", &from) && node_day(node, "until", &until) && until < from) {
-        check_error(checker, *place_of_key(node, "until"),
-                    "ends before it begins; expected a date from %s on", node_word(node, "from"));
-    }
+    check_dates(checker, node);
 }
 
 static void check_confidential(struct checker *checker, const struct node *node)
@@ -114,13 +109,12 @@ void check_times(struct checker *checker, const struct node *node)
         return;
     }
     if (is_overnight && ends > starts) {
-        check_error(checker, *place_of_key(node, "ends"),
-                    "more than a day after it starts; expected at most %s of the next day",
-                    node_word(node, "starts"));
+        check_say(checker, *place_of_key(node, "ends"), MSG_CHECK_OVERNIGHT,
+                  node_word(node, "starts"));
     } else if (!is_overnight && ends <= starts) {
-        check_error(checker, *place_of_key(node, "ends"),
-                    "ends before it starts; expected a time after %s%s", node_word(node, "starts"),
-                    yaml_get(node, "slot_minutes") == NULL ? ", or \"overnight: true\"" : "");
+        bool may_be_night = !checker->is_edit && yaml_get(node, "slot_minutes") == NULL;
+        check_say(checker, *place_of_key(node, "ends"), MSG_CHECK_ENDS, node_word(node, "starts"),
+                  may_be_night ? ", or \"overnight: true\"" : "");
     }
 }
 

@@ -18,9 +18,8 @@ void check_span(struct checker *checker, const struct node *node)
         return;
     }
     if (until < from || until - from > SPAN_DAYS_MAX) {
-        check_error(checker, yaml_get(node, "until")->at,
-                    "not within %d days after %s; expected the last day", SPAN_DAYS_MAX,
-                    node_word(node, "from"));
+        check_say(checker, yaml_get(node, "until")->at, MSG_CHECK_SPAN,
+                  text_number(checker->arena, SPAN_DAYS_MAX), node_word(node, "from"));
     }
 }
 
@@ -52,15 +51,11 @@ static void check_workday(struct checker *checker, const struct node *calendar,
     }
     day_number day = day_of_date(date);
     if (!is_in_year(workday->text, year)) {
-        check_error(checker, workday->at, "%s is not in %s; expected a date of that year",
-                    workday->text, year);
+        check_say(checker, workday->at, MSG_CHECK_YEAR, workday->text, year);
     } else if (weekday_of_day(day) < SATURDAY) {
-        check_error(checker, workday->at,
-                    "%s is no Saturday or Sunday; expected a weekend day that is worked",
-                    workday->text);
+        check_say(checker, workday->at, MSG_CHECK_WEEKDAY, workday->text);
     } else if (is_holiday(calendar, day)) {
-        check_error(checker, workday->at, "%s is a holiday as well; expected it in one of the two",
-                    workday->text);
+        check_say(checker, workday->at, MSG_CHECK_HOLIDAY, workday->text);
     }
 }
 
@@ -81,14 +76,13 @@ void check_calendar(struct checker *checker, const struct node *node)
          holiday = holiday->next) {
         const char *from = node_word(holiday, "from");
         if (from[0] != '\0' && !is_in_year(from, year)) {
-            check_error(checker, yaml_get(holiday, "from")->at,
-                        "%s is not in %s; expected a date of that year", check_quote(checker, from),
-                        year);
+            check_say(checker, yaml_get(holiday, "from")->at, MSG_CHECK_YEAR,
+                      check_quote(checker, from), year);
         }
     }
     /* The feast days stand in the law; which weekends are worked for them only in the notice. */
     if (!node_flag(node, "announced") && yaml_get(node, "workdays") != NULL) {
-        check_error(checker, node->at,
-                    "workdays although not announced; expected \"announced: true\" with them");
+        check_note(checker, CONTENT_ERROR, node->at,
+                   text_get(checker->lang, MSG_CHECK_UNANNOUNCED));
     }
 }

@@ -1,4 +1,4 @@
-/* What the tables cannot say of menus, services, places, stations and notices. */
+/* What the tables cannot say of tiles, services, places, stations and notices. */
 #include <string.h>
 
 #include "base/printer_uri.h"
@@ -92,35 +92,17 @@ static void check_target(struct checker *checker, const struct node *node,
 void check_menu_item(struct checker *checker, const struct node *node)
 {
     check_target(checker, node, menu_targets, sizeof menu_targets / sizeof menu_targets[0]);
+    check_dates(checker, node);
+    const char *opens = node_word(node, "opens");
+    if (opens[0] != '\0' && strcmp(opens, node_word(node, "closes")) == 0) {
+        check_say(checker, yaml_get(node, "closes")->at, MSG_CHECK_NO_HOURS, opens);
+    }
     const char *target = node_word(node, "target");
     if (node_flag(node, "quick") && strcmp(target, "request") != 0 &&
         strcmp(target, "requests") != 0) {
         check_error(checker, yaml_get(node, "quick")->key_at,
                     "\"quick\" means nothing here; expected \"target: request\" or \"requests\"");
     }
-}
-
-/* More of a size than the home screen has room for. */
-static void check_size(struct checker *checker, const struct node *menu, const char *size, int most)
-{
-    const struct node *items = yaml_get(menu, "items");
-    int n = 0;
-    for (const struct node *item = items != NULL && items->kind == NODE_LIST ? items->first : NULL;
-         item != NULL; item = item->next) {
-        const char *word = node_word(item, "size");
-        if (strcmp(word[0] == '\0' ? "normal" : word, size) == 0 && ++n == most + 1) {
-            check_error(checker, item->at, "a %s tile too many; expected at most %d", size, most);
-        }
-    }
-}
-
-void check_menu(struct checker *checker, const struct node *node)
-{
-    enum { LARGE_MAX = 2, NORMAL_MAX = 9, BAR_MAX = 1 };
-    check_unique(checker, node, "items");
-    check_size(checker, node, "large", LARGE_MAX);
-    check_size(checker, node, "normal", NORMAL_MAX);
-    check_size(checker, node, "bar", BAR_MAX);
 }
 
 void check_service(struct checker *checker, const struct node *node)
@@ -222,8 +204,8 @@ void check_desk(struct checker *checker, const struct node *node)
     int32_t closes;
     if (node_clock(node, "opens", &opens) && node_clock(node, "closes", &closes) &&
         closes <= opens) {
-        check_error(checker, yaml_get(node, "closes")->at,
-                    "closes before it opens; expected a time after %s", node_word(node, "opens"));
+        check_say(checker, yaml_get(node, "closes")->at, MSG_CHECK_CLOSES,
+                  node_word(node, "opens"));
     }
 }
 
@@ -268,14 +250,18 @@ void check_road(struct checker *checker, const struct node *node)
     check_unique(checker, node, "landmarks");
 }
 
-void check_notice(struct checker *checker, const struct node *node)
+void check_dates(struct checker *checker, const struct node *node)
 {
     day_number from;
     day_number until;
     if (node_day(node, "from", &from) && node_day(node, "until", &until) && until < from) {
-        check_error(checker, yaml_get(node, "until")->at,
-                    "ends before it begins; expected a date from %s on", node_word(node, "from"));
+        check_say(checker, yaml_get(node, "until")->at, MSG_CHECK_UNTIL, node_word(node, "from"));
     }
+}
+
+void check_notice(struct checker *checker, const struct node *node)
+{
+    check_dates(checker, node);
     const struct node *sessions = yaml_get(node, "sessions");
     if (sessions == NULL || sessions->kind != NODE_LIST) {
         return;

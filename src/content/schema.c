@@ -1,6 +1,7 @@
 /* The schema: which keys an object of content has, and what stands under each. Lengths are those
  * that fit the screens at their normal size; they count Chinese characters. The JSON of a row has
- * the same keys, and `order` and `station` besides; store/catalogue*.c reads it. */
+ * the same keys, and `order` and `station` besides; catalogue/ reads it. A DAILY_SHAPE also names
+ * the keys that staff edit on a screen, in the order in which they see them (content/keys.h). */
 #include "content/schema_rules.h"
 #include "domain/amenity.h"
 
@@ -10,6 +11,7 @@ VOCABULARY(fuzzy_sound, FUZZY_SOUND_LIST);
 VOCABULARY(category_of, CATEGORY_OF_LIST);
 VOCABULARY(menu_target, MENU_TARGET_LIST);
 VOCABULARY(menu_size, MENU_SIZE_LIST);
+VOCABULARY(tile_colour, TILE_COLOUR_LIST);
 VOCABULARY(page_list, PAGE_LIST_LIST);
 VOCABULARY(service_action, SERVICE_ACTION_LIST);
 VOCABULARY(field_kind, FIELD_KIND_LIST);
@@ -93,7 +95,7 @@ static const struct rule station_rules[] = {
     OBJECT("platform", OPTIONAL, &platform_shape),
     TEXT("return_box", OPTIONAL, LINE),
 };
-SHAPE(station, "a station", check_station);
+DAILY_SHAPE(station, "a station", check_station, "hours desk.opens desk.closes phone night_phone");
 
 static const struct rule grid_rules[] = {
     ID,
@@ -137,6 +139,7 @@ static const struct rule repeat_rules[] = {
     INT("nth", OPTIONAL, -1, 5),
     VALUE_OF("weekday", OPTIONAL, weekday),
     LIST_OF("dates", OPTIONAL, &date_item, 1, MANY),
+    LIST_OF("also", OPTIONAL, &date_item, 1, MANY),
     LIST_OF("except", OPTIONAL, &date_item, 1, MANY),
     FLAG("skip_holidays"),
     DATE("from", OPTIONAL),
@@ -157,7 +160,7 @@ SHAPE(repeat, "a rhythm", check_repeat);
 
 static const struct rule series_rules[] = {BOOKABLE, CATEGORY, FLAG("overnight"),
                                            REF("answers", OPTIONAL, KIND(REQUEST))};
-SHAPE(series, "an activity", check_series);
+DAILY_SHAPE(series, "an activity", check_series, "repeat.also");
 
 static const struct rule room_rules[] = {BOOKABLE, INT("slot_minutes", REQUIRED, 10, 720)};
 SHAPE(room, "a room", check_room);
@@ -238,8 +241,15 @@ static const struct rule menu_item_rules[] = {
     {.key = "ref", .type = VALUE_NAME},
     VALUE_OF("size", OPTIONAL, menu_size),
     FLAG("quick"),
+    VALUE_OF("colour", OPTIONAL, tile_colour),
+    FLAG("hidden"),
+    DATE("from", OPTIONAL),
+    DATE("until", OPTIONAL),
+    CLOCK("opens", OPTIONAL),
+    CLOCK("closes", OPTIONAL),
 };
-SHAPE(menu_item, "a menu entry", check_menu_item);
+DAILY_SHAPE(menu_item, "a menu entry", check_menu_item,
+            "name line target icon colour size hidden from until opens closes");
 static const struct rule menu_item_item = {.type = VALUE_OBJECT, .shape = &menu_item_shape};
 
 static const struct rule menu_rules[] = {
@@ -248,7 +258,18 @@ static const struct rule menu_rules[] = {
     TEXT("greeting", OPTIONAL, NAME),
     LIST_OF("items", REQUIRED, &menu_item_item, 1, 12),
 };
-SHAPE(menu, "a menu", check_menu);
+DAILY_SHAPE(menu, "a menu", check_menu, "greeting");
+
+static const struct rule season_rules[] = {
+    ID,
+    TEXT("name", REQUIRED, TILE),
+    VALUE_OF("audience", REQUIRED, visitor),
+    DATE("from", REQUIRED),
+    DATE("until", REQUIRED),
+    TEXT("greeting", OPTIONAL, NAME),
+    LIST_OF("items", REQUIRED, &menu_item_item, 1, 12),
+};
+DAILY_SHAPE(season, "a season", check_season, "name from until greeting");
 
 static const struct rule page_section_rules[] = {
     TEXT("heading", REQUIRED, LABEL),
@@ -334,8 +355,9 @@ static const struct rule amenity_rules[] = {
     INT("places", OPTIONAL, 1, 999),
     INT("minutes", OPTIONAL, 1, AMENITY_MINUTES_MAX),
     INT("percent", OPTIONAL, 0, 100),
+    DATE("broken_until", OPTIONAL),
 };
-SHAPE(amenity, "an amenity", NULL);
+DAILY_SHAPE(amenity, "an amenity", NULL, "broken_until name line");
 
 static const struct rule gift_rules[] = {
     ID,
@@ -346,7 +368,7 @@ static const struct rule gift_rules[] = {
     DATE("until", OPTIONAL),
     LIST_OF("weekdays", OPTIONAL, &weekday_item, 1, 7),
 };
-SHAPE(gift, "a gift", check_notice);
+DAILY_SHAPE(gift, "a gift", check_notice, "name line icon from until");
 
 #define ARTICLE                                                                                    \
     ID, ICON(REQUIRED), {.key = "group", .type = VALUE_ID, .presence = REQUIRED},                  \
@@ -395,7 +417,7 @@ static const struct rule notice_rules[] = {
     LIST_OF("sessions", OPTIONAL, &session_item, 1, MANY),
     FLAG("warning"),
 };
-SHAPE(notice, "a notice", check_notice);
+DAILY_SHAPE(notice, "a notice", check_notice, "title body from until kind warning");
 
 static const struct rule change_rules[] = {
     ID,
@@ -406,14 +428,14 @@ static const struct rule change_rules[] = {
     FLAG("overnight"),
     TEXT("why", REQUIRED, LINE),
 };
-SHAPE(change, "a change", check_change);
+DAILY_SHAPE(change, "a change", check_change, "date starts ends overnight why");
 
 static const struct rule holiday_rules[] = {
     TEXT("name", REQUIRED, NAME),
     DATE("from", REQUIRED),
     DATE("until", REQUIRED),
 };
-SHAPE(holiday, "a holiday", check_span);
+DAILY_SHAPE(holiday, "a holiday", check_span, "name from until");
 static const struct rule holiday_item = {.type = VALUE_OBJECT, .shape = &holiday_shape};
 
 static const struct rule school_term_rules[] = {DATE("from", REQUIRED), DATE("until", REQUIRED)};
@@ -427,7 +449,7 @@ static const struct rule calendar_rules[] = {
     LIST_OF("workdays", OPTIONAL, &date_item, 0, 30),
     LIST_OF("terms", OPTIONAL, &school_term_item, 0, 6),
 };
-SHAPE(calendar, "a year's calendar", check_calendar);
+DAILY_SHAPE(calendar, "a year's calendar", check_calendar, "holidays announced workdays");
 
 static const struct rule limits_rules[] = {
     ID,
@@ -508,6 +530,7 @@ const struct section sections[] = {
     {"rooms", CONTENT_ROOM, SECTION_LIST, SCOPE_STATION, &room_shape},
     {"requests", CONTENT_REQUEST, SECTION_LIST, SCOPE_ANY, &request_shape},
     {"menus", CONTENT_MENU, SECTION_LIST, SCOPE_STATION, &menu_shape},
+    {"seasons", CONTENT_SEASON, SECTION_LIST, SCOPE_STATION, &season_shape},
     {"pages", CONTENT_PAGE, SECTION_LIST, SCOPE_ANY, &page_shape},
     {"estates", CONTENT_ESTATE, SECTION_LIST, SCOPE_STATION, &estate_shape},
     {"roads", CONTENT_ROAD, SECTION_LIST, SCOPE_STATION, &road_shape},

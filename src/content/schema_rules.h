@@ -22,8 +22,10 @@ enum {
 
 #define KIND(name) (1U << CONTENT_##name)
 #define LEN(array) (sizeof(array) / sizeof(array)[0])
-#define SHAPE(name, noun, check)                                                                   \
-    static const struct shape name##_shape = {noun, name##_rules, LEN(name##_rules), check}
+#define DAILY_SHAPE(name, noun, check, daily)                                                      \
+    static const struct shape name##_shape = {#name, noun, name##_rules, LEN(name##_rules),        \
+                                              check, daily}
+#define SHAPE(name, noun, check) DAILY_SHAPE(name, noun, check, "")
 #define WORD(name, word) word,
 #define VOCABULARY(name, LIST) static const char *const name##_list[] = {LIST(WORD)}
 #define WORDS(name)                                                                                \

@@ -19,7 +19,7 @@ static void check_entry(struct checker *checker, const struct node *node,
     }
     if (section->kind == CONTENT_PLAN) {
         plan_finish(checker, node, json);
-    } else if (section->kind == CONTENT_MENU) {
+    } else if (section->kind == CONTENT_MENU || section->kind == CONTENT_SEASON) {
         menu_finish(json);
     }
     check_add(checker, section->kind, id, node, json);
@@ -30,6 +30,30 @@ static const struct section *section_find(const char *key)
     for (size_t i = 0; i < sections_len; i++) {
         if (strcmp(sections[i].key, key) == 0) {
             return &sections[i];
+        }
+    }
+    return NULL;
+}
+
+const struct section *section_of_kind(enum content_kind kind)
+{
+    for (size_t i = 0; i < sections_len; i++) {
+        if (sections[i].kind == kind) {
+            return &sections[i];
+        }
+    }
+    return NULL;
+}
+
+const struct section *section_of_name(const char *name)
+{
+#define WORD(name, word) word,
+    static const char *const words[] = {CONTENT_KIND_LIST(WORD)};
+#undef WORD
+    size_t n = strcspn(name, "/");
+    for (int kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
+        if (strlen(words[kind]) == n && memcmp(words[kind], name, n) == 0) {
+            return section_of_kind(kind == CONTENT_JOT ? CONTENT_REQUEST : (enum content_kind)kind);
         }
     }
     return NULL;

@@ -65,40 +65,45 @@ static const char *word_list(struct arena *arena, const struct vocabulary *words
     return text;
 }
 
-const char *rule_expects(struct arena *arena, const struct rule *rule)
+const char *rule_expects(const struct checker *checker, const struct rule *rule)
 {
+    struct arena *arena = checker->arena;
+    enum lang lang = checker->lang;
     switch (rule->type) {
     case VALUE_ID:
     case VALUE_NAME:
         return "an id of a-z, 0-9 and -, at most 32 characters";
     case VALUE_TEXT:
     case VALUE_BODY:
-        return arena_printf(arena, "a text of at most %d characters, or {zh: …, en: …}", rule->max);
+        return arena_printf(arena, "%s%s",
+                            text_fmt(arena, lang, MSG_EXPECTS_TEXT, text_number(arena, rule->max)),
+                            checker->is_edit ? "" : ", or {zh: …, en: …}");
     case VALUE_STRING:
         return arena_printf(arena, "a word of at most %d characters", rule->max);
     case VALUE_PHONE:
-        return "a phone number of digits and -";
+        return text_get(lang, MSG_EXPECTS_PHONE);
     case VALUE_INT:
         return arena_printf(arena, "a whole number from %d to %d", rule->min, rule->max);
     case VALUE_TENTHS:
         return arena_printf(arena, "a number from %d to %d with at most one decimal",
                             rule->min / 10, rule->max / 10);
     case VALUE_FLAG:
-        return "true or false";
+        return text_get(lang, MSG_EXPECTS_FLAG);
     case VALUE_WORD:
-        return arena_printf(arena, "one of: %s", word_list(arena, &rule->words));
+        return text_fmt(arena, lang, MSG_EXPECTS_WORD, word_list(arena, &rule->words));
     case VALUE_DATE:
-        return "a date YYYY-MM-DD";
+        return text_get(lang, MSG_EXPECTS_DATE);
     case VALUE_CLOCK:
-        return "a time of day HH:MM";
+        return text_get(lang, MSG_EXPECTS_CLOCK);
     case VALUE_ICON:
-        return "the name of a picture in assets/icons";
+        return text_get(lang, MSG_EXPECTS_ICON);
     case VALUE_REF:
         return "the id of something that exists";
     case VALUE_OBJECT:
         return rule->shape->noun;
     case VALUE_LIST:
-        return arena_printf(arena, "a list of %d to %d entries", rule->min, rule->max);
+        return text_fmt(arena, lang, MSG_EXPECTS_LIST, text_number(arena, rule->min),
+                        text_number(arena, rule->max));
     }
     return "something else";
 }
@@ -128,13 +133,14 @@ static bool text_is_good(struct checker *checker, const struct node *node, enum 
 {
     size_t len = utf8_count(node->text);
     if (len == 0) {
-        check_error(checker, node->at, "empty; expected a text of at most %d characters", max);
+        check_say(checker, node->at, MSG_CHECK_EMPTY, text_number(checker->arena, max));
     } else if (has_controls(node->text, type)) {
-        check_error(checker, node->at, "a line break or control character in a text; expected %s",
-                    type == VALUE_BODY ? "letters and line breaks" : "one line of letters");
+        check_say(
+            checker, node->at, MSG_CHECK_CONTROL,
+            text_get(checker->lang, type == VALUE_BODY ? MSG_EXPECTS_LINES : MSG_EXPECTS_LINE));
     } else if (len > (size_t)max) {
-        check_error(checker, node->at,
-                    "too long for the screen (%zu characters); expected at most %d", len, max);
+        check_say(checker, node->at, MSG_CHECK_LONG, text_number(checker->arena, (int64_t)len),
+                  text_number(checker->arena, max));
     } else {
         return true;
     }
@@ -151,6 +157,12 @@ static bool is_ascii(const char *text)
     return true;
 }
 
+/* Latin letters are half as wide, and words need more of them. */
+int32_t rule_most(const struct rule *rule, enum lang of)
+{
+    return of == LANG_ZH ? rule->max : rule->max * 5 / 2 + 6;
+}
+
 static json_t *check_text_map(struct checker *checker, const struct node *node,
                               const struct rule *rule)
 {
@@ -163,12 +175,10 @@ static json_t *check_text_map(struct checker *checker, const struct node *node,
                         check_quote(checker, child->key));
             is_good = false;
         } else if (child->kind != NODE_SCALAR) {
-            check_error(checker, child->at, "not a text; expected %s",
-                        rule_expects(checker->arena, rule));
+            check_error(checker, child->at, "not a text; expected %s", rule_expects(checker, rule));
             is_good = false;
         } else {
-            /* Latin letters are half as wide, and words need more of them. */
-            int32_t max = child == zh ? rule->max : rule->max * 5 / 2 + 6;
+            int32_t max = rule_most(rule, child == zh ? LANG_ZH : LANG_EN);
             is_good = text_is_good(checker, child, rule->type, max) && is_good;
         }
     }
@@ -192,7 +202,7 @@ static json_t *check_text(struct checker *checker, const struct node *node, cons
         return check_text_map(checker, node, rule);
     }
     if (node->kind != NODE_SCALAR) {
-        check_error(checker, node->at, "a list; expected %s", rule_expects(checker->arena, rule));
+        check_error(checker, node->at, "a list; expected %s", rule_expects(checker, rule));
         return NULL;
     }
     if (!text_is_good(checker, node, rule->type, rule->max)) {
@@ -280,7 +290,7 @@ json_t *check_scalar(struct checker *checker, const struct node *node, const str
     if (rule->type == VALUE_TEXT || rule->type == VALUE_BODY) {
         return check_text(checker, node, rule);
     }
-    const char *expected = rule_expects(checker->arena, rule);
+    const char *expected = rule_expects(checker, rule);
     if (node->kind != NODE_SCALAR) {
         check_error(checker, node->at, "a %s; expected %s",
                     node->kind == NODE_LIST ? "list" : "map", expected);
@@ -288,10 +298,9 @@ json_t *check_scalar(struct checker *checker, const struct node *node, const str
     }
     json_t *json = scalar_json(node, rule);
     if (json == NULL && node->text[0] == '\0') {
-        check_error(checker, node->at, "nothing here; expected %s", expected);
+        check_say(checker, node->at, MSG_CHECK_NOTHING, expected);
     } else if (json == NULL) {
-        check_error(checker, node->at, "\"%s\" does not fit; expected %s",
-                    check_quote(checker, node->text), expected);
+        check_say(checker, node->at, MSG_CHECK_UNFIT, check_quote(checker, node->text), expected);
     } else if (rule->type == VALUE_REF) {
         check_refer(checker, node, rule->refs);
     }

@@ -1,5 +1,6 @@
 /* Walks a file's tree along the tables of the schema. */
 #include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/utf8.h"
@@ -7,8 +8,8 @@
 
 enum { NOTES_MAX = 1000 };
 
-static void add_note(struct checker *checker, enum content_severity severity, struct place at,
-                     const char *text)
+void check_note(struct checker *checker, enum content_severity severity, struct place at,
+                const char *text)
 {
     if (checker->errors + checker->warnings >= NOTES_MAX) {
         /* Enough to work through; the count stays honest about there being errors. */
@@ -26,15 +27,18 @@ void check_error(struct checker *checker, struct place at, const char *format, .
 {
     va_list args;
     va_start(args, format);
-    add_note(checker, CONTENT_ERROR, at, arena_vprintf(checker->arena, format, args));
+    check_note(checker, CONTENT_ERROR, at, arena_vprintf(checker->arena, format, args));
     va_end(args);
 }
 
 void check_warn(struct checker *checker, struct place at, const char *format, ...)
 {
+    if (checker->is_edit) {
+        return;
+    }
     va_list args;
     va_start(args, format);
-    add_note(checker, CONTENT_WARNING, at, arena_vprintf(checker->arena, format, args));
+    check_note(checker, CONTENT_WARNING, at, arena_vprintf(checker->arena, format, args));
     va_end(args);
 }
 
@@ -98,7 +102,14 @@ void check_refer_session(struct checker *checker, const struct node *node)
     reference->session = kept;
 }
 
-static const struct rule *rule_find(const struct shape *shape, const char *key)
+const char *key_words(enum lang lang, const char *what, const char *shape, const char *name)
+{
+    char group[2 * CONTENT_KEY_SIZE];
+    (void)snprintf(group, sizeof group, "%s.%s", what, shape);
+    return text_word(lang, group, name);
+}
+
+const struct rule *rule_find(const struct shape *shape, const char *key)
 {
     for (size_t i = 0; i < shape->len; i++) {
         if (strcmp(shape->rules[i].key, key) == 0) {
@@ -121,8 +132,7 @@ static const char *keys_of(struct checker *checker, const struct shape *shape)
 static json_t *check_list(struct checker *checker, const struct node *node, const struct rule *rule)
 {
     if (node->kind != NODE_LIST) {
-        check_error(checker, node->at, "not a list; expected %s",
-                    rule_expects(checker->arena, rule));
+        check_error(checker, node->at, "not a list; expected %s", rule_expects(checker, rule));
         return NULL;
     }
     json_t *array = json_array();
@@ -135,8 +145,8 @@ static json_t *check_list(struct checker *checker, const struct node *node, cons
         n++;
     }
     if (n < rule->min || n > rule->max) {
-        check_error(checker, node->at, "a list of %d; expected %s", n,
-                    rule_expects(checker->arena, rule));
+        check_say(checker, node->at, n > rule->max ? MSG_CHECK_LIST_FULL : MSG_CHECK_LIST,
+                  text_number(checker->arena, n), rule_expects(checker, rule));
     }
     return array;
 }
@@ -175,8 +185,11 @@ json_t *check_object(struct checker *checker, const struct node *node, const str
     for (size_t i = 0; i < shape->len; i++) {
         const struct rule *rule = &shape->rules[i];
         if (rule->presence == REQUIRED && yaml_get(node, rule->key) == NULL) {
-            check_error(checker, node->at, "\"%s\" is missing in %s; expected %s", rule->key,
-                        shape->noun, rule_expects(checker->arena, rule));
+            const char *label =
+                checker->is_edit ? key_words(checker->lang, "key", shape->word, rule->key) : NULL;
+            const char *noun = text_word(checker->lang, "noun", shape->word);
+            check_say(checker, node->at, MSG_CHECK_MISSING, label != NULL ? label : rule->key,
+                      noun != NULL ? noun : shape->noun, rule_expects(checker, rule));
         }
     }
     if (shape->check != NULL) {

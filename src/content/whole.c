@@ -114,8 +114,10 @@ static const char *kinds_in_words(struct checker *checker, unsigned kinds)
     const char *text = "";
     for (int kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
         if ((kinds >> kind & 1U) != 0) {
-            text = arena_printf(checker->arena, "%s%s%s", text, text[0] == '\0' ? "" : " or ",
-                                words[kind]);
+            const char *said = text_word(checker->lang, "kind", words[kind]);
+            text = arena_printf(checker->arena, "%s%s%s", text,
+                                text[0] == '\0' ? "" : text_get(checker->lang, MSG_CHECK_OR),
+                                said != NULL ? said : words[kind]);
         }
     }
     return text;
@@ -130,22 +132,18 @@ static void check_reference(struct checker *checker, const struct index *index,
     if (object == NULL) {
         /* It may stand in a file that could not be read. */
         if (!checker->has_unread) {
-            check_error(checker, reference->at,
-                        "there is no %s \"%s\"; expected the id of one that exists", kinds, id);
+            check_say(checker, reference->at, MSG_CHECK_GONE, kinds, id);
         }
     } else if (object->station[0] != '\0' && strcmp(object->station, reference->station) != 0) {
-        check_error(checker, reference->at,
-                    "the %s \"%s\" belongs to station \"%s\"; expected one of this station", kinds,
-                    id, object->station);
+        check_say(checker, reference->at, MSG_CHECK_ELSEWHERE, kinds, id, object->station);
     } else if (reference->of != NULL && strcmp(node_word(object->node, "of"), reference->of) != 0) {
         check_error(checker, reference->at,
                     "the category \"%s\" does not group %s; expected one with \"of: %s\"", id,
                     reference->of, reference->of);
     } else if (reference->session != NULL &&
                !session_is_held(checker, object->node, reference->session)) {
-        check_error(checker, reference->at,
-                    "\"%s\" does not take place then; expected one of its days%s", id,
-                    object->kind == CONTENT_ROOM ? " and slots" : "");
+        check_say(checker, reference->at,
+                  object->kind == CONTENT_ROOM ? MSG_CHECK_NO_SLOT : MSG_CHECK_NO_SESSION, id);
     }
 }
 
@@ -247,7 +245,7 @@ static void check_calendars(struct checker *checker, const struct index *index)
             }
             continue;
         }
-        json_object_set_new(object->json, "known_until", json_sprintf("%04d-12-31", (int)year));
+        calendar_finish(object->json);
         if (day_of_date(end) > known_until) {
             known_until = day_of_date(end);
             at = object->node->at;
@@ -277,6 +275,15 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     check_groups(checker, index.objects, index.len);
     check_plans(checker, index.objects, index.len);
     check_changes(checker, index.objects, index.len);
+    check_seasons(checker, index.objects, index.len);
     *len = index.len;
     return index.objects;
+}
+
+void check_edited(struct checker *checker)
+{
+    struct index index = index_make(checker);
+    check_references(checker, &index);
+    check_changes(checker, index.objects, index.len);
+    check_seasons(checker, index.objects, index.len);
 }

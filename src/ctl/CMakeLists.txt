@@ -1,7 +1,7 @@
 yizhan_library(ctl
   SOURCES badge.c call.c changed.c content.c copy.c counter.c fleet.c glyphs.c grid.c open.c printer.c
-    export.c rebuild.c request.c staff.c status.c thing.c
-  LINKS picture content slip face intent sync mechanisms store trust domain base PkgConfig::FREETYPE)
+    export.c keys.c published.c rebuild.c request.c staff.c status.c thing.c
+  LINKS picture content edit slip face intent sync mechanisms store trust domain base PkgConfig::FREETYPE)
 target_compile_definitions(ctl PRIVATE YIZHAN_FACES_DIR="${PROJECT_SOURCE_DIR}/fonts")
 
 add_executable(yizhanctl main.c)

@@ -11,6 +11,7 @@
 #include "content/content.h"
 #include "ctl/ctl.h"
 #include "ctl/glyphs.h"
+#include "ctl/published.h"
 #include "mechanisms/change.h"
 #include "store/revision.h"
 #include "trust/env_real.h"
@@ -145,7 +146,7 @@ static int publish(const struct program *program, struct ctl *ctl, const char *d
 }
 
 static int load(const struct program *program, const char *dir, const char *db_path,
-                const char *removed)
+                const char *removed, bool replaces)
 {
     struct ctl ctl = {0};
     struct arena arena = {0};
@@ -166,6 +167,15 @@ static int load(const struct program *program, const char *dir, const char *db_p
     if (removed != NULL) {
         exit_status = check_removed(program, ctl.store, dir, rows, rows_len, removed);
     }
+    if (exit_status == EXIT_SUCCESS &&
+        published_print_lost(ctl.store, rows, rows_len, today, replaces ? stdout : stderr) > 0 &&
+        !replaces) {
+        exit_status = ctl_fail(program,
+                               "%s was not loaded: it would undo what staff have published, see "
+                               "above; expected files that yizhanctl export has written since, or "
+                               "--replace",
+                               dir);
+    }
     if (exit_status == EXIT_SUCCESS) {
         exit_status = publish(program, &ctl, dir, rows, rows_len, removed);
     }
@@ -182,20 +192,22 @@ int ctl_load(int argc, char **argv)
         {"--remove-station", "ID",
          "a station that goes, with all that it has; others that DIR "
          "does not have stay",
+         OPTION_OPTIONAL},
+        {"--replace", NULL, "also where that undoes what staff have published on a screen",
          OPTION_OPTIONAL}};
     static const struct program program = {
         .name = "yizhanctl load",
         .purpose = "Makes a content directory the revision in force, if it has no mistake.",
         .options = options,
-        .options_len = 2,
+        .options_len = 3,
         .arguments = "DIR",
         .arguments_min = 1,
         .arguments_max = 1};
-    const char *values[2] = {NULL, NULL};
+    const char *values[3] = {NULL, NULL, NULL};
     const char *arguments[2];
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    return load(&program, arguments[0], values[0], values[1]);
+    return load(&program, arguments[0], values[0], values[1], values[2] != NULL);
 }

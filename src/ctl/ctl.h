@@ -17,6 +17,7 @@ enum { CTL_WHY_SIZE = 768, CTL_TIME_SIZE = 64 };
 
 int ctl_check(int argc, char **argv);
 int ctl_grid(int argc, char **argv);
+int ctl_keys(int argc, char **argv);
 int ctl_load(int argc, char **argv);
 int ctl_export(int argc, char **argv);
 int ctl_enroll(int argc, char **argv);

@@ -31,6 +31,7 @@ static const struct command {
     {"thing", "--group GROUP --last N", "print the codes for things that are lent", ctl_thing},
     {"staff", "list|add|renew|end --db PATH", "who of staff can sign in", ctl_staff},
     {"counter", "--db PATH", "how the counter's PC opens the page for staff", ctl_counter},
+    {"keys", "[--lang zh]", "explain the keys that staff also edit on a screen", ctl_keys},
     {"printer", "test URI", "print a page that shows what a printer can do, and say what was found",
      ctl_printer},
     {"grid", "PICTURE OUT.png", "draw a grid over a picture, to read places for plans.yaml from",

@@ -27,6 +27,7 @@ struct amenity_facts {
 struct amenity_state {
     bool is_full;
     bool is_broken; /* of several places: one of them at least */
+    bool is_out;    /* … all of them: staff say so in content */
     int32_t free;   /* about so many; 0: nothing is counted, or it is full */
 };
 /* An estimate alone never says “full”: it would turn people away from a seat that is there. */

@@ -237,3 +237,11 @@ day_number calendar_add_working_days(const struct calendar *calendar, day_number
     }
     return day;
 }
+
+void date_write(day_number day, char out[DATE_TEXT_SIZE])
+{
+    char minute[MINUTE_TEXT_SIZE];
+    minute_write(instant_of_day(day, 0), minute);
+    memcpy(out, minute, DATE_TEXT_SIZE - 1);
+    out[DATE_TEXT_SIZE - 1] = '\0';
+}

@@ -33,6 +33,8 @@ int32_t second_of_instant(instant at);
 instant instant_of_day(day_number day, int32_t second_of_day);
 /* Strictly YYYY-MM-DD; false on anything else. */
 bool date_parse(const char *text, struct date *out);
+enum { DATE_TEXT_SIZE = sizeof "2026-11-25" };
+void date_write(day_number day, char out[DATE_TEXT_SIZE]);
 
 /* "2026-11-25 14:00" at the station: how a time that counts no more is kept as a word. Exact
  * inverses for whole minutes; false on anything else. */
@@ -84,6 +86,8 @@ struct recurrence {
     enum weekday weekday;
     const day_number *dates; /* RECUR_DATES, sorted */
     size_t dates_len;
+    const day_number *also; /* sorted; it takes place on these, whatever else is said here */
+    size_t also_len;
     const day_number *except; /* sorted; these days fall out */
     size_t except_len;
     bool skips_holidays;    /* all kinds but RECUR_DATES: not on calendar holidays */

@@ -25,6 +25,7 @@ enum { CONTENT_NAME_MAX = 32 };
     X(REQUEST, "request")   /* a kind of request: form, urgencies, due times */                    \
     X(JOT, "jot")           /* one that only staff file; a kind that earlier releases pass over */ \
     X(MENU, "menu")         /* home tiles of one station for one audience */                       \
+    X(SEASON, "season")     /* a menu that stands in for another one between two dates */          \
     X(PAGE, "page")         /* static information */                                               \
     X(ESTATE, "estate")     /* buildings, units, rooms */                                          \
     X(ROAD, "road")         /* a road with its landmarks */                                        \
@@ -88,6 +89,16 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
  */
 #define MENU_LATER "later"
 #define MENU_LATEST "latest"
+/* Tiles that are hidden or have a last day: terminals that know neither would show them for ever.
+ */
+#define MENU_TIMED "timed"
+
+/* A tile's own colour: the accents of the four audiences, in the order of VISITOR_LIST. */
+#define TILE_COLOUR_LIST(X)                                                                        \
+    X(GREEN, "green")                                                                              \
+    X(YELLOW, "yellow")                                                                            \
+    X(PURPLE, "purple")                                                                            \
+    X(ROSE, "rose")
 
 /* What a point of a plan is. */
 #define PLAN_POINT_LIST(X)                                                                         \

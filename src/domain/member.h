@@ -36,6 +36,7 @@ enum right {
     RIGHT_HAND_OVER, /* all of somebody's matters at once */
     RIGHT_MACHINE,   /* the terminal itself: tests, out of use and back */
     RIGHT_THINGS,    /* counts and moves what is lent, forgives who kept it too long */
+    RIGHT_EDIT,      /* the daily keys of content: menus, notices, hours */
     RIGHT_MEMBERS,   /* who signs in */
     RIGHT_COUNT
 };

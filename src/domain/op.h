@@ -29,6 +29,12 @@
  * Any of a visitor's kinds may name the staff member who helped: helper (帮办). on_paper says that
  * the kiosk prints the order at the counter itself.
  *   publish   revision objects[[kind,id,object]…]     (hub only)
+ *   edit      station by edits[…] [stations[…]] [starts_at] [ends_at]
+ *                                   (staff publish: edit/edit.h, mechanisms/publication.h)
+ *   edit_back op station by         (… and take that back)
+ *   edit_begin edit_end  op         (made by time: its first day has come, its last is over)
+ *   shown     number                (a kiosk shows this revision)
+ *   drafted   member station [number]   (1: has a draft at this kiosk; else none any more)
  *   enroll    kiosk station number key                (hub only)
  *   retire    kiosk                                   (hub only)
  *   grant     session kiosk number seats              (hub only; number rises per kiosk)
@@ -121,7 +127,13 @@
     X(FORGIVE, "forgive")                                                                          \
     X(HAND_OUT, "hand_out")                                                                        \
     X(CONDITION, "condition")                                                                      \
-    X(JOIN, "join")
+    X(JOIN, "join")                                                                                \
+    X(EDIT, "edit")                                                                                \
+    X(EDIT_BACK, "edit_back")                                                                      \
+    X(EDIT_BEGIN, "edit_begin")                                                                    \
+    X(EDIT_END, "edit_end")                                                                        \
+    X(SHOWN, "shown")                                                                              \
+    X(DRAFTED, "drafted")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -50,6 +50,9 @@ static bool matches_kind(const struct recurrence *recurrence, const struct calen
 bool recurrence_has_day(const struct recurrence *recurrence, const struct calendar *calendar,
                         day_number day)
 {
+    if (days_contain(recurrence->also, recurrence->also_len, day)) {
+        return true;
+    }
     if ((recurrence->from != 0 && day < recurrence->from) ||
         (recurrence->until != 0 && day > recurrence->until)) {
         return false;
@@ -67,10 +70,11 @@ bool recurrence_has_day(const struct recurrence *recurrence, const struct calend
 size_t recurrence_days(const struct recurrence *recurrence, const struct calendar *calendar,
                        day_number from, day_number until, day_number *out, size_t max)
 {
-    if (recurrence->from != 0 && from < recurrence->from) {
+    bool is_bounded = recurrence->also_len == 0;
+    if (is_bounded && recurrence->from != 0 && from < recurrence->from) {
         from = recurrence->from;
     }
-    if (recurrence->until != 0 && until > recurrence->until) {
+    if (is_bounded && recurrence->until != 0 && until > recurrence->until) {
         until = recurrence->until;
     }
     size_t len = 0;

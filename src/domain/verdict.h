@@ -48,7 +48,9 @@ enum verdict_code {
     X(QUOTA, "quota")                         /* had it `limit` times; anew from `until` */        \
     X(OUT_OF_STOCK, "out_of_stock")           /* none is left to hand out */                       \
     X(OVERDUE, "overdue")                     /* lent; something else was due back at `until` */   \
-    X(PAUSED, "paused")                       /* lent; asked to borrow no more before `until` */
+    X(PAUSED, "paused")                       /* lent; asked to borrow no more before `until` */   \
+    X(EDITED_MEANWHILE, "edited_meanwhile")   /* somebody else has changed the same thing */       \
+    X(UNSOUND, "unsound")                     /* the content would have an error */
 
 enum reason {
 #define REASON_ENUM(name, word) REASON_##name,

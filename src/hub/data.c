@@ -137,9 +137,10 @@ enum status hub_data_content(struct hub_data *data, const char *content_dir, con
                      status_text(status));
         }
     } else if (revision_compare(data->store, rows, rows_len, &revision) == REVISION_OTHER) {
-        LOG_WARN("%s differs from revision %" PRId64
-                 " in force; to apply it: yizhanctl load %s --db %s",
-                 content_dir, revision, content_dir, db_path);
+        LOG_WARN(
+            "%s differs from revision %" PRId64
+            " in force; to apply it: yizhanctl load %s --db %s; to take over what staff have published on a screen: yizhanctl export",
+            content_dir, revision, content_dir, db_path);
     }
     arena_fini(&arena);
     return status;

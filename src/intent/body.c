@@ -209,6 +209,10 @@ static void put_own(const struct intent *intent, const char *pool, struct buf *o
 void intent_put_body(const struct intent *intent, const char *ticket, const char *pool,
                      struct buf *out)
 {
+    if (intent->kind == OP_EDIT || intent->kind == OP_EDIT_BACK) {
+        buf_puts(out, intent->edit.body);
+        return;
+    }
     buf_putc(out, '{');
     if (ticket[0]) {
         add_text(out, "ticket", ticket);

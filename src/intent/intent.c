@@ -72,6 +72,9 @@ static const char *intent_member(const struct intent *intent)
 {
     bool is_call = intent->kind == OP_CALL_ANSWER || intent->kind == OP_CALL_CLOSE;
     bool is_thing = intent->kind == OP_COUNT || intent->kind == OP_MOVE;
+    if (intent->kind == OP_EDIT || intent->kind == OP_EDIT_BACK) {
+        return intent->edit.by;
+    }
     return is_call ? intent->call.by : is_thing ? intent->thing.by : intent->work.by;
 }
 

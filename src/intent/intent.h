@@ -135,6 +135,10 @@ struct intent {
         struct { /* JOIN */
             char ticket[TICKET_SIZE], spot[SPOT_SIZE];
         } join;
+        struct { /* EDIT, EDIT_BACK */
+            char by[CONTENT_ID_SIZE];
+            char body[OP_BODY_MAX]; /* whole, as the studio has made it */
+        } edit;
         struct { /* RETIRE */
             char kiosk[KIOSK_ID_SIZE];
         } retire;

@@ -16,6 +16,10 @@
     X(desk_order)                                                                                  \
     X(pool)                                                                                        \
     X(publish)                                                                                     \
+    X(publication)                                                                                 \
+    X(publication_replica)                                                                         \
+    X(shown)                                                                                       \
+    X(unpublished)                                                                                 \
     X(change)                                                                                      \
     X(session_off)                                                                                 \
     X(guest)                                                                                       \

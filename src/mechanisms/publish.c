@@ -2,12 +2,14 @@
 #include "mechanisms/publish.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
 
 #include "base/str.h"
 #include "mechanisms/places.h"
+#include "mechanisms/publication.h"
 
 enum { KEY_SIZE_MAX = 2 * CONTENT_ID_SIZE, SCOPE_SIZE = CONTENT_ID_SIZE + 16 };
 
@@ -45,21 +47,32 @@ static bool rows_load(const json_t *objects, int64_t revision, struct arena *are
     return is_good && catalogue_load(rows, n, revision, arena, out, why, sizeof why) == OK;
 }
 
-/* The op's body begins with its revision (revision_publish). */
+/* The op's body begins with its revision (revision_publish). What staff publish changes no kind of
+ * request, so of such a revision the load before it speaks. */
 static json_t *read_revision(struct store *store, int64_t revision)
 {
-    char begins[48];
+    static const char begins[] = "{\"revision\":";
     json_t *body = NULL;
-    (void)snprintf(begins, sizeof begins, "{\"revision\":%lld,%%", (long long)revision);
     struct query *query = db_query(store->db,
                                    "SELECT body FROM op WHERE kiosk = 'hub' AND kind = 'publish'"
-                                   " AND body LIKE ?1 ORDER BY incarnation DESC, seq DESC LIMIT 1",
-                                   "s", begins);
-    if (query_next(query)) {
-        body = json_loads(query_text(query, 0), 0, NULL);
-        query_end(query);
+                                   " ORDER BY incarnation DESC, seq DESC",
+                                   "");
+    while (body == NULL && query_next(query)) {
+        const char *text = query_text(query, 0);
+        if (str_starts(text, begins) && strtoll(text + strlen(begins), NULL, 10) <= revision) {
+            body = json_loads(text, 0, NULL);
+        }
     }
+    query_end(query);
     return body;
+}
+
+int64_t publication_last_load(struct store *store)
+{
+    json_t *body = read_revision(store, INT64_MAX);
+    int64_t revision = row_int(body, "revision");
+    json_decref(body);
+    return revision;
 }
 
 bool publish_term(struct store *store, int64_t revision, const char *request, const char *urgency,
@@ -118,6 +131,27 @@ static bool tell(struct application *a, const char *kind, const char *id, const 
     return moves;
 }
 
+/* json NULL: it goes. Returns whether that is news. */
+static bool write_row(struct db *db, const char *kind, const char *id, const char *json)
+{
+    if (json == NULL) {
+        db_run(db, "DELETE FROM content WHERE kind = ?1 AND id = ?2", "ss", kind, id);
+    } else {
+        db_run(
+            db,
+            "INSERT INTO content(kind, id, body) VALUES(?1, ?2, ?3)"
+            " ON CONFLICT(kind, id) DO UPDATE SET body = excluded.body WHERE body <> excluded.body",
+            "sss", kind, id, json);
+    }
+    return db_status(db) == OK && db_changes(db) > 0;
+}
+
+void publish_row(struct application *a, const struct content_row *row, const json_t *object)
+{
+    (void)tell(a, row->kind, row->id, object, row->json,
+               write_row(a->store->db, row->kind, row->id, row->json));
+}
+
 static bool put_object(struct application *a, const json_t *row)
 {
     struct db *db = a->store->db;
@@ -125,12 +159,7 @@ static bool put_object(struct application *a, const json_t *row)
     const char *id = text_at(row, 1);
     char *json = json_dumps(json_array_get(row, 2), JSON_COMPACT | JSON_SORT_KEYS);
     db_run(db, "INSERT INTO incoming(kind, id) VALUES(?1, ?2)", "ss", kind, id);
-    db_run(db,
-           "INSERT INTO content(kind, id, body) VALUES(?1, ?2, ?3)"
-           " ON CONFLICT(kind, id) DO UPDATE SET body = excluded.body WHERE body <> excluded.body",
-           "sss", kind, id, json);
-    bool has_changed = db_status(db) == OK && db_changes(db) > 0;
-    bool moves = tell(a, kind, id, json_array_get(row, 2), json, has_changed);
+    bool moves = tell(a, kind, id, json_array_get(row, 2), json, write_row(db, kind, id, json));
     free(json);
     return moves;
 }
@@ -192,14 +221,26 @@ static void follow_capacities(struct application *a)
     pool_follow_content(a);
 }
 
+void publish_end(struct application *a, int64_t revision)
+{
+    char text[32];
+    snprintf(text, sizeof text, "%lld", (long long)revision);
+    if (store_setting_set(a->store, "revision", text) != OK) {
+        return; /* sticks in the db and fails the op */
+    }
+    db_script(a->store->db,
+              "CREATE TEMP TABLE IF NOT EXISTS resized(id TEXT PRIMARY KEY, delta INTEGER)");
+    catalogue_forget(a->store);
+    follow_capacities(a);
+    due_set_content(a->store);
+}
+
 static void publish_effect(struct application *a)
 {
     struct db *db = a->store->db;
     const json_t *objects = json_object_get(a->body.json, "objects");
-    char revision[32];
     db_script(db, "CREATE TEMP TABLE IF NOT EXISTS incoming(kind TEXT, id TEXT,"
                   " PRIMARY KEY(kind, id)) WITHOUT ROWID;"
-                  "CREATE TEMP TABLE IF NOT EXISTS resized(id TEXT PRIMARY KEY, delta INTEGER);"
                   "DELETE FROM incoming");
     pictures_publish(a->store, json_object_get(a->body.json, "pictures"));
     bool moves = false;
@@ -209,14 +250,7 @@ static void publish_effect(struct application *a)
     if (drop_absent(a) || moves) {
         feed_begin_anew(a->store);
     }
-    snprintf(revision, sizeof revision, "%lld", (long long)a->body.revision);
-    if (store_setting_set(a->store, "revision", revision) != OK) {
-        return; /* sticks in the db and fails the op */
-    }
-    revision_note(a->store, a->op);
-    catalogue_forget(a->store);
-    follow_capacities(a);
-    due_set_content(a->store);
+    publish_end(a, a->body.revision);
 }
 
 /* ---- replication ---- */
@@ -239,18 +273,9 @@ static void merge_content(struct store *store, const char *key, const char *text
     *id++ = '\0';
     if (str_equal(kind, content_kind_word(CONTENT_PLAN))) {
         plan_merge(store, id, text, body);
-        note_change(store);
-        return;
+    } else {
+        (void)write_row(store->db, kind, id, body != NULL ? text : NULL);
     }
-    if (body == NULL) {
-        db_run(store->db, "DELETE FROM content WHERE kind = ?1 AND id = ?2", "ss", kind, id);
-        note_change(store);
-        return;
-    }
-    db_run(store->db,
-           "INSERT INTO content(kind, id, body) VALUES(?1, ?2, ?3)"
-           " ON CONFLICT(kind, id) DO UPDATE SET body = excluded.body WHERE body <> excluded.body",
-           "sss", kind, id, text);
     note_change(store);
 }
 

@@ -1,5 +1,3 @@
-pkg_check_modules(JPEG REQUIRED IMPORTED_TARGET libjpeg)
-pkg_check_modules(PNG REQUIRED IMPORTED_TARGET libpng)
 yizhan_library(picture
   SOURCES jpeg.c pack.c picture.c png.c scale.c span.c
   LINKS base PkgConfig::JPEG PkgConfig::PNG)

@@ -82,11 +82,14 @@ static void add_offers(struct speak_texts *out, const struct catalogue *catalogu
     for (size_t i = 0; i < catalogue->categories_len; i++) {
         add(out, catalogue->categories[i].name);
     }
-    for (size_t i = 0; i < catalogue->menus_len; i++) {
-        add(out, catalogue->menus[i].greeting);
-        for (size_t k = 0; k < catalogue->menus[i].items_len; k++) {
-            add(out, catalogue->menus[i].items[k].name);
-            add(out, catalogue->menus[i].items[k].line);
+    for (size_t i = 0; i < catalogue->menus_len + catalogue->seasons_len; i++) {
+        const struct menu *menu = i < catalogue->menus_len
+                                      ? &catalogue->menus[i]
+                                      : &catalogue->seasons[i - catalogue->menus_len];
+        add(out, menu->greeting);
+        for (size_t k = 0; k < menu->items_len; k++) {
+            add(out, menu->items[k].name);
+            add(out, menu->items[k].line);
         }
     }
 }

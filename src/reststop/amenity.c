@@ -205,8 +205,11 @@ const struct amenity_news *amenity_read(struct store *store, const struct catalo
         facts->check_ins = reading.check_ins;
         facts->check_ins_len =
             reading.check_ins_n < CHECK_INS_MAX ? reading.check_ins_n : CHECK_INS_MAX;
-        if (catalogue_is_for(catalogue->amenities[i].station, station)) {
-            reading.news[i].state = amenity_estimate(&catalogue->amenities[i].use, facts, now);
+        const struct amenity *amenity = &catalogue->amenities[i];
+        if (catalogue_is_for(amenity->station, station)) {
+            reading.news[i].state = day_of_instant(now) <= amenity->broken_until
+                                        ? (struct amenity_state){.is_broken = true, .is_out = true}
+                                        : amenity_estimate(&amenity->use, facts, now);
         }
     }
     return reading.news;

@@ -1,6 +1,7 @@
 #include "reststop/board.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #include <jansson.h>
 
@@ -11,6 +12,21 @@ void board_mark(struct store *store, const struct board *board, const char *stat
     char key[CONTENT_ID_SIZE];
     snprintf(key, sizeof key, "%s/%s", station, board->topic);
     feed_mark(store, "board", key);
+}
+
+void board_put(struct store *store, const struct board *board, const char *station)
+{
+    char key[CONTENT_ID_SIZE], scope[CONTENT_ID_SIZE];
+    snprintf(key, sizeof key, "%s/%s", station, board->topic);
+    snprintf(scope, sizeof scope, "station:%s", station);
+    json_t *body = board->make(store, station);
+    char *text = json_dumps(body, JSON_COMPACT);
+    if (db_int(store->db, 0, "SELECT 1 FROM feed WHERE tbl = 'board' AND key = ?1 AND body = ?2",
+               "ss", key, text) == 0) {
+        feed_put(store, "board", key, scope, text);
+    }
+    free(text);
+    json_decref(body);
 }
 
 json_t *board_read(struct store *store, const struct board *board, const char *station)

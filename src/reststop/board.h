@@ -16,6 +16,8 @@ struct board {
 
 /* Hub: it may have changed. */
 void board_mark(struct store *store, const struct board *board, const char *station);
+/* Hub: tells it now, if it is news; for one that is not in that list. */
+void board_put(struct store *store, const struct board *board, const char *station);
 /* As the hub has told it last, and at a hub as it is. The caller owns it; NULL: nothing was told.
  */
 struct json_t *board_read(struct store *store, const struct board *board, const char *station);

@@ -1,6 +1,5 @@
 /* The boards there are (reststop/board.h), as rows of the feed under STATION/TOPIC. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -15,23 +14,13 @@ static const struct board *const boards[] = {&amenity_board, &sighting_board, &c
 
 static void put_board(struct store *store, const char *key)
 {
-    char station[KIOSK_ID_SIZE], scope[CONTENT_ID_SIZE];
+    char station[KIOSK_ID_SIZE];
     int len = (int)strcspn(key, "/");
     snprintf(station, sizeof station, "%.*s", len, key);
-    snprintf(scope, sizeof scope, "station:%s", station);
     for (size_t i = 0; i < sizeof boards / sizeof boards[0]; i++) {
-        if (!str_equal(boards[i]->topic, key + len + 1)) {
-            continue;
+        if (str_equal(boards[i]->topic, key + len + 1)) {
+            board_put(store, boards[i], station);
         }
-        json_t *body = boards[i]->make(store, station);
-        char *text = json_dumps(body, JSON_COMPACT);
-        if (db_int(store->db, 0,
-                   "SELECT 1 FROM feed WHERE tbl = 'board' AND key = ?1 AND body = ?2", "ss", key,
-                   text) == 0) {
-            feed_put(store, "board", key, scope, text);
-        }
-        free(text);
-        json_decref(body);
     }
 }
 

@@ -16,7 +16,7 @@ struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenit
                        enum amenity_words words)
 {
     const struct amenity_state *state = &news_of(canvas->app, amenity)->state;
-    if (state->is_broken && amenity->use.places <= 1) {
+    if (state->is_out || (state->is_broken && amenity->use.places <= 1)) {
         return (struct tag){.label = T(canvas, MSG_AMENITY_BROKEN), .tone = TONE_RED};
     }
     if (state->is_full) {
@@ -65,7 +65,12 @@ static void put_news(const struct canvas *canvas, struct column *column,
         column_banner(column,
                       &(struct banner){TONE_GOOD, "check", T(canvas, MSG_AMENITY_THANKS), NULL});
     }
-    if (news->is_untold) {
+    if (news->state.is_out) {
+        const char *last = text_day_near(canvas->arena, canvas->lang,
+                                         instant_of_day(amenity->broken_until, 0), app->setup.now);
+        column_banner(column, &(struct banner){TONE_BLUE, "wrench",
+                                               TF(canvas, MSG_AMENITY_OUT_UNTIL, last), NULL});
+    } else if (news->is_untold) {
         column_banner(column, &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_RESULT_UNTOLD),
                                                desk_phone(app).number});
     } else if (news->state.is_broken) {
@@ -105,7 +110,7 @@ static void put_says(const struct canvas *canvas, struct column *column,
     } else if (catalogue_find_repair(app->setup.catalogue, app->setup.station)) {
         rows[n++] = say_row(canvas, "broken", "wrench");
     }
-    if (n > 0 && app_can_send(app, OP_CONDITION)) {
+    if (n > 0 && !state->is_out && app_can_send(app, OP_CONDITION)) {
         column_section(column, T(canvas, MSG_AMENITY_SAY), NULL);
         column_rows(column, rows, n);
     }

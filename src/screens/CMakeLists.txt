@@ -11,6 +11,7 @@ yizhan_library(screens
     form_fields.c
     form_text.c
     home.c
+    inspect.c
     item.c
     listing.c
     note.c
@@ -30,5 +31,5 @@ yizhan_library(screens
     ticket_steps.c
     tickets.c
     today.c
-  LINKS plan riders upkeep lending work chrome app intent desk catalogue lang slip ui store trust domain
+  LINKS arrange plan riders upkeep lending work chrome app intent desk catalogue lang slip ui store trust domain
     base PkgConfig::JANSSON)

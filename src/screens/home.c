@@ -1,6 +1,7 @@
 #include "app/scan.h"
 #include "app/visit.h"
 #include "chrome/chrome.h"
+#include "chrome/menu.h"
 #include "riders/riders.h"
 #include "screens/today.h"
 
@@ -50,20 +51,17 @@ static struct action menu_action(const struct app *app, const struct menu_item *
 
 static const struct menu *menu_of(const struct app *app)
 {
-    return catalogue_find_menu(app->setup.catalogue, app->setup.station, app->visit.visitor);
+    return catalogue_menu_of_day(app->setup.catalogue, app->setup.station, app->visit.visitor,
+                                 day_of_instant(app->setup.now));
 }
 
 /* ---- menu ---- */
 
 static struct tile menu_tile(const struct canvas *canvas, const struct menu_item *item)
 {
-    return (struct tile){
-        .tap = {.id = item->id, .action = menu_action(canvas->app, item)},
-        .title = canvas_text(canvas, item->name),
-        .line = canvas_text(canvas, item->line),
-        .icon = item->icon,
-        .kind = item->size == MENU_SIZE_LARGE ? TILE_FILLED : TILE_PLAIN,
-    };
+    struct tile tile = menu_tile_of(canvas, item);
+    tile.tap = (struct tap){.id = item->id, .action = menu_action(canvas->app, item)};
+    return tile;
 }
 
 struct tiles {
@@ -74,8 +72,9 @@ struct tiles {
 /* The plan comes after the menu that leads to it (store/parts.h). */
 static bool is_there(const struct app *app, const struct menu_item *item)
 {
-    return item->target != MENU_PLAN ||
-           catalogue_find_plan(app->setup.catalogue, app->setup.station) != NULL;
+    return menu_item_is_shown(item, app->setup.now) &&
+           (item->target != MENU_PLAN ||
+            catalogue_find_plan(app->setup.catalogue, app->setup.station) != NULL);
 }
 
 static struct tiles tiles_of(const struct app *app, const struct menu *menu, enum menu_size size)
@@ -375,18 +374,6 @@ static void view_menu_large(const struct canvas *canvas, struct box box, const s
 
 /* ---- the menu ---- */
 
-/* A wide window has room for four; three, where they leave fewer gaps in the last row; a few, which
- * would become towers, lie one below the other. */
-static int menu_columns(const struct style *style, int n)
-{
-    enum { FEW = 3 };
-    if (n <= FEW && style->orientation == PORTRAIT) {
-        return 1;
-    }
-    bool is_four = style->orientation == LANDSCAPE && (4 - n % 4) % 4 < (3 - n % 3) % 3;
-    return is_four ? 4 : 3;
-}
-
 static void view_menu(const struct canvas *canvas, struct box box, const struct menu *menu)
 {
     const struct style *style = &canvas->app->style;
@@ -394,19 +381,11 @@ static void view_menu(const struct canvas *canvas, struct box box, const struct 
         view_menu_large(canvas, box, menu);
         return;
     }
-    struct tiles large = tiles_of(canvas->app, menu, MENU_SIZE_LARGE);
-    struct tiles plain = tiles_of(canvas->app, menu, MENU_SIZE_NORMAL);
-    int columns = menu_columns(style, (int)plain.n);
-    int rows = ((int)plain.n + columns - 1) / columns;
-    if (large.n > 0) {
-        /* The large ones get a little more than their share of the height. */
-        int share = (box.h - rows * style->gap_px) * 23 / (23 + rows * 20);
-        struct box top = rows > 0 ? box_cut_top(&box, share) : box;
-        box_cut_top(&box, style->gap_px);
-        view_grid(canvas, top, &large, (int)large.n, 1);
-    }
-    if (rows > 0) {
-        view_grid(canvas, box, &plain, columns, rows);
+    struct tiles all = all_tiles(canvas->app, menu);
+    size_t large = tiles_of(canvas->app, menu, MENU_SIZE_LARGE).n;
+    for (size_t i = 0; i < all.n; i++) {
+        struct tile tile = menu_tile(canvas, all.items[i]);
+        widget_tile(&canvas->ui, menu_box(style, box, large, all.n, i), &tile);
     }
 }
 
@@ -440,7 +419,7 @@ static size_t bar_buttons(const struct canvas *canvas, const struct menu *menu,
     size_t n = 0;
     for (size_t i = 0; menu && i < menu->items_len && n < max; i++) {
         const struct menu_item *item = &menu->items[i];
-        if (item->size != MENU_SIZE_BAR) {
+        if (item->size != MENU_SIZE_BAR || !is_there(canvas->app, item)) {
             continue;
         }
         buttons[n++] = (struct button){
@@ -449,6 +428,7 @@ static size_t bar_buttons(const struct canvas *canvas, const struct menu *menu,
             .line = canvas_text(canvas, item->line),
             .icon = item->icon,
             .kind = BUTTON_FILLED,
+            .accent = menu_tile_of(canvas, item).accent,
         };
     }
     return n;

@@ -1,6 +1,7 @@
 #include "screens/screens.h"
 
 #include "app/ring.h"
+#include "arrange/editing.h"
 #include "chrome/chrome.h"
 #include "ui/focus.h"
 #include "upkeep/trial.h"
@@ -46,6 +47,8 @@ static void follow(struct app *app, const struct event *event, struct effects *e
 {
     machine_follow(app, event, effects);
     sheet_follow(app, event, effects);
+    editing_follow(app, event, effects);
 }
 
-const struct screens all_screens = {.all = all, .view = view_frame, .follow = follow};
+const struct screens all_screens = {
+    .all = all, .view = view_frame, .follow = follow, .destroy = editing_close};

@@ -41,6 +41,15 @@ static void do_entry(struct shell *shell, const struct entry_query *query)
     }
 }
 
+static void do_ask_desk(struct shell *shell, const struct effect *effect)
+{
+    if (shell->link && shell->app.link.state == LINK_ONLINE && !effect->is_here) {
+        link_ask(shell->link, effect->arg, effect->text);
+    } else if (shell->worker) { /* during the start there is none */
+        worker_ask(shell->worker, effect->arg, effect->text);
+    }
+}
+
 static void do_effect(struct shell *shell, const struct effect *effect)
 {
     switch (effect->kind) {
@@ -54,11 +63,10 @@ static void do_effect(struct shell *shell, const struct effect *effect)
         }
         break;
     case EFFECT_ASK_DESK:
-        if (shell->link && shell->app.link.state == LINK_ONLINE && !effect->is_here) {
-            link_ask(shell->link, effect->arg, effect->text);
-        } else if (shell->worker) { /* during the start there is none */
-            worker_ask(shell->worker, effect->arg, effect->text);
-        }
+        do_ask_desk(shell, effect);
+        break;
+    case EFFECT_DRAFT:
+        worker_keep_draft(shell->worker, effect->arg, effect->text);
         break;
     case EFFECT_SIGN_IN:
         worker_sign_in(shell->worker, effect->try);

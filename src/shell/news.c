@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/inspect.h"
 #include "app/visit.h"
 #include "base/buf.h"
 #include "base/str.h"
+#include "screens/inspect.h"
 
 static bool must_wait(struct shell *shell)
 {
@@ -43,6 +43,9 @@ void shell_look_at_data(struct shell *shell)
     shell->edition = catalogue->edition;
     shell->is_in_force = is_in_force;
     shell_update(shell, &(struct event){.kind = EVENT_CONTENT, .catalogue = catalogue});
+    if (is_in_force && shell->worker) {
+        worker_note_shown(shell->worker, catalogue->revision);
+    }
     index_want(shell->index);
     shell_prepare_speech(shell);
     desk_follow_content(shell);

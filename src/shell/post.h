@@ -9,10 +9,10 @@
 #include <stdint.h>
 
 #include "app/event.h"
-#include "app/inspect.h"
 #include "app/staff.h"
 #include "app/typing.h"
 #include "intent/intent.h"
+#include "screens/inspect.h"
 #include "slip/printer.h"
 
 enum news {

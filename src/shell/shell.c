@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/inspect.h"
 #include "app/visit.h"
 #include "base/arena.h"
 #include "base/buf.h"
+#include "screens/inspect.h"
 #include "shell/state.h"
 #include "store/replica.h"
 
@@ -172,8 +172,10 @@ static void turn(struct shell *shell)
     }
     shell->window.empty_ms = shell_now_ms(shell);
     if (looked_ms >= deadline) {
-        /* Another process (yizhanctl) may have changed what a terminal alone looks at. */
-        if (shell->data.is_alone) {
+        /* Another process (yizhanctl) may have changed what a terminal alone looks at; and with
+         * a new day a publication may begin or end. */
+        if (shell->data.is_alone || day_of_instant(shell_now(shell)) != shell->day) {
+            shell->day = day_of_instant(shell_now(shell));
             shell_look_at_data(shell);
         }
         shell_update(shell, &(struct event){.kind = EVENT_TIME, .at_ms = looked_ms});

@@ -169,6 +169,9 @@ static enum status start_threads(struct shell *shell, char *why, size_t why_size
     struct worker_calls worker = {&shell->post, post_answered,  post_contact,
                                   post_asked,   post_signed_in, post_changed};
     enum status status = worker_start(&maker, &worker, &shell->worker);
+    if (status == OK && shell->is_in_force) {
+        worker_note_shown(shell->worker, shell->revision);
+    }
     if (status == OK && !shell->data.is_alone) {
         const char *token = shell->options->enroll;
         bool is_of_use = !shell->app.link.is_enrolled || is_token_for(token, shell->station);

@@ -79,6 +79,7 @@ struct shell {
     int64_t edition;     /* the same */
     bool is_in_force;    /* it came from the database, not from --content */
     int64_t waits_ms;    /* since then other content waits for the visit to end; 0: none does */
+    day_number day;      /* on which that was looked for last */
     bool is_ending;
     /* ---- the clock, see shell_now ---- */
     int64_t measured_s, offset_s; /* the hub's less ours: as stored, and as in force */

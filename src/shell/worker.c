@@ -9,6 +9,8 @@
 #include "base/str.h"
 #include "base/thread.h"
 #include "desk/desk.h"
+#include "mechanisms/publication.h"
+#include "mechanisms/unpublished.h"
 #include "store/replica.h"
 
 #define LOG_MODULE "worker"
@@ -51,6 +53,9 @@ struct worker {
     int64_t try_at_ms;  /* not before; 0: it was not looked at yet */
     struct settled_slip slips[SLIPS_MAX];
     int slips_n;
+    char *draft; /* NULL: none */
+    int64_t draft_id;
+    int64_t shown;    /* a revision; 0: nothing new */
     bool is_settling; /* some that were taken from there */
 };
 
@@ -209,6 +214,35 @@ static void settle_slips(struct worker *self)
     thread_unlock(&self->thread);
 }
 
+/* Before any intent: a draft that came after its publication would be one again. */
+static void follow_studio(struct worker *self)
+{
+    struct store *store = self->maker.store;
+    thread_lock(&self->thread);
+    char *draft = self->draft;
+    int64_t draft_id = self->draft_id, shown = self->shown;
+    self->draft = NULL;
+    self->shown = 0;
+    thread_unlock(&self->thread);
+    if (draft == NULL && shown == 0) {
+        return;
+    }
+    int64_t before = store_data_version(store);
+    if (draft != NULL) {
+        self->calls.asked(self->calls.ctx, draft_id,
+                          unpublished_keep(store, draft) == OK ? "{}" : "");
+        free(draft);
+    }
+    enum status status = shown != 0 ? publication_answer(store, shown) : OK;
+    status = status == OK ? unpublished_tell(store) : status;
+    if (status != OK) {
+        LOG_WARN("the hub is not told what this terminal shows: %s", status_text(status));
+    }
+    if (store_data_version(store) != before) {
+        self->calls.changed(self->calls.ctx);
+    }
+}
+
 /* Takes what is next; false: nothing to do. */
 static bool take(struct worker *self, struct intent *intent, struct asked_phone *phone,
                  struct asked_desk *desk)
@@ -263,7 +297,8 @@ static void *run(void *arg)
         keys_wipe(&try, sizeof try);
         thread_lock(&self->thread);
         bool has_work = take(self, intent, &phone, &desk);
-        if (!has_work && self->slips_n == 0 && !self->thread.is_stopping && !has_new_try(self)) {
+        bool has_chores = self->slips_n > 0 || self->draft != NULL || self->shown != 0;
+        if (!has_work && !has_chores && !self->thread.is_stopping && !has_new_try(self)) {
             sleep_for(self, due_ms);
         }
         self->is_poked = false;
@@ -273,6 +308,7 @@ static void *run(void *arg)
         }
         thread_unlock(&self->thread);
         settle_slips(self);
+        follow_studio(self);
         if (is_over && !has_work) {
             break;
         }
@@ -342,6 +378,24 @@ void worker_ask(struct worker *self, int64_t ask_id, const char *question)
     thread_unlock(&self->thread);
 }
 
+void worker_keep_draft(struct worker *self, int64_t ask_id, const char *draft)
+{
+    thread_lock(&self->thread);
+    free(self->draft);
+    self->draft = xstrdup(draft);
+    self->draft_id = ask_id;
+    thread_wake(&self->thread);
+    thread_unlock(&self->thread);
+}
+
+void worker_note_shown(struct worker *self, int64_t revision)
+{
+    thread_lock(&self->thread);
+    self->shown = revision;
+    thread_wake(&self->thread);
+    thread_unlock(&self->thread);
+}
+
 void worker_settle_slip(struct worker *self, const struct desk_slip *slip, instant at)
 {
     thread_lock(&self->thread);
@@ -391,6 +445,7 @@ void worker_join(struct worker *self)
     }
     thread_join(&self->thread);
     thread_fini(&self->thread);
+    free(self->draft);
     keys_wipe(self, sizeof *self);
     free(self);
 }

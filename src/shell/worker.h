@@ -38,6 +38,11 @@ void worker_make_contact(struct worker *worker, int64_t ask_id, const char *phon
  * to wait (desk/sign_in.h). Each in place of one that was not begun yet. */
 void worker_ask(struct worker *worker, int64_t ask_id, const char *question);
 void worker_sign_in(struct worker *worker, const struct sign_in *try);
+/* A draft (mechanisms/unpublished.h), in place of one that was not begun yet; `asked` answers "" if
+ * it cannot be kept. */
+void worker_keep_draft(struct worker *worker, int64_t ask_id, const char *draft);
+/* Visitors see this revision from now on: a publication may wait to hear that. */
+void worker_note_shown(struct worker *worker, int64_t revision);
 /* Notes what became of an order slip; at: as desk_slip_settle has it. */
 void worker_settle_slip(struct worker *worker, const struct desk_slip *slip, instant at);
 /* Whether one of them is not noted yet. */

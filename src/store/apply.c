@@ -18,6 +18,22 @@ void verdict_set(struct application *application, enum verdict_code code, enum r
     application->verdict.reason = reason;
 }
 
+void staff_tell(struct store *store, instant at, const char *kind, const char *ref,
+                const char *detail)
+{
+    db_run(store->db,
+           "INSERT INTO staff_item(at, kind, ref, detail) VALUES(?1, ?2, ?3, ?4)"
+           " ON CONFLICT DO NOTHING",
+           "isss", at, kind, ref, detail);
+}
+
+void staff_add(struct application *a, const char *kind, const char *ref, const char *detail)
+{
+    if (!a->store->is_rebuilding && is_hub(a->store)) {
+        staff_tell(a->store, a->context->arrived_at, kind, ref, detail);
+    }
+}
+
 bool station_of_op(struct application *a, char out[KIOSK_ID_SIZE])
 {
     const struct chain_head *head = head_find(a->store, a->op->kiosk);
@@ -220,8 +236,16 @@ static void judge(struct application *a)
     }
     /* What was provisional is judged now; anything else was said for good. */
     if (a->context->recorded != NULL && a->context->recorded->code != VERDICT_PROVISIONAL) {
-        a->verdict = *a->context->recorded;
-        a->judged_at = a->verdict.judged_at;
+        a->judged_at = a->context->recorded->judged_at;
+        if (is_hub(a->store) && !a->store->is_rebuilding && a->context->member != NULL &&
+            (op_row_of(a->store, a->kind)->flags & RIGHT_ALWAYS) != 0) {
+            op_row_of(a->store, a->kind)->judge(a);
+        }
+        if (a->verdict.reason == REASON_NO_RIGHT && has_effect(a->context->recorded)) {
+            park(a, REASON_NO_RIGHT);
+        } else {
+            a->verdict = *a->context->recorded;
+        }
         return;
     }
     op_row_of(a->store, a->kind)->judge(a);

@@ -15,10 +15,10 @@
 enum { ROUND_MAX = 200 };
 
 /* A clock that leaps ahead by this much is not believed before it has stood there for a day, and
- * what cannot be undone waits: the erasing of envelopes, that somebody did not come or answer, and
- * the forgetting of what is over. */
+ * what cannot be undone waits: the erasing of envelopes, that somebody did not come or answer, the
+ * first and last days of publications, and the forgetting of what is over. */
 enum { LEAP_S = 30 * DAY_S, PROOF_S = DAY_S };
-#define WAITS_FOR_PROOF "kind IN('miss','lapse','tidy')"
+#define WAITS_FOR_PROOF "kind IN('miss','lapse','tidy','publication')"
 
 struct due_time {
     instant now;

@@ -75,6 +75,12 @@ bool station_of_op(struct application *application, char out[KIOSK_ID_SIZE]);
 /* A move about a ticket this node does not have, or only the hub may decide. Returns whether the
  * verdict is already settled by proof and knowledge alone. */
 bool move_settle_proof(struct application *application, bool is_known);
+/* What a person must look at; the same thing is said once. */
+void staff_tell(struct store *store, instant at, const char *kind, const char *ref,
+                const char *detail);
+/* From an effect: on the hub, and not when it is rebuilt. */
+void staff_add(struct application *application, const char *kind, const char *ref,
+               const char *detail);
 /* Ops that waited for this ticket, right after it. */
 void apply_waiting(struct store *store, const char *ticket, int64_t turn, instant arrived_at);
 
@@ -87,9 +93,6 @@ void pictures_publish(struct store *store, const struct json_t *pictures);
 bool picture_is_in_force(struct store *store, const char *hash);
 /* Kiosk: a plan as the hub has it now, NULL: none. It waits if its picture is not here. */
 void plan_merge(struct store *store, const char *id, const char *text, const struct json_t *body);
-
-/* revision.c: what this publication brings is what was loaded last, also where it is replayed. */
-void revision_note(struct store *store, const struct op *op);
 
 /* ticket.c */
 /* The ticket that the n-th op makes, whatever becomes of it. One made at the hub is of the kiosk
@@ -133,13 +136,6 @@ void copies_forget(struct store *store, instant now, instant proved);
 
 /* backup_sqlite.c: a checked copy, which takes the place of an older one only when it is whole. */
 enum status backup_write(struct db *db, const char *target, char *why, size_t why_size) MUST_CHECK;
-
-/* staff.c: what a person must look at; the same thing is said once. */
-void staff_tell(struct store *store, instant at, const char *kind, const char *ref,
-                const char *detail);
-/* From an effect: on the hub, and not when it is rebuilt. */
-void staff_add(struct application *application, const char *kind, const char *ref,
-               const char *detail);
 
 /* Whether the booking b was cancelled because its session does not take place. */
 #define BOOKING_IS_CALLED_OFF                                                                      \

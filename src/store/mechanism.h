@@ -9,6 +9,8 @@
 #include "domain/op.h"
 
 struct application;
+struct arena;
+struct content_row;
 struct json_t;
 struct store;
 struct verdict;
@@ -17,6 +19,9 @@ enum op_flags {
     BY_HUB = 0,   /* made by the hub, by time or by staff; a kiosk's is refused */
     BY_KIOSK = 1, /* made at kiosks */
     BY_STAFF = 2, /* made at the hub, and at kiosks by who is signed in */
+    /* A verdict that comes along does not stand for its signer's right: the judge is asked whether
+     * it says REASON_NO_RIGHT. For what reaches beyond one station. */
+    RIGHT_ALWAYS = 4,
 };
 
 struct op_row {
@@ -117,6 +122,10 @@ struct mechanism {
                  const struct verdict *verdict);
     /* Hub: an op of anybody's has just had its effect; not when tables are rebuilt. */
     void (*heard)(struct application *application);
+    /* Kiosk: content as it counts here although the hub has not said so yet; new rows go into the
+     * arena. `amendments` changes whenever time alone makes that another. */
+    void (*amend)(struct store *store, struct arena *arena, struct content_row **rows, size_t *n);
+    int64_t (*amendments)(struct store *store);
 };
 
 const struct op_row *op_row_of(const struct store *store, enum op_kind kind);

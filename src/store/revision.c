@@ -198,13 +198,6 @@ enum revision_match revision_compare(struct store *store, const struct content_r
     return match;
 }
 
-/* Nothing is remembered of a publication: the table itself is compared. */
-void revision_note(struct store *store, const struct op *op)
-{
-    (void)store;
-    (void)op;
-}
-
 /* ---- publishing ---- */
 
 static enum status submit(struct store *store, const struct buf *objects,

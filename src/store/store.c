@@ -138,12 +138,18 @@ int64_t revision_in_force(struct store *store)
 
 int64_t store_edition(struct store *store)
 {
-    return store_meta_int(store, META_EDITION, 0);
+    int64_t edition = store_meta_int(store, META_EDITION, 0);
+    for (size_t m = 0; !is_hub(store) && store->mechanisms[m] != NULL; m++) {
+        if (store->mechanisms[m]->amendments != NULL) {
+            edition += store->mechanisms[m]->amendments(store) << 32;
+        }
+    }
+    return edition;
 }
 
 void edition_add(struct store *store)
 {
-    store_meta_int_set(store, META_EDITION, store_edition(store) + 1);
+    store_meta_int_set(store, META_EDITION, store_meta_int(store, META_EDITION, 0) + 1);
 }
 
 static void forget_if_old(struct store *store)
@@ -383,19 +389,34 @@ void catalogue_forget(struct store *store)
     arena_reset(&store->catalogue_arena);
 }
 
-static size_t read_content(struct store *store, struct content_row **out)
+size_t store_content(struct store *store, const char *station, struct arena *arena,
+                     struct content_row **out)
 {
-    struct arena *arena = &store->catalogue_arena;
-    size_t n = (size_t)db_int(store->db, 0, "SELECT count(*) FROM content", "");
-    struct content_row *rows = arena_array(arena, n, sizeof *rows);
-    size_t len = 0;
-    struct query *query = db_query(store->db, "SELECT kind, id, body FROM content", "");
-    while (query_next(query) && len < n) {
+    struct content_row *rows = NULL;
+    size_t len = 0, room = 0;
+    struct query *query =
+        station[0] == '\0'
+            ? db_query(store->db, "SELECT kind, id, body FROM content ORDER BY kind, id", "")
+            : db_query(store->db,
+                       "SELECT kind, id, body FROM content WHERE (kind = 'station' AND id = ?1)"
+                       " OR " CONTENT_STATION_SQL " IN('', ?1) ORDER BY +kind, id",
+                       "s", station);
+    while (query_next(query)) {
+        if (len == room) {
+            room = 2 * room + 256;
+            struct content_row *more = arena_array(arena, room, sizeof *more);
+            rows = len > 0 ? memcpy(more, rows, len * sizeof *rows) : more;
+        }
         rows[len++] = (struct content_row){.kind = arena_strdup(arena, query_text(query, 0)),
                                            .id = arena_strdup(arena, query_text(query, 1)),
                                            .json = arena_strdup(arena, query_text(query, 2))};
     }
     query_end(query);
+    for (size_t m = 0; !is_hub(store) && store->mechanisms[m] != NULL; m++) {
+        if (store->mechanisms[m]->amend != NULL) {
+            store->mechanisms[m]->amend(store, arena, &rows, &len);
+        }
+    }
     *out = rows;
     return len;
 }
@@ -454,7 +475,7 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     /* Before the rows: what another connection brings meanwhile is then noticed. */
     int64_t revision = revision_in_force(store), edition = store_edition(store);
     struct content_row *rows = NULL;
-    size_t n = read_content(store, &rows);
+    size_t n = store_content(store, "", &store->catalogue_arena, &rows);
     struct catalogue *catalogue = arena_alloc(&store->catalogue_arena, sizeof *catalogue);
     char why[256] = "";
     enum status status =

@@ -141,9 +141,14 @@ void store_ops_text(const struct store *store, struct buf *out);
  */
 struct catalogue;
 const struct catalogue *store_catalogue(struct store *store);
-/* Rises when a terminal merges other content than it had, and when staff call off a session beside
- * it. A revision has more for all stations than one of them gets, so its number alone does not tell
- * what is here. */
+/* The rows that it is made of, in the arena: a station's and those for all, or with "" every one.
+ */
+struct content_row;
+size_t store_content(struct store *store, const char *station, struct arena *arena,
+                     struct content_row **out);
+/* Changes when a terminal merges other content than it had, and when staff call off a session or
+ * publish something that counts there before the hub has said so. A revision has more for all
+ * stations than one of them gets, so its number alone does not tell what is here. */
 int64_t store_edition(struct store *store);
 
 /* For benchmarks only. */

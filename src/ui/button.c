@@ -94,26 +94,32 @@ struct tile_form {
 static struct tile_form tile_form(const struct ui *ui, const struct tile *tile)
 {
     const struct style *st = ui->style;
-    bool is_filled = tile->kind == TILE_FILLED && tile->tap.state != TAP_DISABLED;
+    const struct accent *accent = tile->accent ? tile->accent : &st->accent;
+    struct tap tap = tile->tap;
+    tap.state = tile->is_resting ? TAP_DISABLED : tap.state;
+    bool is_off = tap.state == TAP_DISABLED, is_filled = tile->kind == TILE_FILLED && !is_off;
     bool is_large = tile->kind == TILE_FILLED && !part_is_large(ui);
     struct tile_form form = {.pad_x = part_px(ui, is_large ? 28 : 24),
                              .pad_y = part_px(ui, part_is_large(ui) ? 16
                                                   : is_large        ? 24
                                                                     : 20),
                              .badge_px = part_px(ui, is_large ? 96 : 80)};
-    form.look = is_filled ? part_look_filled(ui, &tile->tap, &st->accent)
-                          : part_look(ui, &tile->tap, st->tile_line, st->line_px);
-    bool is_off = tile->tap.state == TAP_DISABLED;
+    form.look = is_filled ? part_look_filled(ui, &tap, accent)
+                          : part_look(ui, &tap, st->tile_line, st->line_px);
+    if (tile->accent && !is_filled && tap.state == TAP_NORMAL && !part_is_pressed(ui, &tap)) {
+        form.look.fill = accent->tint;
+        form.look.border = accent->deep;
+    }
     bool is_error = tile->tap.state == TAP_ERROR;
-    form.badge_ground = st->accent.tint;
-    form.badge_line = is_off ? st->off_ink : is_error ? st->red.ink : st->accent.deep;
-    form.badge_fill = is_off ? 0 : st->accent.mid;
+    form.badge_ground = tile->accent ? st->surface : accent->tint;
+    form.badge_line = is_off ? st->off_ink : is_error ? st->red.ink : accent->deep;
+    form.badge_fill = is_off ? 0 : accent->mid;
     colour second = is_off ? st->off_ink : st->ink2;
     if (is_filled) {
-        form.badge_ground = st->accent.dark;
-        form.badge_line = st->theme == THEME_CONTRAST ? st->accent.deep : st->accent.on_head;
+        form.badge_ground = accent->dark;
+        form.badge_line = st->theme == THEME_CONTRAST ? accent->deep : accent->on_head;
         form.badge_fill = 0;
-        second = st->theme == THEME_CONTRAST ? form.look.ink : st->accent.head_soft;
+        second = st->theme == THEME_CONTRAST ? form.look.ink : accent->head_soft;
     }
     form.texts.first = (struct text_block){.utf8 = tile->title,
                                            .type = TYPE_TILE,

@@ -30,7 +30,7 @@ struct action {
     const char *ref; /* NULL or a name */
 };
 
-/* What a node is, in the words of the inspection tree (app/inspect.h). */
+/* What a node is, in the words of the inspection tree (screens/inspect.h). */
 enum role {
     ROLE_TEXT, /* what is not said otherwise */
     ROLE_TITLE,

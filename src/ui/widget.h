@@ -83,6 +83,8 @@ struct tile {
     struct tap tap;
     const char *title, *line, *icon;
     enum tile_kind kind;
+    const struct accent *accent; /* NULL: the style's */
+    bool is_resting;             /* it looks disabled, and is not */
 };
 /* Where box is too low for both texts the title stands alone. */
 int widget_tile(const struct ui *ui, struct box box, const struct tile *tile);

@@ -5,6 +5,7 @@
 #include "domain/number.h"
 #include "domain/request.h"
 #include "lang/shelf.h"
+#include "studio/studio.h"
 
 /* Of a panel 1080 wide, in normal type: a picture with five characters below it. */
 enum { DOOR_LEAST_PX = 156 };
@@ -289,6 +290,10 @@ static void put_doors(const struct canvas *canvas, struct column *column)
           .icon = "close",
           .label = T(canvas, MSG_STAFF_OFF)},
          true}, /* whoever may not reads there who may */
+        {{.tap = {.id = "staff.studio", .action = {ACT_GO, SCREEN_STUDIO, ""}},
+          .icon = "drag",
+          .label = T(canvas, MSG_STUDIO_TITLE)},
+         true}, /* likewise */
         {{.tap = {.id = "staff.sheet", .action = {.kind = ACT_PRINT_DAY}},
           .icon = "print",
           .label = T(canvas, MSG_STAFF_SHEET)},
@@ -390,6 +395,19 @@ static void put_shelf(const struct canvas *canvas, struct column *column)
     }
 }
 
+/* A draft is offered at each sign-in, until somebody publishes or drops it. */
+static void put_unpublished(const struct canvas *canvas, struct column *column)
+{
+    struct row row = {
+        .tap = {.id = "staff.draft", .action = {ACT_GO, SCREEN_STUDIO, STUDIO_REVIEW}},
+        .icon = "pen",
+        .title = canvas->app->model.unpublished[canvas->lang],
+        .end = ROW_CHEVRON};
+    if (row.title != NULL) {
+        column_rows(column, &row, 1);
+    }
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -403,6 +421,7 @@ static void body(const struct canvas *canvas, struct column *column)
     put_doors(canvas, column);
     put_chips(canvas, column);
     column_content(column);
+    put_unpublished(canvas, column);
     put_shelf(canvas, column);
     for (int i = 0; i < clerk->matters_n; i++) {
         const struct clerk_matter *matter = &clerk->matters[i];
@@ -441,6 +460,15 @@ static void body(const struct canvas *canvas, struct column *column)
     }
 }
 
+static void load(struct app *app)
+{
+    for (int lang = 0; app->setup.store != NULL && lang < LANG_COUNT; lang++) {
+        app->model.unpublished[lang] =
+            studio_reminder(app->setup.store, &app->visit.staff.clerk.member, app->setup.station,
+                            (enum lang)lang, &app->model.arena);
+    }
+}
+
 static void view(const struct app *app, struct canvas *canvas)
 {
     (void)app;
@@ -469,6 +497,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
             staff_show(app, action->ref, effects);
         } else if (action->arg == SCREEN_FORM) {
             staff_jot(app, action->ref);
+        } else if (action->arg == SCREEN_STUDIO) {
+            app_go(app, SCREEN_STUDIO, action->ref);
+            staff_follow(app, effects);
         } else {
             staff->has_moved = false;
             staff->words = 0;
@@ -496,4 +527,4 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     }
 }
 
-const struct screen screen_desk = {.name = "desk", .view = view, .act = act};
+const struct screen screen_desk = {.name = "desk", .load = load, .view = view, .act = act};

@@ -25,7 +25,8 @@ static int put_field(const struct canvas *canvas, struct box box)
     int top = box.y;
     chrome_title(canvas, &box,
                  receiver ? TF(canvas, MSG_STAFF_RECEIVE, receiver->name)
-                          : T(canvas, MSG_STAFF_PIN),
+                          : T(canvas, canvas->app->visit.staff.wants_studio ? MSG_STUDIO_HOLD
+                                                                            : MSG_STAFF_PIN),
                  T(canvas, MSG_STAFF_PIN_HINT));
     struct input input = {
         .tap = {.id = "field.pin", .action = {ACT_FOCUS, 0, "pin"}, .secrecy = SECRECY_VALUE},

@@ -83,7 +83,7 @@ static const struct {
      "s/x.yaml:1:13: nested too deeply; expected at most 12 levels"},
     {"just words\n",
      "s/x.yaml:1:1: not a map; expected one of: station, grids, categories, services, series, "
-     "rooms, requests, menus, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "
+     "rooms, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "
      "notices, changes, calendar, limits, names, "
      "readings, staff, duties, sounds, texts"},
     {"lendables: [{id: a, icon: cup, group: rain-1, name: {zh: 伞, en: U}, line: {zh: 架, en: R},"
@@ -110,7 +110,7 @@ static const struct {
      "\"for_staff\""},
     {"servces: []\n",
      "s/x.yaml:1:1: unknown key \"servces\"; expected one of: station, grids, categories, services, "
-     "series, rooms, requests, menus, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "
+     "series, rooms, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "
      "notices, changes, calendar, limits, "
      "names, readings, staff, duties, sounds, texts"},
     {"services: x\n", "s/x.yaml:1:11: not a list; expected a list (- …) of a service"},
@@ -152,14 +152,14 @@ static const struct {
     {"amenities: [{id: a, icon: cup, name: \"a\\nb\", line: L}]\n",
      "s/x.yaml:1:38: a line break or control character in a text; expected one line of letters"},
     {"amenities: [{id: a, icon: cup, colour: red, name: N, line: L}]\n",
-     "s/x.yaml:1:32: unknown key \"colour\" in an amenity; expected one of: id, icon, name, line, things, places, minutes, percent"},
+     "s/x.yaml:1:32: unknown key \"colour\" in an amenity; expected one of: id, icon, name, line, things, places, minutes, percent, broken_until"},
     {"amenities:\n- {id: a, icon: cup, name: N}\n",
      "s/x.yaml:2:3: \"line\" is missing in an amenity; expected a text of at most 28 characters, "
      "or {zh: …, en: …}"},
     {"amenities:\n- {id: a, icon: cup, name: N, line: L}\n- {id: a, icon: cup, name: N, line: L}\n",
      "s/x.yaml:3:8: \"a\" is there already in s/x.yaml:2; expected an id of its own"},
     {"amenities: [3]\n",
-     "s/x.yaml:1:13: not a map; expected an amenity with: id, icon, name, line, things, places, minutes, percent"},
+     "s/x.yaml:1:13: not a map; expected an amenity with: id, icon, name, line, things, places, minutes, percent, broken_until"},
     /* Activities. */
     {SERIES TIMES DAILY "    capacity: many\n",
      "s/x.yaml:11:15: \"many\" does not fit; expected a whole number from 0 to 100000"},

@@ -55,6 +55,7 @@ static const struct {
 } others[] = {
     {RIGHT_MACHINE, "the terminal's own screens (kiosk/test_clerk.c)"},
     {RIGHT_THINGS, "the terminal's page of stock (test_stock.c)"},
+    {RIGHT_EDIT, "the studio (tests/studio)"},
     {RIGHT_MEMBERS, "nobody yet: yizhanctl is the operator's"},
 };
 

@@ -25,6 +25,7 @@ static const struct {
     {RIGHT_HAND_OVER, {"goh", "h", "h", "", "oh", "h", "h", ""}},
     {RIGHT_MACHINE, {"goh", "goh", "goh", "", "oh", "oh", "oh", ""}},
     {RIGHT_THINGS, {"goh", "goh", "goh", "", "oh", "oh", "oh", ""}},
+    {RIGHT_EDIT, {"oh", "oh", "oh", "", "oh", "oh", "oh", ""}},
     {RIGHT_MEMBERS, {"h", "h", "h", "", "h", "h", "h", ""}},
 };
 _Static_assert(sizeof table / sizeof table[0] == RIGHT_COUNT, "every right has its row");

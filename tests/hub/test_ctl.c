@@ -75,6 +75,12 @@ static void test_words(void)
         RUN(&ran, CTL, commands[i], "--xyzzy");
         EXPECT(2, NULL, "unknown option “--xyzzy”; expected one of");
     }
+    RUN(&ran, CTL, "keys");
+    EXPECT(0, "menus.items:\n  name          Name: a text of at most 8 characters\n", NULL);
+    RUN(&ran, CTL, "keys", "--lang", "zh");
+    EXPECT(0, "一个时间，比如 08:30", NULL);
+    RUN(&ran, CTL, "keys", "--lang", "cn");
+    EXPECT(2, NULL, "expected zh or en");
     static const char url[] = "postgres://hub/yizhan";
     RUN(&ran, CTL, "status", "--db", url);
     EXPECT(2, NULL, "this build speaks SQLite only");

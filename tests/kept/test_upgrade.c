@@ -114,6 +114,8 @@ static void set_back(const char *path)
         "DROP VIEW report_presence; DROP TABLE presence; DROP TABLE card;"
         "DROP VIEW report_hand_out; DROP TABLE hand_out; DROP TABLE amenity_word;"
         "DROP TABLE sighting; DROP TABLE concern; DROP TABLE board;"
+        "DROP INDEX content_station;"
+        "DROP TABLE publication; DROP TABLE shown; DROP TABLE draft; DROP TABLE unpublished;"
         "DROP VIEW report_loan; DROP TABLE loan; DROP TABLE thing_act; DROP TABLE stock;"
         "DROP TABLE picture; DROP TABLE desk_order; DROP TABLE session_off;"
         "DROP TABLE desk_slip; DROP TABLE member; DROP TABLE told; DROP TABLE desk_copy;"

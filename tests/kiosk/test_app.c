@@ -5,9 +5,9 @@
 
 #include <jansson.h>
 
-#include "app/inspect.h"
 #include "app/screen.h"
 #include "base/str.h"
+#include "screens/inspect.h"
 #include "screens/world.h"
 
 static const char content_dir[] = "tests/screens/content";

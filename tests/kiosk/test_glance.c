@@ -4,9 +4,9 @@
 
 #include <stdlib.h>
 
-#include "app/inspect.h"
 #include "app/screen.h"
 #include "base/str.h"
+#include "screens/inspect.h"
 #include "screens/world.h"
 
 static const char content_dir[] = "tests/screens/content";

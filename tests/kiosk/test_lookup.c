@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/inspect.h"
 #include "app/screen.h"
 #include "base/str.h"
 #include "domain/number.h"
 #include "screens/dump.h"
+#include "screens/inspect.h"
 #include "screens/world.h"
 #include "store/fleet.h"
 #include "store/query.h"

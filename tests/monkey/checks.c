@@ -5,11 +5,11 @@
 
 #include <jansson.h>
 
-#include "app/inspect.h"
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/str.h"
+#include "screens/inspect.h"
 #include "screens/screens.h"
 #include "slip/slip.h"
 #include "ui/focus.h"

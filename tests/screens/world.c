@@ -11,7 +11,6 @@
 
 #include "app/ring.h"
 #include "app/screen.h"
-#include "app/visit.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "content/content.h"
@@ -407,6 +406,9 @@ static void carry_out(struct world *world, const struct effect *effect)
     case EFFECT_PRINT_DAY:
         print_day(world, effect->text);
         break;
+    case EFFECT_DRAFT:
+        world_keep_draft(world, effect->arg, effect->text);
+        break;
     case EFFECT_SIGN_IN:
         world_sign_in(world, effect->try);
         break;
@@ -432,20 +434,6 @@ static void carry_out(struct world *world, const struct effect *effect)
     }
 }
 
-/* Staff have called off a session beside the content: it is taken as new content is. */
-static void follow_content(struct world *world)
-{
-    if (world->reader == NULL) {
-        return; /* a world without a database */
-    }
-    int64_t edition = store_edition(world->reader);
-    if (edition != world->edition && visit_takes_content(&world->app, world->mono_ms)) {
-        world->edition = edition;
-        world_event(world, (struct event){.kind = EVENT_CONTENT,
-                                          .catalogue = store_catalogue(world->reader)});
-    }
-}
-
 void world_event(struct world *world, struct event event)
 {
     event.at_ms = world->mono_ms;
@@ -456,7 +444,7 @@ void world_event(struct world *world, struct event event)
         carry_out(world, &effects.items[i]);
     }
     if (event.kind == EVENT_TOUCH_UP || event.kind == EVENT_TIME) {
-        follow_content(world);
+        world_follow_content(world);
     }
 }
 

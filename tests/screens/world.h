@@ -63,6 +63,9 @@ void world_set_screens(struct world *world, int32_t tenths);
 extern const char world_badge[], world_pin[];
 void world_sign_in(struct world *world, const struct sign_in *try);
 void world_answer_desk(struct world *world, int64_t id, const char *question);
+void world_keep_draft(struct world *world, int64_t id, const char *draft);
+/* What staff have called off or published is taken as a terminal takes new content. */
+void world_follow_content(struct world *world);
 void world_hire(struct world *world, const char *id, const char *name, enum member_role role);
 
 /* Other content comes into force. */

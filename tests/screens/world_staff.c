@@ -3,8 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/visit.h"
 #include "base/str.h"
+#include "db/db.h"
 #include "desk/desk.h"
+#include "mechanisms/publication.h"
+#include "mechanisms/unpublished.h"
 #include "members/member.h"
 #include "screens/world.h"
 
@@ -64,4 +68,30 @@ void world_hire(struct world *world, const char *id, const char *name, enum memb
         abort();
     }
     buf_fini(&body);
+}
+
+void world_keep_draft(struct world *world, int64_t id, const char *draft)
+{
+    bool is_kept = !world->is_disk_full && unpublished_keep(world->store, draft) == OK;
+    world_event(world,
+                (struct event){.kind = EVENT_ANSWERED, .ask_id = id, .text = is_kept ? "{}" : ""});
+}
+
+void world_follow_content(struct world *world)
+{
+    if (world->reader == NULL) {
+        return; /* a world without a database */
+    }
+    /* Tests that load content themselves say when the terminal takes it. */
+    int64_t edition =
+        store_edition(world->reader) +
+        db_int(store_db(world->reader), 0, "SELECT max(revision) FROM publication", "");
+    if (edition != world->edition && visit_takes_content(&world->app, world->mono_ms)) {
+        const struct catalogue *catalogue = store_catalogue(world->reader);
+        world->edition = edition;
+        if (publication_answer(world->store, catalogue->revision) != OK) {
+            abort();
+        }
+        world_event(world, (struct event){.kind = EVENT_CONTENT, .catalogue = catalogue});
+    }
 }

@@ -172,6 +172,7 @@ static void walk_station(struct walk *walk, const char *station, const char *roo
         walk_lend(walk);
         walk_riders(walk);
         walk_staff(walk);
+        walk_studio(walk);
     }
     world_close(world);
 }

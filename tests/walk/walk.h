@@ -55,6 +55,8 @@ void walk_flows(struct walk *walk);
 /* What is lent: taken, brought back, none left. */
 void walk_lend(struct walk *walk);
 void walk_staff(struct walk *walk);
+/* For who walk_staff has hired. */
+void walk_studio(struct walk *walk);
 void walk_riders(struct walk *walk);
 
 #endif

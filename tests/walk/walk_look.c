@@ -332,7 +332,9 @@ static void look_for_ways_out(struct walk *walk, const struct draw_list *list)
         return;
     }
     /* From home there is nothing to go back to; behind a result lies what is done. */
-    size_t n = screen == SCREEN_HOME ? 3 : screen == SCREEN_RESULT ? 4 : 5;
+    size_t n = screen == SCREEN_HOME || screen == SCREEN_PREVIEW ? 3
+               : screen == SCREEN_RESULT                         ? 4
+                                                                 : 5;
     /* While it speaks the volume stands where language and size are. */
     for (size_t i = 0; i < n; i++) {
         if (!draw_find_id(list, needed[i]) && !(app->is_speaking && (i == 1 || i == 2))) {

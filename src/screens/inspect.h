@@ -11,8 +11,8 @@
  * as on the screen, a code's value is what it says. Settled: no input unhandled, no verdict
  * awaited, no slip being printed. People's programs rely on all of this and on the ids of what can
  * be touched. Made from the display list; knows no sockets. */
-#ifndef APP_INSPECT_H
-#define APP_INSPECT_H
+#ifndef SCREENS_INSPECT_H
+#define SCREENS_INSPECT_H
 
 #include "app/app.h"
 #include "base/buf.h"

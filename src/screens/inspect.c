@@ -1,4 +1,4 @@
-#include "app/inspect.h"
+#include "screens/inspect.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,0 +1,1 @@
+yizhan_library(arrange LINKS chrome app studio catalogue lang ui domain base)

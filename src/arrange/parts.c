@@ -1,0 +1,277 @@
+/* A page's parts as the house's widgets. */
+#include <string.h>
+
+#include "arrange/arrange.h"
+
+enum { WEEK_DAYS = 7, ICON_LEAST_PX = 150 };
+
+struct studio_page arrange_page(const struct canvas *canvas)
+{
+    const struct editing *editing = canvas->app->editing;
+    return studio_page(editing->studio, editing->path, canvas->lang, canvas->arena);
+}
+
+static bool is_touchable(const struct studio_part *part)
+{
+    return part->go != NULL || part->deed != NULL;
+}
+
+struct tap part_tap_of(const struct studio_part *part)
+{
+    return (struct tap){.id = part->id,
+                        .action = {is_touchable(part) ? ACT_STUDIO : ACT_NONE, 0,
+                                   is_touchable(part) ? part->id : NULL},
+                        .state = part->state == STUDIO_CHOSEN     ? TAP_CHOSEN
+                                 : part->state == STUDIO_DISABLED ? TAP_DISABLED
+                                                                  : TAP_NORMAL,
+                        .is_submit = part->is_final};
+}
+
+struct banner part_banner_of(const struct studio_part *part)
+{
+    static const struct banner of[] = {[STUDIO_INFO] = {.tone = TONE_BLUE, .icon = "info"},
+                                       [STUDIO_GOOD] = {.tone = TONE_GOOD, .icon = "check"},
+                                       [STUDIO_CAUTION] = {.tone = TONE_YELLOW, .icon = "alert"},
+                                       [STUDIO_WRONG] = {.tone = TONE_RED, .icon = "alert"}};
+    return (struct banner){of[part->tone].tone, of[part->tone].icon, part->label, part->line};
+}
+
+void parts_put_bottom(const struct canvas *canvas, struct box *rest, const struct studio_page *page)
+{
+    struct button button = {0};
+    for (size_t i = 0; i < page->n; i++) {
+        const struct studio_part *part = &page->parts[i];
+        if (part->kind == STUDIO_MAIN) {
+            button = (struct button){.tap = part_tap_of(part),
+                                     .label = part->label,
+                                     .icon = part->icon,
+                                     .kind = part->is_aside ? BUTTON_OUTLINE : BUTTON_FILLED};
+        }
+    }
+    chrome_bottom(canvas, rest, &button, button.label != NULL ? 1 : 0);
+}
+
+/* ---- runs of one kind ---- */
+
+static struct row row_of(const struct studio_part *part)
+{
+    struct row row = {.tap = part_tap_of(part),
+                      .icon = part->icon,
+                      .title = part->label,
+                      .line = part->line,
+                      .end = part->go != NULL ? ROW_CHEVRON : ROW_PLAIN};
+    row.tap.state = TAP_NORMAL;
+    row.tag = (struct tag){.label = part->tag,
+                           .tone = part->state == STUDIO_CHOSEN ? TONE_GOOD : TONE_GREY};
+    return row;
+}
+
+static void put_rows(const struct canvas *canvas, struct column *column,
+                     const struct studio_part *parts, size_t n)
+{
+    struct row *rows = arena_array(canvas->arena, n, sizeof *rows);
+    size_t len = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (parts[i].kind != STUDIO_BUTTON) {
+            rows[len++] = row_of(&parts[i]);
+            continue;
+        }
+        struct button *button = arena_alloc(canvas->arena, sizeof *button);
+        *button = (struct button){
+            .tap = part_tap_of(&parts[i]), .label = parts[i].label, .size = BUTTON_INLINE};
+        rows[len - 1].button = button;
+    }
+    column_rows(column, rows, len);
+}
+
+/* As tiles stand on home; of a menu with a chosen one just that, so that its tools are beside it.
+ */
+static void put_tiles(const struct canvas *canvas, struct column *column,
+                      const struct studio_part *parts, size_t n)
+{
+    static const enum menu_size sizes[] = {MENU_SIZE_LARGE, MENU_SIZE_NORMAL, MENU_SIZE_BAR};
+    struct row *rows = arena_array(canvas->arena, n, sizeof *rows);
+    size_t len = 0, chosen = n;
+    for (size_t k = 0; k < MENU_SIZE_COUNT; k++) {
+        for (size_t i = 0; i < n; i++) {
+            if (parts[i].tile->size == sizes[k]) {
+                chosen = parts[i].state == STUDIO_CHOSEN ? len : chosen;
+                rows[len] = row_of(&parts[i]);
+                rows[len].title = arena_printf(canvas->arena, "%zu. %s", len + 1, parts[i].label);
+                len++;
+            }
+        }
+    }
+    column_rows(column, chosen < n ? &rows[chosen] : rows, chosen < n ? 1 : len);
+}
+
+static void put_chips(const struct canvas *canvas, struct column *column,
+                      const struct studio_part *parts, size_t n)
+{
+    struct chip *chips = arena_array(canvas->arena, n, sizeof *chips);
+    size_t len = 0;
+    for (size_t i = 0; i < n; i++) {
+        chips[len++] = (struct chip){
+            .tap = part_tap_of(&parts[i]), .label = parts[i].label, .icon = parts[i].icon};
+    }
+    column_chips(column, chips, len);
+}
+
+static void put_choices(const struct canvas *canvas, struct column *column, const char *title,
+                        const struct studio_part *parts, size_t n)
+{
+    struct choice *choices = arena_array(canvas->arena, n, sizeof *choices);
+    for (size_t i = 0; i < n; i++) {
+        choices[i] = (struct choice){.tap = part_tap_of(&parts[i]),
+                                     .kind = CHOICE_RADIO,
+                                     .label = parts[i].label,
+                                     .line = parts[i].line};
+    }
+    if (title != NULL) {
+        column_question(column, title, choices, n, 1);
+    } else {
+        column_choices(column, choices, n, 1);
+    }
+}
+
+static void put_icons(const struct canvas *canvas, struct column *column,
+                      const struct studio_part *parts, size_t n)
+{
+    int columns = column->box.w / style_type_px(&canvas->app->style, TYPE_SMALL, ICON_LEAST_PX);
+    struct cell *cells = arena_array(canvas->arena, n, sizeof *cells);
+    columns = columns < 1 ? 1 : columns;
+    for (size_t i = 0; i < n; i++) {
+        cells[i] = (struct cell){
+            .tap = part_tap_of(&parts[i]), .icon = parts[i].icon, .label = parts[i].label};
+    }
+    for (size_t at = 0; at < n; at += (size_t)columns) {
+        column_space(column);
+        column_put(column, card_cells, cells + at,
+                   n - at < (size_t)columns ? n - at : (size_t)columns, columns);
+    }
+}
+
+/* Each day in its weekday's column; with `has_names` those stand above. */
+static int put_week(const struct ui *ui, struct box box, const struct canvas *canvas,
+                    const struct studio_part *days, size_t n, bool has_names)
+{
+    int gap = ui->style->key_gap_px, top = 0, height = 0;
+    for (int i = 0; has_names && i < WEEK_DAYS; i++) {
+        struct box at = box_column((struct box){box.x, box.y, box.w, 0}, i, WEEK_DAYS, gap);
+        top = widget_text(ui, at,
+                          &(struct text_block){.utf8 = T(canvas, (enum msg)(MSG_DAY_MON + i)),
+                                               .type = TYPE_TAG,
+                                               .align = ALIGN_CENTRE,
+                                               .ink = ui->style->ink2,
+                                               .back = ui->style->bg});
+    }
+    for (size_t i = 0; i < n; i++) {
+        struct box at =
+            box_column((struct box){box.x, box.y + top, box.w, 0}, days[i].column, WEEK_DAYS, gap);
+        height =
+            input_words(ui, at, &(struct word_key){part_tap_of(&days[i]), days[i].label}, 1, 1);
+    }
+    return top + height + gap;
+}
+
+static void put_days(const struct canvas *canvas, struct column *column,
+                     const struct studio_part *parts, size_t n)
+{
+    bool has_names = true;
+    column_space(column);
+    for (size_t at = 0, len; at < n; at += len) {
+        len = (size_t)(WEEK_DAYS - parts[at].column);
+        len = len < n - at ? len : n - at;
+        if (parts[at + len - 1].state == STUDIO_DISABLED && parts[at].state == STUDIO_DISABLED) {
+            continue; /* a week that is over */
+        }
+        has_names = has_names || column_height(column, put_week, canvas, parts + at, len, false) >
+                                     column_room(column);
+        column_put(column, put_week, canvas, parts + at, len, has_names);
+        has_names = false;
+    }
+}
+
+/* One that leads somewhere is a row. */
+static void put_note(const struct canvas *canvas, struct column *column,
+                     const struct studio_part *part)
+{
+    struct banner banner = part_banner_of(part);
+    if (part->id != NULL && strcmp(part->id, STUDIO_DRAG_HINT) == 0) {
+        banner.title = T(canvas, MSG_STUDIO_HINT_LIST);
+    }
+    column_banner(column, &banner);
+    if (part->go != NULL) {
+        struct chip chip = {
+            .tap = part_tap_of(part), .label = T(canvas, MSG_STUDIO_MEND), .icon = "pen"};
+        column_chips(column, &chip, 1);
+    }
+}
+
+static size_t run_of(const struct studio_part *parts, size_t n)
+{
+    enum studio_part_kind kind = parts[0].kind;
+    size_t len = 1;
+    while (len < n && kind != STUDIO_NOTE && kind != STUDIO_HEADING &&
+           (parts[len].kind == kind || (kind == STUDIO_ROW && parts[len].kind == STUDIO_BUTTON))) {
+        len++;
+    }
+    return len;
+}
+
+static void put_run(const struct canvas *canvas, struct column *column,
+                    const struct studio_part *parts, size_t n, const char *heading)
+{
+    if (heading != NULL && parts[0].kind != STUDIO_CHOICE) {
+        column_section(column, heading, NULL);
+    }
+    switch (parts[0].kind) {
+    case STUDIO_NOTE:
+        put_note(canvas, column, parts);
+        break;
+    case STUDIO_ROW:
+        put_rows(canvas, column, parts, n);
+        break;
+    case STUDIO_TILE:
+        put_tiles(canvas, column, parts, n);
+        break;
+    case STUDIO_CHOICE:
+        put_choices(canvas, column, heading, parts, n);
+        break;
+    case STUDIO_TAB:
+    case STUDIO_TOOL:
+        put_chips(canvas, column, parts, n);
+        break;
+    case STUDIO_ICON:
+        put_icons(canvas, column, parts, n);
+        break;
+    case STUDIO_DAY:
+        put_days(canvas, column, parts, n);
+        break;
+    case STUDIO_HEADING:
+    case STUDIO_BUTTON:
+    case STUDIO_MAIN:
+        break;
+    }
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct studio_page *page = canvas->subject;
+    const char *heading = NULL;
+    column_title(column, page->title, page->line);
+    column_content(column);
+    for (size_t at = 0, len; at < page->n; at += len) {
+        const struct studio_part *part = &page->parts[at];
+        len = run_of(part, page->n - at);
+        put_run(canvas, column, part, len, heading);
+        heading = part->kind == STUDIO_HEADING ? part->label : NULL;
+    }
+}
+
+void parts_put_list(const struct canvas *canvas, struct box rest, const struct studio_page *page)
+{
+    struct canvas own = *canvas;
+    own.subject = page;
+    chrome_column(&own, rest, "list.studio", page->title, body);
+}

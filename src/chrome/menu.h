@@ -1,0 +1,14 @@
+/* A menu's tiles as home shows them, and the studio does. */
+#ifndef CHROME_MENU_H
+#define CHROME_MENU_H
+
+#include "chrome/canvas.h"
+
+/* Without its tap. */
+struct tile menu_tile_of(const struct canvas *canvas, const struct menu_item *item);
+/* In how many columns n tiles stand that are not large. */
+int menu_columns(const struct style *style, int n);
+/* Where in box the i-th of n tiles stands, the first of which are large. */
+struct box menu_box(const struct style *style, struct box box, size_t large, size_t n, size_t i);
+
+#endif

@@ -1,0 +1,55 @@
+/* keys: the daily keys, in the words of the studio. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "content/keys.h"
+#include "ctl/ctl.h"
+
+/* list: NULL, or that of the object whose entries are meant. */
+static void print_keys(enum content_kind kind, const char *list, enum lang lang)
+{
+    struct arena arena = {0};
+    struct content_key keys[CONTENT_KEYS_MAX];
+    size_t n = content_keys(kind, list, keys);
+    if (n > 0) {
+        printf("%s%s%s:\n", content_section(kind), list != NULL ? "." : "",
+               list != NULL ? list : "");
+    }
+    for (size_t i = 0; i < n; i++) {
+        const char *hint = content_key_hint(&keys[i], lang);
+        printf("  %-13s %s: %s\n", keys[i].name, content_key_label(&keys[i], lang),
+               content_key_expects(&keys[i], lang, &arena));
+        if (hint != NULL && hint[0] != '\0') {
+            printf("  %-13s %s\n", "", hint);
+        }
+    }
+    arena_fini(&arena);
+}
+
+int ctl_keys(int argc, char **argv)
+{
+    static const struct program_option options[] = {
+        {"--lang", "zh|en", "of the explanations; en if not given", OPTION_OPTIONAL}};
+    static const struct program program = {
+        .name = "yizhanctl keys",
+        .purpose = "Explains the keys of a content directory that staff also edit on a screen.",
+        .options = options,
+        .options_len = 1};
+    const char *values[1] = {NULL}, *arguments[1];
+    enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
+    if (parsed != OPTIONS_OK) {
+        return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
+    }
+    bool is_chinese = values[0] != NULL && str_equal(values[0], "zh");
+    if (values[0] != NULL && !is_chinese && !str_equal(values[0], "en")) {
+        return options_complain(&program, "--lang %s: expected zh or en", values[0]);
+    }
+    for (int kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
+        enum lang lang = is_chinese ? LANG_ZH : LANG_EN;
+        print_keys((enum content_kind)kind, NULL, lang);
+        print_keys((enum content_kind)kind, "items", lang);
+        print_keys((enum content_kind)kind, "holidays", lang);
+    }
+    return EXIT_SUCCESS;
+}

@@ -1,0 +1,1 @@
+yizhan_library(edit LINKS content lang domain base PkgConfig::JANSSON)

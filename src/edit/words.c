@@ -1,0 +1,334 @@
+#include "edit/words.h"
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "domain/session.h"
+#include "edit/offer.h"
+#include "lang/text.h"
+
+#define SAY(wording, msg, ...) text_fmt((wording)->arena, (wording)->lang, msg, __VA_ARGS__)
+
+const char *words_of_day(const struct wording *wording, day_number day)
+{
+    enum { NEAR_DAYS = 180 };
+    const char *words = text_day(wording->arena, wording->lang, instant_of_day(day, 0));
+    bool is_near = day > wording->today - NEAR_DAYS && day < wording->today + NEAR_DAYS;
+    return is_near ? words
+                   : SAY(wording, MSG_EDIT_YEAR, text_number(wording->arena, date_of_day(day).year),
+                         words);
+}
+
+/* One line of it, of which the end may be missing. */
+static const char *brief(const struct wording *wording, const char *text, size_t most)
+{
+    char *line = arena_strdup(wording->arena, text);
+    for (char *at = line; *at != '\0'; at++) {
+        *at = *at == '\n' ? ' ' : *at;
+    }
+    if (utf8_count(line) <= most) {
+        return line;
+    }
+    while (utf8_count(line) >= most) {
+        utf8_drop_last(line);
+    }
+    return arena_printf(wording->arena, "%s…", line);
+}
+
+static const char *name_of(const struct wording *wording, const json_t *object, const char *key)
+{
+    const char *name = json_text(json_object_get(object, key), wording->lang);
+    return arena_strdup(wording->arena, name[0] != '\0' ? name : json_word(object, "id"));
+}
+
+static const char *words_of_session(const struct wording *wording, const char *session)
+{
+    struct session_ref ref;
+    if (!session_id_parse(session, &ref)) {
+        return arena_strdup(wording->arena, session);
+    }
+    const json_t *series = copy_object(wording->copy, "series", ref.bookable);
+    return SAY(wording, MSG_EDIT_OF_CHANGE,
+               series != NULL ? name_of(wording, series, "name") : ref.bookable,
+               words_of_day(wording, ref.day));
+}
+
+const char *words_of_object(const struct wording *wording, const char *kind, const json_t *object)
+{
+    const char *audience = text_word(wording->lang, "visitor", json_word(object, "audience"));
+    audience = audience != NULL ? audience : "";
+    if (object == NULL) {
+        return text_get(wording->lang, MSG_EDIT_OF_GONE);
+    }
+    switch (thing_kind(&(struct thing){.kind = kind})) {
+    case CONTENT_MENU:
+        return SAY(wording, MSG_EDIT_OF_MENU, audience);
+    case CONTENT_SEASON:
+        return SAY(wording, MSG_EDIT_OF_SEASON, name_of(wording, object, "name"), audience);
+    case CONTENT_NOTICE:
+        return SAY(wording, MSG_EDIT_OF_NOTICE, name_of(wording, object, "title"));
+    case CONTENT_CHANGE:
+        return words_of_session(wording, json_word(object, "session"));
+    case CONTENT_CALENDAR:
+        return SAY(wording, MSG_EDIT_OF_CALENDAR, json_word(object, "id"));
+    default:
+        return name_of(wording, object, "name");
+    }
+}
+
+const char *words_of_holder(const struct wording *wording, const struct thing *thing)
+{
+    const json_t *holder = copy_holder(wording->copy, thing);
+    if (thing->item[0] == '\0') {
+        return words_of_object(wording, thing->kind, holder);
+    }
+    return holder != NULL ? name_of(wording, holder, "name")
+                          : text_get(wording->lang, MSG_EDIT_OF_GONE);
+}
+
+/* ---- values ---- */
+
+static const char *words_of_target(const struct wording *wording, const json_t *target)
+{
+    json_t *offer = offer_find(wording->copy, target);
+    const char *words =
+        offer != NULL ? name_of(wording, offer, "name") : text_get(wording->lang, MSG_EDIT_OF_GONE);
+    json_decref(offer);
+    return words;
+}
+
+const char *words_of_span(const struct wording *wording, const json_t *object)
+{
+    day_number from = json_day(json_object_get(object, "from"));
+    day_number until = json_day(json_object_get(object, "until"));
+    if (from == 0 || until == 0) {
+        return from != 0    ? SAY(wording, MSG_EDIT_FROM, words_of_day(wording, from))
+               : until != 0 ? SAY(wording, MSG_EDIT_UNTIL, words_of_day(wording, until))
+                            : "";
+    }
+    return from == until ? words_of_day(wording, from)
+                         : SAY(wording, MSG_EDIT_SPAN, words_of_day(wording, from),
+                               words_of_day(wording, until));
+}
+
+static const char *words_of_entry(const struct wording *wording, const struct thing *thing,
+                                  const json_t *entry)
+{
+    if (json_is_object(entry)) {
+        return arena_printf(wording->arena, "%s %s", name_of(wording, entry, "name"),
+                            words_of_span(wording, entry));
+    }
+    if (json_is_string(entry) && str_equal(thing->key, KEY_ORDER)) {
+        return words_of_holder(
+            wording, &(struct thing){thing->kind, thing->id, json_string_value(entry), ""});
+    }
+    return words_of_day(wording, json_day(entry));
+}
+
+static bool has_entry(const json_t *list, const json_t *entry)
+{
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        if (json_equal(json_array_get(list, i), entry)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Those that `without` has not; "": there are none. */
+static const char *words_of_list(const struct wording *wording, const struct thing *thing,
+                                 const json_t *list, const json_t *without)
+{
+    size_t n = 0, most = str_equal(thing->key, KEY_ORDER) ? 12 : 4;
+    const char **parts = arena_array(wording->arena, most + 1, sizeof *parts);
+    for (size_t i = 0; i < json_array_size(list) && n <= most; i++) {
+        if (!has_entry(without, json_array_get(list, i))) {
+            parts[n] = n < most ? words_of_entry(wording, thing, json_array_get(list, i)) : "…";
+            n++;
+        }
+    }
+    return text_join(wording->arena, wording->lang, parts, n);
+}
+
+const char *words_of_value(const struct wording *wording, const struct thing *thing,
+                           const json_t *value)
+{
+    enum { TEXT_MOST = 40 };
+    struct content_key key = {.type = VALUE_LIST};
+    const char *word = json_is_string(value) ? json_string_value(value) : "";
+    (void)thing_find_key(thing, &key);
+    if (key.type == VALUE_FLAG) {
+        return text_get(wording->lang, json_is_true(value) ? MSG_EDIT_YES : MSG_EDIT_NO);
+    }
+    if (value == NULL && str_equal(key.name, "size")) {
+        return content_key_word(&key, wording->lang, "normal");
+    }
+    if (value == NULL || (json_is_array(value) && json_array_size(value) == 0)) {
+        return text_get(wording->lang,
+                        str_equal(key.name, "broken_until") ? MSG_EDIT_WORKS : MSG_EDIT_NONE);
+    }
+    if (str_equal(key.name, KEY_TARGET)) {
+        return words_of_target(wording, value);
+    }
+    const char *icon = key.type == VALUE_ICON ? text_word(wording->lang, "icon", word) : NULL;
+    switch (key.type) {
+    case VALUE_TEXT:
+    case VALUE_BODY:
+        return brief(wording, json_text(value, wording->lang), TEXT_MOST);
+    case VALUE_DATE:
+        return words_of_day(wording, json_day(value));
+    case VALUE_WORD:
+        return arena_strdup(wording->arena, content_key_word(&key, wording->lang, word));
+    case VALUE_LIST:
+        return words_of_list(wording, thing, value, NULL);
+    default:
+        return icon != NULL ? icon : arena_strdup(wording->arena, word);
+    }
+}
+
+const char *words_of_showing(const struct wording *wording, const json_t *tile)
+{
+    day_number from = json_day(json_object_get(tile, "from"));
+    day_number until = json_day(json_object_get(tile, "until"));
+    const char *opens = json_word(tile, "opens"), *closes = json_word(tile, "closes");
+    if (json_is_true(json_object_get(tile, "hidden")) || (until != 0 && until < wording->today)) {
+        return text_get(wording->lang, MSG_EDIT_HIDDEN);
+    }
+    if (from > wording->today || until != 0) {
+        bool is_waiting = from > wording->today;
+        instant at = instant_of_day(is_waiting ? from : until, 0);
+        return SAY(wording, is_waiting ? MSG_EDIT_FROM : MSG_EDIT_UNTIL,
+                   text_date(wording->arena, wording->lang, at));
+    }
+    if (opens[0] == '\0' && closes[0] == '\0') {
+        return "";
+    }
+    return arena_printf(wording->arena, "%s–%s", opens[0] != '\0' ? opens : "00:00",
+                        closes[0] != '\0' ? closes : "24:00");
+}
+
+/* ---- edits ---- */
+
+static bool is_same_without(const json_t *a, const json_t *b, const char *id)
+{
+    json_t *lists[] = {json_array(), json_array()};
+    for (size_t side = 0; side < 2; side++) {
+        const json_t *own = side == 0 ? a : b, *other = side == 0 ? b : a;
+        for (size_t i = 0; i < json_array_size(own); i++) {
+            json_t *entry = json_array_get(own, i);
+            if (has_entry(other, entry) && (int)i != json_place(own, id)) {
+                json_array_append(lists[side], entry);
+            }
+        }
+    }
+    bool is = json_equal(lists[0], lists[1]);
+    json_decref(lists[0]);
+    json_decref(lists[1]);
+    return is;
+}
+
+/* Most often one tile went somewhere. */
+static const char *words_of_order(const struct wording *wording, const struct edit *edit)
+{
+    for (size_t i = 0; i + 1 < json_array_size(edit->now); i++) {
+        const char *first = json_string_value(json_array_get(edit->now, i)),
+                   *second = json_string_value(json_array_get(edit->now, i + 1));
+        bool have_swapped = first != NULL && second != NULL && json_place(edit->was, second) >= 0 &&
+                            json_place(edit->was, second) < json_place(edit->was, first);
+        for (size_t side = 0; have_swapped && side < 2; side++) {
+            const json_t *tile = json_array_get(edit->now, i + side);
+            if (is_same_without(edit->was, edit->now, json_string_value(tile))) {
+                return SAY(
+                    wording, side == 0 ? MSG_EDIT_BEFORE : MSG_EDIT_BEHIND,
+                    words_of_entry(wording, &edit->thing, tile),
+                    words_of_entry(wording, &edit->thing, json_array_get(edit->now, i + 1 - side)));
+            }
+        }
+    }
+    return SAY(wording, MSG_EDIT_ORDER, words_of_list(wording, &edit->thing, edit->now, NULL));
+}
+
+static struct edit_words words_of_whole(const struct wording *wording, const struct edit *edit)
+{
+    const json_t *object = edit->now != NULL ? edit->now : edit->was;
+    const char *name = words_of_object(wording, edit->thing.kind, object);
+    if (thing_kind(&edit->thing) != CONTENT_CHANGE) {
+        return (struct edit_words){
+            SAY(wording, edit->now != NULL ? MSG_EDIT_NEW : MSG_EDIT_DELETED, name),
+            words_of_span(wording, object)};
+    }
+    day_number day = json_day(json_object_get(object, "date"));
+    const char *when =
+        arena_printf(wording->arena, "%s%s%s–%s", day != 0 ? words_of_day(wording, day) : "",
+                     day != 0 ? " " : "", json_word(object, "starts"), json_word(object, "ends"));
+    return (struct edit_words){edit->now != NULL ? SAY(wording, MSG_EDIT_MOVED, name, when)
+                                                 : SAY(wording, MSG_EDIT_UNMOVED, name),
+                               name_of(wording, object, "why")};
+}
+
+static const char *words_of_lists(const struct wording *wording, const struct edit *edit,
+                                  const char *label)
+{
+    const char *added = words_of_list(wording, &edit->thing, edit->now, edit->was);
+    const char *gone = words_of_list(wording, &edit->thing, edit->was, edit->now);
+    return gone[0] == '\0'    ? SAY(wording, MSG_EDIT_ADDED, label, added)
+           : added[0] == '\0' ? SAY(wording, MSG_EDIT_TAKEN, label, gone)
+                              : SAY(wording, MSG_EDIT_SET, label, gone, added);
+}
+
+static const char *words_of_key(const struct wording *wording, const struct edit *edit)
+{
+    struct content_key key;
+    struct wording in = *wording;
+    const struct thing *thing = &edit->thing;
+    if (!thing_find_key(thing, &key)) {
+        return words_of_order(wording, edit);
+    }
+    const char *label = content_key_label(&key, wording->lang);
+    if (key.type == VALUE_LIST) {
+        return words_of_lists(wording, edit, label);
+    }
+    if (key.type == VALUE_TEXT || key.type == VALUE_BODY) {
+        /* In a language in which something is different. */
+        enum lang other = wording->lang == LANG_ZH ? LANG_EN : LANG_ZH;
+        if (str_equal(json_text(edit->was, in.lang), json_text(edit->now, in.lang))) {
+            in.lang = other;
+        }
+    }
+    bool was_so = json_equal(edit->was, edit->now); /* by another publication */
+    const char *was = words_of_value(&in, thing, edit->was);
+    const char *now = words_of_value(&in, thing, edit->now);
+    bool is_switch = was_so || key.type == VALUE_FLAG || str_equal(key.name, "size");
+    const char *set = edit->was == NULL || is_switch ? SAY(wording, MSG_EDIT_SET_NEW, label, now)
+                      : edit->now == NULL            ? SAY(wording, MSG_EDIT_TAKEN, label, was)
+                                                     : SAY(wording, MSG_EDIT_SET, label, was, now);
+    if (thing->item[0] == '\0') {
+        return set;
+    }
+    const char *tile = words_of_holder(wording, thing);
+    if (str_equal(key.name, "name") && !was_so) {
+        return SAY(wording, MSG_EDIT_RENAMED, was, now);
+    }
+    if (str_equal(key.name, "hidden")) {
+        return SAY(wording, json_is_true(edit->now) ? MSG_EDIT_HIDES : MSG_EDIT_SHOWS, tile);
+    }
+    if (str_equal(key.name, "from") && json_day(edit->now) > wording->today) {
+        return SAY(wording, MSG_EDIT_HIDES_UNTIL, tile, now);
+    }
+    return SAY(wording, MSG_EDIT_OF_TILE, tile, set);
+}
+
+struct edit_words words_of_edit(const struct wording *wording, const struct edit *edit)
+{
+    const struct thing *thing = &edit->thing;
+    if (thing->item[0] == '\0' && thing->key[0] == '\0') {
+        return words_of_whole(wording, edit);
+    }
+    const char *where =
+        words_of_object(wording, thing->kind, copy_object(wording->copy, thing->kind, thing->id));
+    if (thing->key[0] != '\0') {
+        return (struct edit_words){words_of_key(wording, edit), where};
+    }
+    const char *tile = name_of(wording, edit->now != NULL ? edit->now : edit->was, "name");
+    return (struct edit_words){
+        SAY(wording, edit->now != NULL ? MSG_EDIT_NEW_TILE : MSG_EDIT_DELETED_TILE, tile), where};
+}
