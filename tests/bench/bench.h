@@ -41,6 +41,8 @@ json_t *bench_hub(void);
 json_t *bench_screen(void);
 json_t *bench_tap(void);
 json_t *bench_idle(void);
+/* From a touch at one terminal to the other menu on the next one. */
+json_t *bench_publish(void);
 json_t *bench_entry(void);
 /* The same over every character, not some of them; only when it is asked for. */
 json_t *bench_entry_all(void);

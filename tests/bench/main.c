@@ -14,10 +14,11 @@ static const struct measurement {
     json_t *(*run)(void);
     enum when when;
 } measurements[] = {
-    {"hub", bench_hub, ALWAYS},     {"screen", bench_screen, ALWAYS},
-    {"tap", bench_tap, ALWAYS},     {"idle", bench_idle, ALWAYS},
-    {"entry", bench_entry, ALWAYS}, {"entry-all", bench_entry_all, BY_NAME},
-    {"badge", bench_badge, ALWAYS}, {"growth", bench_growth, BY_NAME},
+    {"hub", bench_hub, ALWAYS},         {"screen", bench_screen, ALWAYS},
+    {"tap", bench_tap, ALWAYS},         {"idle", bench_idle, ALWAYS},
+    {"entry", bench_entry, ALWAYS},     {"entry-all", bench_entry_all, BY_NAME},
+    {"publish", bench_publish, ALWAYS}, {"badge", bench_badge, ALWAYS},
+    {"growth", bench_growth, BY_NAME},
 };
 enum { MEASUREMENTS = sizeof measurements / sizeof measurements[0] };
 
@@ -31,7 +32,7 @@ static const struct program program = {
     .purpose = "Measures. Tables go to stdout.",
     .options = options,
     .options_len = 1,
-    .arguments = "[hub] [screen] [tap] [idle] [entry] [entry-all] [badge] [growth]",
+    .arguments = "[hub] [screen] [tap] [idle] [entry] [entry-all] [publish] [badge] [growth]",
     .arguments_max = MEASUREMENTS,
 };
 

@@ -71,3 +71,8 @@ json_t *bench_idle(void)
 {
     return measure("idle");
 }
+
+json_t *bench_publish(void)
+{
+    return measure("publish");
+}

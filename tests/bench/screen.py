@@ -1,6 +1,6 @@
 """The terminal's screen: how fast it follows a finger, and how quiet it is untouched.
 
-    screen.py screen|tap|idle     prints {"text": tables in Markdown, "figures": {...}}
+    screen.py screen|tap|idle|publish     prints {"text": tables in Markdown, "figures": {...}}
 
 Screen and tap are measured from outside by uibench (UIBENCH=DIR, else ../shared/uibench beside the
 project): start to content, button release to changed pixels, CPU and memory. Tap stands beside the
@@ -22,12 +22,14 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 sys.path.insert(0, os.path.join(ROOT, "tests", "e2e"))
 
+from members import MemberTest  # noqa: E402
 from stage import BIN, CONTENT, Stage, wait_until  # noqa: E402  after the path is set
 
 SIZE = (1080, 1920)
 TAPS = 200
 ROUNDS = 3
 IDLE_S = 5
+PUBLICATIONS = 10
 IDLE_TABLE_S = 20
 OURS, FLOOR, FLOORS = "yizhan", "xshm", ("yizhan", "xshm", "xrect")
 PEER_REGION = (48, 620, 200, 60)
@@ -355,10 +357,55 @@ def idle():
                   "switches_of_a_look": base}
 
 
+# ---- publishing ----
+
+def ms_until(kiosk, what, there, holds):
+    """From the release of the finger on `what` until that holds of what `there` shows."""
+    place = kiosk.settled().node(what).centre
+    kiosk.display.hand.tap(*place)
+    began = time.monotonic()
+    while not holds(there.tree()):
+        if time.monotonic() - began > 60:
+            raise SystemExit("%s leads to nothing:\n%s" % (what, there.tree()))
+        time.sleep(0.002)
+    return (time.monotonic() - began) * 1000
+
+
+def publish():
+    """A tile is hidden and that is taken back, while nobody stands at the other terminal."""
+    times = {"page": [], "publish": [], "back": []}
+    with Stage() as stage:
+        member = MemberTest()
+        member.hub = stage.start_hub()
+        badge = member.hire("officer")
+        here, there = (stage.start_kiosk(size=SIZE, printer="none:") for _ in range(2))
+        member.sign_in(here, *badge)
+        for _ in range(PUBLICATIONS):
+            for what in ("staff.studio", "tile.rooms", "hide", "always"):
+                here.tap(what)
+            times["page"].append(ms_until(here, "review", here, lambda tree: tree.has("publish")))
+            times["publish"].append(
+                ms_until(here, "publish", there, lambda tree: not tree.has("menu.rooms")))
+            here.wait_handed_over()
+            times["back"].append(ms_until(here, "back", there, lambda tree: tree.has("menu.rooms")))
+            here.tap("nav.home")
+    page = statistics.median(times["page"])
+    text = ("\n## Publishing: %d times, two terminals and a hub on loopback\n\n"
+            "| ms from the touch | median | longest | median ÷ first row | goal |\n"
+            "|---|---:|---:|---:|---|\n" % PUBLICATIONS)
+    for key, name, goal in (("page", "the studio's next page", ""),
+                            ("publish", "published, on the other terminal", "≤ 2000"),
+                            ("back", "taken back, on the other terminal", "≤ 2000")):
+        middle = statistics.median(times[key])
+        text += "| %s | %.0f | %.0f | %.1f | %s |\n" % (name, middle, max(times[key]),
+                                                        middle / page, goal)
+    return text, times
+
+
 def main(arguments):
-    parts = {"screen": screen, "tap": tap, "idle": idle}
+    parts = {"screen": screen, "tap": tap, "idle": idle, "publish": publish}
     if len(arguments) != 1 or arguments[0] not in parts:
-        raise SystemExit("usage: screen.py screen|tap|idle")
+        raise SystemExit("usage: screen.py screen|tap|idle|publish")
     text, figures = parts[arguments[0]]()
     json.dump({"text": text, "figures": figures}, sys.stdout, ensure_ascii=False)
 

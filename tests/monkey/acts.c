@@ -357,6 +357,7 @@ static void come_as_staff(struct monkey *monkey)
 void monkey_begin(struct monkey *monkey)
 {
     struct world *world = monkey->world;
+    monkey->walk->lacks_english = false;
     world->app.setup.lang = any(monkey, 0, 1) ? LANG_EN : LANG_ZH;
     world->app.setup.can_record = any(monkey, 0, 1);
     world->note_s = (int)any(monkey, 1, NOTE_MOST_S);

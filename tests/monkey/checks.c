@@ -300,6 +300,7 @@ void monkey_check(struct monkey *monkey)
                    app->visit.type_scale == SCALE_LARGE ? ", large" : "",
                    app->visit.theme == THEME_CONTRAST ? ", contrast" : "",
                    app->visit.reach == REACH_LOW ? ", low" : "");
+    monkey->walk->lacks_english = monkey->walk->lacks_english || app->editing != NULL;
     look(monkey);
     check_ids(monkey);
     check_tree(monkey);

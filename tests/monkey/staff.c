@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "desk/jot.h"
 
-enum { RANG = 4, ERRAND_TAPS = 4 };
+enum { RANG = 4, ERRAND_TAPS = 7 };
 
 static const char colleagues_badge[] = "YZB-0000-0000-0000-0002"; /* world_hire's second */
 
@@ -78,6 +78,12 @@ static void run_errand(struct monkey *monkey)
         {"staff.stock", "receipts.winter-parcels", "receipts.print"},
         {"staff.off", "off.undo"},
         {"staff.jot", "key.a", "form.next"},
+        {"staff.studio", "tile.report", "later", "review", "publish", "back"},
+        {"staff.studio", "tile.rooms", "hide", "monday", "review", "publish"},
+        {"staff.studio", "tile.book", "rename", "key.a", "key.space"},
+        {"staff.studio", "notices", "new", "key.a", "key.space", "key.done", "week"},
+        {"staff.studio", "seasons", "ready.3", "preview"},
+        {"staff.studio", "daily", "list.change", "new", "item.rider-tea"},
         {"staff.all", "matter.3"},
         {"staff.to-ring", "matter.1"}};
     size_t which =

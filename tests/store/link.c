@@ -37,13 +37,19 @@ void link_hub_stop(struct test_hub *hub)
 
 void link_token(struct test_hub *hub, char out[96])
 {
-    struct enrol_token token = {.station = "demo"};
+    link_token_of(hub, "demo", out);
+}
+
+void link_token_of(struct test_hub *hub, const char *station, char out[96])
+{
+    struct enrol_token token = {0};
     unsigned char hash[HASH_SIZE];
+    str_copy(token.station, sizeof token.station, station);
     hub->env.random(hub->env.ctx, token.secret, sizeof token.secret);
     memcpy(token.hub_key, hub->keys.sign_public, KEY_SIZE);
     hub->env.hash(hub->env.ctx, token.secret, sizeof token.secret, hash);
     enum status status =
-        fleet_token_add(hub->store, hash, "demo", hub->env.wall(hub->env.ctx) + DAY_S);
+        fleet_token_add(hub->store, hash, station, hub->env.wall(hub->env.ctx) + DAY_S);
     assert(status == OK);
     enrol_token_format(&token, out);
 }

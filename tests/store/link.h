@@ -26,6 +26,7 @@ void link_hub_start(struct test_hub *hub, const char *folder, struct test_clock 
 void link_hub_stop(struct test_hub *hub);
 /* A token for station demo, valid one day. */
 void link_token(struct test_hub *hub, char out[96]);
+void link_token_of(struct test_hub *hub, const char *station, char out[96]);
 void link_kiosk_start(struct test_kiosk *kiosk, const char *folder, const char *name,
                       struct test_clock *clock, const char *token);
 void link_kiosk_stop(struct test_kiosk *kiosk);

@@ -26,7 +26,8 @@ struct walk {
     uint64_t seen[SEEN_MAX];
     size_t n_seen;
     int looks, problems;
-    char way[256]; /* what was done last */
+    bool lacks_english; /* staff may have written content without it, which is allowed */
+    char way[256];      /* what was done last */
 };
 
 /* Looks at the screen shown and counts what is wrong with it: targets too small, too close, cut or

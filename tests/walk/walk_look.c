@@ -301,7 +301,8 @@ static void look_at_language(struct walk *walk, const struct draw_list *list)
     bool is_staff = clerk_is_in(&app->visit.staff.clerk);
     const char *name =
         is_staff ? app->visit.staff.clerk.person.name : app->visit.draft.contact.name;
-    if (app->visit.lang != LANG_EN || app_location(app)->screen == SCREEN_GUESTS) {
+    if (app->visit.lang != LANG_EN || walk->lacks_english ||
+        app_location(app)->screen == SCREEN_GUESTS) {
         return;
     }
     for (size_t i = first_of(list); i < list->n; i++) {
