@@ -50,19 +50,24 @@ void counter_tidy(struct counter *counter)
 
 /* ---- answers ---- */
 
+void counter_redirect(struct counter_answer *answer, const char *location)
+{
+    answer->status = 303;
+    answer->type = "text/plain; charset=utf-8";
+    answer->body = "";
+    answer->location = location;
+}
+
 void counter_go_to(struct arena *arena, struct counter_answer *answer, const char *ticket,
                    const char *query)
 {
     const char *path = ticket[0] != '\0' ? arena_printf(arena, "/matter/%s", ticket) : "";
-    answer->status = 303;
-    answer->type = "text/plain; charset=utf-8";
-    answer->body = "";
     /* On a narrow page it is below the list. Signing in has no such part, and a browser that looks
      * for it does not begin at the badge. */
     bool has_part = (query[0] == '/' && !str_equal(query, COUNTER_RECEIVES)) ||
                     (ticket[0] != '\0' && query[0] == '\0');
     const char *part = has_part ? "#matter" : "";
-    answer->location = arena_printf(arena, COUNTER_ROOT "%s%s%s", path, query, part);
+    counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s%s%s", path, query, part));
 }
 
 const char *counter_set_cookie(struct arena *arena, const char *name, const char *value,
@@ -302,7 +307,7 @@ static bool take_draft(struct turn *turn, struct draft *out, char call[2 * OP_ID
     return is_whole && is_ours;
 }
 
-static void answer_refusal(struct turn *turn, int status, enum msg msg)
+void counter_refuse(struct turn *turn, int status, enum msg msg)
 {
     struct html html;
     counter_begin_page(turn, &html);
@@ -323,7 +328,7 @@ static enum counter_next begin_session(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     if (!signed_session(turn)) {
-        answer_refusal(turn, 400, MSG_COUNTER_TOO_LONG);
+        counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
         return COUNTER_ANSWERS;
     }
     return COUNTER_CHANGES;
@@ -400,7 +405,7 @@ static enum counter_next begin_jot(struct turn *turn)
     struct draft typed = {.ticket = ""};
     struct jot_form asked;
     if (!take_jot(turn, &typed)) {
-        answer_refusal(turn, 400, MSG_COUNTER_TOO_LONG);
+        counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
         return COUNTER_ANSWERS;
     }
     if (turn->found != SESSION_IN) {
@@ -432,6 +437,8 @@ static const struct {
     {"/rebook", begin_rebook},
     {"/hand_over", choose_receiver},
     {"/receive", begin_hand_over},
+    {COUNTER_STUDIO, editing_take},
+    {COUNTER_STUDIO_TRY, editing_try},
 };
 
 static enum counter_next take(struct turn *turn)
@@ -441,7 +448,7 @@ static enum counter_next take(struct turn *turn)
     counter_make_token(turn, expected);
     if (!form_take(turn->request->form, "token", token, sizeof token) ||
         !str_equal(token, expected)) {
-        answer_refusal(turn, 403, MSG_COUNTER_OLD_PAGE);
+        counter_refuse(turn, 403, MSG_COUNTER_OLD_PAGE);
         return COUNTER_ANSWERS;
     }
     for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
@@ -450,7 +457,7 @@ static enum counter_next take(struct turn *turn)
         }
     }
     if (!take_draft(turn, &draft, call)) {
-        answer_refusal(turn, 400, MSG_COUNTER_TOO_LONG);
+        counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
         return COUNTER_ANSWERS;
     }
     /* What came of ringing somebody up is a button's word. */
@@ -494,6 +501,9 @@ enum counter_next counter_ask(struct counter *counter, struct store *store, stru
     str_copy(job->cookie, sizeof job->cookie, turn.cookie);
     if (request->form != NULL) {
         next = take(&turn);
+    } else if (turn.found == SESSION_IN && (str_equal(request->path, COUNTER_STUDIO) ||
+                                            str_starts(request->path, COUNTER_STUDIO "/"))) {
+        next = editing_show(&turn);
     } else {
         counter_show(&turn);
     }

@@ -121,7 +121,7 @@ document.addEventListener("click", async event => {
     await reach();
     location.href = link.href;
   } catch {
-    complain(document.querySelector(".list .find"), document.body.dataset.lost);
+    complain(document.querySelector(".list .find, .studio"), document.body.dataset.lost);
   }
 });
 

@@ -27,6 +27,7 @@ struct counter {
     pthread_mutex_t mutex; /* protects what follows */
     struct sessions sessions;
     struct attempts attempts;
+    uint64_t benches_opened;
 };
 
 /* One request on its way. */
@@ -63,6 +64,15 @@ void counter_search(struct turn *turn);
 void counter_begin_page(const struct turn *turn, struct html *html);
 void counter_answer_page(struct counter_answer *answer, int status, const char *text);
 
+/* A page that only says why not. */
+void counter_refuse(struct turn *turn, int status, enum msg msg);
+
+/* editing.c: what is asked for under COUNTER_STUDIO by somebody who is signed in; a form of those
+ * pages; and what the studio would have against its text, as JSON. */
+enum counter_next editing_show(struct turn *turn);
+enum counter_next editing_take(struct turn *turn);
+enum counter_next editing_try(struct turn *turn);
+
 /* signed.c: what the form of this turn, whose sender is signed in, asks for. The op of a matter;
  * call: the one that it answers, or "". */
 void signed_move(struct turn *turn, const struct draft *draft, const char *call);
@@ -88,6 +98,11 @@ bool signed_rebook(struct turn *turn);
 /* … gives all of the member's matters to the colleague who is chosen, whose keys are to come. */
 void signed_hand_over(struct turn *turn);
 
+/* … publishes, or takes that back; the body is the studio's. */
+void signed_edit(struct turn *turn, enum op_kind kind, const char *body);
+
+/* The location outlasts the answer. */
+void counter_redirect(struct counter_answer *answer, const char *location);
 /* A redirect to the matter, or to the list where ticket is "". query: "", "?…", or of a page of its
  * own "/…". */
 void counter_go_to(struct arena *arena, struct counter_answer *answer, const char *ticket,

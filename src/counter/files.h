@@ -9,4 +9,10 @@ extern const struct counter_file {
     size_t len;
 } counter_files[]; /* until name is NULL */
 
+/* Those of the terminal (assets/icons), to stand inside a page; the last one has no name. */
+struct counter_icon {
+    const char *name, *shapes;
+};
+extern const struct counter_icon counter_icons[];
+
 #endif

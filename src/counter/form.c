@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "counter/pasted.h"
 
 /* Where the value begins, or NULL. */
 static const char *find_value(const char *form, const char *name)
@@ -18,21 +19,28 @@ static const char *find_value(const char *form, const char *name)
     return NULL;
 }
 
+static unsigned char take_byte(const char **text)
+{
+    const char *at = *text;
+    char digits[3] = {0};
+    unsigned char byte = (unsigned char)(*at == '+' ? ' ' : *at);
+    size_t taken = 1;
+    if (*at == '%' && at[1] != '\0') {
+        digits[0] = (char)(at[1] | 0x20); /* of capitals the small ones */
+        digits[1] = (char)(at[2] | 0x20);
+        taken = hex_decode(digits, &byte, 1) ? 3 : 1;
+    }
+    *text += taken;
+    return byte;
+}
+
 bool form_take(const char *form, const char *name, char *out, size_t size)
 {
     const char *at = find_value(form, name);
     size_t len = 0;
     out[0] = '\0';
     while (at != NULL && *at != '\0' && *at != '&' && len + 1 < size) {
-        char digits[3] = {0};
-        unsigned char byte = (unsigned char)(*at == '+' ? ' ' : *at);
-        size_t taken = 1;
-        if (*at == '%' && at[1] != '\0') {
-            digits[0] = (char)(at[1] | 0x20); /* of capitals the small ones */
-            digits[1] = (char)(at[2] | 0x20);
-            taken = hex_decode(digits, &byte, 1) ? 3 : 1;
-        }
-        at += taken;
+        unsigned char byte = take_byte(&at);
         /* Browsers end lines with both. */
         if (byte != '\r') {
             out[len++] = (char)byte;
@@ -46,4 +54,15 @@ bool form_take(const char *form, const char *name, char *out, size_t size)
     }
     utf8_strip_controls(out, true);
     return true;
+}
+
+char *form_take_pasted(const char *form, const char *name, bool has_lines, struct arena *arena)
+{
+    const char *at = find_value(form, name);
+    char *text = arena_alloc(arena, (at != NULL ? strcspn(at, "&") : 0) + 1);
+    size_t len = 0;
+    while (at != NULL && *at != '\0' && *at != '&') {
+        text[len++] = (char)take_byte(&at);
+    }
+    return pasted_tidy(text, len, has_lines, arena);
 }

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "catalogue/catalogue.h"
 #include "desk/jot.h"
+#include "mechanisms/publication.h"
 #include "trust/keys.h"
 
 void html_put(struct html *html, const char *text)
@@ -15,6 +16,15 @@ void html_put(struct html *html, const char *text)
 void html_text(struct html *html, const char *text)
 {
     buf_put_html(&html->out, text);
+}
+
+void html_wrap(struct html *html, const char *before, const char *text, const char *after)
+{
+    if (text != NULL && text[0] != '\0') {
+        html_put(html, before);
+        html_text(html, text);
+        html_put(html, after);
+    }
 }
 
 void html_msg(struct html *html, enum msg msg)
@@ -107,6 +117,35 @@ static void put_station(struct html *html, const struct member *member)
     }
 }
 
+static void put_tool(struct html *html, const char *path, const char *label)
+{
+    buf_printf(&html->out, "<a class=\"tool\" href=\"" COUNTER_ROOT "%s\">", path);
+    html_text(html, label);
+    html_put(html, "</a>");
+}
+
+static void put_tools(struct html *html, const struct member *member)
+{
+    struct jot_form jot;
+    put_tool(html, "/guests", text_get(html->lang, MSG_STAFF_GUESTS));
+    if (jot_find(html->store, member->id, &jot)) {
+        put_tool(html, "/jot", text_in(jot.kind->name, html->lang));
+    }
+    if (page_has_sessions(member)) {
+        put_tool(html, "/sessions#matter", text_get(html->lang, MSG_STAFF_OFF));
+    }
+    put_tool(html, "/tell", text_get(html->lang, MSG_STAFF_TELL));
+    put_tool(html, "/lost", text_get(html->lang, MSG_STAFF_LOST));
+    if (publication_may(html->store, member, member->station)) {
+        put_tool(html, COUNTER_STUDIO, text_get(html->lang, MSG_STUDIO_TITLE));
+    }
+    put_tool(html, "/hand_over", text_get(html->lang, MSG_STAFF_HAND_OVER));
+    html_form(html, "/out", "out");
+    html_put(html, "<button class=\"tool white\">");
+    html_msg(html, MSG_COUNTER_SIGN_OUT);
+    html_put(html, "</button></form>");
+}
+
 static void put_header(struct html *html, const struct member *member)
 {
     html_put(html, "<header><p class=\"who\"><b>");
@@ -127,38 +166,7 @@ static void put_header(struct html *html, const struct member *member)
     html_msg(html, MSG_LANG_SWITCH);
     html_put(html, "</a>");
     if (member != NULL) {
-        html_put(html, "<a class=\"tool\" href=\"" COUNTER_ROOT "/guests\">");
-        html_msg(html, MSG_STAFF_GUESTS);
-        html_put(html, "</a>");
-    }
-    struct jot_form jot;
-    if (member != NULL && jot_find(html->store, member->id, &jot)) {
-        html_put(html, "<a class=\"tool\" href=\"" COUNTER_ROOT "/jot\">");
-        html_text(html, text_in(jot.kind->name, html->lang));
-        html_put(html, "</a>");
-    }
-    if (member != NULL && page_has_sessions(member)) {
-        html_put(html, "<a class=\"tool\" href=\"" COUNTER_ROOT "/sessions#matter\">");
-        html_msg(html, MSG_STAFF_OFF);
-        html_put(html, "</a>");
-    }
-    if (member != NULL) {
-        html_put(html, "<a class=\"tool\" href=\"" COUNTER_ROOT "/tell\">");
-        html_msg(html, MSG_STAFF_TELL);
-        html_put(html, "</a>");
-    }
-    if (member != NULL) {
-        html_put(html, "<a class=\"tool\" href=\"" COUNTER_ROOT "/lost\">");
-        html_msg(html, MSG_STAFF_LOST);
-        html_put(html, "</a><a class=\"tool\" href=\"" COUNTER_ROOT "/hand_over\">");
-        html_msg(html, MSG_STAFF_HAND_OVER);
-        html_put(html, "</a>");
-    }
-    if (member != NULL) {
-        html_form(html, "/out", "out");
-        html_put(html, "<button class=\"tool white\">");
-        html_msg(html, MSG_COUNTER_SIGN_OUT);
-        html_put(html, "</button></form>");
+        put_tools(html, member);
     }
     html_put(html, "</header>\n");
 }
@@ -174,7 +182,9 @@ void html_begin(struct html *html, const struct member *member)
                html->lang == LANG_ZH ? "zh-CN" : "en");
     html_msg(html, MSG_COUNTER_TITLE);
     html_put(html, "</title><link rel=\"stylesheet\" href=\"" COUNTER_ROOT "/counter.css\">"
-                   "<script src=\"" COUNTER_ROOT "/counter.js\" defer></script></head>\n"
+                   "<link rel=\"stylesheet\" href=\"" COUNTER_ROOT "/studio.css\">"
+                   "<script src=\"" COUNTER_ROOT "/counter.js\" defer></script>"
+                   "<script src=\"" COUNTER_ROOT "/studio.js\" defer></script></head>\n"
                    "<body data-member=\"");
     html_text(html, member != NULL ? member->id : "");
     html_put(html, "\" data-lost=\"");

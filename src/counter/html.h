@@ -17,6 +17,12 @@ struct session;
 
 #define COUNTER_ROOT "/counter"
 #define COUNTER_TOKEN_SIZE 33
+/* Behind the root: 改菜单, and where a script asks what that has against a text. */
+#define COUNTER_STUDIO "/studio"
+#define COUNTER_STUDIO_TRY COUNTER_STUDIO ".try"
+/* Of a form that goes to these. The longest notice is 25 KB in both languages, each byte sent as
+ * three; a whole article that was pasted instead must still arrive, to be refused and not lost. */
+enum { COUNTER_STUDIO_FORM_MAX = 256 * 1024 };
 
 /* Ready sentences for a session that is called off, and the size of one's own. */
 enum { OFF_WHYS = MSG_STAFF_OFF_WHY_5 - MSG_STAFF_OFF_WHY_1 + 1, OFF_OWN_SIZE = 301 };
@@ -40,6 +46,8 @@ struct html {
 
 void html_put(struct html *html, const char *text);
 void html_text(struct html *html, const char *text);
+/* Text between two pieces of markup; none of the three where it is NULL or empty. */
+void html_wrap(struct html *html, const char *before, const char *text, const char *after);
 void html_msg(struct html *html, enum msg msg);
 void html_msg_with(struct html *html, enum msg msg, const char *argument);
 /* A message of a group by its last word; the word itself where there is none. */

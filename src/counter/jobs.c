@@ -7,6 +7,7 @@
 #include "counter/counter_private.h"
 #include "desk/desk.h"
 #include "desk/stead.h"
+#include "mechanisms/unpublished.h"
 #include "store/body.h"
 
 /* ---- signing in ---- */
@@ -76,6 +77,11 @@ static void finish_sign_in(struct counter_job *job, struct arena *arena,
     const char *ticket = session->draft.ticket[0] != '\0' ? session->draft.ticket : job->ticket;
     bool is_jot = str_equal(session->draft.move, op_kind_word(OP_FILE));
     counter_go_to(arena, answer, is_jot ? "" : ticket, is_jot ? "/jot" : "");
+    if (session->written.at[0] != '\0' &&
+        member_may(job->member.role, RIGHT_EDIT, &(struct right_matter){.is_of_station = true})) {
+        counter_redirect(
+            answer, arena_printf(arena, COUNTER_ROOT COUNTER_STUDIO "/%s", session->written.at));
+    }
     answer->cookie = counter_set_cookie(arena, SESSION_COOKIE, cookie, job->is_secure);
     keys_wipe(cookie, sizeof cookie);
 }
@@ -104,9 +110,23 @@ static bool is_for_holder(const struct counter_job *job)
     return job->kind == OP_CANCEL || job->kind == OP_WITHDRAW || job->kind == OP_REBOOK;
 }
 
+/* The draft first: an op that is taken ends it. */
+static void change_content(struct counter_job *job, struct store *store)
+{
+    if (job->draft.len > 0) {
+        job->draft_status = unpublished_keep(store, job->draft.data);
+    }
+    if (job->said.len > 0) {
+        job->status = desk_submit(store, job->counter->env, job->kind, &job->op, job->said.data,
+                                  &job->verdict);
+    }
+}
+
 void counter_change(struct counter_job *job, struct store *store)
 {
-    if (job->kind == OP_OPEN) {
+    if (job->bench != 0) {
+        change_content(job, store);
+    } else if (job->kind == OP_OPEN) {
         open_matter(job, store);
     } else if (job->kind == OP_FILE) {
         job->status = job->status == OK
@@ -187,11 +207,33 @@ static void finish_change(struct counter_job *job, bool is_stored, struct arena 
     }
 }
 
+/* Session or studio may have ended meanwhile. */
+static void finish_editing(struct counter_job *job, bool is_stored, struct arena *arena,
+                           struct counter_answer *answer)
+{
+    struct session *session = NULL;
+    bool is_in = session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN;
+    struct bench *bench = is_in ? session->benches : NULL;
+    while (bench != NULL && bench->serial != job->bench) {
+        bench = bench->next;
+    }
+    counter_redirect(answer, arena_strdup(arena, job->link));
+    if (bench != NULL && job->draft.len > 0 && (!is_stored || job->draft_status != OK)) {
+        studio_lost_draft(bench->studio, job->lang);
+    }
+    if (bench != NULL && job->said.len > 0) {
+        bench->is_answered = true;
+        bench->status = is_stored ? job->status : ERR_BUSY;
+        bench->verdict = job->verdict;
+        bench->op = job->op;
+    }
+}
+
 /* ---- their end ---- */
 
 static void wipe(struct counter_job *job)
 {
-    struct buf *texts[] = {&job->said, &job->heard};
+    struct buf *texts[] = {&job->said, &job->heard, &job->draft};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         if (texts[i]->data != NULL) {
             keys_wipe(texts[i]->data, texts[i]->len);
@@ -210,6 +252,8 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
     pthread_mutex_lock(&counter->mutex);
     if (job->next == COUNTER_UNLOCKS && job->kind != OP_HAND_OVER) {
         finish_sign_in(job, arena, answer);
+    } else if (job->bench != 0) {
+        finish_editing(job, is_stored, arena, answer);
     } else {
         finish_change(job, is_stored, arena, answer);
     }

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "counter/html.h"
 #include "counter/matter.h"
+#include "counter/page_studio.h"
 #include "counter/session.h"
 #include "domain/number.h"
 #include "mechanisms/matter.h"
@@ -267,6 +268,7 @@ void page_overview(struct html *html, const struct session *session, const json_
     html_put(html, "<div id=\"live\">\n");
     put_calls(html, json_object_get(answer, "calls"), chosen);
     put_to_tell(html, row_int(answer, "to_tell"));
+    page_unpublished(html, session->member);
     page_shelf_line(html, answer);
     put_views(html, session, matters);
     put_rows(html, session, matters, chosen);

@@ -24,6 +24,8 @@ void sessions_init(struct sessions *sessions, const struct env *env)
 static void wipe(struct session *session)
 {
     session_forget_person(session);
+    bench_close(&session->benches, NULL);
+    written_forget(&session->written);
     keys_wipe(session, sizeof *session);
 }
 
@@ -47,6 +49,7 @@ void session_forget_person(struct session *session)
 static void lock_out(struct session *session)
 {
     session_forget_person(session);
+    bench_close(&session->benches, NULL);
     keys_wipe(&session->keys, sizeof session->keys);
     keys_wipe(session->guest, sizeof session->guest);
     session->is_in = false;
@@ -134,10 +137,13 @@ struct session *session_begin(struct sessions *sessions, const char *before, con
                               const struct member *member, const struct member_keys *keys)
 {
     struct draft draft = {.ticket = ""};
+    struct written written = {.at = ""};
     struct session *old = look_up(sessions, before);
     if (old != NULL) {
         if (old->member[0] == '\0' || str_equal(old->member, member->id)) {
             draft = old->draft;
+            written = old->written;
+            old->written = (struct written){.at = ""};
         }
         wipe(old);
     }
@@ -146,6 +152,7 @@ struct session *session_begin(struct sessions *sessions, const char *before, con
     session->began_ms = session->seen_ms;
     session->keys = *keys;
     session->draft = draft;
+    session->written = written;
     str_copy(session->member, sizeof session->member, member->id);
     memcpy(session->sign_public, member->sign_public, sizeof session->sign_public);
     return session;
@@ -156,17 +163,25 @@ void session_end(struct session *session)
     wipe(session);
 }
 
-void session_keep_draft(struct sessions *sessions, const char *cookie, const struct draft *draft)
+static struct session *place_of(struct sessions *sessions, const char *cookie)
 {
     struct session *session = look_up(sessions, cookie);
-    if (session == NULL) {
-        session = make_room(sessions, cookie);
-    }
-    session->draft = *draft;
+    return session != NULL ? session : make_room(sessions, cookie);
+}
+
+void session_keep_draft(struct sessions *sessions, const char *cookie, const struct draft *draft)
+{
+    place_of(sessions, cookie)->draft = *draft;
+}
+
+void session_keep_written(struct sessions *sessions, const char *cookie, const char *at,
+                          const char *const text[LANG_COUNT])
+{
+    written_keep(&place_of(sessions, cookie)->written, at, text);
 }
 
 bool session_has_draft(struct sessions *sessions, const char *cookie)
 {
     const struct session *session = look_up(sessions, cookie);
-    return session != NULL && session->draft.note[0] != '\0';
+    return session != NULL && (session->draft.note[0] != '\0' || session->written.at[0] != '\0');
 }

@@ -12,6 +12,7 @@
 #include "base/buf.h"
 #include "base/env.h"
 #include "base/lang.h"
+#include "counter/bench.h"
 #include "domain/member.h"
 #include "domain/op.h"
 #include "store/body.h"
@@ -59,6 +60,8 @@ struct session {
     char guest[FIND_TYPED_SIZE];    /* a name, the end of a phone number, or a slip's number */
     char receiver[CONTENT_ID_SIZE]; /* the colleague to whom all is to go; "": none is chosen */
     struct draft draft;
+    struct bench *benches; /* 改菜单; they end with the keys */
+    struct written written;
     char opened[TICKET_SIZE]; /* whose person this is: the answer to “open” (desk/desk.h) */
     struct buf person;
     enum outcome outcome;
@@ -96,6 +99,8 @@ struct session *session_begin(struct sessions *sessions, const char *before, con
 void session_end(struct session *session);
 /* Keeps what was typed although nobody is signed in. */
 void session_keep_draft(struct sessions *sessions, const char *cookie, const struct draft *draft);
+void session_keep_written(struct sessions *sessions, const char *cookie, const char *at,
+                          const char *const text[LANG_COUNT]);
 bool session_has_draft(struct sessions *sessions, const char *cookie);
 void session_forget_person(struct session *session);
 

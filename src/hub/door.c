@@ -235,7 +235,8 @@ static const struct counter_file *find_file(const struct http_request *request)
 
 bool door_is_light(const struct http_request *request)
 {
-    return find_file(request) != NULL || str_equal(request->path, COUNTER_ROOT "/here");
+    return find_file(request) != NULL || str_equal(request->path, COUNTER_ROOT "/here") ||
+           str_equal(request->path, COUNTER_ROOT COUNTER_STUDIO_TRY);
 }
 
 static struct counter_request read_request(struct http_request *request, bool is_for_all)

@@ -31,7 +31,8 @@ void door_count_in(struct door *door, atomic_ullong *answers);
 void door_end(struct door *door);
 void door_destroy(struct door *door);
 
-/* Whether this request loads a part of a page, or asks whether the hub is there: such are free. */
+/* Whether this request loads a part of a page, asks whether the hub is there, or has a text checked
+ * while it is typed: such are free. */
 bool door_is_light(const struct http_request *request);
 /* reader is the caller's during the call. is_for_all: by the operator's word and not by content. */
 void door_handle(struct door *door, struct store *reader, struct http_request *request,

@@ -287,6 +287,9 @@ static size_t body_max(void *ctx, const char *method, const char *path)
     if (route == NULL || !str_equal(method, "POST")) {
         return 0;
     }
+    if (str_starts(path, COUNTER_ROOT COUNTER_STUDIO)) {
+        return COUNTER_STUDIO_FORM_MAX;
+    }
     return route->handle == handle_call      ? BODY_MAX
            : route->handle == handle_counter ? DOOR_FORM_MAX
                                              : 0;

@@ -1,0 +1,45 @@
+/* A page of the studio (studio/studio.h) as HTML: what only leads somewhere is a link, what does
+ * something a form. */
+#ifndef COUNTER_PAGE_STUDIO_H
+#define COUNTER_PAGE_STUDIO_H
+
+#include "counter/bench.h"
+#include "counter/html.h"
+
+/* No page of the studio: it leads to where the last form has led, once that is known. */
+#define STUDIO_AFTER "after"
+
+struct studio_view {
+    const struct studio *studio;
+    const struct studio_page *page;
+    const char *station;
+    bool names_station;            /* the member has a choice */
+    const char *turn;              /* what its forms bear */
+    const struct written *written; /* for this page, and not taken; or NULL */
+    bool is_outdated;
+};
+
+/* page_studio.c */
+void page_studio(struct html *html, const struct studio_view *view);
+/* For who works at all of them. */
+void page_stations(struct html *html);
+/* In the list: what is unpublished where the member may edit. */
+void page_unpublished(struct html *html, const char *member_id);
+
+/* parts.c: the address of a path; those that lead out of the studio are the counter's own pages. */
+const char *studio_link(struct arena *arena, const char *station, const char *path);
+void part_put_icon(struct html *html, const char *name);
+void part_begin_form(struct html *html, const struct studio_view *view, const char *classes);
+/* Its link or button, with icon and words. */
+void part_put(struct html *html, const struct studio_view *view, const struct studio_part *part,
+              const char *classes);
+void part_put_note(struct html *html, const struct studio_view *view,
+                   const struct studio_part *part);
+/* Those whose kind has its bit in `kinds`, one after the other. */
+void parts_put(struct html *html, const struct studio_view *view, unsigned kinds);
+
+/* page_tiles.c: the looks STUDIO_ARRANGE and STUDIO_PREVIEW. */
+void page_arrange(struct html *html, const struct studio_view *view);
+void page_preview(struct html *html, const struct studio_view *view);
+
+#endif

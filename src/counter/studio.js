@@ -1,0 +1,133 @@
+/* What makes 改菜单 more comfortable; it does all its work without this. It follows counter.js. */
+"use strict";
+
+const studio = document.querySelector(".studio");
+const writing = document.querySelector(".write");
+
+/* ---- one tile is dropped on another ---- */
+
+const drag = document.querySelector(".drag");
+if (drag) {
+  let lifted = null;
+  const tileAt = event => event.target.closest && event.target.closest(".tile");
+  const mark = (name, tile) => {
+    for (const one of studio.querySelectorAll(".tile")) one.classList.toggle(name, one === tile);
+  };
+  studio.addEventListener("dragstart", event => mark("lifted", lifted = tileAt(event)));
+  studio.addEventListener("dragend", () => {
+    mark("lifted", lifted = null);
+    mark("onto", null);
+  });
+  for (const kind of ["dragenter", "dragover"]) {
+    studio.addEventListener(kind, event => {
+      const onto = lifted && tileAt(event) !== lifted && tileAt(event);
+      mark("onto", onto);
+      if (onto) event.preventDefault();
+    });
+  }
+  studio.addEventListener("drop", event => {
+    if (!lifted || !tileAt(event)) return;
+    event.preventDefault();
+    drag.elements.part.value = lifted.dataset.part;
+    drag.elements.onto.value = tileAt(event).dataset.part;
+    drag.dispatchEvent(new Event("submit", {bubbles: true, cancelable: true}));
+  });
+}
+
+/* ---- who presses 下移一格 with a key presses it again ---- */
+
+const pressed = sessionStorage.getItem(own + "pressed");
+sessionStorage.removeItem(own + "pressed");
+if (studio) {
+  const buttons = studio.querySelectorAll("button[data-part]:not(.final)");
+  const again = [...buttons].find(button => button.dataset.part === pressed);
+  if (again) again.focus();
+  studio.addEventListener("submit", event => {
+    const part = event.target.elements.part;
+    if (part) sessionStorage.setItem(own + "pressed", part.value);
+  });
+}
+
+/* 发布 stands where 去发布 stood, and 撤回 where 发布 did: the second half of a double click is
+   meant for neither. */
+for (const button of document.querySelectorAll(".studio .final")) {
+  button.addEventListener("click", event => {
+    if (event.detail > 1) event.preventDefault();
+  });
+}
+
+/* ---- who has published sees the terminals answer ---- */
+
+async function followRecord() {
+  if (document.hidden) return;
+  try {
+    const answer = await fetch(location.pathname, {headers: {"Yizhan-Refresh": "1"}});
+    const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+    const fresh = page.querySelector(".studio .lines"), shown = studio.querySelector(".lines");
+    if (fresh && fresh.textContent !== shown.textContent) location.reload();
+  } catch {
+    /* It stays as it was, until the next time. */
+  }
+}
+if (studio && location.pathname.includes("/record/") && studio.querySelector(".caution")) {
+  setInterval(followRecord, 5000);
+}
+
+/* ---- what is typed ---- */
+
+/* It stays in this tab until its page is left for another one of the studio. */
+const left = sessionStorage.getItem(own + "writing");
+const here = writing ? own + "written-" + writing.elements.at.value : "";
+if (studio && left && left !== here) sessionStorage.removeItem(left);
+sessionStorage.setItem(own + "writing", here);
+
+if (writing) {
+  const texts = [...writing.querySelectorAll("#zh, #en")];
+  const objection = writing.querySelector(".objection");
+  const said = () => new URLSearchParams(new FormData(writing)).toString();
+  /* The hub would not even read it, and the page that says so has no field. */
+  const isTooLong = () => said().length > 0.9 * objection.dataset.most;
+  let timer = 0, asked = 0;
+
+  /* The hub counts: it knows what of a paste is left out. */
+  const tryOut = async () => {
+    const mine = ++asked;
+    let heard = {wrong: objection.dataset.tooLong};
+    if (!isTooLong()) {
+      heard = await fetch(root + "/studio.try", {method: "POST", body: said()})
+        .then(answer => answer.json()).catch(() => ({wrong: ""}));
+    }
+    if (mine !== asked) return;
+    for (const count of writing.querySelectorAll(".count")) {
+      const n = heard[count.dataset.of] >= 0 ? heard[count.dataset.of]
+        : [...writing.elements[count.dataset.of].value].length;
+      count.textContent = n + " / " + count.dataset.most;
+      count.classList.toggle("over", n > count.dataset.most);
+    }
+    /* What was said of the text as it was sent is of this one no more. */
+    for (const old of studio.querySelectorAll(".notice.bad:not(.lost)")) old.classList.add("past");
+    if (objection.textContent !== heard.wrong) objection.textContent = heard.wrong;
+  };
+
+  const kept = JSON.parse(sessionStorage.getItem(here));
+  if (kept && texts.some((field, i) => field.value !== kept[i]) &&
+      !studio.querySelector(".notice.bad")) {
+    texts.forEach((field, i) => field.value = kept[i]);
+    tryOut();
+  }
+  for (const count of writing.querySelectorAll(".count")) count.hidden = false;
+  writing.addEventListener("input", event => {
+    clearTimeout(timer);
+    /* Pinyin that is still to become characters is not counted. */
+    if (!event.isComposing) timer = setTimeout(tryOut, 250);
+    sessionStorage.setItem(here, JSON.stringify(texts.map(field => field.value)));
+  });
+  writing.addEventListener("compositionend", () => timer = setTimeout(tryOut, 250));
+  writing.addEventListener("submit", event => {
+    if (isTooLong()) {
+      event.preventDefault();
+      event.stopPropagation();
+      tryOut();
+    }
+  });
+}
