@@ -8,10 +8,11 @@ target_link_libraries(counter-visitor PRIVATE flags intent sync mechanisms store
 yizhan_test(test_counter SOURCES test_counter.c browser.c LINKS store_fixture counter)
 yizhan_test(test_counter_jot SOURCES test_jot.c browser.c LINKS store_fixture counter)
 yizhan_test(test_counter_stead SOURCES test_stead.c browser.c LINKS store_fixture counter)
+yizhan_test(test_counter_studio SOURCES test_studio.c browser.c LINKS store_fixture counter)
 
 # In a real browser.
 if(TARGET yizhan-hub AND TARGET yizhanctl)
-  foreach(name IN ITEMS page day rebook shelf trouble)
+  foreach(name IN ITEMS page day rebook shelf studio trouble)
     add_test(NAME counter_${name}
       COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
       WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

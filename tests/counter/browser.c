@@ -10,7 +10,8 @@
 
 const char pin[] = "190283";
 
-void hire(struct counter_world *home, const char *id, enum member_role role, char *badge)
+void hire_at(struct counter_world *home, const char *station, const char *id, enum member_role role,
+             char *badge)
 {
     struct member member = {.role = role};
     struct buf body = {0};
@@ -19,7 +20,7 @@ void hire(struct counter_world *home, const char *id, enum member_role role, cha
     struct apply_context context = {.arrived_at = home->world.clock.wall, .by_staff = true};
     str_copy(member.id, sizeof member.id, id);
     str_copy(member.name, sizeof member.name, id);
-    str_copy(member.station, sizeof member.station, "demo");
+    str_copy(member.station, sizeof member.station, station);
     badge_make(env, badge);
     CHECK_INT(member_lock(env, badge, pin, &contact_cost_least, &member), OK);
     member_put_body(&member, &body);
@@ -28,6 +29,11 @@ void hire(struct counter_world *home, const char *id, enum member_role role, cha
         OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     buf_fini(&body);
+}
+
+void hire(struct counter_world *home, const char *id, enum member_role role, char *badge)
+{
+    hire_at(home, "demo", id, role, badge);
 }
 
 void start(struct counter_world *home)
@@ -123,6 +129,10 @@ void ask(struct browser *browser, const char *path, const char *form, const char
         counter_finish(&job, job.next == COUNTER_CHANGES, &arena, &answer);
         break;
     case COUNTER_CHANGES:
+        if (browser->is_writer_busy) {
+            counter_drop(&job, &arena, &answer);
+            break;
+        }
         change(&job, hub);
         counter_finish(&job, true, &arena, &answer);
         break;

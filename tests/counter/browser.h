@@ -28,12 +28,16 @@ struct browser {
     char token[64];
     char *html;
     bool is_by_itself, is_english;
+    bool is_writer_busy; /* changes are turned away */
 };
 
 void start(struct counter_world *home);
 void stop(struct counter_world *home);
 /* badge: BADGE_CODE_SIZE. */
 void hire(struct counter_world *home, const char *id, enum member_role role, char *badge);
+/* station "": works at all. */
+void hire_at(struct counter_world *home, const char *station, const char *id, enum member_role role,
+             char *badge);
 void pass(struct counter_world *home, int64_t ms);
 
 /* path is what follows /counter; form NULL: a page is asked for. */

@@ -1,0 +1,122 @@
+"""改菜单 at the counter's PC."""
+
+import json
+
+from pages import PageTest
+
+import ending  # pages knows where these are
+
+PARAGRAPH = "周五上午停水，请提前储水。" * 20
+PASTED = "\r\n\u00a0\r\n各位\u200b居民：\t<b>&amp;</textarea>\r\n\r\n\r\n%s \r\n%s\r\n\r\n" % (PARAGRAPH, PARAGRAPH)
+MEANT = "各位居民： <b>&amp;</textarea>\n\n%s\n%s" % (PARAGRAPH, PARAGRAPH)
+ENGLISH = "No water on Friday. " * 70 + "Sorry."
+
+
+def part(name):
+    return "[data-part='%s']" % name
+
+
+class StudioTest(PageTest):
+    def press(self, *names):
+        for name in names:
+            self.browser.follow(part(name))
+
+    def paste(self, field, text):
+        self.browser.click(field)
+        self.browser.run("document.querySelector('%s').select()" % field)
+        self.browser.type(text)
+
+    def write(self, text):
+        self.paste("#zh", text)
+        self.browser.follow(".write button")
+
+    def drag(self, name, onto):
+        (x, y), (to_x, to_y) = (self.browser.value(
+            "(box => [box.x + 30, box.y + 30])(document.querySelector(%s).getBoundingClientRect())"
+            % json.dumps(part(one))) for one in (name, onto))
+        self.browser.value("window.isLeft = true")
+        self.browser.mouse("mousePressed", x, y)
+        for at_x, at_y in ((x + 20, y), (to_x - 5, to_y), (to_x, to_y)):
+            self.browser.ask("Input.dispatchMouseEvent", type="mouseMoved", x=at_x, y=at_y,
+                             button="left", buttons=1)
+        self.browser.wait_for(".onto")
+        self.browser.mouse("mouseReleased", to_x, to_y)
+        self.browser.wait("!window.isLeft")
+
+    def content(self, kind):
+        return {row["id"]: json.loads(row["body"])
+                for row in self.hub.rows("SELECT id, body FROM content WHERE kind = ?", kind)}
+
+    def arrange(self):
+        browser = self.browser
+        browser.follow("header a[href$='/studio']")
+        self.drag("tile.about", "tile.report")
+        self.press("tile.rooms", "later")
+        self.assertEqual(browser.value("document.activeElement.dataset.part"), "later")
+        self.press("rename")
+        self.paste("#zh", "一个长得格子里放不下的名字")
+        browser.wait("document.querySelector('.objection').textContent")
+        self.check_page(browser, "studio-name")
+        self.write("借房间")
+        self.press("hide")
+        self.check_page(browser, "studio-days")
+        self.press("monday")
+        self.check_page(browser, "studio-tiles")
+
+    def write_notice(self):
+        browser = self.browser
+        self.press("notices", "new")
+        self.write("周五停水")
+        self.press("week", "key.body")
+        self.paste("#en", ENGLISH)
+        self.write(PARAGRAPH * 12)  # more than any other form may have
+        self.assertIn("3120", browser.value("document.querySelector('.notice.bad').innerText"))
+        self.assertEqual(browser.value("[zh.value, en.value]"), [PARAGRAPH * 12, ENGLISH])
+        self.check_page(browser, "studio-long")
+        self.paste("#zh", PASTED)
+        browser.wait("document.querySelector('.count').innerText === '%d / 600'" % len(MEANT))
+        browser.follow(".write button")
+        self.show(browser, "studio-notice")
+
+    def test_from_draft_to_terminals_and_back(self):
+        self.begin(count=1)
+        before = self.content("menu"), self.content("notice")
+        browser = self.browser = self.open_browser()
+        self.sign_in(browser, self.head)
+        self.arrange()
+        self.write_notice()
+
+        self.hub.stop()
+        self.hub.start()
+        browser.open(self.page)
+        self.sign_in(browser, self.head)
+        self.show(browser, "studio-reminder")
+        browser.follow(".unpublished a")
+        self.check_page(browser, "studio-review")
+        self.press("up", "preview")
+        self.assertIn(MEANT, browser.text())
+        self.assertNotIn("借房间", browser.text())
+        self.check_page(browser, "studio-preview")
+        browser.follow("header a[lang=en]")
+        self.press("up")
+        self.show(browser, "studio-english")
+        self.assertEqual((self.content("menu"), self.content("notice")), before)
+
+        self.press("review", "publish")
+        self.check_page(browser, "studio-published")
+        menu = self.content("menu")["resident"]
+        self.assertEqual([tile["id"] for tile in menu["items"][2:6]],
+                         ["about", "report", "request", "policy"])
+        self.assertEqual([(tile["at"], tile["name"]["zh"]) for tile in menu["timed"]], [(6, "借房间")])
+        new, = (one for name, one in self.content("notice").items() if name not in before[1])
+        self.assertEqual(new["body"], {"zh": MEANT, "en": ENGLISH})
+        self.assertIn("not updated yet: 1", browser.text())
+        self.hub.ctl("retire", self.hub.rows("SELECT id FROM kiosk")[0]["id"])
+        browser.run("followRecord()")
+        browser.wait("!document.body.innerText.includes('not updated yet')")
+        self.press("back")
+        self.assertEqual((self.content("menu"), self.content("notice")), before)
+
+
+if __name__ == "__main__":
+    ending.main()
