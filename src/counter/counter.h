@@ -77,10 +77,10 @@ struct counter_job {
     struct jot jot;             /* OP_FILE, instead of all that */
     struct verdict verdict;
     /* of 改菜单, with an op in `said` or without */
-    uint64_t bench;   /* its serial; 0: the job is none of these */
+    uint64_t sitting; /* its serial; 0: the job is none of these */
     struct buf draft; /* to be kept; empty: it is as it was */
     enum status draft_status;
-    char link[BENCH_AT_SIZE + 32]; /* where the page goes on */
+    char link[SITTING_AT_SIZE + 32]; /* where the page goes on */
 };
 
 /* keys open what visitors left sealed; env and keys outlive the counter. */

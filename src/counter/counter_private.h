@@ -27,7 +27,7 @@ struct counter {
     pthread_mutex_t mutex; /* protects what follows */
     struct sessions sessions;
     struct attempts attempts;
-    uint64_t benches_opened;
+    uint64_t sittings_opened;
 };
 
 /* One request on its way. */

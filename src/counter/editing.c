@@ -34,9 +34,9 @@ static const char *text_of(struct address address, struct arena *arena)
     return arena_printf(arena, "%s/%s", address.station, address.path);
 }
 
-static const char *turn_of(const struct bench *bench, struct arena *arena)
+static const char *turn_of(const struct sitting *sitting, struct arena *arena)
 {
-    return arena_printf(arena, "%" PRIu64 ".%" PRIu64, bench->serial, bench->steps);
+    return arena_printf(arena, "%" PRIu64 ".%" PRIu64, sitting->serial, sitting->steps);
 }
 
 /* A member has one draft for a station. Open in two browsers, each would keep its own over the
@@ -46,13 +46,13 @@ static void close_elsewhere(struct turn *turn, const char *station)
     for (size_t i = 0; i < SESSIONS_MAX; i++) {
         struct session *other = &turn->counter->sessions.all[i];
         if (other != turn->session && str_equal(other->member, turn->member.id)) {
-            bench_close(&other->benches, station);
+            sitting_close(&other->sittings, station);
         }
     }
 }
 
 /* NULL: the member may not, and the answer says so. */
-static struct bench *enter(struct turn *turn, struct address address)
+static struct sitting *enter(struct turn *turn, struct address address)
 {
     const struct env *env = turn->counter->env;
     const struct catalogue *catalogue = store_catalogue(turn->store);
@@ -63,27 +63,27 @@ static struct bench *enter(struct turn *turn, struct address address)
         counter_refuse(turn, 403, may ? MSG_COUNTER_STUDIO_NOT_YOURS : MSG_STUDIO_WHO_MAY);
         return NULL;
     }
-    struct bench *bench = bench_find(&turn->session->benches, address.station);
-    if (bench == NULL) {
+    struct sitting *sitting = sitting_find(&turn->session->sittings, address.station);
+    if (sitting == NULL) {
         close_elsewhere(turn, address.station);
-        bench = bench_open(&turn->session->benches, &world, &turn->member, address.station,
-                           ++turn->counter->benches_opened);
-        str_copy(bench->shown, sizeof bench->shown, address.path);
+        sitting = sitting_open(&turn->session->sittings, &world, &turn->member, address.station,
+                               ++turn->counter->sittings_opened);
+        str_copy(sitting->shown, sizeof sitting->shown, address.path);
     }
-    bench_follow(bench, &world, turn->lang);
-    return bench;
+    sitting_follow(sitting, &world, turn->lang);
+    return sitting;
 }
 
 /* On to that page; by way of the writer, if there is a draft to keep or an op to apply. */
-static enum counter_next go_on(struct turn *turn, struct bench *bench, const char *path)
+static enum counter_next go_on(struct turn *turn, struct sitting *sitting, const char *path)
 {
     struct counter_job *job = turn->job;
-    const char *link = studio_link(turn->arena, bench->station, path);
-    if (!studio_take_draft(bench->studio, &job->draft) && job->said.len == 0) {
+    const char *link = studio_link(turn->arena, sitting->station, path);
+    if (!studio_take_draft(sitting->studio, &job->draft) && job->said.len == 0) {
         counter_redirect(turn->answer, link);
         return COUNTER_ANSWERS;
     }
-    job->bench = bench->serial;
+    job->sitting = sitting->serial;
     str_copy(job->link, sizeof job->link, link);
     return COUNTER_CHANGES;
 }
@@ -99,37 +99,37 @@ static void show_stations(struct turn *turn)
 }
 
 /* A link is a touch, too: what the studio said of the last one is over, and it notes the menu. */
-static void arrive(struct turn *turn, struct bench *bench, const char *path)
+static void arrive(struct turn *turn, struct sitting *sitting, const char *path)
 {
     struct written *written = &turn->session->written;
-    if (str_equal(path, bench->shown) || turn->request->is_by_itself) {
+    if (str_equal(path, sitting->shown) || turn->request->is_by_itself) {
         return;
     }
     if (str_equal(written->at,
-                  text_of((struct address){bench->station, bench->shown}, turn->arena))) {
+                  text_of((struct address){sitting->station, sitting->shown}, turn->arena))) {
         written_forget(written);
     }
-    (void)studio_touch(bench->studio, path, "", turn->lang);
-    str_copy(bench->shown, sizeof bench->shown, path);
+    (void)studio_touch(sitting->studio, path, "", turn->lang);
+    str_copy(sitting->shown, sizeof sitting->shown, path);
 }
 
-static void show_page(struct turn *turn, struct bench *bench, struct address address)
+static void show_page(struct turn *turn, struct sitting *sitting, struct address address)
 {
     struct html html;
     const struct written *written = &turn->session->written;
-    struct studio_page page = studio_page(bench->studio, address.path, turn->lang, turn->arena);
+    struct studio_page page = studio_page(sitting->studio, address.path, turn->lang, turn->arena);
     struct studio_view view = {
-        .studio = bench->studio,
+        .studio = sitting->studio,
         .page = &page,
-        .station = bench->station,
+        .station = sitting->station,
         .names_station = turn->member.station[0] == '\0',
-        .turn = turn_of(bench, turn->arena),
+        .turn = turn_of(sitting, turn->arena),
         .written = str_equal(written->at, text_of(address, turn->arena)) ? written : NULL,
-        .is_outdated = bench->is_outdated};
+        .is_outdated = sitting->is_outdated};
     counter_begin_page(turn, &html);
     page_studio(&html, &view);
     counter_answer_page(turn->answer, 200, html_end(&html));
-    bench->is_outdated = false;
+    sitting->is_outdated = false;
 }
 
 enum counter_next editing_show(struct turn *turn)
@@ -142,19 +142,19 @@ enum counter_next editing_show(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     address.station = address.station[0] != '\0' ? address.station : turn->member.station;
-    struct bench *bench = enter(turn, address);
-    if (bench == NULL) {
+    struct sitting *sitting = enter(turn, address);
+    if (sitting == NULL) {
         return COUNTER_ANSWERS;
     }
     if (str_equal(address.path, STUDIO_AFTER)) {
-        return go_on(turn, bench, bench->after);
+        return go_on(turn, sitting, sitting->after);
     }
-    arrive(turn, bench, address.path);
+    arrive(turn, sitting, address.path);
     /* What others have published may have changed the draft. */
-    if (go_on(turn, bench, address.path) == COUNTER_CHANGES) {
+    if (go_on(turn, sitting, address.path) == COUNTER_CHANGES) {
         return COUNTER_CHANGES;
     }
-    show_page(turn, bench, address);
+    show_page(turn, sitting, address);
     return COUNTER_ANSWERS;
 }
 
@@ -170,7 +170,7 @@ struct sent {
 static struct sent take_sent(const struct turn *turn)
 {
     const char *form = turn->request->form;
-    char at[BENCH_AT_SIZE], lines[2];
+    char at[SITTING_AT_SIZE], lines[2];
     struct sent sent;
     form_take(form, "at", at, sizeof at);
     form_take(form, "part", sent.part, sizeof sent.part);
@@ -186,27 +186,28 @@ static struct sent take_sent(const struct turn *turn)
 
 /* Its page is gone, and another one's part may have the same id; or it would give out what was
  * done in another tab since, unseen. */
-static bool is_outdated(const struct turn *turn, const struct bench *bench, const struct sent *sent)
+static bool is_outdated(const struct turn *turn, const struct sitting *sitting,
+                        const struct sent *sent)
 {
     struct studio_page page =
-        studio_page(bench->studio, sent->address.path, turn->lang, turn->arena);
+        studio_page(sitting->studio, sent->address.path, turn->lang, turn->arena);
     bool is_final = false;
     for (size_t i = 0; i < page.n; i++) {
         is_final = is_final || (page.parts[i].is_final && str_equal(page.parts[i].id, sent->part));
     }
     return !str_equal(page.path, sent->address.path) ||
-           (is_final && !str_equal(sent->turn, turn_of(bench, turn->arena)));
+           (is_final && !str_equal(sent->turn, turn_of(sitting, turn->arena)));
 }
 
-static struct studio_next act(struct turn *turn, struct bench *bench, const struct sent *sent)
+static struct studio_next act(struct turn *turn, struct sitting *sitting, const struct sent *sent)
 {
     const char *path = sent->address.path;
     if (!sent->is_written) {
         return sent->onto[0] != '\0'
-                   ? studio_drag(bench->studio, path, sent->part, sent->onto, turn->lang)
-                   : studio_touch(bench->studio, path, sent->part, turn->lang);
+                   ? studio_drag(sitting->studio, path, sent->part, sent->onto, turn->lang)
+                   : studio_touch(sitting->studio, path, sent->part, turn->lang);
     }
-    struct studio_next next = studio_write(bench->studio, path, sent->text, turn->lang);
+    struct studio_next next = studio_write(sitting->studio, path, sent->text, turn->lang);
     if (!str_equal(next.path, path)) {
         written_forget(&turn->session->written);
     }
@@ -224,45 +225,45 @@ enum counter_next editing_take(struct turn *turn)
         counter_go_to(turn->arena, turn->answer, "", "");
         return COUNTER_ANSWERS;
     }
-    struct bench *bench = enter(turn, sent.address);
+    struct sitting *sitting = enter(turn, sent.address);
     uint64_t form = hash_text(HASH_BEGIN, turn->request->form);
-    if (bench == NULL) {
+    if (sitting == NULL) {
         return COUNTER_ANSWERS;
     }
-    if (form == bench->form) { /* a double click */
-        return go_on(turn, bench, STUDIO_AFTER);
+    if (form == sitting->form) { /* a double click */
+        return go_on(turn, sitting, STUDIO_AFTER);
     }
     if (sent.is_written) {
         written_keep(&turn->session->written, at, sent.text);
     }
-    if (is_outdated(turn, bench, &sent)) {
-        bench->is_outdated = true;
-        return go_on(turn, bench, sent.address.path);
+    if (is_outdated(turn, sitting, &sent)) {
+        sitting->is_outdated = true;
+        return go_on(turn, sitting, sent.address.path);
     }
-    struct studio_next next = act(turn, bench, &sent);
-    bench->steps++;
-    bench->form = form;
-    str_copy(bench->after, sizeof bench->after, next.path);
-    str_copy(bench->shown, sizeof bench->shown, next.path);
+    struct studio_next next = act(turn, sitting, &sent);
+    sitting->steps++;
+    sitting->form = form;
+    str_copy(sitting->after, sizeof sitting->after, next.path);
+    str_copy(sitting->shown, sizeof sitting->shown, next.path);
     if (next.body != NULL) {
         signed_edit(turn, next.kind, next.body);
     }
-    return go_on(turn, bench, next.body != NULL ? STUDIO_AFTER : next.path);
+    return go_on(turn, sitting, next.body != NULL ? STUDIO_AFTER : next.path);
 }
 
 enum counter_next editing_try(struct turn *turn)
 {
     struct sent sent = take_sent(turn);
-    struct bench *bench = NULL;
+    struct sitting *sitting = NULL;
     struct buf json = {0};
     if (turn->found != SESSION_IN) {
         counter_refuse(turn, 403, MSG_COUNTER_OLD_PAGE);
     } else {
-        bench = enter(turn, sent.address);
+        sitting = enter(turn, sent.address);
     }
-    if (bench != NULL) {
+    if (sitting != NULL) {
         const char *wrong =
-            studio_try(bench->studio, sent.address.path, sent.text, turn->lang, turn->arena);
+            studio_try(sitting->studio, sent.address.path, sent.text, turn->lang, turn->arena);
         buf_printf(&json, "{\"zh\":%zu,\"en\":%zu,\"wrong\":", utf8_count(sent.text[LANG_ZH]),
                    utf8_count(sent.text[LANG_EN]));
         buf_put_json(&json, wrong != NULL ? wrong : "");

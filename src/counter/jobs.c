@@ -124,7 +124,7 @@ static void change_content(struct counter_job *job, struct store *store)
 
 void counter_change(struct counter_job *job, struct store *store)
 {
-    if (job->bench != 0) {
+    if (job->sitting != 0) {
         change_content(job, store);
     } else if (job->kind == OP_OPEN) {
         open_matter(job, store);
@@ -213,19 +213,19 @@ static void finish_editing(struct counter_job *job, bool is_stored, struct arena
 {
     struct session *session = NULL;
     bool is_in = session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN;
-    struct bench *bench = is_in ? session->benches : NULL;
-    while (bench != NULL && bench->serial != job->bench) {
-        bench = bench->next;
+    struct sitting *sitting = is_in ? session->sittings : NULL;
+    while (sitting != NULL && sitting->serial != job->sitting) {
+        sitting = sitting->next;
     }
     counter_redirect(answer, arena_strdup(arena, job->link));
-    if (bench != NULL && job->draft.len > 0 && (!is_stored || job->draft_status != OK)) {
-        studio_lost_draft(bench->studio, job->lang);
+    if (sitting != NULL && job->draft.len > 0 && (!is_stored || job->draft_status != OK)) {
+        studio_lost_draft(sitting->studio, job->lang);
     }
-    if (bench != NULL && job->said.len > 0) {
-        bench->is_answered = true;
-        bench->status = is_stored ? job->status : ERR_BUSY;
-        bench->verdict = job->verdict;
-        bench->op = job->op;
+    if (sitting != NULL && job->said.len > 0) {
+        sitting->is_answered = true;
+        sitting->status = is_stored ? job->status : ERR_BUSY;
+        sitting->verdict = job->verdict;
+        sitting->op = job->op;
     }
 }
 
@@ -252,7 +252,7 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
     pthread_mutex_lock(&counter->mutex);
     if (job->next == COUNTER_UNLOCKS && job->kind != OP_HAND_OVER) {
         finish_sign_in(job, arena, answer);
-    } else if (job->bench != 0) {
+    } else if (job->sitting != 0) {
         finish_editing(job, is_stored, arena, answer);
     } else {
         finish_change(job, is_stored, arena, answer);

@@ -3,8 +3,8 @@
 #ifndef COUNTER_PAGE_STUDIO_H
 #define COUNTER_PAGE_STUDIO_H
 
-#include "counter/bench.h"
 #include "counter/html.h"
+#include "counter/sitting.h"
 
 /* No page of the studio: it leads to where the last form has led, once that is known. */
 #define STUDIO_AFTER "after"

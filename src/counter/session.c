@@ -24,7 +24,7 @@ void sessions_init(struct sessions *sessions, const struct env *env)
 static void wipe(struct session *session)
 {
     session_forget_person(session);
-    bench_close(&session->benches, NULL);
+    sitting_close(&session->sittings, NULL);
     written_forget(&session->written);
     keys_wipe(session, sizeof *session);
 }
@@ -49,7 +49,7 @@ void session_forget_person(struct session *session)
 static void lock_out(struct session *session)
 {
     session_forget_person(session);
-    bench_close(&session->benches, NULL);
+    sitting_close(&session->sittings, NULL);
     keys_wipe(&session->keys, sizeof session->keys);
     keys_wipe(session->guest, sizeof session->guest);
     session->is_in = false;

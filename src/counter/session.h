@@ -12,7 +12,7 @@
 #include "base/buf.h"
 #include "base/env.h"
 #include "base/lang.h"
-#include "counter/bench.h"
+#include "counter/sitting.h"
 #include "domain/member.h"
 #include "domain/op.h"
 #include "store/body.h"
@@ -60,7 +60,7 @@ struct session {
     char guest[FIND_TYPED_SIZE];    /* a name, the end of a phone number, or a slip's number */
     char receiver[CONTENT_ID_SIZE]; /* the colleague to whom all is to go; "": none is chosen */
     struct draft draft;
-    struct bench *benches; /* 改菜单; they end with the keys */
+    struct sitting *sittings; /* 改菜单; they end with the keys */
     struct written written;
     char opened[TICKET_SIZE]; /* whose person this is: the answer to “open” (desk/desk.h) */
     struct buf person;

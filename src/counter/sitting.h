@@ -1,18 +1,18 @@
 /* The studios (studio/studio.h) that a session has open, one for each station, and what the pages
  * of a browser need beside them. The counter's lock is theirs. */
-#ifndef COUNTER_BENCH_H
-#define COUNTER_BENCH_H
+#ifndef COUNTER_SITTING_H
+#define COUNTER_SITTING_H
 
 #include <stdint.h>
 
 #include "studio/studio.h"
 
-enum { BENCHES_MOST = 4 };
+enum { SITTINGS_MOST = 4 };
 /* Where a page of the studio is: STATION/PATH. */
-enum { BENCH_AT_SIZE = KIOSK_ID_SIZE + STUDIO_PATH_SIZE };
+enum { SITTING_AT_SIZE = KIOSK_ID_SIZE + STUDIO_PATH_SIZE };
 
-struct bench {
-    struct bench *next; /* used less lately */
+struct sitting {
+    struct sitting *next; /* used less lately */
     struct studio *studio;
     char station[KIOSK_ID_SIZE];
     uint64_t serial; /* no other has it while the hub runs; not 0 */
@@ -30,19 +30,19 @@ struct bench {
 
 /* What was typed and is not taken: it was refused, or nobody was signed in. */
 struct written {
-    char at[BENCH_AT_SIZE]; /* "": nothing */
+    char at[SITTING_AT_SIZE]; /* "": nothing */
     char *text[LANG_COUNT];
 };
 
 /* That of the station, which is the first of the list then; NULL: none is open. */
-struct bench *bench_find(struct bench **list, const char *station);
+struct sitting *sitting_find(struct sitting **list, const char *station);
 /* The one that was not used for longest may have to go; its draft is kept, its undo is not. */
-struct bench *bench_open(struct bench **list, const struct studio_world *world,
-                         const struct member *member, const char *station, uint64_t serial);
+struct sitting *sitting_open(struct sitting **list, const struct studio_world *world,
+                             const struct member *member, const char *station, uint64_t serial);
 /* station NULL: all. */
-void bench_close(struct bench **list, const char *station);
+void sitting_close(struct sitting **list, const char *station);
 /* Brings the studio up to date: content, who has booked, and the answer to its op. */
-void bench_follow(struct bench *bench, const struct studio_world *world, enum lang lang);
+void sitting_follow(struct sitting *sitting, const struct studio_world *world, enum lang lang);
 
 void written_keep(struct written *written, const char *at, const char *const text[LANG_COUNT]);
 void written_forget(struct written *written);
