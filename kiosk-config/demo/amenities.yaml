@@ -5,6 +5,7 @@
 #   who checked in during the last `minutes` (30), so many `percent` (100) count as using one.
 #   Anybody may touch 已满, which holds for as many minutes.
 # 坏了 files the request that has for_amenities: true (requests.yaml); without one it is not offered.
+# broken_until: a day; terminals show it as out of use until that day is over.
 # Riders' home shows the first ones, a page with lists: amenities (pages.yaml) all of them.
 amenities:
   - {id: water, icon: cup, name: {zh: 饮水, en: Water}, line: {zh: 冷热都有，一次性杯在旁边, en: Hot and cold}}

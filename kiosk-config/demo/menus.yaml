@@ -7,6 +7,10 @@
 # request or page (ref: its id). name: at most 8 characters.
 # quick: true leaves out the forms. Of requests, those with on_the_way are reported by what and where;
 # a request with a text field is spoken and sent, where the station has a microphone.
+# An item may have a colour (green, yellow, purple, rose), be hidden: true, or be shown only from and
+# until a day, or daily from opens until closes. One must be there at all times.
+# Under seasons: stand menus with name, from and until besides, which take the usual one's place then.
+# Staff change all this on the screen too (改菜单): run yizhanctl export before you edit here.
 menus:
   - id: demo-resident
     audience: resident

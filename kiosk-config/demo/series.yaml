@@ -4,6 +4,7 @@
 #   repeat.every: week (weekdays: [sat]) | month-day (day: 25) | month-weekday (nth: 1 to 5 or -1
 #     for the last, weekday: sat) | quarter-end (day: 9) | school-day | working-day | day |
 #     date (dates: [2027-02-08]); except: [dates that fall out]; skip_holidays: true; from; until
+#     also: [dates on which it takes place besides]
 #     the last day of each month: month-day (day: 31, or_last: true)
 #   starts, ends: the time of day; overnight: true when it ends on the next day
 #   capacity: places; 0 means everybody may come and nothing is booked
