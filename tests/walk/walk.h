@@ -26,8 +26,9 @@ struct walk {
     uint64_t seen[SEEN_MAX];
     size_t n_seen;
     int looks, problems;
-    bool lacks_english; /* staff may have written content without it, which is allowed */
-    char way[256];      /* what was done last */
+    const char *written[2]; /* what the walk has put into content, in Chinese alone; or NULL */
+    bool lacks_english;     /* staff may have written content without it, which is allowed */
+    char way[256];          /* what was done last */
 };
 
 /* Looks at the screen shown and counts what is wrong with it: targets too small, too close, cut or

@@ -61,7 +61,14 @@ static const char *const steps[] = {"!#staff.studio",
                                     "#nav.back",
                                     "!#list.amenity",
                                     "#nav.back",
+                                    "#list.series",
+                                    "!#item.fair-25",
+                                    "#day.2026-11-28",
+                                    "#nav.back",
+                                    "#nav.back",
                                     "!#station",
+                                    "!#key.hours",
+                                    "#nav.back",
                                     "#key.desk.closes",
                                     "+700",
                                     "!.",
@@ -73,12 +80,15 @@ static const char *const steps[] = {"!#staff.studio",
                                     "#week",
                                     "!#publish",
                                     "!#back",
+                                    "!#back",
                                     "#nav.back",
                                     "!#records",
                                     "#nav.back",
                                     "!#seasons",
                                     "!#ready.1",
                                     "!#for.elder",
+                                    "#make",
+                                    "!#review",
                                     "!#nav.home"};
 
 static void take(struct walk *walk, const char *step)
@@ -101,6 +111,8 @@ static void take(struct walk *walk, const char *step)
 
 void walk_studio(struct walk *walk)
 {
+    walk->written[0] = "报修";
+    walk->written[1] = "周五停水";
     walk_tap(walk, "#nav.home");
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
         take(walk, steps[i] + (steps[i][0] == '!'));
@@ -108,4 +120,5 @@ void walk_studio(struct walk *walk)
             walk_look_through(walk);
         }
     }
+    walk->written[0] = walk->written[1] = NULL;
 }
