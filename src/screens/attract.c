@@ -185,6 +185,9 @@ static int view_notices(const struct canvas *canvas, const struct ui *ui, struct
         struct banner banner = notice_banner(canvas, notice);
         struct box at = {box.x, box.y + used + gap, box.w, 0};
         if (used + gap + widget_banner(&quiet, at, &banner) > box.h) {
+            banner.line = NULL; /* its title at least */
+        }
+        if (used + gap + widget_banner(&quiet, at, &banner) > box.h) {
             break;
         }
         used += gap + widget_banner(ui, at, &banner);

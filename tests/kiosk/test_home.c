@@ -139,6 +139,30 @@ static void test_tomorrow_takes_place(void)
     finish(world);
 }
 
+static void test_long_notice_is_seen_from_afar(void)
+{
+    struct buf notice = {0};
+    struct effects effects = {0};
+    struct world *world = xalloc(sizeof *world);
+    world_open(world, "tests/station", &world_measure, 1080, 1920);
+    buf_puts(&notice, "{\"kind\":\"closed\",\"title\":{\"zh\":\"停水\"},\"from\":\"2026-11-24\","
+                      "\"until\":\"2026-11-25\",\"body\":{\"zh\":\"");
+    for (int i = 0; i < 100; i++) {
+        buf_puts(&notice, "请提前储水。");
+    }
+    buf_puts(&notice, "\"}}");
+    world_publish_changed(world, "tests/station", "notice", "long", notice.data);
+    app_wipe(&world->app, SCREEN_ATTRACT, &effects);
+    bool is_seen = false;
+    for (const struct draw_cmd *cmd = NULL;
+         (cmd = draw_next_node(app_frame(&world->app), cmd)) != NULL;) {
+        is_seen = is_seen || strstr(cmd->node.name, "停水") != NULL;
+    }
+    CHECK(is_seen);
+    buf_fini(&notice);
+    finish(world);
+}
+
 int main(void)
 {
     text_init();
@@ -148,5 +172,6 @@ int main(void)
         test_the_way_between_the_pages_stays(&sizes[i]);
     }
     test_tomorrow_takes_place();
+    test_long_notice_is_seen_from_afar();
     return check_done();
 }
