@@ -61,6 +61,7 @@ static void show(struct app *app, const char *path)
                        hash_text(HASH_BEGIN, page.path));
         location->page = 0;
         editing->input = page.input.kind;
+        editing->stamp = studio_stamp(&page.input);
         editing->writes = LANG_ZH;
         editing->is_untouched = true;
         for (int lang = 0; lang < LANG_COUNT; lang++) {

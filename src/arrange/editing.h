@@ -17,6 +17,7 @@ struct editing {
     char text[LANG_COUNT][EDITING_TEXT_SIZE];
     int most[LANG_COUNT];
     enum lang writes;  /* which of the two */
+    uint64_t stamp;    /* studio_stamp */
     bool is_untouched; /* a number: the first digit takes its place */
     enum lang lang;    /* as before a preview, in which both are tried */
     enum type_scale type_scale;

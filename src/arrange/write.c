@@ -225,7 +225,16 @@ static void done(struct app *app, struct effects *effects)
     struct editing *editing = app->editing;
     const char *text[LANG_COUNT] = {editing->text[LANG_ZH], editing->text[LANG_EN]};
     editing->is_untouched = true;
-    editing_go(app, studio_write(editing->studio, editing->path, text, app->visit.lang), effects);
+    if (!studio_is_stale(editing->studio, editing->path, editing->stamp, app->visit.lang)) {
+        editing_go(app, studio_write(editing->studio, editing->path, text, app->visit.lang),
+                   effects);
+        return;
+    }
+    struct arena arena = {0};
+    struct studio_page page = studio_page(editing->studio, editing->path, app->visit.lang, &arena);
+    editing->stamp = studio_stamp(&page.input);
+    app->is_stale = true;
+    arena_fini(&arena);
 }
 
 void write_key(struct app *app, uint32_t code, struct effects *effects)

@@ -1,5 +1,6 @@
 #include "content/objects.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -202,6 +203,7 @@ static struct content_problems problems_of(const struct checker *checker, const 
     struct content_problem *all = arena_array(checker->arena, problems.n, sizeof *all);
     size_t ends[] = {[CONTENT_ERROR] = problems.errors, [CONTENT_WARNING] = problems.n};
     for (const struct note *note = checker->notes; note != NULL; note = note->next) {
+        assert(spots->all != NULL); /* a note is of a node */
         const struct content_problem *spot = &spots->all[note->note.line - 1];
         all[--ends[note->note.severity]] =
             (struct content_problem){note->note.severity,

@@ -1,6 +1,7 @@
 /* 改菜单: from an address to a page of the studio, and from a form to what it does there. The
  * station stands in each address and the page in each form, so tabs do not lead each other on. */
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/hash.h"
@@ -149,6 +150,9 @@ enum counter_next editing_show(struct turn *turn)
     if (str_equal(address.path, STUDIO_AFTER)) {
         return go_on(turn, sitting, sitting->after);
     }
+    if (address.path[0] == '\0') { /* what visitors see today, not what was looked at last */
+        address.path = studio_path_of(sitting->studio, VISITOR_RESIDENT, turn->arena);
+    }
     arrive(turn, sitting, address.path);
     /* What others have published may have changed the draft. */
     if (go_on(turn, sitting, address.path) == COUNTER_CHANGES) {
@@ -162,7 +166,7 @@ enum counter_next editing_show(struct turn *turn)
 
 struct sent {
     struct address address;
-    char part[STUDIO_PATH_SIZE], onto[STUDIO_PATH_SIZE], turn[48];
+    char part[STUDIO_PATH_SIZE], onto[STUDIO_PATH_SIZE], turn[48], stamp[20];
     bool is_written; /* no part was touched */
     const char *text[LANG_COUNT];
 };
@@ -176,6 +180,7 @@ static struct sent take_sent(const struct turn *turn)
     form_take(form, "part", sent.part, sizeof sent.part);
     form_take(form, "onto", sent.onto, sizeof sent.onto);
     form_take(form, "turn", sent.turn, sizeof sent.turn);
+    form_take(form, "stamp", sent.stamp, sizeof sent.stamp);
     form_take(form, "lines", lines, sizeof lines);
     sent.address = address_of(at, turn->arena);
     sent.is_written = sent.part[0] == '\0';
@@ -207,7 +212,13 @@ static struct studio_next act(struct turn *turn, struct sitting *sitting, const 
                    ? studio_drag(sitting->studio, path, sent->part, sent->onto, turn->lang)
                    : studio_touch(sitting->studio, path, sent->part, turn->lang);
     }
-    struct studio_next next = studio_write(sitting->studio, path, sent->text, turn->lang);
+    struct studio_next next = {0};
+    if (sent->stamp[0] != '\0' &&
+        studio_is_stale(sitting->studio, path, strtoull(sent->stamp, NULL, 16), turn->lang)) {
+        str_copy(next.path, sizeof next.path, path);
+        return next;
+    }
+    next = studio_write(sitting->studio, path, sent->text, turn->lang);
     if (!str_equal(next.path, path)) {
         written_forget(&turn->session->written);
     }

@@ -1,6 +1,8 @@
 /* The frame of the studio's pages, what is typed on them, and the ways to them. */
 #include "counter/page_studio.h"
 
+#include <inttypes.h>
+
 #include "base/str.h"
 #include "base/utf8.h"
 #include "mechanisms/publication.h"
@@ -53,6 +55,7 @@ static void put_input(struct html *html, const struct studio_view *view)
 {
     const struct studio_input *input = &view->page->input;
     part_begin_form(html, view, has_languages(input) ? "write" : "write short");
+    html_hidden(html, "stamp", arena_printf(html->arena, "%" PRIx64, studio_stamp(input)));
     html_hidden(html, "lines", input->kind == STUDIO_LINES ? "1" : "");
     html_put(html, "<div class=\"fields\">\n");
     put_field(html, view, LANG_ZH);

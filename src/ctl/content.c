@@ -171,7 +171,7 @@ static int load(const struct program *program, const char *dir, const char *db_p
         published_print_lost(ctl.store, rows, rows_len, today, replaces ? stdout : stderr) > 0 &&
         !replaces) {
         exit_status = ctl_fail(program,
-                               "%s was not loaded: it would undo what staff have published, see "
+                               "%s was not loaded: it would undo what staff have done, see "
                                "above; expected files that yizhanctl export has written since, or "
                                "--replace",
                                dir);

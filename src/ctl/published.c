@@ -11,15 +11,17 @@ static size_t print_lost(const struct wording *wording, const json_t *files, con
                          const struct publication *publication, FILE *to)
 {
     size_t lost = 0;
+    bool stands = publication->state == PUBLICATION_IN_FORCE;
     json_t *edits = json_loads(publication->edits, 0, NULL);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        if (edit_is_in(wording->copy, &edit) && !edit_is_in(files, &edit)) {
+        if (edit_is_in(wording->copy, &edit) == stands && edit_is_in(files, &edit) != stands) {
             char day[DATE_TEXT_SIZE];
             struct edit_words words = words_of_edit(wording, &edit);
             date_write(day_of_instant(publication->at), day);
-            fprintf(to, "undoes at %s, by %s on %s: %s (%s)\n", station, publication->name, day,
-                    words.what, words.where != NULL ? words.where : edit.thing.id);
+            fprintf(to, "%s at %s, by %s on %s: %s (%s)\n", stands ? "undoes" : "brings back",
+                    station, publication->name, day, words.what,
+                    words.where != NULL ? words.where : edit.thing.id);
             lost++;
         }
     }
@@ -42,7 +44,7 @@ size_t published_print_lost(struct store *store, const struct content_row *rows,
                          ? publication_list(store, rows[r].id, &arena, &list)
                          : 0;
         for (size_t i = 0; i < len; i++) {
-            if (list[i].state == PUBLICATION_IN_FORCE && list[i].revision > loaded) {
+            if (list[i].state != PUBLICATION_UNFIT && list[i].revision > loaded) {
                 lost += print_lost(&wording, files, rows[r].id, &list[i], to);
             }
         }

@@ -7,8 +7,8 @@
 #include "content/content.h"
 #include "store/store.h"
 
-/* One line for each edit since the last load that is in force, and would not be with these rows.
- * Returns how many. */
+/* One line for each edit since the last load that is in force and would not be with these rows, or
+ * has ended and would be again. Returns how many. */
 size_t published_print_lost(struct store *store, const struct content_row *rows, size_t n,
                             day_number today, FILE *to);
 

@@ -139,14 +139,15 @@ static const char *words_of_list(const struct wording *wording, const struct thi
                                  const json_t *list, const json_t *without)
 {
     size_t n = 0, most = str_equal(thing->key, KEY_ORDER) ? 12 : 4;
-    const char **parts = arena_array(wording->arena, most + 1, sizeof *parts);
-    for (size_t i = 0; i < json_array_size(list) && n <= most; i++) {
-        if (!has_entry(without, json_array_get(list, i))) {
-            parts[n] = n < most ? words_of_entry(wording, thing, json_array_get(list, i)) : "…";
-            n++;
+    const char **parts = arena_array(wording->arena, most, sizeof *parts);
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        if (!has_entry(without, json_array_get(list, i)) && n++ < most) {
+            parts[n - 1] = words_of_entry(wording, thing, json_array_get(list, i));
         }
     }
-    return text_join(wording->arena, wording->lang, parts, n);
+    const char *some = text_join(wording->arena, wording->lang, parts, n < most ? n : most);
+    return n > most ? SAY(wording, MSG_EDIT_AND_MORE, some, text_number(wording->arena, (int64_t)n))
+                    : some;
 }
 
 const char *words_of_value(const struct wording *wording, const struct thing *thing,

@@ -202,10 +202,15 @@ static void begin_row(struct application *a, struct publication_row *row, const 
             edit_append(done, &(struct edit){edit.thing, edit.now, edit.now});
         }
     }
-    row->state = json_array_size(done) == 0 && left_out > 0 ? PUBLICATION_UNFIT : row->state;
     row->left_out += left_out;
-    json_decref(row->edits);
-    row->edits = done;
+    if (json_array_size(done) == 0 && left_out > 0) {
+        row->state = PUBLICATION_UNFIT; /* what was meant stays, to be edited again */
+        json_decref(done);
+    } else {
+        json_decref(row->edits);
+        row->edits = done;
+    }
+
     json_decref(after);
 }
 

@@ -371,6 +371,28 @@ static bool moves_nothing(const struct studio *studio, const struct edit *edit)
            str_equal(json_word(edit->now, "ends"), json_word(series, "ends"));
 }
 
+/* Why nobody would see anything of its object's edits; NULL: somebody would. */
+static const char *why_in_vain(struct maker *maker, const struct edit *edit)
+{
+    const struct studio *studio = maker->studio;
+    const json_t *object = copy_object(studio->copy, edit->thing.kind, edit->thing.id);
+    day_number until = json_day(json_object_get(object, "until"));
+    day_number start = studio->first > studio_today(studio) ? studio->first : studio_today(studio);
+    for (size_t i = 0; thing_kind(&edit->thing) == CONTENT_MENU && i < studio->catalogue.menus_len;
+         i++) {
+        const struct menu *usual = &studio->catalogue.menus[i];
+        const struct menu *shown =
+            catalogue_menu_of_day(&studio->catalogue, studio->station, usual->visitor, start);
+        if (str_equal(usual->id, edit->thing.id) && shown != NULL && shown != usual) {
+            return TF(maker, MSG_STUDIO_SEASON_IS_ON, text_in(shown->name, maker->lang),
+                      words_of_day(&maker->wording, shown->until));
+        }
+    }
+    return until >= studio_today(studio) && until < start ? T(maker, MSG_STUDIO_OVER_BEFORE)
+           : moves_nothing(studio, edit)                  ? T(maker, MSG_STUDIO_SAME_TIME)
+                                                          : NULL;
+}
+
 static void put_cautions(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -379,9 +401,12 @@ static void put_cautions(struct maker *maker)
     }
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
-        if (moves_nothing(studio, &edit)) {
-            maker_put_note(maker, STUDIO_CAUTION, T(maker, MSG_STUDIO_SAME_TIME),
-                           words_of_holder(&maker->wording, &edit.thing));
+        struct thing object = thing_of_object(&edit.thing),
+                     before = edit_at(studio->edits, i - 1).thing;
+        bool is_first = !str_equal(before.kind, object.kind) || !str_equal(before.id, object.id);
+        const char *why = is_first ? why_in_vain(maker, &edit) : NULL;
+        if (why != NULL) {
+            maker_put_note(maker, STUDIO_CAUTION, why, words_of_holder(&maker->wording, &object));
         }
     }
     if (ends_too_soon(studio)) {

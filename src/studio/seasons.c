@@ -61,7 +61,7 @@ void seasons_make(struct doing *doing, const json_t *name, const char *audience,
     const json_t *greeting = json_object_get(copy_holder(copy, &beside), "greeting"); /* a twin's */
     day_number former_first = json_day(json_object_get(former, "from"));
     doing_make_id(doing, thing.kind, audience, id);
-    shift_tiles(json_object_get(season, KEY_ORDER),
+    shift_tiles(former != NULL ? json_object_get(season, KEY_ORDER) : NULL,
                 first != 0 && former_first != 0 ? first - former_first : 0);
     json_object_set_new(season, "id", json_string(id));
     json_object_set_new(season, "name", json_deep_copy(name));

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "studio/pages.h"
@@ -205,12 +206,61 @@ static json_t *value_of(const struct maker *maker, const char *const text[LANG_C
     return json_string(kind == STUDIO_CLOCK ? clock_of(first, maker->arena) : first);
 }
 
+/* No font of a terminal has emoji, and the hub has no fonts to ask. NULL: there is none. */
+static const char *find_emoji(const char *text, struct arena *arena)
+{
+    static const uint32_t in_fonts[] = {0x2600, 0x2605, 0x2606, 0x260e, 0x2640,
+                                        0x2642, 0x2665, 0x26a0, 0x2713};
+    for (size_t at = 0, len = strlen(text), bytes = 0; at < len; at += bytes) {
+        uint32_t point = utf8_next(text + at, len - at, &bytes);
+        bool is = (point >= 0x2600 && point <= 0x27bf) || (point >= 0x2b00 && point <= 0x2bff) ||
+                  (point >= 0x231a && point <= 0x23ff) || (point >= 0x1f000 && point <= 0x1faff);
+        for (size_t i = 0; i < sizeof in_fonts / sizeof in_fonts[0]; i++) {
+            is = is && point != in_fonts[i];
+        }
+        if (is) {
+            return arena_strndup(arena, text + at, bytes);
+        }
+    }
+    return NULL;
+}
+
+uint64_t studio_stamp(const struct studio_input *input)
+{
+    uint64_t hash = HASH_BEGIN;
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        hash = hash_part(hash, input->text[lang] != NULL ? input->text[lang] : "");
+    }
+    return hash;
+}
+
+bool studio_is_stale(struct studio *studio, const char *path, uint64_t stamp, enum lang lang)
+{
+    struct arena arena = {0};
+    struct studio_input input = studio_page(studio, path, lang, &arena).input;
+    bool is = input.kind != STUDIO_NO_INPUT && studio_stamp(&input) != stamp;
+    if (is) {
+        enum { QUOTED = 20 };
+        char *now = arena_strdup(&arena, input.text[LANG_ZH]);
+        while (utf8_count(now) > QUOTED) {
+            utf8_drop_last(now);
+        }
+        studio_say(studio, STUDIO_CAUTION, text_fmt(&arena, lang, MSG_STUDIO_STALE, now));
+    }
+    arena_fini(&arena);
+    return is;
+}
+
 const char *studio_try(const struct studio *studio, const char *path,
                        const char *const text[LANG_COUNT], enum lang lang, struct arena *arena)
 {
     struct maker maker = make(studio, path, lang, arena);
     json_t *value = maker.write != NULL ? value_of(&maker, text) : NULL;
     const char *wrong = value != NULL ? content_key_check(&maker.key, value, lang, arena) : NULL;
+    for (int of = 0; wrong == NULL && of < LANG_COUNT; of++) {
+        const char *emoji = find_emoji(json_text_only(value, (enum lang)of), arena);
+        wrong = emoji != NULL ? text_fmt(arena, lang, MSG_STUDIO_EMOJI, emoji) : NULL;
+    }
     json_decref(value);
     return wrong;
 }

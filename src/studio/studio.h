@@ -145,6 +145,10 @@ struct studio_next studio_drag(struct studio *studio, const char *path, const ch
  */
 struct studio_next studio_write(struct studio *studio, const char *path,
                                 const char *const text[LANG_COUNT], enum lang lang);
+/* Of what an input began with. Ask before studio_write: true says, also on the page, that somebody
+ * has changed that since, and what was typed is not to be written before the member has seen it. */
+uint64_t studio_stamp(const struct studio_input *input);
+bool studio_is_stale(struct studio *studio, const char *path, uint64_t stamp, enum lang lang);
 /* What studio_write would have against it, while it is typed; NULL: nothing. */
 const char *studio_try(const struct studio *studio, const char *path,
                        const char *const text[LANG_COUNT], enum lang lang, struct arena *arena);

@@ -177,9 +177,9 @@ static void put_tool(struct maker *maker, const char *id, enum msg label, const 
 static void put_move(struct maker *maker, const json_t *ids, int by)
 {
     const struct thing *tile = &maker->place.thing;
-    int at = json_place(ids, tile->item);
+    int at = json_place(ids, tile->item), to = at + by;
     const char *onto =
-        at >= 0 && at + by >= 0 ? json_string_value(json_array_get(ids, (size_t)(at + by))) : NULL;
+        at >= 0 && to >= 0 ? json_string_value(json_array_get(ids, (size_t)to)) : NULL;
     put_tool(maker, by < 0 ? "earlier" : "later", by < 0 ? MSG_STUDIO_EARLIER : MSG_STUDIO_LATER,
              by < 0 ? "up" : "down",
              (struct studio_part){.state = onto != NULL ? STUDIO_PLAIN : STUDIO_DISABLED,

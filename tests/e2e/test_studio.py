@@ -70,6 +70,7 @@ class StudioTest(MemberTest):
         tree = there.wait(lambda tree: tiles(tree) == self.usual, "the menu of before")
         self.assertEqual(tree.node("menu.report").name, "报修诉求")
         self.assertNotIn("停水", tree.text())
+        self.assertIn("brings back at demo", self.hub.ctl("load", self.files, check=False).stderr)
 
     def test_dragged_and_not_lost(self):
         here, there = self.here, self.there

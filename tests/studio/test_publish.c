@@ -194,6 +194,22 @@ static void test_end_to_end(void)
     end(&scene);
 }
 
+static void test_planned_in_vain(void)
+{
+    struct scene scene;
+    struct editor *li = begin(&scene, "demo");
+    editor_do(li, "tile.rooms rename =明天的 review first tomorrow publish");
+    char *record = xstrdup(li->path);
+    editor_do(li, "@thing/menu/resident/rooms delete review publish");
+    station_settle(&scene.world);
+    station_wait(&scene.world, 1);
+    station_settle(&scene.world);
+    str_copy(li->path, sizeof li->path, record);
+    CHECK(editor_reads(li, "用不上") && editor_reads(li, "明天的"));
+    free(record);
+    end(&scene);
+}
+
 static void test_clock_leaps(void)
 {
     struct scene scene;
@@ -276,6 +292,8 @@ static void test_advice(void)
         {"seasons ready.3 tile.rooms hide always review", "隐藏“共享空间”"},
         {"seasons ready.3 greeting =消暑 for.elder make review", "带孩子"},
         {"seasons ready.3 greeting =消暑 for.elder make dates", "消暑"},
+        {"tile.rooms hide monday @seasons new =庙会 tomorrow tomorrow", "11月30日起"},
+        {"seasons new =庙会 today week @tiles/menu/resident/rooms later review", "不是这一页"},
         {"notices up", "居民的首页"},
         {"daily list.notice up", "还能改什么"},
         {"tile.rooms up", "加一格"},
@@ -424,6 +442,7 @@ int main(void)
     test_from_until();
     test_one_on_another();
     test_end_to_end();
+    test_planned_in_vain();
     test_clock_leaps();
     test_without_network();
     test_session_moved();

@@ -58,6 +58,22 @@ static void test_thing_by_thing(void)
     end(&scene);
 }
 
+static void test_changed_while_typing(void)
+{
+    struct scene scene;
+    begin(&scene, AT_HUB);
+    editor_do(&scene.li, "tile.rooms rename");
+    struct studio_page page = editor_page(&scene.li);
+    uint64_t stamp = studio_stamp(&page.input);
+    CHECK(!studio_is_stale(scene.li.studio, scene.li.path, stamp, LANG_ZH));
+    editor_do(&scene.wang, "tile.rooms rename =王的 review publish");
+    station_settle(&scene.world);
+    CHECK(!editor_reads(&scene.li, "别人"));
+    CHECK(studio_is_stale(scene.li.studio, scene.li.path, stamp, LANG_ZH));
+    CHECK(editor_reads(&scene.li, "别人刚把这里改成了“王的”"));
+    end(&scene);
+}
+
 /* Neither knew of the other: the hub takes the first, and the second has a draft again. */
 static void test_both_without_network(void)
 {
@@ -287,6 +303,7 @@ int main(int argc, char **argv)
     int64_t histories = 2, published = 0;
     CHECK(argc < 2 || str_to_int(argv[1], 1, 100000, &histories));
     test_thing_by_thing();
+    test_changed_while_typing();
     test_both_without_network();
     test_two_refused();
     test_refused_at_once();

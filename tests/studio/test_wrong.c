@@ -33,6 +33,8 @@ static const struct wrong {
     {ROOMS "key.name =共享\n空间", STUDIO_WRONG, "请改成一行字"},
     {ROOMS "key.name =共享\x1b空间", STUDIO_WRONG, "看不见的符号"},
     {ROOMS "key.name =\xb9\xb2\xcf\xed", STUDIO_WRONG, "看不见的符号"},
+    {ROOMS "key.name =🧧领红包", STUDIO_WRONG, "请删掉“🧧”"},
+    {ROOMS "key.name =爱心|Love_❤", STUDIO_WRONG, "请删掉“❤”"},
     {ROOMS "key.line =" TEN TEN, STUDIO_WRONG, "请删到 14 个以内"},
     {"greeting =" TEN TEN, STUDIO_WRONG, "请删到 14 个以内"},
     {"notices new =", STUDIO_WRONG, "请写 1 到 28 个字"},
@@ -65,6 +67,7 @@ static const struct wrong {
     {"@thing/gift/tea key.until today key.from tomorrow", STUDIO_WRONG, "请把最后一天改到"},
     {ROOMS "key.name =空间 review last day.2026-11-25 first day.2026-11-27", STUDIO_WRONG,
      "最后一天"},
+    {"notices new =停水 today review first day.2026-11-27", STUDIO_CAUTION, "请改日期"},
     /* sessions */
     {MOVE "key.starts =2345", STUDIO_WRONG, "请把结束时间改到 23:45 以后"},
     {MOVE "key.ends =1430", STUDIO_WRONG, "请把结束时间改到 14:30 以后"},
