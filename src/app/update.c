@@ -24,7 +24,9 @@ void app_init(struct app *app, const struct app_setup *setup)
 
 void app_destroy(struct app *app)
 {
-    app->setup.screens->destroy(app);
+    if (app->setup.screens != NULL) { /* else the program has not come as far as app_init */
+        app->setup.screens->destroy(app);
+    }
     arena_fini(&app->model.arena);
     buf_fini(&app->spoken);
     note_destroy(&app->visit.note);
