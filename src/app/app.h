@@ -24,6 +24,7 @@
 #include "desk/agenda.h"
 #include "domain/rider.h"
 #include "intent/draft.h"
+#include "intent/memo.h"
 #include "reststop/amenity.h"
 #include "reststop/concern.h"
 #include "reststop/sighting.h"
@@ -280,6 +281,7 @@ struct visit {
     struct speaking speaking;
     enum badge_notice badge;
     struct draft draft;
+    struct memo memo;
     struct typing typing;
     struct note note;
     struct finder finder;

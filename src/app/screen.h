@@ -42,6 +42,7 @@ enum action_kind {
     ACT_PLACE_AGAIN,
     ACT_PHONE_NONE,
     ACT_AGREE,
+    ACT_MEMO,    /* as was said before in this visit */
     ACT_NAME,    /* ref: surname */
     ACT_WRITE,   /* instead of picking */
     ACT_ADDRESS, /* arg */

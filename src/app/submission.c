@@ -76,6 +76,10 @@ void app_send(struct app *app, const struct intent *intent, struct effects *effe
     submission->state = SUBMISSION_SENT;
     submission->sent_ms = app->setup.at_ms;
     submission->job = 0;
+    /* Staff note down one person's matter after another's. */
+    if (op_makes_ticket(intent->kind) && !clerk_is_in(clerk)) {
+        memo_note(&app->visit.memo, &app->visit.draft, app->setup.catalogue);
+    }
     keep_warning(app);
     app_submit(app, &submission->intent, effects);
     app->is_stale = true;

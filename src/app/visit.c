@@ -47,7 +47,7 @@ static bool is_visited(const struct app *app)
            app->visit.speaking.was_used || visit->helper[0] != '\0' ||
            app->visit.badge != BADGE_QUIET || app->visit.submission.state != SUBMISSION_NONE ||
            app->visit.lookup.state != LOOKUP_NONE || visit->rider.card[0] != '\0' ||
-           app->visit.scan.news != SCAN_NOTHING;
+           app->visit.scan.news != SCAN_NOTHING || !memo_is_empty(&visit->memo);
 }
 
 void visit_touched(struct app *app, int64_t at_ms)
@@ -78,7 +78,8 @@ static bool shows_personal(const struct app *app)
         return draft_phone_is_whole(visit->lookup.phone);
     default:
         return app_is_step_of_form(app_location(app)->screen) && app->setup.catalogue &&
-               draft_is_personal(&visit->draft, app->setup.catalogue);
+               (draft_is_personal(&visit->draft, app->setup.catalogue) ||
+                !memo_is_empty(&visit->memo));
     }
 }
 
@@ -333,6 +334,7 @@ void visit_new_content(struct app *app)
         app->visit.visitor = visit_first(app);
         app->visit.shows_more = false;
     }
+    memset(&app->visit.memo.door, 0, sizeof app->visit.memo.door); /* its house may be gone */
     app_restyle(app);
     if (!app_follow_use(app)) {
         look_at_draft(app);

@@ -127,7 +127,12 @@ const char *phone_masked(struct arena *arena, const char *phone)
 
 const char *name_words(const struct canvas *canvas)
 {
-    const struct draft_contact *contact = &canvas->app->visit.draft.contact;
+    return name_words_of(canvas, &canvas->app->visit.draft.contact);
+}
+
+const char *name_words_of(const struct canvas *canvas, const struct draft_contact *contact)
+{
+
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     if (contact->name[0] == '\0') {
         return "";

@@ -12,6 +12,7 @@ const char *place_words(const struct canvas *canvas, const struct draft_place *p
 const char *phone_masked(struct arena *arena, const char *phone);
 /* Surname and form of address, or the full name. */
 const char *name_words(const struct canvas *canvas);
+const char *name_words_of(const struct canvas *canvas, const struct draft_contact *contact);
 
 /* What the draft's series or request kind asks of the visitor; never NULL for a draft begun. */
 const struct contact_policy *draft_policy(const struct app *app);

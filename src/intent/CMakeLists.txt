@@ -1,3 +1,3 @@
 yizhan_library(intent
-  SOURCES body.c compose.c draft.c intent.c place.c renew.c stricter.c
+  SOURCES body.c compose.c draft.c intent.c memo.c place.c renew.c stricter.c
   LINKS desk store catalogue lang trust domain base PkgConfig::JANSSON)

@@ -14,7 +14,7 @@ yizhan_library(screens
     inspect.c
     item.c
     listing.c
-    note.c
+    name.c note.c
     notices.c
     order_slip.c
     place.c

@@ -201,6 +201,10 @@ static void put_consent(const struct canvas *canvas, struct column *column,
                     .utf8 = asked, .type = TYPE_BODY, .role = ROLE_TEXT, .back = app->style.bg});
     column_content(column);
     column_space(column);
+    if (memo_door_field(&app->visit.memo, kind) >= 0) {
+        place_put_memo(canvas, column, &app->visit.memo.door);
+        column_space(column);
+    }
     consent_put(canvas, column, kind->contact.erase_days, CONSENT_TICKED);
 }
 
@@ -467,6 +471,22 @@ static void go_on(struct app *app, const struct request_kind *kind)
     flow_next(app, FLOW_FORM);
 }
 
+/* On the page of the consent it stands for that and for the page behind it. */
+static void take_memo(struct app *app, const struct request_kind *kind)
+{
+    const struct memo *memo = &app->visit.memo;
+    if (page_shown(app, kind, NULL, NULL).is_consent && memo_door_field(memo, kind) >= 0) {
+        app->visit.draft.contact.has_agreed = true;
+        go_on(app, kind);
+    }
+    struct form_page page = page_shown(app, kind, NULL, NULL);
+    const struct draft_place *door = memo_door(memo, &kind->fields[page.first]);
+    if (app_location(app)->screen == SCREEN_FORM && !page.is_consent && door != NULL) {
+        app->visit.draft.answers[page.first].place = *door;
+        go_on(app, kind);
+    }
+}
+
 static bool act_on_field(struct app *app, const struct request_kind *kind,
                          const struct action *action)
 {
@@ -529,6 +549,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         if (action->arg == KEY_DONE) {
             go_on(app, kind);
         }
+        return true;
+    case ACT_MEMO:
+        take_memo(app, kind);
         return true;
     case ACT_PLACE:
     case ACT_PLACE_AGAIN: {

@@ -29,6 +29,9 @@ int32_t form_number_most(const struct field *field);
 /* The taps from estate to room, or from road to landmark. */
 void place_put(const struct canvas *canvas, struct column *column, const struct field *field,
                const struct draft_place *place);
+/* “Still there?”, for who has said in this visit where they live. */
+void place_put_memo(const struct canvas *canvas, struct column *column,
+                    const struct draft_place *door);
 bool place_act(struct app *app, const struct field *field, struct draft_place *place,
                const struct action *action);
 

@@ -197,11 +197,26 @@ static void put_home(const struct canvas *canvas, struct column *column, const s
     }
 }
 
+void place_put_memo(const struct canvas *canvas, struct column *column,
+                    const struct draft_place *door)
+{
+    struct row row = {
+        .tap = {.id = "place.memo", .action = {.kind = ACT_MEMO}, .secrecy = SECRECY_ALL},
+        .icon = "home",
+        .title = TF(canvas, MSG_MEMO_STILL, place_words(canvas, door)),
+        .end = ROW_CHEVRON};
+    column_rows(column, &row, 1);
+}
+
 void place_put(const struct canvas *canvas, struct column *column, const struct field *field,
                const struct draft_place *place)
 {
     put_chosen(canvas, column, field, place);
     column_content(column);
+    const struct draft_place *door = memo_door(&canvas->app->visit.memo, field);
+    if (door != NULL && place->estate[0] == '\0') {
+        place_put_memo(canvas, column, door);
+    }
     if (field->place == PLACE_SPOT && place->way == PLACE_WAY_NONE) {
         put_ways(canvas, column);
         return;

@@ -203,10 +203,31 @@ static void give_contact(struct walk *walk, bool leaves_phone)
     walk_tap(walk, "#contact.next");
 }
 
+/* As the step is for who has sent something before in this visit. */
+static void look_with_memo(struct walk *walk)
+{
+    struct app *app = &walk->world->app;
+    struct memo before = app->visit.memo, *memo = &app->visit.memo;
+    *memo = (struct memo){
+        .contact = {.name = "Ouyang", .phone = "13800376021", .choice = PHONE_CHOICE_GIVEN},
+        .terms = *draft_asks(&app->visit.draft, app->setup.catalogue),
+        .door = {.way = PLACE_WAY_HOME, .building = 1, .unit = 1, .room = "101"},
+        .door_days = 365};
+    (void)str_copy(memo->door.estate, sizeof memo->door.estate,
+                   app->setup.catalogue->estates[0].id);
+    app->is_stale = true;
+    if (can_tap(walk, "contact.memo") || can_tap(walk, "place.memo")) {
+        walk_look(walk);
+    }
+    *memo = before;
+    app->is_stale = true;
+}
+
 /* From a form's or a session's first step to what became of it. */
 static void go_through(struct walk *walk, bool leaves_phone)
 {
     for (int i = 0; i < STEPS_MAX && !is_shown(walk, SCREEN_RESULT); i++) {
+        look_with_memo(walk);
         if (is_shown(walk, SCREEN_FORM)) {
             fill_page(walk);
             if (!walk_tap(walk, "#form.next")) {

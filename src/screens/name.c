@@ -1,0 +1,188 @@
+/* The visitor's name: a surname picked or written, or a full one, and a form of address. */
+#include <string.h>
+
+#include "base/str.h"
+#include "chrome/answers.h"
+#include "chrome/chrome.h"
+#include "chrome/writing.h"
+#include "screens/screens.h"
+
+enum { SURNAMES_MAX = 200, ADDRESSES_MAX = 12, NAME_POINTS_MAX = 20 };
+/* The name screen's place.arg: the surname is written, not picked. */
+enum { NAME_PICKED, NAME_WRITTEN };
+/* Of a panel 1080 wide: what the question takes above a keyboard. */
+enum { NAME_PX = 380, NAME_LARGE_PX = 480, ROOMY_PX = 330 };
+
+static void put_addresses(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    struct choice *choices = arena_array(canvas->arena, ADDRESSES_MAX, sizeof *choices);
+    size_t n = 0;
+    for (size_t i = 0; i < catalogue->addresses_len && n < ADDRESSES_MAX; i++) {
+        choices[n++] = (struct choice){
+            .tap = {.id = arena_printf(canvas->arena, "field.address.%d", (int)i),
+                    .action = {ACT_ADDRESS, (int64_t)i, NULL},
+                    .state = app->visit.draft.contact.address == (int)i ? TAP_CHOSEN : TAP_NORMAL,
+                    .secrecy = SECRECY_VALUE},
+            .kind = CHOICE_RADIO,
+            .label = canvas_text(canvas, catalogue->addresses[i]),
+        };
+    }
+    column_section(column, T(canvas, MSG_CONTACT_FORM), T(canvas, MSG_FORM_OPTIONAL));
+    column_gap(column, style_px(&app->style, 16));
+    column_choices(column, choices, n, 4);
+}
+
+static void put_surnames(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    struct word_key *words = arena_array(canvas->arena, SURNAMES_MAX, sizeof *words);
+    size_t n = 0;
+    for (size_t i = 0; i < catalogue->surnames_len && n < SURNAMES_MAX; i++) {
+        const char *surname = catalogue->surnames[i];
+        bool is_chosen = str_equal(app->visit.draft.contact.name, surname);
+        words[n++] = (struct word_key){
+            .tap = {.id = arena_printf(canvas->arena, "key.%s", surname),
+                    .action = {ACT_NAME, 0, surname},
+                    .state = is_chosen ? TAP_CHOSEN : TAP_NORMAL,
+                    .secrecy = SECRECY_ALL},
+            .label = surname,
+        };
+    }
+    if (!column_is_aside(column)) {
+        column_section(column, T(canvas, MSG_CONTACT_SURNAME_PICK), NULL);
+    }
+    column_chips(column,
+                 &(struct chip){.tap = {.id = "name.write", .action = {.kind = ACT_WRITE}},
+                                .label = T(canvas, MSG_CONTACT_NAME_WRITE),
+                                .icon = "pencil"},
+                 1);
+    column_content(column);
+    column_gap(column, style_px(&app->style, 16));
+    bool is_large = app->visit.type_scale == SCALE_LARGE;
+    int columns = column->box.w / style_px(&app->style, is_large ? 150 : 120);
+    column_words(column, words, n, columns > 12 ? 12 : columns);
+}
+
+/* A full name, or a surname that is not among the keys. */
+static bool is_written(const struct app *app)
+{
+    return draft_policy(app)->name == NAME_FULL || app_location(app)->arg == NAME_WRITTEN;
+}
+
+static void put_written(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    struct textbox textbox =
+        writing_textbox(canvas, &(struct writing){.id = "field.full_name",
+                                                  .name = T(canvas, MSG_CONTACT_NAME),
+                                                  .text = app->visit.draft.contact.name,
+                                                  .hint = T(canvas, MSG_FORM_TEXT_EMPTY),
+                                                  .lines_least = 1});
+    column_space(column);
+    column_put(column, textbox_put, &textbox);
+}
+
+/* As chips: above a keyboard there is room for one line of them. */
+static void put_address_chips(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    struct chip *chips = arena_array(canvas->arena, ADDRESSES_MAX, sizeof *chips);
+    size_t n = 0;
+    for (; n < catalogue->addresses_len && n < ADDRESSES_MAX; n++) {
+        chips[n] = (struct chip){
+            .tap = {.id = arena_printf(canvas->arena, "field.address.%d", (int)n),
+                    .action = {ACT_ADDRESS, (int64_t)n, NULL},
+                    .state = app->visit.draft.contact.address == (int)n ? TAP_CHOSEN : TAP_NORMAL},
+            .label = canvas_text(canvas, catalogue->addresses[n]),
+        };
+    }
+    if (n > 0) {
+        column_chips(column, chips, n);
+    }
+}
+
+static void body_name(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    bool is_full = draft_policy(app)->name == NAME_FULL;
+    enum msg line = is_full           ? MSG_CONTACT_FULL_NAME
+                    : is_written(app) ? MSG_CONTACT_NAME_WRITE_HINT
+                                      : MSG_CONTACT_NAME_CHOOSE;
+    /* Beside a pad there is room for the field alone. */
+    if (!is_written(app) || column->box.h >= style_px(&app->style, ROOMY_PX)) {
+        column_title(column, T(canvas, MSG_CONTACT_SURNAME), T(canvas, line));
+    }
+    if (is_written(app)) {
+        put_written(canvas, column);
+        put_address_chips(canvas, column);
+        return;
+    }
+    put_addresses(canvas, column);
+    put_surnames(canvas, column);
+}
+
+static void view_name(const struct app *app, struct canvas *canvas)
+{
+    canvas->has_keys = is_written(app);
+    struct box rest = chrome_begin(canvas);
+    bool is_ready = app->visit.draft.contact.name[0] != '\0';
+    bool is_large = app->visit.type_scale == SCALE_LARGE;
+    struct button done = {
+        .tap = {.id = "name.done",
+                .action = {.kind = ACT_BACK},
+                .state = is_ready ? TAP_NORMAL : TAP_DISABLED,
+                .secrecy = is_ready ? SECRECY_ALL : SECRECY_NONE},
+        .label = is_ready ? button_words(canvas, name_words(canvas), T(canvas, MSG_NAV_CONTINUE))
+                          : T(canvas, is_written(app) ? MSG_CONTACT_WRITE_FIRST
+                                                      : MSG_CONTACT_SURNAME_FIRST),
+        .icon = is_ready ? "check" : NULL,
+        .kind = BUTTON_FILLED,
+    };
+    chrome_bottom(canvas, &rest, &done, 1);
+    if (canvas->has_keys) {
+        writing_put(canvas, &rest, style_px(&app->style, is_large ? NAME_LARGE_PX : NAME_PX),
+                    TYPING_WITHOUT_DONE, NULL);
+    }
+    chrome_column(canvas, rest, "list.names", T(canvas, MSG_CONTACT_SURNAME), body_name);
+}
+
+static void key_name(struct app *app, uint32_t code, struct effects *effects)
+{
+    (void)effects;
+    if (is_written(app)) {
+        text_type(app->visit.draft.contact.name, sizeof app->visit.draft.contact.name,
+                  NAME_POINTS_MAX, code);
+    }
+}
+
+static bool act_name(struct app *app, const struct action *action, struct effects *effects)
+{
+    struct draft_contact *contact = &app->visit.draft.contact;
+    (void)effects;
+    switch ((enum action_kind)action->kind) {
+    case ACT_NAME:
+        str_copy(contact->name, sizeof contact->name, action->ref);
+        return true;
+    case ACT_WRITE:
+        memset(contact->name, 0, sizeof contact->name);
+        app_location_mutable(app)->arg = NAME_WRITTEN;
+        app_location_mutable(app)->page = 0;
+        return true;
+    case ACT_ADDRESS:
+        draft_set_address(&app->visit.draft, app->setup.catalogue, (int)action->arg);
+        return true;
+    default:
+        return false;
+    }
+}
+
+const struct screen screen_name = {.name = "name",
+                                   .is_entering = true,
+                                   .view = view_name,
+                                   .act = act_name,
+                                   .key = key_name,
+                                   .types = is_written};
