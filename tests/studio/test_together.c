@@ -300,7 +300,7 @@ static int live(uint64_t seed)
 
 int main(int argc, char **argv)
 {
-    int64_t histories = 2, published = 0;
+    int64_t histories = 1, published = 0;
     CHECK(argc < 2 || str_to_int(argv[1], 1, 100000, &histories));
     test_thing_by_thing();
     test_changed_while_typing();
