@@ -18,6 +18,9 @@ void call_load(struct app *app)
                                call_last(store, kiosk, &app->visit.call.last);
     staff_read_name(app, app->visit.call.has_last ? app->visit.call.last.by : "",
                     app->visit.call.by_name);
+    app->visit.call.is_unanswered =
+        call_state_of(app) == CALL_TOLD &&
+        app->setup.now - app->visit.call.last.called_at >= CALL_PATIENCE_S;
 }
 
 static bool is_recent(const struct app *app)
@@ -50,6 +53,23 @@ enum call_state call_state_of(const struct app *app)
     }
     /* A terminal that is its own hub has no desk that would hear of it. */
     return call->last.is_heard && app->link.state != LINK_NONE ? CALL_TOLD : CALL_UNTOLD;
+}
+
+int64_t call_deadline_ms(const struct app *app)
+{
+    const struct call *call = &app->visit.call;
+    bool waits = app_location(app)->screen == SCREEN_CALL && call_state_of(app) == CALL_TOLD &&
+                 !call->is_unanswered;
+    return waits
+               ? app->setup.at_ms + (call->last.called_at + CALL_PATIENCE_S - app->setup.now) * 1000
+               : INT64_MAX;
+}
+
+void call_time(struct app *app)
+{
+    if (call_deadline_ms(app) <= app->setup.at_ms) {
+        app->visit.call.is_unanswered = app->is_stale = true;
+    }
 }
 
 bool call_is_offered(const struct app *app)

@@ -16,11 +16,14 @@ struct action;
 struct effects;
 struct event;
 
+enum { CALL_PATIENCE_S = 60 };
+
 struct call {
     bool is_sending; /* an intent is on its way */
     bool has_failed; /* the last one could not even be stored */
     struct intent intent;
-    bool has_last; /* screen “call”: this terminal's last call */
+    bool is_unanswered; /* the desk knows, and for CALL_PATIENCE_S nobody has said anything */
+    bool has_last;      /* screen “call”: this terminal's last call */
     struct call_row last;
     char by_name[MEMBER_NAME_SIZE]; /* who comes, if they sign in; others have theirs in content */
     char focus[CONTENT_ID_SIZE];    /* of the screen one came from */
@@ -45,6 +48,9 @@ void call_take_back(struct app *app, struct effects *effects);
 /* Back to where one was, with the field one was in. */
 void call_leave(struct app *app);
 void call_answered(struct app *app, const struct event *event, struct effects *effects);
+/* A deadline may have come. */
+void call_time(struct app *app);
+int64_t call_deadline_ms(const struct app *app);
 /* The visitor leaves. */
 void call_end(struct app *app, struct effects *effects);
 

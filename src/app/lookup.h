@@ -93,7 +93,8 @@ struct lookup {
     struct lookup_found found[LOOKUP_FOUND_MAX];
     int found_n;
     int rating; /* chosen, 1 … 5 */
-    enum lookup_sure { SURE_NO, SURE_CANCEL, SURE_WITHDRAW } sure;
+    enum lookup_sure { SURE_NO, SURE_CANCEL, SURE_WITHDRAW, SURE_REOPEN } sure;
+    int reason; /* SURE_REOPEN: chosen, from 1 */
 };
 
 struct catalogue;

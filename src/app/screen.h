@@ -56,6 +56,7 @@ enum action_kind {
     ACT_WITHDRAW,
     ACT_CONFIRM,
     ACT_ACCEPT,
+    ACT_ASK_REOPEN,
     ACT_REOPEN,
     ACT_LOOK_UP,
     ACT_CALL_OFF,

@@ -144,6 +144,7 @@ static void follow_all(struct app *app, const struct event *event, struct effect
 static void follow_time(struct app *app, struct effects *effects)
 {
     touch_time(app);
+    call_time(app);
     visit_time(app, effects);
     staff_time(app, effects);
 }
@@ -217,6 +218,7 @@ int64_t app_deadline_ms(const struct app *app)
                         touch_deadline_ms(app),
                         typing_deadline_ms(app),
                         staff_deadline_ms(app),
+                        call_deadline_ms(app),
                         app->sheet.since_ms != 0 ? app->sheet.look_ms : INT64_MAX,
                         app->machine.is_open ? app->machine.look_at_ms : INT64_MAX};
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {

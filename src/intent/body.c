@@ -69,6 +69,9 @@ static void put_move(const struct intent *intent, struct buf *out)
     if (intent->move.rating > 0) {
         add_int(out, "rating", intent->move.rating);
     }
+    if (intent->move.why[0]) {
+        add_text(out, "note", intent->move.why);
+    }
     if (intent->kind == OP_REBOOK) {
         add_text(out, "session", intent->move.session);
         add_int(out, "seats", intent->move.seats);

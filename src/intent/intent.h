@@ -92,6 +92,7 @@ struct intent {
             int32_t rating;                /* 0: none */
             char session[CONTENT_ID_SIZE]; /* REBOOK: the date they want, maybe the same … */
             int32_t seats;                 /* … and for how many */
+            char why[64];                  /* REOPEN: a sentence of the catalogue, or "" */
         } move;
         struct { /* TAKE, WORK, DONE, REFUSE, TRANSFER, DELAY, AGREE, FOLLOW_UP, REDO, OPEN, TELL,
                     HAND_OVER, CHECK_IN, SESSION_OFF, SESSION_ON: staff */

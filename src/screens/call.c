@@ -23,6 +23,11 @@ static struct page_hero hero_of(const struct canvas *canvas)
     case CALL_SENDING:
         return (struct page_hero){.title = T(canvas, MSG_CALL_SENDING), .icon = "bell"};
     case CALL_TOLD:
+        if (app->visit.call.is_unanswered) {
+            return (struct page_hero){.title = T(canvas, MSG_CALL_UNANSWERED),
+                                      .line = T(canvas, MSG_CALL_UNTOLD_HINT),
+                                      .icon = "phone"};
+        }
         return (struct page_hero){.title = T(canvas, MSG_CALL_TOLD),
                                   .line = TF(canvas, MSG_CALL_TOLD_HINT, at),
                                   .icon = "check",

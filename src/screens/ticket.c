@@ -159,7 +159,9 @@ static void put_slip(const struct canvas *canvas, struct column *column)
 static enum lookup_sure sure_of(const struct app *app)
 {
     enum lookup_sure sure = app->visit.lookup.sure;
-    bool is_possible = sure == SURE_CANCEL ? may_cancel(app) : may_move(app, OP_WITHDRAW);
+    bool is_possible = sure == SURE_CANCEL
+                           ? may_cancel(app)
+                           : may_move(app, sure == SURE_REOPEN ? OP_REOPEN : OP_WITHDRAW);
     return is_possible ? sure : SURE_NO;
 }
 
@@ -312,6 +314,10 @@ static void body_found(const struct canvas *canvas, struct column *column)
     bool is_staff = clerk_is_in(&app->visit.staff.clerk);
     column_title_tag(column, programme_words(canvas, title_of(app)),
                      is_staff ? number : TF(canvas, MSG_TICKET_NUMBER, number), &tag);
+    if (sure_of(app) == SURE_REOPEN) {
+        reopen_put_question(canvas, column);
+        return;
+    }
     put_sure(canvas, column);
     work_put_guest(canvas, column, may_give_slip(app));
     put_move(canvas, column);
@@ -411,7 +417,8 @@ static struct button move_button(const struct canvas *canvas, const char *id, en
                                  const char *label, const char *icon, enum button_kind look)
 {
     bool is_busy = canvas->app->visit.submission.state == SUBMISSION_SENT;
-    bool is_submit = kind != ACT_ASK_CANCEL && kind != ACT_ASK_WITHDRAW && kind != ACT_KEEP;
+    bool is_submit = kind != ACT_ASK_CANCEL && kind != ACT_ASK_WITHDRAW && kind != ACT_ASK_REOPEN &&
+                     kind != ACT_KEEP;
     return (struct button){
         .tap = {.id = id,
                 .action = {.kind = (int)kind},
@@ -434,6 +441,16 @@ static size_t sure_buttons(const struct canvas *canvas, struct button *out)
     return 2;
 }
 
+static size_t reopen_buttons(const struct canvas *canvas, struct button *out)
+{
+    out[0] = move_button(canvas, "ticket.keep", ACT_KEEP, T(canvas, MSG_REOPEN_NOT), NULL,
+                         BUTTON_OUTLINE);
+    out[1] =
+        move_button(canvas, "submit", ACT_REOPEN, T(canvas, MSG_REOPEN_DO), "redo", BUTTON_FILLED);
+    out[1].tap.state = reopen_note(canvas->app) != NULL ? out[1].tap.state : TAP_DISABLED;
+    return 2;
+}
+
 static size_t buttons_of(const struct canvas *canvas, struct button *out)
 {
     const struct app *app = canvas->app;
@@ -442,7 +459,8 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
         return 0;
     }
     if (sure_of(app) != SURE_NO) {
-        return sure_buttons(canvas, out);
+        return sure_of(app) == SURE_REOPEN ? reopen_buttons(canvas, out)
+                                           : sure_buttons(canvas, out);
     }
     const struct series *series =
         catalogue_find_series(app->setup.catalogue, ticket_of(app)->programme);
@@ -468,8 +486,8 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
                                T(canvas, MSG_TICKET_WITHDRAW), "undo", BUTTON_OUTLINE);
     }
     if (may_move(app, OP_REOPEN)) {
-        out[n++] = move_button(canvas, "ticket.reopen", ACT_REOPEN, T(canvas, MSG_TICKET_REOPEN),
-                               "redo", BUTTON_OUTLINE);
+        out[n++] = move_button(canvas, "ticket.reopen", ACT_ASK_REOPEN,
+                               T(canvas, MSG_TICKET_REOPEN), "redo", BUTTON_OUTLINE);
     }
     /* What is done most often stands at the right, where the filled button always is. */
     n += work_ticket_button(canvas, out + n);
@@ -514,6 +532,9 @@ static void move(struct app *app, enum op_kind kind, int32_t rating, struct effe
     struct intent intent = {.kind = kind, .move.rating = rating};
     str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket_of(app)->number);
     str_copy(intent.move.token, sizeof intent.move.token, ticket_of(app)->token);
+    if (kind == OP_REOPEN && reopen_note(app) != NULL) {
+        str_copy(intent.move.why, sizeof intent.move.why, reopen_note(app));
+    }
     app_send(app, &intent, effects);
 }
 
@@ -531,6 +552,13 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         return true;
     case ACT_ASK_WITHDRAW:
         app->visit.lookup.sure = SURE_WITHDRAW;
+        return true;
+    case ACT_ASK_REOPEN:
+        app->visit.lookup.sure = SURE_REOPEN;
+        app->visit.lookup.reason = app_location_mutable(app)->page = 0;
+        return true;
+    case ACT_CHOOSE:
+        app->visit.lookup.reason = (int)action->arg;
         return true;
     case ACT_KEEP:
         app->visit.lookup.sure = SURE_NO;

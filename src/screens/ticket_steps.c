@@ -476,3 +476,31 @@ struct button ticket_others_button(const struct canvas *canvas, const struct ser
         .icon = "calendar",
         .kind = BUTTON_FILLED};
 }
+
+/* ---- done again ---- */
+
+/* Sentences that name nobody, so that they may stand among the steps, where staff read them. */
+enum { REASONS = 5 };
+
+const char *reopen_note(const struct app *app)
+{
+    int reason = app->visit.lookup.reason;
+    return reason > 0 && reason <= REASONS
+               ? text_get(LANG_ZH, (enum msg)(MSG_REOPEN_WHY_1 + reason - 1))
+               : NULL;
+}
+
+void reopen_put_question(const struct canvas *canvas, struct column *column)
+{
+    struct choice choices[REASONS];
+    for (int i = 0; i < REASONS; i++) {
+        choices[i] = (struct choice){
+            .tap = {.id = arena_printf(canvas->arena, "why.%d", i + 1),
+                    .action = {ACT_CHOOSE, i + 1, NULL},
+                    .state = canvas->app->visit.lookup.reason == i + 1 ? TAP_CHOSEN : TAP_NORMAL},
+            .kind = CHOICE_RADIO,
+            .label = T(canvas, (enum msg)(MSG_REOPEN_WHY_1 + i))};
+    }
+    column_banner(column, &(struct banner){TONE_BLUE, "clock", T(canvas, MSG_REOPEN_ANEW), NULL});
+    column_question(column, T(canvas, MSG_REOPEN_ASK), choices, REASONS, 1);
+}

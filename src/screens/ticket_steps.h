@@ -20,6 +20,9 @@ struct button ticket_others_button(const struct canvas *canvas, const struct ser
 const char *rebook_words(const struct canvas *canvas);
 /* The ways to change a booking, as far as there are any now (rebook.c). */
 void rebook_put_ways(const struct canvas *canvas, struct column *column);
+/* Why it is to be done again, and the answer as it is sent, NULL: none is chosen. */
+void reopen_put_question(const struct canvas *canvas, struct column *column);
+const char *reopen_note(const struct app *app);
 /* Where, who, what to bring: as far as there is room. */
 void ticket_put_facts(const struct canvas *canvas, struct column *column);
 

@@ -23,7 +23,7 @@ static const struct visitor_move {
     {OP_CANCEL, "#ticket.cancel", "#submit"},
     {OP_WITHDRAW, "#ticket.withdraw", "#submit"},
     {OP_CONFIRM, "#ticket.confirm", NULL},
-    {OP_REOPEN, "#ticket.reopen", NULL},
+    {OP_REOPEN, "#ticket.reopen", "#submit"},
     {OP_RATE, "#rating.4", NULL},
 };
 enum { MOVES = sizeof moves / sizeof moves[0] };
@@ -99,9 +99,13 @@ static int try_moves(struct world *world, struct db *db, const struct intent_ans
         scan(world, ticket);
         bool is_offered = world_tap(world, moves[i].button);
         if (is_offered && moves[i].kind != OP_RATE) {
+            CHECK(moves[i].kind != OP_REOPEN || world_tap(world, "#why.2"));
             CHECK(!moves[i].sends || world_tap(world, moves[i].sends));
             CHECK_INT(world->app.visit.submission.answer.kind, moves[i].kind);
             CHECK_INT(world->app.visit.submission.answer.verdict.code, VERDICT_ACCEPTED);
+            CHECK_INT(db_int(db, 0, "SELECT count(*) FROM ticket_event WHERE note = ?1", "s",
+                             "好了一阵，又不行了"),
+                      moves[i].kind == OP_REOPEN);
             put(db, ticket, as);
         }
         CHECK_INT(is_offered, is_accepted(world, ticket, moves[i].kind));
