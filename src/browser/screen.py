@@ -148,6 +148,12 @@ class Command:
     def __init__(self):
         self.process = None
         self.is_ended = False
+        # A handler runs only once the main thread is awake, and a signal that comes just before it
+        # sleeps, or to another thread, does not wake it. The byte in this pipe does.
+        self.signals, writer = os.pipe()
+        os.set_blocking(writer, False)
+        signal.set_wakeup_fd(writer)
+        signal.signal(signal.SIGCHLD, lambda *_: None)
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             if signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
                 signal.signal(number, lambda *_: self.end())
@@ -166,7 +172,8 @@ class Command:
         self.process = subprocess.Popen(arguments, env=env)  # pylint: disable=consider-using-with
         if self.is_ended:  # while it was started
             self.process.terminate()
-        status = self.process.wait()
+        while (status := self.process.poll()) is None:
+            os.read(self.signals, 64)
         return 0 if self.is_ended else status if status >= 0 else 128 - status
 
 
