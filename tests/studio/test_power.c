@@ -105,6 +105,10 @@ static bool cut_at(struct scene *scene, int64_t write)
         }
     }
     /* Either it is on its way or it is still a draft, and never both. */
+    CHECK_INT(
+        world_int(world->kiosks[0].store,
+                  "SELECT (SELECT count(*) FROM draft) + count(*) FROM op WHERE kind = 'edit'"),
+        1);
     publish(scene);
     station_settle(world);
     CHECK(has(scene, AT_HUB, scene->new) && station_agrees(world));
