@@ -38,19 +38,9 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
     return page_steps(&canvas->ui, box, names, n, at);
 }
 
-static bool is_on_trail(const struct app *app, enum screen_id screen)
-{
-    for (int i = 0; i < app->visit.trail.n; i++) {
-        if (app->visit.trail.locations[i].screen == screen) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void to_review(struct app *app)
 {
-    if (!is_on_trail(app, SCREEN_REVIEW)) {
+    if (!app_is_on_trail(app, SCREEN_REVIEW)) {
         app_go(app, SCREEN_REVIEW, app->visit.draft.ref);
         return;
     }
