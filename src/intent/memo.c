@@ -18,6 +18,13 @@ void memo_note(struct memo *memo, const struct draft *draft, const struct catalo
 {
     const struct request_kind *kind =
         draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
+    struct session_ref ref;
+    const struct series *series = draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref)
+                                      ? catalogue_find_bookable(catalogue, ref.bookable)
+                                      : NULL;
+    if ((kind != NULL && kind->is_confidential) || (series != NULL && series->is_confidential)) {
+        return;
+    }
     if (has_contact(&draft->contact)) {
         if (differs(memo->contact.phone, draft->contact.phone)) {
             memset(&memo->door, 0, sizeof memo->door);
@@ -48,9 +55,10 @@ bool memo_contact(const struct memo *memo, const struct contact_policy *terms,
         memcpy(out->phone, memo->contact.phone, sizeof out->phone);
         out->choice = PHONE_CHOICE_GIVEN;
     }
-    out->has_agreed = true;
-    out->has_agreed = memo->contact.has_agreed && terms->erase_days <= memo->terms.erase_days &&
-                      draft_contact_is_complete(out, terms);
+    out->has_agreed = memo->contact.has_agreed && terms->erase_days <= memo->terms.erase_days;
+    if (!draft_contact_is_complete(out, terms)) {
+        out->has_agreed = false; /* more is asked for */
+    }
     return has_contact(out);
 }
 

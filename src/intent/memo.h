@@ -13,7 +13,8 @@ struct memo {
     int32_t door_days; /* for how long they agreed to its being kept */
 };
 
-/* The draft is sent. What it does not say stays as it was, unless it is another person's. */
+/* The draft is sent. What it does not say stays as it was, unless it is another person's.
+ * Of a confidential matter nothing is kept: whoever comes next would read who had been there. */
 void memo_note(struct memo *memo, const struct draft *draft, const struct catalogue *catalogue);
 /* What of it these terms ask for; false: nothing. A consent goes along where they take no more, and
  * keep it no longer, than what it was given for. */

@@ -9,6 +9,23 @@ static const struct memo shi = {.contact = {.name = "石",
                                             .has_agreed = true},
                                 .terms = {PHONE_REQUIRED, NAME_SURNAME, 30}};
 
+static void test_confidential_is_not_kept(void)
+{
+    static struct draft draft = {.kind = DRAFT_REQUEST, .ref = "talk"};
+    static struct draft booking = {.kind = DRAFT_BOOKING, .ref = "talk.2026-11-25"};
+    draft.contact = booking.contact = shi.contact;
+    for (int is_confidential = 0; is_confidential <= 1; is_confidential++) {
+        struct request_kind kind = {.id = "talk", .is_confidential = is_confidential};
+        struct memo memo = {0};
+        memo_note(&memo, &draft, &(struct catalogue){.requests = &kind, .requests_len = 1});
+        CHECK_INT(memo_is_empty(&memo), is_confidential);
+        struct series series = {.id = "talk", .is_confidential = is_confidential};
+        memo = (struct memo){0};
+        memo_note(&memo, &booking, &(struct catalogue){.series = &series, .series_len = 1});
+        CHECK_INT(memo_is_empty(&memo), is_confidential);
+    }
+}
+
 int main(void)
 {
     static const struct {
@@ -45,5 +62,6 @@ int main(void)
     kind.contact.erase_days = 30;
     kind.fields_len = 2;
     CHECK_INT(memo_door_field(&home, &kind), -1);
+    test_confidential_is_not_kept();
     return check_done();
 }
