@@ -67,7 +67,7 @@ enum action_kind {
     ACT_MOVE,      /* arg: enum op_kind; ref: its note, or NULL */
     ACT_WORDS,     /* arg: which of the ready ones, from 1 */
     ACT_ARRIVED,   /* arg: which of the guests */
-    ACT_TOLD,      /* ref: what came of it (mechanisms/guest.h) */
+    ACT_TOLD,      /* ref: what came of it (booking/guest.h) */
     ACT_ANSWER,    /* arg: which of the calls */
     ACT_PRESENT,   /* a rider is here */
     ACT_PRINT_DAY, /* the day's sheet, at the counter */

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
-#include "mechanisms/session_off.h"
+#include "booking/session_off.h"
 
 struct sitting *sitting_find(struct sitting **list, const char *station)
 {

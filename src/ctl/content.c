@@ -7,12 +7,12 @@
 #include "base/arena.h"
 #include "base/file.h"
 #include "base/str.h"
+#include "booking/change.h"
 #include "catalogue/catalogue.h"
 #include "content/content.h"
 #include "ctl/ctl.h"
 #include "ctl/glyphs.h"
 #include "ctl/published.h"
-#include "mechanisms/change.h"
 #include "store/revision.h"
 #include "trust/env_real.h"
 

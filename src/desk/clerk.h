@@ -75,7 +75,7 @@ struct clerk_concerned {
     instant was_at, starts_at, tried_at;
     bool is_called_off, has_phone;
     int32_t seats;
-    int32_t answer_hours; /* of an offer from the waiting list (mechanisms/guest.h), else 0 */
+    int32_t answer_hours; /* of an offer from the waiting list (booking/guest.h), else 0 */
     instant answer_by;
 };
 /* What may have to be called off. */

@@ -6,8 +6,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "booking/guest.h"
 #include "mechanisms/desk_order.h"
-#include "mechanisms/guest.h"
 #include "mechanisms/matter.h"
 #include "members/member.h"
 #include "store/body.h"

@@ -6,9 +6,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "booking/guest.h"
 #include "desk/token.h"
 #include "domain/number.h"
-#include "mechanisms/guest.h"
 #include "members/member.h"
 #include "store/body.h"
 #include "store/query.h"

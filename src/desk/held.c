@@ -1,11 +1,11 @@
 #include "desk/held.h"
 
 #include "base/str.h"
+#include "booking/guest.h"
 #include "catalogue/catalogue.h"
 #include "desk/guests.h"
 #include "domain/booking.h"
 #include "domain/rebook.h"
-#include "mechanisms/guest.h"
 #include "store/body.h"
 #include "store/query.h"
 

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "mechanisms/session_off.h"
+#include "booking/session_off.h"
 #include "store/body.h"
 #include "store/query.h"
 

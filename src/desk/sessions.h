@@ -5,7 +5,7 @@
 #include "base/buf.h"
 #include "desk/desk.h"
 
-/* What may have to be called off at the member's station (mechanisms/session_off.h). Appends
+/* What may have to be called off at the member's station (booking/session_off.h). Appends
  * {"sessions":[{session title starts_at seats phoned is_partial is_withdrawn is_off
  * why{zh en}}…]}. */
 void sessions_put(const struct desk *desk, struct buf *out);

@@ -2,9 +2,9 @@
 
 #include <stdlib.h>
 
+#include "booking/session_off.h"
 #include "catalogue/catalogue.h"
 #include "domain/booking.h"
-#include "mechanisms/session_off.h"
 #include "store/body.h"
 #include "store/query.h"
 

@@ -48,7 +48,7 @@
  *   printed   slip                  (a kiosk has put on paper at the counter what one does for all,
  *                                         mechanisms/desk_order.h)
  *   tell      ticket by note          (staff tried to tell who booked of a change: told …, or
- *                                         what they said to it, mechanisms/guest.h)
+ *                                         what they said to it, booking/guest.h)
  *   session_off  session by note [en]   (staff: it does not take place; note: why, for visitors,
  *                                         en: the same in English)
  *   session_on   session by             (… it does after all)

@@ -1,1 +1,1 @@
-yizhan_library(mechanisms LINKS edit reststop members store catalogue db domain base PkgConfig::JANSSON)
+yizhan_library(mechanisms LINKS edit booking reststop members store catalogue db domain base PkgConfig::JANSSON)

@@ -8,7 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "mechanisms/places.h"
+#include "booking/places.h"
 #include "mechanisms/publication.h"
 
 enum { KEY_SIZE_MAX = 2 * CONTENT_ID_SIZE, SCOPE_SIZE = CONTENT_ID_SIZE + 16 };

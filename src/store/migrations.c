@@ -369,7 +369,7 @@ static const char migration_5_desk_orders[] =
 static const char migration_5_calls[] =
     "CREATE INDEX call_open ON call(called_at) WHERE closed_at IS NULL;";
 
-/* Who moved up from the waiting list and has yet to say whether they come (mechanisms/offer.c). */
+/* Who moved up from the waiting list and has yet to say whether they come (booking/offer.c). */
 static const char migration_5_offers[] =
     "ALTER TABLE booking ADD COLUMN is_offered INTEGER NOT NULL DEFAULT 0;"
     "ALTER TABLE booking ADD COLUMN answer_by INTEGER NOT NULL DEFAULT 0;"; /* 0: no time runs */

@@ -3,10 +3,10 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "booking/guest.h"
 #include "catalogue/catalogue.h"
 #include "check.h"
 #include "desk/hire.h"
-#include "mechanisms/guest.h"
 
 /* Said at a terminal that has not heard of the hub since; returns its own verdict. */
 static struct verdict say(struct test_kiosk *kiosk, const struct clerk *clerk, enum op_kind kind,

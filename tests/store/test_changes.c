@@ -2,9 +2,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "booking/change.h"
 #include "check.h"
 #include "db/db.h"
-#include "mechanisms/change.h"
 #include "store/query.h"
 #include "store/world.h"
 

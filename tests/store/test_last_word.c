@@ -3,9 +3,9 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "booking/guest.h"
 #include "check.h"
 #include "db/db.h"
-#include "mechanisms/guest.h"
 #include "store/world.h"
 
 static const char small_next[] = "small.2026-11-26";

@@ -2,9 +2,9 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "booking/guest.h"
 #include "check.h"
 #include "db/db.h"
-#include "mechanisms/guest.h"
 #include "store/query.h"
 #include "store/world.h"
 

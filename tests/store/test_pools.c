@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "booking/change.h"
 #include "check.h"
 #include "db/db.h"
 #include "domain/number.h"
 #include "domain/session.h"
-#include "mechanisms/change.h"
 #include "store/query.h"
 #include "store/world.h"
 

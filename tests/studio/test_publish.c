@@ -3,11 +3,11 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "booking/guest.h"
 #include "check.h"
 #include "content/content.h"
 #include "content/export.h"
 #include "edit/edit.h"
-#include "mechanisms/guest.h"
 #include "store/query.h"
 #include "store/revision.h"
 #include "studio/editor.h"

@@ -1,11 +1,11 @@
-#include "mechanisms/change.h"
+#include "booking/change.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/str.h"
-#include "mechanisms/places.h"
+#include "booking/places.h"
 
 /* Of table booking as b. */
 #define IS_OPEN "b.state IN('booked','waiting','provisional')"

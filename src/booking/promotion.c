@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
-#include "mechanisms/places.h"
+#include "booking/places.h"
 
 enum { PROMOTE_MAX = VERDICT_PROMOTED_MAX };
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "mechanisms/places.h"
+#include "booking/places.h"
 #include "members/member.h"
 #include "members/right.h"
 

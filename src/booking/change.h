@@ -11,8 +11,8 @@
  *
  * What was over when the content changed stays as it was. Everybody concerned is a row for staff.
  */
-#ifndef MECHANISMS_CHANGE_H
-#define MECHANISMS_CHANGE_H
+#ifndef BOOKING_CHANGE_H
+#define BOOKING_CHANGE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
-/* What bookings, pools and new content have to do with each other. Private to mechanisms/. */
-#ifndef MECHANISMS_PLACES_H
-#define MECHANISMS_PLACES_H
+/* What bookings, pools and new content have to do with each other. Private to the mechanisms. */
+#ifndef BOOKING_PLACES_H
+#define BOOKING_PLACES_H
 
 #include "domain/booking.h"
 #include "store/internal.h"

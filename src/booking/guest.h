@@ -1,8 +1,8 @@
 /* People who have booked, as staff at the counter see them: who comes today, and who has to be told
  * of a change (要通知的人). Names and phone numbers are sealed; whoever opens them is the caller's
  * to judge (desk/desk.h). */
-#ifndef MECHANISMS_GUEST_H
-#define MECHANISMS_GUEST_H
+#ifndef BOOKING_GUEST_H
+#define BOOKING_GUEST_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,12 +1,12 @@
-#include "mechanisms/session_off.h"
+#include "booking/session_off.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
+#include "booking/places.h"
 #include "domain/session_off.h"
-#include "mechanisms/places.h"
 #include "members/member.h"
 #include "members/right.h"
 

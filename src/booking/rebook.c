@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "mechanisms/places.h"
+#include "booking/places.h"
 
 #define EVENT "rebook"
 

@@ -1,13 +1,13 @@
-#include "mechanisms/guest.h"
+#include "booking/guest.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
+#include "booking/change.h"
+#include "booking/places.h"
 #include "domain/calendar.h"
-#include "mechanisms/change.h"
-#include "mechanisms/places.h"
 #include "members/member.h"
 #include "members/right.h"
 #include "store/internal.h"

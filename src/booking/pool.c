@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "mechanisms/places.h"
+#include "booking/places.h"
 
 static void mark_pool(struct application *a, const char *session, const char *owner)
 {

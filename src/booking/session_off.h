@@ -3,12 +3,12 @@
  * What they say stands in a table of its own and becomes a notice of the content in force
  * (catalogue_call_off), at the hub and at each terminal of the station; so there is one place that
  * says whether a session takes place, and bookings follow it as they follow any new content
- * (mechanisms/change.h). The terminal at which it is said knows at once, network or not.
+ * (booking/change.h). The terminal at which it is said knows at once, network or not.
  *
  * Two who say different things: whoever said it last. Terminals of an older release know nothing of
  * it; what they promise meanwhile the hub takes and calls off. */
-#ifndef MECHANISMS_SESSION_OFF_H
-#define MECHANISMS_SESSION_OFF_H
+#ifndef BOOKING_SESSION_OFF_H
+#define BOOKING_SESSION_OFF_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
-#include "mechanisms/places.h"
+#include "booking/places.h"
 
 /* An answer that was given in time at a terminal without a network is on its way behind this. */
 enum { LATE_S = HOUR_S };

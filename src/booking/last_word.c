@@ -1,5 +1,5 @@
 /* What the holder of a booking said last, where they said it at several terminals. */
-#include "mechanisms/places.h"
+#include "booking/places.h"
 
 bool last_word_is_later(struct application *a, enum op_kind kind)
 {

@@ -1,4 +1,4 @@
-#include "mechanisms/places.h"
+#include "booking/places.h"
 
 bool session_lookup(struct store *store, const char *id, struct session_plan *out)
 {
