@@ -34,27 +34,6 @@ bool order_slip_is_possible(const struct app *app)
     return station && station->desk_printer_uri[0] != '\0';
 }
 
-bool order_slip_names_visitor(const struct app *app)
-{
-    const struct draft *draft = &app->visit.draft;
-    const struct catalogue *catalogue = app->setup.catalogue;
-    struct session_plan plan;
-    struct session_ref ref;
-    if (!order_slip_is_possible(app)) {
-        return false;
-    }
-    if (draft->kind == DRAFT_REQUEST) {
-        const struct request_kind *kind = catalogue_find_request(catalogue, draft->ref);
-        return kind && !kind->is_confidential;
-    }
-    const struct series *series = session_id_parse(draft->ref, &ref)
-                                      ? catalogue_find_bookable(catalogue, ref.bookable)
-                                      : NULL;
-    return series && !series->is_confidential &&
-           catalogue_find_session(catalogue, draft->ref, &plan) &&
-           day_of_instant(plan.starts_at) == day_of_instant(app->setup.now);
-}
-
 /* ---- what the visitor has entered ---- */
 
 static void put_person(const struct canvas *canvas, struct slip_data *out)

@@ -13,10 +13,8 @@ const char *submission_title(const struct app *app, enum lang lang);
  * when there is none. */
 bool submission_slip(const struct app *app, struct arena *arena, struct slip_data *out);
 
-/* Whether orders come out at the station's counter, and whether that of the draft will say who it
- * is from. */
+/* Whether orders come out at the station's counter. */
 bool order_slip_is_possible(const struct app *app);
-bool order_slip_names_visitor(const struct app *app);
 /* The slip for the counter, in two steps: the words, when the intent is sent and before anything is
  * forgotten; and when its answer is there, what became of it (answer NULL: the words are lost).
  * order->event and ref are set before the second; false: it need not come out. */

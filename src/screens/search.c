@@ -1,6 +1,6 @@
 #include "chrome/chrome.h"
 #include "chrome/writing.h"
-#include "screens/flow.h"
+#include "forms/flow.h"
 
 #include <string.h>
 

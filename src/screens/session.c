@@ -1,5 +1,5 @@
 #include "chrome/chrome.h"
-#include "screens/flow.h"
+#include "forms/flow.h"
 
 #include "base/str.h"
 #include "riders/riders.h"

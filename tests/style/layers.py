@@ -41,8 +41,9 @@ MAY_USE = {
     "upkeep": {"base", "domain", "lang", "catalogue", "store", "sync", "ui", "slip", "app", "chrome"},
     "riders": {"base", "domain", "lang", "catalogue", "reststop", "trust", "ui", "slip", "app", "chrome", "plan"},
     "arrange": {"base", "domain", "lang", "catalogue", "studio", "ui", "app", "chrome"},
+    "forms": {"base", "domain", "lang", "catalogue", "desk", "ui", "intent", "app", "chrome", "riders"},
     "screens": {"base", "domain", "lang", "catalogue", "store", "trust", "desk", "sync", "ui", "slip",
-                "intent", "app", "chrome", "plan", "work", "lending", "upkeep", "riders", "arrange"},
+                "intent", "app", "chrome", "plan", "work", "lending", "upkeep", "riders", "arrange", "forms"},
     "hub": {"base", "domain", "lang", "catalogue", "store", "mechanisms", "trust", "desk", "counter", "sync",
             "content"},
     # Alone (no --hub) a terminal is hub and kiosk in one process.

@@ -1,4 +1,4 @@
-#include "screens/form.h"
+#include "forms/form.h"
 
 #include <string.h>
 
@@ -6,7 +6,7 @@
 #include "chrome/answers.h"
 #include "chrome/chrome.h"
 #include "chrome/writing.h"
-#include "screens/flow.h"
+#include "forms/flow.h"
 
 /* Any request's form, from content. Short questions share a page; a text, a date, half-days and a
  * place have one each; consent comes first when anything personal is asked. */

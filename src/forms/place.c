@@ -1,5 +1,5 @@
 #include "chrome/answers.h"
-#include "screens/form.h"
+#include "forms/form.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 #include "chrome/answers.h"
 #include "chrome/chrome.h"
-#include "screens/flow.h"
-#include "screens/form.h"
+#include "forms/flow.h"
+#include "forms/form.h"
 
 #include "base/str.h"
 

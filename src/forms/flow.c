@@ -1,4 +1,4 @@
-#include "screens/flow.h"
+#include "forms/flow.h"
 
 #include "chrome/answers.h"
 

@@ -1,7 +1,7 @@
 /* The steps from an empty form to “send”: answers, contact, review. Each knows only which comes
  * next; what does not apply is left out. */
-#ifndef SCREENS_FLOW_H
-#define SCREENS_FLOW_H
+#ifndef FORMS_FLOW_H
+#define FORMS_FLOW_H
 
 #include "chrome/chrome.h"
 

@@ -1,6 +1,6 @@
 #include "chrome/chrome.h"
 #include "chrome/writing.h"
-#include "screens/form.h"
+#include "forms/form.h"
 
 /* TEXTBOX_MOST_PX: the field's greatest height, of a panel 1080 wide. */
 enum { TEXT_MAX_DEFAULT = 60, PHRASES_MAX = 24, TEXTBOX_MOST_PX = 430 };

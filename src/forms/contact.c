@@ -1,8 +1,7 @@
 #include "chrome/answers.h"
 #include "chrome/chrome.h"
 #include "chrome/writing.h"
-#include "screens/flow.h"
-#include "screens/screens.h"
+#include "forms/flow.h"
 
 #include <string.h>
 
@@ -72,6 +71,29 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
 
 enum { CONSENT_LINES = 4, CONSENT_PAD = 24, CONSENT_GAP = 12 };
 
+/* Whether a slip that says who it is from will come out at the counter. */
+static bool is_named_at_counter(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    struct session_plan plan;
+    struct session_ref ref;
+    const struct station *station = catalogue_find_station(catalogue, app->setup.station);
+    if (!station || station->desk_printer_uri[0] == '\0') {
+        return false;
+    }
+    if (draft->kind == DRAFT_REQUEST) {
+        const struct request_kind *kind = catalogue_find_request(catalogue, draft->ref);
+        return kind && !kind->is_confidential;
+    }
+    const struct series *series = session_id_parse(draft->ref, &ref)
+                                      ? catalogue_find_bookable(catalogue, ref.bookable)
+                                      : NULL;
+    return series && !series->is_confidential &&
+           catalogue_find_session(catalogue, draft->ref, &plan) &&
+           day_of_instant(plan.starts_at) == day_of_instant(app->setup.now);
+}
+
 /* Who sees it, how long, what is never printed; n of them. */
 static size_t consent_lines(const struct canvas *canvas, int32_t erase_days,
                             struct text_block out[CONSENT_LINES])
@@ -80,8 +102,8 @@ static size_t consent_lines(const struct canvas *canvas, int32_t erase_days,
     const char *lines[] = {
         T(canvas, MSG_CONTACT_PRIVACY_WHO),
         TF(canvas, MSG_CONTACT_PRIVACY_LONG, TN(canvas, erase_days)),
-        T(canvas, order_slip_names_visitor(canvas->app) ? MSG_CONTACT_PRIVACY_ORDER
-                                                        : MSG_CONTACT_PRIVACY_SLIP),
+        T(canvas,
+          is_named_at_counter(canvas->app) ? MSG_CONTACT_PRIVACY_ORDER : MSG_CONTACT_PRIVACY_SLIP),
     };
     size_t n = 0;
     bool is_wide = style->orientation == LANDSCAPE, is_large = style->type_scale == SCALE_LARGE;

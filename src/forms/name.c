@@ -5,7 +5,6 @@
 #include "chrome/answers.h"
 #include "chrome/chrome.h"
 #include "chrome/writing.h"
-#include "screens/screens.h"
 
 enum { SURNAMES_MAX = 200, ADDRESSES_MAX = 12, NAME_POINTS_MAX = 20 };
 /* The name screen's place.arg: the surname is written, not picked. */

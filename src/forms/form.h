@@ -1,6 +1,6 @@
 /* The parts of the generic form: which field stands on which page, and choosing a place. */
-#ifndef SCREENS_FORM_H
-#define SCREENS_FORM_H
+#ifndef FORMS_FORM_H
+#define FORMS_FORM_H
 
 #include "chrome/chrome.h"
 
