@@ -11,9 +11,15 @@
 #               of the next max days         place    door (室), building (楼) or spot (路段、楼)
 #     class: open, staff or personal says who may see the answer; text and doors are personal
 #     unless you say otherwise
-#     an option may have a warning: what whoever chooses it has to do at once
+#     an option may have a warning: what whoever chooses it has to do at once; and details, 2 to 8
+#     of {id, name (≤28)}, of which one is picked after it: which, how much, up to what price
+#     asked_if: FIELD.OPTION: asked, and needed, only after that answer; asked_unless: not after it
+#     Each question has a page. A text that stands first is asked before the consent: put it there
+#     where people come to say something
 #   urgencies: the most urgent first, the usual one last; an option may name one. within.unit:
-#     minutes, hours, working-days, desk-hours, or same-day with hour and cutoff
+#     minutes, hours, working-days, desk-hours, or same-day with hour and cutoff; an option that
+#     names such a one, as 上午 does, shows its date. arrival: true: what is promised is that
+#     somebody comes, and the ticket's page counts it as kept when staff begin the work
 #   contact: phone required, optional or none; name surname, full or none; erase_days (90)
 #   follow_up_days: so many days after it was done staff ring up and ask how it went (回访); needs a
 #     phone number, and fewer days than erase_days
@@ -23,6 +29,7 @@
 #   on_the_way: true: 随手报. From a tile with quick: true it is filed by its first choice and its
 #     place (spot, class: open) alone; who reports the same nearby is shown it, and may join it.
 #     Let the options name things, never people
+#   joinable: true: the same offer in a form whose first choice and place (spot or building) are open
 #   for_amenities: true: what is filed when somebody touches 坏了 on an amenity
 #   in_public: {answer_hours: 12}: staff take it up within so many hours; everybody reads how often
 #     that and the due time were kept, and of the last ones the first choice and the closing words
@@ -65,6 +72,7 @@ requests:
 
   - id: flood
     category: report
+    joinable: true
     icon: flood
     name: {zh: 积水内涝, en: Flooding}
     line: {zh: 30 分钟内到场, en: Somebody comes within 30 minutes}
@@ -92,7 +100,7 @@ requests:
           - {id: somebody, name: {zh: 有, en: Somebody is}, warning: {zh: 有人被困，请马上打 119, en: Ring 119 at once}}
           - {id: unknown, name: {zh: 不清楚, en: I do not know}}
     urgencies:
-      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 30 分钟内到场, en: On the spot within 30 minutes}, within: {unit: minutes, n: 30}}
+      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 30 分钟内到场, en: On the spot within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true}
     contact: {phone: optional, name: surname}
 
   - id: road
@@ -118,15 +126,16 @@ requests:
           - {id: lamp, name: {zh: 路灯不亮, en: Street lamp out}}
       - id: passable
         kind: choice
+        asked_unless: what.cover
         required: true
         label: {zh: 影响通行吗, en: Can people pass}
         options:
           - {id: yes, name: {zh: 不影响, en: Yes}}
           - {id: hardly, name: {zh: 要绕着走, en: Only around it}}
-          - {id: no, name: {zh: 过不去, en: No}}
+          - {id: no, name: {zh: 过不去, en: No}, urgency: fence}
     urgencies:
-      - {id: fence, name: {zh: 先派人围挡, en: We fence it off first}, promise: {zh: 2 小时内围挡, en: Fenced off within 2 hours}, within: {unit: hours, n: 2}}
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内到场, en: Seen to within 24 hours}, within: {unit: hours, n: 24}}
+      - {id: fence, name: {zh: 先派人围挡, en: We fence it off first}, promise: {zh: 2 小时内围挡, en: Fenced off within 2 hours}, within: {unit: hours, n: 2}, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内到场, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
     contact: {phone: optional, name: surname}
 
   - id: looks
@@ -180,6 +189,15 @@ requests:
     who: {zh: 社区会同有关部门，限时办结, en: "The community with the offices in charge"}
     not_done: {zh: 不问平台、不看身份证, en: "We ask for no platform and no papers"}
     fields:
+      - id: words
+        kind: text
+        required: true
+        max: 80
+        label: {zh: 您想说什么, en: What do you want to say}
+        options:
+          - {id: far, name: {zh: 停车点太远, en: Parking is too far off}}
+          - {id: locked, name: {zh: 送餐门不开, en: The gate stays shut}}
+          - {id: full, name: {zh: 换电柜总是满, en: Battery lockers are full}}
       - id: about
         kind: choice
         required: true
@@ -192,14 +210,6 @@ requests:
           - {id: rights, name: {zh: 劳动权益, en: Rights at work}}
           - {id: other, name: {zh: 其他, en: Something else}}
       - {id: place, kind: place, place: spot, class: open, label: {zh: 哪个小区或路段, en: Which estate or road}, hint: {zh: 不相关可以不选, en: Leave out if it does not matter}}
-      - id: words
-        kind: text
-        max: 80
-        label: {zh: 用一句话说说, en: In one sentence}
-        options:
-          - {id: far, name: {zh: 停车点太远, en: Parking is too far off}}
-          - {id: locked, name: {zh: 送餐门不开, en: The gate stays shut}}
-          - {id: full, name: {zh: 换电柜总是满, en: Battery lockers are full}}
     urgencies:
       - {id: usual, name: {zh: 限时办结, en: Time-limited}, promise: {zh: 12 小时内答复，7 天内办结, en: "Answered in 12 hours, settled in 7 days"}, within: {unit: hours, n: 168}}
     contact: {phone: optional, name: surname}
@@ -213,10 +223,19 @@ requests:
     cost: {zh: 免费, en: Free}
     who: {zh: 站长, en: The head of the station}
     fields:
+      - id: words
+        kind: text
+        required: true
+        max: 80
+        label: {zh: 您想说什么, en: What do you want to say}
+        options:
+          - {id: quick, name: {zh: 办得快, en: It was quick}}
+          - {id: kind-words, name: {zh: 说话和气, en: They were kind}}
+          - {id: waited, name: {zh: 等得久, en: The wait was long}}
       - id: kind
         kind: choice
         required: true
-        label: {zh: 想说什么, en: What is it}
+        label: {zh: 这是哪一类, en: What is it}
         options:
           - {id: praise, name: {zh: 表扬, en: Praise}}
           - {id: advice, name: {zh: 建议, en: Advice}}
@@ -230,14 +249,6 @@ requests:
           - {id: officer, name: {zh: 网格员, en: Grid officers}}
           - {id: team, name: {zh: 志愿服务队, en: Volunteers}}
           - {id: terminal, name: {zh: 这台机器, en: This terminal}}
-      - id: words
-        kind: text
-        max: 80
-        label: {zh: 用一句话说说, en: In one sentence}
-        options:
-          - {id: quick, name: {zh: 办得快, en: It was quick}}
-          - {id: kind-words, name: {zh: 说话和气, en: They were kind}}
-          - {id: waited, name: {zh: 等得久, en: The wait was long}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 个工作日内答复, en: Answered within 2 working days}, within: {unit: working-days, n: 2}}
     contact: {phone: optional, name: surname}

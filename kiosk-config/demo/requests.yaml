@@ -16,11 +16,14 @@ requests:
         required: true
         label: {zh: 什么时候方便, en: When may we call}
         options:
-          - {id: any, name: {zh: 都行, en: Any time}}
-          - {id: morning, name: {zh: 上午, en: Mornings}}
-          - {id: afternoon, name: {zh: 下午, en: Afternoons}}
-          - {id: evening, name: {zh: 晚上, en: Evenings}}
+          - {id: any, name: {zh: 越快越好, en: As soon as you can}}
+          - {id: morning, name: {zh: 上午, en: Mornings}, urgency: morning}
+          - {id: afternoon, name: {zh: 下午, en: Afternoons}, urgency: afternoon}
+          - {id: evening, name: {zh: 晚上, en: Evenings}, urgency: evening}
     urgencies:
+      - {id: morning, name: {zh: 上午, en: Morning}, promise: {zh: 上午打给您, en: A call in the morning}, within: {unit: same-day, hour: 12, cutoff: 11}}
+      - {id: afternoon, name: {zh: 下午, en: Afternoon}, promise: {zh: 下午打给您, en: A call in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 16}}
+      - {id: evening, name: {zh: 晚上, en: Evening}, promise: {zh: 晚上打给您, en: A call in the evening}, within: {unit: same-day, hour: 20, cutoff: 19}}
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 小时内打给您；夜间次日 9 点前, en: "Within 2 hours; at night before 9:00"}, within: {unit: desk-hours, n: 2}}
     contact: {phone: required, name: surname}
 
@@ -36,48 +39,145 @@ requests:
     bring: {zh: 零钱备好, en: Have change ready}
     not_done: {zh: 不代买处方药、烟酒；一次不超过 10 公斤, en: "No prescription drugs, tobacco, alcohol; 10 kg at most"}
     fields:
-      - id: for-whom
-        kind: choice
-        required: true
-        label: {zh: 给谁办, en: For whom}
-        options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: parent, name: {zh: 家里老人, en: An elder at home}}, {id: neighbour, name: {zh: 邻居, en: A neighbour}}]
       - id: goods
         kind: choices
         required: true
         min: 1
         max: 8
         label: {zh: 买什么, en: What to buy}
-        hint: {zh: 可以点好几样, en: Tap as many as you need}
+        hint: {zh: 一样一样点，最多 8 样, en: "One at a time, up to 8"}
         options:
-          - {id: rice, name: {zh: 大米, en: Rice}}
-          - {id: flour, name: {zh: 面粉, en: Flour}}
-          - {id: noodles, name: {zh: 挂面, en: Noodles}}
-          - {id: oil, name: {zh: 食用油, en: Oil}}
-          - {id: salt, name: {zh: 盐, en: Salt}}
-          - {id: sauce, name: {zh: 酱油醋, en: "Soy sauce, vinegar"}}
-          - {id: eggs, name: {zh: 鸡蛋, en: Eggs}}
-          - {id: milk, name: {zh: 牛奶, en: Milk}}
-          - {id: greens, name: {zh: 青菜, en: Greens}}
-          - {id: tofu, name: {zh: 豆腐, en: Tofu}}
-          - {id: meat, name: {zh: 猪肉, en: Pork}}
-          - {id: potatoes, name: {zh: 土豆, en: Potatoes}}
-          - {id: onions, name: {zh: 葱姜蒜, en: "Onion, ginger, garlic"}}
-          - {id: fruit, name: {zh: 水果, en: Fruit}}
-          - {id: buns, name: {zh: 馒头, en: Steamed buns}}
-          - {id: water, name: {zh: 瓶装水, en: Water}}
-          - {id: paper, name: {zh: 卫生纸, en: Toilet paper}}
-          - {id: soap, name: {zh: 肥皂洗衣粉, en: "Soap, washing powder"}}
-          - {id: bulb, name: {zh: 灯泡电池, en: "Bulbs, batteries"}}
-          - {id: plaster, name: {zh: 创可贴, en: Plasters}}
-      - {id: count, kind: number, min: 1, max: 10, required: true, label: {zh: 每样买几份, en: How many of each}}
-      - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: Where to bring it}}
+          - id: rice
+            name: {zh: 大米, en: Rice}
+            details:
+              - {id: small, name: {zh: 普通的 2.5 公斤，20 元以内, en: "Plain, 2.5 kg, up to ¥20"}}
+              - {id: plain, name: {zh: 普通的 5 公斤，35 元以内, en: "Plain, 5 kg, up to ¥35"}}
+              - {id: north, name: {zh: 东北米 5 公斤，55 元以内, en: "North-eastern, 5 kg, up to ¥55"}}
+              - {id: large, name: {zh: 普通的 10 公斤，65 元以内, en: "Plain, 10 kg, up to ¥65"}}
+          - id: flour
+            name: {zh: 面粉, en: Flour}
+            details:
+              - {id: small, name: {zh: 中筋 1 公斤，10 元以内, en: "Plain, 1 kg, up to ¥10"}}
+              - {id: plain, name: {zh: 中筋 2.5 公斤，20 元以内, en: "Plain, 2.5 kg, up to ¥20"}}
+              - {id: large, name: {zh: 中筋 5 公斤，35 元以内, en: "Plain, 5 kg, up to ¥35"}}
+          - id: noodles
+            name: {zh: 挂面, en: Noodles}
+            details:
+              - {id: thin, name: {zh: 细面 1 公斤，12 元以内, en: "Thin, 1 kg, up to ¥12"}}
+              - {id: wide, name: {zh: 宽面 1 公斤，12 元以内, en: "Wide, 1 kg, up to ¥12"}}
+              - {id: egg, name: {zh: 鸡蛋面 1 公斤，15 元以内, en: "Egg noodles, 1 kg, up to ¥15"}}
+          - id: oil
+            name: {zh: 食用油, en: Oil}
+            details:
+              - {id: rape, name: {zh: 菜籽油 1.8 升，35 元以内, en: "Rapeseed, 1.8 l, up to ¥35"}}
+              - {id: peanut, name: {zh: 花生油 1.8 升，60 元以内, en: "Peanut, 1.8 l, up to ¥60"}}
+              - {id: soy, name: {zh: 大豆油 5 升，70 元以内, en: "Soya, 5 l, up to ¥70"}}
+          - id: salt
+            name: {zh: 盐, en: Salt}
+            details:
+              - {id: iodine, name: {zh: 加碘盐 1 袋，4 元以内, en: "Iodised, 1 bag, up to ¥4"}}
+              - {id: plain, name: {zh: 无碘盐 1 袋，5 元以内, en: "No iodine, 1 bag, up to ¥5"}}
+              - {id: low, name: {zh: 低钠盐 1 袋，6 元以内, en: "Low sodium, 1 bag, up to ¥6"}}
+          - id: sauce
+            name: {zh: 酱油醋, en: "Soy sauce, vinegar"}
+            details:
+              - {id: light, name: {zh: 生抽 1 瓶，12 元以内, en: "Light soy, 1 bottle, up to ¥12"}}
+              - {id: dark, name: {zh: 老抽 1 瓶，12 元以内, en: "Dark soy, 1 bottle, up to ¥12"}}
+              - {id: vinegar, name: {zh: 陈醋 1 瓶，10 元以内, en: "Vinegar, 1 bottle, up to ¥10"}}
+              - {id: both, name: {zh: 生抽、陈醋各 1 瓶，22 元以内, en: "Light soy and vinegar, up to ¥22"}}
+          - id: eggs
+            name: {zh: 鸡蛋, en: Eggs}
+            details:
+              - {id: ten, name: {zh: 普通的 10 个，10 元以内, en: "10 plain ones, up to ¥10"}}
+              - {id: tray, name: {zh: 普通的 30 个，28 元以内, en: "30 plain ones, up to ¥28"}}
+              - {id: free, name: {zh: 土鸡蛋 10 个，20 元以内, en: "10 free-range, up to ¥20"}}
+          - id: milk
+            name: {zh: 牛奶, en: Milk}
+            details:
+              - {id: fresh, name: {zh: 鲜奶 1 升，18 元以内, en: "Fresh, 1 l, up to ¥18"}}
+              - {id: box, name: {zh: 纯牛奶 12 盒，45 元以内, en: "Long-life, 12 cartons, up to ¥45"}}
+              - {id: yoghurt, name: {zh: 酸奶 8 杯，20 元以内, en: "Yoghurt, 8 cups, up to ¥20"}}
+          - id: greens
+            name: {zh: 青菜, en: Greens}
+            details:
+              - {id: pak, name: {zh: 小青菜 1 斤，6 元以内, en: "Pak choi, 500 g, up to ¥6"}}
+              - {id: spinach, name: {zh: 菠菜 1 斤，8 元以内, en: "Spinach, 500 g, up to ¥8"}}
+              - {id: cabbage, name: {zh: 大白菜 1 棵，8 元以内, en: "1 Chinese cabbage, up to ¥8"}}
+          - id: tofu
+            name: {zh: 豆腐, en: Tofu}
+            details:
+              - {id: soft, name: {zh: 嫩豆腐 1 盒，4 元以内, en: "Soft, 1 box, up to ¥4"}}
+              - {id: firm, name: {zh: 老豆腐 1 斤，6 元以内, en: "Firm, 500 g, up to ¥6"}}
+          - id: meat
+            name: {zh: 猪肉, en: Pork}
+            details:
+              - {id: lean, name: {zh: 瘦肉 1 斤，22 元以内, en: "Lean, 500 g, up to ¥22"}}
+              - {id: belly, name: {zh: 五花肉 1 斤，22 元以内, en: "Belly, 500 g, up to ¥22"}}
+              - {id: mince, name: {zh: 肉馅 1 斤，20 元以内, en: "Mince, 500 g, up to ¥20"}}
+              - {id: ribs, name: {zh: 排骨 1 斤，32 元以内, en: "Ribs, 500 g, up to ¥32"}}
+          - id: potatoes
+            name: {zh: 土豆, en: Potatoes}
+            details:
+              - {id: small, name: {zh: 2 斤，8 元以内, en: "1 kg, up to ¥8"}}
+              - {id: large, name: {zh: 5 斤，18 元以内, en: "2.5 kg, up to ¥18"}}
+          - id: onions
+            name: {zh: 葱姜蒜, en: "Onion, ginger, garlic"}
+            details:
+              - {id: all, name: {zh: 每样一小份，10 元以内, en: "A little of each, up to ¥10"}}
+              - {id: onion, name: {zh: 小葱 1 把，3 元以内, en: "Spring onions, 1 bunch, up to ¥3"}}
+              - {id: ginger, name: {zh: 生姜半斤，6 元以内, en: "Ginger, 250 g, up to ¥6"}}
+              - {id: garlic, name: {zh: 大蒜半斤，6 元以内, en: "Garlic, 250 g, up to ¥6"}}
+          - id: fruit
+            name: {zh: 水果, en: Fruit}
+            details:
+              - {id: apples, name: {zh: 苹果 2 斤，16 元以内, en: "Apples, 1 kg, up to ¥16"}}
+              - {id: bananas, name: {zh: 香蕉 2 斤，12 元以内, en: "Bananas, 1 kg, up to ¥12"}}
+              - {id: oranges, name: {zh: 橘子 2 斤，14 元以内, en: "Mandarins, 1 kg, up to ¥14"}}
+          - id: buns
+            name: {zh: 馒头, en: Steamed buns}
+            details:
+              - {id: white, name: {zh: 白面的 4 个，6 元以内, en: "4 white ones, up to ¥6"}}
+              - {id: grain, name: {zh: 杂粮的 4 个，8 元以内, en: "4 wholegrain ones, up to ¥8"}}
+          - id: water
+            name: {zh: 瓶装水, en: Water}
+            details:
+              - {id: large, name: {zh: 4.5 升 1 桶，12 元以内, en: "One of 4.5 l, up to ¥12"}}
+              - {id: small, name: {zh: 小瓶 12 瓶，20 元以内, en: "12 small bottles, up to ¥20"}}
+          - id: paper
+            name: {zh: 卫生纸, en: Toilet paper}
+            details:
+              - {id: rolls, name: {zh: 卷纸 10 卷，25 元以内, en: "10 rolls, up to ¥25"}}
+              - {id: tissues, name: {zh: 抽纸 6 包，18 元以内, en: "Tissues, 6 packs, up to ¥18"}}
+          - id: soap
+            name: {zh: 肥皂洗衣粉, en: "Soap, washing powder"}
+            details:
+              - {id: soap, name: {zh: 肥皂 2 块，10 元以内, en: "2 bars of soap, up to ¥10"}}
+              - {id: powder, name: {zh: 洗衣粉 1 公斤，15 元以内, en: "Powder, 1 kg, up to ¥15"}}
+              - {id: liquid, name: {zh: 洗衣液 2 公斤，30 元以内, en: "Liquid, 2 kg, up to ¥30"}}
+          - id: bulb
+            name: {zh: 灯泡电池, en: "Bulbs, batteries"}
+            details:
+              - {id: bulb, name: {zh: 大螺口 LED 灯泡 1 个，15 元以内, en: "1 LED bulb, E27, up to ¥15"}}
+              - {id: aa, name: {zh: 5 号电池 4 节，10 元以内, en: "4 AA batteries, up to ¥10"}}
+              - {id: aaa, name: {zh: 7 号电池 4 节，10 元以内, en: "4 AAA batteries, up to ¥10"}}
+          - id: plaster
+            name: {zh: 创可贴, en: Plasters}
+            details:
+              - {id: plain, name: {zh: 普通的 20 片，8 元以内, en: "20 plain ones, up to ¥8"}}
+              - {id: proof, name: {zh: 防水的 20 片，15 元以内, en: "20 waterproof ones, up to ¥15"}}
+          - {id: other, name: {zh: 别的东西, en: Something else}}
+      - {id: other, kind: text, max: 80, asked_if: goods.other, label: {zh: 还要买什么, en: What else}, hint: {zh: 写上哪种、多少、最多花多少, en: "Which, how much, up to what price"}}
       - id: when
         kind: choice
         required: true
         label: {zh: 什么时候送, en: When}
-        options: [{id: morning, name: {zh: 上午, en: Morning}}, {id: afternoon, name: {zh: 下午, en: Afternoon}}]
+        options:
+          - {id: morning, name: {zh: 上午, en: Morning}, urgency: morning}
+          - {id: afternoon, name: {zh: 下午, en: Afternoon}, urgency: usual}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: Where to bring it}}
     urgencies:
-      - {id: usual, name: {zh: 当天, en: Same day}, promise: {zh: 当天 17 点前；15 点后次日, en: "By 17:00; after 15:00 the next day"}, within: {unit: same-day, hour: 17, cutoff: 15}}
+      - {id: morning, name: {zh: 上午送, en: Morning}, promise: {zh: 上午送到, en: Delivered in the morning}, within: {unit: same-day, hour: 12, cutoff: 10}}
+      - {id: usual, name: {zh: 下午送, en: Afternoon}, promise: {zh: 下午送到, en: Delivered in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 15}}
     contact: {phone: required, name: surname}
 
   - id: errand-paper
@@ -176,10 +276,10 @@ requests:
           - {id: power, name: {zh: 插座、线路, en: "Socket, wiring"}}
           - {id: light, name: {zh: 灯, en: Light}}
           - {id: appliance, name: {zh: 家电, en: Appliance}}
-      - {id: when, kind: halfdays, max: 5, label: {zh: 哪些半天方便, en: Which half-days suit}, hint: {zh: 漏水不用选，4 小时内就来, en: "Not for a leak: we come in 4 hours"}}
+      - {id: when, kind: halfdays, max: 5, asked_unless: what.leak, label: {zh: 哪些半天方便, en: Which half-days suit}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: Where}}
     urgencies:
-      - {id: leak, name: {zh: 漏水, en: Leak}, promise: {zh: 4 小时内上门, en: Somebody comes within 4 hours}, within: {unit: hours, n: 4}}
+      - {id: leak, name: {zh: 漏水, en: Leak}, promise: {zh: 4 小时内上门, en: Somebody comes within 4 hours}, within: {unit: hours, n: 4}, arrival: true}
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
     follow_up_days: 3
@@ -247,6 +347,7 @@ requests:
 
   - id: property
     category: report
+    joinable: true
     icon: lamp
     name: {zh: 楼院问题, en: Building trouble}
     line: {zh: 楼道灯、门禁、扶手，3 个工作日, en: "Lights, gates, rails: 3 working days"}
@@ -401,6 +502,7 @@ requests:
 
   - id: small-works
     category: voice
+    joinable: true
     icon: lift
     name: {zh: 微实事, en: Small works}
     line: {zh: 加盏灯、装扶手，7 个工作日答复, en: "A lamp, a rail: answer in 7 working days"}
@@ -430,17 +532,17 @@ requests:
     cost: {zh: 免费, en: Free}
     who: {zh: 社区干部和楼栋长, en: Community officers and building heads}
     fields:
+      - id: words
+        kind: text
+        required: true
+        max: 80
+        label: {zh: 您想说什么, en: What do you want to say}
       - id: about
         kind: choice
         required: true
-        label: {zh: 想商量什么, en: What to talk about}
+        label: {zh: 哪方面的事, en: What is it about}
         options: [{id: drying, name: {zh: 晾衣杆放哪儿, en: Drying poles}}, {id: parking, name: {zh: 车位怎么错时用, en: Sharing parking}}, {id: dancing, name: {zh: 广场舞几点收, en: Dancing hours}}, {id: dogs, name: {zh: 养狗, en: Dogs}}, {id: other, name: {zh: 别的, en: Something else}}]
       - {id: place, kind: place, place: building, class: open, label: {zh: 涉及哪里, en: Which building}}
-      - id: words
-        kind: text
-        max: 80
-        label: {zh: 用一句话说说, en: In one sentence}
-        hint: {zh: 可以不写, en: You may leave it empty}
     urgencies:
       - {id: usual, name: {zh: 下次议事会, en: Next council}, promise: {zh: 下次议事会前答复，最多 31 天, en: "Before the next council, 31 days at most"}, within: {unit: hours, n: 744}}
     contact: {phone: optional, name: surname}
@@ -456,16 +558,17 @@ requests:
     who: {zh: 新兴网格管家和就业联络员, en: The new-work steward and job officer}
     grid: g3
     fields:
+      - id: words
+        kind: text
+        required: true
+        max: 80
+        label: {zh: 您想说什么, en: What do you want to say}
+        options: [{id: cook, name: {zh: 招厨师, en: A cook wanted}}, {id: helper, name: {zh: 招帮工, en: Help wanted}}, {id: work, name: {zh: 想找活, en: Looking for work}}]
       - id: about
         kind: choice
         required: true
         label: {zh: 哪方面, en: What about}
         options: [{id: staff, name: {zh: 招工求职, en: Staff and jobs}}, {id: permit, name: {zh: 证照, en: Permits}}, {id: space, name: {zh: 场地, en: Space}}, {id: neighbours, name: {zh: 邻里, en: Neighbours}}]
-      - id: words
-        kind: text
-        max: 80
-        label: {zh: 用一句话说说, en: In one sentence}
-        options: [{id: cook, name: {zh: 招厨师, en: A cook wanted}}, {id: helper, name: {zh: 招帮工, en: Help wanted}}, {id: work, name: {zh: 想找活, en: Looking for work}}]
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内答复, en: Answered within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}

@@ -3,7 +3,7 @@
 # people look for: whom 给谁, when 何时, where 何地, cost 多少钱 (免费 if it costs nothing),
 # who 谁来办, bring 带什么, not_done 不做什么.
 # target says what the button does: request, series or page (ref: its id), rooms; leave it out if
-# there is nothing to do here but to read.
+# there is nothing to do here but to read. settles: FIELD.OPTION of that request is not asked again.
 services:
   - id: errand-shop
     category: elder
@@ -48,6 +48,7 @@ services:
     bring: {zh: 测血糖请空腹, en: Come fasting for blood sugar}
     target: request
     ref: home-service
+    settles: what.pressure
   - id: medicine-guide
     category: health
     icon: medkit
@@ -76,6 +77,7 @@ services:
     not_done: {zh: 不烫不染；来人不收现金, en: "No perms or dyeing; they take no cash"}
     target: request
     ref: home-service
+    settles: what.hair
   - id: haircut-here
     category: daily
     icon: scissors
@@ -117,6 +119,7 @@ services:
     not_done: {zh: 不收礼、不推销, en: "No gifts, no selling"}
     target: request
     ref: home-service
+    settles: what.company
   - id: home-repair
     category: daily
     icon: wrench
@@ -145,6 +148,7 @@ services:
     not_done: {zh: 发烧、伤口没好时不做, en: Not with fever or open wounds}
     target: request
     ref: home-service
+    settles: what.bath
   - id: nursing-home
     category: elder
     icon: hand
@@ -159,6 +163,7 @@ services:
     not_done: {zh: 只做基础护理，不打针, en: "Basic care only, no injections"}
     target: request
     ref: home-service
+    settles: what.nursing
   - id: escort
     category: elder
     icon: users

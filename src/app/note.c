@@ -9,8 +9,9 @@
 
 bool note_is_offered(const struct app *app, const struct field *field)
 {
-    return app->setup.can_record && field->kind == FIELD_TEXT &&
-           field->class == FIELD_CLASS_PERSONAL && !draft_has_note(&app->visit.draft);
+    bool is_sealed = field->kind == FIELD_PLACE ||
+                     (field->kind == FIELD_TEXT && field->class == FIELD_CLASS_PERSONAL);
+    return app->setup.can_record && is_sealed && !draft_has_note(&app->visit.draft);
 }
 
 static void wipe(struct note *note)
@@ -158,6 +159,7 @@ static void keep(struct app *app, struct effects *effects)
     struct draft_answer *answer = &app->visit.draft.answers[field - kind->fields];
     answer->note_s = app->visit.note.seconds;
     memset(answer->text, 0, sizeof answer->text);
+    memset(answer->place.words, 0, sizeof answer->place.words);
     ask(app, NOTE_DROP, effects);
     app->visit.note.state = NOTE_NONE;
     app_back(app);

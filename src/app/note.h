@@ -48,7 +48,7 @@ enum note_tap {
     NOTE_TAP_SEND,
 };
 
-/* Whether the field may be spoken: it is personal, and no other one of the draft is. */
+/* Whether the field may be spoken: its words are sealed, and no other one of the draft is. */
 bool note_is_offered(const struct app *app, const struct field *field);
 /* The form's two taps. */
 bool note_open(struct app *app, const struct request_kind *kind, size_t field, enum note_tap tap);

@@ -231,6 +231,29 @@ const struct urgency *request_find_urgency(const struct request_kind *kind, cons
     FIND(kind->urgencies, kind->urgencies_len, id);
 }
 
+bool request_find_answer(const struct request_kind *kind, const char *answer, size_t *field,
+                         size_t *option)
+{
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        const struct field *asked = &kind->fields[i];
+        size_t len = strlen(asked->id);
+        const struct option *found = strncmp(answer, asked->id, len) == 0 && answer[len] == '.'
+                                         ? field_find_option(asked, answer + len + 1)
+                                         : NULL;
+        if (found != NULL) {
+            *field = i;
+            *option = (size_t)(found - asked->options);
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct landmark *road_find_landmark(const struct road *road, const char *id)
+{
+    FIND(road->landmarks, road->landmarks_len, id);
+}
+
 struct text catalogue_promise(const struct catalogue *catalogue, const char *request,
                               const char *urgency)
 {

@@ -16,6 +16,8 @@
 #include "base/arena.h"
 #include "base/lang.h"
 #include "base/status.h"
+#include "catalogue/places.h"
+#include "catalogue/text.h"
 #include "domain/amenity.h"
 #include "domain/booking.h"
 #include "domain/calendar.h"
@@ -60,20 +62,9 @@ enum name_need { NAME_NEED_LIST(X) NAME_NEED_COUNT };
 #define X(name, word) LENT_##name,
 enum lent { LENT_LIST(X) LENT_COUNT };
 #undef X
-#define X(name, word) POINT_##name,
-enum point_kind { PLAN_POINT_LIST(X) POINT_KIND_COUNT };
-#undef X
 #define X(name, word) NOTICE_##name,
 enum notice_kind { NOTICE_KIND_LIST(X) NOTICE_KIND_COUNT };
 #undef X
-
-struct text {
-    const char *zh;
-    const char *en; /* "": none yet */
-};
-/* The one place where English falls back to Chinese. Never NULL; a zeroed text is an empty one. */
-const char *text_in(struct text text, enum lang lang);
-bool text_is_empty(struct text text);
 
 /* What a visitor wants to know before starting; each "" if it does not apply, but cost never is. */
 struct facts {
@@ -141,6 +132,8 @@ struct service {
     struct facts facts;
     enum service_action action;
     const char *action_ref;
+    const char
+        *settles; /* FIELD.OPTION of that request: whoever asks for this has said so; or "" */
 };
 
 /* An activity series or a shared room. */
@@ -162,6 +155,16 @@ struct option {
     struct text name;
     int32_t urgency;     /* index into the request's urgencies, -1: does not matter */
     struct text warning; /* what whoever chooses it has to do at once, such as ring 119 */
+    /* Which, how much, up to what price: one of them is picked after it. They have id and name. */
+    const struct option *details;
+    size_t details_len;
+};
+
+/* A question is asked only where an option of an earlier one is chosen (IF), or is not (UNLESS). */
+enum condition_kind { CONDITION_NONE, CONDITION_IF, CONDITION_UNLESS };
+struct field_condition {
+    enum condition_kind kind;
+    size_t field, option; /* indices */
 };
 
 struct field {
@@ -173,6 +176,7 @@ struct field {
     int32_t min, max;         /* see FIELD_KIND_LIST */
     bool counts_working_days; /* FIELD_DATE */
     enum place_scope place;   /* FIELD_PLACE */
+    struct field_condition condition;
     const struct option *options;
     size_t options_len;
 };
@@ -182,6 +186,7 @@ struct urgency {
     const char *id;
     struct text name, promise; /* promise: what happens by when, in words, for screen and slip */
     struct term term;
+    bool is_arrival; /* it is kept when staff begin the work, not only when that is done */
 };
 
 struct request_kind {
@@ -199,7 +204,8 @@ struct request_kind {
     struct contact_policy contact;
     /* So many days after it was done somebody rings up and asks how it went; 0: nobody does. */
     int32_t follow_up_days;
-    bool is_on_the_way;    /* what was seen where is all that it needs (reststop/sighting.h) */
+    bool is_on_the_way; /* what was seen where is all that it needs (reststop/sighting.h) */
+    bool is_joinable;   /* who reports the same nearby is shown the open one; on the way, always */
     bool is_for_amenities; /* what is filed when somebody says that one is broken */
     int32_t answer_hours;  /* counted in public (reststop/concern.h); 0: it is not */
 };
@@ -240,60 +246,6 @@ struct page {
     enum page_list lists; /* above the sections */
     const struct page_section *sections;
     size_t sections_len;
-};
-
-/* Buildings first … last, all alike; rooms are FLOOR then two digits, 101 … */
-struct building_run {
-    int32_t first, last, units, floors, rooms; /* rooms per floor and unit */
-};
-
-struct estate {
-    const char *id, *station, *grid;
-    struct text name;
-    const struct building_run *buildings;
-    size_t buildings_len;
-};
-
-struct landmark {
-    const char *id, *grid;
-    struct text name;
-};
-
-struct road {
-    const char *id, *station;
-    struct text name;
-    const struct landmark *landmarks; /* at least one */
-    size_t landmarks_len;
-};
-
-/* Places on a plan are permille of the picture's width and height. */
-struct plan_spot {
-    int32_t x, y;
-};
-
-struct plan_point {
-    const char *id;
-    enum point_kind kind;
-    int32_t number;   /* of a building; 0: it has a name only */
-    struct text name; /* a building with a number may have none */
-    struct text line; /* what to know there */
-    struct plan_spot at;
-    const char *gate;            /* of a building: the point where one goes in, or "" */
-    const struct plan_spot *way; /* the corners between that gate and the building */
-    size_t way_len;
-    int32_t opens_s, closes_s; /* seconds of the day; equal: always open */
-    const char *code;          /* what a telephone reads instead of the words, or "" */
-};
-
-/* 小区地图 */
-struct ground_plan {
-    const char *id, *station;
-    struct text name;
-    const char *grid;    /* of what is reported at its points, or "" */
-    const char *picture; /* its hash (store/parts.h), or "" */
-    int32_t width, height;
-    const struct plan_point *points;
-    size_t points_len;
 };
 
 struct amenity {
@@ -577,6 +529,10 @@ const struct field *request_find_field(const struct request_kind *kind, const ch
 const struct field *request_first_field(const struct request_kind *kind, enum field_kind of,
                                         enum field_class class);
 const struct option *field_find_option(const struct field *field, const char *id);
+/* FIELD.OPTION as indices; false: the kind has no such answer. */
+bool request_find_answer(const struct request_kind *kind, const char *answer, size_t *field,
+                         size_t *option);
+const struct landmark *road_find_landmark(const struct road *road, const char *id);
 /* NULL when the kind has none of this id. */
 const struct urgency *request_find_urgency(const struct request_kind *kind, const char *id);
 /* The urgency that a filled form has: the most urgent one any chosen option stands for, else the

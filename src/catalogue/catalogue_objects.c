@@ -136,6 +136,7 @@ void read_service(struct reader *reader, const json_t *row, void *out)
     service->action = (enum service_action)read_word(reader, row, "target", words_service_action,
                                                      SERVICE_ACTION_NONE);
     service->action_ref = read_string(reader, row, "ref");
+    service->settles = read_string(reader, row, "settles");
 }
 
 static struct menu_item read_menu_item(struct reader *reader, const json_t *item)
@@ -266,6 +267,7 @@ void read_road(struct reader *reader, const json_t *row, void *out)
         landmarks[i].id = read_string(reader, landmark, "id");
         landmarks[i].grid = read_string(reader, landmark, "grid");
         landmarks[i].name = read_text(reader, landmark, "name");
+        landmarks[i].crossing = read_string(reader, landmark, "crossing");
     }
     road->landmarks = landmarks;
     if (road->landmarks_len == 0) {

@@ -155,10 +155,40 @@ static void read_urgencies(struct reader *reader, const json_t *row, struct requ
         list[i].name = read_text(reader, urgency, "name");
         list[i].promise = read_text(reader, urgency, "promise");
         list[i].term = read_term(reader, urgency);
+        list[i].is_arrival = read_bool(reader, urgency, "arrival");
     }
     kind->urgencies = list;
     if (kind->urgencies_len == 0) {
         read_fail(reader, "urgencies", "a list of at least one");
+    }
+}
+
+static void read_details(struct reader *reader, const json_t *object, struct option *option)
+{
+    const json_t *array = read_array(reader, object, "details", &option->details_len);
+    struct option *details = arena_array(reader->arena, option->details_len, sizeof *details);
+    for (size_t i = 0; i < option->details_len; i++) {
+        const json_t *detail = json_array_get(array, i);
+        details[i] = (struct option){.id = read_string(reader, detail, "id"),
+                                     .name = read_text(reader, detail, "name"),
+                                     .urgency = -1};
+    }
+    option->details = details;
+}
+
+/* Terminals that know no conditions ask everybody, so in content a question that is asked only of
+ * some is not required; here it is. One that names no earlier answer is as good as none. */
+static void read_condition(struct reader *reader, const json_t *object,
+                           const struct request_kind *earlier, struct field *field)
+{
+    struct field_condition *condition = &field->condition;
+    if (request_find_answer(earlier, read_string(reader, object, "asked_if"), &condition->field,
+                            &condition->option)) {
+        condition->kind = CONDITION_IF;
+        field->is_required = true;
+    } else if (request_find_answer(earlier, read_string(reader, object, "asked_unless"),
+                                   &condition->field, &condition->option)) {
+        condition->kind = CONDITION_UNLESS;
     }
 }
 
@@ -173,6 +203,7 @@ static void read_options(struct reader *reader, const json_t *object,
         options[i].name = read_text(reader, option, "name");
         options[i].warning = read_text(reader, option, "warning");
         options[i].urgency = -1;
+        read_details(reader, option, &options[i]);
         const char *urgency = read_string(reader, option, "urgency");
         for (size_t k = 0; urgency[0] != '\0' && k < kind->urgencies_len; k++) {
             if (strcmp(kind->urgencies[k].id, urgency) == 0) {
@@ -210,6 +241,8 @@ static void read_fields(struct reader *reader, const json_t *row, struct request
         field->place =
             (enum place_scope)read_word(reader, object, "place", words_place_scope, PLACE_DOOR);
         read_options(reader, object, kind, field);
+        read_condition(reader, object, &(struct request_kind){.fields = fields, .fields_len = i},
+                       field);
     }
     kind->fields = fields;
 }
@@ -233,6 +266,7 @@ void read_request(struct reader *reader, const json_t *row, void *out)
     kind->contact = read_contact(reader, row);
     kind->follow_up_days = read_int(reader, row, "follow_up_days", 0, 0, FOLLOW_UP_DAYS_MAX);
     kind->is_on_the_way = read_bool(reader, row, "on_the_way");
+    kind->is_joinable = kind->is_on_the_way || read_bool(reader, row, "joinable");
     kind->is_for_amenities = read_bool(reader, row, "for_amenities");
     kind->answer_hours =
         read_int(reader, json_object_get(row, "in_public"), "answer_hours", 0, 0, INT16_MAX);

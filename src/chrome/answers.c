@@ -7,27 +7,37 @@
 #include "base/str.h"
 #include "intent/compose.h"
 
-static const struct landmark *find_landmark(const struct road *road, const char *id)
+/* With its road; a crossing by both roads. */
+static const char *landmark_words(const struct canvas *canvas, const struct road *road,
+                                  const struct landmark *landmark)
 {
-    for (size_t i = 0; i < road->landmarks_len; i++) {
-        if (str_equal(road->landmarks[i].id, id)) {
-            return &road->landmarks[i];
-        }
-    }
-    return NULL;
+    const struct road *other =
+        catalogue_find_road(canvas->app->setup.catalogue, landmark->crossing);
+    return TF(canvas, other ? MSG_PLACE_CROSSING_OF : MSG_PLACE_NEAR,
+              canvas_text(canvas, road->name),
+              canvas_text(canvas, other ? other->name : landmark->name));
 }
 
-const char *place_words(const struct canvas *canvas, const struct draft_place *place)
+const char *crossing_words(const struct canvas *canvas, const struct road *road,
+                           const struct landmark *landmark)
+{
+    const struct road *other =
+        catalogue_find_road(canvas->app->setup.catalogue, landmark->crossing);
+    return other ? TF(canvas, MSG_PLACE_ROADS, canvas_text(canvas, road->name),
+                      canvas_text(canvas, other->name))
+                 : canvas_text(canvas, landmark->name);
+}
+
+static const char *tapped_words(const struct canvas *canvas, const struct draft_place *place)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     if (place->way == PLACE_WAY_STREET) {
         const struct road *road = catalogue_find_road(catalogue, place->road);
-        const struct landmark *landmark = road ? find_landmark(road, place->landmark) : NULL;
+        const struct landmark *landmark = road ? road_find_landmark(road, place->landmark) : NULL;
         if (!landmark) {
             return road ? canvas_text(canvas, road->name) : "";
         }
-        const char *parts[] = {TF(canvas, MSG_PLACE_NEAR, canvas_text(canvas, road->name),
-                                  canvas_text(canvas, landmark->name)),
+        const char *parts[] = {landmark_words(canvas, road, landmark),
                                text_word(canvas->lang, "side", place->side)};
         return text_join(canvas->arena, canvas->lang, parts, parts[1] ? 2 : 1);
     }
@@ -61,14 +71,32 @@ const char *place_words(const struct canvas *canvas, const struct draft_place *p
     return kept;
 }
 
-static const char *chosen_words(const struct canvas *canvas, const struct field *field,
-                                uint64_t chosen)
+/* Both, or the one that is there. */
+static const char *join_two(const struct canvas *canvas, const char *first, const char *second)
 {
-    const char *parts[64];
+    return first[0] == '\0' ? second
+           : second[0] == '\0'
+               ? first
+               : text_join(canvas->arena, canvas->lang, (const char *[]){first, second}, 2);
+}
+
+const char *place_words(const struct canvas *canvas, const struct draft_place *place)
+{
+    return join_two(canvas, tapped_words(canvas, place), place->words);
+}
+
+static const char *chosen_words(const struct canvas *canvas, const struct field *field,
+                                const struct draft_answer *answer)
+{
+    const char *parts[DRAFT_OPTIONS_MAX];
     size_t n = 0;
-    for (size_t i = 0; i < field->options_len && i < 64; i++) {
-        if (chosen & (UINT64_C(1) << i)) {
-            parts[n++] = canvas_text(canvas, field->options[i].name);
+    for (size_t i = 0; i < field->options_len && i < DRAFT_OPTIONS_MAX; i++) {
+        const struct option *detail = draft_detail(answer, field, i);
+        const char *name = canvas_text(canvas, field->options[i].name);
+        if (answer->chosen & (UINT64_C(1) << i)) {
+            parts[n++] =
+                detail ? TF(canvas, MSG_FORM_DETAILED, name, canvas_text(canvas, detail->name))
+                       : name;
         }
     }
     return text_join(canvas->arena, canvas->lang, parts, n);
@@ -100,7 +128,7 @@ const char *answer_words(const struct canvas *canvas, const struct request_kind 
     switch (field->kind) {
     case FIELD_CHOICE:
     case FIELD_CHOICES:
-        return chosen_words(canvas, field, answer->chosen);
+        return chosen_words(canvas, field, answer);
     case FIELD_HALFDAYS:
         return halfday_words(canvas, answer->chosen);
     case FIELD_TEXT:
@@ -111,7 +139,9 @@ const char *answer_words(const struct canvas *canvas, const struct request_kind 
     case FIELD_DATE:
         return text_day(canvas->arena, canvas->lang, instant_of_day(answer->day, 0));
     case FIELD_PLACE:
-        return place_words(canvas, &answer->place);
+        return join_two(canvas, place_words(canvas, &answer->place),
+                        answer->note_s > 0 ? TF(canvas, MSG_NOTE_KEPT, TN(canvas, answer->note_s))
+                                           : "");
     default:
         return "";
     }
@@ -147,6 +177,24 @@ const char *name_words_of(const struct canvas *canvas, const struct draft_contac
 const struct contact_policy *draft_policy(const struct app *app)
 {
     return draft_asks(&app->visit.draft, app->setup.catalogue);
+}
+
+const char *urgency_due_words(const struct canvas *canvas, const struct urgency *urgency)
+{
+    const struct app *app = canvas->app;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct station *station = catalogue_find_station(catalogue, app->setup.station);
+    if (!station || app->link.state == LINK_OFFLINE || app->setup.has_lost_time) {
+        return NULL;
+    }
+    instant now = app->setup.now;
+    instant at = term_due(&urgency->term, &catalogue->calendar, &station->desk, now);
+    const char *day = text_day_near(canvas->arena, canvas->lang, at, now);
+    if (day_of_instant(at) - day_of_instant(now) <= 1) {
+        day = TF(canvas, MSG_DAY_NEAR_DATE, day, text_date(canvas->arena, canvas->lang, at));
+    }
+    return TF(canvas, MSG_DAY_BEFORE,
+              arena_printf(canvas->arena, "%s %s", day, text_clock(canvas->arena, at)));
 }
 
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind)

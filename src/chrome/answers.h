@@ -8,6 +8,9 @@
 const char *answer_words(const struct canvas *canvas, const struct request_kind *kind,
                          size_t field);
 const char *place_words(const struct canvas *canvas, const struct draft_place *place);
+/* The two roads alone, for a key among crossings. */
+const char *crossing_words(const struct canvas *canvas, const struct road *road,
+                           const struct landmark *landmark);
 /* "138 **** 6021". */
 const char *phone_masked(struct arena *arena, const char *phone);
 /* Surname and form of address, or the full name. */
@@ -17,6 +20,9 @@ const char *name_words_of(const struct canvas *canvas, const struct draft_contac
 /* What the draft's series or request kind asks of the visitor; never NULL for a draft begun. */
 const struct contact_policy *draft_policy(const struct app *app);
 
+/* The due time of what is sent now, with its date; NULL: none can be promised, for want of a line
+ * or of the time. */
+const char *urgency_due_words(const struct canvas *canvas, const struct urgency *urgency);
 /* What happens by when, by the answers so far; without a line, that nobody will have heard. */
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind);
 /* WITH_CARD: nobody was asked who they are, and it counts for the rider's card, if there is one. */

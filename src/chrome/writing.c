@@ -5,8 +5,8 @@
 #include "app/typing.h"
 #include "base/utf8.h"
 
-/* Of a panel 1080 wide: a keyboard beside its question. */
-enum { BESIDE_PX = 1060 };
+/* Of a panel 1080 wide: a keyboard beside its question, and how high it is at least. */
+enum { BESIDE_PX = 1060, BESIDE_HIGH_PX = 680, BESIDE_LARGE_HIGH_PX = 700 };
 
 /* What stands where candidates will. */
 static enum msg wait_words(const struct typing *typing, enum pad_mode mode)
@@ -105,6 +105,14 @@ void writing_put(const struct canvas *canvas, struct box *rest, int least_px, en
     int least = pad_least_px(&quiet, &pad), room = rest->h - least_px;
     height = height < room ? height : room > least ? room : least;
     pad_put(&canvas->ui, box_cut_bottom(rest, height), &pad);
+}
+
+bool writing_has_room(const struct canvas *canvas, int height_px)
+{
+    const struct style *style = &canvas->app->style;
+    bool is_large = style->type_scale == SCALE_LARGE;
+    return style->orientation == PORTRAIT ||
+           height_px >= style_px(style, is_large ? BESIDE_LARGE_HIGH_PX : BESIDE_HIGH_PX);
 }
 
 struct textbox writing_textbox(const struct canvas *canvas, const struct writing *writing)

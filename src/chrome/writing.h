@@ -10,6 +10,9 @@ enum typing_done { TYPING_WITHOUT_DONE, TYPING_DONE };
 /* instead: the button of what may be done instead of writing, NULL: nothing. */
 void writing_put(const struct canvas *canvas, struct box *rest, int least_px, enum typing_done done,
                  const struct button *instead);
+/* Whether all ways to write fit beside their question in a wide window of this height; upright they
+ * always do. */
+bool writing_has_room(const struct canvas *canvas, int height_px);
 /* The field: text with the pre-edit behind it. points_max 0: no count below. */
 struct writing {
     const char *id, *name, *text, *hint;

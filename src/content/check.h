@@ -172,6 +172,9 @@ void check_changes(struct checker *checker, const struct object *const *objects,
 void check_repeat(struct checker *checker, const struct node *node);
 void check_request(struct checker *checker, const struct node *node);
 void check_field(struct checker *checker, const struct node *node);
+void check_option(struct checker *checker, const struct node *node);
+/* What services say of their requests' answers is among those. */
+void check_settled(struct checker *checker, const struct object *const *objects, size_t len);
 void check_within(struct checker *checker, const struct node *node);
 void check_menu(struct checker *checker, const struct node *node);
 void check_season(struct checker *checker, const struct node *node);

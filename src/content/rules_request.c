@@ -108,6 +108,11 @@ void check_field(struct checker *checker, const struct node *node)
     }
 }
 
+void check_option(struct checker *checker, const struct node *node)
+{
+    check_unique(checker, node, "details");
+}
+
 static bool has_entry(const struct node *list, const char *id)
 {
     if (list == NULL || list->kind == NODE_SCALAR) {
@@ -139,6 +144,62 @@ static void check_option_urgencies(struct checker *checker, const struct node *f
                         check_quote(checker, urgency->text));
         } else if (strcmp(node_word(field, "kind"), "text") == 0) {
             check_error(checker, urgency->at, "a phrase has no urgency; expected it in a choice");
+        }
+    }
+}
+
+/* Whether FIELD.OPTION is an answer to one of the choices before `end` (NULL: to any). */
+static bool has_answer(const struct node *fields, const struct node *end, const char *answer)
+{
+    const struct node *field = fields != NULL && fields->kind == NODE_LIST ? fields->first : NULL;
+    for (; field != NULL && field != end; field = field->next) {
+        const char *id = node_word(field, "id");
+        size_t len = strlen(id);
+        if (strncmp(answer, id, len) == 0 && answer[len] == '.' &&
+            strcmp(node_word(field, "kind"), "text") != 0 &&
+            has_entry(yaml_get(field, "options"), answer + len + 1)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void check_condition(struct checker *checker, const struct node *fields,
+                            const struct node *field)
+{
+    const struct node *only = yaml_get(field, "asked_if");
+    const struct node *unless = yaml_get(field, "asked_unless");
+    const struct node *answer = only != NULL ? only : unless;
+    if (only != NULL && unless != NULL) {
+        check_error(checker, unless->key_at,
+                    "\"asked_unless\" beside \"asked_if\"; expected one of them");
+    } else if (answer != NULL && answer->kind == NODE_SCALAR &&
+               !has_answer(fields, field, answer->text)) {
+        check_error(checker, answer->at,
+                    "no answer \"%s\" before this question; expected FIELD.OPTION of a choice",
+                    check_quote(checker, answer->text));
+    }
+}
+
+void check_settled(struct checker *checker, const struct object *const *objects, size_t len)
+{
+    for (size_t i = 0; i < len; i++) {
+        const struct node *service = objects[i]->node;
+        const struct node *settles = objects[i]->kind == CONTENT_SERVICE && service != NULL
+                                         ? yaml_get(service, "settles")
+                                         : NULL;
+        bool is_there = settles == NULL || settles->kind != NODE_SCALAR;
+        for (size_t k = 0; k < len && !is_there; k++) {
+            is_there = objects[k]->kind == CONTENT_REQUEST &&
+                       strcmp(node_word(service, "target"), "request") == 0 &&
+                       strcmp(objects[k]->id, node_word(service, "ref")) == 0 &&
+                       has_answer(yaml_get(objects[k]->node, "fields"), NULL, settles->text);
+        }
+        if (!is_there && !checker->has_unread) {
+            checker->file = objects[i]->file;
+            check_error(checker, settles->at,
+                        "no answer \"%s\" in its request; expected FIELD.OPTION of a choice",
+                        check_quote(checker, settles->text));
         }
     }
 }
@@ -209,6 +270,20 @@ static void check_in_the_open(struct checker *checker, const struct node *node)
     }
 }
 
+/* Whoever comes next reads what was reported where, and nobody's door. */
+static void check_joinable(struct checker *checker, const struct node *node)
+{
+    const struct node *place = find_field(node, "place");
+    if (node_flag(node, "joinable") &&
+        (node_flag(node, "confidential") || !is_open(find_field(node, "choice")) ||
+         strcmp(node_word(place, "class"), "open") != 0 ||
+         strcmp(node_word(place, "place"), "door") == 0)) {
+        check_error(
+            checker, yaml_get(node, "joinable")->key_at,
+            "\"joinable\" shows what and where to everybody; expected a choice and a spot or building, both of \"class: open\", and no \"confidential\"");
+    }
+}
+
 void check_request(struct checker *checker, const struct node *node)
 {
     check_refer_category(checker, yaml_get(node, "category"), "requests");
@@ -220,6 +295,7 @@ void check_request(struct checker *checker, const struct node *node)
     if (fields != NULL && fields->kind == NODE_LIST) {
         for (const struct node *field = fields->first; field != NULL; field = field->next) {
             check_option_urgencies(checker, field, urgencies);
+            check_condition(checker, fields, field);
             if (strcmp(node_word(field, "kind"), "place") == 0 && ++places == 2) {
                 check_error(checker, field->at,
                             "a second place; expected one, it decides the grid");
@@ -232,6 +308,7 @@ void check_request(struct checker *checker, const struct node *node)
     }
     check_follow_up(checker, node);
     check_in_the_open(checker, node);
+    check_joinable(checker, node);
     bool is_confidential = node_flag(node, "confidential");
     if (is_confidential != (yaml_get(node, "shown") != NULL)) {
         check_error(checker, node->at,

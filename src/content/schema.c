@@ -128,6 +128,7 @@ static const struct rule service_rules[] = {
     FACTS,
     VALUE_OF("target", OPTIONAL, service_action),
     {.key = "ref", .type = VALUE_NAME},
+    {.key = "settles", .type = VALUE_NAME},
 };
 SHAPE(service, "a service", check_service);
 
@@ -165,13 +166,18 @@ DAILY_SHAPE(series, "an activity", check_series, "repeat.also");
 static const struct rule room_rules[] = {BOOKABLE, INT("slot_minutes", REQUIRED, 10, 720)};
 SHAPE(room, "a room", check_room);
 
+static const struct rule detail_rules[] = {ID, TEXT("name", REQUIRED, LINE)};
+SHAPE(detail, "a detail", NULL);
+static const struct rule detail_item = {.type = VALUE_OBJECT, .shape = &detail_shape};
+
 static const struct rule option_rules[] = {
     ID,
     TEXT("name", REQUIRED, CHOICE),
     {.key = "urgency", .type = VALUE_NAME},
     TEXT("warning", OPTIONAL, LINE),
+    LIST_OF("details", OPTIONAL, &detail_item, 2, 8),
 };
-SHAPE(option, "an option", NULL);
+SHAPE(option, "an option", check_option);
 static const struct rule option_item = {.type = VALUE_OBJECT, .shape = &option_shape};
 
 static const struct rule field_rules[] = {
@@ -186,6 +192,8 @@ static const struct rule field_rules[] = {
     FLAG("working"),
     VALUE_OF("place", OPTIONAL, place_scope),
     LIST_OF("options", OPTIONAL, &option_item, 1, 40),
+    {.key = "asked_if", .type = VALUE_NAME},
+    {.key = "asked_unless", .type = VALUE_NAME},
 };
 SHAPE(field, "a field", check_field);
 static const struct rule field_item = {.type = VALUE_OBJECT, .shape = &field_shape};
@@ -203,6 +211,7 @@ static const struct rule urgency_rules[] = {
     TEXT("name", REQUIRED, CHOICE),
     TEXT("promise", REQUIRED, PROMISE),
     OBJECT("within", REQUIRED, &within_shape),
+    FLAG("arrival"),
 };
 SHAPE(urgency, "an urgency", NULL);
 static const struct rule urgency_item = {.type = VALUE_OBJECT, .shape = &urgency_shape};
@@ -224,6 +233,7 @@ static const struct rule request_rules[] = {
     FLAG("for_staff"),
     FLAG("for_amenities"),
     FLAG("on_the_way"),
+    FLAG("joinable"),
     OBJECT("in_public", OPTIONAL, &in_public_shape),
     FLAG("confidential"),
     TEXT("shown", OPTIONAL, NAME),
@@ -289,8 +299,8 @@ static const struct rule page_rules[] = {
 SHAPE(page, "a page", NULL);
 
 static const struct rule building_rules[] = {
-    INT("first", REQUIRED, 1, 999), INT("last", OPTIONAL, 1, 999), INT("units", REQUIRED, 1, 99),
-    INT("floors", REQUIRED, 1, 60), INT("rooms", REQUIRED, 1, 40),
+    INT("first", REQUIRED, 1, 999), INT("last", OPTIONAL, 1, 999), INT("units", OPTIONAL, 1, 99),
+    INT("floors", OPTIONAL, 1, 60), INT("rooms", OPTIONAL, 1, 40),
 };
 SHAPE(building, "a run of buildings", check_run);
 static const struct rule building_item = {.type = VALUE_OBJECT, .shape = &building_shape};
@@ -307,6 +317,7 @@ static const struct rule landmark_rules[] = {
     ID,
     REF("grid", REQUIRED, KIND(GRID)),
     TEXT("name", REQUIRED, NAME),
+    REF("crossing", OPTIONAL, KIND(ROAD)),
 };
 SHAPE(landmark, "a landmark", NULL);
 static const struct rule landmark_item = {.type = VALUE_OBJECT, .shape = &landmark_shape};

@@ -274,6 +274,7 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     check_badges(checker, index.objects, index.len);
     check_groups(checker, index.objects, index.len);
     check_plans(checker, index.objects, index.len);
+    check_settled(checker, index.objects, index.len);
     check_changes(checker, index.objects, index.len);
     check_seasons(checker, index.objects, index.len);
     *len = index.len;

@@ -67,127 +67,21 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
     return used;
 }
 
-/* ---- consent ---- */
-
-enum { CONSENT_LINES = 4, CONSENT_PAD = 24, CONSENT_GAP = 12 };
-
-/* Whether a slip that says who it is from will come out at the counter. */
-static bool is_named_at_counter(const struct app *app)
+/* Answers that are sealed need the consent, too, even of who leaves no name. */
+static bool is_complete(const struct app *app)
 {
     const struct draft *draft = &app->visit.draft;
-    const struct catalogue *catalogue = app->setup.catalogue;
-    struct session_plan plan;
-    struct session_ref ref;
-    const struct station *station = catalogue_find_station(catalogue, app->setup.station);
-    if (!station || station->desk_printer_uri[0] == '\0') {
-        return false;
-    }
-    if (draft->kind == DRAFT_REQUEST) {
-        const struct request_kind *kind = catalogue_find_request(catalogue, draft->ref);
-        return kind && !kind->is_confidential;
-    }
-    const struct series *series = session_id_parse(draft->ref, &ref)
-                                      ? catalogue_find_bookable(catalogue, ref.bookable)
-                                      : NULL;
-    return series && !series->is_confidential &&
-           catalogue_find_session(catalogue, draft->ref, &plan) &&
-           day_of_instant(plan.starts_at) == day_of_instant(app->setup.now);
+    const struct request_kind *kind = draft->kind == DRAFT_REQUEST
+                                          ? catalogue_find_request(app->setup.catalogue, draft->ref)
+                                          : NULL;
+    return draft_contact_is_complete(&draft->contact, draft_policy(app)) &&
+           (draft->contact.has_agreed || !kind || !draft_has_sealed(draft, kind));
 }
 
-/* Who sees it, how long, what is never printed; n of them. */
-static size_t consent_lines(const struct canvas *canvas, int32_t erase_days,
-                            struct text_block out[CONSENT_LINES])
+static void go_on(struct app *app)
 {
-    const struct style *style = &canvas->app->style;
-    const char *lines[] = {
-        T(canvas, MSG_CONTACT_PRIVACY_WHO),
-        TF(canvas, MSG_CONTACT_PRIVACY_LONG, TN(canvas, erase_days)),
-        T(canvas,
-          is_named_at_counter(canvas->app) ? MSG_CONTACT_PRIVACY_ORDER : MSG_CONTACT_PRIVACY_SLIP),
-    };
-    size_t n = 0;
-    bool is_wide = style->orientation == LANDSCAPE, is_large = style->type_scale == SCALE_LARGE;
-    bool is_tight = is_wide && is_large;
-    if (!is_tight) {
-        out[n++] = (struct text_block){.utf8 = T(canvas, MSG_CONTACT_PRIVACY),
-                                       .type = TYPE_LEAD,
-                                       .face = FACE_BOLD,
-                                       .role = ROLE_TEXT,
-                                       .back = style->surface};
-    }
-    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
-        out[n++] = (struct text_block){.utf8 = lines[i],
-                                       .type = is_wide || is_large ? TYPE_SMALL : TYPE_BODY,
-                                       .role = ROLE_TEXT,
-                                       .ink = style->ink2,
-                                       .back = style->surface};
-    }
-    return n;
-}
-
-/* A card of these lines and, below, the tick. */
-struct consent {
-    const struct text_block *lines;
-    size_t n;
-    bool has_tick;
-};
-
-static int consent_card(const struct ui *ui, struct box box, const struct canvas *canvas,
-                        const struct consent *consent)
-{
-    int pad = style_px(ui->style, CONSENT_PAD);
-    box.h = 0;
-    size_t card = widget_card_begin(ui, box, CARD_FLAT);
-    struct box in = {box.x + pad, box.y + pad, box.w - 2 * pad, 0}, said = in;
-    /* Large words need the whole width. */
-    bool has_shield = consent->n > 0 && consent->lines[0].face == FACE_BOLD &&
-                      ui->style->type_scale == SCALE_NORMAL;
-    struct box shield = box_cut_left(&said, has_shield ? style_px(ui->style, 72) : 0);
-    shield.w = shield.h = has_shield ? style_px(ui->style, 52) : 0;
-    draw_icon(ui->list, shield, "shield", ui->style->accent.deep, ui->style->accent.mid);
-    for (size_t i = 0; i < consent->n; i++) {
-        said.y += widget_text(ui, said, &consent->lines[i]);
-    }
-    in.y = said.y;
-    if (consent->has_tick && consent->n > 0) {
-        in.y += style_px(ui->style, CONSENT_GAP);
-    }
-    bool has_agreed = canvas->app->visit.draft.contact.has_agreed;
-    struct choice tick = {.tap = {.id = "field.agree",
-                                  .action = {.kind = ACT_AGREE},
-                                  .state = has_agreed ? TAP_CHOSEN : TAP_NORMAL},
-                          .kind = CHOICE_CHECK,
-                          .label = T(canvas, MSG_CONTACT_AGREE)};
-    if (consent->has_tick) {
-        in.y += input_tick(ui, in, &tick);
-    }
-    in.y += pad;
-    widget_card_end(ui, card, in.y);
-    return in.y - box.y;
-}
-
-void consent_put(const struct canvas *canvas, struct column *column, int32_t erase_days,
-                 enum consent_tick tick)
-{
-    struct text_block lines[CONSENT_LINES];
-    size_t n = consent_lines(canvas, erase_days, lines);
-    bool has_tick = tick == CONSENT_TICKED;
-    for (size_t i = 0; i < n || has_tick;) {
-        /* All that is left on one card, or as many lines as a page holds. */
-        struct consent part = {lines + i, n - i, has_tick};
-        int height = column_height(column, consent_card, canvas, &part);
-        while (height > column->box.h && (part.has_tick ? part.n > 0 : part.n > 1)) {
-            if (part.has_tick) {
-                part.has_tick = false;
-            } else {
-                part.n--;
-            }
-            height = column_height(column, consent_card, canvas, &part);
-        }
-        consent_card(&column->ui, column_take(column, height), canvas, &part);
-        column_space(column);
-        i += part.n;
-        has_tick = has_tick && !part.has_tick;
+    if (is_complete(app)) {
+        flow_next(app, FLOW_CONTACT);
     }
 }
 
@@ -197,7 +91,7 @@ static const char *next_label(const struct canvas *canvas)
     const struct app *app = canvas->app;
     const struct contact_policy *policy = draft_policy(app);
     const struct draft_contact *contact = &app->visit.draft.contact;
-    if (draft_contact_is_complete(contact, policy)) {
+    if (is_complete(app)) {
         return TF(canvas, MSG_NAV_NEXT_STEP, T(canvas, MSG_FORM_STEP_CHECK));
     }
     if (!draft_name_is_complete(contact, policy)) {
@@ -226,15 +120,14 @@ static int put_none(const struct ui *ui, struct box box, const struct canvas *ca
                          });
 }
 
-/* What was said before in this visit, as long as nothing else is begun. */
-static bool find_memo(const struct app *app, struct draft_contact *out)
+bool contact_find_memo(const struct app *app, struct draft_contact *out)
 {
     const struct draft_contact *contact = &app->visit.draft.contact;
     return contact->name[0] == '\0' && contact->phone[0] == '\0' &&
            memo_contact(&app->visit.memo, draft_policy(app), out);
 }
 
-static const char *memo_words(const struct canvas *canvas, const struct draft_contact *contact)
+const char *contact_memo_words(const struct canvas *canvas, const struct draft_contact *contact)
 {
     const char *parts[2];
     size_t n = 0;
@@ -247,19 +140,16 @@ static const char *memo_words(const struct canvas *canvas, const struct draft_co
     return text_join(canvas->arena, canvas->lang, parts, n);
 }
 
-static void take_memo(struct app *app)
+void contact_take_memo(struct app *app)
 {
     struct draft *draft = &app->visit.draft;
     struct draft_contact contact;
-    if (!find_memo(app, &contact)) {
+    if (!contact_find_memo(app, &contact)) {
         return;
     }
     contact.has_agreed = contact.has_agreed || draft->contact.has_agreed;
     draft->contact = contact;
     draft_renew_address(draft, app->setup.catalogue);
-    if (draft_contact_is_complete(&draft->contact, draft_policy(app))) {
-        flow_next(app, FLOW_CONTACT);
-    }
 }
 
 static enum msg title_of(const struct app *app)
@@ -343,11 +233,10 @@ static void put_digits(const struct canvas *canvas, struct box *rest)
 
 static void view(const struct app *app, struct canvas *canvas)
 {
-    const struct style *style = &app->style;
     const struct contact_policy *policy = draft_policy(app);
     canvas->has_keys = policy->phone != PHONE_NONE;
     struct box rest = chrome_begin(canvas);
-    bool is_ready = draft_contact_is_complete(&app->visit.draft.contact, policy);
+    bool is_ready = is_complete(app);
     struct button next = {
         .tap = {.id = "contact.next",
                 .action = {.kind = ACT_NEXT},
@@ -357,8 +246,9 @@ static void view(const struct app *app, struct canvas *canvas)
     };
     /* In the place of a button that could only say what is missing: nothing else moves. */
     struct draft_contact memo;
-    if (!is_ready && find_memo(app, &memo)) {
-        const char *words = memo_words(canvas, &memo), *brief = T(canvas, MSG_MEMO_AS_BEFORE);
+    if (!is_ready && contact_find_memo(app, &memo)) {
+        const char *words = contact_memo_words(canvas, &memo),
+                   *brief = T(canvas, MSG_MEMO_AS_BEFORE);
         if (memo.name[0] != '\0') {
             brief = button_words(canvas, TF(canvas, MSG_MEMO_STILL, name_words_of(canvas, &memo)),
                                  brief);
@@ -368,16 +258,9 @@ static void view(const struct app *app, struct canvas *canvas)
         next.label = button_words(canvas, TF(canvas, MSG_MEMO_STILL, words), brief);
     }
     chrome_bottom(canvas, &rest, &next, 1);
-    /* Upright the steps stand above all; a wide window is low, there the keys take its height. */
-    bool is_upright = style->orientation == PORTRAIT;
-    if (is_upright) {
-        box_cut_top(&rest, flow_steps(canvas, rest, FLOW_CONTACT));
-    }
+    box_cut_top(&rest, flow_steps(canvas, rest, FLOW_CONTACT, NULL));
     if (policy->phone != PHONE_NONE) {
         put_digits(canvas, &rest);
-    }
-    if (!is_upright) {
-        box_cut_top(&rest, flow_steps(canvas, rest, FLOW_CONTACT));
     }
     chrome_column(canvas, rest, "list.contact", T(canvas, title_of(app)), body);
 }
@@ -404,9 +287,7 @@ static void choose_none(struct app *app)
         memset(contact->name, 0, sizeof contact->name);
         draft_set_address(&app->visit.draft, app->setup.catalogue, -1);
     }
-    if (draft_contact_is_complete(contact, policy)) {
-        flow_next(app, FLOW_CONTACT);
-    }
+    go_on(app);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
@@ -425,15 +306,14 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         choose_none(app);
         return true;
     case ACT_MEMO:
-        take_memo(app);
+        contact_take_memo(app);
+        go_on(app);
         return true;
     case ACT_AGREE:
         contact->has_agreed = !contact->has_agreed;
         return true;
     case ACT_NEXT:
-        if (draft_contact_is_complete(contact, draft_policy(app))) {
-            flow_next(app, FLOW_CONTACT);
-        }
+        go_on(app);
         return true;
     default:
         return false;

@@ -2,7 +2,7 @@
 
 #include "chrome/answers.h"
 
-/* place.arg: the form's page, and whether the review opened it. */
+/* location.arg: the form's page, and whether the review opened it. */
 enum { EDIT_BIT = 0x100, PAGE_MASK = 0xff };
 
 bool flow_is_edit(const struct location *location)
@@ -15,7 +15,8 @@ int flow_page(const struct location *location)
     return location->arg & PAGE_MASK;
 }
 
-int flow_steps(const struct canvas *canvas, struct box box, enum flow_step current)
+int flow_steps(const struct canvas *canvas, struct box box, enum flow_step current,
+               const char *count)
 {
     const struct app *app = canvas->app;
     const char *names[3];
@@ -24,7 +25,8 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
     const enum msg first = kind == DRAFT_REQUEST ? MSG_FORM_STEP_TELL
                            : kind == DRAFT_LOAN  ? MSG_LEND_STEP
                                                  : MSG_FORM_STEP_SEATS;
-    names[n++] = T(canvas, first);
+    names[n++] =
+        count ? arena_printf(canvas->arena, "%s %s", T(canvas, first), count) : T(canvas, first);
     if (contact_is_asked(draft_policy(app))) {
         if (current == FLOW_CONTACT) {
             at = n;
@@ -59,7 +61,10 @@ void flow_next(struct app *app, enum flow_step from)
         to_review(app);
         return;
     }
-    if (contact_is_asked(draft_policy(app))) {
+    const struct draft *draft = &app->visit.draft;
+    bool is_given =
+        draft->has_contact && draft_contact_is_complete(&draft->contact, draft_policy(app));
+    if (contact_is_asked(draft_policy(app)) && !is_given) {
         app_go(app, SCREEN_CONTACT, app->visit.draft.ref);
     } else {
         to_review(app);

@@ -7,8 +7,10 @@
 
 enum flow_step { FLOW_FORM, FLOW_CONTACT, FLOW_REVIEW };
 
-/* The step header; returns its height. */
-int flow_steps(const struct canvas *canvas, struct box box, enum flow_step current);
+/* The step header, the one line of progress; returns its height. count: how far the questions are,
+ * or NULL. */
+int flow_steps(const struct canvas *canvas, struct box box, enum flow_step current,
+               const char *count);
 /* Leaves a step that is complete: to the next that applies, or back to the review it was opened
  * from. */
 void flow_next(struct app *app, enum flow_step from);
@@ -24,5 +26,10 @@ int flow_page(const struct location *location);
 enum consent_tick { CONSENT_READ, CONSENT_TICKED };
 void consent_put(const struct canvas *canvas, struct column *column, int32_t erase_days,
                  enum consent_tick tick);
+/* What was said of name and phone before in this visit, as long as nothing else is begun; false:
+ * nothing that this form asks for. In words, and taken into the draft. */
+bool contact_find_memo(const struct app *app, struct draft_contact *out);
+const char *contact_memo_words(const struct canvas *canvas, const struct draft_contact *contact);
+void contact_take_memo(struct app *app);
 
 #endif

@@ -3,398 +3,251 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "chrome/answers.h"
-#include "chrome/chrome.h"
 #include "chrome/writing.h"
 #include "forms/flow.h"
+#include "riders/riders.h"
 
-/* Any request's form, from content. Short questions share a page; a text, a date, half-days and a
- * place have one each; consent comes first when anything personal is asked. */
+/* Any request's form, from content: a question a page. What is answered by one touch leads on. */
 
-enum {
-    LIGHT_ROWS_MAX = 8,
-    /* Of a panel 1080 wide: what a question takes above a keyboard, and with its form's name. */
-    QUESTION_PX = 390,
-    QUESTION_LARGE_PX = 480,
-    ROOMY_PX = 540
-};
+/* Of a panel 1080 wide: what a question takes above a keyboard, and with its form's name. */
+enum { QUESTION_PX = 390, QUESTION_LARGE_PX = 480, ROOMY_PX = 540 };
 
+/* NULL: content has it no more, or it has no questions. */
 static const struct request_kind *kind_of(const struct app *app)
 {
-    return catalogue_find_request(app->setup.catalogue, app_location(app)->ref);
+    const struct request_kind *kind =
+        catalogue_find_request(app->setup.catalogue, app_location(app)->ref);
+    return kind && kind->fields_len > 0 ? kind : NULL;
 }
 
-/* ---- pages ---- */
-
-static bool is_light(const struct field *field)
+static bool is_between(struct form_page page)
 {
-    return field->kind == FIELD_CHOICE || field->kind == FIELD_CHOICES ||
-           field->kind == FIELD_NUMBER;
-}
-
-static int rows_of(const struct field *field)
-{
-    return field->kind == FIELD_NUMBER ? 2 : 1 + ((int)field->options_len + 1) / 2;
-}
-
-static bool is_personal(const struct field *field)
-{
-    return field->class == FIELD_CLASS_PERSONAL;
-}
-
-/* Short questions of the same class share a page. */
-static size_t fields_together(const struct request_kind *kind, size_t first, size_t fields)
-{
-    if (!is_light(&kind->fields[first])) {
-        return 1;
-    }
-    int rows = rows_of(&kind->fields[first]);
-    size_t n = 1;
-    while (first + n < fields && is_light(&kind->fields[first + n]) &&
-           is_personal(&kind->fields[first]) == is_personal(&kind->fields[first + n]) &&
-           rows + rows_of(&kind->fields[first + n]) <= LIGHT_ROWS_MAX) {
-        rows += rows_of(&kind->fields[first + n++]);
-    }
-    return n;
-}
-
-struct form_pages form_pages_of(const struct draft *draft, const struct request_kind *kind)
-{
-    struct form_pages pages = {0};
-    size_t fields = kind->fields_len < DRAFT_ANSWERS_MAX ? kind->fields_len : DRAFT_ANSWERS_MAX;
-    bool was_asked = kind->visitors == 0; /* aloud */
-    for (size_t i = 0, n; i < fields; i += n) {
-        n = fields_together(kind, i, fields);
-        if (is_personal(&kind->fields[i]) && !was_asked) {
-            pages.items[pages.n++] = (struct form_page){.is_consent = true};
-        }
-        was_asked = was_asked || is_personal(&kind->fields[i]);
-        /* Without consent nothing personal is asked. */
-        if (!is_personal(&kind->fields[i]) || draft->contact.has_agreed) {
-            pages.items[pages.n++] = (struct form_page){.first = i, .n = n};
-        }
-    }
-    return pages;
-}
-
-/* Whether the form can be sent without any personal answer. */
-static bool can_skip_personal(const struct request_kind *kind)
-{
-    for (size_t i = 0; i < kind->fields_len; i++) {
-        if (is_personal(&kind->fields[i]) && kind->fields[i].is_required) {
-            return false;
-        }
-    }
-    return true;
-}
-
-int form_page_of(const struct draft *draft, const struct request_kind *kind, size_t field)
-{
-    struct form_pages pages = form_pages_of(draft, kind);
-    for (int p = 0; p < pages.n; p++) {
-        if (!pages.items[p].is_consent && field >= pages.items[p].first &&
-            field < pages.items[p].first + pages.items[p].n) {
-            return p;
-        }
-    }
-    return 0;
-}
-
-static struct form_page page_shown(const struct app *app, const struct request_kind *kind,
-                                   int *index, int *count)
-{
-    struct form_pages pages = form_pages_of(&app->visit.draft, kind);
-    int shown = flow_page(app_location(app));
-    shown = shown >= pages.n ? pages.n - 1 : shown;
-    if (shown < 0) {
-        shown = 0;
-    }
-    if (index) {
-        *index = shown;
-    }
-    if (count) {
-        *count = pages.n;
-    }
-    return pages.items[shown];
-}
-
-/* A number stands at its least from the start: it is never missing. */
-static bool is_missing(const struct app *app, const struct request_kind *kind, size_t field)
-{
-    return kind->fields[field].is_required && kind->fields[field].kind != FIELD_NUMBER &&
-           !draft_is_answered(&app->visit.draft, kind, field);
-}
-
-static bool is_page_complete(const struct app *app, const struct request_kind *kind,
-                             const struct form_page *page)
-{
-    if (page->is_consent) {
-        return app->visit.draft.contact.has_agreed || can_skip_personal(kind);
-    }
-    for (size_t i = page->first; i < page->first + page->n; i++) {
-        if (is_missing(app, kind, i)) {
-            return false;
-        }
-    }
-    return true;
-}
-
-static bool is_written(const struct app *app, const struct request_kind *kind,
-                       const struct form_page *page)
-{
-    return !page->is_consent && page->n == 1 && kind->fields[page->first].kind == FIELD_TEXT &&
-           app->visit.draft.answers[page->first].note_s == 0;
+    return page.kind == PAGE_CONSENT || page.kind == PAGE_ALIKE;
 }
 
 static bool types(const struct app *app)
 {
     const struct request_kind *kind = kind_of(app);
-    if (!kind || kind->fields_len == 0) {
+    if (!kind || form_page_shown(app, kind).kind != PAGE_QUESTION) {
         return false;
     }
-    struct form_page page = page_shown(app, kind, NULL, NULL);
-    return is_written(app, kind, &page);
+    size_t field = form_page_shown(app, kind).field;
+    const struct draft_answer *answer = &app->visit.draft.answers[field];
+    return (kind->fields[field].kind == FIELD_TEXT || answer->place.is_in_words) &&
+           answer->note_s == 0;
 }
 
 static void load(struct app *app)
 {
     const struct request_kind *kind = kind_of(app);
+    struct draft *draft = &app->visit.draft;
     if (!kind) {
         return;
     }
-    if (app->visit.draft.kind != DRAFT_REQUEST || !str_equal(app->visit.draft.ref, kind->id)) {
-        draft_begin_request(&app->visit.draft, kind);
+    if (draft->kind != DRAFT_REQUEST || !str_equal(draft->ref, kind->id)) {
+        draft_begin_request(draft, kind);
     }
-    if (app->visit.draft.resume > 0) {
-        size_t field = (size_t)app->visit.draft.resume - 1;
-        app_location_mutable(app)->arg = form_page_of(&app->visit.draft, kind, field);
-        app->visit.draft.resume = 0;
+    if (flow_page(app_location(app)) == 0 || draft->resume > 0) {
+        form_open(app, kind);
     }
-    struct form_page page = page_shown(app, kind, NULL, NULL);
-    if (is_written(app, kind, &page)) {
-        str_copy(app->visit.focus, sizeof app->visit.focus, kind->fields[page.first].id);
+    if (kind->is_joinable) {
+        sighting_load(app);
+    }
+    if (types(app)) {
+        str_copy(app->visit.focus, sizeof app->visit.focus,
+                 kind->fields[form_page_shown(app, kind).field].id);
     }
 }
 
 /* ---- page ---- */
 
-/* The questions that are personal, by their labels. */
-static const char *personal_words(const struct canvas *canvas, const struct request_kind *kind)
-{
-    const char *parts[DRAFT_ANSWERS_MAX];
-    size_t n = 0;
-    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
-        if (is_personal(&kind->fields[i])) {
-            parts[n++] = canvas_text(canvas, kind->fields[i].label);
-        }
-    }
-    return text_join(canvas->arena, canvas->lang, parts, n);
-}
-
-static void put_consent(const struct canvas *canvas, struct column *column,
-                        const struct request_kind *kind)
-{
-    const struct app *app = canvas->app;
-    const char *asked = personal_words(canvas, kind);
-    column_text(column,
-                &(struct text_block){
-                    .utf8 = asked, .type = TYPE_BODY, .role = ROLE_TEXT, .back = app->style.bg});
-    column_content(column);
-    column_space(column);
-    if (memo_door_field(&app->visit.memo, kind) >= 0) {
-        place_put_memo(canvas, column, &app->visit.memo.door);
-        column_space(column);
-    }
-    consent_put(canvas, column, kind->contact.erase_days, CONSENT_TICKED);
-}
-
-static void put_due(const struct canvas *canvas, struct column *column,
-                    const struct request_kind *kind)
-{
-    const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
-    if (text_is_empty(urgency->promise)) {
-        return;
-    }
-    bool is_offline = canvas->app->link.state == LINK_OFFLINE;
-    column_banner(column, &(struct banner){TONE_BLUE, "clock", canvas_text(canvas, urgency->name),
-                                           is_offline ? T(canvas, MSG_FORM_UNTOLD)
-                                                      : canvas_text(canvas, urgency->promise)});
-}
-
-/* The question is the title where it has the page for itself. */
-static bool is_asked_alone(const struct request_kind *kind, const struct form_page *page)
-{
-    return !page->is_consent && page->n == 1 && kind->fields[page->first].kind != FIELD_NUMBER;
-}
-
 static void put_title(const struct canvas *canvas, struct column *column,
-                      const struct request_kind *kind, const struct form_page *page)
+                      const struct request_kind *kind, const struct field *field)
 {
-    const char *name = canvas_text(canvas, kind->shown), *parts[3];
-    size_t n = 0;
-    int index = 0, count = 1;
-    page_shown(canvas->app, kind, &index, &count);
-    if (page->is_consent || is_asked_alone(kind, page)) {
-        parts[n++] = name;
+    const char *name = canvas_text(canvas, kind->shown);
+    const char *hint = form_field_hint(canvas, field);
+    if (field->kind == FIELD_NUMBER) { /* its stepper asks */
+        column_title(column, name, NULL);
+    } else {
+        column_title(column, canvas_text(canvas, field->label),
+                     hint ? arena_printf(canvas->arena, "%s · %s", name, hint) : name);
     }
-    if (count > 1) {
-        parts[n++] = TF(canvas, MSG_FORM_STEP, TN(canvas, index + 1), TN(canvas, count));
-    }
-    if (is_asked_alone(kind, page)) {
-        const struct field *field = &kind->fields[page->first];
-        const char *hint = form_field_hint(canvas, field);
-        if (hint) {
-            parts[n++] = hint;
-        }
-        name = canvas_text(canvas, field->label);
-    }
-    if (page->is_consent) {
-        name = T(canvas, MSG_FORM_PERSONAL);
-    }
-    column_title(column, name, text_join(canvas->arena, canvas->lang, parts, n));
     column_gap(column, style_px(&canvas->app->style, 16));
 }
 
-/* What anybody may read of the answers so far, and what comes next. */
-static void put_way(const struct canvas *canvas, struct column *column,
-                    const struct request_kind *kind, const struct form_page *page)
+/* The list of things with details that led here at once; -1: the page before is none. */
+static int list_before(const struct app *app, const struct request_kind *kind, size_t field)
 {
-    struct fact *facts = arena_array(canvas->arena, DRAFT_ANSWERS_MAX + 1, sizeof *facts);
-    const char *next[DRAFT_ANSWERS_MAX];
-    size_t n = 0, n_next = 0;
-    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+    while (field-- > 0) {
+        const struct field *before = &kind->fields[field];
+        if (!draft_applies(&app->visit.draft, kind, field)) {
+            continue;
+        }
+        bool is_list = before->kind == FIELD_CHOICES && before->options_len > 0 &&
+                       before->options[0].details_len > 0 &&
+                       draft_is_answered(&app->visit.draft, kind, field);
+        return is_list && !flow_is_edit(app_location(app)) ? (int)field : -1;
+    }
+    return -1;
+}
+
+static void put_list(const struct canvas *canvas, struct column *column,
+                     const struct request_kind *kind, size_t list)
+{
+    const struct field *field = &kind->fields[list];
+    const struct button more = {.tap = {.id = "form.more", .action = {.kind = ACT_BACK}},
+                                .label = T(canvas, MSG_FORM_ONE_MORE),
+                                .icon = "plus",
+                                .size = BUTTON_INLINE};
+    struct fact fact = {.icon = "check",
+                        .label = canvas_text(canvas, field->label),
+                        .value = answer_words(canvas, kind, list),
+                        .button = &more,
+                        .secrecy = field->class == FIELD_CLASS_OPEN ? SECRECY_NONE : SECRECY_VALUE};
+    column_facts(column, FACTS_STACKED, &fact, 1);
+}
+
+/* What anybody may read of the answers so far, and what is promised by them. */
+static void put_way(const struct canvas *canvas, struct column *column,
+                    const struct request_kind *kind, size_t at)
+{
+    const struct draft *draft = &canvas->app->visit.draft;
+    struct fact facts[DRAFT_ANSWERS_MAX + 1];
+    const struct urgency *urgency = draft_urgency(draft, kind);
+    int list = list_before(canvas->app, kind, at);
+    size_t n = 0;
+    if (list >= 0) {
+        put_list(canvas, column, kind, (size_t)list);
+    }
+    for (size_t i = 0; i < form_fields_len(kind); i++) {
         const struct field *field = &kind->fields[i];
-        const char *label = canvas_text(canvas, field->label);
-        if (i >= page->first + page->n) {
-            next[n_next++] = label;
-        } else if (i < page->first && field->class == FIELD_CLASS_OPEN) {
-            const char *words = answer_words(canvas, kind, i);
-            bool is_free = field->kind == FIELD_TEXT || field->kind == FIELD_PLACE;
-            if (words[0] != '\0') {
-                facts[n++] = (struct fact){.icon = "check",
-                                           .label = label,
-                                           .value = words,
-                                           .secrecy = is_free ? SECRECY_VALUE : SECRECY_NONE};
-            }
+        bool is_before = i < at || (i > at && draft->answers[i].is_settled);
+        bool is_free = field->kind == FIELD_TEXT || field->kind == FIELD_PLACE;
+        if (is_before && (int)i != list && field->class == FIELD_CLASS_OPEN &&
+            !draft_is_sealed(draft, kind, i) && draft_is_answered(draft, kind, i)) {
+            facts[n++] = (struct fact){.icon = "check",
+                                       .label = canvas_text(canvas, field->label),
+                                       .value = answer_words(canvas, kind, i),
+                                       .secrecy = is_free ? SECRECY_VALUE : SECRECY_NONE};
         }
     }
-    if (n_next > 0) {
-        facts[n++] = (struct fact){.icon = "next",
-                                   .label = T(canvas, MSG_FORM_NEXT_QUESTIONS),
-                                   .value = text_join(canvas->arena, canvas->lang, next, n_next)};
+    const char *due = urgency_due_words(canvas, urgency);
+    if (due && n > 0 && urgency != &kind->urgencies[kind->urgencies_len - 1]) {
+        facts[n++] = (struct fact){
+            .icon = "clock", .label = canvas_text(canvas, urgency->promise), .value = due};
     }
-    column_facts_if_room(column, FACTS_BESIDE, facts, n);
+    if (n > 0) {
+        column_facts_if_room(column, FACTS_BESIDE, facts, n);
+    }
 }
 
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct request_kind *kind = kind_of(app);
-    struct form_page page = page_shown(app, kind, NULL, NULL);
-    /* Beside a pad there is room for the question alone. */
-    bool has_title =
-        !is_written(app, kind, &page) || column->box.h >= style_px(&app->style, ROOMY_PX);
-    if (has_title) {
-        put_title(canvas, column, kind, &page);
-    }
-    if (page.is_consent) {
-        put_consent(canvas, column, kind);
+    struct form_page page = form_page_shown(app, kind);
+    if (is_between(page)) {
+        form_between_put(canvas, column, kind);
         return;
     }
-    enum form_heading heading = has_title && is_asked_alone(kind, &page) ? FORM_BARE : FORM_HEADED;
-    bool has_due = is_light(&kind->fields[page.first]) && kind->urgencies_len > 1;
-    if (has_due && column_is_aside(column)) {
-        put_due(canvas, column, kind);
+    const struct field *field = &kind->fields[page.field];
+    if (page.kind == PAGE_DETAILS) {
+        const struct option *option = form_option_shown(app, field);
+        column_title(column, canvas_text(canvas, option->name), T(canvas, MSG_FORM_WHICH_DETAIL));
+        column_content(column);
+        column_space(column);
+        form_details_put(canvas, column, field, option);
+        return;
     }
-    for (size_t i = page.first; i < page.first + page.n; i++) {
-        form_field_put(canvas, column, kind, i, heading);
+    /* Beside a pad there is room for the question alone. */
+    bool has_title = !canvas->has_keys || column->box.h >= style_px(&app->style, ROOMY_PX);
+    if (has_title) {
+        put_title(canvas, column, kind, field);
     }
-    /* Below the questions: none of them moves away from the next finger. */
+    form_field_put(canvas, column, kind, page.field, has_title ? FORM_BARE : FORM_HEADED);
+    /* Below the answers: none of them moves away from the next finger. */
     struct draft_warning warning;
-    if (draft_warning(&app->visit.draft, kind, page.first, page.n, &warning)) {
+    if (draft_warning(&app->visit.draft, kind, page.field, 1, &warning)) {
         struct banner banner = warning_banner(canvas, &warning);
         column_banner(column, &banner);
     }
-    if (has_due && !column_is_aside(column)) {
-        put_due(canvas, column, kind);
+    if (app->link.state == LINK_OFFLINE && kind->urgencies_len > 1 && !canvas->has_keys) {
+        struct banner untold = answers_promise(canvas, kind);
+        column_banner_if_room(column, &untold);
     }
     if (!canvas->has_keys) {
-        put_way(canvas, column, kind, &page);
+        put_way(canvas, column, kind, page.field);
     }
 }
 
-static const char *missing_label(const struct canvas *canvas, const struct request_kind *kind,
-                                 const struct form_page *page)
+/* Words that are still letters count: they are taken on the way out. */
+static bool is_missing(const struct app *app, const struct request_kind *kind, size_t field)
 {
-    if (page->is_consent) {
-        return T(canvas, MSG_CONTACT_AGREE_FIRST);
-    }
-    for (size_t i = page->first; i < page->first + page->n; i++) {
-        if (is_missing(canvas->app, kind, i)) {
-            return button_words(
-                canvas, TF(canvas, MSG_FORM_MISSING, canvas_text(canvas, kind->fields[i].label)),
-                T(canvas, MSG_FORM_MISSING_BRIEF));
-        }
-    }
-    return T(canvas, MSG_NAV_CONTINUE);
+    return draft_is_missing(&app->visit.draft, kind, field) && typing_composed(app)[0] == '\0';
 }
 
-static const char *ready_label(const struct canvas *canvas, const struct form_page *page)
+static struct button next_button(const struct canvas *canvas, const struct request_kind *kind,
+                                 size_t index)
 {
-    bool skips = page->is_consent && !canvas->app->visit.draft.contact.has_agreed;
-    return T(canvas, skips ? MSG_FORM_SKIP_PERSONAL : MSG_NAV_CONTINUE);
+    const struct field *field = &kind->fields[index];
+    bool is_ready = !is_missing(canvas->app, kind, index);
+    enum msg missing = canvas->has_keys             ? MSG_FORM_REQUIRED_TEXT
+                       : field->kind == FIELD_PLACE ? MSG_FORM_REQUIRED_PLACE
+                                                    : MSG_FORM_REQUIRED;
+    return (struct button){
+        .tap = {.id = "form.next",
+                .action = {.kind = ACT_NEXT},
+                .state = is_ready ? TAP_NORMAL : TAP_DISABLED},
+        .label = T(canvas, is_ready ? MSG_NAV_CONTINUE : missing),
+        .kind = BUTTON_FILLED,
+    };
+}
+
+/* “2/4”; NULL: there is nothing to count. */
+static const char *count_words(const struct canvas *canvas, const struct request_kind *kind,
+                               struct form_page page)
+{
+    size_t at, total;
+    form_progress(&canvas->app->visit.draft, kind, page.field, &at, &total);
+    return total > 1
+               ? TF(canvas, MSG_FORM_STEP, TN(canvas, (int64_t)at), TN(canvas, (int64_t)total))
+               : NULL;
 }
 
 static void view(const struct app *app, struct canvas *canvas)
 {
     const struct request_kind *kind = kind_of(app);
-    if (!kind || kind->fields_len == 0) {
-        struct box rest = chrome_begin(canvas);
+    canvas->has_keys = types(app);
+    struct box rest = chrome_begin(canvas);
+    if (!kind) {
         chrome_gone(canvas, rest);
         return;
     }
-    struct form_page page = page_shown(app, kind, NULL, NULL);
-    canvas->has_keys = is_written(app, kind, &page);
-    struct box rest = chrome_begin(canvas);
-    bool is_ready = is_page_complete(app, kind, &page);
-    bool is_large = app->visit.type_scale == SCALE_LARGE;
-    struct button next = {
-        .tap = {.id = "form.next",
-                .action = {.kind = ACT_NEXT},
-                .state = is_ready ? TAP_NORMAL : TAP_DISABLED},
-        .label = is_ready ? ready_label(canvas, &page) : missing_label(canvas, kind, &page),
-        .kind = BUTTON_FILLED,
-    };
-    chrome_bottom(canvas, &rest, &next, 1);
-    /* Upright the steps stand above all; a wide window is low, there the keys take its height. */
-    bool is_upright = app->style.orientation == PORTRAIT;
-    if (is_upright) {
-        box_cut_top(&rest, flow_steps(canvas, rest, FLOW_FORM));
+    struct form_page page = form_page_shown(app, kind);
+    struct button buttons[FORM_BUTTONS_MAX];
+    size_t n = is_between(page) ? form_between_buttons(canvas, kind, buttons) : 0;
+    if (page.kind == PAGE_QUESTION) {
+        buttons[n++] = next_button(canvas, kind, page.field);
+    }
+    chrome_bottom(canvas, &rest, buttons, n);
+    /* Small wide glass has no height for both. */
+    if (!canvas->has_keys || writing_has_room(canvas, rest.h - app->style.steps_px)) {
+        box_cut_top(&rest, flow_steps(canvas, rest, FLOW_FORM, count_words(canvas, kind, page)));
     }
     if (canvas->has_keys) {
-        struct button say = form_text_say(canvas, &kind->fields[page.first]);
-        bool is_offered = note_is_offered(app, &kind->fields[page.first]);
+        const struct field *field = &kind->fields[page.field];
+        bool is_large = app->visit.type_scale == SCALE_LARGE;
+        struct button say = form_text_say(canvas, field);
         writing_put(canvas, &rest,
                     style_px(&app->style, is_large ? QUESTION_LARGE_PX : QUESTION_PX), TYPING_DONE,
-                    is_offered ? &say : NULL);
-    }
-    if (!is_upright) {
-        box_cut_top(&rest, flow_steps(canvas, rest, FLOW_FORM));
+                    note_is_offered(app, field) ? &say : NULL);
     }
     chrome_column(canvas, rest, "list.form", canvas_text(canvas, kind->shown), body);
 }
 
 /* ---- acting ---- */
-
-static int field_index(const struct request_kind *kind, const char *id)
-{
-    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
-        if (str_equal(kind->fields[i].id, id)) {
-            return (int)i;
-        }
-    }
-    return -1;
-}
 
 static int count_bits(uint64_t bits)
 {
@@ -405,31 +258,19 @@ static int count_bits(uint64_t bits)
     return n;
 }
 
-static void choose(struct draft_answer *answer, const struct field *field, int64_t index)
+/* A phrase goes to the end of what stands there, in the words that were tapped. */
+static void add_phrase(struct draft_answer *answer, const struct field *field, const char *phrase)
 {
-    uint64_t bit = UINT64_C(1) << (index & 63);
-    if (field->kind == FIELD_CHOICE) {
-        answer->chosen = bit;
-    } else if (field->kind == FIELD_TEXT) {
-        /* A phrase goes to the end of what stands there. */
-        const char *phrase = field->options[index].name.zh;
-        char joined[DRAFT_TEXT_SIZE];
-        size_t n = strlen(answer->text), more = strlen(phrase);
-        if (n + more + 2 > sizeof joined) {
-            return;
-        }
-        memcpy(joined, answer->text, n);
-        if (n > 0) {
-            joined[n++] = ' ';
-        }
-        memcpy(joined + n, phrase, more + 1);
-        memcpy(answer->text, joined, sizeof joined);
-    } else if (answer->chosen & bit) {
-        answer->chosen &= ~bit;
-    } else if (field->kind == FIELD_HALFDAYS || field->max <= 0 ||
-               count_bits(answer->chosen) < field->max) {
-        answer->chosen |= bit;
+    size_t most = (size_t)form_text_most(field), len = strlen(phrase);
+    size_t count = utf8_count(answer->text), more = utf8_count(phrase) + (count > 0);
+    size_t at = strlen(answer->text);
+    if (count + more > most || at + len + 2 > sizeof answer->text) {
+        return;
     }
+    if (count > 0) {
+        answer->text[at++] = ' ';
+    }
+    memcpy(answer->text + at, phrase, len + 1);
 }
 
 static void step_number(struct draft_answer *answer, const struct field *field, int32_t by)
@@ -448,121 +289,156 @@ static void step_number(struct draft_answer *answer, const struct field *field, 
     answer->has_number = true;
 }
 
-static void go_on(struct app *app, const struct request_kind *kind)
+static void go_on(struct app *app, const struct request_kind *kind, size_t index)
 {
-    int index = 0, count = 0;
-    struct form_page page = page_shown(app, kind, &index, &count);
-    if (!is_page_complete(app, kind, &page)) {
+    const struct field *field = &kind->fields[index];
+    struct draft_answer *answer = &app->visit.draft.answers[index];
+    if (draft_is_missing(&app->visit.draft, kind, index)) {
         return;
     }
     /* A number that is needed and left as it stands is answered by its least. */
-    for (size_t i = page.first; i < page.first + page.n; i++) {
-        if (!page.is_consent && kind->fields[i].kind == FIELD_NUMBER &&
-            kind->fields[i].is_required && !app->visit.draft.answers[i].has_number) {
-            step_number(&app->visit.draft.answers[i], &kind->fields[i], 0);
-        }
+    if (field->kind == FIELD_NUMBER && field->is_required && !answer->has_number) {
+        step_number(answer, field, 0);
     }
-    if (!flow_is_edit(app_location(app)) && index + 1 < count) {
-        app_go(app, SCREEN_FORM, kind->id);
-        app_location_mutable(app)->arg = index + 1;
-        app_load(app);
-        return;
+    /* A place that need not be said, and was not, leaves nothing behind. */
+    if (field->kind == FIELD_PLACE && !draft_is_answered(&app->visit.draft, kind, index)) {
+        memset(answer, 0, sizeof *answer);
     }
-    flow_next(app, FLOW_FORM);
+    form_go_on(app, kind);
 }
 
-/* On the page of the consent it stands for that and for the page behind it. */
-static void take_memo(struct app *app, const struct request_kind *kind)
+/* What has to be done at once is read first. */
+static void go_on_unless_warned(struct app *app, const struct request_kind *kind, size_t index)
 {
-    const struct memo *memo = &app->visit.memo;
-    if (page_shown(app, kind, NULL, NULL).is_consent && memo_door_field(memo, kind) >= 0) {
-        app->visit.draft.contact.has_agreed = true;
-        go_on(app, kind);
-    }
-    struct form_page page = page_shown(app, kind, NULL, NULL);
-    const struct draft_place *door = memo_door(memo, &kind->fields[page.first]);
-    if (app_location(app)->screen == SCREEN_FORM && !page.is_consent && door != NULL) {
-        app->visit.draft.answers[page.first].place = *door;
-        go_on(app, kind);
+    struct draft_warning warning;
+    if (!draft_warning(&app->visit.draft, kind, index, 1, &warning)) {
+        go_on(app, kind, index);
     }
 }
 
-static bool act_on_field(struct app *app, const struct request_kind *kind,
+static void choose(struct app *app, const struct request_kind *kind, size_t index, size_t which)
+{
+    const struct field *field = &kind->fields[index];
+    struct draft_answer *answer = &app->visit.draft.answers[index];
+    uint64_t bit = UINT64_C(1) << (which % DRAFT_OPTIONS_MAX);
+    bool is_many = field->kind != FIELD_CHOICE;
+    if (field->kind == FIELD_HALFDAYS) {
+        answer->chosen ^= bit;
+    } else if (which >= field->options_len) {
+        return;
+    } else if (field->kind == FIELD_TEXT) {
+        add_phrase(answer, field, text_in(field->options[which].name, app->visit.lang));
+    } else if (is_many && (answer->chosen & bit)) {
+        answer->chosen &= ~bit;
+    } else if (is_many && field->max > 0 && count_bits(answer->chosen) >= field->max) {
+        return;
+    } else if (field->options[which].details_len > 0) {
+        form_go(app, (struct form_page){PAGE_DETAILS, index}, field->options[which].id);
+    } else if (is_many) {
+        answer->chosen |= bit;
+    } else {
+        answer->chosen = bit;
+        go_on_unless_warned(app, kind, index);
+    }
+}
+
+/* Most want one thing, and go on; who has come back for another one stays with the list. */
+static void choose_detail(struct app *app, const struct request_kind *kind, size_t index,
+                          int64_t which)
+{
+    const struct field *field = &kind->fields[index];
+    struct draft_answer *answer = &app->visit.draft.answers[index];
+    size_t option = (size_t)(form_option_shown(app, field) - field->options);
+    answer->chosen = (field->kind == FIELD_CHOICES ? answer->chosen : 0) | UINT64_C(1) << option;
+    answer->details[option] = (uint8_t)(which + 1);
+    app_back(app);
+    if (app_location(app)->screen == SCREEN_FORM && count_bits(answer->chosen) == 1) {
+        go_on_unless_warned(app, kind, index);
+    }
+}
+
+static bool act_on_place(struct app *app, const struct request_kind *kind, size_t index,
                          const struct action *action)
 {
-    int index = action->ref ? field_index(kind, action->ref) : -1;
-    if (index < 0) {
+    const struct field *field = &kind->fields[index];
+    struct draft_place *place = &app->visit.draft.answers[index].place;
+    if (!place_act(app, field, place, action)) {
         return false;
     }
+    if (place_is_complete(place, field->place)) {
+        go_on(app, kind, index);
+    } else {
+        app_load(app);
+    }
+    return true;
+}
+
+static bool act_on_field(struct app *app, const struct request_kind *kind, size_t index,
+                         const struct action *action)
+{
     const struct field *field = &kind->fields[index];
     struct draft_answer *answer = &app->visit.draft.answers[index];
     switch ((enum action_kind)action->kind) {
+    case ACT_NEXT:
+        go_on(app, kind, index);
+        return true;
+    case ACT_KEY:
+        if (action->arg == KEY_DONE) {
+            go_on(app, kind, index);
+        }
+        return true;
     case ACT_CHOOSE:
-        choose(answer, field, action->arg);
+        choose(app, kind, index, (size_t)action->arg);
         return true;
     case ACT_FEWER:
-        step_number(answer, field, -1);
-        return true;
     case ACT_ADD:
-        step_number(answer, field, 1);
+        step_number(answer, field, action->kind == ACT_ADD ? 1 : -1);
         return true;
     case ACT_DAY:
         answer->day = (day_number)action->arg;
-        return true;
-    case ACT_FOCUS:
-        str_copy(app->visit.focus, sizeof app->visit.focus, field->id);
+        go_on(app, kind, index);
         return true;
     case ACT_NOTE:
-        return note_open(app, kind, (size_t)index, (enum note_tap)action->arg);
+        return note_open(app, kind, index, (enum note_tap)action->arg);
     default:
-        return false;
+        return field->kind == FIELD_PLACE && act_on_place(app, kind, index, action);
     }
 }
 
 static void key(struct app *app, uint32_t code, struct effects *effects)
 {
     (void)effects;
-    const struct request_kind *kind = kind_of(app);
-    int index = kind ? field_index(kind, app->visit.focus) : -1;
-    if (index < 0 || kind->fields[index].kind != FIELD_TEXT) {
+    if (!types(app)) {
         return;
     }
-    text_type(app->visit.draft.answers[index].text, DRAFT_TEXT_SIZE,
-              (size_t)form_text_most(&kind->fields[index]), code);
+    const struct request_kind *kind = kind_of(app);
+    size_t index = form_page_shown(app, kind).field;
+    struct draft_answer *answer = &app->visit.draft.answers[index];
+    if (kind->fields[index].kind == FIELD_PLACE) {
+        place_key(&answer->place, code);
+    } else {
+        text_type(answer->text, DRAFT_TEXT_SIZE, (size_t)form_text_most(&kind->fields[index]),
+                  code);
+    }
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
-    (void)effects;
     const struct request_kind *kind = kind_of(app);
     if (!kind) {
         return false;
     }
-    switch ((enum action_kind)action->kind) {
-    case ACT_NEXT:
-        go_on(app, kind);
-        return true;
-    case ACT_AGREE:
-        app->visit.draft.contact.has_agreed = !app->visit.draft.contact.has_agreed;
-        return true;
-    case ACT_KEY:
-        if (action->arg == KEY_DONE) {
-            go_on(app, kind);
-        }
-        return true;
-    case ACT_MEMO:
-        take_memo(app, kind);
-        return true;
-    case ACT_PLACE:
-    case ACT_PLACE_AGAIN: {
-        struct form_page page = page_shown(app, kind, NULL, NULL);
-        app_location_mutable(app)->page = 0;
-        return place_act(app, &kind->fields[page.first],
-                         &app->visit.draft.answers[page.first].place, action);
+    struct form_page page = form_page_shown(app, kind);
+    if (is_between(page)) {
+        return form_between_act(app, kind, action, effects);
     }
-    default:
-        return act_on_field(app, kind, action);
+    if (page.kind == PAGE_QUESTION) {
+        return act_on_field(app, kind, page.field, action);
     }
+    if (action->kind == ACT_CHOOSE) {
+        choose_detail(app, kind, page.field, action->arg);
+    }
+    return action->kind == ACT_CHOOSE;
 }
 
 const struct screen screen_form = {.name = "form",

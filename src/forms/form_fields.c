@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "chrome/answers.h"
+
 /* The questions of a form, as they are put: one function for each kind of field. */
 
 enum { DATES_MAX = 40, HALFDAYS_MAX = 28, NUMBER_MAX_DEFAULT = 99 };
@@ -23,11 +25,43 @@ const char *form_field_hint(const struct canvas *canvas, const struct field *fie
     return field->kind == FIELD_CHOICES ? T(canvas, MSG_FORM_MANY) : NULL;
 }
 
+/* What was chosen of it, or what is promised to who chooses it: an hour of the day by its date. */
+static const char *option_line(const struct canvas *canvas, const struct request_kind *kind,
+                               const struct field *field, size_t index)
+{
+    const struct draft_answer *answer = &canvas->app->visit.draft.answers[field - kind->fields];
+    const struct option *detail = draft_detail(answer, field, index);
+    int32_t which = field->options[index].urgency;
+    if (detail) {
+        return canvas_text(canvas, detail->name);
+    }
+    const struct urgency *urgency = which >= 0 ? &kind->urgencies[which] : NULL;
+    const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
+    return due && urgency->term.unit != TERM_SAME_DAY ? canvas_text(canvas, urgency->promise) : due;
+}
+
+void form_details_put(const struct canvas *canvas, struct column *column, const struct field *field,
+                      const struct option *option)
+{
+    struct choice *choices = arena_array(canvas->arena, option->details_len, sizeof *choices);
+    for (size_t i = 0; i < option->details_len; i++) {
+        choices[i] = (struct choice){
+            .tap = {.id = arena_printf(canvas->arena, "detail.%s", option->details[i].id),
+                    .action = {ACT_CHOOSE, (int64_t)i, field->id},
+                    .secrecy = secrecy_of(field)},
+            .kind = CHOICE_RADIO,
+            .label = canvas_text(canvas, option->details[i].name)};
+    }
+    column_choices(column, choices, option->details_len, 1);
+}
+
 static void put_options(const struct canvas *canvas, struct column *column,
-                        const struct field *field, const struct draft_answer *answer)
+                        const struct request_kind *kind, const struct field *field,
+                        const struct draft_answer *answer)
 {
     struct choice *choices = arena_array(canvas->arena, 64, sizeof *choices);
     size_t n = 0, longest = 0;
+    bool has_lines = false;
     for (size_t i = 0; i < field->options_len && i < 64; i++) {
         const char *label = canvas_text(canvas, field->options[i].name);
         longest = strlen(label) > longest ? strlen(label) : longest;
@@ -39,9 +73,12 @@ static void put_options(const struct canvas *canvas, struct column *column,
                     .secrecy = secrecy_of(field)},
             .kind = field->kind == FIELD_CHOICE ? CHOICE_RADIO : CHOICE_CHECK,
             .label = label,
+            .line = option_line(canvas, kind, field, i),
         };
+        has_lines = has_lines || field->options[i].urgency >= 0;
     }
-    bool is_short = longest <= 15 && n > 2 && canvas->app->visit.type_scale == SCALE_NORMAL;
+    bool is_short =
+        longest <= 15 && n > 2 && !has_lines && canvas->app->visit.type_scale == SCALE_NORMAL;
     column_choices(column, choices, n, is_short ? 3 : 2);
 }
 
@@ -136,6 +173,7 @@ static void put_halfdays(const struct canvas *canvas, struct column *column,
                         bit < 4 ? text_day_near(canvas->arena, canvas->lang, at, now)
                                 : text_day(canvas->arena, canvas->lang, at),
                         T(canvas, bit % 2 ? MSG_DAY_AFTERNOON : MSG_DAY_MORNING)),
+            .line = bit < 4 ? text_day(canvas->arena, canvas->lang, at) : NULL,
         };
     }
     column_choices(column, choices, n, 2);
@@ -162,7 +200,7 @@ void form_field_put(const struct canvas *canvas, struct column *column,
     switch (field->kind) {
     case FIELD_CHOICE:
     case FIELD_CHOICES:
-        put_options(canvas, column, field, answer);
+        put_options(canvas, column, kind, field, answer);
         break;
     case FIELD_NUMBER:
         put_number(canvas, column, field, answer);
@@ -177,7 +215,11 @@ void form_field_put(const struct canvas *canvas, struct column *column,
         form_text_put(canvas, column, field, answer);
         break;
     case FIELD_PLACE:
-        place_put(canvas, column, field, &answer->place);
+        if (answer->note_s > 0) {
+            form_text_put(canvas, column, field, answer);
+        } else {
+            place_put(canvas, column, field, &answer->place);
+        }
         break;
     default:
         break;

@@ -1,4 +1,5 @@
 #include "chrome/answers.h"
+#include "chrome/writing.h"
 #include "forms/form.h"
 
 #include <inttypes.h>
@@ -8,11 +9,22 @@
 #include "base/str.h"
 
 /* A place by taps, from the large to the small: estate, building, unit, room; or road and landmark.
- * What is chosen so far stands above, with a way to choose again. */
+ * What is chosen so far stands above, with a way to choose again. Every list ends with the way to
+ * say it in words, and what was tapped before stays. */
 
 enum { WORDS_MAX = 200 };
 /* ACT_PLACE's arg says what ref or number is chosen. */
-enum part { PART_WAY, PART_ESTATE, PART_BUILDING, PART_UNIT, PART_ROOM, PART_ROAD, PART_LANDMARK };
+enum part {
+    PART_WAY,
+    PART_ESTATE,
+    PART_BUILDING,
+    PART_UNIT,
+    PART_ROOM,
+    PART_ROAD,
+    PART_LANDMARK,
+    PART_CROSSINGS,
+    PART_WORDS
+};
 enum { PART_SHIFT = 32 };
 
 static struct action part_action(enum part part, int32_t number, const char *ref)
@@ -37,6 +49,22 @@ static void add_key(const struct canvas *canvas, struct keys_made *made, struct 
     };
 }
 
+/* “None of these” is a key of its own below the others: numbers are too narrow for it. */
+static void put_keys(const struct canvas *canvas, struct column *column, enum msg heading,
+                     struct keys_made *made, int columns)
+{
+    size_t n = made->n < WORDS_MAX ? made->n : WORDS_MAX - 1;
+    made->n = n;
+    add_key(canvas, made, part_action(PART_WORDS, 0, NULL), "other", T(canvas, MSG_PLACE_OTHER));
+    if (heading != MSG_COUNT) {
+        column_section(column, T(canvas, heading), NULL);
+        column_gap(column, style_px(&canvas->app->style, 16));
+    }
+    bool has_gap = columns == 2 && n % 2 == 1;
+    column_words(column, made->words, n + has_gap, columns);
+    column_words(column, made->words + n, !has_gap, 1);
+}
+
 static const struct building_run *run_of(const struct estate *estate, int32_t building)
 {
     for (size_t i = 0; i < estate->buildings_len; i++) {
@@ -58,9 +86,7 @@ static void put_estates(const struct canvas *canvas, struct column *column)
                     catalogue->estates[i].id, canvas_text(canvas, catalogue->estates[i].name));
         }
     }
-    column_section(column, T(canvas, MSG_PLACE_ESTATE), NULL);
-    column_gap(column, style_px(&app->style, 16));
-    column_words(column, made->words, made->n, 2);
+    put_keys(canvas, column, MSG_PLACE_ESTATE, made, 2);
 }
 
 static void put_numbers(const struct canvas *canvas, struct column *column, enum part part,
@@ -71,9 +97,7 @@ static void put_numbers(const struct canvas *canvas, struct column *column, enum
         add_key(canvas, made, part_action(part, i, NULL),
                 arena_printf(canvas->arena, "%" PRId32, i), TF(canvas, name, TN(canvas, i)));
     }
-    column_section(column, T(canvas, heading), NULL);
-    column_gap(column, style_px(&canvas->app->style, 16));
-    column_words(column, made->words, made->n, 4);
+    put_keys(canvas, column, heading, made, 4);
 }
 
 static void put_buildings(const struct canvas *canvas, struct column *column,
@@ -87,9 +111,7 @@ static void put_buildings(const struct canvas *canvas, struct column *column,
                     TF(canvas, MSG_PLACE_BUILDING_NAME, TN(canvas, i)));
         }
     }
-    column_section(column, T(canvas, MSG_PLACE_BUILDING), NULL);
-    column_gap(column, style_px(&canvas->app->style, 16));
-    column_words(column, made->words, made->n, 4);
+    put_keys(canvas, column, MSG_PLACE_BUILDING, made, 4);
 }
 
 static void put_rooms(const struct canvas *canvas, struct column *column,
@@ -102,10 +124,8 @@ static void put_rooms(const struct canvas *canvas, struct column *column,
             add_key(canvas, made, part_action(PART_ROOM, floor * 100 + room, NULL), number, number);
         }
     }
-    column_section(column, T(canvas, MSG_PLACE_ROOM), NULL);
-    column_gap(column, style_px(&canvas->app->style, 16));
     int columns = run->rooms >= 2 && run->rooms <= 8 ? (int)run->rooms : 4;
-    column_words(column, made->words, made->n, columns < 3 ? columns * 2 : columns);
+    put_keys(canvas, column, MSG_PLACE_ROOM, made, columns < 3 ? columns * 2 : columns);
 }
 
 static void put_roads(const struct canvas *canvas, struct column *column)
@@ -119,32 +139,81 @@ static void put_roads(const struct canvas *canvas, struct column *column)
                     catalogue->roads[i].id, canvas_text(canvas, catalogue->roads[i].name));
         }
     }
-    column_section(column, T(canvas, MSG_PLACE_ROAD), NULL);
-    column_gap(column, style_px(&app->style, 16));
-    column_words(column, made->words, made->n, 2);
+    put_keys(canvas, column, MSG_PLACE_ROAD, made, 2);
 }
 
+/* A crossing belongs to one of its roads, and is found from both; of NULL: all of them. */
+static void add_crossings(const struct canvas *canvas, struct keys_made *made,
+                          const struct road *of)
+{
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    for (size_t r = 0; r < catalogue->roads_len; r++) {
+        const struct road *road = &catalogue->roads[r];
+        bool is_here = catalogue_is_for(road->station, canvas->app->setup.station);
+        for (size_t i = 0; is_here && i < road->landmarks_len; i++) {
+            const struct landmark *landmark = &road->landmarks[i];
+            if (of ? str_equal(landmark->crossing, of->id) : landmark->crossing[0] != '\0') {
+                add_key(canvas, made, part_action(PART_LANDMARK, (int32_t)i, road->id),
+                        arena_printf(canvas->arena, "%s.%s", road->id, landmark->id),
+                        crossing_words(canvas, road, landmark));
+            }
+        }
+    }
+}
+
+/* road NULL: the crossings of all. */
 static void put_landmarks(const struct canvas *canvas, struct column *column,
                           const struct road *road)
 {
     struct keys_made *made = arena_alloc(canvas->arena, sizeof *made);
-    for (size_t i = 0; i < road->landmarks_len; i++) {
-        add_key(canvas, made, part_action(PART_LANDMARK, 0, road->landmarks[i].id),
-                road->landmarks[i].id, canvas_text(canvas, road->landmarks[i].name));
+    for (size_t i = 0; road && i < road->landmarks_len; i++) {
+        add_key(canvas, made, part_action(PART_LANDMARK, (int32_t)i, road->id),
+                road->landmarks[i].id, crossing_words(canvas, road, &road->landmarks[i]));
     }
-    column_section(column, T(canvas, MSG_PLACE_LANDMARK), NULL);
-    column_gap(column, style_px(&canvas->app->style, 16));
-    column_words(column, made->words, made->n, 2);
+    add_crossings(canvas, made, road);
+    put_keys(canvas, column, road ? MSG_PLACE_LANDMARK : MSG_PLACE_WHICH_CROSSING, made, 2);
 }
 
 static void put_ways(const struct canvas *canvas, struct column *column)
 {
     struct keys_made *made = arena_alloc(canvas->arena, sizeof *made);
+    add_crossings(canvas, made, NULL);
+    bool has_crossings = made->n > 0;
+    made->n = 0;
     add_key(canvas, made, part_action(PART_WAY, PLACE_WAY_STREET, NULL), "street",
             T(canvas, MSG_PLACE_STREET));
+    if (has_crossings) {
+        add_key(canvas, made, part_action(PART_CROSSINGS, 0, NULL), "crossing",
+                T(canvas, MSG_PLACE_CROSSING));
+    }
     add_key(canvas, made, part_action(PART_WAY, PLACE_WAY_HOME, NULL), "home",
             T(canvas, MSG_PLACE_HOME));
-    column_words(column, made->words, made->n, 2);
+    put_keys(canvas, column, MSG_COUNT, made, 2);
+}
+
+static void put_words(const struct canvas *canvas, struct column *column, const struct field *field,
+                      const struct draft_place *place)
+{
+    struct draft_place tapped = *place;
+    tapped.words[0] = '\0';
+    const char *so_far = place_words(canvas, &tapped);
+    struct writing writing = {
+        .id = arena_printf(canvas->arena, "field.%s", field->id),
+        .name = canvas_text(canvas, field->label),
+        .text = place->words,
+        .hint =
+            so_far[0] != '\0' ? TF(canvas, MSG_PLACE_WORDS_ON, so_far) : T(canvas, MSG_PLACE_WORDS),
+        .points_max = DRAFT_PLACE_POINTS,
+        .lines_least = 1,
+    };
+    struct textbox textbox = writing_textbox(canvas, &writing);
+    column_content(column);
+    column_put(column, textbox_put, &textbox);
+    column_chips(column,
+                 &(struct chip){.tap = {.id = "place.again", .action = {.kind = ACT_PLACE_AGAIN}},
+                                .label = T(canvas, MSG_PLACE_LISTS),
+                                .icon = "undo"},
+                 1);
 }
 
 static void put_chosen(const struct canvas *canvas, struct column *column,
@@ -156,7 +225,9 @@ static void put_chosen(const struct canvas *canvas, struct column *column,
         return;
     }
     if (words[0] == '\0') {
-        words = T(canvas, place->way == PLACE_WAY_STREET ? MSG_PLACE_STREET : MSG_PLACE_HOME);
+        words = T(canvas, place->is_crossings              ? MSG_PLACE_CROSSING
+                          : place->way == PLACE_WAY_STREET ? MSG_PLACE_STREET
+                                                           : MSG_PLACE_HOME);
     }
     struct button again = {
         .tap = {.id = "place.again", .action = {.kind = ACT_PLACE_AGAIN}},
@@ -187,18 +258,19 @@ static void put_home(const struct canvas *canvas, struct column *column, const s
         put_buildings(canvas, column, estate);
         return;
     }
-    if (field->place != PLACE_DOOR) {
+    if (place_is_complete(place, field->place)) {
         return;
     }
-    if (place->unit == 0) {
+    if (place->unit == 0 && run->units > 1) {
         put_numbers(canvas, column, PART_UNIT, MSG_PLACE_UNIT, MSG_PLACE_UNIT_NAME, 1, run->units);
-    } else if (place->room[0] == '\0') {
+    } else {
         put_rooms(canvas, column, run);
     }
 }
 
-void place_put_memo(const struct canvas *canvas, struct column *column,
-                    const struct draft_place *door)
+/* “Still there?”, for who has said in this visit where they live. */
+static void put_memo(const struct canvas *canvas, struct column *column,
+                     const struct draft_place *door)
 {
     struct row row = {
         .tap = {.id = "place.memo", .action = {.kind = ACT_MEMO}, .secrecy = SECRECY_ALL},
@@ -211,11 +283,15 @@ void place_put_memo(const struct canvas *canvas, struct column *column,
 void place_put(const struct canvas *canvas, struct column *column, const struct field *field,
                const struct draft_place *place)
 {
+    if (place->is_in_words) {
+        put_words(canvas, column, field, place);
+        return;
+    }
     put_chosen(canvas, column, field, place);
     column_content(column);
     const struct draft_place *door = memo_door(&canvas->app->visit.memo, field);
     if (door != NULL && place->estate[0] == '\0') {
-        place_put_memo(canvas, column, door);
+        put_memo(canvas, column, door);
     }
     if (field->place == PLACE_SPOT && place->way == PLACE_WAY_NONE) {
         put_ways(canvas, column);
@@ -223,7 +299,7 @@ void place_put(const struct canvas *canvas, struct column *column, const struct 
     }
     if (place->way == PLACE_WAY_STREET) {
         const struct road *road = catalogue_find_road(canvas->app->setup.catalogue, place->road);
-        if (!road) {
+        if (!road && !place->is_crossings) {
             put_roads(canvas, column);
         } else if (place->landmark[0] == '\0') {
             put_landmarks(canvas, column, road);
@@ -233,24 +309,43 @@ void place_put(const struct canvas *canvas, struct column *column, const struct 
     put_home(canvas, column, field, place);
 }
 
-bool place_act(struct app *app, const struct field *field, struct draft_place *place,
-               const struct action *action)
+void place_key(struct draft_place *place, uint32_t code)
 {
-    (void)app;
-    if (action->kind == ACT_PLACE_AGAIN) {
-        memset(place, 0, sizeof *place);
-        return true;
+    text_type(place->words, sizeof place->words, DRAFT_PLACE_POINTS, code);
+}
+
+/* A building with one door, or a unit with one, is not asked for its rooms. */
+static void settle_house(const struct app *app, struct draft_place *place)
+{
+    const struct estate *estate = catalogue_find_estate(app->setup.catalogue, place->estate);
+    const struct building_run *run = estate ? run_of(estate, place->building) : NULL;
+    place->is_house =
+        run && run->floors == 1 && run->rooms == 1 && (run->units == 1 || place->unit != 0);
+}
+
+static void choose_landmark(const struct app *app, struct draft_place *place, const char *id,
+                            size_t index)
+{
+    const struct road *road = catalogue_find_road(app->setup.catalogue, id);
+    if (road && index < road->landmarks_len) {
+        str_copy(place->road, sizeof place->road, road->id);
+        str_copy(place->landmark, sizeof place->landmark, road->landmarks[index].id);
     }
+}
+
+static void choose_part(const struct app *app, struct draft_place *place,
+                        const struct action *action)
+{
     int32_t number = (int32_t)(action->arg & INT32_MAX);
-    if (field->place != PLACE_SPOT) {
-        place->way = PLACE_WAY_HOME;
-    }
     switch ((enum part)(action->arg >> PART_SHIFT)) {
     case PART_WAY:
         place->way = (enum place_way)number;
         break;
+    case PART_CROSSINGS:
+        place->way = PLACE_WAY_STREET;
+        place->is_crossings = true;
+        break;
     case PART_ESTATE:
-        place->way = PLACE_WAY_HOME;
         str_copy(place->estate, sizeof place->estate, action->ref);
         break;
     case PART_BUILDING:
@@ -269,8 +364,30 @@ bool place_act(struct app *app, const struct field *field, struct draft_place *p
         str_copy(place->road, sizeof place->road, action->ref);
         break;
     case PART_LANDMARK:
-        str_copy(place->landmark, sizeof place->landmark, action->ref);
+        choose_landmark(app, place, action->ref, (size_t)number);
+        break;
+    case PART_WORDS:
+        place->is_in_words = true;
         break;
     }
+}
+
+bool place_act(struct app *app, const struct field *field, struct draft_place *place,
+               const struct action *action)
+{
+    const struct draft_place *door = memo_door(&app->visit.memo, field);
+    if (action->kind == ACT_PLACE_AGAIN) {
+        memset(place, 0, sizeof *place);
+        typing_leave(app);
+    } else if (action->kind == ACT_MEMO && door != NULL) {
+        *place = *door;
+    } else if (action->kind == ACT_PLACE) {
+        place->way = field->place == PLACE_SPOT ? place->way : PLACE_WAY_HOME;
+        choose_part(app, place, action);
+        settle_house(app, place);
+    } else {
+        return false;
+    }
+    app_location_mutable(app)->page = 0;
     return true;
 }

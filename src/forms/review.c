@@ -105,16 +105,16 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
         }
         add_line(canvas, lines, field_icon(&kind->fields[i]),
                  canvas_text(canvas, kind->fields[i].label), words,
-                 form_page_of(&canvas->app->visit.draft, kind, i));
+                 form_page_arg((struct form_page){PAGE_QUESTION, i}));
         if (kind->fields[i].class != FIELD_CLASS_OPEN || kind->fields[i].kind == FIELD_TEXT ||
             kind->fields[i].kind == FIELD_PLACE) {
             keep_last_secret(lines);
         }
     }
     const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
-    if (kind->urgencies_len > 1) {
-        add_line(canvas, lines, "bell", T(canvas, MSG_FORM_URGENCY),
-                 canvas_text(canvas, urgency->name), EDIT_NONE);
+    const char *due = urgency_due_words(canvas, urgency);
+    if (due) {
+        add_line(canvas, lines, "clock", canvas_text(canvas, urgency->promise), due, EDIT_NONE);
     }
 }
 
@@ -173,11 +173,8 @@ static void put_after(const struct canvas *canvas, struct column *column,
     const char *lines[4];
     size_t n = 0;
     if (kind) {
-        const struct urgency *urgency = draft_urgency(&app->visit.draft, kind);
         if (app->link.state == LINK_OFFLINE) {
             lines[n++] = TF(canvas, MSG_REVIEW_STEP_UNTOLD, desk_phone(app).number);
-        } else if (!text_is_empty(urgency->promise)) {
-            lines[n++] = canvas_text(canvas, urgency->promise);
         }
         if (is_called) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_CALL);
@@ -283,7 +280,7 @@ static void view(const struct app *app, struct canvas *canvas)
         .kind = BUTTON_FILLED,
     };
     chrome_bottom(canvas, &rest, &submit, can_submit(app) ? 1 : 0);
-    box_cut_top(&rest, flow_steps(canvas, rest, FLOW_REVIEW));
+    box_cut_top(&rest, flow_steps(canvas, rest, FLOW_REVIEW, NULL));
     chrome_column(canvas, rest, "list.review", T(canvas, MSG_REVIEW_TITLE), body);
 }
 

@@ -6,32 +6,52 @@
 #include "base/str.h"
 #include "trust/keys.h"
 
-static void put_place_json(const struct draft_place *place, struct buf *out)
+/* Begins a member of the object that is being written. */
+static void put_member(const char *name, struct buf *out)
 {
-    if (place->way == PLACE_WAY_STREET) {
-        buf_puts(out, "{\"road\":");
-        buf_put_json(out, place->road);
-        buf_puts(out, ",\"landmark\":");
-        buf_put_json(out, place->landmark);
-        if (place->side[0]) {
-            put_text(out, "side", place->side);
-        }
-    } else if (place->way == PLACE_WAY_PLAN) {
-        buf_puts(out, "{\"point\":");
-        buf_put_json(out, place->point);
-    } else {
-        buf_puts(out, "{\"estate\":");
-        buf_put_json(out, place->estate);
-        buf_printf(out, ",\"building\":%" PRId32, place->building);
-        if (place->unit) {
-            buf_printf(out, ",\"unit\":%" PRId32, place->unit);
-        }
-        if (place->room[0]) {
-            buf_puts(out, ",\"room\":");
-            buf_put_json(out, place->room);
-        }
+    buf_printf(out, "%s\"%s\":", out->data[out->len - 1] == '{' ? "" : ",", name);
+}
+
+static void put_word(const char *name, const char *word, struct buf *out)
+{
+    if (word[0] != '\0') {
+        put_member(name, out);
+        buf_put_json(out, word);
     }
+}
+
+static void put_count(const char *name, int32_t count, struct buf *out)
+{
+    if (count != 0) {
+        put_member(name, out);
+        buf_printf(out, "%" PRId32, count);
+    }
+}
+
+/* The parts that were said. */
+static void put_place_json(const struct draft_place *place, int32_t note_s, struct buf *out)
+{
+    buf_putc(out, '{');
+    put_word("road", place->road, out);
+    put_word("landmark", place->landmark, out);
+    put_word("side", place->side, out);
+    put_word("point", place->point, out);
+    put_word("estate", place->estate, out);
+    put_count("building", place->building, out);
+    put_count("unit", place->unit, out);
+    put_word("room", place->room, out);
+    put_word("words", place->words, out);
+    put_count("note_s", note_s, out);
     buf_putc(out, '}');
+}
+
+/* OPTION, or OPTION.DETAIL; ids need no escapes. */
+static void put_option_json(const struct field *field, const struct draft_answer *answer,
+                            size_t option, struct buf *out)
+{
+    const struct option *detail = draft_detail(answer, field, option);
+    buf_printf(out, "\"%s%s%s\"", field->options[option].id, detail ? "." : "",
+               detail ? detail->id : "");
 }
 
 static void put_day_json(day_number day, const char *suffix, struct buf *out)
@@ -40,13 +60,13 @@ static void put_day_json(day_number day, const char *suffix, struct buf *out)
     buf_printf(out, "\"%04d-%02d-%02d%s\"", date.year, date.month, date.day, suffix);
 }
 
-static void put_chosen_json(const struct field *field, uint64_t chosen, day_number today,
-                            struct buf *out)
+static void put_chosen_json(const struct field *field, const struct draft_answer *answer,
+                            day_number today, struct buf *out)
 {
     bool is_first = true;
     buf_putc(out, '[');
     for (int bit = 0; bit < 64; bit++) {
-        if (!(chosen & (UINT64_C(1) << bit))) {
+        if (!(answer->chosen & (UINT64_C(1) << bit))) {
             continue;
         }
         if (!is_first) {
@@ -56,17 +76,18 @@ static void put_chosen_json(const struct field *field, uint64_t chosen, day_numb
         if (field->kind == FIELD_HALFDAYS) {
             put_day_json(today + bit / 2, bit % 2 ? ".pm" : ".am", out);
         } else {
-            buf_put_json(out, field->options[bit].id);
+            put_option_json(field, answer, (size_t)bit, out);
         }
     }
     buf_putc(out, ']');
 }
 
-static void put_choice_json(const struct field *field, uint64_t chosen, struct buf *out)
+static void put_choice_json(const struct field *field, const struct draft_answer *answer,
+                            struct buf *out)
 {
     for (size_t i = 0; i < field->options_len && i < 64; i++) {
-        if (chosen & (UINT64_C(1) << i)) {
-            buf_put_json(out, field->options[i].id);
+        if (answer->chosen & (UINT64_C(1) << i)) {
+            put_option_json(field, answer, i, out);
             return;
         }
     }
@@ -78,11 +99,11 @@ static void put_answer_json(const struct field *field, const struct draft_answer
 {
     switch (field->kind) {
     case FIELD_CHOICE:
-        put_choice_json(field, answer->chosen, out);
+        put_choice_json(field, answer, out);
         break;
     case FIELD_CHOICES:
     case FIELD_HALFDAYS:
-        put_chosen_json(field, answer->chosen, today, out);
+        put_chosen_json(field, answer, today, out);
         break;
     case FIELD_TEXT:
         if (answer->note_s > 0) {
@@ -98,7 +119,7 @@ static void put_answer_json(const struct field *field, const struct draft_answer
         put_day_json(answer->day, "", out);
         break;
     case FIELD_PLACE:
-        put_place_json(&answer->place, out);
+        put_place_json(&answer->place, answer->note_s, out);
         break;
     default:
         buf_puts(out, "null");

@@ -31,11 +31,14 @@ static bool is_home_complete(const struct draft_place *place, enum place_scope s
     if (place->estate[0] == '\0' || place->building == 0) {
         return false;
     }
-    return scope != PLACE_DOOR || (place->unit != 0 && place->room[0] != '\0');
+    return scope != PLACE_DOOR || place->is_house || place->room[0] != '\0';
 }
 
-static bool place_is_complete(const struct draft_place *place, enum place_scope scope)
+bool place_is_complete(const struct draft_place *place, enum place_scope scope)
 {
+    if (place->is_in_words) {
+        return place->words[strspn(place->words, " ")] != '\0';
+    }
     if (place->way == PLACE_WAY_STREET) {
         return place->road[0] != '\0' && place->landmark[0] != '\0';
     }
@@ -45,10 +48,67 @@ static bool place_is_complete(const struct draft_place *place, enum place_scope 
     return place->way == PLACE_WAY_HOME && is_home_complete(place, scope);
 }
 
+void draft_settle(struct draft *draft, const struct request_kind *kind, const char *answer)
+{
+    size_t field, option;
+    for (size_t i = 0; i < DRAFT_ANSWERS_MAX; i++) {
+        if (draft->answers[i].is_settled) {
+            memset(&draft->answers[i], 0, sizeof draft->answers[i]);
+        }
+    }
+    if (request_find_answer(kind, answer, &field, &option) && field < DRAFT_ANSWERS_MAX &&
+        option < DRAFT_OPTIONS_MAX) {
+        const struct option *chosen = &kind->fields[field].options[option];
+        /* Where more is to be said of it, it is asked as ever. */
+        if (chosen->details_len == 0 && text_is_empty(chosen->warning)) {
+            draft->answers[field] =
+                (struct draft_answer){.chosen = UINT64_C(1) << option, .is_settled = true};
+        }
+    }
+}
+
+bool draft_applies(const struct draft *draft, const struct request_kind *kind, size_t field)
+{
+    const struct field_condition *condition = &kind->fields[field].condition;
+    if (condition->kind == CONDITION_NONE || condition->option >= DRAFT_OPTIONS_MAX) {
+        return true;
+    }
+    bool is_chosen = draft_applies(draft, kind, condition->field) &&
+                     (draft->answers[condition->field].chosen >> condition->option & 1) != 0;
+    return is_chosen == (condition->kind == CONDITION_IF);
+}
+
+bool draft_is_missing(const struct draft *draft, const struct request_kind *kind, size_t field)
+{
+    return kind->fields[field].is_required && kind->fields[field].kind != FIELD_NUMBER &&
+           draft_applies(draft, kind, field) && !draft_is_answered(draft, kind, field);
+}
+
+bool draft_has_sealed(const struct draft *draft, const struct request_kind *kind)
+{
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        if (draft_is_sealed(draft, kind, i) && draft_is_answered(draft, kind, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct option *draft_detail(const struct draft_answer *answer, const struct field *field,
+                                  size_t option)
+{
+    size_t detail = answer->chosen >> option & 1 ? answer->details[option] : 0;
+    const struct option *of = &field->options[option];
+    return detail > 0 && detail <= of->details_len ? &of->details[detail - 1] : NULL;
+}
+
 bool draft_is_answered(const struct draft *draft, const struct request_kind *kind, size_t index)
 {
     const struct field *field = &kind->fields[index];
     const struct draft_answer *answer = &draft->answers[index];
+    if (!draft_applies(draft, kind, index)) {
+        return false;
+    }
     switch (field->kind) {
     case FIELD_CHOICE:
     case FIELD_CHOICES:
@@ -61,7 +121,7 @@ bool draft_is_answered(const struct draft *draft, const struct request_kind *kin
     case FIELD_DATE:
         return answer->day != 0;
     case FIELD_PLACE:
-        return place_is_complete(&answer->place, field->place);
+        return answer->note_s > 0 || place_is_complete(&answer->place, field->place);
     default:
         return true;
     }
@@ -70,13 +130,15 @@ bool draft_is_answered(const struct draft *draft, const struct request_kind *kin
 bool draft_has_begun(const struct draft_answer *answer)
 {
     return answer->chosen != 0 || answer->has_number || answer->day != 0 ||
-           answer->text[0] != '\0' || answer->note_s > 0 || answer->place.way != PLACE_WAY_NONE;
+           answer->text[0] != '\0' || answer->note_s > 0 || answer->place.way != PLACE_WAY_NONE ||
+           answer->place.is_in_words;
 }
 
 bool draft_is_sealed(const struct draft *draft, const struct request_kind *kind, size_t field)
 {
     return kind->fields[field].class == FIELD_CLASS_PERSONAL ||
-           draft->asked[field].class == FIELD_CLASS_PERSONAL;
+           draft->asked[field].class == FIELD_CLASS_PERSONAL ||
+           draft->answers[field].place.is_in_words;
 }
 
 bool draft_is_personal(const struct draft *draft, const struct catalogue *catalogue)
@@ -116,12 +178,8 @@ static const char *place_grid(const struct draft_place *place, const struct cata
         return catalogue_find_plan(catalogue, place->station)->grid;
     }
     const struct road *road = catalogue_find_road(catalogue, place->road);
-    for (size_t i = 0; road && i < road->landmarks_len; i++) {
-        if (str_equal(road->landmarks[i].id, place->landmark)) {
-            return road->landmarks[i].grid;
-        }
-    }
-    return "";
+    const struct landmark *landmark = road ? road_find_landmark(road, place->landmark) : NULL;
+    return landmark ? landmark->grid : "";
 }
 
 const char *draft_grid(const struct draft *draft, const struct request_kind *kind,
@@ -144,7 +202,8 @@ static size_t chosen_options(const struct draft *draft, const struct request_kin
 {
     const struct field *field = &kind->fields[i];
     size_t n = 0;
-    if (field->kind != FIELD_CHOICE && field->kind != FIELD_CHOICES) {
+    if ((field->kind != FIELD_CHOICE && field->kind != FIELD_CHOICES) ||
+        !draft_applies(draft, kind, i)) {
         return 0;
     }
     for (size_t o = 0; o < field->options_len && o < DRAFT_OPTIONS_MAX; o++) {
@@ -160,7 +219,7 @@ bool draft_sighting(const struct draft *draft, const struct request_kind *kind,
 {
     const struct field *what = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
     const struct field *where = request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN);
-    if (!kind->is_on_the_way || !what || !where) {
+    if (!kind->is_joinable || !what || !where) {
         return false;
     }
     const struct option *chosen[DRAFT_OPTIONS_MAX];
@@ -180,7 +239,7 @@ void draft_set_place(struct draft *draft, const struct catalogue *catalogue,
     const struct field *where =
         kind ? request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN) : NULL;
     if (where) {
-        draft->answers[where - kind->fields].place = *place;
+        draft->answers[where - kind->fields] = (struct draft_answer){.place = *place};
     }
 }
 

@@ -17,6 +17,7 @@ enum {
     DRAFT_NAME_SIZE = 64,
     DRAFT_PHONE_DIGITS = PHONE_DIGITS,
     DRAFT_ROOM_SIZE = 8,
+    DRAFT_PLACE_POINTS = 40,
     DRAFT_HALFDAYS_MAX = 64,
     DRAFT_OPTIONS_MAX = 64,
 };
@@ -31,11 +32,20 @@ struct draft_place {
     char estate[CONTENT_ID_SIZE];
     int32_t building, unit; /* 0: not chosen yet */
     char room[DRAFT_ROOM_SIZE];
+    bool is_house;     /* the building has one door */
+    bool is_crossings; /* STREET: it is looked for among the crossings of all roads */
     char road[CONTENT_ID_SIZE];
     char landmark[CONTENT_ID_SIZE];
     char station[KIOSK_ID_SIZE], point[CONTENT_ID_SIZE]; /* on that station's plan */
     char side[8]; /* of the road: east, west, north, south, middle; "": not said */
+    /* It is in no list: these words, or the answer's note, say what the taps above do not. Words
+     * may hold anything, so such an answer is sealed whatever its class. */
+    bool is_in_words;
+    char words[4 * DRAFT_PLACE_POINTS + 1];
 };
+
+/* Whether it says as much as the scope asks for; a spoken note aside. */
+bool place_is_complete(const struct draft_place *place, enum place_scope scope);
 
 /* Of the plan; NULL: the place is on none. */
 const struct plan_point *place_point(const struct draft_place *place,
@@ -51,11 +61,13 @@ bool place_is_near(const struct draft_place *a, const struct draft_place *b,
 /* The answer to one field; which member counts is the field's kind. */
 struct draft_answer {
     uint64_t chosen; /* CHOICE, CHOICES: bit i is option i; HALFDAYS: bit 2 * day + afternoon */
+    uint8_t details[DRAFT_OPTIONS_MAX]; /* of each chosen option: which one, from 1; 0: none */
+    bool is_settled;                    /* by the way to the form: it is not asked */
     bool has_number;
     int32_t number; /* NUMBER */
     day_number day; /* DATE; 0: none */
     char text[DRAFT_TEXT_SIZE];
-    int32_t note_s; /* TEXT: instead of the text, a spoken note that long; 0: none (note.h) */
+    int32_t note_s; /* instead of words, a spoken note that long; 0: none (note.h) */
     struct draft_place place;
 };
 
@@ -87,6 +99,8 @@ struct draft {
     struct draft_question asked[DRAFT_ANSWERS_MAX];
     int32_t erase_days; /* as they were told */
     int resume;         /* 1 + the field that the form goes on with; 0: where it stands */
+    bool has_declined;  /* to answer what is personal, which is not asked then */
+    bool has_contact;   /* taken from the memo with the consent: its step is left out */
     /* ---- */
     int32_t seats;
     struct draft_answer answers[DRAFT_ANSWERS_MAX];
@@ -111,9 +125,21 @@ int draft_turn_day(struct draft *draft, const struct request_kind *kind, int32_t
 void draft_set_address(struct draft *draft, const struct catalogue *catalogue, int index);
 void draft_renew_address(struct draft *draft, const struct catalogue *catalogue);
 
+/* Answers FIELD.OPTION, so that it is not asked; what was settled before is forgotten. */
+void draft_settle(struct draft *draft, const struct request_kind *kind, const char *answer);
+/* Whether the question counts, by the answers before it. One that does not has no answer. */
+bool draft_applies(const struct draft *draft, const struct request_kind *kind, size_t field);
+/* It is required, counts and has no answer. A number stands at its least: it is never missing. */
+bool draft_is_missing(const struct draft *draft, const struct request_kind *kind, size_t field);
+/* Whether an answer is there that is sealed, and so needs a consent. */
+bool draft_has_sealed(const struct draft *draft, const struct request_kind *kind);
+/* NULL: none is chosen of this option. */
+const struct option *draft_detail(const struct draft_answer *answer, const struct field *field,
+                                  size_t option);
 /* Whether anything was answered, if only in part. */
 bool draft_has_begun(const struct draft_answer *answer);
-/* Whether the answer is sealed: it is personal, or was when it was asked. */
+/* Whether the answer is sealed: it is personal, or was when it was asked, or is a place in words.
+ */
 bool draft_is_sealed(const struct draft *draft, const struct request_kind *kind, size_t field);
 /* Whether the field has what it needs. */
 bool draft_is_answered(const struct draft *draft, const struct request_kind *kind, size_t field);
@@ -122,7 +148,7 @@ bool draft_is_answered(const struct draft *draft, const struct request_kind *kin
 bool draft_is_personal(const struct draft *draft, const struct catalogue *catalogue);
 /* Whether one of the answers is a spoken note. */
 bool draft_has_note(const struct draft *draft);
-/* What was seen where, of a kind that is reported on the way; false: it is another, or one of both
+/* What was seen where, of a kind that can be joined; false: it is another, or one of both
  * is not answered. */
 struct draft_sighting {
     const struct option *what;

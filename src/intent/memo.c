@@ -34,7 +34,7 @@ void memo_note(struct memo *memo, const struct draft *draft, const struct catalo
     }
     for (size_t i = 0; kind != NULL && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         if (kind->fields[i].kind == FIELD_PLACE && kind->fields[i].place == PLACE_DOOR &&
-            draft_is_answered(draft, kind, i)) {
+            place_is_complete(&draft->answers[i].place, PLACE_DOOR)) {
             memo->door = draft->answers[i].place;
             memo->door_days = draft->contact.has_agreed ? kind->contact.erase_days : 0;
         }
@@ -74,7 +74,8 @@ int memo_door_field(const struct memo *memo, const struct request_kind *kind)
 {
     int found = -1;
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
-        if (kind->fields[i].class == FIELD_CLASS_PERSONAL) {
+        if (kind->fields[i].class == FIELD_CLASS_PERSONAL &&
+            kind->fields[i].condition.kind != CONDITION_IF) {
             if (found >= 0 || memo_door(memo, &kind->fields[i]) == NULL) {
                 return -1;
             }

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/hash.h"
-#include "base/str.h"
 #include "base/utf8.h"
 #include "trust/keys.h"
 
@@ -13,6 +12,16 @@
 static uint64_t hash_id(const char *id)
 {
     return hash_part(HASH_BEGIN, id) | 1;
+}
+
+/* Its details are known by their places, so they belong to what it is. */
+static uint64_t hash_option(const struct option *option)
+{
+    uint64_t hash = hash_part(HASH_BEGIN, option->id);
+    for (size_t i = 0; i < option->details_len; i++) {
+        hash = hash_part(hash, option->details[i].id);
+    }
+    return hash | 1;
 }
 
 /* What cannot be seen in the answer itself: these are days counted from a day, or parts of a place.
@@ -38,8 +47,10 @@ uint64_t draft_questions(const struct request_kind *kind)
         hash = hash_word(hash, (uint64_t)field->class << 1 | field->is_required);
         hash = hash_word(hash, (uint64_t)field->min << 32 | (uint32_t)field->max);
         for (size_t o = 0; o < field->options_len; o++) {
-            hash = hash_part(hash, field->options[o].id);
+            hash = hash_word(hash, hash_option(&field->options[o]));
         }
+        hash = hash_word(hash, (uint64_t)field->condition.kind << 32 |
+                                   field->condition.field << 16 | field->condition.option);
     }
     return hash;
 }
@@ -56,33 +67,37 @@ void draft_note_questions(struct draft *draft, const struct request_kind *kind)
         asked->terms = hash_terms(field);
         asked->class = field->class;
         for (size_t o = 0; o < field->options_len && o < DRAFT_OPTIONS_MAX; o++) {
-            asked->options[o] = hash_id(field->options[o].id);
+            asked->options[o] = hash_option(&field->options[o]);
         }
     }
 }
 
 /* ---- one answer ---- */
 
-/* The same options by their new places; 0: one of them is gone. */
-static uint64_t options_now(const struct draft_question *asked, uint64_t chosen,
-                            const struct field *field)
+/* The same options by their new places; false: one of them is gone. */
+static bool move_options(struct draft_answer *answer, const struct draft_question *asked,
+                         const struct field *field)
 {
     uint64_t now = 0;
+    uint8_t details[DRAFT_OPTIONS_MAX] = {0};
     for (size_t was = 0; was < DRAFT_OPTIONS_MAX; was++) {
-        if (!(chosen & (UINT64_C(1) << was))) {
+        if (!(answer->chosen & (UINT64_C(1) << was))) {
             continue;
         }
         size_t o = 0;
         while (o < field->options_len && o < DRAFT_OPTIONS_MAX &&
-               hash_id(field->options[o].id) != asked->options[was]) {
+               hash_option(&field->options[o]) != asked->options[was]) {
             o++;
         }
         if (o == field->options_len || o == DRAFT_OPTIONS_MAX) {
-            return 0;
+            return false;
         }
         now |= UINT64_C(1) << o;
+        details[o] = answer->details[was];
     }
-    return now;
+    answer->chosen = now;
+    memcpy(answer->details, details, sizeof details);
+    return now != 0;
 }
 
 static int count_bits(uint64_t bits)
@@ -103,12 +118,8 @@ static bool is_place_there(const struct draft_place *place, const struct catalog
         return place->estate[0] == '\0' || catalogue_find_estate(catalogue, place->estate);
     }
     const struct road *road = catalogue_find_road(catalogue, place->road);
-    for (size_t i = 0; road && i < road->landmarks_len; i++) {
-        if (str_equal(road->landmarks[i].id, place->landmark)) {
-            return true;
-        }
-    }
-    return road && place->landmark[0] == '\0';
+    return place->road[0] == '\0' ||
+           (road && (place->landmark[0] == '\0' || road_find_landmark(road, place->landmark)));
 }
 
 /* Makes the answer one to the field as it is now; false: it does not fit. */
@@ -118,9 +129,9 @@ static bool fit(struct draft_answer *answer, const struct draft_question *asked,
     switch (field->kind) {
     case FIELD_CHOICE:
     case FIELD_CHOICES:
-        answer->chosen = options_now(asked, answer->chosen, field);
-        return answer->chosen != 0 && (field->kind == FIELD_CHOICE || field->max <= 0 ||
-                                       count_bits(answer->chosen) <= field->max);
+        return move_options(answer, asked, field) &&
+               (field->kind == FIELD_CHOICE || field->max <= 0 ||
+                count_bits(answer->chosen) <= field->max);
     case FIELD_TEXT:
         return answer->note_s > 0 || field->max <= 0 ||
                utf8_count(answer->text) <= (size_t)field->max;
@@ -191,9 +202,8 @@ int draft_renew(struct draft *draft, const struct request_kind *kind,
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const struct field *field = &kind->fields[i];
         bool is_carried = carry(&old, field, catalogue, &draft->answers[i], &draft->asked[i]);
-        bool is_missing =
-            field->is_required && field->kind != FIELD_NUMBER && !draft_is_answered(draft, kind, i);
-        if (again < 0 && (!is_carried || is_missing)) {
+        bool is_open = !is_carried && draft_applies(draft, kind, i);
+        if (again < 0 && (is_open || draft_is_missing(draft, kind, i))) {
             again = (int)i;
         }
     }

@@ -22,6 +22,13 @@ const char *amenities_line(const struct canvas *canvas);
 
 /* Whether something of this category ("": any) is reported on the way here, and at some place. */
 bool sighting_is_offered(const struct app *app, const char *category);
+/* What is open around the station, for the three below. */
+void sighting_load(struct app *app);
+/* The n-th that is open, alike and near to what the draft reports; NULL: no more. */
+const struct sighting *sighting_alike(const struct app *app, size_t n);
+/* Those as rows; their action is ACT_MOVE with the ticket, for sighting_join. */
+void sighting_put_alike(const struct canvas *canvas, struct column *column);
+void sighting_join(struct app *app, const char *ticket, struct effects *effects);
 /* The way to what became of this kind of request; nothing where it is not counted in public. */
 void concerns_put_row(const struct canvas *canvas, struct column *column, const char *request);
 

@@ -1,10 +1,13 @@
 /* 随手报, the first two pages: what was seen, and where. There is nothing to write into, so that
- * things are reported and never people. */
+ * things are reported and never people; a place that is in no list leads to the form. */
 #include <string.h>
 
 #include "base/str.h"
+#include "chrome/answers.h"
 #include "plan/plan.h"
 #include "riders/riders.h"
+
+enum { KEYS_MAX = 60 };
 
 /* What can be seen, if the kind is reported on the way here; else NULL. */
 static const struct field *choice_of(const struct app *app, const struct request_kind *kind,
@@ -42,6 +45,9 @@ static void put_keys(const struct canvas *canvas, struct column *column, const c
                      const struct word_key *keys, size_t n)
 {
     enum { COLUMNS = 2 };
+    if (n == 0) {
+        return;
+    }
     int gap = style_px(&canvas->app->style, 12);
     struct column trial = column_trial(column);
     column_section(&trial, heading, NULL);
@@ -151,24 +157,40 @@ const struct screen screen_sighting = {
 
 /* ---- where; arg: 1 for the plan instead of the roads ---- */
 
+/* Appends the road's crossings, or its other landmarks; returns how many keys there are then. */
+enum landmarks { LANDMARKS_CROSSINGS, LANDMARKS_OTHERS };
+static size_t add_landmarks(const struct canvas *canvas, const struct road *road,
+                            enum landmarks which, struct word_key keys[KEYS_MAX], size_t n)
+{
+    bool is_here = catalogue_is_for(road->station, canvas->app->setup.station);
+    for (size_t k = 0; is_here && k < road->landmarks_len && n < KEYS_MAX; k++) {
+        const struct landmark *landmark = &road->landmarks[k];
+        bool is_crossing = landmark->crossing[0] != '\0';
+        if (is_crossing == (which == LANDMARKS_CROSSINGS)) {
+            keys[n++] = (struct word_key){
+                .tap = {.id = arena_printf(canvas->arena, "place.%s.%s", road->id, landmark->id),
+                        .action = {ACT_PLACE, (int64_t)k, road->id}},
+                .label = is_crossing ? crossing_words(canvas, road, landmark)
+                                     : canvas_text(canvas, landmark->name)};
+        }
+    }
+    return n;
+}
+
 static void body_roads(const struct canvas *canvas, struct column *column)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    struct word_key keys[KEYS_MAX];
+    size_t n = 0;
     column_title(column, T(canvas, MSG_SIGHTING_WHERE), NULL);
     column_content(column);
     for (size_t i = 0; i < catalogue->roads_len; i++) {
-        const struct road *road = &catalogue->roads[i];
-        if (!catalogue_is_for(road->station, canvas->app->setup.station)) {
-            continue;
-        }
-        struct word_key *keys = arena_array(canvas->arena, road->landmarks_len, sizeof *keys);
-        for (size_t k = 0; k < road->landmarks_len; k++) {
-            keys[k] = (struct word_key){.tap = {.id = arena_printf(canvas->arena, "place.%s.%s",
-                                                                   road->id, road->landmarks[k].id),
-                                                .action = {ACT_PLACE, (int64_t)k, road->id}},
-                                        .label = canvas_text(canvas, road->landmarks[k].name)};
-        }
-        put_keys(canvas, column, canvas_text(canvas, road->name), keys, road->landmarks_len);
+        n = add_landmarks(canvas, &catalogue->roads[i], LANDMARKS_CROSSINGS, keys, n);
+    }
+    put_keys(canvas, column, T(canvas, MSG_PLACE_CROSSING), keys, n);
+    for (size_t i = 0; i < catalogue->roads_len; i++) {
+        n = add_landmarks(canvas, &catalogue->roads[i], LANDMARKS_OTHERS, keys, 0);
+        put_keys(canvas, column, canvas_text(canvas, catalogue->roads[i].name), keys, n);
     }
 }
 
@@ -192,10 +214,13 @@ static void view_spot(const struct app *app, struct canvas *canvas)
     struct box rest = chrome_begin(canvas);
     struct plan_look look = {.plan = plan_look(app).plan, .kind = POINT_GATE};
     bool is_plan = look.plan && (app_location(app)->arg != 0 || !has_roads(app));
-    struct button plan = {.tap = {.id = "place.plan", .action = {.kind = ACT_NEXT}},
-                          .label = T(canvas, MSG_SIGHTING_ON_PLAN),
-                          .icon = "map"};
-    chrome_bottom(canvas, &rest, &plan, look.plan && !is_plan ? 1 : 0);
+    const struct button buttons[] = {
+        {.tap = {.id = "place.other", .action = {.kind = ACT_WRITE}},
+         .label = T(canvas, MSG_PLACE_OTHER_BRIEF)},
+        {.tap = {.id = "place.plan", .action = {.kind = ACT_NEXT}},
+         .label = T(canvas, MSG_SIGHTING_ON_PLAN)},
+    };
+    chrome_bottom(canvas, &rest, buttons, look.plan && !is_plan ? 2 : 1);
     if (is_plan) {
         plan_put_map(canvas, &rest, &look);
     }
@@ -212,6 +237,11 @@ static bool act_spot(struct app *app, const struct action *action, struct effect
     struct draft_place place = {.way = road ? PLACE_WAY_STREET : PLACE_WAY_PLAN};
     if (action->kind == ACT_NEXT) {
         go_to_second(app);
+        return true;
+    }
+    if (action->kind == ACT_WRITE) { /* words need the form, with its consent */
+        draft_set_place(&app->visit.draft, catalogue, &(struct draft_place){.is_in_words = true});
+        app_go(app, SCREEN_FORM, app->visit.draft.ref);
         return true;
     }
     if (road && (size_t)action->arg < road->landmarks_len) {

@@ -14,7 +14,7 @@ static const struct request_kind *kind_of(const struct app *app, struct draft_si
     return kind && draft_sighting(&app->visit.draft, kind, seen) ? kind : NULL;
 }
 
-static void load(struct app *app)
+void sighting_load(struct app *app)
 {
     struct boards *boards = &app->model.boards;
     if (app->setup.store) {
@@ -35,29 +35,83 @@ static struct row row_of(const struct canvas *canvas, const struct sighting *sig
                    TN(canvas, sighting->n), state ? state : "")};
 }
 
-/* Without a line nobody knows whether they are still open, and none is offered. */
-static size_t alike_rows(const struct canvas *canvas, const struct draft_sighting *seen,
-                         struct row rows[ALIKE_MAX])
+/* Of what is inside a building the next one's is another matter. */
+static bool is_alike(const struct app *app, const struct request_kind *kind,
+                     const struct draft_sighting *seen, const struct sighting *other)
 {
-    const struct app *app = canvas->app;
+    struct draft_place place;
+    const struct field *where = request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN);
+    return str_equal(other->request, kind->id) && str_equal(other->what, seen->what->id) &&
+           place_from_spot(other->spot, &place) &&
+           place_is_near(&place, seen->place, app->setup.catalogue) &&
+           (where->place == PLACE_SPOT || place.building == seen->place->building);
+}
+
+/* Without a line nobody knows whether they are still open, and none is offered. */
+const struct sighting *sighting_alike(const struct app *app, size_t n)
+{
     const struct boards *boards = &app->model.boards;
-    size_t n = 0;
-    for (size_t i = 0; i < boards->sightings_n && n < ALIKE_MAX && app->link.state != LINK_OFFLINE;
-         i++) {
-        const struct sighting *other = &boards->sightings[i];
-        struct draft_place place;
-        if (!str_equal(other->request, app->visit.draft.ref) ||
-            !str_equal(other->what, seen->what->id) || !place_from_spot(other->spot, &place) ||
-            !place_is_near(&place, seen->place, app->setup.catalogue)) {
-            continue;
+    struct draft_sighting seen;
+    const struct request_kind *kind = kind_of(app, &seen);
+    if (!kind || n >= ALIKE_MAX || app->link.state == LINK_OFFLINE) {
+        return NULL;
+    }
+    for (size_t i = 0; i < boards->sightings_n; i++) {
+        if (is_alike(app, kind, &seen, &boards->sightings[i]) && n-- == 0) {
+            return &boards->sightings[i];
         }
+    }
+    return NULL;
+}
+
+void sighting_put_alike(const struct canvas *canvas, struct column *column)
+{
+    struct row rows[ALIKE_MAX];
+    const struct sighting *other;
+    struct draft_place place;
+    size_t n = 0;
+    for (; (other = sighting_alike(canvas->app, n)) && place_from_spot(other->spot, &place); n++) {
         rows[n] = row_of(canvas, other, &place);
         rows[n].tap = (struct tap){.id = arena_printf(canvas->arena, "join.%zu", n + 1),
                                    .action = {ACT_MOVE, OP_JOIN, other->ticket},
                                    .is_submit = true};
-        rows[n++].end = ROW_CHEVRON;
+        rows[n].end = ROW_CHEVRON;
     }
-    return n;
+    column_rows(column, rows, n);
+}
+
+/* A further question by whose answer it may be more urgent; NULL: there is none. */
+static const struct field *urgent_field(const struct app *app, const struct request_kind *kind)
+{
+    const struct field *what = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        const struct field *field = &kind->fields[i];
+        bool is_open = field != what && field->kind == FIELD_CHOICE &&
+                       field->class == FIELD_CLASS_OPEN &&
+                       draft_applies(&app->visit.draft, kind, i);
+        for (size_t o = 0; is_open && o < field->options_len; o++) {
+            if (field->options[o].urgency >= 0) {
+                return field;
+            }
+        }
+    }
+    return NULL;
+}
+
+static void put_urgent(const struct canvas *canvas, struct column *column,
+                       const struct request_kind *kind, const struct field *field)
+{
+    uint64_t chosen = canvas->app->visit.draft.answers[field - kind->fields].chosen;
+    struct choice choices[DRAFT_OPTIONS_MAX];
+    size_t n = 0;
+    for (; n < field->options_len && n < DRAFT_OPTIONS_MAX; n++) {
+        choices[n] = (struct choice){.tap = {.id = arena_printf(canvas->arena, "field.%s.%s",
+                                                                field->id, field->options[n].id),
+                                             .action = {ACT_CHOOSE, (int64_t)n, field->id},
+                                             .state = chosen >> n & 1 ? TAP_CHOSEN : TAP_NORMAL},
+                                     .label = canvas_text(canvas, field->options[n].name)};
+    }
+    column_question(column, canvas_text(canvas, field->label), choices, n, 3);
 }
 
 static void put_sides(const struct canvas *canvas, struct column *column,
@@ -84,10 +138,9 @@ static void body(const struct canvas *canvas, struct column *column)
     if (!kind) {
         return;
     }
-    struct row rows[ALIKE_MAX];
+    const struct field *urgent = urgent_field(app, kind);
     struct draft_warning warning;
     struct draft_place place = *seen.place;
-    size_t n = alike_rows(canvas, &seen, rows);
     place.side[0] = '\0'; /* a line more would move the choices */
     column_title(column, canvas_text(canvas, seen.what->name), place_words(canvas, &place));
     column_content(column);
@@ -95,12 +148,15 @@ static void body(const struct canvas *canvas, struct column *column)
         struct banner banner = warning_banner(canvas, &warning);
         column_banner(column, &banner);
     }
-    if (n > 0) {
+    if (sighting_alike(app, 0)) {
         column_section(column, T(canvas, MSG_SIGHTING_ALIKE), NULL);
-        column_rows(column, rows, n);
+        sighting_put_alike(canvas, column);
+    }
+    if (urgent) {
+        put_urgent(canvas, column, kind, urgent);
     }
     struct banner promise = answers_promise(canvas, kind);
-    if (rider_is_offered(app)) {
+    if (rider_is_offered(app) && app->visit.visitor == VISITOR_RIDER) {
         promise.line =
             T(canvas, app->visit.rider.has_card ? MSG_SIGHTING_ON_CARD : MSG_SIGHTING_NO_CARD);
     }
@@ -114,12 +170,11 @@ static void view(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
     struct draft_sighting seen;
-    struct row rows[ALIKE_MAX];
     if (!kind_of(app, &seen)) {
         chrome_gone(canvas, rest);
         return;
     }
-    bool has_alike = alike_rows(canvas, &seen, rows) > 0;
+    bool has_alike = sighting_alike(app, 0) != NULL;
     struct button send = {
         .tap = {.id = "submit",
                 .action = {.kind = ACT_SUBMIT},
@@ -132,12 +187,11 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.sighting", canvas_text(canvas, seen.what->name), body);
 }
 
-static void join(struct app *app, const struct request_kind *kind, const char *ticket,
-                 struct effects *effects)
+void sighting_join(struct app *app, const char *ticket, struct effects *effects)
 {
     struct intent intent = {.kind = OP_JOIN, .join = {.spot = ""}};
     str_copy(intent.join.ticket, sizeof intent.join.ticket, ticket);
-    rider_sign(app, kind->contact.erase_days, &intent.person);
+    rider_sign(app, draft_policy(app)->erase_days, &intent.person);
     app_send(app, &intent, effects);
     app_go(app, SCREEN_JOINED, "");
 }
@@ -155,7 +209,10 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
                  str_equal(place.side, action->ref) ? "" : action->ref);
         draft_set_place(&app->visit.draft, app->setup.catalogue, &place);
     } else if (kind && action->kind == ACT_MOVE) {
-        join(app, kind, action->ref, effects);
+        sighting_join(app, action->ref, effects);
+    } else if (kind && action->kind == ACT_CHOOSE && urgent_field(app, kind)) {
+        app->visit.draft.answers[urgent_field(app, kind) - kind->fields].chosen =
+            UINT64_C(1) << (action->arg & 63);
     } else if (kind && action->kind == ACT_SUBMIT) {
         answers_send(app, SENT_WITH_CARD, effects);
     } else {
@@ -165,7 +222,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
 }
 
 const struct screen screen_sighting_send = {
-    .name = "sighting_send", .takes_card = true, .load = load, .view = view, .act = act};
+    .name = "sighting_send", .takes_card = true, .load = sighting_load, .view = view, .act = act};
 
 /* ---- joined ---- */
 
@@ -224,4 +281,4 @@ static void view_joined(const struct app *app, struct canvas *canvas)
 }
 
 const struct screen screen_joined = {
-    .name = "joined", .load = load, .view = view_joined, .follow = follow_joined};
+    .name = "joined", .load = sighting_load, .view = view_joined, .follow = follow_joined};

@@ -15,11 +15,12 @@ enum { NEXT_SHOWN = 3 };
 /* What a visitor will do, said before any form opens; left out where it would need a page of its
  * own. */
 static void put_steps(const struct canvas *canvas, struct column *column,
-                      const struct request_kind *kind)
+                      const struct request_kind *kind, size_t settled)
 {
     const char *points[3];
     size_t n = 0;
-    points[n++] = TF(canvas, MSG_ITEM_STEP_ANSWER, TN(canvas, (int64_t)kind->fields_len));
+    points[n++] =
+        TF(canvas, MSG_ITEM_STEP_ANSWER, TN(canvas, (int64_t)(kind->fields_len - settled)));
     if (contact_is_asked(&kind->contact)) {
         points[n++] = T(canvas, kind->contact.phone == PHONE_REQUIRED ? MSG_ITEM_STEP_CONTACT
                                                                       : MSG_ITEM_STEP_OPTIONAL);
@@ -90,7 +91,7 @@ static void body_service(const struct canvas *canvas, struct column *column)
             ? catalogue_find_request(canvas->app->setup.catalogue, service->action_ref)
             : NULL;
     if (kind) {
-        put_steps(canvas, column, kind);
+        put_steps(canvas, column, kind, service->settles[0] != '\0' && kind->fields_len > 1);
     }
     if (service->action == SERVICE_ACTION_NONE) {
         put_desk(canvas, column);
@@ -181,7 +182,7 @@ static void body_request(const struct canvas *canvas, struct column *column)
         put_promises(canvas, kind, column);
     }
     concerns_put_row(canvas, column, kind->id);
-    put_steps(canvas, column, kind);
+    put_steps(canvas, column, kind, 0);
 }
 
 static void view_request(const struct app *app, struct canvas *canvas)

@@ -1,6 +1,7 @@
 #include "chrome/chrome.h"
 
 #include "base/str.h"
+#include "riders/riders.h"
 
 /* What can be had and asked for: services and kinds of requests, by category and for whom. Both are
  * the same list over different parts of the catalogue. */
@@ -147,8 +148,17 @@ static void put_entries(const struct canvas *canvas, const struct listing *listi
 {
     const char *filter = app_location(canvas->app)->filter;
     uint32_t visitor = 1u << canvas->app->visit.visitor, everybody = (1u << VISITOR_COUNT) - 1;
-    struct row *rows = arena_array(canvas->arena, ENTRIES_MAX, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, ENTRIES_MAX + 1, sizeof *rows);
     size_t n = 0;
+    if (listing->of == CATEGORY_OF_REQUESTS && filter[0] != '\0' &&
+        sighting_is_offered(canvas->app, filter)) {
+        rows[n++] =
+            (struct row){.tap = {.id = "listing.seen", .action = {ACT_GO, SCREEN_SIGHTING, filter}},
+                         .icon = "eye",
+                         .title = T(canvas, MSG_SIGHTING_TITLE),
+                         .line = T(canvas, MSG_SIGHTING_LINE),
+                         .end = ROW_CHEVRON};
+    }
     for (int turn = 0; turn < 3; turn++) {
         for (size_t i = 0; i < listing->n; i++) {
             const struct entry *entry = &listing->entries[i];

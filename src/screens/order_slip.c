@@ -63,7 +63,8 @@ static void begin_request(const struct canvas *canvas, const char *id, struct or
     }
     out->title = canvas_text(canvas, kind->shown);
     put_person(canvas, out);
-    if (kind->urgencies_len > 1) {
+    /* An hour of the day that was asked for stands among the answers. */
+    if (kind->urgencies_len > 1 && draft_urgency(draft, kind)->term.unit != TERM_SAME_DAY) {
         out->asked[n++] = (struct slip_field){
             T(canvas, MSG_FORM_URGENCY), canvas_text(canvas, draft_urgency(draft, kind)->name)};
     }
@@ -210,7 +211,7 @@ static void put_ticket(const struct canvas *canvas, const struct lookup_ticket *
                                         moment_words(canvas, ticket->starts_at)};
     } else if (is_new && ticket->due_at != 0) {
         out->when =
-            (struct slip_field){T(canvas, MSG_RESULT_DUE),
+            (struct slip_field){due_words(canvas, ticket->programme, ticket->urgency),
                                 TF(canvas, MSG_DAY_BEFORE, moment_words(canvas, ticket->due_at))};
     }
 }

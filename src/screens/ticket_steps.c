@@ -1,6 +1,7 @@
 #include "screens/ticket_steps.h"
 
 #include "base/str.h"
+#include "chrome/answers.h"
 #include "domain/booking.h"
 #include "domain/request.h"
 #include "lang/door.h"
@@ -78,6 +79,35 @@ static instant began_at(const struct lookup_ticket *ticket)
     return at;
 }
 
+/* NULL: content has it no more. */
+static const struct urgency *urgency_of(const struct canvas *canvas)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    const struct request_kind *kind =
+        catalogue_find_request(canvas->app->setup.catalogue, ticket->programme);
+    return kind ? request_find_urgency(kind, ticket->urgency) : NULL;
+}
+
+/* When somebody came, where that is what was promised; else 0. What was put off or agreed since is
+ * a promise of its own. */
+static instant arrived_at(const struct canvas *canvas)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    const struct urgency *urgency = urgency_of(canvas);
+    bool is_promised = urgency && urgency->is_arrival;
+    instant at = 0;
+    for (int i = 0; i < ticket->events_n; i++) {
+        const char *kind = ticket->events[i].kind;
+        if (str_equal(kind, "reopen")) {
+            is_promised = urgency && urgency->is_arrival;
+            at = 0;
+        }
+        is_promised = is_promised && !str_equal(kind, "delay") && !str_equal(kind, "agree");
+        at = at == 0 && str_equal(kind, "work") ? ticket->events[i].at : at;
+    }
+    return is_promised ? at : 0;
+}
+
 static enum request_mark mark_of(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
@@ -85,8 +115,8 @@ static enum request_mark mark_of(const struct canvas *canvas)
     if (ticket->kind != TICKET_REQUEST || state < 0) {
         return MARK_NONE;
     }
-    return request_mark((enum request_state)state, began_at(ticket), ticket->due_at,
-                        canvas->app->setup.now);
+    return request_mark((enum request_state)state, began_at(ticket),
+                        arrived_at(canvas) != 0 ? 0 : ticket->due_at, canvas->app->setup.now);
 }
 
 static struct tag tag_without_mark(const struct canvas *canvas)
@@ -133,7 +163,8 @@ static const char *mark_words(const struct canvas *canvas)
     case MARK_YELLOW:
         return T(canvas, MSG_MARK_YELLOW);
     case MARK_BLUE:
-        return ticket_of(canvas)->due_at != 0 ? T(canvas, MSG_MARK_BLUE) : NULL;
+        return ticket_of(canvas)->due_at != 0 && arrived_at(canvas) == 0 ? T(canvas, MSG_MARK_BLUE)
+                                                                         : NULL;
     case MARK_NONE:
         break;
     }
@@ -172,6 +203,17 @@ static void put_request_due(const struct canvas *canvas, struct column *column)
     }
     /* What was agreed has taken the place of what was promised. */
     if (ticket->due_at == 0 || ticket->due_at == ticket->agreed_until) {
+        return;
+    }
+    instant came_at = arrived_at(canvas);
+    if (came_at != 0) {
+        bool is_late = came_at > ticket->due_at;
+        column_banner(
+            column,
+            &(struct banner){is_late ? TONE_YELLOW : TONE_GOOD, "clock",
+                             T(canvas, is_late ? MSG_TICKET_CAME_LATE : MSG_TICKET_CAME_IN_TIME),
+                             TF(canvas, MSG_TICKET_CAME_LINE, moment_words(canvas, ticket->due_at),
+                                moment_words(canvas, came_at))});
         return;
     }
     if (!is_settled(ticket)) {
@@ -501,6 +543,14 @@ void reopen_put_question(const struct canvas *canvas, struct column *column)
             .kind = CHOICE_RADIO,
             .label = T(canvas, (enum msg)(MSG_REOPEN_WHY_1 + i))};
     }
-    column_banner(column, &(struct banner){TONE_BLUE, "clock", T(canvas, MSG_REOPEN_ANEW), NULL});
+    const struct urgency *urgency = urgency_of(canvas);
+    const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
+    struct banner anew = {TONE_BLUE, "clock", T(canvas, MSG_REOPEN_ANEW), NULL};
+    if (canvas->app->link.state == LINK_OFFLINE) {
+        anew.title = T(canvas, MSG_FORM_UNTOLD);
+    } else if (due) {
+        anew.title = TF(canvas, MSG_REOPEN_DUE, due);
+    }
+    column_banner(column, &anew);
     column_question(column, T(canvas, MSG_REOPEN_ASK), choices, REASONS, 1);
 }

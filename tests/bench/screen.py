@@ -37,8 +37,7 @@ ITEMS_FEWEST = 4  # what a list has at least
 REGION = (120, 24)
 # From home to a text that is written, in the demo content.
 TO_A_TEXT = ("menu.report", "item.fire-risk", "item.go", "place.street", "place.wutong-road",
-             "place.station", "form.next", "field.what.charging", "form.next", "field.agree",
-             "form.next")
+             "place.station", "field.what.charging", "form.next", "field.agree")
 
 
 def say(text):

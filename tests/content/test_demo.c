@@ -108,8 +108,8 @@ static void test_counts(const struct catalogue *catalogue)
             buildings += estate->buildings[k].last - estate->buildings[k].first + 1;
         }
     }
-    CHECK_INT(estates, 9);
-    CHECK_INT(buildings, 61);
+    CHECK_INT(estates, 10);
+    CHECK_INT(buildings, 73);
 }
 
 static instant due(const struct catalogue *catalogue, const char *kind, const char *urgency,

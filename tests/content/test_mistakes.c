@@ -108,6 +108,17 @@ static const struct {
     {REQUEST URGENCY "    in_public: {answer_hours: 12}\n    confidential: true\n    shown: S\n",
      "s/x.yaml:9:5: \"in_public\" shows it to everybody; expected neither \"confidential\" nor "
      "\"for_staff\""},
+    {REQUEST URGENCY "    joinable: true\n",
+     "s/x.yaml:9:5: \"joinable\" shows what and where to everybody; expected a choice and a spot "
+     "or building, both of \"class: open\", and no \"confidential\""},
+    {REQUEST URGENCY "    fields:\n"
+                     "      - {id: n, kind: number, min: 1, max: 2, label: L, asked_if: f.o}\n"
+                     "      - {id: f, kind: choice, label: L, options: [{id: o, name: O}]}\n"
+                     "      - {id: m, kind: number, min: 1, max: 2, label: L, asked_unless: f.o}\n",
+     "s/x.yaml:10:67: no answer \"f.o\" before this question; expected FIELD.OPTION of a choice"},
+    {REQUEST URGENCY "services: [{id: v, category: cs, icon: hand, name: N, line: L, cost: C,\n"
+                     "  target: request, ref: r, settles: f.o}]\n",
+     "s/x.yaml:10:37: no answer \"f.o\" in its request; expected FIELD.OPTION of a choice"},
     {"servces: []\n",
      "s/x.yaml:1:1: unknown key \"servces\"; expected one of: station, grids, categories, services, "
      "series, rooms, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "

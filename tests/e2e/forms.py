@@ -10,7 +10,7 @@ class FormTest(StageTest):
     def fill_form(self, kiosk):
         """A request about a house: which building, what is wrong."""
         for what in ("menu.report", "item.property", "item.go", "place.fangji", "place.1",
-                     "form.next", "field.what.light", "form.next"):
+                     "field.what.light"):
             tree = kiosk.tap(what)
         self.assertEqual(tree.screen, "contact", str(tree))
 

@@ -30,8 +30,8 @@ class MemberTest(FormTest):
     def fill_form(self, kiosk):
         """A danger, with a word of one's own."""
         for what in ("menu.report", "item.fire-risk", "item.go", "place.street",
-                     "place.wutong-road", "place.station", "form.next", "field.what.charging",
-                     "form.next", "field.agree", "form.next"):
+                     "place.wutong-road", "place.station", "field.what.charging",
+                     "form.next", "field.agree"):
             kiosk.tap(what)
         self.write(kiosk, *WORDS)
         tree = kiosk.tap("form.next")

@@ -47,8 +47,8 @@ class NoteStage(StageTest):
         return self.stage.start_kiosk(env={**hears, **env}, **where)
 
     def go_to_field(self, kiosk):
-        for what in ("menu.request", "kind.talks", "item.legal", "item.go", "field.agree", "form.next",
-                     "field.area.work", "form.next"):
+        for what in ("menu.request", "kind.talks", "item.legal", "item.go", "field.agree",
+                     "field.area.work"):
             tree = kiosk.tap(what)
         self.assertTrue(tree.has("field.words"), str(tree))
         return tree

@@ -184,7 +184,7 @@ class OrdersTest(FormTest):
     def test_in_confidence(self):
         kiosk, _ = self.begin()
         for what in ("menu.report", "kind.talks", "item.legal", "item.go", "field.agree",
-                     "form.next", "field.area.work", "form.next"):
+                     "field.area.work"):
             tree = kiosk.tap(what)
         while tree.screen == "form":
             tree = kiosk.tap("form.next")

@@ -114,8 +114,7 @@ class RequestTest(FormTest):
         self.assertEqual((row["revision"], body["fields"]["what"]), (before, "light"))
         self.assertEqual(body["shown"]["what"], ["哪里有问题", "楼道灯不亮"])
         kiosk.tap("result.done")
-        for what in ("menu.report", "item.property", "item.go", "place.fangji", "place.1",
-                     "form.next"):
+        for what in ("menu.report", "item.property", "item.go", "place.fangji", "place.1"):
             tree = kiosk.tap(what)
         self.assertTrue(tree.has("field.what.roof"), str(tree))
 

@@ -54,7 +54,7 @@ class WritingTest(StageTest):
 
     def to_text(self, kiosk):
         for what in ("menu.report", "item.fire-risk", "item.go", "place.street",
-                     "place.wutong-road", "place.station", "form.next", "field.what.charging",
+                     "place.wutong-road", "place.station", "field.what.charging",
                      "form.next", "field.agree"):
             kiosk.tap(what)
         return kiosk.tap("form.next")

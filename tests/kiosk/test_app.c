@@ -294,10 +294,9 @@ static void test_the_question_covers_the_page(struct world *world)
 /* Who thinks about the next word is not disturbed. */
 static void test_a_writer_has_longer(struct world *world)
 {
-    static const char *const way[] = {
-        "#menu.report",     "#item.fire-risk", "#item.go",   "#place.street",
-        "#place.main-road", "#place.gate",     "#form.next", "#field.what.charging",
-        "#form.next",       "#field.agree",    "#form.next"};
+    static const char *const way[] = {"#menu.report",         "#item.fire-risk",  "#item.go",
+                                      "#place.street",        "#place.main-road", "#place.gate",
+                                      "#field.what.charging", "#field.agree"};
     for (size_t i = 0; i < sizeof way / sizeof way[0]; i++) {
         tap(world, way[i]);
     }
@@ -449,11 +448,8 @@ static void walk(struct world *world)
                                       "#place.street",
                                       "#place.main-road",
                                       "#place.gate",
-                                      "#form.next",
                                       "#field.what.charging",
-                                      "#form.next",
                                       "#field.agree",
-                                      "#form.next",
                                       "#form.next",
                                       "#field.name",
                                       "#nav.back",

@@ -126,8 +126,8 @@ static void to_question(void)
     to_street();
     tap("#place.main-road");
     tap("#place.gate");
-    tap("#form.next");
     tap("#field.what.blocked");
+    tap("#nav.back");
 }
 
 static void test_a_step_is_not_skipped(void)

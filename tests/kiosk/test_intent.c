@@ -216,6 +216,22 @@ static int64_t ops_with(struct world *world, const char *words)
                   "s", words);
 }
 
+/* Words may hold anything, though the question is open to all. */
+static void test_a_place_in_words_is_sealed(struct world *world)
+{
+    const struct buf no_note = {0};
+    struct draft draft;
+    struct intent intent;
+    draft_begin(&draft, DRAFT_REQUEST, "fire-risk");
+    draft.answers[0].place = (struct draft_place){
+        .way = PLACE_WAY_HOME, .estate = "yard", .is_in_words = true, .words = "老王家\"门口"};
+    draft.answers[1].chosen = 1;
+    CHECK(intent_compose(&draft, world->app.setup.catalogue, 0, &no_note, &intent));
+    CHECK_STR(intent.file.fields, "{\"what\":\"blocked\"}");
+    CHECK_STR(intent.file.grid, "g1");
+    CHECK(strstr(intent.person.json, "{\"estate\":\"yard\",\"words\":\"老王家\\\"门口\"}") != NULL);
+}
+
 /* The form was of older content, by which a door was no secret. */
 static void test_sealed_by_the_content_in_force(struct world *world)
 {
@@ -304,6 +320,7 @@ int main(void)
     test_the_same_phone_only_once(world);
     test_moves_need_a_good_token(world);
     test_nothing_personal_in_clear(world);
+    test_a_place_in_words_is_sealed(world);
     test_sealed_by_the_content_in_force(world);
     world_close(world);
     free(world);

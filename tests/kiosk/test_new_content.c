@@ -83,6 +83,7 @@ static void fill_in(struct world *world)
     app_go(&world->app, SCREEN_REQUEST, form);
     CHECK(world_tap(world, "#item.go"));
     CHECK(world_tap(world, "#field.what.light"));
+    CHECK(world_tap(world, "#form.next"));
     CHECK(world_tap(world, "#field.owner.own"));
     CHECK_INT(world->app.visit.draft.answers[0].chosen, LIGHT);
 }
@@ -146,6 +147,33 @@ static void test_option_gone(struct world *world)
     CHECK_STR(app_screen_name(app), "form");
     CHECK_INT(app->visit.draft.answers[1].chosen, 1);
     app_home(app);
+    arena_fini(&newer.arena);
+}
+
+/* Which and how much go along with their option, and not with others in their place. */
+static void test_details(struct world *world)
+{
+    const struct catalogue *catalogue = world->app.setup.catalogue;
+    struct newer newer = {0};
+    struct draft *draft = xalloc(sizeof *draft);
+    struct request_kind kind = *catalogue_find_request(catalogue, "errand-shop");
+    struct field goods = kind.fields[0];
+    kind.fields = &goods;
+    kind.fields_len = 1;
+    draft_begin_request(draft, &kind);
+    draft->answers[0] = (struct draft_answer){.chosen = 1, .details = {2}};
+    const char *chosen = draft_detail(&draft->answers[0], &goods, 0)->id;
+    add_option(&newer, &goods);
+    CHECK_INT(draft_renew(draft, &kind, catalogue), -1);
+    CHECK_STR(draft_detail(&draft->answers[0], &goods, 1)->id, chosen);
+    struct option changed[] = {goods.options[0], goods.options[1]};
+    changed[1].details++;
+    changed[1].details_len--;
+    goods.options = changed;
+    goods.options_len = 2;
+    CHECK_INT(draft_renew(draft, &kind, catalogue), 0);
+    CHECK(draft->answers[0].chosen == 0);
+    free(draft);
     arena_fini(&newer.arena);
 }
 
@@ -302,11 +330,10 @@ static void test_session_moved_meanwhile(void)
 static void test_confidential_meanwhile(void)
 {
     static const char small[] = "tests/screens/content";
-    static const char *const way[] = {"#menu.report",  "#item.fire-risk",      "#item.go",
-                                      "#place.street", "#place.main-road",     "#place.gate",
-                                      "#form.next",    "#field.what.charging", "#form.next",
-                                      "#form.next",    "#field.name",          "#key.王",
-                                      "#name.done"};
+    static const char *const way[] = {
+        "#menu.report", "#item.fire-risk",      "#item.go",   "#place.street", "#place.main-road",
+        "#place.gate",  "#field.what.charging", "#form.next", "#field.name",   "#key.王",
+        "#name.done"};
     const struct buf no_note = {0};
     struct world *world = xalloc(sizeof *world);
     struct order order = {.event = OP_FILE};
@@ -355,6 +382,7 @@ int main(void)
     test_same_questions(&world);
     test_option_on_top(&world);
     test_option_gone(&world);
+    test_details(&world);
     test_kind_gone(&world);
     test_personal_stays_sealed(&world);
     test_form_of_address(&world);

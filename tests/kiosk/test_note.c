@@ -12,10 +12,9 @@
 static const char content_dir[] = "tests/screens/content";
 static const char ogg[] = "OggS as it were";
 
-static const char *const way[] = {
-    "#menu.report",     "#item.fire-risk", "#item.go",   "#place.street",
-    "#place.main-road", "#place.gate",     "#form.next", "#field.what.charging",
-    "#form.next",       "#field.agree",    "#form.next"};
+static const char *const way[] = {"#menu.report",         "#item.fire-risk",  "#item.go",
+                                  "#place.street",        "#place.main-road", "#place.gate",
+                                  "#field.what.charging", "#field.agree"};
 
 static struct world *begin(void)
 {

@@ -42,10 +42,9 @@ static void pass(struct desk *desk, int64_t ms)
     send(desk, (struct event){.kind = EVENT_TIME});
 }
 
-static const char *const way[] = {
-    "#menu.report",     "#item.fire-risk", "#item.go",   "#place.street",
-    "#place.main-road", "#place.gate",     "#form.next", "#field.what.charging",
-    "#form.next",       "#field.agree",    "#form.next"};
+static const char *const way[] = {"#menu.report",         "#item.fire-risk",  "#item.go",
+                                  "#place.street",        "#place.main-road", "#place.gate",
+                                  "#field.what.charging", "#field.agree"};
 
 static struct desk *desk_open(void)
 {
@@ -267,7 +266,7 @@ static void test_what_goes_with_whom(void)
     CHECK(typing_is_empty(&desk->world.app));
     CHECK_INT(desk->closes, 0);
     /* The way to write stays for the visit, and ends with it. */
-    tap(desk, "form.next");
+    tap(desk, "field.agree");
     CHECK(has(desk, "ink.pad"));
     tap(desk, "nav.end");
     CHECK_INT(desk->closes, 1);
@@ -363,7 +362,8 @@ static void test_strokes(void)
     CHECK_INT(ink_of(desk)->n_strokes, 1);
     CHECK(ink_of(desk)->n_points >= 10);
     CHECK_INT(app_location(&desk->world.app)->page, page);
-    CHECK_INT(app_deadline_ms(&desk->world.app), desk->world.mono_ms - 100 + INK_WAIT_MS);
+    CHECK_INT(typing_deadline_ms(&desk->world.app), desk->world.mono_ms - 100 + INK_WAIT_MS);
+    CHECK(app_deadline_ms(&desk->world.app) <= typing_deadline_ms(&desk->world.app));
     /* The next stroke comes before the time is over: one question for both. */
     stroke(desk, 1, 100, 500, 900, 500);
     CHECK_INT(desk->asks, 0);

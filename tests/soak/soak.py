@@ -163,8 +163,7 @@ class Soak:
         self.go_home(kiosk)
         for what, awaited in (("menu.request", "kind.talks"), ("kind.talks", "item.legal"),
                               ("item.legal", "item.go"), ("item.go", "field.agree"),
-                              ("field.agree", enabled("form.next")), ("form.next", "field.area.work"),
-                              ("field.area.work", enabled("form.next")), ("form.next", "field.words")):
+                              ("field.agree", "field.area.work"), ("field.area.work", "field.words")):
             tree = self.tap_to(kiosk, what, awaited)
         speaks = self.chance.random() < 0.5
         if speaks:

@@ -53,6 +53,8 @@ void walk_find(struct walk *walk, const char *id);
 void walk_look_through(struct walk *walk);
 
 /* Every form from the first question to its ticket, bookings, printers, links, idle. */
+/* From a form's or a session's first step to what became of it. */
+void walk_go_through(struct walk *walk, bool leaves_phone);
 void walk_flows(struct walk *walk);
 /* What is lent: taken, brought back, none left. */
 void walk_lend(struct walk *walk);

@@ -17,6 +17,7 @@ menus:
     items:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 课堂、演出、议事, en: "Classes, shows, talks"}, target: activities}
       - {id: services, size: large, icon: search, name: {zh: 找服务, en: Services}, line: {zh: 理发、体检、代办, en: "Haircuts, check-ups"}, target: services}
+      - {id: errand, icon: bag, name: {zh: 代买东西, en: Groceries}, line: {zh: 跑腿免费, en: Free of charge}, target: request, ref: errand-shop}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
   - id: family
     audience: family
@@ -51,11 +52,17 @@ grids:
     lately: {zh: 上门量血压 86 次，装扶手 4 处，代买 41 单。, en: "86 blood pressure visits, 4 handrails, 41 errands."}
 estates:
   - {id: fangji, grid: g1, name: {zh: 纺机新村, en: Fangji New Village}, buildings: [{first: 1, last: 12, units: 3, floors: 6, rooms: 2}]}
+  - {id: lane-houses, grid: g1, name: {zh: 剧团巷平房, en: Theatre Lane houses}, buildings: [{first: 1, last: 4}]}
 roads:
   - id: wutong-road
     name: {zh: 梧桐路, en: Wutong Road}
     landmarks:
       - {id: station, grid: g1, name: {zh: 驿站门口, en: Outside the station}}
+      - {id: river-corner, grid: g1, crossing: river-road, name: {zh: 望河路口, en: Wanghe Road crossing}}
+  - id: river-road
+    name: {zh: 望河路, en: Wanghe Road}
+    landmarks:
+      - {id: swap, grid: g1, name: {zh: 换电柜, en: Battery lockers}}
 amenities:
   - {id: rack, icon: umbrella, things: rain, name: {zh: 雨具架, en: Rain rack}, line: {zh: 湿雨衣挂这里, en: Hang wet raincoats here}}
   - {id: tools, icon: wrench, things: tool, name: {zh: 充气筒和工具, en: Pump and tools}, line: {zh: 在门口右侧, en: Right of the door}}

@@ -153,6 +153,7 @@ services:
     who: {zh: 卫生服务站护士, en: A nurse of the health station}
     target: request
     ref: home-repair
+    settles: what.appliance
 requests:
   - id: fire-risk
     on_the_way: true
@@ -263,5 +264,80 @@ requests:
     urgencies:
       - {id: usual, name: {zh: 每周四, en: Thursdays}, promise: {zh: 7 天内答复, en: Within 7 days}, within: {unit: hours, n: 168}}
     contact: {phone: required, name: surname}
+  - id: errand-shop
+    category: home
+    icon: bag
+    name: {zh: 代买, en: Shopping}
+    line: {zh: 15 点前说，当天送到, en: "Before 15:00, delivered that day"}
+    cost: {zh: 跑腿免费, en: The errand is free}
+    fields:
+      - id: goods
+        kind: choices
+        required: true
+        max: 3
+        label: {zh: 买什么, en: What to buy}
+        options:
+          - id: rice
+            name: {zh: 大米, en: Rice}
+            details:
+              - {id: small, name: {zh: 普通的 2.5 公斤，20 元以内, en: "Plain, 2.5 kg, up to ¥20"}}
+              - {id: plain, name: {zh: 普通的 5 公斤，35 元以内, en: "Plain, 5 kg, up to ¥35"}}
+          - id: eggs
+            name: {zh: 鸡蛋, en: Eggs}
+            details:
+              - {id: ten, name: {zh: 普通的 10 个，10 元以内, en: "10 plain ones, up to ¥10"}}
+              - {id: tray, name: {zh: 普通的 30 个，28 元以内, en: "30 plain ones, up to ¥28"}}
+          - {id: other, name: {zh: 别的东西, en: Something else}}
+      - {id: other, kind: text, max: 80, asked_if: goods.other, label: {zh: 还要买什么, en: What else}}
+      - id: when
+        kind: choice
+        required: true
+        label: {zh: 什么时候送, en: When}
+        options:
+          - {id: morning, name: {zh: 上午, en: Morning}, urgency: morning}
+          - {id: afternoon, name: {zh: 下午, en: Afternoon}, urgency: usual}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: Where to bring it}}
+    urgencies:
+      - {id: morning, name: {zh: 上午送, en: Morning}, promise: {zh: 上午送到, en: Delivered in the morning}, within: {unit: same-day, hour: 12, cutoff: 10}}
+      - {id: usual, name: {zh: 下午送, en: Afternoon}, promise: {zh: 下午送到, en: Delivered in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 15}}
+    contact: {phone: required, name: surname}
+  - id: road
+    category: report
+    on_the_way: true
+    icon: cone
+    name: {zh: 路面破损, en: Damaged road}
+    line: {zh: 24 小时到场, en: Somebody comes in 24 hours}
+    cost: {zh: 免费, en: Free}
+    fields:
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: Where is it}}
+      - id: what
+        kind: choice
+        required: true
+        label: {zh: 哪里坏了, en: What is broken}
+        options:
+          - {id: cover, name: {zh: 井盖不见了, en: Manhole cover gone}, urgency: fence}
+          - {id: hole, name: {zh: 路面有坑, en: A hole}}
+      - id: passable
+        kind: choice
+        asked_unless: what.cover
+        required: true
+        label: {zh: 影响通行吗, en: Can people pass}
+        options: [{id: yes, name: {zh: 不影响, en: Yes}}, {id: no, name: {zh: 过不去, en: No}, urgency: fence}]
+    urgencies:
+      - {id: fence, name: {zh: 先派人围挡, en: We fence it off first}, promise: {zh: 2 小时内围挡, en: Fenced off within 2 hours}, within: {unit: hours, n: 2}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内到场, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
+    contact: {phone: optional, name: surname}
+  - id: praise
+    category: talks
+    icon: star
+    name: {zh: 表扬与意见, en: Praise and criticism}
+    line: {zh: 2 个工作日答复, en: Answered within 2 working days}
+    cost: {zh: 免费, en: Free}
+    fields:
+      - {id: words, kind: text, required: true, max: 80, label: {zh: 您想说什么, en: What do you want to say}, options: [{id: waited, name: {zh: 等得久, en: The wait was long}}]}
+      - {id: kind, kind: choice, required: true, label: {zh: 这是哪一类, en: What is it}, options: [{id: praise, name: {zh: 表扬, en: Praise}}, {id: complaint, name: {zh: 不满意, en: A complaint}}]}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 个工作日内答复, en: Answered within 2 working days}, within: {unit: working-days, n: 2}}
+    contact: {phone: optional, name: surname}
 gifts:
   - {id: tea, icon: cup, name: {zh: 热姜茶, en: Hot ginger tea}, line: {zh: 咨询台旁，自己接, en: "By the desk, help yourself"}}
