@@ -4,8 +4,8 @@
 
 #include "base/str.h"
 #include "booking/places.h"
+#include "domain/turn.h"
 #include "members/member.h"
-#include "members/right.h"
 
 enum { RECENT_S = 10 * MINUTE_S, NEXT_DAYS = 35, LATE_S = HOUR_S };
 
@@ -16,18 +16,23 @@ static const unsigned char *contact_of(const struct application *a)
     return a->envelope != NULL && a->envelope->has_contact ? a->envelope->contact : NULL;
 }
 
+/* Limits count slips. Who shares a phone counts for other sharers alone. */
 static void gather_contact(struct application *a, const unsigned char *contact, const char *session,
                            struct booking_facts *facts)
 {
     if (contact == NULL) {
         return;
     }
-    struct query *query =
-        db_query(a->store->db,
-                 "SELECT count(*), coalesce(sum(b.session = ?2), 0) FROM envelope e"
-                 " JOIN booking b ON b.op = e.op WHERE e.contact = ?1 AND b.ends_at > ?3"
-                 " AND b.state IN('booked','waiting','provisional') AND b.ticket <> ?4",
-                 "bsis", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket);
+    struct query *query = db_query(
+        a->store->db,
+        "SELECT count(DISTINCT CASE WHEN b.is_sharer = 0 AND t.lead <> ?5 AND t.lead IS NOT"
+        "  (SELECT lead FROM ticket WHERE number = ?4 LIMIT 1) THEN t.lead END),"
+        " coalesce(sum(b.session = ?2 AND (b.is_sharer = 0 OR ?6)), 0) FROM envelope e"
+        " JOIN booking b ON b.op = e.op JOIN ticket t ON t.op = b.op"
+        " WHERE e.contact = ?1 AND b.ends_at > ?3"
+        " AND b.state IN('booked','waiting','provisional') AND b.ticket <> ?4",
+        "bsissi", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket, a->body.lead,
+        (int64_t)facts->is_sharer);
     facts->has_contact = true;
     if (query_next(query)) {
         facts->contact_open = (int32_t)query_int(query, 0);
@@ -71,11 +76,20 @@ static int32_t recent_of_kiosk(struct application *a, const struct booking_facts
         "SELECT count(*) FROM (SELECT 1 FROM booking b JOIN op o ON o.n = b.op"
         " LEFT JOIN envelope e ON e.op = b.op WHERE b.kiosk = ?1"
         " AND b.created_at > ?2 AND b.created_at <= ?3 AND b.state <> 'refused'"
+        " AND b.ticket <> ?6 AND o.body ->> 'lead' IS NULL"
         " AND b.helper = '' AND (e.op IS NULL OR"
         "  (e.contact IS NULL AND e.box IS NOT NULL AND (?4 <> 0 OR o.acked = 0)))"
         " LIMIT ?5)",
-        "siiii", a->op->kiosk, a->judged_at - RECENT_S, a->judged_at, (int64_t)is_hub(a->store),
-        (int64_t)facts->limits.per_kiosk_10_min);
+        "siiiis", a->op->kiosk, a->judged_at - RECENT_S, a->judged_at, (int64_t)is_hub(a->store),
+        (int64_t)facts->limits.per_kiosk_10_min, a->body.lead);
+}
+
+/* As the op says, or the booking that it is about. */
+static bool is_sharer(struct application *a)
+{
+    struct booking_row row;
+    return a->kind == OP_BOOK ? row_int(a->body.json, "sharer") != 0
+                              : booking_read(a, a->body.ticket, &row) && row.is_sharer;
 }
 
 bool booking_gather(struct application *a, const char *id, const unsigned char *contact,
@@ -88,6 +102,7 @@ bool booking_gather(struct application *a, const char *id, const unsigned char *
     }
     booking_facts_of_session(&session.series->bookable, session.starts_at, session.ends_at, facts);
     facts->is_withdrawn = session.is_withdrawn;
+    facts->is_sharer = contact != NULL && is_sharer(a);
     (void)gather_pool(a, id, &session, "hub", facts);
     gather_contact(a, contact, id, facts);
     return true;
@@ -143,6 +158,7 @@ static void book_judge(struct application *a)
     struct booking_facts facts = {.has_clock = a->has_clock,
                                   .by_staff = a->context->by_staff || is_helped(a),
                                   .is_there = is_let_in(a),
+                                  .is_sharer = is_sharer(a),
                                   .limits = store_catalogue_locked(a->store)->limits};
     struct session_plan session;
     /* Only what its owner accepted stands drawn on a kiosk's pool, and that comes recorded; the hub
@@ -159,6 +175,7 @@ static void book_judge(struct application *a)
         gather_contact(a, contact_of(a), a->body.session,
                        &facts); /* before what it decides about */
         facts.kiosk_recent = recent_of_kiosk(a, &facts);
+        slots_gather(a, &session, &facts);
     }
     a->verdict = booking_judge(&facts, a->body.seats, a->judged_at);
     a->verdict.judged_at = a->judged_at;
@@ -168,7 +185,8 @@ static void book_judge(struct application *a)
     if (a->verdict.code == VERDICT_ACCEPTED) {
         str_copy(a->verdict.pool, sizeof a->verdict.pool, pool);
     }
-    if (a->verdict.code == VERDICT_REFUSED && a->verdict.reason == REASON_FULL) {
+    if (a->verdict.code == VERDICT_REFUSED && a->verdict.reason == REASON_FULL &&
+        a->body.slots <= 1) {
         find_next(a, &session);
     }
 }
@@ -216,6 +234,41 @@ static void let_in(struct application *a)
     }
 }
 
+static void insert(struct application *a, const char *programme, const struct session_plan *session,
+                   const char *pool, enum booking_state state)
+{
+    char purpose[CONTENT_ID_SIZE];
+    int64_t guests = row_int(a->body.json, "guests");
+    if (!take_text(a->body.json, "purpose", purpose, sizeof purpose)) {
+        purpose[0] = '\0';
+    }
+    db_run(a->store->db,
+           "INSERT INTO booking(op, ticket, kiosk, programme, session, starts_at, ends_at, seats,"
+           " pool, state, created_at, helper, is_sharer, guests, purpose)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15)",
+           "issssiiissisiis", a->n, a->body.ticket, a->op->kiosk, programme, a->body.session,
+           session->starts_at, session->ends_at, (int64_t)a->body.seats, pool,
+           booking_state_word(state), a->judged_at, a->body.helper, (int64_t)is_sharer(a),
+           guests > 0 && guests <= INT32_MAX ? guests : 0, purpose);
+}
+
+/* Most have none, and need not be read again. */
+static bool has_extent(struct application *a)
+{
+    struct session_plan plan;
+    return a->body.slots > 1 ||
+           (session_lookup(a->store, a->body.session, &plan) && plan.series->bookable.turn_s > 0);
+}
+
+static void draw(struct application *a, const char *pool)
+{
+    struct booking_row row;
+    pool_draw(a, a->body.session, pool, a->body.seats, a->body.ticket);
+    if (is_hub(a->store) && has_extent(a) && booking_read(a, a->body.ticket, &row)) {
+        extent_take(a, a->body.ticket, &row);
+    }
+}
+
 static void book_effect(struct application *a)
 {
     struct session_plan session;
@@ -234,17 +287,13 @@ static void book_effect(struct application *a)
     } else if (is_there && is_hub(a->store) && !a->has_session) {
         session_ensure(a->store, a->body.session, &session);
     }
-    db_run(a->store->db,
-           "INSERT INTO booking(op, ticket, kiosk, programme, session, starts_at, ends_at, seats,"
-           " pool, state, created_at, helper)"
-           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)",
-           "issssiiissis", a->n, a->body.ticket, a->op->kiosk,
-           is_there ? session.series->id : ref.bookable, a->body.session, session.starts_at,
-           session.ends_at, (int64_t)a->body.seats, pool, booking_state_word(state), a->judged_at,
-           a->body.helper);
+    if (is_there && !slots_add(a, &session)) {
+        session.is_withdrawn = true;
+    }
+    insert(a, is_there ? session.series->id : ref.bookable, &session, pool, state);
     a->over_at = session.ends_at;
     if (state == BOOKING_BOOKED && (is_hub(a->store) || str_equal(pool, a->op->kiosk))) {
-        pool_draw(a, a->body.session, pool, a->body.seats, a->body.ticket);
+        draw(a, pool);
     }
     if (state == BOOKING_WAITING && is_hub(a->store)) {
         db_run(a->store->db,
@@ -273,8 +322,9 @@ bool booking_read(struct application *a, const char *ticket, struct booking_row 
 {
     struct query *query =
         db_query(a->store->db,
-                 "SELECT session, state, seats, starts_at, ends_at, is_offered, answer_by"
-                 " FROM booking WHERE ticket = ?1",
+                 "SELECT session, state, seats, starts_at, ends_at, is_offered, answer_by, turn_s,"
+                 " is_sharer, EXISTS (SELECT 1 FROM booking_slot s WHERE s.op = b.op)"
+                 " FROM booking b WHERE ticket = ?1",
                  "s", ticket);
     if (!query_next(query)) {
         return false;
@@ -291,6 +341,9 @@ bool booking_read(struct application *a, const char *ticket, struct booking_row 
     row.facts.ends_at = query_int(query, 4);
     row.facts.is_offered = query_int(query, 5) != 0;
     row.facts.answer_by = query_int(query, 6);
+    row.turn_s = (int32_t)query_int(query, 7);
+    row.is_sharer = query_int(query, 8) != 0;
+    row.has_slots = query_int(query, 9) != 0;
     query_end(query);
     *out = row;
     return true;
@@ -316,10 +369,11 @@ void booking_move(struct application *a, const char *ticket, const struct bookin
                "sii", row->session, parties * row->seats, parties);
     }
     if (takes_place(from) && !takes_place(to)) {
-        db_run(db, "UPDATE pool SET granted = granted + ?2 WHERE session = ?1 AND owner = 'hub'",
-               "si", row->session, (int64_t)row->seats);
+        pool_give_up(a, row->session, row->seats);
+        extent_give_up(a, ticket, row);
     } else if (!takes_place(from) && takes_place(to)) {
         pool_draw(a, row->session, "hub", row->seats, ticket);
+        extent_take(a, ticket, row);
     }
     feed_mark(a->store, "session", row->session);
 }
@@ -340,6 +394,10 @@ static void cancel_judge(struct application *a)
     if (is_known && is_hub(a->store) &&
         (last_word_was_before_absence(a, &row) || change_has_called_off(a, a->body.ticket))) {
         row.facts.state = BOOKING_BOOKED; /* who does not want it is not called back either */
+    }
+    if (is_known && booking_may_leave(row.facts.state, row.facts.starts_at, a->judged_at) &&
+        !last_word_is_later(a, OP_CHECK_IN)) {
+        row.facts.state = BOOKING_BOOKED;
     }
     if (!move_settle_proof(a, is_known)) {
         booking_settle(a, booking_judge_cancel(&row.facts, a->judged_at));
@@ -363,121 +421,6 @@ static void cancel_effect(struct application *a)
     promote_effect(a, row.session);
 }
 
-/* Time marked as absent who had come, at a kiosk that could not say so yet; or who comes late, when
- * nobody else has the place by now. */
-static bool may_come_after_all(struct application *a, const struct booking_row *row)
-{
-    return last_word_was_before_absence(a, row) ||
-           pool_balance(a->store, row->session, "hub", 0) >= row->seats;
-}
-
-static void check_in_judge(struct application *a)
-{
-    struct booking_row row;
-    bool is_known = booking_read(a, a->body.ticket, &row);
-    if (is_known && is_hub(a->store) && row.facts.state == BOOKING_MISSED &&
-        may_come_after_all(a, &row)) {
-        row.facts.state = BOOKING_BOOKED;
-    }
-    if (!move_settle_proof(a, is_known)) {
-        booking_settle(a, booking_judge_check_in(&row.facts, a->judged_at));
-        /* A visitor has the slip; staff let in who has none. */
-        if (a->verdict.code != VERDICT_REFUSED && !right_holds(a, RIGHT_CHECK_IN, a->body.ticket)) {
-            verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
-        }
-    }
-}
-
-static void check_in_effect(struct application *a)
-{
-    struct booking_row row;
-    if (!is_hub(a->store) || !booking_read(a, a->body.ticket, &row)) {
-        return;
-    }
-    if (row.facts.state == BOOKING_CANCELLED) {
-        /* A hub restored from a backup heard of the cancelling first: the place is given on. */
-        staff_add(a, "excess", a->body.ticket, "check_in");
-        return;
-    }
-    booking_move(a, a->body.ticket, &row, BOOKING_CHECKED_IN);
-    ticket_event_add(a, a->body.ticket, "check_in", "");
-}
-
-static void miss_judge(struct application *a)
-{
-    struct booking_row row;
-    if (booking_read(a, a->body.ticket, &row) &&
-        (row.facts.state == BOOKING_BOOKED || row.facts.state == BOOKING_WAITING)) {
-        verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
-        if (row.facts.ends_at > a->judged_at) {
-            promote_waiting(a, row.session);
-        }
-    } else {
-        verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
-    }
-}
-
-static void miss_effect(struct application *a)
-{
-    struct booking_row row;
-    if (!booking_read(a, a->body.ticket, &row)) {
-        return;
-    }
-    booking_move(a, a->body.ticket, &row, BOOKING_MISSED);
-    ticket_event_add(a, a->body.ticket, "miss", "");
-    promote_effect(a, row.session);
-}
-
-/* ---- by time ---- */
-
-static bool is_any_checked_in(struct store *store, const char *session)
-{
-    return db_int(store->db, 0,
-                  "SELECT 1 FROM booking WHERE session = ?1 AND state = 'checked_in' LIMIT 1", "s",
-                  session) != 0;
-}
-
-/* One op for each party that did not come, where it was possible to say that one came. Who moved up
- * after it began has until the end, also by what was cancelled before and heard of later (a turn is
- * n * 1024 of the op that came); whom nobody reached about their place was not absent. */
-static void run_miss(struct store *store, const struct due_row *due, instant now)
-{
-    char ticket[TICKET_SIZE];
-    while (is_any_checked_in(store, due->key)) {
-        struct query *query =
-            db_query(store->db,
-                     "SELECT ticket, is_offered FROM booking b WHERE session = ?1"
-                     " AND state = 'booked' AND (ends_at <= ?2 OR NOT EXISTS"
-                     "  (SELECT 1 FROM ticket_event e JOIN op o ON o.n = e.turn / 1024"
-                     "   WHERE e.ticket = b.ticket AND e.kind = 'promoted'"
-                     "   AND o.arrived_at >= b.starts_at)) ORDER BY op LIMIT 1",
-                     "si", due->key, now);
-        if (!query_next(query)) {
-            break;
-        }
-        str_copy(ticket, sizeof ticket, query_text(query, 0));
-        enum op_kind kind = query_int(query, 1) != 0 ? OP_LAPSE : OP_MISS;
-        query_end(query);
-        char body[64];
-        snprintf(body, sizeof body, "{\"ticket\":\"%s\"}", ticket);
-        due_submit(store, kind, ticket, due->at, body, now);
-        if (db_status(store->db) != OK ||
-            db_int(store->db, 0, "SELECT 1 FROM booking WHERE ticket = ?1 AND state = 'booked'",
-                   "s", ticket) != 0) {
-            break;
-        }
-    }
-    instant ends_at =
-        db_int(store->db, 0, "SELECT ends_at FROM session WHERE id = ?1", "s", due->key);
-    if (ends_at > now) {
-        /* Who moves up late is looked at again when it is over. */
-        due_set(store, "miss", due->key, ends_at);
-        return;
-    }
-    db_run(store->db, "DELETE FROM due WHERE kind = 'miss' AND key = ?1", "s", due->key);
-    db_run(store->db, "UPDATE session SET is_over = 1 WHERE id = ?1", "s", due->key);
-}
-
 /* ---- its tickets ---- */
 
 static bool put_booking(struct store *store, const char *ticket, struct buf *out)
@@ -487,8 +430,8 @@ static bool put_booking(struct store *store, const char *ticket, struct buf *out
         "SELECT programme, session, starts_at, ends_at, seats, state, created_at,"
         " CASE WHEN state = 'waiting' THEN (SELECT count(*) FROM booking w WHERE w.session = b.session"
         "  AND w.state = 'waiting' AND w.op <= b.op) ELSE 0 END,"
-        " is_offered, answer_by"
-        " FROM booking b WHERE ticket = ?1",
+        " is_offered, answer_by, CASE WHEN state IN('booked','checked_in') THEN turn_s ELSE -1 END,"
+        " guests, purpose FROM booking b WHERE ticket = ?1",
         "s", ticket);
     if (!query_next(query)) {
         return false;
@@ -505,7 +448,19 @@ static bool put_booking(struct store *store, const char *ticket, struct buf *out
         put_int(out, "is_offered", 1);
         put_int(out, "answer_by", booking_until(query_int(query, 9), query_int(query, 2)));
     }
+    if (query_int(query, 10) != TURN_NONE) {
+        put_int(out, "turn_at", query_int(query, 2) + query_int(query, 10));
+    }
+    if (query_int(query, 11) != 0 || query_text(query, 12)[0] != '\0') {
+        put_int(out, "guests", query_int(query, 11));
+        put_text(out, "purpose", query_text(query, 12));
+    }
+    const struct series *series =
+        catalogue_find_series(store_catalogue_locked(store), query_text(query, 0));
     query_end(query);
+    if (series != NULL && series->is_collected && is_hub(store)) {
+        collect_put_named(store, ticket, out);
+    }
     return true;
 }
 
@@ -514,10 +469,11 @@ static void merge_booking(struct store *store, const char *ticket, const struct 
     if (booking_state_parse(row_text(body, "state")) >= 0) {
         db_run(store->db,
                "UPDATE booking SET state = ?2, starts_at = ?3, ends_at = ?4, session = ?5,"
-               " seats = ?6, is_offered = ?7, answer_by = ?8 WHERE ticket = ?1",
-               "ssiisiii", ticket, row_text(body, "state"), row_int(body, "starts_at"),
+               " seats = ?6, is_offered = ?7, answer_by = ?8,"
+               " turn_s = CASE ?9 WHEN 0 THEN -1 ELSE ?9 - ?3 END WHERE ticket = ?1",
+               "ssiisiiii", ticket, row_text(body, "state"), row_int(body, "starts_at"),
                row_int(body, "ends_at"), row_text(body, "session"), row_int(body, "seats"),
-               row_int(body, "is_offered"), row_int(body, "answer_by"));
+               row_int(body, "is_offered"), row_int(body, "answer_by"), row_int(body, "turn_at"));
     }
 }
 
@@ -543,11 +499,16 @@ static void follow_verdict(struct store *store, int64_t op, const struct verdict
            "UPDATE booking SET state = ?2, pool = CASE WHEN ?3 = '' THEN pool ELSE ?3 END"
            " WHERE op = ?1 AND state IN('provisional','waiting')",
            "iss", op, booking_state_word(state), verdict->pool);
+    db_run(store->db,
+           "UPDATE booking SET turn_s = ?2 - starts_at WHERE op = ?1 AND turn_s < 0"
+           " AND ?2 >= starts_at AND ?2 < ends_at",
+           "ii", op, verdict->turn_at);
 }
 
 static void forget_bookings(struct store *store, instant before)
 {
     db_run(store->db, "DELETE FROM booking WHERE ends_at < ?1 AND op IN " OLD_OPS, "i", before);
+    db_run(store->db, "DELETE FROM booking_slot WHERE op NOT IN (SELECT op FROM booking)", "");
     db_run(store->db,
            "DELETE FROM ticket WHERE kind = 'booking' AND op IN " OLD_OPS
            " AND op NOT IN (SELECT op FROM booking)",
@@ -565,18 +526,15 @@ static bool booking_is_over(struct store *store, const char *number, instant bef
 static const struct op_row ops[] = {
     {OP_BOOK, BY_KIOSK, "ticket session seats pool", book_judge, book_effect},
     {OP_CANCEL, BY_KIOSK, "ticket", cancel_judge, cancel_effect},
-    {OP_CHECK_IN, BY_KIOSK | BY_STAFF, "ticket", check_in_judge, check_in_effect},
-    {OP_MISS, BY_HUB, "ticket", miss_judge, miss_effect},
     {0},
 };
 static const struct derived_row derived[] = {
     {"booking", "op, ticket, kiosk, programme, session, starts_at, ends_at, seats, pool, state,"
-                " created_at, helper, is_offered, answer_by"},
+                " created_at, helper, is_offered, answer_by, turn_s, is_sharer, guests, purpose"},
     {0},
 };
-static const struct due_kind due[] = {{"miss", run_miss}, {0}};
 static const struct ticket_row ticket = {
     "booking", put_booking, merge_booking, reset_booking, forget_bookings, booking_is_over,
 };
 const struct mechanism mechanism_booking = {
-    .ops = ops, .derived = derived, .due = due, .ticket = &ticket, .follow = follow_verdict};
+    .ops = ops, .derived = derived, .ticket = &ticket, .follow = follow_verdict};

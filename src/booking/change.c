@@ -9,6 +9,13 @@
 
 /* Of table booking as b. */
 #define IS_OPEN "b.state IN('booked','waiting','provisional')"
+#define HAS_SLOTS "EXISTS (SELECT 1 FROM booking_slot x WHERE x.op = b.op)"
+/* It is in that session, be it with a later hour. */
+#define IS_IN(id)                                                                                  \
+    "b.op IN (SELECT op FROM booking WHERE session = " id                                          \
+    " UNION ALL SELECT op FROM booking_slot WHERE session = " id ")"
+/* Several hours of a room do not come back: the others were given away meanwhile. */
+#define COMES_BACK BOOKING_IS_CALLED_OFF " AND NOT " HAS_SLOTS
 
 /* ---- the op ---- */
 
@@ -47,8 +54,8 @@ static void call_off(struct application *a)
     struct booking_row row;
     while (read_first(a,
                       db_query(a->store->db,
-                               "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " IS_OPEN
-                               " ORDER BY b.op LIMIT 1",
+                               "SELECT b.ticket FROM booking b WHERE " IS_OPEN
+                               " AND " IS_IN("?1") " ORDER BY b.op LIMIT 1",
                                "s", a->body.session),
                       ticket, &row)) {
         booking_move(a, ticket, &row, BOOKING_CANCELLED);
@@ -77,7 +84,7 @@ static void call_back(struct application *a, instant starts_at)
     while (read_first(a,
                       db_query(a->store->db,
                                "SELECT b.ticket FROM booking b WHERE b.session = ?1"
-                               " AND " BOOKING_IS_CALLED_OFF " ORDER BY b.op LIMIT 1",
+                               " AND " COMES_BACK " ORDER BY b.op LIMIT 1",
                                "s", a->body.session),
                       ticket, &row)) {
         booking_move(a, ticket, &row, state_before(a, ticket));
@@ -101,8 +108,10 @@ static void move(struct application *a, instant starts_at, instant ends_at)
         db_run(db, "UPDATE booking SET starts_at = ?2 WHERE ticket = ?1", "si", ticket, starts_at);
         tell(a, ticket, "moved", row.facts.starts_at);
     }
-    db_run(db, "UPDATE booking AS b SET ends_at = ?2 WHERE b.session = ?1 AND " IS_OPEN, "si",
-           a->body.session, ends_at);
+    db_run(db,
+           "UPDATE booking AS b SET ends_at = ?2 WHERE b.session = ?1 AND " IS_OPEN
+           " AND NOT " HAS_SLOTS,
+           "si", a->body.session, ends_at);
     db_run(db, "UPDATE session SET starts_at = ?2, ends_at = ?3 WHERE id = ?1", "sii",
            a->body.session, starts_at, ends_at);
     /* Whose day to be forgotten counts from the end of it. */
@@ -165,9 +174,10 @@ static bool next_held(struct store *store, instant now, struct held *held)
     struct query *query = db_query(
         store->db,
         "SELECT s.id, s.starts_at, s.ends_at,"
-        " EXISTS (SELECT 1 FROM booking b WHERE b.session = s.id AND " IS_OPEN "),"
-        " EXISTS (SELECT 1 FROM booking b WHERE b.session = s.id AND " BOOKING_IS_CALLED_OFF ")"
-        " FROM session s WHERE s.id > ?1 AND s.ends_at > ?2 ORDER BY s.id LIMIT 1",
+        " EXISTS (SELECT 1 FROM booking b WHERE " IS_OPEN " AND " IS_IN(
+            "s.id") "),"
+                    " EXISTS (SELECT 1 FROM booking b WHERE b.session = s.id AND " COMES_BACK ")"
+                    " FROM session s WHERE s.id > ?1 AND s.ends_at > ?2 ORDER BY s.id LIMIT 1",
         "si", held->id, now);
     if (!query_next(query)) {
         return false;

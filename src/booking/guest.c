@@ -17,10 +17,11 @@
 enum { CHANGES_MAX = 2000, REQUESTS_MAX = 400, REQUEST_KEPT_S = 30 * DAY_S };
 
 #define BOOKING_COLUMNS                                                                            \
-    "SELECT 0, b.ticket, b.programme, b.state, b.starts_at, b.ends_at, b.seats, e.box, b.session"  \
+    "SELECT 0, b.ticket, b.programme, b.state, b.starts_at, b.ends_at, b.seats, e.box, b.session," \
+    " b.turn_s, b.guests, b.purpose"                                                               \
     " FROM booking b LEFT JOIN envelope e ON e.op = b.op"
 #define REQUEST_COLUMNS                                                                            \
-    "SELECT 1, r.ticket, r.kind, r.state, r.filed_at, 0, 0, e.box, ''"                             \
+    "SELECT 1, r.ticket, r.kind, r.state, r.filed_at, 0, 0, e.box, '', -1, 0, ''"                  \
     " FROM request r LEFT JOIN envelope e ON e.op = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
 
 /* What was done at this terminal is so for who stands at it. */
@@ -41,7 +42,10 @@ static void read_guest(struct store *store, struct query *query, struct arena *a
     *row = (struct guest_row){.is_request = query_int(query, 0) != 0,
                               .starts_at = query_int(query, 4),
                               .ends_at = query_int(query, 5),
-                              .seats = (int32_t)query_int(query, 6)};
+                              .seats = (int32_t)query_int(query, 6),
+                              .guests = (int32_t)query_int(query, 10)};
+    row->turn_at = query_int(query, 9) >= 0 ? row->starts_at + query_int(query, 9) : 0;
+    str_copy(row->purpose, sizeof row->purpose, query_text(query, 11));
     str_copy(row->ticket, sizeof row->ticket, query_text(query, 1));
     str_copy(row->programme, sizeof row->programme, query_text(query, 2));
     str_copy(row->state, sizeof row->state, query_text(query, 3));
@@ -82,7 +86,7 @@ size_t guest_today(struct store *store, const char *station, instant now, struct
                                 BOOKING_COLUMNS
                                 " WHERE b.starts_at < ?2 AND b.ends_at > ?1 AND b.state"
                                 " IN('booked','provisional','waiting','checked_in','missed')"
-                                " ORDER BY b.starts_at, b.op",
+                                " ORDER BY b.starts_at + max(b.turn_s, 0), b.op",
                                 "ii", midnight, midnight + DAY_S),
                        station, arena, out, max);
 }

@@ -27,6 +27,9 @@ struct guest_row {
     bool is_request;            /* else a booking */
     instant starts_at, ends_at; /* of a request: when it was filed, and 0 */
     int32_t seats;
+    instant turn_at; /* their own time within the session; 0: none */
+    int32_t guests;  /* of a room; 0: not asked */
+    char purpose[CONTENT_ID_SIZE];
     bool has_room;            /* marked as absent, and nobody else has the place yet */
     const unsigned char *box; /* in the arena; NULL: nothing is sealed */
     size_t box_len;

@@ -10,6 +10,8 @@ struct booking_row {
     char session[CONTENT_ID_SIZE];
     char state_word[16];
     int32_t seats;
+    int32_t turn_s; /* TURN_NONE, or what they have or had */
+    bool has_slots, is_sharer;
     struct booking_move_facts facts;
 };
 bool booking_read(struct application *application, const char *ticket, struct booking_row *out);
@@ -26,6 +28,22 @@ void booking_settle(struct application *application, struct verdict verdict);
  * the hub's pool whichever it came from, one that is taken comes from there. */
 void booking_move(struct application *application, const char *ticket,
                   const struct booking_row *row, enum booking_state to);
+
+/* extent.c */
+/* Adds the further slots of the op's room to the facts of its first. */
+void slots_gather(struct application *application, const struct session_plan *first,
+                  struct booking_facts *facts);
+/* Notes them for the op's booking, and has the plan end with the last. False: one of them does not
+ * take place. */
+bool slots_add(struct application *application, struct session_plan *plan);
+/* Hub: the booking has got its places, or has them no more. */
+void extent_take(struct application *application, const char *ticket,
+                 const struct booking_row *row);
+void extent_give_up(struct application *application, const char *ticket,
+                    const struct booking_row *row);
+
+/* collect.c: appends how many are named on its slip, as members of a ticket. */
+void collect_put_named(struct store *store, const char *ticket, struct buf *out);
 
 /* promotion.c: moves waiting parties up; notes them in the verdict. */
 void promote_waiting(struct application *application, const char *session);
@@ -51,6 +69,8 @@ bool last_word_is_to_come(struct application *application);
  * asked back. */
 void pool_draw(struct application *application, const char *session, const char *owner,
                int32_t seats, const char *ticket);
+/* They go to the hub's pool, whichever they came from. */
+void pool_give_up(struct application *application, const char *session, int32_t seats);
 void pool_recall(struct application *application, const char *session);
 /* After a new revision: the same for every session that is to come. */
 void pool_follow_content(struct application *application);

@@ -81,6 +81,14 @@ void pool_draw(struct application *a, const char *session, const char *owner, in
     }
 }
 
+void pool_give_up(struct application *a, const char *session, int32_t seats)
+{
+    db_run(a->store->db,
+           "UPDATE pool SET granted = granted + ?2 WHERE session = ?1 AND owner = 'hub'", "si",
+           session, (int64_t)seats);
+    feed_mark(a->store, "session", session);
+}
+
 /* New content may have fewer places, or let larger parties choose. */
 void pool_follow_content(struct application *a)
 {

@@ -24,8 +24,9 @@ void promote_waiting(struct application *a, const char *session)
     }
     query_end(query);
     left += (int32_t)db_int(a->store->db, 0,
-                            "SELECT seats FROM booking WHERE ticket = ?1 AND state = 'booked'", "s",
-                            a->body.ticket);
+                            "SELECT seats FROM booking WHERE ticket = ?1"
+                            " AND state IN('booked','checked_in')",
+                            "s", a->body.ticket);
     int32_t n = booking_promote(seats, parties, left, chosen, PROMOTE_MAX);
     a->verdict.promoted_count = n;
     for (int32_t i = 0; i < n; i++) {

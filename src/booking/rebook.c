@@ -1,6 +1,7 @@
 /* 改时间, 改人数: a booking keeps its ticket and has another date of its series, or another number
  * of people. What is given back and what is taken instead is one transaction on the hub's pool,
- * also where the place was promised from a kiosk's. */
+ * also where the place was promised from a kiosk's. Several hours of a room are cancelled
+ * and booked anew instead. */
 #include "domain/rebook.h"
 
 #include <stdio.h>
@@ -50,6 +51,10 @@ static void judge(struct application *a)
     struct booking_row row;
     bool is_known = booking_read(a, a->body.ticket, &row);
     if (move_settle_proof(a, is_known)) {
+        return;
+    }
+    if (row.has_slots) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
         return;
     }
     bool is_same = str_equal(row.session, a->body.session);
@@ -185,6 +190,9 @@ static void follow(struct store *store, int64_t op, const struct verdict *verdic
     query_end(query);
     if (verdict->code == VERDICT_ACCEPTED && session_lookup(store, session, &plan)) {
         write_change(store, ticket, session, seats, &plan);
+        db_run(store->db,
+               "UPDATE booking SET turn_s = ?2 - starts_at WHERE ticket = ?1 AND ?2 >= starts_at",
+               "si", ticket, verdict->turn_at);
     }
 }
 

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/str.h"
 #include "catalogue/catalogue_read.h"
 
 const char *text_in(struct text text, enum lang lang)
@@ -395,7 +396,10 @@ bool catalogue_plan_session(const struct catalogue *catalogue, const struct seri
         plan.starts_at = change->starts_at;
         plan.ends_at = change->ends_at;
     }
-    plan.is_withdrawn = catalogue_find_session_notice(catalogue, id) != NULL;
+    plan.user = series->is_room
+                    ? catalogue_room_user(catalogue, series->id, plan.starts_at, plan.ends_at)
+                    : NULL;
+    plan.is_withdrawn = plan.user != NULL || catalogue_find_session_notice(catalogue, id) != NULL;
     *out = plan;
     return true;
 }
@@ -409,6 +413,23 @@ bool catalogue_find_session(const struct catalogue *catalogue, const char *sessi
     }
     const struct series *series = catalogue_find_bookable(catalogue, ref.bookable);
     return series != NULL && catalogue_plan_session(catalogue, series, &ref, out);
+}
+
+bool catalogue_is_way(const struct catalogue *catalogue, const char *id, bool is_series)
+{
+    for (size_t i = 0; i < catalogue->services_len; i++) {
+        for (size_t k = 0; k < catalogue->services[i].ways_len; k++) {
+            const struct service_way *way = &catalogue->services[i].ways[k];
+            bool is_it = !is_series && str_equal(way->service, id);
+            for (size_t s = 0; is_series && s < way->series_len; s++) {
+                is_it = is_it || str_equal(way->series[s], id);
+            }
+            if (is_it) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
 const char *content_kind_word(enum content_kind kind)

@@ -124,6 +124,14 @@ struct category {
     struct text name;
 };
 
+/* 来驿站, 上门: by the dates of activities, or by another service. */
+struct service_way {
+    struct text name;
+    const char *const *series;
+    size_t series_len;
+    const char *service; /* or "" */
+};
+
 struct service {
     const char *id, *station, *category, *icon;
     uint32_t visitors; /* 1 << enum visitor; all bits when for everybody */
@@ -134,6 +142,8 @@ struct service {
     const char *action_ref;
     const char
         *settles; /* FIELD.OPTION of that request: whoever asks for this has said so; or "" */
+    const struct service_way *ways; /* of one need; each stands in no list by itself */
+    size_t ways_len;
 };
 
 /* An activity series or a shared room. */
@@ -144,10 +154,28 @@ struct series {
     struct text name, line;
     struct facts facts; /* when: the rhythm in words */
     bool is_room;
+    const char *room;   /* of an activity: the room that it needs, or "" */
+    bool is_collected;  /* … children are signed in and out (booking/collect.h) */
+    int32_t guests_max; /* of a room that is booked as a whole; 0: nobody asks how many come */
+    const struct purpose {
+        const char *id;
+        struct text name;
+    } * purposes; /* … nor what for, where there are none */
+    size_t purposes_len;
     const char *answers; /* the kind of request whose results are told there, or "" */
     bool is_confidential;
     struct text shown; /* on slips, lists and tickets' pages: neutral if confidential, else name */
     struct contact_policy contact;
+};
+
+/* 取号 (booking/queue.h). */
+struct queue {
+    const char *id, *station, *icon;
+    const char *letter; /* before its numbers */
+    struct text name, line;
+    const char *during; /* the activity at which numbers are given; "": on its own days and hours */
+    struct recurrence recurrence;
+    int32_t starts_s, ends_s;
 };
 
 struct option {
@@ -360,6 +388,8 @@ struct catalogue {
     size_t series_len;
     const struct series *rooms;
     size_t rooms_len;
+    const struct queue *queues;
+    size_t queues_len;
     const struct request_kind *requests;
     size_t requests_len;
     const struct menu *menus;
@@ -432,6 +462,14 @@ const struct category *catalogue_find_category(const struct catalogue *catalogue
 const struct service *catalogue_find_service(const struct catalogue *catalogue, const char *id);
 const struct series *catalogue_find_series(const struct catalogue *catalogue, const char *id);
 const struct series *catalogue_find_room(const struct catalogue *catalogue, const char *id);
+const struct queue *catalogue_find_queue(const struct catalogue *catalogue, const char *id);
+bool catalogue_queue_is_open(const struct catalogue *catalogue, const struct queue *queue,
+                             instant at);
+/* The activity that needs the room between these two of one day, or NULL. */
+const struct series *catalogue_room_user(const struct catalogue *catalogue, const char *room,
+                                         instant from, instant until);
+/* Whether this service or activity is one of the ways of a service. */
+bool catalogue_is_way(const struct catalogue *catalogue, const char *id, bool is_series);
 /* Among series and rooms. */
 const struct series *catalogue_find_bookable(const struct catalogue *catalogue, const char *id);
 const struct request_kind *catalogue_find_request(const struct catalogue *catalogue,
@@ -508,8 +546,9 @@ bool catalogue_is_for(const char *of, const char *station);
 struct session_plan {
     const struct series *series;
     instant starts_at, ends_at;
-    instant was_at;    /* when it is by its series' rhythm, if a change moves it; else 0 */
-    bool is_withdrawn; /* a notice lets it fall out, or staff do */
+    instant was_at;            /* when it is by its series' rhythm, if a change moves it; else 0 */
+    bool is_withdrawn;         /* a notice lets it fall out, or staff do, or `user` */
+    const struct series *user; /* the activity that needs this hour of a room, or NULL */
 };
 /* False: there is no such session, be it that there never was or that its series takes place on
  * other days by now. */
@@ -523,6 +562,9 @@ const struct notice *catalogue_find_session_notice(const struct catalogue *catal
                                                    const char *session_id);
 /* One sentence on why it falls out or has another time; empty when content says nothing. */
 struct text catalogue_session_why(const struct catalogue *catalogue, const char *session_id);
+
+/* What a room is booked for; empty when there is no such room (NULL) or purpose. */
+struct text series_purpose(const struct series *room, const char *id);
 
 const struct field *request_find_field(const struct request_kind *kind, const char *id);
 /* Its first question of this kind, if the answer is of that class; else NULL. */

@@ -34,6 +34,7 @@ static const struct list lists[] = {
     LIST(CONTENT_ROAD, struct road, read_road, roads),
     LIST(CONTENT_PLAN, struct ground_plan, read_plan, plans),
     LIST(CONTENT_AMENITY, struct amenity, read_amenity, amenities),
+    LIST(CONTENT_QUEUE, struct queue, read_queue, queues),
     LIST(CONTENT_GIFT, struct gift, read_gift, gifts),
     LIST(CONTENT_LENDABLE, struct lendable, read_lendable, lendables),
     LIST(CONTENT_SUPPLY, struct supply, read_supply, supplies),

@@ -137,6 +137,15 @@ void read_service(struct reader *reader, const json_t *row, void *out)
                                                      SERVICE_ACTION_NONE);
     service->action_ref = read_string(reader, row, "ref");
     service->settles = read_string(reader, row, "settles");
+    const json_t *list = read_array(reader, row, "ways", &service->ways_len);
+    struct service_way *ways = arena_array(reader->arena, service->ways_len, sizeof *ways);
+    for (size_t i = 0; i < service->ways_len; i++) {
+        const json_t *way = json_array_get(list, i);
+        ways[i].name = read_text(reader, way, "name");
+        ways[i].series = read_strings(reader, way, "series", &ways[i].series_len);
+        ways[i].service = read_string(reader, way, "service");
+    }
+    service->ways = ways;
 }
 
 static struct menu_item read_menu_item(struct reader *reader, const json_t *item)

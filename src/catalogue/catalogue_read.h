@@ -65,6 +65,7 @@ void read_category(struct reader *reader, const json_t *row, void *out);
 void read_service(struct reader *reader, const json_t *row, void *out);
 void read_series(struct reader *reader, const json_t *row, void *out);
 void read_room(struct reader *reader, const json_t *row, void *out);
+void read_queue(struct reader *reader, const json_t *row, void *out);
 void read_request(struct reader *reader, const json_t *row, void *out);
 void read_menu(struct reader *reader, const json_t *row, void *out);
 void read_page(struct reader *reader, const json_t *row, void *out);

@@ -12,6 +12,7 @@ enum {
     MINUTES_MAX = 60 * 24 * 366,
     ANSWER_HOURS_MAX = 24 * 366,
     FOLLOW_UP_DAYS_MAX = 60,
+    SLOTS_USUAL = 4,
 };
 
 #define WORD(name, word) word,
@@ -55,6 +56,8 @@ static struct bookable read_bookable(struct reader *reader, const json_t *row)
         .starts_s = read_clock(reader, row, "starts"),
         .ends_s = read_clock(reader, row, "ends"),
         .slot_s = read_int(reader, row, "slot_minutes", 0, 0, 24 * 60) * MINUTE_S,
+        .slots_max = read_int(reader, row, "slots_max", SLOTS_USUAL, 1, BOOKING_SLOTS_MAX),
+        .turn_s = read_int(reader, row, "turn_minutes", 0, 0, 24 * 60) * MINUTE_S,
         .capacity = read_int(reader, row, "capacity", 0, 0, SEATS_MAX),
         .party_max = read_int(reader, row, "party_max", 1, 1, SEATS_MAX),
         .waiting_max = read_int(reader, row, "waiting_max", 0, 0, SEATS_MAX),
@@ -63,6 +66,8 @@ static struct bookable read_bookable(struct reader *reader, const json_t *row)
         .answer_hours = read_int(reader, row, "answer_hours", 0, 0, ANSWER_HOURS_MAX),
         .no_show_minutes = read_int(reader, row, "no_show_minutes", 0, 0, MINUTES_MAX),
     };
+    bookable.has_check_in = read_bool(reader, row, "check_in") ||
+                            read_bool(reader, row, "collected") || bookable.no_show_minutes > 0;
     if (!str_copy(bookable.id, CONTENT_NAME_MAX + 1, read_string(reader, row, "id"))) {
         read_fail(reader, "id", "short enough");
     }
@@ -83,6 +88,8 @@ void read_series(struct reader *reader, const json_t *row, void *out)
     series->station = read_string(reader, row, "station");
     series->category = read_string(reader, row, "category");
     series->icon = read_string(reader, row, "icon");
+    series->room = read_string(reader, row, "room");
+    series->is_collected = read_bool(reader, row, "collected");
     series->answers = read_string(reader, row, "answers");
     series->grid = read_string(reader, row, "grid");
     series->visitors = read_visitors(reader, row);
@@ -99,12 +106,34 @@ void read_room(struct reader *reader, const json_t *row, void *out)
     struct series *room = out;
     read_series(reader, row, room);
     room->is_room = true;
+    room->guests_max = read_int(reader, row, "guests_max", 0, 0, SEATS_MAX);
+    const json_t *list = read_array(reader, row, "purposes", &room->purposes_len);
+    struct purpose *purposes = arena_array(reader->arena, room->purposes_len, sizeof *purposes);
+    for (size_t i = 0; i < room->purposes_len; i++) {
+        purposes[i] = (struct purpose){read_string(reader, json_array_get(list, i), "id"),
+                                       read_text(reader, json_array_get(list, i), "name")};
+    }
+    room->purposes = purposes;
     if (room->bookable.slot_s == 0) {
         read_fail(reader, "slot_minutes", "there");
     }
     if (room->bookable.ends_s > DAY_S) {
         read_fail(reader, "ends", "on the same day");
     }
+}
+
+void read_queue(struct reader *reader, const json_t *row, void *out)
+{
+    *(struct queue *)out = (struct queue){.id = read_string(reader, row, "id"),
+                                          .station = read_string(reader, row, "station"),
+                                          .icon = read_string(reader, row, "icon"),
+                                          .letter = read_string(reader, row, "letter"),
+                                          .name = read_text(reader, row, "name"),
+                                          .line = read_text(reader, row, "line"),
+                                          .during = read_string(reader, row, "during"),
+                                          .recurrence = read_recurrence(reader, row),
+                                          .starts_s = read_clock(reader, row, "starts"),
+                                          .ends_s = read_clock(reader, row, "ends")};
 }
 
 void read_change(struct reader *reader, const json_t *row, void *out)

@@ -165,6 +165,8 @@ bool id_is_valid(const char *id);
 
 /* ---- check functions (content/rules_*.c) ---- */
 void check_series(struct checker *checker, const struct node *node);
+void check_queue(struct checker *checker, const struct node *node);
+void check_way(struct checker *checker, const struct node *node);
 void check_room(struct checker *checker, const struct node *node);
 void check_change(struct checker *checker, const struct node *node);
 /* Two changes of one session: the second would say nothing. */

@@ -118,6 +118,17 @@ void check_times(struct checker *checker, const struct node *node)
     }
 }
 
+static void check_check_in(struct checker *checker, const struct node *node)
+{
+    int32_t minutes = 0;
+    bool needs_it = (node_int(node, "no_show_minutes", &minutes) && minutes > 0) ||
+                    node_flag(node, "collected");
+    if (needs_it && yaml_get(node, "check_in") != NULL && !node_flag(node, "check_in")) {
+        check_error(checker, *place_of_key(node, "check_in"),
+                    "\"no_show_minutes\" and \"collected\" need a check-in; expected it left out");
+    }
+}
+
 static void check_bookable(struct checker *checker, const struct node *node)
 {
     check_times(checker, node);
@@ -130,7 +141,8 @@ static void check_bookable(struct checker *checker, const struct node *node)
                     capacity, capacity);
     }
     static const char *const keys[] = {"party_max",      "waiting_max",     "opens_days",
-                                       "closes_minutes", "no_show_minutes", "answer_hours"};
+                                       "closes_minutes", "no_show_minutes", "answer_hours",
+                                       "check_in",       "collected",       "turn_minutes"};
     for (size_t i = 0; has_capacity && capacity == 0 && i < sizeof keys / sizeof keys[0]; i++) {
         const struct node *value = yaml_get(node, keys[i]);
         if (value != NULL) {
@@ -147,11 +159,41 @@ static void check_bookable(struct checker *checker, const struct node *node)
                     "\"answer_hours\" is for who moves up from a waiting list; expected a "
                     "waiting_max of at least 1");
     }
+    check_check_in(checker, node);
     check_confidential(checker, node);
+}
+
+void check_queue(struct checker *checker, const struct node *node)
+{
+    const char *letter = node_word(node, "letter");
+    int own = (yaml_get(node, "repeat") != NULL) + (yaml_get(node, "starts") != NULL) +
+              (yaml_get(node, "ends") != NULL);
+    if (letter[0] != '\0' && (letter[0] < 'A' || letter[0] > 'Z' || letter[1] != '\0')) {
+        check_error(checker, *place_of_key(node, "letter"),
+                    "\"%s\" cannot stand before a number; expected one of A to Z",
+                    check_quote(checker, letter));
+    }
+    if (own != (yaml_get(node, "during") != NULL ? 0 : 3)) {
+        check_error(checker, node->at,
+                    "it is not said once when numbers are given; expected either \"during\", or "
+                    "\"repeat\", \"starts\" and \"ends\"");
+    } else {
+        int32_t starts, ends;
+        if (node_clock(node, "starts", &starts) && node_clock(node, "ends", &ends) &&
+            ends <= starts) {
+            check_say(checker, *place_of_key(node, "ends"), MSG_CHECK_ENDS,
+                      node_word(node, "starts"), "");
+        }
+    }
 }
 
 void check_series(struct checker *checker, const struct node *node)
 {
+    const struct node *contact = yaml_get(node, "contact");
+    if (node_flag(node, "collected") && strcmp(node_word(contact, "phone"), "required") != 0) {
+        check_error(checker, *place_of_key(node, "collected"),
+                    "nobody could be rung about a child; expected \"contact: {phone: required}\"");
+    }
     check_refer_category(checker, yaml_get(node, "category"), "activities");
     check_bookable(checker, node);
 }
@@ -169,8 +211,14 @@ void check_room(struct checker *checker, const struct node *node)
                     "slots of %d minutes do not fill %s to %s; expected a length that does", slot,
                     node_word(node, "starts"), node_word(node, "ends"));
     }
-    int32_t capacity;
-    if (node_int(node, "capacity", &capacity) && capacity == 0) {
+    int32_t capacity = 1;
+    check_unique(checker, node, "purposes");
+    if (node_int(node, "capacity", &capacity) && capacity > 1 &&
+        yaml_get(node, "guests_max") != NULL) {
+        check_error(checker, *place_of_key(node, "guests_max"),
+                    "guests come to a room that is booked as a whole; expected \"party_max\" here");
+    }
+    if (capacity == 0) {
         check_error(checker, *place_of_key(node, "capacity"),
                     "a room without places; expected at least 1");
     }

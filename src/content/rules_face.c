@@ -49,6 +49,7 @@ static const struct target menu_targets[] = {
     {"plan", REF_MAY, CONTENT_PLAN, NULL},
     {"lend", REF_MAY, CONTENT_LENDABLE, NULL},
     {"supplies", REF_MAY, CONTENT_SUPPLY, NULL},
+    {"queue", REF_MAY, CONTENT_QUEUE, NULL},
 };
 
 static const struct target service_targets[] = {
@@ -110,6 +111,14 @@ void check_service(struct checker *checker, const struct node *node)
     check_refer_category(checker, yaml_get(node, "category"), "services");
     check_target(checker, node, service_targets,
                  sizeof service_targets / sizeof service_targets[0]);
+}
+
+void check_way(struct checker *checker, const struct node *node)
+{
+    if ((yaml_get(node, "series") == NULL) == (yaml_get(node, "service") == NULL)) {
+        check_error(checker, node->at,
+                    "a way leads to one thing; expected either \"series\" or \"service\"");
+    }
 }
 
 /* Slips are laid out for these two rolls. */

@@ -4,6 +4,8 @@
  * the keys that staff edit on a screen, in the order in which they see them (content/keys.h). */
 #include "content/schema_rules.h"
 #include "domain/amenity.h"
+#include "domain/booking.h"
+#include "domain/turn.h"
 
 VOCABULARY(visitor, VISITOR_LIST);
 VOCABULARY(weekday, WEEKDAY_LIST);
@@ -117,6 +119,15 @@ static const struct rule category_rules[] = {
 };
 SHAPE(category, "a category", NULL);
 
+static const struct rule series_item = {.type = VALUE_REF, .refs = KIND(SERIES)};
+static const struct rule way_rules[] = {
+    TEXT("name", REQUIRED, TILE),
+    LIST_OF("series", OPTIONAL, &series_item, 1, 6),
+    REF("service", OPTIONAL, KIND(SERVICE)),
+};
+SHAPE(way, "a way", check_way);
+static const struct rule way_item = {.type = VALUE_OBJECT, .shape = &way_shape};
+
 static const struct rule service_rules[] = {
     ID,
     CATEGORY,
@@ -129,6 +140,7 @@ static const struct rule service_rules[] = {
     VALUE_OF("target", OPTIONAL, service_action),
     {.key = "ref", .type = VALUE_NAME},
     {.key = "settles", .type = VALUE_NAME},
+    LIST_OF("ways", OPTIONAL, &way_item, 2, 4),
 };
 SHAPE(service, "a service", check_service);
 
@@ -156,19 +168,42 @@ SHAPE(repeat, "a rhythm", check_repeat);
         INT("party_max", OPTIONAL, 1, 50), INT("waiting_max", OPTIONAL, 0, SEATS),                 \
         INT("opens_days", OPTIONAL, 0, 365), INT("closes_minutes", OPTIONAL, 0, MINUTES),          \
         INT("no_show_minutes", OPTIONAL, 0, 1440), INT("answer_hours", OPTIONAL, 1, 168),          \
-        FLAG("confidential"), TEXT("shown", OPTIONAL, NAME),                                       \
+        FLAG("check_in"), FLAG("confidential"), TEXT("shown", OPTIONAL, NAME),                     \
         OBJECT("contact", OPTIONAL, &contact_shape)
 
-static const struct rule series_rules[] = {BOOKABLE, CATEGORY, FLAG("overnight"),
-                                           REF("answers", OPTIONAL, KIND(REQUEST))};
+static const struct rule series_rules[] = {BOOKABLE,
+                                           CATEGORY,
+                                           FLAG("overnight"),
+                                           REF("answers", OPTIONAL, KIND(REQUEST)),
+                                           REF("room", OPTIONAL, KIND(ROOM)),
+                                           FLAG("collected"),
+                                           INT("turn_minutes", OPTIONAL, TURN_LEAST_MINUTES, 240)};
 DAILY_SHAPE(series, "an activity", check_series, "repeat.also");
 
-static const struct rule room_rules[] = {BOOKABLE, INT("slot_minutes", REQUIRED, 10, 720)};
+static const struct rule purpose_rules[] = {ID, TEXT("name", REQUIRED, TILE)};
+SHAPE(purpose, "a purpose", NULL);
+static const struct rule purpose_item = {.type = VALUE_OBJECT, .shape = &purpose_shape};
+
+static const struct rule room_rules[] = {BOOKABLE, INT("slot_minutes", REQUIRED, 10, 720),
+                                         INT("slots_max", OPTIONAL, 1, BOOKING_SLOTS_MAX),
+                                         INT("guests_max", OPTIONAL, 2, 500),
+                                         LIST_OF("purposes", OPTIONAL, &purpose_item, 2, 8)};
 SHAPE(room, "a room", check_room);
 
 static const struct rule detail_rules[] = {ID, TEXT("name", REQUIRED, LINE)};
 SHAPE(detail, "a detail", NULL);
 static const struct rule detail_item = {.type = VALUE_OBJECT, .shape = &detail_shape};
+static const struct rule queue_rules[] = {
+    ID,
+    ICON(REQUIRED),
+    {.key = "letter", .type = VALUE_STRING, .presence = REQUIRED, .max = 1},
+    TEXT("name", REQUIRED, TILE),
+    TEXT("line", REQUIRED, LINE),
+    REF("during", OPTIONAL, KIND(SERIES)),
+    OBJECT("repeat", OPTIONAL, &repeat_shape),
+    CLOCK("starts", OPTIONAL),
+    CLOCK("ends", OPTIONAL)};
+SHAPE(queue, "a queue", check_queue);
 
 static const struct rule option_rules[] = {
     ID,
@@ -539,6 +574,7 @@ const struct section sections[] = {
     {"services", CONTENT_SERVICE, SECTION_LIST, SCOPE_ANY, &service_shape},
     {"series", CONTENT_SERIES, SECTION_LIST, SCOPE_STATION, &series_shape},
     {"rooms", CONTENT_ROOM, SECTION_LIST, SCOPE_STATION, &room_shape},
+    {"queues", CONTENT_QUEUE, SECTION_LIST, SCOPE_STATION, &queue_shape},
     {"requests", CONTENT_REQUEST, SECTION_LIST, SCOPE_ANY, &request_shape},
     {"menus", CONTENT_MENU, SECTION_LIST, SCOPE_STATION, &menu_shape},
     {"seasons", CONTENT_SEASON, SECTION_LIST, SCOPE_STATION, &season_shape},

@@ -1,5 +1,6 @@
 #include "desk/clerk.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -227,6 +228,37 @@ static void take_guest(const json_t *row, struct clerk_guest *to)
     TAKE(to->name, row_text(row, "name"));
     TAKE(to->phone_end, row_text(row, "phone_end"));
     TAKE(to->state, row_text(row, "state"));
+    to->turn_at = row_int(row, "turn_at");
+    to->guests = (int32_t)row_int(row, "guests");
+    to->is_collected = row_int(row, "is_collected") != 0;
+    to->is_out = row_int(row, "is_out") != 0;
+    TAKE(to->purpose_zh, row_text(row, "purpose_zh"));
+    TAKE(to->purpose_en, row_text(row, "purpose_en"));
+    const json_t *named = json_object_get(row, "named");
+    for (size_t i = 0; i < json_array_size(named); i++) {
+        const char *name = row_text(json_array_get(named, i), "name");
+        size_t len = strlen(to->children);
+        if (row_int(json_array_get(named, i), "is_child") != 0 &&
+            len + 1 + strlen(name) < sizeof to->children) {
+            (void)snprintf(to->children + len, sizeof to->children - len, "%s%s",
+                           len > 0 ? " " : "", name);
+        }
+    }
+}
+
+static void take_one_guest(struct clerk *clerk, const json_t *row)
+{
+    const json_t *named = json_object_get(row, "named");
+    take_guest(row, &clerk->guest);
+    clerk->named_n = 0;
+    for (size_t i = 0; i < json_array_size(named) && clerk->named_n < NAMED_MAX; i++) {
+        const json_t *one = json_array_get(named, i);
+        if (row_int(one, "is_child") == 0) {
+            struct clerk_named *to = &clerk->named[clerk->named_n++];
+            TAKE(to->op, row_text(one, "op"));
+            TAKE(to->name, row_text(one, "name"));
+        }
+    }
 }
 
 /* Returns how many there are; what does not fit is added to *more. */
@@ -394,7 +426,7 @@ static void take_answer(struct clerk *clerk, json_t *answer)
         take_concerned(clerk, answer);
         break;
     case CLERK_ASKED_GUEST:
-        take_guest(json_object_get(answer, "guest"), &clerk->guest);
+        take_one_guest(clerk, json_object_get(answer, "guest"));
         break;
     case CLERK_ASKED_SLIP:
         take_slip(clerk, json_object_get(answer, "slip"));

@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "booking/collect.h"
 #include "desk/receipts.h"
 #include "desk/shelf.h"
 #include "desk/sign_in.h"
@@ -66,6 +67,15 @@ struct clerk_guest {
     instant starts_at, ends_at;
     int32_t seats;
     bool is_request, is_known, has_room;
+    instant turn_at;
+    int32_t guests;
+    char purpose_zh[32], purpose_en[32];
+    bool is_collected, is_out; /* booking/collect.h: that applies, and has happened */
+    char children[64];         /* their names, as far as they were given and fit */
+};
+/* Who may collect them. */
+struct clerk_named {
+    char op[2 * OP_ID_SIZE + 1], name[64];
 };
 /* Who has to be told of a change. */
 struct clerk_concerned {
@@ -153,6 +163,8 @@ struct clerk {
     int others_n;
     int64_t others_more;
     struct clerk_guest guest; /* whose ticket is looked at */
+    struct clerk_named named[NAMED_MAX];
+    int named_n;
     struct {
         char ticket[TICKET_SIZE], token[TOKEN_TEXT_SIZE];
     } slip; /* to be printed again */

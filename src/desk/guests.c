@@ -6,7 +6,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "booking/collect.h"
 #include "booking/guest.h"
+#include "catalogue/catalogue.h"
 #include "desk/token.h"
 #include "domain/number.h"
 #include "members/member.h"
@@ -86,6 +88,55 @@ static bool fits(const struct guest *guest, const char *text)
     return len == 0 || (guest->is_known && str_starts(name, text));
 }
 
+/* The children and who may collect them. */
+static void put_named(const struct desk *desk, const char *ticket, struct buf *out)
+{
+    struct arena arena = {0};
+    struct named_row named[NAMED_MAX];
+    size_t n = collect_named(desk->store, ticket, &arena, named), len = 0;
+    const char *separator = "";
+    buf_puts(out, ",\"named\":[");
+    for (size_t i = 0; i < n; i++) {
+        char *plain = NULL;
+        if (named[i].box == NULL ||
+            personal_open(desk->keys, &arena, named[i].box, named[i].box_len, &plain, &len) != OK) {
+            continue;
+        }
+        json_t *person = json_loadb(plain, len, 0, NULL);
+        buf_printf(out, "%s{\"op\":", separator);
+        buf_put_json_hex(out, named[i].op.bytes, sizeof named[i].op.bytes);
+        put_text(out, "name", row_text(person, "name"));
+        put_int(out, "is_child", named[i].is_child);
+        buf_putc(out, '}');
+        json_decref(person);
+        separator = ",";
+    }
+    buf_putc(out, ']');
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+/* What only some bookings have. */
+static void put_extras(const struct desk *desk, const struct guest *guest, struct buf *out)
+{
+    const struct guest_row *row = guest->row;
+    const struct series *series =
+        row->is_request ? NULL
+                        : catalogue_find_bookable(store_catalogue(desk->store), row->programme);
+    struct text purpose = series_purpose(series, row->purpose);
+    put_int(out, "turn_at", row->turn_at);
+    put_int(out, "guests", row->guests);
+    put_text(out, "purpose_zh", text_in(purpose, LANG_ZH));
+    put_text(out, "purpose_en", text_in(purpose, LANG_EN));
+    if (series != NULL && series->is_collected) {
+        put_int(out, "is_collected", 1);
+        put_int(out, "is_out", collect_is_over(desk->store, row->ticket));
+        if (guest->is_known) {
+            put_named(desk, row->ticket, out);
+        }
+    }
+}
+
 /* Name and the end of the number: enough to greet somebody, not to ring them. All but the closing
  * brace. */
 static void put_guest(const struct desk *desk, const struct guest *guest, struct buf *out)
@@ -105,6 +156,7 @@ static void put_guest(const struct desk *desk, const struct guest *guest, struct
     put_int(out, "has_room", row->has_room);
     put_int(out, "is_known", guest->is_known);
     put_text(out, "state", row->state);
+    put_extras(desk, guest, out);
     if (str_copy(name, sizeof name, row_text(person, "name"))) {
         size_t len = strlen(name);
         (void)str_copy(name + len, sizeof name - len, row_text(person, "address"));

@@ -36,6 +36,11 @@ instant booking_check_in_opens(instant starts_at)
     return starts_at - CHECK_IN_BEFORE_S;
 }
 
+bool booking_may_leave(enum booking_state state, instant starts_at, instant now)
+{
+    return state == BOOKING_CHECKED_IN && now < starts_at;
+}
+
 /* What does not depend on room; code ACCEPTED means that nothing speaks against it so far. */
 static struct verdict judge_standing(const struct booking_facts *facts, int32_t seats,
                                      instant judged_at)
@@ -49,6 +54,9 @@ static struct verdict judge_standing(const struct booking_facts *facts, int32_t 
     if (seats > facts->party_max) {
         return refuse_with_limit(REASON_PARTY_SIZE, facts->party_max, judged_at);
     }
+    if (facts->more_slots > 0 && facts->more_slots >= facts->slots_max) {
+        return refuse_with_limit(REASON_TOO_LONG, facts->slots_max, judged_at);
+    }
     if (!facts->has_clock) {
         return answer(VERDICT_PROVISIONAL, REASON_NO_CLOCK, judged_at);
     }
@@ -60,10 +68,12 @@ static struct verdict judge_standing(const struct booking_facts *facts, int32_t 
     if (judged_at >= closes_at) {
         return refuse_until(REASON_CLOSED, closes_at, judged_at);
     }
-    if (facts->has_contact && facts->contact_in_session > 0) {
-        return refuse_with_limit(REASON_ALREADY_BOOKED, 1, judged_at);
+    int32_t most = facts->is_sharer ? BOOKING_SHARERS_MAX : 1;
+    if (facts->has_contact && facts->contact_in_session >= most) {
+        return refuse_with_limit(REASON_ALREADY_BOOKED, most, judged_at);
     }
-    if (facts->has_contact && is_over(facts->contact_open, facts->limits.open_per_contact)) {
+    if (facts->has_contact && facts->contact_in_session == 0 &&
+        is_over(facts->contact_open, facts->limits.open_per_contact)) {
         return refuse_with_limit(REASON_TOO_MANY_BOOKINGS, facts->limits.open_per_contact,
                                  judged_at);
     }
@@ -127,6 +137,18 @@ void booking_facts_of_session(const struct bookable *bookable, instant starts_at
     facts->closes_at = session_closes_at(bookable, starts_at);
     facts->party_max = bookable->party_max;
     facts->waiting_max = bookable->waiting_max;
+    facts->slots_max = bookable->slots_max;
+}
+
+void booking_facts_add_slot(struct booking_facts *facts, const struct booking_facts *next)
+{
+    facts->more_slots++;
+    facts->session_exists = facts->session_exists && next->session_exists;
+    facts->is_withdrawn = facts->is_withdrawn || next->is_withdrawn;
+    facts->ends_at = next->ends_at;
+    facts->waiting_max = 0;
+    facts->waiting_parties += next->waiting_parties;
+    facts->pool_left = next->pool_left < facts->pool_left ? next->pool_left : facts->pool_left;
 }
 
 struct booking_offer booking_offer(const struct booking_facts *facts, instant judged_at)

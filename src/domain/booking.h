@@ -10,6 +10,9 @@
 #include "domain/session.h"
 #include "domain/verdict.h"
 
+/* Dates on one slip: a month of them. People who may come to one session on one phone number. */
+enum { BOOKING_DATES_MAX = 31, BOOKING_SHARERS_MAX = 3, BOOKING_SLOTS_MAX = 24 };
+
 /* Numbers from content (limits.yaml); 0: no limit. */
 struct booking_limits {
     int32_t open_per_contact; /* 3 */
@@ -22,8 +25,9 @@ struct booking_facts {
     instant starts_at, ends_at;
     instant opens_at, closes_at; /* booking is possible in [opens_at, closes_at) */
     int32_t party_max;
-    int32_t waiting_max;   /* places on the waiting list, 0: none is kept */
-    int32_t waiting_seats; /* seats already waiting */
+    int32_t more_slots, slots_max; /* of a room: how many follow the first, and the most in all */
+    int32_t waiting_max;           /* places on the waiting list, 0: none is kept */
+    int32_t waiting_seats;         /* seats already waiting */
     int32_t waiting_parties;
     int32_t pool_left;    /* balance of the one pool the op draws on */
     bool owns_pool;       /* whether this node may promise from it */
@@ -31,9 +35,10 @@ struct booking_facts {
     bool has_clock;       /* judged_at may be trusted */
     bool has_contact;
     int32_t contact_in_session; /* open bookings of this contact in this session */
-    int32_t contact_open;       /* open bookings of this contact */
-    int32_t kiosk_recent;       /* bookings without a contact at this kiosk in the ten minutes
-                                   before judged_at: with one, six in a row are a queue */
+    int32_t contact_open;       /* slips of this contact with an open booking, sharers' aside */
+    bool is_sharer;       /* somebody else than who has booked this session with that contact */
+    int32_t kiosk_recent; /* bookings without a contact at this kiosk in the ten minutes
+                             before judged_at: with one, six in a row are a queue */
     bool by_staff;
     /* Staff let in who stands there without a booking: possible as long as who has one may check
      * in, and nobody is put on a waiting list. */
@@ -43,17 +48,19 @@ struct booking_facts {
 
 /* code, reason, rank, limit, left and until are set; `next` is for the caller to fill on FULL.
  * The first of these that applies answers: unknown or withdrawn session, party size (under one seat
- * is BAD_BODY), no clock (provisional), not open, closed, already booked, too many of this contact,
- * too many here (not for staff, nor with a contact), and then the pool:
- *   not this node's      PROVISIONAL AWAITING_HUB
- *   this kiosk's         ACCEPTED while it lasts, else PROVISIONAL NO_ALLOTMENT
- *   the hub's, as owner  ACCEPTED if the party fits and nobody waits, else WAITING if the list has
- *                        room, else FULL; `left` of FULL: what a smaller party could still get. */
+ * is BAD_BODY), too many slots, no clock (provisional), not open, closed, already booked, too many
+ * of this contact, too many here (not for staff, nor with a contact), and then the pool: not this
+ * node's      PROVISIONAL AWAITING_HUB this kiosk's         ACCEPTED while it lasts, else
+ * PROVISIONAL NO_ALLOTMENT the hub's, as owner  ACCEPTED if the party fits and nobody waits, else
+ * WAITING if the list has room, else FULL; `left` of FULL: what a smaller party could still get. */
 struct verdict booking_judge(const struct booking_facts *facts, int32_t seats, instant judged_at);
 
 /* Fills in what follows from content alone: that the session exists, its times and limits. */
 void booking_facts_of_session(const struct bookable *bookable, instant starts_at, instant ends_at,
                               struct booking_facts *facts);
+
+/* The booking is for the slot that follows, too: all or none, so nobody waits for them. */
+void booking_facts_add_slot(struct booking_facts *facts, const struct booking_facts *next);
 
 /* What a session has to offer now, by the same rule: for who shows it and lets people choose. */
 struct booking_offer {
@@ -63,10 +70,11 @@ struct booking_offer {
 };
 struct booking_offer booking_offer(const struct booking_facts *facts, instant judged_at);
 
-/* Nobody is MISSED before somebody of the same session has checked in: until then nobody can tell
- * who did not come from who could not say so (no terminal that checks in, no network, no scanner),
- * and whoever came would lose the place to the next. So a room that one party has to itself is not
- * given on by time, and who was still WAITING at the end stays that: they were not absent. */
+/* Nobody is MISSED where content has no check-in, nor before somebody of the same session has
+ * checked in: until then nobody can tell who did not come from who could not say so (no terminal
+ * that checks in, no network, no scanner), and whoever came would lose the place to the next. So a
+ * room that one party has to itself is not given on by time, and who was still WAITING at the end
+ * stays that: they were not absent. */
 enum booking_state {
     BOOKING_BOOKED,
     BOOKING_WAITING,
@@ -111,6 +119,9 @@ struct verdict booking_judge_lapse(const struct booking_move_facts *facts, insta
  * marked as absent, and nobody else has the place. */
 struct booking_move_facts booking_guest_facts(const char *state, bool has_room, instant starts_at,
                                               instant ends_at);
+/* A slip that is scanned in its time checks in, also that of who came to cancel: until it begins
+ * they still may. */
+bool booking_may_leave(enum booking_state state, instant starts_at, instant now);
 /* From when on who has booked may check in. */
 instant booking_check_in_opens(instant starts_at);
 

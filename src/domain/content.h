@@ -22,6 +22,7 @@ enum { CONTENT_NAME_MAX = 32 };
     X(SERVICE, "service")   /* something to read about, perhaps with a way to ask for it */        \
     X(SERIES, "series")     /* an activity that takes place again and again */                     \
     X(ROOM, "room")         /* a shared room booked by the slot */                                 \
+    X(QUEUE, "queue")       /* 取号: a counter or stall for which numbers are given */           \
     X(REQUEST, "request")   /* a kind of request: form, urgencies, due times */                    \
     X(JOT, "jot")           /* one that only staff file; a kind that earlier releases pass over */ \
     X(MENU, "menu")         /* home tiles of one station for one audience */                       \
@@ -81,7 +82,8 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
     X(PAGE, "page")             /* static information; ref: a page */                              \
     X(PLAN, "plan")             /* the station's plan; ref: a kind of point, or none */            \
     X(LEND, "lend")             /* what is lent; ref: one of them, or none */                      \
-    X(SUPPLIES, "supplies")     /* what is handed out; ref: one of them, or none */
+    X(SUPPLIES, "supplies")     /* what is handed out; ref: one of them, or none */                \
+    X(QUEUE, "queue")           /* 取号; ref: a queue, whose number one touch takes, or none */
 
 /* Older terminals refuse a menu with a target that they do not know, and pass over members that
  * they do not know. So tiles stand in `items` up to the target `page`, in MENU_LATER up to `lend`,

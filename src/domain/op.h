@@ -133,7 +133,11 @@
     X(EDIT_BEGIN, "edit_begin")                                                                    \
     X(EDIT_END, "edit_end")                                                                        \
     X(SHOWN, "shown")                                                                              \
-    X(DRAFTED, "drafted")
+    X(DRAFTED, "drafted")                                                                          \
+    X(ENTRUST, "entrust")                                                                          \
+    X(COLLECT, "collect")                                                                          \
+    X(QUEUE, "queue")                                                                              \
+    X(QUEUE_CALL, "queue_call")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

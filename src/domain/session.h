@@ -20,7 +20,11 @@ struct bookable {
     int32_t starts_s, ends_s; /* seconds of the station's day, whole minutes; without slots it may
                                  end on the next day, up to 24 hours after it starts */
     int32_t slot_s;           /* 0: one session a day; else slots of this length in between */
-    int32_t capacity;         /* 0: everybody may come, nothing to book */
+    int32_t slots_max;        /* so many that follow each other may be one booking; at least 1 */
+    int32_t turn_s;    /* each party is given a time within the session (turn.h); 0: all come at its
+                          start */
+    bool has_check_in; /* visitors say that they have come, and who does not is absent */
+    int32_t capacity;  /* 0: everybody may come, nothing to book */
     int32_t party_max;
     int32_t waiting_max;
     int32_t answer_hours;    /* so long whoever moves up has to say that they come; 0: not asked */

@@ -7,6 +7,7 @@
 
 #include "base/instant.h"
 
+/* From the best that can become of a wish to the worst. */
 enum verdict_code {
     VERDICT_ACCEPTED,    /* final: a promise */
     VERDICT_WAITING,     /* final: on the waiting list, at `rank` */
@@ -50,7 +51,11 @@ enum verdict_code {
     X(OVERDUE, "overdue")                     /* lent; something else was due back at `until` */   \
     X(PAUSED, "paused")                       /* lent; asked to borrow no more before `until` */   \
     X(EDITED_MEANWHILE, "edited_meanwhile")   /* somebody else has changed the same thing */       \
-    X(UNSOUND, "unsound")                     /* the content would have an error */
+    X(UNSOUND, "unsound")                     /* the content would have an error */                \
+    X(TOO_LONG, "too_long")                   /* more than `limit` slots of a room */              \
+    X(OTHER_PHONE, "other_phone")             /* it was booked with another number */              \
+    X(TOO_MANY_NAMES, "too_many_names")       /* `limit` are named already */                      \
+    X(NOT_NAMED, "not_named")                 /* that person may not collect the child */
 
 enum reason {
 #define REASON_ENUM(name, word) REASON_##name,
@@ -65,11 +70,12 @@ struct verdict {
     enum verdict_code code;
     enum reason reason;
     instant judged_at;
-    int32_t rank;               /* WAITING: 1 is next; QUOTA: domain/supply.h */
-    int32_t limit;              /* the number a refusal speaks of */
-    int32_t left;               /* places left for others afterwards, when it matters; else -1 */
-    instant until;              /* NOT_OPEN, CLOSED: when; else 0 */
-    instant due_at;             /* file, reopen: when it will be settled; else 0 */
+    int32_t rank;    /* WAITING: 1 is next; QUOTA: domain/supply.h; queue: the number */
+    int32_t limit;   /* the number a refusal speaks of */
+    int32_t left;    /* places left for others afterwards, when it matters; else -1 */
+    instant until;   /* NOT_OPEN, CLOSED: when; else 0 */
+    instant turn_at; /* book, rebook: their own time within the session (turn.h); else 0 */
+    instant due_at;  /* file, reopen: when it will be settled; else 0 */
     char next[CONTENT_ID_SIZE]; /* FULL: the next session of the series with room, or ""; TO_…, of
                                    all at once: the first ticket that cannot go; card: the one that
                                    is in force no more by this, perhaps itself, or "" */

@@ -5,8 +5,8 @@
 
 #define GROUP_LISTS "lists"
 
-const char *const offer_groups[] = {GROUP_LISTS, "service",  "series", "request",
-                                    "page",      "lendable", "supply", NULL};
+const char *const offer_groups[] = {GROUP_LISTS, "service", "series", "request", "page",
+                                    "lendable",  "supply",  "queue",  NULL};
 
 /* A list is offered where the station has something of this kind; "": always. */
 static const struct {
@@ -20,6 +20,7 @@ static const struct {
     {"plan", "map", "plan"},
     {"lend", "umbrella", "lendable"},
     {"supplies", "gift", "supply"},
+    {"queue", "list", "queue"},
 };
 
 static bool has_one(const json_t *copy, const char *kind, const char *category)

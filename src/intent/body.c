@@ -41,6 +41,18 @@ static void put_book(const struct intent *intent, const char *pool, struct buf *
     if (intent->book.is_there) {
         add_int(out, "there", 1);
     }
+    const struct booking_extras *extras = &intent->book.extras;
+    add_if_there(out, "lead", intent->book.lead);
+    add_if_there(out, "purpose", extras->purpose);
+    if (extras->slots > 1) {
+        add_int(out, "slots", extras->slots);
+    }
+    if (extras->guests > 0) {
+        add_int(out, "guests", extras->guests);
+    }
+    if (extras->is_sharer) {
+        add_int(out, "sharer", 1);
+    }
 }
 
 _Static_assert(INTENT_JSON_MAX + INTENT_SHOWN_MAX + 1000 <= OP_BODY_MAX,
@@ -72,6 +84,7 @@ static void put_move(const struct intent *intent, struct buf *out)
     if (intent->move.why[0]) {
         add_text(out, "note", intent->move.why);
     }
+    add_if_there(out, "who", intent->move.who);
     if (intent->kind == OP_REBOOK) {
         add_text(out, "session", intent->move.session);
         add_int(out, "seats", intent->move.seats);
@@ -81,6 +94,7 @@ static void put_move(const struct intent *intent, struct buf *out)
 static void put_work(const struct intent *intent, struct buf *out)
 {
     add_text(out, "by", intent->work.by);
+    add_if_there(out, "op", intent->work.op);
     if (intent->work.session[0]) {
         add_text(out, "session", intent->work.session);
     }
@@ -179,6 +193,8 @@ static void put_own(const struct intent *intent, const char *pool, struct buf *o
     case OP_SESSION_OFF:
     case OP_SESSION_ON:
     case OP_FORGIVE:
+    case OP_COLLECT:
+    case OP_QUEUE_CALL:
         put_work(intent, out);
         break;
     case OP_LEND:
@@ -199,6 +215,9 @@ static void put_own(const struct intent *intent, const char *pool, struct buf *o
     case OP_CONDITION:
     case OP_JOIN:
         put_rest_stop(intent, out);
+        break;
+    case OP_QUEUE:
+        add_text(out, "queue", intent->queue.id);
         break;
     case OP_RETIRE:
         add_text(out, "kiosk", intent->retire.kiosk);

@@ -46,6 +46,7 @@ const char *intent_ticket(const struct intent *intent)
     case OP_REOPEN:
     case OP_RATE:
     case OP_ACCEPT:
+    case OP_ENTRUST:
         return intent->move.ticket;
     case OP_TAKE:
     case OP_WORK:
@@ -59,6 +60,7 @@ const char *intent_ticket(const struct intent *intent)
     case OP_FOLLOW_UP:
     case OP_REDO:
     case OP_FORGIVE:
+    case OP_COLLECT:
         return intent->work.ticket;
     case OP_JOIN:
         return intent->join.ticket;
@@ -212,7 +214,8 @@ static void make_body(struct op_maker *maker, const struct intent *intent,
                       struct intent_answer *answer, struct buf *body)
 {
     char pool[META_VALUE_MAX] = "hub";
-    if (intent->kind == OP_BOOK && intent_draws_on_own_pool(intent->link)) {
+    if (intent->kind == OP_BOOK && intent->book.extras.slots <= 1 &&
+        intent_draws_on_own_pool(intent->link)) {
         (void)store_meta_get(maker->store, "kiosk", pool, sizeof pool);
     }
     intent_put_body(intent, answer->ticket, pool, body);
@@ -239,6 +242,68 @@ static enum token_proof prove(struct op_maker *maker, const struct intent *inten
     return token_check(maker->store, ticket, intent->move.token, &said);
 }
 
+/* ---- further dates ---- */
+
+static enum status submit_other(struct op_maker *maker, const struct intent *one,
+                                const struct envelope *envelope, struct apply_context context,
+                                struct intent_answer *answer)
+{
+    struct buf body = {0};
+    enum status status = OK;
+    if (one->kind == OP_BOOK) {
+        status = make_number(maker, answer->ticket);
+    } else {
+        str_copy(answer->ticket, sizeof answer->ticket, one->move.ticket);
+    }
+    if (status == OK) {
+        context.proof = PROOF_NONE;
+        make_body(maker, one, answer, &body);
+        status = store_submit(maker->store, one->kind, body.data, envelope, &context, &answer->op,
+                              &answer->verdict);
+    }
+    buf_fini(&body);
+    return status;
+}
+
+/* In the first one's transaction: all of them are kept, or none. */
+static enum status submit_others(struct op_maker *maker, const struct intent *intent,
+                                 const struct envelope *envelope,
+                                 const struct apply_context *context, struct intent_answer *answer)
+{
+    bool is_booking = intent->kind == OP_BOOK;
+    int32_t n = is_booking                  ? intent->book.extras.dates_n
+                : intent->kind == OP_CANCEL ? intent->move.others_n
+                                            : 0;
+    struct session_ref ref;
+    if (n == 0 || (is_booking && !session_id_parse(intent->book.session, &ref))) {
+        return OK;
+    }
+    enum status status = OK;
+    struct intent *one = memcpy(xalloc(sizeof *one), intent, sizeof *one);
+    struct intent_answer made;
+    answer->dates[0] =
+        (struct date_answer){answer->op, intent->book.starts_at, answer->verdict.code};
+    answer->dates_n = is_booking ? n + 1 : 0;
+    for (int32_t i = 0; i < n && status == OK; i++) {
+        if (is_booking) {
+            session_id_make(ref.bookable, intent->book.extras.dates[i].day, ref.start_s,
+                            one->book.session);
+            one->book.starts_at = intent->book.extras.dates[i].starts_at;
+            str_copy(one->book.lead, sizeof one->book.lead, answer->ticket);
+        } else {
+            str_copy(one->move.ticket, sizeof one->move.ticket, intent->move.others[i]);
+            one->move.token[0] = '\0';
+        }
+        made = (struct intent_answer){.status = OK};
+        status = submit_other(maker, one, envelope, *context, &made);
+        answer->dates[i + 1] =
+            (struct date_answer){made.op, one->book.starts_at, made.verdict.code};
+    }
+    keys_wipe(one, sizeof *one);
+    free(one);
+    return status;
+}
+
 /* ---- the intent ---- */
 
 /* With what staff read of it at this terminal, where there is a hub that may be out of reach. */
@@ -254,6 +319,9 @@ static enum status submit_with_copy(struct op_maker *maker, const struct intent 
     }
     status = store_submit_as(maker->store, intent->kind, body, &answer->op, envelope, context,
                              &answer->verdict);
+    if (status == OK) {
+        status = submit_others(maker, intent, envelope, context, answer);
+    }
     if (status == OK && intent->kind == OP_FILE && envelope != NULL && maker->hub_keys == NULL &&
         answer->verdict.code != VERDICT_REFUSED) {
         put_personal(&intent->person, &personal);
@@ -342,18 +410,30 @@ void intent_submit(struct op_maker *maker, const struct intent *intent,
     answer->wait_until_ms = maker->env->mono_ms(maker->env->ctx) + wait_ms;
 }
 
+bool intent_read_verdict(struct store *store, struct intent_answer *answer)
+{
+    struct verdict verdict;
+    bool is_final = false;
+    answer->hub_answered = true;
+    for (int32_t i = 0; i == 0 || i < answer->dates_n; i++) {
+        const struct op_id *op = answer->dates_n > 0 ? &answer->dates[i].op : &answer->op;
+        bool is_known = query_op_verdict(store, op, &verdict, &is_final);
+        answer->hub_answered = answer->hub_answered && is_known && is_final;
+        if (is_known && (i == 0 || verdict.code < answer->verdict.code)) {
+            answer->verdict = verdict;
+        }
+        answer->dates[i].code = is_known ? verdict.code : answer->dates[i].code;
+    }
+    return answer->hub_answered;
+}
+
 bool intent_check(struct op_maker *maker, struct intent_answer *answer)
 {
     if (answer->status != OK) {
         return true;
     }
-    struct verdict verdict;
-    bool is_final = false;
-    if (query_op_verdict(maker->store, &answer->op, &verdict, &is_final)) {
-        answer->verdict = verdict;
-        answer->hub_answered = is_final;
-    }
-    if (!is_final && maker->env->mono_ms(maker->env->ctx) < answer->wait_until_ms) {
+    if (!intent_read_verdict(maker->store, answer) &&
+        maker->env->mono_ms(maker->env->ctx) < answer->wait_until_ms) {
         return false;
     }
     bool gives_ticket = op_makes_ticket(answer->kind) && answer->verdict.code != VERDICT_REFUSED;

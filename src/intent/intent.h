@@ -16,6 +16,7 @@
 
 #include "base/env.h"
 #include "base/status.h"
+#include "domain/booking.h"
 #include "domain/code.h"
 #include "domain/op.h"
 #include "domain/verdict.h"
@@ -55,6 +56,19 @@ struct intent_person {
     int32_t erase_days;
 };
 
+/* What a booking is for beside its session and places; zeroed: nothing. */
+struct booking_extras {
+    int32_t slots;                 /* of a room, its own among them; 0: that alone */
+    int32_t guests;                /* … how many come; 0: not asked */
+    char purpose[CONTENT_ID_SIZE]; /* … and what for */
+    bool is_sharer;                /* somebody else has booked it with this phone number */
+    struct further_date {
+        day_number day;    /* of the session's id */
+        instant starts_at; /* as the visitor read it */
+    } dates[BOOKING_DATES_MAX - 1];
+    int32_t dates_n; /* each gets a ticket of its own, on the first one's slip */
+};
+
 /* What a visitor or a member of staff wants. Plain bytes, so that wiping it is one call. */
 struct intent {
     int64_t id; /* the caller's, to match the answer */
@@ -75,6 +89,9 @@ struct intent {
             int32_t seats;
             instant starts_at; /* as the visitor read it; 0: not known */
             bool is_there;     /* staff let them in now: the helper */
+            bool was_open;     /* the visitor read that there is room */
+            struct booking_extras extras;
+            char lead[TICKET_SIZE]; /* of a further date, as it is submitted */
         } book;
         struct { /* FILE */
             char request[CONTENT_ID_SIZE];
@@ -85,17 +102,23 @@ struct intent {
             char shown[INTENT_SHOWN_MAX];
             char spot[SPOT_SIZE], what[CONTENT_ID_SIZE]; /* of a sighting, else "" */
         } file;
-        struct { /* CANCEL, REBOOK, CHECK_IN, ACCEPT, WITHDRAW, CONFIRM, REOPEN, RATE: who holds the
-                    slip */
+        struct { /* CANCEL, REBOOK, CHECK_IN, ACCEPT, WITHDRAW, CONFIRM, REOPEN, RATE, ENTRUST: who
+                    holds the slip */
             char ticket[TICKET_SIZE];
             char token[TOKEN_TEXT_SIZE];   /* "": only the number is known */
             int32_t rating;                /* 0: none */
             char session[CONTENT_ID_SIZE]; /* REBOOK: the date they want, maybe the same … */
             int32_t seats;                 /* … and for how many */
             char why[64];                  /* REOPEN: a sentence of the catalogue, or "" */
+            char who[8];                   /* ENTRUST: booking/collect.h */
+            char others[BOOKING_DATES_MAX - 1][TICKET_SIZE]; /* CANCEL: further dates, by number */
+            int32_t others_n;
         } move;
+        struct { /* QUEUE */
+            char id[CONTENT_ID_SIZE];
+        } queue;
         struct { /* TAKE, WORK, DONE, REFUSE, TRANSFER, DELAY, AGREE, FOLLOW_UP, REDO, OPEN, TELL,
-                    HAND_OVER, CHECK_IN, SESSION_OFF, SESSION_ON: staff */
+                    HAND_OVER, CHECK_IN, COLLECT, QUEUE_CALL, SESSION_OFF, SESSION_ON: staff */
             char ticket[TICKET_SIZE];
             char session[CONTENT_ID_SIZE]; /* the last two */
             char by[CONTENT_ID_SIZE];
@@ -104,6 +127,7 @@ struct intent {
             char to[CONTENT_ID_SIZE]; /* TRANSFER: the desk it goes to; HAND_OVER: who has it now */
             instant until;            /* DELAY; AGREE: when somebody comes … */
             instant ends;             /* … at the latest */
+            char op[2 * OP_ID_SIZE + 1]; /* COLLECT: who was named, or ""; QUEUE_CALL: the number */
         } work;
         struct {                           /* CALL, CALL_OFF, CALL_ANSWER, CALL_CLOSE */
             char screen[SCREEN_WORD_SIZE]; /* CALL: where the visitor is */
@@ -163,6 +187,13 @@ struct intent_answer {
     char token[TOKEN_TEXT_SIZE]; /* of a new ticket */
     char qr[QR_TEXT_MAX + 1];    /* "" when the verdict gives no ticket. CARD: the card's code,
                                     which is nowhere else */
+    /* BOOK of several dates, the first among them: `verdict` is the best of theirs. */
+    struct date_answer {
+        struct op_id op;
+        instant starts_at;
+        enum verdict_code code;
+    } dates[BOOKING_DATES_MAX];
+    int32_t dates_n; /* 0: it is for one */
 };
 
 /* What makes ops of intents. Everything outlives it. Without keys and cost it makes what staff
@@ -184,6 +215,8 @@ enum status intent_contact(const struct op_maker *maker, const char *phone,
 void intent_submit(struct op_maker *maker, const struct intent *intent,
                    struct intent_answer *answer);
 bool intent_check(struct op_maker *maker, struct intent_answer *answer);
+/* Takes the verdict in force into the answer; returns whether the hub has given it. */
+bool intent_read_verdict(struct store *store, struct intent_answer *answer);
 /* What a slip's code says, with the address that the hub has given. */
 void intent_qr_text(struct store *store, const char ticket[TICKET_SIZE], const char *token,
                     char qr[QR_TEXT_MAX + 1]);

@@ -5,6 +5,10 @@
 /* A line for each: mechanism_NAME in its own file. */
 #define MECHANISM_LIST(X)                                                                          \
     X(booking)                                                                                     \
+    X(absence)                                                                                     \
+    X(extent)                                                                                      \
+    X(collect)                                                                                     \
+    X(queue)                                                                                       \
     X(rebook)                                                                                      \
     X(promotion)                                                                                   \
     X(offer)                                                                                       \

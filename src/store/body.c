@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "domain/booking.h"
 #include "domain/number.h"
 
 const char *row_text(const json_t *object, const char *name)
@@ -77,12 +78,12 @@ static bool take_int32(const json_t *object, const char *name, int32_t min, int3
     return true;
 }
 
-static bool take_ticket(const json_t *object, char out[TICKET_SIZE])
+static bool take_ticket(const json_t *object, const char *name, char out[TICKET_SIZE])
 {
     char text[32];
     char parsed[TICKET_SIZE];
     out[0] = '\0';
-    if (!take_text(object, "ticket", text, sizeof text)) {
+    if (!take_text(object, name, text, sizeof text)) {
         return false;
     }
     if (text[0] == '\0') {
@@ -131,7 +132,8 @@ static bool take_hex(const json_t *object, const char *name, unsigned char *out,
 
 static bool take_all(const json_t *json, struct op_body *body)
 {
-    return take_ticket(json, body->ticket) &&
+    return take_ticket(json, "ticket", body->ticket) && take_ticket(json, "lead", body->lead) &&
+           take_int32(json, "slots", 1, BOOKING_SLOTS_MAX, &body->slots) &&
            take_text(json, "token", body->token, sizeof body->token) &&
            take_text(json, "session", body->session, sizeof body->session) &&
            take_int32(json, "seats", 1, 10000, &body->seats) &&
@@ -213,6 +215,9 @@ void verdict_to_json(const struct verdict *v, struct buf *out)
     if (v->until != 0) {
         buf_printf(out, ",\"until\":%lld", (long long)v->until);
     }
+    if (v->turn_at != 0) {
+        put_int(out, "turn_at", v->turn_at);
+    }
     if (v->due_at != 0) {
         buf_printf(out, ",\"due_at\":%lld", (long long)v->due_at);
     }
@@ -267,6 +272,7 @@ enum status verdict_from_object(const json_t *object, struct verdict *out)
         !take_int32(object, "limit", 0, INT32_MAX, &v.limit) ||
         !take_int(object, "left", -1, INT32_MAX, -1, &left) ||
         !take_int(object, "until", 0, INT64_MAX, 0, &v.until) ||
+        !take_int(object, "turn_at", 0, INT64_MAX, 0, &v.turn_at) ||
         !take_int(object, "due_at", 0, INT64_MAX, 0, &v.due_at) ||
         !take_text(object, "next", v.next, sizeof v.next) ||
         !take_text(object, "pool", v.pool, sizeof v.pool) || !take_promoted(object, &v)) {

@@ -17,9 +17,11 @@ struct json_t;
 struct op_body {
     struct json_t *json; /* the whole object, for publish and file */
     char ticket[TICKET_SIZE];
+    char lead[TICKET_SIZE]; /* the ticket on whose slip it stands, if that is another */
     char token[TOKEN_TEXT_MAX];
     char session[CONTENT_ID_SIZE];
     int32_t seats;
+    int32_t slots; /* book: of a room, the session being the first */
     char pool[KIOSK_ID_SIZE];
     char request[CONTENT_ID_SIZE];
     char grid[CONTENT_ID_SIZE];

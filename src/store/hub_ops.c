@@ -19,6 +19,7 @@ void store_ops_text(const struct store *store, struct buf *out)
             buf_printf(out, "%s%s", out->len > 0 ? " " : "", op_kind_word((enum op_kind)kind));
         }
     }
+    buf_puts(out, " " BOOK_MORE);
 }
 
 bool store_hub_takes(struct store *store, const char *what)

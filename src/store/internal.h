@@ -137,6 +137,12 @@ void copies_forget(struct store *store, instant now, instant proved);
 /* backup_sqlite.c: a checked copy, which takes the place of an older one only when it is whole. */
 enum status backup_write(struct db *db, const char *target, char *why, size_t why_size) MUST_CHECK;
 
+/* The ops of all tickets on the slip of ticket ?1. */
+#define SLIP_OPS_SQL                                                                               \
+    "(SELECT op FROM ticket WHERE number = (SELECT lead FROM ticket WHERE number = ?1 LIMIT 1)"    \
+    " UNION ALL SELECT op FROM ticket WHERE lead <> number"                                        \
+    " AND lead = (SELECT lead FROM ticket WHERE number = ?1 LIMIT 1))"
+
 /* Whether the booking b was cancelled because its session does not take place. */
 #define BOOKING_IS_CALLED_OFF                                                                      \
     "b.state = 'cancelled' AND 'called_off' = (SELECT e.kind FROM ticket_event e"                  \

@@ -34,7 +34,8 @@ struct session_counts query_session_counts(struct store *store, const char *sess
         counts.pending_seats = (int32_t)db_int(
             store->db, 0,
             "SELECT coalesce(sum(b.seats), 0) FROM op o JOIN booking b ON b.op = o.n"
-            " WHERE o.acked = 0 AND b.session = ?1 AND b.state = 'provisional'",
+            " WHERE o.acked = 0 AND b.state = 'provisional' AND (b.session = ?1"
+            " OR EXISTS (SELECT 1 FROM booking_slot s WHERE s.op = b.op AND s.session = ?1))",
             "s", session);
         counts.left -= counts.pending_seats;
     }
@@ -104,6 +105,11 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
                                .ends_at = member_int(object, "ends_at"),
                                .seats = (int32_t)member_int(object, "seats"),
                                .rank = (int32_t)member_int(object, "place"),
+                               .turn_at = member_int(object, "turn_at"),
+                               .guests = (int32_t)member_int(object, "guests"),
+                               .adults = (int32_t)member_int(object, "adults"),
+                               .children = (int32_t)member_int(object, "children"),
+                               .purpose = arena_strdup(arena, member_text(object, "purpose")),
                                .is_offered = member_int(object, "is_offered") != 0,
                                .answer_by = member_int(object, "answer_by"),
                                .due_at = member_int(object, "due_at"),
@@ -130,6 +136,28 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
     return status;
 }
 
+void query_dates_json(struct store *store, const char *ticket, struct buf *out)
+{
+    const char *separator = "";
+    struct query *query = db_query(
+        store->db,
+        "SELECT b.ticket, b.starts_at, b.ends_at, b.seats, CASE WHEN " BOOKING_IS_CALLED_OFF
+        " THEN 'called_off' ELSE b.state END FROM booking b WHERE b.state <> 'refused'"
+        " AND b.op IN " SLIP_OPS_SQL " ORDER BY b.starts_at, b.op LIMIT ?2",
+        "si", ticket, (int64_t)BOOKING_DATES_MAX);
+    buf_putc(out, '[');
+    while (query_next(query)) {
+        buf_printf(out, "%s{\"ticket\":\"%s\"", separator, query_text(query, 0));
+        put_int(out, "starts_at", query_int(query, 1));
+        put_int(out, "ends_at", query_int(query, 2));
+        put_int(out, "seats", query_int(query, 3));
+        put_text(out, "state", query_text(query, 4));
+        buf_putc(out, '}');
+        separator = ",";
+    }
+    buf_putc(out, ']');
+}
+
 /* ---- ops ---- */
 
 bool query_op_verdict(struct store *store, const struct op_id *id, struct verdict *out,
@@ -148,12 +176,12 @@ bool query_op_verdict(struct store *store, const struct op_id *id, struct verdic
 
 void query_pending_move(struct store *store, const char *ticket, char kind[OP_KIND_SIZE])
 {
-    struct query *query =
-        db_query(store->db,
-                 "SELECT kind FROM op WHERE ticket = ?1 AND acked = 0 AND code = 'provisional'"
-                 " AND kind NOT IN('open', 'tell', 'delay', 'agree', 'follow_up')"
-                 " AND n NOT IN (SELECT op FROM ticket) ORDER BY n DESC LIMIT 1",
-                 "s", ticket);
+    struct query *query = db_query(
+        store->db,
+        "SELECT kind FROM op WHERE ticket = ?1 AND acked = 0 AND code = 'provisional'"
+        " AND kind NOT IN('open', 'tell', 'delay', 'agree', 'follow_up', 'entrust', 'collect')"
+        " AND n NOT IN (SELECT op FROM ticket) ORDER BY n DESC LIMIT 1",
+        "s", ticket);
     kind[0] = '\0';
     if (query_next(query)) {
         str_copy(kind, OP_KIND_SIZE, query_text(query, 0));

@@ -28,6 +28,10 @@ struct session_counts query_session_counts(struct store *store, const char *sess
  * when this node does not have it. kiosk: who issued it, KIOSK_ID_SIZE, may be NULL. */
 bool query_ticket_json(struct store *store, const char *ticket, struct buf *out, char *kiosk);
 
+/* The bookings that stand on one slip with this ticket, itself among them, by their start: an array
+ * of {"ticket", "starts_at", "ends_at", "seats", "state"}. Appends. */
+void query_dates_json(struct store *store, const char *ticket, struct buf *out);
+
 enum { TICKET_EVENTS_MAX = 40 };
 
 struct ticket_view {
@@ -43,7 +47,11 @@ struct ticket_view {
     instant starts_at, ends_at;
     instant was_at; /* when it was to start, before it was moved; else 0 */
     int32_t seats;
-    int32_t rank; /* on the waiting list, else 0 */
+    int32_t rank;             /* on the waiting list, else 0 */
+    instant turn_at;          /* their own time within the session; 0: they have none */
+    int32_t guests;           /* of a room; 0: not asked */
+    const char *purpose;      /* … its id, or "" */
+    int32_t adults, children; /* named (booking/collect.h); only the hub knows */
     /* They moved up from there and have yet to say whether they come, by then; 0: nobody has told
      * them. */
     bool is_offered;

@@ -133,6 +133,8 @@ enum status store_setting_set(struct store *store, const char *key, const char *
 /* Whether this store's hub reads an op of this kind as it is meant (setting `ops`); an older one
  * may not know a newer kind. Ask before it is offered; store_submit refuses it with ERR_VERSION. */
 bool store_hub_takes(struct store *store, const char *what);
+/* … `lead`, `slots` and `sharer` of a booking. */
+#define BOOK_MORE "book.more"
 /* What this program's hub takes, as the setting has it. */
 struct buf;
 void store_ops_text(const struct store *store, struct buf *out);

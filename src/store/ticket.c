@@ -25,7 +25,8 @@ void ticket_add(struct store *store, const struct op *op, enum op_kind kind, int
 {
     db_run(store->db,
            "INSERT INTO ticket(op, number, kind, kiosk, lead) VALUES(?1, ?2, ?3,"
-           " CASE ?4 WHEN 'hub' THEN coalesce(?5 ->> 'kiosk', ?4) ELSE ?4 END, ?2)",
+           " CASE ?4 WHEN 'hub' THEN coalesce(?5 ->> 'kiosk', ?4) ELSE ?4 END,"
+           " coalesce(nullif(?5 ->> 'lead', ''), ?2))",
            "issss", n, number, mechanism_of(store, kind)->ticket->kind, op->kiosk, op->body);
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "booking/advice.h"
 #include "desk/day.h"
 #include "desk/rider.h"
 #include "domain/number.h"
@@ -195,17 +196,22 @@ static void ask_ticket(struct handling *h, struct buf *out)
         buf_puts(out, ",\"title\":");
         query_title_json(h->server->store, view.programme, view.is_request, out);
     }
+    if (proof != PROOF_FORGED && number_parse(text, number)) {
+        buf_puts(out, ",\"dates\":");
+        query_dates_json(h->server->store, number, out);
+    }
     buf_printf(out, ",\"forged\":%s}", proof == PROOF_FORGED ? "true" : "false");
 }
 
-static bool ask_is_allowed(struct handling *h)
+/* Those that come with bookings use up none of the others. */
+static bool ask_is_allowed(struct handling *h, bool is_of_booking)
 {
     instant now = server_now(h);
     if (now - h->session->ask_window_at >= ASK_WINDOW_S || now < h->session->ask_window_at) {
         h->session->ask_window_at = now;
-        h->session->asks = 0;
+        h->session->asks = h->session->booking_asks = 0;
     }
-    return ++h->session->asks <= ASK_LIMIT;
+    return ++*(is_of_booking ? &h->session->booking_asks : &h->session->asks) <= ASK_LIMIT;
 }
 
 static void handle_ask(struct handling *h)
@@ -231,8 +237,16 @@ static void handle_ask(struct handling *h)
     } else if (str_equal(ask, "card")) {
         rider_put_last(h->server->store, wire_text(h->body, "card"), &out);
         server_answer(h, 200, &out);
+    } else if (str_equal(ask, "elsewhere")) {
+        advice_put_elsewhere(h->server->store, wire_text(h->body, "session"), server_now(h), &out);
+        server_answer(h, 200, &out);
+    } else if (str_equal(ask, "limit") && wire_hex(h->body, "contact", contact, sizeof contact)) {
+        advice_put_limit(h->server->store,
+                         ask_is_allowed(h, true) ? wire_text(h->body, "session") : "", contact,
+                         server_now(h), &out);
+        server_answer(h, 200, &out);
     } else if (str_equal(ask, "phone") && wire_hex(h->body, "contact", contact, sizeof contact)) {
-        if (ask_is_allowed(h)) {
+        if (ask_is_allowed(h, false)) {
             buf_puts(&out, "{\"tickets\":");
             query_contact_tickets_json(h->server->store, contact, server_now(h), &out);
             buf_puts(&out, ",\"called_off\":");

@@ -23,7 +23,7 @@ struct link_session {
     instant contact_at; /* when it last had nothing to send */
     instant written_at; /* which of these the database has */
     instant ask_window_at;
-    int asks;
+    int asks, booking_asks;
 };
 
 struct sync_server {

@@ -12,3 +12,5 @@ yizhan_test(test_session_off SOURCES test_session_off.c hire.c
   LINKS store_fixture intent desk PkgConfig::JANSSON)
 yizhan_test(test_stock SOURCES test_stock.c hire.c
   LINKS store_fixture intent desk PkgConfig::JANSSON)
+yizhan_test(test_hall SOURCES test_hall.c hire.c
+  LINKS store_fixture intent desk PkgConfig::JANSSON)

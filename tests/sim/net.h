@@ -27,7 +27,7 @@ struct net_faults {
 };
 
 struct net {
-    struct queue *queue;
+    struct event_queue *queue;
     struct rng rng;
     struct net_faults faults;
     int event_request, event_answer; /* kinds of the events it pushes */

@@ -18,7 +18,7 @@ static void swap(struct event *a, struct event *b)
     *b = c;
 }
 
-void queue_push(struct queue *queue, struct event event)
+void queue_push(struct event_queue *queue, struct event event)
 {
     if (queue->len == queue->cap) {
         queue->cap = queue->cap == 0 ? 64 : queue->cap * 2;
@@ -33,7 +33,7 @@ void queue_push(struct queue *queue, struct event event)
     }
 }
 
-bool queue_pop(struct queue *queue, struct event *out)
+bool queue_pop(struct event_queue *queue, struct event *out)
 {
     if (queue->len == 0) {
         return false;
@@ -56,11 +56,11 @@ bool queue_pop(struct queue *queue, struct event *out)
     }
 }
 
-void queue_fini(struct queue *queue)
+void queue_fini(struct event_queue *queue)
 {
     for (size_t i = 0; i < queue->len; i++) {
         packet_free(queue->events[i].packet);
     }
     free(queue->events);
-    *queue = (struct queue){0};
+    *queue = (struct event_queue){0};
 }

@@ -18,16 +18,16 @@ struct event {
     struct packet *packet; /* owned by the event, or NULL */
 };
 
-struct queue {
+struct event_queue {
     struct event *events; /* a binary heap */
     size_t len, cap;
     uint64_t pushed;
 };
 
-void queue_push(struct queue *queue, struct event event);
+void queue_push(struct event_queue *queue, struct event event);
 /* False when nothing is left. */
-bool queue_pop(struct queue *queue, struct event *out);
+bool queue_pop(struct event_queue *queue, struct event *out);
 /* Frees what is still waiting, with its packets. */
-void queue_fini(struct queue *queue);
+void queue_fini(struct event_queue *queue);
 
 #endif

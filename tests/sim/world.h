@@ -120,7 +120,7 @@ struct world {
     struct world_options options;
     int64_t now_ms;
     struct rng rng;
-    struct queue queue;
+    struct event_queue queue;
     struct net net;
     struct hub_node hub;
     struct kiosk_node kiosks[KIOSKS_MAX];

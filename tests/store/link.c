@@ -165,14 +165,20 @@ static struct verdict submit_from(struct test_kiosk *kiosk, enum op_kind kind, c
 struct verdict link_book(struct test_kiosk *kiosk, const char *session, int seats, const char *pool,
                          int phone, char *ticket)
 {
+    return link_book_with(kiosk, session, seats, pool, phone, "", ticket);
+}
+
+struct verdict link_book_with(struct test_kiosk *kiosk, const char *session, int seats,
+                              const char *pool, int phone, const char *more, char *ticket)
+{
     char body[300];
     struct session_plan plan = {0};
     (void)catalogue_find_session(store_catalogue(kiosk->store), session, &plan);
     make_ticket(kiosk, ticket);
     snprintf(body, sizeof body,
              "{\"ticket\":\"%s\",\"session\":\"%s\",\"seats\":%d,\"pool\":\"%s\","
-             "\"starts_at\":%lld}",
-             ticket, session, seats, pool, (long long)(kiosk->is_older ? 0 : plan.starts_at));
+             "\"starts_at\":%lld%s}",
+             ticket, session, seats, pool, (long long)(kiosk->is_older ? 0 : plan.starts_at), more);
     return submit_from(kiosk, OP_BOOK, body, phone);
 }
 

@@ -41,6 +41,9 @@ bool link_exchange(struct test_kiosk *kiosk, struct test_hub *hub, bool lose_ans
  * given here. ticket: TICKET_SIZE. */
 struct verdict link_book(struct test_kiosk *kiosk, const char *session, int seats, const char *pool,
                          int phone, char *ticket);
+/* With more members: ,"NAME":VALUE … */
+struct verdict link_book_with(struct test_kiosk *kiosk, const char *session, int seats,
+                              const char *pool, int phone, const char *more, char *ticket);
 /* Files a request of a kind whose one urgency is "urgent"; phone and ticket as above. */
 struct verdict link_file(struct test_kiosk *kiosk, const char *request, int phone, char *ticket);
 

@@ -161,7 +161,8 @@ bool world_holds(struct world *world)
         "SELECT id, 'pools ' || pools || ' + taken ' || taken || ' of ' || capacity FROM"
         " (SELECT s.id, s.capacity, (SELECT sum(granted - returned - drawn) FROM pool"
         "   WHERE session = s.id) AS pools,"
-        "  coalesce((SELECT sum(seats) FROM booking WHERE session = s.id"
+        "  coalesce((SELECT sum(seats) FROM booking WHERE (session = s.id"
+        "   OR op IN (SELECT op FROM booking_slot WHERE session = s.id))"
         "   AND state IN('booked','checked_in')), 0) AS taken FROM session s)"
         " WHERE pools + taken <> capacity",
         "places do not add up");

@@ -24,7 +24,7 @@ MAY_USE = {
     "studio": {"base", "domain", "lang", "content", "edit", "catalogue", "store", "members", "mechanisms"},
     "counter": {"base", "domain", "lang", "catalogue", "store", "members", "booking", "mechanisms", "trust", "desk",
                 "studio"},
-    "sync": {"base", "domain", "store", "trust", "desk"},
+    "sync": {"base", "domain", "store", "booking", "trust", "desk"},
     "entry": {"base"},
     "face": {"base"},
     "ui": {"base"},
