@@ -1,5 +1,5 @@
 # 限额 Limits: numbers that the booking rules use, at every station.
-#   open_per_contact   how many open bookings one phone number may have
+#   open_per_contact   how many open bookings one phone number may have; all dates on a slip are one
 #   per_kiosk_10_min   how many bookings without a phone number one terminal takes in ten minutes;
 #                      those that staff help with do not count
 limits:

@@ -8,7 +8,7 @@
 # broken_until: a day; terminals show it as out of use until that day is over.
 # Riders' home shows the first ones, a page with lists: amenities (pages.yaml) all of them.
 amenities:
-  - {id: water, icon: cup, name: {zh: 饮水, en: Water}, line: {zh: 冷热都有，一次性杯在旁边, en: Hot and cold}}
+  - {id: water, icon: cup, name: {zh: 饮水, en: Water}, line: {zh: 进门左手，冷热都有, en: "Left of the door, hot and cold"}}
   - {id: toilet, icon: wc, name: {zh: 厕所, en: Toilet}, line: {zh: 大厅右手边, en: Right of the hall}}
   - {id: seats, icon: sofa, places: 20, name: {zh: 座位, en: Seats}, line: {zh: 20 个，其中躺椅 4 个, en: "20, four of them recliners"}}
   - {id: phone-charge, icon: bolt, places: 16, percent: 50, name: {zh: 手机充电, en: Phone charging}, line: {zh: 16 位，各种接头, en: "16 places, all plugs"}}

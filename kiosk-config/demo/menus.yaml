@@ -3,8 +3,9 @@
 # Items appear in this order: two of size large, up to nine normal ones, and bar at the bottom.
 # target says what opens: services, activities or requests (ref: a category, or none for all),
 # rooms, tickets, plan (the map; ref: a kind of place such as gate, or none), lend (ref: a thing of
-# lendables.yaml, or none), supplies (ref: one of supplies.yaml, or none), or one service, series,
-# request or page (ref: its id). name: at most 8 characters.
+# lendables.yaml, or none), supplies (ref: one of supplies.yaml, or none), queue (ref: one of
+# queues.yaml, or none), or one service, series, request or page (ref: its id). Without a line the tile of
+# a series or service says its next date. name: at most 8 characters.
 # quick: true leaves out the forms. Of requests, those with on_the_way are reported by what and where;
 # a request with a text field is spoken and sent, where the station has a microphone.
 # An item may have a colour (green, yellow, purple, rose), be hidden: true, or be shown only from and
@@ -22,7 +23,10 @@ menus:
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 社保、医保、养老, en: "Pensions, health"}, target: page, ref: policies}
       - {id: community, icon: map, name: {zh: 社区事, en: Community}, line: {zh: 四个网格、管家, en: "Grids, stewards"}, target: page, ref: grids}
-      - {id: about, icon: info, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水、厕所、充电, en: "Water, toilet"}, target: page, ref: facilities}
+      - {id: about, icon: info, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水：进门左手, en: Water on the left}, target: page, ref: facilities}
+      - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
+      - {id: fair, icon: medkit, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
+      - {id: queue, icon: list, name: {zh: 窗口取号, en: Get a number}, line: {zh: 不用留名字, en: For the desk}, target: queue, ref: counter}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 
   - id: demo-elder
@@ -32,11 +36,14 @@ menus:
       - {id: steward, size: large, icon: phone, name: {zh: 请管家找我, en: Call my steward}, line: {zh: 2 小时内打给您, en: A call within 2 hours}, target: request, ref: steward-call}
       - {id: services, size: large, icon: elder, name: {zh: 为老服务, en: For elders}, line: {zh: 代买、助浴、陪诊, en: "Errands, baths, escort"}, target: services, ref: elder}
       - {id: errand, icon: bag, name: {zh: 代买东西, en: Shopping}, line: {zh: 跑腿免费, en: Free of charge}, target: request, ref: errand-shop}
-      - {id: home, icon: home, name: {zh: 上门帮忙, en: Home help}, line: {zh: 理发、小修、陪诊, en: "Hair, repairs"}, target: requests, ref: home}
+      - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
+      - {id: fair, icon: medkit, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
+      - {id: home, icon: home, name: {zh: 上门帮忙, en: Home help}, line: {zh: 小修、助浴、陪诊, en: "Repairs, baths"}, target: requests, ref: home}
       - {id: health, icon: pulse, name: {zh: 健康, en: Health}, line: {zh: 量血压、问用药, en: "Check-ups"}, target: services, ref: health}
       - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 老年大学、戏曲, en: "Classes, opera"}, target: activities}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 高龄津贴、医保, en: "Allowances"}, target: page, ref: policies}
       - {id: community, icon: map, name: {zh: 我的管家, en: My steward}, line: {zh: 四个网格, en: Who looks after you}, target: page, ref: grids}
+      - {id: queue, icon: list, name: {zh: 窗口取号, en: Get a number}, line: {zh: 不用留名字, en: For the desk}, target: queue, ref: counter}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 
   - id: demo-family

@@ -1,13 +1,17 @@
-# 共享空间 Shared rooms: booked by the hour, at most 14 days ahead, free again if nobody came
-# within 15 minutes. A room with capacity 1 is booked as a whole; more means single places.
-# To add a room: copy one; starts to ends must be filled exactly by slot_minutes.
+# 共享空间 Shared rooms, booked by the slot. To add one: copy another; starts to ends must be filled
+# exactly by slot_minutes. The keys are those of series.yaml, and:
+#   capacity: 1 means that it is booked as a whole; more means single places
+#   slots_max: so many slots that follow each other may be one booking (4 where it is left out)
+#   guests_max: asks how many come to a whole room; purposes: asks what for, [{id, name}, …]
+#   opens_days: so far ahead its weeks are shown
+# Hours that an activity with `room:` needs cannot be booked.
 rooms:
   - id: meeting
     icon: users
     name: {zh: 共享会议室, en: Meeting room}
     line: {zh: 16 座，有投影, en: "16 seats, projector"}
     whom: {zh: 居民、社团；商户和企业工作日上午, en: "Residents and clubs; firms on weekday mornings"}
-    when: {zh: 每天 9:00–21:00，整点起，一次 1 小时, en: "Daily 9:00–21:00, by the hour"}
+    when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼左手第一间, en: "Upstairs, first on the left"}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员开门, en: The attendant opens}
@@ -26,7 +30,7 @@ rooms:
     name: {zh: 共享会客厅, en: Parlour}
     line: {zh: 8 座，适合家里人商量事, en: "8 seats, for family talks"}
     whom: {zh: 居民、商户, en: Residents and shops}
-    when: {zh: 每天 9:00–21:00，一次 1 小时, en: "Daily 9:00–21:00, by the hour"}
+    when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 一楼大厅后面, en: "Ground floor, behind the hall"}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员开门, en: The attendant opens}
@@ -37,21 +41,28 @@ rooms:
     slot_minutes: 60
     capacity: 1
     waiting_max: 2
-    opens_days: 14
+    opens_days: 28
     no_show_minutes: 15
+    guests_max: 8
+    purposes:
+      - {id: family, name: {zh: 家里聚会, en: Family}}
+      - {id: birthday, name: {zh: 过生日, en: Birthday}}
+      - {id: talk, name: {zh: 商量事, en: A talk}}
+      - {id: other, name: {zh: 别的, en: Other}}
+    contact: {phone: optional, name: none}
   - id: dance
     icon: music
     name: {zh: 共享舞蹈室, en: Dance room}
     line: {zh: 镜墙，可容 24 人, en: "Mirrors, room for 24"}
     whom: {zh: 居民和社团, en: Residents and clubs}
-    when: {zh: 每天 9:00–19:00，一次 1 小时；周一、周四晚舞蹈队用, en: "Daily 9:00–19:00, by the hour; dance team on Mon and Thu evenings"}
+    when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼右手尽头, en: "Upstairs, far right"}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员开门, en: The attendant opens}
     bring: {zh: 软底鞋, en: Soft shoes}
     repeat: {every: day}
     starts: 09:00
-    ends: 19:00
+    ends: 21:00
     slot_minutes: 60
     capacity: 1
     waiting_max: 2
@@ -62,7 +73,7 @@ rooms:
     name: {zh: 共享健身房, en: Gym}
     line: {zh: 10 个位子，16 岁以上, en: "10 places, from 16 years"}
     whom: {zh: 16 岁以上居民, en: Residents from 16 years}
-    when: {zh: 每天 7:00–21:00，一次 1 小时, en: "Daily 7:00–21:00, by the hour"}
+    when: {zh: 每天 7:00–21:00，一次最多 4 小时, en: "Daily 7:00–21:00, up to 4 hours"}
     where: {zh: 地下一层, en: Basement}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员, en: The attendant}
@@ -82,13 +93,13 @@ rooms:
     name: {zh: 共享教室, en: Classroom}
     line: {zh: 20 座，有白板, en: "20 seats, whiteboard"}
     whom: {zh: 居民和社团, en: Residents and clubs}
-    when: {zh: 每天 12:00–21:00，一次 1 小时, en: "Daily 12:00–21:00, by the hour"}
+    when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼左手第二间, en: "Upstairs, second on the left"}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员开门, en: The attendant opens}
     not_done: {zh: 不办收费培训, en: No paid courses}
     repeat: {every: day}
-    starts: 12:00
+    starts: 09:00
     ends: 21:00
     slot_minutes: 60
     capacity: 1
@@ -100,7 +111,7 @@ rooms:
     name: {zh: 排练厅, en: Rehearsal hall}
     line: {zh: 可容 50 人，有音响, en: "Room for 50, sound system"}
     whom: {zh: 文艺队和居民社团, en: Arts teams and clubs}
-    when: {zh: 每天 9:00–18:00，一次 1 小时, en: "Daily 9:00–18:00, by the hour"}
+    when: {zh: 每天 9:00–18:00，一次最多 4 小时, en: "Daily 9:00–18:00, up to 4 hours"}
     where: {zh: 剧团小院一层, en: "Theatre Court, ground floor"}
     cost: {zh: 免费, en: Free}
     who: {zh: 文艺网格管家开门, en: The arts steward opens}
@@ -118,7 +129,7 @@ rooms:
     name: {zh: 共享直播间, en: Live studio}
     line: {zh: 3 人，值班员在场, en: "3 people, with the attendant"}
     whom: {zh: 居民、商户、求职者, en: "Residents, shops, job seekers"}
-    when: {zh: 周二至周四 14:00–18:00，一次 1 小时, en: "Tue–Thu 14:00–18:00, by the hour"}
+    when: {zh: 周二至周四 14:00–18:00，一次最多 4 小时, en: "Tue–Thu 14:00–18:00, up to 4 hours"}
     where: {zh: 二楼右手第一间, en: "Upstairs, first on the right"}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员教您用设备, en: The attendant shows you how}
@@ -138,7 +149,7 @@ rooms:
     name: {zh: 共享厨房, en: Kitchen}
     line: {zh: 8 人，周末，限社区活动, en: "8 people, weekends, for neighbours"}
     whom: {zh: 邻里小组、社团, en: Neighbour groups and clubs}
-    when: {zh: 周六、周日 9:00–17:00，一次 2 小时, en: "Sat and Sun 9:00–17:00, two hours"}
+    when: {zh: 周六、周日 9:00–17:00，2 小时起, en: "Sat and Sun 9:00–17:00, from two hours"}
     where: {zh: 一楼后院, en: "Ground floor, back yard"}
     cost: {zh: 水电免费，食材自备, en: "Water and power free, bring your food"}
     who: {zh: 值班员在场, en: With the attendant}

@@ -12,7 +12,13 @@
 #   opens_days: booking opens this many days before; closes_minutes before the start
 #   answer_hours: who moves up from the waiting list has so long to say whether they come, from when
 #     staff told them on; without it the place is theirs at once
-#   no_show_minutes: a place nobody took is free again this long after the start
+#   check_in: true where people say that they have come, by scanning the slip; only then is anybody
+#     marked as absent. no_show_minutes says so too: a place nobody took is free again this long
+#     after the start, or after their turn
+#   turn_minutes: each party is given a time of its own within the session, so many minutes apart
+#   collected: true for children who are signed in and out, and leave only with who was named
+#   room: the id of the room that it needs; those hours of the room cannot be booked
+#   several dates go on one slip (每周三都来) as far as opens_days reaches
 #   what is left out: party_max 1, waiting_max 0, opens_days 14, closes_minutes 0, no_show_minutes 0
 #   confidential: true needs shown, the neutral title on slips and lists
 #   contact: phone required, optional or none (optional); name surname, full or none (surname)
@@ -77,9 +83,10 @@ series:
     capacity: 30
     party_max: 3
     waiting_max: 6
-    opens_days: 14
+    opens_days: 31
     closes_minutes: 60
-    contact: {phone: required, name: surname}
+    contact: {phone: required, name: none}
+    collected: true
 
   - id: holiday-care
     category: kids
@@ -100,9 +107,10 @@ series:
     capacity: 25
     party_max: 2
     waiting_max: 10
-    opens_days: 30
+    opens_days: 60
     closes_minutes: 720
     contact: {phone: required, name: surname}
+    collected: true
 
   - id: calligraphy
     category: learn
@@ -121,9 +129,10 @@ series:
     party_max: 3
     waiting_max: 6
     answer_hours: 24
-    opens_days: 14
+    opens_days: 31
     closes_minutes: 30
     no_show_minutes: 15
+    room: classroom
 
   - id: choir
     category: arts
@@ -183,6 +192,7 @@ series:
     party_max: 2
     waiting_max: 6
     opens_days: 14
+    room: dance
 
   - id: doctor-day
     category: clinic
@@ -206,6 +216,7 @@ series:
     closes_minutes: 60
     no_show_minutes: 15
     contact: {phone: required, name: surname}
+    turn_minutes: 10
 
   - id: mind-class
     category: clinic
@@ -282,6 +293,7 @@ series:
     party_max: 2
     waiting_max: 5
     opens_days: 30
+    room: meeting
 
   - id: rider-tea
     answers: rider-voice
@@ -446,6 +458,7 @@ series:
     waiting_max: 4
     opens_days: 30
     no_show_minutes: 15
+    turn_minutes: 15
 
   - id: haircut-nails
     category: together
@@ -467,6 +480,7 @@ series:
     waiting_max: 4
     opens_days: 30
     no_show_minutes: 15
+    turn_minutes: 15
 
   - id: law-thursday
     category: council
@@ -491,6 +505,7 @@ series:
     no_show_minutes: 10
     confidential: true
     shown: {zh: 预约谈话, en: A talk}
+    turn_minutes: 20
 
   - id: live-friday
     category: together

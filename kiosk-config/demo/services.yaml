@@ -4,6 +4,8 @@
 # who 谁来办, bring 带什么, not_done 不做什么.
 # target says what the button does: request, series or page (ref: its id), rooms; leave it out if
 # there is nothing to do here but to read. settles: FIELD.OPTION of that request is not asked again.
+# ways: one need that is met in several ways, each with a name and either series (activities) or another
+# service. Its page shows when each can be had, and lists and the search show the need in their place.
 services:
   - id: errand-shop
     category: elder
@@ -78,19 +80,20 @@ services:
     target: request
     ref: home-service
     settles: what.hair
-  - id: haircut-here
+  - id: haircut
     category: daily
     icon: scissors
     audiences: [elder, resident]
-    name: {zh: 站内理发, en: Haircuts here}
-    line: {zh: 每月 10 日、20 日上午，每场 16 位, en: "10th and 20th, 16 places each"}
+    name: {zh: 理发, en: Haircut}
+    line: {zh: 来驿站，还是上门？, en: "Here, or at your home?"}
     whom: {zh: 60 岁以上, en: From 60 years}
-    when: {zh: 每月 10 日、20 日 8:30–11:00, en: "10th and 20th, 8:30–11:00"}
-    where: {zh: 一楼大厅, en: The hall}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The neighbourhood team}
     target: series
     ref: haircut-day
+    ways:
+      - {name: {zh: 来驿站, en: Here}, series: [haircut-day, haircut-nails]}
+      - {name: {zh: 上门, en: At home}, service: haircut-home}
   - id: nail-care
     category: elder
     icon: hand

@@ -10,6 +10,7 @@ yizhan_library(app
     glance.c
     keys.c
     lookup.c
+    lookup_booking.c
     note.c
     pen.c
     ring.c

@@ -21,6 +21,7 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/lang.h"
+#include "booking/queue.h"
 #include "desk/agenda.h"
 #include "domain/rider.h"
 #include "intent/draft.h"
@@ -48,6 +49,10 @@
     X(ACTIVITIES, activities)                                                                      \
     X(SERIES, series)                                                                              \
     X(SESSION, session)                                                                            \
+    X(COURSE, course)                                                                              \
+    X(LIMIT, limit)                                                                                \
+    X(QUEUES, queues)                                                                              \
+    X(NUMBER, number)                                                                              \
     X(ROOMS, rooms)                                                                                \
     X(ROOM, room)                                                                                  \
     X(REQUESTS, requests)                                                                          \
@@ -63,6 +68,8 @@
     X(TICKET_LIST, ticket_list)                                                                    \
     X(TICKET, ticket)                                                                              \
     X(REBOOK, rebook)                                                                              \
+    X(DATES, dates)                                                                                \
+    X(NAMED, named)                                                                                \
     X(CALL, call)                                                                                  \
     X(CARD, card)                                                                                  \
     X(CARD_MADE, card_made)                                                                        \
@@ -89,6 +96,7 @@
     X(DESK, desk)                                                                                  \
     X(MATTER, matter)                                                                              \
     X(GUESTS, guests)                                                                              \
+    X(CALLING, calling)                                                                            \
     X(TELL, tell)                                                                                  \
     X(HAND_OVER, hand_over)                                                                        \
     X(SESSION_OFF, session_off)                                                                    \
@@ -242,7 +250,9 @@ struct submission {
     enum intent_link link; /* when it was answered */
     bool has_phone;        /* somebody can be called about it */
     instant starts_at;     /* of a booking: by what is in force, which the visit may not know yet */
-    int64_t job;           /* of its slip; 0: none */
+    instant ends_at, turn_at; /* … the latter 0: it has no time of its own */
+    bool is_recalled;         /* made of a ticket that was looked up, for its slip alone */
+    int64_t job;              /* of its slip; 0: none */
     enum printer_job_state job_state;
     enum slip_mark { SLIP_FIRST, SLIP_REPRINT } mark;
     bool is_slip_old; /* it says what is not so any more */
@@ -281,6 +291,7 @@ struct visit {
     struct speaking speaking;
     enum badge_notice badge;
     struct draft draft;
+    uint64_t left_out; /* of several dates at once: bit DAY % 64 */
     struct memo memo;
     struct typing typing;
     struct note note;
@@ -320,6 +331,9 @@ struct model {
     struct agenda agenda;
     struct session_info session;
     bool has_session;
+    const struct queue_state *queues; /* by the catalogue's; NULL: not read */
+    int32_t ahead;                    /* of the number that was taken (queue_ahead) */
+    struct queue_number called;       /* a moment ago; every screen tells it */
     struct lending lending;
     struct boards boards;
     const char *unpublished[LANG_COUNT]; /* studio_reminder */

@@ -43,13 +43,32 @@ static int by_use(const void *a, const void *b)
     return x->place < y->place ? -1 : 1;
 }
 
-static void take(struct app *app, const struct search_hit *hits, size_t n)
+/* A need gives one entry: its ways stand back, unless one fits what was typed better. */
+static bool is_covered(const struct app *app, const struct search_hit *hit,
+                       const struct search_hit *hits, size_t n)
+{
+    bool is_series = hit->kind == CONTENT_SERIES;
+    const struct service *need = is_series || hit->kind == CONTENT_SERVICE
+                                     ? catalogue_find_need(app->setup.catalogue, hit->id, is_series)
+                                     : NULL;
+    for (size_t i = 0; need != NULL && i < n; i++) {
+        if (hits[i].kind == CONTENT_SERVICE && str_equal(hits[i].id, need->id)) {
+            return hits[i].rank <= hit->rank;
+        }
+    }
+    return false;
+}
+
+static void take(struct app *app, const struct search_hit *hits, size_t hits_n)
 {
     struct finder *finder = &app->visit.finder;
     struct arena arena = {0};
     struct candidate candidates[CANDIDATES_MAX];
-    for (size_t i = 0; i < n; i++) {
-        candidates[i] = (struct candidate){hits[i], is_closed(app, &arena, &hits[i]), i};
+    size_t n = 0;
+    for (size_t i = 0; i < hits_n; i++) {
+        if (!is_covered(app, &hits[i], hits, hits_n)) {
+            candidates[n++] = (struct candidate){hits[i], is_closed(app, &arena, &hits[i]), i};
+        }
     }
     if (n > 0) {
         qsort(candidates, n, sizeof candidates[0], by_use);

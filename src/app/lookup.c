@@ -20,12 +20,14 @@ struct text lookup_programme(const struct catalogue *catalogue, enum ticket_kind
     return text_is_empty(here) ? (struct text){title->zh, title->en} : here;
 }
 
-static void take_title(const json_t *object, struct lookup_title *title)
+bool lookup_has_event(const struct lookup_ticket *ticket, enum op_kind kind)
 {
-    const char *zh = json_string_value(json_object_get(object, "zh"));
-    const char *en = json_string_value(json_object_get(object, "en"));
-    str_copy(title->zh, sizeof title->zh, zh ? zh : "");
-    str_copy(title->en, sizeof title->en, en ? en : "");
+    for (int i = 0; i < ticket->events_n; i++) {
+        if (str_equal(ticket->events[i].kind, op_kind_word(kind))) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* ---- a ticket from what this node or the hub has ---- */
@@ -63,6 +65,11 @@ static void take_view(const struct ticket_view *view, instant now, struct lookup
     ticket->seats = view->seats;
     ticket->rating = view->rating;
     ticket->rank = view->rank;
+    ticket->turn_at = view->turn_at;
+    ticket->guests = view->guests;
+    ticket->adults = view->adults;
+    ticket->children = view->children;
+    str_copy(ticket->purpose, sizeof ticket->purpose, view->purpose);
     ticket->is_offered = view->is_offered;
     ticket->answer_by = view->answer_by;
     take_events(view, ticket);
@@ -192,10 +199,11 @@ static void send_question(struct app *app, enum lookup_by by, struct effects *ef
     lookup->is_late = false;
     lookup->ask_id = app_number(app);
     lookup->by = by;
-    effects_add(effects,
-                &(struct effect){.kind = by == LOOKUP_BY_PHONE ? EFFECT_ASK_PHONE : EFFECT_ASK,
-                                 .arg = lookup->ask_id,
-                                 .text = lookup->question});
+    effects_add(effects, &(struct effect){.kind = by == LOOKUP_BY_PHONE || by == LOOKUP_BY_LIMIT
+                                                      ? EFFECT_ASK_PHONE
+                                                      : EFFECT_ASK,
+                                          .arg = lookup->ask_id,
+                                          .text = lookup->question});
 }
 
 /* ---- by slip and number ---- */
@@ -212,7 +220,8 @@ static void ask_hub(struct app *app, struct effects *effects)
     send_question(app, LOOKUP_BY_TICKET, effects);
 }
 
-void lookup_number(struct app *app, const char *number, const char *token, struct effects *effects)
+static void open_ticket(struct app *app, const char *number, const char *token,
+                        struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
     struct lookup_ticket *ticket = &lookup->ticket;
@@ -242,7 +251,54 @@ void lookup_number(struct app *app, const char *number, const char *token, struc
     } else {
         lookup->state = token[0] != '\0' ? LOOKUP_UNVERIFIED : LOOKUP_UNKNOWN;
     }
+    lookup_take_dates(app, NULL);
     ask_hub(app, effects);
+}
+
+void lookup_number(struct app *app, const char *number, const char *token, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    str_copy(lookup->slip, sizeof lookup->slip, number);
+    str_copy(lookup->slip_token, sizeof lookup->slip_token, token);
+    lookup->dates_n = 0;
+    lookup->shown = SHOWN_NOT_NOW;
+    open_ticket(app, lookup->slip, lookup->slip_token, effects);
+}
+
+/* The token proves the slip, and the slip has told the numbers of its other dates. */
+void lookup_date(struct app *app, const char *number, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    char copy[TICKET_SIZE]; /* it may stand in what is read anew */
+    struct lookup_title title = lookup->ticket.title;
+    str_copy(copy, sizeof copy, number);
+    open_ticket(app, copy, str_equal(copy, lookup->slip) ? lookup->slip_token : "", effects);
+    lookup->ticket.title = title;
+    app->is_stale = true;
+}
+
+void lookup_limit(struct app *app, const char *session, const char *phone, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    lookup->advice.is_news = false;
+    if (app->link.state != LINK_OFFLINE && app_can_book_more(app)) {
+        lookup->advice = (struct lookup_advice){.reason = REASON_NONE};
+        str_copy(lookup->advice.session, sizeof lookup->advice.session, session);
+        str_copy(lookup->question, sizeof lookup->question, phone);
+        send_question(app, LOOKUP_BY_LIMIT, effects);
+    }
+}
+
+void lookup_elsewhere(struct app *app, const char *session, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    if (app->link.state == LINK_ONLINE && app_can_book_more(app)) {
+        lookup->advice = (struct lookup_advice){.reason = REASON_NONE};
+        str_copy(lookup->advice.session, sizeof lookup->advice.session, session);
+        (void)snprintf(lookup->question, sizeof lookup->question,
+                       "{\"ask\":\"elsewhere\",\"session\":\"%s\"}", session);
+        send_question(app, LOOKUP_BY_SESSION, effects);
+    }
 }
 
 void lookup_scan(struct app *app, const char *number, const char *token, struct effects *effects)
@@ -257,7 +313,10 @@ void lookup_scan(struct app *app, const char *number, const char *token, struct 
     if (phase == SCREEN_BEFORE_VISIT || app->visit.trail.n == 1) {
         app_home(app);
     }
+    app_forget(app, SCREEN_DATES);
+    app_forget(app, SCREEN_NAMED);
     lookup_number(app, number, token, effects);
+    app->visit.lookup.shown = SHOWN_SLIP;
     if (app_location(app)->screen != SCREEN_TICKET) {
         app_go(app, SCREEN_TICKET, number);
     }
@@ -267,9 +326,10 @@ void lookup_scan(struct app *app, const char *number, const char *token, struct 
 void lookup_refresh(struct app *app, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
-    if (app_location(app)->screen != SCREEN_TICKET) {
+    if (app_location(app)->screen != SCREEN_TICKET && app_location(app)->screen != SCREEN_NAMED) {
         return;
     }
+    lookup_take_dates(app, NULL);
     if (read_here(app, &lookup->ticket)) {
         lookup->state = LOOKUP_FOUND;
     } else if (app->link.state != LINK_ONLINE) {
@@ -332,6 +392,7 @@ void lookup_scan_by_staff(struct app *app, const char *number, const char *token
     struct staff_state *staff = &app->visit.staff;
     if (!app->setup.store || is_booking(app, number, token)) {
         lookup_by_staff(app, number, token, effects);
+        app->visit.lookup.shown = SHOWN_SLIP;
         return;
     }
     str_copy(staff->scan.number, sizeof staff->scan.number, number);
@@ -449,7 +510,7 @@ static void take_found(struct lookup *lookup, const json_t *tickets, bool is_cal
         const char *programme = json_string_value(json_object_get(row, "programme"));
         found->kind = str_equal(kind ? kind : "", "request") ? TICKET_REQUEST : TICKET_BOOKING;
         str_copy(found->programme, sizeof found->programme, programme ? programme : "");
-        take_title(json_object_get(row, "title"), &found->title);
+        lookup_take_title(json_object_get(row, "title"), &found->title);
         found->at = json_integer_value(json_object_get(row, "at"));
         found->was_at = json_integer_value(json_object_get(row, "was_at"));
         found->is_called_off = is_called_off;
@@ -469,7 +530,7 @@ static void ticket_answered(struct lookup *lookup, instant now, const json_t *an
             tell_taken_back(&lookup->ticket);
             lookup->state = LOOKUP_FOUND;
             lookup->ticket.is_latest = true;
-            take_title(json_object_get(answer, "title"), &lookup->ticket.title);
+            lookup_take_title(json_object_get(answer, "title"), &lookup->ticket.title);
         }
         free(json);
     } else if (json_is_null(ticket) && lookup->state == LOOKUP_PROVEN_ONLY) {
@@ -495,7 +556,10 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
         if (lookup->state == LOOKUP_FOUND && app_location(app)->screen == SCREEN_TICKET_PHONE) {
             app_go(app, SCREEN_TICKET_LIST, "");
         }
+    } else if (lookup->by != LOOKUP_BY_TICKET) {
+        lookup_take_advice(lookup, answer);
     } else if (json_is_object(answer)) {
+        lookup_take_dates(app, json_object_get(answer, "dates"));
         ticket_answered(lookup, app->setup.now, answer);
     } else {
         lookup->ticket.is_latest = false; /* nobody has answered */

@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #include "base/instant.h"
+#include "domain/booking.h"
 #include "domain/request.h"
 #include "domain/verdict.h"
 #include "store/body.h"
@@ -57,7 +58,10 @@ struct lookup_ticket {
     instant was_at;                  /* when it was to start, before it was moved; else 0 */
     instant agreed_at, agreed_until; /* of a request: when somebody comes; else 0 */
     char door_word[DOOR_WORD_SIZE];  /* … and what they say, for who holds the slip */
+    instant turn_at;                 /* their own time within the session; else 0 */
     int32_t seats, rating, rank;
+    int32_t guests, adults, children; /* as in struct ticket_view */
+    char purpose[CONTENT_ID_SIZE];
     bool is_offered;   /* they have a place off the waiting list, and say whether they come */
     instant answer_by; /* … before then; 0: nobody has told them */
     enum verdict_code printed; /* by the token: the verdict when the slip was made */
@@ -80,22 +84,58 @@ struct lookup_found {
     bool is_called_off;
 };
 
+/* One of the bookings on a slip. */
+struct lookup_date {
+    char ticket[TICKET_SIZE], state[LOOKUP_WORD_SIZE];
+    instant starts_at, ends_at;
+    int32_t seats;
+};
+
+/* What the hub says of a session before it is booked (booking/advice.h). */
+struct lookup_advice {
+    char session[CONTENT_ID_SIZE];
+    bool is_news; /* something speaks against it, and the visitor has not been told: */
+    enum reason reason;
+    int32_t limit;
+    instant elsewhere_at; /* 0: nothing is known of another station */
+    struct lookup_title station, address;
+    char phone[24];
+};
+
 struct lookup {
     enum lookup_state state;
     bool is_asking; /* the hub was asked and has not answered */
     bool is_late;   /* something changed since it was asked: its answer may be of before */
     int64_t ask_id; /* of the question asked last: what answers another one is not for it */
-    enum lookup_by { LOOKUP_BY_TICKET, LOOKUP_BY_PHONE } by;
+    enum lookup_by { LOOKUP_BY_TICKET, LOOKUP_BY_PHONE, LOOKUP_BY_LIMIT, LOOKUP_BY_SESSION } by;
     char question[TICKET_SIZE + TOKEN_TEXT_SIZE + 64];
     char number[TICKET_SIZE]; /* as typed so far */
     char phone[12];           /* as typed so far */
     struct lookup_ticket ticket;
+    /* What was scanned or typed; `ticket` is that, or another of its dates. */
+    char slip[TICKET_SIZE], slip_token[TOKEN_TEXT_SIZE];
+    struct lookup_date dates[BOOKING_DATES_MAX];
+    int dates_n;
+    /* It was shown a moment ago, and what that means is still to be done (sessions/arrive.c). */
+    enum lookup_shown { SHOWN_NOT_NOW, SHOWN_SLIP, SHOWN_DATE } shown;
+    struct lookup_advice advice;
     struct lookup_found found[LOOKUP_FOUND_MAX];
     int found_n;
     int rating; /* chosen, 1 … 5 */
     enum lookup_sure { SURE_NO, SURE_CANCEL, SURE_WITHDRAW, SURE_REOPEN } sure;
     int reason; /* SURE_REOPEN: chosen, from 1 */
 };
+
+bool lookup_has_event(const struct lookup_ticket *ticket, enum op_kind kind);
+
+/* lookup_booking.c, for lookup.c */
+struct app;
+struct json_t;
+void lookup_take_title(const struct json_t *object, struct lookup_title *title);
+/* The slip's dates by the hub's answer; NULL: by what is known here. None leaves those there are.
+ */
+void lookup_take_dates(struct app *app, const struct json_t *dates);
+void lookup_take_advice(struct lookup *lookup, const struct json_t *answer);
 
 struct catalogue;
 struct text;

@@ -47,6 +47,9 @@ enum action_kind {
     ACT_WRITE,   /* instead of picking */
     ACT_ADDRESS, /* arg */
     ACT_EDIT,    /* arg: step */
+    ACT_SHARE,   /* somebody else has booked it with this phone number */
+    ACT_QUEUE,   /* ref: whose number is taken */
+    ACT_COLLECT, /* arg: by which of those named, from 1; 0: by who has booked */
     ACT_REPRINT,
     ACT_RATE,
     ACT_ASK_CANCEL,
@@ -189,10 +192,24 @@ void app_print_page(struct app *app, struct effects *effects);
 void app_drop_page_slip(struct app *app, struct effects *effects);
 /* Whether the hub would understand it: what it would not is not offered. */
 bool app_can_send(const struct app *app, enum op_kind kind);
+/* … several dates or hours in one booking, and two people on one phone. */
+bool app_can_book_more(const struct app *app);
 
 /* ---- look-ups (lookup.c) ---- */
 void lookup_scan(struct app *app, const char *number, const char *token, struct effects *effects);
 void lookup_number(struct app *app, const char *number, const char *token, struct effects *effects);
+/* Another of the dates on the slip that is looked at. */
+void lookup_date(struct app *app, const char *number, struct effects *effects);
+/* Ask for lookup.advice: what speaks against this number's booking the session, and where else
+ * there is room. */
+void lookup_limit(struct app *app, const char *session, const char *phone, struct effects *effects);
+void lookup_elsewhere(struct app *app, const char *session, struct effects *effects);
+/* What a phone number was asked for, once its contact key is made: the question to the hub, or,
+ * where this is its own hub, the answer. Append. */
+void lookup_put_question(const struct app *app, const unsigned char contact[HASH_SIZE],
+                         struct buf *out);
+void lookup_put_answer(const struct app *app, const unsigned char contact[HASH_SIZE],
+                       struct buf *out);
 void lookup_phone(struct app *app, struct effects *effects);
 /* A visitor's ticket in the hands of staff who are signed in opens on the page that its holder
  * would see, with who it is; what they do there they do in the holder's stead (app_send). */

@@ -14,6 +14,11 @@ bool app_can_send(const struct app *app, enum op_kind kind)
     return app->setup.store && store_hub_takes(app->setup.store, op_kind_word(kind));
 }
 
+bool app_can_book_more(const struct app *app)
+{
+    return app->setup.store && store_hub_takes(app->setup.store, BOOK_MORE);
+}
+
 void app_submit(struct app *app, struct intent *intent, struct effects *effects)
 {
     intent->link = app_intent_link(app);
@@ -76,6 +81,7 @@ void app_send(struct app *app, const struct intent *intent, struct effects *effe
     submission->state = SUBMISSION_SENT;
     submission->sent_ms = app->setup.at_ms;
     submission->job = 0;
+    submission->is_recalled = false;
     /* Staff note down one person's matter after another's. */
     if (op_makes_ticket(intent->kind) && !clerk_is_in(clerk)) {
         memo_note(&app->visit.memo, &app->visit.draft, app->setup.catalogue);
@@ -99,9 +105,11 @@ bool submission_gives_slip(const struct submission *submission)
                      submission->intent.kind != OP_LEND && !is_about_amenity(&submission->intent);
     bool is_receipt = submission->intent.kind == OP_HAND_OUT &&
                       submission->intent.hand_out.has_slip && hand_out_is_given(&answer->verdict);
+    bool is_number =
+        submission->intent.kind == OP_QUEUE && answer->verdict.code == VERDICT_ACCEPTED;
     return submission->state == SUBMISSION_ANSWERED && answer->status == OK &&
-           (submission->intent.kind == OP_PRESENT || is_receipt ||
-            ((is_card || is_ticket) && answer->qr[0] != '\0'));
+           (submission->intent.kind == OP_PRESENT || is_receipt || is_number ||
+            submission->is_recalled || ((is_card || is_ticket) && answer->qr[0] != '\0'));
 }
 
 bool submission_is_untold(const struct submission *submission)
@@ -162,17 +170,32 @@ static void recall_intent(const struct lookup_ticket *ticket, struct intent *int
     intent->kind = OP_BOOK;
     intent->book.seats = ticket->seats;
     intent->book.starts_at = ticket->starts_at;
+    intent->book.extras.guests = ticket->guests;
+    str_copy(intent->book.extras.purpose, sizeof intent->book.extras.purpose, ticket->purpose);
     str_copy(intent->book.session, sizeof intent->book.session, ticket->session);
 }
 
 /* As it stands now. */
-static struct verdict recall_verdict(const struct lookup_ticket *ticket)
+static enum verdict_code recall_code(const char *state)
 {
-    struct verdict verdict = {.rank = ticket->rank, .due_at = ticket->due_at};
-    verdict.code = str_equal(ticket->state, "waiting")       ? VERDICT_WAITING
-                   : str_equal(ticket->state, "provisional") ? VERDICT_PROVISIONAL
-                                                             : VERDICT_ACCEPTED;
-    return verdict;
+    return str_equal(state, "waiting")       ? VERDICT_WAITING
+           : str_equal(state, "provisional") ? VERDICT_PROVISIONAL
+                                             : VERDICT_ACCEPTED;
+}
+
+/* Those that are still to come. */
+static void recall_dates(const struct app *app, struct intent_answer *answer)
+{
+    const struct lookup *lookup = &app->visit.lookup;
+    for (int i = 0; lookup->dates_n > 1 && i < lookup->dates_n; i++) {
+        const struct lookup_date *date = &lookup->dates[i];
+        struct booking_move_facts facts =
+            booking_guest_facts(date->state, false, date->starts_at, date->ends_at);
+        if (booking_judge_cancel(&facts, app->setup.now).code == VERDICT_ACCEPTED) {
+            answer->dates[answer->dates_n++] = (struct date_answer){
+                .starts_at = date->starts_at, .code = recall_code(date->state)};
+        }
+    }
 }
 
 void submission_renew_slip(struct app *app, struct effects *effects)
@@ -183,7 +206,10 @@ void submission_renew_slip(struct app *app, struct effects *effects)
         return;
     }
     /* Another ticket's slip may still wait for paper: that is printed as well. */
-    bool is_same = str_equal(submission->answer.ticket, ticket->number);
+    bool has_token = ticket->token[0] != '\0';
+    const char *number = has_token ? ticket->number : app->visit.lookup.slip;
+    const char *token = has_token ? ticket->token : app->visit.lookup.slip_token;
+    bool is_same = str_equal(submission->answer.ticket, number);
     int64_t job = is_same ? submission->job : 0;
     bool is_changed = is_same && submission->is_changed;
     memset(submission, 0, sizeof *submission);
@@ -191,14 +217,21 @@ void submission_renew_slip(struct app *app, struct effects *effects)
     submission->is_changed = is_changed;
     submission->state = SUBMISSION_ANSWERED;
     submission->link = app_intent_link(app);
+    submission->is_recalled = true;
     submission->starts_at = ticket->starts_at;
+    submission->ends_at = ticket->ends_at;
+    submission->turn_at = ticket->turn_at;
     recall_intent(ticket, &submission->intent);
     submission->answer.kind = submission->intent.kind;
-    submission->answer.verdict = recall_verdict(ticket);
+    submission->answer.verdict = (struct verdict){
+        .code = recall_code(ticket->state), .rank = ticket->rank, .due_at = ticket->due_at};
+    recall_dates(app, &submission->answer);
     submission->answer.hub_answered = !ticket->is_untold;
-    str_copy(submission->answer.ticket, TICKET_SIZE, ticket->number);
-    str_copy(submission->answer.token, TOKEN_TEXT_SIZE, ticket->token);
-    intent_qr_text(app->setup.store, ticket->number, ticket->token, submission->answer.qr);
+    str_copy(submission->answer.ticket, TICKET_SIZE, number);
+    str_copy(submission->answer.token, TOKEN_TEXT_SIZE, token);
+    if (token[0] != '\0') { /* who has typed the number gets no more than the number */
+        intent_qr_text(app->setup.store, number, token, submission->answer.qr);
+    }
     submission_print(app, SLIP_REPRINT, effects);
     app->is_stale = true;
 }
@@ -224,7 +257,12 @@ static void take_rebooked(struct app *app, struct effects *effects)
     ticket->starts_at = plan.starts_at;
     ticket->ends_at = plan.ends_at;
     ticket->is_offered = false; /* who changes it comes */
+    ticket->turn_at = submission->answer.verdict.turn_at != 0 ? submission->answer.verdict.turn_at
+                                                              : ticket->turn_at;
     submission->is_changed = true;
+    if (app->visit.lookup.dates_n > 1) {
+        return; /* one date of many is not worth a new slip unasked */
+    }
     if (ticket->token[0] != '\0') {
         submission_renew_slip(app, effects);
     } else {
@@ -237,14 +275,23 @@ static void take_rebooked(struct app *app, struct effects *effects)
 static void follow_start(struct app *app)
 {
     struct submission *submission = &app->visit.submission;
-    if (submission->intent.kind != OP_BOOK) {
+    if (submission->intent.kind != OP_BOOK ||
+        (submission->is_recalled && submission->answer.dates_n > 0)) {
         return;
     }
     struct lookup_ticket ticket;
+    struct session_plan plan;
     bool is_known = lookup_own(app, submission->answer.ticket, &ticket) && ticket.starts_at != 0;
     instant starts_at = is_known ? ticket.starts_at : submission->intent.book.starts_at;
-    if (starts_at != submission->starts_at) {
+    instant turn_at = is_known ? ticket.turn_at : 0;
+    submission->ends_at =
+        is_known ? ticket.ends_at
+        : catalogue_find_session(app->setup.catalogue, submission->intent.book.session, &plan)
+            ? plan.ends_at
+            : starts_at;
+    if (starts_at != submission->starts_at || turn_at != submission->turn_at) {
         submission->starts_at = starts_at;
+        submission->turn_at = turn_at;
         submission->is_slip_old = true;
         app->is_stale = true;
     }
@@ -281,6 +328,9 @@ void submission_answered(struct app *app, const struct event *event, struct effe
     app->is_stale = true;
     if (submission->intent.kind == OP_LEND || submission->intent.kind == OP_RETURN) {
         show_lent(app);
+    } else if (submission->intent.kind == OP_QUEUE) {
+        app_go_final(app, SCREEN_NUMBER);
+        submission_print(app, SLIP_FIRST, effects);
     } else if (submission->intent.kind == OP_HAND_OUT || submission->intent.kind == OP_JOIN ||
                submission->intent.kind == OP_CONDITION || is_about_amenity(&submission->intent)) {
         app_load(app); /* the page that is shown tells what became of it */
@@ -310,7 +360,7 @@ static bool is_otherwise(struct app *app)
 {
     const struct submission *submission = &app->visit.submission;
     struct lookup_ticket ticket;
-    if (!op_makes_ticket(submission->intent.kind) ||
+    if (!op_makes_ticket(submission->intent.kind) || submission->answer.dates_n > 0 ||
         !lookup_own(app, submission->answer.ticket, &ticket)) {
         return false;
     }
@@ -335,11 +385,19 @@ static struct location *result_of(struct trail *trail)
     return NULL;
 }
 
+static bool has_other_dates(const struct intent_answer *was, const struct intent_answer *is)
+{
+    for (int32_t i = 0; i < was->dates_n; i++) {
+        if (was->dates[i].code != is->dates[i].code) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void submission_follow(struct app *app, struct effects *effects)
 {
     struct intent_answer *answer = &app->visit.submission.answer;
-    struct verdict verdict;
-    bool is_final = false;
     if (app->visit.submission.state != SUBMISSION_ANSWERED || answer->status != OK ||
         !app->setup.store) {
         return;
@@ -354,16 +412,16 @@ void submission_follow(struct app *app, struct effects *effects)
         app_load(app);
         return;
     }
-    if (answer->hub_answered ||
-        !query_op_verdict(app->setup.store, &answer->op, &verdict, &is_final) || !is_final) {
+    struct intent_answer heard = *answer;
+    if (answer->hub_answered || !intent_read_verdict(app->setup.store, &heard)) {
         return;
     }
     /* A request's slip asks to ring the desk, who know of it now. */
-    if (answer->kind == OP_FILE || verdict.code != answer->verdict.code) {
+    if (answer->kind == OP_FILE || heard.verdict.code != answer->verdict.code ||
+        has_other_dates(answer, &heard)) {
         app->visit.submission.is_slip_old = true;
     }
-    answer->verdict = verdict;
-    answer->hub_answered = true;
+    *answer = heard;
     if (answer->kind == OP_HAND_OUT && app->visit.submission.job == 0) {
         app->visit.idle.since_ms = app->setup.at_ms; /* time to read it */
         submission_print(app, SLIP_FIRST, effects);

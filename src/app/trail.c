@@ -11,6 +11,12 @@ void app_load(struct app *app)
     arena_reset(&app->model.arena);
     app->model.agenda = (struct agenda){0};
     app->model.has_session = false;
+    app->model.queues = NULL;
+    app->model.called.number = 0;
+    if (app->setup.store && app->setup.catalogue && app->setup.catalogue->queues_len > 0) {
+        (void)queue_just_called(app->setup.store, app->setup.station, app->setup.now,
+                                &app->model.called);
+    }
     app->model.lending = (struct lending){0};
     app->model.boards = (struct boards){0};
     memset(app->model.unpublished, 0, sizeof app->model.unpublished);

@@ -66,6 +66,9 @@ static bool shows_personal(const struct app *app)
     case SCREEN_RESULT:
     case SCREEN_TICKET:
     case SCREEN_REBOOK:
+    case SCREEN_DATES:
+    case SCREEN_NAMED:
+    case SCREEN_LIMIT:
     case SCREEN_TICKET_LIST:
     case SCREEN_CARD_MADE:
         return true;

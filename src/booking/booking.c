@@ -1,4 +1,4 @@
-/* Booking: facts by SQL, effects on sessions, pools and bookings. */
+/* Booking: verdicts, and their effects on sessions, pools and bookings. */
 #include <stdio.h>
 #include <string.h>
 
@@ -14,54 +14,6 @@ enum { RECENT_S = 10 * MINUTE_S, NEXT_DAYS = 35, LATE_S = HOUR_S };
 static const unsigned char *contact_of(const struct application *a)
 {
     return a->envelope != NULL && a->envelope->has_contact ? a->envelope->contact : NULL;
-}
-
-/* Limits count slips. Who shares a phone counts for other sharers alone. */
-static void gather_contact(struct application *a, const unsigned char *contact, const char *session,
-                           struct booking_facts *facts)
-{
-    if (contact == NULL) {
-        return;
-    }
-    struct query *query = db_query(
-        a->store->db,
-        "SELECT count(DISTINCT CASE WHEN b.is_sharer = 0 AND t.lead <> ?5 AND t.lead IS NOT"
-        "  (SELECT lead FROM ticket WHERE number = ?4 LIMIT 1) THEN t.lead END),"
-        " coalesce(sum(b.session = ?2 AND (b.is_sharer = 0 OR ?6)), 0) FROM envelope e"
-        " JOIN booking b ON b.op = e.op JOIN ticket t ON t.op = b.op"
-        " WHERE e.contact = ?1 AND b.ends_at > ?3"
-        " AND b.state IN('booked','waiting','provisional') AND b.ticket <> ?4",
-        "bsissi", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket, a->body.lead,
-        (int64_t)facts->is_sharer);
-    facts->has_contact = true;
-    if (query_next(query)) {
-        facts->contact_open = (int32_t)query_int(query, 0);
-        facts->contact_in_session = (int32_t)query_int(query, 1);
-        query_end(query);
-    }
-}
-
-/* Returns whether anybody ever used the session. */
-static bool gather_pool(struct application *a, const char *id, const struct session_plan *session,
-                        const char *pool, struct booking_facts *facts)
-{
-    struct query *query =
-        db_query(a->store->db,
-                 "SELECT s.waiting_seats, s.waiting_parties, p.granted - p.returned - p.drawn"
-                 " FROM session s LEFT JOIN pool p ON p.session = s.id AND p.owner = ?2"
-                 " WHERE s.id = ?1",
-                 "ss", id, pool);
-    facts->pool_left = str_equal(pool, "hub") ? session->series->bookable.capacity : 0;
-    if (!query_next(query)) {
-        return false;
-    }
-    facts->waiting_seats = (int32_t)query_int(query, 0);
-    facts->waiting_parties = (int32_t)query_int(query, 1);
-    if (!query_is_null(query, 2)) {
-        facts->pool_left = (int32_t)query_int(query, 2);
-    }
-    query_end(query);
-    return true;
 }
 
 /* No more than the rule needs to know. A kiosk forgets a contact when the hub has it; what it
@@ -82,30 +34,6 @@ static int32_t recent_of_kiosk(struct application *a, const struct booking_facts
         " LIMIT ?5)",
         "siiiis", a->op->kiosk, a->judged_at - RECENT_S, a->judged_at, (int64_t)is_hub(a->store),
         (int64_t)facts->limits.per_kiosk_10_min, a->body.lead);
-}
-
-/* As the op says, or the booking that it is about. */
-static bool is_sharer(struct application *a)
-{
-    struct booking_row row;
-    return a->kind == OP_BOOK ? row_int(a->body.json, "sharer") != 0
-                              : booking_read(a, a->body.ticket, &row) && row.is_sharer;
-}
-
-bool booking_gather(struct application *a, const char *id, const unsigned char *contact,
-                    struct booking_facts *facts)
-{
-    struct session_plan session;
-    *facts = (struct booking_facts){.has_clock = true, .owns_pool = true, .is_drawn_on_hub = true};
-    if (!session_lookup(a->store, id, &session)) {
-        return false;
-    }
-    booking_facts_of_session(&session.series->bookable, session.starts_at, session.ends_at, facts);
-    facts->is_withdrawn = session.is_withdrawn;
-    facts->is_sharer = contact != NULL && is_sharer(a);
-    (void)gather_pool(a, id, &session, "hub", facts);
-    gather_contact(a, contact, id, facts);
-    return true;
 }
 
 /* By the rule itself: what is offered to somebody must be there when they take it. */
@@ -158,7 +86,7 @@ static void book_judge(struct application *a)
     struct booking_facts facts = {.has_clock = a->has_clock,
                                   .by_staff = a->context->by_staff || is_helped(a),
                                   .is_there = is_let_in(a),
-                                  .is_sharer = is_sharer(a),
+                                  .is_sharer = facts_is_sharer(a),
                                   .limits = store_catalogue_locked(a->store)->limits};
     struct session_plan session;
     /* Only what its owner accepted stands drawn on a kiosk's pool, and that comes recorded; the hub
@@ -171,9 +99,9 @@ static void book_judge(struct application *a)
         booking_facts_of_session(&session.series->bookable, session.starts_at, session.ends_at,
                                  &facts);
         facts.is_withdrawn = session.is_withdrawn;
-        a->has_session = gather_pool(a, a->body.session, &session, pool, &facts);
-        gather_contact(a, contact_of(a), a->body.session,
-                       &facts); /* before what it decides about */
+        a->has_session = facts_gather_pool(a, a->body.session, &session, pool, &facts);
+        facts_gather_contact(a, contact_of(a), a->body.session,
+                             &facts); /* before what it decides about */
         facts.kiosk_recent = recent_of_kiosk(a, &facts);
         slots_gather(a, &session, &facts);
     }
@@ -248,7 +176,7 @@ static void insert(struct application *a, const char *programme, const struct se
            " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15)",
            "issssiiissisiis", a->n, a->body.ticket, a->op->kiosk, programme, a->body.session,
            session->starts_at, session->ends_at, (int64_t)a->body.seats, pool,
-           booking_state_word(state), a->judged_at, a->body.helper, (int64_t)is_sharer(a),
+           booking_state_word(state), a->judged_at, a->body.helper, (int64_t)facts_is_sharer(a),
            guests > 0 && guests <= INT32_MAX ? guests : 0, purpose);
 }
 
@@ -302,7 +230,7 @@ static void book_effect(struct application *a)
                "si", a->body.session, (int64_t)a->body.seats);
         pool_recall(a, a->body.session);
         if (a->context->recorded != NULL) {
-            promote_later(a, a->body.session); /* a restored hub may have room by now */
+            session_promote_later(a, a->body.session); /* a restored hub may have room by now */
         }
     }
     if (state == BOOKING_BOOKED && is_hub(a->store) && session.ends_at <= a->context->arrived_at) {
@@ -317,37 +245,6 @@ static void book_effect(struct application *a)
 }
 
 /* ---- moves of a booking ---- */
-
-bool booking_read(struct application *a, const char *ticket, struct booking_row *out)
-{
-    struct query *query =
-        db_query(a->store->db,
-                 "SELECT session, state, seats, starts_at, ends_at, is_offered, answer_by, turn_s,"
-                 " is_sharer, EXISTS (SELECT 1 FROM booking_slot s WHERE s.op = b.op)"
-                 " FROM booking b WHERE ticket = ?1",
-                 "s", ticket);
-    if (!query_next(query)) {
-        return false;
-    }
-    struct booking_row row = {0};
-    str_copy(row.session, sizeof row.session, query_text(query, 0));
-    str_copy(row.state_word, sizeof row.state_word, query_text(query, 1));
-    row.seats = (int32_t)query_int(query, 2);
-    row.facts.is_known = true;
-    row.facts.is_proven = true; /* move_settle_proof has looked at the proof */
-    row.facts.has_clock = a->has_clock;
-    row.facts.state = (enum booking_state)booking_state_parse(row.state_word);
-    row.facts.starts_at = query_int(query, 3);
-    row.facts.ends_at = query_int(query, 4);
-    row.facts.is_offered = query_int(query, 5) != 0;
-    row.facts.answer_by = query_int(query, 6);
-    row.turn_s = (int32_t)query_int(query, 7);
-    row.is_sharer = query_int(query, 8) != 0;
-    row.has_slots = query_int(query, 9) != 0;
-    query_end(query);
-    *out = row;
-    return true;
-}
 
 static bool takes_place(enum booking_state state)
 {

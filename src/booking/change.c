@@ -9,13 +9,8 @@
 
 /* Of table booking as b. */
 #define IS_OPEN "b.state IN('booked','waiting','provisional')"
-#define HAS_SLOTS "EXISTS (SELECT 1 FROM booking_slot x WHERE x.op = b.op)"
-/* It is in that session, be it with a later hour. */
-#define IS_IN(id)                                                                                  \
-    "b.op IN (SELECT op FROM booking WHERE session = " id                                          \
-    " UNION ALL SELECT op FROM booking_slot WHERE session = " id ")"
 /* Several hours of a room do not come back: the others were given away meanwhile. */
-#define COMES_BACK BOOKING_IS_CALLED_OFF " AND NOT " HAS_SLOTS
+#define HAS_ONE_SLOT "NOT EXISTS (SELECT 1 FROM booking_slot x WHERE x.op = b.op)"
 
 /* ---- the op ---- */
 
@@ -52,12 +47,14 @@ static void call_off(struct application *a)
 {
     char ticket[TICKET_SIZE];
     struct booking_row row;
-    while (read_first(a,
-                      db_query(a->store->db,
-                               "SELECT b.ticket FROM booking b WHERE " IS_OPEN
-                               " AND " IS_IN("?1") " ORDER BY b.op LIMIT 1",
-                               "s", a->body.session),
-                      ticket, &row)) {
+    while (read_first(
+        a,
+        db_query(a->store->db,
+                 "SELECT b.ticket FROM booking b WHERE " IS_OPEN
+                 " AND b.op IN (SELECT op FROM booking WHERE session = ?1"
+                 " UNION ALL SELECT op FROM booking_slot WHERE session = ?1) ORDER BY b.op LIMIT 1",
+                 "s", a->body.session),
+        ticket, &row)) {
         booking_move(a, ticket, &row, BOOKING_CANCELLED);
         tell(a, ticket, "called_off", row.facts.starts_at);
     }
@@ -84,7 +81,8 @@ static void call_back(struct application *a, instant starts_at)
     while (read_first(a,
                       db_query(a->store->db,
                                "SELECT b.ticket FROM booking b WHERE b.session = ?1"
-                               " AND " COMES_BACK " ORDER BY b.op LIMIT 1",
+                               " AND " BOOKING_IS_CALLED_OFF " AND " HAS_ONE_SLOT
+                               " ORDER BY b.op LIMIT 1",
                                "s", a->body.session),
                       ticket, &row)) {
         booking_move(a, ticket, &row, state_before(a, ticket));
@@ -110,7 +108,7 @@ static void move(struct application *a, instant starts_at, instant ends_at)
     }
     db_run(db,
            "UPDATE booking AS b SET ends_at = ?2 WHERE b.session = ?1 AND " IS_OPEN
-           " AND NOT " HAS_SLOTS,
+           " AND " HAS_ONE_SLOT,
            "si", a->body.session, ends_at);
     db_run(db, "UPDATE session SET starts_at = ?2, ends_at = ?3 WHERE id = ?1", "sii",
            a->body.session, starts_at, ends_at);
@@ -134,7 +132,7 @@ static void change_effect(struct application *a)
     if (session_lookup(a->store, a->body.session, &plan)) {
         due_set(a->store, "miss", a->body.session, session_miss_at(&plan));
     }
-    promote_later(a, a->body.session);
+    session_promote_later(a, a->body.session);
     feed_mark(a->store, "session", a->body.session);
 }
 
@@ -174,10 +172,12 @@ static bool next_held(struct store *store, instant now, struct held *held)
     struct query *query = db_query(
         store->db,
         "SELECT s.id, s.starts_at, s.ends_at,"
-        " EXISTS (SELECT 1 FROM booking b WHERE " IS_OPEN " AND " IS_IN(
-            "s.id") "),"
-                    " EXISTS (SELECT 1 FROM booking b WHERE b.session = s.id AND " COMES_BACK ")"
-                    " FROM session s WHERE s.id > ?1 AND s.ends_at > ?2 ORDER BY s.id LIMIT 1",
+        " EXISTS (SELECT 1 FROM booking b WHERE " IS_OPEN
+        " AND b.op IN (SELECT op FROM booking WHERE session = s.id"
+        " UNION ALL SELECT op FROM booking_slot WHERE session = s.id)),"
+        " EXISTS (SELECT 1 FROM booking b WHERE b.session = s.id AND " BOOKING_IS_CALLED_OFF
+        " AND " HAS_ONE_SLOT ")"
+        " FROM session s WHERE s.id > ?1 AND s.ends_at > ?2 ORDER BY s.id LIMIT 1",
         "si", held->id, now);
     if (!query_next(query)) {
         return false;

@@ -11,7 +11,7 @@
 #include "base/arena.h"
 #include "store/store.h"
 
-enum { NAMED_MAX = 8 };
+enum { NAMED_MAX = 8, NAMED_KEPT_DAYS = 7 /* after the last date */ };
 
 /* `who` of OP_ENTRUST. */
 #define NAMED_ADULT "adult"

@@ -77,7 +77,7 @@ static void slots_move(struct application *a, const char *ticket, int32_t seats,
             pool_draw(a, id, "hub", seats, ticket);
         } else {
             pool_give_up(a, id, seats);
-            promote_later(a, id);
+            session_promote_later(a, id);
         }
     }
 }

@@ -5,7 +5,7 @@
 #include "domain/booking.h"
 #include "store/internal.h"
 
-/* booking.c */
+/* facts.c */
 struct booking_row {
     char session[CONTENT_ID_SIZE];
     char state_word[16];
@@ -19,9 +19,20 @@ bool booking_read(struct application *application, const char *ticket, struct bo
  * but that of the op's ticket; contact NULL: none. False: there is no such session. */
 bool booking_gather(struct application *application, const char *session,
                     const unsigned char *contact, struct booking_facts *facts);
-/* The same with the contact of who holds the op's ticket (rebook.c). */
+/* Its parts. Limits count slips; who shares a phone counts for other sharers alone. */
+void facts_gather_contact(struct application *application, const unsigned char *contact,
+                          const char *session, struct booking_facts *facts);
+/* Returns whether anybody ever used the session. */
+bool facts_gather_pool(struct application *application, const char *id,
+                       const struct session_plan *session, const char *pool,
+                       struct booking_facts *facts);
+/* As the op says, or the booking that it is about. */
+bool facts_is_sharer(struct application *application);
+/* booking_gather with the contact of who holds the op's ticket (rebook.c). */
 bool booking_gather_holder(struct application *application, const char *session,
                            struct booking_facts *facts);
+
+/* booking.c */
 /* The verdict on a move: a kiosk refuses what it knows to be impossible; only the hub accepts. */
 void booking_settle(struct application *application, struct verdict verdict);
 /* The new state, and what it means for places and the waiting list: a place that comes free goes to
@@ -48,8 +59,6 @@ void collect_put_named(struct store *store, const char *ticket, struct buf *out)
 /* promotion.c: moves waiting parties up; notes them in the verdict. */
 void promote_waiting(struct application *application, const char *session);
 void promote_effect(struct application *application, const char *session);
-/* Has time look for who can move up, where a verdict cannot say it (hub). */
-void promote_later(struct application *application, const char *session);
 
 /* offer.c: what staff's telling somebody (OP_TELL) does to the offer of a place (hub). The verdict
  * says until when they have to answer, if they have to. */
@@ -88,6 +97,8 @@ bool session_lookup(struct store *store, const char *id, struct session_plan *ou
 instant session_miss_at(const struct session_plan *plan);
 /* Makes the rows of a session that nobody used yet (hub). */
 void session_ensure(struct store *store, const char *id, const struct session_plan *plan);
+/* Has time look for who can move up, where a verdict cannot say it (hub). */
+void session_promote_later(struct application *application, const char *session);
 int32_t pool_balance(struct store *store, const char *session, const char *owner,
                      int32_t otherwise);
 

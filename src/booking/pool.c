@@ -160,7 +160,7 @@ static void give_back_effect(struct application *a)
            "si", a->body.session, (int64_t)a->body.seats);
     cover(a, a->body.session, a->op->kiosk, balance);
     mark_pool(a, a->body.session, a->op->kiosk);
-    promote_later(a, a->body.session);
+    session_promote_later(a, a->body.session);
 }
 
 /* ---- lending ---- */

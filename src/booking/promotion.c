@@ -60,7 +60,7 @@ void promote_effect(struct application *a, const char *session)
         staff_add(a, "promoted", ticket, session);
     }
     if (a->verdict.promoted_count == PROMOTE_MAX) {
-        promote_later(a, session); /* there may be more than one verdict holds */
+        session_promote_later(a, session); /* there may be more than one verdict holds */
     }
 }
 
@@ -75,18 +75,6 @@ static void promote_judge(struct application *a)
 static void promote_ready(struct application *a)
 {
     promote_effect(a, a->body.session);
-}
-
-void promote_later(struct application *a, const char *session)
-{
-    if (!is_hub(a->store) || a->store->is_rebuilding) {
-        return;
-    }
-    if (db_int(a->store->db, 0,
-               "SELECT waiting_parties FROM session WHERE id = ?1 AND ends_at > ?2", "si", session,
-               a->context->arrived_at) > 0) {
-        due_set(a->store, "promote", session, a->context->arrived_at);
-    }
 }
 
 /* Places came free without anybody's verdict to say who gets them. Its id is random: it may be

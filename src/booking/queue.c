@@ -96,7 +96,7 @@ static void call_judge(struct application *a)
 
 static void call_effect(struct application *a)
 {
-    db_run(a->store->db, "UPDATE queue_number SET called_at = max(called_at, ?2) WHERE id = ?1",
+    db_run(a->store->db, "UPDATE queue_number SET called_at = ?2 WHERE id = ?1 AND called_at < ?2",
            "bi", a->body.op.bytes, sizeof a->body.op.bytes, a->judged_at);
     mark(a, &a->body.op);
 }
@@ -194,7 +194,8 @@ static void merge_number(struct store *store, const char *key, const char *text,
         db_run(store->db,
                "INSERT INTO queue_number(id, station, kiosk, queue, number, at, place, called_at)"
                " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT(id) DO UPDATE"
-               " SET place = excluded.place, called_at = max(called_at, excluded.called_at)",
+               " SET place = excluded.place, called_at = CASE WHEN called_at"
+               " > excluded.called_at THEN called_at ELSE excluded.called_at END",
                "bsssiiii", id.bytes, sizeof id.bytes, row_text(body, "station"),
                row_text(body, "kiosk"), row_text(body, "queue"), row_int(body, "number"),
                row_int(body, "at"), row_int(body, "place"), row_int(body, "called_at"));

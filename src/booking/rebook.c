@@ -164,7 +164,7 @@ static void effect(struct application *a)
     } else if (is_moved || !is_called_off) {
         tell(a, &was, is_moved);
     }
-    promote_later(a, was.session);
+    session_promote_later(a, was.session);
 }
 
 /* ---- at a kiosk ---- */

@@ -34,3 +34,15 @@ int32_t pool_balance(struct store *store, const char *session, const char *owner
                            " WHERE session = ?1 AND owner = ?2",
                            "ss", session, owner);
 }
+
+void session_promote_later(struct application *a, const char *session)
+{
+    if (!is_hub(a->store) || a->store->is_rebuilding) {
+        return;
+    }
+    if (db_int(a->store->db, 0,
+               "SELECT waiting_parties FROM session WHERE id = ?1 AND ends_at > ?2", "si", session,
+               a->context->arrived_at) > 0) {
+        due_set(a->store, "promote", session, a->context->arrived_at);
+    }
+}

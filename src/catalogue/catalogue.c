@@ -415,7 +415,8 @@ bool catalogue_find_session(const struct catalogue *catalogue, const char *sessi
     return series != NULL && catalogue_plan_session(catalogue, series, &ref, out);
 }
 
-bool catalogue_is_way(const struct catalogue *catalogue, const char *id, bool is_series)
+const struct service *catalogue_find_need(const struct catalogue *catalogue, const char *id,
+                                          bool is_series)
 {
     for (size_t i = 0; i < catalogue->services_len; i++) {
         for (size_t k = 0; k < catalogue->services[i].ways_len; k++) {
@@ -425,11 +426,11 @@ bool catalogue_is_way(const struct catalogue *catalogue, const char *id, bool is
                 is_it = is_it || str_equal(way->series[s], id);
             }
             if (is_it) {
-                return true;
+                return &catalogue->services[i];
             }
         }
     }
-    return false;
+    return NULL;
 }
 
 const char *content_kind_word(enum content_kind kind)

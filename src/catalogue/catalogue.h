@@ -463,13 +463,21 @@ const struct service *catalogue_find_service(const struct catalogue *catalogue, 
 const struct series *catalogue_find_series(const struct catalogue *catalogue, const char *id);
 const struct series *catalogue_find_room(const struct catalogue *catalogue, const char *id);
 const struct queue *catalogue_find_queue(const struct catalogue *catalogue, const char *id);
+bool catalogue_has_queues(const struct catalogue *catalogue, const char *station);
 bool catalogue_queue_is_open(const struct catalogue *catalogue, const struct queue *queue,
                              instant at);
+/* When it gives numbers next; 0: not within months. */
+instant catalogue_queue_opens(const struct catalogue *catalogue, const struct queue *queue,
+                              instant now);
+/* The start of the activity's first session that takes place and is not over; 0: likewise. */
+instant catalogue_next_start(const struct catalogue *catalogue, const struct series *series,
+                             instant now);
 /* The activity that needs the room between these two of one day, or NULL. */
 const struct series *catalogue_room_user(const struct catalogue *catalogue, const char *room,
                                          instant from, instant until);
-/* Whether this service or activity is one of the ways of a service. */
-bool catalogue_is_way(const struct catalogue *catalogue, const char *id, bool is_series);
+/* The service of whose ways this service or activity is one, or NULL. */
+const struct service *catalogue_find_need(const struct catalogue *catalogue, const char *id,
+                                          bool is_series);
 /* Among series and rooms. */
 const struct series *catalogue_find_bookable(const struct catalogue *catalogue, const char *id);
 const struct request_kind *catalogue_find_request(const struct catalogue *catalogue,

@@ -51,9 +51,7 @@ static void add_bookables(struct items *items, enum content_kind kind, const str
 {
     for (size_t i = 0; i < n; i++) {
         const struct series *series = &list[i];
-        if (kind == CONTENT_SERIES && catalogue_is_way(items->catalogue, series->id, true)) {
-            continue;
-        }
+
         add(items, series->station,
             &(struct search_item){.kind = kind,
                                   .id = series->id,
@@ -63,36 +61,16 @@ static void add_bookables(struct items *items, enum content_kind kind, const str
     }
 }
 
-/* A need is one entry, and is found by the names of all its ways. */
-static const char *ways_of(const struct items *items, const struct service *need)
-{
-    const char *all = "";
-    for (size_t i = 0; i < need->ways_len; i++) {
-        const struct service_way *way = &need->ways[i];
-        const struct service *service = catalogue_find_service(items->catalogue, way->service);
-        all = joined(items, all, service != NULL ? of(items, service->name) : "");
-        for (size_t k = 0; k < way->series_len; k++) {
-            const struct series *series = catalogue_find_series(items->catalogue, way->series[k]);
-            all = joined(items, all, series != NULL ? of(items, series->name) : "");
-        }
-    }
-    return all;
-}
-
 static void add_services(struct items *items)
 {
     for (size_t i = 0; i < items->catalogue->services_len; i++) {
         const struct service *service = &items->catalogue->services[i];
-        if (!catalogue_is_way(items->catalogue, service->id, false)) {
-            add(items, service->station,
-                &(struct search_item){
-                    .kind = CONTENT_SERVICE,
-                    .id = service->id,
-                    .title = of(items, service->name),
-                    .line = joined(items, line_of(items, service->line, service->category),
-                                   ways_of(items, service)),
-                    .more = facts_of(items, &service->facts)});
-        }
+        add(items, service->station,
+            &(struct search_item){.kind = CONTENT_SERVICE,
+                                  .id = service->id,
+                                  .title = of(items, service->name),
+                                  .line = line_of(items, service->line, service->category),
+                                  .more = facts_of(items, &service->facts)});
     }
 }
 

@@ -2,6 +2,7 @@ yizhan_library(chrome
   SOURCES
     answers.c
     bars.c
+    booked.c
     chrome.c
     column.c
     dialogs.c

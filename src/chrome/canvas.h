@@ -32,6 +32,9 @@ const char *plan_name(const struct canvas *canvas, const struct plan_point *poin
 /* A session's places as a tag, and as a sentence. */
 struct tag session_tag(const struct canvas *canvas, const struct session_info *info);
 const char *session_words(const struct canvas *canvas, const struct session_info *info);
+/* “A12”; and of the one that was called a moment ago “请 A12 到服务窗口”, else NULL. */
+const char *queue_number_words(const struct canvas *canvas, const struct queue_number *number);
+const char *queue_call_words(const struct canvas *canvas);
 /* The i-th notice shown at this station today, those first that are new or that something falls out
  * or changes; NULL past the last. */
 const struct notice *notice_shown(const struct app *app, size_t i);

@@ -51,7 +51,11 @@ struct box chrome_begin(const struct canvas *canvas)
         .tools = tools,
         .n_tools = n,
     };
-    chrome_offline(canvas, &header);
+    if (queue_call_words(canvas)) { /* whoever waits looks at this screen, whoever uses it */
+        header.title = queue_call_words(canvas);
+    } else {
+        chrome_offline(canvas, &header);
+    }
     box_cut_top(&rest, page_header(&canvas->ui, rest, &header));
     box_cut_top(&rest, chrome_bar(canvas, &canvas->ui, rest));
     if (chrome_is_low(canvas)) {
@@ -151,6 +155,15 @@ struct box chrome_hero_box(const struct canvas *canvas, struct box rest)
 }
 
 void chrome_hero(const struct canvas *canvas, struct box *rest, const struct page_hero *hero)
+{
+    if (canvas->app->style.orientation == LANDSCAPE) {
+        box_cut_top(rest, page_band(&canvas->ui, *rest, hero));
+    } else {
+        chrome_hero_field(canvas, rest, hero);
+    }
+}
+
+void chrome_hero_field(const struct canvas *canvas, struct box *rest, const struct page_hero *hero)
 {
     if (chrome_is_low(canvas)) {
         struct page_hero words = *hero;

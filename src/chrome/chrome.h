@@ -42,10 +42,12 @@ struct keys chrome_keys(const struct canvas *canvas);
 void chrome_keyboard(const struct canvas *canvas, struct box *rest, enum key_case key_case,
                      bool is_done_enabled);
 
-/* In landscape cuts the accent's third off the left and draws the hero in it; in portrait draws it
- * across. Where the content is low its words stay above, for reading. */
+/* Draws it across and takes that off *rest. Where the content is low its words stay above, for
+ * reading. */
 void chrome_hero(const struct canvas *canvas, struct box *rest, const struct page_hero *hero);
-/* Where the hero goes and how high it may be without taking room from the content. */
+/* The same where cards are drawn over it: in landscape it is the accent's third at the left. */
+void chrome_hero_field(const struct canvas *canvas, struct box *rest, const struct page_hero *hero);
+/* Where that goes and how high it may be without taking room from the content. */
 struct box chrome_hero_box(const struct canvas *canvas, struct box rest);
 /* The content is low now: where the visitor asked for it, in portrait, and there are no keys. */
 bool chrome_is_low(const struct canvas *canvas);
@@ -78,6 +80,7 @@ struct column {
     int pages;
     enum column_air air;
     bool is_measuring;
+    bool is_changing; /* the body says so: it grows and shrinks under a finger, so no wide gaps */
     enum column_plan plan;
     struct box whole; /* head and content; the pager, pager_px high, is at the content's foot */
     int pager_px, head_px;
@@ -151,6 +154,8 @@ void column_choices(struct column *column, const struct choice *choices, size_t 
 /* The same below its heading, from which it is not parted (question.c). */
 void column_question(struct column *column, const char *title, const struct choice *choices,
                      size_t n, int columns);
+void column_words_asked(struct column *column, const char *title, const struct word_key *words,
+                        size_t n, int columns);
 /* A timeline below its heading; a long one, and long words in it, go on in the next column or on
  * the next page. */
 void column_history(struct column *column, const char *title, const struct moment *moments,

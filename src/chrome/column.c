@@ -445,7 +445,7 @@ static enum column_air air_of(const struct canvas *canvas, struct layout layout,
     struct column column =
         column_run(canvas, &layout, &(struct column){.is_measuring = true}, body);
     bool fits = column.chunk < column.columns && column_room(&column) >= 0 && !column.is_over;
-    return fits ? AIR_WIDE : AIR_CLOSE;
+    return fits && !column.is_changing ? AIR_WIDE : AIR_CLOSE;
 }
 
 /* The ways there are, the one to try first first. */

@@ -1,5 +1,20 @@
 #include "chrome/menu.h"
 
+#include "chrome/booked.h"
+
+/* One without a line of its own says when it is next. */
+static const char *line_of(const struct canvas *canvas, const struct menu_item *item)
+{
+    const struct service *service =
+        item->target == MENU_SERVICE
+            ? catalogue_find_service(canvas->app->setup.catalogue, item->ref)
+            : NULL;
+    return !text_is_empty(item->line)    ? canvas_text(canvas, item->line)
+           : item->target == MENU_SERIES ? series_next_words(canvas, item->ref)
+           : service != NULL             ? service_next_words(canvas, service)
+                                         : NULL;
+}
+
 struct tile menu_tile_of(const struct canvas *canvas, const struct menu_item *item)
 {
     struct accent *accent = NULL;
@@ -8,7 +23,7 @@ struct tile menu_tile_of(const struct canvas *canvas, const struct menu_item *it
         *accent = style_accent(&canvas->app->style, visitor_audience(item->colour));
     }
     return (struct tile){.title = canvas_text(canvas, item->name),
-                         .line = canvas_text(canvas, item->line),
+                         .line = line_of(canvas, item),
                          .icon = item->icon,
                          .kind = item->size == MENU_SIZE_LARGE ? TILE_FILLED : TILE_PLAIN,
                          .accent = accent};

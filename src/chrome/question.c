@@ -31,3 +31,19 @@ void column_question(struct column *column, const char *title, const struct choi
     }
     put_question(column, title, choices, n, columns);
 }
+
+void column_words_asked(struct column *column, const char *title, const struct word_key *words,
+                        size_t n, int columns)
+{
+    int gap = style_px(&column->canvas->app->style, ANSWERS_GAP_PX);
+    struct column here = column_trial(column);
+    column_section(&here, title, NULL);
+    column_gap(&here, gap);
+    column_words(&here, words, n < (size_t)columns ? n : (size_t)columns, columns);
+    if (here.chunk != column->chunk) {
+        column_break(column);
+    }
+    column_section(column, title, NULL);
+    column_gap(column, gap);
+    column_words(column, words, n, columns);
+}

@@ -18,6 +18,9 @@ enum { FEW_LEFT = 3 };
 const char *session_words(const struct canvas *canvas, const struct session_info *info)
 {
     instant now = canvas->app->setup.now;
+    if (info->user != NULL) {
+        return TF(canvas, MSG_ROOMS_USED, canvas_text(canvas, info->user->shown));
+    }
     switch (info->mark) {
     case SESSION_FREE_ENTRY:
         return T(canvas, MSG_SESSION_FREE_ENTRY);
@@ -74,6 +77,23 @@ struct tag session_tag(const struct canvas *canvas, const struct session_info *i
     default:
         return (struct tag){.label = session_words(canvas, info), .tone = TONE_GREY};
     }
+}
+
+const char *queue_number_words(const struct canvas *canvas, const struct queue_number *number)
+{
+    const struct queue *queue = catalogue_find_queue(canvas->app->setup.catalogue, number->queue);
+    return arena_printf(canvas->arena, "%s%d", queue ? queue->letter : "", (int)number->number);
+}
+
+const char *queue_call_words(const struct canvas *canvas)
+{
+    const struct queue_number *called = &canvas->app->model.called;
+    const struct queue *queue =
+        called->number > 0 ? catalogue_find_queue(canvas->app->setup.catalogue, called->queue)
+                           : NULL;
+    return queue ? TF(canvas, MSG_QUEUE_COME, queue_number_words(canvas, called),
+                      canvas_text(canvas, queue->name))
+                 : NULL;
 }
 
 static bool notice_is_due(const struct app *app, const struct notice *notice)

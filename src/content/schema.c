@@ -4,8 +4,6 @@
  * the keys that staff edit on a screen, in the order in which they see them (content/keys.h). */
 #include "content/schema_rules.h"
 #include "domain/amenity.h"
-#include "domain/booking.h"
-#include "domain/turn.h"
 
 VOCABULARY(visitor, VISITOR_LIST);
 VOCABULARY(weekday, WEEKDAY_LIST);
@@ -25,27 +23,19 @@ VOCABULARY(lent, LENT_LIST);
 VOCABULARY(period, PERIOD_LIST);
 VOCABULARY(notice_kind, NOTICE_KIND_LIST);
 VOCABULARY(point_kind, PLAN_POINT_LIST);
-VOCABULARY(every, EVERY_LIST);
 VOCABULARY(term_unit, TERM_UNIT_LIST);
 
-static const struct rule visitor_item = {.type = VALUE_WORD, .words = WORDS(visitor)};
-static const struct rule weekday_item = {.type = VALUE_WORD, .words = WORDS(weekday)};
+const struct rule visitor_item = {.type = VALUE_WORD, .words = WORDS(visitor)};
+const struct rule weekday_item = {.type = VALUE_WORD, .words = WORDS(weekday)};
 static const struct rule fuzzy_sound_item = {.type = VALUE_WORD, .words = WORDS(fuzzy_sound)};
-static const struct rule date_item = {.type = VALUE_DATE};
-
-/* What a visitor wants to know first; the cost is always said. */
-#define FACTS                                                                                      \
-    TEXT("whom", OPTIONAL, FACT), TEXT("when", OPTIONAL, FACT), TEXT("where", OPTIONAL, FACT),     \
-        TEXT("cost", REQUIRED, FACT), TEXT("who", OPTIONAL, FACT), TEXT("bring", OPTIONAL, FACT),  \
-        TEXT("not_done", OPTIONAL, FACT)
-#define AUDIENCES LIST_OF("audiences", OPTIONAL, &visitor_item, 1, 4)
+const struct rule date_item = {.type = VALUE_DATE};
 
 static const struct rule contact_rules[] = {
     VALUE_OF("phone", OPTIONAL, phone_need),
     VALUE_OF("name", OPTIONAL, name_need),
     INT("erase_days", OPTIONAL, 1, 3650),
 };
-SHAPE(contact, "a contact policy", NULL);
+SHARED_SHAPE(contact, "a contact policy", NULL, "");
 
 static const struct rule desk_rules[] = {CLOCK("opens", REQUIRED), CLOCK("closes", REQUIRED)};
 SHAPE(desk, "the desk's hours", check_desk);
@@ -144,66 +134,9 @@ static const struct rule service_rules[] = {
 };
 SHAPE(service, "a service", check_service);
 
-static const struct rule repeat_rules[] = {
-    VALUE_OF("every", REQUIRED, every),
-    LIST_OF("weekdays", OPTIONAL, &weekday_item, 1, 7),
-    INT("day", OPTIONAL, 1, 31),
-    FLAG("or_last"),
-    INT("nth", OPTIONAL, -1, 5),
-    VALUE_OF("weekday", OPTIONAL, weekday),
-    LIST_OF("dates", OPTIONAL, &date_item, 1, MANY),
-    LIST_OF("also", OPTIONAL, &date_item, 1, MANY),
-    LIST_OF("except", OPTIONAL, &date_item, 1, MANY),
-    FLAG("skip_holidays"),
-    DATE("from", OPTIONAL),
-    DATE("until", OPTIONAL),
-};
-SHAPE(repeat, "a rhythm", check_repeat);
-
-#define BOOKABLE                                                                                   \
-    ID, ICON(REQUIRED), REF("grid", OPTIONAL, KIND(GRID)), AUDIENCES,                              \
-        TEXT("name", REQUIRED, NAME), TEXT("line", REQUIRED, LINE), FACTS,                         \
-        OBJECT("repeat", REQUIRED, &repeat_shape), CLOCK("starts", REQUIRED),                      \
-        CLOCK("ends", REQUIRED), INT("capacity", REQUIRED, 0, SEATS),                              \
-        INT("party_max", OPTIONAL, 1, 50), INT("waiting_max", OPTIONAL, 0, SEATS),                 \
-        INT("opens_days", OPTIONAL, 0, 365), INT("closes_minutes", OPTIONAL, 0, MINUTES),          \
-        INT("no_show_minutes", OPTIONAL, 0, 1440), INT("answer_hours", OPTIONAL, 1, 168),          \
-        FLAG("check_in"), FLAG("confidential"), TEXT("shown", OPTIONAL, NAME),                     \
-        OBJECT("contact", OPTIONAL, &contact_shape)
-
-static const struct rule series_rules[] = {BOOKABLE,
-                                           CATEGORY,
-                                           FLAG("overnight"),
-                                           REF("answers", OPTIONAL, KIND(REQUEST)),
-                                           REF("room", OPTIONAL, KIND(ROOM)),
-                                           FLAG("collected"),
-                                           INT("turn_minutes", OPTIONAL, TURN_LEAST_MINUTES, 240)};
-DAILY_SHAPE(series, "an activity", check_series, "repeat.also");
-
-static const struct rule purpose_rules[] = {ID, TEXT("name", REQUIRED, TILE)};
-SHAPE(purpose, "a purpose", NULL);
-static const struct rule purpose_item = {.type = VALUE_OBJECT, .shape = &purpose_shape};
-
-static const struct rule room_rules[] = {BOOKABLE, INT("slot_minutes", REQUIRED, 10, 720),
-                                         INT("slots_max", OPTIONAL, 1, BOOKING_SLOTS_MAX),
-                                         INT("guests_max", OPTIONAL, 2, 500),
-                                         LIST_OF("purposes", OPTIONAL, &purpose_item, 2, 8)};
-SHAPE(room, "a room", check_room);
-
 static const struct rule detail_rules[] = {ID, TEXT("name", REQUIRED, LINE)};
 SHAPE(detail, "a detail", NULL);
 static const struct rule detail_item = {.type = VALUE_OBJECT, .shape = &detail_shape};
-static const struct rule queue_rules[] = {
-    ID,
-    ICON(REQUIRED),
-    {.key = "letter", .type = VALUE_STRING, .presence = REQUIRED, .max = 1},
-    TEXT("name", REQUIRED, TILE),
-    TEXT("line", REQUIRED, LINE),
-    REF("during", OPTIONAL, KIND(SERIES)),
-    OBJECT("repeat", OPTIONAL, &repeat_shape),
-    CLOCK("starts", OPTIONAL),
-    CLOCK("ends", OPTIONAL)};
-SHAPE(queue, "a queue", check_queue);
 
 static const struct rule option_rules[] = {
     ID,

@@ -1,4 +1,4 @@
-/* The short forms that the tables of content/schema.c are written in. */
+/* The short forms that the tables of content/schema*.c are written in. */
 #ifndef CONTENT_SCHEMA_RULES_H
 #define CONTENT_SCHEMA_RULES_H
 
@@ -90,5 +90,18 @@ enum {
     {                                                                                              \
         .key = k, .type = VALUE_WORD, .presence = p, .words = WORDS(words_)                        \
     }
+
+/* What a visitor wants to know first; the cost is always said. */
+#define FACTS                                                                                      \
+    TEXT("whom", OPTIONAL, FACT), TEXT("when", OPTIONAL, FACT), TEXT("where", OPTIONAL, FACT),     \
+        TEXT("cost", REQUIRED, FACT), TEXT("who", OPTIONAL, FACT), TEXT("bring", OPTIONAL, FACT),  \
+        TEXT("not_done", OPTIONAL, FACT)
+#define AUDIENCES LIST_OF("audiences", OPTIONAL, &visitor_item, 1, 4)
+
+/* Shapes and items that both files of the schema name. */
+#define SHARED_SHAPE(name, noun, check, daily)                                                     \
+    const struct shape name##_shape = {#name, noun, name##_rules, LEN(name##_rules), check, daily}
+extern const struct rule visitor_item, weekday_item, date_item;
+extern const struct shape contact_shape, series_shape, room_shape, queue_shape;
 
 #endif

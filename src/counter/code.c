@@ -1,5 +1,4 @@
-#include "counter/code.h"
-
+/* QR codes within a page. */
 #include <qrencode.h>
 
 #include "counter/html.h"

@@ -295,10 +295,12 @@ static bool take_draft(struct turn *turn, struct draft *out, char call[2 * OP_ID
                form_take(form, "note", out->note, sizeof out->note);
     (is_open ? take_reason : take_ready)(form, out);
     int kind = is_open ? OP_OPEN : op_kind_parse(out->move);
-    bool is_ours = is_open || (is_call ? kind == OP_CALL_ANSWER || kind == OP_CALL_CLOSE
-                                       : str_equal(path, "/move") && kind >= 0 &&
-                                             (kind == OP_CHECK_IN || kind == OP_TELL ||
-                                              request_is_move_of((enum op_kind)kind, MOVER_STAFF)));
+    bool is_ours =
+        is_open ||
+        (is_call ? kind == OP_CALL_ANSWER || kind == OP_CALL_CLOSE || kind == OP_QUEUE_CALL
+                 : str_equal(path, "/move") && kind >= 0 &&
+                       (kind == OP_CHECK_IN || kind == OP_COLLECT || kind == OP_TELL ||
+                        request_is_move_of((enum op_kind)kind, MOVER_STAFF)));
     turn->job->kind = is_ours ? (enum op_kind)kind : OP_OPEN;
     if (kind == OP_TELL ||
         (form_take(form, "page", page, sizeof page) && str_equal(page, "tell"))) {

@@ -114,9 +114,15 @@ void page_tell(struct html *html, const struct session *session, const struct js
 /* Who comes today, or who is found by `find`, with a button for who is there. there: what lets
  * people in who have not booked, or NULL. */
 void page_guests(struct html *html, const struct session *session, const struct json_t *answer,
-                 const char *find, const struct json_t *there);
+                 const char *find, const struct json_t *there, const char *station);
 /* Its part for who has not booked, the answer to “there”. */
 void page_there(struct html *html, const struct json_t *answer);
+/* 叫号: the station's queues, with a button for the next number. */
+void page_queues(struct html *html, const char *station);
+/* A QR code as SVG within the page (code.c): no file, script or style of its own, so it needs
+ * nothing of the Content-Security-Policy, and a printer draws it as sharp as it can. label: for
+ * those who hear the page. Nothing where the text is longer than any code holds. */
+void code_put(struct html *html, const char *text, const char *label);
 /* Of such a list: by what somebody is looked for, by a form that goes to path; who they are; and
  * whether they can be let in now. */
 void guest_put_search(struct html *html, const char *path, const char *find);

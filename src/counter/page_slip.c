@@ -6,7 +6,6 @@
 
 #include "base/str.h"
 #include "catalogue/catalogue.h"
-#include "counter/code.h"
 #include "counter/html.h"
 #include "counter/matter.h"
 #include "counter/session.h"
@@ -105,6 +104,9 @@ static void put_when(struct html *html, const json_t *guest, const json_t *matte
         put_line(html, MSG_PAGE_WHEN,
                  arena_printf(html->arena, "%s %s", text_day(html->arena, html->lang, starts_at),
                               text_span(html->arena, starts_at, row_int(guest, "ends_at"))));
+        if (row_int(guest, "turn_at") != 0) {
+            put_line(html, MSG_BOOKED_TURN, text_clock(html->arena, row_int(guest, "turn_at")));
+        }
         put_line(html, MSG_PAGE_SEATS,
                  text_fmt(html->arena, html->lang, MSG_PAGE_SEATS_N,
                           text_number(html->arena, row_int(guest, "seats"))));

@@ -91,7 +91,7 @@ static void show_guests(struct turn *turn)
     counter_begin_page(turn, &html);
     html_put(&html, "<main class=\"desk\">\n");
     page_overview(&html, turn->session, list, "");
-    page_guests(&html, turn->session, guests, find, there);
+    page_guests(&html, turn->session, guests, find, there, turn->member.station);
     html_put(&html, "</main>\n");
     counter_answer_page(turn->answer, 200, html_end(&html));
     json_decref(list);

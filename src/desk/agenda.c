@@ -91,6 +91,7 @@ static bool session_fill(const struct agenda_source *source, const struct series
     info.starts_at = plan.starts_at;
     info.ends_at = plan.ends_at;
     info.was_at = plan.was_at;
+    info.user = plan.user;
     bool is_running = info.starts_at <= source->now && source->now < info.ends_at;
     info.day = day_of_instant(is_running ? source->now : info.starts_at);
     session_id_make(bookable->id, ref->day, ref->start_s, info.id);
@@ -247,6 +248,25 @@ bool agenda_find(const struct agenda_source *source, const char *session_id,
     }
     const struct series *series = catalogue_find_bookable(source->catalogue, ref.bookable);
     return series && session_fill(source, series, &ref, out);
+}
+
+bool agenda_find_slots(const struct agenda_source *source, const char *session_id, int32_t slots,
+                       struct session_info *out)
+{
+    struct session_ref ref;
+    if (!agenda_find(source, session_id, out) || !session_id_parse(session_id, &ref)) {
+        return false;
+    }
+    for (int32_t i = 1; i < slots; i++) {
+        struct session_info next = {.ends_at = out->ends_at};
+        ref.start_s += out->series->bookable.slot_s;
+        next.facts.ends_at = out->ends_at;
+        (void)session_fill(source, out->series, &ref, &next);
+        booking_facts_add_slot(&out->facts, &next.facts);
+        out->ends_at = next.ends_at;
+        out->mark = session_mark_for(out, 1, source->now);
+    }
+    return true;
 }
 
 struct agenda agenda_next(const struct agenda_source *source, const char *series_id, size_t max,

@@ -29,6 +29,7 @@ struct session_info {
     instant starts_at, ends_at;
     instant was_at; /* when it would be by its series' rhythm, if it was moved; else 0 */
     day_number day; /* under which it is looked for: its first, today while it runs over midnight */
+    const struct series *user; /* the activity that needs this hour of a room, or NULL */
     int32_t capacity;
     int32_t left;           /* a party of so many, if parties may be so large, is promised places */
     int32_t party_most;     /* the largest party that gets what the mark says; 0: nobody */
@@ -74,6 +75,9 @@ struct agenda agenda_load(const struct agenda_source *source, const struct agend
 /* One session by id; false when there is none. */
 bool agenda_find(const struct agenda_source *source, const char *session_id,
                  struct session_info *out);
+/* The same with the slots of a room that follow it, so many in all. */
+bool agenda_find_slots(const struct agenda_source *source, const char *session_id, int32_t slots,
+                       struct session_info *out);
 /* The next sessions of a series, over at most 120 days. */
 struct agenda agenda_next(const struct agenda_source *source, const char *series, size_t max,
                           struct arena *arena);

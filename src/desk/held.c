@@ -24,7 +24,11 @@ static struct booking_move_facts facts_of(const struct held *held)
 bool held_has_dates(const struct held *held, const struct catalogue *catalogue, instant now)
 {
     struct booking_move_facts facts = facts_of(held);
-    return catalogue != NULL && catalogue_find_bookable(catalogue, held->programme) != NULL &&
+    const struct series *series =
+        catalogue != NULL ? catalogue_find_bookable(catalogue, held->programme) : NULL;
+    bool has_slots = series != NULL && series->is_room &&
+                     held->ends_at - held->starts_at > series->bookable.slot_s;
+    return series != NULL && !has_slots &&
            booking_judge_cancel(&facts, now).code == VERDICT_ACCEPTED;
 }
 

@@ -13,6 +13,19 @@
 /* Dates on one slip: a month of them. People who may come to one session on one phone number. */
 enum { BOOKING_DATES_MAX = 31, BOOKING_SHARERS_MAX = 3, BOOKING_SLOTS_MAX = 24 };
 
+/* What a booking is for beside its session and places; zeroed: nothing. */
+struct booking_extras {
+    int32_t slots;                 /* of a room, its own among them; 0: that alone */
+    int32_t guests;                /* … how many come; 0: not asked */
+    char purpose[CONTENT_ID_SIZE]; /* … and what for */
+    bool is_sharer;                /* somebody else has booked it with this phone number */
+    struct further_date {
+        day_number day;    /* of the session's id */
+        instant starts_at; /* as the visitor read it */
+    } dates[BOOKING_DATES_MAX - 1];
+    int32_t dates_n; /* each gets a ticket of its own, on the first one's slip */
+};
+
 /* Numbers from content (limits.yaml); 0: no limit. */
 struct booking_limits {
     int32_t open_per_contact; /* 3 */

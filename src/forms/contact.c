@@ -25,17 +25,18 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
     const struct app *app = canvas->app;
     const struct contact_policy *policy = draft_policy(app);
     bool asks_name = policy->name != NAME_NONE, asks_phone = policy->phone != PHONE_NONE;
+    bool is_naming = app->visit.draft.kind == DRAFT_NAMING;
     int n = asks_name + asks_phone, i = 0, used = 0;
     struct input name = {
         .tap = {.id = "field.name", .action = {ACT_GO, SCREEN_NAME, ""}},
-        .name = T(canvas, MSG_CONTACT_NAME),
+        .name = T(canvas, is_naming ? MSG_NAMED_NAME : MSG_CONTACT_NAME),
         .text = name_words(canvas),
         .hint = T(canvas, MSG_CONTACT_NAME_EMPTY),
         .icon = "user",
     };
     struct input phone = {
         .tap = {.id = "field.phone", .action = {ACT_FOCUS, 0, "phone"}},
-        .name = T(canvas, MSG_CONTACT_PHONE),
+        .name = T(canvas, is_naming ? MSG_NAMED_PHONE : MSG_CONTACT_PHONE),
         .text = text_groups(canvas->arena, app->visit.draft.contact.phone, ' '),
         .hint = T(canvas, app->visit.draft.contact.choice == PHONE_CHOICE_NONE
                               ? MSG_CONTACT_NONE_CHOSEN
@@ -154,6 +155,12 @@ void contact_take_memo(struct app *app)
 
 static enum msg title_of(const struct app *app)
 {
+    if (app->visit.draft.kind == DRAFT_NAMING) {
+        const char *who = app->visit.draft.ref;
+        return str_equal(who, NAMED_ADULT)   ? MSG_NAMED_ADD_ADULT
+               : str_equal(who, NAMED_CHILD) ? MSG_NAMED_ADD_CHILD
+                                             : MSG_NAMED_CLEAR;
+    }
     return app->visit.draft.kind == DRAFT_BOOKING ? MSG_CONTACT_TITLE_BOOKING : MSG_CONTACT_TITLE;
 }
 

@@ -22,6 +22,9 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
     const char *names[3];
     size_t n = 0, at = 0;
     enum draft_kind kind = app->visit.draft.kind;
+    if (kind == DRAFT_NAMING) {
+        return 0; /* it is one page */
+    }
     const enum msg first = kind == DRAFT_REQUEST ? MSG_FORM_STEP_TELL
                            : kind == DRAFT_LOAN  ? MSG_LEND_STEP
                                                  : MSG_FORM_STEP_SEATS;
@@ -53,8 +56,8 @@ static void to_review(struct app *app)
 
 void flow_next(struct app *app, enum flow_step from)
 {
-    if (app->visit.draft.kind == DRAFT_LOAN) {
-        app_back(app); /* the thing's page says what there is to check */
+    if (app->visit.draft.kind == DRAFT_LOAN || app->visit.draft.kind == DRAFT_NAMING) {
+        app_back(app); /* the page before says what there is to check */
         return;
     }
     if (flow_is_edit(app_location(app)) || from == FLOW_CONTACT) {

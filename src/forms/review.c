@@ -1,4 +1,5 @@
 #include "chrome/answers.h"
+#include "chrome/booked.h"
 #include "chrome/chrome.h"
 #include "forms/flow.h"
 #include "forms/form.h"
@@ -16,15 +17,8 @@ static const struct request_kind *kind_of(const struct app *app)
 
 static void load(struct app *app)
 {
-    if (app->visit.draft.kind != DRAFT_BOOKING) {
-        return;
-    }
-    struct agenda_source source = app_agenda_source(app);
-    struct session_info *info = &app->model.session;
-    app->model.has_session = agenda_find(&source, app->visit.draft.ref, info);
-    if (app->model.has_session) {
-        /* Places may have gone since the party was chosen. */
-        info->mark = session_mark_for(info, app->visit.draft.seats, app->setup.now);
+    if (app->visit.draft.kind == DRAFT_BOOKING) {
+        booked_load(app);
     }
 }
 
@@ -125,11 +119,17 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
     if (!app->model.has_session) {
         return;
     }
+    const struct booking_extras *extras = &app->visit.draft.extras;
+    const char *span = text_span(canvas->arena, info->starts_at, info->ends_at);
     const char *day = text_day(canvas->arena, canvas->lang, info->starts_at);
-    add_line(canvas, lines, "calendar", T(canvas, MSG_FIELD_WHEN),
-             arena_printf(canvas->arena, "%s %s", day,
-                          text_span(canvas->arena, info->starts_at, info->ends_at)),
+    const char *use = booked_use(canvas, info->series, extras->guests, extras->purpose);
+    add_line(canvas, lines, "clock", T(canvas, MSG_FIELD_WHEN),
+             extras->dates_n > 0 ? span : arena_printf(canvas->arena, "%s %s", day, span),
              EDIT_NONE);
+    lines->n += booked_draft_dates(canvas, &lines->facts[lines->n]);
+    if (use != NULL) {
+        add_line(canvas, lines, "users", T(canvas, MSG_HOURS_USE), use, EDIT_SESSION);
+    }
     add_line(canvas, lines, "pin", T(canvas, MSG_FIELD_WHERE),
              canvas_text(canvas, info->series->facts.where), EDIT_NONE);
     if (!session_is_whole(info)) {
@@ -182,7 +182,13 @@ static void put_after(const struct canvas *canvas, struct column *column,
         lines[n++] = T(canvas, MSG_REVIEW_STEP_SCAN);
         lines[n++] = T(canvas, MSG_REVIEW_STEP_CONFIRM);
     } else {
-        lines[n++] = T(canvas, next);
+        const struct series *series = app->model.has_session ? app->model.session.series : NULL;
+        const char *arrival =
+            series && mark_of(app) == SESSION_OPEN ? booked_arrival(canvas, series, 0) : NULL;
+        if (series && series->bookable.turn_s > 0) {
+            lines[n++] = T(canvas, MSG_SESSION_TURN);
+        }
+        lines[n++] = arrival ? arrival : T(canvas, next);
         lines[n++] = T(canvas, MSG_REVIEW_STEP_CANCEL);
     }
     column_points(column, &(struct points){T(canvas, MSG_REVIEW_AFTER), lines, n, 0});
@@ -233,7 +239,12 @@ static void body(const struct canvas *canvas, struct column *column)
         struct banner banner = warning_banner(canvas, &warning);
         column_banner(column, &banner);
     }
-    if (!can_submit(app) || mark_of(app) == SESSION_WAITING) { /* as it may be since a moment */
+    struct banner loss;
+    if (!kind && app->model.has_session && app->visit.submission.state != SUBMISSION_SENT &&
+        booked_loss(canvas, &loss)) {
+        column_banner(column, &loss);
+    } else if (!can_submit(app) ||
+               mark_of(app) == SESSION_WAITING) { /* as it may be since a moment */
         const char *why = app->model.has_session ? session_words(canvas, &app->model.session)
                                                  : T(canvas, MSG_REASON_UNKNOWN_SESSION);
         column_banner(column, &(struct banner){TONE_YELLOW, "info", why, NULL});
@@ -262,6 +273,9 @@ static const char *submit_label(const struct canvas *canvas)
     if (app->model.has_session && session_is_whole(&app->model.session)) {
         return T(canvas, mark_of(app) == SESSION_NOTED ? MSG_SESSION_NOTE : MSG_SESSION_BOOK);
     }
+    if (app->visit.draft.extras.dates_n > 0 && mark_of(app) == SESSION_OPEN) {
+        return TF(canvas, MSG_COURSE_SUBMIT, TN(canvas, app->visit.draft.extras.dates_n + 1));
+    }
     return TF(canvas,
               mark_of(app) == SESSION_NOTED ? MSG_SESSION_NOTE_SEATS : MSG_REVIEW_SUBMIT_BOOK,
               TN(canvas, app->visit.draft.seats));
@@ -279,7 +293,13 @@ static void view(const struct app *app, struct canvas *canvas)
         .icon = "send",
         .kind = BUTTON_FILLED,
     };
-    chrome_bottom(canvas, &rest, &submit, can_submit(app) ? 1 : 0);
+    struct button others = {
+        .tap = {.id = "review.others", .action = {ACT_EDIT, EDIT_SESSION, NULL}},
+        .label = T(canvas, MSG_TICKET_OTHERS),
+        .icon = "calendar",
+        .kind = BUTTON_FILLED};
+    chrome_bottom(canvas, &rest, can_submit(app) ? &submit : &others,
+                  can_submit(app) || app->model.has_session ? 1 : 0);
     box_cut_top(&rest, flow_steps(canvas, rest, FLOW_REVIEW, NULL));
     chrome_column(canvas, rest, "list.review", T(canvas, MSG_REVIEW_TITLE), body);
 }
@@ -295,7 +315,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         if (action->arg == EDIT_CONTACT) {
             flow_edit(app, FLOW_CONTACT, 0);
         } else if (action->arg == EDIT_SESSION) {
-            while (app->visit.trail.n > 1 && app_location(app)->screen != SCREEN_SESSION) {
+            while (app->visit.trail.n > 1 && app_location(app)->screen != SCREEN_SESSION &&
+                   app_location(app)->screen != SCREEN_COURSE) {
                 app_back(app);
             }
         } else {

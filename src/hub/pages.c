@@ -144,6 +144,12 @@ static void put_booking(struct writer *writer, const struct ticket_view *view)
              arena_printf(writer->arena, "%s %s", text_day(writer->arena, LANG_EN, view->starts_at),
                           span));
     put_term_end(writer);
+    if (view->turn_at != 0) {
+        put_term(writer, MSG_BOOKED_TURN);
+        put_both(writer, text_clock(writer->arena, view->turn_at),
+                 text_clock(writer->arena, view->turn_at));
+        put_term_end(writer);
+    }
     if (view->was_at != 0 && !is_called_off) {
         put_term(writer, MSG_TICKET_WAS);
         put_both(writer, moment(writer, LANG_ZH, view->was_at),

@@ -263,8 +263,13 @@ bool intent_compose(const struct draft *draft, const struct catalogue *catalogue
     bool fits = true;
     if (kind) {
         fits = fill_request(draft, kind, catalogue, today, out);
+    } else if (draft->kind == DRAFT_NAMING) {
+        out->kind = OP_ENTRUST;
+        fits = str_copy(out->move.who, sizeof out->move.who, draft->ref);
     } else {
         out->kind = OP_BOOK;
+        out->book.extras = draft->extras;
+        out->book.was_open = draft->was_open;
         str_copy(out->book.session, sizeof out->book.session, draft->ref);
         out->book.seats = draft->seats;
         struct session_plan plan;

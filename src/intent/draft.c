@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "booking/collect.h"
 
 void draft_begin(struct draft *draft, enum draft_kind kind, const char *ref)
 {
@@ -310,6 +311,11 @@ const struct contact_policy *draft_asks(const struct draft *draft,
     if (draft->kind == DRAFT_REQUEST) {
         const struct request_kind *kind = catalogue_find_request(catalogue, draft->ref);
         return kind ? &kind->contact : &nothing;
+    }
+    if (draft->kind == DRAFT_NAMING) {
+        static const struct contact_policy named = {PHONE_REQUIRED, NAME_FULL, NAMED_KEPT_DAYS};
+        static const struct contact_policy nobody = {PHONE_REQUIRED, NAME_NONE, 1};
+        return str_equal(draft->ref, NAMED_NOBODY) ? &nobody : &named;
     }
     if (draft->kind == DRAFT_LOAN) {
         const struct lendable *lendable = catalogue_find_lendable(catalogue, draft->ref);

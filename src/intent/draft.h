@@ -22,7 +22,7 @@ enum {
     DRAFT_OPTIONS_MAX = 64,
 };
 
-enum draft_kind { DRAFT_NONE, DRAFT_BOOKING, DRAFT_REQUEST, DRAFT_LOAN };
+enum draft_kind { DRAFT_NONE, DRAFT_BOOKING, DRAFT_REQUEST, DRAFT_LOAN, DRAFT_NAMING };
 
 enum place_way { PLACE_WAY_NONE, PLACE_WAY_HOME, PLACE_WAY_STREET, PLACE_WAY_PLAN };
 
@@ -93,7 +93,7 @@ struct draft_contact {
 
 struct draft {
     enum draft_kind kind;
-    char ref[CONTENT_ID_SIZE]; /* session, request kind or thing to borrow */
+    char ref[CONTENT_ID_SIZE]; /* session, request kind, thing to borrow, or whom they name */
     /* ---- REQUEST: the form that the answers are to ---- */
     uint64_t questions; /* draft_questions */
     struct draft_question asked[DRAFT_ANSWERS_MAX];
@@ -101,8 +101,13 @@ struct draft {
     int resume;         /* 1 + the field that the form goes on with; 0: where it stands */
     bool has_declined;  /* to answer what is personal, which is not asked then */
     bool has_contact;   /* taken from the memo with the consent: its step is left out */
-    /* ---- */
+    /* ---- BOOKING ---- */
     int32_t seats;
+    struct booking_extras extras;
+    bool was_open;    /* the visitor has read that there is room for them */
+    bool has_shrunk;  /* places or hours that they had chosen are gone */
+    uint64_t advised; /* phone number and session that the hub was asked about, hashed */
+    /* ---- */
     struct draft_answer answers[DRAFT_ANSWERS_MAX];
     struct draft_contact contact;
 };

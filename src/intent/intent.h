@@ -56,19 +56,6 @@ struct intent_person {
     int32_t erase_days;
 };
 
-/* What a booking is for beside its session and places; zeroed: nothing. */
-struct booking_extras {
-    int32_t slots;                 /* of a room, its own among them; 0: that alone */
-    int32_t guests;                /* … how many come; 0: not asked */
-    char purpose[CONTENT_ID_SIZE]; /* … and what for */
-    bool is_sharer;                /* somebody else has booked it with this phone number */
-    struct further_date {
-        day_number day;    /* of the session's id */
-        instant starts_at; /* as the visitor read it */
-    } dates[BOOKING_DATES_MAX - 1];
-    int32_t dates_n; /* each gets a ticket of its own, on the first one's slip */
-};
-
 /* What a visitor or a member of staff wants. Plain bytes, so that wiping it is one call. */
 struct intent {
     int64_t id; /* the caller's, to match the answer */

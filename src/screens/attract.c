@@ -124,6 +124,10 @@ static int view_head(const struct canvas *canvas, const struct ui *ui, struct bo
                   is_known ? text_day(canvas->arena, canvas->lang, app->setup.now)
                            : T(canvas, MSG_NAV_NO_CLOCK),
                   TYPE_TILE, FACE_REGULAR);
+    if (queue_call_words(canvas)) { /* what is largest and seen from afar */
+        clock.utf8 = queue_number_words(canvas, &app->model.called);
+        day.utf8 = queue_call_words(canvas);
+    }
     struct ui quiet = widget_dry(ui);
     struct box whole = {box.x, box.y, box.w, 0}, line = whole;
     view_waiting(canvas, &quiet, &line);

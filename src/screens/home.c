@@ -4,6 +4,7 @@
 #include "chrome/menu.h"
 #include "riders/riders.h"
 #include "screens/today.h"
+#include "sessions/sessions.h"
 
 #include <string.h>
 
@@ -28,6 +29,7 @@ static enum screen_id target_screen(enum menu_target target)
         [MENU_PLAN] = SCREEN_PLAN,
         [MENU_LEND] = SCREEN_LENDING,
         [MENU_SUPPLIES] = SCREEN_SUPPLIES,
+        [MENU_QUEUE] = SCREEN_QUEUES,
     };
     return of[target];
 }
@@ -42,6 +44,9 @@ static struct action menu_action(const struct app *app, const struct menu_item *
     }
     if (item->target == MENU_SUPPLIES && item->ref[0] != '\0') {
         return (struct action){ACT_GO, SCREEN_SUPPLY, item->ref};
+    }
+    if (item->target == MENU_QUEUE && item->ref[0] != '\0') {
+        return (struct action){ACT_QUEUE, 0, item->ref};
     }
     if (item->target == MENU_LEND && item->ref[0] != '\0') {
         return (struct action){ACT_GO, SCREEN_THING, item->ref};
@@ -484,7 +489,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         app->visit.shows_more = !app->visit.shows_more;
         return true;
     default:
-        return false;
+        return queue_act(app, action, effects);
     }
 }
 

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "lending/lending.h"
 #include "riders/riders.h"
+#include "sessions/sessions.h"
 
 /* One thing of the catalogue, with everything a visitor wants to know before starting: a service, a
  * kind of request, or a page of information. */
@@ -39,6 +40,10 @@ static const struct service *service_of(const struct app *app)
 static void load_service(struct app *app)
 {
     const struct service *service = service_of(app);
+    if (service && service->ways_len > 0) {
+        need_load(app, service);
+        return;
+    }
     if (!service || service->action != SERVICE_ACTION_SERIES) {
         return;
     }
@@ -84,6 +89,11 @@ static void body_service(const struct canvas *canvas, struct column *column)
     const struct service *service = service_of(canvas->app);
     struct fact facts[FACTS_MAX];
     size_t n = facts_of(canvas, &service->facts, facts);
+    if (service->ways_len > 0) { /* each says its own conditions */
+        need_put(canvas, column, service);
+        column_facts_if_room(column, FACTS_BESIDE, facts, n);
+        return;
+    }
     column_facts(column, FACTS_BESIDE, facts, n);
     put_next_sessions(canvas, column);
     const struct request_kind *kind =
@@ -133,7 +143,8 @@ static void view_service(const struct app *app, struct canvas *canvas)
         return;
     }
     struct button go = service_button(canvas, service);
-    chrome_bottom(canvas, &rest, &go, service->action == SERVICE_ACTION_NONE ? 0 : 1);
+    chrome_bottom(canvas, &rest, &go,
+                  service->action == SERVICE_ACTION_NONE || service->ways_len > 0 ? 0 : 1);
     const char *name = canvas_text(canvas, service->name);
     chrome_hero(canvas, &rest,
                 &(struct page_hero){.title = name,

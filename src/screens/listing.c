@@ -1,6 +1,7 @@
 #include "chrome/chrome.h"
 
 #include "base/str.h"
+#include "chrome/booked.h"
 #include "riders/riders.h"
 
 /* What can be had and asked for: services and kinds of requests, by category and for whom. Both are
@@ -12,7 +13,8 @@ struct entry {
     const char *id, *category, *icon;
     uint32_t visitors;
     struct text name, line;
-    struct text side; /* cost, or the promise */
+    struct text side;              /* cost, or the promise */
+    const struct service *service; /* NULL: it is a request */
 };
 
 struct listing {
@@ -31,7 +33,8 @@ static void list_services(const struct app *app, struct listing *listing)
     listing->title = MSG_CATALOGUE_TITLE;
     for (size_t i = 0; i < catalogue->services_len && listing->n < ENTRIES_MAX; i++) {
         const struct service *service = &catalogue->services[i];
-        if (!catalogue_is_for(service->station, app->setup.station)) {
+        if (!catalogue_is_for(service->station, app->setup.station) ||
+            catalogue_find_need(catalogue, service->id, false) != NULL) {
             continue;
         }
         listing->entries[listing->n++] = (struct entry){
@@ -42,6 +45,7 @@ static void list_services(const struct app *app, struct listing *listing)
             .name = service->name,
             .line = service->line,
             .side = service->facts.cost,
+            .service = service,
         };
     }
 }
@@ -135,8 +139,11 @@ static struct row entry_row(const struct canvas *canvas, const struct listing *l
         .line = canvas_text(canvas, entry->line),
         .end = ROW_CHEVRON,
     };
-    if (!text_is_empty(entry->side) &&
-        str_equal(canvas_text(canvas, entry->side), T(canvas, MSG_COST_FREE))) {
+    const char *next = entry->service ? service_next_words(canvas, entry->service) : NULL;
+    if (next) {
+        row.tag = (struct tag){.label = next, .tone = TONE_BLUE};
+    } else if (!text_is_empty(entry->side) &&
+               str_equal(canvas_text(canvas, entry->side), T(canvas, MSG_COST_FREE))) {
         row.tag = (struct tag){.label = T(canvas, MSG_COST_FREE), .tone = TONE_GOOD};
     }
     return row;

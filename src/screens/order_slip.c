@@ -6,7 +6,7 @@
 #include "app/staff.h"
 #include "base/str.h"
 #include "chrome/answers.h"
-#include "chrome/canvas.h"
+#include "chrome/booked.h"
 #include "domain/number.h"
 #include "domain/request.h"
 #include "screens/screens.h"
@@ -94,6 +94,14 @@ static void begin_booking(const struct canvas *canvas, const struct intent *inte
     if (intent->book.seats > 1) {
         out->asked[0] =
             (struct slip_field){T(canvas, MSG_ORDER_PARTY), TN(canvas, intent->book.seats)};
+    }
+    const struct booking_extras *extras = &intent->book.extras;
+    out->asked[1] = (struct slip_field){
+        T(canvas, MSG_HOURS_USE), booked_use(canvas, info.series, extras->guests, extras->purpose)};
+    if (extras->slots > 1 &&
+        agenda_find_slots(&source, intent->book.session, extras->slots, &info)) {
+        out->asked[2] = (struct slip_field){T(canvas, MSG_FIELD_WHEN),
+                                            text_span(canvas->arena, info.starts_at, info.ends_at)};
     }
 }
 
@@ -207,8 +215,9 @@ static void put_ticket(const struct canvas *canvas, const struct lookup_ticket *
         return; /* this terminal need not have heard of a change that it asked for */
     }
     if (ticket->starts_at != 0) {
-        out->when = (struct slip_field){T(canvas, MSG_SLIP_STARTS),
-                                        moment_words(canvas, ticket->starts_at)};
+        out->when = (struct slip_field){
+            T(canvas, MSG_SLIP_STARTS),
+            moment_words(canvas, ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at)};
     } else if (is_new && ticket->due_at != 0) {
         out->when =
             (struct slip_field){due_words(canvas, ticket->programme, ticket->urgency),

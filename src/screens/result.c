@@ -2,10 +2,12 @@
 
 #include "app/call.h"
 #include "base/str.h"
+#include "chrome/booked.h"
 #include "domain/number.h"
+#include "screens/refusal.h"
 #include "screens/screens.h"
 #include "screens/slip_news.h"
-#include "screens/ticket_steps.h"
+#include "sessions/sessions.h"
 #include "trust/ticket.h"
 
 /* What became of an intent: what was promised, by when, the number and QR, and what the printer did
@@ -18,6 +20,16 @@ struct outcome {
     bool is_good;
 };
 
+/* All of its dates have their places. */
+static bool is_whole(const struct intent_answer *answer)
+{
+    int32_t i = 0;
+    while (i < answer->dates_n && answer->dates[i].code == VERDICT_ACCEPTED) {
+        i++;
+    }
+    return i == answer->dates_n;
+}
+
 static struct outcome outcome_of(const struct submission *submission)
 {
     const struct intent_answer *answer = &submission->answer;
@@ -28,7 +40,8 @@ static struct outcome outcome_of(const struct submission *submission)
     switch (answer->verdict.code) {
     case VERDICT_ACCEPTED:
         if (is_booking) {
-            return (struct outcome){MSG_RESULT_BOOKED, MSG_COUNT, "check", true};
+            return (struct outcome){is_whole(answer) ? MSG_RESULT_BOOKED : MSG_RESULT_BOOKED_SOME,
+                                    MSG_COUNT, "check", true};
         }
         if (!answer->hub_answered) {
             return (struct outcome){MSG_RESULT_STORED, MSG_COUNT, "clock", true};
@@ -54,6 +67,12 @@ static struct outcome outcome_of(const struct submission *submission)
 const char *submission_title(const struct app *app, enum lang lang)
 {
     const struct intent *intent = &app->visit.submission.intent;
+    const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
+    if (app->visit.submission.is_recalled) { /* it may be another station's */
+        struct text told =
+            lookup_programme(app->setup.catalogue, ticket->kind, ticket->programme, &ticket->title);
+        return text_is_empty(told) ? text_get(lang, MSG_TICKET_UNLISTED) : text_in(told, lang);
+    }
     bool is_request = intent->kind == OP_FILE;
     if (!is_request && intent->kind != OP_BOOK) {
         return "";
@@ -104,8 +123,14 @@ static void put_when(const struct canvas *canvas, struct column *column)
     instant at = answer->verdict.due_at;
     const struct intent *intent = &app->visit.submission.intent;
     bool is_booking = intent->kind == OP_BOOK;
+    if (answer->dates_n > 0) {
+        struct fact dates[BOOKED_LINES_MAX];
+        column_facts(column, FACTS_STACKED, dates, booked_answer_dates(canvas, dates));
+        return;
+    }
     if (is_booking) {
-        at = app->visit.submission.starts_at;
+        instant turn_at = app->visit.submission.turn_at;
+        at = turn_at != 0 ? turn_at : app->visit.submission.starts_at;
         put_moved(canvas, column);
     }
     if (at == 0) {
@@ -113,8 +138,15 @@ static void put_when(const struct canvas *canvas, struct column *column)
     }
     const char *moment = text_moment(canvas->arena, canvas->lang, at, app->setup.now);
     bool is_named = outcome_of(&app->visit.submission).line == MSG_COUNT;
-    const char *label = is_named ? T(canvas, MSG_RESULT_STARTS) : title_and_party(canvas);
-    if (!is_booking) {
+    const char *label = is_named ? T(canvas, app->visit.submission.turn_at != 0 ? MSG_BOOKED_TURN
+                                                                                : MSG_RESULT_STARTS)
+                                 : title_and_party(canvas);
+    if (is_booking && intent->book.extras.slots > 1) {
+        moment = arena_printf(canvas->arena, "%s %s",
+                              text_day_near(canvas->arena, canvas->lang, at, app->setup.now),
+                              text_span(canvas->arena, at, app->visit.submission.ends_at));
+        label = is_named ? T(canvas, MSG_FIELD_WHEN) : label;
+    } else if (!is_booking) {
         moment = TF(canvas, MSG_DAY_BEFORE, moment);
         label = due_words(canvas, intent->file.request, intent->file.urgency);
     }
@@ -193,12 +225,12 @@ static struct qr_panel number_panel(const struct canvas *canvas, bool is_tight)
     };
 }
 
-/* In large type a low window has no room for code and number below what else is to be said: they
+/* A low window has no room for code and number below what else is to be said: they
  * stand beside it, on every page. */
 static bool has_number_beside(const struct app *app)
 {
-    return app->style.orientation == LANDSCAPE && app->style.type_scale == SCALE_LARGE &&
-           outcome_of(&app->visit.submission).is_good && app->visit.submission.answer.qr[0] != '\0';
+    return app->style.orientation == LANDSCAPE && outcome_of(&app->visit.submission).is_good &&
+           app->visit.submission.answer.qr[0] != '\0';
 }
 
 static void view_number_beside(const struct canvas *canvas, struct box *rest)
@@ -206,7 +238,7 @@ static void view_number_beside(const struct canvas *canvas, struct box *rest)
     const struct style *style = &canvas->app->style;
     struct box box = box_inset(*rest, style->margin_px, style->gap_px);
     struct box at = box_column(box, 1, 2, style->margin_px);
-    struct qr_panel panel = number_panel(canvas, true);
+    struct qr_panel panel = number_panel(canvas, style->type_scale == SCALE_LARGE);
     panel.most_px = at.h;
     rest->w = at.x - rest->x;
     at.h = 0;
@@ -386,48 +418,16 @@ static void put_trouble(const struct canvas *canvas, struct column *column)
     }
 }
 
-static void put_refusal(const struct canvas *canvas, struct column *column)
-{
-    const struct app *app = canvas->app;
-    const struct verdict *verdict = &app->visit.submission.answer.verdict;
-    if (app->visit.submission.answer.status != OK) {
-        return;
-    }
-    const char *reason = text_word(canvas->lang, "reason", reason_word(verdict->reason));
-    const char *more = NULL;
-    if (verdict->reason == REASON_NOT_OPEN) {
-        more = TF(canvas, MSG_REASON_UNTIL_OPEN,
-                  text_moment(canvas->arena, canvas->lang, verdict->until, app->setup.now));
-    } else if (verdict->limit > 0) {
-        more = TF(canvas, MSG_REASON_LIMIT, TN(canvas, verdict->limit));
-    }
-    column_banner(column, &(struct banner){TONE_YELLOW, "info", reason, more});
-    struct session_info next;
-    struct agenda_source source = app_agenda_source(app);
-    if (verdict->next[0] == '\0' || !agenda_find(&source, verdict->next, &next)) {
-        return;
-    }
-    struct row *row = arena_alloc(canvas->arena, sizeof *row);
-    const char *moment = text_moment(canvas->arena, canvas->lang, next.starts_at, app->setup.now);
-    *row = (struct row){
-        .tap = {.id = arena_printf(canvas->arena, "session.%s", verdict->next),
-                .action = {ACT_GO, SCREEN_SESSION, verdict->next}},
-        .icon = "calendar",
-        .title = TF(canvas, MSG_SESSION_ALTERNATIVE, moment),
-        .line = T(canvas, MSG_SESSION_ALTERNATIVE_TAKE),
-        .end = ROW_CHEVRON,
-    };
-    column_rows(column, row, 1);
-}
-
 static void put_waiting(const struct canvas *canvas, struct column *column)
 {
     const struct verdict *verdict = &canvas->app->visit.submission.answer.verdict;
-    if (verdict->code != VERDICT_WAITING) {
+    if (verdict->code != VERDICT_WAITING || canvas->app->visit.submission.answer.dates_n > 0) {
         return;
     }
     const char *place = TF(canvas, MSG_RESULT_WAITING_PLACE, TN(canvas, verdict->rank));
-    column_banner(column, &(struct banner){TONE_YELLOW, "users", place, NULL});
+    bool was_open = canvas->app->visit.submission.intent.book.was_open;
+    column_banner(column, &(struct banner){TONE_YELLOW, "users", place,
+                                           was_open ? T(canvas, MSG_BOOKED_LOST) : NULL});
 }
 
 typedef void part_put(const struct canvas *canvas, struct column *column);
@@ -456,7 +456,6 @@ static void put_parts(const struct canvas *canvas, struct column *column)
     bool is_large = app->style.type_scale == SCALE_LARGE;
     /* Who gets no slip must know it before they turn the page. */
     bool is_urgent = is_large && !has_good_slip(app);
-    /* In a wide window the code stands in a column of its own. */
     const struct part parts[] = {
         {put_waiting, FIT_SMALLER, false},
         {put_when, FIT_SMALLER, false},
@@ -491,7 +490,7 @@ static void body(const struct canvas *canvas, struct column *column)
         column_banner(column, &banner);
     }
     if (!outcome_of(submission).is_good) {
-        put_refusal(canvas, column);
+        refusal_put(canvas, column);
         return;
     }
     if (has_trouble(canvas, column)) {
@@ -541,24 +540,6 @@ static void buttons_good(const struct canvas *canvas, struct box *rest)
     chrome_bottom_plain(canvas, rest, mains, n);
 }
 
-/* Of a session that takes no place there are others. */
-static bool offer_others(const struct canvas *canvas, struct button *out)
-{
-    const struct submission *submission = &canvas->app->visit.submission;
-    struct session_ref ref;
-    if (submission->intent.kind != OP_BOOK || submission->answer.status != OK ||
-        submission->answer.verdict.reason != REASON_UNKNOWN_SESSION ||
-        !session_id_parse(submission->intent.book.session, &ref)) {
-        return false;
-    }
-    const struct series *series = catalogue_find_series(canvas->app->setup.catalogue, ref.bookable);
-    if (series == NULL) {
-        return false;
-    }
-    *out = ticket_others_button(canvas, series);
-    return true;
-}
-
 static void view(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
@@ -569,7 +550,7 @@ static void view(const struct app *app, struct canvas *canvas)
         buttons_good(canvas, &rest);
     } else {
         struct button others;
-        chrome_bottom(canvas, &rest, &others, offer_others(canvas, &others) ? 1 : 0);
+        chrome_bottom(canvas, &rest, &others, refusal_button(canvas, &others) ? 1 : 0);
     }
     const char *what = title_and_party(canvas);
     const char *line = outcome.line == MSG_COUNT ? what : T(canvas, outcome.line);
@@ -593,7 +574,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         submission_print(app, was_sent ? SLIP_REPRINT : app->visit.submission.mark, effects);
         return true;
     }
-    return false;
+    return limit_act(app, action);
 }
 
 const struct screen screen_result = {.name = "result", .view = view, .act = act};

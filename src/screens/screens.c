@@ -3,6 +3,7 @@
 #include "app/ring.h"
 #include "arrange/editing.h"
 #include "chrome/chrome.h"
+#include "sessions/sessions.h"
 #include "ui/focus.h"
 #include "upkeep/trial.h"
 #include "work/sheet.h"
@@ -45,6 +46,7 @@ static void view_frame(const struct app *app, struct draw_list *list)
 
 static void follow(struct app *app, const struct event *event, struct effects *effects)
 {
+    limit_follow(app, effects);
     machine_follow(app, event, effects);
     sheet_follow(app, event, effects);
     editing_follow(app, event, effects);

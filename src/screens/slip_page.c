@@ -1,14 +1,17 @@
 /* The slip for the intent just answered: which words stand where. slip/ lays them out. */
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
-#include "chrome/canvas.h"
+#include "chrome/booked.h"
 #include "domain/booking.h"
 #include "domain/number.h"
 #include "lending/lending.h"
 #include "plan/plan.h"
 #include "riders/riders.h"
 #include "screens/screens.h"
+#include "sessions/sessions.h"
 #include "trust/ticket.h"
 
 static const char *words(enum lang lang, struct text text)
@@ -16,33 +19,79 @@ static const char *words(enum lang lang, struct text text)
     return text_in(text, lang);
 }
 
-static void fill_booking(const struct app *app, const struct intent *intent, struct arena *arena,
+/* From when to when; of several dates the hours alone, of a turn its beginning. */
+static struct slip_field when_booked(const struct canvas *canvas)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    const char *day = text_day(canvas->arena, canvas->lang, submission->starts_at);
+    const char *span = text_span(canvas->arena, submission->starts_at, submission->ends_at);
+    if (submission->answer.dates_n > 0) {
+        return (struct slip_field){
+            TF(canvas, MSG_DATES_COUNT, TN(canvas, submission->answer.dates_n)), span};
+    }
+    bool has_turn = submission->turn_at != 0;
+    return (struct slip_field){
+        T(canvas, has_turn ? MSG_BOOKED_TURN : MSG_SLIP_STARTS),
+        arena_printf(canvas->arena, "%s\n%s", day,
+                     has_turn ? text_clock(canvas->arena, submission->turn_at) : span)};
+}
+
+/* Of another station's activity only what its ticket says is known. */
+static void fill_booking(const struct canvas *canvas, const struct intent *intent,
                          struct slip_data *out)
 {
-    enum lang lang = app->visit.lang;
-    struct agenda_source source = app_agenda_source(app);
-    struct session_info info;
-    if (!agenda_find(&source, intent->book.session, &info)) {
+    const struct submission *submission = &canvas->app->visit.submission;
+    struct session_ref ref;
+    struct fact dates[BOOKED_LINES_MAX];
+    const struct series *series =
+        session_id_parse(intent->book.session, &ref)
+            ? catalogue_find_bookable(canvas->app->setup.catalogue, ref.bookable)
+            : NULL;
+    size_t n = booked_answer_dates(canvas, dates);
+    for (size_t i = 0; i < n; i++) {
+        out->asked[i] = (struct slip_field){dates[i].label, dates[i].value};
+    }
+    out->when = when_booked(canvas);
+    if (series != NULL ? series->bookable.capacity > 1 : intent->book.seats > 1) {
+        out->title = arena_printf(canvas->arena, "%s  %s", out->title,
+                                  TF(canvas, MSG_SLIP_SEATS, TN(canvas, intent->book.seats)));
+    }
+    if (series == NULL) {
         return;
     }
-    const struct facts *facts = &info.series->facts;
-    instant starts_at = app->visit.submission.starts_at;
-    out->when = (struct slip_field){text_get(lang, MSG_SLIP_STARTS),
-                                    arena_printf(arena, "%s %s", text_day(arena, lang, starts_at),
-                                                 text_clock(arena, starts_at))};
-    if (!session_is_whole(&info)) {
-        const char *seats =
-            text_fmt(arena, lang, MSG_SLIP_SEATS, text_number(arena, intent->book.seats));
-        out->title = arena_printf(arena, "%s  %s", words(lang, info.series->shown), seats);
-    }
+    out->remark = booked_arrival(
+        canvas, series, submission->turn_at != 0 ? submission->turn_at : submission->starts_at);
+    out->asked[n] = (struct slip_field){
+        T(canvas, MSG_HOURS_USE),
+        booked_use(canvas, series, intent->book.extras.guests, intent->book.extras.purpose)};
+    out->uses[0] = series->is_collected ? T(canvas, MSG_SLIP_COLLECTED) : NULL;
     /* Where it is and who comes would tell what it is. */
-    if (info.series->is_confidential) {
+    if (series->is_confidential) {
         return;
     }
+    const struct facts *facts = &series->facts;
+    enum lang lang = canvas->lang;
     out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE), words(lang, facts->where)};
     out->who = (struct slip_field){text_get(lang, MSG_SLIP_BY), words(lang, facts->who)};
     out->bring = (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, facts->bring)};
     out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, facts->cost)};
+}
+
+/* What was ordered, as the visitor read it, as far as everybody may read it. */
+static void fill_answers(const struct request_kind *kind, const struct intent *intent,
+                         struct arena *arena, struct slip_data *out)
+{
+    json_t *shown = json_loads(intent->file.shown, 0, NULL);
+    for (size_t i = 0; i < kind->fields_len && i < SLIP_ASKED_MAX; i++) {
+        const json_t *pair = json_object_get(shown, kind->fields[i].id);
+        const char *question = json_string_value(json_array_get(pair, 0));
+        const char *answer = json_string_value(json_array_get(pair, 1));
+        if (kind->fields[i].class == FIELD_CLASS_OPEN && question != NULL && answer != NULL) {
+            out->asked[i] =
+                (struct slip_field){arena_strdup(arena, question), arena_strdup(arena, answer)};
+        }
+    }
+    json_decref(shown);
 }
 
 static void fill_request(const struct app *app, const struct intent *intent,
@@ -70,6 +119,7 @@ static void fill_request(const struct app *app, const struct intent *intent,
     if (kind->is_confidential) {
         return;
     }
+    fill_answers(kind, intent, arena, out);
     struct draft_warning warning;
     if (submission_warning(app, &warning) && warning.field->class == FIELD_CLASS_OPEN) {
         out->warning = words(lang, warning.option->warning);
@@ -98,13 +148,23 @@ static const char *remark(const struct app *app, struct arena *arena, enum lang 
     }
     switch (answer->verdict.code) {
     case VERDICT_WAITING:
-        return text_fmt(arena, lang, MSG_SLIP_WAITING, text_number(arena, answer->verdict.rank));
+        return answer->dates_n > 0 ? text_word(lang, "booking_state", "waiting")
+                                   : text_fmt(arena, lang, MSG_SLIP_WAITING,
+                                              text_number(arena, answer->verdict.rank));
     case VERDICT_PROVISIONAL:
         return text_get(lang, ticket_qr_has_page(answer->qr) ? MSG_SLIP_PROVISIONAL
                                                              : MSG_SLIP_PROVISIONAL_HERE);
     default:
         return NULL;
     }
+}
+
+static enum msg footer_of(const struct submission *submission)
+{
+    return submission->answer.qr[0] == '\0'     ? MSG_SLIP_FOOTER_NUMBER
+           : submission->intent.kind != OP_BOOK ? MSG_SLIP_FOOTER
+           : submission->answer.dates_n > 0     ? MSG_SLIP_FOOTER_DATES
+                                                : MSG_SLIP_FOOTER_BOOKING;
 }
 
 static void fill_ticket(const struct app *app, struct arena *arena, struct slip_data *out)
@@ -117,7 +177,8 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     out->station = station ? words(lang, station->name) : app->setup.station;
     out->title = submission_title(app, lang);
     if (submission->intent.kind == OP_BOOK) {
-        fill_booking(app, &submission->intent, arena, out);
+        fill_booking(&(struct canvas){.app = app, .arena = arena, .lang = lang},
+                     &submission->intent, out);
     } else {
         fill_request(app, &submission->intent, &submission->answer, arena, out);
     }
@@ -128,7 +189,8 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
             (struct slip_field){text_get(lang, MSG_SLIP_HELPER),
                                 helper ? words(lang, helper->name) : app->visit.helper_name};
     }
-    out->remark = remark(app, arena, lang);
+    const char *standing = remark(app, arena, lang);
+    out->remark = standing ? standing : out->remark;
     if (submission->mark == SLIP_REPRINT) {
         out->reprint = text_get(lang, MSG_SLIP_REPRINT);
     }
@@ -144,8 +206,7 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     number_show(submission->answer.ticket, number);
     out->number = (struct slip_field){text_get(lang, MSG_RESULT_NUMBER), number};
     out->qr = submission->answer.qr;
-    bool is_booking = submission->intent.kind == OP_BOOK;
-    out->uses[0] = text_get(lang, is_booking ? MSG_SLIP_FOOTER_BOOKING : MSG_SLIP_FOOTER);
+    out->uses[out->uses[0] != NULL] = text_get(lang, footer_of(submission));
     out->printed_at = slip_printed_at(&(struct canvas){.app = app, .arena = arena, .lang = lang});
 }
 
@@ -163,6 +224,9 @@ bool submission_slip(const struct app *app, struct arena *arena, struct slip_dat
         break;
     case OP_PRESENT:
         present_slip_fill(app, arena, out);
+        break;
+    case OP_QUEUE:
+        queue_slip_fill(app, arena, out);
         break;
     case OP_HAND_OUT:
         given_slip_fill(app, arena, out);

@@ -6,8 +6,9 @@
 #include "domain/booking.h"
 #include "domain/number.h"
 #include "domain/request.h"
-#include "screens/slip_news.h"
+#include "screens/ticket_slip.h"
 #include "screens/ticket_steps.h"
+#include "sessions/sessions.h"
 #include "work/work.h"
 
 /* One ticket: its state, what happened to it, and what its holder may do now. Nothing personal. */
@@ -31,7 +32,7 @@ static struct text title_of(const struct app *app)
 static bool has_moved(const struct app *app)
 {
     const struct submission *submission = &app->visit.submission;
-    return submission->state == SUBMISSION_ANSWERED &&
+    return submission->state == SUBMISSION_ANSWERED && submission->intent.kind != OP_ENTRUST &&
            str_equal(intent_ticket(&submission->intent), ticket_of(app)->number);
 }
 
@@ -75,7 +76,8 @@ static bool may_cancel(const struct app *app)
         return false;
     }
     struct booking_move_facts facts = facts_of_booking(ticket, state);
-    return booking_judge_cancel(&facts, app->setup.now).code == VERDICT_ACCEPTED;
+    return booking_may_leave(facts.state, facts.starts_at, app->setup.now) ||
+           booking_judge_cancel(&facts, app->setup.now).code == VERDICT_ACCEPTED;
 }
 
 /* Somebody has moved up from the waiting list and is asked whether they come. */
@@ -105,54 +107,6 @@ static bool is_awaited(const struct lookup_ticket *ticket)
 {
     return ticket->kind == TICKET_BOOKING &&
            str_equal(ticket->state, booking_state_word(BOOKING_BOOKED));
-}
-
-/* A slip of this ticket was printed here, or is about to be. */
-static bool has_slip(const struct app *app)
-{
-    const struct submission *submission = &app->visit.submission;
-    return submission->job != 0 && str_equal(submission->answer.ticket, ticket_of(app)->number);
-}
-
-/* Who holds a slip with a time that has changed since gets one that is right, where that is known
- * for certain. The code on it is the old one's: without that nobody can prove whose it is. */
-static bool may_renew_slip(const struct app *app)
-{
-    const struct lookup_ticket *ticket = ticket_of(app);
-    struct session_plan plan;
-    /* It bears another time, or says that its holder waits for a place. */
-    bool is_old = ticket->was_at != 0 || ticket->printed == VERDICT_WAITING;
-    for (int i = 0; i < ticket->events_n; i++) { /* or another number of people */
-        is_old = is_old || str_equal(ticket->events[i].kind, op_kind_word(OP_REBOOK));
-    }
-    /* Nobody needs it twice. */
-    bool is_out = has_slip(app) && !slip_is_old(app) &&
-                  app->visit.submission.job_state == PRINTER_JOB_CONFIRMED;
-    return is_awaited(ticket) && !ticket->is_offered && is_old && !is_out &&
-           ticket->token[0] != '\0' && ticket->is_latest && ticket->starts_at > app->setup.now &&
-           app->printer != PRINTER_NONE &&
-           catalogue_find_session(app->setup.catalogue, ticket->session, &plan);
-}
-
-/* For who has lost theirs, by staff: they have seen who it is. */
-static bool may_give_slip(const struct app *app)
-{
-    const struct lookup_ticket *ticket = ticket_of(app);
-    struct session_plan plan;
-    bool is_here = ticket->kind == TICKET_REQUEST
-                       ? catalogue_find_request(app->setup.catalogue, ticket->programme) != NULL
-                       : catalogue_find_session(app->setup.catalogue, ticket->session, &plan);
-    return clerk_is_in(&app->visit.staff.clerk) && app->visit.lookup.state == LOOKUP_FOUND &&
-           ticket_is_open(ticket) && is_here && app->printer != PRINTER_NONE;
-}
-
-static void put_slip(const struct canvas *canvas, struct column *column)
-{
-    /* Nobody need take the slip of what is over. */
-    if (has_slip(canvas->app) && ticket_is_open(ticket_of(canvas->app))) {
-        struct slip_news news = slip_news_of(canvas->app);
-        column_banner(column, &(struct banner){news.tone, "print", T(canvas, news.title), NULL});
-    }
 }
 
 /* What is to be confirmed, unless it has become impossible since it was asked. */
@@ -297,10 +251,13 @@ static void put_sure(const struct canvas *canvas, struct column *column)
     enum lookup_sure sure = sure_of(canvas->app);
     bool is_cancel = sure == SURE_CANCEL;
     if (sure != SURE_NO) {
-        column_banner(column, &(struct banner){
-                                  TONE_YELLOW, "info",
-                                  T(canvas, is_cancel ? MSG_TICKET_SURE : MSG_TICKET_SURE_WITHDRAW),
-                                  is_cancel ? T(canvas, MSG_TICKET_CANCEL_CONFIRM) : NULL});
+        column_banner(
+            column,
+            &(struct banner){TONE_YELLOW, "info",
+                             T(canvas, !is_cancel ? MSG_TICKET_SURE_WITHDRAW
+                                       : canvas->app->visit.lookup.dates_n > 1 ? MSG_DATES_SURE_ONE
+                                                                               : MSG_TICKET_SURE),
+                             is_cancel ? T(canvas, MSG_TICKET_CANCEL_CONFIRM) : NULL});
     }
 }
 
@@ -309,7 +266,7 @@ static void body_found(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     const struct lookup_ticket *ticket = ticket_of(app);
     char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
-    number_show(ticket->number, number);
+    number_show(app->visit.lookup.dates_n > 0 ? app->visit.lookup.slip : ticket->number, number);
     struct tag tag = ticket_tag(canvas);
     bool is_staff = clerk_is_in(&app->visit.staff.clerk);
     column_title_tag(column, programme_words(canvas, title_of(app)),
@@ -319,17 +276,24 @@ static void body_found(const struct canvas *canvas, struct column *column)
         return;
     }
     put_sure(canvas, column);
-    work_put_guest(canvas, column, may_give_slip(app));
-    put_move(canvas, column);
+    work_put_guest(canvas, column, ticket_slip_is_by_staff(app));
+    if (sure_of(app) == SURE_NO && !arrive_put(canvas, column)) {
+        put_move(canvas, column);
+    }
     put_changed(canvas, column);
-    put_slip(canvas, column);
+    ticket_slip_put_news(canvas, column);
     ticket_put_promise(canvas, column);
     if (sure_of(app) == SURE_NO) {
+        dates_put_row(canvas, column);
+        named_put_row(canvas, column);
         rebook_put_ways(canvas, column);
     }
     put_caveats(canvas, column);
     ticket_put_steps(canvas, column);
     put_rating(canvas, column);
+    if (sure_of(app) == SURE_NO) {
+        ticket_slip_put_again(canvas, column);
+    }
     ticket_put_facts(canvas, column);
 }
 
@@ -478,7 +442,9 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
         /* Staff have more buttons beside it. */
         bool is_staff = clerk_is_in(&app->visit.staff.clerk);
         out[n++] = move_button(canvas, "ticket.cancel", ACT_ASK_CANCEL,
-                               T(canvas, is_staff ? MSG_TICKET_DO_CANCEL : MSG_TICKET_CANCEL),
+                               T(canvas, app->visit.lookup.dates_n > 1 ? MSG_DATES_LEAVE
+                                         : is_staff                    ? MSG_TICKET_DO_CANCEL
+                                                                       : MSG_TICKET_CANCEL),
                                "close", BUTTON_OUTLINE);
     }
     if (may_move(app, OP_WITHDRAW)) {
@@ -491,21 +457,12 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
     }
     /* What is done most often stands at the right, where the filled button always is. */
     n += work_ticket_button(canvas, out + n);
-    if (!clerk_is_in(&app->visit.staff.clerk) && may_renew_slip(app)) {
-        enum printer_job_state job = app->visit.submission.job_state;
-        out[n] = move_button(canvas, "print.again", ACT_REPRINT, T(canvas, MSG_TICKET_NEW_SLIP),
-                             "print", BUTTON_FILLED);
-        if (has_slip(app) && (job == PRINTER_JOB_QUEUED || job == PRINTER_JOB_SENDING)) {
-            out[n].tap.state = TAP_BUSY;
-        }
-        n++;
-    }
+    n += ticket_slip_button(canvas, out + n);
     int rating = app->visit.lookup.rating;
     const char *stars = rating > 0 ? T(canvas, (enum msg)(MSG_RATING_1 + rating - 1)) : NULL;
     if (may_move(app, OP_CONFIRM)) {
         out[n++] = move_button(canvas, "ticket.confirm", ACT_CONFIRM,
-                               stars ? TF(canvas, MSG_TICKET_CONFIRM_RATE, stars)
-                                     : T(canvas, MSG_TICKET_CONFIRM),
+                               T(canvas, stars ? MSG_TICKET_CONFIRM_RATED : MSG_TICKET_CONFIRM),
                                "check", BUTTON_FILLED);
     } else if (may_move(app, OP_RATE) && stars) {
         out[n++] = move_button(canvas, "ticket.rate", ACT_SUBMIT,
@@ -592,4 +549,5 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     }
 }
 
-const struct screen screen_ticket = {.name = "ticket", .view = view, .act = act};
+const struct screen screen_ticket = {
+    .name = "ticket", .view = view, .act = act, .follow = arrive_follow};

@@ -300,13 +300,24 @@ static void put_booking_start(const struct canvas *canvas, struct column *column
     put_change(canvas, column);
     bool is_off = is_called_off(ticket) || str_equal(ticket->state, "lapsed") ||
                   str_equal(ticket->state, booking_state_word(BOOKING_CANCELLED));
+    bool has_turn = ticket->turn_at != 0 && !is_off;
     bool is_ahead = ticket_is_open(ticket) && ticket->starts_at > canvas->app->setup.now;
-    column_figure(column,
-                  &(struct figure){.icon = "calendar",
-                                   .label = T(canvas, is_off ? MSG_TICKET_WAS : MSG_RESULT_STARTS),
-                                   .side = is_ahead ? time_left(canvas, ticket->starts_at) : NULL,
-                                   .value = moment_words(canvas, ticket->starts_at),
-                                   .type = TYPE_TITLE});
+    column_figure(
+        column,
+        &(struct figure){
+            .icon = "calendar",
+            .label = T(canvas, is_off     ? MSG_TICKET_WAS
+                               : has_turn ? MSG_BOOKED_TURN
+                                          : MSG_FIELD_WHEN),
+            .side =
+                is_ahead ? time_left(canvas, has_turn ? ticket->turn_at : ticket->starts_at) : NULL,
+            .value = has_turn ? moment_words(canvas, ticket->turn_at)
+                              : arena_printf(
+                                    canvas->arena, "%s %s",
+                                    text_day_near(canvas->arena, canvas->lang, ticket->starts_at,
+                                                  canvas->app->setup.now),
+                                    text_span(canvas->arena, ticket->starts_at, ticket->ends_at)),
+            .type = TYPE_TITLE});
 }
 
 /* Who comes says the word: whoever has only the number, which stands on other papers, too, is not
@@ -484,7 +495,8 @@ static size_t booking_ahead(const struct canvas *canvas, struct moment *out)
         out[n++] = moment_next(event_words(canvas, "promoted"));
     }
     const char *where = canvas_text(canvas, facts_known(canvas).where);
-    out[n] = moment_at(canvas, ticket->starts_at, T(canvas, MSG_TICKET_STEP_COME), where);
+    out[n] = moment_at(canvas, ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at,
+                       T(canvas, MSG_TICKET_STEP_COME), where);
     out[n++].state = MOMENT_NEXT;
     return n;
 }

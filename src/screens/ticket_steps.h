@@ -16,10 +16,6 @@ void ticket_put_promise(const struct canvas *canvas, struct column *column);
 void ticket_put_steps(const struct canvas *canvas, struct column *column);
 /* Leads to the other sessions of a programme, where one was called off. */
 struct button ticket_others_button(const struct canvas *canvas, const struct series *series);
-/* When and how many: “明天 9:00，2 位”. */
-const char *rebook_words(const struct canvas *canvas);
-/* The ways to change a booking, as far as there are any now (rebook.c). */
-void rebook_put_ways(const struct canvas *canvas, struct column *column);
 /* Why it is to be done again, and the answer as it is sent, NULL: none is chosen. */
 void reopen_put_question(const struct canvas *canvas, struct column *column);
 const char *reopen_note(const struct app *app);

@@ -170,6 +170,7 @@ static void look_up(struct app *app, struct effects *effects)
         return;
     }
     lookup_number(app, number, "", effects);
+    app->visit.lookup.shown = SHOWN_SLIP;
     app_go(app, SCREEN_TICKET, number);
 }
 
@@ -363,20 +364,27 @@ static void body_list(const struct canvas *canvas, struct column *column)
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_TICKETS_PHONE_NONE), NULL});
     } else {
         column_rows(column, rows, (size_t)lookup->found_n);
+        column_banner(column, &(struct banner){TONE_BLUE, "print", T(canvas, MSG_TICKETS_LOST),
+                                               T(canvas, MSG_TICKETS_LOST_LINE)});
     }
 }
 
 static void view_list(const struct app *app, struct canvas *canvas)
 {
-    (void)app;
     struct box rest = chrome_begin(canvas);
-    struct button number = {
+    struct button way = {
         .tap = {.id = "tickets.number", .action = {ACT_GO, SCREEN_TICKET_NUMBER, ""}},
         .label = T(canvas, MSG_TICKETS_NUMBER),
         .icon = "keyboard",
         .kind = BUTTON_FILLED,
     };
-    chrome_bottom(canvas, &rest, &number, 1);
+    if (app->visit.lookup.found_n > 0 && call_is_offered(app)) {
+        way = (struct button){.tap = {.id = "tickets.call", .action = {.kind = ACT_CALL}},
+                              .label = T(canvas, MSG_TICKETS_LOST_CALL),
+                              .icon = "bell",
+                              .kind = BUTTON_FILLED};
+    }
+    chrome_bottom(canvas, &rest, &way, 1);
     chrome_column(canvas, rest, "list.found", T(canvas, MSG_TICKETS_PHONE_FOUND), body_list);
 }
 

@@ -61,15 +61,17 @@ static struct row session_row(const struct canvas *canvas, const struct session_
 {
     bool is_today = has_today(canvas->app);
     const char *where = canvas_text(canvas, info->series->facts.where);
+    instant now = canvas->app->setup.now;
+    const char *at = info->day == day_of_instant(now) + 1
+                         ? text_moment(canvas->arena, canvas->lang, info->starts_at, now)
+                         : text_clock(canvas->arena, info->starts_at);
     return (struct row){
         .tap = {.id = arena_printf(canvas->arena, "session.%s", info->id),
                 .action = {ACT_GO, SCREEN_SESSION, info->id}},
         .lead = is_today ? text_clock(canvas->arena, info->starts_at)
                          : text_weekday(canvas->lang, info->starts_at),
         .title = canvas_text(canvas, info->series->shown),
-        .line = is_today ? where
-                         : arena_printf(canvas->arena, "%s  %s",
-                                        text_clock(canvas->arena, info->starts_at), where),
+        .line = is_today ? where : arena_printf(canvas->arena, "%s  %s", at, where),
         .tag = session_tag(canvas, info),
         /* Beside the tiles the width is for the words. */
         .end = canvas->app->style.orientation == PORTRAIT ? ROW_CHEVRON : ROW_PLAIN,
@@ -231,7 +233,7 @@ struct wish {
     int thing_rows, sessions, notices, strips;
 };
 static const struct wish usual_wishes[] = {
-    {0, 3, 1, 1}, {0, 2, 1, 1}, {0, 2, 1, 0}, {0, 1, 1, 0}, {0, 1, 0, 0}};
+    {0, 3, 1, 1}, {0, 2, 1, 1}, {0, 1, 1, 1}, {0, 1, 1, 0}, {0, 1, 0, 0}};
 static const struct wish large_wishes[] = {{0, 1, 1, 0}, {0, 1, 0, 0}};
 static const struct wish large_rider_wishes[] = {{2, 0, 0, 0}, {1, 0, 0, 0}, {0, 1, 0, 0}};
 static const struct wish rider_wishes[] = {{4, 3, 0, 1}, {4, 2, 0, 1}, {4, 1, 0, 1},
@@ -405,7 +407,7 @@ void today_view(const struct canvas *canvas, struct box *rest, const struct menu
         greeting = canvas_text(canvas, menu->greeting);
     }
     const char *known = rider_greeting(canvas);
-    greeting = known ? known : greeting;
+    greeting = queue_call_words(canvas) ? queue_call_words(canvas) : known ? known : greeting;
     struct box at = chrome_hero_box(canvas, *rest);
     struct ui quiet = widget_dry(&canvas->ui);
     struct page_hero hero = {.title = greeting};
@@ -416,7 +418,8 @@ void today_view(const struct canvas *canvas, struct box *rest, const struct menu
     if (!is_low && !is_wide && style->type_scale == SCALE_LARGE) {
         share = over < at.h * 2 / 5 ? over : at.h * 2 / 5;
     } else if (!is_low && !is_wide) {
-        share = over > at.h / 2 ? over : at.h / 2;
+        int least = canvas->app->visit.visitor == VISITOR_RIDER ? at.h / 2 : at.h * 2 / 5;
+        share = over > least ? over : least;
     }
     int room = share - words_h - style->gap_px, height = 0;
     struct today today = pick(canvas, box, room, &height);
@@ -424,7 +427,7 @@ void today_view(const struct canvas *canvas, struct box *rest, const struct menu
      * one: the tiles lead to all. */
     bool is_left_out = (is_wide || is_low) && height > room;
     hero.extra_px = is_low || is_left_out ? 0 : height + style->gap_px;
-    chrome_hero(canvas, rest, &hero);
+    chrome_hero_field(canvas, rest, &hero);
     if (!is_left_out) {
         view_parts(canvas, &canvas->ui, box, &today, is_wide ? room - height : 0);
     }

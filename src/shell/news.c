@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/screen.h"
 #include "app/visit.h"
 #include "base/buf.h"
 #include "base/str.h"
@@ -65,18 +66,21 @@ static void take_answer(struct shell *shell, int64_t ask_id, const char *answer)
 
 static void ask_by_contact(struct shell *shell, const struct contact_news *contact)
 {
-    char hex[2 * HASH_SIZE + 1], question[256];
+    struct buf text = {0};
     const struct lookup *lookup = &shell->app.visit.lookup;
     if (!lookup->is_asking || lookup->ask_id != contact->ask_id) {
         return; /* nobody waits for it any more, and it must not replace what was asked since */
     }
-    if (!contact->is_made || !shell->link) {
+    if (!contact->is_made) {
         take_answer(shell, contact->ask_id, "");
-        return;
+    } else if (shell->link) {
+        lookup_put_question(&shell->app, contact->key, &text);
+        link_ask(shell->link, contact->ask_id, text.data);
+    } else {
+        lookup_put_answer(&shell->app, contact->key, &text);
+        take_answer(shell, contact->ask_id, text.data);
     }
-    hex_encode(contact->key, sizeof contact->key, hex);
-    (void)snprintf(question, sizeof question, "{\"ask\":\"phone\",\"contact\":\"%s\"}", hex);
-    link_ask(shell->link, contact->ask_id, question);
+    buf_fini(&text);
 }
 
 static void take_inspection(struct shell *shell, const struct inspect_line *line)

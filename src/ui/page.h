@@ -39,6 +39,8 @@ struct page_hero {
     int least_px; /* no lower than this, extra_px aside */
 };
 int page_hero(const struct ui *ui, struct box box, const struct page_hero *hero);
+/* The same as one low band across a wide window: the other words stand beside the title. */
+int page_band(const struct ui *ui, struct box box, const struct page_hero *hero);
 
 /* A plain page title with a line, a tag or chips at its right being drawn by the caller. */
 int page_title(const struct ui *ui, struct box box, const char *title, const char *line);

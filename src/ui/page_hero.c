@@ -129,3 +129,38 @@ int page_hero(const struct ui *ui, struct box box, const struct page_hero *hero)
     }
     return total;
 }
+
+int page_band(const struct ui *ui, struct box box, const struct page_hero *hero)
+{
+    const struct style *st = ui->style;
+    struct ui dry = widget_dry(ui);
+    struct text_block title = head_text(ui, hero->title, TYPE_DISPLAY, 52, FACE_BOLD);
+    struct text_block others[] = {head_text(ui, hero->eyebrow, TYPE_LEAD, 36, FACE_BOLD),
+                                  head_text(ui, hero->line, TYPE_LEAD, 34, FACE_REGULAR)};
+    struct box rest = box_inset((struct box){box.x, box.y, box.w, 0}, st->margin_px, 0);
+    int icon_px = part_has(hero->icon) ? part_px(ui, 80) : 0, foot = part_px(ui, 16);
+    struct box icon = box_cut_left(&rest, icon_px > 0 ? icon_px + st->gap_px : 0);
+    int title_w = widget_text_width(ui, &title) + 1;
+    int most = part_has(hero->eyebrow) || part_has(hero->line) ? rest.w * 3 / 5 : rest.w;
+    struct box named = box_cut_left(&rest, title_w < most ? title_w : most);
+    box_cut_left(&rest, rest.w < st->margin_px ? rest.w : st->margin_px);
+    int title_h = widget_text(&dry, named, &title);
+    int others_h = widget_text(&dry, rest, &others[0]) + widget_text(&dry, rest, &others[1]);
+    int height = title_h > others_h ? title_h : others_h;
+    height = height > icon_px ? height : icon_px;
+    draw_rect(ui->list, (struct box){box.x, box.y, box.w, height + foot}, 0, st->accent.head);
+    if (st->theme == THEME_CONTRAST) {
+        draw_rect(ui->list,
+                  (struct box){box.x, box.y + height + foot - st->line_px, box.w, st->line_px}, 0,
+                  0xFFFFFFFF);
+    }
+    if (icon_px > 0) {
+        hero_icon(ui, (struct box){icon.x, box.y + (height - icon_px) / 2, icon_px, icon_px}, hero);
+    }
+    named.y += (height - title_h) / 2;
+    rest.y += (height - others_h) / 2;
+    widget_text(ui, named, &title);
+    rest.y += widget_text(ui, rest, &others[0]);
+    widget_text(ui, rest, &others[1]);
+    return height + foot;
+}

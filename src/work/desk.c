@@ -258,6 +258,24 @@ static const char *tell_words(const struct canvas *canvas)
     return n > 0 ? arena_printf(canvas->arena, "%s %lld", label, (long long)n) : label;
 }
 
+struct door {
+    struct cell cell;
+    bool is_there;
+};
+
+static void put_open_doors(const struct canvas *canvas, struct column *column,
+                           const struct door *doors, size_t doors_n)
+{
+    struct cell *cells = arena_array(canvas->arena, doors_n, sizeof *cells);
+    size_t n = 0;
+    for (size_t i = 0; i < doors_n; i++) {
+        if (doors[i].is_there) {
+            cells[n++] = doors[i].cell;
+        }
+    }
+    put_cells(canvas, column, cells, n);
+}
+
 /* What else is done at the counter: with somebody there, on the phone, then once a day. */
 static void put_doors(const struct canvas *canvas, struct column *column)
 {
@@ -266,14 +284,15 @@ static void put_doors(const struct canvas *canvas, struct column *column)
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
     bool has_sheet = station && station->desk_printer_uri[0] != '\0';
-    const struct {
-        struct cell cell;
-        bool is_there;
-    } all[] = {
+    const struct door all[] = {
         {{.tap = {.id = "staff.guests", .action = {ACT_GO, SCREEN_GUESTS, ""}},
           .icon = "users",
           .label = T(canvas, MSG_STAFF_GUESTS)},
          true},
+        {{.tap = {.id = "staff.calling", .action = {ACT_GO, SCREEN_CALLING, ""}},
+          .icon = "speaker",
+          .label = T(canvas, MSG_QUEUE_CALL)},
+         catalogue_has_queues(app->setup.catalogue, app->setup.station)},
         {{.tap = {.id = "staff.lost", .action = {.kind = ACT_LOOK_UP}},
           .icon = "ticket",
           .label = T(canvas, MSG_STAFF_LOST)},
@@ -311,14 +330,7 @@ static void put_doors(const struct canvas *canvas, struct column *column)
           .label = T(canvas, MSG_STAFF_MACHINE)},
          staff_may(app, RIGHT_MACHINE, false)},
     };
-    struct cell *cells = arena_array(canvas->arena, sizeof all / sizeof all[0], sizeof *cells);
-    size_t n = 0;
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        if (all[i].is_there) {
-            cells[n++] = all[i].cell;
-        }
-    }
-    put_cells(canvas, column, cells, n);
+    put_open_doors(canvas, column, all, sizeof all / sizeof all[0]);
 }
 
 static const char *with_place(const struct canvas *canvas, const struct clerk_matter *matter,

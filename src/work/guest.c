@@ -80,6 +80,61 @@ static struct row print_row(const struct canvas *canvas)
                         .end = ROW_CHEVRON};
 }
 
+/* They are signed in, and nobody has signed them out. */
+static bool may_collect(const struct app *app)
+{
+    const struct staff_state *staff = &app->visit.staff;
+    const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
+    const struct series *series = catalogue_find_series(app->setup.catalogue, ticket->programme);
+    bool is_told = str_equal(staff->clerk.guest.ticket, ticket->number);
+    bool is_done = staff->has_moved && staff->move.kind == OP_COLLECT && staff->status == OK &&
+                   staff->verdict.code != VERDICT_REFUSED;
+    return series != NULL && series->is_collected &&
+           str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN)) && !is_done &&
+           !(is_told && staff->clerk.guest.is_out) && !lookup_has_event(ticket, OP_COLLECT) &&
+           app_can_send(app, OP_COLLECT);
+}
+
+static void put_collectors(const struct canvas *canvas, struct column *column)
+{
+    const struct staff_state *staff = &canvas->app->visit.staff;
+    const struct clerk *clerk = &staff->clerk;
+    bool is_known = str_equal(clerk->guest.ticket, canvas->app->visit.lookup.ticket.number) &&
+                    clerk->guest.is_known;
+    struct button *buttons = arena_array(canvas->arena, NAMED_MAX + 1, sizeof *buttons);
+    struct row rows[NAMED_MAX + 1];
+    int n = is_known ? clerk->named_n + 1 : 1;
+    for (int i = 0; i < n; i++) {
+        buttons[i] = (struct button){.tap = {.id = arena_printf(canvas->arena, "collect.%d", i),
+                                             .action = {ACT_COLLECT, i, NULL},
+                                             .state = staff->is_moving ? TAP_BUSY : TAP_NORMAL},
+                                     .label = T(canvas, MSG_NAMED_COLLECTS),
+                                     .size = BUTTON_INLINE};
+        rows[i] = (struct row){
+            .tap = {.secrecy = SECRECY_ALL},
+            .icon = "user",
+            .title = i > 0 ? clerk->named[i - 1].name : T(canvas, MSG_NAMED_BOOKER),
+            .line = i > 0      ? NULL
+                    : is_known ? TF(canvas, MSG_STAFF_PHONE_END, clerk->guest.phone_end)
+                               : T(canvas, MSG_NAMED_UNKNOWN),
+            .button = &buttons[i]};
+    }
+    column_section(column, T(canvas, MSG_NAMED_WHO), NULL);
+    column_rows(column, rows, (size_t)n);
+    column_banner(column, &(struct banner){TONE_YELLOW, "shield", T(canvas, MSG_NAMED_ONLY), NULL});
+}
+
+static void collect(struct app *app, int64_t who, struct effects *effects)
+{
+    const struct clerk *clerk = &app->visit.staff.clerk;
+    struct intent intent = {.kind = OP_COLLECT, .is_signed = true};
+    str_copy(intent.work.ticket, sizeof intent.work.ticket, app->visit.lookup.ticket.number);
+    str_copy(intent.work.by, sizeof intent.work.by, clerk->member.id);
+    str_copy(intent.work.op, sizeof intent.work.op,
+             who > 0 ? clerk->named[(who - 1) % NAMED_MAX].op : "");
+    staff_submit(app, &intent, effects);
+}
+
 void work_put_guest(const struct canvas *canvas, struct column *column, bool has_slip)
 {
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
@@ -95,9 +150,11 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
         bool is_awaited = lookup->ticket.kind == TICKET_BOOKING &&
                           str_equal(guest.state, booking_state_word(BOOKING_BOOKED));
         const char *why = is_awaited ? work_why_not_in(canvas, &guest) : NULL;
-        rows[n] = (struct row){.tap = {.secrecy = SECRECY_ALL},
-                               .icon = "user",
-                               .title = work_guest_name(canvas, &guest)};
+        rows[n] = (struct row){
+            .tap = {.secrecy = SECRECY_ALL},
+            .icon = "user",
+            .title = work_guest_name(canvas, &guest),
+            .line = guest.children[0] != '\0' ? arena_strdup(canvas->arena, guest.children) : NULL};
         if (why) {
             rows[n].tag = (struct tag){.label = why, .icon = "clock", .tone = TONE_GREY};
         }
@@ -108,6 +165,9 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
     }
     if (n > 0) {
         column_rows(column, rows, n);
+    }
+    if (may_collect(canvas->app)) {
+        put_collectors(canvas, column);
     }
 }
 
@@ -130,7 +190,7 @@ size_t work_ticket_button(const struct canvas *canvas, struct button *out)
 static void print_again(struct app *app, struct effects *effects)
 {
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
-    if (ticket->token[0] != '\0') {
+    if (ticket->token[0] != '\0' || app->visit.lookup.slip_token[0] != '\0') {
         submission_renew_slip(app, effects);
     } else {
         staff_ask(app, CLERK_ASKED_SLIP, ticket->number, "", effects);
@@ -145,6 +205,9 @@ bool work_ticket_act(struct app *app, const struct action *action, struct effect
     switch ((enum action_kind)action->kind) {
     case ACT_ARRIVED:
         staff_do(app, OP_CHECK_IN, app->visit.lookup.ticket.number, "", effects);
+        return true;
+    case ACT_COLLECT:
+        collect(app, action->arg, effects);
         return true;
     case ACT_REPRINT:
         print_again(app, effects);

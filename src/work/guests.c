@@ -53,9 +53,24 @@ static void put_guests(const struct canvas *canvas, struct column *column)
         const char *why = work_why_not_in(canvas, guest);
         rows[i] = row_of(canvas, guest, arena_printf(canvas->arena, "ticket.%d", i + 1));
         rows[i].line = arena_printf(
-            canvas->arena, "%s %s · %s", text_clock(canvas->arena, guest->starts_at),
-            title_of(canvas, guest), TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, guest->seats)));
-        if (str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN))) {
+            canvas->arena, "%s %s · %s",
+            text_clock(canvas->arena, guest->turn_at != 0 ? guest->turn_at : guest->starts_at),
+            title_of(canvas, guest),
+            TF(canvas, MSG_SESSION_PARTY_COUNT,
+               TN(canvas, guest->guests > 0 ? guest->guests : guest->seats)));
+        rows[i].line2 =
+            guest->children[0] != '\0'
+                ? guest->children
+                : canvas_text(canvas, (struct text){guest->purpose_zh, guest->purpose_en});
+        if (guest->is_collected &&
+            str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN))) {
+            rows[i].tag = guest->is_out ? (struct tag){.label = T(canvas, MSG_EVENT_COLLECT),
+                                                       .icon = "exit",
+                                                       .tone = TONE_GREY}
+                                        : (struct tag){.label = T(canvas, MSG_NAMED_IN),
+                                                       .icon = "child",
+                                                       .tone = TONE_YELLOW};
+        } else if (str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN))) {
             rows[i].tag = (struct tag){
                 .label = T(canvas, MSG_STAFF_HERE), .icon = "check", .tone = TONE_GOOD};
         } else if (why) {

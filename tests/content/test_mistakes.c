@@ -83,7 +83,7 @@ static const struct {
      "s/x.yaml:1:13: nested too deeply; expected at most 12 levels"},
     {"just words\n",
      "s/x.yaml:1:1: not a map; expected one of: station, grids, categories, services, series, "
-     "rooms, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "
+     "rooms, queues, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "
      "notices, changes, calendar, limits, names, "
      "readings, staff, duties, sounds, texts"},
     {"lendables: [{id: a, icon: cup, group: rain-1, name: {zh: 伞, en: U}, line: {zh: 架, en: R},"
@@ -121,7 +121,7 @@ static const struct {
      "s/x.yaml:10:37: no answer \"f.o\" in its request; expected FIELD.OPTION of a choice"},
     {"servces: []\n",
      "s/x.yaml:1:1: unknown key \"servces\"; expected one of: station, grids, categories, services, "
-     "series, rooms, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "
+     "series, rooms, queues, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, "
      "notices, changes, calendar, limits, "
      "names, readings, staff, duties, sounds, texts"},
     {"services: x\n", "s/x.yaml:1:11: not a list; expected a list (- …) of a service"},
@@ -307,7 +307,7 @@ static const struct {
      "s/x.yaml:2:3: the station has the plan \"p\" already; expected one plan, with all points"},
     {"menus: [{id: n, audience: rider, items: [{id: l, icon: cup, name: N, target: lending}]}]\n",
      "s/x.yaml:1:78: \"lending\" does not fit; expected one of: services, service, activities, "
-     "series, rooms, requests, request, tickets, page, plan, lend, supplies"},
+     "series, rooms, requests, request, tickets, page, plan, lend, supplies, queue"},
     {"menus: [{id: n, audience: rider, items: [{id: l, icon: cup, name: N, target: series, ref: "
      "no}, {id: l, icon: cup, name: N, target: page}]}]\n",
      "s/x.yaml:1:91: there is no series \"no\"; expected the id of one that exists\n"

@@ -27,11 +27,11 @@ static void test_order(struct world *world)
     struct series *list = calloc(catalogue.series_len, sizeof *list);
     memcpy(list, catalogue.series, catalogue.series_len * sizeof *list);
     finder_set(app, "lf");
+    CHECK_INT(place_of(app, "haircut"), 0);
+    CHECK_INT(place_of(app, "haircut-home"), -1);
+    CHECK_INT(place_of(app, "haircut-day"), -1);
+    finder_set(app, "lfsm");
     CHECK_INT(place_of(app, "haircut-home"), 0);
-    CHECK_INT(place_of(app, "haircut-here"), 2);
-    CHECK_INT(place_of(app, "haircut-day"), 3);
-    int before = place_of(app, "haircut-nails");
-    CHECK_INT(before, 1);
     finder_set(app, "l");
     CHECK(place_of(app, "clay-time") >= 0);
     CHECK(place_of(app, "clay-time") < place_of(app, "property"));

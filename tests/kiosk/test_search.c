@@ -71,7 +71,7 @@ static char *found(struct search *search, struct arena *arena, enum lang lang, c
     return line;
 }
 
-#define HAIRCUTS "service.haircut-home series.haircut-nails service.haircut-here series.haircut-day"
+#define HAIRCUTS "service.haircut-home service.haircut series.haircut-nails series.haircut-day"
 
 static void test_table(struct search *search)
 {

@@ -13,6 +13,7 @@
 #include "app/screen.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "booking/advice.h"
 #include "content/content.h"
 #include "db/db.h"
 #include "prepare/index.h"
@@ -363,12 +364,23 @@ static void print_day(struct world *world, const char *day)
     }
 }
 
-static void answer(struct world *world, int64_t id)
+static void answer(struct world *world, const struct effect *effect)
 {
-    if (world->asked) {
-        world_event(world,
-                    (struct event){.kind = EVENT_ANSWERED, .ask_id = id, .text = world->asked});
+    struct event event = {.kind = EVENT_ANSWERED, .ask_id = effect->arg, .text = world->asked};
+    const struct lookup *lookup = &world->app.visit.lookup;
+    unsigned char contact[HASH_SIZE];
+    struct buf advice = {0};
+    if (lookup->by == LOOKUP_BY_SESSION) {
+        advice_put_elsewhere(world->app.setup.store, lookup->advice.session, world->now, &advice);
+    } else if (lookup->by == LOOKUP_BY_LIMIT &&
+               intent_contact(&world->maker, effect->text, contact) == OK) {
+        lookup_put_answer(&world->app, contact, &advice);
     }
+    event.text = advice.data ? advice.data : event.text;
+    if (event.text) {
+        world_event(world, event);
+    }
+    buf_fini(&advice);
 }
 
 static void carry_out(struct world *world, const struct effect *effect)
@@ -401,7 +413,7 @@ static void carry_out(struct world *world, const struct effect *effect)
         break;
     case EFFECT_ASK:
     case EFFECT_ASK_PHONE:
-        answer(world, effect->arg);
+        answer(world, effect);
         break;
     case EFFECT_PRINT_DAY:
         print_day(world, effect->text);

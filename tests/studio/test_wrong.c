@@ -14,7 +14,8 @@
 #define MOVE "@move/series/rider-tea session.2026-11-25 "
 #define YEAR "@thing/calendar/2026 "
 #define SUMMER "@seasons ready.3 "
-#define LAST_TILE "@thing/menu/elder/services delete " BOOK
+#define GONE(tile) "@thing/menu/elder/" tile " delete "
+#define LAST_TILE GONE("services") GONE("errand") GONE("haircut") GONE("fair") GONE("queue") BOOK
 #define TEN "一二三四五六七八九十"
 #define HUNDRED TEN TEN TEN TEN TEN TEN TEN TEN TEN TEN
 

@@ -29,6 +29,22 @@ static void look_at_printers(struct walk *walk)
     app->printer = PRINTER_OK;
 }
 
+/* On whichever page of the screen it stands. */
+static bool find(struct walk *walk, const char *what)
+{
+    app_location_mutable(&walk->world->app)->page = 0;
+    walk->world->app.is_stale = true;
+    for (int page = 0; page < 20; page++) {
+        if (walk_tap(walk, what)) {
+            return true;
+        }
+        if (!walk_tap(walk, "#nav.next")) {
+            break;
+        }
+    }
+    return false;
+}
+
 /* The ticket of the last result: its page, its ways on, what becomes of it. */
 static void look_at_ticket(struct walk *walk, const char *first, const char *then)
 {
@@ -41,11 +57,11 @@ static void look_at_ticket(struct walk *walk, const char *first, const char *the
     world_type(walk->world, qr, 3);
     world_event(walk->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
     walk_look_through(walk);
-    if (!first || !walk_tap(walk, first)) {
+    if (!first || !find(walk, first)) {
         return;
     }
     walk_look_through(walk);
-    walk_tap(walk, then);
+    (void)find(walk, then);
     walk_look_through(walk);
 }
 
@@ -70,6 +86,22 @@ static void file_all(struct walk *walk)
     }
 }
 
+/* What a session's page asks before it lets go on, and all its dates where it offers them. */
+static bool choose(struct walk *walk, const struct series *series, bool wants_all)
+{
+    if (series->is_room) {
+        (void)find(walk, "#slots.2");
+        (void)find(walk, "#guests.2");
+        (void)find(walk, "#purpose.other");
+    }
+    if (wants_all && find(walk, "#session.course")) {
+        walk_look_through(walk);
+        return find(walk, "#party.1");
+    }
+    walk_look_through(walk);
+    return walk_tap(walk, "#session.book");
+}
+
 /* One booking of each series, with an hour between them: the terminal has a limit. */
 static void book_all(struct walk *walk)
 {
@@ -92,9 +124,13 @@ static void book_all(struct walk *walk)
         if (catalogue_is_for(series->station, "demo") && k < next.n) {
             app_go(app, SCREEN_SESSION, next.items[k].id);
             walk_look_through(walk);
-            walk_tap(walk, "#session.book");
+            bool wants_all = series->is_collected || i == 3;
+            (void)choose(walk, series, wants_all);
             walk_go_through(walk, i % 2 == 1);
-            if (i < 3) {
+            if (wants_all) {
+                look_at_ticket(walk, series->is_collected ? "#ticket.named" : "#ticket.dates",
+                               series->is_collected ? "#named.adult" : "#leave.1");
+            } else if (i < 3) {
                 look_at_ticket(walk, "#ticket.cancel", "#submit");
             }
         }

@@ -18,6 +18,9 @@ menus:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 课堂、演出、议事, en: "Classes, shows, talks"}, target: activities}
       - {id: services, size: large, icon: search, name: {zh: 找服务, en: Services}, line: {zh: 理发、体检、代办, en: "Haircuts, check-ups"}, target: services}
       - {id: errand, icon: bag, name: {zh: 代买东西, en: Groceries}, line: {zh: 跑腿免费, en: Free of charge}, target: request, ref: errand-shop}
+      - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
+      - {id: fair, icon: medkit, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
+      - {id: queue, icon: list, name: {zh: 窗口取号, en: Get a number}, line: {zh: 不用留名字, en: For the desk}, target: queue, ref: counter}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
   - id: family
     audience: family
@@ -25,6 +28,7 @@ menus:
     items:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 课堂、演出、议事, en: "Classes, shows, talks"}, target: activities}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
+      - {id: after-school, icon: pencil, name: {zh: 四点半课堂, en: After school}, line: {zh: 上学日 16:30, en: "School days, 16:30"}, target: series, ref: half-past-four}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
   - id: rider
     audience: rider

@@ -58,6 +58,7 @@ series:
     party_max: 2
     waiting_max: 4
     opens_days: 30
+    turn_minutes: 15
   - id: haircut-nails
     category: together
     icon: scissors
@@ -93,6 +94,44 @@ series:
     party_max: 2
     waiting_max: 4
     opens_days: 30
+  - id: half-past-four
+    category: learn
+    icon: pencil
+    audiences: [family, resident]
+    name: {zh: 四点半课堂, en: After-school class}
+    line: {zh: 写作业、读书，接走要签出, en: "Homework and reading, signed out by you"}
+    whom: {zh: 小学 1–4 年级, en: Grades 1 to 4}
+    when: {zh: 上学日 16:30–18:00, en: "School days, 16:30–18:00"}
+    where: {zh: 儿童之家, en: Children's room}
+    cost: {zh: 免费, en: Free}
+    who: {zh: 值班员和大学生志愿者, en: Attendants and student volunteers}
+    bring: {zh: 作业、水杯, en: "Homework, water bottle"}
+    not_done: {zh: 不补课、不代替家长签字, en: "No tutoring, no signing for parents"}
+    repeat: {every: school-day}
+    starts: 16:30
+    ends: 18:00
+    capacity: 30
+    party_max: 3
+    waiting_max: 6
+    opens_days: 31
+    closes_minutes: 60
+    contact: {phone: required, name: none}
+    collected: true
+  - id: fair-25
+    category: together
+    icon: medkit
+    name: {zh: 医养大集, en: Health fair}
+    line: {zh: 22 个摊位，不用预约, en: "22 stalls, just come"}
+    whom: {zh: 所有人, en: Everybody}
+    when: {zh: 每月 25 日 8:30–11:30, en: "The 25th of each month, 8:30–11:30"}
+    where: {zh: 社区广场；雨天改到大厅，当日 7 点前公告, en: "Community square; in the hall when it rains"}
+    cost: {zh: 免费，配件按进价, en: "Free, spare parts at cost"}
+    who: {zh: 卫生服务站、合伙单位和志愿队, en: "The health station, partners, volunteers"}
+    bring: {zh: 医保卡；测骨密度等 4 个摊位现场取号, en: "Health card; four stalls give numbers on the spot"}
+    repeat: {every: month-day, day: 25}
+    starts: 08:30
+    ends: 11:30
+    capacity: 0
 rooms:
   - id: meeting
     icon: users
@@ -113,6 +152,31 @@ rooms:
     waiting_max: 2
     opens_days: 14
     no_show_minutes: 15
+  - id: parlour
+    icon: sofa
+    name: {zh: 共享会客厅, en: Parlour}
+    line: {zh: 8 座，适合家里人商量事, en: "8 seats, for family talks"}
+    whom: {zh: 居民、商户, en: Residents and shops}
+    when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
+    where: {zh: 一楼大厅后面, en: "Ground floor, behind the hall"}
+    cost: {zh: 免费, en: Free}
+    who: {zh: 值班员开门, en: The attendant opens}
+    not_done: {zh: 不打牌、不吸烟, en: "No cards, no smoking"}
+    repeat: {every: day}
+    starts: 09:00
+    ends: 21:00
+    slot_minutes: 60
+    capacity: 1
+    waiting_max: 2
+    opens_days: 28
+    no_show_minutes: 15
+    guests_max: 8
+    purposes:
+      - {id: family, name: {zh: 家里聚会, en: Family}}
+      - {id: birthday, name: {zh: 过生日, en: Birthday}}
+      - {id: talk, name: {zh: 商量事, en: A talk}}
+      - {id: other, name: {zh: 别的, en: Other}}
+    contact: {phone: optional, name: none}
 services:
   - id: haircut-home
     category: elder
@@ -129,18 +193,20 @@ services:
     not_done: {zh: 不烫不染；来人不收现金, en: "No perms or dyeing; they take no cash"}
     target: request
     ref: home-repair
-  - id: haircut-here
+  - id: haircut
     category: elder
     icon: scissors
-    name: {zh: 站内理发, en: Haircuts here}
-    line: {zh: 每月 10 日上午, en: On the 10th}
+    audiences: [elder, resident]
+    name: {zh: 理发, en: Haircut}
+    line: {zh: 来驿站，还是上门？, en: "Here, or at your home?"}
     whom: {zh: 60 岁以上, en: From 60 years}
-    when: {zh: 每月 10 日 8:30–11:00, en: "The 10th of each month, 8:30–11:00"}
-    where: {zh: 一楼大厅, en: The hall}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The neighbourhood team}
     target: series
     ref: haircut-day
+    ways:
+      - {name: {zh: 来驿站, en: Here}, series: [haircut-day, haircut-nails]}
+      - {name: {zh: 上门, en: At home}, service: haircut-home}
   - id: bp-sugar
     category: elder
     icon: pulse
@@ -341,3 +407,13 @@ requests:
     contact: {phone: optional, name: surname}
 gifts:
   - {id: tea, icon: cup, name: {zh: 热姜茶, en: Hot ginger tea}, line: {zh: 咨询台旁，自己接, en: "By the desk, help yourself"}}
+queues:
+  - id: counter
+    icon: doc
+    letter: A
+    name: {zh: 服务窗口, en: Service desk}
+    line: {zh: 大厅进门正对面, en: "In the hall, facing the door"}
+    repeat: {every: working-day}
+    starts: 08:30
+    ends: 17:00
+  - {id: bones, icon: pulse, letter: B, during: fair-25, name: {zh: 测骨密度, en: Bone density}, line: {zh: 广场 3 号摊位, en: Stall 3 on the square}}

@@ -1,7 +1,7 @@
 /* 改时间, 改人数: what else the holder of a booking can have, by the rule that decides it. One
  * touch on what it says changes it; until then, and where it does not come to that, the booking
  * stands. */
-#include "screens/ticket_steps.h"
+#include "sessions/sessions.h"
 
 #include "base/str.h"
 #include "desk/held.h"
@@ -44,9 +44,10 @@ const char *rebook_words(const struct canvas *canvas)
     const struct lookup_ticket *ticket = ticket_of(canvas->app);
     const struct series *series =
         catalogue_find_bookable(canvas->app->setup.catalogue, ticket->programme);
-    const char *parts[] = {
-        text_moment(canvas->arena, canvas->lang, ticket->starts_at, canvas->app->setup.now),
-        TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, ticket->seats))};
+    const char *parts[] = {text_moment(canvas->arena, canvas->lang,
+                                       ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at,
+                                       canvas->app->setup.now),
+                           TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, ticket->seats))};
     bool is_whole = series && series->bookable.capacity == 1;
     return text_join(canvas->arena, canvas->lang, parts, is_whole ? 1 : 2);
 }

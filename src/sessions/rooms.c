@@ -1,4 +1,4 @@
-#include "screens/days.h"
+#include "sessions/days.h"
 
 #include "base/str.h"
 #include "domain/calendar.h"
@@ -54,7 +54,7 @@ static void load_room(struct app *app)
     struct agenda_source source = app_agenda_source(app);
     struct agenda_range range = {
         .of = AGENDA_ROOMS,
-        .from = day_of_instant(app->setup.now),
+        .from = days_first(app),
         .days = DAYS_SHOWN,
         .series = app_location(app)->ref,
     };
@@ -74,9 +74,8 @@ static int free_on(const struct app *app, day_number day)
 
 static void count_days(const struct app *app, int counts[DAYS_SHOWN])
 {
-    day_number today = day_of_instant(app->setup.now);
     for (int d = 0; d < DAYS_SHOWN; d++) {
-        counts[d] = free_on(app, today + d);
+        counts[d] = free_on(app, days_first(app) + d);
     }
 }
 
@@ -104,8 +103,9 @@ static void put_slots(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     int counts[DAYS_SHOWN];
     count_days(app, counts);
-    day_number day = day_of_instant(app->setup.now) + days_shown(app, counts);
+    day_number day = days_first(app) + days_shown(app, counts);
     days_put(canvas, column, counts, MSG_ROOMS_FREE_COUNT);
+    days_put_weeks(canvas, column, room_of(app)->bookable.opens_days);
     column_content(column);
     struct choice slots[SLOTS_MAX];
     size_t n = 0;
@@ -121,15 +121,18 @@ static void put_slots(const struct canvas *canvas, struct column *column)
                     .action = {ACT_GO, SCREEN_SESSION, info->id},
                     .state = session_is_bookable(info) ? TAP_NORMAL : TAP_DISABLED},
             .kind = CHOICE_RADIO,
-            .label = text_span(canvas->arena, info->starts_at, info->ends_at),
-            .line = T(canvas, slot_words(info)),
+            .label = info->facts.slots_max > 1
+                         ? TF(canvas, MSG_ROOMS_FROM, text_clock(canvas->arena, info->starts_at))
+                         : text_span(canvas->arena, info->starts_at, info->ends_at),
+            .line =
+                info->user ? canvas_text(canvas, info->user->shown) : T(canvas, slot_words(info)),
         };
     }
-    column_space(column);
     if (n == 0) {
         column_banner(column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_ROOMS_NONE), NULL});
     } else {
-        column_choices(column, slots, n, SLOT_COLUMNS);
+        column_question(column, text_day(canvas->arena, canvas->lang, instant_of_day(day, 0)),
+                        slots, n, SLOT_COLUMNS);
     }
 }
 

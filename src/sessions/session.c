@@ -1,33 +1,73 @@
-#include "chrome/chrome.h"
+#include "chrome/booked.h"
 #include "forms/flow.h"
 
 #include "base/str.h"
 #include "riders/riders.h"
+#include "sessions/sessions.h"
 
 /* One session: what, when, where, how many places are left, and for how many to book. */
 
 enum { SEATS_DRAWN_MAX = 40, SEATS_A_ROW = 10 };
 
+/* A room's day, else what comes after it. */
+static void load_others(struct app *app, const struct session_info *info)
+{
+    struct agenda_source source = app_agenda_source(app);
+    struct agenda_range day = {
+        .of = AGENDA_ROOMS, .from = info->day, .days = 1, .series = info->series->id};
+    app->model.agenda = info->series->is_room ? agenda_load(&source, &day, &app->model.arena)
+                                              : agenda_next(&source, info->series->id,
+                                                            COURSE_LOADED, &app->model.arena);
+}
+
 static void load(struct app *app)
 {
     struct agenda_source source = app_agenda_source(app);
+    struct draft *draft = &app->visit.draft;
+    const struct session_info *info = &app->model.session;
     const char *id = app_location(app)->ref;
     app->model.has_session = agenda_find(&source, id, &app->model.session);
-    if (app->visit.draft.kind != DRAFT_BOOKING || !str_equal(app->visit.draft.ref, id)) {
-        draft_begin(&app->visit.draft, DRAFT_BOOKING, id);
+    if (draft->kind != DRAFT_BOOKING || !str_equal(draft->ref, id)) {
+        draft_begin(draft, DRAFT_BOOKING, id);
+    }
+    draft->extras.dates_n = 0;
+    if (!app->model.has_session) {
+        return;
     }
     /* Others may have booked meanwhile, or the network is gone. */
-    int32_t most = app->model.has_session ? app->model.session.party_most : 0;
-    if (most > 0 && app->visit.draft.seats > most) {
-        app->visit.draft.seats = most;
+    if (info->party_most > 0 && draft->seats > info->party_most) {
+        draft->seats = info->party_most;
+        draft->has_shrunk = true;
+    }
+    draft->was_open = draft->was_open || info->mark == SESSION_OPEN;
+    load_others(app, info);
+    hours_load(app);
+    queues_load(app);
+}
+
+static bool has_no_place(const struct session_info *info)
+{
+    return info->mark != SESSION_OPEN && info->mark != SESSION_NOTED &&
+           info->mark != SESSION_FREE_ENTRY && info->mark != SESSION_NOT_YET;
+}
+
+static void follow(struct app *app, struct effects *effects)
+{
+    const struct session_info *info = &app->model.session;
+    if (app->model.has_session && !info->series->is_room && has_no_place(info) &&
+        !str_equal(app->visit.lookup.advice.session, info->id)) {
+        lookup_elsewhere(app, info->id, effects);
     }
 }
 
 static const char *eyebrow(const struct canvas *canvas, const struct session_info *info)
 {
     instant now = canvas->app->setup.now;
+    int32_t more = canvas->app->visit.draft.extras.slots - 1;
     const char *day = text_day_near(canvas->arena, canvas->lang, info->starts_at, now);
-    const char *span = text_span(canvas->arena, info->starts_at, info->ends_at);
+    const char *span =
+        text_span(canvas->arena, info->starts_at,
+                  info->ends_at + (more > 0 ? more : 0) * (instant)info->series->bookable.slot_s);
     const char *when = arena_printf(canvas->arena, "%s %s", day, span);
     int64_t minutes = (info->starts_at - now) / MINUTE_S;
     if (minutes <= 0 || minutes > 90) {
@@ -103,15 +143,8 @@ static int put_legend(const struct canvas *canvas, const struct ui *ui, struct b
     return height;
 }
 
-/* Beside the number of places. Nothing of how many there are in all: who subtracts would take those
- * for booked that are lent to terminals. */
-static const char *places_aside(const struct canvas *canvas, const struct session_info *info)
-{
-    return info->mark == SESSION_WAITING
-               ? TF(canvas, MSG_SESSION_SEATS_WAITING, TN(canvas, info->facts.waiting_parties))
-               : "";
-}
-
+/* Nothing of how many there are in all: who subtracts would take those for booked that are lent to
+ * terminals. */
 static int put_places(const struct ui *ui, struct box box, const struct canvas *canvas)
 {
     const struct session_info *info = &canvas->app->model.session;
@@ -119,23 +152,13 @@ static int put_places(const struct ui *ui, struct box box, const struct canvas *
     int pad = style_px(style, 28);
     size_t card = widget_card_begin(ui, box, CARD_FLAT);
     struct box in = {box.x + pad, box.y + pad, box.w - 2 * pad, 0};
-    const char *quiet = places_aside(canvas, info);
     enum msg words = info->facts.is_drawn_on_hub ? MSG_SESSION_SEATS : MSG_SESSION_SEATS_HERE;
     struct text_block title = {.utf8 = TF(canvas, words, TN(canvas, info->left)),
                                .type = TYPE_LEAD,
                                .face = FACE_BOLD,
                                .role = ROLE_TEXT,
                                .back = style->surface};
-    struct text_block side = {.utf8 = quiet,
-                              .type = TYPE_SMALL,
-                              .align = ALIGN_RIGHT,
-                              .role = ROLE_TEXT,
-                              .ink = style->ink2,
-                              .back = style->surface};
-    int side_w = widget_text_width(ui, &side) + 1;
-    widget_text(ui, (struct box){in.x + in.w - side_w, in.y + style_px(style, 6), side_w, 0},
-                &side);
-    in.y += widget_text(ui, (struct box){in.x, in.y, in.w - side_w, 0}, &title);
+    in.y += widget_text(ui, in, &title);
     /* In large type the numbers say it; a low window has no room for figures. */
     bool is_low = style->orientation == LANDSCAPE && style->type_scale == SCALE_LARGE;
     if (info->left > 0 && info->left <= SEATS_DRAWN_MAX && !is_low) {
@@ -191,30 +214,93 @@ static void column_seats(const struct canvas *canvas, struct column *column)
 {
     const struct session_info *info = &canvas->app->model.session;
     bool is_noted = info->mark == SESSION_NOTED;
-    /* First, so that it stays where it is when the network goes while somebody counts. */
+    column->is_changing = true;
+    /* First, so that they stay where they are when the network goes while somebody counts. */
     if (!session_is_whole(info)) {
         column_party(canvas, column);
+    }
+    if (!has_no_place(info)) {
+        course_put_row(canvas, column, info);
     }
     if (is_noted) {
         column_banner(column, &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_SESSION_NOTED),
                                                T(canvas, MSG_SESSION_NOTED_HINT)});
+    } else if (info->mark == SESSION_WAITING) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "users", session_words(canvas, info),
+                                               TF(canvas, MSG_SESSION_RANK,
+                                                  TN(canvas, info->facts.waiting_parties + 1))});
     } else if (!session_is_whole(info)) {
         column_places(canvas, column);
-    } else if (info->mark == SESSION_WAITING) {
-        column_banner(column,
-                      &(struct banner){TONE_YELLOW, "info", session_words(canvas, info), NULL});
+    }
+    if (info->series->is_room) {
+        hours_put(canvas, column);
     }
     concerns_put_row(canvas, column, info->series->answers);
 }
 
-/* No terminal checks anybody in, and until somebody has nobody is taken to be absent: a place comes
- * free by cancelling. */
-static void column_cancel(const struct canvas *canvas, struct column *column)
+static void column_hints(const struct canvas *canvas, struct column *column)
 {
+    if (canvas->app->model.session.series->bookable.turn_s > 0) {
+        column_banner_if_room(
+            column, &(struct banner){TONE_BLUE, "clock", T(canvas, MSG_SESSION_TURN), NULL});
+    }
     column_banner_if_room(column,
                           &(struct banner){TONE_BLUE, "info", T(canvas, MSG_REVIEW_STEP_CANCEL),
                                            T(canvas, MSG_SESSION_CANCEL_HINT)});
 }
+
+/* ---- what else can be had ---- */
+
+static struct row other_row(const struct canvas *canvas, const struct session_info *info,
+                            enum msg title)
+{
+    return (struct row){.tap = {.id = arena_printf(canvas->arena, "session.%s", info->id),
+                                .action = {ACT_GO, SCREEN_SESSION, info->id}},
+                        .icon = "calendar",
+                        .title = TF(canvas, title,
+                                    text_moment(canvas->arena, canvas->lang, info->starts_at,
+                                                canvas->app->setup.now)),
+                        .line = session_words(canvas, info),
+                        .end = ROW_CHEVRON};
+}
+
+/* The next with a place, else the next that will be open; the same a week later; another station's.
+ */
+static void column_others(const struct canvas *canvas, struct column *column)
+{
+    enum { WEEK = 7 };
+    const struct app *app = canvas->app;
+    const struct session_info *own = &app->model.session;
+    const struct lookup_advice *advice = &app->visit.lookup.advice;
+    struct row rows[3];
+    size_t n = 0;
+    for (size_t i = 0; i < app->model.agenda.n && n < 2; i++) {
+        const struct session_info *info = &app->model.agenda.items[i];
+        if (info->starts_at <= own->starts_at || has_no_place(info)) {
+            continue;
+        }
+        if (n == 0 || info->day == own->day + WEEK) {
+            enum msg title =
+                info->day == own->day + WEEK ? MSG_SESSION_NEXT_WEEK : MSG_SESSION_NEXT;
+            rows[n++] = other_row(canvas, info, title);
+        }
+    }
+    if (advice->elsewhere_at != 0 && str_equal(advice->session, own->id)) {
+        rows[n++] = (struct row){
+            .icon = "map",
+            .title =
+                TF(canvas, MSG_SESSION_ELSEWHERE,
+                   canvas_text(canvas, (struct text){advice->station.zh, advice->station.en}),
+                   text_moment(canvas->arena, canvas->lang, advice->elsewhere_at, app->setup.now)),
+            .line = canvas_text(canvas, (struct text){advice->address.zh, advice->address.en}),
+            .line2 = advice->phone};
+    }
+    if (n > 0) {
+        column_rows(column, rows, n);
+    }
+}
+
+/* ---- the page ---- */
 
 static void column_moved(const struct canvas *canvas, struct column *column)
 {
@@ -239,21 +325,39 @@ static void body(const struct canvas *canvas, struct column *column)
         known.when = (struct text){"", ""}; /* its series' usual time, which is not this one's */
     }
     size_t n = facts_of(canvas, &known, facts);
+    const struct notice *notice =
+        catalogue_find_session_notice(canvas->app->setup.catalogue, info->id);
+    struct banner banner;
+    bool is_lost = booked_loss(canvas, &banner);
+    if (is_lost) {
+        column_banner(column, &banner);
+    }
     column_moved(canvas, column);
-    column_facts(column, FACTS_BESIDE, facts, n);
+    /* What a room is like stood on the page before; who gets no place wants to know what else. */
+    bool are_facts_first =
+        !info->series->is_room && !has_no_place(info) && info->mark != SESSION_FREE_ENTRY;
+    if (are_facts_first) {
+        column_facts(column, FACTS_BESIDE, facts, n);
+    }
     if (session_is_bookable(info)) {
         column_seats(canvas, column);
-        column_cancel(canvas, column);
-    } else {
-        const struct notice *notice =
-            catalogue_find_session_notice(canvas->app->setup.catalogue, info->id);
-        if (notice) {
-            struct banner banner = notice_banner(canvas, notice);
-            column_banner(column, &banner);
-            return;
-        }
+    } else if (!is_lost || info->mark != SESSION_FULL) {
         enum tone tone = info->mark == SESSION_FREE_ENTRY ? TONE_GOOD : TONE_YELLOW;
-        column_banner(column, &(struct banner){tone, "info", session_words(canvas, info), NULL});
+        banner = notice ? notice_banner(canvas, notice)
+                        : (struct banner){tone, "info", session_words(canvas, info), NULL};
+        column_banner(column, &banner);
+    }
+    if (has_no_place(info)) {
+        column_others(canvas, column);
+    }
+    if (info->series->is_room) {
+        column_facts_if_room(column, FACTS_BESIDE, facts, n);
+    } else if (!are_facts_first) {
+        column_facts(column, FACTS_BESIDE, facts, n);
+    }
+    queues_put_during(canvas, column, info->series->id);
+    if (session_is_bookable(info)) {
+        column_hints(canvas, column);
     }
 }
 
@@ -290,6 +394,12 @@ static void view(const struct app *app, struct canvas *canvas)
         .icon = "check",
         .kind = BUTTON_FILLED,
     };
+    if (hours_missing(canvas)) {
+        book = (struct button){
+            .tap = {.id = "session.book", .action = {.kind = ACT_NEXT}, .state = TAP_DISABLED},
+            .label = hours_missing(canvas),
+            .kind = BUTTON_FILLED};
+    }
     chrome_bottom(canvas, &rest, &book, session_is_bookable(info) ? 1 : 0);
     chrome_hero(canvas, &rest,
                 &(struct page_hero){.eyebrow = eyebrow(canvas, info),
@@ -299,7 +409,6 @@ static void view(const struct app *app, struct canvas *canvas)
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
-    (void)effects;
     switch ((enum action_kind)action->kind) {
     case ACT_FEWER:
         if (app->visit.draft.seats > 1) {
@@ -311,12 +420,15 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
             app->visit.draft.seats++;
         }
         return true;
-    case ACT_NEXT:
+    case ACT_NEXT: /* they have read what is so by now */
+        app->visit.draft.was_open = app->model.session.mark == SESSION_OPEN;
+        app->visit.draft.has_shrunk = false;
         flow_next(app, FLOW_FORM);
         return true;
     default:
-        return false;
+        return hours_act(app, action) || queue_act(app, action, effects);
     }
 }
 
-const struct screen screen_session = {.name = "session", .load = load, .view = view, .act = act};
+const struct screen screen_session = {
+    .name = "session", .load = load, .view = view, .act = act, .follow = follow};

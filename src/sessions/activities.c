@@ -1,8 +1,9 @@
-#include "screens/days.h"
+#include "sessions/days.h"
 
 #include "base/str.h"
 #include "domain/calendar.h"
 #include "riders/riders.h"
+#include "sessions/sessions.h"
 
 /* Activities by day and by kind, and the dates of one series. */
 
@@ -385,7 +386,8 @@ static void load_series(struct app *app)
 {
     struct agenda_source source = app_agenda_source(app);
     app->model.agenda =
-        agenda_next(&source, app_location(app)->ref, SERIES_DATES, &app->model.arena);
+        agenda_next(&source, app_location(app)->ref, COURSE_LOADED, &app->model.arena);
+    queues_load(app);
 }
 
 static void body_series(const struct canvas *canvas, struct column *column)
@@ -396,11 +398,13 @@ static void body_series(const struct canvas *canvas, struct column *column)
     column_title(column, canvas_text(canvas, series->shown), canvas_text(canvas, series->line));
     struct fact facts[FACTS_MAX];
     size_t n = facts_of(canvas, &series->facts, facts);
+    course_put_chips(canvas, column);
     column_facts(column, FACTS_BESIDE, facts, n);
     column_content(column);
+    queues_put_during(canvas, column, series->id);
     concerns_put_row(canvas, column, series->answers);
     struct listing listing = listing_make(canvas);
-    for (size_t i = 0; i < app->model.agenda.n; i++) {
+    for (size_t i = 0; i < app->model.agenda.n && i < SERIES_DATES; i++) {
         listing_add(canvas, &listing, &app->model.agenda.items[i], LEAD_DAY_ONLY);
     }
     if (listing.n == 0) {
@@ -423,4 +427,5 @@ static void view_series(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.dates", T(canvas, MSG_ITEM_NEXT_TIMES), body_series);
 }
 
-const struct screen screen_series = {.name = "series", .load = load_series, .view = view_series};
+const struct screen screen_series = {
+    .name = "series", .load = load_series, .view = view_series, .act = queue_act};

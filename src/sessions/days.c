@@ -1,12 +1,41 @@
-#include "screens/days.h"
+#include "sessions/days.h"
 
 #include "domain/calendar.h"
+
+static int days_before(const struct app *app)
+{
+    return (app_location(app)->arg - 1) / DAYS_SHOWN * DAYS_SHOWN;
+}
+
+day_number days_first(const struct app *app)
+{
+    return day_of_instant(app->setup.now) + days_before(app);
+}
+
+void days_put_weeks(const struct canvas *canvas, struct column *column, int32_t ahead)
+{
+    int before = days_before(canvas->app);
+    const struct chip chips[] = {
+        {.tap = {.id = "week.before",
+                 .action = {ACT_DAY, before - DAYS_SHOWN, NULL},
+                 .state = before > 0 ? TAP_NORMAL : TAP_DISABLED},
+         .label = T(canvas, MSG_ROOMS_WEEK_BEFORE),
+         .icon = "back"},
+        {.tap = {.id = "week.after",
+                 .action = {ACT_DAY, before + DAYS_SHOWN, NULL},
+                 .state = before + DAYS_SHOWN <= ahead ? TAP_NORMAL : TAP_DISABLED},
+         .label = T(canvas, MSG_ROOMS_WEEK_AFTER),
+         .icon = "next"}};
+    if (ahead >= DAYS_SHOWN) {
+        column_chips(column, chips, 2);
+    }
+}
 
 int days_shown(const struct app *app, const int counts[DAYS_SHOWN])
 {
     int day = app_location(app)->arg - 1;
-    if (day >= 0 && day < DAYS_SHOWN) {
-        return day;
+    if (day >= 0) {
+        return day % DAYS_SHOWN;
     }
     for (day = 0; day < DAYS_SHOWN; day++) {
         if (counts[day] > 0) {
@@ -78,17 +107,17 @@ void days_put(const struct canvas *canvas, struct column *column, const int coun
               enum msg some)
 {
     const struct app *app = canvas->app;
-    day_number today = day_of_instant(app->setup.now);
+    int before = days_before(app);
     int shown = days_shown(app, counts);
     int across = days_across(canvas, column), width = tab_room(canvas, column, across);
     struct day_tab tabs[DAYS_SHOWN];
     for (int d = 0; d < DAYS_SHOWN; d++) {
         tabs[d] = (struct day_tab){
-            .tap = {.id = arena_printf(canvas->arena, "day.%d", d),
-                    .action = {ACT_DAY, d, NULL},
+            .tap = {.id = arena_printf(canvas->arena, "day.%d", before + d),
+                    .action = {ACT_DAY, before + d, NULL},
                     .state = d == shown ? TAP_CHOSEN : TAP_NORMAL},
-            .over = day_word(canvas, d, width),
-            .number = TN(canvas, date_of_day(today + d).day),
+            .over = day_word(canvas, before + d, width),
+            .number = TN(canvas, date_of_day(days_first(app) + d).day),
             .under = count_words(canvas, counts[d], some, width),
         };
     }
@@ -100,4 +129,5 @@ void days_choose(struct app *app, const struct action *action)
     struct location *location = app_location_mutable(app);
     location->arg = (int)action->arg + 1;
     location->page = 0;
+    app_load(app);
 }
