@@ -59,16 +59,17 @@ add_custom_command(OUTPUT ${pinyin_empty}/user.conf
 
 # What the grid and the closer look compare ink with.
 set(medians ${PROJECT_SOURCE_DIR}/assets/strokes/medians.bin)
+set(composed ${PROJECT_SOURCE_DIR}/assets/strokes/composed.txt)
 set(also ${PROJECT_SOURCE_DIR}/assets/strokes/also.txt)
-add_executable(strokes_pack strokes_pack.c grid.c shape.c strokes_read.c)
+add_executable(strokes_pack strokes_pack.c compose.c grid.c shape.c strokes_read.c)
 target_include_directories(strokes_pack PRIVATE ${PROJECT_SOURCE_DIR}/src)
 target_link_libraries(strokes_pack PRIVATE flags base m)
 set_target_properties(strokes_pack PROPERTIES
   RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 add_custom_command(OUTPUT ${strokes_file}
   COMMAND ${CMAKE_COMMAND} -E make_directory ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
-  COMMAND strokes_pack ${medians} ${also} ${strokes_file}
-  DEPENDS strokes_pack ${medians} ${also}
+  COMMAND strokes_pack ${medians} ${composed} ${also} ${strokes_file}
+  DEPENDS strokes_pack ${medians} ${composed} ${also}
   COMMENT "Packing the strokes" VERBATIM)
 
 add_custom_target(entry_data ALL DEPENDS ${pinyin_empty}/user.conf ${strokes_file})

@@ -1,4 +1,4 @@
-/* The characters that ink is compared with: some 9,500, mapped from a file. */
+/* The characters that ink is compared with: some 9,700, mapped from a file. */
 #ifndef ENTRY_STROKES_H
 #define ENTRY_STROKES_H
 

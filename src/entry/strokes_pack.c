@@ -1,4 +1,5 @@
-/* strokes_pack MEDIANS ALSO OUT: from the committed middle lines to the file that strokes.c maps.
+/* strokes_pack MEDIANS COMPOSED ALSO OUT: from the committed middle lines to the file that
+ * strokes.c maps. COMPOSED is the table of characters that are made of others (compose.h).
  * ALSO has lines of two characters: who draws the second as a rule means the first. */
 #include <stdbool.h>
 #include <stdio.h>
@@ -11,6 +12,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/utf8.h"
+#include "entry/compose.h"
 #include "entry/grid.h"
 #include "entry/strokes.h"
 
@@ -62,6 +64,38 @@ static int read_pieces(iconv_t gb2312, const uint8_t *at, const uint8_t *end, st
             return -1;
         }
         at = piece->end;
+    }
+    return n;
+}
+
+/* How many there are with those of the table at path; -1: it cannot be read, or has a mistake,
+ * which is said. */
+static int add_composed(struct arena *arena, iconv_t gb2312, const char *path, struct piece *pieces,
+                        int n)
+{
+    char *table = NULL;
+    size_t len = 0;
+    struct compose_set drawn = {n, arena_array(arena, (size_t)n, sizeof *drawn.characters)};
+    struct compose_set made;
+    struct compose_mistake mistake;
+    if (file_read(arena, path, 1 << 20, &table, &len) != OK || strlen(table) != len) {
+        return -1;
+    }
+    for (int i = 0; i < n; i++) {
+        drawn.characters[i] =
+            (struct compose_character){pieces[i].point, pieces[i].strokes, pieces[i].end};
+    }
+    if (compose_read_table(arena, table, &drawn, &made, &mistake) != OK) {
+        fprintf(stderr, "%s:%d: %s\n", path, mistake.line, mistake.text);
+        return -1;
+    }
+    if (made.n > PIECES_MAX - n) {
+        return -1;
+    }
+    for (int i = 0; i < made.n; i++) {
+        const struct compose_character *one = &made.characters[i];
+        pieces[n++] =
+            (struct piece){one->point, one->strokes, one->end, level_of(gb2312, one->point)};
     }
     return n;
 }
@@ -132,8 +166,8 @@ static bool write_file(const char *path, const struct packed *packed)
     return status == OK;
 }
 
-static bool pack_all(struct arena *arena, const char *medians, const char *also,
-                     struct packed *packed)
+static bool pack_all(struct arena *arena, const char *medians, const char *composed,
+                     const char *also, struct packed *packed)
 {
     char *data = NULL;
     char *pairs = NULL;
@@ -147,6 +181,7 @@ static bool pack_all(struct arena *arena, const char *medians, const char *also,
     struct piece *pieces = arena_array(arena, PIECES_MAX, sizeof *pieces);
     const uint8_t *bytes = (const uint8_t *)data;
     int n = read_pieces(packed->gb2312, bytes + 8, bytes + len, pieces);
+    n = n > 0 ? add_composed(arena, packed->gb2312, composed, pieces, n) : n;
     n = n > 0 ? add_also(packed->gb2312, pairs, pieces, n) : n;
     if (n <= 0) {
         return false;
@@ -162,13 +197,14 @@ int main(int argc, char **argv)
 {
     struct arena arena = {0};
     struct packed packed = {.gb2312 = iconv_open("GB2312", "UTF-8")};
-    if (argc != 4 || packed.gb2312 == (iconv_t)-1) {
-        fprintf(stderr, "usage: strokes_pack MEDIANS ALSO OUT\n");
+    if (argc != 5 || (intptr_t)packed.gb2312 == -1) {
+        fprintf(stderr, "usage: strokes_pack MEDIANS COMPOSED ALSO OUT\n");
         return EXIT_FAILURE;
     }
-    bool ok = pack_all(&arena, argv[1], argv[2], &packed) && write_file(argv[3], &packed);
+    bool ok = pack_all(&arena, argv[1], argv[2], argv[3], &packed) && write_file(argv[4], &packed);
     if (!ok) {
-        fprintf(stderr, "strokes_pack: %s and %s cannot be packed\n", argv[1], argv[2]);
+        fprintf(stderr, "strokes_pack: %s, %s and %s cannot be packed\n", argv[1], argv[2],
+                argv[3]);
     }
     iconv_close(packed.gb2312);
     buf_fini(&packed.entries);
