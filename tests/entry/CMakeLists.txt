@@ -6,3 +6,10 @@ yizhan_test(test_rates SOURCES test_rates.c trial.c LINKS entry base m)
 add_test(NAME test_rates_long COMMAND test_rates tests/entry/data/kanjivg.bin
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(test_rates_long PROPERTIES LABELS long)
+yizhan_test(test_compose SOURCES test_compose.c ${PROJECT_SOURCE_DIR}/src/entry/compose.c
+  LINKS entry base)
+yizhan_test(test_names SOURCES test_names.c trial.c LINKS entry face base PkgConfig::FREETYPE m)
+target_compile_definitions(test_names PRIVATE
+  TEST_STROKES_FILE="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/strokes.bin")
+add_test(NAME test_names_long COMMAND test_names --all WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(test_names_long PROPERTIES LABELS long)
