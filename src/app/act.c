@@ -12,7 +12,11 @@ static void act_common(struct app *app, const struct action *action, struct effe
         app_back(app);
         staff_follow(app, effects); /* what they did meanwhile shows in their lists */
         break;
+    case ACT_GO_ON:
+        visit_resume_form(app);
+        break;
     case ACT_HOME:
+        visit_keep_form(app);
         staff_home(app, effects); /* theirs is the list of matters */
         break;
     case ACT_END:

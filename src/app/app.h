@@ -60,6 +60,7 @@
     X(FORM, form)                                                                                  \
     X(CONTACT, contact)                                                                            \
     X(NAME, name)                                                                                  \
+    X(NOTIFY, notify)                                                                              \
     X(REVIEW, review)                                                                              \
     X(RESULT, result)                                                                              \
     X(TICKETS, tickets)                                                                            \
@@ -268,6 +269,13 @@ struct pausing {
     bool has_failed; /* it could not be kept: the terminal is as it was */
 };
 
+/* A form that was left by 首页, and the way to where it stood; home offers it (visit_keep_form). */
+struct kept_form {
+    struct draft draft; /* DRAFT_NONE: there is none */
+    struct trail trail;
+    instant at;
+};
+
 /* Who stands there and all they leave behind. Plain bytes but for the note's, so that the end of a
  * visit is one wipe (visit_begin); what must outlast it stands in struct lasting. */
 struct visit {
@@ -293,6 +301,7 @@ struct visit {
     struct draft draft;
     uint64_t left_out; /* of several dates at once: bit DAY % 64 */
     struct memo memo;
+    struct kept_form kept;
     struct typing typing;
     struct note note;
     struct finder finder;

@@ -8,6 +8,7 @@
 
 #include "base/instant.h"
 #include "domain/booking.h"
+#include "domain/phone.h"
 #include "domain/request.h"
 #include "domain/verdict.h"
 #include "store/body.h"
@@ -110,7 +111,7 @@ struct lookup {
     enum lookup_by { LOOKUP_BY_TICKET, LOOKUP_BY_PHONE, LOOKUP_BY_LIMIT, LOOKUP_BY_SESSION } by;
     char question[TICKET_SIZE + TOKEN_TEXT_SIZE + 64];
     char number[TICKET_SIZE]; /* as typed so far */
-    char phone[12];           /* as typed so far */
+    char phone[PHONE_SIZE];   /* as typed so far */
     struct lookup_ticket ticket;
     /* What was scanned or typed; `ticket` is that, or another of its dates. */
     char slip[TICKET_SIZE], slip_token[TOKEN_TEXT_SIZE];

@@ -101,7 +101,8 @@ void note_follow(struct app *app, struct effects *effects)
             ask(app, NOTE_DROP, effects);
         }
         note->state = NOTE_NONE;
-        if (note->ogg.data && !draft_has_note(&app->visit.draft)) {
+        if (note->ogg.data && !draft_has_note(&app->visit.draft) &&
+            !draft_has_note(&app->visit.kept.draft)) {
             wipe(note);
         }
         return;
@@ -167,6 +168,9 @@ static void keep(struct app *app, struct effects *effects)
 
 static void start(struct app *app, struct effects *effects)
 {
+    if (draft_has_note(&app->visit.kept.draft)) { /* there is room for one */
+        app_drop_kept(app);
+    }
     wipe(&app->visit.note);
     app->visit.note.id = app_number(app);
     app->visit.note.is_to_send = false;

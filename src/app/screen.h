@@ -42,6 +42,7 @@ enum action_kind {
     ACT_PLACE_AGAIN,
     ACT_PHONE_NONE,
     ACT_AGREE,
+    ACT_GO_ON,   /* with the form that was left */
     ACT_MEMO,    /* as was said before in this visit */
     ACT_NAME,    /* ref: surname */
     ACT_WRITE,   /* instead of picking */
@@ -97,6 +98,7 @@ struct screen {
     enum screen_phase phase;
     bool is_entering;   /* one thinks, asks somebody or looks for a paper here: it waits longer */
     bool takes_letters; /* letters under way count as they stand */
+    bool takes_name;    /* a name is written: ink counts as its best candidate (typing_guess) */
     bool takes_card;    /* a rider's card says who does this, and leads nowhere else */
     bool takes_content; /* new content waits for no visit to end: it is what is edited here */
     int digits_max;     /* a number of at most so many is typed here; 0: text, or nothing */
@@ -144,6 +146,8 @@ void app_forget(struct app *app, enum screen_id screen);
 /* Back to that location of the trail. */
 void app_return(struct app *app, int at);
 void app_home(struct app *app);
+/* The form that home offers to go on with (visit.h) is wiped. */
+void app_drop_kept(struct app *app);
 bool app_is_on_trail(const struct app *app, enum screen_id screen);
 /* Whether visitors can use the terminal: it belongs to a hub, has content, that has its station,
  * and staff have not taken it out of use. */

@@ -86,6 +86,9 @@ void app_send(struct app *app, const struct intent *intent, struct effects *effe
     if (op_makes_ticket(intent->kind) && !clerk_is_in(clerk)) {
         memo_note(&app->visit.memo, &app->visit.draft, app->setup.catalogue);
     }
+    if (str_equal(app->visit.kept.draft.ref, app->visit.draft.ref)) { /* they began it anew */
+        app_drop_kept(app);
+    }
     keep_warning(app);
     app_submit(app, &submission->intent, effects);
     app->is_stale = true;

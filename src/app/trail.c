@@ -36,8 +36,8 @@ static void arrive(struct app *app)
 bool app_is_step_of_form(enum screen_id screen)
 {
     return screen == SCREEN_FORM || screen == SCREEN_NOTE || screen == SCREEN_CONTACT ||
-           screen == SCREEN_NAME || screen == SCREEN_REVIEW || screen == SCREEN_SPOT ||
-           screen == SCREEN_SIGHTING_SEND || screen == SCREEN_SUPPLY_PHONE;
+           screen == SCREEN_NAME || screen == SCREEN_NOTIFY || screen == SCREEN_REVIEW ||
+           screen == SCREEN_SPOT || screen == SCREEN_SIGHTING_SEND || screen == SCREEN_SUPPLY_PHONE;
 }
 
 void app_go(struct app *app, enum screen_id screen, const char *ref)
@@ -86,7 +86,8 @@ void app_return(struct app *app, int at)
     arrive(app);
 }
 
-/* Who is at home has left what they entered; an untouched home is not wiped by time. */
+/* Who is at home has left what they entered, but for a form that is kept (visit.h); an untouched
+ * home is not wiped by time. */
 static void forget_entered(struct app *app)
 {
     draft_wipe(&app->visit.draft);
@@ -99,6 +100,11 @@ static void forget_entered(struct app *app)
     }
     app_wipe_frames(app);
     arena_wipe(&app->model.arena);
+}
+
+void app_drop_kept(struct app *app)
+{
+    memset(&app->visit.kept, 0, sizeof app->visit.kept);
 }
 
 void app_back(struct app *app)

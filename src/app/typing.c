@@ -18,12 +18,10 @@ enum pad_mode typing_mode(const struct app *app)
     if (app->visit.typing.is_chosen) {
         return app->visit.typing.mode;
     }
-    return app->visit.lang == LANG_EN ? PAD_LATIN : PAD_PINYIN;
-}
-
-const char *typing_composed(const struct app *app)
-{
-    return app->visit.typing.now.letters;
+    if (app->visit.lang == LANG_EN) {
+        return PAD_LATIN;
+    }
+    return app->visit.visitor == VISITOR_ELDER ? PAD_INK : PAD_PINYIN;
 }
 
 static bool has_letters(const struct app *app)
@@ -34,6 +32,19 @@ static bool has_letters(const struct app *app)
 static bool is_answered(const struct typing *typing)
 {
     return typing->news.serial == typing->now.serial;
+}
+
+const char *typing_guess(const struct app *app)
+{
+    const struct typing *typing = &app->visit.typing;
+    bool is_read = typing->now.ink.n_strokes > 0 && typing->recognise_at_ms == 0 &&
+                   !typing->is_drawing && is_answered(typing) && typing->news.answer.n > 0;
+    return is_read && app_screen(app)->takes_name ? typing->news.answer.items[0].text : "";
+}
+
+const char *typing_composed(const struct app *app)
+{
+    return has_letters(app) ? app->visit.typing.now.letters : typing_guess(app);
 }
 
 /* ---- questions ---- */
@@ -152,6 +163,9 @@ static void choose(struct app *app, int64_t index, struct effects *effects)
 static void settle(struct app *app, struct effects *effects)
 {
     struct typing *typing = &app->visit.typing;
+    if (typing_guess(app)[0] != '\0') {
+        choose(app, 0, effects);
+    }
     if (!has_letters(app)) {
         return;
     }
@@ -181,6 +195,31 @@ static void take_first(struct app *app, struct effects *effects)
     }
 }
 
+static bool is_surname(const struct catalogue *catalogue, const char *text)
+{
+    for (size_t i = 0; i < catalogue->surnames_len; i++) {
+        if (str_equal(catalogue->surnames[i], text)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Where a name begins, of the characters that are nearly as good a surname is the likeliest. */
+static void prefer_surname(struct app *app)
+{
+    enum { NEARLY_AS_GOOD = 3 };
+    struct entry_answer *answer = &app->visit.typing.news.answer;
+    for (int i = 0; i < answer->n && i < NEARLY_AS_GOOD; i++) {
+        struct entry_candidate candidate = answer->items[i];
+        if (is_surname(app->setup.catalogue, candidate.text)) {
+            memmove(answer->items + 1, answer->items, (size_t)i * sizeof candidate);
+            answer->items[0] = candidate;
+            return;
+        }
+    }
+}
+
 void typing_answered(struct app *app, const struct event *event, struct effects *effects)
 {
     struct typing *typing = &app->visit.typing;
@@ -188,6 +227,9 @@ void typing_answered(struct app *app, const struct event *event, struct effects 
         return;
     }
     typing->news = *event->entry;
+    if (typing_guess(app)[0] != '\0' && app->visit.draft.contact.name[0] == '\0') {
+        prefer_surname(app);
+    }
     app->is_stale = true;
     if (typing->takes_first) {
         typing->takes_first = false;
@@ -258,6 +300,10 @@ bool typing_key(struct app *app, uint32_t key, struct effects *effects)
     }
     if (typing_mode(app) == PAD_PINYIN && key >= 'a' && key <= 'z') {
         return add_letter(app, (char)key, effects);
+    }
+    if (key == KEY_DELETE && typing_guess(app)[0] != '\0') { /* it stands last in the field */
+        clear_ink(&app->visit.typing);
+        return true;
     }
     if (key == KEY_CLEAR) {
         clear_letters(&app->visit.typing);
@@ -489,6 +535,12 @@ void typing_end(struct app *app, struct effects *effects)
     if (app->visit.typing.was_asked) {
         effects_add(effects, &(struct effect){.kind = EFFECT_ENTRY, .entry = &close});
     }
+}
+
+void typing_open_pad(struct app *app)
+{
+    app->visit.typing.mode = app->visit.typing.letters_mode = PAD_INK;
+    app->visit.typing.is_chosen = true;
 }
 
 void typing_write_in(struct app *app, enum lang lang)

@@ -43,7 +43,7 @@ enum { INK_WAIT_MS = 400, REPEAT_FIRST_MS = 500, REPEAT_MS = 120 };
 
 struct typing {
     enum pad_mode mode, letters_mode; /* as chosen; signs lead back to letters_mode */
-    bool is_chosen;                   /* else the language decides */
+    bool is_chosen;                   /* else the language decides; elders write with a finger */
     enum key_case key_case;
     struct entry_query now; /* letters and ink as they stand, and the newest question's serial */
     struct entry_news news; /* the newest answer; its candidates stay until the next one */
@@ -65,7 +65,12 @@ bool typing_is_on(const struct app *app);
 enum pad_mode typing_mode(const struct app *app);
 /* What is written next is in this language, whichever the screen speaks. */
 void typing_write_in(struct app *app, enum lang lang);
-/* The letters under way, to be shown behind the text; "" when there are none. */
+/* What is written next is written with a finger. */
+void typing_open_pad(struct app *app);
+/* Where a name is written: what the ink most likely is. It counts without being chosen; "": none.
+ */
+const char *typing_guess(const struct app *app);
+/* The letters under way, or that guess, to be shown behind the text; "" when there are none. */
 const char *typing_composed(const struct app *app);
 
 /* false: not for the keyboard. */

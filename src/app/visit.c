@@ -47,7 +47,8 @@ static bool is_visited(const struct app *app)
            app->visit.speaking.was_used || visit->helper[0] != '\0' ||
            app->visit.badge != BADGE_QUIET || app->visit.submission.state != SUBMISSION_NONE ||
            app->visit.lookup.state != LOOKUP_NONE || visit->rider.card[0] != '\0' ||
-           app->visit.scan.news != SCAN_NOTHING || !memo_is_empty(&visit->memo);
+           app->visit.scan.news != SCAN_NOTHING || !memo_is_empty(&visit->memo) ||
+           visit->kept.draft.kind != DRAFT_NONE;
 }
 
 void visit_touched(struct app *app, int64_t at_ms)
@@ -312,6 +313,61 @@ void visit_turn_day(struct app *app, instant before)
     if (lost >= 0) {
         ask_again(app, lost);
     }
+}
+
+static bool is_worth_keeping(const struct draft *draft)
+{
+    for (size_t i = 0; draft->kind == DRAFT_REQUEST && i < DRAFT_ANSWERS_MAX; i++) {
+        if (draft_has_begun(&draft->answers[i]) && !draft->answers[i].is_settled) {
+            return true;
+        }
+    }
+    return draft->kind == DRAFT_BOOKING;
+}
+
+void visit_keep_form(struct app *app)
+{
+    struct visit *visit = &app->visit;
+    struct trail trail = visit->trail;
+    /* What lies over the form is not come back to, and a recording has ended by then. */
+    while (trail.n > 1 && (!app_is_step_of_form(trail.locations[trail.n - 1].screen) ||
+                           trail.locations[trail.n - 1].screen == SCREEN_NOTE)) {
+        trail.n--;
+    }
+    bool is_sent = visit->submission.state == SUBMISSION_SENT ||
+                   app_is_on_trail(app, SCREEN_RESULT) || app_is_on_trail(app, SCREEN_JOINED);
+    if (trail.n > 1 && !is_sent && !clerk_is_in(&visit->staff.clerk) &&
+        is_worth_keeping(&visit->draft) &&
+        !draft_is_confidential(&visit->draft, app->setup.catalogue)) {
+        visit->kept = (struct kept_form){visit->draft, trail, app->setup.now};
+    }
+}
+
+struct text visit_kept_title(const struct app *app)
+{
+    const struct draft *draft = &app->visit.kept.draft;
+    struct session_ref ref;
+    if (draft->kind == DRAFT_NONE || draft_is_confidential(draft, app->setup.catalogue)) {
+        return (struct text){"", ""};
+    }
+    bool is_booking = draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref);
+    return catalogue_programme(app->setup.catalogue, !is_booking,
+                               is_booking ? ref.bookable : draft->ref);
+}
+
+void visit_resume_form(struct app *app)
+{
+    struct visit *visit = &app->visit;
+    instant kept_at = visit->kept.at;
+    if (text_is_empty(visit_kept_title(app))) {
+        return;
+    }
+    visit->draft = visit->kept.draft;
+    visit->trail = visit->kept.trail;
+    app_drop_kept(app);
+    look_at_draft(app);
+    visit_turn_day(app, kept_at);
+    app_return(app, visit->trail.n - 1);
 }
 
 /* What they wanted is no more: what else is shown may not be so either. */

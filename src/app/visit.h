@@ -21,6 +21,13 @@ int64_t visit_deadline_ms(const struct app *app);
 int64_t visit_idle_ms(const struct app *app);
 /* The clock went on from `before`: what was entered by the day stays what it was. */
 void visit_turn_day(struct app *app, instant before);
+/* 首页 was touched: a form that was begun is kept for this visit, in the place of an earlier one.
+ * Not what is confidential, whose name home would show, nor what staff note down. */
+void visit_keep_form(struct app *app);
+/* What it is for; empty: there is nothing to go on with. */
+struct text visit_kept_title(const struct app *app);
+/* Leads to where it was left, by today's date and content. */
+void visit_resume_form(struct app *app);
 /* Whether new content that has been there since then may be put in place: whoever stands there ends
  * on what they began with, unless that takes too long, or content is what they edit. */
 enum { CONTENT_WAITS_MS = 10 * MINUTE_S * 1000 };

@@ -149,10 +149,20 @@ const char *answer_words(const struct canvas *canvas, const struct request_kind 
 
 const char *phone_masked(struct arena *arena, const char *phone)
 {
-    if (strlen(phone) != DRAFT_PHONE_DIGITS) {
+    char dialled[PHONE_SIZE];
+    if (!phone_dial(phone, dialled)) {
         return "";
     }
-    return arena_printf(arena, "%.3s **** %s", phone, phone + 7);
+    const char *end = dialled + strlen(dialled) - 4;
+    return phone_is_mobile(dialled) ? arena_printf(arena, "%.3s **** %s", dialled, end)
+                                    : arena_printf(arena, "**** %s", end);
+}
+
+const char *notify_words(const struct canvas *canvas, enum notify_way way)
+{
+    return T(canvas, way == NOTIFY_FAMILY      ? MSG_NOTIFY_FAMILY
+                     : way == NOTIFY_NEIGHBOUR ? MSG_NOTIFY_NEIGHBOUR
+                                               : MSG_NOTIFY_CALL);
 }
 
 const char *name_words(const struct canvas *canvas)
@@ -162,7 +172,6 @@ const char *name_words(const struct canvas *canvas)
 
 const char *name_words_of(const struct canvas *canvas, const struct draft_contact *contact)
 {
-
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     if (contact->name[0] == '\0') {
         return "";

@@ -13,6 +13,7 @@ const char *crossing_words(const struct canvas *canvas, const struct road *road,
                            const struct landmark *landmark);
 /* "138 **** 6021". */
 const char *phone_masked(struct arena *arena, const char *phone);
+const char *notify_words(const struct canvas *canvas, enum notify_way way);
 /* Surname and form of address, or the full name. */
 const char *name_words(const struct canvas *canvas);
 const char *name_words_of(const struct canvas *canvas, const struct draft_contact *contact);

@@ -1,5 +1,6 @@
 #include "chrome/menu.h"
 
+#include "base/str.h"
 #include "chrome/booked.h"
 
 /* One without a line of its own says when it is next. */
@@ -55,4 +56,21 @@ struct box menu_box(const struct style *style, struct box box, size_t large, siz
         }
     }
     return box_column(box_row(box, at / columns, rows, gap), at % columns, columns, gap);
+}
+
+const char *menu_title(const struct canvas *canvas, enum menu_target target, const char *ref,
+                       const char *otherwise)
+{
+    const struct app *app = canvas->app;
+    const struct menu *menu =
+        catalogue_menu_of_day(app->setup.catalogue, app->setup.station, app->visit.visitor,
+                              day_of_instant(app->setup.now));
+    for (size_t i = 0; menu && app->visit.trail.n == 2 && i < menu->items_len; i++) {
+        const struct menu_item *item = &menu->items[i];
+        if (item->target == target && str_equal(item->ref, ref) &&
+            menu_item_is_shown(item, app->setup.now)) {
+            return canvas_text(canvas, item->name);
+        }
+    }
+    return otherwise;
 }

@@ -1,4 +1,4 @@
-/* A page that asks for a phone number and nothing else. */
+/* A page that asks for a mobile number, by which shares and cards are counted, and nothing else. */
 #include <string.h>
 
 #include "chrome/chrome.h"
@@ -16,15 +16,15 @@ static int put_field(const struct canvas *canvas, struct box box, const struct p
     int top = box.y;
     bool is_tight = app->style.orientation == LANDSCAPE && app->style.type_scale == SCALE_LARGE;
     chrome_title(canvas, &box, T(canvas, page->title), is_tight ? NULL : T(canvas, page->hint));
-    bool is_wrong = digits_left(app) == 0 && !draft_phone_is_whole(app->visit.rider.phone);
+    bool is_wrong = digits_left(app) == 0 && !phone_is_mobile(app->visit.rider.phone);
     struct input input = {
         .tap = {.id = "field.phone", .action = {ACT_FOCUS, 0, "phone"}},
-        .name = T(canvas, MSG_CONTACT_PHONE),
+        .name = T(canvas, MSG_CONTACT_MOBILE),
         .text = text_groups(canvas->arena, app->visit.rider.phone, ' '),
-        .hint = T(canvas, MSG_CONTACT_PHONE_EMPTY),
+        .hint = T(canvas, MSG_CONTACT_MOBILE_EMPTY),
         .is_bold = true,
         .focus = FIELD_CURSOR,
-        .error = is_wrong ? T(canvas, MSG_CONTACT_PHONE_BAD) : NULL,
+        .error = is_wrong ? T(canvas, MSG_CONTACT_MOBILE_BAD) : NULL,
     };
     struct box natural = {box.x, box.y, box.w, 0};
     natural.y += input_field(&canvas->ui, natural, &input) + app->style.gap_px;
@@ -39,7 +39,7 @@ void chrome_phone_page(struct canvas *canvas, const struct phone_page *page)
 {
     const struct app *app = canvas->app;
     const struct style *style = &app->style;
-    bool is_whole = draft_phone_is_whole(app->visit.rider.phone);
+    bool is_whole = phone_is_mobile(app->visit.rider.phone);
     bool is_busy = app->visit.submission.state == SUBMISSION_SENT;
     canvas->has_keys = true;
     struct box rest = chrome_begin(canvas);
@@ -72,7 +72,7 @@ bool chrome_phone_key(struct app *app, uint32_t key)
     if (key != EVENT_KEY_ENTER) {
         digits_type(app->visit.rider.phone, DRAFT_PHONE_DIGITS, key);
     }
-    return key == EVENT_KEY_ENTER && draft_phone_is_whole(app->visit.rider.phone);
+    return key == EVENT_KEY_ENTER && phone_is_mobile(app->visit.rider.phone);
 }
 
 bool chrome_phone_act(struct app *app, const struct action *action, struct effects *effects)

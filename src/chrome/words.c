@@ -259,6 +259,12 @@ const char *plan_name(const struct canvas *canvas, const struct plan_point *poin
                : canvas_text(canvas, point->name);
 }
 
+const char *slip_place_words(struct arena *arena, enum lang lang, struct text place)
+{
+    const char *own = text_in(place, lang), *local = text_in(place, LANG_ZH);
+    return str_equal(own, local) ? own : arena_printf(arena, "%s\n%s", own, local);
+}
+
 const char *slip_printed_at(const struct canvas *canvas)
 {
     instant now = canvas->app->setup.now;

@@ -4,6 +4,7 @@
 
 #include "app/typing.h"
 #include "base/utf8.h"
+#include "chrome/chrome.h"
 
 /* Of a panel 1080 wide: a keyboard beside its question, and how high it is at least. */
 enum { BESIDE_PX = 1060, BESIDE_HIGH_PX = 680, BESIDE_LARGE_HIGH_PX = 700 };
@@ -142,6 +143,27 @@ void digits_type(char *text, size_t digits_max, uint32_t key)
         text[n] = (char)key;
         text[n + 1] = '\0';
     }
+}
+
+void phone_type(char phone[PHONE_SIZE], uint32_t key)
+{
+    if (key == '+' && phone[0] == '\0') {
+        memcpy(phone, "+", 2);
+    } else {
+        digits_type(phone, phone_most(phone), key);
+    }
+}
+
+struct keys phone_keys(const struct canvas *canvas, const char *phone)
+{
+    struct keys keys = chrome_keys(canvas);
+    keys.has_plus = phone[0] == '\0';
+    return keys;
+}
+
+bool phone_is_wrong(const char *phone)
+{
+    return strlen(phone) >= phone_most(phone) && !phone_is_whole(phone);
 }
 
 void text_type(char *text, size_t size, size_t points_max, uint32_t code)

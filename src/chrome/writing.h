@@ -21,6 +21,12 @@ struct writing {
 };
 /* What a key does to a number of at most so many digits. */
 void digits_type(char *text, size_t digits_max, uint32_t key);
+/* The same of a phone number of any kind, which may begin with +. */
+void phone_type(char phone[PHONE_SIZE], uint32_t key);
+/* Its pad: + stands where there is nothing to clear yet. */
+struct keys phone_keys(const struct canvas *canvas, const char *phone);
+/* As long as it may be, and no number. */
+bool phone_is_wrong(const char *phone);
 struct textbox writing_textbox(const struct canvas *canvas, const struct writing *writing);
 /* A character, KEY_CLEAR or a key that deletes, at the end of a text of points_max at most. */
 void text_type(char *text, size_t size, size_t points_max, uint32_t code);

@@ -155,10 +155,17 @@ void page_person(struct html *html, const struct session *session)
         html_put(html, "<b class=\"digits\">");
         /* What is no number is left as it was typed. */
         bool is_number = strspn(phone, "0123456789") == strlen(phone);
-        html_text(html, is_number ? text_groups(html->arena, phone, ' ') : phone);
+        html_text(html, is_number ? text_phone(html->arena, phone) : phone);
         html_put(html, "</b>");
     } else {
         html_msg(html, MSG_STAFF_NO_PHONE);
+    }
+    const char *notify = text_word(html->lang, "notify_staff", row_text(person, "notify"));
+    if (notify != NULL) {
+        html_put(html, "<br>");
+        html_text(html, notify);
+        html_put(html, " ");
+        html_text(html, row_text(person, "home"));
     }
     html_put(html, "</p>\n<dl>");
     put_answers(html, json_object_get(opened, "answers"));

@@ -96,7 +96,8 @@ static void put_one(struct html *html, const struct session *session, const json
     html_put(html, "</span>");
     if (is_open || row_int(who, "has_phone") == 0) {
         put_results(html, who);
-    } else {
+    }
+    if (!is_open) { /* who has no phone may have said who takes word to them */
         html_form(html, "/open", "");
         html_hidden(html, "ticket", ticket);
         html_hidden(html, "page", "tell");

@@ -200,6 +200,8 @@ static void take_person(struct clerk *clerk, const json_t *person)
     size_t len = strlen(to->name);
     take(to->name + len, sizeof to->name - len, row_text(person, "address"));
     TAKE(to->phone, row_text(person, "phone"));
+    TAKE(to->notify, row_text(person, "notify"));
+    TAKE(to->home, row_text(person, "home"));
     to->has_note = json_object_get(person, "note") != NULL;
     json_object_foreach(json_object_get(person, "shown"), id, pair)
     {

@@ -108,7 +108,8 @@ struct clerk_event {
 struct clerk_person {
     bool is_open;
     char name[64], phone[24];
-    bool has_note; /* a spoken one */
+    char notify[16], home[320]; /* how they are told, if not by their own phone (intent/draft.h) */
+    bool has_note;              /* a spoken one */
     struct clerk_pair answers[CLERK_PAIRS_MAX];
     int answers_n;
 };

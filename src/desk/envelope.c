@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "domain/phone.h"
 
 static bool hub_box_key(struct store *store, unsigned char out[KEY_SIZE])
 {
@@ -19,7 +20,10 @@ enum status envelope_contact(struct store *store, const struct contact_cost *cos
     if (!store_setting_get(store, "salt", hex, sizeof hex) || !hex_decode(hex, salt, sizeof salt)) {
         return ERR_NOT_FOUND;
     }
-    return contact_key(phone, salt, cost, out);
+    char dialled[PHONE_SIZE];
+    enum status status = contact_key(phone_dial(phone, dialled) ? dialled : phone, salt, cost, out);
+    keys_wipe(dialled, sizeof dialled);
+    return status;
 }
 
 enum status envelope_seal(struct store *store, const struct env *env,

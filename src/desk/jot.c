@@ -123,7 +123,10 @@ enum status jot_make(struct store *store, const struct env *env, const struct co
         return OK;
     }
     buf_puts(&personal, "{\"name\":\"\"");
-    put_text(&personal, "phone", said->phone);
+    char dialled[PHONE_SIZE];
+    (void)phone_dial(said->phone, dialled);
+    put_text(&personal, "phone", dialled);
+    keys_wipe(dialled, sizeof dialled);
     if (is_sealed) {
         put_answer(form, said->what, lang, &personal);
     }

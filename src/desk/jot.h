@@ -29,7 +29,7 @@ struct jot_form {
 /* What was filled in, as it was typed but for its spaces. */
 struct jot_said {
     char what[JOT_TEXT_SIZE];
-    char phone[PHONE_DIGITS + 1];
+    char phone[PHONE_SIZE];
 };
 
 /* Ready to be stored, with nothing personal in clear. Zeroed before; jot_fini ends it. */

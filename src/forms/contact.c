@@ -10,23 +10,40 @@
 /* How to reach the visitor: a surname and a form of address, a phone number or none. The consent
  * stands before anything is kept. */
 
-static int digits_left(const struct app *app)
+enum { AGREES_AND_GOES_ON = 1 }; /* ACT_AGREE's arg */
+
+static struct input phone_input(const struct canvas *canvas)
 {
-    return DRAFT_PHONE_DIGITS - (int)strlen(app->visit.draft.contact.phone);
+    const struct draft_contact *contact = &canvas->app->visit.draft.contact;
+    bool is_none = contact->choice == PHONE_CHOICE_NONE, is_wrong = phone_is_wrong(contact->phone);
+    bool is_large = canvas->app->style.type_scale == SCALE_LARGE;
+    return (struct input){
+        .tap = {.id = "field.phone",
+                .action = {ACT_FOCUS, 0, "phone"},
+                /* No room for a sentence below; the button says what to do. */
+                .state = is_wrong && is_large ? TAP_ERROR : TAP_NORMAL},
+        .name =
+            T(canvas, contact->way == NOTIFY_FAMILY ? MSG_NOTIFY_FAMILY_PHONE : MSG_CONTACT_PHONE),
+        .text = text_phone(canvas->arena, contact->phone),
+        .hint = T(canvas, is_none ? MSG_CONTACT_NONE_CHOSEN : MSG_CONTACT_PHONE_EMPTY),
+        .is_bold = true,
+        .focus = is_none ? FIELD_REST : FIELD_CURSOR,
+        .error = is_wrong && !is_large ? T(canvas, MSG_CONTACT_PHONE_BAD) : NULL,
+    };
 }
 
-static bool is_phone_wrong(const struct app *app)
+static int put_field(const struct ui *ui, struct box box, const struct input *input)
 {
-    return digits_left(app) == 0 && !draft_phone_is_whole(app->visit.draft.contact.phone);
+    int y = input_label(ui, box, input->name, NULL);
+    return y + input_field(ui, (struct box){box.x, box.y + y, box.w, 0}, input);
 }
 
 static int put_fields(const struct ui *ui, struct box box, const struct canvas *canvas)
 {
-    const struct app *app = canvas->app;
-    const struct contact_policy *policy = draft_policy(app);
-    bool asks_name = policy->name != NAME_NONE, asks_phone = policy->phone != PHONE_NONE;
-    bool is_naming = app->visit.draft.kind == DRAFT_NAMING;
-    int n = asks_name + asks_phone, i = 0, used = 0;
+    const struct contact_policy *policy = draft_policy(canvas->app);
+    struct input phone = phone_input(canvas);
+    bool is_naming = canvas->app->visit.draft.kind == DRAFT_NAMING;
+    phone.name = is_naming ? T(canvas, MSG_NAMED_PHONE) : phone.name;
     struct input name = {
         .tap = {.id = "field.name", .action = {ACT_GO, SCREEN_NAME, ""}},
         .name = T(canvas, is_naming ? MSG_NAMED_NAME : MSG_CONTACT_NAME),
@@ -34,38 +51,16 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
         .hint = T(canvas, MSG_CONTACT_NAME_EMPTY),
         .icon = "user",
     };
-    struct input phone = {
-        .tap = {.id = "field.phone", .action = {ACT_FOCUS, 0, "phone"}},
-        .name = T(canvas, is_naming ? MSG_NAMED_PHONE : MSG_CONTACT_PHONE),
-        .text = text_groups(canvas->arena, app->visit.draft.contact.phone, ' '),
-        .hint = T(canvas, app->visit.draft.contact.choice == PHONE_CHOICE_NONE
-                              ? MSG_CONTACT_NONE_CHOSEN
-                              : MSG_CONTACT_PHONE_EMPTY),
-        .is_bold = true,
-        .focus = app->visit.draft.contact.choice == PHONE_CHOICE_NONE ? FIELD_REST : FIELD_CURSOR,
-        .error = is_phone_wrong(app) ? T(canvas, MSG_CONTACT_PHONE_BAD) : NULL,
-    };
-    if (phone.error && app->style.type_scale == SCALE_LARGE) {
-        /* No room for a sentence below; the button says what to do. */
-        phone.error = NULL;
-        phone.tap.state = TAP_ERROR;
+    if (policy->name == NAME_NONE || policy->phone == PHONE_NONE) {
+        return put_field(ui, box, policy->name == NAME_NONE ? &phone : &name);
     }
-    struct input *fields[2];
-    if (asks_name) {
-        fields[i++] = &name;
-    }
-    if (asks_phone) {
-        fields[i++] = &phone;
-    }
-    for (i = 0; i < n; i++) {
-        struct box column = box_column(box, i, n, app->style.gap_px);
-        int y = input_label(ui, column, fields[i]->name, NULL);
-        column.y += y;
-        column.h = 0;
-        int h = y + input_field(ui, column, fields[i]);
-        used = h > used ? h : used;
-    }
-    return used;
+    /* A foreign number needs more than half of the width. */
+    bool is_long = phone_most(canvas->app->visit.draft.contact.phone) > PHONE_DIGITS + 1;
+    name.icon = is_long ? NULL : name.icon;
+    struct box left = box_column(box, 0, is_long ? 3 : 2, ui->style->gap_px);
+    box_cut_left(&box, left.w + ui->style->gap_px);
+    int name_px = put_field(ui, left, &name), phone_px = put_field(ui, box, &phone);
+    return name_px > phone_px ? name_px : phone_px;
 }
 
 /* Answers that are sealed need the consent, too, even of who leaves no name. */
@@ -100,40 +95,70 @@ static const char *next_label(const struct canvas *canvas)
     }
     if (policy->phone != PHONE_NONE && contact->choice != PHONE_CHOICE_NONE &&
         !draft_phone_is_whole(contact->phone)) {
-        return is_phone_wrong(app)
-                   ? T(canvas, MSG_CONTACT_PHONE_CHECK)
-                   : TF(canvas, MSG_CONTACT_PHONE_LEFT_BUTTON, TN(canvas, digits_left(app)));
+        if (contact->phone[0] == '\0') {
+            return T(canvas, MSG_CONTACT_PHONE_FIRST);
+        }
+        int64_t lacks = (int64_t)phone_lacks(contact->phone);
+        return lacks > 0 ? TF(canvas, MSG_CONTACT_PHONE_LEFT_BUTTON, TN(canvas, lacks))
+                         : T(canvas, phone_is_wrong(contact->phone) ? MSG_CONTACT_PHONE_CHECK
+                                                                    : MSG_CONTACT_PHONE_MORE);
     }
     return T(canvas, MSG_CONTACT_AGREE_FIRST);
 }
 
-static int put_none(const struct ui *ui, struct box box, const struct canvas *canvas)
+static bool has_ways(const struct app *app)
 {
-    bool is_none = canvas->app->visit.draft.contact.choice == PHONE_CHOICE_NONE;
+    return draft_policy(app)->phone == PHONE_OPTIONAL || notify_is_offered(app);
+}
+
+/* The ways that are not a phone of one's own. */
+static int put_ways(const struct ui *ui, struct box box, const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    const struct draft_contact *contact = &app->visit.draft.contact;
+    bool is_own = contact->way == NOTIFY_OWN;
+    struct button buttons[2];
+    int n = 0;
+    if (notify_is_offered(app)) {
+        buttons[n++] = (struct button){.tap = {.id = "contact.notify",
+                                               .action = {ACT_GO, SCREEN_NOTIFY, ""},
+                                               .state = is_own ? TAP_NORMAL : TAP_CHOSEN},
+                                       .label = is_own ? T(canvas, MSG_NOTIFY_OTHER)
+                                                       : notify_words(canvas, contact->way)};
+    }
+    if (draft_policy(app)->phone == PHONE_OPTIONAL) {
+        buttons[n] = (struct button){
+            .tap = {.id = "contact.none",
+                    .action = {.kind = ACT_PHONE_NONE},
+                    .state =
+                        is_own && contact->choice == PHONE_CHOICE_NONE ? TAP_CHOSEN : TAP_NORMAL},
+            .label = T(canvas, n > 0 ? MSG_CONTACT_NONE_CHOSEN : MSG_CONTACT_NONE)};
+        n++;
+    }
     box.h = ui->style->inline_button_px;
-    return widget_button(ui, box,
-                         &(struct button){
-                             .tap = {.id = "contact.none",
-                                     .action = {.kind = ACT_PHONE_NONE},
-                                     .state = is_none ? TAP_CHOSEN : TAP_NORMAL},
-                             .label = T(canvas, MSG_CONTACT_NONE),
-                             .icon = "ticket",
-                         });
+    for (int i = 0; i < n; i++) {
+        widget_button(ui, box_column(box, i, n, ui->style->gap_px), &buttons[i]);
+    }
+    return box.h;
 }
 
 bool contact_find_memo(const struct app *app, struct draft_contact *out)
 {
     const struct draft_contact *contact = &app->visit.draft.contact;
-    return contact->name[0] == '\0' && contact->phone[0] == '\0' &&
-           memo_contact(&app->visit.memo, draft_policy(app), out);
+    return contact->name[0] == '\0' && contact->phone[0] == '\0' && contact->way == NOTIFY_OWN &&
+           memo_contact(&app->visit.memo, draft_policy(app), out) &&
+           (out->way == NOTIFY_OWN || notify_is_offered(app));
 }
 
 const char *contact_memo_words(const struct canvas *canvas, const struct draft_contact *contact)
 {
-    const char *parts[2];
+    const char *parts[3];
     size_t n = 0;
     if (contact->name[0] != '\0') {
         parts[n++] = name_words_of(canvas, contact);
+    }
+    if (contact->way != NOTIFY_OWN) {
+        parts[n++] = notify_words(canvas, contact->way);
     }
     if (contact->phone[0] != '\0') {
         parts[n++] = phone_masked(canvas->arena, contact->phone);
@@ -150,6 +175,9 @@ void contact_take_memo(struct app *app)
     }
     contact.has_agreed = contact.has_agreed || draft->contact.has_agreed;
     draft->contact = contact;
+    if (contact.way == NOTIFY_NEIGHBOUR) {
+        notify_move(app, &app->visit.memo.door);
+    }
     draft_renew_address(draft, app->setup.catalogue);
 }
 
@@ -194,8 +222,8 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     consent_put(canvas, column, policy->erase_days, is_asked ? CONSENT_TICKED : CONSENT_READ);
     /* In a wide window that stands under the pad. */
-    if (policy->phone == PHONE_OPTIONAL && style->orientation == PORTRAIT) {
-        column_put(column, put_none, canvas);
+    if (has_ways(canvas->app) && style->orientation == PORTRAIT) {
+        column_put(column, put_ways, canvas);
         column_space(column);
     }
 }
@@ -216,32 +244,70 @@ static int body_height(const struct canvas *canvas, struct box box)
     return column.y - box.y;
 }
 
-/* The digits, and in a wide window, where they stand beside the questions, the way without a phone
+/* The digits, and in a wide window, where they stand beside the questions, the other ways
  * below them; takes their part of *rest. */
 static void put_digits(const struct canvas *canvas, struct box *rest)
 {
     const struct style *style = &canvas->app->style;
     struct box box = box_inset(*rest, style->margin_px, style->gap_px);
     int whole = box.h;
-    bool has_none =
-        style->orientation == LANDSCAPE && draft_policy(canvas->app)->phone == PHONE_OPTIONAL;
+    bool has_none = style->orientation == LANDSCAPE && has_ways(canvas->app);
     int none_px = has_none ? style->inline_button_px + style->gap_px : 0;
     int between = style->orientation == PORTRAIT ? style->gap_px : 0;
     struct box pad = chrome_pad(canvas, &box, body_height(canvas, box) + between, none_px);
-    struct keys keys = chrome_keys(canvas);
+    struct keys keys = phone_keys(canvas, canvas->app->visit.draft.contact.phone);
     struct box foot = box_cut_bottom(&pad, none_px);
     if (has_none) {
-        put_none(&canvas->ui, box_cut_bottom(&foot, style->inline_button_px), canvas);
+        put_ways(&canvas->ui, box_cut_bottom(&foot, style->inline_button_px), canvas);
     }
     input_digit_pad(&canvas->ui, pad, &keys);
     rest->h -= whole - box.h + between;
     rest->w = box.w + 2 * style->margin_px;
 }
 
+/* On small wide glass the keys need all of the height. */
+static bool has_room_for_steps(const struct canvas *canvas, struct box rest)
+{
+    const struct style *style = &canvas->app->style;
+    int below_px = has_ways(canvas->app) ? style->inline_button_px + style->gap_px : 0;
+    return style->orientation == PORTRAIT || !canvas->has_keys ||
+           rest.h - style->steps_px - 2 * style->gap_px - below_px >=
+               input_digit_pad_least(&canvas->ui);
+}
+
+/* All but the column, for which it returns the room. */
+static struct box put_frame(const struct canvas *canvas, struct box rest, const struct button *next)
+{
+    chrome_bottom(canvas, &rest, next, 1);
+    if (has_room_for_steps(canvas, rest)) {
+        box_cut_top(&rest, flow_steps(canvas, rest, FLOW_CONTACT, NULL));
+    }
+    if (draft_policy(canvas->app)->phone != PHONE_NONE) {
+        put_digits(canvas, &rest);
+    }
+    return rest;
+}
+
+static bool lacks_consent_alone(const struct app *app)
+{
+    struct draft_contact agreed = app->visit.draft.contact;
+    agreed.has_agreed = true;
+    return !is_complete(app) && draft_contact_is_complete(&agreed, draft_policy(app));
+}
+
+/* Nobody agrees to what stands on another page. */
+static bool is_on_one_page(const struct canvas *canvas, struct box rest, const struct button *next)
+{
+    const struct style *style = &canvas->app->style;
+    struct canvas dry = *canvas;
+    dry.ui = widget_dry(&canvas->ui);
+    struct box box = box_inset(put_frame(&dry, rest, next), style->margin_px, style->gap_px);
+    return body_height(canvas, box) - style->gap_px <= box.h;
+}
+
 static void view(const struct app *app, struct canvas *canvas)
 {
-    const struct contact_policy *policy = draft_policy(app);
-    canvas->has_keys = policy->phone != PHONE_NONE;
+    canvas->has_keys = draft_policy(app)->phone != PHONE_NONE;
     struct box rest = chrome_begin(canvas);
     bool is_ready = is_complete(app);
     struct button next = {
@@ -254,8 +320,8 @@ static void view(const struct app *app, struct canvas *canvas)
     /* In the place of a button that could only say what is missing: nothing else moves. */
     struct draft_contact memo;
     if (!is_ready && contact_find_memo(app, &memo)) {
-        const char *words = contact_memo_words(canvas, &memo),
-                   *brief = T(canvas, MSG_MEMO_AS_BEFORE);
+        const char *words = contact_memo_words(canvas, &memo);
+        const char *brief = T(canvas, MSG_MEMO_AS_BEFORE);
         if (memo.name[0] != '\0') {
             brief = button_words(canvas, TF(canvas, MSG_MEMO_STILL, name_words_of(canvas, &memo)),
                                  brief);
@@ -263,12 +329,12 @@ static void view(const struct app *app, struct canvas *canvas)
         next.tap = (struct tap){
             .id = "contact.memo", .action = {.kind = ACT_MEMO}, .secrecy = SECRECY_ALL};
         next.label = button_words(canvas, TF(canvas, MSG_MEMO_STILL, words), brief);
+    } else if (lacks_consent_alone(app) && is_on_one_page(canvas, rest, &next)) {
+        next.tap =
+            (struct tap){.id = "contact.agree", .action = {ACT_AGREE, AGREES_AND_GOES_ON, NULL}};
+        next.label = T(canvas, MSG_CONTACT_AGREE_NEXT);
     }
-    chrome_bottom(canvas, &rest, &next, 1);
-    box_cut_top(&rest, flow_steps(canvas, rest, FLOW_CONTACT, NULL));
-    if (policy->phone != PHONE_NONE) {
-        put_digits(canvas, &rest);
-    }
+    rest = put_frame(canvas, rest, &next);
     chrome_column(canvas, rest, "list.contact", T(canvas, title_of(app)), body);
 }
 
@@ -279,18 +345,21 @@ static void key(struct app *app, uint32_t code, struct effects *effects)
     if (draft_policy(app)->phone == PHONE_NONE) {
         return;
     }
-    digits_type(contact->phone, DRAFT_PHONE_DIGITS, code);
+    phone_type(contact->phone, code);
+    if (contact->way == NOTIFY_NEIGHBOUR) {
+        notify_choose(app, NOTIFY_OWN);
+    }
     contact->choice = draft_phone_is_whole(contact->phone) ? PHONE_CHOICE_GIVEN : PHONE_CHOICE_OPEN;
 }
 
 /* Leaving no phone is an equal choice: one tap leads on, unless a kind asks for a full name. */
-static void choose_none(struct app *app)
+void contact_leave_none(struct app *app)
 {
     struct draft_contact *contact = &app->visit.draft.contact;
-    const struct contact_policy *policy = draft_policy(app);
+    notify_choose(app, NOTIFY_OWN);
     contact->choice = PHONE_CHOICE_NONE;
     memset(contact->phone, 0, sizeof contact->phone);
-    if (policy->name != NAME_FULL) {
+    if (draft_policy(app)->name != NAME_FULL) {
         memset(contact->name, 0, sizeof contact->name);
         draft_set_address(&app->visit.draft, app->setup.catalogue, -1);
     }
@@ -306,11 +375,11 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         return true;
     case ACT_FOCUS:
         if (contact->choice == PHONE_CHOICE_NONE) {
-            contact->choice = PHONE_CHOICE_OPEN;
+            notify_choose(app, NOTIFY_OWN);
         }
         return true;
     case ACT_PHONE_NONE:
-        choose_none(app);
+        contact_leave_none(app);
         return true;
     case ACT_MEMO:
         contact_take_memo(app);
@@ -318,6 +387,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         return true;
     case ACT_AGREE:
         contact->has_agreed = !contact->has_agreed;
+        if (action->arg == AGREES_AND_GOES_ON) {
+            go_on(app);
+        }
         return true;
     case ACT_NEXT:
         go_on(app);

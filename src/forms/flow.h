@@ -31,5 +31,15 @@ void consent_put(const struct canvas *canvas, struct column *column, int32_t era
 bool contact_find_memo(const struct app *app, struct draft_contact *out);
 const char *contact_memo_words(const struct canvas *canvas, const struct draft_contact *contact);
 void contact_take_memo(struct app *app);
+/* No phone: they look themselves. Leads on from the contact step where nothing else is missing. */
+void contact_leave_none(struct app *app);
+
+/* ---- how word gets to them (notify.c) ---- */
+/* Whether somebody else may be told: of bookings and requests, unless they are confidential. */
+bool notify_is_offered(const struct app *app);
+/* Of a way with a phone. */
+void notify_choose(struct app *app, enum notify_way way);
+/* Where they live has been said anew; whoever takes word to them goes there. */
+void notify_move(struct app *app, const struct draft_place *home);
 
 #endif

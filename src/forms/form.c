@@ -303,6 +303,8 @@ static void go_on(struct app *app, const struct request_kind *kind, size_t index
     /* A place that need not be said, and was not, leaves nothing behind. */
     if (field->kind == FIELD_PLACE && !draft_is_answered(&app->visit.draft, kind, index)) {
         memset(answer, 0, sizeof *answer);
+    } else if (field->kind == FIELD_PLACE && field->place == PLACE_DOOR) {
+        notify_move(app, &answer->place);
     }
     form_go_on(app, kind);
 }

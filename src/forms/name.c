@@ -7,8 +7,8 @@
 #include "chrome/writing.h"
 
 enum { SURNAMES_MAX = 200, ADDRESSES_MAX = 12, NAME_POINTS_MAX = 20 };
-/* The name screen's place.arg: the surname is written, not picked. */
-enum { NAME_PICKED, NAME_WRITTEN };
+/* The name screen's location.arg: how the surname is given. */
+enum { NAME_AS_SUITS, NAME_WRITTEN, NAME_PICKED };
 /* Of a panel 1080 wide: what the question takes above a keyboard. */
 enum { NAME_PX = 380, NAME_LARGE_PX = 480, ROOMY_PX = 330 };
 
@@ -33,6 +33,13 @@ static void put_addresses(const struct canvas *canvas, struct column *column)
     column_choices(column, choices, n, 4);
 }
 
+static struct chip list_chip(const struct canvas *canvas, enum tap_state state)
+{
+    return (struct chip){.tap = {.id = "name.list", .action = {.kind = ACT_FILTER}, .state = state},
+                         .label = T(canvas, MSG_CONTACT_SURNAME_PICK),
+                         .icon = "list"};
+}
+
 static void put_surnames(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -50,14 +57,11 @@ static void put_surnames(const struct canvas *canvas, struct column *column)
             .label = surname,
         };
     }
-    if (!column_is_aside(column)) {
-        column_section(column, T(canvas, MSG_CONTACT_SURNAME_PICK), NULL);
-    }
-    column_chips(column,
-                 &(struct chip){.tap = {.id = "name.write", .action = {.kind = ACT_WRITE}},
-                                .label = T(canvas, MSG_CONTACT_NAME_WRITE),
-                                .icon = "pencil"},
-                 1);
+    const struct chip ways[] = {list_chip(canvas, TAP_CHOSEN),
+                                {.tap = {.id = "name.write", .action = {.kind = ACT_WRITE}},
+                                 .label = T(canvas, MSG_CONTACT_NAME_WRITE),
+                                 .icon = "pencil"}};
+    column_chips(column, ways, sizeof ways / sizeof ways[0]);
     column_content(column);
     column_gap(column, style_px(&app->style, 16));
     bool is_large = app->visit.type_scale == SCALE_LARGE;
@@ -65,10 +69,14 @@ static void put_surnames(const struct canvas *canvas, struct column *column)
     column_words(column, words, n, columns > 12 ? 12 : columns);
 }
 
-/* A full name, or a surname that is not among the keys. */
+/* A full name, or a surname that is not among the keys. Who reads no Chinese, and who would turn
+ * pages of large keys, writes first. */
 static bool is_written(const struct app *app)
 {
-    return draft_policy(app)->name == NAME_FULL || app_location(app)->arg == NAME_WRITTEN;
+    int how = app_location(app)->arg;
+    bool writes_first = app->visit.lang == LANG_EN || app->visit.visitor == VISITOR_ELDER;
+    return draft_policy(app)->name == NAME_FULL || how == NAME_WRITTEN ||
+           (how == NAME_AS_SUITS && writes_first);
 }
 
 static void put_written(const struct canvas *canvas, struct column *column)
@@ -78,7 +86,7 @@ static void put_written(const struct canvas *canvas, struct column *column)
         writing_textbox(canvas, &(struct writing){.id = "field.full_name",
                                                   .name = T(canvas, MSG_CONTACT_NAME),
                                                   .text = app->visit.draft.contact.name,
-                                                  .hint = T(canvas, MSG_FORM_TEXT_EMPTY),
+                                                  .hint = T(canvas, MSG_CONTACT_NAME_BELOW),
                                                   .lines_least = 1});
     column_space(column);
     column_put(column, textbox_put, &textbox);
@@ -89,7 +97,7 @@ static void put_address_chips(const struct canvas *canvas, struct column *column
 {
     const struct app *app = canvas->app;
     const struct catalogue *catalogue = app->setup.catalogue;
-    struct chip *chips = arena_array(canvas->arena, ADDRESSES_MAX, sizeof *chips);
+    struct chip *chips = arena_array(canvas->arena, ADDRESSES_MAX + 1, sizeof *chips);
     size_t n = 0;
     for (; n < catalogue->addresses_len && n < ADDRESSES_MAX; n++) {
         chips[n] = (struct chip){
@@ -98,6 +106,9 @@ static void put_address_chips(const struct canvas *canvas, struct column *column
                     .state = app->visit.draft.contact.address == (int)n ? TAP_CHOSEN : TAP_NORMAL},
             .label = canvas_text(canvas, catalogue->addresses[n]),
         };
+    }
+    if (draft_policy(app)->name != NAME_FULL) {
+        chips[n++] = list_chip(canvas, TAP_NORMAL);
     }
     if (n > 0) {
         column_chips(column, chips, n);
@@ -124,18 +135,33 @@ static void body_name(const struct canvas *canvas, struct column *column)
     put_surnames(canvas, column);
 }
 
+/* With what is drawn and not chosen yet; letters under way are no name to read. */
+static const char *done_words(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    struct draft_contact contact = app->visit.draft.contact;
+    const char *whole = arena_printf(canvas->arena, "%s%s", contact.name, typing_guess(app));
+    const char *brief = T(canvas, MSG_NAV_CONTINUE);
+    if (!str_equal(typing_composed(app), typing_guess(app)) ||
+        !str_copy(contact.name, sizeof contact.name, whole)) {
+        return brief;
+    }
+    return button_words(canvas, TF(canvas, MSG_CONTACT_NAME_IS, name_words_of(canvas, &contact)),
+                        brief);
+}
+
 static void view_name(const struct app *app, struct canvas *canvas)
 {
     canvas->has_keys = is_written(app);
     struct box rest = chrome_begin(canvas);
-    bool is_ready = app->visit.draft.contact.name[0] != '\0';
+    bool is_ready = app->visit.draft.contact.name[0] != '\0' || typing_composed(app)[0] != '\0';
     bool is_large = app->visit.type_scale == SCALE_LARGE;
     struct button done = {
         .tap = {.id = "name.done",
                 .action = {.kind = ACT_BACK},
                 .state = is_ready ? TAP_NORMAL : TAP_DISABLED,
                 .secrecy = is_ready ? SECRECY_ALL : SECRECY_NONE},
-        .label = is_ready ? button_words(canvas, name_words(canvas), T(canvas, MSG_NAV_CONTINUE))
+        .label = is_ready ? done_words(canvas)
                           : T(canvas, is_written(app) ? MSG_CONTACT_WRITE_FIRST
                                                       : MSG_CONTACT_SURNAME_FIRST),
         .icon = is_ready ? "check" : NULL,
@@ -170,9 +196,20 @@ static bool act_name(struct app *app, const struct action *action, struct effect
         memset(contact->name, 0, sizeof contact->name);
         app_location_mutable(app)->arg = NAME_WRITTEN;
         app_location_mutable(app)->page = 0;
+        if (app->visit.lang == LANG_ZH) {
+            typing_open_pad(app);
+        }
+        return true;
+    case ACT_FILTER:
+        typing_leave(app);
+        app_location_mutable(app)->arg = NAME_PICKED;
         return true;
     case ACT_ADDRESS:
         draft_set_address(&app->visit.draft, app->setup.catalogue, (int)action->arg);
+        /* Behind a written surname it is the last thing to say. */
+        if (is_written(app) && draft_policy(app)->name != NAME_FULL && contact->name[0] != '\0') {
+            app_back(app);
+        }
         return true;
     default:
         return false;
@@ -181,6 +218,7 @@ static bool act_name(struct app *app, const struct action *action, struct effect
 
 const struct screen screen_name = {.name = "name",
                                    .is_entering = true,
+                                   .takes_name = true,
                                    .view = view_name,
                                    .act = act_name,
                                    .key = key_name,

@@ -148,13 +148,18 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
 static const char *contact_words(const struct canvas *canvas)
 {
     const struct draft_contact *contact = &canvas->app->visit.draft.contact;
-    const char *parts[2];
+    const char *parts[3];
     size_t n = 0;
     if (contact->name[0] != '\0') {
         parts[n++] = name_words(canvas);
     }
+    if (contact->way != NOTIFY_OWN) {
+        parts[n++] = notify_words(canvas, contact->way);
+    }
     if (contact->choice == PHONE_CHOICE_GIVEN) {
         parts[n++] = phone_masked(canvas->arena, contact->phone);
+    } else if (contact->way == NOTIFY_NEIGHBOUR) {
+        parts[n++] = place_words(canvas, &canvas->app->visit.draft.home);
     } else if (contact->choice == PHONE_CHOICE_NONE) {
         parts[n++] = T(canvas, MSG_CONTACT_NONE_CHOSEN);
     }
@@ -165,7 +170,8 @@ static void put_after(const struct canvas *canvas, struct column *column,
                       const struct request_kind *kind)
 {
     const struct app *app = canvas->app;
-    bool is_called = app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN;
+    bool is_called = app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN ||
+                     app->visit.draft.contact.way == NOTIFY_NEIGHBOUR;
     enum msg queue = is_called ? MSG_REVIEW_STEP_QUEUE : MSG_CONTACT_NONE_HINT;
     enum msg next = mark_of(app) == SESSION_WAITING ? queue
                     : mark_of(app) == SESSION_NOTED ? MSG_RESULT_PROVISIONAL_HINT
@@ -176,7 +182,7 @@ static void put_after(const struct canvas *canvas, struct column *column,
         if (app->link.state == LINK_OFFLINE) {
             lines[n++] = TF(canvas, MSG_REVIEW_STEP_UNTOLD, desk_phone(app).number);
         }
-        if (is_called) {
+        if (is_called && app->visit.draft.contact.way == NOTIFY_OWN) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_CALL);
         }
         lines[n++] = T(canvas, MSG_REVIEW_STEP_SCAN);

@@ -164,12 +164,13 @@ static bool has_sealed(const struct draft *draft, const struct request_kind *kin
 
 /* Who to call, and the personal answers: what is sealed. "" when there is nothing of the kind. */
 static void put_personal(const struct draft *draft, const struct request_kind *kind,
-                         const struct catalogue *catalogue, day_number today, struct buf *out)
+                         const struct catalogue *catalogue, day_number today, const char *phone,
+                         struct buf *out)
 {
     const struct draft_contact *contact = &draft->contact;
     bool has_phone = contact->choice == PHONE_CHOICE_GIVEN;
     bool has_fields = kind && has_sealed(draft, kind);
-    if (!has_phone && contact->name[0] == '\0' && !has_fields) {
+    if (!has_phone && contact->name[0] == '\0' && !has_fields && contact->way != NOTIFY_NEIGHBOUR) {
         return;
     }
     buf_puts(out, "{\"name\":");
@@ -179,7 +180,11 @@ static void put_personal(const struct draft *draft, const struct request_kind *k
         buf_put_json(out, catalogue->addresses[contact->address].zh);
     }
     buf_puts(out, ",\"phone\":");
-    buf_put_json(out, has_phone ? contact->phone : "");
+    buf_put_json(out, phone);
+    if (contact->way != NOTIFY_OWN) {
+        put_word("notify", contact->way == NOTIFY_FAMILY ? "family" : "neighbour", out);
+        put_word("home", contact->home, out);
+    }
     if (has_fields) {
         buf_puts(out, ",\"fields\":");
         put_answers(draft, kind, ANSWERS_PERSONAL, today, out);
@@ -278,7 +283,10 @@ bool intent_compose(const struct draft *draft, const struct catalogue *catalogue
         }
     }
     struct buf personal = {0};
-    put_personal(draft, kind, catalogue, today, &personal);
+    if (draft->contact.choice == PHONE_CHOICE_GIVEN) {
+        (void)phone_dial(draft->contact.phone, out->person.phone);
+    }
+    put_personal(draft, kind, catalogue, today, out->person.phone, &personal);
     if (personal.len > 0) {
         fits = fits && str_copy(out->person.json, sizeof out->person.json, personal.data);
         if (draft_has_note(draft)) {
@@ -290,9 +298,7 @@ bool intent_compose(const struct draft *draft, const struct catalogue *catalogue
         memset(personal.data, 0, personal.len);
     }
     buf_fini(&personal);
-    if (draft->contact.choice == PHONE_CHOICE_GIVEN) {
-        str_copy(out->person.phone, sizeof out->person.phone, draft->contact.phone);
-    }
+
     out->person.erase_days = draft_asks(draft, catalogue)->erase_days;
     return fits;
 }

@@ -156,7 +156,8 @@ bool draft_is_personal(const struct draft *draft, const struct catalogue *catalo
         }
     }
     return draft->kind != DRAFT_NONE &&
-           (draft->contact.name[0] != '\0' || draft_phone_is_whole(draft->contact.phone));
+           (draft->contact.name[0] != '\0' || draft->home.way != PLACE_WAY_NONE ||
+            draft->contact.home[0] != '\0' || draft_phone_is_whole(draft->contact.phone));
 }
 
 bool draft_has_note(const struct draft *draft)
@@ -284,7 +285,8 @@ bool draft_name_is_complete(const struct draft_contact *contact,
                             const struct contact_policy *policy)
 {
     /* Whoever is not to be called need not be called anything, either. */
-    if (policy->name == NAME_SURNAME && contact->choice == PHONE_CHOICE_NONE) {
+    if (policy->name == NAME_SURNAME && contact->choice == PHONE_CHOICE_NONE &&
+        contact->way != NOTIFY_NEIGHBOUR) {
         return true;
     }
     return policy->name == NAME_NONE || contact->name[0] != '\0';
@@ -299,9 +301,21 @@ bool draft_contact_is_complete(const struct draft_contact *contact,
     bool gives_none = policy->phone == PHONE_OPTIONAL && contact->choice == PHONE_CHOICE_NONE;
     bool has_phone =
         policy->phone == PHONE_NONE || gives_none || draft_phone_is_whole(contact->phone);
-    bool keeps_something = !gives_none || contact->name[0] != '\0';
+    bool keeps_something =
+        !gives_none || contact->name[0] != '\0' || contact->way == NOTIFY_NEIGHBOUR;
     return has_phone && draft_name_is_complete(contact, policy) &&
            (contact->has_agreed || !keeps_something);
+}
+
+bool draft_is_confidential(const struct draft *draft, const struct catalogue *catalogue)
+{
+    const struct request_kind *kind =
+        draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
+    struct session_ref ref;
+    const struct series *series = draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref)
+                                      ? catalogue_find_bookable(catalogue, ref.bookable)
+                                      : NULL;
+    return (kind != NULL && kind->is_confidential) || (series != NULL && series->is_confidential);
 }
 
 const struct contact_policy *draft_asks(const struct draft *draft,

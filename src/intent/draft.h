@@ -82,8 +82,16 @@ struct draft_question {
 
 enum phone_choice { PHONE_CHOICE_OPEN, PHONE_CHOICE_GIVEN, PHONE_CHOICE_NONE };
 
+/* How word gets to them. OWN: by their phone, or, where they leave none, they look themselves.
+ * FAMILY: the phone is a relative's. NEIGHBOUR: the head of their building tells them; no phone.
+ * The last two are sealed as "notify": "family" or "neighbour", that one with "home". */
+enum notify_way { NOTIFY_OWN, NOTIFY_FAMILY, NOTIFY_NEIGHBOUR };
+enum { DRAFT_HOME_SIZE = 320 };
+
 struct draft_contact {
-    char phone[DRAFT_PHONE_DIGITS + 1];
+    char phone[PHONE_SIZE]; /* as typed */
+    enum notify_way way;
+    char home[DRAFT_HOME_SIZE]; /* NEIGHBOUR: where they live, in words for staff */
     char name[DRAFT_NAME_SIZE]; /* surname or, where a kind asks for it, the full name */
     int address;                /* index of the form of address, -1: none (draft_set_address) */
     uint64_t addressed;         /* its words, hashed */
@@ -110,6 +118,7 @@ struct draft {
     /* ---- */
     struct draft_answer answers[DRAFT_ANSWERS_MAX];
     struct draft_contact contact;
+    struct draft_place home; /* as it is tapped, until it stands in contact.home */
 };
 
 void draft_begin(struct draft *draft, enum draft_kind kind, const char *ref);
@@ -176,10 +185,12 @@ struct draft_warning {
 };
 bool draft_warning(const struct draft *draft, const struct request_kind *kind, size_t first,
                    size_t fields, struct draft_warning *out);
+/* Whether it is for a request or series that is confidential. */
+bool draft_is_confidential(const struct draft *draft, const struct catalogue *catalogue);
 /* What the draft's series or request kind asks of the visitor; never NULL. */
 const struct contact_policy *draft_asks(const struct draft *draft,
                                         const struct catalogue *catalogue);
-/* Eleven digits beginning with 1 and then 3 … 9. */
+/* Of any kind (domain/phone.h). */
 bool draft_phone_is_whole(const char *phone);
 /* Whether there is a contact step at all. */
 bool contact_is_asked(const struct contact_policy *policy);

@@ -19,6 +19,7 @@
 #include "domain/booking.h"
 #include "domain/code.h"
 #include "domain/op.h"
+#include "domain/phone.h"
 #include "domain/verdict.h"
 #include "reststop/sighting.h"
 #include "store/body.h"
@@ -31,7 +32,6 @@
 
 enum {
     INTENT_HUB_WAIT_MS = 1500,
-    PHONE_SIZE = 12,
     INTENT_JSON_MAX = 8 * 1024,
     INTENT_SHOWN_MAX = 7 * 1024,
     INTENT_NOTE_MAX = 104 * 1024, /* a minute of speech */

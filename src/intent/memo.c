@@ -6,7 +6,8 @@
 
 static bool has_contact(const struct draft_contact *contact)
 {
-    return contact->name[0] != '\0' || contact->choice == PHONE_CHOICE_GIVEN;
+    return contact->name[0] != '\0' || contact->choice == PHONE_CHOICE_GIVEN ||
+           contact->way == NOTIFY_NEIGHBOUR;
 }
 
 static bool differs(const char *a, const char *b)
@@ -18,11 +19,7 @@ void memo_note(struct memo *memo, const struct draft *draft, const struct catalo
 {
     const struct request_kind *kind =
         draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
-    struct session_ref ref;
-    const struct series *series = draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref)
-                                      ? catalogue_find_bookable(catalogue, ref.bookable)
-                                      : NULL;
-    if ((kind != NULL && kind->is_confidential) || (series != NULL && series->is_confidential)) {
+    if (draft_is_confidential(draft, catalogue)) {
         return;
     }
     if (has_contact(&draft->contact)) {
@@ -31,6 +28,10 @@ void memo_note(struct memo *memo, const struct draft *draft, const struct catalo
         }
         memo->contact = draft->contact;
         memo->terms = *draft_asks(draft, catalogue);
+    }
+    if (draft->contact.way == NOTIFY_NEIGHBOUR && place_is_complete(&draft->home, PLACE_DOOR)) {
+        memo->door = draft->home;
+        memo->door_days = memo->terms.erase_days;
     }
     for (size_t i = 0; kind != NULL && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         if (kind->fields[i].kind == FIELD_PLACE && kind->fields[i].place == PLACE_DOOR &&
@@ -54,6 +55,12 @@ bool memo_contact(const struct memo *memo, const struct contact_policy *terms,
     if (terms->phone != PHONE_NONE && memo->contact.choice == PHONE_CHOICE_GIVEN) {
         memcpy(out->phone, memo->contact.phone, sizeof out->phone);
         out->choice = PHONE_CHOICE_GIVEN;
+        out->way = memo->contact.way;
+    } else if (terms->phone == PHONE_OPTIONAL && memo->contact.way == NOTIFY_NEIGHBOUR &&
+               memo->door.way != PLACE_WAY_NONE) {
+        memcpy(out->home, memo->contact.home, sizeof out->home);
+        out->choice = PHONE_CHOICE_NONE;
+        out->way = NOTIFY_NEIGHBOUR;
     }
     out->has_agreed = memo->contact.has_agreed && terms->erase_days <= memo->terms.erase_days;
     if (!draft_contact_is_complete(out, terms)) {

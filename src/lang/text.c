@@ -95,6 +95,21 @@ const char *text_groups(struct arena *arena, const char *typed, char between)
     return arena_printf(arena, "%.3s%c%.4s%c%s", typed, between, typed + 3, between, typed + 7);
 }
 
+const char *text_phone(struct arena *arena, const char *typed)
+{
+    size_t first = 0; /* where a landline or a foreign number parts, nobody knows more */
+    if (strncmp(typed, "+86", 3) == 0) {
+        first = 3;
+    } else if (typed[0] == '0' && typed[1] != '\0') {
+        first = typed[1] == '0' ? 2 : typed[1] <= '2' ? 3 : 4;
+    } else if (typed[0] == '1') {
+        return text_groups(arena, typed, ' ');
+    }
+    return first > 0 && strlen(typed) > first
+               ? arena_printf(arena, "%.*s %s", (int)first, typed, typed + first)
+               : typed;
+}
+
 const char *text_weekday(enum lang lang, instant at)
 {
     return text_get(lang, (enum msg)(MSG_DAY_MON + (int)weekday_of_day(day_of_instant(at))));

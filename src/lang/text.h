@@ -37,6 +37,9 @@ const char *text_number(struct arena *arena, int64_t number);
  */
 const char *text_groups(struct arena *arena, const char *typed, char between);
 
+/* A phone number of any kind, as far as it is typed: "138 0013 8000", "010 65529988". */
+const char *text_phone(struct arena *arena, const char *typed);
+
 /* ---- times at the station, as people say them ---- */
 /* "Wed". */
 const char *text_weekday(enum lang lang, instant at);

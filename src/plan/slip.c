@@ -58,13 +58,16 @@ bool plan_slip(const struct app *app, struct arena *arena, struct slip_data *out
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
     *out = (struct slip_data){
-        .station = canvas_text(&canvas, look.plan->name),
+        .station = slip_place_words(arena, canvas.lang, look.plan->name),
         .title =
             look.point ? plan_name(&canvas, look.point) : T(&canvas, plan_kind_word(look.kind)),
         .plan = fill_plan(&canvas, &look),
         .phone = {T(&canvas, MSG_SLIP_PHONE), station ? station->phone : NULL},
     };
     if (look.point) {
+        const struct canvas local = {.app = app, .arena = arena, .lang = LANG_ZH};
+        out->title = slip_place_words(arena, canvas.lang,
+                                      (struct text){plan_name(&local, look.point), out->title});
         out->when.text = plan_gate_words(&canvas, look.plan, look.point);
         out->remark = canvas_text(&canvas, look.point->line);
         out->qr = plan_code(&canvas, &look);

@@ -8,6 +8,7 @@ yizhan_library(screens
     item.c
     listing.c
     notices.c
+    offers.c
     order_slip.c
     refusal.c
     result.c

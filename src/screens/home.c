@@ -3,6 +3,7 @@
 #include "chrome/chrome.h"
 #include "chrome/menu.h"
 #include "riders/riders.h"
+#include "screens/offers.h"
 #include "screens/today.h"
 #include "sessions/sessions.h"
 
@@ -447,8 +448,9 @@ static void view(const struct app *app, struct canvas *canvas)
     struct button bar[BAR_MAX];
     size_t n = rider_buttons(canvas, bar, bar_buttons(canvas, menu, bar, 1), BAR_MAX);
     chrome_bottom_home(canvas, &rest, bar, n);
-    today_view(canvas, &rest, menu, tiles_wish(canvas, rest, menu));
+    today_view(canvas, &rest, menu, tiles_wish(canvas, rest, menu) + offers_height_px(canvas));
     rest = box_inset(rest, style->margin_px, style->gap_px);
+    offers_view(canvas, &rest);
     /* In large type who is there has its place among the tiles. */
     if (style->type_scale != SCALE_LARGE && has_choice_of_visitor(app)) {
         view_who(canvas, box_cut_bottom(&rest, style->inline_button_px));

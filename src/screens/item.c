@@ -4,6 +4,7 @@
 
 #include "app/scan.h"
 #include "base/str.h"
+#include "chrome/menu.h"
 #include "lending/lending.h"
 #include "riders/riders.h"
 #include "sessions/sessions.h"
@@ -145,7 +146,8 @@ static void view_service(const struct app *app, struct canvas *canvas)
     struct button go = service_button(canvas, service);
     chrome_bottom(canvas, &rest, &go,
                   service->action == SERVICE_ACTION_NONE || service->ways_len > 0 ? 0 : 1);
-    const char *name = canvas_text(canvas, service->name);
+    const char *name =
+        menu_title(canvas, MENU_SERVICE, service->id, canvas_text(canvas, service->name));
     chrome_hero(canvas, &rest,
                 &(struct page_hero){.title = name,
                                     .line = canvas_text(canvas, service->line),
@@ -204,7 +206,7 @@ static void view_request(const struct app *app, struct canvas *canvas)
         chrome_gone(canvas, rest);
         return;
     }
-    const char *name = canvas_text(canvas, kind->shown);
+    const char *name = menu_title(canvas, MENU_REQUEST, kind->id, canvas_text(canvas, kind->shown));
     struct button go = {
         .tap = {.id = "item.go", .action = {ACT_GO, SCREEN_FORM, kind->id}},
         .label = T(canvas, MSG_REQUESTS_START),
@@ -364,7 +366,7 @@ static void view_page(const struct app *app, struct canvas *canvas)
         return;
     }
     chrome_bottom(canvas, &rest, NULL, 0);
-    const char *name = canvas_text(canvas, page->name);
+    const char *name = menu_title(canvas, MENU_PAGE, page->id, canvas_text(canvas, page->name));
     chrome_hero(canvas, &rest,
                 &(struct page_hero){
                     .title = name, .line = canvas_text(canvas, page->line), .icon = page->icon});

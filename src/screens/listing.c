@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "chrome/booked.h"
+#include "chrome/menu.h"
 #include "riders/riders.h"
 
 /* What can be had and asked for: services and kinds of requests, by category and for whom. Both are
@@ -188,7 +189,9 @@ static void put_entries(const struct canvas *canvas, const struct listing *listi
 static void body(const struct canvas *canvas, struct column *column)
 {
     struct listing *listing = listing_of(canvas);
-    column_title_search(column, T(canvas, listing->title));
+    enum menu_target target = listing->of == CATEGORY_OF_SERVICES ? MENU_SERVICES : MENU_REQUESTS;
+    column_title_search(column, menu_title(canvas, target, app_location(canvas->app)->filter,
+                                           T(canvas, listing->title)));
     put_kinds(canvas, listing, column);
     column_content(column);
     put_entries(canvas, listing, column);

@@ -40,15 +40,21 @@ static void put_person(const struct canvas *canvas, struct slip_data *out)
 {
     const struct draft_contact *contact = &canvas->app->visit.draft.contact;
     const char *name = name_words(canvas);
-    bool has_phone = contact->choice == PHONE_CHOICE_GIVEN;
+    char *dialled = arena_alloc(canvas->arena, PHONE_SIZE);
+    bool has_phone = contact->choice == PHONE_CHOICE_GIVEN && phone_dial(contact->phone, dialled);
     if (!contact_is_asked(draft_policy(canvas->app))) {
         return;
     }
     out->who = (struct slip_field){T(canvas, MSG_ORDER_WHO),
                                    name[0] != '\0' ? name : T(canvas, MSG_ORDER_UNNAMED)};
     out->phone = (struct slip_field){T(canvas, MSG_SLIP_PHONE),
-                                     has_phone ? text_groups(canvas->arena, contact->phone, ' ')
+                                     has_phone ? text_phone(canvas->arena, dialled)
                                                : T(canvas, MSG_CONTACT_NONE_CHOSEN)};
+    if (contact->way == NOTIFY_FAMILY) {
+        out->phone.label = T(canvas, MSG_NOTIFY_STAFF_FAMILY);
+    } else if (contact->way == NOTIFY_NEIGHBOUR) {
+        out->phone = (struct slip_field){T(canvas, MSG_NOTIFY_NEIGHBOUR), contact->home};
+    }
 }
 
 static void begin_request(const struct canvas *canvas, const char *id, struct order *order)

@@ -71,7 +71,8 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     }
     const struct facts *facts = &series->facts;
     enum lang lang = canvas->lang;
-    out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE), words(lang, facts->where)};
+    out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
+                                     slip_place_words(canvas->arena, lang, facts->where)};
     out->who = (struct slip_field){text_get(lang, MSG_SLIP_BY), words(lang, facts->who)};
     out->bring = (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, facts->bring)};
     out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, facts->cost)};
@@ -124,6 +125,8 @@ static void fill_request(const struct app *app, const struct intent *intent,
     if (submission_warning(app, &warning) && warning.field->class == FIELD_CLASS_OPEN) {
         out->warning = words(lang, warning.option->warning);
     }
+    out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
+                                     slip_place_words(arena, lang, kind->facts.where)};
     out->who = (struct slip_field){text_get(lang, MSG_SLIP_BY), words(lang, kind->facts.who)};
     out->bring =
         (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, kind->facts.bring)};
@@ -174,7 +177,7 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
     memset(out, 0, sizeof *out);
-    out->station = station ? words(lang, station->name) : app->setup.station;
+    out->station = station ? slip_place_words(arena, lang, station->name) : app->setup.station;
     out->title = submission_title(app, lang);
     if (submission->intent.kind == OP_BOOK) {
         fill_booking(&(struct canvas){.app = app, .arena = arena, .lang = lang},

@@ -221,7 +221,7 @@ static bool asks_by_phone(const struct app *app)
 static const char *phone_go_label(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
-    int left = DRAFT_PHONE_DIGITS - (int)strlen(app->visit.lookup.phone);
+    int left = (int)phone_lacks(app->visit.lookup.phone);
     if (asks_by_phone(app)) {
         return T(canvas, MSG_TICKETS_LOOKING);
     }
@@ -249,12 +249,11 @@ static int put_phone_field(const struct canvas *canvas, struct box box)
     const struct app *app = canvas->app;
     int top = box.y;
     chrome_title(canvas, &box, T(canvas, MSG_TICKETS_PHONE), T(canvas, MSG_TICKETS_PHONE_HINT));
-    bool is_wrong = strlen(app->visit.lookup.phone) == DRAFT_PHONE_DIGITS &&
-                    !draft_phone_is_whole(app->visit.lookup.phone);
+    bool is_wrong = phone_is_wrong(app->visit.lookup.phone);
     struct input input = {
         .tap = {.id = "field.phone", .action = {ACT_FOCUS, 0, "phone"}},
         .name = T(canvas, MSG_CONTACT_PHONE),
-        .text = text_groups(canvas->arena, canvas->app->visit.lookup.phone, ' '),
+        .text = text_phone(canvas->arena, canvas->app->visit.lookup.phone),
         .hint = T(canvas, MSG_CONTACT_PHONE_EMPTY),
         .is_bold = true,
         .focus = FIELD_CURSOR,
@@ -294,7 +293,7 @@ static void view_phone(const struct app *app, struct canvas *canvas)
     measuring.ui = widget_dry(&canvas->ui);
     struct box pad = chrome_pad(canvas, &box, put_phone_field(&measuring, box), 0);
     put_phone_field(canvas, box);
-    struct keys keys = chrome_keys(canvas);
+    struct keys keys = phone_keys(canvas, app->visit.lookup.phone);
     input_digit_pad(&canvas->ui, pad, &keys);
 }
 
@@ -303,7 +302,7 @@ static void key_phone(struct app *app, uint32_t code, struct effects *effects)
     if (code == EVENT_KEY_ENTER && draft_phone_is_whole(app->visit.lookup.phone)) {
         lookup_phone(app, effects);
     } else {
-        digits_type(app->visit.lookup.phone, DRAFT_PHONE_DIGITS, code);
+        phone_type(app->visit.lookup.phone, code);
     }
 }
 

@@ -356,7 +356,10 @@ int input_digit_pad(const struct ui *ui, struct box box, const struct keys *keys
     for (int i = 0; i < 12; i++) {
         struct box row = box_row(box, i / 3, 4, gap);
         struct key key = key_character(ui, layout[i], DIGIT_PX);
-        if (layout[i] == 'c') {
+        if (layout[i] == 'c' && keys->has_plus) {
+            key = key_character(ui, '+', DIGIT_PX);
+            key.kind = KEY_SUNK;
+        } else if (layout[i] == 'c') {
             key = (struct key){
                 .label = keys->clear, .arg = KEY_CLEAR, .label_px = 34, .kind = KEY_SUNK};
         } else if (layout[i] == 'd') {
@@ -428,6 +431,18 @@ int input_keyboard(const struct ui *ui, struct box box, const struct keys *keys,
     return box.h;
 }
 
+/* One of them takes two lines on a key this wide. */
+static bool has_long_word(const struct ui *ui, int width_px, const struct word_key *words, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        struct group group = {.label = words[i].label, .label_px = 42, .type = TYPE_BUTTON};
+        if (words_group_width(ui, &group) > width_px - 2 * part_px(ui, 6)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int input_words(const struct ui *ui, struct box box, const struct word_key *words, size_t n,
                 int n_columns)
 {
@@ -435,6 +450,9 @@ int input_words(const struct ui *ui, struct box box, const struct word_key *word
     int n_rows = ((int)n + n_columns - 1) / n_columns;
     if (n == 0) {
         return 0;
+    }
+    if (has_long_word(ui, box_column(box, 0, n_columns, gap).w, words, n)) {
+        height += part_px(ui, 28);
     }
     if (height < ui->style->touch_px) {
         height = ui->style->touch_px;

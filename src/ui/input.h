@@ -51,6 +51,7 @@ struct keys {
     int action_kind;
     const char *clear, *del, *done, *space; /* words; arg is KEY_CLEAR, KEY_DELETE … */
     bool is_done_enabled;
+    bool has_plus; /* a digit pad has + instead of clear */
 };
 enum { KEY_DELETE = 8, KEY_DONE = 13, KEY_CLEAR = 24, KEY_SPACE = 32 };
 

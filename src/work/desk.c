@@ -135,15 +135,24 @@ void work_put_person(const struct canvas *canvas, struct column *column)
     if (!person->is_open) {
         return;
     }
-    column_figure(column,
-                  &(struct figure){.icon = "phone",
-                                   .secrecy = SECRECY_ALL,
-                                   .label = person->name[0] != '\0' ? person->name
-                                                                    : T(canvas, MSG_STAFF_NO_NAME),
-                                   .value = person->phone[0] != '\0'
-                                                ? text_groups(canvas->arena, person->phone, ' ')
-                                                : T(canvas, MSG_STAFF_NO_PHONE),
-                                   .type = person->phone[0] != '\0' ? TYPE_CODE : TYPE_TITLE});
+    column_figure(
+        column, &(struct figure){
+                    .icon = "phone",
+                    .secrecy = SECRECY_ALL,
+                    .label = person->name[0] != '\0' ? person->name : T(canvas, MSG_STAFF_NO_NAME),
+                    .value = person->phone[0] != '\0' ? text_phone(canvas->arena, person->phone)
+                                                      : T(canvas, MSG_STAFF_NO_PHONE),
+                    .type = phone_is_mobile(person->phone) ? TYPE_CODE : TYPE_TITLE});
+    const char *notify = text_word(canvas->lang, "notify_staff", person->notify);
+    if (notify) {
+        column_facts(
+            column, FACTS_STACKED,
+            &(struct fact){.icon = "users",
+                           .label = T(canvas, MSG_NOTIFY_STAFF_HOW),
+                           .value = arena_printf(canvas->arena, "%s %s", notify, person->home),
+                           .secrecy = SECRECY_VALUE},
+            1);
+    }
     if (person->has_note) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "talk", T(canvas, MSG_STAFF_HAS_NOTE), NULL});

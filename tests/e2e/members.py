@@ -39,7 +39,7 @@ class MemberTest(FormTest):
 
     def fill_name(self, kiosk):
         """One that stands in no list."""
-        for what in ("field.name", "name.write", "field.address.1"):
+        for what in ("field.name", "name.write", "pad.pinyin", "field.address.1"):
             kiosk.tap(what)
         self.write(kiosk, *NAME)
         kiosk.tap("name.done")

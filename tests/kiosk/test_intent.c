@@ -216,6 +216,14 @@ static int64_t ops_with(struct world *world, const char *words)
                   "s", words);
 }
 
+static void test_a_number_has_one_key(struct world *world)
+{
+    unsigned char plain[HASH_SIZE], written[HASH_SIZE];
+    CHECK_INT(intent_contact(&world->maker, "13800138000", plain), OK);
+    CHECK_INT(intent_contact(&world->maker, "+86 138 0013 8000", written), OK);
+    CHECK(memcmp(plain, written, HASH_SIZE) == 0);
+}
+
 /* Words may hold anything, though the question is open to all. */
 static void test_a_place_in_words_is_sealed(struct world *world)
 {
@@ -320,6 +328,7 @@ int main(void)
     test_the_same_phone_only_once(world);
     test_moves_need_a_good_token(world);
     test_nothing_personal_in_clear(world);
+    test_a_number_has_one_key(world);
     test_a_place_in_words_is_sealed(world);
     test_sealed_by_the_content_in_force(world);
     world_close(world);

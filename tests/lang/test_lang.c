@@ -56,7 +56,7 @@ static void test_times(struct arena *arena)
 {
     instant now = at(2026, 11, 24, 14, 32);
     CHECK_STR(text_day(arena, LANG_ZH, now), "11月24日 周二");
-    CHECK_STR(text_day(arena, LANG_EN, now), "Tue 24 Nov");
+    CHECK_STR(text_day(arena, LANG_EN, now), "Tue 24\u00a0Nov");
     CHECK_STR(text_moment(arena, LANG_ZH, at(2026, 11, 24, 9, 0), now), "今天 9:00");
     CHECK_STR(text_moment(arena, LANG_ZH, at(2026, 11, 25, 0, 0), now), "明天 0:00");
     CHECK_STR(text_moment(arena, LANG_ZH, at(2026, 12, 7, 9, 5), now), "12月7日 周一 9:05");

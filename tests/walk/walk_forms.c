@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/typing.h"
 #include "base/str.h"
 
 enum { STEPS_MAX = 40 };
@@ -161,11 +162,13 @@ static bool fill_page(struct walk *walk)
 static void choose_name(struct walk *walk)
 {
     char id[64] = "";
-    if (!can_tap(walk, "key.a") && walk_is_new(walk, "a surname that is written")) {
+    walk_look(walk);
+    if (walk_tap(walk, "#name.list") && walk_is_new(walk, "a surname that is written")) {
         walk_tap(walk, "#name.write");
     }
-    if (can_tap(walk, "key.a")) {
+    if (typing_is_on(&walk->world->app)) {
         walk_look(walk);
+        walk_tap(walk, "#pad.pinyin");
         look_at_pads(walk, "pads of a name");
         type(walk, "Wang");
         walk_look(walk);
@@ -188,9 +191,56 @@ static void choose_name(struct walk *walk)
     walk_look_through(walk);
 }
 
+/* The other ways to be told, and the longest number there is. */
+static void look_at_ways(struct walk *walk)
+{
+    static const char *const steps[] = {"#contact.notify", "#notify.family", "#contact.notify",
+                                        "#notify.neighbour", "#place.other"};
+    struct app *app = &walk->world->app;
+    bool is_optional = draft_asks(&app->visit.draft, app->setup.catalogue)->phone == PHONE_OPTIONAL;
+    if (!can_tap(walk, "contact.notify") ||
+        !walk_is_new(walk, is_optional ? "ways without a phone" : "ways with a phone")) {
+        return;
+    }
+    struct draft_contact before = app->visit.draft.contact;
+    int at = app->visit.trail.n - 1;
+    type(walk, "00123456789012345");
+    walk_look(walk);
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0] && walk_tap(walk, steps[i]); i++) {
+        walk_look(walk);
+    }
+    if (can_tap(walk, "notify.next") || typing_is_on(app)) {
+        type(walk, "B12");
+        walk_tap(walk, "#notify.next");
+        walk_look(walk);
+    }
+    app->visit.draft.contact = before;
+    app_return(app, at);
+}
+
+/* Home with the way back to it, for each size that tiles may have. */
+static void look_at_kept(struct walk *walk)
+{
+    struct app *app = &walk->world->app;
+    enum visitor visitor = app->visit.visitor;
+    if (draft_is_confidential(&app->visit.draft, app->setup.catalogue) ||
+        !walk_is_new(walk, "a form that is kept") || !walk_tap(walk, "#nav.home")) {
+        return;
+    }
+    for (int i = VISITOR_COUNT; i >= 0; i--) {
+        app->visit.visitor = i > 0 ? (enum visitor)(i - 1) : visitor;
+        app_restyle(app);
+        app_load(app);
+        walk_look(walk);
+    }
+    walk_tap(walk, "#home.resume");
+}
+
 static void give_contact(struct walk *walk, bool leaves_phone)
 {
     walk_visit(walk);
+    look_at_ways(walk);
+    look_at_kept(walk);
     if (!leaves_phone && can_tap(walk, "contact.none")) {
         walk_tap(walk, "#contact.none");
         if (is_shown(walk, SCREEN_REVIEW)) {

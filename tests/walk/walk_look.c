@@ -314,8 +314,8 @@ static void look_at_language(struct walk *walk, const struct draw_list *list)
         bool is_input = cmd->node.role == ROLE_INPUT; /* it holds what somebody writes */
         const char *said = cmd->node.name, *value = is_input ? "" : cmd->node.value;
         bool is_own = holds(said, name) || holds(value, name) || holds(said, app->pause.own) ||
-                      holds(said, walk->written[0]) || holds(said, walk->written[1]) ||
-                      holds(value, walk->written[1]) ||
+                      holds(said, typing_guess(app)) || holds(said, walk->written[0]) ||
+                      holds(said, walk->written[1]) || holds(value, walk->written[1]) ||
                       (is_staff && is_as_answered(&app->visit.staff.clerk, said));
         if (!is_own && (has_chinese(said) || has_chinese(value))) {
             walk_tell(walk, "Chinese in English", has_chinese(said) ? said : value, cmd->box);

@@ -364,8 +364,8 @@ requests:
           - {id: afternoon, name: {zh: 下午, en: Afternoon}, urgency: usual}
       - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: Where to bring it}}
     urgencies:
-      - {id: morning, name: {zh: 上午送, en: Morning}, promise: {zh: 上午送到, en: Delivered in the morning}, within: {unit: same-day, hour: 12, cutoff: 10}}
-      - {id: usual, name: {zh: 下午送, en: Afternoon}, promise: {zh: 下午送到, en: Delivered in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 15}}
+      - {id: morning, name: {zh: 10 点前说, en: "Before 10:00"}, promise: {zh: 上午送到, en: Delivered in the morning}, within: {unit: same-day, hour: 12, cutoff: 10}}
+      - {id: usual, name: {zh: 15 点前说, en: "Before 15:00"}, promise: {zh: 下午送到, en: Delivered in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 15}}
     contact: {phone: required, name: surname}
   - id: road
     category: report
