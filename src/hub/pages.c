@@ -195,7 +195,24 @@ static void put_agreed(struct writer *writer, const struct ticket_view *view, bo
     }
 }
 
-static void put_request(struct writer *writer, const struct ticket_view *view)
+/* What its due time promises, for who holds the slip; NULL: not known, or not to be told. */
+static const struct urgency *find_promise(const struct catalogue *catalogue,
+                                          const struct ticket_view *view)
+{
+    const struct request_kind *kind =
+        catalogue != NULL ? catalogue_find_request(catalogue, view->programme) : NULL;
+    const struct urgency *urgency =
+        kind != NULL && !kind->is_confidential ? request_find_urgency(kind, view->urgency) : NULL;
+    for (size_t i = 0; urgency != NULL && i < view->events_len; i++) {
+        if (str_equal(view->events[i].kind, op_kind_word(OP_DELAY))) {
+            return NULL;
+        }
+    }
+    return view->agreed_at == 0 ? urgency : NULL;
+}
+
+static void put_request(struct writer *writer, const struct ticket_view *view,
+                        const struct urgency *promise)
 {
     bool is_closed = view->closed_at != 0;
     instant at = is_closed ? view->closed_at : view->due_at;
@@ -209,12 +226,19 @@ static void put_request(struct writer *writer, const struct ticket_view *view)
         put_filled(writer, MSG_PAGE_DUE_BY, moment(writer, LANG_ZH, at),
                    moment(writer, LANG_EN, at));
     }
+    if (!is_closed && promise != NULL) {
+        buf_puts(&writer->out, "<br>");
+        put_both(writer, text_in(promise->promise, LANG_ZH), text_in(promise->promise, LANG_EN));
+    }
     put_term_end(writer);
 }
 
-static bool is_overdue(const struct ticket_view *view, instant now)
+static bool is_overdue(const struct ticket_view *view, const struct urgency *promise, instant now)
 {
     int state = request_state_parse(view->state);
+    if (promise != NULL && promise->is_arrival && state == REQUEST_WORKING) {
+        return false; /* somebody has come */
+    }
     return view->is_request && state >= 0 &&
            request_is_overdue((enum request_state)state, view->due_at, view->closed_at, now) &&
            view->closed_at == 0;
@@ -256,7 +280,7 @@ static void write_ticket(struct writer *writer, const struct catalogue *catalogu
     put_term_end(writer);
     if (view->is_request) {
         put_agreed(writer, view, catalogue != NULL);
-        put_request(writer, view);
+        put_request(writer, view, find_promise(catalogue, view));
     } else {
         put_booking(writer, view);
     }
@@ -267,7 +291,7 @@ static void write_ticket(struct writer *writer, const struct catalogue *catalogu
         buf_puts(&writer->out, "</p>\n");
     }
     put_session_why(writer, catalogue, view);
-    if (is_overdue(view, writer->now)) {
+    if (is_overdue(view, find_promise(catalogue, view), writer->now)) {
         buf_puts(&writer->out, "<p class=\"late\">");
         put_message(writer, MSG_PAGE_OVERDUE);
         buf_puts(&writer->out, "</p>\n");

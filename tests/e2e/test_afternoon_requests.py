@@ -106,11 +106,13 @@ class AfternoonTest(unittest.TestCase):
         self.assertEqual(result.screen, "result")
         self.took("a hole at a crossing", 5)
         ticket = self.last_filed()["ticket"]
+        slip = result.of_role("qr")[0].value
+        self.assertIn("24 小时内到场", self.hub.get("/T/" + slip.rsplit("/T/", 1)[1])[1])
         self.hub.ctl("request", ticket, "take", "--by", "li")
         self.hub.ctl("request", ticket, "done", "--by", "li", "--note", "填平了")
 
         self.kiosk.tap("nav.end")
-        self.kiosk.scan_until(result.of_role("qr")[0].value, lambda tree: tree.screen == "ticket")
+        self.kiosk.scan_until(slip, lambda tree: tree.screen == "ticket")
         self.touches += 1
         self.kiosk.wait(lambda tree: tree.has("ticket.reopen"), "that it is done")
         self.assertIn("新的时限", self.touch("ticket.reopen").text())
