@@ -326,9 +326,12 @@ static void choose(struct app *app, const struct request_kind *kind, size_t inde
     bool is_many = field->kind != FIELD_CHOICE;
     if (field->kind == FIELD_HALFDAYS) {
         answer->chosen ^= bit;
-    } else if (which >= field->options_len) {
         return;
-    } else if (field->kind == FIELD_TEXT) {
+    }
+    if (which >= field->options_len) {
+        return;
+    }
+    if (field->kind == FIELD_TEXT) {
         add_phrase(answer, field, text_in(field->options[which].name, app->visit.lang));
     } else if (is_many && (answer->chosen & bit)) {
         answer->chosen &= ~bit;

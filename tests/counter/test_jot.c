@@ -108,7 +108,7 @@ static void test_not_noted(void)
     begin(&home, &li);
     post(&li, "/jot", "turn=1&what=%3Cb%3Elamp&phone=12345");
     follow(&li);
-    CHECK(says(&li, "手机号要有 11 位") && says(&li, "value=\"&lt;b&gt;lamp\""));
+    CHECK(says(&li, "电话号码不对") && says(&li, "value=\"&lt;b&gt;lamp\""));
     CHECK(says(&li, "value=\"12345\""));
     post(&li, "/jot", "turn=1&what=+%E3%80%80&phone=");
     follow(&li);

@@ -55,9 +55,11 @@ class WritingTest(StageTest):
     def to_text(self, kiosk):
         for what in ("menu.report", "item.fire-risk", "item.go", "place.street",
                      "place.wutong-road", "place.station", "field.what.charging",
-                     "form.next", "field.agree"):
+                     "form.next"):
             kiosk.tap(what)
-        return kiosk.tap("form.next")
+        tree = kiosk.tap("field.agree")
+        self.assertTrue(tree.has("field.more"), str(tree))
+        return tree
 
     def fields(self, tree):
         return [node.value for node in tree.of_role("input")]
