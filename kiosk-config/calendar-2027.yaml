@@ -12,3 +12,6 @@ calendar:
     - {name: {zh: 端午节, en: Dragon Boat Festival}, from: 2027-06-09, until: 2027-06-09}
     - {name: {zh: 中秋节, en: Mid-Autumn Festival}, from: 2027-09-15, until: 2027-09-15}
     - {name: {zh: 国庆节, en: National Day}, from: 2027-10-01, until: 2027-10-03}
+  # An example; write the days that your district announces.
+  terms:
+    - {from: 2027-02-22, until: 2027-07-02}

@@ -12,6 +12,7 @@
 #include "domain/request.h"
 #include "domain/verdict.h"
 #include "store/body.h"
+#include "store/query.h"
 #include "trust/ticket.h"
 
 enum {
@@ -85,13 +86,6 @@ struct lookup_found {
     bool is_called_off;
 };
 
-/* One of the bookings on a slip. */
-struct lookup_date {
-    char ticket[TICKET_SIZE], state[LOOKUP_WORD_SIZE];
-    instant starts_at, ends_at;
-    int32_t seats;
-};
-
 /* What the hub says of a session before it is booked (booking/advice.h). */
 struct lookup_advice {
     char session[CONTENT_ID_SIZE];
@@ -115,7 +109,7 @@ struct lookup {
     struct lookup_ticket ticket;
     /* What was scanned or typed; `ticket` is that, or another of its dates. */
     char slip[TICKET_SIZE], slip_token[TOKEN_TEXT_SIZE];
-    struct lookup_date dates[BOOKING_DATES_MAX];
+    struct slip_date dates[BOOKING_DATES_MAX];
     int dates_n;
     /* It was shown a moment ago, and what that means is still to be done (sessions/arrive.c). */
     enum lookup_shown { SHOWN_NOT_NOW, SHOWN_SLIP, SHOWN_DATE } shown;

@@ -18,10 +18,10 @@ static void take_dates(struct lookup *lookup, const json_t *dates)
     size_t n = json_array_size(dates);
     for (size_t i = 0; i < n && i < BOOKING_DATES_MAX; i++) {
         const json_t *row = json_array_get(dates, i);
-        struct lookup_date *date = &lookup->dates[i];
-        *date = (struct lookup_date){.starts_at = row_int(row, "starts_at"),
-                                     .ends_at = row_int(row, "ends_at"),
-                                     .seats = (int32_t)row_int(row, "seats")};
+        struct slip_date *date = &lookup->dates[i];
+        *date = (struct slip_date){.starts_at = row_int(row, "starts_at"),
+                                   .ends_at = row_int(row, "ends_at"),
+                                   .seats = (int32_t)row_int(row, "seats")};
         str_copy(date->ticket, sizeof date->ticket, row_text(row, "ticket"));
         str_copy(date->state, sizeof date->state, row_text(row, "state"));
         lookup->dates_n = (int)i + 1;
@@ -36,12 +36,7 @@ void lookup_take_dates(struct app *app, const json_t *dates)
         return;
     }
     if (dates == NULL) {
-        struct buf text = {0};
-        query_dates_json(app->setup.store, lookup->slip, &text);
-        json_t *own = json_loadb(text.data, text.len, 0, NULL);
-        take_dates(lookup, own);
-        json_decref(own);
-        buf_fini(&text);
+        lookup->dates_n = (int)query_dates(app->setup.store, lookup->slip, lookup->dates);
     }
     for (int i = 0; i < lookup->dates_n; i++) {
         char kind[OP_KIND_SIZE];

@@ -191,7 +191,7 @@ static void recall_dates(const struct app *app, struct intent_answer *answer)
 {
     const struct lookup *lookup = &app->visit.lookup;
     for (int i = 0; lookup->dates_n > 1 && i < lookup->dates_n; i++) {
-        const struct lookup_date *date = &lookup->dates[i];
+        const struct slip_date *date = &lookup->dates[i];
         struct booking_move_facts facts =
             booking_guest_facts(date->state, false, date->starts_at, date->ends_at);
         if (booking_judge_cancel(&facts, app->setup.now).code == VERDICT_ACCEPTED) {

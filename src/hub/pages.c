@@ -18,6 +18,8 @@ struct writer {
     struct arena *arena;
     struct buf out;
     instant now;
+    struct slip_date dates[BOOKING_DATES_MAX]; /* for who holds the slip */
+    size_t dates_n;
 };
 
 static const char style[] =
@@ -259,6 +261,28 @@ static void put_session_why(struct writer *writer, const struct catalogue *catal
     }
 }
 
+static void put_dates(struct writer *writer)
+{
+    if (writer->dates_n < 2) {
+        return;
+    }
+    const char *n = text_number(writer->arena, (int64_t)writer->dates_n);
+    buf_puts(&writer->out, "<h2>");
+    put_filled(writer, MSG_DATES_COUNT, n, n);
+    buf_puts(&writer->out, "</h2><dl>\n");
+    for (size_t i = 0; i < writer->dates_n; i++) {
+        const struct slip_date *date = &writer->dates[i];
+        buf_puts(&writer->out, "<dt>");
+        put_both(writer, moment(writer, LANG_ZH, date->starts_at),
+                 moment(writer, LANG_EN, date->starts_at));
+        buf_puts(&writer->out, "</dt><dd>");
+        put_word(writer, "booking_state",
+                 booking_told_word(date->state, date->ends_at, writer->now));
+        put_term_end(writer);
+    }
+    buf_puts(&writer->out, "</dl>\n");
+}
+
 static void write_ticket(struct writer *writer, const struct catalogue *catalogue,
                          const struct ticket_view *view, struct hub_page *out)
 {
@@ -301,6 +325,7 @@ static void write_ticket(struct writer *writer, const struct catalogue *catalogu
     buf_puts(&writer->out, "</h2><p>");
     put_word(writer, view->is_request ? "page_request" : "page_booking", state);
     buf_puts(&writer->out, "</p>\n");
+    put_dates(writer);
     finish(writer, 200, out);
 }
 
@@ -362,6 +387,13 @@ void page_ticket(struct arena *arena, struct store *reader, const char *referenc
     if (has_token && check == PROOF_FORGED) {
         write_notice(&writer, 403, MSG_PAGE_FORGED, MSG_PAGE_FORGED_HINT, out);
     } else if (is_known) {
+        if (check == PROOF_GENUINE && !view.is_request) {
+            writer.dates_n = query_dates(reader, reference.number, writer.dates);
+        }
+        if (writer.dates_n > 1) {
+            (void)read_ticket(arena, reader,
+                              query_date_meant(writer.dates, writer.dates_n, now)->ticket, &view);
+        }
         write_ticket(&writer, check == PROOF_GENUINE ? store_catalogue(reader) : NULL, &view, out);
     } else if (check == PROOF_GENUINE) {
         write_notice(&writer, 200, MSG_PAGE_ON_ITS_WAY, MSG_PAGE_ON_ITS_WAY_HINT, out);

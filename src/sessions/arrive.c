@@ -16,28 +16,8 @@ static const struct series *series_of(const struct app *app)
     return series != NULL && catalogue_is_for(series->station, app->setup.station) ? series : NULL;
 }
 
-/* The first that is still to come, or runs; of a slip that has none the last. */
-static const struct lookup_date *next_date(const struct app *app)
-{
-    const struct lookup *lookup = &app->visit.lookup;
-    for (int i = 0; i < lookup->dates_n; i++) {
-        const struct lookup_date *date = &lookup->dates[i];
-        if (date->ends_at > app->setup.now &&
-            !str_equal(date->state, booking_state_word(BOOKING_CANCELLED))) {
-            return date;
-        }
-    }
-    /* Children are collected late, too. */
-    for (int i = lookup->dates_n; i > 0; i--) {
-        if (lookup->dates[i - 1].starts_at <= app->setup.now) {
-            return &lookup->dates[i - 1];
-        }
-    }
-    return &lookup->dates[0];
-}
-
 /* Staff who scan it when it has just ended have a child to sign out. */
-static const struct lookup_date *date_meant(const struct app *app)
+static const struct slip_date *date_meant(const struct app *app)
 {
     const struct lookup *lookup = &app->visit.lookup;
     for (int i = 0; clerk_is_in(&app->visit.staff.clerk) && i < lookup->dates_n; i++) {
@@ -45,7 +25,7 @@ static const struct lookup_date *date_meant(const struct app *app)
             return &lookup->dates[i];
         }
     }
-    return next_date(app);
+    return query_date_meant(lookup->dates, (size_t)lookup->dates_n, app->setup.now);
 }
 
 /* Who was marked as absent may still have the place: the hub knows. */
@@ -65,7 +45,7 @@ void arrive_follow(struct app *app, struct effects *effects)
         return;
     }
     if (lookup->shown == SHOWN_SLIP && lookup->dates_n > 0) {
-        const struct lookup_date *date = date_meant(app);
+        const struct slip_date *date = date_meant(app);
         if (!str_equal(date->ticket, lookup->ticket.number)) {
             lookup_date(app, date->ticket, effects);
             lookup_follow_staff(app, effects);

@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "sessions/sessions.h"
 
-static bool is_open(const struct app *app, const struct lookup_date *date)
+static bool is_open(const struct app *app, const struct slip_date *date)
 {
     struct booking_move_facts facts =
         booking_guest_facts(date->state, false, date->starts_at, date->ends_at);
@@ -38,7 +38,7 @@ static bool asks(const struct app *app)
     return app_location(app)->arg != 0 && count_open(app) > 0;
 }
 
-static struct row row_of(const struct canvas *canvas, const struct lookup_date *date, int i)
+static struct row row_of(const struct canvas *canvas, const struct slip_date *date, int i)
 {
     const struct app *app = canvas->app;
     const char *parts[] = {
@@ -113,7 +113,7 @@ static void cancel_all(struct app *app, struct effects *effects)
 {
     struct intent intent = {.kind = OP_CANCEL};
     for (int i = 0; i < app->visit.lookup.dates_n; i++) {
-        const struct lookup_date *date = &app->visit.lookup.dates[i];
+        const struct slip_date *date = &app->visit.lookup.dates[i];
         if (is_open(app, date)) {
             str_copy(intent.move.ticket[0] == '\0' ? intent.move.ticket
                                                    : intent.move.others[intent.move.others_n++],

@@ -136,24 +136,53 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
     return status;
 }
 
-void query_dates_json(struct store *store, const char *ticket, struct buf *out)
+size_t query_dates(struct store *store, const char *ticket, struct slip_date out[BOOKING_DATES_MAX])
 {
-    const char *separator = "";
+    size_t n = 0;
     struct query *query = db_query(
         store->db,
         "SELECT b.ticket, b.starts_at, b.ends_at, b.seats, CASE WHEN " BOOKING_IS_CALLED_OFF
         " THEN 'called_off' ELSE b.state END FROM booking b WHERE b.state <> 'refused'"
         " AND b.op IN " SLIP_OPS_SQL " ORDER BY b.starts_at, b.op LIMIT ?2",
         "si", ticket, (int64_t)BOOKING_DATES_MAX);
+    for (; query_next(query); n++) {
+        out[n] = (struct slip_date){.starts_at = query_int(query, 1),
+                                    .ends_at = query_int(query, 2),
+                                    .seats = (int32_t)query_int(query, 3)};
+        str_copy(out[n].ticket, sizeof out[n].ticket, query_text(query, 0));
+        str_copy(out[n].state, sizeof out[n].state, query_text(query, 4));
+    }
+    return n;
+}
+
+const struct slip_date *query_date_meant(const struct slip_date *dates, size_t n, instant now)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (dates[i].ends_at > now &&
+            !str_equal(dates[i].state, booking_state_word(BOOKING_CANCELLED))) {
+            return &dates[i];
+        }
+    }
+    for (size_t i = n; i > 0; i--) {
+        if (dates[i - 1].starts_at <= now) {
+            return &dates[i - 1];
+        }
+    }
+    return &dates[0];
+}
+
+void query_dates_json(struct store *store, const char *ticket, struct buf *out)
+{
+    struct slip_date dates[BOOKING_DATES_MAX];
+    size_t n = query_dates(store, ticket, dates);
     buf_putc(out, '[');
-    while (query_next(query)) {
-        buf_printf(out, "%s{\"ticket\":\"%s\"", separator, query_text(query, 0));
-        put_int(out, "starts_at", query_int(query, 1));
-        put_int(out, "ends_at", query_int(query, 2));
-        put_int(out, "seats", query_int(query, 3));
-        put_text(out, "state", query_text(query, 4));
+    for (size_t i = 0; i < n; i++) {
+        buf_printf(out, "%s{\"ticket\":\"%s\"", i > 0 ? "," : "", dates[i].ticket);
+        put_int(out, "starts_at", dates[i].starts_at);
+        put_int(out, "ends_at", dates[i].ends_at);
+        put_int(out, "seats", dates[i].seats);
+        put_text(out, "state", dates[i].state);
         buf_putc(out, '}');
-        separator = ",";
     }
     buf_putc(out, ']');
 }

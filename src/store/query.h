@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/status.h"
+#include "domain/booking.h"
 #include "store/store.h"
 
 /* How full a session is, as this node knows. A session nobody touched yet is all free. */
@@ -28,8 +29,19 @@ struct session_counts query_session_counts(struct store *store, const char *sess
  * when this node does not have it. kiosk: who issued it, KIOSK_ID_SIZE, may be NULL. */
 bool query_ticket_json(struct store *store, const char *ticket, struct buf *out, char *kiosk);
 
-/* The bookings that stand on one slip with this ticket, itself among them, by their start: an array
- * of {"ticket", "starts_at", "ends_at", "seats", "state"}. Appends. */
+/* The bookings that stand on one slip with this ticket, itself among them, by their start. */
+struct slip_date {
+    char ticket[TICKET_SIZE];
+    char state[24];
+    instant starts_at, ends_at;
+    int32_t seats;
+};
+size_t query_dates(struct store *store, const char *ticket,
+                   struct slip_date out[BOOKING_DATES_MAX]);
+/* Which of n > 0 is meant by who shows the slip: the first that runs or is to come, else the last
+ * that has been. */
+const struct slip_date *query_date_meant(const struct slip_date *dates, size_t n, instant now);
+/* The same as an array of {"ticket", "starts_at", "ends_at", "seats", "state"}. Appends. */
 void query_dates_json(struct store *store, const char *ticket, struct buf *out);
 
 enum { TICKET_EVENTS_MAX = 40 };

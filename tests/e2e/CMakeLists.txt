@@ -44,6 +44,7 @@ if(TARGET yizhan-kiosk AND TARGET yizhan-hub AND TARGET yizhanctl)
   set_tests_properties(e2e_boxes_long PROPERTIES
     SKIP_REGULAR_EXPRESSION "allows no network namespaces")
   yizhan_e2e_test(elder)
+  yizhan_e2e_test(afternoon_bookings)
   yizhan_e2e_test(afternoon_requests)
   yizhan_e2e_test(writing)
   yizhan_e2e_test(call)

@@ -1,0 +1,151 @@
+"""Bookings of an afternoon: many dates, a room, a turn, a number, and what is said where there is
+no place."""
+
+import ending
+from afternoon import AfternoonTest, keys
+from forms import PHONE
+from stage import wait_until
+
+MONDAY = "2027-02-01 14:00"
+WEDNESDAYS = ["2027-03-%02d" % day for day in (3, 10, 17, 24, 31)]
+
+POTTERY = """series:
+  - {id: %s, category: learn, icon: hand, name: {zh: 陶艺, en: Pottery}, capacity: 1, waiting_max: 2,
+     repeat: {every: week, weekdays: [%s]}, starts: "19:00", ends: "20:00", opens_days: 21,
+     line: 捏个杯子, cost: 免费,
+     contact: {phone: optional, name: none}}
+"""
+
+
+class BookingsTest(AfternoonTest):
+    def states(self):
+        self.kiosk.wait_handed_over()
+        return [row["state"] for row in self.hub.rows("SELECT state FROM booking ORDER BY starts_at, op")]
+
+    def scan(self, qr, *words):
+        self.kiosk.tap("nav.end")
+        self.kiosk.scan_until(qr, lambda tree: tree.screen == "ticket")
+        return self.reads(*words)
+
+    def test_two_children_on_all_wednesdays(self):
+        self.begin("2027-03-01 14:00")
+        badge = self.hire("greeter")
+        self.touch("visitor.family", "menu.after-school", "course.3", "party.2", *keys(PHONE),
+                   "contact.agree", "submit")
+        self.took("two children, all Wednesdays", 16)
+        qr = self.reads("5 回").of_role("qr")[0].value
+        self.assertEqual(self.states(), ["booked"] * 5)
+        self.assertEqual(self.hub.rows("SELECT session, seats FROM booking ORDER BY starts_at"),
+                         [{"session": "half-past-four." + day, "seats": 2} for day in WEDNESDAYS])
+        self.assertEqual([slip.qr_texts() for slip in self.kiosk.slips()], [[qr]])
+        page = self.hub.get("/T/" + qr.rsplit("/T/", 1)[1])[1]
+        self.assertIn("3月31日", page)
+
+        self.scan(qr, "5 回")
+        self.touch("ticket.dates", "leave.2", "submit")
+        wait_until(lambda: self.states() == ["booked", "cancelled"] + ["booked"] * 3, "请假")
+        self.scan(qr, "5 回")
+        self.touch("ticket.named", "named.adult", *keys(PHONE), "field.name")
+        self.kiosk.type("WANG")
+        self.touch("name.done", "contact.agree", "submit")
+        wait_until(lambda: self.hub.rows("SELECT 1 FROM named"), "who may collect")
+
+        self.later("2027-03-03 16:20")
+        self.assertNotIn("WANG", self.scan(qr, "到了，2 位，儿童之家").text().upper())
+        self.kiosk.tap("nav.end")
+        self.sign_in(self.kiosk, *badge)
+        self.kiosk.scan_until(qr, lambda tree: tree.has("collect.1"))
+        self.assertIn("WANG", self.kiosk.settled().text().upper())
+        self.touch("collect.1")
+        wait_until(lambda: self.hub.rows("SELECT 1 FROM ticket_event WHERE kind = 'collect'"),
+                   "them to be signed out")
+
+        self.later("2027-03-04 10:00")
+        self.scan(qr, "3月17日")
+        page = self.hub.get("/T/" + qr.rsplit("/T/", 1)[1])[1]
+        self.assertLess(page.index("3月17日"), page.index("3月3日"))
+        self.touch("ticket.dates", "dates.cancel", "submit")
+        wait_until(lambda: self.states() == ["checked_in"] + ["cancelled"] * 4, "the rest to go")
+
+    def test_a_room_and_a_lost_slip(self):
+        self.begin(MONDAY)
+        badge = self.hire("greeter")
+        way = ("menu.rooms", "item.parlour", "day.5")
+        review = self.touch(*way, "session.parlour.2027-02-06.1400", "slots.3", "guests.8",
+                            "purpose.birthday", "session.book", "contact.none")
+        for words in ("14:00–17:00", "8 位", "过生日"):
+            self.assertIn(words, review.text())
+        self.assertEqual(self.touch("submit").screen, "result")
+        self.took("a room for a birthday", 12)
+        self.assertEqual(self.states(), ["booked"])
+        self.assertEqual(self.hub.rows("SELECT ends_at - starts_at AS s, guests, purpose FROM booking"),
+                         [{"s": 3 * 3600, "guests": 8, "purpose": "birthday"}])
+
+        self.kiosk.tap("nav.end")
+        self.touch(*way, "session.parlour.2027-02-06.1300")
+        self.assertFalse(self.kiosk.settled().has("slots.2"), "14:00 is taken")
+        lost = self.touch("guests.2", "purpose.talk", "session.book", *keys(PHONE), "contact.agree",
+                          "submit").of_role("qr")[0].value
+        self.assertEqual(self.states(), ["booked"] * 2)
+        self.kiosk.tap("nav.end")
+        self.touches = 0
+        self.touch("menu.tickets", "tickets.phone", *keys(PHONE), "tickets.go")
+        self.assertTrue(self.reads("共享会客厅").has("tickets.call"))
+        self.took("slip lost, phone known", 14)
+        self.sign_in(self.kiosk, *badge)
+        self.touch("staff.lost", *keys(PHONE[-4:]))
+        self.kiosk.wait(lambda tree: tree.has("other.1"), "the booking to be found")
+        self.touch("other.1")
+        self.kiosk.wait(lambda tree: tree.has("print.again"), "its ticket")
+        self.touch("print.again")
+        wait_until(lambda: len(self.kiosk.slips()) == 3, "another slip")
+        qr, = self.kiosk.slips()[-1].qr_texts()
+        self.assertEqual(qr.split("/T/")[1][:8], lost.split("/T/")[1][:8])
+        self.assertTrue(self.scan(qr, "13:00").has("ticket.cancel"))
+
+    def test_the_fair_and_a_number(self):
+        self.begin("2027-02-24 14:00")
+        self.assertEqual(self.kiosk.settled().node("menu.fair").value, "明天 8:30")
+        self.took("is the fair tomorrow", 0)
+        badge = self.hire("greeter")
+        other = self.stage.start_kiosk(content=self.content)
+        self.assertIn("A1", self.touch("menu.queue").text())
+        self.took("a number for the desk", 1)
+        self.kiosk.wait_handed_over()
+        self.kiosk.tap("nav.end")
+        self.sign_in(self.kiosk, *badge)
+        self.touch("staff.calling", "next.counter")
+        self.reads("A1", "服务窗口", kiosk=other)
+
+    def test_two_with_one_phone_and_a_typed_number(self):
+        self.begin("2027-03-09 14:00")
+        way = ("menu.haircut", "session.haircut-day.2027-03-10", "session.book", "field.name", "key.王",
+               "name.done", *keys(PHONE))
+        self.touch(*way, "contact.agree", "submit")
+        self.reads("8:30")
+        self.kiosk.wait_handed_over()
+        self.kiosk.tap("nav.end")
+        self.touch(*way)
+        self.reads("这个号码已经约了这一场")
+        self.touch("limit.sharer", "contact.agree", "submit")
+        self.assertEqual(self.states(), ["booked"] * 2)
+        ticket = self.hub.rows("SELECT ticket FROM booking ORDER BY op")[1]["ticket"]
+
+        self.later("2027-03-10 08:20")
+        self.touch("menu.tickets", "tickets.number", *keys(ticket.replace("-", "")), "tickets.go")
+        self.reads("到了，1 位，一楼大厅")
+        self.assertEqual(self.states(), ["booked", "checked_in"])
+
+    def test_the_last_place_goes_meanwhile(self):
+        self.begin(MONDAY, demo=POTTERY % ("pottery", "tue"), riverside=POTTERY % ("rs-pottery", "wed"))
+        other = self.stage.start_kiosk(content=self.content)
+        way = ("menu.book", "day.1", "session.pottery.2027-02-02")
+        self.assertNotIn("候补", self.touch(*way).text())
+        self.touch(*way, "session.book", "contact.none", "submit", kiosk=other)
+        self.reads("刚被别人约走", "第 1 ", "下周", "2月9日", "临河")
+        self.touch("session.pottery.2027-02-09", "session.book", "contact.none", "submit")
+        self.assertEqual(self.states(), ["booked"] * 2)
+
+
+if __name__ == "__main__":
+    ending.main()
