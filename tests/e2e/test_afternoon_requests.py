@@ -23,14 +23,10 @@ class AfternoonTest(unittest.TestCase):
         cls.stage = cls.enterClassContext(Stage())
         content = shutil.copytree(os.path.join(ROOT, "kiosk-config"),
                                   os.path.join(cls.stage.folder, "content"))
-        # On whichever day this runs there are haircuts to be had, one tile away.
+        # On whichever day this runs there are haircuts to be had.
         series = pathlib.Path(content, "demo", "series.yaml")
         series.write_text(series.read_text(encoding="utf-8").replace(
             "{every: month-day, day: 10}", "{every: week, weekdays: [tue]}"), encoding="utf-8")
-        menus = pathlib.Path(content, "demo", "menus.yaml")
-        menus.write_text(menus.read_text(encoding="utf-8").replace(
-            "      - {id: errand,", "      - {id: haircuts, icon: scissors, name: 理发, target: series,"
-            " ref: haircut-day}\n      - {id: errand,"), encoding="utf-8")
         cls.hub = cls.stage.start_hub(content=content)
         cls.kiosk = cls.stage.start_kiosk(content=content)
 
@@ -74,8 +70,8 @@ class AfternoonTest(unittest.TestCase):
         return json.loads(rows[-1]["body"])
 
     def to_haircut(self):
-        dates = self.touch("menu.haircuts").ids("session.haircut-day.")
-        return self.touch(dates[1], "session.book")  # the first may be today's, and over
+        dates = self.touch("menu.haircut").ids("session.haircut-day.")
+        return self.touch(dates[0], "session.book")
 
     def test_a_haircut_and_then_rice(self):
         self.touch("visitor.elder", "home.large")
