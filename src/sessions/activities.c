@@ -1,3 +1,4 @@
+#include "chrome/menu.h"
 #include "sessions/days.h"
 
 #include "base/str.h"
@@ -338,7 +339,10 @@ static void body(const struct canvas *canvas, struct column *column)
                  .state = by_kind ? TAP_CHOSEN : TAP_NORMAL},
          .label = T(canvas, MSG_ACTIVITIES_BY_KIND)},
     };
-    column_title_chips(column, T(canvas, MSG_ACTIVITIES_TITLE), chips, 2);
+    column_title_chips(column,
+                       menu_title(canvas, MENU_ACTIVITIES, app_location(canvas->app)->filter,
+                                  T(canvas, MSG_ACTIVITIES_TITLE)),
+                       chips, 2);
     if (by_kind) {
         put_by_kind(canvas, column);
     } else {
@@ -395,7 +399,9 @@ static void body_series(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     const struct series *series =
         catalogue_find_bookable(app->setup.catalogue, app_location(app)->ref);
-    column_title(column, canvas_text(canvas, series->shown), canvas_text(canvas, series->line));
+    column_title(column,
+                 menu_title(canvas, MENU_SERIES, series->id, canvas_text(canvas, series->shown)),
+                 canvas_text(canvas, series->line));
     struct fact facts[FACTS_MAX];
     size_t n = facts_of(canvas, &series->facts, facts);
     course_put_chips(canvas, column);

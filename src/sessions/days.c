@@ -57,13 +57,16 @@ static const char *day_word(const struct canvas *canvas, int d, int width_px)
                         instant_of_day(day_of_instant(canvas->app->setup.now) + d, 0));
 }
 
-/* How much there is: in words where they fit, else the number alone. */
+/* How much there is: in words where they fit, else the number in brackets: it stands under a date.
+ */
 static const char *count_words(const struct canvas *canvas, int count, enum msg some, int width_px)
 {
     const char *words =
         count == 0 ? T(canvas, MSG_ACTIVITIES_COUNT_NONE) : TF(canvas, some, TN(canvas, count));
     struct text_block text = {.utf8 = words, .type = TYPE_TAG};
-    return widget_text_width(&canvas->ui, &text) <= width_px ? words : TN(canvas, count);
+    return widget_text_width(&canvas->ui, &text) <= width_px
+               ? words
+               : arena_printf(canvas->arena, "(%d)", count);
 }
 
 static int tab_room(const struct canvas *canvas, const struct column *column, int across)

@@ -1,3 +1,4 @@
+#include "chrome/menu.h"
 #include "sessions/days.h"
 
 #include "base/str.h"
@@ -32,7 +33,8 @@ static void body_rooms(const struct canvas *canvas, struct column *column)
             .end = ROW_CHEVRON,
         };
     }
-    column_title(column, T(canvas, MSG_ROOMS_TITLE), T(canvas, MSG_ROOMS_CHOOSE));
+    column_title(column, menu_title(canvas, MENU_ROOMS, "", T(canvas, MSG_ROOMS_TITLE)),
+                 T(canvas, MSG_ROOMS_CHOOSE));
     column_content(column);
     column_rows(column, rows, n);
 }

@@ -1,50 +1,20 @@
-"""Errands of an afternoon at the demo station, by real clicks, and how many touches each takes from
-home. Digits, strokes and turned pages count."""
+"""Requests of an afternoon, and an elder's haircut before hers."""
 
 import json
-import os
-import pathlib
-import shutil
 import time
-import unittest
 
 import ending
-from stage import ROOT, Stage
+from afternoon import AfternoonTest, keys
 
-SLACK = 2  # touches above its aim that an errand may take
 # 石, from 0 to 1000 across the pad.
 STONE = [[(120, 200), (880, 180)], [(450, 210), (340, 480), (100, 760)], [(340, 520), (360, 880)],
          [(350, 530), (780, 510), (750, 870)], [(370, 830), (750, 820)]]
 
 
-class AfternoonTest(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.stage = cls.enterClassContext(Stage())
-        content = shutil.copytree(os.path.join(ROOT, "kiosk-config"),
-                                  os.path.join(cls.stage.folder, "content"))
-        # On whichever day this runs there are haircuts to be had.
-        series = pathlib.Path(content, "demo", "series.yaml")
-        series.write_text(series.read_text(encoding="utf-8").replace(
-            "{every: month-day, day: 10}", "{every: week, weekdays: [tue]}"), encoding="utf-8")
-        cls.hub = cls.stage.start_hub(content=content)
-        cls.kiosk = cls.stage.start_kiosk(content=content)
-
+class RequestsTest(AfternoonTest):
     def setUp(self):
-        self.kiosk.tap("nav.end")
-        self.touches = 0
-
-    def touch(self, *way):
-        for what in way:
-            tree = self.kiosk.settled()
-            while not tree.has(what):
-                self.assertTrue(tree.has("nav.next") or tree.has("home.more"), f"{what}\n{tree}")
-                self.assertLess(self.touches, 50, f"{what}\n{tree}")
-                tree = self.kiosk.tap("nav.next" if tree.has("nav.next") else "home.more")
-                self.touches += 1
-            tree = self.kiosk.tap(what)
-            self.touches += 1
-        return tree
+        super().setUp()
+        self.begin("2027-03-09 14:00")
 
     def draw(self, strokes):
         x, y, w, h = self.kiosk.settled().node("ink.pad").rect
@@ -59,27 +29,18 @@ class AfternoonTest(unittest.TestCase):
             hand.release()
             self.touches += 1
 
-    def took(self, errand, aim):
-        print(f"{errand}: {self.touches} touches, aim {aim}")
-        self.assertLessEqual(self.touches, aim + SLACK, errand)
-        self.touches = 0
-
     def last_filed(self):
         self.kiosk.wait_handed_over()
         rows = self.hub.rows("SELECT body FROM op WHERE kind = 'file' ORDER BY n")
         return json.loads(rows[-1]["body"])
 
-    def to_haircut(self):
-        dates = self.touch("menu.haircut").ids("session.haircut-day.")
-        return self.touch(dates[0], "session.book")
-
     def test_a_haircut_and_then_rice(self):
         self.touch("visitor.elder", "home.large")
-        self.assertEqual(self.to_haircut().screen, "contact")
+        self.touch("menu.haircut", "session.haircut-day.2027-03-10", "session.book")
         self.touch("field.name")
         self.draw(STONE)
         self.kiosk.wait(lambda tree: tree.has("就是“石”"), "the surname to be read")
-        self.touch("field.address.1", *("key." + digit for digit in "13800001234"))
+        self.touch("field.address.1", *keys("13800001234"))
         self.assertIn("石女士", self.touch("contact.agree").text())
         self.assertEqual(self.touch("submit").screen, "result")
         self.hub.wait_report("booking")
