@@ -64,6 +64,24 @@ bool booked_loss(const struct canvas *canvas, struct banner *out)
 
 /* ---- dates ---- */
 
+/* “12月2、9、16日”: a month is named once. */
+static const char *list_days(const struct canvas *canvas, const instant *days, size_t n)
+{
+    const char *months[BOOKING_DATES_MAX];
+    size_t months_n = 0;
+    for (size_t i = 0; i < n;) {
+        struct date first = date_of_day(day_of_instant(days[i]));
+        const char *numbers = TN(canvas, first.day);
+        for (i++; i < n && date_of_day(day_of_instant(days[i])).month == first.month; i++) {
+            numbers = TF(canvas, MSG_DATES_AND, numbers,
+                         TN(canvas, date_of_day(day_of_instant(days[i])).day));
+        }
+        months[months_n++] = TF(canvas, MSG_DAY_SHORT,
+                                T(canvas, (enum msg)(MSG_MONTH_JAN + first.month - 1)), numbers);
+    }
+    return text_join(canvas->arena, canvas->lang, months, months_n);
+}
+
 static size_t put_dates(const struct canvas *canvas, const struct date_answer *dates, size_t n,
                         struct fact out[BOOKED_LINES_MAX])
 {
@@ -76,18 +94,18 @@ static size_t put_dates(const struct canvas *canvas, const struct date_answer *d
                               [VERDICT_REFUSED] = {"close", MSG_DATES_REFUSED}};
     size_t lines = 0;
     for (enum verdict_code code = 0; code < VERDICT_PARKED; code++) {
-        const char *days[BOOKING_DATES_MAX];
+        instant days[BOOKING_DATES_MAX];
         size_t found = 0;
         for (size_t i = 0; i < n; i++) {
             if ((dates[i].code == VERDICT_PARKED ? VERDICT_PROVISIONAL : dates[i].code) == code) {
-                days[found++] = text_date(canvas->arena, canvas->lang, dates[i].starts_at);
+                days[found++] = dates[i].starts_at;
             }
         }
         if (found > 0) {
             out[lines++] =
                 (struct fact){.icon = of[code].icon,
                               .label = TF(canvas, of[code].label, TN(canvas, (int64_t)found)),
-                              .value = text_join(canvas->arena, canvas->lang, days, found)};
+                              .value = list_days(canvas, days, found)};
         }
     }
     return lines;

@@ -36,10 +36,12 @@ void column_words_asked(struct column *column, const char *title, const struct w
                         size_t n, int columns)
 {
     int gap = style_px(&column->canvas->app->style, ANSWERS_GAP_PX);
+    /* Beside each other all keys stay with their question; else its first row does. */
+    size_t held = column_left(column) > 0 || n < (size_t)columns ? n : (size_t)columns;
     struct column here = column_trial(column);
     column_section(&here, title, NULL);
     column_gap(&here, gap);
-    column_words(&here, words, n < (size_t)columns ? n : (size_t)columns, columns);
+    column_words(&here, words, held, columns);
     if (here.chunk != column->chunk) {
         column_break(column);
     }

@@ -43,12 +43,18 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
     const struct contact_policy *policy = draft_policy(canvas->app);
     struct input phone = phone_input(canvas);
     bool is_naming = canvas->app->visit.draft.kind == DRAFT_NAMING;
-    phone.name = is_naming ? T(canvas, MSG_NAMED_PHONE) : phone.name;
+    bool is_child = str_equal(canvas->app->visit.draft.ref, NAMED_CHILD);
+    if (is_naming) {
+        phone.name = T(canvas, MSG_NAMED_PHONE);
+        phone.hint = T(canvas, MSG_NAMED_PHONE_HINT);
+    }
     struct input name = {
         .tap = {.id = "field.name", .action = {ACT_GO, SCREEN_NAME, ""}},
-        .name = T(canvas, is_naming ? MSG_NAMED_NAME : MSG_CONTACT_NAME),
+        .name = T(canvas, !is_naming ? MSG_CONTACT_NAME
+                          : is_child ? MSG_NAMED_NAME_CHILD
+                                     : MSG_NAMED_NAME),
         .text = name_words(canvas),
-        .hint = T(canvas, MSG_CONTACT_NAME_EMPTY),
+        .hint = T(canvas, is_naming ? MSG_NAMED_NAME_HINT : MSG_CONTACT_NAME_EMPTY),
         .icon = "user",
     };
     if (policy->name == NAME_NONE || policy->phone == PHONE_NONE) {
@@ -145,8 +151,11 @@ static int put_ways(const struct ui *ui, struct box box, const struct canvas *ca
 bool contact_find_memo(const struct app *app, struct draft_contact *out)
 {
     const struct draft_contact *contact = &app->visit.draft.contact;
+    struct contact_policy terms = *draft_policy(app);
+    bool is_naming = app->visit.draft.kind == DRAFT_NAMING; /* the name is somebody else's */
+    terms.name = is_naming ? NAME_NONE : terms.name;
     return contact->name[0] == '\0' && contact->phone[0] == '\0' && contact->way == NOTIFY_OWN &&
-           memo_contact(&app->visit.memo, draft_policy(app), out) &&
+           memo_contact(&app->visit.memo, &terms, out) &&
            (out->way == NOTIFY_OWN || notify_is_offered(app));
 }
 

@@ -19,7 +19,8 @@ void memo_note(struct memo *memo, const struct draft *draft, const struct catalo
 {
     const struct request_kind *kind =
         draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
-    if (draft_is_confidential(draft, catalogue)) {
+    /* Who is named is somebody else. */
+    if (draft_is_confidential(draft, catalogue) || draft->kind == DRAFT_NAMING) {
         return;
     }
     if (has_contact(&draft->contact)) {

@@ -442,7 +442,7 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
         /* Staff have more buttons beside it. */
         bool is_staff = clerk_is_in(&app->visit.staff.clerk);
         out[n++] = move_button(canvas, "ticket.cancel", ACT_ASK_CANCEL,
-                               T(canvas, app->visit.lookup.dates_n > 1 ? MSG_DATES_LEAVE
+                               T(canvas, app->visit.lookup.dates_n > 1 ? MSG_DATES_LEAVE_THIS
                                          : is_staff                    ? MSG_TICKET_DO_CANCEL
                                                                        : MSG_TICKET_CANCEL),
                                "close", BUTTON_OUTLINE);

@@ -124,7 +124,8 @@ static const struct session_info *first_tomorrow(const struct app *app)
     day_number tomorrow = day_of_instant(app->setup.now) + 1;
     for (size_t i = 0; i < app->model.agenda.n; i++) {
         const struct session_info *info = &app->model.agenda.items[i];
-        if (info->day == tomorrow && info->mark != SESSION_WITHDRAWN) {
+        if (info->day == tomorrow && info->mark != SESSION_WITHDRAWN &&
+            !info->series->is_confidential) {
             return info;
         }
     }

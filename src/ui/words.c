@@ -250,6 +250,8 @@ void words_group(const struct ui *ui, struct box box, const struct group *group,
     /* What is said in smaller words stays away where there is no height for it. */
     if (part_has(group->line) && words_pair_height(ui, text, &pair) > box.h) {
         pair.second.utf8 = NULL;
+        int alone = group_text_width(ui, &pair);
+        text = alone < text ? alone : text;
     }
     int x = box.x + (box.w - icon - text) / 2;
     int px = part_px(ui, group->icon_px);
