@@ -14,7 +14,8 @@
 #     staff told them on; without it the place is theirs at once
 #   check_in: true where people say that they have come, by scanning the slip; only then is anybody
 #     marked as absent. no_show_minutes says so too: a place nobody took is free again this long
-#     after the start, or after their turn
+#     after the start, or after their turn; but only once somebody has checked in, since else the
+#     terminal may have been out of order. So a room that is booked as a whole is not given on
 #   turn_minutes: each party is given a time of its own within the session, so many minutes apart
 #   collected: true for children who are signed in and out, and leave only with who was named
 #   room: the id of the room that it needs; those hours of the room cannot be booked

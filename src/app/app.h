@@ -276,6 +276,8 @@ struct kept_form {
     instant at;
 };
 
+enum { LEFT_OUT_DAYS = 384 }; /* more than anything opens ahead */
+
 /* Who stands there and all they leave behind. Plain bytes but for the note's, so that the end of a
  * visit is one wipe (visit_begin); what must outlast it stands in struct lasting. */
 struct visit {
@@ -299,7 +301,7 @@ struct visit {
     struct speaking speaking;
     enum badge_notice badge;
     struct draft draft;
-    uint64_t left_out; /* of several dates at once: bit DAY % 64 */
+    uint64_t left_out[LEFT_OUT_DAYS / 64]; /* of several dates at once: bit DAY % LEFT_OUT_DAYS */
     struct memo memo;
     struct kept_form kept;
     struct typing typing;

@@ -196,7 +196,9 @@ static void recall_dates(const struct app *app, struct intent_answer *answer)
             booking_guest_facts(date->state, false, date->starts_at, date->ends_at);
         if (booking_judge_cancel(&facts, app->setup.now).code == VERDICT_ACCEPTED) {
             answer->dates[answer->dates_n++] = (struct date_answer){
-                .starts_at = date->starts_at, .code = recall_code(date->state)};
+                .starts_at = date->starts_at,
+                .code = recall_code(date->state),
+                .seats = date->seats != lookup->ticket.seats ? date->seats : 0};
         }
     }
 }

@@ -6,19 +6,19 @@
 #include "members/right.h"
 
 /* Time marked as absent who had come, at a kiosk that could not say so yet; or who comes late, when
- * nobody else has the place by now. */
+ * nobody else has the place by now, which the hub alone knows. */
 static bool may_come_after_all(struct application *a, const struct booking_row *row)
 {
-    return last_word_was_before_absence(a, row) ||
+    return !is_hub(a->store) || last_word_was_before_absence(a, row) ||
            pool_balance(a->store, row->session, "hub", 0) >= row->seats;
 }
 
 static void check_in_judge(struct application *a)
 {
     struct booking_row row;
+    facts_aim_at_date(a);
     bool is_known = booking_read(a, a->body.ticket, &row);
-    if (is_known && is_hub(a->store) && row.facts.state == BOOKING_MISSED &&
-        may_come_after_all(a, &row)) {
+    if (is_known && row.facts.state == BOOKING_MISSED && may_come_after_all(a, &row)) {
         row.facts.state = BOOKING_BOOKED;
     }
     if (!move_settle_proof(a, is_known)) {
@@ -33,6 +33,7 @@ static void check_in_judge(struct application *a)
 static void check_in_effect(struct application *a)
 {
     struct booking_row row;
+    facts_aim_at_date(a);
     if (!is_hub(a->store) || !booking_read(a, a->body.ticket, &row)) {
         return;
     }

@@ -287,12 +287,17 @@ void booking_settle(struct application *a, struct verdict verdict)
 static void cancel_judge(struct application *a)
 {
     struct booking_row row;
+    struct session_plan plan;
+    facts_aim_at_date(a);
     bool is_known = booking_read(a, a->body.ticket, &row);
+    bool is_collected =
+        is_known && session_lookup(a->store, row.session, &plan) && plan.series->is_collected;
     if (is_known && is_hub(a->store) &&
         (last_word_was_before_absence(a, &row) || change_has_called_off(a, a->body.ticket))) {
         row.facts.state = BOOKING_BOOKED; /* who does not want it is not called back either */
     }
-    if (is_known && booking_may_leave(row.facts.state, row.facts.starts_at, a->judged_at) &&
+    if (is_known &&
+        booking_may_leave(row.facts.state, is_collected, row.facts.starts_at, a->judged_at) &&
         !last_word_is_later(a, OP_CHECK_IN)) {
         row.facts.state = BOOKING_BOOKED;
     }
@@ -310,6 +315,7 @@ static void cancel_judge(struct application *a)
 static void cancel_effect(struct application *a)
 {
     struct booking_row row;
+    facts_aim_at_date(a);
     if (!is_hub(a->store) || !booking_read(a, a->body.ticket, &row)) {
         return;
     }

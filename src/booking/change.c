@@ -92,6 +92,37 @@ static void call_back(struct application *a, instant starts_at)
     }
 }
 
+/* Hours of a room are no longer those that were booked when its slots get another length; and a
+ * turn may lie beyond a session's new end. */
+static void follow_length(struct application *a, instant length_s)
+{
+    struct db *db = a->store->db;
+    char ticket[TICKET_SIZE];
+    struct booking_row row;
+    if (db_int(db, length_s, "SELECT ends_at - starts_at FROM session WHERE id = ?1", "s",
+               a->body.session) == length_s) {
+        return;
+    }
+    while (read_first(a,
+                      db_query(db,
+                               "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " IS_OPEN
+                               " AND NOT " HAS_ONE_SLOT " ORDER BY b.op LIMIT 1",
+                               "s", a->body.session),
+                      ticket, &row)) {
+        booking_move(a, ticket, &row, BOOKING_CANCELLED);
+        tell(a, ticket, "called_off", row.facts.starts_at);
+    }
+    while (read_first(a,
+                      db_query(db,
+                               "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " IS_OPEN
+                               " AND b.turn_s >= ?2 ORDER BY b.op LIMIT 1",
+                               "si", a->body.session, length_s),
+                      ticket, &row)) {
+        db_run(db, "UPDATE booking SET turn_s = -1 WHERE ticket = ?1", "s", ticket);
+        tell(a, ticket, "moved", row.facts.starts_at + row.turn_s);
+    }
+}
+
 static void move(struct application *a, instant starts_at, instant ends_at)
 {
     struct db *db = a->store->db;
@@ -103,7 +134,9 @@ static void move(struct application *a, instant starts_at, instant ends_at)
                                " AND b.starts_at <> ?2 ORDER BY b.op LIMIT 1",
                                "si", a->body.session, starts_at),
                       ticket, &row)) {
-        db_run(db, "UPDATE booking SET starts_at = ?2 WHERE ticket = ?1", "si", ticket, starts_at);
+        db_run(db, "UPDATE booking SET starts_at = ?2, ends_at = ?3 WHERE ticket = ?1", "sii",
+               ticket, starts_at, row.has_slots ? row.facts.ends_at : ends_at);
+        collect_follow_dates(a, ticket);
         tell(a, ticket, "moved", row.facts.starts_at);
     }
     db_run(db,
@@ -128,6 +161,7 @@ static void change_effect(struct application *a)
         return;
     }
     call_back(a, starts_at);
+    follow_length(a, row_int(a->body.json, "ends_at") - starts_at);
     move(a, starts_at, row_int(a->body.json, "ends_at"));
     if (session_lookup(a->store, a->body.session, &plan)) {
         due_set(a->store, "miss", a->body.session, session_miss_at(&plan));

@@ -71,6 +71,16 @@ static void entrust_effect(struct application *a)
     a->over_at = last_end(a);
 }
 
+void collect_follow_dates(struct application *a, const char *ticket)
+{
+    db_run(
+        a->store->db,
+        "UPDATE envelope SET erase_at = erase_days * 86400 + coalesce((SELECT max(b.ends_at) FROM booking b"
+        " WHERE b.op IN " SLIP_OPS_SQL "), ?2) WHERE erase_at IS NOT NULL"
+        " AND op IN (SELECT op FROM named WHERE lead = " LEAD ")",
+        "si", ticket, a->judged_at);
+}
+
 size_t collect_named(struct store *store, const char *ticket, struct arena *arena,
                      struct named_row out[NAMED_MAX])
 {

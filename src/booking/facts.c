@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "booking/places.h"
 #include "members/member.h"
+#include "store/query.h"
 
 bool booking_read(struct application *a, const char *ticket, struct booking_row *out)
 {
@@ -101,4 +102,23 @@ bool booking_gather(struct application *a, const char *id, const unsigned char *
     (void)facts_gather_pool(a, id, &session, "hub", facts);
     facts_gather_contact(a, contact, id, facts);
     return true;
+}
+
+void facts_aim_at_date(struct application *a)
+{
+    struct slip_date dates[BOOKING_DATES_MAX];
+    struct booking_row row;
+    bool is_lead = is_hub(a->store) &&
+                   db_int(a->store->db, 0, "SELECT 1 FROM ticket WHERE number = ?1 AND lead = ?1",
+                          "s", a->body.ticket) != 0;
+    size_t n = is_lead ? query_dates(a->store, a->body.ticket, dates) : 0;
+    if (n == 0) {
+        return;
+    }
+    const struct slip_date *meant = query_date_meant(dates, n, a->judged_at);
+    bool is_of_slip = row_int(a->body.json, "slip") != 0 ||
+                      !booking_read(a, a->body.ticket, &row) || row.facts.ends_at <= a->judged_at;
+    if (is_of_slip && meant->ends_at > a->judged_at) {
+        str_copy(a->body.ticket, sizeof a->body.ticket, meant->ticket);
+    }
 }

@@ -26,6 +26,10 @@ void facts_gather_contact(struct application *application, const unsigned char *
 bool facts_gather_pool(struct application *application, const char *id,
                        const struct session_plan *session, const char *pool,
                        struct booking_facts *facts);
+/* A terminal that does not know a slip's dates names the ticket on it and means the next date: it
+ * says so (`slip`), or that ticket is over or was refused. Puts that date's into the op's body
+ * (hub). */
+void facts_aim_at_date(struct application *application);
 /* As the op says, or the booking that it is about. */
 bool facts_is_sharer(struct application *application);
 /* booking_gather with the contact of who holds the op's ticket (rebook.c). */
@@ -55,6 +59,8 @@ void extent_give_up(struct application *application, const char *ticket,
 
 /* collect.c: appends how many are named on its slip, as members of a ticket. */
 void collect_put_named(struct store *store, const char *ticket, struct buf *out);
+/* A date on its slip is another one now: the names are kept until after the last. */
+void collect_follow_dates(struct application *application, const char *ticket);
 
 /* promotion.c: moves waiting parties up; notes them in the verdict. */
 void promote_waiting(struct application *application, const char *session);

@@ -155,6 +155,7 @@ static void effect(struct application *a)
            "UPDATE envelope SET erase_at = ?2 + erase_days * 86400 WHERE erase_at IS NOT NULL"
            " AND op = (SELECT op FROM booking WHERE ticket = ?1)",
            "si", ticket, plan.ends_at);
+    collect_follow_dates(a, ticket);
     if (was.facts.is_offered && !is_moved) {
         keep_offer(a, &was);
     }

@@ -64,22 +64,28 @@ bool booked_loss(const struct canvas *canvas, struct banner *out)
 
 /* ---- dates ---- */
 
-/* “12月2、9、16日”: a month is named once. */
-static const char *list_days(const struct canvas *canvas, const instant *days, size_t n)
+/* “12月2、9日，12月16日（1 位）”: those of one month and number of people go together. */
+static const char *list_days(const struct canvas *canvas, const struct date_answer *const *dates,
+                             size_t n)
 {
-    const char *months[BOOKING_DATES_MAX];
-    size_t months_n = 0;
-    for (size_t i = 0; i < n;) {
-        struct date first = date_of_day(day_of_instant(days[i]));
+    const char *runs[BOOKING_DATES_MAX];
+    size_t runs_n = 0;
+    for (size_t i = 0; i < n; runs_n++) {
+        int32_t seats = dates[i]->seats;
+        struct date first = date_of_day(day_of_instant(dates[i]->starts_at));
         const char *numbers = TN(canvas, first.day);
-        for (i++; i < n && date_of_day(day_of_instant(days[i])).month == first.month; i++) {
-            numbers = TF(canvas, MSG_DATES_AND, numbers,
-                         TN(canvas, date_of_day(day_of_instant(days[i])).day));
+        for (i++; i < n; i++) {
+            struct date date = date_of_day(day_of_instant(dates[i]->starts_at));
+            if (date.month != first.month || dates[i]->seats != seats) {
+                break;
+            }
+            numbers = TF(canvas, MSG_DATES_AND, numbers, TN(canvas, date.day));
         }
-        months[months_n++] = TF(canvas, MSG_DAY_SHORT,
-                                T(canvas, (enum msg)(MSG_MONTH_JAN + first.month - 1)), numbers);
+        const char *run = TF(canvas, MSG_DAY_SHORT,
+                             T(canvas, (enum msg)(MSG_MONTH_JAN + first.month - 1)), numbers);
+        runs[runs_n] = seats > 0 ? TF(canvas, MSG_DATES_WITH, run, TN(canvas, seats)) : run;
     }
-    return text_join(canvas->arena, canvas->lang, months, months_n);
+    return text_join(canvas->arena, canvas->lang, runs, runs_n);
 }
 
 static size_t put_dates(const struct canvas *canvas, const struct date_answer *dates, size_t n,
@@ -94,11 +100,11 @@ static size_t put_dates(const struct canvas *canvas, const struct date_answer *d
                               [VERDICT_REFUSED] = {"close", MSG_DATES_REFUSED}};
     size_t lines = 0;
     for (enum verdict_code code = 0; code < VERDICT_PARKED; code++) {
-        instant days[BOOKING_DATES_MAX];
+        const struct date_answer *days[BOOKING_DATES_MAX];
         size_t found = 0;
         for (size_t i = 0; i < n; i++) {
             if ((dates[i].code == VERDICT_PARKED ? VERDICT_PROVISIONAL : dates[i].code) == code) {
-                days[found++] = dates[i].starts_at;
+                days[found++] = &dates[i];
             }
         }
         if (found > 0) {

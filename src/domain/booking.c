@@ -36,9 +36,9 @@ instant booking_check_in_opens(instant starts_at)
     return starts_at - CHECK_IN_BEFORE_S;
 }
 
-bool booking_may_leave(enum booking_state state, instant starts_at, instant now)
+bool booking_may_leave(enum booking_state state, bool is_collected, instant starts_at, instant now)
 {
-    return state == BOOKING_CHECKED_IN && now < starts_at;
+    return !is_collected && state == BOOKING_CHECKED_IN && now < starts_at;
 }
 
 /* What does not depend on room; code ACCEPTED means that nothing speaks against it so far. */

@@ -134,7 +134,8 @@ struct booking_move_facts booking_guest_facts(const char *state, bool has_room, 
                                               instant ends_at);
 /* A slip that is scanned in its time checks in, also that of who came to cancel: until it begins
  * they still may. */
-bool booking_may_leave(enum booking_state state, instant starts_at, instant now);
+/* Children who are signed in are in staff's care, and only signed out. */
+bool booking_may_leave(enum booking_state state, bool is_collected, instant starts_at, instant now);
 /* From when on who has booked may check in. */
 instant booking_check_in_opens(instant starts_at);
 

@@ -122,13 +122,19 @@ static void body_name(const struct canvas *canvas, struct column *column)
     enum msg line = is_full           ? MSG_CONTACT_FULL_NAME
                     : is_written(app) ? MSG_CONTACT_NAME_WRITE_HINT
                                       : MSG_CONTACT_NAME_CHOOSE;
+    bool is_naming = app->visit.draft.kind == DRAFT_NAMING;
+    enum msg title = !is_naming                                     ? MSG_CONTACT_SURNAME
+                     : str_equal(app->visit.draft.ref, NAMED_CHILD) ? MSG_NAMED_ADD_CHILD
+                                                                    : MSG_NAMED_ADD_ADULT;
     /* Beside a pad there is room for the field alone. */
     if (!is_written(app) || column->box.h >= style_px(&app->style, ROOMY_PX)) {
-        column_title(column, T(canvas, MSG_CONTACT_SURNAME), T(canvas, line));
+        column_title(column, T(canvas, title), T(canvas, line));
     }
     if (is_written(app)) {
         put_written(canvas, column);
-        put_address_chips(canvas, column);
+        if (!is_naming) {
+            put_address_chips(canvas, column);
+        }
         return;
     }
     put_addresses(canvas, column);

@@ -18,6 +18,7 @@ struct writer {
     struct arena *arena;
     struct buf out;
     instant now;
+    const char *number;                        /* as on the slip */
     struct slip_date dates[BOOKING_DATES_MAX]; /* for who holds the slip */
     size_t dates_n;
 };
@@ -164,7 +165,7 @@ static void put_booking(struct writer *writer, const struct ticket_view *view)
                  moment(writer, LANG_EN, view->answer_by));
         put_term_end(writer);
     }
-    const char *seats = text_number(writer->arena, view->seats);
+    const char *seats = text_number(writer->arena, view->guests > 0 ? view->guests : view->seats);
     put_term(writer, MSG_PAGE_SEATS);
     put_filled(writer, MSG_PAGE_SEATS_N, seats, seats);
     put_term_end(writer);
@@ -278,6 +279,8 @@ static void put_dates(struct writer *writer)
         buf_puts(&writer->out, "</dt><dd>");
         put_word(writer, "booking_state",
                  booking_told_word(date->state, date->ends_at, writer->now));
+        const char *seats = text_number(writer->arena, date->seats);
+        put_filled(writer, MSG_SESSION_PARTY_COUNT, seats, seats);
         put_term_end(writer);
     }
     buf_puts(&writer->out, "</dl>\n");
@@ -292,7 +295,7 @@ static void write_ticket(struct writer *writer, const struct catalogue *catalogu
     if (view->is_offered && str_equal(state, booking_state_word(BOOKING_BOOKED))) {
         state = "offered";
     }
-    number_show(view->ticket, shown);
+    number_show(writer->number, shown);
     put_head(writer);
     put_title(writer, catalogue, view);
     buf_puts(&writer->out, "<dl>\n");
@@ -300,7 +303,12 @@ static void write_ticket(struct writer *writer, const struct catalogue *catalogu
     buf_put_html(&writer->out, shown);
     put_term_end(writer);
     put_term(writer, MSG_PAGE_STATE);
-    put_word(writer, view->is_request ? "request_state" : "booking_state", state);
+    if (view->events_len > 0 &&
+        str_equal(view->events[view->events_len - 1].kind, op_kind_word(OP_COLLECT))) {
+        put_message(writer, MSG_NAMED_OUT);
+    } else {
+        put_word(writer, view->is_request ? "request_state" : "booking_state", state);
+    }
     put_term_end(writer);
     if (view->is_request) {
         put_agreed(writer, view, catalogue != NULL);
@@ -384,16 +392,16 @@ void page_ticket(struct arena *arena, struct store *reader, const char *referenc
     bool has_token = reference.token[0] != '\0';
     enum token_proof check =
         has_token ? check_token(reader, &reference, is_known) : PROOF_KEY_UNKNOWN;
+    writer.number = reference.number;
+    writer.dates_n =
+        check == PROOF_GENUINE ? query_dates(reader, reference.number, writer.dates) : 0;
+    if (writer.dates_n > 0) { /* also where the first was refused */
+        is_known = read_ticket(arena, reader,
+                               query_date_meant(writer.dates, writer.dates_n, now)->ticket, &view);
+    }
     if (has_token && check == PROOF_FORGED) {
         write_notice(&writer, 403, MSG_PAGE_FORGED, MSG_PAGE_FORGED_HINT, out);
     } else if (is_known) {
-        if (check == PROOF_GENUINE && !view.is_request) {
-            writer.dates_n = query_dates(reader, reference.number, writer.dates);
-        }
-        if (writer.dates_n > 1) {
-            (void)read_ticket(arena, reader,
-                              query_date_meant(writer.dates, writer.dates_n, now)->ticket, &view);
-        }
         write_ticket(&writer, check == PROOF_GENUINE ? store_catalogue(reader) : NULL, &view, out);
     } else if (check == PROOF_GENUINE) {
         write_notice(&writer, 200, MSG_PAGE_ON_ITS_WAY, MSG_PAGE_ON_ITS_WAY_HINT, out);

@@ -85,6 +85,9 @@ static void put_move(const struct intent *intent, struct buf *out)
         add_text(out, "note", intent->move.why);
     }
     add_if_there(out, "who", intent->move.who);
+    if (intent->move.is_of_slip) {
+        add_int(out, "slip", 1);
+    }
     if (intent->kind == OP_REBOOK) {
         add_text(out, "session", intent->move.session);
         add_int(out, "seats", intent->move.seats);

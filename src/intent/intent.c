@@ -281,8 +281,8 @@ static enum status submit_others(struct op_maker *maker, const struct intent *in
     enum status status = OK;
     struct intent *one = memcpy(xalloc(sizeof *one), intent, sizeof *one);
     struct intent_answer made;
-    answer->dates[0] =
-        (struct date_answer){answer->op, intent->book.starts_at, answer->verdict.code};
+    answer->dates[0] = (struct date_answer){
+        .op = answer->op, .starts_at = intent->book.starts_at, .code = answer->verdict.code};
     answer->dates_n = is_booking ? n + 1 : 0;
     for (int32_t i = 0; i < n && status == OK; i++) {
         if (is_booking) {
@@ -296,8 +296,8 @@ static enum status submit_others(struct op_maker *maker, const struct intent *in
         }
         made = (struct intent_answer){.status = OK};
         status = submit_other(maker, one, envelope, *context, &made);
-        answer->dates[i + 1] =
-            (struct date_answer){made.op, one->book.starts_at, made.verdict.code};
+        answer->dates[i + 1] = (struct date_answer){
+            .op = made.op, .starts_at = one->book.starts_at, .code = made.verdict.code};
     }
     keys_wipe(one, sizeof *one);
     free(one);

@@ -100,6 +100,7 @@ struct intent {
             char who[8];                   /* ENTRUST: booking/collect.h */
             char others[BOOKING_DATES_MAX - 1][TICKET_SIZE]; /* CANCEL: further dates, by number */
             int32_t others_n;
+            bool is_of_slip; /* CANCEL: no more is known than the slip, which may have many dates */
         } move;
         struct { /* QUEUE */
             char id[CONTENT_ID_SIZE];
@@ -179,6 +180,7 @@ struct intent_answer {
         struct op_id op;
         instant starts_at;
         enum verdict_code code;
+        int32_t seats; /* 0: as the slip says of all */
     } dates[BOOKING_DATES_MAX];
     int32_t dates_n; /* 0: it is for one */
 };

@@ -55,6 +55,10 @@ bool refusal_button(const struct canvas *canvas, struct button *out)
         return false;
     }
     *out = ticket_others_button(canvas, series);
-    out->tap.action.arg = series->is_room ? SCREEN_ROOM : SCREEN_SERIES;
+    if (series->is_room) { /* what is left of those hours, and of that day */
+        out->tap.action = reason == REASON_FULL ? (struct action){ACT_GO, SCREEN_SESSION,
+                                                                  submission->intent.book.session}
+                                                : (struct action){ACT_GO, SCREEN_ROOM, series->id};
+    }
     return true;
 }

@@ -19,15 +19,27 @@ static const char *words(enum lang lang, struct text text)
     return text_in(text, lang);
 }
 
-/* From when to when; of several dates the hours alone, of a turn its beginning. */
+static instant first_date(const struct intent_answer *answer)
+{
+    for (int i = 0; i < answer->dates_n; i++) {
+        if (answer->dates[i].code != VERDICT_REFUSED) {
+            return answer->dates[i].starts_at;
+        }
+    }
+    return answer->dates[0].starts_at;
+}
+
+/* From when to when; of several dates the first, of a turn its beginning. */
 static struct slip_field when_booked(const struct canvas *canvas)
 {
     const struct submission *submission = &canvas->app->visit.submission;
     const char *day = text_day(canvas->arena, canvas->lang, submission->starts_at);
     const char *span = text_span(canvas->arena, submission->starts_at, submission->ends_at);
     if (submission->answer.dates_n > 0) {
+        const char *first = text_day(canvas->arena, canvas->lang, first_date(&submission->answer));
         return (struct slip_field){
-            TF(canvas, MSG_DATES_COUNT, TN(canvas, submission->answer.dates_n)), span};
+            TF(canvas, MSG_DATES_FIRST, TN(canvas, submission->answer.dates_n)),
+            arena_printf(canvas->arena, "%s\n%s", first, span)};
     }
     bool has_turn = submission->turn_at != 0;
     return (struct slip_field){

@@ -76,7 +76,9 @@ static bool may_cancel(const struct app *app)
         return false;
     }
     struct booking_move_facts facts = facts_of_booking(ticket, state);
-    return booking_may_leave(facts.state, facts.starts_at, app->setup.now) ||
+    const struct series *series = catalogue_find_series(app->setup.catalogue, ticket->programme);
+    return booking_may_leave(facts.state, series != NULL && series->is_collected, facts.starts_at,
+                             app->setup.now) ||
            booking_judge_cancel(&facts, app->setup.now).code == VERDICT_ACCEPTED;
 }
 
@@ -197,8 +199,8 @@ static void put_move(const struct canvas *canvas, struct column *column)
                 {OP_RATE, MSG_TICKET_RATED}};
     for (size_t i = 0; i < sizeof said / sizeof said[0]; i++) {
         if (submission->intent.kind == said[i].kind) {
-            column_banner(column,
-                          &(struct banner){TONE_GOOD, "check", T(canvas, said[i].words), NULL});
+            column_banner(column, &(struct banner){TONE_GOOD, "check", T(canvas, said[i].words),
+                                                   dates_rest_words(canvas)});
         }
     }
     if (submission->intent.kind == OP_REOPEN && submission->answer.hub_answered &&
@@ -251,13 +253,15 @@ static void put_sure(const struct canvas *canvas, struct column *column)
     enum lookup_sure sure = sure_of(canvas->app);
     bool is_cancel = sure == SURE_CANCEL;
     if (sure != SURE_NO) {
-        column_banner(
-            column,
-            &(struct banner){TONE_YELLOW, "info",
-                             T(canvas, !is_cancel ? MSG_TICKET_SURE_WITHDRAW
-                                       : canvas->app->visit.lookup.dates_n > 1 ? MSG_DATES_SURE_ONE
-                                                                               : MSG_TICKET_SURE),
-                             is_cancel ? T(canvas, MSG_TICKET_CANCEL_CONFIRM) : NULL});
+        column_banner(column,
+                      &(struct banner){
+                          TONE_YELLOW, "info",
+                          T(canvas, !is_cancel ? MSG_TICKET_SURE_WITHDRAW
+                                    : canvas->app->visit.lookup.dates_n > 1 ? MSG_DATES_SURE_ONE
+                                                                            : MSG_TICKET_SURE),
+                          is_cancel ? T(canvas, is_unseen(canvas->app) ? MSG_DATES_NEXT_ONLY
+                                                                       : MSG_TICKET_CANCEL_CONFIRM)
+                                    : NULL});
     }
 }
 
@@ -281,7 +285,9 @@ static void body_found(const struct canvas *canvas, struct column *column)
         put_move(canvas, column);
     }
     put_changed(canvas, column);
-    ticket_slip_put_news(canvas, column);
+    if (sure_of(app) == SURE_NO) {
+        ticket_slip_put_news(canvas, column);
+    }
     ticket_put_promise(canvas, column);
     if (sure_of(app) == SURE_NO) {
         dates_put_row(canvas, column);
@@ -400,7 +406,9 @@ static size_t sure_buttons(const struct canvas *canvas, struct button *out)
     out[0] = move_button(canvas, "ticket.keep", ACT_KEEP, T(canvas, MSG_TICKET_KEEP), NULL,
                          BUTTON_OUTLINE);
     out[1] = move_button(canvas, "submit", is_cancel ? ACT_CANCEL : ACT_WITHDRAW,
-                         T(canvas, is_cancel ? MSG_TICKET_DO_CANCEL : MSG_TICKET_DO_WITHDRAW),
+                         T(canvas, !is_cancel                              ? MSG_TICKET_DO_WITHDRAW
+                                   : canvas->app->visit.lookup.dates_n > 1 ? MSG_DATES_DO_LEAVE
+                                                                           : MSG_TICKET_YES_CANCEL),
                          "check", BUTTON_FILLED);
     return 2;
 }
@@ -489,6 +497,7 @@ static void move(struct app *app, enum op_kind kind, int32_t rating, struct effe
     struct intent intent = {.kind = kind, .move.rating = rating};
     str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket_of(app)->number);
     str_copy(intent.move.token, sizeof intent.move.token, ticket_of(app)->token);
+    intent.move.is_of_slip = kind == OP_CANCEL && is_unseen(app);
     if (kind == OP_REOPEN && reopen_note(app) != NULL) {
         str_copy(intent.move.why, sizeof intent.move.why, reopen_note(app));
     }

@@ -82,8 +82,10 @@ void ticket_slip_put_again(const struct canvas *canvas, struct column *column)
 
 void ticket_slip_put_news(const struct canvas *canvas, struct column *column)
 {
-    /* Nobody need take the slip of what is over. */
-    if (has_slip(canvas->app) && ticket_is_open(ticket_of(canvas->app))) {
+    /* Nobody need take the slip of what is over, nor the one that they have just scanned. */
+    const struct submission *submission = &canvas->app->visit.submission;
+    bool is_taken = !submission->is_recalled && submission->job_state == PRINTER_JOB_CONFIRMED;
+    if (has_slip(canvas->app) && !is_taken && ticket_is_open(ticket_of(canvas->app))) {
         struct slip_news news = slip_news_of(canvas->app);
         column_banner(column, &(struct banner){news.tone, "print", T(canvas, news.title), NULL});
     }

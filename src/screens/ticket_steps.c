@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "chrome/answers.h"
+#include "chrome/booked.h"
 #include "domain/booking.h"
 #include "domain/request.h"
 #include "lang/door.h"
@@ -56,7 +57,9 @@ static const char *state_words(const struct canvas *canvas)
     const char *state = !is_offered(ticket)  ? ticket->state
                         : ticket->is_pending ? "provisional"
                                              : "offered";
-    const char *words = text_word(canvas->lang, group, state);
+    const char *words = lookup_has_event(ticket, OP_COLLECT)
+                            ? T(canvas, MSG_NAMED_OUT)
+                            : text_word(canvas->lang, group, state);
     return words ? words : ticket->state;
 }
 
@@ -318,6 +321,13 @@ static void put_booking_start(const struct canvas *canvas, struct column *column
                                                   canvas->app->setup.now),
                                     text_span(canvas->arena, ticket->starts_at, ticket->ends_at)),
             .type = TYPE_TITLE});
+    const struct series *room =
+        catalogue_find_room(canvas->app->setup.catalogue, ticket->programme);
+    struct fact use = {.icon = "users",
+                       .label = T(canvas, MSG_HOURS_USE),
+                       .value =
+                           room ? booked_use(canvas, room, ticket->guests, ticket->purpose) : NULL};
+    column_facts(column, FACTS_BESIDE, &use, use.value != NULL && !is_off);
 }
 
 /* Who comes says the word: whoever has only the number, which stands on other papers, too, is not

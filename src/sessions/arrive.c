@@ -76,6 +76,17 @@ static const char *next_words(const struct canvas *canvas, const struct series *
                : NULL;
 }
 
+/* On its day, before anybody is let in. */
+static bool is_early(const struct app *app, const struct series *series)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    return series != NULL && series->bookable.has_check_in &&
+           !clerk_is_in(&app->visit.staff.clerk) &&
+           str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) &&
+           day_of_instant(ticket->starts_at) == day_of_instant(app->setup.now) &&
+           app->setup.now < booking_check_in_opens(ticket->starts_at);
+}
+
 bool arrive_put(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -99,7 +110,15 @@ bool arrive_put(const struct canvas *canvas, struct column *column)
         column_banner(column, &(struct banner){TONE_GOOD, "check",
                                                text_join(canvas->arena, canvas->lang, parts, n),
                                                next_words(canvas, series)});
-    } else if (was_sent && str_equal(ticket->state, booking_state_word(BOOKING_MISSED))) {
+    } else if (is_early(app, series)) {
+        column_banner(column,
+                      &(struct banner){
+                          TONE_BLUE, "clock",
+                          TF(canvas, MSG_ARRIVE_EARLY,
+                             text_clock(canvas->arena, booking_check_in_opens(ticket->starts_at))),
+                          NULL});
+    } else if (was_sent && submission->answer.verdict.code == VERDICT_REFUSED &&
+               str_equal(ticket->state, booking_state_word(BOOKING_MISSED))) {
         column_banner(column, &(struct banner){TONE_YELLOW, "clock", T(canvas, MSG_ARRIVE_LATE),
                                                T(canvas, MSG_ARRIVE_LATE_LINE)});
     }

@@ -1,10 +1,12 @@
 /* Many dates in one act: 每周三都来, or every time, as far ahead as can be booked. The location's
  * ref is the first session of a weekday, or the series for all of them. */
+#include <string.h>
+
 #include "base/str.h"
 #include "forms/flow.h"
 #include "sessions/sessions.h"
 
-enum { WEEK = 7, PARTIES_MAX = 8 };
+enum { WEEK = 7, PARTIES_MAX = 8, WORD_BITS = 64 };
 
 /* ---- which dates ---- */
 
@@ -103,7 +105,7 @@ static void load(struct app *app)
     const char *ref = app_location(app)->ref;
     if (app_location(app)->arg == 0) { /* just opened */
         app_location_mutable(app)->arg = 1;
-        app->visit.left_out = 0;
+        memset(app->visit.left_out, 0, sizeof app->visit.left_out);
     }
     app->model.has_session = agenda_find(&source, ref, &app->model.session);
     app->model.agenda =
@@ -119,12 +121,13 @@ static const struct session_info *first_of(const struct app *app)
 /* By its day, so that it stays the same when a date closes meanwhile. */
 static int bit_of(const struct session_info *info)
 {
-    return (int)(info->day % 64);
+    return (int)(info->day % LEFT_OUT_DAYS);
 }
 
 static bool is_chosen(const struct app *app, const struct session_info *info)
 {
-    return session_is_bookable(info) && (app->visit.left_out >> bit_of(info) & 1) == 0;
+    return session_is_bookable(info) &&
+           (app->visit.left_out[bit_of(info) / WORD_BITS] >> bit_of(info) % WORD_BITS & 1) == 0;
 }
 
 static void put_dates(const struct canvas *canvas, struct column *column,
@@ -151,16 +154,30 @@ static void put_dates(const struct canvas *canvas, struct column *column,
     column_chips(column, chips, n);
 }
 
+static bool is_drafted(const struct draft *draft, const struct series *series)
+{
+    struct session_ref ref;
+    return draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref) &&
+           str_equal(ref.bookable, series->id);
+}
+
+/* As they have said on the page before. */
+static int32_t seats_so_far(const struct app *app, const struct series *series)
+{
+    return is_drafted(&app->visit.draft, series) ? app->visit.draft.seats : 1;
+}
+
 static void put_parties(const struct canvas *canvas, struct column *column,
                         const struct series *series)
 {
     struct word_key keys[PARTIES_MAX];
     size_t n = 0;
     for (int32_t seats = 1; seats <= series->bookable.party_max && n < PARTIES_MAX; seats++) {
-        keys[n++] =
-            (struct word_key){.tap = {.id = arena_printf(canvas->arena, "party.%d", (int)seats),
-                                      .action = {ACT_NEXT, seats, NULL}},
-                              .label = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, seats))};
+        keys[n++] = (struct word_key){
+            .tap = {.id = arena_printf(canvas->arena, "party.%d", (int)seats),
+                    .action = {ACT_NEXT, seats, NULL},
+                    .state = seats == seats_so_far(canvas->app, series) ? TAP_CHOSEN : TAP_NORMAL},
+            .label = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, seats))};
     }
     column_words_asked(column,
                        T(canvas, series->is_collected ? MSG_COURSE_CHILDREN : MSG_SESSION_PARTY),
@@ -210,13 +227,13 @@ static void view(const struct app *app, struct canvas *canvas)
         chrome_gone(canvas, rest);
         return;
     }
-    struct button book = {.tap = {.id = "party.1", .action = {ACT_NEXT, 1, NULL}},
-                          .label = T(canvas, MSG_SESSION_BOOK),
+    int32_t seats = seats_so_far(app, dates[0]->series);
+    struct button book = {.tap = {.id = "course.next", .action = {ACT_NEXT, seats, NULL}},
+                          .label = TF(canvas, MSG_SESSION_BOOK_SEATS, TN(canvas, seats)),
                           .line = T(canvas, MSG_SESSION_LATER),
                           .icon = "check",
                           .kind = BUTTON_FILLED};
-    bool is_alone = dates[0]->series->bookable.party_max == 1 && count_chosen(app, dates, n) > 0;
-    chrome_bottom(canvas, &rest, &book, is_alone ? 1 : 0);
+    chrome_bottom(canvas, &rest, &book, count_chosen(app, dates, n) > 0 ? 1 : 0);
     chrome_column(canvas, rest, "list.course", canvas_text(canvas, dates[0]->series->shown), body);
 }
 
@@ -227,8 +244,7 @@ static void fill_draft(struct app *app, int32_t seats)
     struct draft *draft = &app->visit.draft;
     struct session_ref ref;
     size_t n = dates_of(app, first_of(app), dates);
-    if (draft->kind != DRAFT_BOOKING || !session_id_parse(draft->ref, &ref) ||
-        !str_equal(ref.bookable, dates[0]->series->id)) {
+    if (!is_drafted(draft, dates[0]->series)) {
         draft_begin(draft, DRAFT_BOOKING, "");
     }
     draft->ref[0] = '\0';
@@ -256,7 +272,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     const struct session_info *dates[BOOKING_DATES_MAX];
     (void)effects;
     if (action->kind == ACT_DAY) {
-        app->visit.left_out ^= UINT64_C(1) << action->arg;
+        app->visit.left_out[action->arg / WORD_BITS] ^= UINT64_C(1) << action->arg % WORD_BITS;
     } else if (action->kind == ACT_NEXT &&
                count_chosen(app, dates, dates_of(app, first_of(app), dates)) > 0) {
         fill_draft(app, (int32_t)action->arg);

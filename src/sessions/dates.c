@@ -19,6 +19,18 @@ static int count_open(const struct app *app)
     return n;
 }
 
+const char *dates_rest_words(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    if (app->visit.lookup.dates_n < 2 || app->visit.submission.intent.kind != OP_CANCEL) {
+        return NULL;
+    }
+    int others = app->visit.submission.intent.move.others_n;
+    return others > 0            ? TF(canvas, MSG_DATES_GONE, TN(canvas, others + 1))
+           : count_open(app) > 0 ? T(canvas, MSG_DATES_OTHERS_STAY)
+                                 : NULL;
+}
+
 void dates_put_row(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -101,7 +113,7 @@ static void view(const struct app *app, struct canvas *canvas)
         {.tap = {.id = "ticket.keep", .action = {.kind = ACT_KEEP}},
          .label = T(canvas, MSG_TICKET_KEEP)},
         {.tap = {.id = "submit", .action = {.kind = ACT_CANCEL}, .is_submit = true},
-         .label = T(canvas, MSG_TICKET_DO_CANCEL),
+         .label = T(canvas, MSG_TICKET_YES_CANCEL),
          .icon = "check",
          .kind = BUTTON_FILLED}};
     chrome_bottom(canvas, &rest, asks(app) ? sure : &all, asks(app) ? 2 : count_open(app) > 1);

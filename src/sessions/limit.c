@@ -15,12 +15,13 @@ void limit_follow(struct app *app, struct effects *effects)
 {
     struct draft *draft = &app->visit.draft;
     struct lookup *lookup = &app->visit.lookup;
-    if (!is_filling_in(app) || draft->extras.is_sharer) {
+    if (!is_filling_in(app)) {
         return;
     }
     uint64_t asked = hash_part(hash_part(HASH_BEGIN, draft->contact.phone), draft->ref);
     if (draft->advised != asked) {
         draft->advised = asked;
+        draft->extras.is_sharer = false; /* that was said of another number */
         lookup_limit(app, draft->ref, draft->contact.phone, effects);
     } else if (lookup->advice.is_news) {
         lookup->advice.is_news = false;

@@ -133,7 +133,9 @@ static void send(struct app *app, struct effects *effects)
         app_send(app, &intent, effects);
     }
     keys_wipe(&intent, sizeof intent);
-    draft_wipe(&app->visit.draft);
+    /* The name stays until the page is left: the number may have been the wrong one. */
+    keys_wipe(app->visit.draft.contact.phone, sizeof app->visit.draft.contact.phone);
+    app->visit.draft.contact.choice = PHONE_CHOICE_OPEN;
     app_location_mutable(app)->arg = 1;
 }
 
@@ -143,8 +145,13 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         return action->kind != ACT_END;
     }
     if (action->kind == ACT_CHOOSE) {
+        bool is_again = app->visit.draft.kind == DRAFT_NAMING && app_location(app)->arg != 0 &&
+                        str_equal(app->visit.draft.ref, action->ref) &&
+                        app->visit.submission.answer.verdict.reason == REASON_OTHER_PHONE;
         app_location_mutable(app)->arg = 0;
-        draft_begin(&app->visit.draft, DRAFT_NAMING, action->ref);
+        if (!is_again) {
+            draft_begin(&app->visit.draft, DRAFT_NAMING, action->ref);
+        }
         app_go(app, SCREEN_CONTACT, action->ref);
     } else if (action->kind == ACT_SUBMIT && is_ready(app)) {
         send(app, effects);

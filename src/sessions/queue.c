@@ -157,6 +157,9 @@ static const char *own_number(const struct canvas *canvas)
 static const char *ahead_words(const struct canvas *canvas)
 {
     int32_t ahead = canvas->app->model.ahead;
+    if (ahead >= 0 && canvas->app->link.state == LINK_OFFLINE) {
+        return NULL; /* other terminals give numbers, too */
+    }
     return ahead < 0    ? T(canvas, MSG_QUEUE_NOW)
            : ahead == 0 ? T(canvas, MSG_QUEUE_NEXT)
                         : TF(canvas, MSG_QUEUE_AHEAD, TN(canvas, ahead));

@@ -129,6 +129,19 @@ static struct button *change_button(const struct canvas *canvas, const char *id,
     return button;
 }
 
+static bool is_on_slip(const struct app *app, const struct session_info *info)
+{
+    const struct lookup *lookup = &app->visit.lookup;
+    for (int i = 0; i < lookup->dates_n; i++) {
+        if (lookup->dates[i].starts_at == info->starts_at &&
+            !str_equal(lookup->dates[i].ticket, lookup->ticket.number) &&
+            !str_equal(lookup->dates[i].state, booking_state_word(BOOKING_CANCELLED))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void put_dates(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -139,7 +152,7 @@ static void put_dates(const struct canvas *canvas, struct column *column)
     for (size_t i = 0; i < agenda->n && n < HELD_DATES_MAX; i++) {
         const struct session_info *info = &agenda->items[i];
         bool can_have = is_free(app, info, held.seats);
-        if (!held_lists(&held, info, can_have)) {
+        if (!held_lists(&held, info, can_have) || is_on_slip(app, info)) {
             continue;
         }
         rows[n] = (struct row){
@@ -203,6 +216,10 @@ static void body(const struct canvas *canvas, struct column *column)
                  T(canvas, asks_party(app) ? MSG_REBOOK_WHICH_PARTY : MSG_REBOOK_WHICH_DATE),
                  TF(canvas, MSG_REBOOK_NOW, rebook_words(canvas)));
     column_content(column);
+    if (app->visit.lookup.dates_n > 1) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_DATES_ONLY_THIS), NULL});
+    }
     if (app->link.state == LINK_OFFLINE) {
         column_banner(column,
                       &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REBOOK_OFFLINE),

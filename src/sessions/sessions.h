@@ -41,6 +41,8 @@ void arrive_follow(struct app *app, struct effects *effects);
 /* That they have come, or have come too late; false: the last move was no check-in. */
 bool arrive_put(const struct canvas *canvas, struct column *column);
 /* The ways to the slip's other dates (dates.c), and to who may collect its children (named.c). */
+/* What a cancellation a moment ago means for the slip's other dates, or NULL. */
+const char *dates_rest_words(const struct canvas *canvas);
 void dates_put_row(const struct canvas *canvas, struct column *column);
 void named_put_row(const struct canvas *canvas, struct column *column);
 

@@ -93,6 +93,9 @@ static void follow_events(struct ticket_view *view)
     if (view->was_at == view->starts_at) {
         view->was_at = 0; /* moved back */
     }
+    if (view->was_at != 0 && view->turn_at != 0) { /* a turn moves along */
+        view->was_at += view->turn_at - view->starts_at;
+    }
 }
 
 enum status ticket_view_parse(const char *json, struct arena *arena, struct ticket_view *out)
@@ -415,6 +418,11 @@ void query_contact_tickets_json(struct store *store, const unsigned char contact
             "  WHERE m.ticket = b.ticket AND m.kind = 'moved' ORDER BY m.turn LIMIT 1), '')"
             " FROM envelope e JOIN booking b ON b.op = e.op"
             " WHERE e.contact = ?1 AND b.state IN('booked','waiting','provisional') AND b.ends_at > ?2"
+            /* Of a slip its next date, and those that were moved. */
+            " AND (EXISTS (SELECT 1 FROM ticket_event m WHERE m.ticket = b.ticket AND m.kind = 'moved')"
+            "  OR NOT EXISTS (SELECT 1 FROM ticket t JOIN ticket u ON u.lead = t.lead"
+            "  JOIN booking c ON c.op = u.op WHERE t.number = b.ticket AND c.ends_at > ?2"
+            "  AND c.starts_at < b.starts_at AND c.state IN('booked','waiting','provisional')))"
             " UNION ALL SELECT 1, r.kind, r.due_at, '' FROM envelope e JOIN request r ON r.op = e.op"
             " WHERE e.contact = ?1 AND r.state IN('filed','taken','working','done','provisional')"
             " ORDER BY 3 LIMIT 50",

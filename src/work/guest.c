@@ -113,7 +113,8 @@ static void put_collectors(const struct canvas *canvas, struct column *column)
         rows[i] = (struct row){
             .tap = {.secrecy = SECRECY_ALL},
             .icon = "user",
-            .title = i > 0 ? clerk->named[i - 1].name : T(canvas, MSG_NAMED_BOOKER),
+            .title = i > 0 ? clerk->named[i - 1].name
+                           : T(canvas, is_known ? MSG_NAMED_BOOKER : MSG_NAMED_BEARER),
             .line = i > 0      ? NULL
                     : is_known ? TF(canvas, MSG_STAFF_PHONE_END, clerk->guest.phone_end)
                                : T(canvas, MSG_NAMED_UNKNOWN),
@@ -121,7 +122,9 @@ static void put_collectors(const struct canvas *canvas, struct column *column)
     }
     column_section(column, T(canvas, MSG_NAMED_WHO), NULL);
     column_rows(column, rows, (size_t)n);
-    column_banner(column, &(struct banner){TONE_YELLOW, "shield", T(canvas, MSG_NAMED_ONLY), NULL});
+    column_banner(column,
+                  &(struct banner){TONE_YELLOW, "shield",
+                                   T(canvas, is_known ? MSG_NAMED_ONLY : MSG_NAMED_UNSURE), NULL});
 }
 
 static void collect(struct app *app, int64_t who, struct effects *effects)

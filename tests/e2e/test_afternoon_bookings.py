@@ -51,7 +51,9 @@ class BookingsTest(AfternoonTest):
         wait_until(lambda: self.hub.rows("SELECT 1 FROM named"), "who may collect")
 
         self.later("2027-03-03 16:20")
-        self.assertNotIn("WANG", self.scan(qr, "到了，2 位，儿童之家").text().upper())
+        tree = self.scan(qr, "到了，2 位，儿童之家")
+        self.assertNotIn("WANG", tree.text().upper())
+        self.assertFalse(tree.has("ticket.cancel"), "children who are in are only signed out")
         self.kiosk.tap("nav.end")
         self.sign_in(self.kiosk, *badge)
         self.kiosk.scan_until(qr, lambda tree: tree.has("collect.1"))
@@ -60,12 +62,45 @@ class BookingsTest(AfternoonTest):
         wait_until(lambda: self.hub.rows("SELECT 1 FROM ticket_event WHERE kind = 'collect'"),
                    "them to be signed out")
 
+        self.reads("已接走")
+
         self.later("2027-03-04 10:00")
         self.scan(qr, "3月17日")
         page = self.hub.get("/T/" + qr.rsplit("/T/", 1)[1])[1]
+        self.assertIn(qr.split("/T/")[1][3:7], page, "the number that stands on the slip")
         self.assertLess(page.index("3月17日"), page.index("3月3日"))
         self.touch("ticket.dates", "dates.cancel", "submit")
         wait_until(lambda: self.states() == ["checked_in"] + ["cancelled"] * 4, "the rest to go")
+
+    def test_a_slip_of_many_dates_elsewhere(self):
+        self.begin("2027-03-01 14:00")
+        qr = self.touch("visitor.family", "menu.after-school", "course.3", "course.next", *keys(PHONE),
+                        "contact.agree", "submit").of_role("qr")[0].value
+        self.scan(qr, "5 回")
+        self.touch("ticket.named", "named.adult", *keys("13900001111"), "field.name")
+        self.kiosk.type("WANG")
+        self.touch("name.done", "contact.agree", "submit")
+        self.reads("这不是报名时留的手机号")
+        self.assertIn("WANG", self.touch("named.adult", *keys(PHONE)).text().upper())
+        self.touch("contact.next", "submit")
+        self.reads("记下了")
+        self.scan(qr, "5 回")
+        self.touch("ticket.cancel", "submit")
+        self.reads("别的日子照旧")
+        self.kiosk.tap("nav.end")
+        self.touch("menu.tickets", "tickets.phone", *keys(PHONE), "tickets.go")
+        self.assertEqual(self.reads("3月10日").text().count("四点半课堂"), 1)
+
+        other = self.stage.start_kiosk(content=self.content)
+        self.hub.stop()
+        other.wait(lambda tree: tree.link["state"] == "offline", "the line to be gone")
+        other.scan_until(qr, lambda tree: tree.has("ticket.cancel"))
+        self.assertIn("最近的一回", other.tap("ticket.cancel").text())
+        other.tap("submit")
+        other.stop()
+        self.hub.start()
+        other.start().wait_online()
+        wait_until(lambda: self.states() == ["cancelled"] * 2 + ["booked"] * 3, "the next date to go")
 
     def test_a_room_and_a_lost_slip(self):
         self.begin(MONDAY)
@@ -75,9 +110,11 @@ class BookingsTest(AfternoonTest):
                             "purpose.birthday", "session.book", "contact.none")
         for words in ("14:00–17:00", "8 位", "过生日"):
             self.assertIn(words, review.text())
-        self.assertEqual(self.touch("submit").screen, "result")
+        qr = self.touch("submit").of_role("qr")[0].value
         self.took("a room for a birthday", 12)
         self.assertEqual(self.states(), ["booked"])
+        self.assertIn("8 位", self.hub.get("/T/" + qr.rsplit("/T/", 1)[1])[1])
+        self.scan(qr, "8 位，过生日")
         self.assertEqual(self.hub.rows("SELECT ends_at - starts_at AS s, guests, purpose FROM booking"),
                          [{"s": 3 * 3600, "guests": 8, "purpose": "birthday"}])
 
@@ -130,11 +167,17 @@ class BookingsTest(AfternoonTest):
         self.touch("limit.sharer", "contact.agree", "submit")
         self.assertEqual(self.states(), ["booked"] * 2)
         ticket = self.hub.rows("SELECT ticket FROM booking ORDER BY op")[1]["ticket"]
+        first = self.hub.rows("SELECT ticket FROM booking ORDER BY op")[0]["ticket"]
 
         self.later("2027-03-10 08:20")
         self.touch("menu.tickets", "tickets.number", *keys(ticket.replace("-", "")), "tickets.go")
         self.reads("到了，1 位，一楼大厅")
         self.assertEqual(self.states(), ["booked", "checked_in"])
+        self.later("2027-03-10 08:55")
+        wait_until(lambda: self.states() == ["missed", "checked_in"], "the first to be absent")
+        self.touch("menu.tickets", "tickets.number", *keys(first.replace("-", "")), "tickets.go")
+        self.reads("到了，1 位")
+        self.assertEqual(self.states(), ["checked_in"] * 2)
 
     def test_the_last_place_goes_meanwhile(self):
         self.begin(MONDAY, demo=POTTERY % ("pottery", "tue"), riverside=POTTERY % ("rs-pottery", "wed"))

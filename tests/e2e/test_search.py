@@ -28,11 +28,11 @@ class SearchTest(StageTest):
         self.type(kiosk, "lf")
         self.wait_found(kiosk)
         found = self.found(kiosk)
-        self.assertEqual(found[0], "found.service.haircut-home")
-        self.assertIn("found.series.haircut-nails", found)
-        service = kiosk.tap("found.service.haircut-home")
-        self.assertEqual(service.screen, "service")
-        self.assertTrue(service.has("理发上门"), str(service))
+        self.assertEqual(found[0], "found.service.haircut")
+        self.assertNotIn("found.series.haircut-nails", found)
+        service = kiosk.tap("found.service.haircut")
+        self.assertTrue(service.ids("session.haircut-day."), str(service))
+        self.assertTrue(service.has("上门"), str(service))
         back = kiosk.tap("nav.back")
         self.assertEqual(back.screen, "search")
         self.assertEqual(self.found(kiosk), found)
@@ -42,10 +42,10 @@ class SearchTest(StageTest):
         self.assertEqual(tree.node("field.search").value, "")
         tree = kiosk.tap("word.1")
         self.assertEqual(tree.node("field.search").value, "理发")
-        self.assertEqual(self.found(kiosk)[0], "found.service.haircut-home")
+        self.assertEqual(self.found(kiosk)[0], "found.service.haircut")
         english = kiosk.tap("nav.lang")
         self.assertEqual(english.lang, "en")
-        self.assertTrue(english.has("Haircut at home"), str(english))
+        self.assertTrue(english.has("Haircut"), str(english))
 
     def test_a_damaged_index_is_made_again(self):
         kiosk = self.stage.start_kiosk()
@@ -59,7 +59,7 @@ class SearchTest(StageTest):
         kiosk.tap("home.search")
         self.type(kiosk, "lf")
         self.wait_found(kiosk)
-        self.assertEqual(self.found(kiosk)[0], "found.service.haircut-home")
+        self.assertEqual(self.found(kiosk)[0], "found.service.haircut")
 
     def test_a_disk_that_was_full(self):
         """What could not be made is made later, without anybody's help."""

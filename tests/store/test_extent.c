@@ -162,6 +162,28 @@ static void test_turns(void)
     world_stop(&world);
 }
 
+static void test_other_lengths(void)
+{
+    struct world world;
+    char party[TICKET_SIZE], early[TICKET_SIZE], late[TICKET_SIZE];
+    start(&world);
+    book(&world, "hall.2026-11-25.1400", 1, 1, ",\"slots\":3", party);
+    book(&world, hair, 3, 2, "", early);
+    book(&world, hair, 1, 3, "", late);
+    CHECK_INT(turn_of(&world, late), 20);
+    publish(&world,
+            "[\"room\",\"hall\",{\"id\":\"hall\"," DAILY "\"starts\":\"13:00\",\"ends\":\"20:00\","
+            "\"slot_minutes\":30,\"capacity\":1}],"
+            "[\"series\",\"hair\",{\"id\":\"hair\"," DAILY
+            "\"starts\":\"08:30\",\"ends\":\"08:50\","
+            "\"capacity\":6,\"party_max\":3,\"turn_minutes\":20}]");
+    CHECK_STR(world_state(world.hub.store, party), "cancelled");
+    CHECK_INT(world_int(world.hub.store, "SELECT max(turn_s) FROM booking"), 0);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM staff_item WHERE kind = 'changed'"),
+              2);
+    world_stop(&world);
+}
+
 static void test_nobody_is_absent_without_a_check_in(void)
 {
     struct world world;
@@ -221,6 +243,7 @@ int main(void)
     test_hours_are_all_or_none();
     test_an_event_needs_the_room();
     test_turns();
+    test_other_lengths();
     test_nobody_is_absent_without_a_check_in();
     test_limits_count_slips();
     return check_done();

@@ -96,7 +96,7 @@ static bool choose(struct walk *walk, const struct series *series, bool wants_al
     }
     if (wants_all && find(walk, "#session.course")) {
         walk_look_through(walk);
-        return find(walk, "#party.1");
+        return find(walk, "#course.next");
     }
     walk_look_through(walk);
     return walk_tap(walk, "#session.book");
