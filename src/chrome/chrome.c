@@ -51,7 +51,9 @@ struct box chrome_begin(const struct canvas *canvas)
         .tools = tools,
         .n_tools = n,
     };
-    if (queue_call_words(canvas)) { /* whoever waits looks at this screen, whoever uses it */
+    /* Whoever waits looks at this screen, whoever uses it. Home says it in the place of its
+     * greeting. */
+    if (queue_call_words(canvas) && app_location(app)->screen != SCREEN_HOME) {
         header.title = queue_call_words(canvas);
     } else {
         chrome_offline(canvas, &header);

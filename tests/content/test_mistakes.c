@@ -318,6 +318,14 @@ static const struct {
     {"services: [{id: x, category: cs, icon: cup, name: N, line: L, cost: C, target: rooms, ref: "
      "y}]\n",
      "s/x.yaml:1:87: \"ref\" means nothing for \"target: rooms\"; expected it left out"},
+    {"queues: [{id: q, icon: cup, letter: a, name: N, line: L}]\n",
+     "s/x.yaml:1:10: it is not said once when numbers are given; expected either \"during\", or "
+     "\"repeat\", \"starts\" and \"ends\"\n"
+     "s/x.yaml:1:37: \"a\" cannot stand before a number; expected one of A to Z"},
+    {"series: [{id: k, category: ca, icon: hand, name: N, line: L, cost: C, starts: 09:00,\n"
+     " ends: 10:00, repeat: {every: day}, capacity: 4, collected: true, check_in: false}]\n",
+     "s/x.yaml:2:61: nobody could be rung about a child; expected \"contact: {phone: required}\"\n"
+     "s/x.yaml:2:77: \"no_show_minutes\" and \"collected\" need a check-in; expected it left out"},
     /* Places and notices. */
     {"estates: [{id: e, grid: g, name: N, buildings: [{first: 3, last: 2, units: 1, floors: 1, "
      "rooms: 1}, {first: 3, units: 1, floors: 1, rooms: 1}]}]\n",

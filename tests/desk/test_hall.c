@@ -138,6 +138,15 @@ static void test_only_who_was_named_collects(void)
     struct op_id child = entrust(&world, slip.ticket, NAMED_CHILD, "13800002222").op;
     struct op_id granny = entrust(&world, slip.ticket, NAMED_ADULT, "13800002222").op;
 
+    static const char kept_sql[] = "SELECT min(erase_at) FROM envelope JOIN named USING(op)";
+    int64_t kept_until = world_int(world.hub.store, kept_sql);
+    struct slip_date dates[BOOKING_DATES_MAX];
+    struct intent later = {.kind = OP_REBOOK, .move = {.session = "class.2026-11-29", .seats = 2}};
+    CHECK_INT(query_dates(world.hub.store, slip.ticket, dates), 2);
+    str_copy(later.move.ticket, sizeof later.move.ticket, dates[1].ticket);
+    CHECK_INT(decide(&world, &later).verdict.code, VERDICT_ACCEPTED);
+    CHECK_INT(world_int(world.hub.store, kept_sql), kept_until + 2 * DAY_S);
+
     world.clock.wall = instant_of_day(today + 2, 22 * HOUR_S);
     world_settle(&world);
     struct arena arena = {0};
