@@ -11,7 +11,9 @@ bool note_is_offered(const struct app *app, const struct field *field)
 {
     bool is_sealed = field->kind == FIELD_PLACE ||
                      (field->kind == FIELD_TEXT && field->class == FIELD_CLASS_PERSONAL);
-    return app->setup.can_record && is_sealed && !draft_has_note(&app->visit.draft);
+    const struct draft *draft = &app->visit.draft;
+    return app->setup.can_record && is_sealed &&
+           !draft_sends_note(draft, catalogue_find_request(app->setup.catalogue, draft->ref));
 }
 
 static void wipe(struct note *note)
@@ -170,6 +172,9 @@ static void start(struct app *app, struct effects *effects)
 {
     if (draft_has_note(&app->visit.kept.draft)) { /* there is room for one */
         app_drop_kept(app);
+    }
+    for (size_t i = 0; i < DRAFT_ANSWERS_MAX; i++) { /* of a question that counts no more */
+        app->visit.draft.answers[i].note_s = 0;
     }
     wipe(&app->visit.note);
     app->visit.note.id = app_number(app);

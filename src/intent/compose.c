@@ -289,7 +289,7 @@ bool intent_compose(const struct draft *draft, const struct catalogue *catalogue
     put_personal(draft, kind, catalogue, today, out->person.phone, &personal);
     if (personal.len > 0) {
         fits = fits && str_copy(out->person.json, sizeof out->person.json, personal.data);
-        if (draft_has_note(draft)) {
+        if (draft_sends_note(draft, kind)) {
             out->person.note = note->data;
             out->person.note_len = note->len;
         }

@@ -170,6 +170,16 @@ bool draft_has_note(const struct draft *draft)
     return false;
 }
 
+bool draft_sends_note(const struct draft *draft, const struct request_kind *kind)
+{
+    for (size_t i = 0; kind && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        if (draft->answers[i].note_s > 0 && draft_applies(draft, kind, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const char *place_grid(const struct draft_place *place, const struct catalogue *catalogue)
 {
     if (place->way == PLACE_WAY_HOME) {

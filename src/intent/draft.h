@@ -160,8 +160,10 @@ bool draft_is_answered(const struct draft *draft, const struct request_kind *kin
 /* Whether something is entered that says who or where the visitor is, or what they would not tell
  * everybody: a name, a whole phone number, a place, words of their own. */
 bool draft_is_personal(const struct draft *draft, const struct catalogue *catalogue);
-/* Whether one of the answers is a spoken note. */
+/* Whether a spoken note is held, be it for a question that counts no more. */
 bool draft_has_note(const struct draft *draft);
+/* Whether one of the answers that are sent is a spoken note; kind may be NULL. */
+bool draft_sends_note(const struct draft *draft, const struct request_kind *kind);
 /* What was seen where, of a kind that can be joined; false: it is another, or one of both
  * is not answered. */
 struct draft_sighting {

@@ -75,7 +75,8 @@ static void begin_request(const struct canvas *canvas, const char *id, struct or
             T(canvas, MSG_FORM_URGENCY), canvas_text(canvas, draft_urgency(draft, kind)->name)};
     }
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
-        bool is_spoken = kind->fields[i].kind == FIELD_TEXT && draft->answers[i].note_s > 0;
+        bool is_spoken = kind->fields[i].kind == FIELD_TEXT && draft->answers[i].note_s > 0 &&
+                         draft_applies(draft, kind, i);
         out->asked[n++] = (struct slip_field){canvas_text(canvas, kind->fields[i].label),
                                               is_spoken ? T(canvas, MSG_ORDER_VOICE)
                                                         : answer_words(canvas, kind, i)};
