@@ -24,6 +24,10 @@ bool notify_is_offered(const struct app *app)
 void notify_choose(struct app *app, enum notify_way way)
 {
     struct draft_contact *contact = &app->visit.draft.contact;
+    /* The number was typed as somebody else's. */
+    if ((way == NOTIFY_FAMILY) != (contact->way == NOTIFY_FAMILY)) {
+        memset(contact->phone, 0, sizeof contact->phone);
+    }
     contact->way = way;
     contact->choice = phone_is_whole(contact->phone) ? PHONE_CHOICE_GIVEN : PHONE_CHOICE_OPEN;
     memset(contact->home, 0, sizeof contact->home);
