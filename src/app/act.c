@@ -4,6 +4,15 @@
 #include "app/speak.h"
 #include "app/visit.h"
 
+static void go(struct app *app, enum screen_id screen, const char *ref)
+{
+    if (screen == SCREEN_FORM && visit_has_kept(app, ref)) {
+        visit_resume_form(app);
+    } else {
+        app_go(app, screen, ref);
+    }
+}
+
 static void act_common(struct app *app, const struct action *action, struct effects *effects)
 {
     struct location *location = app_location_mutable(app);
@@ -54,7 +63,7 @@ static void act_common(struct app *app, const struct action *action, struct effe
         location->page = (int)action->arg;
         break;
     case ACT_GO:
-        app_go(app, (enum screen_id)action->arg, action->ref);
+        go(app, (enum screen_id)action->arg, action->ref);
         break;
     case ACT_CONTINUE:
         app->visit.idle = (struct idle){IDLE_NO, app->setup.at_ms};

@@ -370,6 +370,33 @@ void visit_resume_form(struct app *app)
     app_return(app, visit->trail.n - 1);
 }
 
+static const char *settled_by(const struct app *app, const struct location *location)
+{
+    const struct service *service =
+        location->screen == SCREEN_SERVICE
+            ? catalogue_find_service(app->setup.catalogue, location->ref)
+            : NULL;
+    return service ? service->settles : "";
+}
+
+bool visit_has_kept(const struct app *app, const char *request)
+{
+    const struct kept_form *kept = &app->visit.kept;
+    if (kept->draft.kind != DRAFT_REQUEST || !str_equal(kept->draft.ref, request) ||
+        text_is_empty(visit_kept_title(app)) || clerk_is_in(&app->visit.staff.clerk) ||
+        app->link.is_refused) {
+        return false;
+    }
+    for (int i = 1; i < kept->trail.n; i++) {
+        const struct location *before = &kept->trail.locations[i - 1];
+        if (kept->trail.locations[i].screen == SCREEN_FORM) {
+            return before->screen != SCREEN_SPOT &&
+                   str_equal(settled_by(app, before), settled_by(app, app_location(app)));
+        }
+    }
+    return false;
+}
+
 /* What they wanted is no more: what else is shown may not be so either. */
 static bool has_read_what_is_gone(const struct app *app)
 {

@@ -28,6 +28,9 @@ void visit_keep_form(struct app *app);
 struct text visit_kept_title(const struct app *app);
 /* Leads to where it was left, by today's date and content. */
 void visit_resume_form(struct app *app);
+/* Whether opening this request's form from here means the kept one: the way to it settles the same.
+ */
+bool visit_has_kept(const struct app *app, const char *request);
 /* Whether new content that has been there since then may be put in place: whoever stands there ends
  * on what they began with, unless that takes too long, or content is what they edit. */
 enum { CONTENT_WAITS_MS = 10 * MINUTE_S * 1000 };
