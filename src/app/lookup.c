@@ -11,6 +11,7 @@
 #include "desk/token.h"
 #include "domain/booking.h"
 #include "domain/request.h"
+#include "reststop/sighting.h"
 #include "store/query.h"
 
 struct text lookup_programme(const struct catalogue *catalogue, enum ticket_kind kind,
@@ -146,6 +147,8 @@ static void read_waiting(struct app *app, struct lookup_ticket *ticket)
     bool is_withdrawn = str_equal(kind, op_kind_word(OP_WITHDRAW));
     tell_done_here(kind, ticket);
     ticket->is_pending = kind[0] != '\0';
+    ticket->is_joined =
+        sighting_is_shown_joined(app->setup.store, app->setup.station, ticket->number);
     ticket->is_taken_back = is_withdrawn || str_equal(kind, op_kind_word(OP_CANCEL));
     ticket->is_untold = ticket->kind == TICKET_REQUEST && (is_told ? is_reopened : !is_withdrawn);
     ticket->due_at = is_told && !is_reopened ? ticket->due_at : 0;
@@ -168,6 +171,16 @@ static bool read_here(struct app *app, struct lookup_ticket *ticket)
         tell_called_off(app, ticket);
     }
     return is_here;
+}
+
+static void read_shown(struct app *app, struct lookup_ticket *ticket)
+{
+    struct buf json = {0};
+    if (app->setup.store &&
+        query_asked_json(app->setup.store, app->setup.catalogue, ticket->number, &json)) {
+        str_copy(ticket->shown, sizeof ticket->shown, json.data);
+    }
+    buf_fini(&json);
 }
 
 bool lookup_own(struct app *app, const char *number, struct lookup_ticket *out)
@@ -243,6 +256,9 @@ static void open_ticket(struct app *app, const char *number, const char *token,
         ticket->kind = said.kind;
         ticket->created_at = said.issued_at;
         ticket->printed = said.verdict;
+    }
+    if (check == PROOF_GENUINE) {
+        read_shown(app, ticket);
     }
     if (read_here(app, ticket)) {
         lookup->state = LOOKUP_FOUND;
@@ -417,6 +433,7 @@ static void print_now(struct app *app, struct effects *effects)
     struct lookup_ticket *ticket = &app->visit.lookup.ticket;
     if (str_equal(clerk->slip.ticket, ticket->number)) {
         str_copy(ticket->token, sizeof ticket->token, clerk->slip.token);
+        read_shown(app, ticket);
         submission_renew_slip(app, effects);
     }
     keys_wipe(&clerk->slip, sizeof clerk->slip);
@@ -531,6 +548,11 @@ static void ticket_answered(struct lookup *lookup, instant now, const json_t *an
             lookup->state = LOOKUP_FOUND;
             lookup->ticket.is_latest = true;
             lookup_take_title(json_object_get(answer, "title"), &lookup->ticket.title);
+        }
+        free(json);
+        json = json_dumps(json_object_get(answer, "shown"), JSON_COMPACT);
+        if (json) {
+            str_copy(lookup->ticket.shown, sizeof lookup->ticket.shown, json);
         }
         free(json);
     } else if (json_is_null(ticket) && lookup->state == LOOKUP_PROVEN_ONLY) {

@@ -11,6 +11,7 @@
 #include "domain/phone.h"
 #include "domain/request.h"
 #include "domain/verdict.h"
+#include "intent/intent.h"
 #include "store/body.h"
 #include "store/query.h"
 #include "trust/ticket.h"
@@ -66,12 +67,14 @@ struct lookup_ticket {
     char purpose[CONTENT_ID_SIZE];
     bool is_offered;   /* they have a place off the waiting list, and say whether they come */
     instant answer_by; /* … before then; 0: nobody has told them */
-    enum verdict_code printed; /* by the token: the verdict when the slip was made */
-    bool is_pending;           /* a move made here is not answered by the hub yet */
-    bool is_taken_back;        /* that move cancels or withdraws it */
-    bool is_changeable;        /* the hub knows how a booking is changed */
-    bool is_untold;            /* a request, or its reopening, that the hub cannot know of yet */
-    bool is_latest;            /* the hub said so just now, or that it knows no more either */
+    enum verdict_code printed;    /* by the token: the verdict when the slip was made */
+    bool is_pending;              /* a move made here is not answered by the hub yet */
+    bool is_taken_back;           /* that move cancels or withdraws it */
+    bool is_changeable;           /* the hub knows how a booking is changed */
+    bool is_joined;               /* a report with which others were counted in */
+    bool is_untold;               /* a request, or its reopening, that the hub cannot know of yet */
+    bool is_latest;               /* the hub said so just now, or that it knows no more either */
+    char shown[INTENT_SHOWN_MAX]; /* a request's open answers, for who holds the slip; or "" */
     struct lookup_event events[LOOKUP_EVENTS_MAX];
     int events_n;
 };

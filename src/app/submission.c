@@ -168,6 +168,7 @@ static void recall_intent(const struct lookup_ticket *ticket, struct intent *int
         intent->kind = OP_FILE;
         str_copy(intent->file.request, sizeof intent->file.request, ticket->programme);
         str_copy(intent->file.urgency, sizeof intent->file.urgency, ticket->urgency);
+        str_copy(intent->file.shown, sizeof intent->file.shown, ticket->shown);
         return;
     }
     intent->kind = OP_BOOK;

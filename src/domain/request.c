@@ -128,6 +128,9 @@ struct verdict request_judge_move(const struct request_facts *facts, enum op_kin
             kind == OP_TAKE && (facts->state == REQUEST_TAKEN || facts->state == REQUEST_WORKING);
         return answer(VERDICT_REFUSED, is_taken ? REASON_TAKEN : REASON_NOT_ALLOWED_NOW, judged_at);
     }
+    if (kind == OP_WITHDRAW && facts->is_joined) {
+        return answer(VERDICT_REFUSED, REASON_OTHERS_WAIT, judged_at);
+    }
     if (!facts->has_right) {
         return answer(VERDICT_REFUSED, REASON_NO_RIGHT, judged_at);
     }

@@ -43,6 +43,7 @@ struct request_facts {
     int32_t rating; /* 0: none given */
     enum request_state state;
     bool is_rated;
+    bool is_joined; /* others have reported the same, and were counted in */
 };
 
 /* May this op kind be applied in this state? On acceptance, and only then, *to is the state
@@ -58,7 +59,7 @@ struct request_facts {
  *                                                                before it is done that nobody was
  *                                                                reached
  *            redo      done                         → filed      note; the due time counts anew
- *   visitor  withdraw  filed taken provisional      → withdrawn
+ *   visitor  withdraw  filed taken provisional      → withdrawn  OTHERS_WAIT once it is joined
  *            confirm   done                         → confirmed
  *            reopen    done refused                 → filed      the due time counts anew: the
  *                                                                caller sets the verdict's due_at

@@ -55,7 +55,8 @@ enum verdict_code {
     X(TOO_LONG, "too_long")                   /* more than `limit` slots of a room */              \
     X(OTHER_PHONE, "other_phone")             /* it was booked with another number */              \
     X(TOO_MANY_NAMES, "too_many_names")       /* `limit` are named already */                      \
-    X(NOT_NAMED, "not_named")                 /* that person may not collect the child */
+    X(NOT_NAMED, "not_named")                 /* that person may not collect the child */          \
+    X(OTHERS_WAIT, "others_wait")             /* others have joined the report */
 
 enum reason {
 #define REASON_ENUM(name, word) REASON_##name,

@@ -217,6 +217,8 @@ static void move_judge(struct application *a)
         return;
     }
     row.facts.has_right = right_holds(a, right_of_move(a->kind), a->body.ticket);
+    /* Not for the effect: what earlier releases accepted stands. */
+    row.facts.is_joined = a->kind == OP_WITHDRAW && sighting_is_joined(a->store, a->body.ticket);
     a->verdict = request_judge_move(&row.facts, a->kind, a->judged_at, &to);
     a->verdict.judged_at = a->judged_at;
     if (a->verdict.code == VERDICT_ACCEPTED && (a->kind == OP_REOPEN || a->kind == OP_REDO)) {

@@ -32,6 +32,11 @@ void sighting_filed(struct application *a)
 
 /* ---- joining ---- */
 
+bool sighting_is_joined(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0, "SELECT count(*) FROM sighting WHERE ticket = ?1", "s", ticket) > 1;
+}
+
 static bool has_seen_before(struct application *a)
 {
     return a->envelope != NULL && a->envelope->has_contact &&
@@ -119,6 +124,19 @@ size_t sighting_read(struct store *store, const char *station, struct arena *are
     json_decref(board);
     *out = all;
     return n;
+}
+
+bool sighting_is_shown_joined(struct store *store, const char *station, const char *ticket)
+{
+    struct arena arena = {0};
+    const struct sighting *all;
+    size_t n = sighting_read(store, station, &arena, &all);
+    bool is_joined = false;
+    for (size_t i = 0; i < n; i++) {
+        is_joined = is_joined || (all[i].n > 1 && str_equal(all[i].ticket, ticket));
+    }
+    arena_fini(&arena);
+    return is_joined;
 }
 
 static const struct op_row ops[] = {{OP_JOIN, BY_KIOSK, "ticket", join_judge, join_effect}, {0}};

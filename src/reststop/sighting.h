@@ -4,6 +4,8 @@
 #ifndef RESTSTOP_SIGHTING_H
 #define RESTSTOP_SIGHTING_H
 
+#include <stdbool.h>
+
 #include "base/arena.h"
 #include "domain/verdict.h"
 #include "reststop/board.h"
@@ -21,6 +23,11 @@ struct sighting {
 /* What is not settled around the station, the newest SIGHTINGS_MAX, in the arena. */
 size_t sighting_read(struct store *store, const char *station, struct arena *arena,
                      const struct sighting **out);
+
+/* Whether others were counted in with this report, as a hub knows; and as a terminal does, by the
+ * board of its station. */
+bool sighting_is_joined(struct store *store, const char *ticket);
+bool sighting_is_shown_joined(struct store *store, const char *station, const char *ticket);
 
 /* Effects of requests, at a hub: one was filed, or has moved. */
 void sighting_filed(struct application *a);

@@ -48,7 +48,7 @@ static bool is_alike(const struct app *app, const struct request_kind *kind,
 }
 
 /* Without a line nobody knows whether they are still open, and none is offered. */
-const struct sighting *sighting_alike(const struct app *app, size_t n)
+static const struct sighting *find_alike(const struct app *app, size_t n)
 {
     const struct boards *boards = &app->model.boards;
     struct draft_sighting seen;
@@ -64,14 +64,32 @@ const struct sighting *sighting_alike(const struct app *app, size_t n)
     return NULL;
 }
 
+/* An earlier report of the same is sure to have the promise that goes with what was seen, and no
+ * better one: further answers that make it more urgent would be lost by joining. */
+static bool is_more_urgent(const struct app *app)
+{
+    struct draft_sighting seen;
+    const struct request_kind *kind = kind_of(app, &seen);
+    return kind &&
+           draft_urgency(&app->visit.draft, kind) < request_pick_urgency(kind, &seen.what, 1);
+}
+
+const struct sighting *sighting_alike(const struct app *app, size_t n)
+{
+    return is_more_urgent(app) ? NULL : find_alike(app, n);
+}
+
 void sighting_put_alike(const struct canvas *canvas, struct column *column)
 {
     struct row rows[ALIKE_MAX];
     const struct sighting *other;
     struct draft_place place;
     size_t n = 0;
-    for (; (other = sighting_alike(canvas->app, n)) && place_from_spot(other->spot, &place); n++) {
+    for (; (other = find_alike(canvas->app, n)) && place_from_spot(other->spot, &place); n++) {
         rows[n] = row_of(canvas, other, &place);
+        if (is_more_urgent(canvas->app)) {
+            continue; /* it stays, so that the answers below it do */
+        }
         rows[n].tap = (struct tap){.id = arena_printf(canvas->arena, "join.%zu", n + 1),
                                    .action = {ACT_MOVE, OP_JOIN, other->ticket},
                                    .is_submit = true};
@@ -148,8 +166,10 @@ static void body(const struct canvas *canvas, struct column *column)
         struct banner banner = warning_banner(canvas, &warning);
         column_banner(column, &banner);
     }
-    if (sighting_alike(app, 0)) {
-        column_section(column, T(canvas, MSG_SIGHTING_ALIKE), NULL);
+    if (find_alike(app, 0)) {
+        column_section(
+            column, T(canvas, is_more_urgent(app) ? MSG_SIGHTING_MORE_URGENT : MSG_SIGHTING_ALIKE),
+            NULL);
         sighting_put_alike(canvas, column);
     }
     if (urgent) {

@@ -17,6 +17,7 @@ yizhan_library(screens
     slip_news.c
     slip_page.c
     ticket.c
+    ticket_asked.c
     ticket_slip.c
     ticket_steps.c
     tickets.c

@@ -1,8 +1,6 @@
 /* The slip for the intent just answered: which words stand where. slip/ lays them out. */
 #include <string.h>
 
-#include <jansson.h>
-
 #include "base/str.h"
 #include "chrome/booked.h"
 #include "domain/booking.h"
@@ -11,6 +9,7 @@
 #include "plan/plan.h"
 #include "riders/riders.h"
 #include "screens/screens.h"
+#include "screens/ticket_asked.h"
 #include "sessions/sessions.h"
 #include "trust/ticket.h"
 
@@ -91,20 +90,14 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
 }
 
 /* What was ordered, as the visitor read it, as far as everybody may read it. */
-static void fill_answers(const struct request_kind *kind, const struct intent *intent,
-                         struct arena *arena, struct slip_data *out)
+static void fill_answers(const struct canvas *canvas, const struct request_kind *kind,
+                         const struct intent *intent, struct slip_data *out)
 {
-    json_t *shown = json_loads(intent->file.shown, 0, NULL);
-    for (size_t i = 0; i < kind->fields_len && i < SLIP_ASKED_MAX; i++) {
-        const json_t *pair = json_object_get(shown, kind->fields[i].id);
-        const char *question = json_string_value(json_array_get(pair, 0));
-        const char *answer = json_string_value(json_array_get(pair, 1));
-        if (kind->fields[i].class == FIELD_CLASS_OPEN && question != NULL && answer != NULL) {
-            out->asked[i] =
-                (struct slip_field){arena_strdup(arena, question), arena_strdup(arena, answer)};
-        }
+    struct fact facts[DRAFT_ANSWERS_MAX];
+    size_t n = asked_facts(canvas, kind, intent->file.shown, facts);
+    for (size_t i = 0; i < n && i < SLIP_ASKED_MAX; i++) {
+        out->asked[i] = (struct slip_field){facts[i].label, facts[i].value};
     }
-    json_decref(shown);
 }
 
 static void fill_request(const struct app *app, const struct intent *intent,
@@ -132,7 +125,7 @@ static void fill_request(const struct app *app, const struct intent *intent,
     if (kind->is_confidential) {
         return;
     }
-    fill_answers(kind, intent, arena, out);
+    fill_answers(&(struct canvas){.app = app, .arena = arena, .lang = lang}, kind, intent, out);
     struct draft_warning warning;
     if (submission_warning(app, &warning) && warning.field->class == FIELD_CLASS_OPEN) {
         out->warning = words(lang, warning.option->warning);

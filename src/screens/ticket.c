@@ -6,6 +6,7 @@
 #include "domain/booking.h"
 #include "domain/number.h"
 #include "domain/request.h"
+#include "screens/ticket_asked.h"
 #include "screens/ticket_slip.h"
 #include "screens/ticket_steps.h"
 #include "sessions/sessions.h"
@@ -98,6 +99,9 @@ static bool may_move(const struct app *app, enum op_kind kind)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
     int state = request_state_parse(ticket->state);
+    if (kind == OP_WITHDRAW && ticket->is_joined) {
+        return false;
+    }
     if (is_unseen(app)) {
         return ticket->kind == TICKET_REQUEST && kind == OP_WITHDRAW && may_take_back_ahead(app);
     }
@@ -295,11 +299,15 @@ static void body_found(const struct canvas *canvas, struct column *column)
         rebook_put_ways(canvas, column);
     }
     put_caveats(canvas, column);
+    if (!has_moved(app)) {
+        asked_put_joined(canvas, column);
+    }
     ticket_put_steps(canvas, column);
     put_rating(canvas, column);
     if (sure_of(app) == SURE_NO) {
         ticket_slip_put_again(canvas, column);
     }
+    asked_put(canvas, column);
     ticket_put_facts(canvas, column);
 }
 

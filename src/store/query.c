@@ -1,5 +1,6 @@
 #include "store/query.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -137,6 +138,45 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
     }
     json_decref(object);
     return status;
+}
+
+static void put_open(const struct request_kind *kind, const json_t *shown, struct buf *out)
+{
+    const char *separator = "";
+    buf_putc(out, '{');
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        const struct field *field = &kind->fields[i];
+        char *pair = json_dumps(json_object_get(shown, field->id), JSON_COMPACT);
+        if (pair != NULL && field->class == FIELD_CLASS_OPEN) {
+            buf_printf(out, "%s\"%s\":%s", separator, field->id, pair);
+            separator = ",";
+        }
+        free(pair);
+    }
+    buf_putc(out, '}');
+}
+
+bool query_asked_json(struct store *store, const struct catalogue *catalogue, const char *ticket,
+                      struct buf *out)
+{
+    struct query *query =
+        db_query(store->db,
+                 "SELECT r.kind, o.body FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
+                 "s", ticket);
+    if (!query_next(query)) {
+        return false;
+    }
+    const struct request_kind *kind =
+        catalogue != NULL ? catalogue_find_request(catalogue, query_text(query, 0)) : NULL;
+    json_t *body = json_loads(query_text(query, 1), 0, NULL);
+    query_end(query);
+    const json_t *shown = json_object_get(body, "shown");
+    bool is_told = kind != NULL && !kind->is_confidential && json_is_object(shown);
+    if (is_told) {
+        put_open(kind, shown, out);
+    }
+    json_decref(body);
+    return is_told;
 }
 
 size_t query_dates(struct store *store, const char *ticket, struct slip_date out[BOOKING_DATES_MAX])

@@ -29,6 +29,12 @@ struct session_counts query_session_counts(struct store *store, const char *sess
  * when this node does not have it. kiosk: who issued it, KIOSK_ID_SIZE, may be NULL. */
 bool query_ticket_json(struct store *store, const char *ticket, struct buf *out, char *kiosk);
 
+/* For who shows a request's slip: appends {FIELD: [question, answer]…} as the visitor read them, of
+ * the questions that are open by this content. false, and nothing: this node has no such request,
+ * or it is confidential. */
+bool query_asked_json(struct store *store, const struct catalogue *catalogue, const char *ticket,
+                      struct buf *out);
+
 /* The bookings that stand on one slip with this ticket, itself among them, by their start. */
 struct slip_date {
     char ticket[TICKET_SIZE];

@@ -195,6 +195,13 @@ static void ask_ticket(struct handling *h, struct buf *out)
     } else {
         buf_puts(out, ",\"title\":");
         query_title_json(h->server->store, view.programme, view.is_request, out);
+        if (proof == PROOF_GENUINE && view.is_request) {
+            struct store *store = h->server->store;
+            buf_puts(out, ",\"shown\":");
+            if (!query_asked_json(store, store_catalogue(store), number, out)) {
+                buf_puts(out, "null");
+            }
+        }
     }
     if (proof != PROOF_FORGED && number_parse(text, number)) {
         buf_puts(out, ",\"dates\":");

@@ -268,8 +268,20 @@ static void test_state_words(void)
     CHECK_INT(request_state_parse("transferred"), -1);
 }
 
+static void test_joined_is_not_withdrawn(void)
+{
+    struct request_facts facts = good_facts(OP_WITHDRAW);
+    enum request_state to;
+    facts.state = REQUEST_FILED;
+    facts.is_joined = true;
+    CHECK_INT(request_judge_move(&facts, OP_WITHDRAW, JUDGED_AT, &to).reason, REASON_OTHERS_WAIT);
+    facts.state = REQUEST_DONE;
+    CHECK_INT(request_judge_move(&facts, OP_CONFIRM, JUDGED_AT, &to).code, VERDICT_ACCEPTED);
+}
+
 int main(void)
 {
+    test_joined_is_not_withdrawn();
     test_whole_matrix();
     test_other_kinds_are_no_moves();
     test_who_may();

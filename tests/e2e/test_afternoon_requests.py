@@ -79,6 +79,28 @@ class RequestsTest(AfternoonTest):
         self.assertEqual(self.hub.rows("SELECT note FROM ticket_event WHERE kind = 'reopen'"),
                          [{"note": "好了一阵，又不行了"}])
 
+    def test_a_report_that_another_has_joined(self):
+        way = ("menu.report", "listing.seen", "seen.road.hole", "place.wutong-road.river-corner")
+        slip = self.touch(*way, "submit").of_role("qr")[0].value
+        ticket = self.last_filed()["ticket"]
+        self.kiosk.tap("nav.end")
+        self.kiosk.scan_until(slip, lambda tree: tree.screen == "ticket")
+        self.touch("ticket.withdraw")
+
+        other = self.stage.start_kiosk(content=self.content)
+        self.touch(*way, kiosk=other)
+        other.wait(lambda tree: tree.has("join.1"), "the open report")
+        other.tap("join.1")
+        other.wait_handed_over()
+        if self.kiosk.settled().has("submit"):  # unless it has heard of that by now
+            self.kiosk.tap("submit")
+        self.reads("不能撤回")
+        self.hub.wait_report("request", ticket=ticket, state="filed")
+
+        other.tap("nav.end")
+        other.scan_until(slip, lambda tree: tree.screen == "ticket")
+        self.assertFalse(self.reads("路面有坑", "不能撤回", kiosk=other).has("ticket.withdraw"))
+
 
 if __name__ == "__main__":
     ending.main()
