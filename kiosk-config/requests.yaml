@@ -46,11 +46,11 @@ requests:
     who: {zh: 网格员和消防志愿队, en: Grid officers and fire volunteers}
     not_done: {zh: 已经着火，请马上打 119, en: "If there is a fire now, call 119"}
     fields:
-      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: Where is it}}
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
       - id: what
         kind: choice
         required: true
-        label: {zh: 是什么情况, en: What is it}
+        label: {zh: 是什么情况, en: "What is it?"}
         options:
           - {id: blocked, name: {zh: 堵了消防通道, en: Blocked exit}}
           - id: charging
@@ -61,7 +61,7 @@ requests:
       - id: more
         kind: text
         max: 60
-        label: {zh: 补充一句, en: Anything to add}
+        label: {zh: 补充一句, en: "Anything to add?"}
         hint: {zh: 可以不写, en: You may leave it empty}
         options:
           - {id: again, name: {zh: 不是第一次了, en: Not the first time}}
@@ -82,11 +82,11 @@ requests:
     who: {zh: 网格员和应急队, en: Grid officers and the emergency team}
     not_done: {zh: 有人被困，请同时打 119, en: "If somebody is trapped, call 119 as well"}
     fields:
-      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: Where is it}}
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
       - id: depth
         kind: choice
         required: true
-        label: {zh: 水有多深, en: How deep is it}
+        label: {zh: 水有多深, en: "How deep is it?"}
         options:
           - {id: ankle, name: {zh: 到脚踝, en: To the ankle}}
           - {id: knee, name: {zh: 到膝盖, en: To the knee}}
@@ -94,7 +94,7 @@ requests:
       - id: trapped
         kind: choice
         required: true
-        label: {zh: 有没有人困住, en: Is anybody trapped}
+        label: {zh: 有没有人困住, en: "Is anybody trapped?"}
         options:
           - {id: nobody, name: {zh: 没有, en: Nobody}}
           - {id: somebody, name: {zh: 有, en: Somebody is}, warning: {zh: 有人被困，请马上打 119, en: Ring 119 at once}}
@@ -108,33 +108,55 @@ requests:
     on_the_way: true
     icon: cone
     name: {zh: 路面破损, en: Damaged road}
-    line: {zh: 坑、井盖、路灯，24 小时到场, en: "Holes, covers, lamps: seen to in 24 hours"}
+    line: {zh: 坑、井盖、积水，24 小时到场, en: "Holes, covers, puddles: seen to in 24 hours"}
     whom: {zh: 所有人，骑手路上看到也请报, en: "Everybody, riders too"}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
     who: {zh: 网格员和市政维护, en: Grid officers and road maintenance}
     fields:
-      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: Where is it}}
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
       - id: what
         kind: choice
         required: true
-        label: {zh: 哪里坏了, en: What is broken}
+        label: {zh: 哪里坏了, en: "What is broken?"}
         options:
-          - {id: cover, name: {zh: 井盖不见了, en: Manhole cover gone}, urgency: fence}
+          - {id: cover, name: {zh: 井盖不见了, en: Open manhole}, urgency: fence}
           - {id: hole, name: {zh: 路面有坑, en: A hole}}
-          - {id: puddle, name: {zh: 积水, en: Standing water}}
-          - {id: lamp, name: {zh: 路灯不亮, en: Street lamp out}}
+          - {id: puddle, name: {zh: 积水, en: A puddle}}
       - id: passable
         kind: choice
         asked_unless: what.cover
         required: true
-        label: {zh: 影响通行吗, en: Can people pass}
+        label: {zh: 影响通行吗, en: "Can people pass?"}
         options:
           - {id: yes, name: {zh: 不影响, en: Yes}}
           - {id: hardly, name: {zh: 要绕着走, en: Only around it}}
           - {id: no, name: {zh: 过不去, en: No}, urgency: fence}
     urgencies:
       - {id: fence, name: {zh: 先派人围挡, en: We fence it off first}, promise: {zh: 2 小时内围挡, en: Fenced off within 2 hours}, within: {unit: hours, n: 2}, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内到场, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
+    contact: {phone: optional, name: surname}
+
+  - id: street-light
+    category: report
+    on_the_way: true
+    icon: lamp
+    name: {zh: 路灯坏了, en: Street light}
+    line: {zh: 不亮、一直闪，24 小时到场, en: "Lamp out or flickering: seen to in 24 hours"}
+    whom: {zh: 所有人，骑手路上看到也请报, en: "Everybody, riders too"}
+    when: {zh: 随时, en: Any time}
+    cost: {zh: 免费, en: Free}
+    who: {zh: 网格员和市政维护, en: Grid officers and road maintenance}
+    fields:
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
+      - id: what
+        kind: choice
+        required: true
+        label: {zh: 是什么情况, en: "What is wrong?"}
+        options:
+          - {id: out, name: {zh: 路灯不亮, en: Lamp out}}
+          - {id: flickers, name: {zh: 路灯一直闪, en: Lamp flickers}}
+    urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内到场, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
     contact: {phone: optional, name: surname}
 
@@ -149,11 +171,11 @@ requests:
     cost: {zh: 免费, en: Free}
     who: {zh: 网格员, en: Grid officers}
     fields:
-      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: Where is it}}
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
       - id: what
         kind: choice
         required: true
-        label: {zh: 是什么情况, en: What is it}
+        label: {zh: 是什么情况, en: "What is it?"}
         options:
           - {id: litter, name: {zh: 垃圾没清, en: Litter}}
           - {id: parking, name: {zh: 车辆乱停, en: Parking}}
@@ -171,7 +193,7 @@ requests:
     line: {zh: 1 个工作日内来看, en: Looked at within 1 working day}
     cost: {zh: 免费, en: Free}
     fields:
-      - {id: what, kind: text, max: 40, required: true, label: {zh: 什么坏了, en: What is broken}}
+      - {id: what, kind: text, max: 40, required: true, label: {zh: 什么坏了, en: "What is broken?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内来看, en: Looked at within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: none, name: none}
@@ -193,7 +215,7 @@ requests:
         kind: text
         required: true
         max: 80
-        label: {zh: 您想说什么, en: What do you want to say}
+        label: {zh: 您想说什么, en: "What do you want to say?"}
         options:
           - {id: far, name: {zh: 停车点太远, en: Parking is too far off}}
           - {id: locked, name: {zh: 送餐门不开, en: The gate stays shut}}
@@ -201,7 +223,7 @@ requests:
       - id: about
         kind: choice
         required: true
-        label: {zh: 说哪方面, en: What about}
+        label: {zh: 说哪方面, en: "What about?"}
         options:
           - {id: parking, name: {zh: 停车, en: Parking}}
           - {id: pickup, name: {zh: 取餐难, en: Picking up meals}}
@@ -209,7 +231,7 @@ requests:
           - {id: charging, name: {zh: 充电换电, en: Charging}}
           - {id: rights, name: {zh: 劳动权益, en: Rights at work}}
           - {id: other, name: {zh: 其他, en: Something else}}
-      - {id: place, kind: place, place: spot, class: open, label: {zh: 哪个小区或路段, en: Which estate or road}, hint: {zh: 不相关可以不选, en: Leave out if it does not matter}}
+      - {id: place, kind: place, place: spot, class: open, label: {zh: 哪个小区或路段, en: "Which estate or road?"}, hint: {zh: 不相关可以不选, en: Leave out if it does not matter}}
     urgencies:
       - {id: usual, name: {zh: 限时办结, en: Time-limited}, promise: {zh: 12 小时内答复，7 天内办结, en: "Answered in 12 hours, settled in 7 days"}, within: {unit: hours, n: 168}}
     contact: {phone: optional, name: surname}
@@ -217,7 +239,7 @@ requests:
   - id: praise
     category: voice
     icon: star
-    name: {zh: 表扬与意见, en: Praise and criticism}
+    name: {zh: 表扬、建议、投诉, en: Praise or complaint}
     line: {zh: 说给谁听都行，2 个工作日答复, en: Answered within 2 working days}
     whom: {zh: 所有人, en: Everybody}
     cost: {zh: 免费, en: Free}
@@ -227,7 +249,7 @@ requests:
         kind: text
         required: true
         max: 80
-        label: {zh: 您想说什么, en: What do you want to say}
+        label: {zh: 您想说什么, en: "What do you want to say?"}
         options:
           - {id: quick, name: {zh: 办得快, en: It was quick}}
           - {id: kind-words, name: {zh: 说话和气, en: They were kind}}
@@ -235,20 +257,22 @@ requests:
       - id: kind
         kind: choice
         required: true
-        label: {zh: 这是哪一类, en: What is it}
+        label: {zh: 这是哪一类, en: "What is it?"}
         options:
           - {id: praise, name: {zh: 表扬, en: Praise}}
           - {id: advice, name: {zh: 建议, en: Advice}}
-          - {id: complaint, name: {zh: 不满意, en: A complaint}}
+          - {id: complaint, name: {zh: 投诉, en: A complaint}}
       - id: about
         kind: choice
         required: true
-        label: {zh: 说给谁听, en: Who is it about}
+        label: {zh: 说给谁听, en: "Who is it about?"}
         options:
           - {id: desk, name: {zh: 窗口, en: The desk}}
           - {id: officer, name: {zh: 网格员, en: Grid officers}}
           - {id: team, name: {zh: 志愿服务队, en: Volunteers}}
+          - {id: head, name: {zh: 站长, en: The station's head}}
           - {id: terminal, name: {zh: 这台机器, en: This terminal}}
+          - {id: other, name: {zh: 其他, en: Somebody else}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 个工作日内答复, en: Answered within 2 working days}, within: {unit: working-days, n: 2}}
     contact: {phone: optional, name: surname}
@@ -261,7 +285,7 @@ requests:
     cost: {zh: 免费, en: Free}
     for_staff: true
     fields:
-      - {id: what, kind: text, max: 100, required: true, label: {zh: 要办什么事, en: What is wanted}}
+      - {id: what, kind: text, max: 100, required: true, label: {zh: 要办什么事, en: "What is wanted?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: A call within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: optional, name: none}

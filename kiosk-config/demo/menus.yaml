@@ -22,7 +22,7 @@ menus:
       - {id: request, icon: doc, name: {zh: 办事情, en: Requests}, line: {zh: 代买、上门、约谈, en: "Errands, visits"}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 社保、医保、养老, en: "Pensions, health"}, target: page, ref: policies}
-      - {id: community, icon: map, name: {zh: 社区事, en: Our area}, line: {zh: 四个网格、管家, en: "Grids, stewards"}, target: page, ref: grids}
+      - {id: community, icon: map, name: {zh: 社区事, en: Our area}, line: {zh: 四个网格、管家, en: Local contacts}, target: page, ref: grids}
       - {id: about, icon: info, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水：进门左手, en: Water on the left}, target: page, ref: facilities}
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
       - {id: fair, icon: medkit, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}

@@ -10,11 +10,11 @@ requests:
     cost: {zh: 免费, en: Free}
     who: {zh: 您所在网格的管家, en: Your grid's steward}
     fields:
-      - {id: place, kind: place, place: building, class: staff, required: true, label: {zh: 您住哪栋楼, en: Which building}}
+      - {id: place, kind: place, place: building, class: staff, required: true, label: {zh: 您住哪栋楼, en: "Which building?"}}
       - id: time
         kind: choice
         required: true
-        label: {zh: 什么时候方便, en: When may we call}
+        label: {zh: 什么时候方便, en: "When may we call?"}
         options:
           - {id: any, name: {zh: 越快越好, en: As soon as you can}}
           - {id: morning, name: {zh: 上午, en: Mornings}, urgency: morning}
@@ -37,15 +37,15 @@ requests:
     cost: {zh: 跑腿免费，货款凭小票当面结, en: "The errand is free, you pay for the goods"}
     who: {zh: 银发管家, en: Silver steward}
     bring: {zh: 零钱备好, en: Have change ready}
-    not_done: {zh: 不代买处方药、烟酒；一次不超过 10 公斤, en: "No prescription drugs, tobacco, alcohol; 10 kg at most"}
+    not_done: {zh: 不代买处方药、烟酒；一次最多 8 样, en: "No prescription drugs, tobacco, alcohol; 8 items at most"}
     fields:
       - id: goods
         kind: choices
         required: true
         min: 1
         max: 8
-        label: {zh: 买什么, en: What to buy}
-        hint: {zh: 一样一样点，最多 8 样, en: "One at a time, up to 8"}
+        label: {zh: 买什么, en: "What to buy?"}
+        hint: {zh: 先点一样，后面还能再加, en: "Pick one, add more afterwards"}
         options:
           - id: rice
             name: {zh: 大米, en: Rice}
@@ -166,15 +166,15 @@ requests:
               - {id: plain, name: {zh: 普通的 20 片，8 元以内, en: "20 plain ones, up to ¥8"}}
               - {id: proof, name: {zh: 防水的 20 片，15 元以内, en: "20 waterproof ones, up to ¥15"}}
           - {id: other, name: {zh: 别的东西, en: Something else}}
-      - {id: other, kind: text, max: 80, asked_if: goods.other, label: {zh: 还要买什么, en: What else}, hint: {zh: 写上哪种、多少、最多花多少, en: "Which, how much, up to what price"}}
+      - {id: other, kind: text, max: 80, asked_if: goods.other, label: {zh: 还要买什么, en: "What else?"}, hint: {zh: 写上哪种、多少、最多花多少, en: "Which, how much, up to what price"}}
       - id: when
         kind: choice
         required: true
-        label: {zh: 什么时候送, en: When}
+        label: {zh: 什么时候送, en: "When?"}
         options:
           - {id: morning, name: {zh: 上午, en: Morning}, urgency: morning}
           - {id: afternoon, name: {zh: 下午, en: Afternoon}, urgency: usual}
-      - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: Where to bring it}}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: "Where to bring it?"}}
     urgencies:
       - {id: morning, name: {zh: 10 点前说, en: "Before 10:00"}, promise: {zh: 上午送到, en: Delivered in the morning}, within: {unit: same-day, hour: 12, cutoff: 10}}
       - {id: usual, name: {zh: 15 点前说, en: "Before 15:00"}, promise: {zh: 下午送到, en: Delivered in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 15}}
@@ -195,12 +195,12 @@ requests:
       - id: for-whom
         kind: choice
         required: true
-        label: {zh: 给谁办, en: For whom}
+        label: {zh: 给谁办, en: "For whom?"}
         options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: parent, name: {zh: 家里老人, en: An elder at home}}, {id: child, name: {zh: 孩子, en: My child}}]
       - id: matter
         kind: choice
         required: true
-        label: {zh: 办什么事, en: What is it}
+        label: {zh: 办什么事, en: "What is it?"}
         options:
           - {id: allowance, name: {zh: 高龄津贴, en: Allowance}}
           - {id: health, name: {zh: 医保报销, en: Health claim}}
@@ -212,7 +212,7 @@ requests:
       - id: papers
         kind: choice
         required: true
-        label: {zh: 材料齐不齐, en: Papers complete}
+        label: {zh: 材料齐不齐, en: "Papers complete?"}
         options: [{id: complete, name: {zh: 齐了, en: All there}}, {id: missing, name: {zh: 还缺, en: Some missing}}, {id: unsure, name: {zh: 不清楚, en: Not sure}}]
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系，办结看事项, en: "A call within 1 working day"}, within: {unit: working-days, n: 1}}
@@ -232,7 +232,7 @@ requests:
       - id: what
         kind: choice
         required: true
-        label: {zh: 要什么服务, en: Which service}
+        label: {zh: 要什么服务, en: "Which service?"}
         options:
           - {id: hair, name: {zh: 理发, en: Haircut}}
           - {id: nails, name: {zh: 修甲, en: Nail care}}
@@ -243,10 +243,10 @@ requests:
       - id: for-whom
         kind: choice
         required: true
-        label: {zh: 给谁办, en: For whom}
+        label: {zh: 给谁办, en: "For whom?"}
         options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: parent, name: {zh: 家里老人, en: An elder at home}}, {id: neighbour, name: {zh: 邻居, en: A neighbour}}]
-      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: Which half-days suit}, hint: {zh: 可以点好几个, en: Tap as many as you like}}
-      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: Where}}
+      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}, hint: {zh: 可以点好几个, en: Tap as many as you like}}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内来电，5 个工作日内上门, en: "A call in 1 working day, a visit in 5"}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: surname}
@@ -266,7 +266,7 @@ requests:
       - id: what
         kind: choice
         required: true
-        label: {zh: 修什么, en: What is broken}
+        label: {zh: 修什么, en: "What is broken?"}
         options:
           - id: leak
             name: {zh: 正在漏水, en: A leak}
@@ -276,8 +276,8 @@ requests:
           - {id: power, name: {zh: 插座、线路, en: "Socket, wiring"}}
           - {id: light, name: {zh: 灯, en: Light}}
           - {id: appliance, name: {zh: 家电, en: Appliance}}
-      - {id: when, kind: halfdays, max: 5, asked_unless: what.leak, label: {zh: 哪些半天方便, en: Which half-days suit}}
-      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: Where}}
+      - {id: when, kind: halfdays, max: 5, asked_unless: what.leak, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: leak, name: {zh: 漏水, en: Leak}, promise: {zh: 4 小时内上门, en: Somebody comes within 4 hours}, within: {unit: hours, n: 4}, arrival: true}
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
@@ -296,11 +296,11 @@ requests:
     bring: {zh: 医保卡、病历, en: "Health card, records"}
     not_done: {zh: 急症请打 120, en: "Emergencies: 120"}
     fields:
-      - {id: day, kind: date, min: 2, max: 30, working: true, required: true, label: {zh: 哪一天去, en: Which day}}
+      - {id: day, kind: date, min: 2, max: 30, working: true, required: true, label: {zh: 哪一天去, en: "Which day?"}}
       - id: hospital
         kind: choice
         required: true
-        label: {zh: 去哪家医院, en: Which hospital}
+        label: {zh: 去哪家医院, en: "Which hospital?"}
         options: [{id: first, name: {zh: 第一人民医院, en: First People's Hospital}}, {id: chinese, name: {zh: 中医院, en: Hospital of Chinese Medicine}}]
       - id: walk
         kind: choice
@@ -310,9 +310,9 @@ requests:
       - id: leave
         kind: choice
         required: true
-        label: {zh: 几点出门, en: When to leave}
+        label: {zh: 几点出门, en: "When to leave?"}
         options: [{id: seven, name: {zh: 7 点, en: "7:00"}}, {id: eight, name: {zh: 8 点, en: "8:00"}}, {id: nine, name: {zh: 9 点, en: "9:00"}}, {id: thirteen, name: {zh: 下午 1 点, en: "13:00"}}]
-      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里接, en: Where to meet}}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里接, en: "Where to meet?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内答复, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
@@ -332,14 +332,14 @@ requests:
         required: true
         min: 1
         max: 4
-        label: {zh: 想装什么, en: What would help}
+        label: {zh: 想装什么, en: "What would help?"}
         options: [{id: rail, name: {zh: 扶手, en: Handrails}}, {id: floor, name: {zh: 防滑, en: Safe floors}}, {id: bath, name: {zh: 浴室, en: Bathroom}}, {id: light, name: {zh: 夜灯, en: Night lights}}]
       - id: owner
         kind: choice
         required: true
-        label: {zh: 房子是谁的, en: Whose home is it}
+        label: {zh: 房子是谁的, en: "Whose home is it?"}
         options: [{id: own, name: {zh: 自己的, en: Our own}}, {id: rented, name: {zh: 租的, en: Rented}}, {id: public, name: {zh: 公房, en: Public housing}}]
-      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: Where}}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内上门看, en: A visit within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: surname}
@@ -356,11 +356,11 @@ requests:
     cost: {zh: 免费, en: Free}
     who: {zh: 网格员和物业, en: Grid officers and the property firm}
     fields:
-      - {id: place, kind: place, place: building, class: open, required: true, label: {zh: 哪栋楼, en: Which building}}
+      - {id: place, kind: place, place: building, class: open, required: true, label: {zh: 哪栋楼, en: "Which building?"}}
       - id: what
         kind: choice
         required: true
-        label: {zh: 哪里有问题, en: What is it}
+        label: {zh: 哪里有问题, en: "What is it?"}
         options:
           - {id: light, name: {zh: 楼道灯不亮, en: Stair light out}}
           - {id: gate, name: {zh: 门禁坏了, en: Door lock broken}}
@@ -373,7 +373,7 @@ requests:
         kind: number
         min: 1
         max: 30
-        label: {zh: 第几层, en: Which floor}
+        label: {zh: 第几层, en: "Which floor?"}
         hint: {zh: 不清楚可以不写, en: Leave out if not sure}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内办结, en: Settled within 3 working days}, within: {unit: working-days, n: 3}}
@@ -396,15 +396,15 @@ requests:
         kind: choice
         class: personal
         required: true
-        label: {zh: 和谁有关, en: With whom}
+        label: {zh: 和谁有关, en: "With whom?"}
         options: [{id: neighbour, name: {zh: 邻居, en: A neighbour}}, {id: family, name: {zh: 家里, en: My family}}, {id: property, name: {zh: 物业, en: The property firm}}, {id: shop, name: {zh: 商家, en: A shop}}]
       - id: how
         kind: choice
         class: personal
         required: true
-        label: {zh: 想怎么谈, en: How to talk}
+        label: {zh: 想怎么谈, en: "How to talk?"}
         options: [{id: alone, name: {zh: 先单独谈, en: Alone first}}, {id: together, name: {zh: 一起谈, en: Together}}, {id: phone, name: {zh: 先打电话, en: By phone first}}]
-      - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: Which half-days suit}}
+      - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
       - id: words
         kind: text
         max: 60
@@ -432,15 +432,15 @@ requests:
         kind: choice
         class: personal
         required: true
-        label: {zh: 给谁约, en: For whom}
+        label: {zh: 给谁约, en: "For whom?"}
         options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: child, name: {zh: 孩子, en: My child}}, {id: family, name: {zh: 家里人, en: A relative}}]
       - id: counsellor
         kind: choice
         class: personal
         required: true
-        label: {zh: 想找哪位, en: Whom to see}
+        label: {zh: 想找哪位, en: "Whom to see?"}
         options: [{id: any, name: {zh: 都可以, en: Either}}, {id: woman, name: {zh: 女咨询师, en: A woman}}, {id: man, name: {zh: 男咨询师, en: A man}}]
-      - {id: when, kind: halfdays, class: staff, max: 7, required: true, label: {zh: 哪些半天方便, en: Which half-days suit}}
+      - {id: when, kind: halfdays, class: staff, max: 7, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: A call within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
@@ -463,7 +463,7 @@ requests:
         kind: choice
         class: personal
         required: true
-        label: {zh: 哪方面, en: What about}
+        label: {zh: 哪方面, en: "What about?"}
         options: [{id: work, name: {zh: 劳动, en: Work}}, {id: contract, name: {zh: 合同, en: Contracts}}, {id: family, name: {zh: 家庭, en: Family}}, {id: traffic, name: {zh: 交通, en: Traffic}}]
       - id: words
         kind: text
@@ -488,14 +488,14 @@ requests:
       - id: policy
         kind: choice
         required: true
-        label: {zh: 想听哪类政策, en: Which policy}
+        label: {zh: 想听哪类政策, en: "Which policy?"}
         options: [{id: social, name: {zh: 社保, en: Social insurance}}, {id: health, name: {zh: 医保, en: Health}}, {id: pension, name: {zh: 养老, en: Pension}}, {id: relief, name: {zh: 救助, en: Relief}}]
       - id: speech
         kind: choice
         required: true
-        label: {zh: 用什么话讲, en: Which language}
+        label: {zh: 用什么话讲, en: "Which language?"}
         options: [{id: mandarin, name: {zh: 普通话, en: Mandarin}}, {id: dialect, name: {zh: 方言, en: Dialect}}]
-      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: Where}}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
@@ -511,13 +511,13 @@ requests:
     cost: {zh: 免费，钱从哪来写明白, en: "Free, and we say who pays"}
     who: {zh: 社区和合伙单位, en: The community and partners}
     fields:
-      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: Where}}
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where?"}}
       - id: what
         kind: choice
         required: true
-        label: {zh: 想添什么, en: What is wanted}
+        label: {zh: 想添什么, en: "What is wanted?"}
         options: [{id: lamp, name: {zh: 太阳能灯, en: A solar lamp}}, {id: rail, name: {zh: 扶手, en: Handrails}}, {id: bench, name: {zh: 长椅, en: A bench}}, {id: clean, name: {zh: 楼道清洗, en: Clean stairs}}, {id: extinguisher, name: {zh: 灭火器, en: Extinguishers}}]
-      - {id: households, kind: number, min: 1, max: 500, required: true, label: {zh: 多少户用得上, en: How many households}}
+      - {id: households, kind: number, min: 1, max: 500, required: true, label: {zh: 多少户用得上, en: "How many households?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 7 个工作日内答复立不立项, en: Decided within 7 working days}, within: {unit: working-days, n: 7}}
     contact: {phone: optional, name: surname}
@@ -536,13 +536,13 @@ requests:
         kind: text
         required: true
         max: 80
-        label: {zh: 您想说什么, en: What do you want to say}
+        label: {zh: 您想说什么, en: "What do you want to say?"}
       - id: about
         kind: choice
         required: true
-        label: {zh: 哪方面的事, en: What is it about}
+        label: {zh: 哪方面的事, en: "What is it about?"}
         options: [{id: drying, name: {zh: 晾衣杆放哪儿, en: Drying poles}}, {id: parking, name: {zh: 车位怎么错时用, en: Sharing parking}}, {id: dancing, name: {zh: 广场舞几点收, en: Dancing hours}}, {id: dogs, name: {zh: 养狗, en: Dogs}}, {id: other, name: {zh: 别的, en: Something else}}]
-      - {id: place, kind: place, place: building, class: open, label: {zh: 涉及哪里, en: Which building}}
+      - {id: place, kind: place, place: building, class: open, label: {zh: 涉及哪里, en: "Which building?"}}
     urgencies:
       - {id: usual, name: {zh: 下次议事会, en: Next council}, promise: {zh: 下次议事会前答复，最多 31 天, en: "Before the next council, 31 days at most"}, within: {unit: hours, n: 744}}
     contact: {phone: optional, name: surname}
@@ -562,12 +562,12 @@ requests:
         kind: text
         required: true
         max: 80
-        label: {zh: 您想说什么, en: What do you want to say}
+        label: {zh: 您想说什么, en: "What do you want to say?"}
         options: [{id: cook, name: {zh: 招厨师, en: A cook wanted}}, {id: helper, name: {zh: 招帮工, en: Help wanted}}, {id: work, name: {zh: 想找活, en: Looking for work}}]
       - id: about
         kind: choice
         required: true
-        label: {zh: 哪方面, en: What about}
+        label: {zh: 哪方面, en: "What about?"}
         options: [{id: staff, name: {zh: 招工求职, en: Staff and jobs}}, {id: permit, name: {zh: 证照, en: Permits}}, {id: space, name: {zh: 场地, en: Space}}, {id: neighbours, name: {zh: 邻里, en: Neighbours}}]
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内答复, en: Answered within 3 working days}, within: {unit: working-days, n: 3}}
@@ -588,12 +588,12 @@ requests:
         required: true
         min: 1
         max: 4
-        label: {zh: 能提供什么, en: What can you offer}
+        label: {zh: 能提供什么, en: "What can you offer?"}
         options: [{id: service, name: {zh: 服务, en: A service}}, {id: space, name: {zh: 场地, en: Space}}, {id: equipment, name: {zh: 设备, en: Equipment}}, {id: skill, name: {zh: 技术, en: Know-how}}]
       - id: when
         kind: choice
         required: true
-        label: {zh: 什么时候, en: When}
+        label: {zh: 什么时候, en: "When?"}
         options: [{id: weekday, name: {zh: 工作日, en: Weekdays}}, {id: evening, name: {zh: 晚上, en: Evenings}}, {id: weekend, name: {zh: 周末, en: Weekends}}, {id: any, name: {zh: 都行, en: Any time}}]
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内联系, en: A call within 5 working days}, within: {unit: working-days, n: 5}}
@@ -619,11 +619,11 @@ requests:
       - id: when
         kind: choice
         required: true
-        label: {zh: 什么时候有空, en: When are you free}
+        label: {zh: 什么时候有空, en: "When are you free?"}
         options: [{id: weekday, name: {zh: 工作日, en: Weekdays}}, {id: evening, name: {zh: 晚上, en: Evenings}}, {id: weekend, name: {zh: 周末, en: Weekends}}]
       - id: grid
         kind: choice
-        label: {zh: 愿去哪个网格, en: Which grid}
+        label: {zh: 愿去哪个网格, en: "Which grid?"}
         options: [{id: g1, name: {zh: 银发网格, en: Silver grid}}, {id: g2, name: {zh: 文艺网格, en: Arts grid}}, {id: g3, name: {zh: 新兴网格, en: New-work grid}}, {id: g4, name: {zh: 童行网格, en: Children's grid}}]
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内联系, en: A call within 5 working days}, within: {unit: working-days, n: 5}}
@@ -643,14 +643,14 @@ requests:
       - id: what
         kind: choice
         required: true
-        label: {zh: 是什么, en: What is it}
+        label: {zh: 是什么, en: "What is it?"}
         options: [{id: clothes, name: {zh: 衣被, en: Clothes and bedding}}, {id: books, name: {zh: 图书文具, en: Books and pens}}, {id: food, name: {zh: 米面油, en: "Rice, flour, oil"}}, {id: tools, name: {zh: 工具家电, en: Tools and appliances}}, {id: aids, name: {zh: 轮椅拐杖, en: "Wheelchair, crutches"}}]
       - id: state
         kind: choice
         required: true
         label: {zh: 成色, en: Condition}
         options: [{id: new, name: {zh: 全新, en: New}}, {id: good, name: {zh: 很好, en: Good}}, {id: used, name: {zh: 能用, en: Usable}}]
-      - {id: count, kind: number, min: 1, max: 200, required: true, label: {zh: 多少件, en: How many}}
+      - {id: count, kind: number, min: 1, max: 200, required: true, label: {zh: 多少件, en: "How many?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内约接收, en: Taken in within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}

@@ -19,7 +19,7 @@ services:
     cost: {zh: 跑腿免费，货款凭小票当面结, en: "The errand is free, you pay for the goods"}
     who: {zh: 银发管家, en: Silver steward}
     bring: {zh: 想买的东西说清楚, en: Say clearly what you want}
-    not_done: {zh: 不代买处方药、烟酒；一次不超过 10 公斤, en: "No prescription drugs, tobacco, alcohol; 10 kg at most"}
+    not_done: {zh: 不代买处方药、烟酒；一次最多 8 样, en: "No prescription drugs, tobacco, alcohol; 8 items at most"}
     target: request
     ref: errand-shop
   - id: errand-paper
