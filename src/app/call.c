@@ -124,6 +124,14 @@ void call_take_back(struct app *app, struct effects *effects)
     send(app, effects);
 }
 
+void call_again(struct app *app, struct effects *effects)
+{
+    if (call_state_of(app) == CALL_TOLD) {
+        call_take_back(app, effects);
+        app->visit.call.is_again = true;
+    }
+}
+
 void call_end(struct app *app, struct effects *effects)
 {
     struct intent *off = &app->lasting.call_off;
@@ -155,6 +163,11 @@ void call_answered(struct app *app, const struct event *event, struct effects *e
     call->has_failed = event->answer->status != OK;
     if (app_location(app)->screen == SCREEN_CALL) {
         app_load(app);
+    }
+    if (call->is_again) {
+        call->is_again = false;
+        call_load(app);
+        call_desk(app, app_screen(app)->name, effects);
     }
 }
 

@@ -21,6 +21,7 @@ enum { CALL_PATIENCE_S = 60 };
 struct call {
     bool is_sending; /* an intent is on its way */
     bool has_failed; /* the last one could not even be stored */
+    bool is_again;   /* it is taken back to be made anew */
     struct intent intent;
     bool is_unanswered; /* the desk knows, and for CALL_PATIENCE_S nobody has said anything */
     bool has_last;      /* screen “call”: this terminal's last call */
@@ -45,6 +46,8 @@ void call_tap(struct app *app, struct effects *effects);
 /* Reads this terminal's last call. */
 void call_load(struct app *app);
 void call_take_back(struct app *app, struct effects *effects);
+/* Nobody has answered. A call that stands is not repeated, so it is taken back and made anew. */
+void call_again(struct app *app, struct effects *effects);
 /* Back to where one was, with the field one was in. */
 void call_leave(struct app *app);
 void call_answered(struct app *app, const struct event *event, struct effects *effects);

@@ -106,6 +106,19 @@ static void add_articles(struct items *items)
     }
 }
 
+static void add_amenities(struct items *items)
+{
+    for (size_t i = 0; i < items->catalogue->amenities_len; i++) {
+        const struct amenity *amenity = &items->catalogue->amenities[i];
+        add(items, amenity->station,
+            &(struct search_item){.kind = CONTENT_AMENITY,
+                                  .id = amenity->id,
+                                  .title = of(items, amenity->name),
+                                  .line = "",
+                                  .more = ""});
+    }
+}
+
 static void add_pages(struct items *items)
 {
     for (size_t i = 0; i < items->catalogue->pages_len; i++) {
@@ -128,7 +141,7 @@ struct search_item *search_items(struct arena *arena, const struct catalogue *ca
 {
     size_t most = catalogue->services_len + catalogue->series_len + catalogue->rooms_len +
                   catalogue->requests_len + catalogue->lendables_len + catalogue->supplies_len +
-                  catalogue->pages_len;
+                  catalogue->pages_len + catalogue->amenities_len;
     struct items items = {.arena = arena,
                           .catalogue = catalogue,
                           .station = station,
@@ -151,6 +164,7 @@ struct search_item *search_items(struct arena *arena, const struct catalogue *ca
     }
     add_articles(&items);
     add_pages(&items);
+    add_amenities(&items);
     *n = items.n;
     return items.list;
 }

@@ -30,6 +30,7 @@ static struct pad_words words_of(const struct canvas *canvas, enum pad_mode mode
     bool is_latin = mode == PAD_LATIN;
     return (struct pad_words){
         .pinyin = T(canvas, MSG_PAD_PINYIN),
+        .chinese = T(canvas, MSG_PAD_CHINESE),
         .ink = T(canvas, MSG_PAD_INK),
         .latin = T(canvas, MSG_PAD_LATIN),
         .signs = T(canvas, MSG_PAD_SIGNS),

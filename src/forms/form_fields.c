@@ -55,6 +55,35 @@ void form_details_put(const struct canvas *canvas, struct column *column, const 
     column_choices(column, choices, option->details_len, 1);
 }
 
+/* When it is due by an option that names an hour of the day; else 0. */
+static instant hour_due(const struct app *app, const struct request_kind *kind,
+                        const struct option *option)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct station *station = catalogue_find_station(catalogue, app->setup.station);
+    const struct term *term = option->urgency >= 0 ? &kind->urgencies[option->urgency].term : NULL;
+    return station && term && term->unit == TERM_SAME_DAY
+               ? term_due(term, &catalogue->calendar, &station->desk, app->setup.now)
+               : 0;
+}
+
+/* This afternoon comes before tomorrow morning. Other options keep their places. */
+static void sort_by_hour(const struct app *app, const struct request_kind *kind,
+                         const struct field *field, struct choice *choices, size_t n)
+{
+    for (size_t i = 1; i < n; i++) {
+        for (size_t k = i; k > 0; k--) {
+            struct choice later = choices[k - 1];
+            instant due = hour_due(app, kind, &field->options[choices[k].tap.action.arg]);
+            if (due == 0 || due >= hour_due(app, kind, &field->options[later.tap.action.arg])) {
+                break;
+            }
+            choices[k - 1] = choices[k];
+            choices[k] = later;
+        }
+    }
+}
+
 static void put_options(const struct canvas *canvas, struct column *column,
                         const struct request_kind *kind, const struct field *field,
                         const struct draft_answer *answer)
@@ -77,6 +106,7 @@ static void put_options(const struct canvas *canvas, struct column *column,
         };
         has_lines = has_lines || field->options[i].urgency >= 0;
     }
+    sort_by_hour(canvas->app, kind, field, choices, n);
     bool is_short =
         longest <= 15 && n > 2 && !has_lines && canvas->app->visit.type_scale == SCALE_NORMAL;
     column_choices(column, choices, n, is_short ? 3 : 2);

@@ -47,16 +47,17 @@ static bool is_to_ask(const struct draft *draft, const struct request_kind *kind
     return draft_applies(draft, kind, field) && !draft->answers[field].is_settled && !is_declined;
 }
 
-/* A question that an answer still to come may leave out counts, so that the total never grows. */
+/* No answer changes the total: a question that one answer brings up is part of the step before it,
+ * and one that an answer leaves out has its number all the same. */
 void form_progress(const struct draft *draft, const struct request_kind *kind, size_t field,
                    size_t *at, size_t *total)
 {
     *at = *total = 0;
     for (size_t i = 0; i < form_fields_len(kind); i++) {
         const struct field_condition *condition = &kind->fields[i].condition;
-        bool is_open = condition->kind != CONDITION_NONE && condition->field >= field &&
-                       !draft->answers[condition->field].is_settled;
-        if (i == field || is_open || is_to_ask(draft, kind, i)) {
+        bool is_open =
+            condition->kind != CONDITION_NONE && !draft->answers[condition->field].is_settled;
+        if (is_open ? condition->kind != CONDITION_IF : i == field || is_to_ask(draft, kind, i)) {
             ++*total;
             *at += i <= field;
         }

@@ -184,6 +184,9 @@ static void view_name(const struct app *app, struct canvas *canvas)
 static void key_name(struct app *app, uint32_t code, struct effects *effects)
 {
     (void)effects;
+    if (app->visit.draft.contact.name[0] == '\0' && code >= 'a' && code <= 'z') {
+        code -= 'a' - 'A';
+    }
     if (is_written(app)) {
         text_type(app->visit.draft.contact.name, sizeof app->visit.draft.contact.name,
                   NAME_POINTS_MAX, code);

@@ -49,20 +49,35 @@ static void add_key(const struct canvas *canvas, struct keys_made *made, struct 
     };
 }
 
-/* “None of these” is a key of its own below the others: numbers are too narrow for it. */
+/* “None of these”, words[n], is a key of its own below the others: numbers are too narrow for it.
+ */
+static void put_headed(struct column *column, enum msg heading, const struct word_key *words,
+                       size_t n, int columns)
+{
+    if (heading != MSG_COUNT) {
+        column_section(column, T(column->canvas, heading), NULL);
+        column_gap(column, style_px(&column->canvas->app->style, 16));
+    }
+    bool has_gap = columns == 2 && n % 2 == 1;
+    column_words(column, words, n + has_gap, columns);
+    column_words(column, words + n, !has_gap, 1);
+}
+
 static void put_keys(const struct canvas *canvas, struct column *column, enum msg heading,
                      struct keys_made *made, int columns)
 {
     size_t n = made->n < WORDS_MAX ? made->n : WORDS_MAX - 1;
     made->n = n;
     add_key(canvas, made, part_action(PART_WORDS, 0, NULL), "other", T(canvas, MSG_PLACE_OTHER));
-    if (heading != MSG_COUNT) {
-        column_section(column, T(canvas, heading), NULL);
-        column_gap(column, style_px(&canvas->app->style, 16));
+    /* Together in the column beside rather than parted between two. */
+    struct column here = column_trial(column), next = column_trial(column);
+    put_headed(&here, heading, made->words, n, columns);
+    column_break(&next);
+    put_headed(&next, heading, made->words, n, columns);
+    if (column_left(column) > 0 && here.chunk != column->chunk && next.chunk == column->chunk + 1) {
+        column_break(column);
     }
-    bool has_gap = columns == 2 && n % 2 == 1;
-    column_words(column, made->words, n + has_gap, columns);
-    column_words(column, made->words + n, !has_gap, 1);
+    put_headed(column, heading, made->words, n, columns);
 }
 
 static const struct building_run *run_of(const struct estate *estate, int32_t building)

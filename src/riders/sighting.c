@@ -44,7 +44,7 @@ bool sighting_is_offered(const struct app *app, const char *category)
 static void put_keys(const struct canvas *canvas, struct column *column, const char *heading,
                      const struct word_key *keys, size_t n)
 {
-    enum { COLUMNS = 2 };
+    enum { COLUMNS = 2, ROW_MOST = 3 };
     if (n == 0) {
         return;
     }
@@ -58,7 +58,11 @@ static void put_keys(const struct canvas *canvas, struct column *column, const c
     }
     column_section(column, heading, NULL);
     column_gap(column, gap);
-    column_words(column, keys, n, COLUMNS);
+    /* Three share a row rather than leave one alone in the next column. */
+    bool is_row = n == ROW_MOST && column_left(column) > 0 &&
+                  column_height(column, input_words, keys, n, COLUMNS) > column_room(column) &&
+                  column_height(column, input_words, keys, n, ROW_MOST) <= column_room(column);
+    column_words(column, keys, n, is_row ? ROW_MOST : COLUMNS);
 }
 
 /* ---- what; ref: a category. arg: 1 for the code of the city's platform instead ---- */

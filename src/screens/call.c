@@ -141,7 +141,7 @@ static void view(const struct app *app, struct canvas *canvas)
     enum call_state state = call_state_of(app);
     bool can_take_back = state == CALL_TOLD || state == CALL_COMING;
     bool can_call = state == CALL_NONE || state == CALL_OVER || app->visit.call.has_failed;
-    struct button mains[1];
+    struct button mains[2];
     size_t n = 0;
     if (can_take_back) {
         mains[n++] = (struct button){.tap = {.id = "call.off", .action = {.kind = ACT_CALL_OFF}},
@@ -150,6 +150,11 @@ static void view(const struct app *app, struct canvas *canvas)
         mains[n++] = (struct button){.tap = {.id = "call.again", .action = {.kind = ACT_CALL}},
                                      .label = T(canvas, MSG_CALL_AGAIN),
                                      .icon = "bell",
+                                     .kind = BUTTON_FILLED};
+    }
+    if (state == CALL_TOLD && app->visit.call.is_unanswered && app->link.state == LINK_ONLINE) {
+        mains[n++] = (struct button){.tap = {.id = "call.once_more", .action = {.kind = ACT_NEXT}},
+                                     .label = T(canvas, MSG_CALL_ONCE_MORE),
                                      .kind = BUTTON_FILLED};
     }
     chrome_bottom(canvas, &rest, mains, n);
@@ -162,6 +167,10 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
 {
     if (action->kind == ACT_BACK) {
         call_leave(app);
+        return true;
+    }
+    if (action->kind == ACT_NEXT) {
+        call_again(app, effects);
         return true;
     }
     if (action->kind == ACT_CALL_OFF) {

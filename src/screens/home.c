@@ -312,7 +312,8 @@ static void view_page_upright(const struct canvas *canvas, struct box box,
     if (page->behind > 0) {
         struct button more = {
             .tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
-            .label = TF(canvas, MSG_NAV_MORE, TN(canvas, (int64_t)page->behind)),
+            .label = is_second ? T(canvas, MSG_NAV_FIRST_PAGE)
+                               : TF(canvas, MSG_NAV_MORE, TN(canvas, (int64_t)page->behind)),
             .icon = is_second ? "up" : "down",
         };
         widget_button(&canvas->ui, box_cut_bottom(&box, style->button_px), &more);
@@ -349,7 +350,8 @@ static void view_page_low(const struct canvas *canvas, struct box box,
     if (page->behind > 0) {
         struct tile more = {
             .tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
-            .title = TF(canvas, MSG_NAV_MORE, TN(canvas, (int64_t)page->behind)),
+            .title = is_second ? T(canvas, MSG_NAV_FIRST_PAGE)
+                               : TF(canvas, MSG_NAV_MORE, TN(canvas, (int64_t)page->behind)),
             .icon = is_second ? "up" : "down",
         };
         widget_tile(&canvas->ui, foot, &more);

@@ -29,6 +29,8 @@ static enum screen_id screen_of(enum content_kind kind)
         return SCREEN_SUPPLY;
     case CONTENT_LENDABLE:
         return SCREEN_THING;
+    case CONTENT_AMENITY:
+        return SCREEN_AMENITY;
     default:
         return SCREEN_PAGE;
     }
@@ -41,6 +43,7 @@ static struct tag kind_tag(const struct canvas *canvas, enum content_kind kind)
                    : kind == CONTENT_ROOM     ? MSG_SEARCH_KIND_ROOM
                    : kind == CONTENT_REQUEST  ? MSG_SEARCH_KIND_REQUEST
                    : kind == CONTENT_SUPPLY   ? MSG_SUPPLY_TITLE
+                   : kind == CONTENT_AMENITY  ? MSG_SEARCH_KIND_AMENITY
                    : kind == CONTENT_LENDABLE ? MSG_SEARCH_KIND_THING
                                               : MSG_SEARCH_KIND_PAGE;
     return (struct tag){.label = T(canvas, msg), .tone = TONE_ACCENT};
@@ -56,6 +59,7 @@ static bool hit_texts(const struct catalogue *catalogue, const struct search_hit
     const struct lendable *lendable = NULL;
     const struct supply *supply = NULL;
     const struct page *page = NULL;
+    const struct amenity *amenity = NULL;
     if (hit->kind == CONTENT_SERVICE &&
         (service = catalogue_find_service(catalogue, hit->id)) != NULL) {
         *icon = service->icon, *title = service->name, *line = service->line;
@@ -72,6 +76,9 @@ static bool hit_texts(const struct catalogue *catalogue, const struct search_hit
     } else if (hit->kind == CONTENT_SUPPLY &&
                (supply = catalogue_find_supply(catalogue, hit->id)) != NULL) {
         *icon = supply->article.icon, *title = supply->article.name, *line = supply->article.line;
+    } else if (hit->kind == CONTENT_AMENITY &&
+               (amenity = catalogue_find_amenity(catalogue, hit->id)) != NULL) {
+        *icon = amenity->icon, *title = amenity->name, *line = amenity->line;
     } else if (hit->kind == CONTENT_PAGE &&
                (page = catalogue_find_page(catalogue, hit->id)) != NULL) {
         *icon = page->icon, *title = page->name, *line = page->line;

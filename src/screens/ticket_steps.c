@@ -565,6 +565,7 @@ void reopen_put_question(const struct canvas *canvas, struct column *column)
             .kind = CHOICE_RADIO,
             .label = T(canvas, (enum msg)(MSG_REOPEN_WHY_1 + i))};
     }
+    choices[REASONS - 1].line = TF(canvas, MSG_REOPEN_TELL, desk_phone(canvas->app).number);
     const struct urgency *urgency = urgency_of(canvas);
     const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
     struct banner anew = {TONE_BLUE, "clock", T(canvas, MSG_REOPEN_ANEW), NULL};

@@ -127,7 +127,7 @@ static void row_foot(struct key_row *row, const struct pad *pad)
         space -= BROAD + 2 * LETTER;
         row_add(row, pad_command_key(words->signs, "pad.signs", pad, PAD_TO_SIGNS), BROAD);
         row_add(row,
-                is_latin ? pad_command_key(words->pinyin, "pad.to-pinyin", pad, PAD_TO_PINYIN)
+                is_latin ? pad_command_key(words->chinese, "pad.to-pinyin", pad, PAD_TO_PINYIN)
                          : pad_command_key(words->latin, "pad.to-latin", pad, PAD_TO_LATIN),
                 BROAD);
         row_add(row, sign_key(words->comma), LETTER);

@@ -33,7 +33,7 @@ struct pad_ink {
 };
 
 struct pad_words {
-    const char *pinyin, *ink, *latin, *signs, *letters; /* the ways to write */
+    const char *pinyin, *chinese, *ink, *latin, *signs, *letters; /* the ways to write */
     const char *divide, *shift, *space, *clear, *del, *done, *comma, *stop;
     const char *open, *close, *back, *on; /* the list of candidates */
     const char *question, *help, *undo, *again;

@@ -85,26 +85,27 @@ static struct key side_key(const struct pad *pad, int i)
     return key;
 }
 
-/* Keys at the foot; the sentence takes what is left above, if it fits. */
 static void side_put(const struct ui *ui, struct box box, const struct pad *pad)
 {
-    const struct style *st = ui->style;
-    int gap = st->key_gap_px, height = part_px(ui, 104), most = (box.h - 3 * gap) / 4;
-    height = height < most ? height : most;
-    struct box keys = box_cut_bottom(&box, 4 * height + 3 * gap);
-    box_cut_bottom(&box, gap);
-    struct text_block help = {.utf8 = pad->words.help,
-                              .type = TYPE_SMALL,
-                              .role = ROLE_TEXT,
-                              .ink = st->ink2,
-                              .back = st->surface};
-    struct text_lines lines = widget_text_lines(ui, box.w, &help);
-    if ((int)lines.n * st->type[TYPE_SMALL].line_px <= box.h) {
-        widget_text(ui, (struct box){box.x, box.y, box.w, 0}, &help);
-    }
     for (int i = 0; i < 4; i++) {
         struct key key = side_key(pad, i);
-        key_paint(ui, box_row(keys, i, 4, gap), pad->key_kind, &key);
+        key_paint(ui, box_row(box, i, 4, ui->style->key_gap_px), pad->key_kind, &key);
+    }
+}
+
+/* How it is done stands where the candidates will, if it fits. */
+static void help_put(const struct ui *ui, struct box box, const struct pad *pad)
+{
+    const struct style *st = ui->style;
+    struct text_block help = {.utf8 = pad->words.help,
+                              .type = TYPE_SMALL,
+                              .align = ALIGN_CENTRE,
+                              .role = ROLE_TEXT,
+                              .ink = st->ink2,
+                              .back = st->sunk};
+    int height = (int)widget_text_lines(ui, box.w, &help).n * st->type[TYPE_SMALL].line_px;
+    if (height <= box.h) {
+        widget_text(ui, (struct box){box.x, box.y + (box.h - height) / 2, box.w, 0}, &help);
     }
 }
 
@@ -112,6 +113,10 @@ static void side_put(const struct ui *ui, struct box box, const struct pad *pad)
 static void few_put(const struct ui *ui, struct box box, const struct pad *pad, int columns)
 {
     int gap = ui->style->key_gap_px, rows = (GRID + columns) / columns;
+    if (pad->n_candidates == 0) {
+        help_put(ui, box, pad);
+        return;
+    }
     for (int i = 0; i <= GRID; i++) {
         struct box line = box_row(box, i / columns, rows, gap);
         struct box at = box_column(line, i % columns, columns, gap);

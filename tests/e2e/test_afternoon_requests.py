@@ -101,6 +101,13 @@ class RequestsTest(AfternoonTest):
         other.scan_until(slip, lambda tree: tree.screen == "ticket")
         self.assertFalse(self.reads("路面有坑", "不能撤回", kiosk=other).has("ticket.withdraw"))
 
+    def test_found_by_the_word_that_people_use(self):
+        for word, first in (("toilet", "Toilet"), ("complaint", "Praise or complaint"),
+                            ("lamp", "Street light")):
+            self.touch("nav.lang", "home.search", *keys(word))
+            self.kiosk.wait(lambda tree, first=first: tree.has(first), first)
+            self.kiosk.tap("nav.end")
+
 
 if __name__ == "__main__":
     ending.main()
