@@ -107,10 +107,15 @@ static void put_refusal(const struct canvas *canvas, struct column *column)
                    : app->link.problem == SYNC_UNKNOWN_HERE ? MSG_REFUSED_UNKNOWN
                                                             : MSG_REFUSED_RETIRED;
     column_section(column, T(canvas, MSG_REFUSED_STAFF), "");
-    column_banner(column,
-                  &(struct banner){TONE_YELLOW, "key", T(canvas, why),
-                                   is_taken ? T(canvas, MSG_REFUSED_MEND_TAKEN)
-                                            : TF(canvas, MSG_REFUSED_MEND, app->setup.station)});
+    /* Apart, since a low window has no room for both in one. */
+    column_banner(column, &(struct banner){TONE_YELLOW, "key", T(canvas, why), NULL});
+    column_space(column);
+    column_text(column, &(struct text_block){
+                            .utf8 = is_taken ? T(canvas, MSG_REFUSED_MEND_TAKEN)
+                                             : TF(canvas, MSG_REFUSED_MEND, app->setup.station),
+                            .type = TYPE_BODY,
+                            .role = ROLE_TEXT,
+                            .back = app->style.bg});
     if (app->link.pending > 0) {
         column_banner(
             column,

@@ -1,5 +1,7 @@
 #include "chrome/chrome.h"
 
+#include <string.h>
+
 #include "app/call.h"
 #include "base/str.h"
 #include "chrome/booked.h"
@@ -336,15 +338,17 @@ static bool paper_card(const struct canvas *canvas, struct slip_card *out)
     struct slip_news words = slip_news_of(app);
     struct button *again = arena_alloc(canvas->arena, sizeof *again);
     *again = reprint_button(canvas);
-    *out = (struct slip_card){.title = T(canvas, words.title),
-                              .line = T(canvas, words.line),
-                              .button = can_reprint(app) && !has_little_height(app) ? again : NULL,
-                              .station = data.station,
-                              .moment = data.printed_at,
-                              .what = data.title,
-                              .when = data.when.text,
-                              .payload = data.qr,
-                              .number = data.number.text};
+    *out = (struct slip_card){
+        .title = T(canvas, words.title),
+        .line = T(canvas, words.line),
+        .button = can_reprint(app) && !has_little_height(app) ? again : NULL,
+        /* The picture has room for one language. */
+        .station = arena_strndup(canvas->arena, data.station, strcspn(data.station, "\n")),
+        .moment = data.printed_at,
+        .what = data.title,
+        .when = data.when.text,
+        .payload = data.qr,
+        .number = data.number.text};
     return true;
 }
 

@@ -238,12 +238,11 @@ static void view(const struct app *app, struct canvas *canvas)
 }
 
 /* Who comes back to change it need not say again who they are. */
-static void fill_draft(struct app *app, int32_t seats)
+static void fill_draft(struct app *app, const struct session_info *const *dates, size_t n,
+                       int32_t seats)
 {
-    const struct session_info *dates[BOOKING_DATES_MAX];
     struct draft *draft = &app->visit.draft;
     struct session_ref ref;
-    size_t n = dates_of(app, first_of(app), dates);
     if (!is_drafted(draft, dates[0]->series)) {
         draft_begin(draft, DRAFT_BOOKING, "");
     }
@@ -270,12 +269,12 @@ static void fill_draft(struct app *app, int32_t seats)
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     const struct session_info *dates[BOOKING_DATES_MAX];
+    size_t n = dates_of(app, first_of(app), dates);
     (void)effects;
     if (action->kind == ACT_DAY) {
         app->visit.left_out[action->arg / WORD_BITS] ^= UINT64_C(1) << action->arg % WORD_BITS;
-    } else if (action->kind == ACT_NEXT &&
-               count_chosen(app, dates, dates_of(app, first_of(app), dates)) > 0) {
-        fill_draft(app, (int32_t)action->arg);
+    } else if (action->kind == ACT_NEXT && n > 0 && count_chosen(app, dates, n) > 0) {
+        fill_draft(app, dates, n, (int32_t)action->arg);
         flow_next(app, FLOW_FORM);
     }
     return action->kind == ACT_DAY || action->kind == ACT_NEXT;
