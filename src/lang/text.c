@@ -4,7 +4,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "domain/calendar.h"
 #include "lang/table.h"
 
@@ -30,26 +29,45 @@ static bool is_small_there(enum lang lang, const char *before, size_t len, const
     return false;
 }
 
+static bool is_hole(const char *p)
+{
+    return p[0] == '{' && p[1] >= '1' && p[1] <= '9' && p[2] == '}';
+}
+
+/* Returns the new length. */
+static size_t append(char *to, size_t len, const char *text)
+{
+    size_t more = strlen(text);
+    memcpy(to + len, text, more + 1);
+    return len + more;
+}
+
 const char *text_fill(struct arena *arena, enum lang lang, enum msg msg, const char *const *args,
                       size_t args_len)
 {
     assert(lang < LANG_COUNT && msg < MSG_COUNT);
     assert(args_len == lang_holes[msg]);
-    struct buf out = {0};
-    for (const char *p = lang_table[lang][msg]; *p; p++) {
-        if (p[0] == '{' && p[1] >= '1' && p[1] <= '9' && p[2] == '}') {
-            const char *arg = args[p[1] - '1'];
-            if (out.len > 0 && is_small_there(lang, out.data, out.len, arg)) {
-                buf_putc(&out, (char)(*arg++ - 'A' + 'a'));
-            }
-            buf_puts(&out, arg);
-            p += 2;
-        } else {
-            buf_putc(&out, *p);
-        }
+    const char *pattern = lang_table[lang][msg];
+    size_t size = strlen(pattern) + 1, len = 0;
+    for (const char *p = pattern; *p; p++) {
+        size += is_hole(p) ? strlen(args[p[1] - '1']) : 0;
     }
-    char *filled = arena_strndup(arena, out.data ? out.data : "", out.len);
-    buf_fini(&out);
+    /* In the arena alone, which is wiped: what fills a hole may be somebody's name. */
+    char *filled = arena_alloc(arena, size);
+    for (const char *p = pattern; *p; p++) {
+        if (!is_hole(p)) {
+            filled[len++] = *p;
+            continue;
+        }
+        const char *arg = args[p[1] - '1'];
+        filled[len] = '\0';
+        if (len > 0 && is_small_there(lang, filled, len, arg)) {
+            filled[len++] = (char)(*arg++ - 'A' + 'a');
+        }
+        len = append(filled, len, arg);
+        p += 2;
+    }
+    filled[len] = '\0';
     return filled;
 }
 
@@ -180,14 +198,15 @@ const char *text_span(struct arena *arena, instant from, instant until)
 
 const char *text_join(struct arena *arena, enum lang lang, const char *const *parts, size_t n)
 {
-    struct buf out = {0};
+    const char *comma = text_get(lang, MSG_LIST_COMMA);
+    size_t size = 1, len = 0;
     for (size_t i = 0; i < n; i++) {
-        if (i > 0) {
-            buf_puts(&out, text_get(lang, MSG_LIST_COMMA));
-        }
-        buf_puts(&out, parts[i]);
+        size += strlen(comma) + strlen(parts[i]);
     }
-    char *joined = arena_strndup(arena, out.data ? out.data : "", out.len);
-    buf_fini(&out);
+    char *joined = arena_alloc(arena, size);
+    joined[0] = '\0';
+    for (size_t i = 0; i < n; i++) {
+        len = append(joined, append(joined, len, i > 0 ? comma : ""), parts[i]);
+    }
     return joined;
 }

@@ -92,6 +92,7 @@ class BookingsTest(AfternoonTest):
         self.assertEqual(self.reads("3月10日").text().count("四点半课堂"), 1)
 
         other = self.stage.start_kiosk(content=self.content)
+        other.wait(lambda tree: tree.screen in ("home", "attract"), "its content")
         self.hub.stop()
         other.wait(lambda tree: tree.link["state"] == "offline", "the line to be gone")
         other.scan_until(qr, lambda tree: tree.has("ticket.cancel"))

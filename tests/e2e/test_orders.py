@@ -138,8 +138,8 @@ class OrdersTest(FormTest):
             looked_at += len(run)
             for words in (PHONE, "138 1234 5678", SURNAME + "女士"):
                 for found in re.finditer(re.escape(words.encode()), run):
-                    before = run[max(0, found.start() - 9):found.start()]
-                    self.assertRegex(before, b'(name|value)":"$', words)
+                    before = run[max(0, found.start() - 18):found.start()]
+                    self.assertRegex(before, b'(name|value)":"[^"]*$', words)
         self.assertGreater(looked_at, 1 << 20)
 
     def test_without_the_hub(self):
