@@ -26,7 +26,7 @@ menus:
       - {id: about, icon: info, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水：进门左手, en: Water on the left}, target: page, ref: facilities}
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
       - {id: fair, icon: medkit, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
-      - {id: queue, icon: list, name: {zh: 窗口取号, en: Get a number}, line: {zh: 不用留名字, en: For the desk}, target: queue, ref: counter}
+      - {id: queue, icon: list, name: {zh: 窗口取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 
   - id: demo-elder
@@ -43,7 +43,7 @@ menus:
       - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 老年大学、戏曲, en: "Classes, opera"}, target: activities}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 高龄津贴、医保, en: "Allowances"}, target: page, ref: policies}
       - {id: community, icon: map, name: {zh: 我的管家, en: My steward}, line: {zh: 四个网格, en: Who looks after you}, target: page, ref: grids}
-      - {id: queue, icon: list, name: {zh: 窗口取号, en: Get a number}, line: {zh: 不用留名字, en: For the desk}, target: queue, ref: counter}
+      - {id: queue, icon: list, name: {zh: 窗口取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 
   - id: demo-family

@@ -372,7 +372,7 @@ series:
     when: {zh: 每月第一个周日 9:30–11:00, en: "First Sunday of the month, 9:30–11:00"}
     where: {zh: 驿站门口集合, en: Meet outside the station}
     cost: {zh: 免费, en: Free}
-    who: {zh: 社区便民服务队, en: The neighbourhood team}
+    who: {zh: 社区便民服务队, en: The volunteer team}
     bring: {zh: 手套站里有，穿旧衣服, en: "Old clothes, gloves are here"}
     repeat: {every: month-weekday, nth: 1, weekday: sun}
     starts: 09:30
@@ -449,7 +449,7 @@ series:
     when: {zh: 每月 10 日 8:30–11:00, en: "The 10th of each month, 8:30–11:00"}
     where: {zh: 一楼大厅, en: The hall}
     cost: {zh: 免费, en: Free}
-    who: {zh: 便民服务队, en: The neighbourhood team}
+    who: {zh: 便民服务队, en: The volunteer team}
     not_done: {zh: 不烫不染, en: "No perms, no dyeing"}
     repeat: {every: month-day, day: 10}
     starts: 08:30
@@ -471,7 +471,7 @@ series:
     when: {zh: 每月 20 日 8:30–11:00, en: "The 20th of each month, 8:30–11:00"}
     where: {zh: 一楼大厅, en: The hall}
     cost: {zh: 免费, en: Free}
-    who: {zh: 便民服务队, en: The neighbourhood team}
+    who: {zh: 便民服务队, en: The volunteer team}
     not_done: {zh: 糖尿病足请先问医生, en: Diabetic feet need a doctor first}
     repeat: {every: month-day, day: 20}
     starts: 08:30

@@ -74,7 +74,7 @@ services:
     when: {zh: 登记后 5 个工作日内上门, en: "Within 5 working days"}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 免费, en: Free}
-    who: {zh: 便民服务队，两人一组, en: "The neighbourhood team, in pairs"}
+    who: {zh: 便民服务队，两人一组, en: "The volunteer team, in pairs"}
     bring: {zh: 一条毛巾、一把椅子, en: "A towel and a chair"}
     not_done: {zh: 不烫不染；来人不收现金, en: "No perms or dyeing; they take no cash"}
     target: request
@@ -88,7 +88,7 @@ services:
     line: {zh: 来驿站，还是上门？, en: "Here, or at your home?"}
     whom: {zh: 60 岁以上, en: From 60 years}
     cost: {zh: 免费, en: Free}
-    who: {zh: 便民服务队, en: The neighbourhood team}
+    who: {zh: 便民服务队, en: The volunteer team}
     target: series
     ref: haircut-day
     ways:
@@ -104,7 +104,7 @@ services:
     when: {zh: 每月 20 日 8:30–11:00, en: "The 20th, 8:30–11:00"}
     where: {zh: 一楼大厅；卧床可上门, en: "The hall; at home if bedridden"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 便民服务队, en: The neighbourhood team}
+    who: {zh: 便民服务队, en: The volunteer team}
     not_done: {zh: 糖尿病足请先问医生, en: Diabetic feet need a doctor first}
     target: series
     ref: haircut-nails

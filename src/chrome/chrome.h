@@ -136,6 +136,8 @@ void column_title_chips(struct column *column, const char *title, const struct c
 /* A title with a tag at its right, or below it. */
 void column_title_tag(struct column *column, const char *title, const char *line,
                       const struct tag *tag);
+/* A heading that stays with the first of its rows. */
+void column_titled_rows(struct column *column, const char *title, const struct row *rows, size_t n);
 void column_section(struct column *column, const char *title, const char *hint);
 /* Rows on cards, as many on each page as fit. */
 void column_rows(struct column *column, const struct row *rows, size_t n);

@@ -36,6 +36,18 @@ void column_question(struct column *column, const char *title, const struct choi
     put_question(column, title, choices, n, columns);
 }
 
+void column_titled_rows(struct column *column, const char *title, const struct row *rows, size_t n)
+{
+    struct column here = column_trial(column);
+    column_section(&here, title, NULL);
+    column_rows(&here, rows, n > 0 ? 1 : 0);
+    if (here.chunk != column->chunk) {
+        column_break(column);
+    }
+    column_section(column, title, NULL);
+    column_rows(column, rows, n);
+}
+
 void column_words_asked(struct column *column, const char *title, const struct word_key *words,
                         size_t n, int columns)
 {

@@ -71,7 +71,11 @@ void column_history(struct column *column, const char *title, const struct momen
     for (size_t done = 0; done < n;) {
         size_t part = count_moments(column, above, all + done, n - done);
         bool is_first = column->y == column->box.y;
-        if (!is_first && part < MOMENTS_LEAST && part < n - done) {
+        /* Rather whole in the column beside than its last step alone there. */
+        bool fits_beside =
+            done == 0 && column_left(column) > 0 &&
+            above + column_height(column, widget_timeline, all, n) <= column->box.h / 2 + above;
+        if (!is_first && (part < MOMENTS_LEAST || fits_beside) && part < n - done) {
             column_break(column);
             continue;
         }

@@ -455,11 +455,12 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
         out[n++] = move_button(canvas, "offer.yes", ACT_ACCEPT, T(canvas, MSG_OFFER_YES), "check",
                                BUTTON_FILLED);
     } else if (may_cancel(app)) {
-        /* Staff have more buttons beside it. */
-        bool is_staff = clerk_is_in(&app->visit.staff.clerk);
+        struct button beside;
+        bool is_narrow =
+            clerk_is_in(&app->visit.staff.clerk) || ticket_slip_button(canvas, &beside) > 0;
         out[n++] = move_button(canvas, "ticket.cancel", ACT_ASK_CANCEL,
                                T(canvas, app->visit.lookup.dates_n > 1 ? MSG_DATES_LEAVE_THIS
-                                         : is_staff                    ? MSG_TICKET_DO_CANCEL
+                                         : is_narrow                   ? MSG_TICKET_DO_CANCEL
                                                                        : MSG_TICKET_CANCEL),
                                "close", BUTTON_OUTLINE);
     }

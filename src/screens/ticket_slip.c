@@ -17,9 +17,18 @@ static bool has_slip(const struct app *app)
                                     str_equal(submission->answer.ticket, app->visit.lookup.slip));
 }
 
+/* Who has checked in needs it still, for the other dates and to collect children. */
+static bool is_of_use(const struct app *app)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    return ticket_is_open(ticket) ||
+           (str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN)) &&
+            ticket->ends_at > app->setup.now && app->visit.lookup.dates_n > 1);
+}
+
 static bool is_possible(const struct app *app)
 {
-    return app->visit.lookup.state == LOOKUP_FOUND && ticket_is_open(ticket_of(app)) &&
+    return app->visit.lookup.state == LOOKUP_FOUND && is_of_use(app) &&
            app->printer != PRINTER_NONE;
 }
 
@@ -85,7 +94,7 @@ void ticket_slip_put_news(const struct canvas *canvas, struct column *column)
     /* Nobody need take the slip of what is over, nor the one that they have just scanned. */
     const struct submission *submission = &canvas->app->visit.submission;
     bool is_taken = !submission->is_recalled && submission->job_state == PRINTER_JOB_CONFIRMED;
-    if (has_slip(canvas->app) && !is_taken && ticket_is_open(ticket_of(canvas->app))) {
+    if (has_slip(canvas->app) && !is_taken && is_of_use(canvas->app)) {
         struct slip_news news = slip_news_of(canvas->app);
         column_banner(column, &(struct banner){news.tone, "print", T(canvas, news.title), NULL});
     }

@@ -189,8 +189,7 @@ static size_t put_part_of_day(const struct canvas *canvas, struct column *column
     const char *date = text_date(canvas->arena, canvas->lang, instant_of_day(day, 0));
     const char *heading =
         is_first ? TF(canvas, MSG_DAY_HALF, date, T(canvas, part->dated)) : T(canvas, part->alone);
-    column_section(column, heading, NULL);
-    column_rows(column, listing.rows, listing.n);
+    column_titled_rows(column, heading, listing.rows, listing.n);
     return listing.n;
 }
 
@@ -418,8 +417,7 @@ static void body_series(const struct canvas *canvas, struct column *column)
             column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_ACTIVITIES_NONE_KIND), NULL});
         return;
     }
-    column_section(column, T(canvas, MSG_ITEM_NEXT_TIMES), NULL);
-    column_rows(column, listing.rows, listing.n);
+    column_titled_rows(column, T(canvas, MSG_ITEM_NEXT_TIMES), listing.rows, listing.n);
 }
 
 static void view_series(const struct app *app, struct canvas *canvas)

@@ -220,11 +220,12 @@ void queue_slip_fill(const struct app *app, struct arena *arena, struct slip_dat
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
     *out = (struct slip_data){
-        .station = station ? canvas_text(&canvas, station->name) : NULL,
+        .station = station ? slip_place_words(arena, canvas.lang, station->name) : NULL,
         .title = queue ? canvas_text(&canvas, queue->name) : T(&canvas, MSG_QUEUE_TAKE),
         .when = {T(&canvas, MSG_QUEUE_YOURS), own_number(&canvas)},
         .remark = ahead_words(&canvas),
-        .where = {T(&canvas, MSG_FIELD_WHERE), queue ? canvas_text(&canvas, queue->line) : NULL},
+        .where = {T(&canvas, MSG_FIELD_WHERE),
+                  queue ? slip_place_words(arena, canvas.lang, queue->line) : NULL},
         .uses = {T(&canvas, MSG_QUEUE_WATCH), T(&canvas, MSG_QUEUE_TODAY)},
         .printed_at = slip_printed_at(&canvas),
     };

@@ -185,16 +185,34 @@ static void tile_content_low(const struct ui *ui, struct box box, const struct t
     words_pair(ui, inner, &words);
 }
 
+enum { BADGE_LEAST_PX = 52 };
+
+/* How large the badge can be above the texts, both in *inner. Who does not read knows a tile by it:
+ * so rather less room above and below than none. */
+static int badge_above_px(const struct ui *ui, struct box box, const struct tile_form *form,
+                          struct box *inner)
+{
+    *inner = box_inset(box, form->pad_x, form->pad_y);
+    int left = inner->h - words_pair_height(ui, inner->w, &form->texts) - part_px(ui, 4);
+    int lacks = part_px(ui, BADGE_LEAST_PX) - left;
+    if (lacks > 0 && lacks <= form->pad_y &&
+        !has_room_beside(ui, *inner, form, form->badge_px + part_px(ui, 20))) {
+        *inner = box_inset(box, form->pad_x, form->pad_y - (lacks + 1) / 2);
+        left += lacks;
+    }
+    return form->badge_px < left ? form->badge_px : left;
+}
+
 /* Badge above the texts where there is height for it, smaller if need be; else, and in a tile like
  * a row, beside them; where there is no room for it at all the words stand alone. */
 static void tile_content(const struct ui *ui, struct box box, const struct tile *tile,
                          const struct tile_form *form)
 {
-    struct box inner = box_inset(box, form->pad_x, form->pad_y);
+    struct box inner;
+    int badge = badge_above_px(ui, box, form, &inner);
     int texts = words_pair_height(ui, inner.w, &form->texts);
-    int left = inner.h - texts - part_px(ui, 4);
-    int badge = form->badge_px < left ? form->badge_px : left;
-    if (part_has(tile->icon) && (badge < part_px(ui, 52) || is_row_like(ui, box, form))) {
+    if (part_has(tile->icon) &&
+        (badge < part_px(ui, BADGE_LEAST_PX) || is_row_like(ui, box, form))) {
         tile_content_low(ui, box, tile, form);
         return;
     }
@@ -221,7 +239,9 @@ int widget_tile_least_px(const struct ui *ui, int width_px, const struct tile *t
 int widget_tile(const struct ui *ui, struct box box, const struct tile *tile)
 {
     struct tile_form form = tile_form(ui, tile);
-    if (box.h > 0 && box.h < widget_tile_least_px(ui, box.w, tile)) {
+    struct box inner;
+    if (box.h > 0 && box.h < widget_tile_least_px(ui, box.w, tile) &&
+        badge_above_px(ui, box, &form, &inner) < part_px(ui, BADGE_LEAST_PX)) {
         form.texts.second.utf8 = NULL;
     }
     if (box.h <= 0) {

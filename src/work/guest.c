@@ -120,8 +120,7 @@ static void put_collectors(const struct canvas *canvas, struct column *column)
                                : T(canvas, MSG_NAMED_UNKNOWN),
             .button = &buttons[i]};
     }
-    column_section(column, T(canvas, MSG_NAMED_WHO), NULL);
-    column_rows(column, rows, (size_t)n);
+    column_titled_rows(column, T(canvas, MSG_NAMED_WHO), rows, (size_t)n);
     column_banner(column,
                   &(struct banner){TONE_YELLOW, "shield",
                                    T(canvas, is_known ? MSG_NAMED_ONLY : MSG_NAMED_UNSURE), NULL});
