@@ -286,8 +286,9 @@ static enum status submit_others(struct op_maker *maker, const struct intent *in
     answer->dates_n = is_booking ? n + 1 : 0;
     for (int32_t i = 0; i < n && status == OK; i++) {
         if (is_booking) {
-            session_id_make(ref.bookable, intent->book.extras.dates[i].day, ref.start_s,
-                            one->book.session);
+            char session[CONTENT_ID_SIZE]; /* gcc 12 mistakes the size of the union's member */
+            session_id_make(ref.bookable, intent->book.extras.dates[i].day, ref.start_s, session);
+            str_copy(one->book.session, sizeof one->book.session, session);
             one->book.starts_at = intent->book.extras.dates[i].starts_at;
             str_copy(one->book.lead, sizeof one->book.lead, answer->ticket);
         } else {

@@ -49,8 +49,8 @@ void world_hire(struct world *world, const char *id, const char *name, enum memb
     struct member others[8];
     char badge[BADGE_CODE_SIZE];
     /* The first has world_badge, the next one that which ends in 2. */
-    (void)snprintf(badge, sizeof badge, "%.*s%d", (int)strlen(world_badge) - 1, world_badge,
-                   1 + (int)member_list(world->store, "", others, 8));
+    (void)snprintf(badge, sizeof badge, "%.*s%c", (int)strlen(world_badge) - 1, world_badge,
+                   '1' + (int)member_list(world->store, "", others, 8));
     struct member member = {.role = role, .is_active = true};
     struct buf body = {0};
     struct verdict verdict;
