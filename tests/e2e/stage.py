@@ -369,6 +369,20 @@ class Kiosk:
         finally:
             self.process.send_signal(signal.SIGCONT)
 
+    def draw(self, strokes):
+        """On the writing pad, whose sides go from 0 to 1000."""
+        x, y, w, h = self.settled().node("ink.pad").rect
+        hand = self.display.hand
+        for stroke in strokes:
+            points = [(x + px * (w - 1) / 1000, y + py * (h - 1) / 1000) for px, py in stroke]
+            hand.press(*points[0])
+            for (from_x, from_y), (to_x, to_y) in zip(points, points[1:]):
+                for i in range(1, 9):
+                    hand.move(from_x + (to_x - from_x) * i / 8, from_y + (to_y - from_y) * i / 8)
+                    time.sleep(0.004)
+            hand.release()
+        return self.settled()
+
     def type(self, text):
         with self.held_still() as hand:
             hand.type(text)

@@ -1,7 +1,6 @@
 """Requests of an afternoon, and an elder's haircut before hers."""
 
 import json
-import time
 
 import ending
 from afternoon import AfternoonTest, keys
@@ -16,19 +15,6 @@ class RequestsTest(AfternoonTest):
         super().setUp()
         self.begin("2027-03-09 14:00")
 
-    def draw(self, strokes):
-        x, y, w, h = self.kiosk.settled().node("ink.pad").rect
-        hand = self.kiosk.display.hand
-        for stroke in strokes:
-            points = [(x + px * (w - 1) / 1000, y + py * (h - 1) / 1000) for px, py in stroke]
-            hand.press(*points[0])
-            for (from_x, from_y), (to_x, to_y) in zip(points, points[1:]):
-                for i in range(1, 9):
-                    hand.move(from_x + (to_x - from_x) * i / 8, from_y + (to_y - from_y) * i / 8)
-                    time.sleep(0.004)
-            hand.release()
-            self.touches += 1
-
     def last_filed(self):
         self.kiosk.wait_handed_over()
         rows = self.hub.rows("SELECT body FROM op WHERE kind = 'file' ORDER BY n")
@@ -38,7 +24,8 @@ class RequestsTest(AfternoonTest):
         self.touch("visitor.elder", "home.large")
         self.touch("menu.haircut", "session.haircut-day.2027-03-10", "session.book")
         self.touch("field.name")
-        self.draw(STONE)
+        self.kiosk.draw(STONE)
+        self.touches += len(STONE)
         self.kiosk.wait(lambda tree: tree.has("就是“石”"), "the surname to be read")
         self.touch("field.address.1", *keys("13800001234"))
         self.assertIn("石女士", self.touch("contact.agree").text())

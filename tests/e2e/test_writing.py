@@ -17,19 +17,6 @@ BIG = [[(150, 380), (500, 370), (850, 340)], [(490, 120), (480, 350), (400, 600)
 
 
 class WritingTest(StageTest):
-    def draw(self, kiosk, strokes):
-        x, y, w, h = kiosk.settled().node("ink.pad").rect
-        hand = kiosk.display.hand
-        for stroke in strokes:
-            points = [(x + px * (w - 1) / 1000, y + py * (h - 1) / 1000) for px, py in stroke]
-            hand.press(*points[0])
-            for (from_x, from_y), (to_x, to_y) in zip(points, points[1:]):
-                for i in range(1, 9):
-                    hand.move(from_x + (to_x - from_x) * i / 8, from_y + (to_y - from_y) * i / 8)
-                    time.sleep(0.004)
-            hand.release()
-        return kiosk.settled()
-
     def take(self, kiosk, character):
         """The candidate with this name, on the bar or in the list."""
         tree = kiosk.settled()
@@ -75,7 +62,7 @@ class WritingTest(StageTest):
         tree = kiosk.tap("key.space")
         self.assertEqual(self.fields(tree), ["晚上"])
         kiosk.tap("pad.ink")
-        self.draw(kiosk, BIG)
+        kiosk.draw(BIG)
         tree = self.take(kiosk, "大")
         self.assertEqual(self.fields(tree), ["晚上大"])
         kiosk.tap("form.next")
@@ -83,7 +70,7 @@ class WritingTest(StageTest):
         # The way to write stays for the visit: the name is drawn, too.
         kiosk.tap("field.name")
         kiosk.tap("name.write")
-        self.draw(kiosk, KING)
+        kiosk.draw(KING)
         tree = self.take(kiosk, "王")
         self.assertEqual(self.fields(tree), ["王"])
         kiosk.tap("name.done")
