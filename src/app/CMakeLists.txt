@@ -5,17 +5,18 @@ yizhan_library(app
     app.c
     call.c
     finder.c
-    foresight.c
-    frame.c
     glance.c
     keys.c
     lookup.c
     lookup_booking.c
+    lookup_short.c
     note.c
     pen.c
     ring.c
+    ring_keys.c
     scan.c
     speak.c
+    speak_keys.c
     staff.c
     staff_work.c
     submission.c
@@ -24,4 +25,4 @@ yizhan_library(app
     typing.c
     update.c
     visit.c
-  LINKS desk intent entry lang slip ui sync catalogue mechanisms store trust domain base PkgConfig::JANSSON)
+  LINKS access desk intent entry lang slip ui sync catalogue mechanisms store trust domain base PkgConfig::JANSSON)

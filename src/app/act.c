@@ -25,11 +25,15 @@ static void act_common(struct app *app, const struct action *action, struct effe
         visit_resume_form(app);
         break;
     case ACT_HOME:
-        visit_keep_form(app);
-        staff_home(app, effects); /* theirs is the list of matters */
+        if (!visit_asks_first(app, LEAVES_FORM)) {
+            visit_keep_form(app);
+            staff_home(app, effects); /* theirs is the list of matters */
+        }
         break;
     case ACT_END:
-        app_wipe(app, SCREEN_HOME, effects);
+        if (!visit_asks_first(app, LEAVES_VISIT)) {
+            app_wipe(app, SCREEN_HOME, effects);
+        }
         break;
     case ACT_LANG:
         app->visit.lang = app->visit.lang == LANG_ZH ? LANG_EN : LANG_ZH;
@@ -50,12 +54,6 @@ static void act_common(struct app *app, const struct action *action, struct effe
     case ACT_CALL:
         call_tap(app, effects);
         break;
-    case ACT_SPEAK:
-        speak_toggle(app, effects);
-        break;
-    case ACT_VOLUME:
-        speak_volume(app, (int)action->arg, effects);
-        break;
     case ACT_HELPER_END:
         staff_help_end(app);
         break;
@@ -66,10 +64,27 @@ static void act_common(struct app *app, const struct action *action, struct effe
         go(app, (enum screen_id)action->arg, action->ref);
         break;
     case ACT_CONTINUE:
-        app->visit.idle = (struct idle){IDLE_NO, app->setup.at_ms};
+        app->visit.idle = (struct idle){.state = IDLE_NO, .since_ms = app->setup.at_ms};
         break;
     default:
         break;
+    }
+}
+
+static bool act_on_voice(struct app *app, const struct action *action, struct effects *effects)
+{
+    switch ((enum action_kind)action->kind) {
+    case ACT_SPEAK:
+        speak_toggle(app, effects);
+        return true;
+    case ACT_SPEAK_AGAIN:
+        speak_page(app, effects);
+        return true;
+    case ACT_VOLUME:
+        speak_volume(app, (int)action->arg, effects);
+        return true;
+    default:
+        return false;
     }
 }
 
@@ -77,9 +92,10 @@ void app_act(struct app *app, const struct action *action, struct effects *effec
 {
     const struct screen *screen = app_screen(app);
     app->is_stale = true;
-    if (action->kind != ACT_SPEAK && action->kind != ACT_VOLUME) {
-        speak_hush(app, effects);
+    if (act_on_voice(app, action, effects)) {
+        return;
     }
+    speak_prompt(app);
     if (scan_act(app, action) || typing_act(app, action, effects)) {
         return;
     }

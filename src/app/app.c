@@ -37,6 +37,30 @@ int64_t app_number(struct app *app)
     return ++app->lasting.number;
 }
 
+int64_t lookup_wait_ms(const struct app *app)
+{
+    int64_t oldest = app->lasting.lookups_ms[0];
+    for (int i = 1; i < LOOKUPS_MAX; i++) {
+        oldest = app->lasting.lookups_ms[i] < oldest ? app->lasting.lookups_ms[i] : oldest;
+    }
+    if (oldest == 0) {
+        return 0;
+    }
+    int64_t free_at = oldest + LOOKUPS_WINDOW_MS;
+    return free_at > app->setup.at_ms ? free_at - app->setup.at_ms : 0;
+}
+
+void lookup_count_try(struct app *app)
+{
+    int oldest = 0;
+    for (int i = 1; i < LOOKUPS_MAX; i++) {
+        if (app->lasting.lookups_ms[i] < app->lasting.lookups_ms[oldest]) {
+            oldest = i;
+        }
+    }
+    app->lasting.lookups_ms[oldest] = app->setup.at_ms > 0 ? app->setup.at_ms : 1;
+}
+
 enum audience visitor_audience(enum visitor visitor)
 {
     static const enum audience of[VISITOR_COUNT] = {
@@ -104,4 +128,63 @@ struct agenda_source app_agenda_source(const struct app *app)
         .is_cut_off = intent_draws_on_own_pool(app_intent_link(app)),
         .now = app->setup.now,
     };
+}
+
+/* ---- what is on the glass: drawn again only after a change, and wiped with the visit ---- */
+
+static bool shows_entered(const struct app *app)
+{
+    return app->visit.draft.kind != DRAFT_NONE || app->visit.finder.typed[0] != '\0' ||
+           app->visit.lookup.number[0] != '\0' || app->visit.lookup.phone[0] != '\0' ||
+           !typing_is_empty(app) || app->visit.staff.clerk.state != CLERK_NOBODY;
+}
+
+/* The list at frame_index is the present one now. */
+static void frame_made(struct app *app)
+{
+    app->has_entered = app->has_entered || shows_entered(app);
+    app->is_stale = false;
+    if (!draw_list_equal(&app->frames[app->frame_index], &app->frames[app->frame_index ^ 1])) {
+        app->frame_no++;
+    }
+}
+
+const struct draw_list *app_frame(struct app *app)
+{
+    if (app->is_stale) {
+        app->frame_index ^= 1;
+        struct draw_list *list = &app->frames[app->frame_index];
+        struct arena *arena = &app->frame_arenas[app->frame_index];
+        arena_reset(arena);
+        memset(list, 0, sizeof *list);
+        draw_list_begin(list, arena, app->setup.width_px, app->setup.height_px);
+        app->setup.screens->view(app, list);
+        frame_made(app);
+    }
+    return &app->frames[app->frame_index];
+}
+
+void app_wipe_frames(struct app *app)
+{
+    for (size_t i = 0; i < 2; i++) {
+        arena_wipe(&app->frame_arenas[i]);
+        memset(&app->frames[i], 0, sizeof app->frames[i]);
+        draw_list_begin(&app->frames[i], &app->frame_arenas[i], app->setup.width_px,
+                        app->setup.height_px);
+    }
+    app->has_entered = false;
+    app->is_stale = true;
+}
+
+void app_take_frame(struct app *app, struct arena *arena, const struct draw_list *list)
+{
+    app->frame_index ^= 1;
+    struct arena *own = &app->frame_arenas[app->frame_index];
+    arena_wipe(own);
+    struct arena other = *own;
+    *own = *arena;
+    *arena = other;
+    app->frames[app->frame_index] = *list;
+    app->frames[app->frame_index].arena = own;
+    frame_made(app);
 }

@@ -10,6 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "access/narrate.h"
 #include "app/call.h"
 #include "app/event.h"
 #include "app/finder.h"
@@ -117,8 +118,9 @@ struct location {
     enum screen_id screen;
     char ref[CONTENT_ID_SIZE]; /* item, session, category … */
     char filter[CONTENT_ID_SIZE];
-    int arg;  /* day offset, field index … */
-    int page; /* which pageful of a long screen */
+    int arg;       /* day offset, field index … */
+    int page;      /* which pageful of a long screen */
+    uint64_t ring; /* hash of the id that was pressed here last by a key */
 };
 enum { TRAIL_MAX = 24 };
 struct trail {
@@ -144,9 +146,10 @@ struct touch_point {
     int64_t down_ms, late_ms;
     int from_x, from_y;
     bool has_target, has_ref;
-    bool drags;           /* it has taken a tile away from its place */
-    uint64_t target;      /* glance_target */
-    struct action action; /* its ref is below */
+    bool can_tell, was_told; /* held, it has what it is on said */
+    bool drags;              /* it has taken a tile away from its place */
+    uint64_t target;         /* glance_target */
+    struct action action;    /* its ref is below */
     char ref[CONTENT_ID_SIZE];
     char id[CONTENT_ID_SIZE];
 };
@@ -212,24 +215,49 @@ struct rider {
     int64_t accepted; /* of what they reported on the way */
 };
 
-/* The keyboard's place (ring.h). */
+/* What a switch means when it is let go, by how long it was held. */
+enum switch_hold { HOLD_STEPS, HOLD_TAKES, HOLD_GOES_BACK, HOLD_RESTS };
+
+/* The place of whoever goes by keys or switches (ring.h). */
 struct ring {
-    bool is_shown, is_switch_down;
-    uint64_t where; /* the screen it was set on */
+    bool is_shown;
+    enum stops_by by;
+    bool moves_by_digits;
+    uint64_t where; /* the page it was set on */
     struct box box; /* where it stood */
     char id[CONTENT_ID_SIZE];
-    int64_t switch_ms;
+    bool is_on_frame;
+    bool has_come_itself; /* at came_ms; nobody has moved it since */
+    int64_t came_ms;
+    uint64_t lead; /* the bottom bar's button that could be pressed then, hashed; 0: none */
+    bool is_in_row, is_down; /* a switch has taken the row; is held */
+    int64_t down_ms, up_ms;
+    enum switch_hold told; /* of the one that is held */
 };
 
-/* Reading aloud. is_speaking of struct app is true from EFFECT_SPEAK to its EVENT_SPEECH. */
+/* ANSWER: a few words; NEWS: a page or a change; ASKED: what somebody asked to hear. */
+enum saying { SAYING_ANSWER, SAYING_NEWS, SAYING_ASKED };
+
+/* Speech (speak.h). is_speaking of struct app is true from EFFECT_SPEAK to its end. */
 struct speaking {
-    bool is_on;               /* somebody asked for it and did not stop it: errors are said, too */
-    bool was_used;            /* in this visit */
-    int64_t id;               /* of what was handed to the voice last */
-    uint64_t said;            /* hash of the error said last */
-    struct location location; /* what was read */
-    enum lang lang;
-    int idle; /* enum idle_state then */
+    bool is_asked, is_guiding; /* it is on: by 读出; by keys or headphones */
+    bool is_muted;             /* keys do not turn it on */
+    bool has_headphones;
+    bool was_used;         /* in this visit */
+    unsigned greeted;      /* the ways to step that were explained, as bits */
+    int pace;              /* PACE_LEAST … PACE_MOST */
+    int64_t help_until_ms; /* digits mean what the help says; 0: they do not */
+    /* ---- what was handed to the voice last ---- */
+    struct narration said;
+    enum saying what;
+    int64_t id;
+    int first_line, line; /* it began there; it is there now */
+    bool is_paused;
+    bool is_unasked; /* it keeps no visit alive */
+    /* ---- what they know, and what is yet to be said ---- */
+    uint64_t page;
+    struct known known;
+    bool is_prompted, has_news, has_ring_news, is_back;
 };
 
 enum idle_state { IDLE_NO, IDLE_WARNING };
@@ -239,6 +267,8 @@ enum { IDLE_DONE_S = 10 }; /* a check-in's page ends the visit by itself, withou
 struct idle {
     enum idle_state state;
     int64_t since_ms; /* of the last touch, or of the warning */
+    /* The warning asks who touched 结束 or 首页 in the middle of a form whether they mean it. */
+    enum leaves { LEAVES_NOT, LEAVES_VISIT, LEAVES_FORM } leaves;
 };
 
 /* The intent under way and what became of it. */
@@ -296,6 +326,7 @@ struct visit {
     struct touch touch;
     struct burst burst;
     struct ring ring;
+    bool has_keys, has_two_switches; /* they were used in this visit */
     struct scan scan;
     struct rider rider;
     struct speaking speaking;
@@ -354,8 +385,8 @@ struct model {
 /* What goes on over the visits: numbers that are given once, and limits that nobody ends by
  * leaving. */
 struct lasting {
-    int64_t number;                           /* given last (app_number) */
-    int64_t lookups_ms[LOOKUPS_MAX];          /* when phones were looked for */
+    int64_t number;                  /* given last (app_number) */
+    int64_t lookups_ms[LOOKUPS_MAX]; /* when phones, or short numbers in vain, were looked for */
     int64_t wrong_badges_ms[BADGE_TRIES_MAX]; /* in the order they came */
     struct intent call_off; /* of a call that did not get through; id 0: none is under way */
 };
@@ -424,9 +455,10 @@ struct app_setup {
     struct search *search;             /* the main thread's; NULL: nothing can be looked for */
     const struct text_measure *measure;
     int width_px, height_px;
-    bool is_alone;   /* hub and kiosk in one */
-    bool can_speak;  /* there is a voice and, as far as can be told, a loudspeaker */
-    bool can_record; /* the station has a microphone, and as far as can be told it works */
+    bool is_alone;         /* hub and kiosk in one */
+    bool can_speak;        /* there is a voice and, as far as can be told, a loudspeaker */
+    bool has_two_switches; /* both are built in: holding the first never acts */
+    bool can_record;       /* the station has a microphone, and as far as can be told it works */
     int64_t at_ms;
     instant now;
     bool has_lost_time; /* now is well behind, until the hub is heard: it is not shown */
@@ -447,10 +479,9 @@ struct app {
     struct desk_news desk;
     struct sheet sheet;
     struct editing
-        *editing;      /* of who is signed in; NULL: they have not begun (arrange/editing.h) */
-    int64_t draft_id;  /* of the EFFECT_DRAFT that is not answered yet; else 0 */
-    struct buf spoken; /* what the voice is given */
-    bool is_speaking;  /* the terminal is; nobody is warned meanwhile */
+        *editing;     /* of who is signed in; NULL: they have not begun (arrange/editing.h) */
+    int64_t draft_id; /* of the EFFECT_DRAFT that is not answered yet; else 0 */
+    bool is_speaking; /* the terminal is; nobody is warned meanwhile */
 
     /* The frame: drawn again only after a change. */
     bool is_stale;

@@ -30,7 +30,8 @@ enum event_kind {
     EVENT_SUBMITTED, /* an intent is settled as far as the screen waits, or failed */
     EVENT_ENTRY,     /* candidates for what is written */
     EVENT_ANSWERED,  /* the hub's answer to a question; "" when there was none */
-    EVENT_SPEECH,    /* what was to be said is said, or cannot be */
+    EVENT_SPEECH,    /* a line of what is to be said begins, all is said, or it cannot be */
+    EVENT_HEADPHONES,
     EVENT_SIGNED_IN, /* whether badge and PIN were good */
     EVENT_NOTE,      /* a second more of a spoken note, or its end */
     EVENT_DISK,
@@ -56,7 +57,19 @@ enum event_key {
     EVENT_KEY_SWITCH_UP,
     EVENT_KEY_ACT,   /* the second switch */
     EVENT_KEY_PAD_0, /* a keypad that sends no characters (its number lock is off) */
-    EVENT_KEY_PAD_9 = EVENT_KEY_PAD_0 + 9
+    EVENT_KEY_PAD_9 = EVENT_KEY_PAD_0 + 9,
+    EVENT_KEY_PAD_PLUS, /* a keypad's signs, with or without that lock */
+    EVENT_KEY_PAD_MINUS,
+    EVENT_KEY_PAD_POINT,
+    EVENT_KEY_PAD_STAR, /* from here on they rule the voice */
+    EVENT_KEY_PAD_SLASH,
+    EVENT_KEY_HELP,
+    EVENT_KEY_REPEAT,
+    EVENT_KEY_PAUSE,
+    EVENT_KEY_SLOWER,
+    EVENT_KEY_FASTER,
+    EVENT_KEY_QUIETER,
+    EVENT_KEY_LOUDER
 };
 
 /* How the terminal stands to its hub; words of the inspection contract. */
@@ -113,7 +126,7 @@ struct sign_in;
 struct signed_in;
 
 /* FAILED: there is no voice or no loudspeaker; nothing can be read aloud from now on. */
-enum speech_state { SPEECH_OVER, SPEECH_FAILED };
+enum speech_state { SPEECH_OVER, SPEECH_FAILED, SPEECH_LINE };
 
 /* A spoken note (note.h). What is to be done: each replaces what went before. */
 enum note_command { NOTE_RECORD, NOTE_STOP, NOTE_PLAY, NOTE_HUSH, NOTE_DROP };
@@ -155,6 +168,8 @@ struct event {
     const struct entry_news *entry;     /* EVENT_ENTRY */
     int64_t speech_id;                  /* EVENT_SPEECH: of the EFFECT_SPEAK */
     enum speech_state speech;
+    int speech_line;                   /* SPEECH_LINE: the first is 0 */
+    bool is_plugged;                   /* EVENT_HEADPHONES */
     const struct signed_in *signed_in; /* EVENT_SIGNED_IN */
     const struct note_news *note;      /* EVENT_NOTE */
     struct disk_news disk;             /* EVENT_DISK */
@@ -197,12 +212,15 @@ struct effect {
     enum lang lang;
     enum note_command note;
     int volume;
+    int pace; /* SPEAK */
     const struct pause *pause;
     bool is_here; /* ASK_DESK: only this terminal can answer */
 };
 
 /* Steps of the voice's volume; NORMAL is where every visit begins. */
 enum { VOLUME_LEAST = 1, VOLUME_NORMAL = 3, VOLUME_MOST = 5 };
+/* The same of its speed; every visit begins at 0. */
+enum { PACE_LEAST = -2, PACE_MOST = 3 };
 
 /* Effects of one update, in order; what they point to lives until the next update. Of those that
  * replace what went before (ENTRY, SPEAK, HUSH, VOLUME, NOTE) each is there once, the last one. */

@@ -5,6 +5,7 @@
 #include "app/ring.h"
 #include "app/scan.h"
 #include "app/screen.h"
+#include "app/speak.h"
 #include "app/visit.h"
 #include "base/utf8.h"
 
@@ -18,6 +19,10 @@ static bool is_character(uint32_t key)
 static void type(struct app *app, uint32_t key, struct effects *effects)
 {
     const struct screen *screen = app_screen(app);
+    speak_prompt(app);
+    if (is_character(key) && typing_is_on(app)) {
+        ring_to_input(app);
+    }
     if (app->visit.idle.state == IDLE_NO && app->visit.scan.news == SCAN_NOTHING &&
         !typing_key(app, key, effects) && screen->key) {
         screen->key(app, key, effects);
@@ -25,16 +30,22 @@ static void type(struct app *app, uint32_t key, struct effects *effects)
     app->is_stale = true;
 }
 
-/* A switch is for those who have nothing else; what it reaches, Enter reaches as well. */
+/* Whoever presses a key on the screen that waits wants home, and to know where they are. */
+static void wake(struct app *app)
+{
+    if (app_screen(app)->phase == SCREEN_BEFORE_VISIT) {
+        app_home(app);
+    }
+}
+
 static void press(struct app *app, uint32_t key, struct effects *effects)
 {
     bool is_warned = app->visit.idle.state == IDLE_WARNING;
+    wake(app);
     if (is_warned && !app->visit.ring.is_shown) {
-        app->visit.idle = (struct idle){IDLE_NO, app->setup.at_ms};
+        app->visit.idle = (struct idle){.state = IDLE_NO, .since_ms = app->setup.at_ms};
     } else if (app->visit.scan.news != SCAN_NOTHING && !app->visit.ring.is_shown) {
         (void)ring_move(app, EVENT_KEY_ESCAPE, effects);
-    } else if (app_screen(app)->phase == SCREEN_BEFORE_VISIT) {
-        app_home(app);
     } else if (ring_is_on_input(app) || (!app->visit.ring.is_shown && ring_has_input(app))) {
         type(app, key, effects);
     } else {
@@ -46,28 +57,62 @@ static void press(struct app *app, uint32_t key, struct effects *effects)
 static uint32_t pad_way(uint32_t key)
 {
     static const uint32_t ways[10] = {
-        [2] = EVENT_KEY_DOWN,   [3] = EVENT_KEY_PAGE_DOWN, [4] = EVENT_KEY_LEFT,
-        [5] = EVENT_KEY_ENTER,  [6] = EVENT_KEY_RIGHT,     [7] = EVENT_KEY_HOME,
-        [8] = EVENT_KEY_UP,     [9] = EVENT_KEY_PAGE_UP,   [0] = EVENT_KEY_ESCAPE,
-        [1] = EVENT_KEY_BACKTAB};
+        [2] = EVENT_KEY_DOWN,     [3] = EVENT_KEY_PAGE_DOWN, [4] = EVENT_KEY_LEFT,
+        [5] = EVENT_KEY_ENTER,    [6] = EVENT_KEY_RIGHT,     [7] = EVENT_KEY_HOME,
+        [8] = EVENT_KEY_UP,       [9] = EVENT_KEY_PAGE_UP,   [0] = EVENT_KEY_ESCAPE,
+        [1] = EVENT_KEY_PAD_MINUS};
     return ways[key - EVENT_KEY_PAD_0];
+}
+
+static bool is_pad_digit(uint32_t key)
+{
+    return key >= EVENT_KEY_PAD_0 && key <= EVENT_KEY_PAD_9;
+}
+
+static bool has_typed(struct app *app)
+{
+    const struct draw_list *list = app_frame(app);
+    const struct draw_cmd *cmd = NULL;
+    while ((cmd = draw_next_node(list, cmd)) != NULL &&
+           !(stops_is_input(&cmd->node) && cmd->node.value[0] != '\0'))
+        ;
+    return cmd != NULL;
+}
+
+/* What a keypad's key stands for; 0: it was the first, which only shows the ring. */
+static uint32_t from_keypad(struct app *app, uint32_t key, struct effects *effects)
+{
+    bool is_dialog = app->visit.idle.state == IDLE_WARNING || app->visit.scan.news != SCAN_NOTHING;
+    bool is_first = !is_dialog && app->visit.trail.n == 1 && !app->visit.ring.is_shown;
+    if (key == EVENT_KEY_PAD_POINT) {
+        key = has_typed(app) ? EVENT_KEY_DELETE : EVENT_KEY_ESCAPE;
+    } else {
+        app->visit.ring.moves_by_digits = true;
+        key = pad_way(key);
+    }
+    return is_first && ring_show(app, STOPS_BY_KEYPAD, effects) ? 0 : key;
 }
 
 /* Anything but a character. */
 static void command(struct app *app, const struct event *event, struct effects *effects)
 {
     uint32_t key = event->key;
-    if (key >= EVENT_KEY_PAD_0 && key <= EVENT_KEY_PAD_9) {
-        key = pad_way(key);
+    if (key != EVENT_KEY_SWITCH_UP) {
+        wake(app);
     }
-    if (app_screen(app)->phase == SCREEN_BEFORE_VISIT && key != EVENT_KEY_SWITCH_UP) {
-        app_home(app);
+    bool was_on = speak_is_on(app) || app->is_speaking;
+    if (speak_key(app, key, effects)) {
+        bool is_keypad = key == EVENT_KEY_PAD_STAR || key == EVENT_KEY_PAD_SLASH;
+        if (!was_on && speak_is_on(app) && !app->visit.ring.is_shown) {
+            (void)ring_show(app, is_keypad ? STOPS_BY_KEYPAD : STOPS_BY_ARROWS, effects);
+        }
         return;
     }
-    if (key == EVENT_KEY_SWITCH || key == EVENT_KEY_SWITCH_UP) {
+    if (is_pad_digit(key) || key == EVENT_KEY_PAD_POINT) {
+        key = from_keypad(app, key, effects);
+    }
+    if (key == EVENT_KEY_SWITCH || key == EVENT_KEY_SWITCH_UP || key == EVENT_KEY_ACT) {
         ring_switch(app, key, event->at_ms, effects);
-    } else if (key == EVENT_KEY_ACT) {
-        ring_press(app, effects);
     } else if (key == EVENT_KEY_ENTER) {
         press(app, key, effects);
     } else if (key == EVENT_KEY_DELETE) {
@@ -75,6 +120,21 @@ static void command(struct app *app, const struct event *event, struct effects *
     } else {
         (void)ring_move(app, key, effects);
     }
+}
+
+/* A keypad's digit, with its number lock or without, types only where something takes it. */
+static bool digits_type(struct app *app)
+{
+    return !speak_takes_digit(app) && ring_has_input(app);
+}
+
+/* A digit that came as a character moves only for who began so: others have typed their phone
+ * number on the wrong page, and its 5 would press something. */
+static bool digits_move(struct app *app)
+{
+    const struct ring *ring = &app->visit.ring;
+    bool begins = !ring->is_shown && app->visit.trail.n == 1;
+    return !digits_type(app) && (speak_takes_digit(app) || ring->moves_by_digits || begins);
 }
 
 /* ---- bursts ---- */
@@ -107,6 +167,9 @@ static void give(struct app *app, enum give what, struct effects *effects)
     burst->len = 0;
     burst->is_slow = false;
     burst->widest_ms = 0;
+    if (n == 1 && keys[0] >= '0' && keys[0] <= '9' && !burst->is_too_long && digits_move(app)) {
+        keys[0] = EVENT_KEY_PAD_0 + (keys[0] - '0');
+    }
     for (int i = 0; i < n; i++) {
         struct event event = {.kind = EVENT_KEY, .at_ms = burst->last_ms, .key = keys[i]};
         if (is_character(keys[i])) {
@@ -235,6 +298,17 @@ static bool presses(struct app *app, uint32_t key)
            app->visit.ring.is_shown && !ring_is_on_input(app);
 }
 
+/* What a keypad's key writes, if it does: some scanners type on one. */
+static uint32_t as_character(struct app *app, uint32_t key)
+{
+    static const char signs[] = "+-.*/";
+    if (key >= EVENT_KEY_PAD_PLUS && key <= EVENT_KEY_PAD_SLASH &&
+        has_characters(&app->visit.burst)) {
+        return (uint32_t)signs[key - EVENT_KEY_PAD_PLUS];
+    }
+    return is_pad_digit(key) && digits_type(app) ? '0' + (key - EVENT_KEY_PAD_0) : key;
+}
+
 void keys_take(struct app *app, const struct event *event, struct effects *effects)
 {
     struct burst *burst = &app->visit.burst;
@@ -247,12 +321,9 @@ void keys_take(struct app *app, const struct event *event, struct effects *effec
         burst->widest_ms = gap_ms;
     }
     visit_touched(app, event->at_ms);
-    bool is_pad = key >= EVENT_KEY_PAD_0 && key <= EVENT_KEY_PAD_9;
-    if (is_pad && ring_has_input(app)) {
-        key = '0' + (key - EVENT_KEY_PAD_0);
-    }
-    if (is_character(key)) {
-        app->visit.idle = (struct idle){IDLE_NO, event->at_ms};
+    key = as_character(app, key);
+    if (is_character(key) && app->visit.idle.leaves == LEAVES_NOT) {
+        app->visit.idle = (struct idle){.state = IDLE_NO, .since_ms = event->at_ms};
     }
     if (burst->was_scan && burst->len == 0 && is_control(key)) {
         burst->last_ms = event->at_ms;

@@ -481,32 +481,13 @@ void lookup_follow_staff(struct app *app, struct effects *effects)
 /* ---- by phone ---- */
 
 /* How long until another look-up by phone is allowed; 0: now. */
-int64_t lookup_wait_ms(const struct app *app)
-{
-    int64_t oldest = app->lasting.lookups_ms[0];
-    for (int i = 1; i < LOOKUPS_MAX; i++) {
-        oldest = app->lasting.lookups_ms[i] < oldest ? app->lasting.lookups_ms[i] : oldest;
-    }
-    if (oldest == 0) {
-        return 0;
-    }
-    int64_t free_at = oldest + LOOKUPS_WINDOW_MS;
-    return free_at > app->setup.at_ms ? free_at - app->setup.at_ms : 0;
-}
-
 void lookup_phone(struct app *app, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
     if (app->link.state != LINK_ONLINE || lookup_wait_ms(app) > 0) {
         return;
     }
-    int oldest = 0;
-    for (int i = 1; i < LOOKUPS_MAX; i++) {
-        if (app->lasting.lookups_ms[i] < app->lasting.lookups_ms[oldest]) {
-            oldest = i;
-        }
-    }
-    app->lasting.lookups_ms[oldest] = app->setup.at_ms > 0 ? app->setup.at_ms : 1;
+    lookup_count_try(app);
     lookup->found_n = 0;
     lookup->state = LOOKUP_NONE;
     str_copy(lookup->question, sizeof lookup->question, lookup->phone);

@@ -108,6 +108,7 @@ struct lookup {
     enum lookup_by { LOOKUP_BY_TICKET, LOOKUP_BY_PHONE, LOOKUP_BY_LIMIT, LOOKUP_BY_SESSION } by;
     char question[TICKET_SIZE + TOKEN_TEXT_SIZE + 64];
     char number[TICKET_SIZE]; /* as typed so far */
+    bool is_short_unknown;    /* the short one that was typed last led nowhere */
     char phone[PHONE_SIZE];   /* as typed so far */
     struct lookup_ticket ticket;
     /* What was scanned or typed; `ticket` is that, or another of its dates. */

@@ -1,7 +1,7 @@
 /* A spoken note instead of typing, where the station has a microphone: the screen on which it is
  * said, heard again and kept, and what is kept of it. There is one in a draft at most, for a field
  * of personal class; its bytes go into the intent's envelope and are wiped with the draft. The
- * samples stay with the microphone (shell/microphone.h) until the screen is left. Pure: commands go
+ * samples stay with the microphone (audio/microphone.h) until the screen is left. Pure: commands go
  * out as EFFECT_NOTE, news come in as EVENT_NOTE. */
 #ifndef APP_NOTE_H
 #define APP_NOTE_H

@@ -8,235 +8,152 @@
 #include "base/str.h"
 #include "ui/focus.h"
 
-/* A switch held longer than this means “this one”: well above a slow press of one who steps. */
-enum { SWITCH_HOLD_MS = 700 };
-
-/* Which screen, or dialog over it, the ring was set on. */
-static uint64_t where(const struct app *app)
+uint64_t ring_page(const struct app *app)
 {
+    const struct visit *visit = &app->visit;
     const struct location *location = app_location(app);
     uint64_t hash = HASH_BEGIN;
-    const int numbers[] = {app->visit.trail.n, (int)location->screen, location->arg,
-                           (int)app->visit.idle.state, (int)app->visit.scan.news};
+    const int numbers[] = {visit->trail.n,      (int)location->screen,  location->arg,
+                           location->page,      (int)visit->idle.state, (int)visit->scan.news,
+                           (int)visit->visitor, visit->shows_more};
     for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
         hash = hash_word(hash, (uint64_t)(uint32_t)numbers[i]);
     }
     return hash_text(hash, location->ref);
 }
 
-/* Header, tool strip and bottom bar are the same everywhere; turning the page is content. */
-static bool is_frame(const char *id)
+uint64_t ring_where(const struct app *app)
 {
-    return str_starts(id, "nav.") && !str_equal(id, "nav.next") && !str_equal(id, "nav.previous");
+    const struct lookup *lookup = &app->visit.lookup;
+    return app_location(app)->screen == SCREEN_TICKET
+               ? hash_word(hash_word(ring_page(app), lookup->state), lookup->sure)
+               : ring_page(app);
 }
 
-static bool is_tool(const char *id)
+void ring_stops(const struct app *app, const struct draw_list *list, struct stops *out)
 {
-    return is_frame(id) || str_starts(id, "volume.");
+    stops_make(list, &app->style, app->visit.ring.by, out);
 }
 
-static const struct draw_cmd *first_in_content(const struct draw_list *list)
+static const struct draw_cmd *first_of(const struct app *app, const struct draw_list *list)
 {
-    const struct draw_cmd *any = NULL;
-    for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
-         cmd = draw_next_node(list, cmd)) {
-        if (!focus_can(cmd)) {
-            continue;
-        }
-        if (!is_tool(cmd->node.id)) {
-            return cmd;
-        }
-        any = any ? any : cmd;
-    }
-    return any;
+    struct stops stops;
+    ring_stops(app, list, &stops);
+    return stops_first(&stops);
 }
 
 const struct draw_cmd *ring_find(const struct app *app, const struct draw_list *list)
 {
-    if (!app->visit.ring.is_shown) {
+    const struct ring *ring = &app->visit.ring;
+    if (!ring->is_shown) {
         return NULL;
     }
-    if (app->visit.ring.where != where(app) || app->visit.ring.id[0] == '\0') {
-        return first_in_content(list);
+    if (ring->where != ring_where(app) || ring->id[0] == '\0') {
+        return first_of(app, list);
     }
-    const struct draw_cmd *same = draw_find_id(list, app->visit.ring.id);
+    const struct draw_cmd *same = draw_find_id(list, ring->id);
     if (same && same->node.action.kind != 0) {
         return same;
     }
-    /* While something is said other tools stand in the place of some. */
-    struct box box = app->visit.ring.box;
-    same =
-        is_tool(app->visit.ring.id) ? draw_hit(list, box.x + box.w / 2, box.y + box.h / 2) : NULL;
-    return same && is_tool(same->node.id) ? same : first_in_content(list);
+    /* While a page is read other tools stand in the place of some. */
+    struct box box = ring->box;
+    same = ring->is_on_frame ? draw_hit(list, box.x + box.w / 2, box.y + box.h / 2) : NULL;
+    return same && stops_is_frame(&same->node) ? same : first_of(app, list);
 }
 
-static bool is_input(const struct draw_cmd *cmd)
+bool ring_row(const struct app *app, const struct draw_list *list, struct stops *stops,
+              struct stops_row *row)
 {
-    return cmd->node.role == ROLE_INPUT && cmd->node.enabled == NODE_ENABLED &&
-           cmd->node.action.kind == ACT_FOCUS;
+    const struct ring *ring = &app->visit.ring;
+    if (!ring->is_shown || ring->by != STOPS_BY_SWITCH || ring->is_in_row) {
+        return false;
+    }
+    ring_stops(app, list, stops);
+    int at = stops_index(stops, ring_find(app, list));
+    if (at < 0) {
+        return false;
+    }
+    *row = stops_row_of(stops, at);
+    return row->end - row->first > 1;
+}
+
+static const struct draw_cmd *input_of(const struct draw_list *list)
+{
+    const struct draw_cmd *cmd = NULL;
+    while ((cmd = draw_next_node(list, cmd)) != NULL && !stops_is_input(&cmd->node))
+        ;
+    return cmd;
 }
 
 bool ring_has_input(struct app *app)
 {
-    const struct draw_list *list = app_frame(app);
-    for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
-         cmd = draw_next_node(list, cmd)) {
-        if (is_input(cmd)) {
-            return true;
-        }
-    }
-    return false;
+    return input_of(app_frame(app)) != NULL;
 }
 
 bool ring_is_on_input(struct app *app)
 {
     const struct draw_cmd *cmd = ring_find(app, app_frame(app));
-    return cmd && is_input(cmd);
+    return cmd && stops_is_input(&cmd->node);
 }
 
-static void act(struct app *app, const struct draw_cmd *cmd, struct effects *effects)
+/* ---- where it stands ---- */
+
+void ring_set(struct app *app, const struct draw_cmd *cmd)
 {
-    if (!cmd || cmd->node.enabled == NODE_DISABLED || cmd->node.action.kind == 0) {
-        return;
-    }
-    /* The frame it stands in may be drawn again while it is carried out. */
-    struct action action = cmd->node.action;
-    char ref[CONTENT_ID_SIZE];
-    if (action.ref && !str_copy(ref, sizeof ref, action.ref)) {
-        return;
-    }
-    action.ref = action.ref ? ref : NULL;
-    app_act(app, &action, effects);
+    struct ring *ring = &app->visit.ring;
+    ring->where = ring_where(app);
+    ring->box = cmd->seen;
+    ring->is_on_frame = stops_is_frame(&cmd->node);
+    ring->has_come_itself = false;
+    (void)str_copy(ring->id, sizeof ring->id, cmd->node.id);
 }
 
-static void set(struct app *app, const struct draw_cmd *cmd)
+void ring_come_to(struct app *app, const struct draw_cmd *cmd)
 {
-    app->visit.ring.where = where(app);
-    app->visit.ring.box = cmd->seen;
-    (void)str_copy(app->visit.ring.id, sizeof app->visit.ring.id, cmd->node.id);
-}
-
-static void put(struct app *app, const struct draw_cmd *cmd, struct effects *effects)
-{
-    app->visit.ring.is_shown = true;
-    app->is_stale = true;
+    struct ring *ring = &app->visit.ring;
     if (!cmd) {
         return;
     }
-    set(app, cmd);
-    /* What is typed next belongs here. */
-    if (is_input(cmd)) {
-        act(app, cmd, effects);
-    }
-    speak_focused(app, cmd, effects);
+    ring_set(app, cmd);
+    ring->is_in_row = false;
+    ring->has_come_itself = true;
+    ring->came_ms = app->setup.at_ms;
+    app->is_stale = true;
+    speak_ring(app);
 }
 
-static const struct draw_cmd *target_of(const struct draw_list *list, const struct draw_cmd *from,
-                                        uint32_t key)
+uint64_t ring_lead_of(const struct stops *stops)
 {
-    switch (key) {
-    case EVENT_KEY_TAB:
-        return focus_step(list, from, FOCUS_NEXT, ACT_KEY);
-    case EVENT_KEY_BACKTAB:
-        return focus_step(list, from, FOCUS_PREVIOUS, ACT_KEY);
-    case EVENT_KEY_SWITCH:
-        return focus_step(list, from, FOCUS_NEXT, 0);
-    case EVENT_KEY_UP:
-        return focus_go(list, from, FOCUS_UP);
-    case EVENT_KEY_DOWN:
-        return focus_go(list, from, FOCUS_DOWN);
-    case EVENT_KEY_LEFT:
-        return focus_go(list, from, FOCUS_LEFT);
-    default:
-        return focus_go(list, from, FOCUS_RIGHT);
-    }
+    return stops->lead && focus_can(stops->lead) ? hash_text(HASH_BEGIN, stops->lead->node.id) : 0;
 }
 
-static void step(struct app *app, uint32_t key, struct effects *effects)
+void ring_follow(struct app *app)
 {
-    const struct draw_list *list = app_frame(app);
-    const struct draw_cmd *from = ring_find(app, list);
-    if (from) {
-        put(app, target_of(list, from, key), effects);
+    struct ring *ring = &app->visit.ring;
+    struct stops stops;
+    if (!ring->is_shown) {
         return;
     }
-    app->visit.ring.is_shown = true;
-    app->visit.ring.id[0] = '\0';
-    put(app, ring_find(app, list), effects);
-}
-
-/* The touchable thing with the first of these ids that is shown. */
-static void act_by_id(struct app *app, const char *id, const char *other, struct effects *effects)
-{
-    const struct draw_list *list = app_frame(app);
-    const struct draw_cmd *cmd = draw_find_id(list, id);
-    if (!cmd && other) {
-        cmd = draw_find_id(list, other);
-    }
-    act(app, cmd, effects);
-}
-
-bool ring_move(struct app *app, uint32_t key, struct effects *effects)
-{
-    bool is_warning = app->visit.idle.state == IDLE_WARNING,
-         is_told = app->visit.scan.news != SCAN_NOTHING;
-    switch (key) {
-    case EVENT_KEY_TAB:
-    case EVENT_KEY_BACKTAB:
-    case EVENT_KEY_UP:
-    case EVENT_KEY_DOWN:
-    case EVENT_KEY_LEFT:
-    case EVENT_KEY_RIGHT:
-        step(app, key, effects);
-        return true;
-    case EVENT_KEY_ESCAPE:
-        act_by_id(app,
-                  is_warning ? "idle.continue"
-                  : is_told  ? "scan.close"
-                             : "nav.back",
-                  "nav.home", effects);
-        return true;
-    case EVENT_KEY_HOME:
-        act_by_id(app, is_warning ? "idle.continue" : "nav.home", NULL, effects);
-        return true;
-    case EVENT_KEY_PAGE_UP:
-        act_by_id(app, "nav.previous", NULL, effects);
-        return true;
-    case EVENT_KEY_PAGE_DOWN:
-        act_by_id(app, "nav.next", NULL, effects);
-        return true;
-    default:
-        return false;
-    }
-}
-
-void ring_press(struct app *app, struct effects *effects)
-{
     const struct draw_list *list = app_frame(app);
     const struct draw_cmd *cmd = ring_find(app, list);
-    if (!cmd) {
-        step(app, EVENT_KEY_TAB, effects);
-        return;
+    ring_stops(app, list, &stops);
+    uint64_t lead = ring_lead_of(&stops);
+    if (cmd && ring->where == ring_where(app) && ring->is_on_frame && stops_is_frame(&cmd->node)) {
+        ring_set(app, cmd);
+    } else if (cmd && (ring->where != ring_where(app) || !str_equal(ring->id, cmd->node.id))) {
+        ring_come_to(app, cmd);
+    } else if (lead != 0 && lead != ring->lead && app_screen(app)->digits_max > 0) {
+        ring_come_to(app, stops.lead);
     }
-    set(app, cmd);
-    act(app, cmd, effects);
+    ring->lead = lead;
 }
 
-void ring_switch(struct app *app, uint32_t key, int64_t at_ms, struct effects *effects)
+void ring_to_input(struct app *app)
 {
-    if (key == EVENT_KEY_SWITCH) {
-        app->visit.ring.is_switch_down = true;
-        app->visit.ring.switch_ms = at_ms;
-        return;
-    }
-    if (!app->visit.ring.is_switch_down) {
-        return;
-    }
-    app->visit.ring.is_switch_down = false;
-    if (at_ms - app->visit.ring.switch_ms >= SWITCH_HOLD_MS) {
-        ring_press(app, effects);
-    } else {
-        step(app, EVENT_KEY_SWITCH, effects);
+    const struct draw_cmd *input = app->visit.ring.is_shown ? input_of(app_frame(app)) : NULL;
+    if (input && !ring_is_on_input(app)) {
+        ring_set(app, input);
+        app->is_stale = true;
     }
 }
 

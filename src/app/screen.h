@@ -1,87 +1,10 @@
-/* Inside the terminal: what a screen is, the actions areas carry, and how screens lead to each
+/* Inside the terminal: what a screen is, and how screens lead to each
  * other. Included by app.c and the screens' files only. */
 #ifndef APP_SCREEN_H
 #define APP_SCREEN_H
 
 #include "app/app.h"
-
-enum action_kind {
-    ACT_NONE,
-    ACT_BACK,
-    ACT_HOME,
-    ACT_END,
-    ACT_LANG,
-    ACT_LARGE,
-    ACT_THEME,
-    ACT_REACH,
-    ACT_SPEAK,
-    ACT_VOLUME, /* arg: 1 or -1 */
-    ACT_CALL,   /* the desk */
-    ACT_HELPER_END,
-    ACT_PAGE,    /* arg: which */
-    ACT_GO,      /* arg: screen, ref: of what */
-    ACT_VISITOR, /* arg */
-    ACT_MORE,
-    ACT_CONTINUE,  /* idle */
-    ACT_KEY,       /* arg: code point */
-    ACT_PAD,       /* arg: enum pad_command */
-    ACT_CANDIDATE, /* arg: which */
-    ACT_INK,       /* a finger draws here */
-    ACT_SUBMIT,
-    ACT_SCAN_CLOSE, /* the dialog over a screen (scan.h) */
-    ACT_SCAN_LEAVE,
-    /* meanings of one screen; the others never see them */
-    ACT_FILTER, /* ref: category, or kind of point on the plan */
-    ACT_DAY,    /* arg: days from today */
-    ACT_FEWER,
-    ACT_ADD,
-    ACT_NEXT,
-    ACT_CHOOSE, /* arg: option; ref: field, or point on the plan */
-    ACT_FOCUS,  /* ref: field */
-    ACT_PLACE,  /* arg: building, unit …; ref: estate, road … */
-    ACT_PLACE_AGAIN,
-    ACT_PHONE_NONE,
-    ACT_AGREE,
-    ACT_GO_ON,   /* with the form that was left */
-    ACT_MEMO,    /* as was said before in this visit */
-    ACT_NAME,    /* ref: surname */
-    ACT_WRITE,   /* instead of picking */
-    ACT_ADDRESS, /* arg */
-    ACT_EDIT,    /* arg: step */
-    ACT_SHARE,   /* somebody else has booked it with this phone number */
-    ACT_QUEUE,   /* ref: whose number is taken */
-    ACT_COLLECT, /* arg: by which of those named, from 1; 0: by who has booked */
-    ACT_REPRINT,
-    ACT_RATE,
-    ACT_ASK_CANCEL,
-    ACT_ASK_WITHDRAW,
-    ACT_KEEP,
-    ACT_CANCEL,
-    ACT_WITHDRAW,
-    ACT_CONFIRM,
-    ACT_ACCEPT,
-    ACT_ASK_REOPEN,
-    ACT_REOPEN,
-    ACT_LOOK_UP,
-    ACT_CALL_OFF,
-    ACT_NOTE,      /* arg: enum note_tap; ref: field */
-    ACT_ONLY_HELP, /* staff: sign_in, desk, matter */
-    ACT_SHOW,      /* arg: enum staff_shows */
-    ACT_OPEN,      /* arg: which of the reasons, from 1; 0: none is needed */
-    ACT_MOVE,      /* arg: enum op_kind; ref: its note, or NULL */
-    ACT_WORDS,     /* arg: which of the ready ones, from 1 */
-    ACT_ARRIVED,   /* arg: which of the guests */
-    ACT_TOLD,      /* ref: what came of it (booking/guest.h) */
-    ACT_ANSWER,    /* arg: which of the calls */
-    ACT_PRESENT,   /* a rider is here */
-    ACT_PRINT_DAY, /* the day's sheet, at the counter */
-    ACT_TRY,       /* arg: enum machine_part */
-    ACT_PAUSE,
-    ACT_RESUME,
-    ACT_STUDIO, /* ref: the id of a part of its page (studio/studio.h) */
-    ACT_TILE,   /* the same of a tile, which can be dragged */
-    ACT_DROP,   /* … and was: visit.touch.drag says where */
-};
+#include "intent/action.h"
 
 struct canvas;
 
@@ -129,6 +52,10 @@ const struct screen *app_screen(const struct app *app);
 
 /* A number that nothing else here has: of an intent, a slip, a text to be said, a question. */
 int64_t app_number(struct app *app);
+
+/* How long until another look-up by phone or short number is allowed; 0: now. */
+int64_t lookup_wait_ms(const struct app *app);
+void lookup_count_try(struct app *app);
 
 /* ---- getting about (trail.c) ---- */
 /* Whether something is filled in there that goes to the hub. */
@@ -226,8 +153,9 @@ void lookup_scan_by_staff(struct app *app, const char *number, const char *token
  * awaited.
  */
 void lookup_follow_staff(struct app *app, struct effects *effects);
-/* How long until another look-up by phone is allowed; 0: now. */
-int64_t lookup_wait_ms(const struct app *app);
+/* The one ticket of this station that has this short number (domain/number.h); false: none, two, or
+ * too many were tried. Needs no network. */
+bool lookup_find_short(struct app *app, uint32_t short_number, char out[TICKET_SIZE]);
 /* The ticket looked at may have changed: reads and asks again. */
 void lookup_refresh(struct app *app, struct effects *effects);
 /* The database or the line changed: a ticket that is looked at may be another one now. */

@@ -2,323 +2,171 @@
 
 #include <string.h>
 
+#include "app/ring.h"
 #include "base/hash.h"
-#include "base/str.h"
-#include "lang/text.h"
 
-/* ---- what is said ---- */
-
-/* The names that confidential kinds must not be called by, and what they are called instead. */
-struct neutral {
-    const char *name, *shown;
-};
-
-static bool neutral_at(const struct app *app, size_t i, struct neutral *out)
+bool speak_is_on(const struct app *app)
 {
-    const struct catalogue *catalogue = app->setup.catalogue;
-    enum lang lang = app->visit.lang;
-    if (!catalogue) {
-        return false;
-    }
-    size_t series = catalogue->series_len, rooms = catalogue->rooms_len;
-    struct text name, shown;
-    bool is_confidential;
-    if (i < series + rooms) {
-        const struct series *at =
-            i < series ? &catalogue->series[i] : &catalogue->rooms[i - series];
-        name = at->name, shown = at->shown, is_confidential = at->is_confidential;
-    } else if (i < series + rooms + catalogue->requests_len) {
-        const struct request_kind *at = &catalogue->requests[i - series - rooms];
-        name = at->name, shown = at->shown, is_confidential = at->is_confidential;
-    } else {
-        return false;
-    }
-    *out = is_confidential ? (struct neutral){text_in(name, lang), text_in(shown, lang)}
-                           : (struct neutral){"", ""};
-    return true;
+    const struct speaking *speaking = &app->visit.speaking;
+    return app->setup.can_speak && (speaking->is_asked || speaking->is_guiding);
 }
 
-/* Whether the line from here to the end is the one before it once more: a heading and its field
- * often have the same words. */
-static bool is_repeated(const struct buf *out, size_t from)
+bool speak_is_reading(const struct app *app)
 {
-    size_t len = out->len - from;
-    if (from < len + 1 || out->data[from - 1] != '\n') {
-        return false;
-    }
-    const char *before = out->data + from - len - 1;
-    return (before == out->data || before[-1] == '\n') &&
-           memcmp(before, out->data + from, len) == 0;
+    return app->is_speaking && app->visit.speaking.what > SAYING_ANSWER;
 }
 
-/* One text on a line of its own; the neutral titles in place of the names. */
-static void put_line(const struct app *app, const char *text, struct buf *out)
+bool speak_shows_volume(const struct app *app)
 {
-    if (!text || text[0] == '\0') {
-        return;
-    }
-    const char *at = text;
-    size_t from = out->len;
-    while (*at) {
-        struct neutral neutral = {0}, found = {0};
-        const char *first = NULL;
-        for (size_t i = 0; neutral_at(app, i, &neutral); i++) {
-            const char *here = neutral.name[0] ? strstr(at, neutral.name) : NULL;
-            if (here && (!first || here < first)) {
-                first = here;
-                found = neutral;
-            }
-        }
-        size_t len = first ? (size_t)(first - at) : strlen(at);
-        buf_append(out, at, len);
-        at += len;
-        if (first) {
-            buf_puts(out, found.shown);
-            at += strlen(found.name);
-        }
-    }
-    if (is_repeated(out, from)) {
-        out->len = from;
-    } else {
-        buf_putc(out, '\n');
-    }
-    out->data[out->len] = '\0';
+    return app->is_speaking && app->visit.speaking.what == SAYING_ASKED;
 }
 
-static void put_msg(const struct app *app, enum msg msg, struct buf *out)
+struct box speak_mark(const struct app *app)
 {
-    put_line(app, text_get(app->visit.lang, msg), out);
+    const struct speaking *speaking = &app->visit.speaking;
+    bool is_marked = app->is_speaking && speaking->line < speaking->said.lines &&
+                     (speaking->what > SAYING_ANSWER || !app->visit.ring.is_shown);
+    return is_marked ? speaking->said.marks[speaking->line] : (struct box){0};
 }
 
-/* The tools and bars that every screen has are not read each time, nor the station's name and the
- * time above them. */
-static bool is_chrome(const struct app *app, const struct draw_cmd *cmd)
+struct listener speak_listener(const struct app *app)
 {
-    const struct draw_node *node = &cmd->node;
-    static const char *const ids[] = {"nav.lang", "nav.large", "nav.theme", "nav.speak", "nav.call",
-                                      "nav.end",  "nav.back",  "nav.home",  "nav.reach"};
-    for (size_t i = 0; i < sizeof ids / sizeof ids[0]; i++) {
-        if (strcmp(node->id, ids[i]) == 0) {
-            return true;
-        }
-    }
-    bool is_in_header = cmd->seen.y + cmd->seen.h <= app->style.header_px;
-    return str_starts(node->id, "volume.") || (is_in_header && node->role == ROLE_TEXT);
+    return (struct listener){.catalogue = app->setup.catalogue,
+                             .style = &app->style,
+                             .lang = app->visit.lang,
+                             .has_headphones = app->visit.speaking.has_headphones,
+                             .is_called = app->model.called.number != 0};
 }
 
-static void put_state(const struct app *app, const struct draw_node *node, struct buf *out)
+/* ---- the voice ---- */
+
+static uint64_t page_of(const struct app *app)
 {
-    if (node->secrecy == SECRECY_NONE && strcmp(node->value, "on") == 0) {
-        put_msg(app, MSG_SPEAK_CHOSEN, out);
-    }
+    const struct visit *visit = &app->visit;
+    uint64_t hash = hash_word(hash_word(ring_page(app), visit->lang), visit->type_scale);
+    return hash_word(hash, visit->reach);
 }
 
-static void put_input(const struct app *app, const struct draw_node *node, struct buf *out)
-{
-    put_msg(app, MSG_SPEAK_INPUT, out);
-    put_line(app, node->name, out);
-    put_msg(app, node->value[0] != '\0' ? MSG_SPEAK_FILLED : MSG_SPEAK_EMPTY, out);
-}
-
-static void put_plain(const struct app *app, const struct draw_node *node, struct buf *out)
-{
-    put_line(app, node->name, out);
-    if (node->value[0] == '\0' || node->role == ROLE_QR) {
-        return;
-    }
-    if (node->secrecy == SECRECY_NONE) {
-        put_line(app, node->value, out);
-    } else {
-        put_msg(app, MSG_SPEAK_FILLED, out);
-    }
-}
-
-static void put_touchable(const struct app *app, const struct draw_node *node, struct buf *out)
-{
-    bool is_choice = node->role == ROLE_CHECK || node->role == ROLE_TAB;
-    put_msg(app, is_choice ? MSG_SPEAK_CHOICE : MSG_SPEAK_BUTTON, out);
-    put_line(app, node->name, out);
-    if (is_choice) {
-        put_state(app, node, out);
-    } else if (node->secrecy == SECRECY_NONE) {
-        put_line(app, node->value, out);
-    }
-    if (node->enabled == NODE_DISABLED) {
-        put_msg(app, MSG_SPEAK_DISABLED, out);
-    }
-}
-
-static void put_node(const struct app *app, const struct draw_cmd *cmd, struct buf *out)
-{
-    const struct draw_node *node = &cmd->node;
-    if (is_chrome(app, cmd)) {
-        return;
-    }
-    if (node->secrecy == SECRECY_ALL) {
-        if (node->role == ROLE_BUTTON) {
-            put_msg(app, MSG_SPEAK_FILLED, out);
-        }
-        return;
-    }
-    switch (node->role) {
-    case ROLE_TITLE:
-    case ROLE_TEXT:
-    case ROLE_ALERT:
-    case ROLE_IMAGE:
-    case ROLE_QR:
-        put_plain(app, node, out);
-        break;
-    case ROLE_INPUT:
-        put_input(app, node, out);
-        break;
-    case ROLE_BUTTON:
-    case ROLE_ITEM:
-    case ROLE_TAB:
-    case ROLE_CHECK:
-        if (node->action.kind != 0) {
-            put_touchable(app, node, out);
-        } else {
-            put_plain(app, node, out);
-        }
-        break;
-    case ROLE_KEY:
-    case ROLE_LIST:
-        break;
-    }
-}
-
-static const struct draw_cmd *first_of(const struct draw_list *shown, enum role role)
-{
-    const struct draw_cmd *cmd = NULL;
-    while ((cmd = draw_next_node(shown, cmd)) != NULL && cmd->node.role != role)
-        ;
-    return cmd;
-}
-
-void speak_screen(const struct app *app, const struct draw_list *shown, struct buf *out)
-{
-    const struct draw_cmd *title = first_of(shown, ROLE_TITLE), *cmd = NULL;
-    bool has_keys = false;
-    if (title) {
-        put_node(app, title, out);
-    }
-    while ((cmd = draw_next_node(shown, cmd)) != NULL) {
-        if (cmd->node.role == ROLE_ALERT) {
-            put_node(app, cmd, out);
-        }
-    }
-    while ((cmd = draw_next_node(shown, cmd)) != NULL) {
-        if (cmd->node.role == ROLE_KEY && !has_keys) {
-            put_msg(app, MSG_SPEAK_KEYS, out);
-        }
-        has_keys = has_keys || cmd->node.role == ROLE_KEY;
-        if (cmd != title && cmd->node.role != ROLE_ALERT) {
-            put_node(app, cmd, out);
-        }
-    }
-}
-
-/* ---- when ---- */
-
-static void say(struct app *app, struct effects *effects)
+struct narration *speak_begin(struct app *app)
 {
     struct speaking *speaking = &app->visit.speaking;
-    if (app->spoken.len == 0) {
+    memset(&speaking->said, 0, sizeof speaking->said);
+    speaking->help_until_ms = 0;
+    return &speaking->said;
+}
+
+void speak_say(struct app *app, enum saying what, int line, struct effects *effects)
+{
+    struct speaking *speaking = &app->visit.speaking;
+    const char *text = narration_from(&speaking->said, line);
+    if (!app->setup.can_speak || text[0] == '\0') {
         return;
     }
-    speaking->location = *app_location(app);
-    speaking->lang = app->visit.lang;
-    speaking->idle = (int)app->visit.idle.state;
+    speaking->what = what;
+    speaking->first_line = speaking->line = line;
+    speaking->was_used = true;
+    speaking->is_paused = speaking->is_unasked = speaking->is_prompted = false;
+    if (!speak_is_on(app)) {
+        speaking->page = page_of(app);
+    }
     app->is_speaking = true;
     app->is_stale = true;
     effects_add(effects, &(struct effect){.kind = EFFECT_SPEAK,
                                           .arg = speaking->id = app_number(app),
-                                          .text = app->spoken.data,
-                                          .lang = app->visit.lang});
+                                          .text = text,
+                                          .lang = app->visit.lang,
+                                          .pace = speaking->pace});
+}
+
+/* Who has listened begins to think now. */
+static void fall_silent(struct app *app)
+{
+    app->is_speaking = false;
+    app->is_stale = true;
+    if (app->visit.idle.state == IDLE_NO && !app->visit.speaking.is_unasked) {
+        app->visit.idle.since_ms = app->setup.at_ms;
+    }
 }
 
 void speak_hush(struct app *app, struct effects *effects)
 {
-    if (!app->is_speaking) {
+    if (app->is_speaking) {
+        fall_silent(app);
+        effects_add(effects, &(struct effect){.kind = EFFECT_HUSH});
+    }
+}
+
+void speak_news(struct app *app, const struct event *event)
+{
+    enum { HELP_HOLDS_MS = 5000 };
+    struct speaking *speaking = &app->visit.speaking;
+    if (event->speech == SPEECH_FAILED) {
+        app->setup.can_speak = false;
+    } else if (event->speech_id != speaking->id || !app->is_speaking) {
+        return; /* about what was stopped since */
+    }
+    if (event->speech == SPEECH_LINE) {
+        speaking->line = speaking->first_line + event->speech_line;
+        app->is_stale = true;
         return;
     }
-    app->is_speaking = false;
-    app->is_stale = true;
-    if (app->visit.idle.state == IDLE_NO) {
-        app->visit.idle.since_ms = app->setup.at_ms;
+    if (speaking->help_until_ms != 0) {
+        speaking->help_until_ms = app->setup.at_ms + HELP_HOLDS_MS;
     }
-    effects_add(effects, &(struct effect){.kind = EFFECT_HUSH});
+    fall_silent(app);
 }
 
-/* What is alarming on the screen, by name: a count in it that goes on is no news. */
-static void put_alerts(const struct app *app, const struct draw_list *shown, struct buf *out)
-{
-    const struct draw_cmd *cmd = NULL;
-    while ((cmd = draw_next_node(shown, cmd)) != NULL) {
-        if (cmd->node.role == ROLE_ALERT && cmd->node.secrecy != SECRECY_ALL) {
-            put_line(app, cmd->node.name, out);
-        }
-    }
-}
+/* ---- at once ---- */
 
-static uint64_t hash_of(const struct buf *text)
-{
-    return text->len > 0 ? hash_words(HASH_BEGIN, text->data, text->len) : 0;
-}
-
-/* Reads what is shown; its errors are said with it. */
-static void say_screen(struct app *app, struct effects *effects)
+/* What is shown now is no news any more. */
+static void know(struct app *app)
 {
     struct speaking *speaking = &app->visit.speaking;
-    const struct draw_list *shown = app_frame(app);
-    buf_clear(&app->spoken);
-    put_alerts(app, shown, &app->spoken);
-    speaking->said = hash_of(&app->spoken);
-    buf_clear(&app->spoken);
-    speak_screen(app, shown, &app->spoken);
-    say(app, effects);
+    known_take(app_frame(app), &speaking->known);
+    speaking->page = page_of(app);
+    speaking->has_news = speaking->has_ring_news = speaking->is_back = speaking->is_prompted =
+        false;
+}
+
+void speak_page(struct app *app, struct effects *effects)
+{
+    struct listener listener = speak_listener(app);
+    narrate_page(&listener, app_frame(app), speak_begin(app));
+    know(app);
+    speak_say(app, SAYING_ASKED, 0, effects);
 }
 
 void speak_toggle(struct app *app, struct effects *effects)
 {
     struct speaking *speaking = &app->visit.speaking;
-    if (!app->setup.can_speak) {
-        return;
-    }
-    if (app->is_speaking) {
-        speaking->is_on = false;
+    if (speak_is_reading(app)) {
+        speaking->is_asked = false;
+        speaking->is_guiding = speaking->is_guiding && app->visit.ring.is_shown;
         speak_hush(app, effects);
-        return;
+    } else if (app->setup.can_speak) {
+        speaking->is_asked = true;
+        speaking->is_muted = false;
+        speak_page(app, effects);
     }
-    speaking->is_on = speaking->was_used = true;
-    say_screen(app, effects);
 }
 
 void speak_text(struct app *app, const char *text, struct effects *effects)
 {
-    if (!app->setup.can_speak) {
-        return;
-    }
-    app->visit.speaking.was_used = true;
-    buf_clear(&app->spoken);
-    buf_puts(&app->spoken, text);
-    buf_putc(&app->spoken, '\n');
-    say(app, effects);
+    struct listener listener = speak_listener(app);
+    narrate_text(&listener, text, speak_begin(app));
+    speak_say(app, SAYING_ASKED, 0, effects);
 }
 
-void speak_volume(struct app *app, int step, struct effects *effects)
+void speak_node(struct app *app, const struct draw_cmd *cmd, struct effects *effects)
 {
-    int wanted = app->visit.volume + (step > 0 ? 1 : -1);
-    if (wanted < VOLUME_LEAST || wanted > VOLUME_MOST) {
-        return;
-    }
-    app->visit.volume = wanted;
-    effects_add(effects, &(struct effect){.kind = EFFECT_VOLUME, .arg = wanted});
+    struct listener listener = speak_listener(app);
+    narrate_node(&listener, app_frame(app), cmd, speak_begin(app));
+    speak_say(app, SAYING_ANSWER, 0, effects);
 }
 
 void speak_disabled(struct app *app, int x, int y, struct effects *effects)
 {
-    if (!app->visit.speaking.is_on) {
+    if (!speak_is_on(app)) {
         return;
     }
     const struct draw_list *shown = app_frame(app);
@@ -328,84 +176,225 @@ void speak_disabled(struct app *app, int x, int y, struct effects *effects)
             under = cmd;
         }
     }
-    if (!under || under->node.enabled == NODE_ENABLED) {
-        return;
-    }
-    buf_clear(&app->spoken);
-    put_node(app, under, &app->spoken);
-    say(app, effects);
-}
-
-void speak_focused(struct app *app, const struct draw_cmd *cmd, struct effects *effects)
-{
-    struct buf *text = &app->spoken;
-    if (!app->visit.speaking.is_on || cmd->node.role == ROLE_KEY) {
-        return;
-    }
-    buf_clear(text);
-    if (is_chrome(app, cmd)) {
-        put_touchable(app, &cmd->node, text);
-    } else {
-        put_node(app, cmd, text);
-    }
-    say(app, effects);
-}
-
-static bool is_elsewhere(const struct app *app)
-{
-    const struct location *was = &app->visit.speaking.location, *is = app_location(app);
-    return was->screen != is->screen || was->arg != is->arg || was->page != is->page ||
-           strcmp(was->ref, is->ref) != 0 || strcmp(was->filter, is->filter) != 0 ||
-           app->visit.speaking.lang != app->visit.lang ||
-           app->visit.speaking.idle != (int)app->visit.idle.state;
-}
-
-void speak_follow(struct app *app, struct effects *effects)
-{
-    struct speaking *speaking = &app->visit.speaking;
-    if (app->is_speaking && is_elsewhere(app)) {
-        speak_hush(app, effects);
-    }
-    if (speaking->was_used && app->visit.idle.state == IDLE_WARNING &&
-        speaking->idle != (int)IDLE_WARNING) {
-        say_screen(app, effects);
-    }
-    if (app->visit.idle.state == IDLE_NO) {
-        speaking->idle = (int)IDLE_NO;
-    }
-    if (!speaking->is_on || app->is_speaking || !app->is_stale) {
-        return;
-    }
-    buf_clear(&app->spoken);
-    put_alerts(app, app_frame(app), &app->spoken);
-    uint64_t hash = hash_of(&app->spoken);
-    if (hash != 0 && hash != speaking->said) {
-        speaking->said = hash;
-        say(app, effects);
+    if (under && under->node.enabled == NODE_DISABLED) {
+        speak_node(app, under, effects);
     }
 }
 
-void speak_news(struct app *app, const struct event *event)
+void speak_hold(struct app *app, enum switch_hold hold, struct effects *effects)
 {
-    if (event->speech == SPEECH_FAILED) {
-        app->setup.can_speak = false;
-    } else if (event->speech_id != app->visit.speaking.id) {
-        return; /* about what was stopped since */
-    }
-    app->is_speaking = false;
-    app->is_stale = true;
-    if (app->visit.idle.state == IDLE_NO) {
-        app->visit.idle.since_ms = app->setup.at_ms;
+    struct listener listener = speak_listener(app);
+    if (speak_is_on(app)) {
+        narrate_msg(&listener, (enum msg)(MSG_SWITCH_STEPS + hold), 0, speak_begin(app));
+        speak_say(app, SAYING_ANSWER, 0, effects);
     }
 }
 
 void speak_end(struct app *app, struct effects *effects)
 {
-    if (app->visit.speaking.was_used) {
+    if (app->visit.speaking.was_used || app->is_speaking) {
         effects_add(effects, &(struct effect){.kind = EFFECT_HUSH, .arg = 1});
     }
     if (app->visit.volume != VOLUME_NORMAL) {
         effects_add(effects, &(struct effect){.kind = EFFECT_VOLUME, .arg = VOLUME_NORMAL});
     }
     app->is_speaking = false;
+}
+
+void speak_farewell(struct app *app, enum lang lang, struct effects *effects)
+{
+    effects_add(effects, &(struct effect){.kind = EFFECT_SPEAK,
+                                          .arg = app_number(app),
+                                          .text = text_get(lang, MSG_SPEAK_ENDED),
+                                          .lang = lang});
+}
+
+/* ---- at the end of an update ---- */
+
+void speak_prompt(struct app *app)
+{
+    app->visit.speaking.is_prompted = true;
+}
+
+void speak_ring(struct app *app)
+{
+    app->visit.speaking.has_ring_news = true;
+}
+
+void speak_back(struct app *app)
+{
+    app->visit.speaking.is_back = true;
+}
+
+void speak_guide(struct app *app)
+{
+    struct speaking *speaking = &app->visit.speaking;
+    if (speaking->is_guiding || speaking->is_muted || !app->setup.can_speak ||
+        clerk_is_in(&app->visit.staff.clerk)) {
+        return;
+    }
+    speaking->page = speaking->is_asked ? speaking->page : 0;
+    speaking->is_guiding = speaking->is_prompted = true;
+    app->is_stale = true;
+}
+
+void speak_touched(struct app *app)
+{
+    struct speaking *speaking = &app->visit.speaking;
+    speaking->is_guiding = speaking->is_guiding && speaking->has_headphones;
+}
+
+/* Once for each way to step. */
+static void put_greeting(struct app *app, const struct listener *listener, struct narration *out)
+{
+    static const enum msg hows[] = {[STOPS_BY_KEYBOARD] = MSG_SPEAK_HOW_KEYBOARD,
+                                    [STOPS_BY_KEYPAD] = MSG_SPEAK_HOW_KEYPAD,
+                                    [STOPS_BY_ARROWS] = MSG_SPEAK_HOW_KEYBOARD,
+                                    [STOPS_BY_SWITCH] = MSG_SPEAK_HOW_SWITCH};
+    struct speaking *speaking = &app->visit.speaking;
+    const struct ring *ring = &app->visit.ring;
+    bool has_two = app->setup.has_two_switches || app->visit.has_two_switches;
+    enum msg how = !ring->is_shown                          ? MSG_SPEAK_HOW_HEADPHONES
+                   : ring->by == STOPS_BY_SWITCH && has_two ? MSG_SPEAK_HOW_SWITCHES
+                                                            : hows[ring->by];
+    unsigned bit = 1u << (how - MSG_SPEAK_HOW_HEADPHONES);
+    if (speaking->is_guiding && !(speaking->greeted & bit) &&
+        (ring->is_shown || speaking->has_headphones)) {
+        speaking->greeted |= bit;
+        narrate_msg(listener, how, 0, out);
+    }
+}
+
+static void put_ring(struct app *app, const struct listener *listener, struct narration *out)
+{
+    const struct draw_list *list = app_frame(app);
+    const struct draw_cmd *cmd = ring_find(app, list);
+    struct stops stops;
+    struct stops_row row;
+    if (cmd && out->lines > 2) {
+        narrate_msg(listener, MSG_SPEAK_NOW, 0, out);
+    }
+    if (ring_row(app, list, &stops, &row)) {
+        narrate_row(listener, list, &stops, row, out);
+    } else if (cmd) {
+        narrate_node(listener, list, cmd, out);
+    }
+}
+
+/* A key has changed nothing: what is still missing, else where one is. */
+static void put_nothing_new(struct app *app, const struct listener *listener, struct narration *out)
+{
+    const struct draw_list *list = app_frame(app);
+    struct stops stops;
+    stops_make(list, &app->style, app->visit.ring.by, &stops);
+    if (app->visit.submission.state == SUBMISSION_SENT) {
+        narrate_msg(listener, MSG_RESULT_SENDING, 0, out);
+    } else if (ring_is_on_input(app) && stops.lead && stops.lead->node.enabled == NODE_DISABLED) {
+        narrate_name(listener, list, stops.lead, out);
+    } else {
+        put_ring(app, listener, out);
+    }
+}
+
+static void put_page(struct app *app, const struct listener *listener, struct narration *out)
+{
+    static const struct known nothing;
+    const struct ring *ring = &app->visit.ring;
+    if (!ring->is_shown) {
+        narrate_page(listener, app_frame(app), out);
+        return;
+    }
+    narrate_news(listener, app_frame(app), &nothing,
+                 app->visit.speaking.is_back ? NEWS_OF_ALERTS : NEWS_OF_ALL, out);
+    if (ring->moves_by_digits && ring_has_input(app)) {
+        narrate_msg(listener, MSG_SPEAK_DIGITS_TYPE, 0, out);
+    }
+    put_ring(app, listener, out);
+}
+
+static void put_change(struct app *app, const struct listener *listener, enum news_of what,
+                       struct narration *out)
+{
+    const struct speaking *speaking = &app->visit.speaking;
+    narrate_news(listener, app_frame(app), &speaking->known, what, out);
+    if (speaking->has_ring_news) {
+        put_ring(app, listener, out);
+    } else if (out->lines == 0 && speaking->is_prompted && app->visit.ring.is_shown) {
+        put_nothing_new(app, listener, out);
+    }
+}
+
+/* The voice would be on the recording, or speak into it. */
+static bool is_at_note(const struct app *app)
+{
+    enum note_state note = app->visit.note.state;
+    return note == NOTE_WAITS || note == NOTE_LISTENS || note == NOTE_PLAYS;
+}
+
+static void tell(struct app *app, enum news_of what, struct effects *effects)
+{
+    enum { ANSWER_LINES = 6 };
+    struct speaking *speaking = &app->visit.speaking;
+    struct listener listener = speak_listener(app);
+    struct narration news = {0};
+    bool is_new_page = speaking->page != page_of(app), is_asked = speaking->is_prompted;
+    if (is_at_note(app) && app->visit.idle.state == IDLE_NO) {
+        if (app->visit.note.state != NOTE_PLAYS && is_asked) {
+            narrate_msg(&listener, MSG_SPEAK_GO_AHEAD, 0, &news);
+        }
+    } else if (is_new_page) {
+        put_greeting(app, &listener, &news);
+        put_page(app, &listener, &news);
+    } else {
+        put_greeting(app, &listener, &news);
+        put_change(app, &listener, what, &news);
+    }
+    know(app);
+    if (news.lines > 0) {
+        *speak_begin(app) = news;
+        speak_say(app, is_new_page || news.lines > ANSWER_LINES ? SAYING_NEWS : SAYING_ANSWER, 0,
+                  effects);
+        speaking->is_unasked = !is_asked && !is_new_page;
+    } else if (is_asked) {
+        speak_hush(app, effects);
+    }
+    keys_wipe(&news, sizeof news);
+}
+
+/* Only who has listened in this visit hears that it is about to end. */
+static void follow_off(struct app *app, struct effects *effects)
+{
+    struct speaking *speaking = &app->visit.speaking;
+    bool is_new_page = speaking->was_used && speaking->page != page_of(app);
+    if (speaking->is_prompted || is_new_page) {
+        speak_hush(app, effects);
+    }
+    if (is_new_page && app->visit.idle.state == IDLE_WARNING && !speaking->is_muted &&
+        app->visit.idle.leaves == LEAVES_NOT) {
+        speak_page(app, effects);
+    } else if (is_new_page) {
+        speaking->page = page_of(app);
+        (void)speak_begin(app);
+    }
+    speaking->is_prompted = speaking->has_ring_news = speaking->is_back = false;
+}
+
+void speak_follow(struct app *app, const struct event *event, struct effects *effects)
+{
+    struct speaking *speaking = &app->visit.speaking;
+    if (!speak_is_on(app)) {
+        follow_off(app, effects);
+        return;
+    }
+    if (speaking->is_prompted || speaking->page != page_of(app)) {
+        tell(app, NEWS_OF_ALL, effects);
+        return;
+    }
+    bool is_time = event->kind == EVENT_TIME;
+    speaking->has_news = speaking->has_news || (!is_time && event->kind != EVENT_SPEECH);
+    bool is_urgent = narrate_is_urgent(app_frame(app), &speaking->known);
+    if ((app->is_speaking || speaking->is_paused) && !(is_urgent && speak_shows_volume(app))) {
+        return;
+    }
+    tell(app, speaking->has_news ? NEWS_OF_WORDS : NEWS_OF_ALERTS, effects);
 }

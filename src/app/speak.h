@@ -1,35 +1,72 @@
-/* Reading aloud: what a screen says, when it is said and when it stops. Made from the display list
- * that is drawn, so what is heard is what is seen. Pure: sentences go out with EFFECT_SPEAK, the
- * voice's thread (speak_thread.h) says them. Main thread.
+/* When the terminal speaks; what it says is access/narrate.h's. Pure: sentences go out with
+ * EFFECT_SPEAK, the voice's thread (speak_thread.h) says them. Main thread.
  *
- * What somebody typed and what says something about the visitor is never spoken (enum secrecy of
- * ui/draw.h); confidential kinds go by their neutral title. */
+ * Speech is on after 读出, with headphones, and from the first key that moves the ring. Then every
+ * change is said. Whatever somebody does cuts off what is being said, and is answered; what happens
+ * by itself waits for the voice, unless it is another page. Who goes by keys hears of a new page
+ * its title, its words and what can be done there, who goes by finger all of it. */
 #ifndef APP_SPEAK_H
 #define APP_SPEAK_H
 
 #include "app/screen.h"
 
-/* The sentences for what is shown, one a line: titles, alerts, then the rest in reading order, each
- * thing that can be touched with a word for its kind. Not the tools and bars every screen has. */
-void speak_screen(const struct app *app, const struct draw_list *shown, struct buf *out);
+bool speak_is_on(const struct app *app);
+/* Whether 停 has something to stop: a key's short answer is nothing. */
+bool speak_is_reading(const struct app *app);
+/* Whether the tools for the volume are shown: while what was asked for is read. */
+bool speak_shows_volume(const struct app *app);
+/* What is being read, on the screen; empty: nothing. */
+struct box speak_mark(const struct app *app);
+struct listener speak_listener(const struct app *app);
 
-/* ACT_SPEAK: reads the screen, or stops. */
+/* ---- what is said at the end of this update ---- */
+/* Somebody has done something. */
+void speak_prompt(struct app *app);
+/* The ring stands somewhere else. */
+void speak_ring(struct app *app);
+/* It has come back to where it was: that page needs no telling. */
+void speak_back(struct app *app);
+/* Somebody goes by keys: they are told how, and answered from now on. Not staff, nor who has asked
+ * for silence. */
+void speak_guide(struct app *app);
+/* A finger has done something: without headphones the keys' guidance is over. */
+void speak_touched(struct app *app);
+void speak_follow(struct app *app, const struct event *event, struct effects *effects);
+
+/* ---- what is said at once ---- */
+/* ACT_SPEAK: reads the page, or stops. Keys are still answered then. */
 void speak_toggle(struct app *app, struct effects *effects);
+void speak_page(struct app *app, struct effects *effects);
 /* Says this, whatever is shown. */
 void speak_text(struct app *app, const char *text, struct effects *effects);
-/* ACT_VOLUME: a step up or down. */
-void speak_volume(struct app *app, int step, struct effects *effects);
-/* Falls silent; nothing when nothing is said. */
-void speak_hush(struct app *app, struct effects *effects);
+/* Says what this is, on or not. */
+void speak_node(struct app *app, const struct draw_cmd *cmd, struct effects *effects);
 /* A finger left something that cannot be touched: its reason is said, when speech is on. */
 void speak_disabled(struct app *app, int x, int y, struct effects *effects);
-/* The keyboard's ring came to this: it is said, when speech is on. Keys of a keyboard on the screen
- * are not, or everybody would hear what is typed. */
-void speak_focused(struct app *app, const struct draw_cmd *cmd, struct effects *effects);
-/* After every event: stops when another screen is shown, says an error once, and the warning. */
-void speak_follow(struct app *app, struct effects *effects);
+/* What letting the switch go would do now. */
+void speak_hold(struct app *app, enum switch_hold hold, struct effects *effects);
+/* Falls silent; nothing when nothing is said. */
+void speak_hush(struct app *app, struct effects *effects);
+/* EVENT_SPEECH. */
 void speak_news(struct app *app, const struct event *event);
-/* The visit is over: silence, and the volume as it was. */
+/* The visit is about to be wiped: silence, and the volume as it was. */
 void speak_end(struct app *app, struct effects *effects);
+/* It was, and its visitor listened: they hear that, and nothing is left of it. */
+void speak_farewell(struct app *app, enum lang lang, struct effects *effects);
+
+/* ---- the voice's own keys (speak_keys.c) ---- */
+/* Repeat, pause, pace, volume, help, and a digit while the help's list holds; false: none of them.
+ */
+bool speak_key(struct app *app, uint32_t key, struct effects *effects);
+bool speak_takes_digit(const struct app *app);
+/* ACT_VOLUME: a step up or down. */
+void speak_volume(struct app *app, int step, struct effects *effects);
+/* What is private is said only in the visit in which they were plugged in: what stays in the jack
+ * may be a loudspeaker. */
+void speak_headphones(struct app *app, bool is_in, struct effects *effects);
+
+/* For it: forgets what was said last; says what stands there, from that line. */
+struct narration *speak_begin(struct app *app);
+void speak_say(struct app *app, enum saying what, int line, struct effects *effects);
 
 #endif

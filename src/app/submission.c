@@ -330,7 +330,7 @@ void submission_answered(struct app *app, const struct event *event, struct effe
     follow_start(app);
     /* What was sealed is not needed in clear any more. */
     memset(&submission->intent.person, 0, sizeof submission->intent.person);
-    app->visit.idle = (struct idle){IDLE_NO, event->at_ms};
+    app->visit.idle = (struct idle){.state = IDLE_NO, .since_ms = event->at_ms};
     app->is_stale = true;
     if (submission->intent.kind == OP_LEND || submission->intent.kind == OP_RETURN) {
         show_lent(app);

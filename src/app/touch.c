@@ -108,16 +108,20 @@ static bool is_target(const struct touch_point *point, const struct draw_cmd *hi
     return action_equal(&hit->node.action, &down) && str_equal(hit->node.id, point->id);
 }
 
-/* On its target still, or hardly moved: then it stands where it came down. */
+/* On its target still, just beside it, or hardly moved: then it stands where it came down. */
 static bool is_on_target(struct app *app, const struct touch_point *point, int x, int y)
 {
     int slop = style_px(&app->style, TOUCH_SLOP_PX);
     int64_t dx = x - point->from_x, dy = y - point->from_y;
     /* The frame may be older than what an earlier touch of this burst changed. */
     const struct draw_list *list = app_frame(app);
-    return is_target(point, draw_hit(list, x, y)) ||
-           (dx * dx + dy * dy <= slop * slop &&
-            is_target(point, draw_hit(list, point->from_x, point->from_y)));
+    const struct draw_cmd *hit = draw_hit(list, x, y);
+    const struct draw_cmd *first = draw_hit(list, point->from_x, point->from_y);
+    if (is_target(point, hit) || !is_target(point, first)) {
+        return is_target(point, hit);
+    }
+    return dx * dx + dy * dy <= slop * slop ||
+           (!hit && box_contains(box_inset(first->seen, -slop, -slop), x, y));
 }
 
 /* Where a new point is kept. There are more places than fingers: with all of them taken some
@@ -143,6 +147,15 @@ static struct touch_point *place_for(struct app *app, const struct event *event)
     return oldest;
 }
 
+/* Keys are held to delete, and a slow press on 停 means it. */
+static bool can_tell(const struct app *app, const struct draw_node *node)
+{
+    bool is_button =
+        !stops_is_key(node) && node->action.kind != ACT_INK && node->action.kind != ACT_SPEAK;
+    return app->setup.can_speak && !clerk_is_in(&app->visit.staff.clerk) &&
+           (node->trait == TRAIT_TILE || (is_button && speak_is_on(app)));
+}
+
 static void down(struct app *app, const struct event *event)
 {
     struct touch *touch = &app->visit.touch;
@@ -166,6 +179,7 @@ static void down(struct app *app, const struct event *event)
     if (hit && made->state == POINT_TAP) {
         set_target(made, hit);
         made->target = glance_target(hit);
+        made->can_tell = can_tell(app, &hit->node);
         touch->shown = (int)index_of(app, made);
         touch->is_down = false;
         touch->action = made->action;
@@ -245,7 +259,7 @@ static void move(struct app *app, const struct event *event)
     }
 }
 
-/* A long stroke up or down turns the page, where there are pages; it is no tap then. */
+/* A long stroke up or down that leaves what it began on turns the page, where there are pages. */
 static bool swipes(struct app *app, const struct touch_point *point, int y, struct effects *effects)
 {
     int far = style_px(&app->style, SWIPE_PX), moved = y - point->from_y;
@@ -289,7 +303,7 @@ static void up(struct app *app, const struct event *event, struct effects *effec
         pen_up(app, event, is_mistaken ? PEN_MISTAKEN : PEN_KEPT);
         return;
     }
-    if (swipes(app, &was, event->y, effects)) {
+    if (!is_tap && swipes(app, &was, event->y, effects)) {
         return;
     }
     struct action action = action_of(&was);
@@ -298,6 +312,9 @@ static void up(struct app *app, const struct event *event, struct effects *effec
     }
     touch->tapped = is_tap ? was.target : 0;
     if (is_tap) {
+        if (action.kind != ACT_SPEAK && action.kind != ACT_VOLUME) {
+            speak_touched(app);
+        }
         app_act(app, &action, effects);
     } else if (!was.has_target) {
         speak_disabled(app, event->x, event->y, effects);
@@ -366,17 +383,46 @@ static bool is_timed(const struct app *app, const struct touch_point *point)
            (point->pointer == POINTER_FINGER || holds_home(app, point));
 }
 
-void touch_time(struct app *app)
+/* When it is said what is held, or, after that, when it is no press any more. */
+static int64_t tells_ms(const struct touch_point *point)
+{
+    if (point->state != POINT_TAP || !point->can_tell) {
+        return INT64_MAX;
+    }
+    return point->down_ms + (point->was_told ? TOUCH_SLOW_MS : TOUCH_TELLS_MS);
+}
+
+static void rest(struct app *app, struct touch_point *point)
+{
+    point->state = POINT_RESTS;
+    if (is_shown(app, point)) {
+        show_press(app, false);
+    }
+}
+
+static void tell(struct app *app, struct touch_point *point, struct effects *effects)
+{
+    const struct draw_cmd *held = draw_hit(app_frame(app), point->from_x, point->from_y);
+    if (!point->was_told && is_target(point, held)) {
+        speak_node(app, held, effects);
+    }
+    if (point->was_told) {
+        rest(app, point);
+    }
+    point->was_told = true;
+}
+
+void touch_time(struct app *app, struct effects *effects)
 {
     for (size_t i = 0; i < TOUCH_POINTS_MAX; i++) {
         struct touch_point *point = &app->visit.touch.points[i];
+        if (app->setup.at_ms >= tells_ms(point)) {
+            tell(app, point, effects);
+        }
         if (!is_timed(app, point) || app->setup.at_ms - point->down_ms < TOUCH_REST_MS) {
             continue;
         }
-        point->state = POINT_RESTS;
-        if (is_shown(app, point)) {
-            show_press(app, false);
-        }
+        rest(app, point);
         if (holds_home(app, point)) {
             staff_hold(app);
         }
@@ -392,6 +438,7 @@ int64_t touch_deadline_ms(const struct app *app)
         if (is_timed(app, point) && rests_ms < at) {
             at = rests_ms;
         }
+        at = tells_ms(point) < at ? tells_ms(point) : at;
     }
     return at;
 }

@@ -1,6 +1,6 @@
 /* Fingers on the glass, and what only looks like one. An area acts when the finger that came down
- * on it is let go on it; a slide of 4 mm or within the area still counts, further away it does not.
- * Every quick tap counts, those of a second finger too.
+ * on it is let go on it; a slide of 4 mm, within the area or up to 4 mm beside it still counts,
+ * further away it does not. Every quick tap counts, those of a second finger too.
  *
  * What is no tap, of a touch panel's points (a mouse is always meant):
  *
@@ -13,6 +13,9 @@
  * rest     stays longer than 3 s, or 500 ms when another finger comes then: a sleeve, a bag, the
  *              hand one leans on. An elder's slow press is over within two seconds. The pressed
  * look goes when the time is over, so that one sees it will not count.
+ *
+ * A tile that is held for 0.8 s says what it is, and so does any button while speech is on. A slow
+ * press still opens it; who hears it out, for 2 s, does not.
  *
  * For staff on home a rest is no loss but the way to the studio, whose tiles can be dragged.
  *
@@ -27,6 +30,8 @@ enum {
     TOUCH_DROP_MS = 15,
     TOUCH_TOGETHER_MS = 80,
     TOUCH_LEANS_MS = 500,
+    TOUCH_TELLS_MS = 800,
+    TOUCH_SLOW_MS = 2000,
     TOUCH_REST_MS = 3000,
     TOUCH_SLOP_PX = 16, /* of a panel 1080 wide, as is the next */
     TOUCH_DRAG_PX = 40
@@ -35,7 +40,7 @@ enum {
 /* EVENT_TOUCH_DOWN, _MOVE, _UP and _LOST. */
 void touch_take(struct app *app, const struct event *event, struct effects *effects);
 /* A deadline may have come. */
-void touch_time(struct app *app);
+void touch_time(struct app *app, struct effects *effects);
 int64_t touch_deadline_ms(const struct app *app);
 
 /* The rule by itself. A point has come down, others are still there: who of them can be a tap. */

@@ -93,6 +93,7 @@ static void forget_entered(struct app *app)
     draft_wipe(&app->visit.draft);
     finder_wipe(app);
     memset(app->visit.lookup.number, 0, sizeof app->visit.lookup.number);
+    app->visit.lookup.is_short_unknown = false;
     memset(app->visit.lookup.phone, 0, sizeof app->visit.lookup.phone);
     memset(app->visit.rider.phone, 0, sizeof app->visit.rider.phone);
     if (!app->has_entered) {

@@ -2,6 +2,7 @@
 
 #include "app/glance.h"
 #include "app/keys.h"
+#include "app/ring.h"
 #include "app/scan.h"
 #include "app/speak.h"
 #include "app/touch.h"
@@ -28,7 +29,6 @@ void app_destroy(struct app *app)
         app->setup.screens->destroy(app);
     }
     arena_fini(&app->model.arena);
-    buf_fini(&app->spoken);
     note_destroy(&app->visit.note);
     arena_fini(&app->frame_arenas[0]);
     arena_fini(&app->frame_arenas[1]);
@@ -138,12 +138,24 @@ static void follow_all(struct app *app, const struct event *event, struct effect
         app_screen(app)->follow(app, effects);
     }
     app->setup.screens->follow(app, event, effects);
-    speak_follow(app, effects);
+    ring_follow(app);
+    speak_follow(app, event, effects);
+}
+
+static void follow_voice(struct app *app, const struct event *event, struct effects *effects)
+{
+    if (event->kind == EVENT_SPEECH) {
+        speak_news(app, event);
+        return;
+    }
+    visit_touched(app, event->at_ms);
+    speak_headphones(app, event->is_plugged, effects);
 }
 
 static void follow_time(struct app *app, struct effects *effects)
 {
-    touch_time(app);
+    touch_time(app, effects);
+    ring_time(app, effects);
     call_time(app);
     visit_time(app, effects);
     staff_time(app, effects);
@@ -196,7 +208,8 @@ void app_update(struct app *app, const struct event *event, struct effects *effe
         staff_signed_in(app, event->signed_in, effects);
         break;
     case EVENT_SPEECH:
-        speak_news(app, event);
+    case EVENT_HEADPHONES:
+        follow_voice(app, event, effects);
         break;
     case EVENT_NOTE:
         note_take(app, event->note);
@@ -216,6 +229,7 @@ int64_t app_deadline_ms(const struct app *app)
     int64_t at = visit_deadline_ms(app);
     int64_t others[] = {keys_deadline_ms(app),
                         touch_deadline_ms(app),
+                        ring_deadline_ms(app),
                         typing_deadline_ms(app),
                         staff_deadline_ms(app),
                         call_deadline_ms(app),

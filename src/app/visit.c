@@ -4,6 +4,7 @@
 
 #include "app/speak.h"
 #include "base/str.h"
+#include "domain/number.h"
 #include "members/member.h"
 
 enum { RING_STEP_MS = 1000 };
@@ -44,7 +45,7 @@ static bool is_visited(const struct app *app)
         return false;
     }
     return app->visit.trail.n > 1 || is_restyled(app) || visit->visitor != visit_first(app) ||
-           app->visit.speaking.was_used || visit->helper[0] != '\0' ||
+           app->visit.speaking.was_used || visit->has_keys || visit->helper[0] != '\0' ||
            app->visit.badge != BADGE_QUIET || app->visit.submission.state != SUBMISSION_NONE ||
            app->visit.lookup.state != LOOKUP_NONE || visit->rider.card[0] != '\0' ||
            app->visit.scan.news != SCAN_NOTHING || !memo_is_empty(&visit->memo) ||
@@ -77,7 +78,7 @@ static bool shows_personal(const struct app *app)
     case SCREEN_SUPPLY_PHONE:
         return draft_phone_is_whole(visit->rider.phone);
     case SCREEN_TICKET_NUMBER:
-        return visit->lookup.number[TICKET_SIZE - 2] != '\0';
+        return strlen(visit->lookup.number) >= NUMBER_SHORT_DIGITS;
     case SCREEN_TICKET_PHONE:
         return draft_phone_is_whole(visit->lookup.phone);
     default:
@@ -119,7 +120,8 @@ int64_t visit_idle_ms(const struct app *app)
     if (clerk_is_in(&app->visit.staff.clerk)) {
         return STAFF_IDLE_S * 1000;
     }
-    bool is_long = app_screen(app)->is_entering || app->visit.type_scale == SCALE_LARGE;
+    bool is_long =
+        app_screen(app)->is_entering || app->visit.type_scale == SCALE_LARGE || app->visit.has_keys;
     bool is_soon = shows_personal(app) && !is_at_it(app);
     return (is_long && !is_soon ? IDLE_AFTER_LONG_S : IDLE_AFTER_S) * 1000;
 }
@@ -127,7 +129,8 @@ int64_t visit_idle_ms(const struct app *app)
 /* Nobody is hurried while something is on its way or the terminal talks. */
 static bool is_busy(const struct app *app)
 {
-    return app->visit.submission.state == SUBMISSION_SENT || app->is_speaking;
+    return app->visit.submission.state == SUBMISSION_SENT ||
+           (app->is_speaking && !app->visit.speaking.is_unasked);
 }
 
 void visit_time(struct app *app, struct effects *effects)
@@ -150,7 +153,7 @@ void visit_time(struct app *app, struct effects *effects)
         return;
     }
     if (app->visit.idle.state == IDLE_NO && idle_ms >= visit_idle_ms(app)) {
-        app->visit.idle = (struct idle){IDLE_WARNING, app->setup.at_ms};
+        app->visit.idle = (struct idle){.state = IDLE_WARNING, .since_ms = app->setup.at_ms};
         app->visit.touch = (struct touch){0};
     } else if (app->visit.idle.state == IDLE_WARNING && idle_ms >= IDLE_WARNING_S * 1000) {
         app_wipe(app, SCREEN_ATTRACT, effects);
@@ -198,6 +201,8 @@ void app_wipe(struct app *app, enum screen_id then, struct effects *effects)
         effects_add(effects,
                     &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = app->visit.page_job});
     }
+    bool was_listening = speak_is_on(app);
+    enum lang lang = app->visit.lang;
     speak_end(app, effects);
     typing_end(app, effects);
     note_end(app, effects);
@@ -208,6 +213,9 @@ void app_wipe(struct app *app, enum screen_id then, struct effects *effects)
     arena_wipe(&app->model.arena);
     app_restyle(app);
     app_load(app);
+    if (was_listening) {
+        speak_farewell(app, lang, effects);
+    }
 }
 
 /* Whoever is signed in was ended, or has a new badge by now. */
@@ -325,22 +333,55 @@ static bool is_worth_keeping(const struct draft *draft)
     return draft->kind == DRAFT_BOOKING;
 }
 
-void visit_keep_form(struct app *app)
+/* The way to the form that is being filled in; of length 1 when there is none. What lies over it is
+ * not come back to, and a recording has ended by then. */
+static struct trail trail_to_form(const struct app *app)
 {
-    struct visit *visit = &app->visit;
-    struct trail trail = visit->trail;
-    /* What lies over the form is not come back to, and a recording has ended by then. */
-    while (trail.n > 1 && (!app_is_step_of_form(trail.locations[trail.n - 1].screen) ||
+    struct trail trail = app->visit.trail;
+    bool is_sent = app->visit.submission.state == SUBMISSION_SENT ||
+                   app_is_on_trail(app, SCREEN_RESULT) || app_is_on_trail(app, SCREEN_JOINED);
+    while (trail.n > 1 && (is_sent || !app_is_step_of_form(trail.locations[trail.n - 1].screen) ||
                            trail.locations[trail.n - 1].screen == SCREEN_NOTE)) {
         trail.n--;
     }
-    bool is_sent = visit->submission.state == SUBMISSION_SENT ||
-                   app_is_on_trail(app, SCREEN_RESULT) || app_is_on_trail(app, SCREEN_JOINED);
-    if (trail.n > 1 && !is_sent && !clerk_is_in(&visit->staff.clerk) &&
-        is_worth_keeping(&visit->draft) &&
-        !draft_is_confidential(&visit->draft, app->setup.catalogue)) {
-        visit->kept = (struct kept_form){visit->draft, trail, app->setup.now};
+    return trail;
+}
+
+static bool can_keep_form(const struct app *app)
+{
+    const struct visit *visit = &app->visit;
+    return trail_to_form(app).n > 1 && !clerk_is_in(&visit->staff.clerk) &&
+           is_worth_keeping(&visit->draft) &&
+           !draft_is_confidential(&visit->draft, app->setup.catalogue);
+}
+
+void visit_keep_form(struct app *app)
+{
+    if (can_keep_form(app)) {
+        app->visit.kept = (struct kept_form){app->visit.draft, trail_to_form(app), app->setup.now};
     }
+}
+
+/* Something is answered, written or spoken, and not sent. */
+static bool is_half_filled(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    bool has_words = draft->contact.name[0] != '\0' || draft->contact.phone[0] != '\0' ||
+                     typing_composed(app)[0] != '\0';
+    bool has_answers = draft->kind == DRAFT_REQUEST && is_worth_keeping(draft);
+    bool is_spoken = app_location(app)->screen == SCREEN_NOTE &&
+                     app->visit.note.state != NOTE_NONE &&
+                     app->visit.submission.state != SUBMISSION_SENT;
+    return is_spoken || (trail_to_form(app).n > 1 && (has_words || has_answers));
+}
+
+bool visit_asks_first(struct app *app, enum leaves leaves)
+{
+    bool asks = app->visit.idle.state == IDLE_NO && is_half_filled(app) &&
+                (leaves == LEAVES_VISIT || !can_keep_form(app));
+    app->visit.idle = asks ? (struct idle){IDLE_WARNING, app->setup.at_ms, leaves}
+                           : (struct idle){IDLE_NO, app->setup.at_ms, LEAVES_NOT};
+    return asks;
 }
 
 struct text visit_kept_title(const struct app *app)

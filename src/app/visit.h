@@ -15,15 +15,18 @@ void visit_touched(struct app *app, int64_t at_ms);
 /* A deadline may have come. */
 void visit_time(struct app *app, struct effects *effects);
 int64_t visit_deadline_ms(const struct app *app);
-/* How long nothing may be touched before the warning: 60 s; 120 s where something is entered and in
- * large type, unless the page shows something personal and nobody writes, speaks or listens; 300 s
- * for who waits for the desk. */
+/* How long nothing may be touched before the warning: 60 s; 120 s where something is entered, in
+ * large type and by keys, unless the page shows something personal and nobody writes, speaks or
+ * listens; 300 s for who waits for the desk. */
 int64_t visit_idle_ms(const struct app *app);
 /* The clock went on from `before`: what was entered by the day stays what it was. */
 void visit_turn_day(struct app *app, instant before);
 /* 首页 was touched: a form that was begun is kept for this visit, in the place of an earlier one.
  * Not what is confidential, whose name home would show, nor what staff note down. */
 void visit_keep_form(struct app *app);
+/* 结束 or 首页 was touched, which stand beside 叫人帮我 and 返回: true when that would wipe a
+ * half-filled form, and the warning asks about it now. Unanswered it ends the visit, as ever. */
+bool visit_asks_first(struct app *app, enum leaves leaves);
 /* What it is for; empty: there is nothing to go on with. */
 struct text visit_kept_title(const struct app *app);
 /* Leads to where it was left, by today's date and content. */

@@ -168,8 +168,9 @@ static int put_week(const struct ui *ui, struct box box, const struct canvas *ca
     for (size_t i = 0; i < n; i++) {
         struct box at =
             box_column((struct box){box.x, box.y + top, box.w, 0}, days[i].column, WEEK_DAYS, gap);
-        height =
-            input_words(ui, at, &(struct word_key){part_tap_of(&days[i]), days[i].label}, 1, 1);
+        struct word_key key = {part_tap_of(&days[i]), days[i].label};
+        key.tap.about = days[i].line;
+        height = input_words(ui, at, &key, 1, 1);
     }
     return top + height + gap;
 }

@@ -23,6 +23,7 @@ static void view(const struct app *app, struct canvas *canvas)
         return;
     }
     struct studio_page page = arrange_page(canvas);
+    draw_name(canvas->ui.list, page.title);
     if (page.input.kind != STUDIO_NO_INPUT) {
         write_view(canvas, &page);
         return;
@@ -102,8 +103,6 @@ static bool act_preview(struct app *app, const struct action *action, struct eff
     case ACT_LARGE:
     case ACT_THEME:
     case ACT_REACH:
-    case ACT_SPEAK:
-    case ACT_VOLUME:
     case ACT_CONTINUE:
     case ACT_CALL:
     case ACT_END:

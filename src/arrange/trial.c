@@ -26,6 +26,7 @@ void trial_put_home(const struct canvas *canvas, const struct studio_page *page,
     app->link = real->link;
     app->offline_since_ms = real->offline_since_ms;
     app->is_speaking = real->is_speaking;
+    app->visit.speaking.what = real->visit.speaking.what;
     app->visit.volume = real->visit.volume;
     app->visit.theme = real->visit.theme;
     app->visit.reach = real->visit.reach;

@@ -1,6 +1,8 @@
 /* The header's tools, the broken network in it, and the bar below it: who helps. */
 #include "chrome/chrome.h"
 
+#include "app/speak.h"
+
 /* Air beside, and above and below where the window is low. */
 enum { PAD_PX = 16, PAD_LOW_PX = 4 };
 
@@ -12,7 +14,7 @@ static struct tool tool(const char *id, enum action_kind kind, const char *label
 
 static struct tool speech_tool(const struct canvas *canvas)
 {
-    bool is_speaking = canvas->app->is_speaking;
+    bool is_speaking = speak_is_reading(canvas->app);
     return (struct tool){
         .tap = {.id = "nav.speak", .action = {.kind = ACT_SPEAK}},
         .label = T(canvas, is_speaking ? MSG_NAV_HUSH : MSG_NAV_SPEAK),
@@ -53,7 +55,7 @@ size_t chrome_tools(const struct canvas *canvas, struct tool tools[TOOLS_MAX])
     const struct style *style = &canvas->app->style;
     bool is_large = style->type_scale == SCALE_LARGE, is_light = style->theme == THEME_LIGHT;
     size_t n = 0;
-    if (canvas->app->is_speaking) {
+    if (speak_shows_volume(canvas->app)) {
         n = volume_tools(canvas, tools);
     } else {
         tools[n++] = tool("nav.lang", ACT_LANG, T(canvas, MSG_LANG_SWITCH), "globe");

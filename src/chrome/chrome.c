@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "app/speak.h"
+
 /* Of a panel 1080 wide: a keyboard beside its question. Of the height: where low content begins. */
 enum { BESIDE_PX = 1060, REACH_TOP_PERCENT = 40 };
 
@@ -47,7 +49,7 @@ struct box chrome_begin(const struct canvas *canvas)
                                          text_clock(canvas->arena, app->setup.now));
     struct page_header header = {
         .title = station ? canvas_text(canvas, station->name) : app->setup.station,
-        .line = app->is_speaking ? chrome_volume_words(canvas) : now,
+        .line = speak_shows_volume(app) ? chrome_volume_words(canvas) : now,
         .tools = tools,
         .n_tools = n,
     };

@@ -528,6 +528,7 @@ void chrome_column(const struct canvas *canvas, struct box rest, const char *id,
 {
     const struct style *style = &canvas->app->style;
     struct box box = box_inset(rest, style->margin_px, style->gap_px);
+    draw_name(canvas->ui.list, name);
     struct layout layouts[LAYOUTS_MAX], layout = {box, COLUMN_FLOW, 1, 0, AIR_CLOSE};
     size_t n = layouts_of(canvas, box, 0, layouts);
     if (choose_layout(canvas, &layout, 1, body, &layout) == 1 ||

@@ -1,4 +1,5 @@
-/* What lies over a screen: the question after a while without a touch, and what a scan led to. */
+/* What lies over a screen: the question after a while without a touch or before a form is given up,
+ * and what a scan led to. */
 #include "base/str.h"
 #include "chrome/chrome.h"
 
@@ -8,19 +9,28 @@ void dialog_idle(const struct app *app, const struct canvas *canvas)
     if (left_ms < 0) {
         left_ms = 0;
     }
-    page_dialog(&canvas->ui,
-                &(struct page_dialog){
-                    .ring_permille = (int)(left_ms / IDLE_WARNING_S),
-                    .ring_icon = "user",
-                    .title = T(canvas, MSG_IDLE_TITLE),
-                    .line = T(canvas, MSG_IDLE_HINT),
-                    .go_on = {.tap = {.id = "idle.continue", .action = {.kind = ACT_CONTINUE}},
-                              .label = T(canvas, MSG_IDLE_CONTINUE),
-                              .kind = BUTTON_FILLED},
-                    .end = {.tap = {.id = "idle.end", .action = {.kind = ACT_END}},
-                            .label = T(canvas, MSG_IDLE_END)},
-                    .is_who = true,
-                });
+    struct page_dialog dialog = {
+        .ring_permille = (int)(left_ms / IDLE_WARNING_S),
+        .ring_icon = "user",
+        .title = T(canvas, MSG_IDLE_TITLE),
+        .line = T(canvas, MSG_IDLE_HINT),
+        .go_on = {.tap = {.id = "idle.continue", .action = {.kind = ACT_CONTINUE}},
+                  .label = T(canvas, MSG_IDLE_CONTINUE),
+                  .kind = BUTTON_FILLED},
+        .end = {.tap = {.id = "idle.end", .action = {.kind = ACT_END}},
+                .label = T(canvas, MSG_IDLE_END)},
+        .is_who = true,
+    };
+    if (app->visit.idle.leaves != LEAVES_NOT) {
+        bool is_home = app->visit.idle.leaves == LEAVES_FORM;
+        dialog.ring_icon = "pencil";
+        dialog.title = T(canvas, MSG_LEAVE_TITLE);
+        dialog.line = T(canvas, MSG_LEAVE_HINT);
+        dialog.go_on.label = T(canvas, MSG_LEAVE_CONTINUE);
+        dialog.end.label = T(canvas, is_home ? MSG_LEAVE_HOME : MSG_LEAVE_END);
+        dialog.end.tap.action.kind = is_home ? ACT_HOME : ACT_END;
+    }
+    page_dialog(&canvas->ui, &dialog);
 }
 
 static const struct amenity *amenity_told(const struct app *app)

@@ -87,3 +87,42 @@ uint32_t number_enrolment(const char ticket[TICKET_SIZE])
     }
     return enrolment;
 }
+
+enum { SHORT_NUMBERS = 100000000, RANDOM_BITS = 30 };
+
+void number_show_short(const char ticket[TICKET_SIZE], char out[NUMBER_SHORT_SHOWN_SIZE])
+{
+    uint32_t random30 = 0;
+    for (int i = 3; i < DATA_LEN; i++) {
+        int value = base32_value(ticket[i]);
+        assert(value >= 0);
+        random30 = random30 * 32 + (uint32_t)value;
+    }
+    out[NUMBER_SHORT_DIGITS / 2] = ' ';
+    out[NUMBER_SHORT_DIGITS + 1] = '\0';
+    for (int i = NUMBER_SHORT_DIGITS; i-- > 0; random30 /= 10) {
+        out[i + (i >= NUMBER_SHORT_DIGITS / 2)] = (char)('0' + random30 % 10);
+    }
+}
+
+bool number_parse_short(const char *text, uint32_t *out)
+{
+    if (strlen(text) != NUMBER_SHORT_DIGITS || strspn(text, "0123456789") != NUMBER_SHORT_DIGITS) {
+        return false;
+    }
+    *out = 0;
+    for (; *text != '\0'; text++) {
+        *out = *out * 10 + (uint32_t)(*text - '0');
+    }
+    return true;
+}
+
+bool number_of_short(uint32_t enrolment, uint32_t short_number, uint32_t i, char out[TICKET_SIZE])
+{
+    uint64_t random30 = short_number + (uint64_t)i * SHORT_NUMBERS;
+    if (random30 >> RANDOM_BITS != 0) {
+        return false;
+    }
+    number_make(enrolment, (uint32_t)random30, out);
+    return true;
+}

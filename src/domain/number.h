@@ -31,4 +31,15 @@ bool number_parse(const char *text, char out[TICKET_SIZE]);
 void number_show(const char ticket[TICKET_SIZE], char out[NUMBER_SHOWN_SIZE]);
 uint32_t number_enrolment(const char ticket[TICKET_SIZE]);
 
+/* The short number, for a keypad and for the ear: the last eight decimal digits of the random part,
+ * shown 9999 9999. Every ticket has one, also those of before; it is not the only one to have it,
+ * and is looked for among the tickets of one station that are still of use. */
+enum { NUMBER_SHORT_DIGITS = 8, NUMBER_SHORT_SHOWN_SIZE = 10 };
+void number_show_short(const char ticket[TICKET_SIZE], char out[NUMBER_SHORT_SHOWN_SIZE]);
+/* Exactly so many digits and nothing else. */
+bool number_parse_short(const char *text, uint32_t *out);
+/* The i-th number of this enrolment that has this short one; false past the last, the eleventh at
+ * most. */
+bool number_of_short(uint32_t enrolment, uint32_t short_number, uint32_t i, char out[TICKET_SIZE]);
+
 #endif

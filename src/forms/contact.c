@@ -335,8 +335,10 @@ static void view(const struct app *app, struct canvas *canvas)
             brief = button_words(canvas, TF(canvas, MSG_MEMO_STILL, name_words_of(canvas, &memo)),
                                  brief);
         }
-        next.tap = (struct tap){
-            .id = "contact.memo", .action = {.kind = ACT_MEMO}, .secrecy = SECRECY_ALL};
+        next.tap = (struct tap){.id = "contact.memo",
+                                .action = {.kind = ACT_MEMO},
+                                .secrecy = SECRECY_ALL,
+                                .about = T(canvas, MSG_MEMO_AS_BEFORE)};
         next.label = button_words(canvas, TF(canvas, MSG_MEMO_STILL, words), brief);
     } else if (lacks_consent_alone(app) && is_on_one_page(canvas, rest, &next)) {
         next.tap =

@@ -51,7 +51,9 @@ static void put_consent(const struct canvas *canvas, struct column *column,
     column_content(column);
     column_space(column);
     consent_put(canvas, column, kind->contact.erase_days, CONSENT_READ);
-    struct row row = {.tap = {.action = {.kind = ACT_MEMO}, .secrecy = SECRECY_ALL},
+    struct row row = {.tap = {.action = {.kind = ACT_MEMO},
+                              .secrecy = SECRECY_ALL,
+                              .about = T(canvas, MSG_MEMO_AS_BEFORE)},
                       .line = T(canvas, MSG_MEMO_AGREES),
                       .end = ROW_CHEVRON};
     if (has_door(app, kind)) {

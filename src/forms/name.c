@@ -53,7 +53,7 @@ static void put_surnames(const struct canvas *canvas, struct column *column)
             .tap = {.id = arena_printf(canvas->arena, "key.%s", surname),
                     .action = {ACT_NAME, 0, surname},
                     .state = is_chosen ? TAP_CHOSEN : TAP_NORMAL,
-                    .secrecy = SECRECY_ALL},
+                    .secrecy = SECRECY_VALUE},
             .label = surname,
         };
     }
@@ -74,7 +74,8 @@ static void put_surnames(const struct canvas *canvas, struct column *column)
 static bool is_written(const struct app *app)
 {
     int how = app_location(app)->arg;
-    bool writes_first = app->visit.lang == LANG_EN || app->visit.visitor == VISITOR_ELDER;
+    bool writes_first =
+        app->visit.lang == LANG_EN || (app->visit.visitor == VISITOR_ELDER && !app->visit.has_keys);
     return draft_policy(app)->name == NAME_FULL || how == NAME_WRITTEN ||
            (how == NAME_AS_SUITS && writes_first);
 }
@@ -166,7 +167,8 @@ static void view_name(const struct app *app, struct canvas *canvas)
         .tap = {.id = "name.done",
                 .action = {.kind = ACT_BACK},
                 .state = is_ready ? TAP_NORMAL : TAP_DISABLED,
-                .secrecy = is_ready ? SECRECY_ALL : SECRECY_NONE},
+                .secrecy = is_ready ? SECRECY_ALL : SECRECY_NONE,
+                .about = is_ready ? T(canvas, MSG_NAV_CONTINUE) : NULL},
         .label = is_ready ? done_words(canvas)
                           : T(canvas, is_written(app) ? MSG_CONTACT_WRITE_FIRST
                                                       : MSG_CONTACT_SURNAME_FIRST),

@@ -287,11 +287,13 @@ static void put_home(const struct canvas *canvas, struct column *column, const s
 static void put_memo(const struct canvas *canvas, struct column *column,
                      const struct draft_place *door)
 {
-    struct row row = {
-        .tap = {.id = "place.memo", .action = {.kind = ACT_MEMO}, .secrecy = SECRECY_ALL},
-        .icon = "home",
-        .title = TF(canvas, MSG_MEMO_STILL, place_words(canvas, door)),
-        .end = ROW_CHEVRON};
+    struct row row = {.tap = {.id = "place.memo",
+                              .action = {.kind = ACT_MEMO},
+                              .secrecy = SECRECY_ALL,
+                              .about = T(canvas, MSG_MEMO_AS_BEFORE)},
+                      .icon = "home",
+                      .title = TF(canvas, MSG_MEMO_STILL, place_words(canvas, door)),
+                      .end = ROW_CHEVRON};
     column_rows(column, &row, 1);
 }
 

@@ -65,7 +65,8 @@ static size_t kind_buttons(const struct canvas *canvas, const struct plan_look *
         }
         buttons[n++] = (struct button){
             .tap = {.id = arena_printf(canvas->arena, "kind.%s", word),
-                    .action = {ACT_FILTER, 0, word}},
+                    .action = {ACT_FILTER, 0, word},
+                    .about = T(canvas, MSG_PLAN_SHOW_ALL)},
             .label = T(canvas, plan_kind_word((enum point_kind)kind)),
             .icon = canvas->app->style.type_scale == SCALE_LARGE
                         ? NULL

@@ -3,15 +3,18 @@ yizhan_library(screens
     attract.c
     call.c
     day_slip.c
+    foresight.c
     home.c
     inspect.c
     item.c
     listing.c
+    marks.c
     notices.c
     offers.c
     order_slip.c
     refusal.c
     result.c
+    result_keys.c
     screens.c
     search.c
     slip_news.c
@@ -22,5 +25,5 @@ yizhan_library(screens
     ticket_steps.c
     tickets.c
     today.c
-  LINKS sessions forms arrange plan riders upkeep lending work chrome app intent desk catalogue lang slip ui store trust domain
+  LINKS sessions forms arrange plan riders upkeep lending work chrome app access intent desk catalogue lang slip ui store trust domain
     base PkgConfig::JANSSON)

@@ -7,6 +7,7 @@
 #include "chrome/booked.h"
 #include "domain/number.h"
 #include "screens/refusal.h"
+#include "screens/result_keys.h"
 #include "screens/screens.h"
 #include "screens/slip_news.h"
 #include "sessions/sessions.h"
@@ -497,6 +498,7 @@ static void body(const struct canvas *canvas, struct column *column)
         refusal_put(canvas, column);
         return;
     }
+    result_put_keys(canvas, column);
     if (has_trouble(canvas, column)) {
         put_waiting(canvas, column);
         put_when(canvas, column);
@@ -578,7 +580,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         submission_print(app, was_sent ? SLIP_REPRINT : app->visit.submission.mark, effects);
         return true;
     }
-    return limit_act(app, action);
+    return result_keys_act(app, action, effects) || limit_act(app, action);
 }
 
 const struct screen screen_result = {.name = "result", .view = view, .act = act};

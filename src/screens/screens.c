@@ -1,10 +1,9 @@
 #include "screens/screens.h"
 
-#include "app/ring.h"
 #include "arrange/editing.h"
 #include "chrome/chrome.h"
+#include "screens/marks.h"
 #include "sessions/sessions.h"
-#include "ui/focus.h"
 #include "upkeep/trial.h"
 #include "work/sheet.h"
 
@@ -38,10 +37,7 @@ static void view_frame(const struct app *app, struct draw_list *list)
     if (app->visit.idle.state == IDLE_WARNING) {
         dialog_idle(app, &canvas);
     }
-    const struct draw_cmd *focused = ring_find(app, list);
-    if (focused) {
-        focus_draw(list, &app->style, focused);
-    }
+    marks_view(&canvas);
 }
 
 static void follow(struct app *app, const struct event *event, struct effects *effects)

@@ -214,7 +214,12 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     number_show(submission->answer.ticket, number);
     out->number = (struct slip_field){text_get(lang, MSG_RESULT_NUMBER), number};
     out->qr = submission->answer.qr;
-    out->uses[out->uses[0] != NULL] = text_get(lang, footer_of(submission));
+    size_t n = out->uses[0] != NULL;
+    out->uses[n++] = text_get(lang, footer_of(submission));
+    char digits[NUMBER_SHORT_SHOWN_SIZE];
+    number_show_short(submission->answer.ticket, digits);
+    /* One that is printed again may be another station's. */
+    out->uses[n] = submission->is_recalled ? NULL : text_fmt(arena, lang, MSG_SLIP_SHORT, digits);
     out->printed_at = slip_printed_at(&(struct canvas){.app = app, .arena = arena, .lang = lang});
 }
 

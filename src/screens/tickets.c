@@ -115,6 +115,26 @@ static bool number_is_good(const struct app *app, char number[TICKET_SIZE])
            number_parse(app->visit.lookup.number, number);
 }
 
+static bool is_short(const struct app *app)
+{
+    uint32_t number;
+    return number_parse_short(app->visit.lookup.number, &number);
+}
+
+static const char *number_trouble(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    char number[TICKET_SIZE];
+    int64_t wait_ms = lookup_wait_ms(app);
+    if (app->visit.lookup.is_short_unknown && app->visit.lookup.number[0] == '\0') {
+        return wait_ms > 0 ? TF(canvas, MSG_TICKETS_SHORT_LIMIT,
+                                TN(canvas, (wait_ms + MINUTE_S * 1000 - 1) / (MINUTE_S * 1000)))
+                           : T(canvas, MSG_TICKETS_SHORT_UNKNOWN);
+    }
+    bool is_whole = strlen(app->visit.lookup.number) == NUMBER_DIGITS;
+    return is_whole && !number_is_good(app, number) ? T(canvas, MSG_TICKETS_NUMBER_BAD) : NULL;
+}
+
 /* What to look for on the slip, where there is room between field and keys. */
 static void put_where_number_is(const struct canvas *canvas, struct box box)
 {
@@ -132,16 +152,20 @@ static void view_number(const struct app *app, struct canvas *canvas)
 {
     const struct style *style = &app->style;
     char number[TICKET_SIZE];
-    int left = NUMBER_DIGITS - (int)strlen(app->visit.lookup.number);
-    bool is_good = number_is_good(app, number);
+    const char *typed = app->visit.lookup.number;
+    /* Most numbers begin with digits, too: whoever has a keypad means the short one. */
+    bool may_be_short = app->visit.has_keys && strlen(typed) <= NUMBER_SHORT_DIGITS &&
+                        strspn(typed, "0123456789") == strlen(typed);
+    int left = (may_be_short ? NUMBER_SHORT_DIGITS : NUMBER_DIGITS) - (int)strlen(typed);
+    bool is_good = number_is_good(app, number) || is_short(app);
     canvas->has_keys = true;
     struct box rest = chrome_begin(canvas);
     struct button go = {
         .tap = {.id = "tickets.go",
                 .action = {.kind = ACT_LOOK_UP},
                 .state = is_good ? TAP_NORMAL : TAP_DISABLED},
-        .label = left > 0 ? TF(canvas, MSG_TICKETS_DIGITS_LEFT, TN(canvas, left))
-                          : T(canvas, MSG_TICKETS_GO),
+        .label = left > 0 && !is_good ? TF(canvas, MSG_TICKETS_DIGITS_LEFT, TN(canvas, left))
+                                      : T(canvas, MSG_TICKETS_GO),
         .icon = "search",
         .kind = BUTTON_FILLED,
     };
@@ -156,17 +180,26 @@ static void view_number(const struct app *app, struct canvas *canvas)
         .hint = NUMBER_PATTERN,
         .is_bold = true,
         .focus = FIELD_CURSOR,
-        .error = left == 0 && !is_good ? T(canvas, MSG_TICKETS_NUMBER_BAD) : NULL,
+        .error = number_trouble(canvas),
     };
     int used = input_field(&canvas->ui, (struct box){box.x, box.y, box.w, 0}, &input);
     box_cut_top(&box, used + style->gap_px);
-    put_where_number_is(canvas, box);
+    if (!app->visit.has_keys) {
+        put_where_number_is(canvas, box);
+    }
 }
 
 static void look_up(struct app *app, struct effects *effects)
 {
     char number[TICKET_SIZE];
-    if (!number_is_good(app, number)) {
+    uint32_t short_number;
+    if (number_parse_short(app->visit.lookup.number, &short_number)) {
+        app->visit.lookup.is_short_unknown = !lookup_find_short(app, short_number, number);
+        memset(app->visit.lookup.number, 0, sizeof app->visit.lookup.number);
+        if (app->visit.lookup.is_short_unknown) {
+            return;
+        }
+    } else if (!number_is_good(app, number)) {
         return;
     }
     lookup_number(app, number, "", effects);
@@ -187,6 +220,7 @@ static void key_number(struct app *app, uint32_t code, struct effects *effects)
     } else if (code < 0x80 && base32_value((char)code) >= 0 && n < NUMBER_DIGITS) {
         typed[n] = base32_digit((unsigned)base32_value((char)code));
         typed[n + 1] = '\0';
+        app->visit.lookup.is_short_unknown = false;
     }
 }
 

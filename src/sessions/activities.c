@@ -85,7 +85,13 @@ static struct row session_row(const struct canvas *canvas, const struct session_
     bool can_note = info->mark == SESSION_NOTED;
     *button = (struct button){
         .tap = {.id = arena_printf(canvas->arena, "session.%s", info->id),
-                .action = {ACT_GO, SCREEN_SESSION, info->id}},
+                .action = {ACT_GO, SCREEN_SESSION, info->id},
+                .about = lead == LEAD_DAY_ONLY
+                             ? NULL
+                             : arena_printf(canvas->arena, "%s, %s",
+                                            text_moment(canvas->arena, canvas->lang,
+                                                        info->starts_at, canvas->app->setup.now),
+                                            session_words(canvas, info))},
         .label = T(canvas, can_book   ? MSG_SESSION_BOOK
                            : can_wait ? MSG_SESSION_WAIT
                            : can_note ? MSG_SESSION_NOTE

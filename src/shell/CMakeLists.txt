@@ -10,19 +10,16 @@ add_executable(yizhan-kiosk
   link_curl.c
   link_line.c
   main.c
-  microphone.c
   news.c
   options.c
   paper.c
   post.c
   shell.c
-  sound.c
-  speak_thread.c
   start.c
   window.c
   worker.c
   x11.c)
-target_link_libraries(yizhan-kiosk PRIVATE flags upkeep screens app prepare intent hub hub_data content entry speech render
+target_link_libraries(yizhan-kiosk PRIVATE flags audio upkeep screens app prepare intent hub hub_data content entry speech render
   PkgConfig::SDL PkgConfig::X11 PkgConfig::XRANDR Threads::Threads)
 # libcurl is loaded by the link, not linked: only its declarations are taken here.
 target_include_directories(yizhan-kiosk SYSTEM PRIVATE ${CURL_INCLUDE_DIRS})

@@ -22,6 +22,8 @@ enum value {
     VALUE_PRINTER,
     VALUE_INSPECT,
     VALUE_LANG,
+    VALUE_JACK,
+    VALUE_SWITCHES,
     VALUE_RESUME,
     VALUES_LEN
 };
@@ -47,6 +49,11 @@ static const struct program_option options[VALUES_LEN] = {
                        OPTION_OPTIONAL},
     [VALUE_LANG] = {"--lang", "zh|en", "the language a visit begins in; zh unless given",
                     OPTION_OPTIONAL},
+    [VALUE_JACK] = {"--jack", "DEVICE",
+                    "the input device that tells of headphones; without it all that do",
+                    OPTION_OPTIONAL},
+    [VALUE_SWITCHES] = {"--switches", "1|2", "with 2, holding the first never acts; 1 unless given",
+                        OPTION_OPTIONAL},
     [VALUE_RESUME] = {"--resume", NULL,
                       "with --data DIR alone: puts a terminal that staff took out of use into use "
                       "again, also while it runs",
@@ -148,7 +155,7 @@ static bool printer_is_known(const char *uri)
 /* 0, or the exit status after a sentence was printed. */
 static int check(const char *const *values, struct kiosk_options *out)
 {
-    const char *lang = values[VALUE_LANG];
+    const char *lang = values[VALUE_LANG], *switches = values[VALUE_SWITCHES];
     if (!is_directory(out->content)) {
         return options_complain(&program, "--content “%s”: expected a directory with kiosk-config",
                                 out->content);
@@ -182,6 +189,10 @@ static int check(const char *const *values, struct kiosk_options *out)
     if (lang && !str_equal(lang, "zh") && !str_equal(lang, "en")) {
         return options_complain(&program, "--lang “%s”: expected zh or en", lang);
     }
+    if (switches && !str_equal(switches, "1") && !str_equal(switches, "2")) {
+        return options_complain(&program, "--switches “%s”: expected 1 or 2", switches);
+    }
+    out->has_two_switches = switches && str_equal(switches, "2");
     out->lang = lang && str_equal(lang, "en") ? LANG_EN : LANG_ZH;
     return 0;
 }
@@ -215,6 +226,7 @@ enum kiosk_options_result kiosk_options_parse(int argc, char **argv, struct kios
         .enroll = values[VALUE_ENROLL],
         .printer = values[VALUE_PRINTER] ? values[VALUE_PRINTER] : "none:",
         .inspect = values[VALUE_INSPECT],
+        .jack = values[VALUE_JACK],
     };
     *exit_status = check(values, &taken);
     if (*exit_status != 0) {

@@ -2,6 +2,8 @@
 #ifndef SHELL_OPTIONS_H
 #define SHELL_OPTIONS_H
 
+#include <stdbool.h>
+
 #include "base/lang.h"
 
 struct kiosk_options {
@@ -11,6 +13,8 @@ struct kiosk_options {
     int width_px, height_px; /* 0: full screen */
     const char *printer;     /* URI, "none:" by default */
     const char *inspect;     /* NULL: no inspection */
+    const char *jack;        /* NULL: it is looked for */
+    bool has_two_switches;
     enum lang lang;
 };
 

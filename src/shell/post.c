@@ -99,9 +99,16 @@ void post_entry(void *ctx, const struct entry_news *news)
     post(ctx, NEWS_ENTRY, copy(news, sizeof *news));
 }
 
-void post_speech(void *ctx, int64_t id, enum speech_state state)
+void post_speech(void *ctx, int64_t id, enum speech_state state, int line)
 {
-    struct event event = {.kind = EVENT_SPEECH, .speech_id = id, .speech = state};
+    struct event event = {
+        .kind = EVENT_SPEECH, .speech_id = id, .speech = state, .speech_line = line};
+    post(ctx, NEWS_SPEECH, copy(&event, sizeof event));
+}
+
+void post_headphones(void *ctx, bool is_in)
+{
+    struct event event = {.kind = EVENT_HEADPHONES, .is_plugged = is_in};
     post(ctx, NEWS_SPEECH, copy(&event, sizeof event));
 }
 

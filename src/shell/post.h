@@ -66,7 +66,8 @@ void post_printer(void *ctx, const struct printer_notice *notice);
 void post_desk_printer(void *ctx, const struct printer_notice *notice);
 void post_indexed(void *ctx, bool is_new);
 void post_entry(void *ctx, const struct entry_news *news);
-void post_speech(void *ctx, int64_t id, enum speech_state state);
+void post_speech(void *ctx, int64_t id, enum speech_state state, int line);
+void post_headphones(void *ctx, bool is_in);
 /* With the file behind it in the same copy. */
 void post_note(void *ctx, const struct note_news *news);
 /* Before such a copy is freed. */

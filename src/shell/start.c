@@ -113,6 +113,7 @@ static enum status start_app(struct shell *shell, char *why, size_t why_size)
         .height_px = shell->window.height_px,
         .is_alone = shell->data.is_alone,
         .can_speak = speak_is_possible(),
+        .has_two_switches = shell->options->has_two_switches,
         .at_ms = shell_now_ms(shell),
         .now = shell_now(shell),
         .has_lost_time = shell->has_lost_time,
@@ -256,6 +257,9 @@ static enum status start_rest(struct shell *shell, char *why, size_t why_size)
     if (status == OK) {
         desk_follow_content(shell);
     }
+    if (status == OK && shell->app.setup.can_speak) {
+        shell->jack = jack_start(shell->options->jack, post_headphones, &shell->post);
+    }
     /* The socket appears only now that the first screen is complete. */
     if (status == OK && shell->options->inspect) {
         status = inspect_start(shell->options->inspect, post_inspect, &shell->post, why, why_size,
@@ -300,6 +304,7 @@ void shell_end(struct shell *shell)
     printer_stop(shell->printer);
     desk_stop(shell);
     microphone_end(shell->microphone);
+    jack_end(shell->jack);
     entry_thread_stop(shell->entry);
     speak_thread_stop(shell->speak);
     inspect_join(shell->inspect);

@@ -9,18 +9,19 @@
 #include <SDL.h>
 
 #include "app/app.h"
-#include "app/foresight.h"
+#include "audio/jack.h"
+#include "audio/microphone.h"
+#include "audio/speak_thread.h"
 #include "prepare/index_thread.h"
 #include "render/render.h"
+#include "screens/foresight.h"
 #include "shell/data_dir.h"
 #include "shell/ending.h"
 #include "shell/entry_thread.h"
 #include "shell/inspect_thread.h"
 #include "shell/link.h"
-#include "shell/microphone.h"
 #include "shell/options.h"
 #include "shell/post.h"
-#include "shell/speak_thread.h"
 #include "shell/window.h"
 #include "shell/worker.h"
 #include "slip/orders.h"
@@ -68,6 +69,7 @@ struct shell {
     struct post post;
     struct ending ending;
     struct speak_thread *speak;    /* NULL: nothing can be read aloud */
+    struct jack *jack;             /* NULL: the machine has none */
     struct microphone *microphone; /* NULL until something is recorded */
     pthread_mutex_t audio;         /* held by whoever starts or ends the audio system */
     struct inspect_wait waits[WAITS_MAX];

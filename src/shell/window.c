@@ -187,7 +187,24 @@ static uint32_t key_meaning(SDL_Keycode sym, bool is_repeat)
                                              {SDLK_PAGEUP, EVENT_KEY_PAGE_UP, HELD_ONCE},
                                              {SDLK_PAGEDOWN, EVENT_KEY_PAGE_DOWN, HELD_ONCE},
                                              {SDLK_F1, EVENT_KEY_SWITCH, HELD_ONCE},
-                                             {SDLK_F2, EVENT_KEY_ACT, HELD_ONCE}};
+                                             {SDLK_F2, EVENT_KEY_ACT, HELD_ONCE},
+                                             {SDLK_KP_PLUS, EVENT_KEY_PAD_PLUS, HELD_ONCE},
+                                             {SDLK_KP_MINUS, EVENT_KEY_PAD_MINUS, HELD_ONCE},
+                                             {SDLK_KP_PERIOD, EVENT_KEY_PAD_POINT, HELD_ONCE},
+                                             {SDLK_KP_MULTIPLY, EVENT_KEY_PAD_STAR, HELD_ONCE},
+                                             {SDLK_KP_DIVIDE, EVENT_KEY_PAD_SLASH, HELD_ONCE},
+                                             {SDLK_F4, EVENT_KEY_HELP, HELD_ONCE},
+                                             {SDLK_HELP, EVENT_KEY_HELP, HELD_ONCE},
+                                             {SDLK_F5, EVENT_KEY_REPEAT, HELD_ONCE},
+                                             {SDLK_F6, EVENT_KEY_PAUSE, HELD_ONCE},
+                                             {SDLK_PAUSE, EVENT_KEY_PAUSE, HELD_ONCE},
+                                             {SDLK_AUDIOPLAY, EVENT_KEY_PAUSE, HELD_ONCE},
+                                             {SDLK_F7, EVENT_KEY_SLOWER, HELD_ONCE},
+                                             {SDLK_F8, EVENT_KEY_FASTER, HELD_ONCE},
+                                             {SDLK_F9, EVENT_KEY_QUIETER, HELD_ONCE},
+                                             {SDLK_VOLUMEDOWN, EVENT_KEY_QUIETER, HELD_ONCE},
+                                             {SDLK_F10, EVENT_KEY_LOUDER, HELD_ONCE},
+                                             {SDLK_VOLUMEUP, EVENT_KEY_LOUDER, HELD_ONCE}};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         if (all[i].sym == sym) {
             return is_repeat && all[i].held == HELD_ONCE ? 0 : all[i].key;
@@ -214,7 +231,15 @@ static int key_down(struct window *window, const SDL_Event *sdl, struct event *o
 {
     const SDL_Keysym *keysym = &sdl->key.keysym;
     bool is_repeat = sdl->key.repeat != 0;
-    window->is_space_held = keysym->sym == SDLK_SPACE && is_repeat;
+    uint32_t first = key_meaning(keysym->sym, false);
+    window->drops_text = (keysym->sym == SDLK_SPACE && is_repeat) ||
+                         (first >= EVENT_KEY_PAD_PLUS && first <= EVENT_KEY_PAD_SLASH);
+    /* Keypads with a jack of their own tell of it so. */
+    if (keysym->scancode == SDL_SCANCODE_F15 || keysym->scancode == SDL_SCANCODE_F16) {
+        out->kind = EVENT_HEADPHONES;
+        out->is_plugged = keysym->scancode == SDL_SCANCODE_F15;
+        return !is_repeat;
+    }
     out->kind = EVENT_KEY;
     out->key = key_meaning(keysym->sym, is_repeat);
     if (out->key == EVENT_KEY_TAB && (keysym->mod & KMOD_SHIFT)) {
@@ -239,7 +264,7 @@ static int text(const struct window *window, const SDL_Event *sdl, const struct 
     const char *utf8 = sdl->text.text;
     size_t len = strlen(utf8);
     int n = 0;
-    if (window->is_space_held && len == 1 && utf8[0] == ' ') {
+    if (window->drops_text && len == 1 && strchr(" +-.,*/", utf8[0])) {
         return 0;
     }
     for (size_t at = 0; at < len && n < WINDOW_EVENTS_MAX; n++) {

@@ -1,5 +1,4 @@
-/* The window, and what the window system says, as events. SDL is used here, in shell and in
- * render only. */
+/* The window, and what the window system says, as events.  */
 #ifndef SHELL_WINDOW_H
 #define SHELL_WINDOW_H
 
@@ -15,8 +14,8 @@
 struct window {
     SDL_Window *sdl;
     const struct env *env; /* outlives the window */
-    bool is_space_held;    /* it presses, and that once */
-    int64_t empty_ms;      /* when the window system's queue was last known to be empty */
+    bool drops_text; /* of the last key: a Space that is held presses once, a keypad's signs rule */
+    int64_t empty_ms; /* when the window system's queue was last known to be empty */
     int width_px, height_px;
     struct x11_ear ear;
 };

@@ -22,7 +22,7 @@ static bool is_capital(char c)
 /* ---- shapes ---- */
 
 /* How much of text has the shape: 9 is a digit, X a digit or capital letter, a space any or no
- * space, the rest itself. 0 when it has not, or goes on with another digit or letter. */
+ * space, _ a space, the rest itself. 0 when it has not, or goes on with another digit or letter. */
 static size_t match(const char *text, size_t len, const char *shape)
 {
     size_t at = 0;
@@ -37,6 +37,7 @@ static size_t match(const char *text, size_t len, const char *shape)
         char c = text[at++];
         bool fits = *shape == '9'   ? is_digit(c)
                     : *shape == 'X' ? is_digit(c) || is_capital(c)
+                    : *shape == '_' ? c == ' '
                                     : c == *shape;
         if (!fits) {
             return 0;
@@ -62,9 +63,9 @@ static size_t match_any(const char *text, size_t len, const char *const *shapes,
 /* Read out one by one: tickets, telephones, and numbers too long to be a count. */
 static size_t match_code(const char *text, size_t len)
 {
-    static const char *const shapes[] = {"XXX-XXXX-XXX", "999 9999 9999", "999-9999-9999",
-                                         "999****9999",  "999 **** 9999", "999-99999999",
-                                         "999-9999999",  "9999-99999999", "9999-9999999"};
+    static const char *const shapes[] = {
+        "XXX-XXXX-XXX", "999 9999 9999", "999-9999-9999", "999****9999",  "999 **** 9999",
+        "999-99999999", "999-9999999",   "9999-99999999", "9999-9999999", "9999_9999"};
     size_t taken = MATCH_ANY(text, len, shapes);
     if (taken > 0) {
         return taken;

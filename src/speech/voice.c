@@ -32,6 +32,7 @@ static const struct library_function functions[] = {
 };
 
 struct voice {
+    int words_a_minute;
     void *library;
     struct calls calls;
     enum lang lang; /* of the voice set now; LANG_COUNT: none yet */
@@ -89,15 +90,23 @@ static enum status set_lang(struct voice *self, enum lang lang)
     if (self->calls.set_voice(voice_name(lang)) != EE_OK) {
         return ERR_NOT_FOUND;
     }
-    self->calls.set_parameter(espeakRATE, VOICE_WORDS_A_MINUTE, 0);
+    self->calls.set_parameter(espeakRATE, self->words_a_minute, 0);
     self->lang = lang;
     return OK;
+}
+
+void voice_set_rate(struct voice *self, int words_a_minute)
+{
+    if (self->words_a_minute != words_a_minute) {
+        self->words_a_minute = words_a_minute;
+        self->calls.set_parameter(espeakRATE, words_a_minute, 0);
+    }
 }
 
 enum status voice_open(struct voice **out, char *why, size_t why_size)
 {
     struct voice *self = xalloc(sizeof *self);
-    *self = (struct voice){.lang = LANG_COUNT};
+    *self = (struct voice){.lang = LANG_COUNT, .words_a_minute = VOICE_WORDS_A_MINUTE};
     char reason[REASON_SIZE];
     enum status status = ERR_NOT_FOUND;
     if (!voice_is_there(why, why_size)) {

@@ -25,6 +25,9 @@ bool voice_is_there(char *why, size_t why_size);
 enum status voice_open(struct voice **out, char *why, size_t why_size) MUST_CHECK;
 void voice_close(struct voice *voice);
 
+/* Of what is said from now on: 80 … 450; VOICE_WORDS_A_MINUTE until then. */
+void voice_set_rate(struct voice *voice, int words_a_minute);
+
 /* Takes the next samples; false: no more are wanted, voice_say returns at once. */
 typedef bool voice_take(void *ctx, const int16_t *samples, size_t n);
 /* Says one prepared text; returns when the last sample was taken. ERR_IO when the synthesiser

@@ -136,6 +136,8 @@ bool query_kiosk_by_number(struct store *store, int64_t number, struct kiosk_row
 /* The key in *kiosk of who issued the ticket with this number; NULL when no such kiosk is known. */
 const unsigned char *query_ticket_key(struct store *store, const char number[TICKET_SIZE],
                                       struct kiosk_row *kiosk);
+/* The next higher enrolment number of this station's kiosks, retired ones too; 0: there is none. */
+int64_t query_kiosk_after(struct store *store, const char *station, int64_t number);
 bool query_kiosk(struct store *store, const char *id, struct kiosk_row *out);
 
 /* Hub: open tickets of a contact, kind and date only, nothing confidential: a JSON array of

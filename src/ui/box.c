@@ -43,3 +43,11 @@ struct box box_row(struct box box, int i, int n, int gap_px)
     int to = free_px * (i + 1) / n;
     return (struct box){box.x, box.y + from + i * gap_px, box.w, to - from};
 }
+
+struct box box_union(struct box a, struct box b)
+{
+    int x = a.x < b.x ? a.x : b.x, y = a.y < b.y ? a.y : b.y;
+    int right = a.x + a.w > b.x + b.w ? a.x + a.w : b.x + b.w;
+    int bottom = a.y + a.h > b.y + b.h ? a.y + a.h : b.y + b.h;
+    return (struct box){x, y, right - x, bottom - y};
+}

@@ -44,5 +44,7 @@ struct box box_cut_right(struct box *box, int w);
 /* The i-th of n equal columns with gaps between them; the rounding is shared out. */
 struct box box_column(struct box box, int i, int n, int gap_px);
 struct box box_row(struct box box, int i, int n, int gap_px);
+/* The smallest that holds both. */
+struct box box_union(struct box a, struct box b);
 
 #endif

@@ -79,7 +79,9 @@ int widget_button(const struct ui *ui, struct box box, const struct button *butt
     } else {
         words_group(ui, inner, &group, &look);
     }
-    part_tap_node(ui, box, ROLE_BUTTON, &button->tap, button->label, button->line);
+    struct tap tap = button->tap;
+    tap.trait = button->kind == BUTTON_FILLED ? TRAIT_FILLED : TRAIT_NONE;
+    part_tap_node(ui, box, ROLE_BUTTON, &tap, button->label, button->line);
     return box.h;
 }
 
@@ -253,6 +255,8 @@ int widget_tile(const struct ui *ui, struct box box, const struct tile *tile)
     }
     part_surface(ui, box, ui->style->radius_card_px, &tile->tap, &form.look);
     tile_content(ui, box, tile, &form);
-    part_tap_node(ui, box, ROLE_BUTTON, &tile->tap, tile->title, tile->line);
+    struct tap tap = tile->tap;
+    tap.trait = TRAIT_TILE;
+    part_tap_node(ui, box, ROLE_BUTTON, &tap, tile->title, tile->line);
     return box.h;
 }

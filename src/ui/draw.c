@@ -289,11 +289,19 @@ void draw_node(struct draw_list *list, struct box box, const struct draw_node *n
     cmd.node = *node;
     cmd.node.name = copy_or_empty(list->arena, node->name);
     cmd.node.value = copy_or_empty(list->arena, node->value);
+    cmd.node.about = copy_or_empty(list->arena, node->about);
     cmd.node.id = copy_or_empty(list->arena, node->id);
     if (node->action.ref != NULL) {
         cmd.node.action.ref = arena_strdup(list->arena, node->action.ref);
     }
     list_append(list, &cmd);
+}
+
+void draw_name(struct draw_list *list, const char *name)
+{
+    if (list != NULL && name != NULL) {
+        list->name = arena_strdup(list->arena, name);
+    }
 }
 
 void draw_set_height(struct draw_list *list, size_t at, int h)
@@ -309,7 +317,7 @@ void draw_set_height(struct draw_list *list, size_t at, int h)
 static bool node_equal(const struct draw_node *a, const struct draw_node *b)
 {
     if (a->role != b->role || a->enabled != b->enabled || a->is_submit != b->is_submit ||
-        a->secrecy != b->secrecy) {
+        a->secrecy != b->secrecy || a->trait != b->trait || strcmp(a->about, b->about) != 0) {
         return false;
     }
     if (a->has_scroll != b->has_scroll || memcmp(a->scroll, b->scroll, sizeof a->scroll) != 0) {
@@ -409,9 +417,11 @@ const struct draw_cmd *draw_next_node(const struct draw_list *list, const struct
     if (order->n_cmds != list->n) {
         order_make(list, order);
     }
-    size_t k = 0;
+    bool goes_on = order->last < order->n && &list->cmds[order->at[order->last]] == prev;
+    size_t k = goes_on ? order->last : 0;
     while (prev != NULL && k < order->n && &list->cmds[order->at[k++]] != prev)
         ;
+    order->last = k;
     return k < order->n ? &list->cmds[order->at[k]] : NULL;
 }
 

@@ -52,15 +52,28 @@ enum enabled { NODE_ENABLED, NODE_DISABLED };
  * value or state, or its name, too. The value of an input never is, whatever stands here. */
 enum secrecy { SECRECY_NONE, SECRECY_VALUE, SECRECY_ALL };
 
+/* What eyes tell by its look, for those who go by keys or by ear. */
+enum trait {
+    TRAIT_NONE,
+    TRAIT_TILE,   /* one of the main ways on */
+    TRAIT_FILLED, /* a button that stands out */
+    TRAIT_MANY,   /* a choice of which several can be made */
+    TRAIT_ASIDE,  /* words that only help the eye about */
+};
+
 /* Something that can be found. Strings may be NULL going in; in the list they never are. */
 struct draw_node {
     enum role role;
     enum enabled enabled;
     enum secrecy secrecy;
+    enum trait trait;
     bool is_submit; /* single-shot: a second touch before the answer is ignored */
     bool has_scroll;
     const char *name;
     const char *value; /* input: as masked on the screen; qr: the payload */
+    /* Only said, after the name: what it is about, where the eye takes that from around it. Of a
+     * secret name, what is said in its place. */
+    const char *about;
     const char *id;
     struct action action;
     int scroll[3]; /* offset, extent, view in pixels; when has_scroll */
@@ -135,6 +148,7 @@ struct draw_cmd {
 struct draw_order {
     size_t n_cmds; /* list->n when it was worked out */
     size_t n, *at; /* indices of commands */
+    size_t last;   /* in at: of the node handed out last, after which the next is asked for */
     int *key;      /* to sort them by */
 };
 
@@ -147,6 +161,7 @@ struct draw_list {
     struct box clips[8]; /* clips[n_clips - 1] is in force, clips[0] the window */
     size_t n_clips;
     struct draw_order *order;
+    const char *name; /* of the page, said where it has no room for a title; NULL: none */
 };
 
 /* Starts an empty list; the arena must outlive it and is not reset here. All functions that append
@@ -176,6 +191,7 @@ void draw_ink(struct draw_list *list, const struct ink_point *points, size_t n, 
               colour ink);
 void draw_dim(struct draw_list *list, struct box box, colour ink);
 void draw_node(struct draw_list *list, struct box box, const struct draw_node *node);
+void draw_name(struct draw_list *list, const char *name);
 
 /* Same paint and same nodes, actions included. */
 bool draw_list_equal(const struct draw_list *a, const struct draw_list *b);

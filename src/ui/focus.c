@@ -10,37 +10,6 @@ bool focus_can(const struct draw_cmd *cmd)
            cmd->node.enabled == NODE_ENABLED && cmd->node.id[0] != '\0';
 }
 
-static bool is_stop(const struct draw_cmd *cmd, int passed_kind)
-{
-    return focus_can(cmd) && (passed_kind == 0 || cmd->node.action.kind != passed_kind);
-}
-
-const struct draw_cmd *focus_step(const struct draw_list *list, const struct draw_cmd *from,
-                                  enum focus_way way, int passed_kind)
-{
-    const struct draw_cmd *first = NULL, *last = NULL, *before = NULL, *after = NULL;
-    bool has_passed = false;
-    for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
-         cmd = draw_next_node(list, cmd)) {
-        if (cmd == from) {
-            before = last;
-            has_passed = true;
-            continue;
-        }
-        if (!is_stop(cmd, passed_kind)) {
-            continue;
-        }
-        first = first ? first : cmd;
-        after = after == NULL && has_passed ? cmd : after;
-        last = cmd;
-    }
-    const struct draw_cmd *found = way == FOCUS_NEXT ? after : before;
-    if (found == NULL) {
-        found = way == FOCUS_NEXT ? first : last;
-    }
-    return found ? found : from;
-}
-
 /* Of a box: where it begins and ends along the way, and across it; the way leads to larger numbers.
  */
 struct span {
@@ -49,17 +18,8 @@ struct span {
 
 static struct span span_of(struct box box, enum focus_toward toward)
 {
-    switch (toward) {
-    case FOCUS_UP:
-        return (struct span){-(box.y + box.h), -box.y, box.x, box.x + box.w};
-    case FOCUS_DOWN:
-        return (struct span){box.y, box.y + box.h, box.x, box.x + box.w};
-    case FOCUS_LEFT:
-        return (struct span){-(box.x + box.w), -box.x, box.y, box.y + box.h};
-    case FOCUS_RIGHT:
-        break;
-    }
-    return (struct span){box.x, box.x + box.w, box.y, box.y + box.h};
+    return toward == FOCUS_UP ? (struct span){-(box.y + box.h), -box.y, box.x, box.x + box.w}
+                              : (struct span){box.y, box.y + box.h, box.x, box.x + box.w};
 }
 
 /* How far it is; INT_MAX: not in this direction. */
@@ -122,9 +82,13 @@ static int radius_of(const struct draw_list *list, const struct style *style,
 
 void focus_draw(struct draw_list *list, const struct style *style, const struct draw_cmd *cmd)
 {
-    struct box box = cmd->seen;
-    int radius = radius_of(list, style, cmd), gap = style_px(style, RING_GAP_PX),
-        ring = style_px(style, RING_PX);
+    focus_draw_around(list, style, cmd->seen, radius_of(list, style, cmd));
+}
+
+void focus_draw_around(struct draw_list *list, const struct style *style, struct box box,
+                       int radius)
+{
+    int gap = style_px(style, RING_GAP_PX), ring = style_px(style, RING_PX);
     draw_frame(list, box_inset(box, -gap, -gap), radius + gap, 0, style->surface, gap, EDGE_SOLID);
     draw_frame(list, box_inset(box, -gap - ring, -gap - ring), radius + gap + ring, 0, style->ring,
                ring, EDGE_SOLID);

@@ -193,7 +193,10 @@ static void choice_paint(const struct ui *ui, struct box box, const struct choic
     words_pair(ui, choice_text_box(ui, box), &texts);
     const char *name = part_has(choice->label) ? choice->label : choice->line;
     bool is_on = choice->tap.state == TAP_CHOSEN;
-    part_tap_node(ui, box, ROLE_CHECK, &choice->tap, name, is_on ? "on" : "off");
+    struct tap tap = choice->tap;
+    tap.trait = choice->kind == CHOICE_CHECK ? TRAIT_MANY : TRAIT_NONE;
+    tap.about = part_has(choice->label) && !tap.about ? choice->line : tap.about;
+    part_tap_node(ui, box, ROLE_CHECK, &tap, name, is_on ? "on" : "off");
 }
 
 /* As many columns as let every label stand on one line, at most n_columns. */

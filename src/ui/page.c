@@ -282,6 +282,7 @@ static struct text_block step_text(const struct ui *ui, const char *name, size_t
         .face = i == current ? FACE_BOLD : FACE_REGULAR,
         .line_height = LINES_TITLE,
         .role = ROLE_TEXT,
+        .trait = TRAIT_ASIDE,
         .max_lines = 1,
         .ink = i <= current ? st->accent.deep : st->ink2,
         .back = st->surface};

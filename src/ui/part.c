@@ -124,6 +124,8 @@ void part_tap_node(const struct ui *ui, struct box box, enum role role, const st
                              .enabled = tap_takes_touch(tap) ? NODE_ENABLED : NODE_DISABLED,
                              .is_submit = tap->is_submit,
                              .secrecy = tap->secrecy,
+                             .trait = tap->trait,
+                             .about = tap->about,
                              .name = name,
                              .value = value,
                              .id = tap->id,

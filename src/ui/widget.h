@@ -36,6 +36,8 @@ struct tap {
     enum tap_state state;
     bool is_submit;
     enum secrecy secrecy;
+    enum trait trait;  /* the widget's to say */
+    const char *about; /* as in struct draw_node */
 };
 
 enum align { ALIGN_LEFT, ALIGN_CENTRE, ALIGN_RIGHT };
@@ -52,6 +54,7 @@ struct text_block {
     enum role role;
     bool is_part; /* of a control: no node of its own */
     enum secrecy secrecy;
+    enum trait trait;
     size_t max_lines; /* 0: no limit */
     colour ink, back; /* ink 0: style->ink; back 0: unknown */
 };

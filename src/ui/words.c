@@ -106,6 +106,7 @@ int widget_text(const struct ui *ui, struct box box, const struct text_block *te
         draw_node(ui->list, bounds,
                   &(struct draw_node){.role = is_marked ? text->role : ROLE_TEXT,
                                       .secrecy = text->secrecy,
+                                      .trait = text->trait,
                                       .name = text->utf8});
     }
     colour ink = text->ink != 0 ? text->ink : ui->style->ink;

@@ -315,7 +315,7 @@ def write_and_listen(kiosk):
     wait_until(lambda: os.path.exists(kiosk.sound) and os.path.getsize(kiosk.sound) > 100000,
                "some seconds of sound")
     visited = pss_mb(kiosk)
-    kiosk.tap("nav.end")
+    kiosk.end_visit()
     kiosk.wait_quiet()
     return visited
 

@@ -14,7 +14,7 @@ class RebookTest(PageTest):
         self.begin(content=self.stage.content_with_small_series(), count=1)
         self.kiosk = self.stage.start_kiosk(content=self.stage.folder + "/content")
         self.kiosk.book_small_table()
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.kiosk.wait_handed_over()
         self.ticket, self.booked = self.hub.rows("SELECT ticket, session FROM booking")[0].values()
         browser = self.open_browser()

@@ -120,11 +120,28 @@ static void test_errors_are_noticed(void)
     }
 }
 
+static void test_short_numbers(void)
+{
+    char number[TICKET_SIZE], other[TICKET_SIZE], shown[NUMBER_SHORT_SHOWN_SIZE];
+    uint32_t value = 0;
+    number_make(7, 1000300042, number);
+    number_show_short(number, shown);
+    CHECK_STR(shown, "0030 0042");
+    CHECK(number_parse_short("00300042", &value));
+    CHECK(number_of_short(7, value, 10, other));
+    CHECK_STR(other, number);
+    CHECK(!number_of_short(7, value, 11, other));
+    CHECK(number_of_short(7, 73741823, 10, other) && !number_of_short(7, 73741824, 10, other));
+    CHECK(!number_parse_short("0030004", &value) && !number_parse_short("003000421", &value));
+    CHECK(!number_parse_short("0030004A", &value));
+}
+
 int main(void)
 {
     test_make();
     test_forgiveness();
     test_refusals();
+    test_short_numbers();
     test_errors_are_noticed();
     return check_done();
 }

@@ -41,6 +41,7 @@ class Tree:
         self.lang = document["lang"]
         self.link = document["link"]
         self.printer = document["printer"]
+        self.speech = document.get("speech")  # the first release has none
         self.nodes = [Node(node) for node in document["nodes"]]
         if self.link["state"] not in LINK_STATES or self.printer not in PRINTER_STATES:
             raise ValueError("not a tree of the contract: %r, %r" % (self.link, self.printer))

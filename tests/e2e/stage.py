@@ -360,6 +360,11 @@ class Kiosk:
         self.display.hand.tap(*node.centre)
         return self.settled()
 
+    def end_visit(self):
+        """结束, and yes to its question in a half-filled form."""
+        tree = self.tap("nav.end")
+        return self.tap("idle.end") if tree.has("idle.end") else tree
+
     @contextlib.contextmanager
     def held_still(self):
         """What the hand does meanwhile reaches the kiosk at once, however busy the machine is."""

@@ -23,7 +23,7 @@ class BookingsTest(AfternoonTest):
         return [row["state"] for row in self.hub.rows("SELECT state FROM booking ORDER BY starts_at, op")]
 
     def scan(self, qr, *words):
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.kiosk.scan_until(qr, lambda tree: tree.screen == "ticket")
         return self.reads(*words)
 
@@ -54,7 +54,7 @@ class BookingsTest(AfternoonTest):
         tree = self.scan(qr, "到了，2 位，儿童之家")
         self.assertNotIn("WANG", tree.text().upper())
         self.assertFalse(tree.has("ticket.cancel"), "children who are in are only signed out")
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.sign_in(self.kiosk, *badge)
         self.kiosk.scan_until(qr, lambda tree: tree.has("collect.1"))
         self.assertIn("WANG", self.kiosk.settled().text().upper())
@@ -87,7 +87,7 @@ class BookingsTest(AfternoonTest):
         self.scan(qr, "5 回")
         self.touch("ticket.cancel", "submit")
         self.reads("别的日子照旧")
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.touch("menu.tickets", "tickets.phone", *keys(PHONE), "tickets.go")
         self.assertEqual(self.reads("3月10日").text().count("四点半课堂"), 1)
 
@@ -119,13 +119,13 @@ class BookingsTest(AfternoonTest):
         self.assertEqual(self.hub.rows("SELECT ends_at - starts_at AS s, guests, purpose FROM booking"),
                          [{"s": 3 * 3600, "guests": 8, "purpose": "birthday"}])
 
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.touch(*way, "session.parlour.2027-02-06.1300")
         self.assertFalse(self.kiosk.settled().has("slots.2"), "14:00 is taken")
         lost = self.touch("guests.2", "purpose.talk", "session.book", *keys(PHONE), "contact.agree",
                           "submit").of_role("qr")[0].value
         self.assertEqual(self.states(), ["booked"] * 2)
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.touches = 0
         self.touch("menu.tickets", "tickets.phone", *keys(PHONE), "tickets.go")
         self.assertTrue(self.reads("共享会客厅").has("tickets.call"))
@@ -150,7 +150,7 @@ class BookingsTest(AfternoonTest):
         self.assertIn("A1", self.touch("menu.queue").text())
         self.took("a number for the desk", 1)
         self.kiosk.wait_handed_over()
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.sign_in(self.kiosk, *badge)
         self.touch("staff.calling", "next.counter")
         self.reads("A1", "服务窗口", kiosk=other)
@@ -162,7 +162,7 @@ class BookingsTest(AfternoonTest):
         self.touch(*way, "contact.agree", "submit")
         self.reads("8:30")
         self.kiosk.wait_handed_over()
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.touch(*way)
         self.reads("这个号码已经约了这一场")
         self.touch("limit.sharer", "contact.agree", "submit")

@@ -55,7 +55,7 @@ class RequestsTest(AfternoonTest):
         self.hub.ctl("request", ticket, "take", "--by", "li")
         self.hub.ctl("request", ticket, "done", "--by", "li", "--note", "填平了")
 
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.kiosk.scan_until(slip, lambda tree: tree.screen == "ticket")
         self.touches += 1
         self.kiosk.wait(lambda tree: tree.has("ticket.reopen"), "that it is done")
@@ -70,7 +70,7 @@ class RequestsTest(AfternoonTest):
         way = ("menu.report", "listing.seen", "seen.road.hole", "place.wutong-road.river-corner")
         slip = self.touch(*way, "submit").of_role("qr")[0].value
         ticket = self.last_filed()["ticket"]
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.kiosk.scan_until(slip, lambda tree: tree.screen == "ticket")
         self.touch("ticket.withdraw")
 
@@ -84,7 +84,7 @@ class RequestsTest(AfternoonTest):
         self.reads("不能撤回")
         self.hub.wait_report("request", ticket=ticket, state="filed")
 
-        other.tap("nav.end")
+        other.end_visit()
         other.scan_until(slip, lambda tree: tree.screen == "ticket")
         self.assertFalse(self.reads("路面有坑", "不能撤回", kiosk=other).has("ticket.withdraw"))
 
@@ -93,7 +93,7 @@ class RequestsTest(AfternoonTest):
                             ("lamp", "Street light")):
             self.touch("nav.lang", "home.search", *keys(word))
             self.kiosk.wait(lambda tree, first=first: tree.has(first), first)
-            self.kiosk.tap("nav.end")
+            self.kiosk.end_visit()
 
 
 if __name__ == "__main__":

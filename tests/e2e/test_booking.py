@@ -161,7 +161,7 @@ class BookingTest(StageTest):
             kiosk.scan(qr)
             tree = kiosk.settled()
             if tree.has("nav.end"):
-                kiosk.tap("nav.end")
+                kiosk.end_visit()
             return all(word in tree.text() for word in words)
         wait_until(is_told, " and ".join(words))
 
@@ -287,8 +287,8 @@ class BookingTest(StageTest):
         tree = here.wait(lambda tree: tree.screen == "ticket", "the result to give way")
         self.assertIn("已取消", tree.text())
         self.assertNotIn("约好了", tree.text())
-        here.tap("nav.end")
-        there.tap("nav.end")
+        here.end_visit()
+        there.end_visit()
 
         _, tree = self.book(here)
         qr, ticket = self.ticket_of(tree)
@@ -297,7 +297,7 @@ class BookingTest(StageTest):
         there.wait(lambda tree: tree.link["state"] == "offline", "the line to be gone")
         tree = self.cancel(there, qr)
         self.assertIn("联网后送出", tree.text())
-        there.tap("nav.end")
+        there.end_visit()
         tree = there.scan_until(qr, lambda tree: "取消记下了" in tree.text())
         self.assertFalse(tree.has("约好了") or tree.has("ticket.cancel"), str(tree))
         self.hub.start()

@@ -59,7 +59,7 @@ class DeskTest(MemberTest):
         self.hub.stop()
         kiosk.wait(lambda tree: "网络断了" in tree.text(), "the line to be gone")
         slip, ticket = self.file(kiosk)
-        kiosk.tap("nav.end")
+        kiosk.end_visit()
         self.assertEqual(self.order(), slip)
 
         self.sign_in(kiosk, *badge)
@@ -72,17 +72,17 @@ class DeskTest(MemberTest):
         kiosk.tap("move.done")
         kiosk.tap("words.1")
         kiosk.wait(lambda tree: not tree.has("move.done"), "it to be settled")
-        kiosk.tap("nav.end")
+        kiosk.end_visit()
         told = kiosk.scan_until(slip, lambda tree: tree.screen == "ticket")
         self.assertIn("办好", told.text())
-        kiosk.tap("nav.end")
+        kiosk.end_visit()
 
         self.hub.start()
         wait_until(lambda: self.state(ticket) == "done", "the hub to hear of it")
         other.wait_online()
         told = other.scan_until(slip, lambda tree: tree.has("ticket.confirm"))
         self.assertIn("已经办好了", told.text())
-        other.tap("nav.end")
+        other.end_visit()
         self.assert_sealed()
 
     def test_two_take_one(self):
@@ -90,7 +90,7 @@ class DeskTest(MemberTest):
         kiosk, other = self.begin(kiosks=2)
         li, wang = self.hire("greeter"), self.hire("officer", member="wang", name="王哥")
         slip, ticket = self.file(kiosk)
-        kiosk.tap("nav.end")
+        kiosk.end_visit()
         kiosk.wait_handed_over()
         for where, badge in ((kiosk, li), (other, wang)):
             self.sign_in(where, *badge)

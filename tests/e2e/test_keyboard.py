@@ -1,6 +1,7 @@
 """From home to a slip with real keys alone, on a terminal that is hub and kiosk in one."""
 
 import os
+import time
 
 import ending
 from stage import StageTest
@@ -17,6 +18,12 @@ class KeyboardTest(StageTest):
 
     def press(self, key):
         return self.kiosk.key(key)
+
+    def hold(self, key):
+        """Not so soon after another press, or before the next, as only a contact that bounces."""
+        time.sleep(0.2)
+        self.kiosk.display.hand.hold(key, 1.5)
+        time.sleep(0.2)
 
     def has_ring(self, node):
         """Ink 8 px outside the node and the surface 3 px outside, at the middle of its sides."""
@@ -78,15 +85,18 @@ class KeyboardTest(StageTest):
         hand.release()
         self.kiosk.settled()
         self.assertFalse(self.has_ring(node))
-        # Short presses step, a long one acts.
-        for _ in range(60):
-            if self.has_ring(self.kiosk.settled().node("menu.services")):
-                break
-            self.press("F1")
-        hand.hold("F1", 3)
+        # The first press shows a row, a long one takes it, short ones step, a long one acts.
+        self.press("F1")
+        self.hold("F1")
+        self.assertTrue(self.has_ring(self.kiosk.settled().node("menu.book")))
+        self.assertTrue(self.has_ring(self.press("F1").node("menu.services")))
+        self.hold("F1")
         self.assertEqual(self.kiosk.settled().screen, "services")
         self.assertEqual(self.press("Escape").screen, "home")
-        # The second switch acts at once.
+        # The second switch acts at once, and from then on the first never does.
+        self.press("F2")
+        self.hold("F1")
+        self.assertEqual(self.kiosk.settled().screen, "home")
         self.assertEqual(self.press("F2").screen, "services")
 
     def test_the_keypad_without_its_number_lock(self):

@@ -23,7 +23,7 @@ class LendingTest(StageTest):
 
     def raincoats(self, kiosk, words):
         """The page of raincoats, once it says so."""
-        kiosk.tap("nav.end")
+        kiosk.end_visit()
         if not kiosk.settled().has("menu.lend"):
             kiosk.tap("visitor.rider")
         kiosk.tap("menu.lend")

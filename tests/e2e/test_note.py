@@ -95,7 +95,7 @@ class NoteTest(NoteStage):
         kiosk.tap("note.open")
         kiosk.tap("note.start")
         kiosk.wait(lambda tree: tree.has("note.stop"), "the microphone")
-        kiosk.tap("nav.end")
+        kiosk.end_visit()
         wait_until(lambda: not self.is_open(kiosk, self.tone), "the microphone to be closed")
         self.go_to_field(kiosk)
         self.assertTrue(kiosk.settled().has("note.open"))

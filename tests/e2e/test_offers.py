@@ -54,10 +54,10 @@ class OfferTest(MemberTest):
         self.scan(first, "约好了")
         self.kiosk.tap("ticket.cancel")
         self.kiosk.tap("submit")
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         wait_until(lambda: self.states() == ["cancelled", "booked", "waiting"], "one to move up")
         self.scan(second, "有位子了，您来吗？")
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
 
         self.sign_in(self.kiosk, *self.badge)
         self.kiosk.tap("staff.tell")
@@ -68,19 +68,19 @@ class OfferTest(MemberTest):
         self.assertIn("前回话", tree.text())
         self.kiosk.tap("tell.told")
         self.kiosk.wait(lambda tree: "已告知，等回话到" in tree.text(), "their time to run")
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.scan(second, "前回话，过了就给下一位")
         self.assertIn("最晚回话", self.hub.get("/T/" + second.rsplit("/T/", 1)[1])[1])
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
 
         self.clocks.pass_s(4 * 3600 + 60)
         wait_until(lambda: self.states() == ["cancelled", "cancelled", "booked"],
                    "the place to go to the next")
         tree = self.scan(second, "没回话，已让出")
         self.assertFalse(tree.has("offer.yes"))
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.scan(third, "有位子了，您来吗？")
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
 
         # Without a network it is noted, and no more is said than that.
         self.hub.stop()
@@ -94,7 +94,7 @@ class OfferTest(MemberTest):
         tree = self.kiosk.wait(lambda tree: "好，位子是您的了" in tree.text(),
                                "the place to be theirs")
         self.assertFalse(tree.has("offer.yes"))
-        self.kiosk.tap("nav.end")
+        self.kiosk.end_visit()
         self.clocks.pass_s(6 * 3600)
         self.scan(third, "约好了")
         self.assertEqual(self.states(), ["cancelled", "cancelled", "booked"])

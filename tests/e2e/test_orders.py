@@ -105,11 +105,11 @@ class OrdersTest(FormTest):
         kiosk.tap("ticket.cancel")
         kiosk.tap("submit")
         self.assertEqual(self.order(3, "the cancellation").qr_texts(), [booking])
-        kiosk.tap("nav.end")
+        kiosk.end_visit()
 
         kiosk.tap("nav.call")
         self.assertEqual(self.order(4, "the call").qr_texts(), [])
-        kiosk.tap("nav.end")
+        kiosk.end_visit()
         self.wait_noted(kiosk, 4)
         self.assertEqual(self.counter.problems, [])
         self.assertEqual([(row[0], row[1]) for row in self.rows(kiosk)][:1], [(ticket, "file")])

@@ -18,7 +18,7 @@ class PlanTest(StageTest):
 
         def is_there():
             has_plan = kiosk.tap("visitor.rider").has("menu.plan")
-            kiosk.tap("nav.end")
+            kiosk.end_visit()
             return has_plan
 
         wait_until(is_there, "the plan")
@@ -33,7 +33,7 @@ class PlanTest(StageTest):
             plan = kiosk.tap(what)
             self.assertEqual(plan.screen, "plan", what)
             self.assertIn(words, str(plan), what)
-            kiosk.tap("nav.end")
+            kiosk.end_visit()
         kiosk.tap("visitor.rider")
         kiosk.tap("menu.plan")
         self.assertIn("走东门", str(kiosk.tap("point.b12")))
@@ -72,7 +72,7 @@ class PlanTest(StageTest):
         def name(kiosk):
             kiosk.tap("visitor.rider")
             shown = kiosk.tap("menu.plan")
-            kiosk.tap("nav.end")
+            kiosk.end_visit()
             return next(node.name for node in shown.nodes if node.id == "plan.picture")
 
         wait_until(lambda: name(near) == "纺机新院", "the plan nearby")

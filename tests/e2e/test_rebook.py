@@ -27,7 +27,7 @@ class RebookTest(MemberTest):
         kiosk.tap("field.agree")
         kiosk.tap("contact.next")
         qr = kiosk.tap("submit").of_role("qr")[0].value
-        kiosk.tap("nav.end")
+        kiosk.end_visit()
         return qr, qr.rsplit("/T/", 1)[1].split(".")[0], session.removeprefix("session.")
 
     def booking(self, ticket):
@@ -93,7 +93,7 @@ class RebookTest(MemberTest):
         qr, = other.slips()[-1].qr_texts()
         self.assertIn(ticket, qr)
         self.assertNotEqual(qr, lost)
-        other.tap("nav.end")
+        other.end_visit()
         tree = other.scan_until(qr, lambda tree: tree.has("ticket.cancel"))
         self.assertNotIn("小票不对", tree.text())
         self.assert_sealed()

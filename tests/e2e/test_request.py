@@ -150,7 +150,7 @@ class RequestTest(FormTest):
         kiosk.tap("field.phone")
         for digit in PHONE:
             kiosk.tap("key." + digit)
-        self.assertEqual(kiosk.tap("nav.end").screen, "home")
+        self.assertEqual(kiosk.end_visit().screen, "home")
         self.fill_form(kiosk)
         tree = kiosk.settled()
         self.assertEqual(tree.node("field.phone").value, "")

@@ -60,7 +60,7 @@ class RestStopTest(MemberTest, NoteStage):
         self.hub.start()
         for kiosk in kiosks:
             kiosk.wait_handed_over()
-        kiosks[0].tap("nav.end")
+        kiosks[0].end_visit()
         self.sign_in(kiosks[0], *self.badge)
         reads(kiosks[0], "2 处要核实，1 样快没了，借出 1，一周内该还 1")
         kiosks[0].tap("staff.shelf")
@@ -76,7 +76,7 @@ class RestStopTest(MemberTest, NoteStage):
         self.ask_for(there, "winter-parcels", PHONES[0])
         there.tap("submit")
         reads(there, "已经领过了")
-        there.tap("nav.end")
+        there.end_visit()
         self.sign_in(there, *self.badge)
         taps(there, "staff.stock", "receipts.winter-parcels")
         self.assertIn("代领", reads(there, "%d 号" % given["number"]).text())

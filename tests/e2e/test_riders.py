@@ -78,7 +78,7 @@ class RidersTest(FormTest):
         self.assertEqual(self.files_with(PHONE), [])
 
         # Lost: the same number again, and the old one is dead at the other terminal.
-        there.tap("nav.end")
+        there.end_visit()
         rider = Rider(there)
         rider.tap("visitor.rider")
         new = rider.get_card()
@@ -94,7 +94,7 @@ class RidersTest(FormTest):
         kiosk = self.stage.start_kiosk()
         kiosk.wait_online()
         _, number = self.file(kiosk, phone=PHONE)
-        kiosk.tap("nav.end")
+        kiosk.end_visit()
         rider = Rider(kiosk)
         rider.tap("visitor.rider")
         code = rider.get_card()
@@ -117,7 +117,7 @@ class RidersTest(FormTest):
         rider = Rider(here)
         rider.tap("visitor.rider")
         code = rider.get_card()
-        here.tap("nav.end")
+        here.end_visit()
         # It works at once where it was made; elsewhere they check in all the same.
         here.scan_until(code, lambda tree: tree.screen == "home" and tree.has("rider.present")
                         and not tree.has("rider.card"))

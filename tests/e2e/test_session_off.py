@@ -41,7 +41,7 @@ class SessionOffTest(MemberTest):
         for touch in ("staff.off", "off." + session, "words.1", "submit"):
             self.here.tap(touch)
         self.here.wait(lambda tree: tree.has("off.undo"), "it to be called off")
-        self.here.tap("nav.end")
+        self.here.end_visit()
         self.assertIn("老师临时有事", self.tomorrow(self.here))
 
         self.hub.start()
@@ -51,7 +51,7 @@ class SessionOffTest(MemberTest):
         tree = self.there.scan_until(qr, lambda tree: tree.screen == "ticket")
         self.assertIn("这一场不办了", tree.text())
         self.assertIn("老师临时有事", tree.text())
-        self.there.tap("nav.end")
+        self.there.end_visit()
         self.assertIn("老师临时有事", self.hub.get("/T/" + qr.rsplit("/T/", 1)[1])[1])
 
         # The next load of the directory does not lose it.
@@ -63,7 +63,7 @@ class SessionOffTest(MemberTest):
         for touch in ("staff.off", "off." + session, "off.undo"):
             self.there.tap(touch)
         self.there.wait(lambda tree: tree.has("submit"), "it to take place")
-        self.there.tap("nav.end")
+        self.there.end_visit()
         self.here.wait(lambda tree: "取消了" not in tree.text(), "the first terminal to say so")
         tree = self.there.scan_until(qr, lambda tree: tree.screen == "ticket")
         self.assertNotIn("不办了", tree.text())

@@ -6,6 +6,7 @@ import contextlib
 import os
 import shutil
 import sqlite3
+import struct
 import time
 import wave
 
@@ -14,10 +15,11 @@ from stage import CONTENT, PATIENCE_S, StageTest, wait_until
 
 
 class SpeechTest(StageTest):
-    def start(self, content=CONTENT, **env):
+    def start(self, content=CONTENT, options=(), **env):
         self.sound = os.path.join(self.stage.folder, "sound.pcm")
         return self.stage.start_kiosk(
-            hub=None, content=content, env={"SDL_AUDIODRIVER": "disk", "SDL_DISKAUDIOFILE": self.sound, **env})
+            hub=None, content=content, options=options,
+            env={"SDL_AUDIODRIVER": "disk", "SDL_DISKAUDIOFILE": self.sound, **env})
 
     def samples(self):
         """What the loudspeaker was given since it was opened last: 16-bit mono."""
@@ -60,7 +62,7 @@ class SpeechTest(StageTest):
         kiosk.tap("nav.speak")
         kiosk.tap("volume.more")
         wait_until(lambda: len(self.samples()) > 2205, "sound")
-        tree = kiosk.tap("nav.end")
+        tree = kiosk.end_visit()
         self.assertEqual(tree.node("nav.speak").name, "读出")
         wait_until(lambda: not self.is_open(kiosk), "the loudspeaker to be closed")
         self.assertEqual(kiosk.stop(), 0)
@@ -77,6 +79,75 @@ class SpeechTest(StageTest):
         kiosk.wait(lambda tree: tree.node("nav.speak").name == "Listen", "the end of the text")
         self.assertGreater(len(self.samples()), 22050 * 3, tree)
         self.assertFalse(self.is_open(kiosk))
+
+    def pick(self, kiosk, words):
+        """A keypad's + until what is under the ring begins so, and Enter; gives what is said then."""
+        for _ in range(40):
+            if kiosk.settled().speech["text"].split("现在停在\n")[-1].startswith(words):
+                return kiosk.key("KP_Enter").speech["text"]
+            kiosk.key("KP_Add")
+        raise AssertionError("nothing is called " + words)
+
+    def test_a_lamp_by_keypad_and_ear_alone(self):
+        kiosk = self.start()
+        self.assertIn("加号下一个", kiosk.key("KP_Add").speech["text"])
+        wait_until(lambda: self.loudness(self.samples()) > 100, "a voice")
+        for words in ("报修诉求", "路灯坏了", "开始填写", "路上", "梧桐路", "驿站门口", "路灯不亮"):
+            self.pick(kiosk, words)
+        # The keypad's + moves here, too, and begins no foreign number.
+        self.assertIn("还没有填", kiosk.key("KP_Add").speech["text"])
+        self.assertEqual(kiosk.key("KP_End").speech["text"], "已输入 1 位\n")
+        self.assertIn("删了", kiosk.key("KP_Delete").speech["text"])
+        self.pick(kiosk, "不留电话")
+        self.pick(kiosk, "提交")
+        short = self.pick(kiosk, "再听一遍").split("本站短号\n")[1][:9]
+        kiosk.key("KP_Add")
+        kiosk.end_visit()
+        kiosk.key("KP_Add")
+        self.pick(kiosk, "我的办理")
+        self.pick(kiosk, "输入编号")
+        for digit in short.replace(" ", ""):
+            kiosk.key(digit)
+        self.assertTrue(kiosk.key("KP_Enter").speech["text"].startswith("路灯坏了\n"))
+
+    def test_the_pace_is_the_listeners(self):
+        kiosk = self.start(SDL_DISKAUDIODELAY="2")
+        kiosk.key("Tab")
+        lengths = []
+        for key, times in (("F7", 2), ("F8", 5)):
+            for _ in range(times):
+                kiosk.key(key)
+            kiosk.key("F4")
+            kiosk.wait(lambda tree: not tree.speech["speaking"], "the end of the help")
+            lengths.append(sum(sample != 0 for sample in self.samples()))
+        self.assertGreater(lengths[0], 2 * lengths[1])
+
+    def test_headphones(self):
+        """A pipe stands for the sound card's input device, with the kernel's own records."""
+        path = os.path.join(self.stage.folder, "jack")
+        os.mkfifo(path)
+        jack = os.open(path, os.O_RDWR)
+        kiosk = self.start(options=["--jack", path])
+
+        def tell(code, value):  # EV_SW, then EV_SYN
+            os.write(jack, struct.pack("llHHi", 0, 0, 5, code, value) + struct.pack("llHHi", 0, 0, 0, 0, 0))
+
+        tell(4, 1)  # a microphone
+        tell(2, 1)
+        kiosk.wait(lambda tree: tree.speech["text"].startswith("耳机接上了"), "the greeting")
+        kiosk.tap("menu.tickets")
+        kiosk.tap("tickets.number")
+        self.assertEqual(kiosk.key("7").speech["text"], "7\n")
+        tell(2, 0)
+        kiosk.wait(lambda tree: not tree.speech["text"], "silence")
+        kiosk.key("KP_Multiply")
+        self.assertEqual(kiosk.key("8").speech["text"], "已输入 2 位\n")
+        # A jack that goes away takes its headphones along.
+        tell(2, 1)
+        kiosk.wait(lambda tree: "7 8" in tree.speech["text"], "the field")
+        os.close(jack)
+        kiosk.wait(lambda tree: not tree.speech["text"], "silence")
+        self.assertEqual(kiosk.stop(), 0)
 
     def prepared(self, kiosk):
         path = os.path.join(kiosk.data, "sayings.db")

@@ -90,7 +90,7 @@ class StudioTest(MemberTest):
         self.touch("publish")
         here.wait(lambda tree: "还有 1 台没更新" in tree.text(), "the other terminal to be named")
         self.assertEqual(there.settled().screen, "activities")
-        there.tap("nav.end")
+        there.end_visit()
         there.wait(lambda tree: tiles(tree)[2:3] == ["about"], "the new menu")
         here.wait(lambda tree: "每台机器都更新了" in tree.text(), "both to have answered")
 
@@ -108,7 +108,7 @@ class StudioTest(MemberTest):
         there.wait(lambda tree: tree.has("tile.rooms"), "the studio")
 
         # Without a badge it is the station's name that is held, and the badge is asked for.
-        there.tap("nav.end")
+        there.end_visit()
         there.display.hand.press(100, 40)
         there.wait(lambda tree: "请扫工牌" in tree.text(), "the badge to be asked for")
         there.display.hand.release()

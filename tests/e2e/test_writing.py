@@ -133,7 +133,7 @@ class WritingTest(StageTest):
         kiosk.type("loudong")
         self.assertTrue(kiosk.settled().has("candidate.0"))
         self.assertGreater(self.mapped_bytes(kiosk), 0)
-        self.assertEqual(kiosk.tap("nav.end").screen, "home")
+        self.assertEqual(kiosk.end_visit().screen, "home")
         kiosk.wait(lambda _: self.mapped_bytes(kiosk) == 0, what="the dictionaries to be closed")
         self.to_text(kiosk)
         self.assertEqual(self.fields(kiosk.settled()), [""])

@@ -9,6 +9,7 @@ yizhan_test(test_promise SOURCES test_promise.c LINKS screens_world store_fixtur
 yizhan_test(test_foresight SOURCES test_foresight.c LINKS screens_world)
 yizhan_test(test_touch SOURCES test_touch.c LINKS screens_world)
 yizhan_test(test_glance SOURCES test_glance.c LINKS screens_world)
+yizhan_test(test_access SOURCES test_access.c LINKS screens_world)
 yizhan_test(test_steady SOURCES test_steady.c LINKS screens_world)
 yizhan_test(test_window SOURCES test_window.c ${PROJECT_SOURCE_DIR}/src/shell/window.c
   ${PROJECT_SOURCE_DIR}/src/shell/x11.c

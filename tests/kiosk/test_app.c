@@ -54,7 +54,7 @@ static void test_areas_act_on_release_inside(struct world *world)
     at(world, EVENT_TOUCH_DOWN, tile.x + 5, tile.y + 5);
     at(world, EVENT_TOUCH_UP, tile.x + tile.w - 5, tile.y + tile.h - 5);
     CHECK_STR(app_screen_name(&world->app), "activities");
-    tap(world, "#nav.end");
+    CHECK(world_end(world));
 }
 
 static void stroke(struct world *world, int from_y, int to_y)
@@ -76,7 +76,7 @@ static void test_a_stroke_turns_the_page(struct world *world)
     stroke(world, 300, 700);
     CHECK_INT(world->app.visit.trail.locations[world->app.visit.trail.n - 1].page, 0);
     CHECK_STR(app_screen_name(&world->app), "room");
-    tap(world, "#nav.end");
+    CHECK(world_end(world));
     world_event(world, (struct event){.kind = EVENT_RESIZED, .x = 1080, .y = 1920});
 }
 
@@ -90,7 +90,7 @@ static void test_every_quick_tap_counts(struct world *world)
         at(world, EVENT_TOUCH_UP, key.x + 9, key.y + 9);
     }
     CHECK_STR(world_written(world, "field.phone"), "77777");
-    tap(world, "#nav.end");
+    CHECK(world_end(world));
 }
 
 static void test_submit_is_single_shot(struct world *world)
@@ -115,7 +115,7 @@ static void test_submit_is_single_shot(struct world *world)
     CHECK_INT(sent, 1);
     CHECK(!app_is_settled(&world->app));
     /* Whoever leaves meanwhile is not followed by the answer. */
-    tap(world, "#nav.end");
+    CHECK(world_end(world));
     struct intent_answer late = {.id = 1, .status = OK, .qr = "X"};
     world_event(world, (struct event){.kind = EVENT_SUBMITTED, .answer = &late});
     CHECK_STR(app_screen_name(&world->app), "home");
@@ -163,7 +163,7 @@ static void test_waiting_is_said_while_it_is_true(struct world *world)
         CHECK(stands(world, waiting) && !stands(world, received));
         world_event(world, (struct event){.kind = EVENT_DATA});
         CHECK(stands(world, received) && !stands(world, waiting));
-        tap(world, "#nav.end");
+        CHECK(world_end(world));
     }
     world->app.link.state = LINK_NONE;
     world->slips = 0;
@@ -196,7 +196,7 @@ static void test_keys_reach_the_input_in_time(struct world *world)
     world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
     CHECK_STR(world_written(world, "field.phone"), phone);
     CHECK_STR(app_screen_name(&world->app), "contact");
-    tap(world, "#nav.end");
+    CHECK(world_end(world));
 }
 
 static bool holds(const void *memory, size_t size, const char *text)
@@ -265,7 +265,7 @@ static void test_the_wipe_forgets(struct world *world)
  * begin that is as large as the one to go on. */
 static void test_the_question_covers_the_page(struct world *world)
 {
-    tap(world, "#nav.end");
+    CHECK(world_end(world));
     to_contact(world);
     world_type(world, phone, 120);
     world_wait(world, 60);
@@ -317,6 +317,7 @@ static void test_every_byte_is_wiped(struct world *world)
     app_wipe(app, SCREEN_HOME, &effects);
     memcpy(untouched, &app->visit, sizeof *untouched);
     memset(&app->visit, 1, sizeof app->visit);
+    app->visit.lang = LANG_EN; /* who listens is told in it that the visit is over */
     app->visit.note.ogg = (struct buf){0};
     effects.n = 0;
     app_wipe(app, SCREEN_HOME, &effects);
@@ -328,7 +329,7 @@ static void test_every_byte_is_wiped(struct world *world)
 static void test_home_forgets(struct world *world)
 {
     static const char words[] = "440370";
-    tap(world, "#nav.end");
+    CHECK(world_end(world));
     tap(world, "#home.search");
     world_type(world, words, 120);
     world_wait(world, 60);
@@ -397,7 +398,7 @@ static void test_inspection(struct world *world)
     CHECK_INT(inspect_parse("wait settled 250").limit_ms, 250);
     CHECK(inspect_parse("wait settled").what == INSPECT_BAD);
     CHECK(inspect_parse("tap #submit").what == INSPECT_BAD);
-    tap(world, "#nav.end");
+    CHECK(world_end(world));
 }
 
 /* ---- every touchable thing on every screen ---- */

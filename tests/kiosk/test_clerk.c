@@ -86,7 +86,7 @@ static void test_who_comes(void)
     char kiosk[META_VALUE_MAX], hex[2 * OP_ID_SIZE + 1], body[128];
     struct call_row call;
     struct buf tree = {0};
-    CHECK(world_tap(world, "#nav.end") && world_tap(world, "#nav.call"));
+    CHECK(world_end(world) && world_tap(world, "#nav.call"));
     CHECK(store_meta_get(world->store, "kiosk", kiosk, sizeof kiosk));
     CHECK(call_last(world->store, kiosk, &call));
     hex_encode(call.id.bytes, sizeof call.id.bytes, hex);

@@ -73,7 +73,7 @@ static void test_forgets(struct world *world)
     world_type(world, "lf", 100);
     world_wait(world, 1000);
     CHECK(world->app.visit.finder.n > 0);
-    CHECK(world_tap(world, "#nav.end"));
+    CHECK(world_end(world));
     static const struct finder none;
     CHECK_MEM(&world->app.visit.finder, &none, sizeof none);
     /* Without an index the screen says so and leads on. */
@@ -84,7 +84,7 @@ static void test_forgets(struct world *world)
     CHECK_INT(world->app.visit.finder.state, FINDER_NOT_READY);
     CHECK(world_tap(world, "#search.services"));
     CHECK_STR(app_screen_name(&world->app), "services");
-    CHECK(world_tap(world, "#nav.end"));
+    CHECK(world_end(world));
 }
 
 int main(void)

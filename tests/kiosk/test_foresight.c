@@ -3,8 +3,8 @@
 
 #include <stdlib.h>
 
-#include "app/foresight.h"
 #include "app/screen.h"
+#include "screens/foresight.h"
 #include "screens/world.h"
 
 static const char content_dir[] = "tests/screens/content";

@@ -57,7 +57,7 @@ static void touch_twice(const char *id, int64_t gap_ms)
 
 static void to_session(void)
 {
-    tap("#nav.end");
+    CHECK(world_end(world));
     tap("#menu.book");
     tap("#day.1");
     tap("#session.photo-class.2026-11-25");
@@ -113,7 +113,7 @@ static void test_the_review_is_seen(void)
 
 static void to_street(void)
 {
-    tap("#nav.end");
+    CHECK(world_end(world));
     tap("#menu.report");
     tap("#item.fire-risk");
     tap("#item.go");
@@ -178,7 +178,7 @@ static void test_cancelling_is_asked(void)
     char qr[QR_TEXT_MAX + 1];
     memcpy(qr, world->app.visit.submission.answer.qr, sizeof qr);
     for (size_t i = 0; i < sizeof gaps_ms / sizeof gaps_ms[0]; i++) {
-        tap("#nav.end");
+        CHECK(world_end(world));
         world_type(world, qr, 3);
         world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
         CHECK_STR(screen(), "ticket");
@@ -198,7 +198,7 @@ static void test_cancelling_is_asked(void)
 
 static void test_whoever_wakes_it_comes_home(void)
 {
-    tap("#nav.end");
+    CHECK(world_end(world));
     tap("#menu.book");
     world_wait(world, 600000);
     CHECK_STR(screen(), "attract");
@@ -218,7 +218,7 @@ static void test_whoever_wakes_it_comes_home(void)
 /* A double tap on large type makes the type large. */
 static void test_a_switch_is_not_switched_back(void)
 {
-    tap("#nav.end");
+    CHECK(world_end(world));
     touch_twice("nav.lang", 150);
     CHECK_INT(world->app.visit.lang, LANG_EN);
     world_wait(world, 500);
@@ -229,7 +229,7 @@ static void test_a_switch_is_not_switched_back(void)
 /* The question after a minute comes while a finger is on its way to something else. */
 static void test_a_question_comes_under_the_finger(void)
 {
-    tap("#nav.end");
+    CHECK(world_end(world));
     tap("#menu.book");
     while (!str_equal(screen(), "idle")) {
         world_wait(world, 10);
@@ -246,7 +246,7 @@ static void test_a_question_comes_under_the_finger(void)
 /* A key that has changed by the second tap is still the one that the finger is on. */
 static void test_a_key_changes_under_the_finger(void)
 {
-    tap("#nav.end");
+    CHECK(world_end(world));
     tap("#home.search");
     tap("#pad.to-latin");
     tap("#pad.shift");
@@ -267,14 +267,14 @@ static void test_what_stays_counts_each_time(void)
     CHECK_STR(world_written(world, "field.phone"), "77887788778");
     /* One page after the other, as quickly as one likes. */
     world_event(world, (struct event){.kind = EVENT_RESIZED, .x = 1080, .y = 1100});
-    tap("#nav.end");
+    CHECK(world_end(world));
     tap("#menu.rooms");
     tap("#item.meeting");
     tap("#day.1");
     int page = app_location(&world->app)->page;
     touch_twice("nav.next", 60);
     CHECK(app_location(&world->app)->page > page);
-    tap("#nav.end");
+    CHECK(world_end(world));
     world_event(world, (struct event){.kind = EVENT_RESIZED, .x = 1080, .y = 1920});
 }
 
@@ -284,7 +284,7 @@ static void test_a_program_loses_no_tap(void)
     static const char *const way[] = {
         "menu.book", "day.1",      "session.photo-class.2026-11-25", "session.book", "contact.none",
         "submit",    "result.done"};
-    tap("#nav.end");
+    CHECK(world_end(world));
     for (size_t i = 0; i < sizeof way / sizeof way[0]; i++) {
         struct buf out = {0};
         inspect_put_tree(&world->app, app_frame(&world->app), world->app.frame_no, &out);

@@ -44,7 +44,7 @@ static bool visitor_is_told(struct world *world, const char *phone)
 {
     look_up(world, phone);
     bool is_told = str_equal(screen(world), "ticket_list");
-    CHECK(world_tap(world, "#nav.end"));
+    CHECK(world_end(world));
     CHECK_STR(world->app.visit.lookup.phone, "");
     return is_told;
 }
@@ -55,7 +55,7 @@ static void test_the_limit_outlasts_a_visit(struct world *world)
     char phone[] = "13800376020";
     set_link(world, LINK_ONLINE);
     world->asked = "{\"tickets\":[]}";
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     int64_t began_ms = world->mono_ms;
     for (int i = 0; i < LOOKUPS_MAX; i++) {
         phone[10] = (char)('0' + i);
@@ -63,7 +63,7 @@ static void test_the_limit_outlasts_a_visit(struct world *world)
     }
     CHECK(!visitor_is_told(world, "13900376021"));
     world_wait(world, began_ms + LOOKUPS_WINDOW_MS - 20000 - world->mono_ms);
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     CHECK(!visitor_is_told(world, "13900376021"));
     world_wait(world, 40000);
     CHECK(visitor_is_told(world, "13900376021"));
@@ -75,7 +75,7 @@ static void test_called_off(struct world *world)
 {
     struct buf page = {0};
     world_wait(world, LOOKUPS_WINDOW_MS);
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     world->asked =
         "{\"tickets\":[{\"kind\":\"booking\",\"programme\":\"rider-tea\",\"at\":1795500000,"
         "\"was_at\":1795490000}],"
@@ -87,7 +87,7 @@ static void test_called_off(struct world *world)
     CHECK(strstr(page.data, "时间改了") != NULL);
     CHECK_INT(world->app.visit.lookup.found_n, 2);
     buf_fini(&page);
-    CHECK(world_tap(world, "#nav.end"));
+    CHECK(world_end(world));
     world->asked = NULL;
 }
 
@@ -103,7 +103,7 @@ static void test_nobody_reads_who_was_there_before(struct world *world)
     look_up(world, "13800376020");
     int64_t first = lookup->ask_id;
     CHECK(lookup->is_asking);
-    CHECK(world_tap(world, "#nav.end"));
+    CHECK(world_end(world));
     look_up(world, "13900376021");
     CHECK(lookup->is_asking && lookup->ask_id != first);
     answer(world, first,
@@ -114,7 +114,7 @@ static void test_nobody_reads_who_was_there_before(struct world *world)
     answer(world, lookup->ask_id, "{\"tickets\":[]}");
     CHECK_STR(screen(world), "ticket_list");
     CHECK_INT(lookup->found_n, 0);
-    CHECK(world_tap(world, "#nav.end"));
+    CHECK(world_end(world));
 }
 
 /* ---- by a slip ---- */
@@ -164,7 +164,7 @@ static void scan_slip_of(struct world *world, enum ticket_kind kind, int64_t num
     number_make((uint32_t)number, random, ticket.number);
     ticket_sign(&ticket, by, token);
     ticket_qr_text("HTTPS://YIZHAN.INVALID", ticket.number, token, qr, sizeof qr);
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     world_type(world, qr, 3);
     world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
     CHECK_STR(screen(world), "ticket");
@@ -232,7 +232,7 @@ static void test_a_page_follows_its_ticket(struct world *world)
     CHECK(lookup->is_asking);
     answer(world, lookup->ask_id, cancelled);
     CHECK(!shows(world, "最新状态需联网"));
-    CHECK(world_tap(world, "#nav.end"));
+    CHECK(world_end(world));
 }
 
 /* Filed at a terminal without a network: neither settled, nor is there no network here. */
@@ -338,7 +338,7 @@ static void test_long_words(struct world *world)
             (void)world_tap(world, "#nav.next");
         }
         CHECK(is_whole(world, "完"));
-        CHECK(world_tap(world, "#nav.end"));
+        CHECK(world_end(world));
     }
     buf_fini(&form);
 }

@@ -55,7 +55,7 @@ static struct intent_answer file(struct world *world)
 
 static void scan(struct world *world, const struct intent_answer *ticket)
 {
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     world_type(world, ticket->qr, 3);
     world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
     CHECK_STR(app_screen_name(&world->app), "ticket");

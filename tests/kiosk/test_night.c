@@ -39,7 +39,7 @@ static bool has(struct world *world, const char *id)
 static void check_today(struct world *world, instant now, const char *there, const char *not_there)
 {
     world->now = now;
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     world_event(world, (struct event){.kind = EVENT_DATA});
     CHECK(has(world, there));
     CHECK(!has(world, not_there));

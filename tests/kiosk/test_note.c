@@ -121,7 +121,8 @@ static void test_left(void)
     news(world, id, NOTE_READY, 5);
     CHECK_INT(world->app.visit.note.state, NOTE_WAITS);
     news(world, world->app.visit.note.id, NOTE_RECORDING, 0);
-    CHECK_INT(tap(world, "#nav.end"), NOTE_DROP);
+    CHECK_INT(tap(world, "#nav.end"), -1);
+    CHECK_INT(tap(world, "#idle.end"), NOTE_DROP);
     CHECK_INT(world->app.visit.note.state, NOTE_NONE);
     finish(world);
 }
@@ -132,7 +133,7 @@ static void test_wiped_with_the_visit(void)
     record(world, 5);
     CHECK_INT(tap(world, "#note.keep"), NOTE_DROP);
     CHECK(world->app.visit.note.ogg.data != NULL);
-    CHECK(world_tap(world, "#nav.end"));
+    CHECK(world_end(world));
     CHECK(world->app.visit.note.ogg.data == NULL);
     CHECK(!draft_has_note(&world->app.visit.draft));
     finish(world);

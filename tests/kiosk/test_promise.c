@@ -262,7 +262,7 @@ static void test_call_that_waits(void)
     reconnect(stage);
     CHECK_INT(calls_at_desk(stage), 1);
     CHECK_INT(call_state_of(&stage->world.app), CALL_TOLD);
-    CHECK(world_tap(&stage->world, "#nav.end"));
+    CHECK(world_end(&stage->world));
     reconnect(stage);
     CHECK_INT(calls_at_desk(stage), 1);
     stage_close(stage);
@@ -273,7 +273,7 @@ static void test_call_of_who_left(void)
 {
     struct stage *stage = stage_open();
     CHECK(world_tap(&stage->world, "#nav.call"));
-    CHECK(world_tap(&stage->world, "#nav.end"));
+    CHECK(world_end(&stage->world));
     CHECK(app_is_settled(&stage->world.app));
     CHECK(link_exchange(&stage->terminal, &stage->hub, false));
     CHECK_INT(calls_at_desk(stage), 0);
@@ -297,7 +297,7 @@ static void test_call_answered_late(void)
     app_update(app, &event, &effects);
     call_tap(app, &effects);
     struct intent call = app->visit.call.intent;
-    CHECK(world_tap(&stage->world, "#nav.end"));
+    CHECK(world_end(&stage->world));
     carry_out(stage, &call);
     reconnect(stage);
     CHECK_INT(calls_at_desk(stage), 0);

@@ -37,7 +37,7 @@ static const char *screen(const struct world *world)
 
 static void begin_request(struct world *world)
 {
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     app_go(&world->app, SCREEN_REQUEST, world->app.setup.catalogue->requests[0].id);
     CHECK(world_tap(world, "#item.go"));
     CHECK_STR(screen(world), "form");
@@ -49,7 +49,7 @@ static void test_a_card_leads_riders_home(struct world *world)
     CHECK_STR(screen(world), "home");
     CHECK_INT(world->app.visit.visitor, VISITOR_RIDER);
     CHECK_INT(world->app.style.audience, AUDIENCE_RIDER);
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     CHECK_INT(world->app.visit.visitor, VISITOR_RESIDENT);
     /* From the attract screen as well. */
     (void)world_tap(world, "#menu.book");
@@ -100,7 +100,7 @@ static void test_a_thing_leads_to_its_page_and_back(struct world *world)
 /* A dialog that nobody closes does not stay for the next one. */
 static void test_it_goes_with_the_visit(struct world *world)
 {
-    (void)(world_tap(world, "#scan.close") && world_tap(world, "#nav.end"));
+    (void)(world_tap(world, "#scan.close") && world_end(world));
     scan(world, CODE_THING, "RAI00012");
     CHECK_STR(screen(world), "scan");
     world_wait(world, 300000);
@@ -140,7 +140,7 @@ static void test_scanners_as_they_come(struct world *world)
     show(CODE_THING, "RAIN0012", shown);
     key(world, EVENT_KEY_HOME); /* from the attract screen */
     for (size_t i = 0; i < sizeof manners / sizeof manners[0]; i++) {
-        (void)(world_tap(world, "#scan.close"), world_tap(world, "#nav.end"));
+        (void)(world_tap(world, "#scan.close"), world_end(world));
         CHECK(world_tap(world, "#menu.book"));
         send(world, &manners[i], shown);
         CHECK_STR(world->app.visit.scan.ref, "rack");
@@ -170,7 +170,7 @@ static void test_staff_see_what_came(struct world *world)
 /* Somebody who fills something in may type as slowly as such a scanner, and press Tab. */
 static void test_an_input_gets_what_is_slow(struct world *world)
 {
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     CHECK(world_tap(world, "#menu.tickets") && world_tap(world, "#tickets.number"));
     send(world, &(struct manner){"", "\t", 60, false}, "YZT-123");
     CHECK_STR(screen(world), "ticket_number");

@@ -83,7 +83,7 @@ static void test_page(struct world *world, size_t page, enum type_scale scale)
 {
     const char *name = pages[page].name;
     set_link(world, LINK_ONLINE, 0);
-    CHECK(world_tap(world, "#nav.end"));
+    CHECK(world_end(world));
     if (scale == SCALE_LARGE) {
         CHECK(world_tap(world, "#nav.large"));
     }

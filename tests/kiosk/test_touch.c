@@ -106,8 +106,8 @@ static const struct {
 
 static void to_contact(struct world *world)
 {
-    (void)(world_tap(world, "#nav.end") && world_tap(world, "#menu.book") &&
-           world_tap(world, "#day.1") && world_tap(world, "#session.photo-class.2026-11-25") &&
+    (void)(world_end(world) && world_tap(world, "#menu.book") && world_tap(world, "#day.1") &&
+           world_tap(world, "#session.photo-class.2026-11-25") &&
            world_tap(world, "#session.book"));
     CHECK_STR(app_screen_name(&world->app), "contact");
 }
@@ -206,7 +206,7 @@ static void test_attract_choices(struct world *world)
 /* Nobody is woken by rain. */
 static void test_attract(struct world *world)
 {
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     (void)world_tap(world, "#menu.book");
     world_wait(world, 300000);
     CHECK_STR(app_screen_name(&world->app), "attract");

@@ -74,8 +74,8 @@ static const char *phone(struct world *world)
 
 static void to_contact(struct world *world)
 {
-    (void)(world_tap(world, "#nav.end") && world_tap(world, "#menu.book") &&
-           world_tap(world, "#day.1") && world_tap(world, "#session.photo-class.2026-11-25") &&
+    (void)(world_end(world) && world_tap(world, "#menu.book") && world_tap(world, "#day.1") &&
+           world_tap(world, "#session.photo-class.2026-11-25") &&
            world_tap(world, "#session.book"));
     CHECK_STR(screen(world), "contact");
 }
@@ -314,7 +314,7 @@ static void test_too_long_is_no_scan(struct world *world)
 /* Each letter asks for candidates; only the last question is asked. */
 static void test_a_burst_of_letters_is_one_update(struct world *world)
 {
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     app_go(&world->app, SCREEN_SEARCH, "");
     world_type(world, "nihaonihaonihaonihaonihaonihao", 2);
     CHECK_INT(world->app.visit.burst.len, 30);
@@ -332,7 +332,7 @@ static void test_a_burst_of_letters_is_one_update(struct world *world)
 
 static void test_the_ring_comes_and_goes(struct world *world)
 {
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     CHECK(ring_find(&world->app, app_frame(&world->app)) == NULL);
     press(world, EVENT_KEY_ENTER);
     CHECK(ring_find(&world->app, app_frame(&world->app)) != NULL);
@@ -349,11 +349,22 @@ static void test_the_ring_comes_and_goes(struct world *world)
     world_event(world, (struct event){.kind = EVENT_TOUCH_UP, .x = 3, .y = 3});
     /* With the visit it is forgotten. */
     press(world, EVENT_KEY_TAB);
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     CHECK_STR(world_focus(world), "");
 }
 
-/* Tab comes by everything but the keys of an on-screen keyboard, the switch by those as well. */
+static int count_round(struct world *world, uint32_t step)
+{
+    char first[CONTENT_ID_SIZE];
+    int steps = 0;
+    (void)str_copy(first, sizeof first, world_focus(world));
+    do {
+        press(world, step);
+    } while (++steps < 200 && !str_equal(world_focus(world), first));
+    return steps;
+}
+
+/* Nobody has to pass keys on the screen that they have under their fingers. */
 static void test_all_is_reached(struct world *world)
 {
     const struct draw_cmd *cmd = NULL;
@@ -366,50 +377,10 @@ static void test_all_is_reached(struct world *world)
         }
     }
     press(world, EVENT_KEY_TAB);
-    for (int by_switch = 0; by_switch < 2; by_switch++) {
-        const char *id = ring_find(&world->app, app_frame(&world->app))->node.id;
-        char first[CONTENT_ID_SIZE];
-        int steps = 0;
-        (void)str_copy(first, sizeof first, id);
-        do {
-            world_wait(world, 100);
-            press(world, by_switch ? EVENT_KEY_SWITCH : EVENT_KEY_TAB);
-            if (by_switch) {
-                key(world, EVENT_KEY_SWITCH_UP);
-            }
-            steps++;
-            id = ring_find(&world->app, app_frame(&world->app))->node.id;
-        } while (!str_equal(id, first) && steps < 200);
-        CHECK_INT(steps, by_switch ? things : things - keys);
-    }
+    CHECK_INT(count_round(world, EVENT_KEY_TAB), things - keys);
+    CHECK_INT(count_round(world, EVENT_KEY_PAD_MINUS), things - 10);
+    CHECK_INT(count_round(world, EVENT_KEY_RIGHT), things);
     CHECK(keys > 10);
-}
-
-/* With speech on one hears where the ring is, but not which key of the screen's keyboard. */
-static void test_the_ring_is_heard(struct world *world)
-{
-    bool is_round = false;
-    to_contact(world);
-    press(world, EVENT_KEY_TAB);
-    CHECK_INT(world->heard.len, 0);
-    (void)world_tap(world, "#nav.speak");
-    world_end_speech(world);
-    for (int i = 0; i < 60; i++) {
-        buf_clear(&world->heard);
-        key(world, EVENT_KEY_SWITCH);
-        key(world, EVENT_KEY_SWITCH_UP);
-        struct buf said = {0};
-        buf_puts(&said, world->heard.data ? world->heard.data : "");
-        /* While it is said, two tools for the volume stand in the place of others. */
-        world_end_speech(world);
-        const struct draw_cmd *cmd = ring_find(&world->app, app_frame(&world->app));
-        CHECK_STR(world_focus(world), cmd->node.id);
-        CHECK_INT(said.len == 0, cmd->node.role == ROLE_KEY);
-        CHECK(said.len == 0 || strstr(said.data, cmd->node.name) != NULL);
-        is_round = is_round || (i > 0 && str_equal(world_focus(world), "field.phone"));
-        buf_fini(&said);
-    }
-    CHECK(is_round);
 }
 
 static void test_typing_goes_on_beside_the_ring(struct world *world)
@@ -446,7 +417,6 @@ int main(void)
     test_a_burst_of_letters_is_one_update(world);
     test_the_ring_comes_and_goes(world);
     test_all_is_reached(world);
-    test_the_ring_is_heard(world);
     test_typing_goes_on_beside_the_ring(world);
     world_close(world);
     free(world);

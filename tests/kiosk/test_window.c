@@ -126,7 +126,7 @@ static void test_a_mouse_is_not_a_finger_too(void)
     push(mouse);
     handle_all();
     CHECK_STR(screen(), "activities");
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
 }
 
 static void test_keys(void)
@@ -140,7 +140,7 @@ static void test_keys(void)
     key(SDLK_TAB, KMOD_LSHIFT, 0);
     CHECK_STR(world_focus(world), first);
     /* A key that is held acts once; a space that is held, too. */
-    (void)world_tap(world, "#nav.end");
+    (void)world_end(world);
     key(SDLK_RETURN, 0, 0);
     key(SDLK_RETURN, 0, 1);
     CHECK_STR(screen(), "home");

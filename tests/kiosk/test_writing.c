@@ -269,6 +269,7 @@ static void test_what_goes_with_whom(void)
     tap(desk, "field.agree");
     CHECK(has(desk, "ink.pad"));
     tap(desk, "nav.end");
+    tap(desk, "idle.end");
     CHECK_INT(desk->closes, 1);
     struct typing *typing = &desk->world.app.visit.typing;
     struct typing none = {0};

@@ -1,7 +1,7 @@
 # Whatever can be done to a terminal, by a seed, with checks after each step: some seconds here,
 # 60 s among the long tests, as long as one likes by `./yizhan monkey`.
 add_executable(yizhan-monkey acts.c checks.c main.c staff.c
-  ${PROJECT_SOURCE_DIR}/tests/walk/walk_look.c
+  ${PROJECT_SOURCE_DIR}/tests/walk/walk_look.c ${PROJECT_SOURCE_DIR}/tests/walk/walk_ring.c
   ${PROJECT_SOURCE_DIR}/tests/walk/walk_light.c ${PROJECT_SOURCE_DIR}/tests/sim/rng.c)
 target_link_libraries(yizhan-monkey PRIVATE flags screens_world render)
 target_compile_definitions(yizhan-monkey PRIVATE

@@ -177,17 +177,22 @@ static void type_something(struct monkey *monkey)
 static void press_something(struct monkey *monkey)
 {
     static const uint32_t keys[] = {
-        EVENT_KEY_TAB,    EVENT_KEY_TAB,     EVENT_KEY_TAB,       EVENT_KEY_BACKTAB,
-        EVENT_KEY_UP,     EVENT_KEY_DOWN,    EVENT_KEY_LEFT,      EVENT_KEY_RIGHT,
-        EVENT_KEY_ENTER,  EVENT_KEY_ENTER,   EVENT_KEY_ENTER,     ' ',
-        EVENT_KEY_ESCAPE, EVENT_KEY_PAGE_UP, EVENT_KEY_PAGE_DOWN, EVENT_KEY_DELETE,
-        EVENT_KEY_ACT,    EVENT_KEY_SWITCH,  EVENT_KEY_SWITCH_UP, EVENT_KEY_PAD_0 + 5,
-        EVENT_KEY_PAD_9,  EVENT_KEY_PAD_0,   EVENT_KEY_HOME};
+        EVENT_KEY_TAB,       EVENT_KEY_TAB,       EVENT_KEY_TAB,       EVENT_KEY_BACKTAB,
+        EVENT_KEY_UP,        EVENT_KEY_DOWN,      EVENT_KEY_LEFT,      EVENT_KEY_RIGHT,
+        EVENT_KEY_ENTER,     EVENT_KEY_ENTER,     EVENT_KEY_ENTER,     ' ',
+        EVENT_KEY_ESCAPE,    EVENT_KEY_PAGE_UP,   EVENT_KEY_PAGE_DOWN, EVENT_KEY_DELETE,
+        EVENT_KEY_ACT,       EVENT_KEY_SWITCH,    EVENT_KEY_SWITCH_UP, EVENT_KEY_PAD_0 + 5,
+        EVENT_KEY_PAD_9,     EVENT_KEY_PAD_0,     EVENT_KEY_HOME,      EVENT_KEY_PAD_PLUS,
+        EVENT_KEY_PAD_MINUS, EVENT_KEY_PAD_POINT, EVENT_KEY_PAD_STAR,  EVENT_KEY_PAD_SLASH,
+        EVENT_KEY_REPEAT,    EVENT_KEY_FASTER,    EVENT_KEY_QUIETER};
     int n = (int)any(monkey, 1, 12);
     monkey_tell(monkey, "%d keys that move and press", n);
     for (int i = 0; i < n; i++) {
         key(monkey, keys[any(monkey, 0, (int64_t)(sizeof keys / sizeof keys[0]) - 1)]);
         world_wait(monkey->world, any(monkey, 0, 900));
+    }
+    if (monkey->world->app.visit.ring.is_down) { /* its dial lies over the page */
+        key(monkey, EVENT_KEY_SWITCH_UP);
     }
 }
 

@@ -120,19 +120,13 @@ static void check_ring(struct monkey *monkey)
 {
     const struct draw_list *list = app_frame(&monkey->world->app);
     const struct draw_cmd *cmd = NULL;
-    int stops = 0, steps = 0;
+    struct stops stops;
+    stops_make(list, &monkey->world->app.style, STOPS_BY_KEYBOARD, &stops);
     while ((cmd = draw_next_node(list, cmd)) != NULL) {
-        stops += focus_can(cmd) && cmd->node.action.kind != ACT_KEY;
-    }
-    const struct draw_cmd *first = focus_step(list, NULL, FOCUS_NEXT, ACT_KEY);
-    for (cmd = first; cmd; steps++) {
-        cmd = focus_step(list, cmd, FOCUS_NEXT, ACT_KEY);
-        if (cmd == first || steps > stops) {
-            break;
+        int kind = cmd->node.action.kind;
+        if (focus_can(cmd) && kind != ACT_KEY && kind != ACT_INK && stops_index(&stops, cmd) < 0) {
+            monkey_fail(monkey, "Tab does not come by %s", cmd->node.id);
         }
-    }
-    if (first && steps + 1 != stops) {
-        monkey_fail(monkey, "Tab comes by %d things of %d", steps + 1, stops);
     }
 }
 
@@ -157,7 +151,9 @@ static void check_ways_out(struct monkey *monkey)
     }
     int most = str_equal(way[0], "nav.back") ? TRAIL_MAX : ACTS_HOME;
     for (int i = 0; i < most && !is_out(app, way[0]); i++) {
-        const char *const all[] = {"idle.continue", "scan.close", "attract.start", way[0], way[1]};
+        const char *const all[] = {app->visit.idle.leaves != LEAVES_NOT ? "idle.end"
+                                                                        : "idle.continue",
+                                   "scan.close", "attract.start", way[0], way[1]};
         size_t k = 0;
         while (k < sizeof all / sizeof all[0] && !monkey_tap_id(monkey, all[k])) {
             k++;

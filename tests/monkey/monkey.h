@@ -5,8 +5,8 @@
 #ifndef TESTS_MONKEY_MONKEY_H
 #define TESTS_MONKEY_MONKEY_H
 
-#include "app/foresight.h"
 #include "app/screen.h"
+#include "screens/foresight.h"
 #include "screens/world.h"
 #include "sim/rng.h"
 #include "walk/walk.h"

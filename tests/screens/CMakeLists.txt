@@ -1,5 +1,5 @@
 # The terminal without a window: scripts played on real screens and a real store.
-add_library(screens_world STATIC dump.c player.c world.c world_picture.c world_staff.c)
+add_library(screens_world STATIC dump.c player.c player_keys.c world.c world_hands.c world_picture.c world_staff.c)
 target_include_directories(screens_world PUBLIC ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(screens_world PRIVATE flags PkgConfig::JANSSON PUBLIC screens app prepare hub content entry)
 
@@ -28,6 +28,10 @@ foreach(script ${scripts})
   add_test(NAME screens_station_${name}
     COMMAND run_screens ${PROJECT_SOURCE_DIR}/tests/station ${script})
 endforeach()
+
+# Errands by keys and switches take no more presses with the demo content, whose words may change.
+file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/station/by-*.script)
+add_test(NAME screens_errands_by_keys COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config ${scripts})
 
 # A picture of every screen, for people to look at.
 add_executable(yizhan-gallery gallery.c)

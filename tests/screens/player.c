@@ -1,4 +1,5 @@
 #include "screens/player.h"
+#include "screens/player_keys.h"
 #include "screens/screens.h"
 
 #include <stdio.h>
@@ -21,11 +22,13 @@
 
 enum { FILE_MAX = 1 << 20, FIND_PAGES = 20 };
 
-static void fail(const struct player *player, const char *what, const char *word)
+void player_fail(const struct player *player, const char *what, const char *word)
 {
     struct buf page = {0};
     draw_dump(app_frame(&player->world->app), &page);
-    fprintf(stderr, "%s%s:%d: %s %s\n", page.data, player->path, player->line, what, word);
+    fprintf(stderr, "%s%s%s:%d: %s %s\n",
+            player->listens && player->out.data ? player->out.data : "", page.data, player->path,
+            player->line, what, word);
     exit(1);
 }
 
@@ -84,7 +87,7 @@ static void find(struct player *player, const char *what)
             break;
         }
     }
-    fail(player, "on no page there is", what);
+    player_fail(player, "on no page there is", what);
 }
 
 /* Not every size of type needs a second page. */
@@ -110,7 +113,7 @@ static void show_slip(struct player *player, const char *name)
     struct arena arena = {0};
     struct slip_data data;
     if (!submission_slip(&player->world->app, &arena, &data)) {
-        fail(player, "there is no", "slip");
+        player_fail(player, "there is no", "slip");
     }
     buf_printf(&player->out, "-- slip %lld\n", (long long)player->world->slips);
     show_paper(player, &data, name);
@@ -122,7 +125,7 @@ static void show_order(struct player *player, const char *name)
 {
     const struct order *order = player->world->orders.first;
     if (!order) {
-        fail(player, "nothing came out at the", "counter");
+        player_fail(player, "nothing came out at the", "counter");
     }
     buf_puts(&player->out, "-- order slip\n");
     show_paper(player, &order->slip, name);
@@ -133,7 +136,7 @@ static void set_counter(struct player *player, const char *text)
 {
     int64_t n = 0;
     if (!str_to_int(text, 0, ORDERS_MAX, &n)) {
-        fail(player, "counter: expected a number, not", text);
+        player_fail(player, "counter: expected a number, not", text);
     }
     world_event(player->world, (struct event){.kind = EVENT_DESK, .desk.waiting = n});
 }
@@ -186,89 +189,19 @@ static void scan(struct player *player, const char *text)
     world_event(player->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
 }
 
-static void key(struct player *player, uint32_t key)
-{
-    /* As far apart as a person's, and over the time it takes to see that it is no scan. */
-    world_wait(player->world, 120 - BURST_HOLD_MS);
-    world_event(player->world, (struct event){.kind = EVENT_KEY, .key = key});
-    world_wait(player->world, BURST_HOLD_MS);
-}
-
-static void press_one(struct player *player, const char *word, size_t len)
-{
-    static const struct {
-        const char *word;
-        uint32_t key;
-    } all[] = {{"Tab", EVENT_KEY_TAB},        {"Backtab", EVENT_KEY_BACKTAB},
-               {"Up", EVENT_KEY_UP},          {"Down", EVENT_KEY_DOWN},
-               {"Left", EVENT_KEY_LEFT},      {"Right", EVENT_KEY_RIGHT},
-               {"Enter", EVENT_KEY_ENTER},    {"Space", ' '},
-               {"Escape", EVENT_KEY_ESCAPE},  {"Home", EVENT_KEY_HOME},
-               {"PageUp", EVENT_KEY_PAGE_UP}, {"PageDown", EVENT_KEY_PAGE_DOWN},
-               {"Act", EVENT_KEY_ACT},        {"Delete", EVENT_KEY_DELETE},
-               {"Switch", EVENT_KEY_SWITCH},  {"SwitchHeld", EVENT_KEY_SWITCH}};
-    if (len == 4 && strncmp(word, "Pad", 3) == 0) {
-        key(player, EVENT_KEY_PAD_0 + (uint32_t)(word[3] - '0'));
-        return;
-    }
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        if (strlen(all[i].word) != len || strncmp(all[i].word, word, len) != 0) {
-            continue;
-        }
-        key(player, all[i].key);
-        if (all[i].key == EVENT_KEY_SWITCH) {
-            world_wait(player->world, str_equal(all[i].word, "SwitchHeld") ? 900 : 150);
-            key(player, EVENT_KEY_SWITCH_UP);
-        }
-        return;
-    }
-    fail(player, "no such key:", word);
-}
-
-static void press(struct player *player, const char *words)
-{
-    while (*words) {
-        size_t len = strcspn(words, " *");
-        int64_t times = 1;
-        const char *rest = words + len;
-        if (*rest == '*') {
-            times = strtol(rest + 1, NULL, 10);
-        }
-        for (int64_t i = 0; i < times; i++) {
-            press_one(player, words, len);
-        }
-        words += strcspn(words, " ");
-        words += strspn(words, " ");
-    }
-}
-
-/* Tab goes round: each thing comes by. */
-static void tab_to(struct player *player, const char *id)
-{
-    for (int i = 0; i < 200; i++) {
-        const struct draw_cmd *focused =
-            ring_find(&player->world->app, app_frame(&player->world->app));
-        if (focused && str_equal(focused->node.id, id)) {
-            return;
-        }
-        key(player, EVENT_KEY_TAB);
-    }
-    fail(player, "Tab does not come to", id);
-}
-
 static void set_clock(struct player *player, const char *text)
 {
     struct date date;
     char day[11] = "";
     int hour = 0, minute = 0;
     if (strlen(text) < 16) {
-        fail(player, "expected YYYY-MM-DD HH:MM, got", text);
+        player_fail(player, "expected YYYY-MM-DD HH:MM, got", text);
     }
     memcpy(day, text, 10);
     hour = (text[11] - '0') * 10 + text[12] - '0';
     minute = (text[14] - '0') * 10 + text[15] - '0';
     if (!date_parse(day, &date)) {
-        fail(player, "no such day:", text);
+        player_fail(player, "no such day:", text);
     }
     player->world->now = instant_of_day(day_of_date(date), hour * HOUR_S + minute * MINUTE_S);
     world_event(player->world, (struct event){.kind = EVENT_TIME});
@@ -294,7 +227,7 @@ static void set_printer(struct player *player, const char *word)
                     (struct event){.kind = EVENT_PRINTER, .printer = (int)all[i].state});
         return;
     }
-    fail(player, "no such state of a printer:", word);
+    player_fail(player, "no such state of a printer:", word);
 }
 
 static void set_link(struct player *player, const char *word)
@@ -319,7 +252,7 @@ static void set_link(struct player *player, const char *word)
 static void set_public_url(struct player *player, const char *url)
 {
     if (store_setting_set(player->world->store, "public_url", url) != OK) {
-        fail(player, "cannot be written:", url);
+        player_fail(player, "cannot be written:", url);
     }
 }
 
@@ -333,13 +266,13 @@ static void set_desk(struct player *player, const char *word)
     enum op_kind kind = str_equal(word, "answer") ? OP_CALL_ANSWER : OP_CALL_CLOSE;
     if (!store_meta_get(world->store, "kiosk", kiosk, sizeof kiosk) ||
         !call_last(world->store, kiosk, &call)) {
-        fail(player, "nobody calls the", "desk");
+        player_fail(player, "nobody calls the", "desk");
     }
     hex_encode(call.id.bytes, sizeof call.id.bytes, hex);
     (void)snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"wang\"}", hex);
     if (store_submit(world->store, kind, body, NULL, &context, NULL, &verdict) != OK ||
         verdict.code != VERDICT_ACCEPTED) {
-        fail(player, "the desk cannot", word);
+        player_fail(player, "the desk cannot", word);
     }
     world_event(world, (struct event){.kind = EVENT_DATA});
 }
@@ -351,7 +284,7 @@ static void hire(struct player *player, const char *text)
     char role[16] = "", name[MEMBER_NAME_SIZE] = "";
     int parsed = sscanf(text, "%15s %47s", role, name) == 2 ? member_role_parse(role) : -1;
     if (parsed < 0) {
-        fail(player, "hire needs a role and a name", text);
+        player_fail(player, "hire needs a role and a name", text);
         return;
     }
     world_hire(player->world, role, name, (enum member_role)parsed);
@@ -363,7 +296,7 @@ static void change_content(struct player *player, const char *text)
     char kind[CONTENT_ID_SIZE], id[CONTENT_ID_SIZE];
     int members = 0;
     if (sscanf(text, "%63s %63s %n", kind, id, &members) != 2 || members == 0) {
-        fail(player, "expected KIND ID MEMBERS, got", text);
+        player_fail(player, "expected KIND ID MEMBERS, got", text);
     }
     world_publish_changed(player->world, player->content, kind, id, text + members);
 }
@@ -372,23 +305,16 @@ static void play_size(struct player *player, const char *text)
 {
     int w = 0, h = 0;
     if (sscanf(text, "%d %d", &w, &h) != 2) {
-        fail(player, "expected W H, got", text);
+        player_fail(player, "expected W H, got", text);
     }
     world_event(player->world, (struct event){.kind = EVENT_RESIZED, .x = w, .y = h});
-}
-
-static void hear(struct player *player, const char *text)
-{
-    (void)text;
-    const struct buf *heard = &player->world->heard;
-    buf_printf(&player->out, "== heard ==\n%s", heard->len > 0 ? heard->data : "(silence)\n");
 }
 
 static void play_microphone(struct player *player, const char *text)
 {
     int64_t seconds = 0;
     if (!str_to_int(text, 1, NOTE_MOST_S, &seconds)) {
-        fail(player, "expected seconds, got", text);
+        player_fail(player, "expected seconds, got", text);
     }
     player->world->note_s = (int)seconds;
     player->world->app.setup.can_record = true;
@@ -398,16 +324,23 @@ static void play_microphone(struct player *player, const char *text)
 static void play_tap(struct player *player, const char *text)
 {
     if (!world_tap(player->world, text)) {
-        fail(player, "nothing on the screen is called", text);
+        player_fail(player, "nothing on the screen is called", text);
     }
     player->touches += !str_starts(text, "#key.") && !str_starts(text, "#candidate.");
+}
+
+static void play_end(struct player *player, const char *text)
+{
+    if (!world_end(player->world)) {
+        player_fail(player, "the visit cannot be ended", text);
+    }
 }
 
 static void count_touches(struct player *player, const char *text)
 {
     int64_t most = 0;
     if (!str_to_int(text, 0, 100, &most) || player->touches > most) {
-        fail(player, "it took more touches than", text);
+        player_fail(player, "it took more touches than", text);
     }
     player->touches = 0;
 }
@@ -421,7 +354,7 @@ static void play_type(struct player *player, const char *text)
 static void play_draw(struct player *player, const char *text)
 {
     if (!world_draw(player->world, text)) {
-        fail(player, "no pad, or no strokes:", text);
+        player_fail(player, "no pad, or no strokes:", text);
     }
     world_wait(player->world, INK_WAIT_MS);
 }
@@ -430,7 +363,7 @@ static void play_wait(struct player *player, const char *text)
 {
     int64_t seconds = 0;
     if (!str_to_int(text, 0, 100000, &seconds)) {
-        fail(player, "expected seconds, got", text);
+        player_fail(player, "expected seconds, got", text);
     }
     world_wait(player->world, seconds * 1000);
 }
@@ -446,7 +379,7 @@ static void open_machine(struct player *player, const char *text)
     (void)text;
     struct app *app = &player->world->app;
     if (!app->setup.is_alone && replica_set_offset(player->world->store, 2) != OK) {
-        fail(player, "no distance can be set of the", "clocks");
+        player_fail(player, "no distance can be set of the", "clocks");
     }
     if (app_is_in_use(app)) {
         app_go(app, SCREEN_MACHINE, "");
@@ -462,7 +395,7 @@ static void set_disk(struct player *player, const char *text)
     int64_t mb = 0;
     player->world->is_disk_full = str_equal(text, "full");
     if (!player->world->is_disk_full && !str_to_int(text, 0, INT32_MAX, &mb)) {
-        fail(player, "expected megabytes or full, got", text);
+        player_fail(player, "expected megabytes or full, got", text);
     }
     player->world->disk.free = mb << 20;
 }
@@ -470,7 +403,7 @@ static void set_disk(struct player *player, const char *text)
 static void dispute(struct player *player, const char *text)
 {
     if (!world_dispute(player->world, player->number, text)) {
-        fail(player, "nothing was told of", player->number);
+        player_fail(player, "nothing was told of", player->number);
     }
 }
 
@@ -480,17 +413,12 @@ static void play_enter(struct player *player, const char *text)
     world_event(player->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
 }
 
-static void play_over(struct player *player, const char *text)
-{
-    (void)text;
-    world_end_speech(player->world);
-}
-
 static const struct {
     const char *name;
     void (*play)(struct player *player, const char *text);
 } commands[] = {
     {"tap", play_tap},
+    {"end", play_end},
     {"touches", count_touches},
     {"find", find},
     {"more", show_more},
@@ -498,8 +426,17 @@ static const struct {
     {"type", play_type},
     {"draw", play_draw},
     {"scan", scan},
-    {"press", press},
-    {"to", tab_to},
+    {"press", player_press},
+    {"to", player_tab_to},
+    {"pick", player_pick},
+    {"switch", player_switch_to},
+    {"digits", player_digits},
+    {"presses", player_count},
+    {"listen", player_listen},
+    {"heard", player_heard},
+    {"unheard", player_unheard},
+    {"headphones", player_plug},
+    {"hold", player_hold},
     {"enter", play_enter},
     {"wait", play_wait},
     {"at", set_clock},
@@ -519,8 +456,8 @@ static const struct {
     {"slip", show_slip},
     {"say", play_say},
     {"where", where},
-    {"hear", hear},
-    {"over", play_over},
+    {"hear", player_hear},
+    {"over", player_over},
     {"show", show},
 };
 
@@ -531,9 +468,10 @@ static void play(struct player *player, const char *command, const char *text)
         i++;
     }
     if (i == sizeof commands / sizeof commands[0]) {
-        fail(player, "no such command:", command);
+        player_fail(player, "no such command:", command);
     }
     commands[i].play(player, text);
+    player_note(player, command);
     remember(player);
 }
 

@@ -1,6 +1,7 @@
 /* Plays scripts on the terminal without a window. A script's lines:
  *
  *   tap WHAT        the thing with this name, or #id
+ *   end             结束, and yes to its question if it asks
  *   touches N       it took no more than N taps, keys aside, since this was asked last
  *   type TEXT       keys, as a person types
  *   draw X,Y …      strokes on the pad, from 0 to 1000 across it, parted by /
@@ -8,8 +9,17 @@
  *                   $foreign: made from the last result; $card BODY and $thing BODY: with their
  *                   check character
  *   press KEY …     Tab, Backtab, Up, Down, Left, Right, Enter, Space, Escape, Home, PageUp,
- *                   PageDown, Switch, SwitchHeld, Act, Pad0 … Pad9; Tab*3: three times
- *   to ID           Tab until the thing with this id has the focus
+ *                   PageDown, Switch, SwitchHeld, SwitchBack, SwitchRests, SwitchDown, SwitchUp,
+ * Act, Pad0 … Pad9, Plus, Minus, Point, Star, Slash, Help, Repeat, Pause, Slower, Faster, Quieter,
+ * Louder; Tab*3: three times to ID           Tab until the thing with this id has the focus pick ID
+ * a keypad's + until it has, and Enter switch ID …     one switch steps to each, and takes it
+ *   digits DIGITS   on a keypad; $short: the short number of the last result
+ *   presses N       it took no more than N keys or switches since this was asked last
+ *   listen          from now on the voice says all to its end, and it is written down
+ *   heard TEXT      it was said after what was asked for last; $number, $short: of the last result
+ *   unheard TEXT    it was not
+ *   headphones in   or out
+ *   hold MS WHAT    a finger stays on it so long
  *   enter           the Enter key
  *   wait N          seconds
  *   at YYYY-MM-DD HH:MM   sets the clock, at the station
@@ -64,7 +74,10 @@ struct player {
     const struct text_measure *measure;
     struct buf out; /* what was shown, as text */
     struct dump dump;
-    int line, touches;
+    int line, touches, presses;
+    bool listens;
+    size_t heard_to; /* in the world's all_heard */
+    int64_t noted;   /* id of what was written down last */
     char number[TICKET_SIZE], qr[QR_TEXT_MAX + 1], forged[QR_TEXT_MAX + 1];
     char foreign[QR_TEXT_MAX + 1];
 };

@@ -1,5 +1,5 @@
 /* Plays scripts on the real terminal without a window and compares what it shows with what is
- * expected: run_screens [--update] [--look LANG-SIZE] CONTENT NAME.script …
+ * expected: run_screens [--update | --print] [--look LANG-SIZE] CONTENT NAME.script …
  * The expectation stands in NAME.screen, with a look in NAME-LOOK.screen. See player.h. */
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,7 +16,7 @@ enum { PATH_BYTES = 512, FILE_MAX = 1 << 20 };
 struct job {
     const char *content, *look_word; /* look_word: NULL as it comes */
     struct look look;
-    bool is_update;
+    bool is_update, is_print;
 };
 
 /* Prints the first line that differs. */
@@ -61,16 +61,21 @@ static bool run(const struct job *job, const char *script)
     (void)snprintf(expected, sizeof expected, "%.*s%s%s.screen",
                    (int)(strlen(script) - strlen(".script")), script, job->look_word ? "-" : "",
                    job->look_word ? job->look_word : "");
-    bool is_same = compare(expected, &player.out, job->is_update);
+    bool is_same = job->is_print
+                       ? fwrite(player.out.data, 1, player.out.len, stdout) == player.out.len
+                       : compare(expected, &player.out, job->is_update);
     free(world);
     buf_fini(&player.out);
     return is_same;
 }
 
-enum { OPTION_UPDATE, OPTION_LOOK, OPTION_COUNT, SCRIPTS_MAX = 256 };
+enum { OPTION_UPDATE, OPTION_PRINT, OPTION_LOOK, OPTION_COUNT, SCRIPTS_MAX = 256 };
 
 static const struct program_option options[] = {
     [OPTION_UPDATE] = {"--update", NULL, "what is shown now is what is expected", OPTION_OPTIONAL},
+    [OPTION_PRINT] = {"--print", NULL,
+                      "shows it and compares nothing: only what the script itself checks counts",
+                      OPTION_OPTIONAL},
     [OPTION_LOOK] = {"--look", "LOOK", "zh or en, then -normal or -large", OPTION_OPTIONAL},
 };
 
@@ -92,7 +97,9 @@ int main(int argc, char **argv)
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? 0 : EXIT_USAGE;
     }
-    struct job job = {.is_update = values[OPTION_UPDATE] != NULL, .content = arguments[0]};
+    struct job job = {.is_update = values[OPTION_UPDATE] != NULL,
+                      .is_print = values[OPTION_PRINT] != NULL,
+                      .content = arguments[0]};
     bool all_same = true;
     if (values[OPTION_LOOK]) {
         job.look_word = values[OPTION_LOOK];

@@ -90,6 +90,8 @@ void world_end_speech(struct world *world);
 void world_wait(struct world *world, int64_t ms);
 /* The touchable thing with this id ("#…") or name; false: there is none. */
 bool world_tap(struct world *world, const char *what);
+/* 结束, and yes to its question in a half-filled form. */
+bool world_end(struct world *world);
 /* A finger on the pad, or on the field to try the glass: points x,y from 0 to 1000 across it,
  * strokes parted by “/”. false: there is no pad. */
 bool world_draw(struct world *world, const char *strokes);

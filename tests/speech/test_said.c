@@ -69,6 +69,7 @@ static void test_chinese(void)
         {"138 1234 5678", "yao1 san1 ba1, yao1 er4 san1 si4, wu3 liu4 qi1 ba1"},
         {"028-8512-3456", "ling2 er4 ba1, ba1 wu3 yao1 er4, san1 si4 wu3 liu4"},
         {"电话 028-85123456", "dian4 hua4 ling2 er4 ba1, ba1 wu3 yao1 er4 san1 si4 wu3 liu4"},
+        {"7617 0082", "qi1 liu4 yao1 qi1, ling2 ling2 ba1 er4"},
         {"打 12345", "da3 yao1 er4 san1 si4 wu3"},
         {"打120。", "da3 yao1 er4 ling2."},
         {"120 元", "yi4 bai3 er4 shi2 yuan2"},

@@ -32,8 +32,9 @@ MAY_USE = {
     "slip": {"base"},
     "prepare": {"base", "domain", "lang", "catalogue", "store", "speech", "entry"},
     "intent": {"base", "domain", "lang", "catalogue", "store", "booking", "reststop", "trust", "desk"},
+    "access": {"base", "lang", "catalogue", "ui", "intent"},
     "app": {"base", "domain", "lang", "catalogue", "store", "members", "mechanisms", "trust", "desk", "sync", "entry",
-            "ui", "slip", "intent", "reststop", "booking"},
+            "ui", "slip", "intent", "access", "reststop", "booking"},
     "chrome": {"base", "domain", "lang", "catalogue", "entry", "ui", "intent", "app"},
     "plan": {"base", "domain", "lang", "catalogue", "ui", "slip", "app", "chrome"},
     "work": {"base", "domain", "lang", "catalogue", "members", "ui", "desk", "studio", "app", "chrome"},
@@ -45,13 +46,14 @@ MAY_USE = {
     "sessions": {"base", "domain", "lang", "catalogue", "desk", "ui", "slip", "intent", "app", "chrome", "work",
                  "riders", "forms"},
     "screens": {"sessions", "base", "domain", "lang", "catalogue", "store", "trust", "desk", "sync", "ui", "slip",
-                "intent", "app", "chrome", "plan", "work", "lending", "upkeep", "riders", "arrange", "forms"},
+                "intent", "access", "app", "chrome", "plan", "work", "lending", "upkeep", "riders", "arrange", "forms"},
+    "audio": {"base", "catalogue", "trust", "speech", "prepare", "app"},
     "hub": {"base", "domain", "lang", "catalogue", "store", "mechanisms", "trust", "desk", "counter", "sync",
             "content"},
     # Alone (no --hub) a terminal is hub and kiosk in one process.
     "shell": {"base", "picture", "domain", "lang", "catalogue", "store", "mechanisms", "trust", "desk", "sync", "speech",
               "content", "entry", "ui", "render", "slip", "prepare", "intent", "app", "upkeep",
-              "booking", "screens", "hub"},
+              "booking", "screens", "audio", "hub"},
     "ctl": {"base", "picture", "domain", "lang", "catalogue", "store", "members", "mechanisms", "trust", "sync", "content",
             "booking", "edit", "face", "slip", "intent"},
     # No C: what `./yizhan run` starts where there is no display.
@@ -150,7 +152,7 @@ def links(tree):
 # A library, the names by which it shows in C, and the only files that may know it.
 LIBRARIES = [
     ("SQLite", r"\bsqlite3\w*", r"src/db/\w+\.[ch]$"),
-    ("SDL", r"\bSDL_\w+|<SDL[^>]*>", r"src/(render/\w+|shell/\w+)\.[ch]$"),
+    ("SDL", r"\bSDL_\w+|<SDL[^>]*>", r"src/(render/\w+|audio/\w+|shell/\w+)\.[ch]$"),
     ("SDL2_ttf", r"\bTTF_\w+|<SDL2/SDL_ttf[^>]*>", r"src/render/type\.c$"),
     ("FreeType", r"\bFT_\w+|<ft2build[^>]*>", r"src/ctl/glyphs\.c$"),
     ("libsodium", r"\b(?:sodium|crypto|randombytes)_\w+|<sodium[^>]*>", r"src/trust/\w+\.[ch]$"),

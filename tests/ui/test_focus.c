@@ -33,42 +33,15 @@ static void draw_sample(struct draw_list *list, struct arena *arena)
     put(list, "bar", (struct box){10, 540, 380, 50}, KIND);
 }
 
-static void check_step(const struct draw_list *list, const char *from, enum focus_way way,
-                       int passed, const char *expected)
-{
-    const struct draw_cmd *at = from ? draw_find_id(list, from) : NULL;
-    const struct draw_cmd *to = focus_step(list, at, way, passed);
-    CHECK_STR(to ? to->node.id : NULL, expected);
-}
-
-static void test_reading_order(const struct draw_list *list)
-{
-    check_step(list, NULL, FOCUS_NEXT, 0, "link");
-    check_step(list, NULL, FOCUS_PREVIOUS, 0, "bar");
-    check_step(list, "link", FOCUS_NEXT, 0, "row");
-    check_step(list, "row", FOCUS_NEXT, 0, "a");
-    check_step(list, "b", FOCUS_NEXT, 0, "c");
-    check_step(list, "d", FOCUS_NEXT, 0, "key");
-    check_step(list, "d", FOCUS_NEXT, KEY_KIND, "bar");
-    check_step(list, "bar", FOCUS_PREVIOUS, KEY_KIND, "d");
-    check_step(list, "bar", FOCUS_NEXT, 0, "link");
-    check_step(list, "link", FOCUS_PREVIOUS, 0, "bar");
-    check_step(list, "a", FOCUS_PREVIOUS, 0, "row");
-    /* From what cannot have the focus itself. */
-    check_step(list, "off", FOCUS_NEXT, 0, "key");
-    check_step(list, "off", FOCUS_PREVIOUS, 0, "d");
-}
-
 static void test_directions(const struct draw_list *list)
 {
     static const struct {
-        const char *from, *to[4]; /* up, down, left, right */
-    } all[] = {{"link", {"link", "row", "a", "link"}}, {"row", {"link", "a", "row", "row"}},
-               {"a", {"row", "c", "a", "b"}},          {"b", {"row", "d", "a", "b"}},
-               {"c", {"a", "key", "c", "d"}},          {"d", {"b", "key", "c", "d"}},
-               {"key", {"c", "bar", "key", "key"}},    {"bar", {"key", "bar", "bar", "bar"}}};
+        const char *from, *to[2]; /* up, down */
+    } all[] = {{"link", {"link", "row"}}, {"row", {"link", "a"}}, {"a", {"row", "c"}},
+               {"b", {"row", "d"}},       {"c", {"a", "key"}},    {"d", {"b", "key"}},
+               {"key", {"c", "bar"}},     {"bar", {"key", "bar"}}};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        for (int way = FOCUS_UP; way <= FOCUS_RIGHT; way++) {
+        for (int way = FOCUS_UP; way <= FOCUS_DOWN; way++) {
             CHECK_STR(
                 focus_go(list, draw_find_id(list, all[i].from), (enum focus_toward)way)->node.id,
                 all[i].to[way]);
@@ -81,9 +54,6 @@ static void test_a_dialog_keeps_it(struct draw_list *list)
     draw_dim(list, list->window, 0xB8000000);
     put(list, "yes", (struct box){50, 300, 300, 80}, KIND);
     put(list, "no", (struct box){50, 400, 300, 80}, KIND);
-    check_step(list, NULL, FOCUS_NEXT, 0, "yes");
-    check_step(list, "yes", FOCUS_NEXT, 0, "no");
-    check_step(list, "no", FOCUS_NEXT, 0, "yes");
     CHECK_STR(focus_go(list, draw_find_id(list, "no"), FOCUS_DOWN)->node.id, "no");
     CHECK_STR(focus_go(list, draw_find_id(list, "no"), FOCUS_UP)->node.id, "yes");
 }
@@ -102,16 +72,6 @@ static void test_the_ring(struct draw_list *list, const struct style *style)
     CHECK_INT(ring->rect.border, style->ring);
 }
 
-static void test_nothing_to_focus(struct arena *arena)
-{
-    struct draw_list list;
-    struct draw_node title = {.role = ROLE_TITLE, .name = "title"};
-    draw_list_begin(&list, arena, 400, 600);
-    draw_node(&list, (struct box){0, 0, 400, 50}, &title);
-    CHECK(focus_step(&list, NULL, FOCUS_NEXT, 0) == NULL);
-    CHECK(focus_step(&list, NULL, FOCUS_PREVIOUS, 0) == NULL);
-}
-
 int main(void)
 {
     struct arena arena = {0};
@@ -120,11 +80,9 @@ int main(void)
     style_init(&style, THEME_LIGHT, AUDIENCE_RESIDENT, SCALE_NORMAL,
                &(struct panel){1080, 1920, 0});
     draw_sample(&list, &arena);
-    test_reading_order(&list);
     test_directions(&list);
     test_a_dialog_keeps_it(&list);
     test_the_ring(&list, &style);
-    test_nothing_to_focus(&arena);
     arena_fini(&arena);
     return check_done();
 }

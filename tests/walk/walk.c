@@ -7,25 +7,10 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/hash.h"
 #include "base/options.h"
 #include "base/str.h"
 
 enum { TAPS_MAX = 256, DEEPEST = 12 };
-
-bool walk_is_new(struct walk *walk, const char *what)
-{
-    uint64_t hash = hash_text(HASH_BEGIN, what);
-    for (size_t i = 0; i < walk->n_seen; i++) {
-        if (walk->seen[i] == hash) {
-            return false;
-        }
-    }
-    if (walk->n_seen < SEEN_MAX) {
-        walk->seen[walk->n_seen++] = hash;
-    }
-    return true;
-}
 
 bool walk_tap(struct walk *walk, const char *what)
 {

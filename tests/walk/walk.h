@@ -40,6 +40,11 @@ void walk_visit(struct walk *walk);
 /* Text of less than 7:1 to what it stands on, icons and borders of less than 3:1, and texts that
  * stand on another colour than they say. */
 void walk_light(struct walk *walk, const struct draw_list *list);
+/* By ear and by keys: pages without a title, things that sound alike or that the ring does not come
+ * to, and whatever is said of the visitor. */
+void walk_ring(struct walk *walk);
+/* The same by real keys, on a screen that is new; frames handed out before do not hold any more. */
+void walk_ring_round(struct walk *walk);
 void walk_tell(struct walk *walk, const char *what, const char *name, struct box box);
 /* A new visitor, looked at in the same way. */
 void walk_start(struct walk *walk);

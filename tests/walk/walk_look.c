@@ -6,6 +6,7 @@
 #include "app/speak.h"
 #include "app/typing.h"
 #include "base/buf.h"
+#include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "lang/text.h"
@@ -28,6 +29,20 @@ void walk_tell(struct walk *walk, const char *what, const char *name, struct box
     printf("%s [%s, page %d] %s: %s \"%s\" @%d,%d %dx%d\n", app_screen_name(app),
            app_location(app)->ref, app_location(app)->page, walk->way, what, name, box.x, box.y,
            box.w, box.h);
+}
+
+bool walk_is_new(struct walk *walk, const char *what)
+{
+    uint64_t hash = hash_text(HASH_BEGIN, what);
+    for (size_t i = 0; i < walk->n_seen; i++) {
+        if (walk->seen[i] == hash) {
+            return false;
+        }
+    }
+    if (walk->n_seen < SEEN_MAX) {
+        walk->seen[walk->n_seen++] = hash;
+    }
+    return true;
 }
 
 static bool is_same(struct box a, struct box b)
@@ -340,7 +355,7 @@ static void look_for_ways_out(struct walk *walk, const struct draw_list *list)
                                                                  : 5;
     /* While it speaks the volume stands where language and size are. */
     for (size_t i = 0; i < n; i++) {
-        if (!draw_find_id(list, needed[i]) && !(app->is_speaking && (i == 1 || i == 2))) {
+        if (!draw_find_id(list, needed[i]) && !(speak_shows_volume(app) && (i == 1 || i == 2))) {
             walk_tell(walk, "no way out", needed[i], all);
         }
     }
@@ -363,90 +378,6 @@ static void save(struct walk *walk, const struct draw_list *list)
     }
 }
 
-/* ---- speech ---- */
-
-static void look_for(struct walk *walk, const struct buf *said, const char *secret)
-{
-    /* A letter or two are in everything that is said. */
-    if (utf8_count(secret) < 3 || strstr(said->data, secret) == NULL) {
-        return;
-    }
-    walk_tell(walk, "read aloud it gives away", secret, walk->world->app.frames[0].window);
-}
-
-/* A confidential kind is not called by its name. */
-static void listen_for_names(struct walk *walk, const struct buf *said)
-{
-    const struct app *app = &walk->world->app;
-    const struct catalogue *catalogue = app->setup.catalogue;
-    for (size_t i = 0; i < catalogue->requests_len; i++) {
-        const struct request_kind *kind = &catalogue->requests[i];
-        if (kind->is_confidential) {
-            look_for(walk, said, text_in(kind->name, app->visit.lang));
-        }
-    }
-    for (size_t i = 0; i < catalogue->series_len; i++) {
-        if (catalogue->series[i].is_confidential) {
-            look_for(walk, said, text_in(catalogue->series[i].name, app->visit.lang));
-        }
-    }
-}
-
-/* A phrase to be tapped is read as what it is, whether somebody tapped it, and shortened it then,
- * or not. */
-static bool is_offered(const struct draw_list *list, const char *text)
-{
-    const struct draw_cmd *cmd = NULL;
-    while ((cmd = draw_next_node(list, cmd)) != NULL) {
-        if (cmd->node.role == ROLE_TAB && strstr(cmd->node.name, text) != NULL) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Whatever was filled in so far must not be heard, nor how it is shown in short. */
-static void listen(struct walk *walk, const struct draw_list *list)
-{
-    const struct app *app = &walk->world->app;
-    struct arena arena = {0};
-    struct buf said = {0};
-    speak_screen(app, list, &said);
-    if (said.len == 0) {
-        walk_tell(walk, "read aloud it says nothing", "", list->window);
-    }
-    if (said.len > 0) {
-        listen_for_names(walk, &said);
-    }
-    const char *phone = app->visit.draft.contact.phone[0] ? app->visit.draft.contact.phone
-                                                          : app->visit.lookup.phone;
-    if (said.len > 0 && strlen(phone) > 4) {
-        look_for(walk, &said, phone);
-        look_for(walk, &said, phone + strlen(phone) - 4);
-        /* As it is shown; its first three digits alone may count something else. */
-        look_for(walk, &said, arena_printf(&arena, "%.3s %c", phone, phone[3]));
-    }
-    if (said.len > 0 && strlen(app->visit.draft.contact.name) > 3) {
-        look_for(walk, &said, app->visit.draft.contact.name);
-    }
-    if (said.len > 0 && strlen(typing_composed(app)) > 3) {
-        look_for(walk, &said, typing_composed(app));
-    }
-    for (size_t i = 0; said.len > 0 && i < DRAFT_ANSWERS_MAX; i++) {
-        const struct draft_answer *answer = &app->visit.draft.answers[i];
-        if (!is_offered(list, answer->text)) {
-            look_for(walk, &said, answer->text);
-        }
-        if (answer->place.unit > 0) {
-            look_for(walk, &said,
-                     text_fmt(&arena, app->visit.lang, MSG_PLACE_UNIT_NAME,
-                              text_number(&arena, answer->place.unit)));
-        }
-    }
-    buf_fini(&said);
-    arena_fini(&arena);
-}
-
 void walk_look(struct walk *walk)
 {
     static struct box inks[THINGS_MAX];
@@ -466,7 +397,7 @@ void walk_look(struct walk *walk)
     }
     look_at_language(walk, list);
     look_for_ways_out(walk, list);
-    listen(walk, list);
     walk_light(walk, list);
     save(walk, list);
+    walk_ring(walk);
 }

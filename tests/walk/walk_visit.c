@@ -143,4 +143,5 @@ void walk_visit(struct walk *walk)
     look_for_confidential(walk);
     look_for_number(walk);
     look_at_call_and_back(walk);
+    walk_ring_round(walk);
 }

@@ -367,6 +367,27 @@ requests:
       - {id: morning, name: {zh: 10 点前说, en: "Before 10:00"}, promise: {zh: 上午送到, en: Delivered in the morning}, within: {unit: same-day, hour: 12, cutoff: 10}}
       - {id: usual, name: {zh: 15 点前说, en: "Before 15:00"}, promise: {zh: 下午送到, en: Delivered in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 15}}
     contact: {phone: required, name: surname}
+  - id: street-light
+    category: report
+    icon: lamp
+    name: {zh: 路灯坏了, en: Street light}
+    line: {zh: 不亮、一直闪，24 小时到场, en: "Lamp out or flickering: seen to in 24 hours"}
+    whom: {zh: 所有人，骑手路上看到也请报, en: "Everybody, riders too"}
+    when: {zh: 随时, en: Any time}
+    cost: {zh: 免费, en: Free}
+    who: {zh: 网格员和市政维护, en: Grid officers and road maintenance}
+    fields:
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
+      - id: what
+        kind: choice
+        required: true
+        label: {zh: 是什么情况, en: "What is wrong?"}
+        options:
+          - {id: out, name: {zh: 路灯不亮, en: Lamp out}}
+          - {id: flickers, name: {zh: 路灯一直闪, en: Lamp flickers}}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内到场, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
+    contact: {phone: optional, name: surname}
   - id: road
     category: report
     on_the_way: true

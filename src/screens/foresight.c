@@ -1,4 +1,4 @@
-#include "app/foresight.h"
+#include "screens/foresight.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -42,12 +42,12 @@ static bool wipes_frames(const struct app *app, const struct action *action)
     return leads_home && app->has_entered;
 }
 
-/* Nothing of a visitor's own is copied: no draft, no ticket looked up, no intent. */
+/* Nothing of a visitor's own is copied: no draft, no ticket looked up, no intent, nothing said. */
 static bool is_impersonal(const struct app *app)
 {
     const struct lookup *lookup = &app->visit.lookup;
-    return typing_is_empty(app) && app->visit.draft.kind == DRAFT_NONE &&
-           app->visit.kept.draft.kind == DRAFT_NONE &&
+    return !app->visit.speaking.was_used && typing_is_empty(app) &&
+           app->visit.draft.kind == DRAFT_NONE && app->visit.kept.draft.kind == DRAFT_NONE &&
            app->visit.submission.state == SUBMISSION_NONE && app->visit.burst.len == 0 &&
            lookup->state == LOOKUP_NONE && !lookup->is_asking && lookup->number[0] == '\0' &&
            lookup->phone[0] == '\0' && lookup->found_n == 0 &&
@@ -81,8 +81,6 @@ const struct draw_list *foresight_list(struct foresight *foresight, const struct
     foresight->is_fresh = false;
     memcpy(next, app, sizeof *next);
     next->visit.touch = (struct touch){0};
-    /* A touch that leads on ends what is being said. */
-    next->is_speaking = false;
     next->model = (struct model){.arena = foresight->model};
     /* What was found is read again on the way back to it, and is nothing to be kept here. */
     memset(&next->visit.finder, 0, sizeof next->visit.finder);

@@ -1,4 +1,4 @@
-#include "shell/microphone.h"
+#include "audio/microphone.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -7,9 +7,9 @@
 #include <dirent.h>
 
 #include "app/note.h"
+#include "audio/sound.h"
 #include "base/arena.h"
 #include "base/thread.h"
-#include "shell/sound.h"
 #include "speech/opus.h"
 #include "trust/keys.h"
 

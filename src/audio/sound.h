@@ -1,9 +1,8 @@
 /* The loudspeaker, open only while something is said: the audio system is started by sound_open and
  * ended by sound_close. Samples are 16-bit mono at the rate given. One thread opens, writes, drains
- * and closes; sound_stop and sound_set_volume may come from any. SDL is used here, in shell and
- * in render only. */
-#ifndef SHELL_SOUND_H
-#define SHELL_SOUND_H
+ * and closes; sound_stop and sound_set_volume may come from any.  */
+#ifndef AUDIO_SOUND_H
+#define AUDIO_SOUND_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,17 +1,18 @@
-#include "shell/speak_thread.h"
+#include "audio/speak_thread.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "audio/sound.h"
 #include "base/arena.h"
 #include "base/file.h"
 #include "base/thread.h"
 #include "prepare/speak_reader.h"
-#include "shell/sound.h"
 #include "speech/said.h"
 #include "speech/voice.h"
 #include "speech/wave.h"
+#include "trust/keys.h"
 
 #define LOG_MODULE "speak"
 #include "base/log.h"
@@ -25,13 +26,15 @@ struct speak_thread {
     /* ---- the thread's ---- */
     struct voice *voice;
     struct speak_reader *reader;
-    bool has_work; /* texts to be prepared */
+    int words_a_minute; /* of what is being said */
+    bool has_work;      /* texts to be prepared */
     /* ---- protected by the thread's mutex ---- */
     bool rests;
     struct speak_texts *content; /* new; owned */
     char *text;                  /* what is to be said next; owned */
     int64_t text_id;
     enum lang lang;
+    int pace;
     int64_t saying;      /* id of what is being said and was not stopped; 0: nothing */
     struct sound *sound; /* open */
     int volume;
@@ -49,6 +52,15 @@ bool speak_is_possible(void)
         return false;
     }
     return true;
+}
+
+/* With headphones it may tell who somebody is. */
+static void forget(char *text, size_t len)
+{
+    if (text) {
+        keys_wipe(text, len);
+    }
+    free(text);
 }
 
 /* ---- on the thread ---- */
@@ -87,15 +99,20 @@ static enum status say_line(struct speak_thread *self, struct sound *sound, enum
                             const char *line)
 {
     static const int16_t silence[PAUSE_SAMPLES];
+    size_t pause = self->words_a_minute > VOICE_WORDS_A_MINUTE ? PAUSE_SAMPLES / 2 : PAUSE_SAMPLES;
     struct buf said = {0};
     if (play_recording(self, sound, lang, line)) {
-        (void)sound_write(sound, silence, PAUSE_SAMPLES);
+        (void)sound_write(sound, silence, pause);
         return OK;
     }
     const struct said_reader reader = speak_reader_said(self->reader);
     said_put(line, lang, &reader, &said);
+    voice_set_rate(self->voice, self->words_a_minute);
     enum status status = voice_say(self->voice, said.data ? said.data : "", take, sound);
-    (void)sound_write(sound, silence, PAUSE_SAMPLES);
+    (void)sound_write(sound, silence, pause);
+    if (said.data) {
+        keys_wipe(said.data, said.len);
+    }
     buf_fini(&said);
     return status;
 }
@@ -113,7 +130,8 @@ static enum status say_lines(struct speak_thread *self, struct sound *sound, int
 {
     enum status status = OK;
     char *rest = text;
-    while (status == OK && *rest && goes_on(self, id)) {
+    for (int n = 0; status == OK && *rest && goes_on(self, id); n++) {
+        self->calls.tell(self->calls.ctx, id, SPEECH_LINE, n);
         char *line = rest;
         size_t len = strcspn(rest, "\n");
         rest += len + (rest[len] == '\n');
@@ -170,7 +188,7 @@ static void say(struct speak_thread *self, int64_t id, enum lang lang, char *tex
         LOG_ERR("%s", why);
     }
     if (is_told || status != OK) {
-        self->calls.over(self->calls.ctx, id, status == OK ? SPEECH_OVER : SPEECH_FAILED);
+        self->calls.tell(self->calls.ctx, id, status == OK ? SPEECH_OVER : SPEECH_FAILED, 0);
     }
 }
 
@@ -182,6 +200,14 @@ struct task {
     struct speak_texts *content;
     bool is_over, rests;
 };
+
+/* Who listens every day likes it much faster than anybody speaks. */
+static int words_a_minute(int pace)
+{
+    static const int of[PACE_MOST - PACE_LEAST + 1] = {120, 150, VOICE_WORDS_A_MINUTE,
+                                                       220, 280, 360};
+    return of[pace - PACE_LEAST];
+}
 
 static struct task wait_for_task(struct speak_thread *self)
 {
@@ -196,6 +222,7 @@ static struct task wait_for_task(struct speak_thread *self)
                         self->content,
                         self->thread.is_stopping,
                         self->rests && !self->text};
+    self->words_a_minute = words_a_minute(self->pace);
     self->text = NULL;
     self->content = NULL;
     self->rests = self->rests && task.text;
@@ -208,6 +235,7 @@ static void *run(void *arg)
     struct speak_thread *self = arg;
     for (bool is_over = false; !is_over;) {
         struct task task = wait_for_task(self);
+        size_t len = task.text ? strlen(task.text) : 0;
         if (task.content) {
             speak_reader_take(self->reader, task.content);
             self->has_work = true;
@@ -222,7 +250,7 @@ static void *run(void *arg)
         if (task.rests) {
             speak_reader_rest(self->reader);
         }
-        free(task.text);
+        forget(task.text, len);
         is_over = task.is_over;
     }
     sound_leave();
@@ -246,7 +274,7 @@ void speak_thread_create(const char *path, const char *sounds, const struct spea
 static void hush(struct speak_thread *self)
 {
     self->saying = 0;
-    free(self->text);
+    forget(self->text, self->text ? strlen(self->text) : 0);
     self->text = NULL;
     if (self->sound) {
         sound_stop(self->sound);
@@ -290,12 +318,13 @@ void speak_thread_do(struct speak_thread *self, const struct effect *effect)
         self->text = xstrdup(effect->text);
         self->text_id = self->saying = effect->arg;
         self->lang = effect->lang;
+        self->pace = effect->pace;
     }
     self->rests = self->rests || (effect->kind == EFFECT_HUSH && effect->arg == 1);
     thread_wake(&self->thread);
     thread_unlock(&self->thread);
     if (effect->kind == EFFECT_SPEAK && !start(self)) {
-        self->calls.over(self->calls.ctx, effect->arg, SPEECH_FAILED);
+        self->calls.tell(self->calls.ctx, effect->arg, SPEECH_FAILED, 0);
     }
 }
 

@@ -4,8 +4,8 @@
  * MB, kept until the end, see speech/voice.h), the loudspeaker only while something is said; the
  * dictionary is let go when the visit is over. Life: create, then load and do from the main thread,
  * stop (asks), join (waits and frees). */
-#ifndef SHELL_SPEAK_THREAD_H
-#define SHELL_SPEAK_THREAD_H
+#ifndef AUDIO_SPEAK_THREAD_H
+#define AUDIO_SPEAK_THREAD_H
 
 #include <pthread.h>
 
@@ -17,7 +17,7 @@ struct speak_thread;
 /* Called on the voice's thread; must only pass on what it is given. */
 struct speak_calls {
     void *ctx;
-    void (*over)(void *ctx, int64_t id, enum speech_state state);
+    void (*tell)(void *ctx, int64_t id, enum speech_state state, int line);
     /* Held by whoever starts or ends the audio system. */
     pthread_mutex_t *audio;
 };

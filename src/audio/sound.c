@@ -1,4 +1,4 @@
-#include "shell/sound.h"
+#include "audio/sound.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -3,8 +3,8 @@
  * NOTE_RECORD until NOTE_DROP, wiped then and never written anywhere; what is handed on is an Ogg
  * file (speech/opus.h). Main thread only, but for the calls. SDL is used here, in shell and in
  * render only. */
-#ifndef SHELL_MICROPHONE_H
-#define SHELL_MICROPHONE_H
+#ifndef AUDIO_MICROPHONE_H
+#define AUDIO_MICROPHONE_H
 
 #include <stdbool.h>
 

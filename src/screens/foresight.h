@@ -2,8 +2,8 @@
  * state while the finger is still there, so that it can be painted before it is wanted. Changes
  * nothing, and a wrong guess costs only the time. Only for ways between screens where nothing
  * personal was said yet; what a screen does on its own is not guessed. */
-#ifndef APP_FORESIGHT_H
-#define APP_FORESIGHT_H
+#ifndef SCREENS_FORESIGHT_H
+#define SCREENS_FORESIGHT_H
 
 #include <stdbool.h>
 
