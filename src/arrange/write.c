@@ -12,8 +12,6 @@ enum { ABOVE_PX = 520, ABOVE_LARGE_PX = 640 };
 /* So many characters too many can be typed: one sees that it is too long, and not a dead keyboard.
  */
 enum { TOO_MANY = 8 };
-/* Of a text that is too long for its field so many characters are seen at least. */
-enum { KEPT = 6 };
 
 static bool is_number(const struct editing *editing)
 {
@@ -113,21 +111,19 @@ static void put_words(const struct canvas *canvas, struct box rest, const struct
     struct ui dry = widget_dry(&canvas->ui);
     int gap = style->gap_px / 2, said = widget_banner(&dry, natural(rest), &standing) + gap;
     int title = page_section(&dry, natural(rest), page->title, NULL) + gap;
-    if (title + said + style->field_px + style->gap_px * 2 <= rest.h) {
+    if (chrome_is_low(canvas)) {
+        struct box room = box_inset(chrome_reading_room(canvas), style->margin_px, gap);
+        chrome_title(canvas, &rest, page->title, NULL);
+        widget_banner(&canvas->ui, natural(box_cut_bottom(&room, said)), &standing);
+        said = 0;
+    } else if (title + said + style->field_px + style->gap_px * 2 <= rest.h) {
         box_cut_top(&rest, page_section(&canvas->ui, natural(rest), page->title, NULL) + gap);
     }
     /* A mere hint gives way to the text, and the text's beginning to its end. */
     if (standing.tone == TONE_BLUE && textbox_put(&dry, natural(rest), &textbox) > rest.h - said) {
         said = 0;
     }
-    const char *end = textbox.text;
-    while (textbox_put(&dry, natural(rest), &textbox) > rest.h - said && utf8_count(end) > KEPT) {
-        for (size_t i = 0, n = 1 + utf8_count(end) / 8, bytes = 0; i < n; i++, end += bytes) {
-            (void)utf8_next(end, strlen(end), &bytes);
-        }
-        textbox.text = arena_printf(canvas->arena, "…%s", end);
-        textbox.lines_least = 1;
-    }
+    writing_fit(canvas, (struct box){rest.x, rest.y, rest.w, rest.h - said}, &textbox);
     box_cut_top(&rest, textbox_put(&canvas->ui, natural(rest), &textbox) + gap);
     if (said == 0) {
         return;

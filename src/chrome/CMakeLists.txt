@@ -3,6 +3,7 @@ yizhan_library(chrome
     answers.c
     bars.c
     booked.c
+    chips.c
     chrome.c
     column.c
     dialogs.c

@@ -6,6 +6,43 @@
 /* Air beside, and above and below where the window is low. */
 enum { PAD_PX = 16, PAD_LOW_PX = 4 };
 
+struct bar {
+    const char *text, *button, *icon;
+    enum role role;
+    bool leads_back;
+};
+
+static struct bar bar_of(const struct canvas *canvas)
+{
+    static const enum msg notices[] = {[BADGE_UNKNOWN] = MSG_HELP_UNKNOWN,
+                                       [BADGE_RETIRED] = MSG_HELP_RETIRED,
+                                       [BADGE_LOCKED] = MSG_HELP_LOCKED,
+                                       [BADGE_ENDED] = MSG_HELP_ENDED,
+                                       [BADGE_ASKED] = MSG_STUDIO_SCAN};
+    const struct app *app = canvas->app;
+    if (app_location(app)->screen == SCREEN_PREVIEW) {
+        return (struct bar){T(canvas, MSG_STUDIO_PREVIEW_LINE), T(canvas, MSG_STUDIO_PREVIEW_END),
+                            "eye", ROLE_TEXT, true};
+    }
+    if (app->visit.badge != BADGE_QUIET) {
+        return (struct bar){T(canvas, notices[app->visit.badge]), T(canvas, MSG_HELP_NOTED),
+                            "alert", ROLE_ALERT, false};
+    }
+    if (app->visit.helper[0] == '\0' || !app->setup.catalogue) {
+        return (struct bar){0};
+    }
+    const struct staff *staff = catalogue_find_staff(app->setup.catalogue, app->visit.helper);
+    const char *name = staff ? canvas_text(canvas, staff->name) : app->visit.helper_name;
+    return (struct bar){TF(canvas, MSG_HELP_BY, name), T(canvas, MSG_HELP_END), "user", ROLE_TEXT,
+                        false};
+}
+
+static struct tap bar_tap(const struct bar *bar)
+{
+    return (struct tap){.id = bar->leads_back ? "nav.back" : "help.end",
+                        .action = {.kind = bar->leads_back ? ACT_BACK : ACT_HELPER_END}};
+}
+
 static struct tool tool(const char *id, enum action_kind kind, const char *label, const char *icon)
 {
     return (struct tool){
@@ -49,7 +86,8 @@ const char *chrome_volume_words(const struct canvas *canvas)
 }
 
 /* Language, size, contrast, voice, help, end: always in this order. Contrast goes with large type,
- * and stands where there is width for it. */
+ * and stands where there is width for it: not beside the bar's button, which comes down with them.
+ */
 size_t chrome_tools(const struct canvas *canvas, struct tool tools[TOOLS_MAX])
 {
     const struct style *style = &canvas->app->style;
@@ -62,7 +100,10 @@ size_t chrome_tools(const struct canvas *canvas, struct tool tools[TOOLS_MAX])
         tools[n++] = tool("nav.large", ACT_LARGE,
                           T(canvas, is_large ? MSG_NAV_NORMAL : MSG_NAV_LARGE), "size");
     }
-    if (is_large || !is_light || style->orientation == LANDSCAPE) {
+    struct bar bar = chrome_has_low_tools(canvas) ? bar_of(canvas) : (struct bar){0};
+    if (bar.text) {
+        tools[n++] = (struct tool){.tap = bar_tap(&bar), .label = bar.button, .icon = bar.icon};
+    } else if (is_large || !is_light || style->orientation == LANDSCAPE) {
         tools[n++] = tool("nav.theme", ACT_THEME,
                           T(canvas, is_light ? MSG_NAV_CONTRAST : MSG_NAV_COLOURS), "contrast");
     }
@@ -101,37 +142,6 @@ void chrome_offline(const struct canvas *canvas, struct page_header *header)
     header->offline_more = text_join(canvas->arena, canvas->lang, more, n);
 }
 
-struct bar {
-    const char *text, *button, *icon;
-    enum role role;
-    bool leads_back;
-};
-
-static struct bar bar_of(const struct canvas *canvas)
-{
-    static const enum msg notices[] = {[BADGE_UNKNOWN] = MSG_HELP_UNKNOWN,
-                                       [BADGE_RETIRED] = MSG_HELP_RETIRED,
-                                       [BADGE_LOCKED] = MSG_HELP_LOCKED,
-                                       [BADGE_ENDED] = MSG_HELP_ENDED,
-                                       [BADGE_ASKED] = MSG_STUDIO_SCAN};
-    const struct app *app = canvas->app;
-    if (app_location(app)->screen == SCREEN_PREVIEW) {
-        return (struct bar){T(canvas, MSG_STUDIO_PREVIEW_LINE), T(canvas, MSG_STUDIO_PREVIEW_END),
-                            "eye", ROLE_TEXT, true};
-    }
-    if (app->visit.badge != BADGE_QUIET) {
-        return (struct bar){T(canvas, notices[app->visit.badge]), T(canvas, MSG_HELP_NOTED),
-                            "alert", ROLE_ALERT, false};
-    }
-    if (app->visit.helper[0] == '\0' || !app->setup.catalogue) {
-        return (struct bar){0};
-    }
-    const struct staff *staff = catalogue_find_staff(app->setup.catalogue, app->visit.helper);
-    const char *name = staff ? canvas_text(canvas, staff->name) : app->visit.helper_name;
-    return (struct bar){TF(canvas, MSG_HELP_BY, name), T(canvas, MSG_HELP_END), "user", ROLE_TEXT,
-                        false};
-}
-
 int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest)
 {
     const struct style *style = &canvas->app->style;
@@ -142,8 +152,7 @@ int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest
     struct accent *accent = arena_alloc(canvas->arena, sizeof *accent);
     *accent = style_accent(style, AUDIENCE_STAFF);
     struct button button = {
-        .tap = {.id = bar.leads_back ? "nav.back" : "help.end",
-                .action = {.kind = bar.leads_back ? ACT_BACK : ACT_HELPER_END}},
+        .tap = bar_tap(&bar),
         .label = bar.button,
         .size = BUTTON_INLINE,
         .accent = accent,
@@ -160,13 +169,14 @@ int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest
     if (above + air < style->key_gap_px) {
         air = style->key_gap_px - above;
     }
+    bool has_button = !chrome_has_low_tools(canvas);
     int button_w = widget_button_width(ui, &button);
-    button_w = button_w > style->touch_px ? button_w : style->touch_px;
+    button_w = !has_button ? 0 : button_w > style->touch_px ? button_w : style->touch_px;
     struct box text = {style->margin_px + icon_px + pad, rest.y + air, 0, 0};
     text.w = rest.x + rest.w - style->margin_px - button_w - pad - text.x;
     struct ui quiet = widget_dry(ui);
     int text_h = widget_text(&quiet, text, &words);
-    int height = style->inline_button_px > text_h ? style->inline_button_px : text_h;
+    int height = has_button && style->inline_button_px > text_h ? style->inline_button_px : text_h;
     if (!ui->list) {
         return height + 2 * air;
     }
@@ -177,10 +187,11 @@ int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest
         ui->list,
         (struct box){style->margin_px, rest.y + air + (height - icon_px) / 2, icon_px, icon_px},
         bar.icon, accent->deep, accent->mid);
-    widget_button(ui,
-                  (struct box){rest.x + rest.w - style->margin_px - button_w,
-                               rest.y + air + (height - style->inline_button_px) / 2, button_w,
-                               style->inline_button_px},
-                  &button);
+    struct box at = {rest.x + rest.w - style->margin_px - button_w,
+                     rest.y + air + (height - style->inline_button_px) / 2, button_w,
+                     style->inline_button_px};
+    if (has_button) {
+        widget_button(ui, at, &button);
+    }
     return height + 2 * air;
 }

@@ -11,7 +11,9 @@
 
 struct canvas {
     const struct app *app;
-    bool has_keys; /* set before chrome_begin: what is touched stands low anyway */
+    /* Set before chrome_begin. */
+    bool has_keys; /* they leave little room for the rest */
+    bool is_tall;  /* the content is about the whole glass, and is never low */
     struct ui ui;
     struct press press;
     struct arena *arena;

@@ -4,19 +4,33 @@
 
 #include "app/speak.h"
 
-/* Of a panel 1080 wide: a keyboard beside its question. Of the height: where low content begins. */
-enum { BESIDE_PX = 1060, REACH_TOP_PERCENT = 40 };
+/* Of a panel 1080 wide: a keyboard beside its question, and one below low content. */
+enum { BESIDE_PX = 1060, KEYBOARD_LOW_PX = 480 };
+/* Millimetres above the floor: the panel's lower edge, and how far up a seated hand gets. */
+enum { EDGE_MM = 800, REACH_MM = 1220 };
+/* Of the height: where low content begins at the highest, and at the lowest. A panel of more than
+ * 32 inches has to hang lower for the same reach: less than that holds no keyboard with its field.
+ */
+enum { REACH_TOP_PERCENT = 40, REACH_TOP_MOST_PERCENT = 41 };
+
+bool chrome_has_low_tools(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    return app->visit.reach == REACH_LOW && app->style.orientation == PORTRAIT;
+}
 
 bool chrome_is_low(const struct canvas *canvas)
 {
-    const struct app *app = canvas->app;
-    return app->visit.reach == REACH_LOW && app->style.orientation == PORTRAIT && !canvas->has_keys;
+    return chrome_has_low_tools(canvas) && !canvas->is_tall;
 }
 
-/* Where the hand of somebody seated reaches without effort. */
+/* Where the hand of somebody seated reaches. */
 static int reach_top(const struct app *app)
 {
-    return app->setup.height_px * REACH_TOP_PERCENT / 100;
+    int height = app->setup.height_px;
+    int top = height - (REACH_MM - EDGE_MM) * app->style.px_per_m / 1000;
+    int least = height * REACH_TOP_PERCENT / 100, most = height * REACH_TOP_MOST_PERCENT / 100;
+    return top < least ? least : top > most ? most : top;
 }
 
 /* What is above the content when it is low: the header's field goes on down to it. */
@@ -51,7 +65,7 @@ struct box chrome_begin(const struct canvas *canvas)
         .title = station ? canvas_text(canvas, station->name) : app->setup.station,
         .line = speak_shows_volume(app) ? chrome_volume_words(canvas) : now,
         .tools = tools,
-        .n_tools = n,
+        .n_tools = chrome_has_low_tools(canvas) ? 0 : n,
     };
     /* Whoever waits looks at this screen, whoever uses it. Home says it in the place of its
      * greeting. */
@@ -78,16 +92,12 @@ static void draw_bottom(const struct canvas *canvas, struct box *rest, struct pa
                             .label = T(canvas, is_lowered ? MSG_NAV_RAISE : MSG_NAV_LOWER),
                             .icon = is_lowered ? "up" : "down"};
     }
-    struct ui measuring = widget_dry(&canvas->ui);
-    int height = page_bottom(&measuring, *rest, bottom);
-    page_bottom(&canvas->ui, *rest, bottom);
-    box_cut_bottom(rest, height);
+    bottom->is_low = chrome_has_low_tools(canvas);
+    box_cut_bottom(rest, page_bottom(&canvas->ui, *rest, bottom));
     struct tool tools[TOOLS_MAX];
     size_t n = chrome_tools(canvas, tools);
-    int strip = page_tool_strip(&measuring, *rest, tools, n);
-    if (strip > 0) {
-        page_tool_strip(&canvas->ui, box_cut_bottom(rest, strip), tools, n);
-    }
+    box_cut_bottom(rest, bottom->is_low ? page_tool_strip_low(&canvas->ui, *rest, tools, n)
+                                        : page_tool_strip(&canvas->ui, *rest, tools, n));
 }
 
 void chrome_bottom(const struct canvas *canvas, struct box *rest, const struct button *mains,
@@ -197,10 +207,32 @@ void chrome_title(const struct canvas *canvas, struct box *box, const char *titl
         box_cut_top(box, used + canvas->app->style.gap_px);
         return;
     }
-    struct box rest = {0, reach_top(canvas->app), canvas->app->setup.width_px, 0};
-    struct page_hero hero = {.title = title, .line = line};
-    struct box field = low_field(canvas, rest, &hero);
-    page_hero(&canvas->ui, field, &hero);
+    page_hero(&canvas->ui, chrome_reading_room(canvas),
+              &(struct page_hero){.title = title, .line = line, .is_bare = true});
+}
+
+struct box chrome_reading_room(const struct canvas *canvas)
+{
+    return chrome_hero_box(canvas,
+                           (struct box){0, reach_top(canvas->app), canvas->app->setup.width_px, 0});
+}
+
+size_t chrome_reading_begin(const struct canvas *canvas)
+{
+    return canvas->ui.list ? canvas->ui.list->n : 0;
+}
+
+void chrome_reading_end(const struct canvas *canvas, size_t mark)
+{
+    struct draw_list *list = canvas->ui.list;
+    for (size_t i = mark; list && chrome_is_low(canvas) && i < list->n; i++) {
+        struct draw_node *node = &list->cmds[i].node;
+        if (list->cmds[i].kind == DRAW_NODE && node->action.kind != 0) {
+            node->action = (struct action){0};
+            node->role = ROLE_TEXT;
+            node->id = "";
+        }
+    }
 }
 
 struct box chrome_pad(const struct canvas *canvas, struct box *box, int above_px, int below_px)
@@ -246,7 +278,8 @@ void chrome_keyboard(const struct canvas *canvas, struct box *rest, enum key_cas
         from = box_cut_right(rest, beside > keys_px ? beside : keys_px);
     }
     struct box at = {from.x + style->margin_px, from.y, from.w - 2 * style->margin_px, 0};
-    at.h = input_keyboard(&quiet, at, &keys, key_case);
+    at.h = chrome_is_low(canvas) ? style_px(style, KEYBOARD_LOW_PX)
+                                 : input_keyboard(&quiet, at, &keys, key_case);
     at.y = from.y + from.h - style->gap_px - at.h;
     input_keyboard(&canvas->ui, at, &keys, key_case);
     if (style->orientation == PORTRAIT) {

@@ -8,8 +8,8 @@
 /* Background, header, who helps; returns what is left below, or, when the content is to be low,
  * the part of it in reach. */
 struct box chrome_begin(const struct canvas *canvas);
-/* The bottom bar with 返回, 首页 and the buttons given; takes it (and in 大字 the tools) off *rest.
- */
+/* The bottom bar with 返回, 首页 and the buttons given; takes it (and in 大字 or 下移 the
+ * tools) off *rest. */
 void chrome_bottom(const struct canvas *canvas, struct box *rest, const struct button *mains,
                    size_t n);
 /* The same on home: looking for something stands where 返回 stands elsewhere. */
@@ -28,7 +28,8 @@ const char *chrome_volume_words(const struct canvas *canvas);
 /* That there is no network, in the header. */
 void chrome_offline(const struct canvas *canvas, struct page_header *header);
 /* Who helps, or what is wrong with a badge, below the header; returns its height, 0 when there is
- * nothing to say, and measures only with ui->list NULL. */
+ * nothing to say, and measures only with ui->list NULL. Where the tools are low its button is one
+ * of them. */
 int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest);
 
 /* ---- over a screen (dialogs.c) ---- */
@@ -49,8 +50,15 @@ void chrome_hero(const struct canvas *canvas, struct box *rest, const struct pag
 void chrome_hero_field(const struct canvas *canvas, struct box *rest, const struct page_hero *hero);
 /* Where that goes and how high it may be without taking room from the content. */
 struct box chrome_hero_box(const struct canvas *canvas, struct box rest);
-/* The content is low now: where the visitor asked for it, in portrait, and there are no keys. */
+/* Where the visitor asked for it, in portrait, the tools stand low; and the content with them. */
+bool chrome_has_low_tools(const struct canvas *canvas);
 bool chrome_is_low(const struct canvas *canvas);
+/* Between the header and low content: for what is only read. */
+struct box chrome_reading_room(const struct canvas *canvas);
+/* What is drawn between the two is only read while the content is low: the page offers below what
+ * could be touched of it. */
+size_t chrome_reading_begin(const struct canvas *canvas);
+void chrome_reading_end(const struct canvas *canvas, size_t mark);
 /* A page's title on its own, taken off *box; where the content is low it stands above, for reading.
  */
 void chrome_title(const struct canvas *canvas, struct box *box, const char *title,
@@ -152,6 +160,10 @@ void column_banner_if_room(struct column *column, const struct banner *banner);
 void column_points(struct column *column, const struct points *points);
 void column_points_if_room(struct column *column, const struct points *points);
 void column_chips(struct column *column, const struct chip *chips, size_t n);
+/* The same above keys: where the content is low one line of them, whose last leads to the next
+ * (chips.c); and how high they are. */
+void column_chips_above_keys(struct column *column, const struct chip *chips, size_t n);
+int column_chips_above_keys_px(const struct column *column, const struct chip *chips, size_t n);
 void column_choices(struct column *column, const struct choice *choices, size_t n, int columns);
 /* The same below its heading, from which it is not parted (question.c). */
 void column_question(struct column *column, const char *title, const struct choice *choices,

@@ -133,6 +133,37 @@ struct textbox writing_textbox(const struct canvas *canvas, const struct writing
     };
 }
 
+void writing_fit(const struct canvas *canvas, struct box room, struct textbox *textbox)
+{
+    enum { KEPT = 6 }; /* characters, however little room there is */
+    struct ui dry = widget_dry(&canvas->ui);
+    struct box natural = {room.x, room.y, room.w, 0};
+    if (textbox_put(&dry, natural, textbox) <= room.h) {
+        return;
+    }
+    textbox->lines_least = 1;
+    if (textbox_put(&dry, natural, textbox) > room.h) {
+        textbox->count = NULL;
+    }
+    const char *end = textbox->text;
+    while (textbox_put(&dry, natural, textbox) > room.h && utf8_count(end) > KEPT) {
+        for (size_t i = 0, n = 1 + utf8_count(end) / 8, bytes = 0; i < n; i++, end += bytes) {
+            (void)utf8_next(end, strlen(end), &bytes);
+        }
+        textbox->text = arena_printf(canvas->arena, "…%s", end);
+    }
+}
+
+void column_textbox(struct column *column, struct textbox textbox, int below_px)
+{
+    if (chrome_is_low(column->canvas)) {
+        struct box room = column_natural(column);
+        room.h = column_room(column) - below_px;
+        writing_fit(column->canvas, room, &textbox);
+    }
+    column_put(column, textbox_put, &textbox);
+}
+
 void digits_type(char *text, size_t digits_max, uint32_t key)
 {
     size_t n = strlen(text);

@@ -28,6 +28,11 @@ struct keys phone_keys(const struct canvas *canvas, const char *phone);
 /* As long as it may be, and no number. */
 bool phone_is_wrong(const char *phone);
 struct textbox writing_textbox(const struct canvas *canvas, const struct writing *writing);
+/* Makes it no higher than room.h: the count gives way, then the text's beginning to its end. */
+void writing_fit(const struct canvas *canvas, struct box room, struct textbox *textbox);
+/* Puts it; where the content is low, so that below_px are left on its page. */
+struct column;
+void column_textbox(struct column *column, struct textbox textbox, int below_px);
 /* A character, KEY_CLEAR or a key that deletes, at the end of a text of points_max at most. */
 void text_type(char *text, size_t size, size_t points_max, uint32_t code);
 

@@ -39,7 +39,7 @@ static size_t consent_lines(const struct canvas *canvas, int32_t erase_days,
     };
     size_t n = 0;
     bool is_wide = style->orientation == LANDSCAPE, is_large = style->type_scale == SCALE_LARGE;
-    bool is_tight = is_wide && is_large;
+    bool is_tight = (is_wide || (canvas->has_keys && chrome_is_low(canvas))) && is_large;
     if (!is_tight) {
         out[n++] = (struct text_block){.utf8 = T(canvas, MSG_CONTACT_PRIVACY),
                                        .type = TYPE_LEAD,
@@ -97,6 +97,14 @@ static int consent_card(const struct ui *ui, struct box box, const struct canvas
     in.y += pad;
     widget_card_end(ui, card, in.y);
     return in.y - box.y;
+}
+
+int consent_put_part(const struct ui *ui, struct box box, const struct canvas *canvas,
+                     int32_t erase_days, enum consent_part part)
+{
+    struct text_block lines[CONSENT_LINES];
+    size_t n = part == CONSENT_WORDS ? consent_lines(canvas, erase_days, lines) : 0;
+    return consent_card(ui, box, canvas, &(struct consent){lines, n, part == CONSENT_TICK});
 }
 
 void consent_put(const struct canvas *canvas, struct column *column, int32_t erase_days,

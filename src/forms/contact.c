@@ -117,13 +117,12 @@ static bool has_ways(const struct app *app)
     return draft_policy(app)->phone == PHONE_OPTIONAL || notify_is_offered(app);
 }
 
-/* The ways that are not a phone of one's own. */
-static int put_ways(const struct ui *ui, struct box box, const struct canvas *canvas)
+/* The ways that are not a phone of one's own; is_narrow: their words are brief. */
+static int find_ways(const struct canvas *canvas, bool is_narrow, struct button buttons[2])
 {
     const struct app *app = canvas->app;
     const struct draft_contact *contact = &app->visit.draft.contact;
     bool is_own = contact->way == NOTIFY_OWN;
-    struct button buttons[2];
     int n = 0;
     if (notify_is_offered(app)) {
         buttons[n++] = (struct button){.tap = {.id = "contact.notify",
@@ -138,9 +137,16 @@ static int put_ways(const struct ui *ui, struct box box, const struct canvas *ca
                     .action = {.kind = ACT_PHONE_NONE},
                     .state =
                         is_own && contact->choice == PHONE_CHOICE_NONE ? TAP_CHOSEN : TAP_NORMAL},
-            .label = T(canvas, n > 0 ? MSG_CONTACT_NONE_CHOSEN : MSG_CONTACT_NONE)};
+            .label = T(canvas, n > 0 || is_narrow ? MSG_CONTACT_NONE_CHOSEN : MSG_CONTACT_NONE)};
         n++;
     }
+    return n;
+}
+
+static int put_ways(const struct ui *ui, struct box box, const struct canvas *canvas)
+{
+    struct button buttons[2];
+    int n = find_ways(canvas, false, buttons);
     box.h = ui->style->inline_button_px;
     for (int i = 0; i < n; i++) {
         widget_button(ui, box_column(box, i, n, ui->style->gap_px), &buttons[i]);
@@ -297,6 +303,58 @@ static struct box put_frame(const struct canvas *canvas, struct box rest, const 
     return rest;
 }
 
+/* Above low digits: the consent, and as much of title and steps as it leaves room for. */
+static void put_reading(const struct canvas *canvas, struct box rest)
+{
+    const struct style *style = &canvas->app->style;
+    int32_t days = draft_policy(canvas->app)->erase_days;
+    const char *title = T(canvas, title_of(canvas->app));
+    struct ui dry = widget_dry(&canvas->ui);
+    struct box room = chrome_reading_room(canvas), card = box_inset(room, style->margin_px, 0);
+    card.h = consent_put_part(&dry, card, canvas, days, CONSENT_WORDS) + style->gap_px;
+    if (card.h + style->steps_px <= room.h && canvas->app->visit.draft.kind != DRAFT_NAMING) {
+        flow_steps(canvas, rest, FLOW_CONTACT, NULL);
+        box_cut_bottom(&room, style->steps_px);
+    }
+    card.y = box_cut_bottom(&room, card.h).y;
+    if (page_hero(&dry, room, &(struct page_hero){.title = title}) <= room.h) {
+        chrome_title(canvas, &rest, title, NULL);
+    }
+    consent_put_part(&canvas->ui, card, canvas, days, CONSENT_WORDS);
+}
+
+/* Within reach there is no height for one thing below the other: tick and ways stand beside the
+ * digits. */
+static void put_low(const struct canvas *canvas, struct box rest)
+{
+    const struct app *app = canvas->app;
+    const struct style *style = &app->style;
+    put_reading(canvas, rest);
+    struct box box = box_inset(rest, style->margin_px, style->gap_px);
+    box_cut_top(&box, put_fields(&canvas->ui, (struct box){box.x, box.y, box.w, 0}, canvas) +
+                          style->gap_px);
+    struct keys keys = phone_keys(canvas, app->visit.draft.contact.phone);
+    input_digit_pad(&canvas->ui, box_column(box, 1, 2, style->gap_px), &keys);
+    box = box_column(box, 0, 2, style->gap_px);
+    struct button ways[2];
+    for (int i = find_ways(canvas, true, ways); i-- > 0;) {
+        widget_button(&canvas->ui, box_cut_bottom(&box, style->button_px), &ways[i]);
+        box_cut_bottom(&box, style->key_gap_px);
+    }
+    box.h = 0;
+    if (is_noted(app)) {
+        widget_banner(&canvas->ui, box,
+                      &(struct banner){TONE_BLUE, NULL, NULL, T(canvas, MSG_STAFF_ASK_ALOUD)});
+    } else {
+        consent_put_part(&canvas->ui, box, canvas, 0, CONSENT_TICK);
+    }
+}
+
+static bool has_low_keys(const struct canvas *canvas)
+{
+    return canvas->has_keys && chrome_is_low(canvas);
+}
+
 static bool lacks_consent_alone(const struct app *app)
 {
     struct draft_contact agreed = app->visit.draft.contact;
@@ -308,6 +366,9 @@ static bool lacks_consent_alone(const struct app *app)
 static bool is_on_one_page(const struct canvas *canvas, struct box rest, const struct button *next)
 {
     const struct style *style = &canvas->app->style;
+    if (has_low_keys(canvas)) {
+        return true;
+    }
     struct canvas dry = *canvas;
     dry.ui = widget_dry(&canvas->ui);
     struct box box = box_inset(put_frame(&dry, rest, next), style->margin_px, style->gap_px);
@@ -344,6 +405,11 @@ static void view(const struct app *app, struct canvas *canvas)
         next.tap =
             (struct tap){.id = "contact.agree", .action = {ACT_AGREE, AGREES_AND_GOES_ON, NULL}};
         next.label = T(canvas, MSG_CONTACT_AGREE_NEXT);
+    }
+    if (has_low_keys(canvas)) {
+        chrome_bottom(canvas, &rest, &next, 1);
+        put_low(canvas, rest);
+        return;
     }
     rest = put_frame(canvas, rest, &next);
     chrome_column(canvas, rest, "list.contact", T(canvas, title_of(app)), body);

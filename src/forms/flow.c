@@ -40,6 +40,11 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
         at = n;
     }
     names[n++] = T(canvas, MSG_FORM_STEP_CHECK);
+    if (chrome_is_low(canvas)) { /* they are only read */
+        box.y -= app->style.steps_px;
+        page_steps(&canvas->ui, box, names, n, at);
+        return 0;
+    }
     return page_steps(&canvas->ui, box, names, n, at);
 }
 

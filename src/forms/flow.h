@@ -26,6 +26,10 @@ int flow_page(const struct location *location);
 enum consent_tick { CONSENT_READ, CONSENT_TICKED };
 void consent_put(const struct canvas *canvas, struct column *column, int32_t erase_days,
                  enum consent_tick tick);
+/* Its words, or its tick, on a card of their own; returns the height. */
+enum consent_part { CONSENT_WORDS, CONSENT_TICK };
+int consent_put_part(const struct ui *ui, struct box box, const struct canvas *canvas,
+                     int32_t erase_days, enum consent_part part);
 /* What was said of name and phone before in this visit, as long as nothing else is begun; false:
  * nothing that this form asks for. In words, and taken into the draft. */
 bool contact_find_memo(const struct app *app, struct draft_contact *out);

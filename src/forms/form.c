@@ -162,7 +162,8 @@ static void body(const struct canvas *canvas, struct column *column)
         return;
     }
     /* Beside a pad there is room for the question alone. */
-    bool has_title = !canvas->has_keys || column->box.h >= style_px(&app->style, ROOMY_PX);
+    bool has_title = !canvas->has_keys || chrome_is_low(canvas) ||
+                     column->box.h >= style_px(&app->style, ROOMY_PX);
     if (has_title) {
         put_title(canvas, column, kind, field);
     }

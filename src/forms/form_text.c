@@ -69,14 +69,12 @@ void form_text_put(const struct canvas *canvas, struct column *column, const str
     const struct style *style = &canvas->app->style;
     struct ui quiet = column_measuring(column);
     struct box at = column_natural(column);
-    int height = textbox_put(&quiet, at, &textbox), most = style_px(style, TEXTBOX_MOST_PX);
-    int room = column->box.y + column->box.h - column->y;
-    if (n > 0) {
-        room -= style->gap_px + widget_chips(&quiet, at, chips, n);
+    int room = column_room(column) - column_chips_above_keys_px(column, chips, n);
+    if (chrome_is_low(canvas)) {
+        writing_fit(canvas, (struct box){at.x, at.y, at.w, room}, &textbox);
     }
+    int height = textbox_put(&quiet, at, &textbox), most = style_px(style, TEXTBOX_MOST_PX);
     room = room < most ? room : most;
     textbox_put(&column->ui, column_take(column, height > room ? height : room), &textbox);
-    if (n > 0) {
-        column_chips(column, chips, n);
-    }
+    column_chips_above_keys(column, chips, n);
 }

@@ -90,7 +90,7 @@ static void put_written(const struct canvas *canvas, struct column *column)
                                                   .hint = T(canvas, MSG_CONTACT_NAME_BELOW),
                                                   .lines_least = 1});
     column_space(column);
-    column_put(column, textbox_put, &textbox);
+    column_textbox(column, textbox, app->style.gap_px + app->style.chip_px);
 }
 
 /* As chips: above a keyboard there is room for one line of them. */
@@ -111,9 +111,7 @@ static void put_address_chips(const struct canvas *canvas, struct column *column
     if (draft_policy(app)->name != NAME_FULL) {
         chips[n++] = list_chip(canvas, TAP_NORMAL);
     }
-    if (n > 0) {
-        column_chips(column, chips, n);
-    }
+    column_chips_above_keys(column, chips, n);
 }
 
 static void body_name(const struct canvas *canvas, struct column *column)
@@ -128,7 +126,8 @@ static void body_name(const struct canvas *canvas, struct column *column)
                      : str_equal(app->visit.draft.ref, NAMED_CHILD) ? MSG_NAMED_ADD_CHILD
                                                                     : MSG_NAMED_ADD_ADULT;
     /* Beside a pad there is room for the field alone. */
-    if (!is_written(app) || column->box.h >= style_px(&app->style, ROOMY_PX)) {
+    if (!is_written(app) || chrome_is_low(canvas) ||
+        column->box.h >= style_px(&app->style, ROOMY_PX)) {
         column_title(column, T(canvas, title), T(canvas, line));
     }
     if (is_written(app)) {

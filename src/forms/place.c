@@ -222,13 +222,12 @@ static void put_words(const struct canvas *canvas, struct column *column, const 
         .lines_least = 1,
     };
     struct textbox textbox = writing_textbox(canvas, &writing);
+    struct chip again = {.tap = {.id = "place.again", .action = {.kind = ACT_PLACE_AGAIN}},
+                         .label = T(canvas, MSG_PLACE_LISTS),
+                         .icon = "undo"};
     column_content(column);
-    column_put(column, textbox_put, &textbox);
-    column_chips(column,
-                 &(struct chip){.tap = {.id = "place.again", .action = {.kind = ACT_PLACE_AGAIN}},
-                                .label = T(canvas, MSG_PLACE_LISTS),
-                                .icon = "undo"},
-                 1);
+    column_textbox(column, textbox, column_chips_above_keys_px(column, &again, 1));
+    column_chips(column, &again, 1);
 }
 
 static void put_chosen(const struct canvas *canvas, struct column *column,

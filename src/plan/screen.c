@@ -250,7 +250,9 @@ void plan_put_map(const struct canvas *canvas, struct box *rest, const struct pl
         at.y += style->gap_px;
         at.h -= style->gap_px;
     }
+    size_t mark = chrome_reading_begin(canvas);
     plan_map(canvas, at, look);
+    chrome_reading_end(canvas, mark);
 }
 
 static void view(const struct app *app, struct canvas *canvas)

@@ -309,14 +309,22 @@ static void view_page_upright(const struct canvas *canvas, struct box box,
     enum { FEW = 2 };
     const struct style *style = &canvas->app->style;
     const struct tiles *tiles = &page->tiles;
+    struct button buttons[2];
+    int n = today_button(canvas, buttons);
     if (page->behind > 0) {
-        struct button more = {
+        buttons[n++] = (struct button){
             .tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
             .label = is_second ? T(canvas, MSG_NAV_FIRST_PAGE)
                                : TF(canvas, MSG_NAV_MORE, TN(canvas, (int64_t)page->behind)),
             .icon = is_second ? "up" : "down",
         };
-        widget_button(&canvas->ui, box_cut_bottom(&box, style->button_px), &more);
+    }
+    if (n > 0) {
+        int height = chrome_is_low(canvas) ? style->inline_button_px : style->button_px;
+        struct box row = box_cut_bottom(&box, height);
+        for (int i = 0; i < n; i++) {
+            widget_button(&canvas->ui, box_column(row, i, n, style->gap_px), &buttons[i]);
+        }
         box_cut_bottom(&box, style->gap_px);
     }
     if (is_second && tiles->n <= FEW) {
@@ -452,6 +460,10 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_bottom_home(canvas, &rest, bar, n);
     today_view(canvas, &rest, menu, tiles_wish(canvas, rest, menu) + offers_height_px(canvas));
     rest = box_inset(rest, style->margin_px, style->gap_px);
+    if (today_is_down(canvas)) {
+        today_view_down(canvas, rest);
+        return;
+    }
     offers_view(canvas, &rest);
     /* In large type who is there has its place among the tiles. */
     if (style->type_scale != SCALE_LARGE && has_choice_of_visitor(app)) {

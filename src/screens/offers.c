@@ -1,8 +1,9 @@
 #include "screens/offers.h"
 
 #include "app/visit.h"
+#include "screens/today.h"
 
-enum { OFFERS_MAX = 2 };
+enum { OFFERS_MAX = 3 };
 
 static int find_offers(const struct canvas *canvas, struct button out[OFFERS_MAX])
 {
@@ -19,6 +20,10 @@ static int find_offers(const struct canvas *canvas, struct button out[OFFERS_MAX
         out[n++] = (struct button){.tap = {.id = "home.large", .action = {.kind = ACT_LARGE}},
                                    .label = T(canvas, MSG_HOME_LARGE),
                                    .icon = "size"};
+    }
+    /* In large type it shares the row of the way to the other tiles. */
+    if (app->visit.type_scale == SCALE_NORMAL && today_button(canvas, &out[n])) {
+        n++;
     }
     return n;
 }

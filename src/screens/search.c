@@ -111,10 +111,10 @@ static bool has_room_for_lines(const struct canvas *canvas, const struct column 
     return whole <= room || (brief > room && 2 * whole <= (int)n * room);
 }
 
-static void put_found(const struct canvas *canvas, struct column *column)
+static size_t found_rows(const struct canvas *canvas, struct row **out)
 {
     const struct finder *finder = &canvas->app->visit.finder;
-    struct row *rows = arena_array(canvas->arena, finder->n, sizeof *rows);
+    struct row *rows = *out = arena_array(canvas->arena, finder->n, sizeof *rows);
     size_t n = 0;
     for (size_t i = 0; i < finder->n; i++) {
         const struct search_hit *hit = &finder->hits[i];
@@ -134,6 +134,13 @@ static void put_found(const struct canvas *canvas, struct column *column)
             .end = ROW_CHEVRON,
         };
     }
+    return n;
+}
+
+static void put_found(const struct canvas *canvas, struct column *column)
+{
+    struct row *rows;
+    size_t n = found_rows(canvas, &rows);
     bool is_large = canvas->app->visit.type_scale == SCALE_LARGE;
     bool is_brief = is_large && !has_room_for_lines(canvas, column, rows, n);
     for (size_t i = 0; is_brief && i < n; i++) {
@@ -174,9 +181,7 @@ static void put_words(const struct canvas *canvas, struct column *column)
             .label = arena_strdup(canvas->arena, word),
         };
     }
-    if (n > 0) {
-        column_chips(column, chips, n);
-    }
+    column_chips_above_keys(column, chips, n);
 }
 
 /* In large type the words to tap say what may be searched; there is no room above the pad for more.
@@ -261,13 +266,65 @@ static void put_field(const struct canvas *canvas, struct box *rest)
                                                   .lines_least = 1});
     struct box box = {rest->x + style->margin_px, rest->y + style->gap_px,
                       rest->w - 2 * style->margin_px, 0};
+    if (chrome_is_low(canvas)) {
+        writing_fit(canvas, (struct box){box.x, box.y, box.w, style->field_px}, &textbox);
+    }
     box_cut_top(rest, textbox_put(&canvas->ui, box, &textbox) + style->gap_px);
+}
+
+/* Within reach there is room for the keys or for the list. While the keys are there the list is
+ * read above them; the main button brings it down, and the field the keys back. */
+#define FILTER_LIST "list"
+
+static bool is_list_down(const struct canvas *canvas)
+{
+    return chrome_is_low(canvas) && canvas->app->visit.finder.state == FINDER_FOUND &&
+           str_equal(app_location(canvas->app)->filter, FILTER_LIST);
+}
+
+static void put_reading(const struct canvas *canvas)
+{
+    const struct style *style = &canvas->app->style;
+    enum finder_state state = canvas->app->visit.finder.state;
+    struct box room = box_inset(chrome_reading_room(canvas), style->margin_px, style->gap_px);
+    if (state != FINDER_FOUND) {
+        chrome_title(canvas, &room,
+                     T(canvas, state == FINDER_EMPTY     ? MSG_SEARCH_TITLE
+                               : state == FINDER_NOTHING ? MSG_SEARCH_NONE
+                                                         : MSG_SEARCH_NOT_READY),
+                     state == FINDER_EMPTY ? T(canvas, MSG_SEARCH_WHAT) : NULL);
+        return;
+    }
+    struct row *rows;
+    struct ui dry = widget_dry(&canvas->ui);
+    struct box at = {room.x, room.y, room.w, 0};
+    size_t n = found_rows(canvas, &rows), shown = 0;
+    for (; shown < n; shown++) {
+        rows[shown] = (struct row){
+            .icon = rows[shown].icon, .title = rows[shown].title, .tag = rows[shown].tag};
+        if (widget_rows(&dry, at, ROWS_CARD, rows, shown + 1) > room.h) {
+            break;
+        }
+    }
+    widget_rows(&canvas->ui, at, ROWS_CARD, rows, shown);
+}
+
+/* The best that was found is a touch away, as are the common words. */
+static void body_low(const struct canvas *canvas, struct column *column)
+{
+    struct row *rows;
+    if (canvas->app->visit.finder.state != FINDER_FOUND || found_rows(canvas, &rows) == 0) {
+        put_words(canvas, column);
+        return;
+    }
+    column_chips(column, &(struct chip){rows[0].tap, rows[0].title, rows[0].icon}, 1);
 }
 
 static void view(const struct app *app, struct canvas *canvas)
 {
-    canvas->has_keys = true;
+    canvas->has_keys = !is_list_down(canvas);
     struct box rest = chrome_begin(canvas);
+    bool is_above = canvas->has_keys && chrome_is_low(canvas);
     bool is_large = app->visit.type_scale == SCALE_LARGE;
     int least = is_large ? FOUND_LEAST_LARGE_PX : FOUND_LEAST_PX;
     struct button all = {
@@ -275,10 +332,25 @@ static void view(const struct app *app, struct canvas *canvas)
         .label = T(canvas, MSG_SEARCH_ALL),
         .icon = "list",
     };
-    chrome_bottom(canvas, &rest, &all, 1);
-    writing_put(canvas, &rest, style_px(&app->style, least), TYPING_WITHOUT_DONE, NULL);
+    struct button list = {
+        .tap = {.id = "search.list", .action = {ACT_FILTER, 0, FILTER_LIST}},
+        .label = TF(canvas, MSG_SEARCH_LIST, TN(canvas, (int64_t)app->visit.finder.n)),
+        .icon = "down",
+        .kind = BUTTON_FILLED,
+    };
+    bool is_found = app->visit.finder.state == FINDER_FOUND;
+    chrome_bottom(canvas, &rest, is_above && is_found ? &list : &all, 1);
+    if (is_above) {
+        put_reading(canvas);
+    }
+    if (canvas->has_keys) {
+        writing_put(canvas, &rest, style_px(&app->style, least), TYPING_WITHOUT_DONE, NULL);
+    } else {
+        chrome_title(canvas, &rest, T(canvas, MSG_SEARCH_TITLE), T(canvas, MSG_SEARCH_LIST_HINT));
+    }
     put_field(canvas, &rest);
-    chrome_column(canvas, rest, "list.found", T(canvas, MSG_SEARCH_TITLE), body);
+    chrome_column(canvas, rest, "list.found", T(canvas, MSG_SEARCH_TITLE),
+                  is_above ? body_low : body);
 }
 
 /* Opened from elsewhere it begins anew; coming back shows what was found. */
@@ -293,11 +365,18 @@ static void load(struct app *app)
     }
 }
 
+static void turn_to(struct app *app, const char *filter)
+{
+    struct location *location = app_location_mutable(app);
+    str_copy(location->filter, sizeof location->filter, filter);
+    location->page = 0;
+}
+
 static void key(struct app *app, uint32_t code, struct effects *effects)
 {
     (void)effects;
     text_type(app->visit.finder.typed, sizeof app->visit.finder.typed, SEARCH_TYPED_MAX, code);
-    app_location_mutable(app)->page = 0;
+    turn_to(app, "");
 }
 
 static void choose(struct app *app, size_t i)
@@ -316,6 +395,12 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     case ACT_KEY:
         key(app, (uint32_t)action->arg, effects);
         return true;
+    case ACT_FILTER:
+        turn_to(app, action->ref);
+        return true;
+    case ACT_FOCUS:
+        turn_to(app, "");
+        return false;
     case ACT_CHOOSE:
         choose(app, (size_t)action->arg);
         return true;

@@ -45,6 +45,23 @@ void today_load(struct app *app)
 
 /* ---- what is on ---- */
 
+bool today_is_down(const struct canvas *canvas)
+{
+    return chrome_is_low(canvas) && app_location(canvas->app)->page > 0;
+}
+
+/* Above low tiles it is only read. */
+static bool is_read(const struct canvas *canvas)
+{
+    return chrome_is_low(canvas) && !today_is_down(canvas);
+}
+
+/* Beside the tiles the width is for the words. */
+static enum row_end row_end_of(const struct canvas *canvas)
+{
+    return canvas->app->style.orientation == PORTRAIT && !is_read(canvas) ? ROW_CHEVRON : ROW_PLAIN;
+}
+
 static bool has_today(const struct app *app)
 {
     day_number today = day_of_instant(app->setup.now);
@@ -73,8 +90,7 @@ static struct row session_row(const struct canvas *canvas, const struct session_
         .title = canvas_text(canvas, info->series->shown),
         .line = is_today ? where : arena_printf(canvas->arena, "%s  %s", at, where),
         .tag = session_tag(canvas, info),
-        /* Beside the tiles the width is for the words. */
-        .end = canvas->app->style.orientation == PORTRAIT ? ROW_CHEVRON : ROW_PLAIN,
+        .end = row_end_of(canvas),
     };
 }
 
@@ -110,7 +126,7 @@ static size_t notice_rows(const struct canvas *canvas, struct row *row)
         .tap = {.id = "home.notices", .action = {ACT_GO, SCREEN_NOTICES, ""}},
         .icon = notice->kind == NOTICE_NEWS ? "bell" : "alert",
         .title = notice_title(canvas, notice),
-        .end = canvas->app->style.orientation == PORTRAIT ? ROW_CHEVRON : ROW_PLAIN,
+        .end = row_end_of(canvas),
     };
     if (n > 1) {
         row->tag = (struct tag){.label = TF(canvas, MSG_HOME_NOTICES, TN(canvas, (int64_t)n)),
@@ -161,7 +177,9 @@ static int view_card_head(const struct canvas *canvas, const struct ui *ui, stru
                 &title);
     /* Its arrow stands above those of the rows. */
     int x = box.x + box.w - all_w + style_px(style, 8);
-    widget_button(ui, (struct box){x, box.y, all_w, height}, &all);
+    if (!is_read(canvas)) {
+        widget_button(ui, (struct box){x, box.y, all_w, height}, &all);
+    }
     return height;
 }
 
@@ -429,7 +447,35 @@ void today_view(const struct canvas *canvas, struct box *rest, const struct menu
     bool is_left_out = (is_wide || is_low) && height > room;
     hero.extra_px = is_low || is_left_out ? 0 : height + style->gap_px;
     chrome_hero_field(canvas, rest, &hero);
-    if (!is_left_out) {
+    if (!is_left_out && !today_is_down(canvas)) {
+        size_t mark = chrome_reading_begin(canvas);
         view_parts(canvas, &canvas->ui, box, &today, is_wide ? room - height : 0);
+        chrome_reading_end(canvas, mark);
     }
+}
+
+bool today_button(const struct canvas *canvas, struct button *out)
+{
+    const struct app *app = canvas->app;
+    bool is_down = today_is_down(canvas), is_rider = app->visit.visitor == VISITOR_RIDER;
+    *out = (struct button){.tap = {.id = "home.today", .action = {ACT_PAGE, !is_down, NULL}},
+                           .label = T(canvas, is_down    ? MSG_HOME_TODAY_UP
+                                              : is_rider ? MSG_HOME_THINGS_DOWN
+                                                         : MSG_HOME_TODAY_DOWN),
+                           .icon = is_down    ? "back"
+                                   : is_rider ? "list"
+                                              : "calendar"};
+    return chrome_is_low(canvas) && (is_rider || app->model.agenda.n > 0 || notice_shown(app, 0));
+}
+
+void today_view_down(const struct canvas *canvas, struct box rest)
+{
+    const struct style *style = &canvas->app->style;
+    struct button back;
+    (void)today_button(canvas, &back);
+    widget_button(&canvas->ui, box_cut_bottom(&rest, style->button_px), &back);
+    struct box box = {rest.x, rest.y, rest.w, 0};
+    int room = rest.h - style->gap_px, height = 0;
+    struct today today = pick(canvas, box, room, &height);
+    view_parts(canvas, &canvas->ui, box, &today, room - height);
 }

@@ -13,5 +13,10 @@ void today_load(struct app *app);
  * large type it needs that, and the field goes without. */
 void today_view(const struct canvas *canvas, struct box *rest, const struct menu *menu,
                 int tiles_px);
+/* Above low tiles that is only read: this button brings it down in their place. False: none is
+ * needed. */
+bool today_button(const struct canvas *canvas, struct button *out);
+bool today_is_down(const struct canvas *canvas);
+void today_view_down(const struct canvas *canvas, struct box rest);
 
 #endif

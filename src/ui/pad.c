@@ -10,6 +10,7 @@
 enum { LETTER = 100, BROAD = 130, WIDE = 150, DONE = 190, ROW = 1000, ROWS = 4, ROW_KEYS_MAX = 12 };
 /* Of a panel 1080 wide: between the parts, and below the last row. */
 enum { GAP = 12, FOOT = 20, KEY = 116, KEY_LOW = 92, KEY_LANDSCAPE = 98, KEY_LEAST = 72 };
+enum { KEY_LOW_LEAST = 68 };
 
 struct key_row {
     struct key keys[ROW_KEYS_MAX];
@@ -284,8 +285,9 @@ static void letters_put(const struct ui *ui, struct box box, const struct pad *p
 
 int pad_least_px(const struct ui *ui, const struct pad *pad)
 {
-    return pad->mode == PAD_INK ? pad_ink_least_px(ui, pad->size)
-                                : letters_natural(ui, part_px(ui, KEY_LEAST));
+    int key =
+        part_max(part_px(ui, pad->size == PAD_LOW ? KEY_LOW_LEAST : KEY_LEAST), ui->style->key_px);
+    return pad->mode == PAD_INK ? pad_ink_least_px(ui, pad->size) : letters_natural(ui, key);
 }
 
 static int key_px(const struct ui *ui, enum pad_size size)

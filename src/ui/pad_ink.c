@@ -6,7 +6,7 @@ enum {
     SIDE = 660,
     SIDE_BESIDE = 540,
     SIDE_LEAST = 400,
-    BESIDE_LEAST = 470,
+    BESIDE_LEAST = 400,
     BESIDE = 430,
     PEN = 17,
     GRID = 9

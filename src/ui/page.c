@@ -196,18 +196,15 @@ int page_header(const struct ui *ui, struct box box, const struct page_header *h
     return bar.h;
 }
 
-int page_tool_strip(const struct ui *ui, struct box box, const struct tool *tools, size_t n)
+static int tool_band(const struct ui *ui, struct box band, int air_px, const struct tool *tools,
+                     size_t n)
 {
-    if (!has_strip(ui) || n == 0) {
-        return 0;
-    }
     const struct style *st = ui->style;
-    struct box band = box_cut_bottom(&box, part_px(ui, 156));
     draw_rect(ui->list, band, 0, st->accent.dark);
     if (st->theme == THEME_CONTRAST) {
         draw_rect(ui->list, (struct box){band.x, band.y, band.w, st->line_px}, 0, 0xFFFFFFFF);
     }
-    struct box inner = box_inset(band, part_px(ui, 28), part_px(ui, 18));
+    struct box inner = box_inset(band, part_px(ui, 28), air_px);
     int gap = st->key_gap_px, spare = inner.w - (int)(n - 1) * gap;
     for (size_t i = 0; i < n; i++) {
         spare -= tool_width(ui, &tools[i]);
@@ -226,6 +223,20 @@ int page_tool_strip(const struct ui *ui, struct box box, const struct tool *tool
         tool_paint(ui, at, &tools[i], &look);
     }
     return band.h;
+}
+
+int page_tool_strip(const struct ui *ui, struct box box, const struct tool *tools, size_t n)
+{
+    if (!has_strip(ui) || n == 0) {
+        return 0;
+    }
+    return tool_band(ui, box_cut_bottom(&box, part_px(ui, 156)), part_px(ui, 18), tools, n);
+}
+
+int page_tool_strip_low(const struct ui *ui, struct box box, const struct tool *tools, size_t n)
+{
+    int air = ui->style->key_gap_px;
+    return tool_band(ui, box_cut_bottom(&box, ui->style->tool_px + 2 * air), air, tools, n);
 }
 
 int page_title(const struct ui *ui, struct box box, const char *title, const char *line)
@@ -402,7 +413,8 @@ static void reach_paint(const struct ui *ui, struct box *inner, const struct but
 int page_bottom(const struct ui *ui, struct box box, const struct page_bottom *bottom)
 {
     const struct style *st = ui->style;
-    struct box bar = box_cut_bottom(&box, st->bottom_px);
+    struct box bar =
+        box_cut_bottom(&box, bottom->is_low ? st->button_px + 2 * st->key_gap_px : st->bottom_px);
     draw_rect(ui->list, bar, 0, st->surface);
     draw_rect(ui->list, (struct box){bar.x, bar.y, bar.w, st->hair_px}, 0, st->hair);
     struct box inner = box_inset(bar, st->margin_px, (bar.h - st->button_px) / 2);

@@ -28,6 +28,8 @@ int page_header(const struct ui *ui, struct box box, const struct page_header *h
 /* In large type and portrait the tools as a band at the foot of box, to stand above the bottom bar;
  * else nothing, 0. */
 int page_tool_strip(const struct ui *ui, struct box box, const struct tool *tools, size_t n);
+/* The same in any type and no higher than they are, for who sits: little is in their reach. */
+int page_tool_strip_low(const struct ui *ui, struct box box, const struct tool *tools, size_t n);
 
 /* The accent's field under the header: an eyebrow, a title, a line, a badge. It reaches extra_px
  * further down, for cards that are drawn over it; the height returned includes that. */
@@ -37,6 +39,7 @@ struct page_hero {
     enum hero_icon icon_kind;
     int extra_px;
     int least_px; /* no lower than this, extra_px aside */
+    bool is_bare; /* its field is there already */
 };
 int page_hero(const struct ui *ui, struct box box, const struct page_hero *hero);
 /* The same as one low band across a wide window: the other words stand beside the title. */
@@ -58,6 +61,7 @@ struct page_bottom {
     struct button reach, back, home;
     const struct button *mains;
     size_t n_mains;
+    bool is_low; /* no higher than its buttons need */
 };
 /* Draws at the foot of box and returns the height used; what is above is free for content. */
 int page_bottom(const struct ui *ui, struct box box, const struct page_bottom *bottom);

@@ -27,7 +27,7 @@ static void view(const struct app *app, struct canvas *canvas)
 {
     const struct style *style = &app->style;
     const struct fingers *fingers = &app->machine.fingers;
-    canvas->has_keys = true; /* the field reaches as far as it can */
+    canvas->is_tall = true;
     struct box rest = chrome_begin(canvas);
     struct button again = {.tap = {.id = "touch.again", .action = {.kind = ACT_PLACE_AGAIN}},
                            .label = T(canvas, MSG_MACHINE_TOUCH_AGAIN),

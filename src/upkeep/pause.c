@@ -93,6 +93,7 @@ static void view_writing(const struct app *app, struct canvas *canvas)
                                                   .points_max = PAUSE_POINTS_MAX,
                                                   .lines_least = 2});
     chrome_title(canvas, &rest, T(canvas, MSG_PAUSED_OWN), NULL);
+    writing_fit(canvas, rest, &textbox);
     textbox_put(&canvas->ui, (struct box){rest.x, rest.y, rest.w, 0}, &textbox);
 }
 
