@@ -36,7 +36,8 @@ struct banner part_banner_of(const struct studio_part *part)
     return (struct banner){of[part->tone].tone, of[part->tone].icon, part->label, part->line};
 }
 
-void parts_put_bottom(const struct canvas *canvas, struct box *rest, const struct studio_page *page)
+/* Without a label where the page has none. */
+static struct button main_of(const struct studio_page *page)
 {
     struct button button = {0};
     for (size_t i = 0; i < page->n; i++) {
@@ -48,6 +49,12 @@ void parts_put_bottom(const struct canvas *canvas, struct box *rest, const struc
                                      .kind = part->is_aside ? BUTTON_OUTLINE : BUTTON_FILLED};
         }
     }
+    return button;
+}
+
+void parts_put_bottom(const struct canvas *canvas, struct box *rest, const struct studio_page *page)
+{
+    struct button button = main_of(page);
     chrome_bottom(canvas, rest, &button, button.label != NULL ? 1 : 0);
 }
 
@@ -274,5 +281,7 @@ void parts_put_list(const struct canvas *canvas, struct box rest, const struct s
 {
     struct canvas own = *canvas;
     own.subject = page;
-    chrome_column(&own, rest, "list.studio", page->title, body);
+    struct button button = main_of(page);
+    chrome_column_submit(&own, rest, "list.studio", page->title, body, &button,
+                         button.label != NULL ? 1 : 0);
 }

@@ -29,8 +29,13 @@ static void view(const struct app *app, struct canvas *canvas)
         return;
     }
     struct box rest = chrome_begin(canvas);
-    parts_put_bottom(canvas, &rest, &page);
-    if (page.look != STUDIO_ARRANGE || chrome_is_low(canvas) || !table_put(canvas, rest, &page)) {
+    struct box above = rest;
+    struct canvas dry = *canvas;
+    dry.ui = widget_dry(&canvas->ui);
+    parts_put_bottom(&dry, &above, &page);
+    if (page.look == STUDIO_ARRANGE && !chrome_is_low(canvas) && table_put(canvas, above, &page)) {
+        parts_put_bottom(canvas, &rest, &page);
+    } else {
         parts_put_list(canvas, rest, &page);
     }
 }

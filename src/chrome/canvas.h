@@ -11,9 +11,10 @@
 
 struct canvas {
     const struct app *app;
-    /* Set before chrome_begin. */
-    bool has_keys; /* they leave little room for the rest */
-    bool is_tall;  /* the content is about the whole glass, and is never low */
+    bool has_keys;      /* they leave little room for the rest */
+    bool is_tall;       /* set before chrome_begin: the content is never low */
+    bool is_asking;     /* the column's head is a question, which stays above its answers */
+    bool is_submitting; /* chrome_column_submit's own: a main button submits */
     struct ui ui;
     struct press press;
     struct arena *arena;

@@ -93,6 +93,8 @@ struct column {
     struct box whole; /* head and content; the pager, pager_px high, is at the content's foot */
     int pager_px, head_px;
     bool is_head, is_over;    /* not past column_content; something is higher than its room */
+    int matter_page;          /* the last with something on it that would be submitted */
+    bool is_informing;        /* the body says so: facts from here on only inform */
     const char *id, *name;    /* of the list's node; id NULL: none */
     const char *title, *line; /* shown above, where the content is low */
 };
@@ -101,6 +103,13 @@ typedef void column_body(const struct canvas *canvas, struct column *column);
  * list's node. */
 void chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
                    column_body *body);
+/* The same and the bottom bar below it, for mains that may submit: on pages before the last fact,
+ * figure or chosen choice, a button that turns the page stands in their place. */
+void chrome_column_submit(const struct canvas *canvas, struct box rest, const char *id,
+                          const char *name, column_body *body, const struct button *mains,
+                          size_t n);
+/* What was put last is such a fact. */
+void column_note_matter(struct column *column);
 /* Ends the head: what comes now is what it is about. */
 void column_content(struct column *column);
 /* The head stands beside the content: what can be said briefly is. */

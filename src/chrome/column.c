@@ -1,15 +1,14 @@
 #include "chrome/chrome.h"
 
 /* Of a panel 1080 wide: a column in which things are stacked; with much room, the gap between
- * blocks and the least heights of facts, choices and words. So many choices then make a list. */
-enum {
-    NARROW_PX = 760,
-    WIDE_GAP_PX = 28,
-    WIDE_FACT_PX = 116,
-    WIDE_LARGE_FACT_PX = 132,
-    WIDE_CHOICE_PX = 132,
-    LIST_CHOICES = 5
-};
+ * blocks and the least heights of choices and words. So many choices then make a list. */
+enum { NARROW_PX = 760, WIDE_GAP_PX = 28, WIDE_CHOICE_PX = 132, LIST_CHOICES = 5 };
+
+/* A wide window has room for two columns side by side before anything needs a second page. */
+static bool is_broad(const struct style *style, struct box box)
+{
+    return style->orientation == LANDSCAPE && box.w > style_type_px(style, TYPE_BODY, 1000);
+}
 
 /* Where the next block goes when this chunk is full: the column beside, else the next page. */
 static void next_chunk(struct column *column)
@@ -86,7 +85,7 @@ void column_content(struct column *column)
         rest = box_column(rest, 1, 2, style->margin_px);
     }
     box_cut_bottom(&rest, column->pager_px);
-    fill(column, rest, column->plan == COLUMN_ABOVE ? 2 : 1);
+    fill(column, rest, column->plan == COLUMN_ABOVE && is_broad(style, rest) ? 2 : 1);
     begin_list(column);
 }
 
@@ -148,6 +147,13 @@ int column_page(const struct column *column)
     return column->chunk / column->columns;
 }
 
+void column_note_matter(struct column *column)
+{
+    if (!column->is_informing) {
+        column->matter_page = column_page(column);
+    }
+}
+
 void column_text(struct column *column, const struct text_block *text)
 {
     column_put(column, widget_text, text);
@@ -167,84 +173,11 @@ void column_section(struct column *column, const char *title, const char *hint)
     page_section(&column->ui, box, title, hint);
 }
 
-/* A list of things on cards: as many on each page as fit. */
-struct series_of {
-    const struct row *rows; /* or */
-    const struct fact *facts;
-    enum facts_kind kind;
-    size_t n;
-    int least_px; /* of each */
-};
-
-static int put_some(const struct ui *ui, struct box box, const struct series_of *all, size_t first,
-                    size_t n)
-{
-    /* At their natural heights: a box higher than that would be shared out evenly. */
-    box.h = (int)n * all->least_px;
-    return all->rows ? widget_rows(ui, box, ROWS_CARD, all->rows + first, n)
-                     : widget_facts(ui, box, all->kind, all->facts + first, n);
-}
-
-/* How many fit into the room, at least one, and how high they are. A row's height is its own, but
- * the facts of a card share a column of labels. */
-static size_t count_fitting(const struct column *column, const struct ui *ui,
-                            const struct series_of *all, size_t first, int room, int *height)
-{
-    size_t n = 1;
-    *height = put_some(ui, column_natural(column), all, first, 1);
-    for (; first + n < all->n; n++) {
-        int more = all->rows ? *height + put_some(ui, column_natural(column), all, first + n, 1)
-                             : put_some(ui, column_natural(column), all, first, n + 1);
-        if (more > room) {
-            break;
-        }
-        *height = more;
-    }
-    return n;
-}
-
-static void column_series(struct column *column, const struct series_of *all)
-{
-    column_space(column);
-    struct ui ui = column_measuring(column);
-    for (size_t done = 0; done < all->n;) {
-        int room = column->box.y + column->box.h - column->y;
-        int height = 0;
-        size_t n = count_fitting(column, &ui, all, done, room, &height);
-        if (height > room && column->y > column->box.y) {
-            next_chunk(column);
-            continue;
-        }
-        put_some(&column->ui, column_take(column, height), all, done, n);
-        done += n;
-        if (done < all->n) {
-            next_chunk(column);
-        }
-    }
-}
-
-void column_rows(struct column *column, const struct row *rows, size_t n)
-{
-    column_series(column, &(struct series_of){.rows = rows, .n = n});
-}
-
-void column_facts(struct column *column, enum facts_kind kind, const struct fact *facts, size_t n)
-{
-    const struct style *style = &column->canvas->app->style;
-    bool is_large = style->type_scale == SCALE_LARGE;
-    int least = style_px(style, is_large ? WIDE_LARGE_FACT_PX : WIDE_FACT_PX);
-    if (n > 0) {
-        column_series(column, &(struct series_of){.facts = facts,
-                                                  .kind = kind,
-                                                  .n = n,
-                                                  .least_px = column->air == AIR_WIDE ? least : 0});
-    }
-}
-
 void column_figure(struct column *column, const struct figure *figure)
 {
     column_space(column);
     column_put(column, card_figure, figure);
+    column_note_matter(column);
 }
 
 void column_banner(struct column *column, const struct banner *banner)
@@ -320,6 +253,18 @@ void column_chips(struct column *column, const struct chip *chips, size_t n)
     }
 }
 
+static void put_choices(struct column *column, struct box box, const struct choice *choices,
+                        size_t n, int columns)
+{
+    box.h = 0;
+    input_choices(&column->ui, box, choices, n, columns);
+    for (size_t i = 0; i < n; i++) {
+        if (choices[i].tap.state == TAP_CHOSEN) {
+            column->matter_page = column_page(column);
+        }
+    }
+}
+
 /* Boxes as high as one of WIDE_CHOICE_PX; false: they do not fit on a page. */
 static bool put_wide_choices(struct column *column, const struct choice *choices, size_t n,
                              int columns)
@@ -348,9 +293,7 @@ void column_choices(struct column *column, const struct choice *choices, size_t 
     int left = column->box.y + column->box.h - column->y;
     /* Whole, unless that would leave most of this page empty. */
     if (height <= left || (height <= column->box.h && left < column->box.h / 2)) {
-        struct box box = column_take(column, height);
-        box.h = 0;
-        input_choices(&column->ui, box, choices, n, columns);
+        put_choices(column, column_take(column, height), choices, n, columns);
         return;
     }
     /* Else row by row, of as many as stand beside each other. */
@@ -363,8 +306,7 @@ void column_choices(struct column *column, const struct choice *choices, size_t 
         size_t k = n - i < (size_t)columns ? n - i : (size_t)columns;
         struct box box =
             column_take(column, column_height(column, input_choices, choices + i, k, columns));
-        box.h = 0;
-        input_choices(&column->ui, box, choices + i, k, columns);
+        put_choices(column, box, choices + i, k, columns);
         column_gap(column, style_px(&column->canvas->app->style, 12));
     }
 }
@@ -428,14 +370,13 @@ static struct column column_run(const struct canvas *canvas, const struct layout
 
 /* How many pages the body takes like that; 0: it cannot be laid out so. */
 static int count_pages(const struct canvas *canvas, const struct layout *layout, column_body *body,
-                       int *head_px)
+                       struct column *out)
 {
-    struct column column = column_run(canvas, layout, &(struct column){.is_measuring = true}, body);
-    *head_px = column.head_px;
-    if (layout->plan != COLUMN_FLOW && (column.is_head || column.is_over)) {
+    *out = column_run(canvas, layout, &(struct column){.is_measuring = true}, body);
+    if (layout->plan != COLUMN_FLOW && (out->is_head || out->is_over)) {
         return 0;
     }
-    return column.chunk / column.columns + 1;
+    return column_page(out) + 1;
 }
 
 /* Whether one page holds the body with wide gaps, too. */
@@ -457,8 +398,7 @@ static size_t layouts_of(const struct canvas *canvas, struct box box, int pager_
     const struct style *style = &canvas->app->style;
     bool is_large = style->type_scale == SCALE_LARGE;
     size_t n = 0;
-    /* A wide window has room for two columns side by side before anything needs a second page. */
-    if (style->orientation == PORTRAIT || box.w <= style_type_px(style, TYPE_BODY, 1000)) {
+    if (!is_broad(style, box)) {
         out[n++] = (struct layout){box, COLUMN_FLOW, 1, pager_px, AIR_CLOSE};
         return n;
     }
@@ -471,24 +411,46 @@ static size_t layouts_of(const struct canvas *canvas, struct box box, int pager_
 }
 
 /* The first that needs the fewest pages; but a head that would leave no room below it stays, and
- * what it is about is turned beside it. Returns the pages. */
+ * what it is about is turned beside it. Before that counts how soon all that is submitted was
+ * shown. Returns the pages. */
 static int choose_layout(const struct canvas *canvas, const struct layout *layouts, size_t n,
                          column_body *body, struct layout *out)
 {
-    int fewest = 0;
+    int fewest = 0, soonest = 0;
     for (size_t i = 0; i < n; i++) {
-        int head_px = 0, pages = count_pages(canvas, &layouts[i], body, &head_px);
-        bool is_high = layouts[i].plan == COLUMN_BESIDE && 2 * head_px > layouts[i].box.h;
-        if (pages == 0 || (fewest > 0 && pages >= fewest)) {
+        struct column run;
+        int pages = count_pages(canvas, &layouts[i], body, &run);
+        int matter = canvas->is_submitting ? run.matter_page : 0;
+        bool is_high = layouts[i].plan == COLUMN_BESIDE && 2 * run.head_px > layouts[i].box.h;
+        bool is_better = fewest == 0 || matter < soonest || (matter == soonest && pages < fewest);
+        if (pages == 0 || !is_better) {
             continue;
         }
         fewest = pages;
+        soonest = matter;
         *out = layouts[i];
-        if (is_high) {
+        if (is_high && matter == 0) {
             break;
         }
     }
     return fewest;
+}
+
+/* A question stays on every page of its answers, wherever they have room beside or below it. */
+static int choose_paged(const struct canvas *canvas, struct box box, column_body *body,
+                        struct layout *out)
+{
+    const struct style *style = &canvas->app->style;
+    int pager_px = style->inline_button_px + style->gap_px, pages = 0;
+    struct layout layouts[LAYOUTS_MAX] = {{box, COLUMN_BESIDE, 1, pager_px, AIR_CLOSE},
+                                          {box, COLUMN_ABOVE, 2, pager_px, AIR_CLOSE}};
+    size_t n = is_broad(style, box) ? 2 : 1;
+    if (canvas->is_asking && !chrome_is_low(canvas)) {
+        pages = choose_layout(canvas, layouts + 2 - n, n, body, out);
+    }
+    return pages > 0 ? pages
+                     : choose_layout(canvas, layouts, layouts_of(canvas, box, pager_px, layouts),
+                                     body, out);
 }
 
 /* Outside the pages' clip: it stands above them. */
@@ -523,8 +485,9 @@ static void view_pager(const struct canvas *canvas, struct box box, int page, in
     page_pager(&canvas->ui, box, &pager);
 }
 
-void chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
-                   column_body *body)
+/* Returns the next page while something that is submitted is still to come, else 0. */
+static int view_column(const struct canvas *canvas, struct box rest, const char *id,
+                       const char *name, column_body *body)
 {
     const struct style *style = &canvas->app->style;
     struct box box = box_inset(rest, style->margin_px, style->gap_px);
@@ -535,10 +498,9 @@ void chrome_column(const struct canvas *canvas, struct box rest, const char *id,
         choose_layout(canvas, layouts, n, body, &layout) == 1) {
         layout.air = air_of(canvas, layout, body);
         view_title(column_run(canvas, &layout, &(struct column){0}, body));
-        return;
+        return 0;
     }
-    n = layouts_of(canvas, box, style->inline_button_px + style->gap_px, layouts);
-    int pages = choose_layout(canvas, layouts, n, body, &layout);
+    int pages = choose_paged(canvas, box, body, &layout);
     int page = app_location(canvas->app)->page;
     page = page < 0 ? 0 : page >= pages ? pages - 1 : page;
     struct column column =
@@ -551,6 +513,39 @@ void chrome_column(const struct canvas *canvas, struct box rest, const char *id,
         foot = box_column(foot, 1, 2, style->margin_px);
     }
     view_pager(canvas, foot, page, pages);
+    return column.matter_page > page ? page + 1 : 0;
+}
+
+void chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
+                   column_body *body)
+{
+    (void)view_column(canvas, rest, id, name, body);
+}
+
+void chrome_column_submit(const struct canvas *canvas, struct box rest, const char *id,
+                          const char *name, column_body *body, const struct button *mains, size_t n)
+{
+    struct canvas own = *canvas;
+    struct button *shown = arena_array(canvas->arena, n + 1, sizeof *shown);
+    struct box whole = rest;
+    size_t k = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (mains[i].tap.is_submit && mains[i].tap.action.kind != ACT_REPRINT) {
+            own.is_submitting = true;
+        } else {
+            shown[k++] = mains[i];
+        }
+    }
+    own.ui = widget_dry(&canvas->ui);
+    chrome_bottom(&own, &rest, NULL, 0);
+    own.ui = canvas->ui;
+    int next = view_column(&own, rest, id, name, body);
+    bool is_early = own.is_submitting && next > 0;
+    shown[k++] = (struct button){.tap = {.id = "nav.on", .action = {ACT_PAGE, next, NULL}},
+                                 .label = T(canvas, MSG_NAV_READ_ON),
+                                 .icon = "down",
+                                 .kind = BUTTON_FILLED};
+    chrome_bottom(canvas, &whole, is_early ? shown : mains, is_early ? k : n);
 }
 
 void chrome_gone(const struct canvas *canvas, struct box rest)

@@ -221,6 +221,7 @@ static void view(const struct app *app, struct canvas *canvas)
 {
     const struct request_kind *kind = kind_of(app);
     canvas->has_keys = types(app);
+    canvas->is_asking = true;
     struct box rest = chrome_begin(canvas);
     if (!kind) {
         chrome_gone(canvas, rest);

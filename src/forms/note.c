@@ -236,10 +236,10 @@ static void view(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
     struct button button = main_of(canvas);
-    chrome_bottom(canvas, &rest, &button, app->setup.can_record ? 1 : 0);
     struct page_hero hero = hero_of(canvas);
     chrome_hero(canvas, &rest, &hero);
-    chrome_column(canvas, rest, "list.note", hero.title, body);
+    chrome_column_submit(canvas, rest, "list.note", hero.title, body, &button,
+                         app->setup.can_record ? 1 : 0);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

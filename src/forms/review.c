@@ -44,6 +44,7 @@ static bool can_submit(const struct app *app)
 struct lines {
     struct fact facts[DRAFT_ANSWERS_MAX + 6];
     struct button buttons[DRAFT_ANSWERS_MAX + 6];
+    bool is_advice[DRAFT_ANSWERS_MAX + 6]; /* good to know, and nothing that is agreed to */
     size_t n;
 };
 
@@ -132,6 +133,7 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
     }
     add_line(canvas, lines, "pin", T(canvas, MSG_FIELD_WHERE),
              canvas_text(canvas, info->series->facts.where), EDIT_NONE);
+    lines->is_advice[lines->n - 1] = true;
     if (!session_is_whole(info)) {
         add_line(canvas, lines, "users", T(canvas, MSG_SESSION_PARTY),
                  TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, app->visit.draft.seats)),
@@ -140,6 +142,7 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
     if (!text_is_empty(info->series->facts.bring)) {
         add_line(canvas, lines, "bag", T(canvas, MSG_FIELD_BRING),
                  canvas_text(canvas, info->series->facts.bring), EDIT_NONE);
+        lines->is_advice[lines->n - 1] = true;
     }
     add_line(canvas, lines, "info", T(canvas, MSG_FIELD_COST),
              canvas_text(canvas, info->series->facts.cost), EDIT_NONE);
@@ -210,6 +213,40 @@ static bool can_change(const struct lines *lines)
     return false;
 }
 
+static bool fits_page(const struct column *column, enum facts_kind kind, const struct fact *facts,
+                      size_t n)
+{
+    struct column trial = column_trial(column);
+    column_facts(&trial, kind, facts, n);
+    return column_page(&trial) == 0;
+}
+
+/* All on the first page; else what is submitted comes first, and closer together if need be. */
+static void put_lines(struct column *column, struct lines *lines)
+{
+    if (column->air == AIR_WIDE || fits_page(column, FACTS_STACKED, lines->facts, lines->n)) {
+        column_facts(column, FACTS_STACKED, lines->facts, lines->n);
+        return;
+    }
+    struct lines *advice = arena_alloc(column->canvas->arena, sizeof *advice);
+    size_t n = 0;
+    for (size_t i = 0; i < lines->n; i++) {
+        if (lines->is_advice[i]) {
+            advice->facts[advice->n++] = lines->facts[i];
+        } else {
+            lines->facts[n++] = lines->facts[i];
+        }
+    }
+    bool is_roomy = fits_page(column, FACTS_STACKED, lines->facts, n);
+    for (size_t i = 0; !is_roomy && i < lines->n; i++) {
+        lines->buttons[i].icon = NULL;
+    }
+    enum facts_kind kind = is_roomy ? FACTS_STACKED : FACTS_TIGHT;
+    column_facts(column, kind, lines->facts, n);
+    column->is_informing = true;
+    column_facts(column, kind, advice->facts, advice->n);
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -255,7 +292,7 @@ static void body(const struct canvas *canvas, struct column *column)
                                                  : T(canvas, MSG_REASON_UNKNOWN_SESSION);
         column_banner(column, &(struct banner){TONE_YELLOW, "info", why, NULL});
     }
-    column_facts(column, FACTS_STACKED, lines->facts, lines->n);
+    put_lines(column, lines);
     put_after(canvas, column, kind);
     if (app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN) {
         column_banner(column, &(struct banner){TONE_BLUE, "shield", T(canvas, MSG_REVIEW_SEALED),
@@ -304,10 +341,10 @@ static void view(const struct app *app, struct canvas *canvas)
         .label = T(canvas, MSG_TICKET_OTHERS),
         .icon = "calendar",
         .kind = BUTTON_FILLED};
-    chrome_bottom(canvas, &rest, can_submit(app) ? &submit : &others,
-                  can_submit(app) || app->model.has_session ? 1 : 0);
     box_cut_top(&rest, flow_steps(canvas, rest, FLOW_REVIEW, NULL));
-    chrome_column(canvas, rest, "list.review", T(canvas, MSG_REVIEW_TITLE), body);
+    chrome_column_submit(canvas, rest, "list.review", T(canvas, MSG_REVIEW_TITLE), body,
+                         can_submit(app) ? &submit : &others,
+                         can_submit(app) || app->model.has_session ? 1 : 0);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

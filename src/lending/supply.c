@@ -172,14 +172,13 @@ static void view(const struct app *app, struct canvas *canvas)
             TF(canvas, MSG_SUPPLY_TAKE, thing_amount(canvas, &supply->article, supply->terms.each)),
         .icon = "check",
         .kind = BUTTON_FILLED};
-    chrome_bottom(canvas, &rest, &take,
-                  is_offered(app, supply) && is_in_stock(app, supply) ? 1 : 0);
     chrome_hero(
         canvas, &rest,
         &(struct page_hero){.title = name,
                             .line = is_offered(app, supply) ? stock_words(canvas, supply) : NULL,
                             .icon = supply->article.icon});
-    chrome_column(canvas, rest, "list.supply", name, body);
+    chrome_column_submit(canvas, rest, "list.supply", name, body, &take,
+                         is_offered(app, supply) && is_in_stock(app, supply) ? 1 : 0);
 }
 
 /* Of a phone number only the key is kept, and that, like a card's, until the period is over. */

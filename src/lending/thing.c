@@ -210,11 +210,11 @@ static void view(const struct app *app, struct canvas *canvas)
         .icon = is_back ? "undo" : "check",
         .kind = BUTTON_FILLED,
     };
-    chrome_bottom(canvas, &rest, &go, is_back || can_take(app, &thing) ? 1 : 0);
     chrome_hero(canvas, &rest,
                 &(struct page_hero){
                     .title = thing.name, .line = line_of(canvas, &thing), .icon = thing.icon});
-    chrome_column(canvas, rest, "list.thing", thing.name, body);
+    chrome_column_submit(canvas, rest, "list.thing", thing.name, body, &go,
+                         is_back || can_take(app, &thing) ? 1 : 0);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

@@ -203,8 +203,8 @@ static void view(const struct app *app, struct canvas *canvas)
         .label = T(canvas, has_alike ? MSG_SIGHTING_ANOTHER : MSG_SIGHTING_SEND),
         .icon = "send",
         .kind = has_alike ? BUTTON_OUTLINE : BUTTON_FILLED};
-    chrome_bottom(canvas, &rest, &send, 1);
-    chrome_column(canvas, rest, "list.sighting", canvas_text(canvas, seen.what->name), body);
+    chrome_column_submit(canvas, rest, "list.sighting", canvas_text(canvas, seen.what->name), body,
+                         &send, 1);
 }
 
 void sighting_join(struct app *app, const char *ticket, struct effects *effects)

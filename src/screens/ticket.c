@@ -279,6 +279,7 @@ static void body_found(const struct canvas *canvas, struct column *column)
     bool is_staff = clerk_is_in(&app->visit.staff.clerk);
     column_title_tag(column, programme_words(canvas, title_of(app)),
                      is_staff ? number : TF(canvas, MSG_TICKET_NUMBER, number), &tag);
+    column->is_informing = true; /* the title says what a move is about */
     if (sure_of(app) == SURE_REOPEN) {
         reopen_put_question(canvas, column);
         return;
@@ -357,6 +358,7 @@ static void body_other(const struct canvas *canvas, struct column *column)
     char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
     number_show(ticket->number, number);
     column_title(column, T(canvas, MSG_TICKETS_TITLE), number);
+    column->is_informing = true;
     put_sure(canvas, column);
     work_put_guest(canvas, column, false);
     put_move(canvas, column);
@@ -493,10 +495,9 @@ static void view(const struct app *app, struct canvas *canvas)
     struct box rest = chrome_begin(canvas);
     struct button buttons[5];
     size_t n = buttons_of(canvas, buttons);
-    chrome_bottom(canvas, &rest, buttons, n);
     bool is_found = app->visit.lookup.state == LOOKUP_FOUND;
-    chrome_column(canvas, rest, "list.ticket", T(canvas, MSG_TICKETS_TITLE),
-                  is_found ? body_found : body_other);
+    chrome_column_submit(canvas, rest, "list.ticket", T(canvas, MSG_TICKETS_TITLE),
+                         is_found ? body_found : body_other, buttons, n);
 }
 
 /* ---- acting ---- */

@@ -116,8 +116,8 @@ static void view(const struct app *app, struct canvas *canvas)
          .label = T(canvas, MSG_TICKET_YES_CANCEL),
          .icon = "check",
          .kind = BUTTON_FILLED}};
-    chrome_bottom(canvas, &rest, asks(app) ? sure : &all, asks(app) ? 2 : count_open(app) > 1);
-    chrome_column(canvas, rest, "list.dates", T(canvas, MSG_DATES_ROW_LINE), body);
+    chrome_column_submit(canvas, rest, "list.dates", T(canvas, MSG_DATES_ROW_LINE), body,
+                         asks(app) ? sure : &all, asks(app) ? 2 : count_open(app) > 1);
 }
 
 /* The ticket's page says what came of it. */

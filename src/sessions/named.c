@@ -121,8 +121,8 @@ static void view(const struct app *app, struct canvas *canvas)
         .label = T(canvas, MSG_NAMED_SEND),
         .icon = "check",
         .kind = BUTTON_FILLED};
-    chrome_bottom(canvas, &rest, &send, is_ready(app) ? 1 : 0);
-    chrome_column(canvas, rest, "list.named", T(canvas, MSG_NAMED_TITLE), body);
+    chrome_column_submit(canvas, rest, "list.named", T(canvas, MSG_NAMED_TITLE), body, &send,
+                         is_ready(app) ? 1 : 0);
 }
 
 static void send(struct app *app, struct effects *effects)

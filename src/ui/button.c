@@ -93,6 +93,10 @@ struct tile_form {
     int pad_x, pad_y, badge_px;
 };
 
+/* A title's size as normal type counts it: of main tiles, and of the others; in large type, where
+ * the same number means more, the most and the least of main tiles. */
+enum { MAIN_PX = 52, PLAIN_PX = 42, MAIN_LARGE_PX = 48, PLAIN_LARGE_PX = 40 };
+
 static struct tile_form tile_form(const struct ui *ui, const struct tile *tile)
 {
     const struct style *st = ui->style;
@@ -125,9 +129,9 @@ static struct tile_form tile_form(const struct ui *ui, const struct tile *tile)
     }
     form.texts.first = (struct text_block){.utf8 = tile->title,
                                            .type = TYPE_TILE,
-                                           .px = is_large            ? 52
-                                                 : part_is_large(ui) ? 40
-                                                                     : 42,
+                                           .px = is_large            ? MAIN_PX
+                                                 : part_is_large(ui) ? PLAIN_LARGE_PX
+                                                                     : PLAIN_PX,
                                            .face = FACE_BOLD,
                                            .line_height = LINES_TITLE,
                                            .is_part = true,
@@ -238,6 +242,23 @@ int widget_tile_least_px(const struct ui *ui, int width_px, const struct tile *t
            2 * part_px(ui, 6);
 }
 
+/* In large type a main tile's title grows as far as it leaves the badge and the line their room. */
+static void grow_title(const struct ui *ui, struct box box, struct tile_form *form)
+{
+    struct tile_form grown = *form;
+    for (int px = MAIN_LARGE_PX; px > form->texts.first.px; px -= 2) {
+        struct box inner;
+        grown.texts.first.px = px;
+        bool is_above = badge_above_px(ui, box, &grown, &inner) >= part_px(ui, BADGE_LEAST_PX);
+        int width = is_above ? inner.w : tile_text_px(ui, box.w, &grown);
+        if (words_keep_size(ui, width, &grown.texts.first) &&
+            words_pair_height(ui, width, &grown.texts) + 2 * part_px(ui, 6) <= box.h) {
+            *form = grown;
+            return;
+        }
+    }
+}
+
 int widget_tile(const struct ui *ui, struct box box, const struct tile *tile)
 {
     struct tile_form form = tile_form(ui, tile);
@@ -252,6 +273,9 @@ int widget_tile(const struct ui *ui, struct box box, const struct tile *tile)
         if (box.h < part_px(ui, 200)) {
             box.h = part_px(ui, 200);
         }
+    }
+    if (tile->kind == TILE_FILLED && part_is_large(ui)) {
+        grow_title(ui, box, &form);
     }
     part_surface(ui, box, ui->style->radius_card_px, &tile->tap, &form.look);
     tile_content(ui, box, tile, &form);

@@ -342,6 +342,9 @@ static struct pair fact_texts(const struct ui *ui, enum facts_kind kind, const s
                                .face = is_beside ? FACE_REGULAR : FACE_BOLD,
                                .is_part = true,
                                .back = st->surface};
+    if (kind == FACTS_TIGHT) {
+        label.line_height = value.line_height = LINES_TITLE;
+    }
     return (struct pair){label, value};
 }
 
@@ -364,16 +367,19 @@ static int fact_paint(const struct ui *ui, struct box box, enum facts_kind kind,
 {
     const struct style *st = ui->style;
     struct pair texts = fact_texts(ui, kind, fact);
-    struct box inner = box_inset(box, part_px(ui, 28), 0);
-    struct box icon = box_cut_left(&inner, part_has(fact->icon) ? part_px(ui, 48) : 0);
-    box_cut_left(&inner, part_has(fact->icon) ? part_px(ui, 20) : 0);
+    bool is_tight = kind == FACTS_TIGHT, has_icon = part_has(fact->icon) && !is_tight;
+    int air = part_px(ui, is_tight ? 8 : kind == FACTS_BESIDE ? 24 : 18);
+    struct box inner = box_inset(box, part_px(ui, is_tight ? 20 : 28), 0);
+    struct box icon = box_cut_left(&inner, has_icon ? part_px(ui, 48) : 0);
+    box_cut_left(&inner, has_icon ? part_px(ui, 20) : 0);
     struct box button = {0};
     if (fact->button != NULL) {
-        button = box_cut_right(&inner, widget_button_width(ui, fact->button));
+        button =
+            box_cut_right(&inner, part_max(widget_button_width(ui, fact->button), st->touch_px));
         box_cut_right(&inner, part_px(ui, 20));
     }
-    struct box label = kind == FACTS_BESIDE ? box_cut_left(&inner, label_px) : inner;
-    if (kind == FACTS_BESIDE) {
+    struct box label = kind != FACTS_STACKED ? box_cut_left(&inner, label_px) : inner;
+    if (kind != FACTS_STACKED) {
         box_cut_left(&inner, part_px(ui, 24));
     }
     struct ui dry = widget_dry(ui);
@@ -381,15 +387,15 @@ static int fact_paint(const struct ui *ui, struct box box, enum facts_kind kind,
     int text = kind == FACTS_STACKED ? words_pair_height(ui, inner.w, &texts)
                                      : part_max(widget_text(&dry, label, &texts.first),
                                                 widget_text(&dry, inner, &texts.second));
-    int height = part_max(text + 2 * part_px(ui, kind == FACTS_BESIDE ? 24 : 18), least);
+    int height = part_max(text + 2 * air, least);
     if (fact->button != NULL) {
-        height = part_max(height, st->inline_button_px + 2 * part_px(ui, 14));
+        height = part_max(height, st->inline_button_px + 2 * (is_tight ? air : part_px(ui, 14)));
     }
     if (ui->list == NULL) {
         return height;
     }
     icon.h = label.h = inner.h = height;
-    part_icon(ui, icon, icon.w, fact->icon, st->accent.deep, st->accent.mid);
+    part_icon(ui, icon, icon.w, has_icon ? fact->icon : NULL, st->accent.deep, st->accent.mid);
     if (kind == FACTS_STACKED) {
         words_pair(ui, inner, &texts);
     } else {

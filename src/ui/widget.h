@@ -140,7 +140,9 @@ struct fact {
     const struct button *button;
     enum secrecy secrecy;
 };
-enum facts_kind { FACTS_BESIDE, FACTS_STACKED }; /* the label left of the value, or above it */
+/* The label left of the value, or above it; TIGHT: left of it, without icons and with little air.
+ */
+enum facts_kind { FACTS_BESIDE, FACTS_STACKED, FACTS_TIGHT };
 int widget_facts(const struct ui *ui, struct box box, enum facts_kind kind,
                  const struct fact *facts, size_t n);
 

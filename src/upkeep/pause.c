@@ -71,8 +71,7 @@ static void view_choice(const struct app *app, struct canvas *canvas)
                            .label = T(canvas, is_ready ? MSG_PAUSED_BEGIN : MSG_PAUSED_EMPTY),
                            .icon = "lock",
                            .kind = BUTTON_FILLED};
-    chrome_bottom(canvas, &rest, &begin, 1);
-    chrome_column(canvas, rest, "list.pause", T(canvas, MSG_PAUSED_ASK), body);
+    chrome_column_submit(canvas, rest, "list.pause", T(canvas, MSG_PAUSED_ASK), body, &begin, 1);
 }
 
 static void view_writing(const struct app *app, struct canvas *canvas)

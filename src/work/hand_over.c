@@ -79,8 +79,8 @@ static void view(const struct app *app, struct canvas *canvas)
                         .icon = "swap",
                         .kind = BUTTON_FILLED};
     struct box rest = chrome_begin(canvas);
-    chrome_bottom(canvas, &rest, &go, 1);
-    chrome_column(canvas, rest, "list.colleagues", T(canvas, MSG_STAFF_HAND_OVER), body);
+    chrome_column_submit(canvas, rest, "list.colleagues", T(canvas, MSG_STAFF_HAND_OVER), body, &go,
+                         1);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

@@ -394,8 +394,7 @@ static void view(const struct app *app, struct canvas *canvas)
     struct box rest = chrome_begin(canvas);
     struct button buttons[3];
     size_t n = buttons_of(canvas, buttons);
-    chrome_bottom(canvas, &rest, buttons, n);
-    chrome_column(canvas, rest, "list.matter", T(canvas, MSG_STAFF_WHAT), body);
+    chrome_column_submit(canvas, rest, "list.matter", T(canvas, MSG_STAFF_WHAT), body, buttons, n);
 }
 
 static void begin_move(struct app *app, enum op_kind kind, const char *note,

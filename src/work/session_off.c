@@ -169,8 +169,8 @@ static void view(const struct app *app, struct canvas *canvas)
                         .kind = BUTTON_FILLED};
     bool is_ours = session && (session->is_off || !session->is_withdrawn);
     struct box rest = chrome_begin(canvas);
-    chrome_bottom(canvas, &rest, session && session->is_off ? &undo : &go, is_ours ? 1 : 0);
-    chrome_column(canvas, rest, "list.sessions", T(canvas, MSG_STAFF_OFF), body);
+    chrome_column_submit(canvas, rest, "list.sessions", T(canvas, MSG_STAFF_OFF), body,
+                         session && session->is_off ? &undo : &go, is_ours ? 1 : 0);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
