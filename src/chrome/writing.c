@@ -8,6 +8,8 @@
 
 /* Of a panel 1080 wide: a keyboard beside its question, and how high it is at least. */
 enum { BESIDE_PX = 1060, BESIDE_HIGH_PX = 680, BESIDE_LARGE_HIGH_PX = 700 };
+/* The same: a field and a line of chips above low keys. */
+enum { ABOVE_LOW_PX = 300 };
 
 /* What stands where candidates will. */
 static enum msg wait_words(const struct typing *typing, enum pad_mode mode)
@@ -104,6 +106,10 @@ void writing_put(const struct canvas *canvas, struct box *rest, int least_px, en
     }
     struct ui quiet = widget_dry(&canvas->ui);
     int height = pad_put(&quiet, (struct box){0, 0, rest->w, 0}, &pad);
+    /* Titles stand elsewhere then. */
+    if (chrome_is_low(canvas) && least_px > style_px(style, ABOVE_LOW_PX)) {
+        least_px = style_px(style, ABOVE_LOW_PX);
+    }
     int least = pad_least_px(&quiet, &pad), room = rest->h - least_px;
     height = height < room ? height : room > least ? room : least;
     pad_put(&canvas->ui, box_cut_bottom(rest, height), &pad);

@@ -457,6 +457,11 @@ static void view(const struct app *app, struct canvas *canvas)
     const struct menu *menu = menu_of(app);
     struct button bar[BAR_MAX];
     size_t n = rider_buttons(canvas, bar, bar_buttons(canvas, menu, bar, 1), BAR_MAX);
+    /* Low tiles have no row to spare; a rider's bar has no room. */
+    if (app->visit.visitor != VISITOR_RIDER && style->type_scale == SCALE_NORMAL &&
+        !today_is_down(canvas) && today_button(canvas, &bar[n])) {
+        n++;
+    }
     chrome_bottom_home(canvas, &rest, bar, n);
     today_view(canvas, &rest, menu, tiles_wish(canvas, rest, menu) + offers_height_px(canvas));
     rest = box_inset(rest, style->margin_px, style->gap_px);

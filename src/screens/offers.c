@@ -3,7 +3,7 @@
 #include "app/visit.h"
 #include "screens/today.h"
 
-enum { OFFERS_MAX = 3 };
+enum { OFFERS_MAX = 2 };
 
 static int find_offers(const struct canvas *canvas, struct button out[OFFERS_MAX])
 {
@@ -21,8 +21,9 @@ static int find_offers(const struct canvas *canvas, struct button out[OFFERS_MAX
                                    .label = T(canvas, MSG_HOME_LARGE),
                                    .icon = "size"};
     }
-    /* In large type it shares the row of the way to the other tiles. */
-    if (app->visit.type_scale == SCALE_NORMAL && today_button(canvas, &out[n])) {
+    /* Others have it in the bottom bar, and in large type beside the way to the other tiles. */
+    if (app->visit.visitor == VISITOR_RIDER && app->visit.type_scale == SCALE_NORMAL &&
+        today_button(canvas, &out[n])) {
         n++;
     }
     return n;

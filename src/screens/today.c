@@ -316,6 +316,7 @@ static struct today today_of(const struct canvas *canvas, const struct wish *wis
     }
     if (wish->strips > 0) {
         today.strip = strip_of(canvas);
+        today.strip.tap = is_read(canvas) ? (struct tap){0} : today.strip.tap;
     }
     return today;
 }

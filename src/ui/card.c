@@ -151,7 +151,9 @@ int card_strip(const struct ui *ui, struct box box, const struct strip *strip)
     title.back = right.back = look.fill;
     widget_text(ui, inner, &title);
     widget_text(ui, right_box, &right);
-    part_icon(ui, end_box, end, "next", look.ink, 0);
+    if (strip->tap.action.kind != 0) {
+        part_icon(ui, end_box, end, "next", look.ink, 0);
+    }
     part_tap_node(ui, box, ROLE_BUTTON, &strip->tap, strip->title, strip->right);
     return box.h;
 }

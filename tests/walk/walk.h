@@ -35,7 +35,12 @@ struct walk {
  * over each other, things without a name, texts cut, wider than their place, over each other or
  * over the edge of a button, ways out that are missing, and what walk_light finds. */
 void walk_look(struct walk *walk);
-/* Looks, and calls somebody from here and comes back. */
+/* What is needed and lies too high in reach mode, a submit button on a page before what it
+ * submits, answers on a page without their question. */
+void walk_reach(struct walk *walk);
+/* Both of these. */
+void walk_see(struct walk *walk);
+/* Sees, and calls somebody from here and comes back. */
 void walk_visit(struct walk *walk);
 /* Text of less than 7:1 to what it stands on, icons and borders of less than 3:1, and texts that
  * stand on another colour than they say. */

@@ -159,7 +159,7 @@ static void look_at_presses(struct walk *walk, enum screen_id screen, const char
         world_event(world, (struct event){.kind = EVENT_TOUCH_DOWN,
                                           .x = spots[i].x + spots[i].w / 2,
                                           .y = spots[i].y + spots[i].h / 2});
-        walk_look(walk);
+        walk_see(walk);
         world_event(world, (struct event){.kind = EVENT_TOUCH_LOST});
     }
 }

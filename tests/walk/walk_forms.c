@@ -69,7 +69,7 @@ static void look_while_it_speaks(struct walk *walk)
     if (!walk_tap(walk, "#nav.speak")) {
         return;
     }
-    walk_look(walk);
+    walk_see(walk);
     walk_tap(walk, "#nav.speak");
 }
 
@@ -92,7 +92,7 @@ static void look_at_pads(struct walk *walk, const char *page)
             continue;
         }
         world_wait(walk->world, INK_WAIT_MS);
-        walk_look(walk);
+        walk_see(walk);
     }
 }
 
@@ -119,10 +119,10 @@ static void look_at_own_place(struct walk *walk)
     const char *which = can_tap(walk, "place.street") ? "a spot in words" : "a door in words";
     if (can_tap(walk, "place.other") && walk_is_new(walk, which)) {
         walk_tap(walk, "#place.other");
-        walk_look(walk);
+        walk_see(walk);
         look_at_note(walk);
         type(walk, "the third house behind the old market hall, upstairs");
-        walk_look(walk);
+        walk_see(walk);
         app_act(&walk->world->app, &(struct action){.kind = ACT_PLACE_AGAIN}, &(struct effects){0});
     }
 }
@@ -162,16 +162,16 @@ static bool fill_page(struct walk *walk)
 static void choose_name(struct walk *walk)
 {
     char id[64] = "";
-    walk_look(walk);
+    walk_see(walk);
     if (walk_tap(walk, "#name.list") && walk_is_new(walk, "a surname that is written")) {
         walk_tap(walk, "#name.write");
     }
     if (typing_is_on(&walk->world->app)) {
-        walk_look(walk);
+        walk_see(walk);
         walk_tap(walk, "#pad.pinyin");
         look_at_pads(walk, "pads of a name");
         type(walk, "Wang");
-        walk_look(walk);
+        walk_see(walk);
         return;
     }
     for (int page = 0; page < 6 && !id[0]; page++) {
@@ -205,14 +205,14 @@ static void look_at_ways(struct walk *walk)
     struct draft_contact before = app->visit.draft.contact;
     int at = app->visit.trail.n - 1;
     type(walk, "00123456789012345");
-    walk_look(walk);
+    walk_see(walk);
     for (size_t i = 0; i < sizeof steps / sizeof steps[0] && walk_tap(walk, steps[i]); i++) {
-        walk_look(walk);
+        walk_see(walk);
     }
     if (can_tap(walk, "notify.next") || typing_is_on(app)) {
         type(walk, "B12");
         walk_tap(walk, "#notify.next");
-        walk_look(walk);
+        walk_see(walk);
     }
     app->visit.draft.contact = before;
     app_return(app, at);
@@ -231,7 +231,7 @@ static void look_at_kept(struct walk *walk)
         app->visit.visitor = i > 0 ? (enum visitor)(i - 1) : visitor;
         app_restyle(app);
         app_load(app);
-        walk_look(walk);
+        walk_see(walk);
     }
     walk_tap(walk, "#home.resume");
 }
@@ -297,7 +297,7 @@ static void look_with_memo(struct walk *walk)
                    app->setup.catalogue->estates[0].id);
     app->is_stale = true;
     if (can_tap(walk, "contact.memo") || can_tap(walk, "place.memo")) {
-        walk_look(walk);
+        walk_see(walk);
     }
     *memo = before;
     app->is_stale = true;

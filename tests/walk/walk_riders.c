@@ -101,7 +101,7 @@ static void look_at_errands(struct walk *walk)
                 world_wait(walk->world, 100);
             }
             if (walk->world->app.visit.note.state == NOTE_LISTENS) {
-                walk_look(walk); /* calling somebody would end it */
+                walk_see(walk); /* calling somebody would end it */
             } else {
                 walk_look_through(walk);
             }

@@ -137,9 +137,15 @@ static void look_for_number(struct walk *walk)
     }
 }
 
-void walk_visit(struct walk *walk)
+void walk_see(struct walk *walk)
 {
     walk_look(walk);
+    walk_reach(walk);
+}
+
+void walk_visit(struct walk *walk)
+{
+    walk_see(walk);
     look_for_confidential(walk);
     look_for_number(walk);
     look_at_call_and_back(walk);
