@@ -45,7 +45,6 @@ void column_chips_above_keys(struct column *column, const struct chip *chips, si
     struct box box = column_natural(column);
     box.w = width;
     box = column_take(column, widget_chips(&ui, box, chips + first, k));
+    widget_chips(&column->ui, (struct box){box.x, box.y, width, box.h}, chips + first, k);
     widget_chips(&column->ui, box_cut_right(&box, more_px), &more, 1);
-    box.w = width;
-    widget_chips(&column->ui, box, chips + first, k);
 }
