@@ -361,6 +361,8 @@ static void look_at_pause(struct walk *walk)
     walk_visit(walk);
     str_copy(app->visit.pausing.wanted.own, sizeof app->visit.pausing.wanted.own,
              "Closed for works until 8 Dec, 9:00 - sorry");
+    app->is_stale = true;
+    walk_see(walk);
     walk_tap(walk, "#nav.back");
     app->visit.pausing.has_failed = true;
     app->is_stale = true;
