@@ -100,6 +100,31 @@ static void test_dry(struct arena *arena)
     CHECK(list.n > 20);
 }
 
+/* Of the first line that a main tile shows. */
+static int main_title_px(struct arena *arena, enum type_scale type_scale)
+{
+    static const struct text_measure measure = {.width_px = measure_em};
+    static const struct tile tile = {
+        .title = "预约活动", .line = "课堂、演出", .icon = "calendar", .kind = TILE_FILLED};
+    struct style style;
+    struct draw_list list;
+    style_init(&style, THEME_LIGHT, AUDIENCE_RESIDENT, type_scale, &(struct panel){1080, 1920, 0});
+    draw_list_begin(&list, arena, 1080, 1920);
+    struct ui ui = {.list = &list, .arena = arena, .style = &style, .measure = &measure};
+    widget_tile(&ui, (struct box){40, 100, 490, 240}, &tile);
+    for (size_t i = 0; i < list.n; i++) {
+        if (list.cmds[i].kind == DRAW_TEXT) {
+            return list.cmds[i].text.font.px;
+        }
+    }
+    return 0;
+}
+
+static void test_main_tile_grows(struct arena *arena)
+{
+    CHECK(4 * main_title_px(arena, SCALE_LARGE) > 5 * main_title_px(arena, SCALE_NORMAL));
+}
+
 /* A tag that is wider than its row becomes a line of words, which wraps inside it. */
 static void test_narrow_row(struct arena *arena)
 {
@@ -230,6 +255,7 @@ int main(void)
         arena_reset(&arena);
     }
     test_dry(&arena);
+    test_main_tile_grows(&arena);
     test_narrow_row(&arena);
     test_busy_choice(&arena);
     test_card(&arena);
