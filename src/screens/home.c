@@ -401,7 +401,13 @@ static void view_menu(const struct canvas *canvas, struct box box, const struct 
     size_t large = tiles_of(canvas->app, menu, MENU_SIZE_LARGE).n;
     for (size_t i = 0; i < all.n; i++) {
         struct tile tile = menu_tile(canvas, all.items[i]);
-        widget_tile(&canvas->ui, menu_box(style, box, large, all.n, i), &tile);
+        struct box at = menu_box(style, box, large, all.n, i);
+        /* Low and three abreast they hold icon or line: all keep the same, which needs no reading.
+         */
+        if (chrome_is_low(canvas) && 3 * at.w <= box.w) {
+            tile.line = NULL;
+        }
+        widget_tile(&canvas->ui, at, &tile);
     }
 }
 
