@@ -13,6 +13,8 @@
 
 /* Of a panel 1080 wide: what a question takes above a keyboard, and with its form's name. */
 enum { QUESTION_PX = 390, QUESTION_LARGE_PX = 480, ROOMY_PX = 540 };
+/* The same: in less width a title takes the page from its field. */
+enum { TITLE_WIDTH_PX = 400 };
 
 /* NULL: content has it no more, or it has no questions. */
 static const struct request_kind *kind_of(const struct app *app)
@@ -162,8 +164,9 @@ static void body(const struct canvas *canvas, struct column *column)
         return;
     }
     /* Beside a pad there is room for the question alone. */
-    bool has_title = !canvas->has_keys || chrome_is_low(canvas) ||
-                     column->box.h >= style_px(&app->style, ROOMY_PX);
+    bool is_roomy = column->box.h >= style_px(&app->style, ROOMY_PX) &&
+                    column->box.w >= style_px(&app->style, TITLE_WIDTH_PX);
+    bool has_title = !canvas->has_keys || chrome_is_low(canvas) || is_roomy;
     if (has_title) {
         put_title(canvas, column, kind, field);
     }
