@@ -188,7 +188,7 @@ requests:
   - id: amenity-repair
     category: report
     for_amenities: true
-    icon: wrench
+    icon: cracked
     name: {zh: 驿站设施坏了, en: Broken at the station}
     line: {zh: 1 个工作日内来看, en: Looked at within 1 working day}
     cost: {zh: 免费, en: Free}
@@ -200,7 +200,7 @@ requests:
 
   - id: rider-voice
     category: voice
-    icon: scooter
+    icon: megaphone
     audiences: [rider]
     in_public: {answer_hours: 12}
     name: {zh: 骑手诉求, en: Riders' concerns}

@@ -10,13 +10,13 @@ gifts:
     from: 2026-11-01
     until: 2027-02-28
   - id: mung-soup
-    icon: cup
+    icon: bowl
     name: {zh: 绿豆汤, en: Mung bean soup}
     line: {zh: 咨询台旁的凉桶，自己接, en: In the cooler by the desk; help yourself}
     from: 2027-05-15
     until: 2027-09-15
   - id: rider-hour
-    icon: talk
+    icon: megaphone
     name: {zh: 今天 14:30 有人听诉求, en: "Today 14:30: tell us what you need"}
     line: {zh: 在休息区，上次说的事当面答复, en: "In the riders' room, with answers to last week's"}
     weekdays: [wed]

@@ -35,7 +35,7 @@ lendables:
     unit: 把
     instead: {zh: 雨衣也能挡雨, en: "A raincoat keeps you dry, too"}
   - id: power-banks
-    icon: bolt
+    icon: powerbank
     group: powr
     name: {zh: 充电宝, en: Power bank}
     line: {zh: 在前台旁边的架子上, en: "On the shelf beside the desk"}
@@ -44,7 +44,7 @@ lendables:
     count: 20
     instead: {zh: 充电区有 16 个插座, en: "16 sockets in the charging corner"}
   - id: wheelchairs
-    icon: elder
+    icon: wheelchair
     group: chair
     name: {zh: 轮椅, en: Wheelchair}
     line: {zh: 在前台取，会用前先试一试刹车, en: "At the desk; try the brakes first"}
@@ -57,7 +57,7 @@ lendables:
     pause_days: 7
     contact: {phone: required, name: none, erase_days: 30}
   - id: crutches
-    icon: hand
+    icon: crutch
     group: crut
     name: {zh: 拐杖, en: Crutches}
     line: {zh: 在前台取，高度能调, en: "At the desk; the height can be set"}
@@ -67,7 +67,7 @@ lendables:
     unit: 副
     instead: {zh: 轮椅也可以借, en: "A wheelchair can be borrowed, too"}
   - id: toolboxes
-    icon: wrench
+    icon: toolbox
     group: tool
     name: {zh: 工具箱, en: Toolbox}
     line: {zh: 螺丝刀、扳手、锤子、卷尺, en: "Screwdrivers, spanners, hammer"}
@@ -76,7 +76,7 @@ lendables:
     count: 3
     instead: {zh: 小修可以请人上门, en: "Somebody can come for small repairs"}
   - id: pumps
-    icon: scooter
+    icon: pump
     group: pump
     name: {zh: 打气筒, en: Pump}
     line: {zh: 电动车、自行车都能用, en: "For scooters and bicycles"}

@@ -17,7 +17,7 @@ pages:
             Just use them: no need to ask or to sign. Tell us if something is broken.
             The first-aid kit holds plasters, iodine and a thermometer: please note what you used.
   - id: grids
-    icon: map
+    icon: steward
     name: {zh: 四个网格, en: The four grids}
     line: {zh: 一格一策，找到您的管家, en: "Each with its plan and its steward"}
     lists: grids
@@ -54,7 +54,7 @@ pages:
       - heading: {zh: 困境儿童关爱, en: Children in need}
         body: {zh: 给没人照看或家里有难处的孩子。打 000-0101，我们上门。, en: "For children without care. Call 000-0101, we come."}
   - id: rider-info
-    icon: map
+    icon: pin
     name: {zh: 周边信息, en: Around here}
     line: {zh: 公厕、换电、停车、修车, en: "Toilets, batteries, parking, repair"}
     sections:

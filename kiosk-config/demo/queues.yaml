@@ -6,14 +6,14 @@
 # A tile with target: queue and its id as ref takes a number at once; without ref it lists them.
 queues:
   - id: counter
-    icon: doc
+    icon: queue
     letter: A
     name: {zh: 服务窗口, en: Service desk}
     line: {zh: 大厅进门正对面, en: "In the hall, facing the door"}
     repeat: {every: working-day}
     starts: 08:30
     ends: 17:00
-  - {id: bones, icon: pulse, letter: B, during: fair-25, name: {zh: 测骨密度, en: Bone density}, line: {zh: 广场 3 号摊位, en: Stall 3 on the square}}
+  - {id: bones, icon: bone, letter: B, during: fair-25, name: {zh: 测骨密度, en: Bone density}, line: {zh: 广场 3 号摊位, en: Stall 3 on the square}}
   - {id: eyes, icon: eye, letter: C, during: fair-25, name: {zh: 查眼底, en: Eye check}, line: {zh: 广场 5 号摊位, en: Stall 5 on the square}}
-  - {id: herbs, icon: medkit, letter: D, during: fair-25, name: {zh: 中医问诊, en: Chinese medicine}, line: {zh: 广场 8 号摊位, en: Stall 8 on the square}}
-  - {id: knives, icon: scissors, letter: E, during: fair-25, name: {zh: 磨刀, en: Knife grinding}, line: {zh: 广场 14 号摊位, en: Stall 14 on the square}}
+  - {id: herbs, icon: mortar, letter: D, during: fair-25, name: {zh: 中医问诊, en: Chinese medicine}, line: {zh: 广场 8 号摊位, en: Stall 8 on the square}}
+  - {id: knives, icon: knife, letter: E, during: fair-25, name: {zh: 磨刀, en: Knife grinding}, line: {zh: 广场 14 号摊位, en: Stall 14 on the square}}

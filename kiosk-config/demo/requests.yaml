@@ -182,7 +182,7 @@ requests:
 
   - id: errand-paper
     category: errand
-    icon: doc
+    icon: stamp
     name: {zh: 代办, en: Paperwork}
     line: {zh: 1 个工作日内联系您, en: We call within 1 working day}
     whom: {zh: 老人、残疾人、骑手, en: "Elders, disabled people, riders"}
@@ -220,7 +220,7 @@ requests:
 
   - id: home-service
     category: home
-    icon: home
+    icon: visit
     name: {zh: 上门服务, en: Service at home}
     line: {zh: 理发、修甲、测血压、助浴, en: "Hair, nails, pressure, bath"}
     whom: {zh: 行动不便的老人, en: Elders who cannot go out}
@@ -286,7 +286,7 @@ requests:
 
   - id: escort
     category: home
-    icon: users
+    icon: hospital
     name: {zh: 陪诊, en: Escort to hospital}
     line: {zh: 提前 2 个工作日说, en: Ask 2 working days ahead}
     whom: {zh: 半失能、独居老人, en: Elders who need care or live alone}
@@ -319,7 +319,7 @@ requests:
 
   - id: elder-fit
     category: home
-    icon: bath
+    icon: rail
     name: {zh: 适老化看房, en: A look at your home}
     line: {zh: 扶手、防滑、浴室，5 个工作日, en: "Handrails, floors, bath: 5 working days"}
     whom: {zh: 老人家庭, en: Families with elders}
@@ -348,7 +348,7 @@ requests:
   - id: property
     category: report
     joinable: true
-    icon: lamp
+    icon: building
     name: {zh: 楼院问题, en: Building trouble}
     line: {zh: 楼道灯、门禁、扶手，3 个工作日, en: "Lights, gates, rails: 3 working days"}
     whom: {zh: 居民, en: Residents}
@@ -447,7 +447,7 @@ requests:
 
   - id: legal
     category: talks
-    icon: shield
+    icon: scales
     name: {zh: 法律问题, en: Legal question}
     line: {zh: 每周四当面答, en: Answered on Thursdays}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
@@ -477,7 +477,7 @@ requests:
 
   - id: policy-visit
     category: talks
-    icon: doc
+    icon: shield
     name: {zh: 入户讲政策, en: Policies at home}
     line: {zh: 可要方言，3 个工作日内, en: "In dialect if you like, 3 working days"}
     whom: {zh: 居民, en: Residents}
@@ -503,7 +503,7 @@ requests:
   - id: small-works
     category: voice
     joinable: true
-    icon: lift
+    icon: bench
     name: {zh: 微实事, en: Small works}
     line: {zh: 加盏灯、装扶手，7 个工作日答复, en: "A lamp, a rail: answer in 7 working days"}
     whom: {zh: 居民，邻居可附议, en: "Residents, neighbours may join"}
@@ -524,7 +524,7 @@ requests:
 
   - id: topic
     category: voice
-    icon: tree
+    icon: bulb
     name: {zh: 提个议题, en: A topic}
     line: {zh: 下次议事会前答复, en: Answered before the next council}
     whom: {zh: 居民, en: Residents}
@@ -549,7 +549,7 @@ requests:
 
   - id: biz-help
     category: voice
-    icon: bag
+    icon: shop
     name: {zh: 商户企业诉求, en: For shops and firms}
     line: {zh: 用工、证照、场地，3 个工作日, en: "Staff, permits, space: 3 working days"}
     whom: {zh: 商户、企业、求职者, en: "Shops, firms, job seekers"}
@@ -575,7 +575,7 @@ requests:
 
   - id: resource-offer
     category: give
-    icon: gift
+    icon: puzzle
     name: {zh: 我有资源, en: I offer something}
     line: {zh: 场地、设备、技术，5 个工作日联系, en: "Space, tools, skills: 5 working days"}
     whom: {zh: 单位和居民, en: Firms and residents}
@@ -601,7 +601,7 @@ requests:
 
   - id: skill-offer
     category: give
-    icon: hand
+    icon: raise
     name: {zh: 我有特长, en: I can help}
     line: {zh: 也可自荐当楼栋长、流动网格员, en: "Building heads and roving officers, too"}
     whom: {zh: 居民、骑手, en: "Residents, riders"}
@@ -631,7 +631,7 @@ requests:
 
   - id: donate
     category: give
-    icon: heart
+    icon: box
     name: {zh: 捐赠物资, en: Give things}
     line: {zh: 不收现金，去向在站里公示, en: "No cash, and we show where it went"}
     whom: {zh: 单位和居民, en: Firms and residents}

@@ -7,7 +7,7 @@
 # Hours that an activity with `room:` needs cannot be booked.
 rooms:
   - id: meeting
-    icon: users
+    icon: table
     name: {zh: 共享会议室, en: Meeting room}
     line: {zh: 16 座，有投影, en: "16 seats, projector"}
     whom: {zh: 居民、社团；商户和企业工作日上午, en: "Residents and clubs; firms on weekday mornings"}
@@ -51,7 +51,7 @@ rooms:
       - {id: other, name: {zh: 别的, en: Other}}
     contact: {phone: optional, name: none}
   - id: dance
-    icon: music
+    icon: dance
     name: {zh: 共享舞蹈室, en: Dance room}
     line: {zh: 镜墙，可容 24 人, en: "Mirrors, room for 24"}
     whom: {zh: 居民和社团, en: Residents and clubs}
@@ -69,7 +69,7 @@ rooms:
     opens_days: 14
     no_show_minutes: 15
   - id: gym
-    icon: pulse
+    icon: dumbbell
     name: {zh: 共享健身房, en: Gym}
     line: {zh: 10 个位子，16 岁以上, en: "10 places, from 16 years"}
     whom: {zh: 16 岁以上居民, en: Residents from 16 years}
@@ -89,7 +89,7 @@ rooms:
     opens_days: 7
     no_show_minutes: 15
   - id: classroom
-    icon: pencil
+    icon: board
     name: {zh: 共享教室, en: Classroom}
     line: {zh: 20 座，有白板, en: "20 seats, whiteboard"}
     whom: {zh: 居民和社团, en: Residents and clubs}
@@ -107,7 +107,7 @@ rooms:
     opens_days: 14
     no_show_minutes: 15
   - id: rehearsal
-    icon: speaker
+    icon: stage
     name: {zh: 排练厅, en: Rehearsal hall}
     line: {zh: 可容 50 人，有音响, en: "Room for 50, sound system"}
     whom: {zh: 文艺队和居民社团, en: Arts teams and clubs}
@@ -145,7 +145,7 @@ rooms:
     closes_minutes: 120
     no_show_minutes: 15
   - id: kitchen
-    icon: warm
+    icon: pot
     name: {zh: 共享厨房, en: Kitchen}
     line: {zh: 8 人，周末，限社区活动, en: "8 people, weekends, for neighbours"}
     whom: {zh: 邻里小组、社团, en: Neighbour groups and clubs}

@@ -28,7 +28,7 @@
 series:
   - id: fair-25
     category: together
-    icon: medkit
+    icon: stall
     name: {zh: 医养大集, en: Health fair}
     line: {zh: 22 个摊位，不用预约, en: "22 stalls, just come"}
     whom: {zh: 所有人, en: Everybody}
@@ -44,7 +44,7 @@ series:
 
   - id: elder-univ-7
     category: learn
-    icon: book
+    icon: cap
     audiences: [elder, resident]
     name: {zh: 老年大学月课, en: Elders' college}
     line: {zh: 一月一题：手机拍照、养花、太极, en: "A new topic each month: photos, flowers, tai chi"}
@@ -115,7 +115,7 @@ series:
 
   - id: calligraphy
     category: learn
-    icon: pencil
+    icon: brush
     name: {zh: 墨韵书法班, en: Brush writing}
     line: {zh: 笔墨站里有，空手来就行, en: Brushes and ink are here}
     whom: {zh: 所有人，8 岁以上, en: Everybody from 8 years}
@@ -156,7 +156,7 @@ series:
 
   - id: opera-corner
     category: arts
-    icon: music
+    icon: fan
     grid: g2
     audiences: [elder, resident]
     name: {zh: 戏曲角, en: Opera corner}
@@ -177,7 +177,7 @@ series:
 
   - id: dance-team
     category: arts
-    icon: music
+    icon: dance
     name: {zh: 舞蹈队排练, en: Dance team}
     line: {zh: 新人有人带, en: Newcomers are shown the steps}
     whom: {zh: 居民, en: Residents}
@@ -197,7 +197,7 @@ series:
 
   - id: doctor-day
     category: clinic
-    icon: pulse
+    icon: stethoscope
     name: {zh: 医生坐诊日, en: Doctor's morning}
     line: {zh: 每 10 分钟一位，共 15 位, en: "Ten minutes each, 15 places"}
     whom: {zh: 所有人, en: Everybody}
@@ -243,7 +243,7 @@ series:
 
   - id: micro-class
     category: learn
-    icon: talk
+    icon: board
     name: {zh: 微课堂, en: Short talks}
     line: {zh: 反诈、用火用电、医保怎么报, en: "Fraud, fire safety, health claims"}
     whom: {zh: 所有人, en: Everybody}
@@ -279,7 +279,7 @@ series:
 
   - id: grid-council
     category: council
-    icon: users
+    icon: table
     name: {zh: 网格议事会, en: Grid council}
     line: {zh: 合伙人和居民代表，供需对接, en: "Partners and residents, needs and offers"}
     whom: {zh: 合伙单位、居民代表, en: "Partners, residents' delegates"}
@@ -342,7 +342,7 @@ series:
 
   - id: nature-class
     category: kids
-    icon: tree
+    icon: sprout
     grid: g4
     audiences: [family, resident]
     name: {zh: 自然小课, en: Nature class}
@@ -385,7 +385,7 @@ series:
 
   - id: fire-drill
     category: together
-    icon: fire
+    icon: extinguisher
     name: {zh: 消防演练, en: Fire drill}
     line: {zh: 学用灭火器，走一遍逃生路, en: "Use an extinguisher, walk the way out"}
     whom: {zh: 所有人, en: Everybody}
@@ -403,7 +403,7 @@ series:
 
   - id: feast-show
     category: together
-    icon: star
+    icon: lantern
     grid: g2
     name: {zh: 节庆惠民演出, en: Festival show}
     line: {zh: 豫剧、快板、合唱，站票现场放, en: "Opera, clapper talk, choir; standing room at the door"}
@@ -463,7 +463,7 @@ series:
 
   - id: haircut-nails
     category: together
-    icon: scissors
+    icon: nails
     audiences: [elder, resident]
     name: {zh: 理发和修甲, en: Hair and nails}
     line: {zh: 每场 16 位；修甲 70 岁以上, en: "16 places; nails from 70 years"}
@@ -485,7 +485,7 @@ series:
 
   - id: law-thursday
     category: council
-    icon: shield
+    icon: scales
     name: {zh: 法律咨询日, en: Legal advice}
     line: {zh: 每位 20 分钟，一次 9 位, en: "20 minutes each, 9 places"}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}

@@ -24,7 +24,7 @@ services:
     ref: errand-shop
   - id: errand-paper
     category: elder
-    icon: doc
+    icon: stamp
     audiences: [elder, resident]
     name: {zh: 代办政务服务, en: Paperwork for you}
     line: {zh: 不用跑窗口，替您办, en: We go to the counters for you}
@@ -53,7 +53,7 @@ services:
     settles: what.pressure
   - id: medicine-guide
     category: health
-    icon: medkit
+    icon: pill
     audiences: [elder, resident]
     name: {zh: 用药指导, en: Medicine advice}
     line: {zh: 吃的药一起带来看看, en: Bring all you take}
@@ -96,7 +96,7 @@ services:
       - {name: {zh: 上门, en: At home}, service: haircut-home}
   - id: nail-care
     category: elder
-    icon: hand
+    icon: nails
     audiences: [elder, resident]
     name: {zh: 修甲, en: Nail care}
     line: {zh: 每月 20 日，卧床可上门, en: "On the 20th, at home if bedridden"}
@@ -110,7 +110,7 @@ services:
     ref: haircut-nails
   - id: companion
     category: elder
-    icon: heart
+    icon: users
     audiences: [elder, resident]
     name: {zh: 精神陪伴, en: Friendly visits}
     line: {zh: 聊天、读报、下棋, en: "Talk, newspapers, chess"}
@@ -154,7 +154,7 @@ services:
     settles: what.bath
   - id: nursing-home
     category: elder
-    icon: hand
+    icon: thermometer
     audiences: [elder]
     name: {zh: 居家护理, en: Nursing at home}
     line: {zh: 翻身、清洁、量体温, en: "Turning, washing, temperature"}
@@ -169,7 +169,7 @@ services:
     settles: what.nursing
   - id: escort
     category: elder
-    icon: users
+    icon: hospital
     audiences: [elder]
     name: {zh: 陪诊接送, en: Escort to hospital}
     line: {zh: 提前 2 个工作日说, en: Ask 2 working days ahead}
@@ -184,7 +184,7 @@ services:
     ref: escort
   - id: elder-fit
     category: elder
-    icon: home
+    icon: rail
     audiences: [elder]
     name: {zh: 适老化改造咨询, en: A safer home}
     line: {zh: 扶手、防滑、浴室，上门看, en: "Handrails, floors, bathroom"}
@@ -198,7 +198,7 @@ services:
     ref: elder-fit
   - id: care-bed
     category: elder
-    icon: room
+    icon: bed
     audiences: [elder, family]
     name: {zh: 养老床位咨询, en: Care home places}
     line: {zh: 有没有床、怎么收费, en: "Free beds and what they cost"}
@@ -261,7 +261,7 @@ services:
     ref: mediation
   - id: law-advice
     category: law
-    icon: shield
+    icon: scales
     name: {zh: 法律咨询, en: Legal advice}
     line: {zh: 周四下午，每位 20 分钟, en: "Thursdays, 20 minutes each"}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
@@ -288,7 +288,7 @@ services:
     ref: policy-visit
   - id: children-home
     category: family
-    icon: palette
+    icon: blocks
     audiences: [family, resident]
     name: {zh: 儿童之家, en: Children's room}
     line: {zh: 绘本、玩具、书桌, en: "Picture books, toys, desks"}
@@ -322,7 +322,7 @@ services:
     target: rooms
   - id: jobs-board
     category: affairs
-    icon: list
+    icon: briefcase
     name: {zh: 家门口的岗位, en: Jobs nearby}
     line: {zh: 每周一更新，不收押金, en: "New on Mondays, no deposits"}
     whom: {zh: 求职者、商户, en: "Job seekers, shops"}
@@ -335,7 +335,7 @@ services:
     ref: biz-help
   - id: volunteer-join
     category: daily
-    icon: plus
+    icon: raise
     name: {zh: 我能帮忙, en: I can help}
     line: {zh: 登记特长，也可自荐当楼栋长, en: "Your skills; building heads wanted too"}
     whom: {zh: 居民、骑手、单位, en: "Residents, riders, firms"}
@@ -363,7 +363,7 @@ services:
   - id: rider-station
     special: true
     category: rider-care
-    icon: scooter
+    icon: cup
     name: {zh: 暖新驿家, en: Riders' rest stop}
     line: {zh: 不登记也能喝水、上厕所, en: "Water and toilet, no questions"}
     whom: {zh: 骑手、快递员、环卫等；居民也能进, en: "Riders, couriers, sweepers; residents too"}
@@ -376,7 +376,7 @@ services:
   - id: fair-25
     special: true
     category: health
-    icon: medkit
+    icon: stall
     name: {zh: 医养大集, en: Health fair}
     line: {zh: 每月 25 日，22 个摊位, en: "The 25th, 22 stalls"}
     whom: {zh: 所有人, en: Everybody}
@@ -390,7 +390,7 @@ services:
   - id: elder-univ-7
     special: true
     category: elder
-    icon: book
+    icon: cap
     audiences: [elder, resident]
     name: {zh: 老年大学月课, en: Elders' college}
     line: {zh: 每月 7 日上午，40 人, en: "The 7th, 40 places"}
@@ -419,7 +419,7 @@ services:
   - id: curtain-watch
     special: true
     category: elder
-    icon: eye
+    icon: window
     audiences: [elder, family]
     name: {zh: 蓝色守护, en: Curtain watch}
     line: {zh: 每天看一眼窗帘, en: A look at the curtain each day}

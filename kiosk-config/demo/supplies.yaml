@@ -13,7 +13,7 @@
 #   signed   true: a slip with a number comes out, and one signs at the desk on the 签领表
 supplies:
   - id: gloves
-    icon: hand
+    icon: glove
     group: glove
     name: {zh: 防寒手套, en: Gloves}
     line: {zh: 在小哥休息区的物资柜, en: "In the cupboard of the riders' room"}
@@ -24,7 +24,7 @@ supplies:
     quota: {times: 1, per: season}
     instead: {zh: 暖贴也能暖手, en: "Heat packs warm hands, too"}
   - id: heat-packs
-    icon: warm
+    icon: patch
     group: heat
     name: {zh: 暖贴, en: Heat packs}
     line: {zh: 在咨询台旁的筐里, en: In the basket by the desk}
@@ -34,7 +34,7 @@ supplies:
     each: 2
     quota: {times: 1, per: day}
   - id: bottled-water
-    icon: cup
+    icon: bottle
     group: bottle
     name: {zh: 瓶装水, en: Bottled water}
     line: {zh: 在冰箱下层, en: At the bottom of the fridge}
@@ -44,7 +44,7 @@ supplies:
     quota: {times: 2, per: day}
     instead: {zh: 饮水机冷热都有, en: The dispenser has hot and cold}
   - id: masks
-    icon: shield
+    icon: mask
     group: mask
     name: {zh: 口罩, en: Masks}
     line: {zh: 在急救药箱旁边, en: Beside the first-aid kit}

@@ -3,4 +3,4 @@ amenities:
   - {id: rs-water, icon: cup, name: {zh: 饮水, en: Water}, line: {zh: 冷热都有, en: Hot and cold}}
   - {id: rs-seats, icon: sofa, places: 12, name: {zh: 座位, en: Seats}, line: {zh: 12 个, en: Twelve}}
   - {id: rs-charge, icon: bolt, places: 10, percent: 50, name: {zh: 手机充电, en: Phone charging}, line: {zh: 10 位, en: Ten places}}
-  - {id: rs-battery, icon: swap, name: {zh: 换电柜, en: Battery locker}, line: {zh: 10 格，在桥头, en: "Ten boxes at the bridge"}}
+  - {id: rs-battery, icon: battery, name: {zh: 换电柜, en: Battery locker}, line: {zh: 10 格，在桥头, en: "Ten boxes at the bridge"}}

@@ -11,7 +11,7 @@ lendables:
     unit: 件
     instead: {zh: 可以在桥下躲一会儿雨, en: "There is shelter under the bridge"}
   - id: rs-power-banks
-    icon: bolt
+    icon: powerbank
     group: powr
     name: {zh: 充电宝, en: Power bank}
     line: {zh: 在门口柜子里, en: "In the cabinet by the door"}
@@ -20,7 +20,7 @@ lendables:
     count: 10
     instead: {zh: 这里有 10 个充电位, en: "There are ten sockets here"}
   - id: rs-pumps
-    icon: scooter
+    icon: pump
     group: pump
     name: {zh: 打气筒, en: Pump}
     line: {zh: 挂在换电柜旁边, en: "Beside the battery locker"}

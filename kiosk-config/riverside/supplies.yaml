@@ -1,7 +1,7 @@
 # 领的东西 What is handed out here; the head of ../demo/supplies.yaml tells how.
 supplies:
   - id: rs-gloves
-    icon: hand
+    icon: glove
     group: glove
     name: {zh: 防寒手套, en: Gloves}
     line: {zh: 在门口的柜子里, en: In the cupboard by the door}

@@ -20,7 +20,7 @@ static const struct {
     {"plan", "map", "plan"},
     {"lend", "umbrella", "lendable"},
     {"supplies", "gift", "supply"},
-    {"queue", "list", "queue"},
+    {"queue", "queue", "queue"},
 };
 
 static bool has_one(const json_t *copy, const char *kind, const char *category)
