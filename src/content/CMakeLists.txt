@@ -10,7 +10,7 @@ configure_file(icons.c.in ${CMAKE_CURRENT_BINARY_DIR}/icons.c @ONLY)
 
 yizhan_library(content
   SOURCES content.c finish.c rhythm.c rules_bookable.c rules_calendar.c rules_face.c rules_lend.c
-    keys.c objects.c rules_menu.c rules_plan.c rules_reading.c
+    keys.c objects.c rules_icon.c rules_menu.c rules_plan.c rules_reading.c
     rules_request.c rules_sound.c rules_staff.c schema.c schema_bookable.c
     section.c strings.c value.c walk.c whole.c
     export.c export_folder.c export_patch.c export_picture.c export_text.c export_tree.c

@@ -182,6 +182,8 @@ void check_menu(struct checker *checker, const struct node *node);
 void check_season(struct checker *checker, const struct node *node);
 /* Each stands in for a menu, and no two on the same day. */
 void check_seasons(struct checker *checker, const struct object *const *objects, size_t len);
+/* Pictures that mislead who cannot read; after all other checks. */
+void check_icons(struct checker *checker, const struct object *const *objects, size_t len);
 /* until is not before from. */
 void check_dates(struct checker *checker, const struct node *node);
 void check_menu_item(struct checker *checker, const struct node *node);

@@ -17,7 +17,7 @@ static const char base[] =
     "grids: [{id: g, name: G, portrait: P, plan: P, steward: S, steward_hours: H}]\n"
     "menus: [{id: m, audience: resident, items: [{id: t, icon: ticket, name: T, target: "
     "tickets}]}]\n"
-    "series: [{id: good, category: ca, icon: hand, name: N, line: L, cost: C, starts: 09:00,\n"
+    "series: [{id: good, category: ca, icon: star, name: N, line: L, cost: C, starts: 09:00,\n"
     "          ends: 10:00, capacity: 5, repeat: {every: day}}]\n";
 
 #define SERIES                                                                                     \
