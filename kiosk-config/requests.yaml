@@ -2,6 +2,7 @@
 #
 # To add a request, copy one and change it:
 #   id, category (of: requests), icon, name (≤14), line (≤28)
+#   say 联系, not 打电话, in what is promised: who cannot hear asks for a text message instead
 #   cost is always said: 免费 if it costs nothing
 #   fields: the questions, in order. kind:
 #     choice    pick one of options          choices  pick min to max of options
@@ -31,6 +32,8 @@
 #     Let the options name things, never people
 #   joinable: true: the same offer in a form whose first choice and place (spot or building) are open
 #   for_amenities: true: what is filed when somebody touches 坏了 on an amenity
+#   for_messages: true: 留言, offered beside the desk's phone, as on the page of 叫人帮我, for who
+#     cannot hear or finds nobody there. Let it begin with a text
 #   in_public: {answer_hours: 12}: staff take it up within so many hours; everybody reads how often
 #     that and the due time were kept, and of the last ones the first choice and the closing words
 requests:
@@ -275,6 +278,28 @@ requests:
           - {id: other, name: {zh: 其他, en: Somebody else}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 个工作日内答复, en: Answered within 2 working days}, within: {unit: working-days, n: 2}}
+    contact: {phone: optional, name: surname}
+
+  - id: message
+    category: voice
+    for_messages: true
+    icon: letter
+    name: {zh: 给工作人员留言, en: Leave a message}
+    line: {zh: 不用打电话，写下来，凭小票看答复, en: "In writing; your slip shows the answer"}
+    cost: {zh: 免费, en: Free}
+    not_done: {zh: 急事别留言：打 110，或发短信到 12110, en: "Not for emergencies: ring 110, or text 12110"}
+    fields:
+      - id: words
+        kind: text
+        required: true
+        max: 100
+        label: {zh: 您有什么事, en: "What is it about?"}
+        options:
+          - {id: machine, name: {zh: 请帮我用这台机器, en: Help me with this terminal}}
+          - {id: slip, name: {zh: 想问小票上的事, en: About my slip}}
+          - {id: deaf, name: {zh: 我听不见，请写给我看, en: "I cannot hear, please write"}}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内答复, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: optional, name: surname}
 
   - id: jot

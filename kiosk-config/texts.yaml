@@ -14,10 +14,13 @@ texts:
     text:
       zh: 上门的人不收现金、不推销。不放心，请先打站点电话问一问。
       en: Nobody who comes takes cash or sells anything. In doubt, call the station first.
+  # Shown to who calls for help while nobody is there. 12110 is the police's number for text messages
+  # in all of China; many cities want the last three digits of their area code behind it: ask yours.
+  # 119 and 120 have no such number everywhere.
   - id: emergency
     text:
-      zh: 着火打 119，伤病打 120，遇险打 110。
-      en: Fire 119, ambulance 120, police 110.
+      zh: 着火打 119，伤病打 120，遇险打 110。听不见，发短信到 12110 报警。
+      en: Fire 119, ambulance 120, police 110. Cannot hear? Text the police at 12110.
   - id: slip-end
     text:
       zh: 没办好？拿这张小票到任何一台驿站机扫一下，就能查进度、重办或打分。

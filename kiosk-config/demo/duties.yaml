@@ -1,6 +1,8 @@
 # 值班表 Who is on duty at this station, and which phone is rung then. Terminals show that number at
 # these hours, name who is on duty to whoever calls for help, and print the day's list at the counter.
 # Hours that nobody has here are answered by the station's own phone.
+# Who calls for help reads whether somebody is there, or from when: in these hours, and in the desk's on
+# working days. On a holiday that is said only of a duty with its date.
 #   id         keep it when the hours change
 #   name       称呼, as shown on the screen
 #   phone      值班电话

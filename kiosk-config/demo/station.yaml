@@ -3,6 +3,9 @@
 # begin new ones with the station's, as in hill-water.
 #   id (the folder's name), name, area, address, hours (in words), phone and desk are needed
 #   desk   窗口时间: {opens: 08:30, closes: 17:30}; time limits in desk hours count in these
+#          On working days they tell who calls for help that somebody is there; duties.yaml adds others
+#   text_phone  短信号码: a mobile number whose text messages staff read, for who cannot hear; it stands
+#             beside the phone on the screen and on slips
 #   printer   小票打印机: {paper_mm: 58 or 80, dots: 384 or 576, cutter: true, buzzer: true, speed: 100}
 #             Each may be left out: 58 mm is the usual, and what is unknown of a cutter does no harm.
 #             speed is in mm/s. `yizhanctl printer test URI` prints a page that shows all of it
@@ -30,6 +33,7 @@ station:
     en: "Hall 8:30–20:00 daily; riders' room 6:00–24:00; desk Mon–Fri 8:30–17:30 and Sat morning"
   phone: 000-0101
   night_phone: 000-0102
+  text_phone: 000-0109
   desk: {opens: 08:30, closes: 17:30}
   screen: {diagonal_inch: 21.5}
   check_in: {hours: 3, grid: g3}

@@ -7,6 +7,7 @@ station:
   hours: {zh: 每天 6:00–24:00；窗口周一至周五 9:00–18:00, en: "Daily 6:00–24:00; desk Mon–Fri 9:00–18:00"}
   phone: 000-0201
   night_phone: 000-0202
+  text_phone: 000-0209
   desk: {opens: 09:00, closes: 18:00}
   paper_mm: 80
   screen: {diagonal_inch: 32}

@@ -5,6 +5,7 @@
 
 #include "app/screen.h"
 #include "app/staff.h"
+#include "app/visit.h"
 #include "base/str.h"
 #include "domain/call.h"
 
@@ -175,4 +176,12 @@ void call_leave(struct app *app)
 {
     app_back(app);
     memcpy(app->visit.focus, app->visit.call.focus, sizeof app->visit.focus);
+}
+
+void call_put_form_aside(struct app *app)
+{
+    if (app->visit.draft.kind != DRAFT_NONE) {
+        visit_keep_form(app);
+        app_home(app);
+    }
 }

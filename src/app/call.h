@@ -50,6 +50,8 @@ void call_take_back(struct app *app, struct effects *effects);
 void call_again(struct app *app, struct effects *effects);
 /* Back to where one was, with the field one was in. */
 void call_leave(struct app *app);
+/* A message is to be written: the form that one came from is kept as by going home. */
+void call_put_form_aside(struct app *app);
 void call_answered(struct app *app, const struct event *event, struct effects *effects);
 /* A deadline may have come. */
 void call_time(struct app *app);

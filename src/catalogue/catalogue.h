@@ -91,7 +91,7 @@ struct printer_facts {
 struct station {
     const char *id;
     struct text name, area, address, hours;
-    const char *phone, *night_phone;
+    const char *phone, *night_phone, *text_phone;
     struct desk_hours desk; /* for term_due */
     struct printer_facts printer;
     /* Behind the counter, where orders come out for staff: tcp://HOST[:PORT]; "": there is none. */
@@ -235,6 +235,7 @@ struct request_kind {
     bool is_on_the_way; /* what was seen where is all that it needs (reststop/sighting.h) */
     bool is_joinable;   /* who reports the same nearby is shown the open one; on the way, always */
     bool is_for_amenities; /* what is filed when somebody says that one is broken */
+    bool is_for_messages;  /* what is offered in writing beside the desk's phone */
     int32_t answer_hours;  /* counted in public (reststop/concern.h); 0: it is not */
 };
 

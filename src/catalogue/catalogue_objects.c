@@ -70,6 +70,7 @@ void read_station(struct reader *reader, const json_t *row, void *out)
     station->hours = read_text(reader, row, "hours");
     station->phone = read_string(reader, row, "phone");
     station->night_phone = read_string(reader, row, "night_phone");
+    station->text_phone = read_string(reader, row, "text_phone");
     const json_t *desk = json_object_get(row, "desk");
     station->desk.opens_s = read_clock(reader, desk, "opens");
     station->desk.closes_s = read_clock(reader, desk, "closes");

@@ -297,6 +297,7 @@ void read_request(struct reader *reader, const json_t *row, void *out)
     kind->is_on_the_way = read_bool(reader, row, "on_the_way");
     kind->is_joinable = kind->is_on_the_way || read_bool(reader, row, "joinable");
     kind->is_for_amenities = read_bool(reader, row, "for_amenities");
+    kind->is_for_messages = read_bool(reader, row, "for_messages");
     kind->answer_hours =
         read_int(reader, json_object_get(row, "in_public"), "answer_hours", 0, 0, INT16_MAX);
 }

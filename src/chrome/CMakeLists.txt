@@ -15,4 +15,5 @@ yizhan_library(chrome
     title.c
     words.c
     writing.c
+    written.c
   LINKS app lang ui base)

@@ -75,6 +75,7 @@ static const struct rule station_rules[] = {
     TEXT("hours", REQUIRED, FACT),
     PHONE_NUMBER("phone", REQUIRED),
     PHONE_NUMBER("night_phone", OPTIONAL),
+    PHONE_NUMBER("text_phone", OPTIONAL),
     OBJECT("desk", REQUIRED, &desk_shape),
     INT("paper_mm", OPTIONAL, 58, 80), /* as in printer, where it belongs */
     OBJECT("printer", OPTIONAL, &printer_shape),
@@ -200,6 +201,7 @@ static const struct rule request_rules[] = {
     LIST_OF("urgencies", REQUIRED, &urgency_item, 1, 5),
     FLAG("for_staff"),
     FLAG("for_amenities"),
+    FLAG("for_messages"),
     FLAG("on_the_way"),
     FLAG("joinable"),
     OBJECT("in_public", OPTIONAL, &in_public_shape),

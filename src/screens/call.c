@@ -1,6 +1,16 @@
 /* 叫人帮我: what became of a call, and what may help meanwhile. */
 #include "chrome/chrome.h"
+#include "chrome/written.h"
 #include "sync/client.h"
+
+/* Nobody is asked to wait for who is not there. The call is made all the same, and who answers it
+ * knows better than the rota. */
+static bool is_in_vain(const struct app *app)
+{
+    enum call_state state = call_state_of(app);
+    return !app->link.is_refused && state != CALL_COMING && state != CALL_OVER &&
+           written_find_desk(app) == DESK_EMPTY;
+}
 
 static const char *coming_words(const struct canvas *canvas)
 {
@@ -18,6 +28,10 @@ static struct page_hero hero_of(const struct canvas *canvas)
         return (struct page_hero){.title = T(canvas, MSG_REFUSED_TITLE),
                                   .line = T(canvas, MSG_REFUSED_LINE),
                                   .icon = "phone"};
+    }
+    if (is_in_vain(app)) {
+        struct banner desk = written_tell_desk(canvas);
+        return (struct page_hero){.title = desk.title, .line = desk.line, .icon = desk.icon};
     }
     switch (call_state_of(app)) {
     case CALL_SENDING:
@@ -56,11 +70,25 @@ static struct page_hero hero_of(const struct canvas *canvas)
 static void put_phone(const struct canvas *canvas, struct column *column)
 {
     struct desk_phone phone = desk_phone(canvas->app);
+    if (written_find_desk(canvas->app) == DESK_EMPTY) {
+        phone.duty = NULL; /* the weekday's, on a holiday */
+    }
     if (phone.number[0] != '\0') {
         column_figure(column,
                       &(struct figure){.label = desk_phone_words(canvas, &phone, MSG_CALL_PHONE),
                                        .value = phone.number,
                                        .type = TYPE_CODE});
+    }
+    written_put_number(canvas, column);
+}
+
+/* What cannot wait until somebody is back. */
+static void put_emergency(const struct canvas *canvas, struct column *column)
+{
+    struct text text = catalogue_text(canvas->app->setup.catalogue, "emergency");
+    if (!text_is_empty(text)) {
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "alert", canvas_text(canvas, text), NULL});
     }
 }
 
@@ -127,10 +155,17 @@ static void put_refusal(const struct canvas *canvas, struct column *column)
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct style *style = &canvas->app->style;
+    if (!is_in_vain(canvas->app) && call_state_of(canvas->app) != CALL_COMING) {
+        written_put_desk(canvas, column);
+    }
+    written_put_message(canvas, column);
     put_phone(canvas, column);
     if (canvas->app->link.is_refused) {
         put_refusal(canvas, column);
         return;
+    }
+    if (is_in_vain(canvas->app)) {
+        put_emergency(canvas, column);
     }
     column_gap(column, style->gap_px);
     column_text(column, &(struct text_block){.utf8 = T(canvas, MSG_CALL_KEPT),
@@ -173,6 +208,10 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     if (action->kind == ACT_BACK) {
         call_leave(app);
         return true;
+    }
+    if (action->kind == ACT_GO && action->arg == SCREEN_FORM) {
+        call_put_form_aside(app);
+        return false; /* the message's form opens as any other */
     }
     if (action->kind == ACT_NEXT) {
         call_again(app, effects);

@@ -5,6 +5,7 @@
 #include "app/scan.h"
 #include "base/str.h"
 #include "chrome/menu.h"
+#include "chrome/written.h"
 #include "lending/lending.h"
 #include "riders/riders.h"
 #include "sessions/sessions.h"
@@ -83,6 +84,7 @@ static void put_desk(const struct canvas *canvas, struct column *column)
         column_banner(column, &(struct banner){TONE_BLUE, "phone",
                                                TF(canvas, MSG_ITEM_ASK_DESK, phone.number), NULL});
     }
+    written_put_message(canvas, column);
 }
 
 static void body_service(const struct canvas *canvas, struct column *column)

@@ -208,7 +208,11 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     /* Of two numbers nobody knows which one to ring: the one above is who answers now. This one is
      * read on other days, so it is the station's own, whoever is on duty. */
     if (station && !submission_is_untold(submission)) {
-        out->phone = (struct slip_field){text_get(lang, MSG_SLIP_PHONE), station->phone};
+        const char *numbers = station->text_phone[0] == '\0'
+                                  ? station->phone
+                                  : text_fmt(arena, lang, MSG_SLIP_PHONE_AND_TEXT, station->phone,
+                                             station->text_phone);
+        out->phone = (struct slip_field){text_get(lang, MSG_SLIP_PHONE), numbers};
     }
     char *number = arena_alloc(arena, NUMBER_SHOWN_SIZE);
     number_show(submission->answer.ticket, number);

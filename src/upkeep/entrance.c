@@ -1,6 +1,7 @@
 #include "upkeep/entrance.h"
 
 #include "chrome/chrome.h"
+#include "chrome/written.h"
 #include "sync/client.h"
 
 /* What everybody sees while visitors cannot use this terminal: until it belongs to a hub, while
@@ -65,6 +66,7 @@ static void put_pause(const struct canvas *canvas, struct column *column)
                                        .label = desk_phone_words(canvas, &phone, MSG_PAUSED_PHONE),
                                        .value = phone.number,
                                        .type = TYPE_CODE});
+        written_put_number(canvas, column);
         column_space(column);
     }
     column_text(column, &(struct text_block){.utf8 = T(canvas, MSG_PAUSED_KEPT),

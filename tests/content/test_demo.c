@@ -9,6 +9,7 @@
 #include "base/file.h"
 #include "base/utf8.h"
 #include "catalogue/catalogue.h"
+#include "catalogue/staffing.h"
 #include "content/content.h"
 
 static const char dir[] = "kiosk-config";
@@ -42,6 +43,36 @@ static bool demo_load(struct demo *demo)
     CHECK_STR(why, "");
     CHECK_INT(status, OK);
     return status == OK;
+}
+
+/* What is told to who calls for help. */
+static void test_staffing(const struct catalogue *catalogue)
+{
+    static const struct {
+        const char *station, *at;
+        bool is_there;
+        const char *changes_at;
+    } all[] = {
+        {"demo", "2026-11-24 08:29", false, "2026-11-24 08:30"},
+        {"demo", "2026-11-24 08:30", true, "2026-11-24 17:30"},  /* through a change of shifts */
+        {"demo", "2026-11-27 17:30", false, "2026-11-28 08:30"}, /* Saturday, by the rota */
+        {"demo", "2026-11-28 12:00", false, "2026-11-30 08:30"},
+        {"demo", "2026-10-01 10:00", false, "2026-10-08 08:30"}, /* holidays, whatever the rota */
+        {"demo", "2027-01-01 10:00", true, "2027-01-01 16:00"},  /* by its date */
+        {"riverside", "2026-11-28 10:00", false, "2026-11-30 09:00"},
+        {"riverside", "2026-10-10 10:00", true, "2026-10-10 18:00"}, /* a Saturday that is worked */
+    };
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        instant at = 0;
+        char said[MINUTE_TEXT_SIZE];
+        CHECK(minute_read(all[i].at, &at));
+        struct staffing staffing =
+            staffing_find(catalogue, catalogue_find_station(catalogue, all[i].station), at);
+        minute_write(staffing.changes_at, said);
+        CHECK_INT(staffing.is_there, all[i].is_there);
+        CHECK_STR(said, all[i].changes_at);
+        CHECK(staffing_find_message(catalogue, all[i].station) != NULL);
+    }
 }
 
 /* Clean but for what nobody can know yet. */
@@ -466,6 +497,7 @@ int main(void)
     struct demo demo;
     if (demo_load(&demo)) {
         test_report(&demo);
+        test_staffing(&demo.catalogue);
         test_counts(&demo.catalogue);
         test_feasts(&demo.catalogue);
         test_due_times(&demo.catalogue);

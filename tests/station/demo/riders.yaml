@@ -12,6 +12,25 @@ requests:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内来看, en: Looked at within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: none, name: none}
 
+  - id: message
+    category: talks
+    for_messages: true
+    icon: letter
+    name: {zh: 给工作人员留言, en: Leave a message}
+    line: {zh: 不用打电话，写下来，凭小票看答复, en: Scan your slip for the reply}
+    cost: {zh: 免费, en: Free}
+    fields:
+      - id: words
+        kind: text
+        required: true
+        max: 100
+        label: {zh: 您有什么事, en: "What is it about?"}
+        options:
+          - {id: deaf, name: {zh: 我听不见，请写给我看, en: "I cannot hear, please write"}}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内答复, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
+    contact: {phone: optional, name: surname}
+
   - id: rider-voice
     category: talks
     icon: scooter
