@@ -40,9 +40,25 @@ bool sighting_is_offered(const struct app *app, const char *category)
     return false;
 }
 
+/* With the picture that the same thing has in the list of requests. */
+static int put_heading(const struct ui *ui, struct box box, const char *icon, const char *name)
+{
+    const struct style *style = ui->style;
+    struct ui dry = widget_dry(ui);
+    int px = page_section(&dry, box, "-", NULL);
+    if (icon) {
+        if (ui->list) {
+            draw_icon(ui->list, (struct box){box.x, box.y, px, px}, icon, style->accent.deep,
+                      style->accent.mid);
+        }
+        box_cut_left(&box, px + style_px(style, 12));
+    }
+    return page_section(ui, box, name, NULL);
+}
+
 /* Two keys side by side below their heading, from which the first ones are not parted. */
-static void put_keys(const struct canvas *canvas, struct column *column, const char *heading,
-                     const struct word_key *keys, size_t n)
+static void put_keys(const struct canvas *canvas, struct column *column, const char *icon,
+                     const char *heading, const struct word_key *keys, size_t n)
 {
     enum { COLUMNS = 2, ROW_MOST = 3 };
     if (n == 0) {
@@ -50,13 +66,15 @@ static void put_keys(const struct canvas *canvas, struct column *column, const c
     }
     int gap = style_px(&canvas->app->style, 12);
     struct column trial = column_trial(column);
-    column_section(&trial, heading, NULL);
+    column_space(&trial);
+    column_put(&trial, put_heading, icon, heading);
     column_gap(&trial, gap);
     column_words(&trial, keys, n < COLUMNS ? n : COLUMNS, COLUMNS);
     if (trial.chunk != column->chunk && column->y > column->box.y) {
         column_break(column);
     }
-    column_section(column, heading, NULL);
+    column_space(column);
+    column_put(column, put_heading, icon, heading);
     column_gap(column, gap);
     /* Three share a row rather than leave one alone in the next column. */
     bool is_row = n == ROW_MOST && column_left(column) > 0 &&
@@ -93,7 +111,8 @@ static void body_what(const struct canvas *canvas, struct column *column)
                                                 .action = {ACT_CHOOSE, (int64_t)o, kind->id}},
                                         .label = canvas_text(canvas, field->options[o].name)};
         }
-        put_keys(canvas, column, canvas_text(canvas, kind->name), keys, field->options_len);
+        put_keys(canvas, column, kind->icon, canvas_text(canvas, kind->name), keys,
+                 field->options_len);
     }
 }
 
@@ -191,10 +210,10 @@ static void body_roads(const struct canvas *canvas, struct column *column)
     for (size_t i = 0; i < catalogue->roads_len; i++) {
         n = add_landmarks(canvas, &catalogue->roads[i], LANDMARKS_CROSSINGS, keys, n);
     }
-    put_keys(canvas, column, T(canvas, MSG_PLACE_CROSSING), keys, n);
+    put_keys(canvas, column, NULL, T(canvas, MSG_PLACE_CROSSING), keys, n);
     for (size_t i = 0; i < catalogue->roads_len; i++) {
         n = add_landmarks(canvas, &catalogue->roads[i], LANDMARKS_OTHERS, keys, 0);
-        put_keys(canvas, column, canvas_text(canvas, catalogue->roads[i].name), keys, n);
+        put_keys(canvas, column, NULL, canvas_text(canvas, catalogue->roads[i].name), keys, n);
     }
 }
 
@@ -210,7 +229,7 @@ static void body_points(const struct canvas *canvas, struct column *column)
                                       .action = {ACT_CHOOSE, 0, point->id}},
                               .label = plan_name(canvas, point)};
     }
-    put_keys(canvas, column, T(canvas, MSG_SIGHTING_WHERE), keys, plan->points_len);
+    put_keys(canvas, column, NULL, T(canvas, MSG_SIGHTING_WHERE), keys, plan->points_len);
 }
 
 static void view_spot(const struct app *app, struct canvas *canvas)

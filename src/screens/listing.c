@@ -150,6 +150,13 @@ static struct row entry_row(const struct canvas *canvas, const struct listing *l
     return row;
 }
 
+/* Which is that of a tile that leads to the same page. */
+static const char *category_icon(const struct app *app, const char *id)
+{
+    const struct category *category = catalogue_find_category(app->setup.catalogue, id);
+    return category ? category->icon : NULL;
+}
+
 /* Those made for whoever stands there come first, then those for everybody. */
 static void put_entries(const struct canvas *canvas, const struct listing *listing,
                         struct column *column)
@@ -162,7 +169,7 @@ static void put_entries(const struct canvas *canvas, const struct listing *listi
         sighting_is_offered(canvas->app, filter)) {
         rows[n++] =
             (struct row){.tap = {.id = "listing.seen", .action = {ACT_GO, SCREEN_SIGHTING, filter}},
-                         .icon = "eye",
+                         .icon = category_icon(canvas->app, filter),
                          .title = T(canvas, MSG_SIGHTING_TITLE),
                          .line = T(canvas, MSG_SIGHTING_LINE),
                          .end = ROW_CHEVRON};
