@@ -47,7 +47,7 @@ requests:
     when: {zh: 随时，24 小时, en: "Any time, day and night"}
     cost: {zh: 免费, en: Free}
     who: {zh: 网格员和消防志愿队, en: Grid officers and fire volunteers}
-    not_done: {zh: 已经着火，请马上打 119, en: "If there is a fire now, call 119"}
+    not_done: {zh: 已经着火，请马上打 119；听不见，短信报警 12110, en: "If there is a fire now, call 119; if you cannot hear, text the police at 12110"}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
       - id: what
@@ -58,7 +58,7 @@ requests:
           - {id: blocked, name: {zh: 堵了消防通道, en: Blocked exit}}
           - id: charging
             name: {zh: 飞线充电, en: Charging by loose cable}
-            warning: {zh: 看到冒烟，马上打 119, en: "If it smokes, ring 119 at once"}
+            warning: {zh: 看到冒烟，马上打 119，或短信报警 12110, en: "If it smokes, ring 119 at once, or text 12110"}
           - {id: alarm, name: {zh: 烟感或灭火器坏, en: Broken alarm or extinguisher}}
           - {id: clutter, name: {zh: 楼道堆杂物, en: Clutter on the stairs}}
       - id: more
@@ -83,7 +83,7 @@ requests:
     when: {zh: 随时，24 小时, en: "Any time, day and night"}
     cost: {zh: 免费, en: Free}
     who: {zh: 网格员和应急队, en: Grid officers and the emergency team}
-    not_done: {zh: 有人被困，请同时打 119, en: "If somebody is trapped, call 119 as well"}
+    not_done: {zh: 有人被困，请同时打 119；听不见，短信报警 12110, en: "If somebody is trapped, call 119 as well; if you cannot hear, text the police at 12110"}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
       - id: depth
@@ -100,7 +100,7 @@ requests:
         label: {zh: 有没有人困住, en: "Is anybody trapped?"}
         options:
           - {id: nobody, name: {zh: 没有, en: Nobody}}
-          - {id: somebody, name: {zh: 有, en: Somebody is}, warning: {zh: 有人被困，请马上打 119, en: Ring 119 at once}}
+          - {id: somebody, name: {zh: 有, en: Somebody is}, warning: {zh: 有人被困，请马上打 119，或短信报警 12110, en: "Ring 119 at once, or text 12110"}}
           - {id: unknown, name: {zh: 不清楚, en: I do not know}}
     urgencies:
       - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 30 分钟内到场, en: On the spot within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true}
@@ -285,7 +285,7 @@ requests:
     for_messages: true
     icon: letter
     name: {zh: 给工作人员留言, en: Leave a message}
-    line: {zh: 不用打电话，写下来，凭小票看答复, en: "In writing; your slip shows the answer"}
+    line: {zh: 不用打电话，写下来，凭小票看答复, en: Scan your slip for the reply}
     cost: {zh: 免费, en: Free}
     not_done: {zh: 急事别留言：打 110，或发短信到 12110, en: "Not for emergencies: ring 110, or text 12110"}
     fields:
@@ -312,5 +312,5 @@ requests:
     fields:
       - {id: what, kind: text, max: 100, required: true, label: {zh: 要办什么事, en: "What is wanted?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: A call within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: optional, name: none}

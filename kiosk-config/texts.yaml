@@ -12,14 +12,14 @@ texts:
         Never shown on screens, slips or QR codes.
   - id: doorstep
     text:
-      zh: 上门的人不收现金、不推销。不放心，请先打站点电话问一问。
-      en: Nobody who comes takes cash or sells anything. In doubt, call the station first.
+      zh: 上门的人不收现金、不推销。不放心，请先打电话或发短信问驿站。
+      en: Nobody who comes takes cash or sells anything. In doubt, ring or text the station first.
   # Shown to who calls for help while nobody is there. 12110 is the police's number for text messages
   # in all of China; many cities want the last three digits of their area code behind it: ask yours.
   # 119 and 120 have no such number everywhere.
   - id: emergency
     text:
-      zh: 着火打 119，伤病打 120，遇险打 110。听不见，发短信到 12110 报警。
+      zh: "着火打 119，伤病打 120，遇险打 110。\n听不见，发短信到 12110 报警。"
       en: Fire 119, ambulance 120, police 110. Cannot hear? Text the police at 12110.
   - id: slip-end
     text:

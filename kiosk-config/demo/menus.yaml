@@ -34,7 +34,7 @@ menus:
     audience: elder
     greeting: {zh: 您好，想办点什么？, en: "Hello, how can we help?"}
     items:
-      - {id: steward, size: large, icon: phone, name: {zh: 请管家找我, en: Call my steward}, line: {zh: 2 小时内打给您, en: A call within 2 hours}, target: request, ref: steward-call}
+      - {id: steward, size: large, icon: phone, name: {zh: 请管家找我, en: Ask my steward}, line: {zh: 2 小时内联系您, en: Contact within 2 hours}, target: request, ref: steward-call}
       - {id: services, size: large, icon: elder, name: {zh: 为老服务, en: For elders}, line: {zh: 代买、助浴、陪诊, en: "Errands, baths, escort"}, target: services, ref: elder}
       - {id: errand, icon: bag, name: {zh: 代买东西, en: Shopping}, line: {zh: 跑腿免费, en: Free of charge}, target: request, ref: errand-shop}
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}

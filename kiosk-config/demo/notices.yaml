@@ -21,7 +21,7 @@ notices:
   - id: gas-warning
     kind: news
     title: {zh: 烧炭取暖，当心一氧化碳, en: Carbon monoxide alert}
-    body: {zh: 开窗留缝。头晕恶心，马上到屋外，打 120。, en: "When you heat, leave a window ajar. Dizzy or sick? Go outside, call 120."}
+    body: {zh: 开窗留缝。头晕恶心，马上到屋外，打 120 或请旁人打。, en: "When you heat, leave a window ajar. Dizzy or sick? Go outside, have 120 called."}
     from: 2026-11-15
     until: 2027-03-15
   - id: choir-away

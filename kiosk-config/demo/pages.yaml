@@ -52,7 +52,7 @@ pages:
       - heading: {zh: 新业态职业伤害保障, en: Injury at work}
         body: {zh: 给平台骑手。受伤先就医，留好接单记录和病历，再到一楼窗口。, en: "For platform riders. See a doctor first, keep order and medical records, then come to the desk."}
       - heading: {zh: 困境儿童关爱, en: Children in need}
-        body: {zh: 给没人照看或家里有难处的孩子。打 000-0101，我们上门。, en: "For children without care. Call 000-0101, we come."}
+        body: {zh: 给没人照看或家里有难处的孩子。打 000-0101 或在这里留言，我们上门。, en: "For children without care. Call 000-0101 or leave a message here, we come."}
   - id: rider-info
     icon: pin
     name: {zh: 周边信息, en: Around here}

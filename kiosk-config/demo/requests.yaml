@@ -3,10 +3,10 @@ requests:
   - id: steward-call
     category: voice
     icon: phone
-    name: {zh: 请管家联系我, en: Call my steward}
-    line: {zh: 工作时间 2 小时内打给您, en: A call within 2 hours by day}
+    name: {zh: 请管家联系我, en: Ask my steward}
+    line: {zh: 工作时间 2 小时内联系您, en: Contact within 2 hours by day}
     whom: {zh: 居民，尤其是独居老人, en: "Residents, elders above all"}
-    when: {zh: 随时可登记；夜间次日 9 点前回电, en: "Any time; at night we call before 9:00"}
+    when: {zh: 随时可登记；夜间次日 9 点前联系, en: "Any time; at night we get in touch before 9:00"}
     cost: {zh: 免费, en: Free}
     who: {zh: 您所在网格的管家, en: Your grid's steward}
     fields:
@@ -14,17 +14,17 @@ requests:
       - id: time
         kind: choice
         required: true
-        label: {zh: 什么时候方便, en: "When may we call?"}
+        label: {zh: 什么时候方便, en: "When may we contact you?"}
         options:
           - {id: any, name: {zh: 越快越好, en: As soon as you can}}
           - {id: morning, name: {zh: 上午, en: Mornings}, urgency: morning}
           - {id: afternoon, name: {zh: 下午, en: Afternoons}, urgency: afternoon}
           - {id: evening, name: {zh: 晚上, en: Evenings}, urgency: evening}
     urgencies:
-      - {id: morning, name: {zh: 上午, en: Morning}, promise: {zh: 上午打给您, en: A call in the morning}, within: {unit: same-day, hour: 12, cutoff: 11}}
-      - {id: afternoon, name: {zh: 下午, en: Afternoon}, promise: {zh: 下午打给您, en: A call in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 16}}
-      - {id: evening, name: {zh: 晚上, en: Evening}, promise: {zh: 晚上打给您, en: A call in the evening}, within: {unit: same-day, hour: 20, cutoff: 19}}
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 小时内打给您；夜间次日 9 点前, en: "Within 2 hours; at night before 9:00"}, within: {unit: desk-hours, n: 2}}
+      - {id: morning, name: {zh: 上午, en: Morning}, promise: {zh: 上午联系您, en: Contact in the morning}, within: {unit: same-day, hour: 12, cutoff: 11}}
+      - {id: afternoon, name: {zh: 下午, en: Afternoon}, promise: {zh: 下午联系您, en: Contact in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 16}}
+      - {id: evening, name: {zh: 晚上, en: Evening}, promise: {zh: 晚上联系您, en: Contact in the evening}, within: {unit: same-day, hour: 20, cutoff: 19}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 小时内联系您；夜间次日 9 点前, en: "Within 2 hours; at night before 9:00"}, within: {unit: desk-hours, n: 2}}
     contact: {phone: required, name: surname}
 
   - id: errand-shop
@@ -184,7 +184,7 @@ requests:
     category: errand
     icon: stamp
     name: {zh: 代办, en: Paperwork}
-    line: {zh: 1 个工作日内联系您, en: We call within 1 working day}
+    line: {zh: 1 个工作日内联系您, en: Contact within 1 working day}
     whom: {zh: 老人、残疾人、骑手, en: "Elders, disabled people, riders"}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
     cost: {zh: 免费, en: Free}
@@ -215,7 +215,7 @@ requests:
         label: {zh: 材料齐不齐, en: "Papers complete?"}
         options: [{id: complete, name: {zh: 齐了, en: All there}}, {id: missing, name: {zh: 还缺, en: Some missing}}, {id: unsure, name: {zh: 不清楚, en: Not sure}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系，办结看事项, en: "A call within 1 working day"}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系，办结看事项, en: "Contact within 1 working day"}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: home-service
@@ -224,7 +224,7 @@ requests:
     name: {zh: 上门服务, en: Service at home}
     line: {zh: 理发、修甲、测血压、助浴, en: "Hair, nails, pressure, bath"}
     whom: {zh: 行动不便的老人, en: Elders who cannot go out}
-    when: {zh: 1 个工作日内来电，5 个工作日内上门, en: "A call in 1 working day, a visit in 5"}
+    when: {zh: 1 个工作日内联系，5 个工作日内上门, en: "Contact in 1 working day, a visit in 5"}
     cost: {zh: 免费；助浴一次 40 元，困难家庭免费, en: "Free; a bath 40 yuan, free for those in need"}
     who: {zh: 便民服务队、卫生服务站、安和养老, en: "Neighbourhood team, health station, Anhe"}
     not_done: {zh: 上门的人不收现金、不推销, en: "They take no cash and sell nothing"}
@@ -248,7 +248,7 @@ requests:
       - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}, hint: {zh: 可以点好几个, en: Tap as many as you like}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内来电，5 个工作日内上门, en: "A call in 1 working day, a visit in 5"}, within: {unit: working-days, n: 5}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系，5 个工作日内上门, en: "Contact in 1 working day, a visit in 5"}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: surname}
     follow_up_days: 2
 
@@ -294,7 +294,7 @@ requests:
     cost: {zh: 免费，挂号自付, en: "Free, the hospital's fees are yours"}
     who: {zh: 陪诊志愿者, en: Escort volunteers}
     bring: {zh: 医保卡、病历, en: "Health card, records"}
-    not_done: {zh: 急症请打 120, en: "Emergencies: 120"}
+    not_done: {zh: 急症请打 120，或请旁人打, en: "Emergencies: ring 120, or have somebody ring"}
     fields:
       - {id: day, kind: date, min: 2, max: 30, working: true, required: true, label: {zh: 哪一天去, en: "Which day?"}}
       - id: hospital
@@ -383,7 +383,7 @@ requests:
     category: talks
     icon: talk
     name: {zh: 调解, en: Mediation}
-    line: {zh: 1 个工作日内联系，内容保密, en: "A call in 1 working day, in confidence"}
+    line: {zh: 1 个工作日内联系，内容保密, en: "Contact in 1 working day, in confidence"}
     whom: {zh: 居民、商户, en: "Residents, shops"}
     when: {zh: 工作日，可约晚上, en: "Working days, evenings too"}
     where: {zh: 梧桐和事室, en: Mediation room}
@@ -403,7 +403,7 @@ requests:
         class: personal
         required: true
         label: {zh: 想怎么谈, en: "How to talk?"}
-        options: [{id: alone, name: {zh: 先单独谈, en: Alone first}}, {id: together, name: {zh: 一起谈, en: Together}}, {id: phone, name: {zh: 先打电话, en: By phone first}}]
+        options: [{id: alone, name: {zh: 先单独谈, en: Alone first}}, {id: together, name: {zh: 一起谈, en: Together}}, {id: phone, name: {zh: 先电话或短信, en: By phone or text first}}]
       - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
       - id: words
         kind: text
@@ -412,7 +412,7 @@ requests:
         hint: {zh: 可以不写，见面再说, en: "Not needed, tell us in person"}
         options: [{id: noise, name: {zh: 为噪音, en: Noise}}, {id: water, name: {zh: 为漏水, en: A leak}}, {id: space, name: {zh: 为占地方, en: Space taken}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: A call within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: heart-talk
@@ -442,7 +442,7 @@ requests:
         options: [{id: any, name: {zh: 都可以, en: Either}}, {id: woman, name: {zh: 女咨询师, en: A woman}}, {id: man, name: {zh: 男咨询师, en: A man}}]
       - {id: when, kind: halfdays, class: staff, max: 7, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: A call within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: legal
@@ -579,7 +579,7 @@ requests:
     name: {zh: 我有资源, en: I offer something}
     line: {zh: 场地、设备、技术，5 个工作日联系, en: "Space, tools, skills: 5 working days"}
     whom: {zh: 单位和居民, en: Firms and residents}
-    when: {zh: 5 个工作日内联系, en: A call within 5 working days}
+    when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
     fields:
@@ -596,7 +596,7 @@ requests:
         label: {zh: 什么时候, en: "When?"}
         options: [{id: weekday, name: {zh: 工作日, en: Weekdays}}, {id: evening, name: {zh: 晚上, en: Evenings}}, {id: weekend, name: {zh: 周末, en: Weekends}}, {id: any, name: {zh: 都行, en: Any time}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内联系, en: A call within 5 working days}, within: {unit: working-days, n: 5}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: full}
 
   - id: skill-offer
@@ -605,7 +605,7 @@ requests:
     name: {zh: 我有特长, en: I can help}
     line: {zh: 也可自荐当楼栋长、流动网格员, en: "Building heads and roving officers, too"}
     whom: {zh: 居民、骑手, en: "Residents, riders"}
-    when: {zh: 5 个工作日内联系, en: A call within 5 working days}
+    when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
     fields:
@@ -626,7 +626,7 @@ requests:
         label: {zh: 愿去哪个网格, en: "Which grid?"}
         options: [{id: g1, name: {zh: 银发网格, en: Silver grid}}, {id: g2, name: {zh: 文艺网格, en: Arts grid}}, {id: g3, name: {zh: 新兴网格, en: New-work grid}}, {id: g4, name: {zh: 童行网格, en: Children's grid}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内联系, en: A call within 5 working days}, within: {unit: working-days, n: 5}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: full}
 
   - id: donate

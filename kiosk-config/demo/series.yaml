@@ -206,7 +206,7 @@ series:
     cost: {zh: 免费, en: Free}
     who: {zh: 卫生服务站医生, en: A doctor of the health station}
     bring: {zh: 病历、医保卡、正在吃的药, en: "Records, health card, your medicine"}
-    not_done: {zh: 不开药；急症请打 120, en: "No prescriptions; emergencies 120"}
+    not_done: {zh: 不开药；急症请打 120，或请旁人打, en: "No prescriptions; in an emergency ring 120, or have somebody ring"}
     repeat: {every: month-weekday, nth: 1, weekday: sat}
     starts: 08:30
     ends: 11:00

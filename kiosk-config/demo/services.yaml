@@ -179,7 +179,7 @@ services:
     cost: {zh: 免费，挂号自付, en: "Free, the hospital's fees are yours"}
     who: {zh: 陪诊志愿者, en: Escort volunteers}
     bring: {zh: 医保卡、病历, en: "Health card, records"}
-    not_done: {zh: 急症请打 120, en: "Emergencies: 120"}
+    not_done: {zh: 急症请打 120，或请旁人打, en: "Emergencies: ring 120, or have somebody ring"}
     target: request
     ref: escort
   - id: elder-fit
@@ -251,7 +251,7 @@ services:
     category: law
     icon: talk
     name: {zh: 邻里调解, en: Mediation}
-    line: {zh: 1 个工作日内联系，内容保密, en: "A call in 1 working day, in confidence"}
+    line: {zh: 1 个工作日内联系，内容保密, en: "Contact in 1 working day, in confidence"}
     whom: {zh: 居民、商户, en: "Residents, shops"}
     when: {zh: 工作日，可约晚上, en: "Working days, evenings too"}
     where: {zh: 梧桐和事室, en: Mediation room}
@@ -354,7 +354,7 @@ services:
     line: {zh: 屏幕和小票只写“预约咨询”, en: Slips only say 'a consultation'}
     whom: {zh: 妇女、儿童和家庭, en: "Women, children, families"}
     when: {zh: 周二、周六，一次 50 分钟, en: "Tue and Sat, 50 minutes"}
-    where: {zh: 来电告诉您, en: We tell you by phone}
+    where: {zh: 联系时告诉您, en: We tell you when we get in touch}
     cost: {zh: 免费, en: Free}
     who: {zh: 心理咨询师志愿者, en: Volunteer counsellors}
     not_done: {zh: 不诊断、不开药, en: "No diagnoses, no medicine"}
@@ -439,7 +439,7 @@ services:
     name: {zh: 独居智慧托管, en: Care when alone}
     line: {zh: 每周上门、每天平安电话, en: "A weekly visit, a daily call"}
     whom: {zh: 独居老人；家属在外地也能知道平安, en: "Elders alone; family far away learn all is well"}
-    when: {zh: 每周上门一次，每天一个电话, en: "One visit a week, one call a day"}
+    when: {zh: 每周上门一次，每天一个电话或短信, en: "One visit a week, one call or text a day"}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 免费, en: Free}
     who: {zh: 银发管家, en: Silver steward}

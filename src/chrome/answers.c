@@ -162,6 +162,7 @@ const char *notify_words(const struct canvas *canvas, enum notify_way way)
 {
     return T(canvas, way == NOTIFY_FAMILY      ? MSG_NOTIFY_FAMILY
                      : way == NOTIFY_NEIGHBOUR ? MSG_NOTIFY_NEIGHBOUR
+                     : way == NOTIFY_TEXT      ? MSG_NOTIFY_TEXT
                                                : MSG_NOTIFY_CALL);
 }
 

@@ -162,9 +162,9 @@ void page_person(struct html *html, const struct session *session)
     }
     const char *notify = text_word(html->lang, "notify_staff", row_text(person, "notify"));
     if (notify != NULL) {
-        html_put(html, "<br>");
+        html_put(html, "<br><b>");
         html_text(html, notify);
-        html_put(html, " ");
+        html_put(html, "</b> ");
         html_text(html, row_text(person, "home"));
     }
     html_put(html, "</p>\n<dl>");

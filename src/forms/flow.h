@@ -39,8 +39,10 @@ void contact_take_memo(struct app *app);
 void contact_leave_none(struct app *app);
 
 /* ---- how word gets to them (notify.c) ---- */
-/* Whether somebody else may be told: of bookings and requests, unless they are confidential. */
+/* Whether there is a choice: of bookings and requests that take a phone number. */
 bool notify_is_offered(const struct app *app);
+/* Nobody else is told of what is confidential. */
+bool notify_allows(const struct app *app, enum notify_way way);
 /* Of a way with a phone. */
 void notify_choose(struct app *app, enum notify_way way);
 /* Where they live has been said anew; whoever takes word to them goes there. */

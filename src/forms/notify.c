@@ -1,5 +1,5 @@
-/* 怎么通知您: by their own phone, a relative's, by word of mouth, or not at all. arg 1: where they
- * live, for who takes word to them. */
+/* 怎么通知您: by a call, a text message, a relative's phone, word of mouth, or not at all. arg 1:
+ * where they live, for who takes word to them. */
 #include <string.h>
 
 #include "base/str.h"
@@ -19,6 +19,13 @@ bool notify_is_offered(const struct app *app)
     return (draft->kind == DRAFT_BOOKING || draft->kind == DRAFT_REQUEST) &&
            draft_policy(app)->phone != PHONE_NONE &&
            !draft_is_confidential(draft, app->setup.catalogue);
+}
+
+bool notify_allows(const struct app *app, enum notify_way way)
+{
+    return way == NOTIFY_OWN || way == NOTIFY_TEXT ||
+           (notify_is_offered(app) &&
+            !draft_is_confidential(&app->visit.draft, app->setup.catalogue));
 }
 
 void notify_choose(struct app *app, enum notify_way way)
@@ -85,6 +92,7 @@ static void body_ways(const struct canvas *canvas, struct column *column)
         bool has_phone;
     } ways[] = {
         {"notify.call", NOTIFY_OWN, MSG_NOTIFY_CALL, MSG_NOTIFY_CALL_HINT, true},
+        {"notify.text", NOTIFY_TEXT, MSG_NOTIFY_TEXT, MSG_NOTIFY_TEXT_HINT, true},
         {"notify.family", NOTIFY_FAMILY, MSG_NOTIFY_FAMILY, MSG_NOTIFY_FAMILY_HINT, true},
         {"notify.neighbour", NOTIFY_NEIGHBOUR, MSG_NOTIFY_NEIGHBOUR, MSG_NOTIFY_NEIGHBOUR_HINT,
          false},
@@ -95,9 +103,13 @@ static void body_ways(const struct canvas *canvas, struct column *column)
     bool looks = contact->way == NOTIFY_OWN && contact->choice == PHONE_CHOICE_NONE;
     int chosen = looks ? THEY_LOOK : (int)contact->way;
     struct choice choices[WAYS];
+    size_t n = 0;
     for (size_t i = 0; i < WAYS; i++) {
+        if (ways[i].way != THEY_LOOK && !notify_allows(canvas->app, (enum notify_way)ways[i].way)) {
+            continue;
+        }
         bool is_open = ways[i].has_phone || draft_policy(canvas->app)->phone == PHONE_OPTIONAL;
-        choices[i] =
+        choices[n++] =
             (struct choice){.tap = {.id = ways[i].id,
                                     .action = {ACT_CHOOSE, ways[i].way, NULL},
                                     .state = !is_open                ? TAP_DISABLED
@@ -110,7 +122,7 @@ static void body_ways(const struct canvas *canvas, struct column *column)
     column_title(column, T(canvas, MSG_NOTIFY_TITLE), NULL);
     column_content(column);
     column_space(column);
-    column_choices(column, choices, WAYS, canvas->app->style.orientation == LANDSCAPE ? 2 : 1);
+    column_choices(column, choices, n, canvas->app->style.orientation == LANDSCAPE ? 2 : 1);
 }
 
 static void view(const struct app *app, struct canvas *canvas)

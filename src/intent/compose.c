@@ -182,7 +182,9 @@ static void put_personal(const struct draft *draft, const struct request_kind *k
     buf_puts(out, ",\"phone\":");
     buf_put_json(out, phone);
     if (contact->way != NOTIFY_OWN) {
-        put_word("notify", contact->way == NOTIFY_FAMILY ? "family" : "neighbour", out);
+        static const char *const words[] = {
+            [NOTIFY_FAMILY] = "family", [NOTIFY_NEIGHBOUR] = "neighbour", [NOTIFY_TEXT] = "text"};
+        put_word("notify", words[contact->way], out);
         put_word("home", contact->home, out);
     }
     if (has_fields) {

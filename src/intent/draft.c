@@ -302,6 +302,14 @@ bool draft_name_is_complete(const struct draft_contact *contact,
     return policy->name == NAME_NONE || contact->name[0] != '\0';
 }
 
+bool draft_cannot_be_texted(const struct draft_contact *contact)
+{
+    char dialled[PHONE_SIZE];
+    /* Of a foreign number nobody can tell. */
+    return contact->way == NOTIFY_TEXT && phone_dial(contact->phone, dialled) &&
+           !phone_is_mobile(dialled) && !str_starts(dialled, "00");
+}
+
 bool draft_contact_is_complete(const struct draft_contact *contact,
                                const struct contact_policy *policy)
 {
@@ -313,8 +321,8 @@ bool draft_contact_is_complete(const struct draft_contact *contact,
         policy->phone == PHONE_NONE || gives_none || draft_phone_is_whole(contact->phone);
     bool keeps_something =
         !gives_none || contact->name[0] != '\0' || contact->way == NOTIFY_NEIGHBOUR;
-    return has_phone && draft_name_is_complete(contact, policy) &&
-           (contact->has_agreed || !keeps_something);
+    return has_phone && !draft_cannot_be_texted(contact) &&
+           draft_name_is_complete(contact, policy) && (contact->has_agreed || !keeps_something);
 }
 
 bool draft_is_confidential(const struct draft *draft, const struct catalogue *catalogue)

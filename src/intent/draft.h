@@ -84,8 +84,9 @@ enum phone_choice { PHONE_CHOICE_OPEN, PHONE_CHOICE_GIVEN, PHONE_CHOICE_NONE };
 
 /* How word gets to them. OWN: by their phone, or, where they leave none, they look themselves.
  * FAMILY: the phone is a relative's. NEIGHBOUR: the head of their building tells them; no phone.
- * The last two are sealed as "notify": "family" or "neighbour", that one with "home". */
-enum notify_way { NOTIFY_OWN, NOTIFY_FAMILY, NOTIFY_NEIGHBOUR };
+ * TEXT: their own phone, but they cannot hear. All but OWN are sealed as "notify": "family", "text"
+ * or "neighbour", that one with "home". */
+enum notify_way { NOTIFY_OWN, NOTIFY_FAMILY, NOTIFY_NEIGHBOUR, NOTIFY_TEXT };
 enum { DRAFT_HOME_SIZE = 320 };
 
 struct draft_contact {
@@ -199,6 +200,8 @@ bool contact_is_asked(const struct contact_policy *policy);
 bool draft_name_is_complete(const struct draft_contact *contact,
                             const struct contact_policy *policy);
 /* Whether the contact step has what the policy asks for, the consent included. */
+/* They ask for a text message and have typed a landline. */
+bool draft_cannot_be_texted(const struct draft_contact *contact);
 bool draft_contact_is_complete(const struct draft_contact *contact,
                                const struct contact_policy *policy);
 

@@ -52,6 +52,8 @@ static void put_person(const struct canvas *canvas, struct slip_data *out)
                                                : T(canvas, MSG_CONTACT_NONE_CHOSEN)};
     if (contact->way == NOTIFY_FAMILY) {
         out->phone.label = T(canvas, MSG_NOTIFY_STAFF_FAMILY);
+    } else if (contact->way == NOTIFY_TEXT) {
+        out->phone.label = T(canvas, MSG_NOTIFY_STAFF_TEXT);
     } else if (contact->way == NOTIFY_NEIGHBOUR) {
         out->phone = (struct slip_field){T(canvas, MSG_NOTIFY_NEIGHBOUR), contact->home};
     }

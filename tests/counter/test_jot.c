@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "check.h"
 #include "counter/browser.h"
+#include "counter/html.h"
 
 /* ---- somebody rings ---- */
 
@@ -126,8 +127,24 @@ static void test_not_noted(void)
     end(&home, &li);
 }
 
+/* ---- somebody cannot be rung ---- */
+
+static void test_text_only(void)
+{
+    static struct session session;
+    struct arena arena = {0};
+    struct html html = {.arena = &arena, .lang = LANG_ZH};
+    buf_puts(&session.person, "{\"person\":{\"phone\":\"13800138000\",\"notify\":\"text\"}}");
+    page_person(&html, &session);
+    CHECK(strstr(html.out.data, "8000</b><br><b>听不见：发短信，别打电话</b>") != NULL);
+    buf_fini(&html.out);
+    buf_fini(&session.person);
+    arena_fini(&arena);
+}
+
 int main(void)
 {
+    test_text_only();
     test_noted();
     test_not_noted();
     return check_done();

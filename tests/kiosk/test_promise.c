@@ -14,7 +14,7 @@
 #include "store/link.h"
 #include "store/query.h"
 
-static const char untold[] = "还没通知到值班员，请打电话";
+static const char untold[] = "值班员还不知道，请找人或打电话";
 static const char phone[] = "000"; /* the fixture's station */
 
 /* The clock comes first: it is what the stores' doors lead to. */
