@@ -109,7 +109,8 @@ static const char *next_label(const struct canvas *canvas)
                          : T(canvas, phone_is_wrong(contact->phone) ? MSG_CONTACT_PHONE_CHECK
                                                                     : MSG_CONTACT_PHONE_MORE);
     }
-    return T(canvas, MSG_CONTACT_AGREE_FIRST);
+    return T(canvas,
+             draft_cannot_be_texted(contact) ? MSG_NOTIFY_TEXT_MOBILE : MSG_CONTACT_AGREE_FIRST);
 }
 
 static bool has_ways(const struct app *app)
@@ -161,8 +162,7 @@ bool contact_find_memo(const struct app *app, struct draft_contact *out)
     bool is_naming = app->visit.draft.kind == DRAFT_NAMING; /* the name is somebody else's */
     terms.name = is_naming ? NAME_NONE : terms.name;
     return contact->name[0] == '\0' && contact->phone[0] == '\0' && contact->way == NOTIFY_OWN &&
-           memo_contact(&app->visit.memo, &terms, out) &&
-           (out->way == NOTIFY_OWN || notify_is_offered(app));
+           memo_contact(&app->visit.memo, &terms, out) && notify_allows(app, out->way);
 }
 
 const char *contact_memo_words(const struct canvas *canvas, const struct draft_contact *contact)

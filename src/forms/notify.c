@@ -17,8 +17,7 @@ bool notify_is_offered(const struct app *app)
 {
     const struct draft *draft = &app->visit.draft;
     return (draft->kind == DRAFT_BOOKING || draft->kind == DRAFT_REQUEST) &&
-           draft_policy(app)->phone != PHONE_NONE &&
-           !draft_is_confidential(draft, app->setup.catalogue);
+           draft_policy(app)->phone != PHONE_NONE;
 }
 
 bool notify_allows(const struct app *app, enum notify_way way)

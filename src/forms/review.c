@@ -187,6 +187,8 @@ static void put_after(const struct canvas *canvas, struct column *column,
         }
         if (is_called && app->visit.draft.contact.way == NOTIFY_OWN) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_CALL);
+        } else if (app->visit.draft.contact.way == NOTIFY_TEXT) {
+            lines[n++] = T(canvas, MSG_REVIEW_STEP_TEXT);
         }
         lines[n++] = T(canvas, MSG_REVIEW_STEP_SCAN);
         lines[n++] = T(canvas, MSG_REVIEW_STEP_CONFIRM);
