@@ -25,6 +25,8 @@ int card_figure(const struct ui *ui, struct box box, const struct figure *figure
                               .align = ALIGN_RIGHT,
                               .role = ROLE_TEXT,
                               .ink = st->accent.deep,
+                              .secrecy =
+                                  figure->secrecy == SECRECY_ALL ? SECRECY_ALL : SECRECY_NONE,
                               .back = st->surface};
     int side_px = part_has(figure->side) ? widget_text_width(ui, &side) + 1 : 0;
     int least = part_px(ui, part_is_large(ui) ? 960 : 760);
