@@ -550,6 +550,7 @@ void chrome_column_submit(const struct canvas *canvas, struct box rest, const ch
 
 void chrome_gone(const struct canvas *canvas, struct box rest)
 {
+    draw_name(canvas->ui.list, T(canvas, MSG_CATALOGUE_GONE));
     chrome_bottom(canvas, &rest, NULL, 0);
     int margin = canvas->app->style.margin_px;
     widget_banner(&canvas->ui, box_inset(rest, margin, margin),

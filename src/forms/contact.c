@@ -407,6 +407,7 @@ static void view(const struct app *app, struct canvas *canvas)
         next.label = T(canvas, MSG_CONTACT_AGREE_NEXT);
     }
     if (has_low_keys(canvas)) {
+        draw_name(canvas->ui.list, T(canvas, title_of(app)));
         chrome_bottom(canvas, &rest, &next, 1);
         put_low(canvas, rest);
         return;

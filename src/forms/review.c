@@ -274,7 +274,10 @@ static void body(const struct canvas *canvas, struct column *column)
     if (contact_is_asked(draft_policy(app))) {
         add_line(canvas, lines, "phone", T(canvas, MSG_REVIEW_CALL), contact_words(canvas),
                  EDIT_CONTACT);
-        keep_last_secret(lines);
+        const struct draft_contact *contact = &app->visit.draft.contact;
+        if (contact->name[0] != '\0' || contact->phone[0] != '\0' || contact->way != NOTIFY_OWN) {
+            keep_last_secret(lines);
+        }
     }
     column_title(column, T(canvas, MSG_REVIEW_TITLE),
                  T(canvas, can_change(lines) ? MSG_REVIEW_HINT : MSG_REVIEW_NOT_YET));

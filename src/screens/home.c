@@ -355,6 +355,14 @@ static void view_page_low(const struct canvas *canvas, struct box box,
         box_cut_bottom(&box, gap);
     }
     struct box foot = box_column(box_row(box, rows - 1, rows, gap), 1, COLUMNS, gap);
+    if (is_few) {
+        struct box right = box_column(box, 1, COLUMNS, gap);
+        right.h = foot.y - gap - right.y;
+        view_grid(canvas, box_column(box, 0, COLUMNS, gap), tiles, 1, rows);
+        view_who(canvas, right);
+    } else {
+        view_grid(canvas, box, tiles, COLUMNS, rows);
+    }
     if (page->behind > 0) {
         struct tile more = {
             .tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
@@ -364,14 +372,6 @@ static void view_page_low(const struct canvas *canvas, struct box box,
         };
         widget_tile(&canvas->ui, foot, &more);
     }
-    if (!is_few) {
-        view_grid(canvas, box, tiles, COLUMNS, rows);
-        return;
-    }
-    struct box right = box_column(box, 1, COLUMNS, gap);
-    right.h = foot.y - gap - right.y;
-    view_who(canvas, right);
-    view_grid(canvas, box_column(box, 0, COLUMNS, gap), tiles, 1, rows);
 }
 
 static void view_menu_large(const struct canvas *canvas, struct box box, const struct menu *menu)

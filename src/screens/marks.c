@@ -13,6 +13,10 @@ static void view_read(const struct canvas *canvas, struct box box)
     const struct style *style = canvas->ui.style;
     int pen = style_px(style, MARK_PX), edge = style_px(style, MARK_EDGE_PX);
     int out = style_px(style, MARK_AIR_PX) + pen, radius = style->radius_tag_px + out;
+    /* A line of words has its air in it, and the next one close below. */
+    if (!draw_hit(canvas->ui.list, box.x + box.w / 2, box.y + box.h / 2)) {
+        box = box_inset(box, 0, pen);
+    }
     draw_frame(canvas->ui.list, box_inset(box, -out, -out), radius, 0, style->offline, pen,
                EDGE_SOLID);
     draw_frame(canvas->ui.list, box_inset(box, -out - edge, -out - edge), radius + edge, 0,

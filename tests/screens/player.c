@@ -458,6 +458,7 @@ static const struct {
     {"where", where},
     {"hear", player_hear},
     {"over", player_over},
+    {"line", player_line},
     {"show", show},
 };
 

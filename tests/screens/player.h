@@ -42,6 +42,7 @@
  *   say TEXT        into the output
  *   where           the screen's name and what has the focus
  *   hear            what is being said now
+ *   line N          the voice has come to this line, from 0
  *   over            the voice has come to its end
  *   show [NAME]     the same, then the whole screen, one line a node; a picture of this name */
 #ifndef TESTS_SCREENS_PLAYER_H

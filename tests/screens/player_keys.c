@@ -24,6 +24,14 @@ void player_over(struct player *player, const char *text)
     world_end_speech(player->world);
 }
 
+void player_line(struct player *player, const char *text)
+{
+    world_event(player->world, (struct event){.kind = EVENT_SPEECH,
+                                              .speech = SPEECH_LINE,
+                                              .speech_id = player->world->speech,
+                                              .speech_line = (int)strtol(text, NULL, 10)});
+}
+
 void player_listen(struct player *player, const char *text)
 {
     (void)text;

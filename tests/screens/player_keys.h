@@ -16,6 +16,7 @@ void player_unheard(struct player *player, const char *text);
 void player_plug(struct player *player, const char *word);
 void player_hold(struct player *player, const char *text);
 void player_hear(struct player *player, const char *text);
+void player_line(struct player *player, const char *text);
 void player_over(struct player *player, const char *text);
 /* For who listens: writes down what was said because of this, and after it. */
 void player_note(struct player *player, const char *cause);

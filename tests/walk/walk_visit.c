@@ -143,11 +143,32 @@ void walk_see(struct walk *walk)
     walk_reach(walk);
 }
 
+/* What only somebody with keys gets of a result, and the question before a form is given up. */
+static void look_at_other_ways(struct walk *walk)
+{
+    struct app *app = &walk->world->app;
+    struct idle idle = app->visit.idle;
+    bool has_keys = app->visit.has_keys;
+    if (app_location(app)->screen == SCREEN_RESULT) {
+        app->visit.has_keys = true;
+    } else if (app_location(app)->screen == SCREEN_REVIEW && walk_is_new(walk, "leaving")) {
+        app->visit.idle = (struct idle){IDLE_WARNING, app->setup.at_ms, LEAVES_FORM};
+    } else {
+        return;
+    }
+    app->is_stale = true;
+    walk_see(walk);
+    app->visit.idle = idle;
+    app->visit.has_keys = has_keys;
+    app->is_stale = true;
+}
+
 void walk_visit(struct walk *walk)
 {
     walk_see(walk);
     look_for_confidential(walk);
     look_for_number(walk);
     look_at_call_and_back(walk);
+    look_at_other_ways(walk);
     walk_ring_round(walk);
 }
