@@ -206,7 +206,7 @@ static void put_name(const struct listener *listener, const struct draw_list *li
     if (secrecy_of(listener, node) != SECRECY_ALL) {
         put_line(listener, name_of(listener, node), cmd->seen, out);
     } else if (stops_is_key(node)) {
-        put_msg(listener, MSG_SPEAK_KEY, 0, cmd->seen, out);
+        put_msg(listener, MSG_SPEAK_KEY_HIDDEN, 0, cmd->seen, out);
     } else if (node->about[0] != '\0') {
         put_line(listener, node->about, cmd->seen, out);
     } else if (node->role != ROLE_TEXT) {
@@ -283,7 +283,7 @@ static void put_value(const struct listener *listener, const struct draw_cmd *cm
     } else if (secrecy == SECRECY_NONE && node->role != ROLE_QR) {
         put_line(listener, node->value, cmd->seen, out);
     } else if (secrecy == SECRECY_VALUE && node->value[0] != '\0' && node->action.kind == 0) {
-        put_msg(listener, MSG_SPEAK_FILLED, 0, cmd->seen, out);
+        put_msg(listener, MSG_SPEAK_HIDDEN, 0, cmd->seen, out);
     }
 }
 
@@ -293,10 +293,14 @@ static void put_alone(const struct listener *listener, const struct draw_list *l
 {
     const struct draw_node *node = &cmd->node;
     put_name(listener, list, cmd, out);
-    if (node->secrecy != SECRECY_ALL && !subject_of(list, cmd)) {
+    bool is_fact = node->role == ROLE_TEXT && node->about[0] != '\0';
+    if (is_fact ? secrecy_of(listener, node) == SECRECY_NONE
+                : node->secrecy != SECRECY_ALL && !subject_of(list, cmd)) {
         put_line(listener, node->about, cmd->seen, out);
     }
-    put_value(listener, cmd, out);
+    if (!is_fact || secrecy_of(listener, node) != SECRECY_NONE) {
+        put_value(listener, cmd, out);
+    }
     if (node->action.kind != 0 && node->enabled == NODE_DISABLED) {
         put_msg(listener, MSG_SPEAK_DISABLED, 0, cmd->seen, out);
     }
@@ -397,11 +401,32 @@ void narrate_title(const struct listener *listener, const struct draw_list *list
     }
 }
 
+/* What only sorts or searches a list, and keys, come after what the page is about. */
+static void put_rest(const struct listener *listener, const struct draw_list *list,
+                     const struct draw_cmd *title, bool is_late, struct narration *out)
+{
+    const struct draw_cmd *cmd = NULL;
+    bool has_keys = false;
+    while ((cmd = draw_next_node(list, cmd)) != NULL) {
+        const struct draw_node *node = &cmd->node;
+        bool sorts = node->role == ROLE_TAB ||
+                     (node->role == ROLE_INPUT && str_equal(node->id, "field.search") &&
+                      !stops_is_input(node));
+        has_keys = has_keys || stops_is_key(node);
+        if (cmd != title && node->role != ROLE_ALERT && node->trait != TRAIT_TILE &&
+            sorts == is_late && !stops_is_key(node) && narrate_is_own(listener, list, cmd)) {
+            put_alone(listener, list, cmd, out);
+        }
+    }
+    if (is_late && has_keys) {
+        narrate_msg(listener, MSG_SPEAK_KEYS, 0, out);
+    }
+}
+
 void narrate_page(const struct listener *listener, const struct draw_list *list,
                   struct narration *out)
 {
     const struct draw_cmd *title = narrate_title_of(list), *cmd = NULL;
-    bool has_keys = false;
     narrate_title(listener, list, out);
     while ((cmd = draw_next_node(list, cmd)) != NULL) {
         if (cmd->node.role == ROLE_ALERT) {
@@ -413,15 +438,6 @@ void narrate_page(const struct listener *listener, const struct draw_list *list,
             put_name(listener, list, cmd, out);
         }
     }
-    while ((cmd = draw_next_node(list, cmd)) != NULL) {
-        const struct draw_node *node = &cmd->node;
-        if (stops_is_key(node) && !has_keys) {
-            narrate_msg(listener, MSG_SPEAK_KEYS, 0, out);
-            has_keys = true;
-        }
-        if (cmd != title && node->role != ROLE_ALERT && node->trait != TRAIT_TILE &&
-            !stops_is_key(node) && narrate_is_own(listener, list, cmd)) {
-            put_alone(listener, list, cmd, out);
-        }
-    }
+    put_rest(listener, list, title, false, out);
+    put_rest(listener, list, title, true, out);
 }

@@ -37,7 +37,7 @@ void narrate_msg(const struct listener *listener, enum msg msg, int number, stru
 const char *narration_from(const struct narration *narration, int line);
 
 /* All but what every page has, what matters first: title, alerts, the tiles by their names, the
- * rest in reading order. */
+ * rest in reading order, tabs last. */
 void narrate_page(const struct listener *listener, const struct draw_list *list,
                   struct narration *out);
 /* One thing, with what it is about and how it stands. */

@@ -5,6 +5,7 @@
 #include "access/narrate.h"
 #include "base/hash.h"
 #include "base/str.h"
+#include "intent/action.h"
 
 /* More names than this nobody keeps in mind. */
 enum { NAMES_MOST = 8 };
@@ -79,7 +80,9 @@ static void put_typed(const struct telling *telling, const struct draw_node *nod
     const char *last = node->value + strlen(node->value);
     while (last > node->value && (*--last & 0xC0) == 0x80)
         ;
-    if (now < before) {
+    if (before == 0) {
+        narrate_text(listener, node->name, telling->out);
+    } else if (now < before) {
         narrate_msg(listener, MSG_SPEAK_DELETED, 0, telling->out);
     }
     if (listener->has_headphones && node->secrecy == SECRECY_NONE && now >= before && now > 0) {
@@ -163,31 +166,42 @@ static void put_words(const struct telling *telling)
     }
 }
 
-static bool is_offer(const struct telling *telling, const struct draw_node *node)
+static bool is_offer(const struct draw_node *node)
 {
-    enum standing how = standing(telling->known, node);
-    return !stops_is_frame(node) && !stops_is_key(node) &&
-           (how == IS_NEW || (how == IS_CHANGED && node->role == ROLE_KEY && !node->value[0]));
+    return node->enabled == NODE_ENABLED && !stops_is_frame(node) && !stops_is_key(node);
 }
 
-/* What can be done, from where the ring begins; tabs only sort what there is, and come last. */
+static bool is_new_offer(const struct telling *telling, const struct draw_node *node)
+{
+    enum standing how = standing(telling->known, node);
+    return how == IS_NEW || (how == IS_CHANGED && node->role == ROLE_KEY && !node->value[0]);
+}
+
+/* A form that waits is named first; tabs only sort what there is, and come last. */
+static int rank_of(const struct draw_node *node)
+{
+    return node->action.kind == ACT_GO_ON ? 0 : node->role == ROLE_TAB ? 2 : 1;
+}
+
+/* What can be done, from where the ring begins, when more than one thing of it is new. */
 static void put_offers(const struct telling *telling)
 {
     struct stops stops;
     const struct draw_cmd *offers[STOPS_MAX];
-    int n = 0;
+    int n = 0, new_n = 0;
     stops_make(telling->list, telling->listener->style, STOPS_BY_KEYBOARD, &stops);
     int first = stops_index(&stops, stops_first(&stops));
     first = first < 0 ? 0 : first;
-    for (int is_tab = 0; is_tab < 2; is_tab++) {
+    for (int rank = 0; rank < 3; rank++) {
         for (int i = 0; i < stops.n; i++) {
             const struct draw_cmd *cmd = stops.at[(first + i) % stops.n];
-            if ((cmd->node.role == ROLE_TAB) == is_tab && is_offer(telling, &cmd->node)) {
+            if (rank_of(&cmd->node) == rank && is_offer(&cmd->node)) {
                 offers[n++] = cmd;
+                new_n += is_new_offer(telling, &cmd->node);
             }
         }
     }
-    if (n < 2) {
+    if (new_n < 2) {
         return;
     }
     narrate_msg(telling->listener, MSG_SPEAK_OFFERS, 0, telling->out);

@@ -50,6 +50,9 @@ static enum part part_of_key(const struct draw_node *node, enum stops_by by)
 static enum part part_of(const struct stops *stops, const struct draw_cmd *cmd, enum stops_by by)
 {
     const struct draw_node *node = &cmd->node;
+    if (cmd == stops->lead && by != STOPS_BY_SWITCH) {
+        return PART_BAR; /* disabled, it says what is missing */
+    }
     if (!focus_can(cmd) || node->action.kind == ACT_INK ||
         (by == STOPS_BY_SWITCH && stops_is_input(node))) {
         return PART_NONE;
@@ -199,6 +202,12 @@ static bool is_empty_field(const struct draw_node *node)
            (stops_is_input(node) || !str_equal(node->id, "field.search"));
 }
 
+/* Who has given a name means to type the number, too. */
+static bool is_filled_field(const struct draw_node *node)
+{
+    return node->role == ROLE_INPUT && node->value[0] != '\0';
+}
+
 static bool is_answer(const struct draw_node *node)
 {
     return stops_is_option(node) && node->action.kind != ACT_AGREE;
@@ -206,7 +215,7 @@ static bool is_answer(const struct draw_node *node)
 
 static bool is_harmless(const struct draw_node *node)
 {
-    return !is_undoing(node) && !stops_is_frame(node);
+    return node->enabled == NODE_ENABLED && !is_undoing(node) && !stops_is_frame(node);
 }
 
 static bool is_way_on(const struct draw_node *node)
@@ -239,6 +248,7 @@ const struct draw_cmd *stops_first(const struct stops *stops)
         is_filled_in(stops) ? NULL : first_from(stops, 0, is_empty_field),
         is_ready(stops) ? NULL : first_from(stops, 0, stops_is_input),
         first_from(stops, 0, is_answer),
+        !is_ready(stops) && first_from(stops, 0, is_filled_field) ? stops_first_key(stops) : NULL,
         is_ready(stops) ? stops->lead : NULL,
         first_from(stops, 0, is_way_on),
         first_from(stops, 0, is_harmless),
@@ -257,6 +267,9 @@ const struct draw_cmd *stops_after(const struct stops *stops, const struct draw_
     bool is_one_of_many = chosen->node.trait == TRAIT_MANY;
     if (!is_one_of_many && is_ready(stops)) {
         return stops->lead;
+    }
+    if (chosen->node.action.kind == ACT_AGREE) {
+        return stops_first(stops); /* to what is still missing */
     }
     for (int i = stops_index(stops, chosen) + 1; i < stops->n; i++) {
         const struct draw_node *node = &stops->at[i]->node;

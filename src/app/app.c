@@ -37,11 +37,11 @@ int64_t app_number(struct app *app)
     return ++app->lasting.number;
 }
 
-int64_t lookup_wait_ms(const struct app *app)
+int64_t lookup_wait_ms(const struct app *app, enum tries kind)
 {
-    int64_t oldest = app->lasting.lookups_ms[0];
+    int64_t oldest = app->lasting.tries_ms[kind][0];
     for (int i = 1; i < LOOKUPS_MAX; i++) {
-        oldest = app->lasting.lookups_ms[i] < oldest ? app->lasting.lookups_ms[i] : oldest;
+        oldest = app->lasting.tries_ms[kind][i] < oldest ? app->lasting.tries_ms[kind][i] : oldest;
     }
     if (oldest == 0) {
         return 0;
@@ -50,15 +50,15 @@ int64_t lookup_wait_ms(const struct app *app)
     return free_at > app->setup.at_ms ? free_at - app->setup.at_ms : 0;
 }
 
-void lookup_count_try(struct app *app)
+void lookup_count_try(struct app *app, enum tries kind)
 {
     int oldest = 0;
     for (int i = 1; i < LOOKUPS_MAX; i++) {
-        if (app->lasting.lookups_ms[i] < app->lasting.lookups_ms[oldest]) {
+        if (app->lasting.tries_ms[kind][i] < app->lasting.tries_ms[kind][oldest]) {
             oldest = i;
         }
     }
-    app->lasting.lookups_ms[oldest] = app->setup.at_ms > 0 ? app->setup.at_ms : 1;
+    app->lasting.tries_ms[kind][oldest] = app->setup.at_ms > 0 ? app->setup.at_ms : 1;
 }
 
 enum audience visitor_audience(enum visitor visitor)

@@ -229,10 +229,15 @@ struct ring {
     bool is_on_frame;
     bool has_come_itself; /* at came_ms; nobody has moved it since */
     int64_t came_ms;
-    uint64_t lead; /* the bottom bar's button that could be pressed then, hashed; 0: none */
-    bool is_in_row, is_down; /* a switch has taken the row; is held */
-    int64_t down_ms, up_ms;
-    enum switch_hold told; /* of the one that is held */
+    uint64_t lead;       /* the bottom bar's button that could be pressed then, hashed; 0: none */
+    uint64_t left_where; /* the page under a dialog, and its place there; 0: there is no dialog */
+    char left_id[CONTENT_ID_SIZE];
+    char sought[8]; /* digits of a building or room, typed until sought_ms */
+    int64_t sought_ms;
+    bool is_in_row;         /* a switch has taken the row */
+    bool is_down, is_first; /* … is held; and only showed the ring */
+    int64_t down_ms, up_ms; /* up_ms: it has opened, which may be a bounce; 0: it has not */
+    enum switch_hold told;  /* of the one that is held */
 };
 
 /* ANSWER: a few words; NEWS: a page or a change; ASKED: what somebody asked to hear. */
@@ -243,12 +248,17 @@ struct speaking {
     bool is_asked, is_guiding; /* it is on: by 读出; by keys or headphones */
     bool is_muted;             /* keys do not turn it on */
     bool has_headphones;
+    int plugs;             /* how often they were plugged in */
+    bool was_cautioned;    /* that others hear what they choose */
     bool was_used;         /* in this visit */
     unsigned greeted;      /* the ways to step that were explained, as bits */
     int pace;              /* PACE_LEAST … PACE_MOST */
     int64_t help_until_ms; /* digits mean what the help says; 0: they do not */
     /* ---- what was handed to the voice last ---- */
     struct narration said;
+    struct narration aside; /* about the voice or a switch: `said` stays, to be repeated */
+    bool is_aside;
+    int64_t heard_ms; /* of the voice last */
     enum saying what;
     int64_t id;
     int first_line, line; /* it began there; it is there now */
@@ -382,13 +392,28 @@ struct model {
     int64_t open_matters;                /* what nobody has closed, as far as this terminal knows */
 };
 
+/* What can be guessed: phones that were looked for, short numbers that led nowhere. */
+enum tries { TRIES_PHONE, TRIES_SHORT, TRIES_KINDS };
+enum { PASSING_SIZE = 256, AWAITED_MAX = 8 };
+
 /* What goes on over the visits: numbers that are given once, and limits that nobody ends by
  * leaving. */
 struct lasting {
-    int64_t number;                  /* given last (app_number) */
-    int64_t lookups_ms[LOOKUPS_MAX]; /* when phones, or short numbers in vain, were looked for */
-    int64_t wrong_badges_ms[BADGE_TRIES_MAX]; /* in the order they came */
-    struct intent call_off; /* of a call that did not get through; id 0: none is under way */
+    int64_t number;                             /* given last (app_number) */
+    int64_t tries_ms[TRIES_KINDS][LOOKUPS_MAX]; /* when they were made */
+    int64_t wrong_badges_ms[BADGE_TRIES_MAX];   /* in the order they came */
+    struct intent call_off;     /* of a call that did not get through; id 0: none is under way */
+    bool has_lost_sound;        /* can_speak is false until somebody new asks */
+    int64_t speech_id;          /* of what was handed to the voice last, */
+    const char *speech;         /* … which is this; NULL: nothing was */
+    char passing[PASSING_SIZE]; /* what is said outside a visit */
+    /* Numbers of queues whose holders listen rather than look. */
+    struct awaited {
+        struct op_id op;
+        enum lang lang;
+        instant told_at; /* the call that was said */
+    } awaited[AWAITED_MAX];
+    size_t awaited_n; /* ever; the oldest makes room */
 };
 
 /* What a code that was scanned to try the scanner is. */

@@ -56,9 +56,9 @@ enum event_key {
     EVENT_KEY_SWITCH, /* the one switch of somebody who has no more: down, and up again */
     EVENT_KEY_SWITCH_UP,
     EVENT_KEY_ACT,   /* the second switch */
-    EVENT_KEY_PAD_0, /* a keypad that sends no characters (its number lock is off) */
+    EVENT_KEY_PAD_0, /* a keypad's digits */
     EVENT_KEY_PAD_9 = EVENT_KEY_PAD_0 + 9,
-    EVENT_KEY_PAD_PLUS, /* a keypad's signs, with or without that lock */
+    EVENT_KEY_PAD_PLUS, /* and its signs, with its number lock or without */
     EVENT_KEY_PAD_MINUS,
     EVENT_KEY_PAD_POINT,
     EVENT_KEY_PAD_STAR, /* from here on they rule the voice */
@@ -125,8 +125,9 @@ struct entry_query;
 struct sign_in;
 struct signed_in;
 
-/* FAILED: there is no voice or no loudspeaker; nothing can be read aloud from now on. */
-enum speech_state { SPEECH_OVER, SPEECH_FAILED, SPEECH_LINE };
+/* FAILED: there is no voice; nothing can be read aloud from now on. NO_SOUND: the loudspeaker is
+ * busy or gone, and is tried again for the next visitor. */
+enum speech_state { SPEECH_OVER, SPEECH_FAILED, SPEECH_NO_SOUND, SPEECH_LINE };
 
 /* A spoken note (note.h). What is to be done: each replaces what went before. */
 enum note_command { NOTE_RECORD, NOTE_STOP, NOTE_PLAY, NOTE_HUSH, NOTE_DROP };

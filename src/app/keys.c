@@ -20,7 +20,7 @@ static void type(struct app *app, uint32_t key, struct effects *effects)
 {
     const struct screen *screen = app_screen(app);
     speak_prompt(app);
-    if (is_character(key) && typing_is_on(app)) {
+    if (is_character(key) && app->visit.ring.by != STOPS_BY_SWITCH) {
         ring_to_input(app);
     }
     if (app->visit.idle.state == IDLE_NO && app->visit.scan.news == SCAN_NOTHING &&
@@ -57,10 +57,10 @@ static void press(struct app *app, uint32_t key, struct effects *effects)
 static uint32_t pad_way(uint32_t key)
 {
     static const uint32_t ways[10] = {
-        [2] = EVENT_KEY_DOWN,     [3] = EVENT_KEY_PAGE_DOWN, [4] = EVENT_KEY_LEFT,
-        [5] = EVENT_KEY_ENTER,    [6] = EVENT_KEY_RIGHT,     [7] = EVENT_KEY_HOME,
-        [8] = EVENT_KEY_UP,       [9] = EVENT_KEY_PAGE_UP,   [0] = EVENT_KEY_ESCAPE,
-        [1] = EVENT_KEY_PAD_MINUS};
+        [2] = EVENT_KEY_DOWN,  [3] = EVENT_KEY_PAGE_DOWN, [4] = EVENT_KEY_LEFT,
+        [5] = EVENT_KEY_ENTER, [6] = EVENT_KEY_RIGHT,     [7] = EVENT_KEY_HOME,
+        [8] = EVENT_KEY_UP,    [9] = EVENT_KEY_PAGE_UP,   [0] = EVENT_KEY_ESCAPE,
+        [1] = EVENT_KEY_LEFT};
     return ways[key - EVENT_KEY_PAD_0];
 }
 
@@ -82,8 +82,8 @@ static bool has_typed(struct app *app)
 /* What a keypad's key stands for; 0: it was the first, which only shows the ring. */
 static uint32_t from_keypad(struct app *app, uint32_t key, struct effects *effects)
 {
-    bool is_dialog = app->visit.idle.state == IDLE_WARNING || app->visit.scan.news != SCAN_NOTHING;
-    bool is_first = !is_dialog && app->visit.trail.n == 1 && !app->visit.ring.is_shown;
+    bool is_first = app->visit.trail.n == 1 && !app->visit.ring.is_shown &&
+                    app->visit.idle.state == IDLE_NO && app->visit.scan.news == SCAN_NOTHING;
     if (key == EVENT_KEY_PAD_POINT) {
         key = has_typed(app) ? EVENT_KEY_DELETE : EVENT_KEY_ESCAPE;
     } else {
@@ -122,19 +122,28 @@ static void command(struct app *app, const struct event *event, struct effects *
     }
 }
 
-/* A keypad's digit, with its number lock or without, types only where something takes it. */
-static bool digits_type(struct app *app)
-{
-    return !speak_takes_digit(app) && ring_has_input(app);
-}
-
-/* A digit that came as a character moves only for who began so: others have typed their phone
- * number on the wrong page, and its 5 would press something. */
+/* Digits move only for who began so. Others mean the building of that number, or have typed their
+ * phone on the wrong page, where its 5 must not press anything. */
 static bool digits_move(struct app *app)
 {
     const struct ring *ring = &app->visit.ring;
     bool begins = !ring->is_shown && app->visit.trail.n == 1;
-    return !digits_type(app) && (speak_takes_digit(app) || ring->moves_by_digits || begins);
+    return speak_takes_digit(app) || (!ring_has_input(app) && (ring->moves_by_digits || begins));
+}
+
+/* One that came by itself, so no scanner's. */
+static void take_digit(struct app *app, uint32_t digit, struct effects *effects)
+{
+    if (digits_move(app)) {
+        struct event event = {.kind = EVENT_KEY,
+                              .at_ms = app->visit.burst.last_ms,
+                              .key = EVENT_KEY_PAD_0 + (digit - '0')};
+        command(app, &event, effects);
+    } else if (!app->visit.ring.is_shown || ring_has_input(app)) {
+        type(app, digit, effects);
+    } else {
+        ring_seek(app, (char)digit, effects);
+    }
 }
 
 /* ---- bursts ---- */
@@ -167,8 +176,9 @@ static void give(struct app *app, enum give what, struct effects *effects)
     burst->len = 0;
     burst->is_slow = false;
     burst->widest_ms = 0;
-    if (n == 1 && keys[0] >= '0' && keys[0] <= '9' && !burst->is_too_long && digits_move(app)) {
-        keys[0] = EVENT_KEY_PAD_0 + (keys[0] - '0');
+    if (n == 1 && keys[0] >= '0' && keys[0] <= '9' && !burst->is_too_long) {
+        take_digit(app, keys[0], effects);
+        return;
     }
     for (int i = 0; i < n; i++) {
         struct event event = {.kind = EVENT_KEY, .at_ms = burst->last_ms, .key = keys[i]};
@@ -306,7 +316,7 @@ static uint32_t as_character(struct app *app, uint32_t key)
         has_characters(&app->visit.burst)) {
         return (uint32_t)signs[key - EVENT_KEY_PAD_PLUS];
     }
-    return is_pad_digit(key) && digits_type(app) ? '0' + (key - EVENT_KEY_PAD_0) : key;
+    return is_pad_digit(key) ? '0' + (key - EVENT_KEY_PAD_0) : key;
 }
 
 void keys_take(struct app *app, const struct event *event, struct effects *effects)
@@ -322,7 +332,8 @@ void keys_take(struct app *app, const struct event *event, struct effects *effec
     }
     visit_touched(app, event->at_ms);
     key = as_character(app, key);
-    if (is_character(key) && app->visit.idle.leaves == LEAVES_NOT) {
+    if (is_character(key) && app->visit.idle.leaves == LEAVES_NOT &&
+        !app->visit.ring.moves_by_digits && !speak_takes_digit(app)) {
         app->visit.idle = (struct idle){.state = IDLE_NO, .since_ms = event->at_ms};
     }
     if (burst->was_scan && burst->len == 0 && is_control(key)) {

@@ -21,8 +21,8 @@
  *
  * Characters otherwise go to the screen's input; Enter and Space act on what has the ring (ring.h)
  * unless that is the input itself; a keypad's + and - move, its point deletes or goes back, its
- * digits type where there is an input and, one at a time, move where there is none (8 up, 2 down, 4
- * left, 6 right, 5 acts, 0 back, 7 home, 9 and 3 turn pages). Main thread. */
+ * digits type where there is an input and, for who began with a digit, move where there is none (8
+ * up, 2 down, 4 left, 6 right, 5 acts, 0 back, 7 home, 9 and 3 turn pages). Main thread. */
 #ifndef APP_KEYS_H
 #define APP_KEYS_H
 

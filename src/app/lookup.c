@@ -484,10 +484,10 @@ void lookup_follow_staff(struct app *app, struct effects *effects)
 void lookup_phone(struct app *app, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
-    if (app->link.state != LINK_ONLINE || lookup_wait_ms(app) > 0) {
+    if (app->link.state != LINK_ONLINE || lookup_wait_ms(app, TRIES_PHONE) > 0) {
         return;
     }
-    lookup_count_try(app);
+    lookup_count_try(app, TRIES_PHONE);
     lookup->found_n = 0;
     lookup->state = LOOKUP_NONE;
     str_copy(lookup->question, sizeof lookup->question, lookup->phone);

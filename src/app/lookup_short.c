@@ -28,7 +28,7 @@ bool lookup_find_short(struct app *app, uint32_t short_number, char out[TICKET_S
 {
     char number[TICKET_SIZE];
     int found = 0;
-    if (!app->setup.store || lookup_wait_ms(app) > 0) {
+    if (!app->setup.store || lookup_wait_ms(app, TRIES_SHORT) > 0) {
         return false;
     }
     int64_t enrolment = NUMBER_OF_HUB;
@@ -42,7 +42,7 @@ bool lookup_find_short(struct app *app, uint32_t short_number, char out[TICKET_S
         enrolment = query_kiosk_after(app->setup.store, app->setup.station, enrolment);
     } while (enrolment != 0 && enrolment < NUMBER_ENROLMENTS);
     if (found != 1) {
-        lookup_count_try(app);
+        lookup_count_try(app, TRIES_SHORT);
     }
     return found == 1;
 }

@@ -127,6 +127,22 @@ uint64_t ring_lead_of(const struct stops *stops)
     return stops->lead && focus_can(stops->lead) ? hash_text(HASH_BEGIN, stops->lead->node.id) : 0;
 }
 
+/* Where it stood under a dialog that has just gone; else NULL. */
+static const struct draw_cmd *follow_dialog(struct app *app, const struct draw_list *list)
+{
+    struct ring *ring = &app->visit.ring;
+    bool is_dialog = app->visit.idle.state != IDLE_NO || app->visit.scan.news != SCAN_NOTHING;
+    uint64_t left_where = ring->left_where;
+    if (is_dialog && left_where == 0) {
+        ring->left_where = ring->where;
+        memcpy(ring->left_id, ring->id, sizeof ring->left_id);
+    } else if (!is_dialog) {
+        ring->left_where = 0;
+    }
+    bool is_back = !is_dialog && left_where == ring_where(app) && ring->left_id[0] != '\0';
+    return is_back ? draw_find_id(list, ring->left_id) : NULL;
+}
+
 void ring_follow(struct app *app)
 {
     struct ring *ring = &app->visit.ring;
@@ -138,7 +154,12 @@ void ring_follow(struct app *app)
     const struct draw_cmd *cmd = ring_find(app, list);
     ring_stops(app, list, &stops);
     uint64_t lead = ring_lead_of(&stops);
-    if (cmd && ring->where == ring_where(app) && ring->is_on_frame && stops_is_frame(&cmd->node)) {
+    const struct draw_cmd *left = follow_dialog(app, list);
+    if (left) {
+        ring_come_to(app, left);
+        speak_back(app);
+    } else if (cmd && ring->where == ring_where(app) && ring->is_on_frame &&
+               stops_is_frame(&cmd->node)) {
         ring_set(app, cmd);
     } else if (cmd && (ring->where != ring_where(app) || !str_equal(ring->id, cmd->node.id))) {
         ring_come_to(app, cmd);

@@ -20,7 +20,7 @@ uint64_t ring_page(const struct app *app);
 bool ring_has_input(struct app *app);
 bool ring_is_on_input(struct app *app);
 
-/* Words are typed: Space and Enter belong to them from now on. */
+/* Something is typed: Space and Enter belong to them from now on. */
 void ring_to_input(struct app *app);
 /* After every update: the page may be another one, or a number whole. */
 void ring_follow(struct app *app);
@@ -41,6 +41,8 @@ void ring_come_to(struct app *app, const struct draw_cmd *cmd);
 bool ring_show(struct app *app, enum stops_by by, struct effects *effects);
 /* A key of enum event_key that moves, goes back or home, or turns a page; false: none of these. */
 bool ring_move(struct app *app, uint32_t key, struct effects *effects);
+/* A digit where nothing is typed: to the building or room whose number begins so. */
+void ring_seek(struct app *app, char digit, struct effects *effects);
 /* What Enter and Space mean: acts on the thing with the ring; without one it only shows it. */
 void ring_press(struct app *app, struct effects *effects);
 

@@ -1,6 +1,8 @@
 /* What keys and switches do to the ring, and with what it is on. */
 #include "app/ring.h"
 
+#include <string.h>
+
 #include "app/speak.h"
 #include "base/hash.h"
 #include "base/str.h"
@@ -70,22 +72,22 @@ static void go_on(struct app *app, enum then then)
     }
 }
 
-/* A key that bounces, or a hand that trembles, presses twice. */
-static bool is_too_soon(const struct app *app, const struct draw_node *node)
+/* A key that bounces, or a hand that trembles, presses twice: not what nobody has heard of yet. */
+static bool is_too_soon(const struct app *app)
 {
     const struct ring *ring = &app->visit.ring;
-    return node->is_submit && ring->has_come_itself && !app->glance.is_known &&
+    return ring->has_come_itself && !app->glance.is_known &&
            app->setup.at_ms - ring->came_ms < GLANCE_SEEN_MS;
 }
 
 void ring_press(struct app *app, struct effects *effects)
 {
-    if (ring_show(app, app->visit.ring.by, effects)) {
+    if (ring_show(app, app->visit.ring.is_shown ? app->visit.ring.by : STOPS_BY_KEYPAD, effects)) {
         return;
     }
     ring_follow(app);
     const struct draw_cmd *cmd = ring_find(app, app_frame(app));
-    if (!cmd || is_too_soon(app, &cmd->node)) {
+    if (!cmd || is_too_soon(app)) {
         return;
     }
     uint64_t where = ring_where(app);
@@ -152,6 +154,10 @@ static enum stops_by by_of(const struct app *app, uint32_t key)
 static void step(struct app *app, uint32_t key, struct effects *effects)
 {
     struct stops stops;
+    /* Who has digits and takes the signs where they need not has no use for the digits' ways. */
+    if ((key == EVENT_KEY_PAD_PLUS || key == EVENT_KEY_PAD_MINUS) && !ring_has_input(app)) {
+        app->visit.ring.moves_by_digits = false;
+    }
     if (ring_show(app, by_of(app, key), effects)) {
         return;
     }
@@ -163,6 +169,43 @@ static void step(struct app *app, uint32_t key, struct effects *effects)
     } else if (from) {
         ring_stops(app, list, &stops);
         ring_put(app, stops_step(&stops, from, is_back ? -1 : 1), effects);
+    }
+}
+
+static const struct draw_cmd *option_of(const struct stops *stops, const char *digits)
+{
+    for (int i = 0; i < stops->n; i++) {
+        const struct draw_node *node = &stops->at[i]->node;
+        if (stops_is_option(node) &&
+            str_starts(node->name + strcspn(node->name, "0123456789"), digits)) {
+            return stops->at[i];
+        }
+    }
+    return NULL;
+}
+
+void ring_seek(struct app *app, char digit, struct effects *effects)
+{
+    enum { ONE_NUMBER_MS = 4000 };
+    struct ring *ring = &app->visit.ring;
+    struct stops stops;
+    size_t n = strlen(ring->sought);
+    n = app->setup.at_ms - ring->sought_ms < ONE_NUMBER_MS && !ring->has_come_itself &&
+                n + 1 < sizeof ring->sought
+            ? n
+            : 0;
+    ring->sought[n] = digit;
+    ring->sought[n + 1] = '\0';
+    ring->sought_ms = app->setup.at_ms;
+    ring_stops(app, app_frame(app), &stops);
+    const struct draw_cmd *found = option_of(&stops, ring->sought);
+    if (found) {
+        ring_put(app, found, effects);
+        return;
+    }
+    ring->sought[0] = '\0';
+    if (speak_is_on(app)) {
+        speak_aside(app, (enum msg[]){MSG_SPEAK_NO_DIGITS}, 1, 0, effects);
     }
 }
 
@@ -276,13 +319,16 @@ static void take(struct app *app, struct effects *effects)
     }
 }
 
-static void let_go(struct app *app, int64_t at_ms, struct effects *effects)
+static void let_go(struct app *app, struct effects *effects)
 {
     struct ring *ring = &app->visit.ring;
-    enum switch_hold hold = hold_of(app, at_ms);
+    enum switch_hold hold = hold_of(app, ring->up_ms);
     ring->is_down = false;
-    ring->up_ms = at_ms;
+    ring->up_ms = 0;
     app->is_stale = true;
+    if (ring->is_first) {
+        return;
+    }
     if (hold == HOLD_TAKES) {
         take(app, effects);
     } else if (hold == HOLD_RESTS) {
@@ -297,31 +343,39 @@ void ring_switch(struct app *app, uint32_t key, int64_t at_ms, struct effects *e
 {
     struct ring *ring = &app->visit.ring;
     if (key == EVENT_KEY_SWITCH_UP) {
-        if (ring->is_down) {
-            let_go(app, at_ms, effects);
-        }
+        ring->up_ms = ring->is_down && ring->up_ms == 0 ? at_ms : ring->up_ms;
         return;
     }
-    bool has_bounced = ring->is_shown && at_ms - ring->up_ms < BOUNCE_MS;
+    if (key == EVENT_KEY_SWITCH && ring->up_ms != 0 && at_ms - ring->up_ms < BOUNCE_MS) {
+        ring->up_ms = 0; /* it is the same press */
+        return;
+    }
+    if (ring->up_ms != 0) {
+        let_go(app, effects);
+    }
     app->visit.has_two_switches = app->visit.has_two_switches || key == EVENT_KEY_ACT;
     /* The first press only shows where one is, however long it lasts. */
-    if (ring_show(app, STOPS_BY_SWITCH, effects) || has_bounced) {
-        return;
-    }
+    ring->is_first = ring_show(app, STOPS_BY_SWITCH, effects);
     ring->is_down = key == EVENT_KEY_SWITCH;
     ring->down_ms = at_ms;
     ring->told = HOLD_STEPS;
-    if (key == EVENT_KEY_ACT) {
-        ring->up_ms = at_ms;
+    if (key == EVENT_KEY_ACT && !ring->is_first) {
         take(app, effects);
     }
+}
+
+/* How long it is held means something. */
+static bool is_timed(const struct app *app)
+{
+    const struct ring *ring = &app->visit.ring;
+    return ring->is_down && !ring->is_first && is_one(app);
 }
 
 bool ring_held(const struct app *app, enum switch_hold *hold, int *permille)
 {
     static const int64_t from_ms[] = {0, SWITCH_TAKES_MS, SWITCH_BACK_MS, SWITCH_RESTS_MS};
     int64_t held_ms = app->setup.at_ms - app->visit.ring.down_ms;
-    if (!app->visit.ring.is_down || !is_one(app) || held_ms < SHOWN_AFTER_MS) {
+    if (!is_timed(app) || held_ms < SHOWN_AFTER_MS) {
         return false;
     }
     *hold = hold_of(app, app->setup.at_ms);
@@ -335,7 +389,10 @@ bool ring_held(const struct app *app, enum switch_hold *hold, int *permille)
 void ring_time(struct app *app, struct effects *effects)
 {
     struct ring *ring = &app->visit.ring;
-    if (!ring->is_down || !is_one(app) || ring->told == HOLD_RESTS) {
+    if (ring->up_ms != 0 && app->setup.at_ms - ring->up_ms >= BOUNCE_MS) {
+        let_go(app, effects);
+    }
+    if (!is_timed(app) || ring->up_ms != 0 || ring->told == HOLD_RESTS) {
         return;
     }
     enum switch_hold hold = hold_of(app, app->setup.at_ms);
@@ -349,7 +406,10 @@ void ring_time(struct app *app, struct effects *effects)
 int64_t ring_deadline_ms(const struct app *app)
 {
     const struct ring *ring = &app->visit.ring;
-    if (!ring->is_down || !is_one(app) || ring->told == HOLD_RESTS) {
+    if (ring->up_ms != 0) {
+        return ring->up_ms + BOUNCE_MS;
+    }
+    if (!is_timed(app) || ring->told == HOLD_RESTS) {
         return INT64_MAX;
     }
     int64_t held_ms = app->setup.at_ms - ring->down_ms;

@@ -54,8 +54,8 @@ const struct screen *app_screen(const struct app *app);
 int64_t app_number(struct app *app);
 
 /* How long until another look-up by phone or short number is allowed; 0: now. */
-int64_t lookup_wait_ms(const struct app *app);
-void lookup_count_try(struct app *app);
+int64_t lookup_wait_ms(const struct app *app, enum tries kind);
+void lookup_count_try(struct app *app, enum tries kind);
 
 /* ---- getting about (trail.c) ---- */
 /* Whether something is filled in there that goes to the hub. */

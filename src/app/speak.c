@@ -4,6 +4,7 @@
 
 #include "app/ring.h"
 #include "base/hash.h"
+#include "base/str.h"
 
 bool speak_is_on(const struct app *app)
 {
@@ -13,18 +14,22 @@ bool speak_is_on(const struct app *app)
 
 bool speak_is_reading(const struct app *app)
 {
-    return app->is_speaking && app->visit.speaking.what > SAYING_ANSWER;
+    const struct speaking *speaking = &app->visit.speaking;
+    return app->is_speaking &&
+           (speaking->is_aside ? speaking->help_until_ms != 0 : speaking->what > SAYING_ANSWER);
 }
 
 bool speak_shows_volume(const struct app *app)
 {
-    return app->is_speaking && app->visit.speaking.what == SAYING_ASKED;
+    return speak_is_reading(app) && !app->visit.speaking.is_aside &&
+           app->visit.speaking.what == SAYING_ASKED;
 }
 
 struct box speak_mark(const struct app *app)
 {
     const struct speaking *speaking = &app->visit.speaking;
-    bool is_marked = app->is_speaking && speaking->line < speaking->said.lines &&
+    bool is_marked = app->is_speaking && !speaking->is_aside &&
+                     speaking->line < speaking->said.lines &&
                      (speaking->what > SAYING_ANSWER || !app->visit.ring.is_shown);
     return is_marked ? speaking->said.marks[speaking->line] : (struct box){0};
 }
@@ -47,35 +52,88 @@ static uint64_t page_of(const struct app *app)
     return hash_word(hash, visit->reach);
 }
 
-struct narration *speak_begin(struct app *app)
+static struct narration *begin(struct app *app)
 {
     struct speaking *speaking = &app->visit.speaking;
     memset(&speaking->said, 0, sizeof speaking->said);
-    speaking->help_until_ms = 0;
+    speaking->is_paused = false;
     return &speaking->said;
 }
 
-void speak_say(struct app *app, enum saying what, int line, struct effects *effects)
+static void hand_over(struct app *app, const char *text, enum lang lang, struct effects *effects)
+{
+    app->lasting.speech = text;
+    app->lasting.speech_id = app_number(app);
+    effects_add(effects, &(struct effect){.kind = EFFECT_SPEAK,
+                                          .arg = app->lasting.speech_id,
+                                          .text = text,
+                                          .lang = lang,
+                                          .pace = app->visit.speaking.pace});
+}
+
+/* False: there is nothing to say, or no voice. */
+static bool say(struct app *app, const char *text, struct effects *effects)
 {
     struct speaking *speaking = &app->visit.speaking;
-    const char *text = narration_from(&speaking->said, line);
     if (!app->setup.can_speak || text[0] == '\0') {
-        return;
+        return false;
     }
-    speaking->what = what;
-    speaking->first_line = speaking->line = line;
     speaking->was_used = true;
-    speaking->is_paused = speaking->is_unasked = speaking->is_prompted = false;
+    speaking->is_aside = speaking->is_unasked = speaking->is_prompted = false;
+    speaking->help_until_ms = 0;
+    speaking->heard_ms = app->setup.at_ms;
     if (!speak_is_on(app)) {
         speaking->page = page_of(app);
     }
     app->is_speaking = true;
     app->is_stale = true;
-    effects_add(effects, &(struct effect){.kind = EFFECT_SPEAK,
-                                          .arg = speaking->id = app_number(app),
-                                          .text = text,
-                                          .lang = app->visit.lang,
-                                          .pace = speaking->pace});
+    hand_over(app, text, app->visit.lang, effects);
+    speaking->id = app->lasting.speech_id;
+    return true;
+}
+
+void speak_say(struct app *app, enum saying what, int line, struct effects *effects)
+{
+    struct speaking *speaking = &app->visit.speaking;
+    if (say(app, narration_from(&speaking->said, line), effects)) {
+        speaking->what = what;
+        speaking->first_line = speaking->line = line;
+        speaking->is_paused = false;
+    }
+}
+
+void speak_aside(struct app *app, const enum msg *msgs, size_t n, int number,
+                 struct effects *effects)
+{
+    struct speaking *speaking = &app->visit.speaking;
+    struct listener listener = speak_listener(app);
+    speaking->is_paused = speaking->is_paused || (speak_is_reading(app) && !speaking->is_aside);
+    memset(&speaking->aside, 0, sizeof speaking->aside);
+    for (size_t i = 0; i < n; i++) {
+        narrate_msg(&listener, msgs[i], number, &speaking->aside);
+    }
+    speaking->is_aside = say(app, speaking->aside.text, effects);
+}
+
+void speak_passing(struct app *app, const char *text, enum lang lang, struct effects *effects)
+{
+    if (app->setup.can_speak && str_copy(app->lasting.passing, sizeof app->lasting.passing, text)) {
+        hand_over(app, app->lasting.passing, lang, effects);
+    }
+}
+
+void speak_forget(struct app *app, struct effects *effects)
+{
+    speak_hush(app, effects);
+    (void)begin(app);
+}
+
+void speak_try_again(struct app *app)
+{
+    if (app->lasting.has_lost_sound) {
+        app->lasting.has_lost_sound = false;
+        app->setup.can_speak = app->is_stale = true;
+    }
 }
 
 /* Who has listened begins to think now. */
@@ -90,6 +148,7 @@ static void fall_silent(struct app *app)
 
 void speak_hush(struct app *app, struct effects *effects)
 {
+    app->visit.speaking.help_until_ms = 0;
     if (app->is_speaking) {
         fall_silent(app);
         effects_add(effects, &(struct effect){.kind = EFFECT_HUSH});
@@ -100,13 +159,17 @@ void speak_news(struct app *app, const struct event *event)
 {
     enum { HELP_HOLDS_MS = 5000 };
     struct speaking *speaking = &app->visit.speaking;
-    if (event->speech == SPEECH_FAILED) {
+    if (event->speech == SPEECH_FAILED || event->speech == SPEECH_NO_SOUND) {
         app->setup.can_speak = false;
+        app->lasting.has_lost_sound = event->speech == SPEECH_NO_SOUND;
+        speaking->is_asked = speaking->is_guiding = false;
     } else if (event->speech_id != speaking->id || !app->is_speaking) {
         return; /* about what was stopped since */
     }
     if (event->speech == SPEECH_LINE) {
-        speaking->line = speaking->first_line + event->speech_line;
+        speaking->line =
+            speaking->is_aside ? speaking->line : speaking->first_line + event->speech_line;
+        speaking->heard_ms = app->setup.at_ms;
         app->is_stale = true;
         return;
     }
@@ -131,7 +194,7 @@ static void know(struct app *app)
 void speak_page(struct app *app, struct effects *effects)
 {
     struct listener listener = speak_listener(app);
-    narrate_page(&listener, app_frame(app), speak_begin(app));
+    narrate_page(&listener, app_frame(app), begin(app));
     know(app);
     speak_say(app, SAYING_ASKED, 0, effects);
 }
@@ -153,14 +216,14 @@ void speak_toggle(struct app *app, struct effects *effects)
 void speak_text(struct app *app, const char *text, struct effects *effects)
 {
     struct listener listener = speak_listener(app);
-    narrate_text(&listener, text, speak_begin(app));
+    narrate_text(&listener, text, begin(app));
     speak_say(app, SAYING_ASKED, 0, effects);
 }
 
 void speak_node(struct app *app, const struct draw_cmd *cmd, struct effects *effects)
 {
     struct listener listener = speak_listener(app);
-    narrate_node(&listener, app_frame(app), cmd, speak_begin(app));
+    narrate_node(&listener, app_frame(app), cmd, begin(app));
     speak_say(app, SAYING_ANSWER, 0, effects);
 }
 
@@ -183,10 +246,8 @@ void speak_disabled(struct app *app, int x, int y, struct effects *effects)
 
 void speak_hold(struct app *app, enum switch_hold hold, struct effects *effects)
 {
-    struct listener listener = speak_listener(app);
     if (speak_is_on(app)) {
-        narrate_msg(&listener, (enum msg)(MSG_SWITCH_STEPS + hold), 0, speak_begin(app));
-        speak_say(app, SAYING_ANSWER, 0, effects);
+        speak_aside(app, (enum msg[]){(enum msg)(MSG_SWITCH_STEPS + hold)}, 1, 0, effects);
     }
 }
 
@@ -199,14 +260,6 @@ void speak_end(struct app *app, struct effects *effects)
         effects_add(effects, &(struct effect){.kind = EFFECT_VOLUME, .arg = VOLUME_NORMAL});
     }
     app->is_speaking = false;
-}
-
-void speak_farewell(struct app *app, enum lang lang, struct effects *effects)
-{
-    effects_add(effects, &(struct effect){.kind = EFFECT_SPEAK,
-                                          .arg = app_number(app),
-                                          .text = text_get(lang, MSG_SPEAK_ENDED),
-                                          .lang = lang});
 }
 
 /* ---- at the end of an update ---- */
@@ -229,6 +282,9 @@ void speak_back(struct app *app)
 void speak_guide(struct app *app)
 {
     struct speaking *speaking = &app->visit.speaking;
+    if (!app->visit.ring.is_shown) {
+        speak_try_again(app);
+    }
     if (speaking->is_guiding || speaking->is_muted || !app->setup.can_speak ||
         clerk_is_in(&app->visit.staff.clerk)) {
         return;
@@ -256,6 +312,7 @@ static void put_greeting(struct app *app, const struct listener *listener, struc
     bool has_two = app->setup.has_two_switches || app->visit.has_two_switches;
     enum msg how = !ring->is_shown                          ? MSG_SPEAK_HOW_HEADPHONES
                    : ring->by == STOPS_BY_SWITCH && has_two ? MSG_SPEAK_HOW_SWITCHES
+                   : ring->moves_by_digits                  ? MSG_SPEAK_HOW_DIGITS
                                                             : hows[ring->by];
     unsigned bit = 1u << (how - MSG_SPEAK_HOW_HEADPHONES);
     if (speaking->is_guiding && !(speaking->greeted & bit) &&
@@ -296,6 +353,18 @@ static void put_nothing_new(struct app *app, const struct listener *listener, st
     }
 }
 
+/* The ring names each answer, so the last one heard is theirs. */
+static void put_caution(struct app *app, const struct listener *listener, struct narration *out)
+{
+    struct speaking *speaking = &app->visit.speaking;
+    const struct draw_cmd *cmd = ring_find(app, app_frame(app));
+    if (cmd && stops_is_option(&cmd->node) && cmd->node.secrecy != SECRECY_NONE &&
+        !speaking->has_headphones && !speaking->was_cautioned) {
+        speaking->was_cautioned = true;
+        narrate_msg(listener, MSG_SPEAK_OVERHEARD, 0, out);
+    }
+}
+
 static void put_page(struct app *app, const struct listener *listener, struct narration *out)
 {
     static const struct known nothing;
@@ -306,6 +375,7 @@ static void put_page(struct app *app, const struct listener *listener, struct na
     }
     narrate_news(listener, app_frame(app), &nothing,
                  app->visit.speaking.is_back ? NEWS_OF_ALERTS : NEWS_OF_ALL, out);
+    put_caution(app, listener, out);
     if (ring->moves_by_digits && ring_has_input(app)) {
         narrate_msg(listener, MSG_SPEAK_DIGITS_TYPE, 0, out);
     }
@@ -351,7 +421,7 @@ static void tell(struct app *app, enum news_of what, struct effects *effects)
     }
     know(app);
     if (news.lines > 0) {
-        *speak_begin(app) = news;
+        *begin(app) = news;
         speak_say(app, is_new_page || news.lines > ANSWER_LINES ? SAYING_NEWS : SAYING_ANSWER, 0,
                   effects);
         speaking->is_unasked = !is_asked && !is_new_page;
@@ -374,7 +444,7 @@ static void follow_off(struct app *app, struct effects *effects)
         speak_page(app, effects);
     } else if (is_new_page) {
         speaking->page = page_of(app);
-        (void)speak_begin(app);
+        (void)begin(app);
     }
     speaking->is_prompted = speaking->has_ring_news = speaking->is_back = false;
 }
@@ -393,7 +463,9 @@ void speak_follow(struct app *app, const struct event *event, struct effects *ef
     bool is_time = event->kind == EVENT_TIME;
     speaking->has_news = speaking->has_news || (!is_time && event->kind != EVENT_SPEECH);
     bool is_urgent = narrate_is_urgent(app_frame(app), &speaking->known);
-    if ((app->is_speaking || speaking->is_paused) && !(is_urgent && speak_shows_volume(app))) {
+    bool can_wait = app->is_speaking ? !(is_urgent && speak_shows_volume(app))
+                                     : speaking->is_paused && !is_urgent;
+    if (can_wait) {
         return;
     }
     tell(app, speaking->has_news ? NEWS_OF_WORDS : NEWS_OF_ALERTS, effects);

@@ -51,8 +51,11 @@ void speak_hush(struct app *app, struct effects *effects);
 void speak_news(struct app *app, const struct event *event);
 /* The visit is about to be wiped: silence, and the volume as it was. */
 void speak_end(struct app *app, struct effects *effects);
-/* It was, and its visitor listened: they hear that, and nothing is left of it. */
-void speak_farewell(struct app *app, enum lang lang, struct effects *effects);
+/* Says what belongs to no visit: that one is over, that a number is called. Nothing waits for it.
+ */
+void speak_passing(struct app *app, const char *text, enum lang lang, struct effects *effects);
+/* Somebody new is there: a loudspeaker that failed may work again. */
+void speak_try_again(struct app *app);
 
 /* ---- the voice's own keys (speak_keys.c) ---- */
 /* Repeat, pause, pace, volume, help, and a digit while the help's list holds; false: none of them.
@@ -65,8 +68,13 @@ void speak_volume(struct app *app, int step, struct effects *effects);
  * may be a loudspeaker. */
 void speak_headphones(struct app *app, bool is_in, struct effects *effects);
 
-/* For it: forgets what was said last; says what stands there, from that line. */
-struct narration *speak_begin(struct app *app);
+/* Says what was said last, from that line. */
 void speak_say(struct app *app, enum saying what, int line, struct effects *effects);
+/* Messages about the keys themselves, with a number for their placeholder: what was said last stays
+ * to be repeated, or waits as after a pause. */
+void speak_aside(struct app *app, const enum msg *msgs, size_t n, int number,
+                 struct effects *effects);
+/* Silence, and nothing can be repeated. */
+void speak_forget(struct app *app, struct effects *effects);
 
 #endif

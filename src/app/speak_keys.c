@@ -4,15 +4,13 @@
 
 static void say_msg(struct app *app, enum msg msg, int number, struct effects *effects)
 {
-    struct listener listener = speak_listener(app);
-    narrate_msg(&listener, msg, number, speak_begin(app));
-    speak_say(app, SAYING_ANSWER, 0, effects);
+    speak_aside(app, &msg, 1, number, effects);
 }
 
 /* The help is no text that somebody wants to hear to its end. */
 static bool is_listening(const struct app *app)
 {
-    return speak_is_reading(app) && app->visit.speaking.help_until_ms == 0;
+    return speak_is_reading(app) && !app->visit.speaking.is_aside;
 }
 
 void speak_volume(struct app *app, int step, struct effects *effects)
@@ -54,10 +52,9 @@ static void repeat(struct app *app, struct effects *effects)
 static void pause_or_go_on(struct app *app, struct effects *effects)
 {
     struct speaking *speaking = &app->visit.speaking;
-    if (app->is_speaking) {
+    if (app->is_speaking && (!speaking->is_aside || speak_is_reading(app))) {
+        speaking->is_paused = speaking->is_paused || !speaking->is_aside;
         speak_hush(app, effects);
-        speaking->is_paused = true;
-        speaking->help_until_ms = 0;
     } else if (speaking->is_paused) {
         speak_say(app, speaking->what, speaking->line, effects);
     } else {
@@ -67,18 +64,17 @@ static void pause_or_go_on(struct app *app, struct effects *effects)
 
 static void help(struct app *app, uint32_t key, struct effects *effects)
 {
-    struct listener listener = speak_listener(app);
-    struct narration *out = speak_begin(app);
-    bool is_keypad = key == EVENT_KEY_PAD_SLASH;
-    narrate_msg(&listener, is_keypad ? MSG_SPEAK_HELP_KEYPAD : MSG_SPEAK_HELP_KEYBOARD, 0, out);
-    narrate_msg(&listener, MSG_SPEAK_HELP_DIGITS, 0, out);
+    enum msg msgs[4] = {key == EVENT_KEY_PAD_SLASH ? MSG_SPEAK_HELP_KEYPAD
+                                                   : MSG_SPEAK_HELP_KEYBOARD,
+                        MSG_SPEAK_HELP_DIGITS};
+    size_t n = 2;
     if (call_is_offered(app)) {
-        narrate_msg(&listener, MSG_SPEAK_HELP_CALL, 0, out);
+        msgs[n++] = MSG_SPEAK_HELP_CALL;
     }
-    if (!listener.has_headphones) {
-        narrate_msg(&listener, MSG_SPEAK_HELP_HEADPHONES, 0, out);
+    if (!app->visit.speaking.has_headphones) {
+        msgs[n++] = MSG_SPEAK_HELP_HEADPHONES;
     }
-    speak_say(app, SAYING_NEWS, 0, effects);
+    speak_aside(app, msgs, n, 0, effects);
     app->visit.speaking.help_until_ms = INT64_MAX;
 }
 
@@ -149,7 +145,8 @@ bool speak_key(struct app *app, uint32_t key, struct effects *effects)
     if (key < EVENT_KEY_PAD_STAR || key > EVENT_KEY_LOUDER) {
         return false;
     }
-    if (speak_is_on(app) || app->is_speaking) {
+    speak_try_again(app);
+    if (speak_is_on(app) || (app->is_speaking && !speaking->is_muted)) {
         take_key(app, key, effects);
     } else if (app->setup.can_speak) { /* any of them asks for it */
         speaking->is_muted = false;
@@ -162,12 +159,16 @@ bool speak_key(struct app *app, uint32_t key, struct effects *effects)
 void speak_headphones(struct app *app, bool is_in, struct effects *effects)
 {
     struct speaking *speaking = &app->visit.speaking;
-    if (!app->setup.can_speak || (!is_in && !speaking->has_headphones)) {
+    enum { PLUGS_MOST = 10 }; /* more often only a worn jack does it, and would hold the visit */
+    if (is_in) {
+        speak_try_again(app);
+    }
+    if (is_in ? !app->setup.can_speak || speaking->plugs++ >= PLUGS_MOST
+              : !speaking->has_headphones) {
         return;
     }
     /* Nothing of what was for them alone goes on, or is repeated, in the hall. */
-    speak_hush(app, effects);
-    (void)speak_begin(app);
+    speak_forget(app, effects);
     speaking->has_headphones = speaking->is_guiding = speaking->is_prompted = is_in;
     speaking->is_asked = speaking->is_muted = speaking->is_paused = false;
     speaking->page = 0;

@@ -148,7 +148,6 @@ static void follow_voice(struct app *app, const struct event *event, struct effe
         speak_news(app, event);
         return;
     }
-    visit_touched(app, event->at_ms);
     speak_headphones(app, event->is_plugged, effects);
 }
 
@@ -250,11 +249,12 @@ bool app_is_settled(const struct app *app)
 {
     bool prints = is_printing(app->visit.submission.job, app->visit.submission.job_state) ||
                   is_printing(app->visit.page_job, app->visit.page_job_state);
-    return app->visit.burst.len == 0 && app->visit.submission.state != SUBMISSION_SENT &&
-           !app->visit.call.is_sending && app->lasting.call_off.id == 0 && !prints &&
-           !app->visit.lookup.is_asking && app->visit.rider.ask_id == 0 && staff_is_settled(app) &&
-           app->draft_id == 0 && !app->link.is_busy && typing_is_settled(app) &&
-           !app->machine.is_printing && app->visit.note.state != NOTE_WAITS;
+    return app->visit.burst.len == 0 && app->visit.ring.up_ms == 0 &&
+           app->visit.submission.state != SUBMISSION_SENT && !app->visit.call.is_sending &&
+           app->lasting.call_off.id == 0 && !prints && !app->visit.lookup.is_asking &&
+           app->visit.rider.ask_id == 0 && staff_is_settled(app) && app->draft_id == 0 &&
+           !app->link.is_busy && typing_is_settled(app) && !app->machine.is_printing &&
+           app->visit.note.state != NOTE_WAITS;
 }
 
 const char *app_screen_name(const struct app *app)

@@ -54,7 +54,8 @@ static bool is_visited(const struct app *app)
 
 void visit_touched(struct app *app, int64_t at_ms)
 {
-    if (app->visit.idle.state == IDLE_NO) {
+    /* Who steps through the warning needs time to come to its answer. */
+    if (app->visit.idle.state == IDLE_NO || app->visit.ring.is_shown) {
         app->visit.idle.since_ms = at_ms;
     }
 }
@@ -122,15 +123,20 @@ int64_t visit_idle_ms(const struct app *app)
     }
     bool is_long =
         app_screen(app)->is_entering || app->visit.type_scale == SCALE_LARGE || app->visit.has_keys;
-    bool is_soon = shows_personal(app) && !is_at_it(app);
+    bool is_soon = shows_personal(app) && !is_at_it(app) && !app->visit.ring.is_shown;
     return (is_long && !is_soon ? IDLE_AFTER_LONG_S : IDLE_AFTER_S) * 1000;
 }
 
 /* Nobody is hurried while something is on its way or the terminal talks. */
 static bool is_busy(const struct app *app)
 {
+    enum {
+        SENTENCE_MOST_MS = 5 * MINUTE_S * 1000
+    }; /* longer only a loudspeaker that hangs takes */
+    const struct speaking *speaking = &app->visit.speaking;
     return app->visit.submission.state == SUBMISSION_SENT ||
-           (app->is_speaking && !app->visit.speaking.is_unasked);
+           (app->is_speaking && !speaking->is_unasked &&
+            app->setup.at_ms - speaking->heard_ms < SENTENCE_MOST_MS);
 }
 
 void visit_time(struct app *app, struct effects *effects)
@@ -213,8 +219,9 @@ void app_wipe(struct app *app, enum screen_id then, struct effects *effects)
     arena_wipe(&app->model.arena);
     app_restyle(app);
     app_load(app);
+    speak_try_again(app);
     if (was_listening) {
-        speak_farewell(app, lang, effects);
+        speak_passing(app, text_get(lang, MSG_SPEAK_ENDED), lang, effects);
     }
 }
 
@@ -362,23 +369,28 @@ void visit_keep_form(struct app *app)
     }
 }
 
+static bool has_entries(const struct draft *draft)
+{
+    return draft->contact.name[0] != '\0' || draft->contact.phone[0] != '\0' ||
+           (draft->kind == DRAFT_REQUEST && is_worth_keeping(draft));
+}
+
 /* Something is answered, written or spoken, and not sent. */
 static bool is_half_filled(const struct app *app)
 {
-    const struct draft *draft = &app->visit.draft;
-    bool has_words = draft->contact.name[0] != '\0' || draft->contact.phone[0] != '\0' ||
-                     typing_composed(app)[0] != '\0';
-    bool has_answers = draft->kind == DRAFT_REQUEST && is_worth_keeping(draft);
+    bool has_any = has_entries(&app->visit.draft) || typing_composed(app)[0] != '\0';
     bool is_spoken = app_location(app)->screen == SCREEN_NOTE &&
                      app->visit.note.state != NOTE_NONE &&
                      app->visit.submission.state != SUBMISSION_SENT;
-    return is_spoken || (trail_to_form(app).n > 1 && (has_words || has_answers));
+    return is_spoken || (trail_to_form(app).n > 1 && has_any);
 }
 
 bool visit_asks_first(struct app *app, enum leaves leaves)
 {
-    bool asks = app->visit.idle.state == IDLE_NO && is_half_filled(app) &&
-                (leaves == LEAVES_VISIT || !can_keep_form(app));
+    bool loses = leaves == LEAVES_VISIT ? is_half_filled(app) || has_entries(&app->visit.kept.draft)
+                                        : is_half_filled(app) && !can_keep_form(app);
+    bool asks =
+        app->visit.idle.state == IDLE_NO && loses && app_location(app)->screen != SCREEN_RESULT;
     app->visit.idle = asks ? (struct idle){IDLE_WARNING, app->setup.at_ms, leaves}
                            : (struct idle){IDLE_NO, app->setup.at_ms, LEAVES_NOT};
     return asks;

@@ -16,8 +16,8 @@ void visit_touched(struct app *app, int64_t at_ms);
 void visit_time(struct app *app, struct effects *effects);
 int64_t visit_deadline_ms(const struct app *app);
 /* How long nothing may be touched before the warning: 60 s; 120 s where something is entered, in
- * large type and by keys, unless the page shows something personal and nobody writes, speaks or
- * listens; 300 s for who waits for the desk. */
+ * large type and by keys, unless the page shows something personal and nobody writes, speaks,
+ * listens or steps; 300 s for who waits for the desk. */
 int64_t visit_idle_ms(const struct app *app);
 /* The clock went on from `before`: what was entered by the day stays what it was. */
 void visit_turn_day(struct app *app, instant before);

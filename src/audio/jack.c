@@ -37,6 +37,8 @@ static bool take(struct jack *self, int fd)
     for (ssize_t i = 0; i < got / (ssize_t)sizeof events[0]; i++) {
         if (events[i].type == EV_SW && events[i].code == SW_HEADPHONE_INSERT) {
             self->tell(self->ctx, events[i].value != 0);
+        } else if (events[i].type == EV_SYN && events[i].code == SYN_DROPPED) {
+            self->tell(self->ctx, false); /* they may have been pulled out */
         }
     }
     return got > 0 || (got < 0 && (errno == EAGAIN || errno == EINTR));

@@ -46,7 +46,7 @@ bool sound_is_likely(void)
 
 int sound_permille(int volume)
 {
-    static const int of[VOLUME_MOST + 1] = {0, 150, 300, 500, 720, 1000};
+    static const int of[VOLUME_MOST + 1] = {0, 120, 280, 500, 720, 1000};
     return of[volume];
 }
 

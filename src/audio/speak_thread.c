@@ -17,6 +17,8 @@
 #define LOG_MODULE "speak"
 #include "base/log.h"
 
+/* Pinyin takes no more room than this for a byte of text, so nothing is left behind by growing. */
+enum { SAID_PER_BYTE = 8 };
 enum { WHY_SIZE = 300, PAUSE_MS = 220, PAUSE_SAMPLES = VOICE_RATE_HZ * PAUSE_MS / 1000 };
 
 struct speak_thread {
@@ -106,14 +108,12 @@ static enum status say_line(struct speak_thread *self, struct sound *sound, enum
         return OK;
     }
     const struct said_reader reader = speak_reader_said(self->reader);
+    buf_reserve(&said, SAID_PER_BYTE * strlen(line));
     said_put(line, lang, &reader, &said);
     voice_set_rate(self->voice, self->words_a_minute);
     enum status status = voice_say(self->voice, said.data ? said.data : "", take, sound);
     (void)sound_write(sound, silence, pause);
-    if (said.data) {
-        keys_wipe(said.data, said.len);
-    }
-    buf_fini(&said);
+    buf_wipe(&said);
     return status;
 }
 
@@ -188,7 +188,11 @@ static void say(struct speak_thread *self, int64_t id, enum lang lang, char *tex
         LOG_ERR("%s", why);
     }
     if (is_told || status != OK) {
-        self->calls.tell(self->calls.ctx, id, status == OK ? SPEECH_OVER : SPEECH_FAILED, 0);
+        self->calls.tell(self->calls.ctx, id,
+                         status == OK  ? SPEECH_OVER
+                         : self->voice ? SPEECH_NO_SOUND
+                                       : SPEECH_FAILED,
+                         0);
     }
 }
 

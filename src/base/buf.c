@@ -15,6 +15,15 @@ void buf_fini(struct buf *buf)
     *buf = (struct buf){0};
 }
 
+void buf_wipe(struct buf *buf)
+{
+    volatile char *data = buf->data;
+    for (size_t i = 0; i < buf->cap; i++) {
+        data[i] = '\0';
+    }
+    buf_fini(buf);
+}
+
 void buf_clear(struct buf *buf)
 {
     buf->len = 0;

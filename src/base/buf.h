@@ -12,6 +12,8 @@ struct buf {
 };
 
 void buf_fini(struct buf *buf);
+/* The same, overwritten first. What it held before it last grew is not. */
+void buf_wipe(struct buf *buf);
 void buf_clear(struct buf *buf);
 /* Room for so many bytes more: until they are there, data stays where it is. */
 void buf_reserve(struct buf *buf, size_t more);

@@ -126,7 +126,8 @@ static void put_way(const struct canvas *canvas, struct column *column,
     for (size_t i = 0; i < form_fields_len(kind); i++) {
         const struct field *field = &kind->fields[i];
         bool is_before = i < at || (i > at && draft->answers[i].is_settled);
-        bool is_free = field->kind == FIELD_TEXT || field->kind == FIELD_PLACE;
+        bool is_free = field->kind == FIELD_TEXT ||
+                       (field->kind == FIELD_PLACE && !place_is_public(&draft->answers[i].place));
         if (is_before && (int)i != list && field->class == FIELD_CLASS_OPEN &&
             !draft_is_sealed(draft, kind, i) && draft_is_answered(draft, kind, i)) {
             facts[n++] = (struct fact){.icon = "check",

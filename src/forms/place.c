@@ -254,7 +254,9 @@ static void put_chosen(const struct canvas *canvas, struct column *column,
                           .label = T(canvas, MSG_PLACE_SO_FAR),
                           .value = words,
                           .button = &again,
-                          .secrecy = SECRECY_VALUE};
+                          .secrecy = field->class == FIELD_CLASS_OPEN && place_is_public(place)
+                                         ? SECRECY_NONE
+                                         : SECRECY_VALUE};
     column_facts(column, FACTS_STACKED, fact, 1);
 }
 

@@ -102,7 +102,8 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
                  canvas_text(canvas, kind->fields[i].label), words,
                  form_page_arg((struct form_page){PAGE_QUESTION, i}));
         if (kind->fields[i].class != FIELD_CLASS_OPEN || kind->fields[i].kind == FIELD_TEXT ||
-            kind->fields[i].kind == FIELD_PLACE) {
+            (kind->fields[i].kind == FIELD_PLACE &&
+             !place_is_public(&canvas->app->visit.draft.answers[i].place))) {
             keep_last_secret(lines);
         }
     }
@@ -148,7 +149,8 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
              canvas_text(canvas, info->series->facts.cost), EDIT_NONE);
 }
 
-static const char *contact_words(const struct canvas *canvas)
+/* phone: as it is to stand there. */
+static const char *contact_words(const struct canvas *canvas, const char *phone)
 {
     const struct draft_contact *contact = &canvas->app->visit.draft.contact;
     const char *parts[3];
@@ -160,13 +162,29 @@ static const char *contact_words(const struct canvas *canvas)
         parts[n++] = notify_words(canvas, contact->way);
     }
     if (contact->choice == PHONE_CHOICE_GIVEN) {
-        parts[n++] = phone_masked(canvas->arena, contact->phone);
+        parts[n++] = phone;
     } else if (contact->way == NOTIFY_NEIGHBOUR) {
         parts[n++] = place_words(canvas, &canvas->app->visit.draft.home);
     } else if (contact->choice == PHONE_CHOICE_NONE) {
         parts[n++] = T(canvas, MSG_CONTACT_NONE_CHOSEN);
     }
     return text_join(canvas->arena, canvas->lang, parts, n);
+}
+
+static void add_contact(const struct canvas *canvas, struct lines *lines)
+{
+    const struct draft_contact *contact = &canvas->app->visit.draft.contact;
+    bool is_given = contact->choice == PHONE_CHOICE_GIVEN;
+    add_line(canvas, lines, "phone", T(canvas, MSG_REVIEW_CALL),
+             contact_words(canvas, is_given ? phone_masked(canvas->arena, contact->phone) : ""),
+             EDIT_CONTACT);
+    if (contact->name[0] != '\0' || is_given || contact->way != NOTIFY_OWN) {
+        keep_last_secret(lines);
+    }
+    if (is_given && canvas->app->visit.speaking.has_headphones) {
+        lines->facts[lines->n - 1].spoken =
+            contact_words(canvas, text_phone(canvas->arena, contact->phone));
+    }
 }
 
 static void put_after(const struct canvas *canvas, struct column *column,
@@ -272,12 +290,7 @@ static void body(const struct canvas *canvas, struct column *column)
         add_booking(canvas, lines);
     }
     if (contact_is_asked(draft_policy(app))) {
-        add_line(canvas, lines, "phone", T(canvas, MSG_REVIEW_CALL), contact_words(canvas),
-                 EDIT_CONTACT);
-        const struct draft_contact *contact = &app->visit.draft.contact;
-        if (contact->name[0] != '\0' || contact->phone[0] != '\0' || contact->way != NOTIFY_OWN) {
-            keep_last_secret(lines);
-        }
+        add_contact(canvas, lines);
     }
     column_title(column, T(canvas, MSG_REVIEW_TITLE),
                  T(canvas, can_change(lines) ? MSG_REVIEW_HINT : MSG_REVIEW_NOT_YET));

@@ -57,6 +57,8 @@ bool place_from_spot(const char *spot, struct draft_place *out);
  * next building, an eighth of the plan away. */
 bool place_is_near(const struct draft_place *a, const struct draft_place *b,
                    const struct catalogue *catalogue);
+/* A spot on a road, tapped: it says nothing of where anybody lives, and may be said aloud. */
+bool place_is_public(const struct draft_place *place);
 
 /* The answer to one field; which member counts is the field's kind. */
 struct draft_answer {

@@ -89,3 +89,8 @@ bool place_is_near(const struct draft_place *a, const struct draft_place *b,
     }
     return str_equal(a->estate, b->estate) && abs(a->building - b->building) <= 1;
 }
+
+bool place_is_public(const struct draft_place *place)
+{
+    return place->way == PLACE_WAY_STREET && place->words[0] == '\0';
+}

@@ -35,7 +35,10 @@ static struct page_hero hero_of(const struct canvas *canvas)
     }
     switch (call_state_of(app)) {
     case CALL_SENDING:
-        return (struct page_hero){.title = T(canvas, MSG_CALL_SENDING), .icon = "bell"};
+        return (struct page_hero){.title = T(canvas, app->visit.call.intent.kind == OP_CALL_OFF
+                                                         ? MSG_CALL_TAKING_BACK
+                                                         : MSG_CALL_SENDING),
+                                  .icon = "bell"};
     case CALL_TOLD:
         if (app->visit.call.is_unanswered) {
             return (struct page_hero){.title = T(canvas, MSG_CALL_UNANSWERED),

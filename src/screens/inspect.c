@@ -55,9 +55,9 @@ void inspect_put_tree(struct app *app, const struct draw_list *shown, int64_t fr
     buf_printf(out, ",\"link\":{\"state\":\"%s\",\"pending\":%" PRId64 "}",
                link_word(app->link.state), app->link.pending);
     buf_printf(out,
-               ",\"speech\":{\"id\":%" PRId64 ",\"speaking\":%s,\"text\":", app->visit.speaking.id,
+               ",\"speech\":{\"id\":%" PRId64 ",\"speaking\":%s,\"text\":", app->lasting.speech_id,
                app->is_speaking ? "true" : "false");
-    buf_put_json(out, narration_from(&app->visit.speaking.said, app->visit.speaking.first_line));
+    buf_put_json(out, app->lasting.speech ? app->lasting.speech : "");
     buf_printf(out, "},\"printer\":\"%s\",\"nodes\":[",
                printer_state_name((enum printer_state)app->printer));
     const struct draw_cmd *cmd = NULL;

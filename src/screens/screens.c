@@ -43,6 +43,7 @@ static void view_frame(const struct app *app, struct draw_list *list)
 static void follow(struct app *app, const struct event *event, struct effects *effects)
 {
     limit_follow(app, effects);
+    queue_follow(app, effects);
     machine_follow(app, event, effects);
     sheet_follow(app, event, effects);
     editing_follow(app, event, effects);

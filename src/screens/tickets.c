@@ -125,7 +125,7 @@ static const char *number_trouble(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
     char number[TICKET_SIZE];
-    int64_t wait_ms = lookup_wait_ms(app);
+    int64_t wait_ms = lookup_wait_ms(app, TRIES_SHORT);
     if (app->visit.lookup.is_short_unknown && app->visit.lookup.number[0] == '\0') {
         return wait_ms > 0 ? TF(canvas, MSG_TICKETS_SHORT_LIMIT,
                                 TN(canvas, (wait_ms + MINUTE_S * 1000 - 1) / (MINUTE_S * 1000)))
@@ -269,7 +269,7 @@ static const char *phone_go_label(const struct canvas *canvas)
 static const char *phone_trouble(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
-    int64_t wait_ms = lookup_wait_ms(app);
+    int64_t wait_ms = lookup_wait_ms(app, TRIES_PHONE);
     if (wait_ms > 0) {
         return TF(canvas, MSG_TICKETS_PHONE_LIMIT,
                   TN(canvas, (wait_ms + MINUTE_S * 1000 - 1) / (MINUTE_S * 1000)));
@@ -308,7 +308,8 @@ static void view_phone(const struct app *app, struct canvas *canvas)
 {
     const struct style *style = &app->style;
     bool is_whole = draft_phone_is_whole(app->visit.lookup.phone);
-    bool can_ask = is_whole && lookup_wait_ms(app) == 0 && app->link.state == LINK_ONLINE;
+    bool can_ask =
+        is_whole && lookup_wait_ms(app, TRIES_PHONE) == 0 && app->link.state == LINK_ONLINE;
     canvas->has_keys = true;
     struct box rest = chrome_begin(canvas);
     struct button go = {

@@ -1,5 +1,8 @@
 /* 取号 (booking/queue.h): the queues of the station, the number that somebody took, and the page on
  * which staff call the next one. */
+#include <string.h>
+
+#include "app/speak.h"
 #include "base/str.h"
 #include "sessions/sessions.h"
 #include "work/work.h"
@@ -186,10 +189,11 @@ static void body_number(const struct canvas *canvas, struct column *column)
                                            .type = TYPE_CLOCK});
     bool has_paper =
         submission->job_state != PRINTER_JOB_FAILED && submission->job_state != PRINTER_JOB_WAITING;
-    column_banner(column,
-                  &(struct banner){has_paper ? TONE_GOOD : TONE_YELLOW, "print",
-                                   T(canvas, has_paper ? MSG_QUEUE_SLIP : MSG_QUEUE_NO_SLIP),
-                                   T(canvas, MSG_QUEUE_WATCH)});
+    column_banner(
+        column,
+        &(struct banner){has_paper ? TONE_GOOD : TONE_YELLOW, "print",
+                         T(canvas, has_paper ? MSG_QUEUE_SLIP : MSG_QUEUE_NO_SLIP),
+                         T(canvas, speak_is_on(canvas->app) ? MSG_QUEUE_LISTEN : MSG_QUEUE_WATCH)});
 }
 
 static void view_number(const struct app *app, struct canvas *canvas)
@@ -211,7 +215,47 @@ static void view_number(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.number", T(canvas, MSG_QUEUE_YOURS), body_number);
 }
 
-const struct screen screen_number = {.name = "number", .load = load_number, .view = view_number};
+static struct awaited *awaited_of(struct app *app, const struct op_id *op)
+{
+    for (size_t i = 0; i < AWAITED_MAX && i < app->lasting.awaited_n; i++) {
+        if (memcmp(&app->lasting.awaited[i].op, op, sizeof *op) == 0) {
+            return &app->lasting.awaited[i];
+        }
+    }
+    return NULL;
+}
+
+/* Who listens would not see their number called. */
+static void follow_number(struct app *app, struct effects *effects)
+{
+    const struct submission *submission = &app->visit.submission;
+    (void)effects;
+    if (speak_is_on(app) && queue_taken(app) && submission_gives_slip(submission) &&
+        !awaited_of(app, &submission->answer.op)) {
+        app->lasting.awaited[app->lasting.awaited_n++ % AWAITED_MAX] =
+            (struct awaited){submission->answer.op, app->visit.lang, 0};
+    }
+}
+
+void queue_follow(struct app *app, struct effects *effects)
+{
+    const struct queue_number *called = &app->model.called;
+    struct awaited *awaited = called->number != 0 ? awaited_of(app, &called->op) : NULL;
+    if (!awaited || awaited->told_at == called->called_at || app->is_speaking) {
+        return;
+    }
+    struct arena arena = {0};
+    const char *words =
+        queue_call_words(&(struct canvas){.app = app, .arena = &arena, .lang = awaited->lang});
+    awaited->told_at = called->called_at;
+    if (words) {
+        speak_passing(app, arena_printf(&arena, "%s\n%s\n", words, words), awaited->lang, effects);
+    }
+    arena_fini(&arena);
+}
+
+const struct screen screen_number = {
+    .name = "number", .load = load_number, .view = view_number, .follow = follow_number};
 
 void queue_slip_fill(const struct app *app, struct arena *arena, struct slip_data *out)
 {

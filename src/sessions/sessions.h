@@ -22,6 +22,8 @@ void course_put_row(const struct canvas *canvas, struct column *column,
 /* ---- limit.c: what one phone number may book ---- */
 /* Asks the hub as soon as the number is whole, and shows what speaks against it. */
 void limit_follow(struct app *app, struct effects *effects);
+/* After every update: says a number that is called, if it was taken here with speech on. */
+void queue_follow(struct app *app, struct effects *effects);
 /* What can be done about such a refusal; nothing for any other. */
 void limit_put_ways(const struct canvas *canvas, struct column *column, enum reason reason,
                     int32_t limit);

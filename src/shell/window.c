@@ -213,12 +213,8 @@ static uint32_t key_meaning(SDL_Keycode sym, bool is_repeat)
     return 0;
 }
 
-/* Without its number lock a keypad sends no characters. */
 static uint32_t pad_key(const SDL_Keysym *keysym)
 {
-    if (keysym->mod & KMOD_NUM) {
-        return 0;
-    }
     if (keysym->sym == SDLK_KP_0) {
         return EVENT_KEY_PAD_0;
     }
@@ -227,13 +223,33 @@ static uint32_t pad_key(const SDL_Keysym *keysym)
                : 0;
 }
 
+/* No keyboard repeats a key sooner; no finger presses one again sooner after letting it go. */
+enum { HELD_MS = 200, BOUNCE_MS = 40 };
+
+/* Of keys that act or step, and that no scanner sends twice. */
+static bool has_bounced(const struct window *window, SDL_Keycode sym, int64_t at_ms)
+{
+    bool can =
+        sym == SDLK_F2 || sym == SDLK_KP_ENTER || sym == SDLK_KP_PLUS || sym == SDLK_KP_MINUS;
+    return can && sym == window->up_sym && at_ms - window->up_ms < BOUNCE_MS;
+}
+
 static int key_down(struct window *window, const SDL_Event *sdl, struct event *out)
 {
     const SDL_Keysym *keysym = &sdl->key.keysym;
     bool is_repeat = sdl->key.repeat != 0;
-    uint32_t first = key_meaning(keysym->sym, false);
-    window->drops_text = (keysym->sym == SDLK_SPACE && is_repeat) ||
-                         (first >= EVENT_KEY_PAD_PLUS && first <= EVENT_KEY_PAD_SLASH);
+    bool is_pad = pad_key(keysym) != 0;
+    uint32_t first = is_pad ? pad_key(keysym) : key_meaning(keysym->sym, false);
+    if (!is_repeat) {
+        window->down_ms = out->at_ms;
+    }
+    /* A scanner's two equal keys may look like a repeat, too, but come at once. */
+    bool is_held =
+        is_repeat && (out->at_ms - window->down_ms >= HELD_MS || keysym->sym == SDLK_SPACE);
+    window->drops_text = is_held || (first >= EVENT_KEY_PAD_0 && first <= EVENT_KEY_PAD_SLASH);
+    if (has_bounced(window, keysym->sym, out->at_ms)) {
+        return 0;
+    }
     /* Keypads with a jack of their own tell of it so. */
     if (keysym->scancode == SDL_SCANCODE_F15 || keysym->scancode == SDL_SCANCODE_F16) {
         out->kind = EVENT_HEADPHONES;
@@ -245,14 +261,16 @@ static int key_down(struct window *window, const SDL_Event *sdl, struct event *o
     if (out->key == EVENT_KEY_TAB && (keysym->mod & KMOD_SHIFT)) {
         out->key = EVENT_KEY_BACKTAB;
     }
-    if (out->key == 0 && !is_repeat) {
-        out->key = pad_key(keysym);
+    if (is_pad && !is_held) {
+        out->key = first;
     }
     return out->key != 0; /* characters come as text */
 }
 
-static int key_up(const SDL_Event *sdl, struct event *out)
+static int key_up(struct window *window, const SDL_Event *sdl, struct event *out)
 {
+    window->up_sym = sdl->key.keysym.sym;
+    window->up_ms = out->at_ms;
     out->kind = EVENT_KEY;
     out->key = EVENT_KEY_SWITCH_UP;
     return sdl->key.keysym.sym == SDLK_F1;
@@ -264,7 +282,7 @@ static int text(const struct window *window, const SDL_Event *sdl, const struct 
     const char *utf8 = sdl->text.text;
     size_t len = strlen(utf8);
     int n = 0;
-    if (window->drops_text && len == 1 && strchr(" +-.,*/", utf8[0])) {
+    if (window->drops_text && len == 1) {
         return 0;
     }
     for (size_t at = 0; at < len && n < WINDOW_EVENTS_MAX; n++) {
@@ -328,7 +346,7 @@ int window_events(struct window *window, const SDL_Event *sdl, struct event *out
     case SDL_KEYDOWN:
         return key_down(window, sdl, out);
     case SDL_KEYUP:
-        return key_up(sdl, out);
+        return key_up(window, sdl, out);
     case SDL_TEXTINPUT:
         return text(window, sdl, &stamped, out);
     case SDL_WINDOWEVENT:

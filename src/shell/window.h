@@ -14,7 +14,10 @@
 struct window {
     SDL_Window *sdl;
     const struct env *env; /* outlives the window */
-    bool drops_text; /* of the last key: a Space that is held presses once, a keypad's signs rule */
+    bool drops_text;       /* of the last key: it is held, or a keypad's, which comes as a key */
+    int64_t down_ms;       /* when that was pressed */
+    SDL_Keycode up_sym;    /* let go last, at up_ms */
+    int64_t up_ms;
     int64_t empty_ms; /* when the window system's queue was last known to be empty */
     int width_px, height_px;
     struct x11_ear ear;

@@ -63,10 +63,16 @@ static size_t match_any(const char *text, size_t len, const char *const *shapes,
 /* Read out one by one: tickets, telephones, and numbers too long to be a count. */
 static size_t match_code(const char *text, size_t len)
 {
-    static const char *const shapes[] = {
-        "XXX-XXXX-XXX", "999 9999 9999", "999-9999-9999", "999****9999",  "999 **** 9999",
-        "999-99999999", "999-9999999",   "9999-99999999", "9999-9999999", "9999_9999"};
+    static const char *const shapes[] = {"XXX-XXXX-XXX", "999 9999 9999", "999-9999-9999",
+                                         "999****9999",  "999 **** 9999", "999-99999999",
+                                         "999-9999999",  "9999-99999999", "9999-9999999",
+                                         "9999_9999",    "999-999-9999",  "099-9999"};
     size_t taken = MATCH_ANY(text, len, shapes);
+    /* A town's phone; years are lower, and a span of prices begins round. */
+    if (taken == 0 && len > 0 && text[0] > '2') {
+        taken = match(text, len, "9999-9999");
+        taken = taken > 0 && strncmp(text + 1, "000", 3) == 0 ? 0 : taken;
+    }
     if (taken > 0) {
         return taken;
     }
@@ -92,6 +98,14 @@ static bool next_is_hanzi(const char *text, size_t len)
     }
     size_t bytes;
     return len > 0 && utf8_is_chinese(utf8_next(text, len, &bytes));
+}
+
+/* 打 120 or 发短信到 12110 is rung, whatever follows; 120 元 is counted. */
+static bool is_rung(const char *text, size_t taken, size_t len, uint32_t before)
+{
+    enum { HANZI_DA = 0x6253, HANZI_BO = 0x62E8, HANZI_DAO = 0x5230 };
+    return !next_is_hanzi(text + taken, len - taken) || before == HANZI_DA || before == HANZI_BO ||
+           (before == HANZI_DAO && taken == strlen("12110") && text[1] != '0');
 }
 
 static uint32_t next_point(const char *text, size_t len)
@@ -317,7 +331,7 @@ size_t number_put_chinese(const char *text, size_t len, uint32_t before, struct 
     taken = match_code(text, len);
     if (taken == 0 && len > 0 && is_digit(text[0])) {
         taken = match_hotline(text, len);
-        if (taken > 0 && next_is_hanzi(text + taken, len - taken)) {
+        if (taken > 0 && !is_rung(text, taken, len, before)) {
             taken = 0;
         }
     }

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include <espeak-ng/speak_lib.h>
 #include <unistd.h>
@@ -157,6 +158,7 @@ enum status voice_say(struct voice *self, const char *said, voice_take *take, vo
     struct said_part part;
     struct buf text = {0};
     enum status status = OK;
+    buf_reserve(&text, strlen(said));
     while (status == OK && !saying.is_stopped && said_next(&walk, &part)) {
         buf_clear(&text);
         buf_append(&text, part.text, part.len);
@@ -166,6 +168,6 @@ enum status voice_say(struct voice *self, const char *said, voice_take *take, vo
             status = ERR_IO;
         }
     }
-    buf_fini(&text);
+    buf_wipe(&text);
     return status;
 }

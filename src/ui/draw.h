@@ -72,7 +72,7 @@ struct draw_node {
     const char *name;
     const char *value; /* input: as masked on the screen; qr: the payload */
     /* Only said, after the name: what it is about, where the eye takes that from around it. Of a
-     * secret name, what is said in its place. */
+     * secret name, what is said in its place; of a fact, in the place of its value. */
     const char *about;
     const char *id;
     struct action action;

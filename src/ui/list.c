@@ -405,6 +405,7 @@ static int fact_paint(const struct ui *ui, struct box box, enum facts_kind kind,
     draw_node(ui->list, (struct box){box.x, box.y, box.w, height},
               &(struct draw_node){.role = ROLE_TEXT,
                                   .secrecy = fact->secrecy,
+                                  .about = fact->spoken,
                                   .name = fact->label,
                                   .value = fact->value});
     if (fact->button != NULL) {

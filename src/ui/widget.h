@@ -137,6 +137,7 @@ int widget_rows(const struct ui *ui, struct box box, enum rows_ground ground,
 
 struct fact {
     const char *icon, *label, *value;
+    const char *spoken; /* for a value that is shown in part; NULL: as shown */
     const struct button *button;
     enum secrecy secrecy;
 };

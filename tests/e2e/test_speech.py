@@ -80,35 +80,40 @@ class SpeechTest(StageTest):
         self.assertGreater(len(self.samples()), 22050 * 3, tree)
         self.assertFalse(self.is_open(kiosk))
 
+    def press(self, kiosk, key):
+        """No sooner after the last than a finger can; gives what is said."""
+        time.sleep(0.06)
+        return kiosk.key(key).speech["text"]
+
     def pick(self, kiosk, words):
         """A keypad's + until what is under the ring begins so, and Enter; gives what is said then."""
         for _ in range(40):
             if kiosk.settled().speech["text"].split("现在停在\n")[-1].startswith(words):
-                return kiosk.key("KP_Enter").speech["text"]
-            kiosk.key("KP_Add")
+                return self.press(kiosk, "KP_Enter")
+            self.press(kiosk, "KP_Add")
         raise AssertionError("nothing is called " + words)
 
     def test_a_lamp_by_keypad_and_ear_alone(self):
         kiosk = self.start()
-        self.assertIn("加号下一个", kiosk.key("KP_Add").speech["text"])
+        self.assertIn("加号下一个", self.press(kiosk, "KP_Add"))
         wait_until(lambda: self.loudness(self.samples()) > 100, "a voice")
         for words in ("报修诉求", "路灯坏了", "开始填写", "路上", "梧桐路", "驿站门口", "路灯不亮"):
             self.pick(kiosk, words)
         # The keypad's + moves here, too, and begins no foreign number.
-        self.assertIn("还没有填", kiosk.key("KP_Add").speech["text"])
-        self.assertEqual(kiosk.key("KP_End").speech["text"], "已输入 1 位\n")
-        self.assertIn("删了", kiosk.key("KP_Delete").speech["text"])
+        self.assertIn("还没有填", self.press(kiosk, "KP_Add"))
+        self.assertEqual(self.press(kiosk, "KP_End"), "电话\n已输入 1 位\n")
+        self.assertIn("删了", self.press(kiosk, "KP_Delete"))
         self.pick(kiosk, "不留电话")
         self.pick(kiosk, "提交")
         short = self.pick(kiosk, "再听一遍").split("本站短号\n")[1][:9]
-        kiosk.key("KP_Add")
+        self.press(kiosk, "KP_Add")
         kiosk.end_visit()
-        kiosk.key("KP_Add")
+        self.press(kiosk, "KP_Add")
         self.pick(kiosk, "我的办理")
         self.pick(kiosk, "输入编号")
         for digit in short.replace(" ", ""):
             kiosk.key(digit)
-        self.assertTrue(kiosk.key("KP_Enter").speech["text"].startswith("路灯坏了\n"))
+        self.assertTrue(self.press(kiosk, "KP_Enter").startswith("路灯坏了\n"))
 
     def test_the_pace_is_the_listeners(self):
         kiosk = self.start(SDL_DISKAUDIODELAY="2")
@@ -137,10 +142,10 @@ class SpeechTest(StageTest):
         kiosk.wait(lambda tree: tree.speech["text"].startswith("耳机接上了"), "the greeting")
         kiosk.tap("menu.tickets")
         kiosk.tap("tickets.number")
-        self.assertEqual(kiosk.key("7").speech["text"], "7\n")
+        self.assertEqual(kiosk.key("7").speech["text"], "输入编号\n7\n")
         tell(2, 0)
         kiosk.wait(lambda tree: not tree.speech["text"], "silence")
-        kiosk.key("KP_Multiply")
+        self.press(kiosk, "KP_Multiply")
         self.assertEqual(kiosk.key("8").speech["text"], "已输入 2 位\n")
         # A jack that goes away takes its headphones along.
         tell(2, 1)

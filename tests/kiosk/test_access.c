@@ -79,6 +79,8 @@ static void test_what_is_read_is_marked_and_goes_on_after_a_pause(void)
     key(EVENT_KEY_PAD_STAR);
     CHECK_STR(heard(), "");
     CHECK(box_is_empty(speak_mark(&world->app)));
+    key(EVENT_KEY_LOUDER);
+    CHECK_STR(heard(), "音量 4\n");
     key(EVENT_KEY_PAD_STAR);
     CHECK(str_starts(heard(), "预约活动\n"));
     come_to_line(1);
@@ -157,6 +159,55 @@ static void test_a_number_on_the_wrong_page_presses_nothing(void)
     CHECK_STR(screen(), "services");
 }
 
+static void close_switch(int64_t closed_ms, int64_t open_ms)
+{
+    world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_SWITCH});
+    world_wait(world, closed_ms);
+    world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_SWITCH_UP});
+    world_wait(world, open_ms);
+}
+
+static void test_a_switch_that_bounces_is_pressed_once(void)
+{
+    begin();
+    close_switch(5, 5);
+    close_switch(1000, 500);
+    for (int i = 0; i < 2; i++) { /* the row, and its first tile */
+        CHECK_STR(screen(), "home");
+        close_switch(5, 5);
+        close_switch(400, 10);
+        close_switch(400, 5);
+        close_switch(5, 500);
+    }
+    CHECK_STR(screen(), "activities");
+}
+
+static void test_a_scanner_on_the_keypad_presses_nothing(void)
+{
+    begin();
+    for (const char *at = "6925303755551"; *at; at++) {
+        world_wait(world, 5);
+        world_event(world, (struct event){.kind = EVENT_KEY,
+                                          .key = EVENT_KEY_PAD_0 + (uint32_t)(*at - '0')});
+    }
+    world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+    CHECK_STR(screen(), "scan");
+}
+
+static void test_a_loudspeaker_that_fails(void)
+{
+    begin();
+    key(EVENT_KEY_PAD_PLUS);
+    world_event(world, (struct event){.kind = EVENT_SPEECH, .speech = SPEECH_NO_SOUND});
+    CHECK(draw_find_id(app_frame(&world->app), "nav.speak") == NULL);
+    begin();
+    key(EVENT_KEY_PAD_PLUS);
+    CHECK(strstr(heard(), "预约活动") != NULL);
+    /* One that hangs holds nobody's visit. */
+    world_wait(world, 10 * MINUTE_S * 1000);
+    CHECK_STR(screen(), "attract");
+}
+
 static void look_up(const char *digits)
 {
     begin();
@@ -183,6 +234,7 @@ static void test_short_numbers_cannot_be_tried_out_and_do_not_last(void)
     }
     look_up(digits);
     CHECK_STR(screen(), "ticket_number");
+    CHECK_INT(lookup_wait_ms(&world->app, TRIES_PHONE), 0);
     world_wait(world, LOOKUPS_WINDOW_MS);
     look_up(digits);
     CHECK_STR(screen(), "ticket");
@@ -235,6 +287,9 @@ int main(void)
     test_news_wait_for_the_voice_and_keep_no_visit_alive();
     test_a_key_that_bounces_submits_nothing();
     test_a_number_on_the_wrong_page_presses_nothing();
+    test_a_switch_that_bounces_is_pressed_once();
+    test_a_scanner_on_the_keypad_presses_nothing();
+    test_a_loudspeaker_that_fails();
     test_a_finger_wanders();
     test_short_numbers_cannot_be_tried_out_and_do_not_last();
     world_close(world);

@@ -368,7 +368,7 @@ static int count_round(struct world *world, uint32_t step)
 static void test_all_is_reached(struct world *world)
 {
     const struct draw_cmd *cmd = NULL;
-    int things = 0, keys = 0;
+    int things = 1, keys = 0; /* the button that says what is missing is one */
     to_contact(world);
     while ((cmd = draw_next_node(app_frame(&world->app), cmd)) != NULL) {
         if (cmd->node.action.kind != 0 && cmd->node.enabled == NODE_ENABLED) {

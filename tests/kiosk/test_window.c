@@ -144,6 +144,7 @@ static void test_keys(void)
     key(SDLK_RETURN, 0, 0);
     key(SDLK_RETURN, 0, 1);
     CHECK_STR(screen(), "home");
+    world_wait(world, GLANCE_SEEN_MS);
     key(SDLK_SPACE, 0, 0);
     typed(" ");
     CHECK_STR(screen(), "activities");
@@ -154,12 +155,38 @@ static void test_keys(void)
     CHECK_STR(screen(), "activities");
     key(SDLK_ESCAPE, 0, 0);
     CHECK_STR(screen(), "home");
-    /* With its number lock a keypad sends text, without it keys. */
-    key(SDLK_KP_2, 0, 0);
-    CHECK(strcmp(shown, world_focus(world)) != 0);
-    CHECK(str_copy(shown, sizeof shown, world_focus(world)));
-    key(SDLK_KP_2, KMOD_NUM, 0);
-    CHECK_STR(world_focus(world), shown);
+    (void)world_end(world);
+}
+
+static void let_go(SDL_Keycode sym)
+{
+    push((SDL_Event){.key = {.type = SDL_KEYUP, .keysym = {.sym = sym}}});
+    handle_all();
+}
+
+static void test_a_keypad(void)
+{
+    /* It is the same with its number lock, when it sends text as well, and without. */
+    key(SDLK_KP_6, 0, 0);
+    CHECK_STR(world_focus(world), "menu.book");
+    key(SDLK_KP_6, KMOD_NUM, 0);
+    typed("6");
+    CHECK_STR(world_focus(world), "menu.services");
+    /* A key that bounces steps once. */
+    let_go(SDLK_KP_PLUS);
+    key(SDLK_KP_PLUS, 0, 0);
+    CHECK_STR(world_focus(world), "menu.services");
+    /* A digit that is held is typed once, on either row. */
+    CHECK(world_tap(world, "#menu.tickets") && world_tap(world, "#tickets.number"));
+    for (int i = 0; i < 2; i++) {
+        key(i == 0 ? SDLK_KP_1 : SDLK_1, KMOD_NUM, 0);
+        typed("1");
+        world_wait(world, 400);
+        key(i == 0 ? SDLK_KP_1 : SDLK_1, KMOD_NUM, 1);
+        typed("1");
+    }
+    CHECK_STR(world_written(world, "field.number"), "11");
+    (void)world_end(world);
 }
 
 /* What SDL and the terminal count runs apart in weeks, and SDL's stamps begin at 0 again after 49
@@ -242,6 +269,7 @@ int main(void)
     test_fingers();
     test_a_mouse_is_not_a_finger_too();
     test_keys();
+    test_a_keypad();
     test_stamps_tell_an_age();
     test_keys_are_stamped_when_pressed();
     test_nothing_stays_behind();

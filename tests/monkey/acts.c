@@ -193,6 +193,7 @@ static void press_something(struct monkey *monkey)
     }
     if (monkey->world->app.visit.ring.is_down) { /* its dial lies over the page */
         key(monkey, EVENT_KEY_SWITCH_UP);
+        world_wait(monkey->world, BURST_HOLD_MS);
     }
 }
 

@@ -119,7 +119,8 @@ static void key(struct player *player, uint32_t key)
     world_wait(player->world, 120 - BURST_HOLD_MS);
     glance_tell(&player->world->app);
     world_event(player->world, (struct event){.kind = EVENT_KEY, .key = key});
-    world_wait(player->world, BURST_HOLD_MS);
+    world_wait(player->world,
+               key >= EVENT_KEY_PAD_0 && key <= EVENT_KEY_PAD_9 ? BURST_SLOW_MS : BURST_HOLD_MS);
 }
 
 static const struct {

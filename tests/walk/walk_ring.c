@@ -147,7 +147,7 @@ static void hear_stops(struct walk *walk, const struct draw_list *list, bool has
             walk_tell(walk, "under the ring it says nothing", cmd->node.id, cmd->seen);
         }
         if (is_key && cmd->node.action.kind != ACT_PAD && cmd->node.action.arg > ' ' &&
-            !str_starts(said.text, text_get(app->visit.lang, MSG_SPEAK_KEY))) {
+            !str_starts(said.text, text_get(app->visit.lang, MSG_SPEAK_KEY_HIDDEN))) {
             walk_tell(walk, "a key is named aloud", said.text, cmd->seen);
         }
         if (!has_headphones) {
