@@ -3,6 +3,8 @@ project(yizhan VERSION 0.1.0 LANGUAGES C)
 
 option(YIZHAN_TESTS "build the tests" ON)
 option(YIZHAN_SANITIZE "address and undefined behaviour sanitizers" OFF)
+set(YIZHAN_OPTIMISED "${CMAKE_BINARY_DIR}/bin" CACHE PATH
+  "where walk and yizhan-sim are for the long tests that repeat what short ones did under sanitizers")
 
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)

@@ -66,7 +66,11 @@ yizhan_test(test_sim_plants SOURCES test_plants.c LINKS sim_world)
 # Some histories; among the long tests a hundred, in parts that ctest runs side by side.
 add_test(NAME sim_histories COMMAND yizhan-sim --histories 4 --seed 5000 --jobs 1)
 foreach(part 1 2 3 4)
-  add_test(NAME sim_histories_${part} COMMAND yizhan-sim --histories 25 --seed ${part}000 --jobs 1)
+  set(program ${YIZHAN_OPTIMISED}/yizhan-sim)
+  if(part EQUAL 1)
+    set(program yizhan-sim)
+  endif()
+  add_test(NAME sim_histories_${part} COMMAND ${program} --histories 25 --seed ${part}000 --jobs 1)
   set_tests_properties(sim_histories_${part} PROPERTIES LABELS long)
 endforeach()
 

@@ -22,13 +22,17 @@ foreach(panel portrait:1080:1920:215 landscape:1920:1080:215 small:1366:768:156)
   endforeach()
 endforeach()
 # These have both ways to stand, both languages, sizes, themes and reaches between them; the others
-# are long tests.
+# are long tests, and without sanitizers.
 set(short_walks portrait_zh_normal_light landscape_en_large_contrast low_large small_zh_normal_contrast)
 foreach(walk ${walks})
   string(REPLACE ":" ";" parts "${walk}")
   list(POP_FRONT parts name)
+  set(program ${YIZHAN_OPTIMISED}/walk)
+  if(name IN_LIST short_walks)
+    set(program walk)
+  endif()
   add_test(NAME walk_${name}
-    COMMAND walk ${PROJECT_SOURCE_DIR} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin ${parts})
+    COMMAND ${program} ${PROJECT_SOURCE_DIR} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin ${parts})
   if(NOT name IN_LIST short_walks)
     set_tests_properties(walk_${name} PROPERTIES LABELS long)
   endif()
