@@ -151,7 +151,9 @@ class OrdersTest(FormTest):
         kiosk.tap("result.done")
         kiosk.tap("nav.call")
         self.order(2, "the call")
-        kiosk.wait(lambda tree: "已告诉咨询台" in tree.text(), "the words that the desk knows")
+        # Only a call that the desk knows of can be taken back.
+        tree = kiosk.wait(lambda tree: tree.ids("call.off"), "the desk to know")
+        self.assertIn("现在没人值班", tree.text())
 
     def test_the_counter_has_no_paper(self):
         """Nobody else waits for it, and all of it comes by itself; what a restart cut off without
