@@ -7,6 +7,7 @@ import subprocess
 
 import ending
 import stage
+from members import MemberTest
 from printer import Printer
 from stage import BIN, StageTest
 
@@ -96,6 +97,21 @@ class MachineTest(StageTest):
         told = self.resume("--data", os.path.join(self.stage.folder, "nowhere"))
         self.assertEqual(told.returncode, 1)
         self.assertIn("nowhere", told.stderr)
+
+
+class PauseTest(MemberTest):
+    def test_staff_have_no_desk_while_it_is_out_of_use(self):
+        self.hub = self.stage.start_hub()
+        badge, pin = self.hire("head")
+        kiosk = self.stage.start_kiosk()
+        kiosk.stop()
+        with open(os.path.join(kiosk.data, "paused"), "w", encoding="utf-8") as file:
+            file.write("own 今天停电\n")
+        kiosk.start().scan_until(badge, lambda tree: tree.screen == "sign_in")
+        for digit in pin:
+            kiosk.tap("key." + digit)
+        kiosk.wait(lambda tree: tree.screen == "machine", "the page of the machine")
+        self.assertEqual(kiosk.tap("nav.home").screen, "enroll")
 
 
 if __name__ == "__main__":
