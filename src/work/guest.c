@@ -10,7 +10,8 @@
 const char *work_guest_name(const struct canvas *canvas, const struct clerk_guest *guest)
 {
     char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
-    if (!guest->is_known) { /* whether they left a name is not known here */
+    /* Whether they left a name is not known here, or nothing else tells them from the next one. */
+    if (!guest->is_known || (guest->name[0] == '\0' && guest->phone_end[0] == '\0')) {
         number_show(guest->ticket, number);
         return TF(canvas, MSG_STAFF_SLIP_NUMBER, number);
     }
