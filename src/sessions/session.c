@@ -380,6 +380,7 @@ static void view(const struct app *app, struct canvas *canvas)
     const struct session_info *info = &app->model.session;
     struct box rest = chrome_begin(canvas);
     if (!app->model.has_session) {
+        draw_name(canvas->ui.list, T(canvas, MSG_REASON_UNKNOWN_SESSION));
         chrome_bottom(canvas, &rest, NULL, 0);
         widget_banner(
             &canvas->ui, box_inset(rest, app->style.margin_px, app->style.margin_px),
