@@ -151,11 +151,34 @@ int epoll_wait(int fd, struct epoll_event *events, int room, int most_ms)
     return result;
 }
 
+/* How often it was signalled. A signal that comes just as a slice ends wakes nobody, so it is told
+ * by this; conditions that share a count wake each other for no reason, as they may. */
+static atomic_uint *signals_of(const pthread_cond_t *condition)
+{
+    static atomic_uint counts[1021];
+    return &counts[(uintptr_t)condition % (sizeof counts / sizeof counts[0])];
+}
+
+int pthread_cond_signal(pthread_cond_t *condition)
+{
+    NEXT(pthread_cond_signal);
+    atomic_fetch_add(signals_of(condition), 1);
+    return next(condition);
+}
+
+int pthread_cond_broadcast(pthread_cond_t *condition)
+{
+    NEXT(pthread_cond_broadcast);
+    atomic_fetch_add(signals_of(condition), 1);
+    return next(condition);
+}
+
 int pthread_cond_timedwait(pthread_cond_t *restrict condition, pthread_mutex_t *restrict mutex,
                            const struct timespec *restrict until)
 {
     NEXT(pthread_cond_timedwait);
     clockid_t clock = until->tv_sec >= wall_from_s ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+    unsigned signals = atomic_load(signals_of(condition));
     int result = ETIMEDOUT;
     while (result == ETIMEDOUT) {
         struct timespec now, slice;
@@ -169,6 +192,9 @@ int pthread_cond_timedwait(pthread_cond_t *restrict condition, pthread_mutex_t *
         add_ns(&slice, (left < SLICE_MS * (int64_t)NS_A_MS ? left : SLICE_MS * (int64_t)NS_A_MS) -
                            offset_ns(clock));
         result = next(condition, mutex, &slice);
+        if (result == ETIMEDOUT && atomic_load(signals_of(condition)) != signals) {
+            return 0;
+        }
     }
     return result;
 }
