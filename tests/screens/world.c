@@ -427,6 +427,9 @@ static void carry_out(struct world *world, const struct effect *effect)
         world_answer_desk(world, effect->arg, effect->text);
         break;
     case EFFECT_SPEAK:
+        if (effect->arg != world->app.lasting.speech_id) {
+            break; /* here answers come at once, and what they made it say has overtaken this */
+        }
         world->speech = effect->arg;
         buf_clear(&world->heard);
         buf_puts(&world->heard, effect->text);
