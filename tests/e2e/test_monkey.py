@@ -64,7 +64,7 @@ class MonkeyTest(StageTest):
         print("screens", *sorted(screens), flush=True)
         tree = self.kiosk.settled()
         if tree.screen != "home":
-            for way in ("scan.close", "idle.continue", "attract.start", "nav.end"):
+            for way in ("scan.close", "idle.continue", "attract.start", "nav.end", "idle.end"):
                 if self.kiosk.settled().has(way):
                     tree = self.kiosk.tap(way)
         self.assertEqual(tree.screen, "home", str(tree))

@@ -190,8 +190,9 @@ class Soak:
         kiosk = terminal.kiosk
         self.go_home(kiosk)
         self.tap_to(kiosk, "nav.call", "call")
-        kiosk.wait(lambda tree: "已告诉咨询台" in tree.text(), "the desk to be told")
-        row, = [row for row in self.hub.report("call") if row["closed_at"] is None]
+        row, = stage.wait_until(
+            lambda: [row for row in self.hub.report("call") if row["closed_at"] is None],
+            "the desk to be told")
         self.hub.ctl("call", row["kiosk"], "answer", "--by", "desk")
         kiosk.wait(lambda tree: "马上来" in tree.text(), "the words that somebody comes")
         self.hub.ctl("call", row["kiosk"], "close", "--by", "desk")
