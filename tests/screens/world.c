@@ -382,6 +382,17 @@ static void answer(struct world *world, const struct effect *effect)
     buf_fini(&advice);
 }
 
+/* Here answers come at once, and what they made it say may have overtaken this. */
+static void hear(struct world *world, const struct effect *effect)
+{
+    if (effect->arg == world->app.lasting.speech_id) {
+        world->speech = effect->arg;
+        buf_clear(&world->heard);
+        buf_puts(&world->heard, effect->text);
+        buf_puts(&world->all_heard, effect->text);
+    }
+}
+
 static void carry_out(struct world *world, const struct effect *effect)
 {
     switch (effect->kind) {
@@ -427,13 +438,7 @@ static void carry_out(struct world *world, const struct effect *effect)
         world_answer_desk(world, effect->arg, effect->text);
         break;
     case EFFECT_SPEAK:
-        if (effect->arg != world->app.lasting.speech_id) {
-            break; /* here answers come at once, and what they made it say has overtaken this */
-        }
-        world->speech = effect->arg;
-        buf_clear(&world->heard);
-        buf_puts(&world->heard, effect->text);
-        buf_puts(&world->all_heard, effect->text);
+        hear(world, effect);
         break;
     case EFFECT_HUSH:
         buf_clear(&world->heard);
