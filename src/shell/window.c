@@ -237,11 +237,13 @@ static bool has_bounced(const struct window *window, SDL_Keycode sym, int64_t at
 static int key_down(struct window *window, const SDL_Event *sdl, struct event *out)
 {
     const SDL_Keysym *keysym = &sdl->key.keysym;
-    bool is_repeat = sdl->key.repeat != 0;
+    /* Under X, SDL takes a key that comes again within 2 ms for held, also with others between. */
+    bool is_repeat = sdl->key.repeat != 0 && keysym->sym == window->down_sym;
     bool is_pad = pad_key(keysym) != 0;
     uint32_t first = is_pad ? pad_key(keysym) : key_meaning(keysym->sym, false);
     if (!is_repeat) {
         window->down_ms = out->at_ms;
+        window->down_sym = keysym->sym;
     }
     /* A scanner's two equal keys may look like a repeat, too, but come at once. */
     bool is_held =

@@ -16,7 +16,7 @@ struct window {
     const struct env *env; /* outlives the window */
     bool drops_text;       /* of the last key: it is held, or a keypad's, which comes as a key */
     int64_t down_ms;       /* when that was pressed */
-    SDL_Keycode up_sym;    /* let go last, at up_ms */
+    SDL_Keycode down_sym, up_sym; /* let go last, at up_ms */
     int64_t up_ms;
     int64_t empty_ms; /* when the window system's queue was last known to be empty */
     int width_px, height_px;
