@@ -25,6 +25,7 @@
 #include "booking/queue.h"
 #include "desk/agenda.h"
 #include "domain/rider.h"
+#include "fleet/enrol_code.h"
 #include "intent/draft.h"
 #include "intent/memo.h"
 #include "reststop/amenity.h"
@@ -194,10 +195,14 @@ enum scan_news {
     SCAN_ASK_RIDER, /* leave what is being filled in? */
     SCAN_CARD_REPLACED,
     SCAN_CARD_EXPIRED,
+    SCAN_HUB, /* an enrolment code: it is followed */
+    SCAN_HUB_NEEDLESS,
+    SCAN_OTHER_HUB,
 };
 struct scan {
     enum scan_news news;
     char ref[CONTENT_ID_SIZE];
+    char code[ENROL_CODE_SIZE]; /* for EFFECT_ENROL */
 };
 
 /* A rider by the card that was scanned, or made, in this visit (scan.h). Nobody's name is known. */

@@ -11,6 +11,7 @@
 #include "base/instant.h"
 #include "base/lang.h"
 #include "catalogue/catalogue.h"
+#include "fleet/address.h"
 #include "intent/intent.h"
 
 enum event_kind {
@@ -79,11 +80,12 @@ struct link_news {
     enum link_state state;
     int problem; /* enum sync_problem */
     bool has_token;
-    bool is_refused;  /* its hub takes nothing from it: nothing is promised */
-    bool is_enrolled; /* false: screen enroll */
-    bool has_content; /* the first sync is done */
-    bool is_busy;     /* an enrolment or a first sync is under way */
-    int64_t pending;  /* own ops the hub has not acknowledged */
+    bool is_refused;            /* its hub takes nothing from it: nothing is promised */
+    bool is_enrolled;           /* false: screen enroll */
+    bool has_content;           /* the first sync is done */
+    bool is_busy;               /* an enrolment or a first sync is under way */
+    int64_t pending;            /* own ops the hub has not acknowledged */
+    char address[ADDRESS_SIZE]; /* that the problem is of, until the first sync is done; else "" */
 };
 
 /* What came down: a mouse is always meant, a panel also reports water and palms (touch.h). */
@@ -191,6 +193,7 @@ enum effect_kind {
     EFFECT_PRINT_CANCEL,  /* job arg: nobody waits for it any more */
     EFFECT_PRINTER_WATCH, /* arg 1 or 0: somebody looks at the printer's state */
     EFFECT_LINK_RETRY,    /* try the hub now */
+    EFFECT_ENROL,         /* text: an enrolment code to follow (fleet/enrol_code.h) */
     EFFECT_ENTRY,         /* entry: candidates for letters or ink, then EVENT_ENTRY */
     EFFECT_SPEAK,      /* text, one sentence a line, in lang; arg: its id. EVENT_SPEECH follows */
     EFFECT_HUSH,       /* arg 1: the visit is over, too */

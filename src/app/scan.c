@@ -10,6 +10,7 @@
 #include "desk/rider.h"
 #include "domain/code.h"
 #include "reststop/card.h"
+#include "sync/client.h"
 #include "trust/badge.h"
 #include "trust/ticket.h"
 
@@ -294,9 +295,37 @@ static bool is_free(const struct app *app)
 
 static void arrive(struct app *app)
 {
-    app->visit.scan = (struct scan){SCAN_NOTHING, ""};
+    app->visit.scan = (struct scan){.news = SCAN_NOTHING};
     if (app_screen(app)->phase == SCREEN_BEFORE_VISIT) {
         app_home(app);
+    }
+}
+
+/* A terminal that does not hear its hub may be shown the way to it, but never to another one. */
+static void take_enrolment(struct app *app, const char *text, const struct enrol_code *code,
+                           struct effects *effects)
+{
+    enum scan_news news = SCAN_HUB;
+    if (app->setup.is_alone || !app->setup.store) {
+        news = SCAN_HUB_NEEDLESS;
+    } else if (!enrol_code_is_for(code, app->setup.store)) {
+        news = SCAN_OTHER_HUB;
+    } else if (app->link.state == LINK_ONLINE) {
+        news = SCAN_HUB_NEEDLESS;
+    }
+    if (is_free(app)) {
+        arrive(app);
+        tell(app, news, "");
+    }
+    if (news == SCAN_HUB &&
+        !app->link.has_content) { /* its first page says at once that it tries */
+        app->link.has_token = true;
+        app->link.problem = SYNC_OK;
+        app->is_stale = true;
+    }
+    if (news == SCAN_HUB) {
+        (void)str_copy(app->visit.scan.code, sizeof app->visit.scan.code, text);
+        effects_add(effects, &(struct effect){.kind = EFFECT_ENROL, .text = app->visit.scan.code});
     }
 }
 
@@ -317,9 +346,10 @@ bool scan_is_whole(const char *text)
 {
     char number[TICKET_SIZE], token[TOKEN_TEXT_SIZE], badge[BADGE_CODE_SIZE];
     struct code code;
+    struct enrol_code enrolment;
     text = after_kind(text);
-    return badge_parse(text, badge) || ticket_parse_scan(text, number, token) ||
-           code_parse(text, &code);
+    return enrol_code_parse(text, &enrolment) || badge_parse(text, badge) ||
+           ticket_parse_scan(text, number, token) || code_parse(text, &code);
 }
 
 /* Its beginning and its end, where scanners put what they add, and how long it was. The middle is
@@ -362,7 +392,12 @@ bool scan_take(struct app *app, const char *text, struct effects *effects)
 {
     char number[TICKET_SIZE], token[TOKEN_TEXT_SIZE];
     struct code code;
+    struct enrol_code enrolment;
     text = after_kind(text);
+    if (enrol_code_parse(text, &enrolment)) {
+        take_enrolment(app, text, &enrolment, effects);
+        return true;
+    }
     if (app_location(app)->screen == SCREEN_MACHINE) {
         try_out(app, text);
         return true;
@@ -407,7 +442,7 @@ bool scan_act(struct app *app, const struct action *action)
     if (action->kind != ACT_SCAN_CLOSE && action->kind != ACT_SCAN_LEAVE) {
         return false;
     }
-    app->visit.scan = (struct scan){SCAN_NOTHING, ""};
+    app->visit.scan = (struct scan){.news = SCAN_NOTHING};
     app->is_stale = true;
     if (action->kind == ACT_SCAN_LEAVE) {
         go_to_riders(app);

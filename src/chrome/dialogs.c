@@ -72,6 +72,18 @@ static void put_words(const struct app *app, const struct canvas *canvas,
         dialog->title = T(canvas, MSG_SCAN_EXPIRED_TITLE);
         dialog->line = T(canvas, MSG_SCAN_EXPIRED_LINE);
         break;
+    case SCAN_HUB:
+        dialog->title = T(canvas, MSG_SCAN_HUB_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_HUB_LINE);
+        break;
+    case SCAN_HUB_NEEDLESS:
+        dialog->title = T(canvas, MSG_SCAN_NO_NEED_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_NO_NEED_LINE);
+        break;
+    case SCAN_OTHER_HUB:
+        dialog->title = T(canvas, MSG_SCAN_OTHER_HUB_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_OTHER_HUB_LINE);
+        break;
     case SCAN_ASK_RIDER:
         dialog->title = T(canvas, MSG_SCAN_LEAVE_TITLE);
         dialog->line = T(canvas, MSG_SCAN_LEAVE_LINE);

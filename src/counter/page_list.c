@@ -10,6 +10,7 @@
 #include "counter/page_studio.h"
 #include "counter/session.h"
 #include "domain/number.h"
+#include "fleet/trouble.h"
 #include "mechanisms/matter.h"
 #include "members/member.h"
 #include "store/body.h"
@@ -256,6 +257,23 @@ static void put_to_tell(struct html *html, int64_t n)
     }
 }
 
+static void put_troubles(struct html *html, const json_t *answer)
+{
+    struct troubles troubles;
+    troubles_take(answer, &troubles);
+    for (int i = 0; i < troubles.n; i++) {
+        const struct trouble *trouble = &troubles.items[i];
+        html_wrap(html, "<p class=\"trouble\"><b>",
+                  trouble_says(html->arena, html->lang, trouble, html->now), "</b> ");
+        html_wrap(html, "<span>", trouble_help(html->lang, trouble->word), "</span></p>\n");
+    }
+    if (troubles.more > 0) {
+        html_put(html, "<p class=\"trouble\">");
+        html_msg_with(html, MSG_TROUBLE_MORE, text_number(html->arena, troubles.more));
+        html_put(html, "</p>\n");
+    }
+}
+
 void page_overview(struct html *html, const struct session *session, const json_t *answer,
                    const char *chosen)
 {
@@ -268,6 +286,7 @@ void page_overview(struct html *html, const struct session *session, const json_
     html_put(html, "<div id=\"live\">\n");
     put_calls(html, json_object_get(answer, "calls"), chosen);
     put_to_tell(html, row_int(answer, "to_tell"));
+    put_troubles(html, answer);
     page_unpublished(html, session->member);
     page_shelf_line(html, answer);
     put_views(html, session, matters);

@@ -20,6 +20,7 @@ int ctl_grid(int argc, char **argv);
 int ctl_keys(int argc, char **argv);
 int ctl_load(int argc, char **argv);
 int ctl_export(int argc, char **argv);
+int ctl_address(int argc, char **argv);
 int ctl_enroll(int argc, char **argv);
 int ctl_retire(int argc, char **argv);
 int ctl_status(int argc, char **argv);
@@ -63,6 +64,8 @@ int ctl_fail(const struct program *program, const char *format, ...)
 bool ctl_copy_words(char *to, size_t size, const char *words, bool keep_newline);
 /* What staff want becomes an op of the hub; not OK: nothing was written. */
 enum status ctl_submit(struct ctl *ctl, const struct intent *intent, struct verdict *out);
+/* Two lines, as status has them. */
+void ctl_print_addresses(struct ctl *ctl);
 /* "2026-11-22T09:00:00+08:00"; "never" for 0. */
 void ctl_format_time(instant at, char out[CTL_TIME_SIZE]);
 

@@ -1,4 +1,4 @@
-/* enroll and retire. */
+/* address, enroll and retire. */
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,7 +7,9 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "catalogue/catalogue.h"
+#include "ctl/code.h"
 #include "ctl/ctl.h"
+#include "fleet/enrol_code.h"
 #include "store/fleet.h"
 #include "sync/identity.h"
 #include "trust/enrolment.h"
@@ -58,12 +60,35 @@ static void warn_unknown_station(struct ctl *ctl, const struct program *program,
     }
 }
 
+/* Before a token is made for nothing. 0, or the exit status after a sentence. */
+static int prepare_code(struct ctl *ctl, const struct program *program, struct enrol_code *code)
+{
+    addresses_read(ctl->store, &code->addresses);
+    if (code->addresses.first[0] == '\0') {
+        return ctl_fail(program, "--qr: the hub has no address to put into the code; name it "
+                                 "first: yizhanctl address --db PATH https://HOST:PORT");
+    }
+    return EXIT_SUCCESS;
+}
+
+static int print_code(const struct program *program, const struct enrol_code *code)
+{
+    char text[ENROL_CODE_SIZE];
+    if (!enrol_code_format(code, text)) {
+        return ctl_fail(program, "--qr: the addresses are too long for a code");
+    }
+    printf("%s\n", text);
+    bool is_printed = code_print(text);
+    keys_wipe(text, sizeof text);
+    return is_printed ? EXIT_SUCCESS : ctl_fail(program, "--qr: the code cannot be drawn");
+}
+
 static int enroll(const struct program *program, const char *db_path, const char *station,
-                  const char *key_path)
+                  const char *key_path, bool has_code)
 {
     struct ctl ctl = {0};
     char beside[PATH_MAX];
-    char token[ENROL_TOKEN_SIZE];
+    struct enrol_code code = {0};
     char why[CTL_WHY_SIZE] = "";
     if (!station_id_is_valid(station)) {
         return options_complain(program, "--station “%s”: expected at most %d of a–z, 0–9 and -",
@@ -71,17 +96,21 @@ static int enroll(const struct program *program, const char *db_path, const char
     }
     snprintf(beside, sizeof beside, "%s.key", db_path);
     int exit_status = ctl_open(&ctl, program, db_path, CTL_MAY_CREATE, STORE_READ_WRITE);
+    if (exit_status == EXIT_SUCCESS && has_code) {
+        exit_status = prepare_code(&ctl, program, &code);
+    }
     if (exit_status != EXIT_SUCCESS) {
         goto out;
     }
     warn_unknown_station(&ctl, program, station);
-    if (make_token(&ctl, station, key_path != NULL ? key_path : beside, token, why, sizeof why) ==
-        OK) {
-        printf("%s\n", token);
+    if (make_token(&ctl, station, key_path != NULL ? key_path : beside, code.token, why,
+                   sizeof why) == OK) {
+        printf("%s\n", code.token);
+        exit_status = has_code ? print_code(program, &code) : EXIT_SUCCESS;
     } else {
         exit_status = ctl_fail(program, "%s", why);
     }
-    keys_wipe(token, sizeof token);
+    keys_wipe(&code, sizeof code);
 out:
     ctl_close(&ctl);
     return exit_status;
@@ -89,11 +118,13 @@ out:
 
 int ctl_enroll(int argc, char **argv)
 {
-    enum { DB, STATION, KEY, LEN };
+    enum { DB, STATION, KEY, QR, LEN };
     static const struct program_option options[LEN] = {
         [DB] = {"--db", "PATH", "the hub's database; made if there is none", OPTION_REQUIRED},
         [STATION] = {"--station", "ID", "the station the kiosk will stand in", OPTION_REQUIRED},
         [KEY] = {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
+        [QR] = {"--qr", NULL, "also a code with token and addresses, for the terminal's scanner",
+                OPTION_OPTIONAL},
     };
     static const struct program program = {
         .name = "yizhanctl enroll",
@@ -106,7 +137,79 @@ int ctl_enroll(int argc, char **argv)
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    return enroll(&program, values[DB], values[STATION], values[KEY]);
+    return enroll(&program, values[DB], values[STATION], values[KEY], values[QR] != NULL);
+}
+
+/* 0, or the exit status after a sentence. */
+static int take_addresses(const struct program *program, const char *const *urls,
+                          struct addresses *out)
+{
+    char text[ENROL_CODE_SIZE];
+    struct enrol_code longest = {0};
+    char *places[] = {longest.addresses.first, longest.addresses.reserve};
+    for (size_t i = 0; i < 2 && urls[i] != NULL; i++) {
+        if (!address_is_valid(urls[i])) {
+            return options_complain(program, "“%s”: " ADDRESS_EXPECTED, urls[i]);
+        }
+        (void)str_copy(places[i], ADDRESS_SIZE, urls[i]);
+    }
+    memset(longest.token, 'a', sizeof longest.token - 1);
+    if (!enrol_code_format(&longest, text)) {
+        return options_complain(program, "the addresses are too long for an enrolment code");
+    }
+    *out = longest.addresses;
+    return EXIT_SUCCESS;
+}
+
+static int address(const struct program *program, const char *db_path, const char *const *urls)
+{
+    struct ctl ctl = {0};
+    struct addresses addresses;
+    bool is_told = urls[0] != NULL;
+    int exit_status = take_addresses(program, urls, &addresses);
+    if (exit_status == EXIT_SUCCESS) {
+        exit_status = ctl_open(&ctl, program, db_path, is_told ? CTL_MAY_CREATE : CTL_MUST_EXIST,
+                               is_told ? STORE_READ_WRITE : STORE_READ_ONLY);
+    }
+    enum status status =
+        exit_status == EXIT_SUCCESS && is_told ? addresses_write(ctl.store, &addresses) : OK;
+    if (status != OK) {
+        exit_status = ctl_fail(program, "the database cannot be written: %s", status_text(status));
+    }
+    if (exit_status == EXIT_SUCCESS) {
+        ctl_print_addresses(&ctl);
+    }
+    ctl_close(&ctl);
+    return exit_status;
+}
+
+void ctl_print_addresses(struct ctl *ctl)
+{
+    struct addresses addresses;
+    addresses_read(ctl->store, &addresses);
+    printf("address          %s\n", addresses.first[0] != '\0' ? addresses.first : "none");
+    printf("reserve address  %s\n", addresses.reserve[0] != '\0' ? addresses.reserve : "none");
+}
+
+int ctl_address(int argc, char **argv)
+{
+    static const struct program_option options[] = {
+        {"--db", "PATH", "the hub's database", OPTION_REQUIRED}};
+    static const struct program program = {
+        .name = "yizhanctl address",
+        .purpose = "Tells all terminals where the hub listens, and where to look when it does not "
+                   "answer there; without addresses, prints them.",
+        .options = options,
+        .options_len = 1,
+        .arguments = "[URL [RESERVE]]",
+        .arguments_max = 2};
+    const char *values[1] = {NULL};
+    const char *arguments[3] = {NULL};
+    enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
+    if (parsed != OPTIONS_OK) {
+        return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
+    }
+    return address(&program, values[0], arguments);
 }
 
 static int retire(const struct program *program, struct ctl *ctl, const char *id)

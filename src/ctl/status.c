@@ -5,18 +5,47 @@
 
 #include "base/str.h"
 #include "ctl/ctl.h"
+#include "fleet/trouble.h"
 #include "store/figures.h"
 #include "store/fleet.h"
 #include "trust/ticket.h"
 
+static void print_vitals(const struct vitals *vitals)
+{
+    char touched[CTL_TIME_SIZE], disk[32] = "unknown";
+    ctl_format_time(vitals->touched_at, touched);
+    if (vitals->disk_free >= 0) {
+        snprintf(disk, sizeof disk, "%" PRId64 " MiB free", vitals->disk_free >> 20);
+    }
+    printf("      version %s, printer %s, counter's printer %s, disk %s, clock %+" PRId64
+           " s, queue %" PRId64 ", last touch %s\n",
+           vitals->version, vitals->printer, vitals->desk_printer, disk, vitals->clock_ahead_s,
+           vitals->queue, vitals->touched_at != 0 ? touched : "before its start");
+}
+
+static void print_troubles(const struct fleet_status *status, const struct vitals *vitals,
+                           instant now)
+{
+    const char *words[TROUBLES_OF_ONE_MAX];
+    size_t n = troubles_of(status, vitals, now, words);
+    for (size_t i = 0; i < n; i++) {
+        printf("      needs a person: %s. %s\n", words[i], trouble_help(LANG_EN, words[i]));
+    }
+}
+
 static void print_kiosk(void *ctx, const struct fleet_status *status)
 {
-    (void)ctx;
+    struct ctl *ctl = ctx;
+    struct vitals vitals;
     char contact[CTL_TIME_SIZE];
     ctl_format_time(status->last_contact, contact);
     printf("kiosk %-14s %-8s last contact %s, ops %" PRId64 ", station %s\n", status->kiosk.id,
            status->kiosk.is_active ? "active" : "retired", contact, status->last_seq,
            status->kiosk.station);
+    if (status->kiosk.is_active && vitals_read(ctl->store, status->kiosk.id, &vitals)) {
+        print_vitals(&vitals);
+        print_troubles(status, &vitals, ctl->env.wall(ctl->env.ctx));
+    }
 }
 
 static void print_ops(const struct op_tally *tally)
@@ -51,6 +80,7 @@ static int print_status(const struct program *program, struct ctl *ctl)
            str_equal(url, public_url_none)
                ? " (none: codes on slips open no page on a phone; start the hub with --public-url)"
                : "");
+    ctl_print_addresses(ctl);
     printf("content revision %" PRId64 "\n", figures.revision);
     printf("feed head        %" PRId64 " in run %" PRId64 "\n", figures.feed_head, figures.runs);
     printf("requests         %" PRId64 " open, %" PRId64 " overdue\n", figures.open_requests,
@@ -61,7 +91,7 @@ static int print_status(const struct program *program, struct ctl *ctl)
     for (size_t i = 0; i < figures.staff_len; i++) {
         printf("staff %-12s %" PRId64 "\n", figures.staff[i].kind, figures.staff[i].items);
     }
-    fleet_each(ctl->store, print_kiosk, NULL);
+    fleet_each(ctl->store, print_kiosk, ctl);
     print_ops(&tally);
     return EXIT_SUCCESS;
 }

@@ -106,6 +106,7 @@ static void take_list(struct clerk *clerk, const json_t *answer)
     clerk->has_list = true;
     clerk->matters_n = clerk->calls_n = 0;
     clerk->to_tell = row_int(answer, "to_tell");
+    troubles_take(answer, &clerk->troubles);
     clerk->shelf.sums = shelf_take_sums(answer);
     json_array_foreach(json_object_get(answer, "matters"), i, row)
     {

@@ -11,6 +11,7 @@
 #include "desk/shelf.h"
 #include "desk/sign_in.h"
 #include "domain/request.h"
+#include "fleet/trouble.h"
 #include "store/body.h"
 #include "trust/ticket.h"
 
@@ -155,6 +156,7 @@ struct clerk {
     struct clerk_call calls[CLERK_CALLS_MAX];
     int calls_n;
     int64_t to_tell; /* how many have to be told of a change; 0 from an older hub */
+    struct troubles troubles;
 
     bool has_guests;
     struct clerk_guest guests[CLERK_GUESTS_MAX];

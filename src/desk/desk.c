@@ -17,6 +17,7 @@
 #include "desk/shelf.h"
 #include "desk/there.h"
 #include "domain/call.h"
+#include "fleet/trouble.h"
 #include "mechanisms/call.h"
 #include "mechanisms/matter.h"
 #include "members/member.h"
@@ -227,6 +228,7 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
         put_calls(desk, out);
         put_int(out, "to_tell", (int64_t)guests_count_concerned(desk));
         shelf_put_sums(desk, out);
+        troubles_put(desk->store, desk->member.station, desk->now, out);
         buf_putc(out, '}');
     } else if (str_equal(what, "matter")) {
         buf_puts(out, "{\"matter\":");

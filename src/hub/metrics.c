@@ -4,6 +4,7 @@
 
 #include "base/buf.h"
 #include "base/str.h"
+#include "fleet/trouble.h"
 #include "store/fleet.h"
 
 static void put_head(struct buf *out, const char *name, const char *type, const char *help)
@@ -98,14 +99,72 @@ static void put_figures(struct buf *out, const struct figures *figures)
     }
 }
 
+/* Prometheus wants the lines of a family together, so each has a buffer until all are through. */
+enum family { CONTACT, INFO, DISK, CLOCK, QUEUE, TOUCH, TROUBLE, FAMILIES };
+static const struct {
+    const char *name, *help;
+} families[FAMILIES] = {
+    [CONTACT] = {"kiosk_last_contact_timestamp_seconds", "When an active kiosk was last heard of."},
+    [INFO] = {"kiosk_info", "Its version, and its printers as it saw them last."},
+    [DISK] = {"kiosk_disk_free_bytes", "Room on the disk of its data."},
+    [CLOCK] = {"kiosk_clock_ahead_seconds", "Its clock less the hub's."},
+    [QUEUE] = {"kiosk_queue", "Ops that it had still to send."},
+    [TOUCH] = {"kiosk_last_touch_timestamp_seconds", "When it was used; 0: before its start."},
+    [TROUBLE] = {"kiosk_trouble", "1 for each thing about it that needs a person."},
+};
+
+struct kiosks {
+    struct store *store;
+    struct arena *arena;
+    instant now;
+    struct buf lines[FAMILIES];
+};
+
+static void put_line(struct kiosks *kiosks, enum family family, const struct kiosk_row *kiosk,
+                     const char *labels, int64_t value)
+{
+    buf_printf(&kiosks->lines[family], "yizhan_%s{kiosk=\"%s\",station=\"%s\"%s} %" PRId64 "\n",
+               families[family].name, kiosk->id, kiosk->station, labels, value);
+}
+
 static void put_kiosk(void *ctx, const struct fleet_status *status)
 {
-    struct buf *out = ctx;
-    if (status->kiosk.is_active) {
-        buf_printf(out,
-                   "yizhan_kiosk_last_contact_timestamp_seconds{kiosk=\"%s\",station=\"%s\"}"
-                   " %" PRId64 "\n",
-                   status->kiosk.id, status->kiosk.station, status->last_contact);
+    struct kiosks *kiosks = ctx;
+    const struct kiosk_row *kiosk = &status->kiosk;
+    const char *words[TROUBLES_OF_ONE_MAX];
+    struct vitals vitals;
+    if (!kiosk->is_active) {
+        return;
+    }
+    put_line(kiosks, CONTACT, kiosk, "", status->last_contact);
+    if (!vitals_read(kiosks->store, kiosk->id, &vitals)) {
+        return;
+    }
+    put_line(kiosks, INFO, kiosk,
+             arena_printf(kiosks->arena, ",version=\"%s\",printer=\"%s\",desk_printer=\"%s\"",
+                          vitals.version, vitals.printer, vitals.desk_printer),
+             1);
+    if (vitals.disk_free >= 0) {
+        put_line(kiosks, DISK, kiosk, "", vitals.disk_free);
+    }
+    put_line(kiosks, CLOCK, kiosk, "", vitals.clock_ahead_s);
+    put_line(kiosks, QUEUE, kiosk, "", vitals.queue);
+    put_line(kiosks, TOUCH, kiosk, "", vitals.touched_at);
+    size_t n = troubles_of(status, &vitals, kiosks->now, words);
+    for (size_t i = 0; i < n; i++) {
+        put_line(kiosks, TROUBLE, kiosk, arena_printf(kiosks->arena, ",trouble=\"%s\"", words[i]),
+                 1);
+    }
+}
+
+static void put_kiosks(struct buf *out, struct arena *arena, struct store *reader, instant now)
+{
+    struct kiosks kiosks = {.store = reader, .arena = arena, .now = now};
+    fleet_each(reader, put_kiosk, &kiosks);
+    for (int i = 0; i < FAMILIES; i++) {
+        put_head(out, families[i].name, "gauge", families[i].help);
+        buf_append(out, kiosks.lines[i].data, kiosks.lines[i].len);
+        buf_fini(&kiosks.lines[i]);
     }
 }
 
@@ -122,9 +181,7 @@ const char *metrics_text(struct arena *arena, struct store *reader, struct op_ta
     put_answers(&out, counts);
     put_shell(&out, shell);
     put_figures(&out, &figures);
-    put_head(&out, "kiosk_last_contact_timestamp_seconds", "gauge",
-             "When an active kiosk was last heard of.");
-    fleet_each(reader, put_kiosk, &out);
+    put_kiosks(&out, arena, reader, now);
     const char *text = arena_strndup(arena, out.data, out.len);
     buf_fini(&out);
     return text;

@@ -3,6 +3,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 
+#include "base/str.h"
 #include "prepare/index.h"
 
 #define LOG_MODULE "search"
@@ -16,6 +17,7 @@ struct index_thread {
     bool has_failed;            /* the thread's while it runs */
     int64_t failed_ms;
     struct index_setup setup;
+    char station[META_VALUE_MAX]; /* as it was when the thread began */
     struct index_calls calls;
 };
 
@@ -34,7 +36,7 @@ static bool make(struct index_thread *self)
     enum status status = store_open(&setup->store, &store, why, sizeof why);
     const struct catalogue *catalogue = status == OK ? store_catalogue(store) : NULL;
     if (catalogue) {
-        status = index_make(setup->path, catalogue, setup->station, &outcome, why, sizeof why);
+        status = index_make(setup->path, catalogue, self->station, &outcome, why, sizeof why);
     }
     if (status != OK) {
         LOG_ERR("nothing can be looked for: %s", why);
@@ -68,6 +70,7 @@ void index_want(struct index_thread *self)
     if (self->is_running) {
         return;
     }
+    (void)str_copy(self->station, sizeof self->station, self->setup.station);
     self->is_running = pthread_create(&self->thread, NULL, run, self) == 0;
     if (!self->is_running) {
         LOG_WARN("nothing can be looked for: there is no thread to make the index");

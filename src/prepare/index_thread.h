@@ -13,7 +13,7 @@ struct index_thread;
 struct index_setup {
     struct store_options store; /* of the terminal's database, read only */
     const char *path;           /* of the index */
-    const char *station;
+    const char *station; /* the main thread may change what it points to, and want the index anew */
 };
 
 struct index_calls {

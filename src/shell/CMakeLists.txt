@@ -9,6 +9,7 @@ add_executable(yizhan-kiosk
   link.c
   link_curl.c
   link_line.c
+  link_route.c
   main.c
   news.c
   options.c

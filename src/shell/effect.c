@@ -50,6 +50,14 @@ static void do_ask_desk(struct shell *shell, const struct effect *effect)
     }
 }
 
+static void do_enrol(struct shell *shell, const char *text)
+{
+    struct enrol_code code;
+    if (shell->link && enrol_code_parse(text, &code)) {
+        link_follow(shell->link, &code);
+    }
+}
+
 static void do_effect(struct shell *shell, const struct effect *effect)
 {
     switch (effect->kind) {
@@ -93,6 +101,9 @@ static void do_effect(struct shell *shell, const struct effect *effect)
         if (shell->link) {
             link_retry(shell->link);
         }
+        break;
+    case EFFECT_ENROL:
+        do_enrol(shell, effect->text);
         break;
     case EFFECT_ENTRY:
         do_entry(shell, effect->entry);
@@ -165,12 +176,35 @@ void shell_look_at_pause(struct shell *shell)
     }
 }
 
+static bool is_ailing(enum printer_state state)
+{
+    return state != PRINTER_OK && state != PRINTER_UNKNOWN && state != PRINTER_NONE;
+}
+
+/* An idle terminal asks its printers nothing, so it is a touch by which it learns that one was
+ * mended. */
+static void note_touch(struct shell *shell)
+{
+    if (shell->link) {
+        link_note_touch(shell->link);
+    }
+    if (is_ailing((enum printer_state)shell->app.printer)) {
+        printer_look(shell->printer);
+    }
+    if (shell->desk.printer && is_ailing(shell->desk.state)) {
+        printer_look(shell->desk.printer);
+    }
+}
+
 void shell_update(struct shell *shell, struct event *event)
 {
     event->now = shell_now(shell);
     event->has_lost_time = shell->has_lost_time;
     if (event->at_ms == 0) {
         event->at_ms = shell_now_ms(shell);
+    }
+    if (event->kind == EVENT_TOUCH_DOWN || event->kind == EVENT_KEY) {
+        note_touch(shell);
     }
     app_update(&shell->app, event, &shell->effects);
     struct effects effects = shell->effects;

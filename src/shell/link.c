@@ -6,12 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/statvfs.h>
 
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/str.h"
 #include "shell/link_curl.h"
 #include "shell/link_line.h"
+#include "shell/link_route.h"
 #include "store/query.h"
 #include "sync/client.h"
 
@@ -32,7 +34,9 @@ struct link {
     /* ---- the thread's ---- */
     CURL *curl;
     struct sync_client *client;
+    struct link_route route;
     struct link_line line;
+    enum sync_problem stranger; /* SYNC_NO_HUB after a request that another one has answered */
     struct buf answer;
     bool is_answer_too_long;
     size_t answer_seen; /* its length when give_up_ms was set; 0: it has not begun */
@@ -41,13 +45,15 @@ struct link {
     int retry_after_s;
     CURLcode result;           /* of the last request */
     char why[CURL_ERROR_SIZE]; /* the library's words for it */
-    CURLcode logged; /* the last failure in the log; CURLE_OK: there was an answer since */
     struct link_news told;
     bool has_told;
     int64_t data_version;
     int64_t open_ask; /* id of the question that the hub has not answered; 0: none */
     /* ---- protected by mutex ---- */
     bool is_stopping, is_kicked, is_retrying;
+    bool has_code; /* to be followed */
+    struct enrol_code code;
+    struct vitals vitals;
     char question[QUESTION_MAX]; /* "": none waits */
     int64_t ask_id;              /* its id */
 };
@@ -68,9 +74,9 @@ static bool has_content(struct link *self)
 /* Why a hub refuses outlasts a line that is bad for a while. */
 static enum sync_problem problem_now(const struct link *self)
 {
-    bool is_of_line =
-        self->line.problem != SYNC_OK && sync_client_state(self->client) != SYNC_REFUSED;
-    return is_of_line ? self->line.problem : sync_client_problem(self->client);
+    enum sync_problem of_line = self->line.problem != SYNC_OK ? self->line.problem : self->stranger;
+    bool is_of_line = of_line != SYNC_OK && sync_client_state(self->client) != SYNC_REFUSED;
+    return is_of_line ? of_line : sync_client_problem(self->client);
 }
 
 static struct link_news news_now(struct link *self, bool is_under_way)
@@ -79,13 +85,16 @@ static struct link_news news_now(struct link *self, bool is_under_way)
     struct link_news news = {
         .state = state == SYNC_ONLINE ? LINK_ONLINE : LINK_OFFLINE,
         .problem = (int)problem_now(self),
-        .has_token = self->setup.token != NULL,
+        .has_token = self->route.token != NULL,
         .is_refused = state == SYNC_REFUSED,
         .is_enrolled = state != SYNC_ENROLLING,
         .has_content = has_content(self),
         .pending = query_outbox_len(self->setup.store),
     };
     news.is_busy = is_under_way && (!news.is_enrolled || !news.has_content);
+    if (news.problem != SYNC_OK && !news.has_content) {
+        (void)str_copy(news.address, sizeof news.address, self->route.url);
+    }
     return news;
 }
 
@@ -93,7 +102,8 @@ static bool news_equal(const struct link_news *a, const struct link_news *b)
 {
     return a->state == b->state && a->problem == b->problem && a->is_refused == b->is_refused &&
            a->is_enrolled == b->is_enrolled && a->has_content == b->has_content &&
-           a->is_busy == b->is_busy && a->pending == b->pending;
+           a->is_busy == b->is_busy && a->pending == b->pending && a->has_token == b->has_token &&
+           str_equal(a->address, b->address);
 }
 
 static void tell(struct link *self, bool is_under_way)
@@ -189,9 +199,7 @@ static struct curl_slist *add_header(const struct link *self, struct curl_slist 
 static struct curl_slist *request_set(struct link *self, const struct sync_request *request)
 {
     char url[512];
-    size_t len = strlen(self->setup.url);
-    len -= len > 0 && self->setup.url[len - 1] == '/' ? 1 : 0;
-    (void)snprintf(url, sizeof url, "%.*s%s", (int)len, self->setup.url, request->path);
+    (void)snprintf(url, sizeof url, "%s%s", self->route.url, request->path);
     struct curl_slist *headers = add_header(self, NULL, "Content-Type", "application/json");
     headers = add_header(self, headers, "Expect", "");
     headers = add_header(self, headers, "Yizhan-Session", request->session);
@@ -225,12 +233,14 @@ static struct curl_slist *request_set(struct link *self, const struct sync_reque
 
 /* ---- calls from other threads ---- */
 
-/* Takes over what was asked of the thread; true: a poll under way must give way. */
-static bool take_calls(struct link *self, bool *is_stopping)
+enum giving_way { GIVES_NOTHING, GIVES_POLL, GIVES_ALL }; /* what is under way and must give way */
+
+/* Takes over what was asked of the thread, but for a code. */
+static enum giving_way take_calls(struct link *self, bool *is_stopping)
 {
     char question[QUESTION_MAX] = "";
     pthread_mutex_lock(&self->mutex);
-    bool is_kicked = self->is_kicked, is_retrying = self->is_retrying;
+    bool is_kicked = self->is_kicked, is_retrying = self->is_retrying, has_code = self->has_code;
     bool is_asking = self->question[0] != '\0' && self->open_ask == 0;
     self->is_kicked = self->is_retrying = false;
     if (is_asking) {
@@ -251,7 +261,36 @@ static bool take_calls(struct link *self, bool *is_stopping)
         self->open_ask = 0;
         self->calls.asked(self->calls.ctx, ask_id, "");
     }
-    return is_kicked || is_asking;
+    return has_code ? GIVES_ALL : is_kicked || is_asking ? GIVES_POLL : GIVES_NOTHING;
+}
+
+/* Between requests. A new token is a new beginning for the client. */
+static void take_code_and_vitals(struct link *self)
+{
+    struct statvfs disk;
+    struct sync_client *client = NULL;
+    const struct link_setup *setup = &self->setup;
+    pthread_mutex_lock(&self->mutex);
+    struct enrol_code code = self->code;
+    struct vitals vitals = self->vitals;
+    bool has_code = self->has_code;
+    self->has_code = false;
+    pthread_mutex_unlock(&self->mutex);
+    self->has_told = self->has_told && !has_code; /* whatever comes of it is news */
+    if (has_code && enrol_code_is_for(&code, setup->store) &&
+        sync_client_open(setup->store, setup->keys, setup->env, code.token, &client) == OK) {
+        sync_client_close(self->client);
+        self->client = client;
+        self->stranger = self->line.problem = SYNC_OK;
+        link_route_follow(&self->route, setup, &code);
+        if (self->open_ask != 0) {
+            self->calls.asked(self->calls.ctx, self->open_ask, "");
+        }
+        self->open_ask = 0;
+    }
+    vitals.disk_free =
+        statvfs(setup->dir, &disk) == 0 ? (int64_t)disk.f_bavail * (int64_t)disk.f_frsize : -1;
+    sync_client_set_vitals(self->client, &vitals);
 }
 
 enum outcome {
@@ -292,11 +331,11 @@ static enum outcome carry(struct link *self, bool is_poll)
                                                                            : OUTCOME_FAILED;
         }
         bool is_stopping = false;
-        bool must_send = take_calls(self, &is_stopping);
+        enum giving_way giving_way = take_calls(self, &is_stopping);
         if (is_stopping) {
             return OUTCOME_STOPPED;
         }
-        if (must_send && is_poll) {
+        if (giving_way == GIVES_ALL || (giving_way == GIVES_POLL && is_poll)) {
             return OUTCOME_ABANDONED;
         }
         int64_t left_ms = self->give_up_ms - now_ms(self);
@@ -358,48 +397,41 @@ static enum outcome send_proved(struct link *self, const struct sync_request *re
     return outcome;
 }
 
-/* The hub has a port for either; whoever mixes them up reads what a library makes of it. */
-static const char *wrong_port(const struct link *self)
+/* A hub that has forgotten a session or is too busy is still the hub; of a greeting the signature
+ * tells. */
+static bool has_found_hub(const struct link *self, const struct sync_request *request)
 {
-    if (sync_client_state(self->client) != SYNC_ENROLLING) {
-        return ""; /* it was right on its first day */
-    }
-    if (self->line.is_tls) {
-        return self->result == CURLE_SSL_CONNECT_ERROR
-                   ? "; is this the port of the hub's --listen? https:// wants the one of --tls"
-                   : "";
-    }
-    bool is_no_http = self->result == CURLE_GOT_NOTHING || self->result == CURLE_RECV_ERROR ||
-                      self->result == CURLE_UNSUPPORTED_PROTOCOL;
-    return is_no_http ? "; is this the port of the hub's --tls? It wants https://" : "";
-}
-
-/* Once for each reason; the library's words differ each time, by the milliseconds in them. */
-static void log_failure(struct link *self)
-{
-    const char *why = self->why[0] != '\0' ? self->why : "no answer came in time";
-    if (self->result != self->logged) {
-        LOG_WARN("the hub cannot be reached: %s%s",
-                 self->is_answer_too_long ? "its answer is too long" : why, wrong_port(self));
-    }
-    self->logged = self->result;
+    enum sync_problem problem = sync_client_problem(self->client);
+    return request->session != NULL || self->retry_after_s > 0 ||
+           (problem != SYNC_UNREACHABLE && problem != SYNC_OTHER_HUB);
 }
 
 static enum outcome exchange(struct link *self, const struct sync_request *request)
 {
     long http_status = 0;
+    link_route_choose(&self->route, &self->setup, &self->line);
+    struct link_try try = {.is_enrolling = sync_client_state(self->client) == SYNC_ENROLLING};
     enum outcome outcome = send_proved(self, request, &http_status);
-    if (outcome == OUTCOME_FAILED) {
-        log_failure(self);
-    }
+    bool is_given_up = outcome == OUTCOME_ABANDONED || outcome == OUTCOME_STOPPED;
     if (outcome == OUTCOME_ANSWERED) {
-        self->logged = CURLE_OK;
         sync_client_answer(self->client, (int)http_status, self->mac[0] ? self->mac : NULL,
                            self->retry_after_s, self->answer.data ? self->answer.data : "",
                            self->answer.len);
+        try.has_found_hub = has_found_hub(self, request);
     } else {
-        sync_client_failed(self->client,
-                           outcome == OUTCOME_ABANDONED || outcome == OUTCOME_STOPPED);
+        sync_client_failed(self->client, is_given_up);
+        try.result = self->result;
+        try.why = self->is_answer_too_long ? "its answer is too long"
+                  : self->why[0] != '\0'   ? self->why
+                                           : "no answer came in time";
+    }
+    if (!is_given_up) {
+        self->stranger = link_route_end(&self->route, &self->line, &try);
+    }
+    /* A proxy whose hub is away says 5xx; a portal says that all is well, or leads on. */
+    if (outcome == OUTCOME_ANSWERED && !try.has_found_hub && http_status < 500 &&
+        sync_client_problem(self->client) == SYNC_UNREACHABLE) {
+        self->stranger = SYNC_NO_HUB;
     }
     return outcome;
 }
@@ -412,6 +444,7 @@ static void *run(void *arg)
         struct sync_request request;
         int64_t wait_until_ms = 0;
         (void)take_calls(self, &is_stopping);
+        take_code_and_vitals(self);
         if (sync_client_next(self->client, &request, &wait_until_ms)) {
             tell(self, !request.is_poll);
             is_stopping = exchange(self, &request) == OUTCOME_STOPPED;
@@ -450,9 +483,10 @@ enum status link_start(const struct link_setup *setup, const struct link_calls *
     pthread_mutex_init(&self->mutex, NULL);
     self->setup = *setup;
     self->calls = *calls;
-    link_line_open(setup->url, setup->token, setup->store, &self->line);
+    self->vitals = setup->vitals;
+    link_route_open(setup, &self->route);
     enum status status =
-        sync_client_open(setup->store, setup->keys, setup->env, setup->token, &self->client);
+        sync_client_open(setup->store, setup->keys, setup->env, self->route.token, &self->client);
     if (status == OK) {
         status = link_curl_open(&self->lib);
     }
@@ -482,6 +516,31 @@ static void call(struct link *self, bool *flag)
 void link_kick(struct link *self)
 {
     call(self, &self->is_kicked);
+}
+
+void link_set_vitals(struct link *self, const struct vitals *vitals)
+{
+    pthread_mutex_lock(&self->mutex);
+    instant touched_at = self->vitals.touched_at;
+    self->vitals = *vitals;
+    self->vitals.touched_at = touched_at;
+    pthread_mutex_unlock(&self->mutex);
+    link_kick(self);
+}
+
+void link_note_touch(struct link *self)
+{
+    pthread_mutex_lock(&self->mutex);
+    self->vitals.touched_at = self->setup.env->wall(self->setup.env->ctx);
+    pthread_mutex_unlock(&self->mutex);
+}
+
+void link_follow(struct link *self, const struct enrol_code *code)
+{
+    pthread_mutex_lock(&self->mutex);
+    self->code = *code;
+    pthread_mutex_unlock(&self->mutex);
+    call(self, &self->has_code);
 }
 
 void link_retry(struct link *self)

@@ -8,6 +8,8 @@
 #include "app/event.h"
 #include "base/env.h"
 #include "base/status.h"
+#include "fleet/enrol_code.h"
+#include "fleet/vitals.h"
 #include "store/store.h"
 #include "trust/keys.h"
 
@@ -22,17 +24,26 @@ struct link_calls {
 };
 
 struct link_setup {
-    const char *url;     /* "http://127.0.0.1:8080", without a path */
+    const char *url;     /* "http://127.0.0.1:8080", without a path; "": none of its own */
+    const char *dir;     /* the data directory: for the enrolment code, and how full its disk is */
     const char *token;   /* --enroll, or NULL */
     struct store *store; /* this thread's from now on */
     struct kiosk_keys *keys;
     const struct env *env;
+    struct vitals vitals; /* as for link_set_vitals */
 };
 
 enum status link_start(const struct link_setup *setup, const struct link_calls *calls,
                        struct link **out) MUST_CHECK;
 /* There are ops to send. */
 void link_kick(struct link *link);
+/* Version and printers; the rest the link finds out. The hub hears of it at once. */
+void link_set_vitals(struct link *link, const struct vitals *vitals);
+/* Somebody uses the terminal. Wakes nobody. */
+void link_note_touch(struct link *link);
+/* Gives up what is under way, keeps the code, and tries its address; with its token if the terminal
+ * is not enrolled or is refused. */
+void link_follow(struct link *link, const struct enrol_code *code);
 /* Forget the back-off. */
 void link_retry(struct link *link);
 /* Copies the question; answered by asked(). One that comes while another is open waits for that

@@ -11,7 +11,7 @@ enum { CONNECT_MS = 20000 };
 
 void link_line_open(const char *url, const char *token, struct store *store, struct link_line *out)
 {
-    *out = (struct link_line){.is_tls = str_starts(url, "https://")};
+    *out = (struct link_line){.url = url, .is_tls = str_starts(url, "https://")};
     /* Without the key the kiosk has nothing to say to any hub (sync/client.h). */
     if (out->is_tls && line_hub_key(store, token, out->hub_key)) {
         line_open(store, out->hub_key, &out->line);
@@ -85,13 +85,16 @@ bool link_line_hear(struct link_line *line, struct store *store, const char *bod
 void link_line_end(struct link_line *line, enum sync_problem problem)
 {
     if (problem == SYNC_OTHER_HUB && line->problem != problem) {
-        LOG_WARN("another hub answers at the address of --hub; nothing is sent to it");
+        LOG_WARN("another hub answers at %s; nothing is sent to it. Look at the address, or at the "
+                 "key file that the hub was started with",
+                 line->url);
     }
     if (problem == SYNC_UNPROVED && line->problem != problem) {
-        LOG_WARN("whoever answers at the address of --hub does not prove to be the hub, so nothing "
-                 "is sent: neither the hub's own key nor a certificate that this machine trusts "
-                 "today, by its clock%s%s",
-                 line->why[0] != '\0' ? ": " : "", line->why);
+        LOG_WARN(
+            "whoever answers at %s does not prove to be the hub, so nothing "
+            "is sent: neither the hub's own key nor a certificate that this machine trusts "
+            "today, by its clock%s%s. Look at this machine's date, at the certificate's, and whether the network wants a login",
+            line->url, line->why[0] != '\0' ? ": " : "", line->why);
     }
     line->problem = problem;
 }

@@ -13,6 +13,7 @@
 #include "sync/line.h"
 
 struct link_line {
+    const char *url; /* outlives it */
     bool is_tls;
     unsigned char hub_key[KEY_SIZE];
     struct line line;

@@ -27,6 +27,7 @@ void shell_look_at_data(struct shell *shell)
 {
     bool is_in_force = false;
     shell_take_offset(shell);
+    shell_follow_station(shell);
     if (must_wait(shell)) {
         shell_update(shell, &(struct event){.kind = EVENT_DATA});
         return;
@@ -188,4 +189,5 @@ void shell_take_news(struct shell *shell, const SDL_UserEvent *user)
         break;
     }
     free(user->data1);
+    shell_tell_vitals(shell);
 }

@@ -7,10 +7,11 @@
 
 #include "base/options.h"
 #include "base/str.h"
+#include "fleet/address.h"
 #include "trust/enrolment.h"
 #include "upkeep/pause_file.h"
 
-enum { SIDE_MIN_PX = 480, SIDE_MAX_PX = 7680, HOST_MAX = 253 };
+enum { SIDE_MIN_PX = 480, SIDE_MAX_PX = 7680 };
 
 enum value {
     VALUE_DATA,
@@ -32,11 +33,12 @@ static const struct program_option options[VALUES_LEN] = {
     [VALUE_DATA] = {"--data", "DIR", "where this terminal keeps what it knows; made if missing",
                     OPTION_REQUIRED},
     [VALUE_CONTENT] = {"--content", "DIR", "kiosk-config", OPTION_REQUIRED},
-    [VALUE_STATION] = {"--station", "ID", "the station it stands in, such as demo",
-                       OPTION_REQUIRED},
+    [VALUE_STATION] = {"--station", "ID",
+                       "the station it stands in, such as demo; not with --hub scan",
+                       OPTION_OPTIONAL},
     [VALUE_HUB] = {"--hub", "URL",
-                   "https://HOST:PORT, or on the hub's machine http://127.0.0.1:PORT; without it "
-                   "hub and kiosk in one",
+                   "https://HOST:PORT, on the hub's machine http://127.0.0.1:PORT, or scan: as the "
+                   "code of yizhanctl enroll --qr says; without it hub and kiosk in one",
                    OPTION_OPTIONAL},
     [VALUE_ENROLL] = {"--enroll", "TOKEN",
                       "what yizhanctl enroll printed; needed once, or when refused",
@@ -88,53 +90,6 @@ static bool size_parse(const char *text, int *width_px, int *height_px)
     return true;
 }
 
-/* The end of an address: PORT, and perhaps a slash. */
-static bool is_port(const char *rest)
-{
-    int64_t port = 0;
-    char text[16];
-    size_t digits = strspn(rest, "0123456789");
-    bool is_end = rest[digits] == '\0' || str_equal(rest + digits, "/");
-    if (!is_end || digits >= sizeof text) {
-        return false;
-    }
-    memcpy(text, rest, digits);
-    text[digits] = '\0';
-    return str_to_int(text, 1, 65535, &port);
-}
-
-/* Plain HTTP never leaves the machine. */
-static bool hub_is_local(const char *url)
-{
-    static const char *const hosts[] = {"http://127.0.0.1:", "http://localhost:", "http://[::1]:"};
-    for (size_t i = 0; i < sizeof hosts / sizeof hosts[0]; i++) {
-        if (str_starts(url, hosts[i])) {
-            return is_port(url + strlen(hosts[i]));
-        }
-    }
-    return false;
-}
-
-/* https://HOST[:PORT], HOST a name, an IPv4 address, or an IPv6 one in brackets. */
-static bool hub_is_https(const char *url)
-{
-    static const char scheme[] = "https://";
-    static const char in_names[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-                                   ".-_";
-    if (!str_starts(url, scheme)) {
-        return false;
-    }
-    const char *host = url + strlen(scheme);
-    bool is_v6 = host[0] == '[';
-    host += is_v6 ? 1 : 0;
-    size_t len = strspn(host, is_v6 ? "0123456789abcdefABCDEF:." : in_names);
-    if (len == 0 || len > HOST_MAX || (is_v6 && host[len] != ']')) {
-        return false;
-    }
-    const char *rest = host + len + (is_v6 ? 1 : 0);
-    return rest[0] == ':' ? is_port(rest + 1) : rest[0] == '\0' || str_equal(rest, "/");
-}
-
 static bool is_directory(const char *path)
 {
     struct stat info;
@@ -152,6 +107,36 @@ static bool printer_is_known(const char *uri)
     return str_equal(uri, "none:");
 }
 
+/* Whose terminal it is. 0, or the exit status after a sentence was printed. */
+static int check_hub(struct kiosk_options *out)
+{
+    bool is_scanned = out->hub && str_equal(out->hub, "scan");
+    if (is_scanned && (out->station || out->enroll)) {
+        return options_complain(&program, "--hub scan: expected neither --station nor --enroll "
+                                          "with it; the code says both");
+    }
+    if (is_scanned) {
+        out->hub = out->station = "";
+        return 0;
+    }
+    if (!out->station) {
+        return options_complain(&program, "--station is missing; expected --station ID (%s)",
+                                options[VALUE_STATION].help);
+    }
+    if (!station_id_is_valid(out->station)) {
+        return options_complain(&program,
+                                "--station “%s”: expected at most 10 of a-z 0-9 -, such as demo",
+                                out->station);
+    }
+    if (out->hub && !address_is_valid(out->hub)) {
+        return options_complain(&program, "--hub “%s”: " ADDRESS_EXPECTED, out->hub);
+    }
+    if (out->enroll && !out->hub) {
+        return options_complain(&program, "--enroll: expected a --hub to enroll with");
+    }
+    return 0;
+}
+
 /* 0, or the exit status after a sentence was printed. */
 static int check(const char *const *values, struct kiosk_options *out)
 {
@@ -160,19 +145,9 @@ static int check(const char *const *values, struct kiosk_options *out)
         return options_complain(&program, "--content “%s”: expected a directory with kiosk-config",
                                 out->content);
     }
-    if (!station_id_is_valid(out->station)) {
-        return options_complain(&program,
-                                "--station “%s”: expected at most 10 of a-z 0-9 -, such as demo",
-                                out->station);
-    }
-    if (out->hub && !hub_is_local(out->hub) && !hub_is_https(out->hub)) {
-        return options_complain(&program,
-                                "--hub “%s”: expected https://HOST:PORT, or http://127.0.0.1:PORT; "
-                                "plain HTTP is spoken on this machine only",
-                                out->hub);
-    }
-    if (out->enroll && !out->hub) {
-        return options_complain(&program, "--enroll: expected a --hub to enroll with");
+    int exit_status = check_hub(out);
+    if (exit_status != 0) {
+        return exit_status;
     }
     if (values[VALUE_SIZE] && !size_parse(values[VALUE_SIZE], &out->width_px, &out->height_px)) {
         return options_complain(&program,

@@ -7,8 +7,9 @@
 #include "base/lang.h"
 
 struct kiosk_options {
-    const char *data, *content, *station;
-    const char *hub;         /* NULL: alone */
+    const char *data, *content;
+    const char *station;     /* "": as the hub says */
+    const char *hub;         /* NULL: alone; "": as an enrolment code says */
     const char *enroll;      /* token, or NULL */
     int width_px, height_px; /* 0: full screen */
     const char *printer;     /* URI, "none:" by default */

@@ -59,11 +59,13 @@ static enum status choose_station(struct shell *shell, char *why, size_t why_siz
     bool is_enrolled =
         !shell->data.is_alone &&
         store_meta_get(shell->data.reader, "station", shell->station, sizeof shell->station);
+    (void)str_copy(shell->enrolled_for, sizeof shell->enrolled_for, shell->station);
     if (is_enrolled && sync_refusal(shell->data.reader) != SYNC_OK &&
         is_token_for(options->enroll, options->station)) {
         is_enrolled = false;
     }
-    if (is_enrolled && !str_equal(shell->station, options->station)) {
+    if (is_enrolled && options->station[0] != '\0' &&
+        !str_equal(shell->station, options->station)) {
         fprintf(
             stderr,
             "yizhan-kiosk: this terminal belongs to station %s; --station %s is ignored. To move "
@@ -94,7 +96,7 @@ static enum status start_app(struct shell *shell, char *why, size_t why_size)
     shell->revision = catalogue ? catalogue->revision : -1;
     shell->edition = catalogue ? catalogue->edition : 0;
     /* What a hub has taken away may come back; else somebody has mistyped it. */
-    bool may_come = !shell->data.is_alone && shell->is_in_force;
+    bool may_come = station[0] == '\0' || (!shell->data.is_alone && shell->is_in_force);
     if (catalogue && !may_come && !catalogue_find_station(catalogue, station)) {
         snprintf(why, why_size, "--station %s: the content has no such station", station);
         return ERR_NOT_FOUND;
@@ -122,12 +124,13 @@ static enum status start_app(struct shell *shell, char *why, size_t why_size)
     pause_file_read(shell->options->data, &shell->app.pause);
     shell->app.printer = (int)printer_first_state(shell->printer);
     char kiosk[META_VALUE_MAX];
+    struct enrol_code code;
     enum sync_problem refusal = sync_refusal(shell->data.reader);
     struct link_news news = {
         .state = shell->data.is_alone ? LINK_NONE : LINK_OFFLINE,
         .problem = (int)refusal,
         .is_refused = refusal != SYNC_OK,
-        .has_token = shell->options->enroll != NULL,
+        .has_token = shell->options->enroll != NULL || enrol_code_read(shell->options->data, &code),
         .is_enrolled = store_meta_get(shell->data.reader, "kiosk", kiosk, sizeof kiosk),
         .has_content = shell->is_in_force,
     };
@@ -156,6 +159,17 @@ static void end_call(struct op_maker *maker, bool is_alone)
     }
 }
 
+/* What the main thread knows of them. */
+static struct vitals vitals_of(const struct shell *shell)
+{
+    struct vitals vitals = {.version = YIZHAN_VERSION};
+    enum printer_state at_desk = shell->desk.printer ? shell->desk.state : PRINTER_NONE;
+    (void)str_copy(vitals.printer, sizeof vitals.printer,
+                   printer_state_name((enum printer_state)shell->app.printer));
+    (void)str_copy(vitals.desk_printer, sizeof vitals.desk_printer, printer_state_name(at_desk));
+    return vitals;
+}
+
 static enum status start_threads(struct shell *shell, char *why, size_t why_size)
 {
     struct op_maker maker = {
@@ -178,12 +192,14 @@ static enum status start_threads(struct shell *shell, char *why, size_t why_size
         bool is_of_use = !shell->app.link.is_enrolled || is_token_for(token, shell->station);
         struct link_setup setup = {
             .url = shell->options->hub,
+            .dir = shell->options->data,
             .token = is_of_use ? token : NULL,
             .store = shell->data.linked,
             .keys = &shell->data.keys,
             .env = &shell->env,
         };
         struct link_calls link = {&shell->post, post_link, post_merged, post_asked};
+        setup.vitals = shell->vitals = vitals_of(shell);
         status = link_start(&setup, &link, &shell->link);
     }
     if (status != OK) {
@@ -195,6 +211,30 @@ static enum status start_threads(struct shell *shell, char *why, size_t why_size
     index_create(&index, &(struct index_calls){&shell->post, post_indexed}, &shell->index);
     index_want(shell->index);
     return status;
+}
+
+void shell_follow_station(struct shell *shell)
+{
+    char station[META_VALUE_MAX];
+    if (shell->data.is_alone ||
+        !store_meta_get(shell->data.reader, "station", station, sizeof station) ||
+        str_equal(station, shell->enrolled_for)) {
+        return;
+    }
+    (void)str_copy(shell->enrolled_for, sizeof shell->enrolled_for, station);
+    if (!str_equal(station, shell->station)) {
+        (void)str_copy(shell->station, sizeof shell->station, station);
+        shell->revision = -1; /* all that was made of the content is another station's */
+    }
+}
+
+void shell_tell_vitals(struct shell *shell)
+{
+    struct vitals vitals = vitals_of(shell);
+    if (shell->link && vitals_differ(&vitals, &shell->vitals)) {
+        shell->vitals = vitals;
+        link_set_vitals(shell->link, &vitals);
+    }
 }
 
 /* The data directory is opened while the window and the fonts are: each takes as long. */

@@ -49,6 +49,7 @@ struct inspect_wait {
 struct shell {
     const struct kiosk_options *options; /* outlive it */
     char station[META_VALUE_MAX];        /* the one it was enrolled for, else as the options say */
+    char enrolled_for[META_VALUE_MAX];   /* as the database said it last; "": for none */
     struct env env;
     struct kiosk_data data;
     struct window window;
@@ -59,7 +60,8 @@ struct shell {
     bool has_foreseen; /* for the finger that is down */
     struct effects effects;
     struct worker *worker;
-    struct link *link; /* NULL: alone */
+    struct link *link;    /* NULL: alone */
+    struct vitals vitals; /* as it was told last */
     struct printer *printer;
     struct desk desk;
     struct search *search;
@@ -143,6 +145,10 @@ void desk_join(struct shell *shell);
 /* Up to the first screen and the threads behind it; *shell is zeroed but for what shell_run sets.
  * On failure why has a sentence; shell_end is called all the same. */
 enum status shell_start(struct shell *shell, char *why, size_t why_size) MUST_CHECK;
+/* An enrolment may have made it a terminal of another station than it began as. */
+void shell_follow_station(struct shell *shell);
+/* A printer's state may have changed. */
+void shell_tell_vitals(struct shell *shell);
 void shell_end(struct shell *shell);
 
 /* ---- shell.c ---- */

@@ -363,6 +363,14 @@ void printer_machine_watch(struct printer_machine *machine, bool watched, int64_
     machine->watched = watched;
 }
 
+void printer_machine_look(struct printer_machine *machine, int64_t now_ms)
+{
+    if (machine->kind == PRINTER_KIND_ASKED && !has_reason(machine)) {
+        machine->wants_look = true;
+        hurry(machine, now_ms);
+    }
+}
+
 /* What a phase that is under way needs. */
 static struct printer_todo next_busy(const struct printer_machine *machine)
 {

@@ -112,6 +112,8 @@ bool printer_machine_submit(struct printer_machine *machine, const struct printe
 bool printer_machine_cancel(struct printer_machine *machine, int64_t job_id);
 /* While watched (a screen shows the state, somebody mends the printer) a printer is polled. */
 void printer_machine_watch(struct printer_machine *machine, bool watched, int64_t now_ms);
+/* One look at its state, unless it is looked at anyway. */
+void printer_machine_look(struct printer_machine *machine, int64_t now_ms);
 
 struct printer_todo printer_machine_next(struct printer_machine *machine, int64_t now_ms);
 void printer_machine_event(struct printer_machine *machine, const struct printer_event *event,

@@ -358,6 +358,14 @@ void printer_watch(struct printer *printer, bool watched)
     wake(printer);
 }
 
+void printer_look(struct printer *printer)
+{
+    lock(printer);
+    printer_machine_look(&printer->machine, printer_port_now_ms());
+    unlock(printer);
+    wake(printer);
+}
+
 void printer_stop(struct printer *printer)
 {
     if (printer == NULL) {

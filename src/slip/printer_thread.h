@@ -30,6 +30,7 @@ enum status printer_submit(struct printer *printer, int64_t job_id, const void *
 /* As printer_machine_cancel; the job's notices may already be on their way. */
 void printer_cancel(struct printer *printer, int64_t job_id);
 void printer_watch(struct printer *printer, bool watched);
+void printer_look(struct printer *printer);
 
 /* Asks the thread to end; a job on its way is cut after at most a second. NULL is fine. */
 void printer_stop(struct printer *printer);

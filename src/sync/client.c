@@ -299,6 +299,12 @@ void sync_client_failed(struct sync_client *client, bool was_abandoned)
 
 /* ---- outside wishes ---- */
 
+void sync_client_set_vitals(struct sync_client *client, const struct vitals *vitals)
+{
+    client->vitals = *vitals;
+    client->has_vitals = true;
+}
+
 void sync_client_kick(struct sync_client *client)
 {
     client->is_kicked = true;

@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/env.h"
 #include "base/status.h"
+#include "fleet/vitals.h"
 #include "store/store.h"
 #include "trust/keys.h"
 
@@ -50,6 +51,7 @@ enum sync_problem {
     SYNC_VERSION,      /* hub and kiosk do not speak a common version */
     SYNC_UNKNOWN_HERE, /* the hub does not know this kiosk: it went back to an older copy */
     SYNC_TAKEN,        /* nor takes it back: another kiosk has its id or number */
+    SYNC_NO_HUB,       /* something else answers: a page, or plain HTTP where TLS was asked for */
 };
 
 /* Why the hub refuses this kiosk, as its database remembers; SYNC_OK: it does not. */
@@ -71,6 +73,10 @@ void sync_client_answer(struct sync_client *client, int http_status, const char 
                         int retry_after_s, const char *body, size_t len);
 /* No complete answer came. was_abandoned: by us, for a kick; not a sign of trouble. */
 void sync_client_failed(struct sync_client *client, bool was_abandoned);
+
+/* How the terminal is, for the next sync. The queue and the clock are the client's to tell, and
+ * touched_at is by this machine's clock. One that is never told any tells none. */
+void sync_client_set_vitals(struct sync_client *client, const struct vitals *vitals);
 
 /* There are ops to send: the next request is made at once when the link is up. */
 void sync_client_kick(struct sync_client *client);

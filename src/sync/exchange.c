@@ -332,6 +332,7 @@ bool exchange_hello_answer(struct sync_client *client, int http_status, const js
     client->boxes = OUTBOX_BOXES_WAIT;
     client->is_part_wanted = false;
     client->has_no_pictures = false;
+    client->has_told_vitals = false;
     client->has_more = true; /* catch up before the first poll */
     client->is_in_snapshot = false;
     client->is_first_page = true;
@@ -407,6 +408,42 @@ static bool must_hear_news(const struct sync_client *client)
            client->env->mono_ms(client->env->ctx) - client->news_ms >= NEWS_MS;
 }
 
+/* When they have changed, and now and then for what changes all the time. */
+static void put_vitals(struct sync_client *client, int64_t remaining)
+{
+    enum { AGAIN_MS = 10 * MINUTE_S * 1000 };
+    struct vitals *vitals = &client->vitals_sent;
+    int64_t offset = 0;
+    client->sends_vitals = false;
+    if (!client->has_vitals) {
+        return;
+    }
+    if (!replica_offset(client->store, &offset)) {
+        offset = 0;
+    }
+    *vitals = client->vitals;
+    vitals->queue = remaining;
+    vitals->clock_ahead_s = -offset;
+    vitals->touched_at += vitals->touched_at != 0 ? offset : 0;
+    client->sends_vitals =
+        !client->has_told_vitals || vitals_differ(vitals, &client->vitals_told) ||
+        client->env->mono_ms(client->env->ctx) - client->vitals_told_ms >= AGAIN_MS;
+    if (client->sends_vitals) {
+        buf_puts(&client->body, ",\"vitals\":");
+        vitals_put(vitals, &client->body);
+        client->has_told_vitals = false; /* whether they arrive is not known before the answer */
+    }
+}
+
+static void note_vitals_told(struct sync_client *client)
+{
+    if (client->sends_vitals) {
+        client->vitals_told = client->vitals_sent;
+        client->has_told_vitals = true;
+        client->vitals_told_ms = client->sent_ms;
+    }
+}
+
 enum status exchange_sync(struct sync_client *client, bool *is_poll)
 {
     struct buf *body = &client->body;
@@ -432,6 +469,7 @@ enum status exchange_sync(struct sync_client *client, bool *is_poll)
     if (has_part && (status = put_part(client)) != OK) {
         return status;
     }
+    put_vitals(client, remaining);
     /* Who was away first wants to hear that the hub is there, not to wait for news. */
     *is_poll = client->state == SYNC_ONLINE && last == after && !has_part && !client->has_more &&
                !client->must_measure && !must_hear_news(client);
@@ -489,6 +527,7 @@ bool exchange_sync_answer(struct sync_client *client, const json_t *answer)
         replica_merge(client->store, verdicts, !has_more, client->is_in_snapshot, &cursor) != OK) {
         return false;
     }
+    note_vitals_told(client);
     client->has_no_pictures = client->has_no_pictures && !is_news;
     take_wants(client, json_object_get(answer, "wants"));
     /* A hub begins a run every day: time to let go of what is old here, too. */

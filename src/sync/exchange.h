@@ -64,6 +64,12 @@ struct sync_client {
     int failures;
     int64_t next_try_ms;
 
+    bool has_vitals;
+    struct vitals vitals;
+    struct vitals vitals_sent, vitals_told; /* in the request under way; in one that was answered */
+    bool sends_vitals, has_told_vitals;     /* the second: in this session */
+    int64_t vitals_told_ms;
+
     struct buf ask; /* the question, while it waits or is under way */
     bool is_ask_waiting;
     struct buf ask_answer;

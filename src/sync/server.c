@@ -8,6 +8,7 @@
 #include "desk/day.h"
 #include "desk/rider.h"
 #include "domain/number.h"
+#include "fleet/vitals.h"
 #include "store/feed.h"
 #include "store/fleet.h"
 #include "store/query.h"
@@ -125,6 +126,14 @@ static void note_contact(struct handling *h, bool has_ops)
     }
 }
 
+/* False: they could not be written. */
+static bool take_vitals(struct handling *h)
+{
+    struct vitals vitals;
+    return !vitals_take(json_object_get(h->body, "vitals"), &vitals) ||
+           vitals_keep(h->server->store, h->session->kiosk, &vitals) == OK;
+}
+
 static void handle_sync(struct handling *h)
 {
     struct sync_server *server = h->server;
@@ -143,6 +152,10 @@ static void handle_sync(struct handling *h)
     }
     if (answered == OP_MALFORMED || answered == OP_UNAVAILABLE) {
         server_answer_error(h, answered == OP_MALFORMED ? 400 : 503, "ops");
+        goto out;
+    }
+    if (!h->call->is_resumed && !take_vitals(h)) {
+        server_answer_error(h, 503, "store");
         goto out;
     }
     if (!h->call->is_resumed) {

@@ -29,6 +29,8 @@ enum msg entrance_words(const struct link_news *link)
         return MSG_ENROLL_UNPROVED;
     case SYNC_UNREACHABLE:
         return MSG_ENROLL_UNREACHABLE;
+    case SYNC_NO_HUB:
+        return MSG_ENROLL_NO_HUB;
     default:
         break;
     }
@@ -75,13 +77,24 @@ static void put_pause(const struct canvas *canvas, struct column *column)
                                              .back = app->style.bg});
 }
 
+static const char *help_for(const struct canvas *canvas, enum msg words)
+{
+    const char *address = canvas->app->link.address;
+    bool is_of_address = words == MSG_ENROLL_UNREACHABLE || words == MSG_ENROLL_NO_HUB ||
+                         words == MSG_ENROLL_OTHER_HUB || words == MSG_ENROLL_UNPROVED;
+    if (is_of_address && address[0] != '\0') {
+        return TF(canvas, MSG_ENROLL_ADDRESS_DO, address);
+    }
+    return T(canvas, words == MSG_ENROLL_NO_TOKEN ? MSG_ENROLL_NO_TOKEN_DO : MSG_ENROLL_HELP);
+}
+
 static void put_problem(const struct canvas *canvas, struct column *column)
 {
     enum msg words = entrance_words(&canvas->app->link);
     bool is_calm = words == MSG_ENROLL_TRYING || words == MSG_ENROLL_FIRST_SYNC;
     column_banner(column,
                   &(struct banner){is_calm ? TONE_BLUE : TONE_RED, is_calm ? "clock" : "alert",
-                                   T(canvas, words), T(canvas, MSG_ENROLL_HELP)});
+                                   T(canvas, words), help_for(canvas, words)});
 }
 
 static void view_enroll(const struct app *app, struct canvas *canvas)
@@ -102,10 +115,11 @@ static void view_enroll(const struct app *app, struct canvas *canvas)
         .label = T(canvas, MSG_MACHINE_TITLE),
         .icon = "wrench"};
     chrome_bottom_plain(canvas, &rest, &machine, 1);
-    chrome_hero(canvas, &rest,
-                &(struct page_hero){.title = T(canvas, MSG_ENROLL_TITLE),
-                                    .line = app->setup.station,
-                                    .icon = "key"});
+    chrome_hero(
+        canvas, &rest,
+        &(struct page_hero){.title = T(canvas, MSG_ENROLL_TITLE),
+                            .line = app->setup.station[0] != '\0' ? app->setup.station : NULL,
+                            .icon = "key"});
     chrome_column(canvas, rest, "list.enroll", T(canvas, MSG_ENROLL_TITLE), put_problem);
 }
 

@@ -3,17 +3,12 @@
 
 #include <stdlib.h>
 
+#include "fleet/vitals.h"
 #include "sync/client.h"
 
 /* A line that comes back by itself does so within a day; what waits for less than ten minutes is on
  * its way; after three days without a hub somebody has to come. */
 enum { AWAY_MS = 24 * 3600 * 1000, MOVES_S = 10 * MINUTE_S, OLD_S = 3 * DAY_S };
-/* Two clocks that differ by less serve people alike. */
-enum { CLOCK_OFF_S = 60 };
-/* Below the first there is no room for the copy that an upgrade makes; below the second the next
- * busy day may not fit. */
-#define DISK_LOW_BYTES (INT64_C(1) << 30)
-#define DISK_FULL_BYTES (INT64_C(100) << 20)
 
 enum health finding_health(enum finding finding)
 {

@@ -242,6 +242,29 @@ static void put_calls(const struct canvas *canvas, struct column *column)
     }
 }
 
+static void put_troubles(const struct canvas *canvas, struct column *column)
+{
+    const struct troubles *troubles = &canvas->app->visit.staff.clerk.troubles;
+    struct row *rows = arena_array(canvas->arena, TROUBLES_MAX + 1, sizeof *rows);
+    size_t n = 0;
+    for (int i = 0; i < troubles->n; i++) {
+        const struct trouble *trouble = &troubles->items[i];
+        rows[n++] = (struct row){
+            .icon = "wrench",
+            .title = trouble_says(canvas->arena, canvas->lang, trouble, canvas->app->setup.now),
+            .line = trouble_help(canvas->lang, trouble->word)};
+    }
+    if (troubles->more > 0) {
+        rows[n++] = (struct row){
+            .icon = "wrench",
+            .title = TF(canvas, MSG_TROUBLE_MORE, text_number(canvas->arena, troubles->more))};
+    }
+    if (n > 0) {
+        column_rows(column, rows, n);
+        column_space(column);
+    }
+}
+
 /* In equal columns, as many in each row; where there is no height for pictures, as chips. */
 static void put_cells(const struct canvas *canvas, struct column *column, const struct cell *cells,
                       size_t n)
@@ -445,6 +468,7 @@ static void body(const struct canvas *canvas, struct column *column)
     put_doors(canvas, column);
     put_chips(canvas, column);
     column_content(column);
+    put_troubles(canvas, column);
     put_unpublished(canvas, column);
     put_shelf(canvas, column);
     for (int i = 0; i < clerk->matters_n; i++) {

@@ -55,14 +55,18 @@ class Slip:
 
     def qr_texts(self):
         """What a scanner reads in it, by zbarimg."""
-        with tempfile.TemporaryDirectory(prefix="yizhan-slip-") as folder:
-            path = os.path.join(folder, "slip.pbm")
-            with open(path, "wb") as file:
-                file.write(self.pbm())
-            answer = subprocess.run(
-                ["zbarimg", "--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable", path],
-                capture_output=True, text=True, timeout=180, check=False)
-        return answer.stdout.split()
+        return read_codes(self.pbm()).split()
+
+
+def read_codes(pbm):
+    """The QR codes in a picture, one a line."""
+    with tempfile.TemporaryDirectory(prefix="yizhan-slip-") as folder:
+        path = os.path.join(folder, "slip.pbm")
+        with open(path, "wb") as file:
+            file.write(pbm)
+        return subprocess.run(
+            ["zbarimg", "--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable", path],
+            capture_output=True, text=True, timeout=180, check=False).stdout
 
 
 class Reader:

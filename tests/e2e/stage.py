@@ -288,7 +288,8 @@ class Kiosk:
 
     def start(self):
         arguments = [*self.inside, os.path.join(self.stage.programs, "yizhan-kiosk"),
-                     "--data", self.data, "--content", self.content, "--station", self.station,
+                     "--data", self.data, "--content", self.content,
+                     *(["--station", self.station] if self.station else []),
                      "--size", "%dx%d" % self.display.size, "--printer", self.printer,
                      "--inspect", self.socket_path]
         if self.hub is not None:

@@ -1,0 +1,70 @@
+"""How the terminals are: told to the operator, and to staff where it needs a person."""
+
+import os
+import re
+
+import ending
+from clocks import Clocks
+from members import MemberTest
+from printer import Printer
+from stage import wait_until
+
+
+class VitalsTest(MemberTest):
+    def wait_status(self, holds, what):
+        return wait_until(lambda: holds(said := self.hub.ctl("status")) and said, what)
+
+    def staff_read(self, kiosk, badge):
+        self.sign_in(kiosk, *badge)
+        text = kiosk.settled().text()
+        kiosk.end_visit()
+        return text
+
+    def test_the_paper_runs_out(self):
+        content = self.stage.content_with_small_series()
+        self.hub = self.stage.start_hub(content=content)
+        badge = self.hire("greeter")
+        printer = self.enterContext(Printer())
+        kiosk = self.stage.start_kiosk(content=content, printer=printer.uri)
+        other = self.stage.start_kiosk(content=content)
+        version = self.stage.ctl("--version").split()[1]
+        said = self.wait_status(lambda said: said.count("printer ok") == 2, "both printers")
+        self.assertRegex(said, r"version %s, printer ok, counter's printer none, disk \d+ MiB free, "
+                         r"clock [+-][01] s, queue 0, last touch before" % re.escape(version))
+        self.assertNotIn("paper", said)
+
+        printer.state = "out"
+        kiosk.book_small_table()
+        said = self.wait_status(lambda said: "needs a person: paper_out" in said, "the paper")
+        self.assertRegex(said, r"printer out, .* last touch 2\d\d\d-")
+        self.assertIn('yizhan_kiosk_trouble{kiosk="demo-1",station="demo",trouble="paper_out"} 1\n',
+                      self.hub.get("/metrics")[1])
+        self.assertRegex(self.staff_read(other, badge), " 1 号机没纸了")
+
+        kiosk.end_visit()
+        printer.state = "ok"
+        kiosk.tap("menu.book")
+        self.wait_status(lambda said: "paper_out" not in said, "the new roll")
+        self.assertNotIn("没纸了", self.staff_read(other, badge))
+
+    def test_a_terminal_falls_silent(self):
+        clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
+        self.stage.env.update(clocks.env)
+        self.hub = self.stage.start_hub()
+        kiosk = self.stage.start_kiosk()
+        self.wait_status(lambda said: "version" in said, "its vitals")
+        kiosk.stop()
+        clocks.pass_s(25 * 60)
+        self.assertNotIn("silent", self.hub.ctl("status"))
+        clocks.pass_s(6 * 60)
+        self.assertIn("needs a person: silent", self.hub.ctl("status"))
+        kiosk.start()
+        self.wait_status(lambda said: "silent" not in said, "its return")
+        kiosk.stop()
+        self.hub.ctl("retire", "demo-1")
+        clocks.pass_s(3600)
+        self.assertNotIn("silent", self.hub.ctl("status"))
+
+
+if __name__ == "__main__":
+    ending.main()
