@@ -37,4 +37,16 @@ struct journal_replayed {
 enum status journal_replay(struct store *store, const char *path, struct journal_replayed *out,
                            char *why, size_t why_size) MUST_CHECK;
 
+/* What a hub's store lacks of a journal, or of another hub's database. */
+struct journal_lack {
+    instant last_at;           /* when the other one's newest op came; 0: it has none */
+    int64_t of_kiosks, of_hub; /* its ops that the store has not, by where they were made */
+};
+
+/* path must be there. Outside a batch. */
+enum status journal_count_lack(struct store *store, const char *path,
+                               struct journal_lack *out) MUST_CHECK;
+/* When the store's own newest op came; 0: it has none. */
+instant journal_last_at(struct store *store);
+
 #endif

@@ -327,3 +327,35 @@ enum status journal_replay(struct store *store, const char *path, struct journal
     }
     return status;
 }
+
+/* ---- comparing ---- */
+
+enum status journal_count_lack(struct store *store, const char *path, struct journal_lack *out)
+{
+    struct db *db = store->db;
+    db_run(db, "ATTACH ?1 AS other", "s", path);
+    enum status status = db_status(db);
+    if (status == OK) {
+        struct query *query =
+            db_query(db,
+                     "SELECT (SELECT arrived_at FROM other.op ORDER BY n DESC LIMIT 1),"
+                     " sum(o.kiosk <> 'hub'), sum(o.kiosk = 'hub') FROM other.op o"
+                     " WHERE NOT EXISTS (SELECT 1 FROM main.op m WHERE m.id = o.id)",
+                     "");
+        if (query_next(query)) {
+            *out = (struct journal_lack){query_int(query, 0), query_int(query, 1),
+                                         query_int(query, 2)};
+            query_end(query);
+        }
+        status = db_status(db);
+        db_clear(db);
+        db_script(db, "DETACH other");
+    }
+    db_clear(db);
+    return status;
+}
+
+instant journal_last_at(struct store *store)
+{
+    return db_int(store->db, 0, "SELECT arrived_at FROM op ORDER BY n DESC LIMIT 1", "");
+}
