@@ -1,7 +1,7 @@
 yizhan_library(ctl
-  SOURCES badge.c call.c changed.c code.c content.c copy.c counter.c fleet.c glyphs.c grid.c open.c printer.c
-    export.c keys.c published.c rebuild.c request.c staff.c status.c thing.c
-  LINKS picture content edit slip face intent sync mechanisms store trust domain base PkgConfig::FREETYPE
+  SOURCES age.c badge.c call.c changed.c code.c content.c copy.c counter.c export.c fleet.c glyphs.c grid.c
+    keys.c open.c printer.c published.c rebuild.c recovery.c request.c sealed.c staff.c status.c thing.c
+  LINKS picture content edit slip face intent sync fleet mechanisms store trust domain base PkgConfig::FREETYPE
     PkgConfig::QRENCODE)
 target_compile_definitions(ctl PRIVATE YIZHAN_FACES_DIR="${PROJECT_SOURCE_DIR}/fonts")
 

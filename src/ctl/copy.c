@@ -11,7 +11,9 @@
 #include "base/file.h"
 #include "base/lock.h"
 #include "base/str.h"
+#include "ctl/age.h"
 #include "ctl/ctl.h"
+#include "ctl/sealed.h"
 #include "domain/calendar.h"
 #include "mechanisms/mechanisms.h"
 #include "store/feed.h"
@@ -23,30 +25,36 @@
 
 int ctl_backup(int argc, char **argv)
 {
-    static const struct program_option options[] = {
-        {"--db", "PATH", "the hub's database", OPTION_REQUIRED}};
+    enum { DB, KEY, LEN };
+    static const struct program_option options[LEN] = {
+        [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
+        [KEY] = {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
+    };
     static const struct program program = {
         .name = "yizhanctl backup",
-        .purpose = "Writes a copy of the database as it is now, and checks it. Keys are not in it.",
+        .purpose =
+            "Writes a copy of the database as it is now, and checks it. The hub's keys go into "
+            "FILE.key.sealed, once yizhanctl recovery has made a code.",
         .options = options,
-        .options_len = 1,
+        .options_len = LEN,
         .arguments = "FILE",
         .arguments_min = 1,
         .arguments_max = 1};
-    const char *values[1] = {NULL};
+    const char *values[LEN] = {NULL};
     const char *arguments[2];
-    char why[CTL_WHY_SIZE] = "";
+    char why[CTL_WHY_SIZE] = "", beside[PATH_MAX];
     struct ctl ctl = {0};
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    int exit_status = ctl_open(&ctl, &program, values[0], CTL_AS_IT_IS, STORE_READ_ONLY);
+    place_name_file(beside, values[DB], ".key");
+    struct hub_place place = {&program, values[DB], values[KEY] != NULL ? values[KEY] : beside};
+    int exit_status = ctl_open(&ctl, &program, values[DB], CTL_AS_IT_IS, STORE_READ_ONLY);
     if (exit_status == EXIT_SUCCESS) {
         if (store_backup(ctl.store, arguments[0], why, sizeof why) == OK) {
-            printf("%s is a checked copy of %s; keep the hub's key file, %s.key, in a safe place, "
-                   "too: without it no hub starts on a copy\n",
-                   arguments[0], values[0], values[0]);
+            printf("%s is a checked copy of %s\n", arguments[0], values[DB]);
+            exit_status = sealed_write(&place, &ctl, arguments[0]);
         } else {
             exit_status = ctl_fail(&program, "%s", why);
         }
@@ -58,9 +66,15 @@ int ctl_backup(int argc, char **argv)
 /* ---- restore ---- */
 
 struct restoring {
-    const struct program *program;
+    struct hub_place place;
     struct env env;
-    const char *copy, *db, *key;
+    const char *copy;
+    struct sealed sealed;          /* with --recovery */
+    struct buf said;               /* what is told once it is done */
+    char live_hub[META_VALUE_MAX]; /* whose the replaced database is */
+    bool has_kiosks;               /* the replaced database has enrolled some */
+    bool has_others;               /* keys that are not the copy's, and go aside */
+    bool is_stranger;              /* what is replaced is another hub, which has served nobody */
     char lock_path[PATH_MAX];
     char fresh[PATH_MAX]; /* the copy of the copy, beside the database */
     char aside[PATH_MAX]; /* what is replaced */
@@ -104,19 +118,13 @@ static bool copy_bytes(int from, int to)
     }
 }
 
-static void path_with(char out[PATH_MAX], const char *path, const char *ending)
-{
-    /* The kernel takes no path of PATH_MAX bytes, so nothing that could be opened is cut. */
-    snprintf(out, PATH_MAX, "%.*s%s", PATH_MAX - 16, path, ending);
-}
-
 /* SQLite would play a log that another file of the same name left behind into a new one. */
 static void remove_logs(const char *path)
 {
     static const char *const endings[] = {"-wal", "-shm", "-journal"};
     char log[PATH_MAX];
     for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
-        path_with(log, path, endings[i]);
+        place_name_file(log, path, endings[i]);
         unlink(log);
     }
 }
@@ -124,23 +132,8 @@ static void remove_logs(const char *path)
 static bool has_log(const char *path)
 {
     char log[PATH_MAX];
-    path_with(log, path, "-wal");
+    place_name_file(log, path, "-wal");
     return access(log, F_OK) == 0;
-}
-
-/* Who restores is often root, and the hub is not: what is made here belongs to whom the database
- * belonged, or its folder. SQLite does the same for the logs that it makes. */
-static void give_to_owner(const struct restoring *r, int fd, const char *path)
-{
-    char folder[PATH_MAX];
-    struct stat owner;
-    const char *slash = strrchr(r->db, '/');
-    snprintf(folder, sizeof folder, "%.*s.", slash != NULL ? (int)(slash + 1 - r->db) : 0, r->db);
-    if (geteuid() == 0 && (stat(r->db, &owner) == 0 || stat(folder, &owner) == 0) &&
-        fchown(fd, owner.st_uid, owner.st_gid) != 0) {
-        fprintf(stderr, "%s: warning: %s belongs to root, so another user's hub cannot open it\n",
-                r->program->name, path);
-    }
 }
 
 static int copy_file(const struct restoring *r, const char *from_path, const char *to_path)
@@ -149,15 +142,16 @@ static int copy_file(const struct restoring *r, const char *from_path, const cha
     int to = -1;
     int from = open(from_path, O_RDONLY | O_CLOEXEC);
     if (from < 0) {
-        return ctl_fail(r->program, "%s cannot be read: %s", from_path, strerror(errno));
+        return ctl_fail(r->place.program, "%s cannot be read: %s", from_path, strerror(errno));
     }
     to = open(to_path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (to < 0 || !copy_bytes(from, to)) {
-        exit_status = ctl_fail(r->program, "%s cannot be written: %s", to_path, strerror(errno));
+        exit_status = ctl_fail(r->place.program, "%s cannot be written: %s; %s", to_path,
+                               strerror(errno), ctl_advise_writing(errno));
     }
     close(from);
     if (to >= 0) {
-        give_to_owner(r, to, to_path);
+        place_give_file(&r->place, to, to_path);
         close(to);
     }
     return exit_status;
@@ -184,16 +178,45 @@ static int take_copy(const struct restoring *r)
     unlink(r->fresh);
     remove_logs(r->fresh); /* of a restore that was killed */
     int exit_status = copy_file(r, r->copy, r->fresh);
-    path_with(from, r->copy, "-wal");
-    path_with(to, r->fresh, "-wal");
+    place_name_file(from, r->copy, "-wal");
+    place_name_file(to, r->fresh, "-wal");
     if (exit_status == EXIT_SUCCESS && keeps_log(r->fresh) && has_log(r->copy)) {
         exit_status = copy_file(r, from, to);
     }
     return exit_status;
 }
 
+/* Whether what lies where the keys belong may give way to those that were sealed: a damaged file,
+ * or the keys of a hub that was only started, as a package starts it. */
+static int check_sealed(struct restoring *r, const char *recorded)
+{
+    struct hub_keys keys;
+    char mine[HUB_KEY_HEX_SIZE] = "";
+    if (!str_equal(r->sealed.hub, recorded)) {
+        return ctl_fail(r->place.program,
+                        "%s has the keys of the hub %.16s, but the copy is of %.16s: bring the "
+                        "file that was written with the copy",
+                        r->sealed.path, r->sealed.hub, recorded);
+    }
+    enum status status = hub_keys_load(r->place.key, &keys);
+    if (status == OK) {
+        hub_data_record(&keys, mine);
+        keys_wipe(&keys, sizeof keys);
+    }
+    r->has_others = status != ERR_NOT_FOUND && !str_equal(mine, recorded);
+    const char *here = r->live_hub[0] != '\0' ? r->live_hub : mine;
+    r->is_stranger = here[0] != '\0' && !str_equal(here, recorded);
+    if (r->is_stranger && (r->has_kiosks || r->first == 0)) {
+        return ctl_fail(r->place.program,
+                        "the hub %.16s has its files here, and the copy is of %.16s: name another "
+                        "--db, or move %s and what begins like it away",
+                        here, recorded, r->place.db);
+    }
+    return EXIT_SUCCESS;
+}
+
 /* The key file must be the copy's, or the hub would refuse it afterwards. */
-static int check_key(const struct restoring *r, struct store *store)
+static int check_key(struct restoring *r, struct store *store)
 {
     struct hub_keys keys;
     char recorded[META_VALUE_MAX];
@@ -201,17 +224,24 @@ static int check_key(const struct restoring *r, struct store *store)
     if (!store_meta_get(store, "hub_key", recorded, sizeof recorded)) {
         return EXIT_SUCCESS;
     }
-    enum status status = hub_keys_load(r->key, &keys);
+    if (r->sealed.hub[0] != '\0') {
+        return check_sealed(r, recorded);
+    }
+    enum status status = hub_keys_load(r->place.key, &keys);
     if (status != OK) {
-        fprintf(stderr, "%s: warning: %s: %s; the hub needs the key file of %.16s to start\n",
-                r->program->name, r->key, status_text(status), recorded);
+        fprintf(
+            stderr,
+            "%s: warning: %s: %s; the hub needs the key file of %.16s to start: bring it, or restore with --recovery CODE\n",
+            r->place.program->name, r->place.key, status_text(status), recorded);
         return EXIT_SUCCESS;
     }
     hub_data_record(&keys, mine);
     keys_wipe(&keys, sizeof keys);
     if (!str_equal(mine, recorded)) {
-        return ctl_fail(r->program, "%s belongs to the hub %.16s, the key file %s is that of %.16s",
-                        r->copy, recorded, r->key, mine);
+        return ctl_fail(
+            r->place.program,
+            "%s belongs to the hub %.16s, the key file %s is that of %.16s: take a copy of this hub, or bring the copy's keys by --recovery CODE",
+            r->copy, recorded, r->place.key, mine);
     }
     return EXIT_SUCCESS;
 }
@@ -226,28 +256,57 @@ static enum status begin_anew(const struct restoring *r, struct store *store)
 }
 
 /* What the hub did since the copy was made. */
-static int replay(const struct restoring *r, struct store *store)
+static int replay(struct restoring *r, struct store *store)
 {
     char why[CTL_WHY_SIZE] = "";
     struct journal_replayed replayed;
-    if (r->is_old || access(r->journal, F_OK) != 0) {
+    if (r->is_old || r->is_stranger || access(r->journal, F_OK) != 0) {
         return EXIT_SUCCESS;
     }
     if (journal_replay(store, r->journal, &replayed, why, sizeof why) != OK) {
-        return ctl_fail(r->program, "%s; --no-journal restores the copy as it is", why);
+        return ctl_fail(r->place.program, "%s; --no-journal restores the copy as it is", why);
     }
-    printf("%zu changes since then are from %s\n", replayed.added, r->journal);
+    buf_printf(&r->said, "%zu changes since then are from %s\n", replayed.added, r->journal);
     if (replayed.parked > 0) {
-        printf("%zu of them did not fit and are put before staff\n", replayed.parked);
+        buf_printf(&r->said, "%zu of them did not fit and are put before staff\n", replayed.parked);
     }
     if (replayed.has_gap) {
-        printf("it does not reach back to the copy: what staff did between may be missing\n");
+        buf_puts(&r->said,
+                 "it does not reach back to the copy: what staff did between may be missing\n");
     }
     return EXIT_SUCCESS;
 }
 
+/* The same, between words on what is older than what. */
+static int catch_up(struct restoring *r, struct store *store)
+{
+    instant now = r->env.wall(r->env.ctx);
+    const char *live = r->first != 0 && !r->is_stranger ? r->place.db : NULL;
+    age_put_copy(store, now, &r->said);
+    if (live != NULL) {
+        age_put_against(store, live, "the database that it replaces", &r->said);
+    } else {
+        buf_puts(
+            &r->said,
+            r->is_stranger
+                ? "the hub that was here had enrolled no terminal; its keys went aside with it\n"
+            : access(r->place.db, F_OK) == 0 ? "the database that it replaces cannot be read\n"
+                                             : "there was no database here\n");
+    }
+    if (!r->is_stranger && access(r->journal, F_OK) == 0) {
+        age_put_against(store, r->journal, "the journal", &r->said);
+    } else {
+        buf_puts(&r->said, "there is no journal of what the hub did since\n");
+    }
+    int exit_status = replay(r, store);
+    if (exit_status == EXIT_SUCCESS) {
+        age_put_rest(store, live, now, &r->said);
+    }
+    return exit_status;
+}
+
 /* Opens the copy as the hub would, which also brings an older one up to date, and reads it all. */
-static int check_fresh(const struct restoring *r)
+static int check_fresh(struct restoring *r)
 {
     char why[CTL_WHY_SIZE] = "";
     struct store *store = NULL;
@@ -263,23 +322,35 @@ static int check_fresh(const struct restoring *r)
     if (status == OK) {
         status = store_verify(store, why, sizeof why);
     }
-    if (status != OK) {
-        exit_status = ctl_fail(r->program, "%s cannot be restored: %s", r->copy, why);
+    if (status == ERR_FULL || status == ERR_IO) {
+        exit_status = ctl_fail(r->place.program,
+                               "%s cannot be restored: %s; make room beside %s and try again",
+                               r->copy, why, r->place.db);
+    } else if (status != OK) {
+        exit_status = ctl_fail(r->place.program, "%s cannot be restored: %s", r->copy, why);
     } else {
         exit_status = check_key(r, store);
     }
     if (exit_status == EXIT_SUCCESS) {
-        exit_status = replay(r, store);
+        exit_status = catch_up(r, store);
     }
     if (exit_status == EXIT_SUCCESS && begin_anew(r, store) != OK) {
-        exit_status = ctl_fail(r->program, "%s cannot be written", r->fresh);
+        exit_status =
+            ctl_fail(r->place.program, "%s cannot be written: make room for it", r->fresh);
     }
     store_close(store);
     /* Closing it writes its log into it, for which there may be no room. */
     if (exit_status == EXIT_SUCCESS && has_log(r->fresh)) {
-        exit_status = ctl_fail(r->program, "%s cannot be written: make room for it", r->fresh);
+        exit_status =
+            ctl_fail(r->place.program, "%s cannot be written: make room for it", r->fresh);
     }
     return exit_status;
+}
+
+static void note_kiosk(void *ctx, const struct fleet_status *status)
+{
+    (void)status;
+    *(bool *)ctx = true;
 }
 
 /* Closing it as the last one writes its log into it; a log that stays tells of somebody else. */
@@ -288,23 +359,28 @@ static int settle_live(struct restoring *r)
     char why[CTL_WHY_SIZE] = "";
     struct store *store = NULL;
     struct store_options options = {.mechanisms = mechanisms,
-                                    .path = r->db,
+                                    .path = r->place.db,
                                     .role = STORE_HUB,
                                     .access = STORE_READ_WRITE,
                                     .env = &r->env,
                                     .older = STORE_OLDER_STAYS};
-    if (access(r->db, F_OK) != 0 || store_open(&options, &store, why, sizeof why) != OK) {
+    if (access(r->place.db, F_OK) != 0 || store_open(&options, &store, why, sizeof why) != OK) {
         return EXIT_SUCCESS; /* none, or one that is beyond use: it is set aside as it is */
     }
     r->first = fleet_next_free(store);
+    if (r->sealed.hub[0] != '\0' &&
+        store_meta_get(store, "hub_key", r->live_hub, sizeof r->live_hub)) {
+        fleet_each(store, note_kiosk, &r->has_kiosks);
+    }
     store_close(store);
-    if (has_log(r->db)) {
-        return ctl_fail(r->program, "another program has %s open; stop it first", r->db);
+    if (has_log(r->place.db)) {
+        return ctl_fail(r->place.program, "another program has %s open; stop it first",
+                        r->place.db);
     }
     /* A hub that was killed has not written its last half minute. */
     if (!r->is_old && access(r->journal, F_OK) == 0 &&
-        journal_write(r->journal, r->db, r->env.wall(r->env.ctx), why, sizeof why) != OK) {
-        fprintf(stderr, "%s: warning: %s\n", r->program->name, why);
+        journal_write(r->journal, r->place.db, r->env.wall(r->env.ctx), why, sizeof why) != OK) {
+        fprintf(stderr, "%s: warning: %s\n", r->place.program->name, why);
     }
     return EXIT_SUCCESS;
 }
@@ -314,63 +390,78 @@ static int set_aside(const struct restoring *r)
     /* Who goes back on purpose must not be given the rest by the next restore. */
     static const char *const endings[] = {"-wal", "-journal", "", ".journal-wal", ".journal"};
     char from[PATH_MAX], to[PATH_MAX];
-    size_t n = sizeof endings / sizeof endings[0] - (r->is_old ? 0 : 2);
+    size_t n = sizeof endings / sizeof endings[0] - (r->is_old || r->is_stranger ? 0 : 2);
     for (size_t i = 0; i < n; i++) {
-        path_with(from, r->db, endings[i]);
-        path_with(to, r->aside, endings[i]);
+        place_name_file(from, r->place.db, endings[i]);
+        place_name_file(to, r->aside, endings[i]);
         if (access(from, F_OK) == 0 && rename(from, to) != 0) {
-            return ctl_fail(r->program, "%s cannot be set aside: %s", from, strerror(errno));
+            return ctl_fail(r->place.program, "%s cannot be set aside: %s", from, strerror(errno));
         }
     }
-    remove_logs(r->db);
+    remove_logs(r->place.db);
     return EXIT_SUCCESS;
 }
 
 static int swap(const struct restoring *r)
 {
-    bool had_one = access(r->db, F_OK) == 0;
-    int exit_status = set_aside(r);
+    bool had_one = access(r->place.db, F_OK) == 0;
+    int exit_status =
+        r->has_others ? sealed_set_aside(&r->place, r->aside, r->is_stranger) : EXIT_SUCCESS;
+    if (exit_status == EXIT_SUCCESS) {
+        exit_status = set_aside(r);
+    }
     if (exit_status != EXIT_SUCCESS) {
         return exit_status;
     }
     /* A power cut must not bring the old log back beside the new file. */
-    enum status status = file_sync_folder(r->db);
+    enum status status = file_sync_folder(r->place.db);
     if (status == OK) {
-        status = file_move(r->fresh, r->db);
+        status = file_move(r->fresh, r->place.db);
     }
     if (status != OK) {
-        return ctl_fail(r->program, "%s cannot be put in place: %s; the old one is %s", r->db,
-                        status_text(status), r->aside);
+        return ctl_fail(r->place.program, "%s cannot be put in place: %s; the old one is %s",
+                        r->place.db, status_text(status), r->aside);
     }
-    printf("%s is restored from %s\n", r->db, r->copy);
+    printf("%s is restored from %s\n", r->place.db, r->copy);
     if (had_one) {
         printf("what it replaced is %s\n", r->aside);
     }
-    return EXIT_SUCCESS;
+    exit_status = sealed_commit(&r->place, &r->sealed);
+    fputs(r->said.data, stdout);
+    return exit_status;
 }
 
-static int restore(struct restoring *r)
+static int restore(struct restoring *r, const char *code)
 {
     char now[CTL_TIME_SIZE];
     if (env_real_init(&r->env) != OK) {
-        return ctl_fail(r->program, "the crypto library cannot be initialised");
+        return ctl_fail(r->place.program, "the crypto library cannot be initialised");
     }
     ctl_format_time(r->env.wall(r->env.ctx), now);
-    path_with(r->lock_path, r->db, ".lock");
-    path_with(r->fresh, r->db, ".restoring");
-    path_with(r->beside, r->db, ".key");
-    journal_path(r->db, r->journal);
-    snprintf(r->aside, sizeof r->aside, "%s" STORE_REPLACED "%.19s", r->db, now);
-    r->key = r->key != NULL ? r->key : r->beside;
+    place_name_file(r->lock_path, r->place.db, ".lock");
+    place_name_file(r->fresh, r->place.db, ".restoring");
+    place_name_file(r->beside, r->place.db, ".key");
+    journal_path(r->place.db, r->journal);
+    snprintf(r->aside, sizeof r->aside, "%s" STORE_REPLACED "%.19s", r->place.db, now);
+    r->place.key = r->place.key != NULL ? r->place.key : r->beside;
+    if (code != NULL && sealed_open(r->place.program, r->copy, code, &r->sealed) != 0) {
+        return EXIT_FAILED;
+    }
     enum status status = lock_take(r->lock_path, &r->lock);
     if (status == ERR_BUSY) {
-        return ctl_fail(r->program, "a hub runs on %s; stop it first", r->db);
+        return ctl_fail(r->place.program, "a hub runs on %s; stop it first", r->place.db);
     }
     if (status != OK) {
-        return ctl_fail(r->program, "%s cannot be written", r->lock_path);
+        return ctl_fail(
+            r->place.program,
+            "%s cannot be written; expected a folder that is there, has room, and that this user may write to",
+            r->lock_path);
     }
-    give_to_owner(r, r->lock, r->lock_path);
+    place_give_file(&r->place, r->lock, r->lock_path);
     int exit_status = take_copy(r);
+    if (exit_status == EXIT_SUCCESS) {
+        exit_status = sealed_stage(&r->place, &r->sealed);
+    }
     if (exit_status == EXIT_SUCCESS) {
         exit_status = settle_live(r);
     }
@@ -389,10 +480,13 @@ static int restore(struct restoring *r)
 
 int ctl_restore(int argc, char **argv)
 {
-    enum { DB, KEY, NO_JOURNAL, LEN };
+    enum { DB, KEY, RECOVERY, NO_JOURNAL, LEN };
     static const struct program_option options[LEN] = {
         [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
         [KEY] = {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
+        [RECOVERY] = {"--recovery", "CODE",
+                      "take the keys from FILE.key.sealed; - reads the code from stdin",
+                      OPTION_OPTIONAL},
         [NO_JOURNAL] = {"--no-journal", NULL, "leave out what the hub did since the copy was made",
                         OPTION_OPTIONAL},
     };
@@ -417,13 +511,14 @@ int ctl_restore(int argc, char **argv)
     if (wrong != EXIT_SUCCESS) {
         return wrong;
     }
-    struct restoring restoring = {.program = &program,
+    struct restoring restoring = {.place = {&program, values[DB], values[KEY]},
                                   .copy = arguments[0],
-                                  .db = values[DB],
-                                  .key = values[KEY],
                                   .is_old = values[NO_JOURNAL] != NULL,
                                   .lock = -1};
-    int exit_status = restore(&restoring);
+    int exit_status = restore(&restoring, values[RECOVERY]);
+    /* Without the lock, what is staged is another restore's. */
+    sealed_close(restoring.lock >= 0 ? &restoring.place : NULL, &restoring.sealed);
+    buf_fini(&restoring.said);
     lock_release(restoring.lock);
     return exit_status;
 }

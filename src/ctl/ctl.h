@@ -24,6 +24,7 @@ int ctl_address(int argc, char **argv);
 int ctl_enroll(int argc, char **argv);
 int ctl_retire(int argc, char **argv);
 int ctl_status(int argc, char **argv);
+int ctl_recovery(int argc, char **argv);
 int ctl_backup(int argc, char **argv);
 int ctl_restore(int argc, char **argv);
 int ctl_request(int argc, char **argv);
@@ -59,6 +60,11 @@ int ctl_check_path(const struct program *program, const char *db_path);
 /* "PROGRAM: sentence" on stderr; returns EXIT_FAILED. */
 int ctl_fail(const struct program *program, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* What to do about this errno of a write. */
+const char *ctl_advise_writing(int error);
+/* Sends a printer's bytes and waits for them; 0, or the exit status after a sentence. */
+struct buf;
+int ctl_print_page(const struct program *by, const char *uri, const struct buf *page);
 /* Words of a command line as an op keeps them: without control characters. NULL: none, "".
  * False: too long. */
 bool ctl_copy_words(char *to, size_t size, const char *words, bool keep_newline);

@@ -1,3 +1,4 @@
+#include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -22,6 +23,13 @@ int ctl_fail(const struct program *program, const char *format, ...)
     va_end(args);
     fprintf(stderr, "%s: %s\n", program->name, sentence);
     return EXIT_FAILED;
+}
+
+const char *ctl_advise_writing(int error)
+{
+    return error == ENOSPC || error == EDQUOT || error == EFBIG
+               ? "make room there and try again"
+               : "expected a folder that is there and that this user may write to";
 }
 
 int ctl_check_path(const struct program *program, const char *db_path)

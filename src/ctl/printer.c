@@ -64,35 +64,62 @@ static void hear(void *ctx, const struct printer_notice *notice)
 }
 
 /* Sends the page and waits until it is printed, or held back. */
-static enum status try_out(struct printer *printer, struct trial *trial, int dots)
+static enum status try_out(struct printer *printer, struct trial *trial, const struct buf *page)
 {
-    struct arena arena = {0};
-    struct buf page = {0};
-    test_page_put(&page, &arena, dots);
-    enum status status = printer_submit(printer, 1, page.data, page.len, test_page_print_ms());
+    enum status status = printer_submit(printer, 1, page->data, page->len, test_page_print_ms());
     pthread_mutex_lock(&trial->lock);
     while (status == OK && !trial->is_over) {
         pthread_cond_wait(&trial->heard, &trial->lock);
     }
     pthread_mutex_unlock(&trial->lock);
     printer_cancel(printer, 1);
-    buf_fini(&page);
-    arena_fini(&arena);
     return status;
 }
 
-static int tell(const char *uri, const struct printer_notice *notice, bool is_file, int dots)
+/* 0, or the exit status after a sentence. */
+static int send_page(const struct program *by, const char *uri, const struct buf *page,
+                     struct printer_notice *notice, bool *is_file)
 {
-    if (notice->job == PRINTER_JOB_WAITING || !printer_state_takes_jobs(notice->state)) {
-        return ctl_fail(&program, "%s: %s", uri, findings[notice->state]);
+    char why[PRINTER_WHY_SIZE] = "";
+    struct trial trial = {.is_over = false};
+    struct printer *printer = NULL;
+    int exit_status = EXIT_SUCCESS;
+    pthread_mutex_init(&trial.lock, NULL);
+    pthread_cond_init(&trial.heard, NULL);
+    enum status status = printer_start(uri, hear, &trial, why, &printer);
+    if (status == ERR_PARSE || (status == OK && printer_first_state(printer) == PRINTER_NONE)) {
+        exit_status = options_complain(by, "%s", why[0] ? why : "none: is no printer");
+    } else if (status != OK || try_out(printer, &trial, page) != OK) {
+        exit_status = ctl_fail(by, "%s", why[0] ? why : "the page could not be made");
+    } else if (trial.last.job == PRINTER_JOB_WAITING ||
+               !printer_state_takes_jobs(trial.last.state)) {
+        exit_status = ctl_fail(by, "%s: %s", uri, findings[trial.last.state]);
+    } else {
+        *notice = trial.last;
+        *is_file = printer_first_state(printer) == PRINTER_OK;
     }
+    printer_stop(printer);
+    printer_join(printer);
+    pthread_cond_destroy(&trial.heard);
+    pthread_mutex_destroy(&trial.lock);
+    return exit_status;
+}
+
+int ctl_print_page(const struct program *by, const char *uri, const struct buf *page)
+{
+    struct printer_notice notice;
+    bool is_file = false;
+    return send_page(by, uri, page, &notice, &is_file);
+}
+
+static void tell(const char *uri, const struct printer_notice *notice, bool is_file, int dots)
+{
     printf("%s: %s\n", uri, is_file ? "it is a file, which takes all" : findings[notice->state]);
     printf("%s\n", notice->job == PRINTER_JOB_CONFIRMED ? "the page is printed"
                                                         : "the page is sent: see whether it came");
     printf("what it shows belongs into station.yaml:\n"
            "    printer: {paper_mm: %d, dots: %d, cutter: true or false}\n",
            dots > PAPER_USUAL_MM * 8 ? PAPER_WIDE_MM : PAPER_USUAL_MM, dots);
-    return EXIT_SUCCESS;
 }
 
 /* 0, or the exit status after a sentence. */
@@ -118,9 +145,10 @@ int ctl_printer(int argc, char **argv)
 {
     const char *values[LEN] = {NULL};
     const char *arguments[3] = {NULL};
-    char why[PRINTER_WHY_SIZE] = "";
-    struct trial trial = {.is_over = false};
-    struct printer *printer = NULL;
+    struct arena arena = {0};
+    struct buf page = {0};
+    struct printer_notice notice = {0};
+    bool is_file = false;
     int dots = DOTS_USUAL;
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
@@ -133,20 +161,12 @@ int ctl_printer(int argc, char **argv)
     if (exit_status != EXIT_SUCCESS) {
         return exit_status;
     }
-    pthread_mutex_init(&trial.lock, NULL);
-    pthread_cond_init(&trial.heard, NULL);
-    enum status status = printer_start(arguments[1], hear, &trial, why, &printer);
-    if (status == ERR_PARSE || (status == OK && printer_first_state(printer) == PRINTER_NONE)) {
-        exit_status = options_complain(&program, "%s", why[0] ? why : "none: is no printer");
-    } else if (status != OK || try_out(printer, &trial, dots) != OK) {
-        exit_status = ctl_fail(&program, "%s", why[0] ? why : "the page could not be made");
-    } else {
-        exit_status =
-            tell(arguments[1], &trial.last, printer_first_state(printer) == PRINTER_OK, dots);
+    test_page_put(&page, &arena, dots);
+    exit_status = send_page(&program, arguments[1], &page, &notice, &is_file);
+    if (exit_status == EXIT_SUCCESS) {
+        tell(arguments[1], &notice, is_file, dots);
     }
-    printer_stop(printer);
-    printer_join(printer);
-    pthread_cond_destroy(&trial.heard);
-    pthread_mutex_destroy(&trial.lock);
+    buf_fini(&page);
+    arena_fini(&arena);
     return exit_status;
 }

@@ -42,6 +42,7 @@ if(TARGET yizhan-kiosk AND TARGET yizhan-hub AND TARGET yizhanctl)
   yizhan_e2e_test(tls)
   yizhan_e2e_test(route)
   yizhan_e2e_test(vitals)
+  yizhan_e2e_test(recovery)
   yizhan_e2e_test(boxes_long)
   set_tests_properties(e2e_boxes_long PROPERTIES
     SKIP_REGULAR_EXPRESSION "allows no network namespaces")

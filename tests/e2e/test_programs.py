@@ -228,7 +228,7 @@ class ProgramsTest(StageTest):
         self.assertEqual(os.stat(hub.db + ".journal").st_mode & 0o077, 0)
         hub.start()
         hub.stop()
-        self.assertNotIn("changes", hub.ctl("restore", "--no-journal", backup))
+        self.assertNotIn("changes since then", hub.ctl("restore", "--no-journal", backup))
         self.assertEqual(hub.rows("SELECT id FROM kiosk"), [])
         self.assertFalse(os.path.exists(hub.db + ".journal"))
         hub.start()

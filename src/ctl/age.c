@@ -1,0 +1,103 @@
+#include "ctl/age.h"
+
+#include <inttypes.h>
+
+#include "ctl/ctl.h"
+#include "store/journal.h"
+
+enum { OFFERED_DAYS = 45 }; /* sync/PROTOCOL.md, “Set back” */
+
+static void put_count(struct buf *out, int64_t n, const char *noun)
+{
+    buf_printf(out, "%" PRId64 " %s%s", n, noun, n == 1 ? "" : "s");
+}
+
+static void put_span(struct buf *out, int64_t seconds)
+{
+    if (seconds >= 2 * DAY_S) {
+        put_count(out, seconds / DAY_S, "day");
+    } else if (seconds >= 2 * HOUR_S) {
+        put_count(out, seconds / HOUR_S, "hour");
+    } else if (seconds >= MINUTE_S) {
+        put_count(out, seconds / MINUTE_S, "minute");
+    } else {
+        buf_puts(out, "less than a minute");
+    }
+}
+
+void age_put_copy(struct store *store, instant now, struct buf *out)
+{
+    char when[CTL_TIME_SIZE];
+    instant at = journal_last_at(store);
+    if (at == 0) {
+        buf_puts(out, "the copy is of a hub at which nothing was done yet\n");
+        return;
+    }
+    ctl_format_time(at, when);
+    buf_printf(out, "the copy's last change is of %s, ", when);
+    if (at > now + MINUTE_S) {
+        /* The number of a new TLS key is the clock's. */
+        buf_puts(out, "which this machine's clock has not reached: set it right before the hub "
+                      "starts, or terminals may refuse the hub\n");
+    } else {
+        put_span(out, now - at);
+        buf_puts(out, " ago\n");
+    }
+}
+
+void age_put_against(struct store *store, const char *path, const char *what, struct buf *out)
+{
+    struct journal_lack lack = {0};
+    instant at = journal_last_at(store);
+    if (journal_count_lack(store, path, &lack) != OK) {
+        buf_printf(out, "%s cannot be read, so nobody can tell which is older\n", what);
+        return;
+    }
+    int64_t lacking = lack.of_kiosks + lack.of_hub;
+    bool is_newer = at > lack.last_at;
+    buf_puts(out, "the copy is ");
+    if (lacking == 0 && at == lack.last_at) {
+        buf_puts(out, "as new as ");
+    } else {
+        if (at != 0 && lack.last_at != 0) {
+            put_span(out, is_newer ? at - lack.last_at : lack.last_at - at);
+            buf_putc(out, ' ');
+        }
+        buf_puts(out, is_newer ? "newer than " : "older than ");
+    }
+    buf_puts(out, what);
+    if (lacking > 0) {
+        buf_puts(out, ", and lacks ");
+        put_count(out, lacking, "change");
+        buf_puts(out, " of it");
+    }
+    buf_putc(out, '\n');
+}
+
+void age_put_rest(struct store *store, const char *replaced, instant now, struct buf *out)
+{
+    char when[CTL_TIME_SIZE];
+    struct journal_lack lack = {0};
+    instant at = journal_last_at(store);
+    ctl_format_time(at, when);
+    if (replaced != NULL && journal_count_lack(store, replaced, &lack) == OK) {
+        if (lack.of_kiosks + lack.of_hub == 0) {
+            buf_puts(out, "nothing is lost of the database that it replaces\n");
+        } else {
+            buf_printf(out,
+                       "still lacking of the database that it replaces: %" PRId64
+                       " made at terminals, %" PRId64 " at the hub\n",
+                       lack.of_kiosks, lack.of_hub);
+        }
+    }
+    buf_printf(out,
+               "terminals offer again by themselves what was done at them %s%s; what was done "
+               "since by yizhanctl or at the counter's PC has to be done again\n",
+               at != 0 ? "after " : "so far", at != 0 ? when : "");
+    if (at != 0 && now - at > (int64_t)OFFERED_DAYS * DAY_S) {
+        buf_printf(out,
+                   "they keep it for %d days only, so what lies between is lost: restore a newer "
+                   "copy if there is one\n",
+                   OFFERED_DAYS);
+    }
+}

@@ -1,0 +1,183 @@
+"""The hub's machine is gone: what is left are a copy, its sealed keys and a code on paper."""
+
+import contextlib
+import json
+import os
+import pathlib
+import resource
+import shutil
+import sqlite3
+import subprocess
+import time
+
+import ending
+import stage
+from stage import StageTest
+
+DAY_S = 86400
+
+
+class RecoveryTest(StageTest):
+    def path(self, name):
+        return os.path.join(self.stage.folder, name)
+
+    def back_up(self, hub, name="copy.db"):
+        """(the code, the copy)"""
+        code = hub.ctl("recovery").strip()
+        self.assertIn(name + ".key.sealed", hub.ctl("backup", self.path(name)))
+        return code, self.path(name)
+
+    def new_machine(self, **options):
+        os.mkdir(self.path("new"))
+        self.stage.hubs.append(stage.Hub(self.stage, "new/hub", **options))
+        return self.stage.hubs[-1]
+
+    def restore(self, hub, copy, code, **options):
+        return subprocess.run(
+            [os.path.join(stage.BIN, "yizhanctl"), "restore", copy, "--db", hub.db, "--recovery",
+             code], capture_output=True, text=True, timeout=stage.PATIENCE_S, check=False, **options)
+
+    def check_refused(self, result, words):
+        self.assertEqual((result.returncode, result.stdout), (1, ""), result.stderr)
+        self.assertEqual(result.stderr.count("\n"), 1, result.stderr)
+        self.assertIn(words, result.stderr)
+
+    def test_the_code_is_shown_once(self):
+        hub = self.stage.start_hub()
+        self.assertIn("yizhanctl recovery", hub.ctl("backup", self.path("bare.db")))
+        self.assertFalse(os.path.exists(self.path("bare.db.key.sealed")))
+        code, copy = self.back_up(hub)
+        self.assertRegex(code, r"^[0-9A-HJKMNP-TV-Z]{4}(-[0-9A-HJKMNP-TV-Z]{4}){7}$")
+        seed = pathlib.Path(hub.db + ".key").read_text(encoding="ascii").split()[5]
+        self.assertNotIn(seed, pathlib.Path(copy + ".key.sealed").read_text(encoding="ascii"))
+        lock = pathlib.Path(hub.db + ".recovery")
+        before = lock.read_bytes()
+        self.check_refused(hub.ctl("recovery", check=False), "--anew")
+        # One that nobody got replaces nothing.
+        self.check_refused(hub.ctl("recovery", "--anew", "--printer",
+                                   "tcp://127.0.0.1:%d" % stage.free_port(), check=False),
+                           "nothing is there")
+        self.assertEqual(lock.read_bytes(), before)
+        other = hub.ctl("recovery", "--anew", "--printer", "file:" + self.path("slip")).strip()
+        self.assertNotEqual(lock.read_bytes(), before)
+        for half in (other[:20], other[20:]):
+            self.assertIn(half.encode(), pathlib.Path(self.path("slip")).read_bytes())
+        # Nothing is sealed to what no code opens.
+        lock.write_bytes(before[:20] + (b"1" if before[20:21] == b"0" else b"0") + before[21:])
+        result = hub.ctl("backup", self.path("late.db"), check=False)
+        self.assertEqual(result.returncode, 1)
+        self.assertIn("is damaged", result.stderr)
+        self.assertTrue(os.path.exists(self.path("late.db")))
+
+    def test_another_machine(self):
+        """The terminal knows a later TLS key than the copy, and has a booking that it lacks."""
+        content = self.stage.content_with_small_series()
+        old = self.stage.start_hub(content=content, tls=True, counter=True)
+        kiosk = self.stage.start_kiosk(content=content)
+        code, copy = self.back_up(old)
+        old.stop()
+        os.unlink(old.db + ".key.tls")
+        old.start()
+        kiosk.wait_log("the hub has a new TLS key")
+        kiosk.book_small_table()
+        booked, = old.wait_report("booking")
+        renewed = json.loads(old.get("/v1/tls")[1])["n"]
+        old.stop()
+        stage.wait_until(lambda: time.time() > renewed + 1, "a later second than the key's")
+
+        new = self.new_machine(content=content, tls=old.tls, counter=old.counter)
+        typed = code.lower().replace("-", " ").replace("0", "o").replace("1", "l") + "\n"
+        result = self.restore(new, copy, "-", input=typed)
+        self.assertEqual((result.returncode, result.stderr), (0, ""))
+        for words in ("there was no database here", "no journal", "terminals offer again"):
+            self.assertIn(words, result.stdout)
+        new.start()
+        for end in (".key", ".key.counter", ".counter.crt", ".recovery"):
+            self.assertEqual(pathlib.Path(new.db + end).read_bytes(),
+                             pathlib.Path(old.db + end).read_bytes(), end)
+        self.assertEqual([row["ticket"] for row in new.wait_report("booking")], [booked["ticket"]])
+        self.assertIn(".key.sealed", new.ctl("backup", self.path("next.db")))
+
+    def test_nothing_is_half_restored(self):
+        code, copy = self.back_up(self.stage.start_hub())
+        others_code, others = self.back_up(self.stage.start_hub(), "other.db")
+        new = self.new_machine()
+        sealed = pathlib.Path(copy + ".key.sealed")
+        good = sealed.read_bytes()
+
+        def refused(given, words, **options):
+            self.check_refused(self.restore(new, copy, given, **options), words)
+            self.assertLessEqual(set(os.listdir(self.path("new"))), {"hub.db.lock"})
+
+        for wrong in ("", code[:-1], code + "0", ("2" if code[0] == "3" else "3") + code[1:], "码"):
+            refused("-", "not copied right", input=wrong)
+        refused(others_code, "sealed to another recovery code")
+        room = os.path.getsize(copy) // 2
+        refused(code, "make room", restore_signals=False,
+                preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (room, room)))
+        for damaged in (b"", good[:30], good[:-40], good[:-9] + b"00000000\n"):
+            sealed.write_bytes(damaged)
+            refused(code, "is damaged")
+        shutil.copy(others + ".key.sealed", sealed)
+        refused(code, "sealed to another recovery code")
+        refused(others_code, "has the keys of the hub")
+        sealed.unlink()
+        refused(code, "is missing")
+
+    def test_a_hub_that_was_only_started_gives_way(self):
+        """As a package leaves it. One with terminals does not."""
+        old = self.stage.start_hub()
+        code, copy = self.back_up(old)
+        new = self.new_machine(tls=True).start()
+        new.stop()
+        result = self.restore(new, copy, code)
+        self.assertIn("had enrolled no terminal", result.stdout, result.stderr)
+        self.assertEqual(new.rows("SELECT id FROM op"), old.rows("SELECT id FROM op"))
+        self.assertFalse(os.path.exists(new.db + ".key.tls"))
+        new.start()
+        used = self.stage.start_hub()
+        self.stage.start_kiosk().stop()
+        used.stop()
+        key = pathlib.Path(used.db + ".key").read_bytes()
+        self.check_refused(self.restore(used, copy, code), "has its files here")
+        self.assertEqual(pathlib.Path(used.db + ".key").read_bytes(), key)
+
+    def test_root_restores_for_the_hubs_user(self):
+        if os.geteuid() != 0:
+            self.skipTest("only root gives files away")
+        code, copy = self.back_up(self.stage.start_hub())
+        new = self.new_machine()
+        os.chown(self.path("new"), 12345, 12345)
+        self.assertEqual(self.restore(new, copy, code).returncode, 0)
+        new.ctl("recovery", "--anew")
+        for file in pathlib.Path(self.path("new")).iterdir():
+            self.assertEqual((file.stat().st_uid, file.stat().st_mode & 0o077), (12345, 0), file)
+
+    def test_what_is_older_than_what(self):
+        hub = self.stage.start_hub()
+        copy = self.path("copy.db")
+        hub.ctl("backup", copy)
+        self.stage.start_kiosk().stop()
+        hub.stop()
+
+        def make_older(seconds):
+            with contextlib.closing(sqlite3.connect(copy)) as db, db:
+                db.execute("UPDATE op SET arrived_at = arrived_at - ?", (seconds,))
+
+        make_older(3 * DAY_S)
+        said = hub.ctl("restore", copy)
+        for words in (", 3 days ago", "3 days older than the database that it replaces, and lacks",
+                      "3 days older than the journal", "nothing is lost"):
+            self.assertIn(words, said)
+        make_older(50 * DAY_S)
+        said = hub.ctl("restore", "--no-journal", copy)
+        self.assertRegex(said, r"still lacking .*: \d+ made at terminals, [1-9]\d* at the hub")
+        self.assertIn("for 45 days only", said)
+        make_older(-60 * DAY_S)
+        said = hub.ctl("restore", copy)
+        self.assertIn("60 days newer than the database", said)
+        self.assertIn("clock has not reached", said)
+
+
+if __name__ == "__main__":
+    ending.main()
