@@ -55,6 +55,8 @@ void sync_server_set_lock(struct sync_server *server, const struct sync_lock *lo
 /* Reads and checks what needs no store: the JSON, the MAC, the head's signature, ops and their
  * envelopes. With a lock from any thread, beside sync_server_handle. The caller frees. */
 struct sync_proof *sync_server_prove(struct sync_server *server, const struct sync_call *call);
+/* How many ops of a kiosk it brings; of NULL none. */
+size_t sync_proof_count_ops(const struct sync_proof *proof);
 void sync_proof_free(struct sync_proof *proof);
 
 /* The store must be in a batch. A failure of the store becomes a 503; the caller must not send any

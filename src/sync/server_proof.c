@@ -8,6 +8,10 @@
 #include "base/str.h"
 #include "sync/server_private.h"
 
+/* Of a body without a good MAC; a hello has 1 KiB. A larger one counts as empty: reading a MiB of
+ * JSON would hold everybody else up. */
+enum { UNPROVED_MAX = 16 * 1024 };
+
 /* ---- proving ---- */
 
 /* What proving needs of a session; a copy, so that it may end meanwhile. */
@@ -96,20 +100,26 @@ struct sync_proof *sync_server_prove(struct sync_server *server, const struct sy
     struct sync_proof *proof = xalloc(sizeof *proof);
     struct secrets secrets;
     int64_t counter = 0;
-    proof->body = json_loadb(call->body, call->body_len, JSON_REJECT_DUPLICATES, NULL);
-    if (!json_is_object(proof->body) || call->counter == NULL || call->mac == NULL ||
-        !str_to_int(call->counter, 1, INT64_MAX, &counter) ||
-        !secrets_copy(server, call->session, &secrets)) {
-        return proof;
+    if (call->counter != NULL && call->mac != NULL &&
+        str_to_int(call->counter, 1, INT64_MAX, &counter) &&
+        secrets_copy(server, call->session, &secrets)) {
+        proof->counter = (uint64_t)counter;
+        proof->is_authentic = session_mac_is_good(secrets.kiosk_to_hub, call->path, proof->counter,
+                                                  call->body, call->body_len, call->mac);
     }
-    proof->counter = (uint64_t)counter;
-    proof->is_authentic = session_mac_is_good(secrets.kiosk_to_hub, call->path, proof->counter,
-                                              call->body, call->body_len, call->mac);
+    proof->body = proof->is_authentic || call->body_len <= UNPROVED_MAX
+                      ? json_loadb(call->body, call->body_len, JSON_REJECT_DUPLICATES, NULL)
+                      : json_object();
     if (proof->is_authentic && str_equal(call->path, "/v1/sync")) {
         read_ops(server, &secrets, proof);
     }
     keys_wipe(&secrets, sizeof secrets);
     return proof;
+}
+
+size_t sync_proof_count_ops(const struct sync_proof *proof)
+{
+    return proof != NULL ? proof->ops_len : 0;
 }
 
 void sync_proof_free(struct sync_proof *proof)
