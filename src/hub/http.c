@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/queue.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -49,7 +50,8 @@ struct http {
     struct http_watch *watch;
     char url[HTTP_URL_SIZE];
     atomic_bool is_stopping;
-    size_t bodies_len; /* the shim's thread only */
+    size_t bodies_len; /* the shim's thread only, as is the next */
+    LIST_HEAD(, exchange_state) states;
     pthread_mutex_t mutex;
     pthread_cond_t is_idle;
     unsigned under_way; /* requests begun and not completed; protected by mutex */
@@ -58,6 +60,7 @@ struct http {
 /* What the library remembers for us from the first call for a request to its completion. */
 struct exchange_state {
     struct http_request request; /* first, so that one leads to the other */
+    LIST_ENTRY(exchange_state) others;
     struct http *http;
     struct MHD_Connection *connection;
     struct http_watched *watched;
@@ -108,6 +111,7 @@ static struct exchange_state *state_begin(struct http *http, struct MHD_Connecti
     state->connection = connection;
     state->watched = info->socket_context;
     state->body_max = http->handler.body_max(http->handler.ctx, method, path);
+    LIST_INSERT_HEAD(&http->states, state, others);
     pthread_mutex_lock(&http->mutex);
     http->under_way++;
     pthread_mutex_unlock(&http->mutex);
@@ -133,6 +137,7 @@ static void drop_body(struct exchange_state *state)
 static void state_end(struct exchange_state *state)
 {
     struct http *http = state->http;
+    LIST_REMOVE(state, others);
     drop_body(state);
     wipe_and_free(state->memory, state->memory_size);
     wipe_and_free(state->answer_body, state->answer.body_len);
@@ -302,6 +307,26 @@ static void append_body(struct exchange_state *state, const char *data, size_t l
     buf_append(body, data, len);
 }
 
+/* The largest unfinished body gives way to a smaller one: else a few who never end theirs would
+ * keep everybody out. What it frees is more than is asked for. */
+static bool make_room(struct exchange_state *state, size_t len)
+{
+    struct exchange_state *largest = state, *other = NULL;
+    if (state->http->bodies_len + len <= state->http->limits.bodies_max) {
+        return true;
+    }
+    LIST_FOREACH(other, &state->http->states, others)
+    {
+        largest = !other->is_handled && other->body.len > largest->body.len ? other : largest;
+    }
+    if (largest->body.len <= state->body.len + len ||
+        largest->body.len <= declared_len(state->connection)) {
+        return false;
+    }
+    refuse(largest, MHD_HTTP_SERVICE_UNAVAILABLE);
+    return true;
+}
+
 static enum MHD_Result take_body(struct exchange_state *state, const char *data, size_t len)
 {
     struct http *http = state->http;
@@ -313,7 +338,7 @@ static enum MHD_Result take_body(struct exchange_state *state, const char *data,
     state->taken += len;
     if (state->refusal == 0 && len > state->body_max - state->body.len) {
         refuse(state, MHD_HTTP_CONTENT_TOO_LARGE);
-    } else if (state->refusal == 0 && http->bodies_len + len > http->limits.bodies_max) {
+    } else if (state->refusal == 0 && !make_room(state, len)) {
         refuse(state, MHD_HTTP_SERVICE_UNAVAILABLE);
     }
     if (state->refusal != 0) {

@@ -1,7 +1,8 @@
 /* A thin shim over libmicrohttpd: whole requests in, one call answers. It knows no path and no
  * JSON. One thread of its own runs the handler; an answer may come from any thread. Limits on head,
  * body, number of connections and time hold before the handler sees anything:
- *   - a body over its limit is answered 413, all bodies together over theirs 503;
+ *   - a body over its limit is answered 413, all bodies together over theirs 503, to the
+ *     largest that is unfinished;
  *   - a connection that idles, or sends or reads slower than the least speed, is closed;
  *   - malformed requests are answered by the library (400, 414, 431, 501, 505).
  * Plain HTTP, or TLS 1.3; a handshake has the time of a head. Bodies and answers are wiped with

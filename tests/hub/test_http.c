@@ -518,6 +518,19 @@ static void test_bodies_limit(void)
     client_send(&first, body, 1);
     client_receive(&first, &reply);
     CHECK_INT(reply.status, 200);
+    /* But a smaller one takes the room of one that does not end, once that is there. */
+    do {
+        client_close(&first);
+        CHECK(client_open(&first, server.port));
+        client_send_text(&first, "POST /echo HTTP/1.1\r\nHost: a\r\nContent-Length: 900\r\n\r\n");
+        client_send(&first, body, 899);
+        client_ask(server.port, "POST", "/echo", "", body + 200, &reply);
+        CHECK_INT(reply.status, 200);
+        client_send(&first, body, 1);
+        client_receive(&first, &reply);
+    } while (reply.status == 200 && clock_ms() < until);
+    CHECK_INT(reply.status, 503);
+    CHECK(strstr(reply.head, "Retry-After:") != NULL);
     client_close(&first);
     client_ask(server.port, "POST", "/echo", "", body, &reply);
     CHECK_INT(reply.status, 200);
