@@ -15,6 +15,7 @@
 
 const struct shell_limits shell_limits_usual = {
     .queue_max = 128,
+    .ops_max = 1000,  /* a quarter of a second of a small machine */
     .held_max = 2048, /* one for each terminal that a hub has sessions for */
     .crowded_ms = 1000,
     .wake_gap_ms = 50,
@@ -24,6 +25,8 @@ const struct shell_limits shell_limits_usual = {
 
 /* From how slow a commit and how many answers on gathering pays. */
 enum { GATHER_FROM_MS = 2, GATHER_FEWEST = 4 };
+/* A hello, a question, a poll, the few ops of somebody who stands at a terminal. */
+enum { SMALL_BODY = 8 * 1024 };
 /* How many spent proofs one submit frees: more than the one it makes. */
 enum { SPENT_TAKEN = 4 };
 /* When something stays due although it was done, it is tried again after the pause; and as the wall
@@ -46,7 +49,8 @@ struct shell {
     pthread_mutex_t sessions; /* what hub_prove and hub_step share */
 
     struct thread thread;
-    struct job_list queue; /* protected by the thread's mutex, as are the next six */
+    struct job_list queue; /* protected by the thread's mutex, as are the next seven */
+    size_t queued_ops;
     /* Proofs of requests that are done. Who submits frees some: memory that goes back where it came
      * from costs no fight over the allocator's locks. At most queue_max. */
     struct sync_proof **spent;
@@ -335,6 +339,7 @@ static bool wait_for_work(struct shell *shell, struct job_list *fresh)
         list_clear(fresh);
     }
     list_clear(&shell->queue);
+    shell->queued_ops = 0;
     bool is_stopping = shell->thread.is_stopping;
     thread_unlock(&shell->thread);
     return is_stopping;
@@ -436,17 +441,18 @@ void shell_destroy(struct shell *shell)
     free(shell);
 }
 
-static enum shell_taken room(const struct shell *shell)
+static enum shell_taken room(const struct shell *shell, const struct shell_job *job)
 {
-    return shell->thread.is_stopping                     ? SHELL_STOPPING
-           : shell->queue.len >= shell->limits.queue_max ? SHELL_FULL
-                                                         : SHELL_TAKEN;
+    bool is_full =
+        shell->queue.len >= shell->limits.queue_max ||
+        (shell->queued_ops >= shell->limits.ops_max && job->request.body_len > SMALL_BODY);
+    return shell->thread.is_stopping ? SHELL_STOPPING : is_full ? SHELL_FULL : SHELL_TAKEN;
 }
 
 enum shell_taken shell_submit(struct shell *shell, struct shell_job *job)
 {
     thread_lock(&shell->thread);
-    enum shell_taken taken = room(shell);
+    enum shell_taken taken = room(shell, job);
     if (taken == SHELL_TAKEN) {
         /* While the writer works on the batch before; a hub that is full does not even look. */
         struct sync_proof *spent[SPENT_TAKEN];
@@ -460,7 +466,7 @@ enum shell_taken shell_submit(struct shell *shell, struct shell_job *job)
         }
         job->request.proof = hub_prove(shell->hub, &job->request);
         thread_lock(&shell->thread);
-        taken = room(shell);
+        taken = room(shell, job);
     }
     if (taken != SHELL_TAKEN) {
         shell->figures.turned_away += taken == SHELL_FULL ? 1 : 0;
@@ -468,6 +474,7 @@ enum shell_taken shell_submit(struct shell *shell, struct shell_job *job)
         job->request.proof = NULL;
     } else {
         list_append(&shell->queue, job);
+        shell->queued_ops += hub_proof_count_ops(job->request.proof);
         if (shell->queue.len == 1 || shell->queue.len == shell->wanted) {
             thread_wake(&shell->thread);
         }

@@ -36,6 +36,7 @@ struct shell_job {
 
 struct shell_limits {
     size_t queue_max;    /* jobs that wait for the next batch */
+    size_t ops_max;      /* in these; from there on only small requests are taken */
     size_t held_max;     /* held answers; further ones are held for crowded_ms only */
     int64_t crowded_ms;  /* so that other requests find a connection, yet nobody asks in a circle */
     int64_t wake_gap_ms; /* held answers are asked for again at most this often */

@@ -135,6 +135,11 @@ struct sync_proof *hub_prove(struct hub *hub, const struct hub_request *request)
     return request->change == NULL ? sync_server_prove(hub->server, &call) : NULL;
 }
 
+size_t hub_proof_count_ops(const struct sync_proof *proof)
+{
+    return sync_proof_count_ops(proof);
+}
+
 void hub_proof_free(struct sync_proof *proof)
 {
     sync_proof_free(proof);

@@ -56,6 +56,7 @@ void hub_close(struct hub *hub);
  * checking MAC and signature cost more than its part of the transaction. */
 void hub_set_lock(struct hub *hub, const struct sync_lock *lock);
 struct sync_proof *hub_prove(struct hub *hub, const struct hub_request *request);
+size_t hub_proof_count_ops(const struct sync_proof *proof);
 void hub_proof_free(struct sync_proof *proof);
 
 /* Answers all n requests in one transaction; answers hold only if it committed, else each is a 503.

@@ -111,6 +111,12 @@ struct sync_proof *hub_prove(struct hub *hub, const struct hub_request *request)
     return malloc(1);
 }
 
+size_t hub_proof_count_ops(const struct sync_proof *proof)
+{
+    (void)proof;
+    return 1;
+}
+
 void hub_proof_free(struct sync_proof *proof)
 {
     free(proof);

@@ -342,6 +342,29 @@ static void test_limits(void)
     world_end(&world);
 }
 
+/* Backlogs wait their turn, and who stands at a terminal does not wait behind them. */
+static void test_backlogs(void)
+{
+    static struct world world;
+    static struct asked slow, small, large[3];
+    struct shell_limits limits = shell_limits_usual;
+    limits.ops_max = 2; /* each request has one */
+    world_start(&world, &limits);
+    ask(&world, &slow, "/slow", NULL);
+    fake_hub_await_gate(&world.hub);
+    for (int i = 0; i < 3; i++) {
+        large[i].job =
+            (struct shell_job){.request = {.path = "/now", .body_len = 30000}, .done = on_done};
+        CHECK_INT(shell_submit(world.shell, &large[i].job), i < 2 ? SHELL_TAKEN : SHELL_FULL);
+    }
+    CHECK_INT(ask(&world, &small, "/now", NULL), SHELL_TAKEN);
+    fake_hub_let_pass(&world.hub);
+    AWAIT(is_done(&small));
+    CHECK_INT(shell_submit(world.shell, &large[2].job), SHELL_TAKEN);
+    AWAIT(is_done(&large[2]));
+    world_end(&world);
+}
+
 static void test_failing(void)
 {
     static struct world world;
@@ -447,6 +470,7 @@ int main(void)
     test_other_program_before_step();
     test_gap();
     test_limits();
+    test_backlogs();
     test_failing();
     test_due();
     test_end();
