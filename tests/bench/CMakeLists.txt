@@ -1,7 +1,9 @@
-# Measurements (./yizhan bench); nothing here is a test, for times are no promises.
+# Measurements (./yizhan bench); times are no promises, so the one test here asserts none.
+set(storm crowd.c speaker.c storm.c storm_terminals.c tls_line.c)
+set(storm_links hub_tls PkgConfig::GNUTLS PkgConfig::ZLIB Threads::Threads)
 add_executable(yizhan-bench
   badge.c bench.c entry.c growth.c hub.c kiosk_side.c load.c main.c screen.c statements.c traffic.c
-  world.c
+  world.c storm_table.c ${storm}
   ${PROJECT_SOURCE_DIR}/tests/hub/client.c ${PROJECT_SOURCE_DIR}/tests/hub/process.c
   ${PROJECT_SOURCE_DIR}/tests/entry/trial.c
   ${PROJECT_SOURCE_DIR}/tests/store/fixture.c ${PROJECT_SOURCE_DIR}/tests/store/link.c)
@@ -15,5 +17,15 @@ target_compile_definitions(yizhan-bench PRIVATE
   BENCH_SCRIPT="${CMAKE_CURRENT_SOURCE_DIR}/screen.py"
   BENCH_HUB="$<TARGET_FILE:yizhan-hub>")
 target_link_libraries(yizhan-bench PRIVATE flags hub sync mechanisms store trust domain entry base
-  PkgConfig::SQLITE PkgConfig::JANSSON)
+  PkgConfig::SQLITE PkgConfig::JANSSON ${storm_links})
 add_dependencies(yizhan-bench yizhan-hub yizhan-kiosk yizhanctl)
+
+yizhan_test(test_storm
+  SOURCES test_storm.c bench.c load.c world.c ${storm}
+    ${PROJECT_SOURCE_DIR}/tests/hub/client.c ${PROJECT_SOURCE_DIR}/tests/hub/process.c
+  LINKS hub sync mechanisms store trust domain base PkgConfig::SQLITE PkgConfig::JANSSON ${storm_links})
+target_compile_definitions(test_storm PRIVATE
+  BENCH_BUILD="${CMAKE_BINARY_DIR}"
+  BENCH_CONTENT="${PROJECT_SOURCE_DIR}/kiosk-config"
+  BENCH_HUB="$<TARGET_FILE:yizhan-hub>")
+add_dependencies(test_storm yizhan-hub)

@@ -38,6 +38,8 @@ void bench_file_copy(const char *from, const char *to);
 
 /* The measurements by name: each prints its tables in Markdown and returns its figures. */
 json_t *bench_hub(void);
+/* 300 terminals come back at once. */
+json_t *bench_storm(void);
 json_t *bench_screen(void);
 json_t *bench_tap(void);
 json_t *bench_idle(void);

@@ -265,7 +265,7 @@ json_t *bench_hub(void)
     struct hub_bench *bench = xalloc(sizeof *bench);
     bench_say("hub: preparing %d bookings of %d kiosks", 2 * (int)OPS_TOTAL, (int)KIOSKS);
     bench_folder_make(bench->folder);
-    world_make(bench->folder, &bench->world);
+    world_make(bench->folder, KIOSKS, &bench->world);
     plan_make(&bench->world, KIOSKS, OPS_EACH, 1, &bench->single_plan);
     plan_make(&bench->world, KIOSKS, OPS_EACH, BATCH, &bench->batched_plan);
     record(bench, &bench->single_plan, &bench->single.trace);

@@ -106,8 +106,7 @@ static void ask(struct run *run, struct connection *connection)
     push(run, connection);
 }
 
-/* The head's end and the body's length; false while there is less than a whole answer. */
-static bool parse(const struct buf *in, struct load_answer *out, size_t *total)
+bool load_parse(const struct buf *in, struct load_answer *out, size_t *total)
 {
     if (in->len < 16) {
         return false;
@@ -145,7 +144,7 @@ static void pull(struct run *run, struct connection *connection)
         bench_fail("the hub hung up: %s", took < 0 ? strerror(errno) : "end");
     }
     buf_append(&connection->in, bytes, (size_t)took);
-    if (!parse(&connection->in, &answer, &total)) {
+    if (!load_parse(&connection->in, &answer, &total)) {
         return;
     }
     if (run->n < run->max) {

@@ -18,7 +18,7 @@ static const struct measurement {
     {"tap", bench_tap, ALWAYS},         {"idle", bench_idle, ALWAYS},
     {"entry", bench_entry, ALWAYS},     {"entry-all", bench_entry_all, BY_NAME},
     {"publish", bench_publish, ALWAYS}, {"badge", bench_badge, ALWAYS},
-    {"growth", bench_growth, BY_NAME},
+    {"growth", bench_growth, BY_NAME},  {"storm", bench_storm, ALWAYS},
 };
 enum { MEASUREMENTS = sizeof measurements / sizeof measurements[0] };
 
@@ -32,7 +32,8 @@ static const struct program program = {
     .purpose = "Measures. Tables go to stdout.",
     .options = options,
     .options_len = 1,
-    .arguments = "[hub] [screen] [tap] [idle] [entry] [entry-all] [publish] [badge] [growth]",
+    .arguments =
+        "[hub] [storm] [screen] [tap] [idle] [entry] [entry-all] [publish] [badge] [growth]",
     .arguments_max = MEASUREMENTS,
 };
 
@@ -74,7 +75,7 @@ int main(int argc, char **argv)
         if (find(names[i]) == NULL) {
             return options_complain(
                 &program,
-                "“%s”: expected hub, screen, tap, idle, entry, entry-all, badge or growth",
+                "“%s”: expected hub, storm, screen, tap, idle, entry, entry-all, publish, badge or growth",
                 names[i]);
         }
     }

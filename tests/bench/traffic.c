@@ -7,24 +7,9 @@
 #include "base/arena.h"
 #include "base/str.h"
 #include "hub/client.h"
-#include "store/feed.h"
-#include "sync/wire.h"
-#include "trust/session.h"
 
 #include "load.h"
-
-enum stage { STAGE_HELLO, STAGE_CATCH_UP, STAGE_READY };
-
-struct speaker {
-    const struct world_kiosk *kiosk;
-    enum stage stage;
-    struct exchange mine;
-    struct session_keys keys;
-    char session[2 * SESSION_ID_SIZE + 1];
-    uint64_t counter;
-    struct feed_cursor cursor;
-    struct buf body;
-};
+#include "speaker.h"
 
 struct traffic {
     const struct world *world;
@@ -38,53 +23,7 @@ struct traffic {
     size_t accepted;
 };
 
-/* ---- a request ---- */
-
-static void put_signed(struct speaker *speaker, struct buf *out)
-{
-    char counter[24];
-    char mac[MAC_HEX_SIZE];
-    speaker->counter++;
-    snprintf(counter, sizeof counter, "%llu", (unsigned long long)speaker->counter);
-    session_mac(speaker->keys.kiosk_to_hub, "/v1/sync", speaker->counter, speaker->body.data,
-                speaker->body.len, mac);
-    load_put_post(out, "/v1/sync", speaker->session, counter, mac, speaker->body.data,
-                  speaker->body.len);
-}
-
-static void put_sync(const struct plan *plan, struct speaker *speaker, const char *ops,
-                     struct buf *out)
-{
-    struct buf *body = &speaker->body;
-    buf_clear(body);
-    buf_printf(body, "{\"incarnation\":%lld,", (long long)plan->incarnation);
-    buf_puts(body, ops);
-    buf_printf(body, ",\"cursor\":{\"run\":\"%s\",\"seq\":%lld},\"wait_ms\":0}",
-               speaker->cursor.run, (long long)speaker->cursor.seq);
-    put_signed(speaker, out);
-}
-
 /* ---- before the clock runs: hello, and the feed up to its head ---- */
-
-static void put_hello(const struct world *world, struct speaker *speaker, struct buf *out)
-{
-    unsigned char nonce[NONCE_SIZE];
-    struct buf *body = &speaker->body;
-    const char *id = speaker->kiosk->id;
-    world->env.random(world->env.ctx, nonce, sizeof nonce);
-    exchange_make(&world->env, &speaker->mine);
-    struct wire_part parts[] = {
-        {id, strlen(id)}, {speaker->mine.public_key, KEY_SIZE}, {nonce, NONCE_SIZE}};
-    buf_clear(body);
-    buf_printf(body, "{\"v\":%d,\"kiosk\":\"%s\",", WIRE_VERSION, id);
-    wire_put_hex(body, "key", speaker->mine.public_key, KEY_SIZE);
-    buf_putc(body, ',');
-    wire_put_hex(body, "nonce", nonce, NONCE_SIZE);
-    buf_putc(body, ',');
-    wire_sign(speaker->kiosk->keys.sign_secret, "yizhan hello 1", parts, 3, body, "signature");
-    buf_putc(body, '}');
-    load_put_post(out, "/v1/hello", NULL, NULL, NULL, body->data, body->len);
-}
 
 static bool next_opening(void *ctx, int connection, struct buf *out)
 {
@@ -98,22 +37,11 @@ static bool next_opening(void *ctx, int connection, struct buf *out)
     }
     struct speaker *speaker = &traffic->speakers[turn->kiosk];
     if (speaker->stage == STAGE_HELLO) {
-        put_hello(traffic->world, speaker, out);
+        speaker_put_hello(traffic->world, speaker, out);
     } else {
-        put_sync(traffic->plan, speaker, "\"ops\":[],\"remaining\":0", out);
+        speaker_put_sync(traffic->plan, speaker, SPEAKER_NO_OPS, 0, out);
     }
     return true;
-}
-
-static void take_hello(struct speaker *speaker, const json_t *answer)
-{
-    unsigned char their_key[KEY_SIZE];
-    if (!wire_hex(answer, "key", their_key, sizeof their_key) ||
-        !str_copy(speaker->session, sizeof speaker->session, wire_text(answer, "session")) ||
-        !exchange_derive(&speaker->mine, their_key, true, &speaker->keys)) {
-        bench_fail("the hub's hello cannot be read");
-    }
-    speaker->stage = STAGE_CATCH_UP;
 }
 
 static void answered_opening(void *ctx, int connection, const struct load_answer *answer)
@@ -126,7 +54,7 @@ static void answered_opening(void *ctx, int connection, const struct load_answer
                    answer->body);
     }
     if (speaker->stage == STAGE_HELLO) {
-        take_hello(speaker, json);
+        speaker_take_hello(speaker, json);
     } else {
         const json_t *cursor = json_object_get(json, "cursor");
         str_copy(speaker->cursor.run, sizeof speaker->cursor.run, wire_text(cursor, "run"));
@@ -154,8 +82,8 @@ static bool next_ops(void *ctx, int connection, struct buf *out)
     if (turn->request == each) {
         return false;
     }
-    put_sync(plan, &traffic->speakers[turn->kiosk],
-             plan->requests[(size_t)turn->kiosk * each + turn->request], out);
+    speaker_put_sync(plan, &traffic->speakers[turn->kiosk],
+                     plan->requests[(size_t)turn->kiosk * each + turn->request], 0, out);
     return true;
 }
 

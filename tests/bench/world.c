@@ -67,9 +67,9 @@ static void publish(struct world *world, struct store *store)
     buf_fini(&body);
 }
 
-static void enroll(struct world *world, struct store *store)
+static void enroll(struct world *world, int kiosks, struct store *store)
 {
-    for (int i = 0; i < KIOSKS; i++) {
+    for (int i = 0; i < kiosks; i++) {
         struct world_kiosk *kiosk = &world->kiosks[i];
         struct kiosk_row row;
         char station[16];
@@ -86,7 +86,7 @@ static void enroll(struct world *world, struct store *store)
     }
 }
 
-void world_make(const char *folder, struct world *out)
+void world_make(const char *folder, int kiosks, struct world *out)
 {
     char why[256] = "";
     char key[BENCH_PATH_SIZE + 32];
@@ -107,7 +107,7 @@ void world_make(const char *folder, struct world *out)
     must(hub_open(store, &out->keys, &out->env, "HTTPS://YIZHAN.INVALID", &hub, why, sizeof why),
          why);
     publish(out, store);
-    enroll(out, store);
+    enroll(out, kiosks, store);
     /* Places are lent to the kiosks as they would be before a day begins. */
     for (int i = 0; i < 2; i++) {
         hub_step(hub, &arena, NULL, 0, NULL, &changed, &due);

@@ -1,4 +1,4 @@
-/* What the hub's measurements start from: a hub's database with content for 32 stations and 64
+/* What the hub's measurements start from: a hub's database with content for 32 stations and its
  * enrolled kiosks, and what these kiosks send. Everything that costs a kiosk time in life (sealing
  * envelopes, chaining, signing) is done beforehand, so that the load weighs little. */
 #ifndef BENCH_WORLD_H
@@ -10,7 +10,7 @@
 
 #include "bench.h"
 
-enum { STATIONS = 32, KIOSKS = 64 };
+enum { STATIONS = 32, KIOSKS = 64, KIOSKS_MAX = 300 };
 
 struct world {
     char
@@ -22,11 +22,11 @@ struct world {
         int station;
         uint32_t number;
         struct kiosk_keys keys;
-    } kiosks[KIOSKS];
+    } kiosks[KIOSKS_MAX];
 };
 
 /* In folder. */
-void world_make(const char *folder, struct world *out);
+void world_make(const char *folder, int kiosks, struct world *out);
 /* A copy for one round: folder/hub.db and its keys; its path to out. */
 void world_copy(const struct world *world, const char *folder, char out[BENCH_PATH_SIZE + 16]);
 

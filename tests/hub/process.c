@@ -104,6 +104,7 @@ bool hub_start(struct process *process, const char *folder, const char *const *w
     while (clock_ms() < until) {
         take_said(process->out, said);
         if (strstr(said, "listening on http://") != NULL && strchr(said, '\n') != NULL) {
+            *strchr(said, '\n') = '\0'; /* that of TLS may follow */
             process->port = port_of_url(said);
             return true;
         }
