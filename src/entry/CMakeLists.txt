@@ -40,9 +40,8 @@ set_source_files_properties(cloud.c grid.c PROPERTIES COMPILE_OPTIONS
   "-O3;-fno-math-errno;-ffinite-math-only;-fno-signed-zeros")
 target_compile_definitions(entry PRIVATE
   YIZHAN_PINYIN_DIR="${pinyin_data}"
-  YIZHAN_PINYIN_EMPTY="${pinyin_empty}"
   YIZHAN_ZINNIA_FILE="/usr/share/tegaki/models/zinnia/handwriting-zh_CN.model"
-  YIZHAN_STROKES_FILE="${strokes_file}")
+  YIZHAN_BUILT_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
 add_executable(entry_empty empty.c)
 target_link_libraries(entry_empty PRIVATE flags PkgConfig::PINYIN)

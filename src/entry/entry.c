@@ -1,11 +1,13 @@
 #include "entry/entry.h"
 
 #include <assert.h>
+#include <limits.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/file.h"
 #include "entry/fuse.h"
 #include "entry/hand.h"
 #include "entry/spelling.h"
@@ -32,11 +34,13 @@ void entry_create(const struct entry_options *options, struct entry **out)
     if (options == NULL) {
         options = &defaults;
     }
+    char strokes[PATH_MAX];
+    file_beside_program("strokes.bin", YIZHAN_BUILT_DIR, strokes);
     struct entry *entry = xalloc(sizeof *entry);
     *entry = (struct entry){
         .pinyin_dir = options->pinyin_dir != NULL ? xstrdup(options->pinyin_dir) : NULL,
         .zinnia_file = path_copy(options->zinnia_file, YIZHAN_ZINNIA_FILE),
-        .strokes_file = path_copy(options->strokes_file, YIZHAN_STROKES_FILE),
+        .strokes_file = path_copy(options->strokes_file, strokes),
         .fuzzy = options->fuzzy,
     };
     *out = entry;

@@ -1,8 +1,10 @@
 #include "entry/pinyin_data.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <unistd.h>
 
+#include "base/file.h"
 #include "base/log.h"
 
 #define LOG_MODULE "entry"
@@ -40,8 +42,11 @@ enum status pinyin_data_open(const char *dir, pinyin_context_t **out)
     if (status != OK) {
         return status;
     }
-    bool has_empty = access(YIZHAN_PINYIN_EMPTY "/user.conf", R_OK) == 0;
-    pinyin_context_t *context = pinyin_init(dir, has_empty ? YIZHAN_PINYIN_EMPTY : NULL);
+    char empty[PATH_MAX], conf[PATH_MAX + 16];
+    file_beside_program("pinyin-empty", YIZHAN_BUILT_DIR, empty);
+    snprintf(conf, sizeof conf, "%s/user.conf", empty);
+    bool has_empty = access(conf, R_OK) == 0;
+    pinyin_context_t *context = pinyin_init(dir, has_empty ? empty : NULL);
     if (context == NULL) {
         LOG_ERR("libpinyin does not take the data in %s: no pinyin", dir);
         return ERR_PARSE;
