@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/options.h"
+#include "base/service.h"
 #include "base/signals.h"
 #include "base/str.h"
 #include "counter/counter.h"
@@ -375,6 +376,7 @@ static int run(const struct settings *settings, const sigset_t *signals)
         printf("the counter's page is %s\n", http_url(running.counter_https));
     }
     fflush(stdout);
+    service_tell_ready();
     int number = 0;
     sigwait(signals, &number);
     LOG_INFO("stopping");

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/service.h"
 #include "base/str.h"
 #include "base/thread.h"
 #include "sync/server.h"
@@ -68,6 +69,7 @@ struct shell {
     int64_t seen_version;
     int64_t due_ms;  /* when to step without a request, or NEVER */
     size_t answered; /* in the last step */
+    struct watchdog watchdog;
 };
 
 static void list_clear(struct job_list *list)
@@ -289,7 +291,7 @@ static void step_once(struct shell *shell, const struct job_list *fresh, bool is
 /* When there is something to do although nothing is queued. */
 static int64_t next_wake_ms(const struct shell *shell)
 {
-    int64_t wake = shell->due_ms;
+    int64_t wake = earlier(shell->due_ms, watchdog_deadline_ms(&shell->watchdog));
     if (shell->held.len == 0) {
         return wake;
     }
@@ -365,9 +367,11 @@ static void *shell_run(void *arg)
     struct job_list fresh;
     bool is_stopping = false;
     list_clear(&fresh);
+    watchdog_init(&shell->watchdog, mono_ms(shell));
     step_once(shell, &fresh, false); /* what became due while the hub was away */
     while (!is_stopping || shell->held.len > 0) {
         is_stopping = wait_for_work(shell, &fresh);
+        watchdog_feed(&shell->watchdog, mono_ms(shell));
         if (has_work(shell, &fresh, is_stopping)) {
             step_once(shell, &fresh, is_stopping);
         }
