@@ -1,11 +1,12 @@
 #include "shell/ending.h"
 
-#include <SDL.h>
-
+#include "app/visit.h"
 #include "base/signals.h"
 
 /* To the thread itself: it is over. */
 enum { SIGNAL_OVER = SIGUSR1 };
+/* Who reads the home screen has begun no visit yet. */
+enum { QUIET_MS = 15000 };
 
 static void end_at_once(const sigset_t *signals, int number)
 {
@@ -24,7 +25,7 @@ static void *run(void *ctx)
         if (!atomic_load(&ending->has_queue)) {
             end_at_once(&ending->signals, number);
         }
-        SDL_Event event = {.type = SDL_QUIT};
+        SDL_Event event = {.type = number == SIGHUP ? ENDING_EVENT_LATER : SDL_QUIT};
         (void)SDL_PushEvent(&event);
     }
     return NULL;
@@ -34,6 +35,10 @@ enum status ending_start(struct ending *ending)
 {
     SDL_SetHint(SDL_HINT_NO_SIGNAL_HANDLERS, "1");
     signals_block_ending(&ending->signals);
+    struct sigaction hangup;
+    if (sigaction(SIGHUP, NULL, &hangup) == 0 && hangup.sa_handler != SIG_IGN) {
+        sigaddset(&ending->signals, SIGHUP);
+    }
     sigaddset(&ending->signals, SIGNAL_OVER);
     (void)pthread_sigmask(SIG_BLOCK, &ending->signals, NULL);
     ending->is_started = pthread_create(&ending->thread, NULL, run, ending) == 0;
@@ -43,6 +48,29 @@ enum status ending_start(struct ending *ending)
 void ending_post(struct ending *ending)
 {
     atomic_store(&ending->has_queue, true);
+}
+
+void ending_note_touch(struct ending *ending, int64_t at_ms)
+{
+    ending->quiet_ms = at_ms + QUIET_MS;
+}
+
+/* New content also comes in the midst of the studio, and after a refusal; an end must not. */
+static bool is_nobody_there(const struct app *app)
+{
+    return visit_takes_content(app, app->setup.at_ms) && !app_screen(app)->takes_content &&
+           app->visit.submission.state == SUBMISSION_NONE;
+}
+
+bool ending_is_due(const struct ending *ending, const struct app *app, int64_t now_ms)
+{
+    return ending->is_waiting && now_ms >= ending->quiet_ms && is_nobody_there(app) &&
+           app_is_settled(app);
+}
+
+int64_t ending_deadline_ms(const struct ending *ending, int64_t now_ms)
+{
+    return ending->is_waiting && now_ms < ending->quiet_ms ? ending->quiet_ms : INT64_MAX;
 }
 
 void ending_stop(struct ending *ending)

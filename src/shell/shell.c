@@ -8,6 +8,7 @@
 #include "app/visit.h"
 #include "base/arena.h"
 #include "base/buf.h"
+#include "base/service.h"
 #include "screens/inspect.h"
 #include "shell/state.h"
 #include "store/replica.h"
@@ -58,6 +59,11 @@ static void handle(struct shell *shell, const SDL_Event *sdl)
         shell->is_ending = true;
         return;
     }
+    if (sdl->type == ENDING_EVENT_LATER) {
+        LOG_INFO("ending as soon as nobody stands here");
+        shell->ending.is_waiting = true;
+        return;
+    }
     if (sdl->type == shell->post.type) {
         shell_take_news(shell, &sdl->user);
         return;
@@ -68,6 +74,9 @@ static void handle(struct shell *shell, const SDL_Event *sdl)
     }
     int n = window_events(&shell->window, sdl, events);
     for (int i = 0; i < n; i++) {
+        if (events[i].kind == EVENT_TOUCH_DOWN || events[i].kind == EVENT_KEY) {
+            ending_note_touch(&shell->ending, events[i].at_ms);
+        }
         shell_update(shell, &events[i]);
     }
 }
@@ -111,9 +120,10 @@ static void answer_inspections(struct shell *shell, int n)
     shell->waits_n = kept;
 }
 
-static int timeout_ms(const struct shell *shell)
+static int timeout_ms(const struct shell *shell, int64_t latest_ms)
 {
     int64_t until = app_deadline_ms(&shell->app);
+    until = latest_ms < until ? latest_ms : until;
     if (shell->waits_ms != 0 && shell->waits_ms + CONTENT_WAITS_MS < until) {
         until = shell->waits_ms + CONTENT_WAITS_MS;
     }
@@ -150,12 +160,12 @@ static void foresee(struct shell *shell)
     }
 }
 
-static void turn(struct shell *shell)
+static void turn(struct shell *shell, int64_t latest_ms)
 {
     SDL_Event sdl;
     int64_t deadline = app_deadline_ms(&shell->app);
     int64_t from_ms = shell_now_ms(shell);
-    int has_event = SDL_WaitEventTimeout(&sdl, timeout_ms(shell));
+    int has_event = SDL_WaitEventTimeout(&sdl, timeout_ms(shell, latest_ms));
     /* Whoever had to wait found nothing there: what came then is new. */
     if (shell_now_ms(shell) > from_ms + 1) {
         shell->window.empty_ms = shell_now_ms(shell);
@@ -194,6 +204,24 @@ static void turn(struct shell *shell)
     foresee(shell);
 }
 
+/* With a span of over two minutes the watchdog is fed by the turn that the clock takes anyway. */
+static void loop(struct shell *shell)
+{
+    struct watchdog watchdog;
+    watchdog_init(&watchdog, shell_now_ms(shell));
+    service_tell_ready();
+    while (!shell->is_ending) {
+        int64_t now = shell_now_ms(shell);
+        if (ending_is_due(&shell->ending, &shell->app, now)) {
+            return;
+        }
+        watchdog_feed(&watchdog, now);
+        int64_t feed = watchdog_deadline_ms(&watchdog);
+        int64_t end = ending_deadline_ms(&shell->ending, now);
+        turn(shell, feed < end ? feed : end);
+    }
+}
+
 int shell_run(const struct kiosk_options *options)
 {
     char why[WHY_SIZE] = "it failed";
@@ -206,11 +234,10 @@ int shell_run(const struct kiosk_options *options)
     text_init();
     foresight_create(&shell->foresight);
     enum status status = shell_start(shell, why, sizeof why);
-    if (status != OK) {
+    if (status == OK) {
+        loop(shell);
+    } else {
         fprintf(stderr, "yizhan-kiosk: %s\n", why);
-    }
-    while (status == OK && !shell->is_ending) {
-        turn(shell);
     }
     shell_end(shell);
     pthread_mutex_destroy(&shell->audio);

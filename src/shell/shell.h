@@ -4,8 +4,8 @@
 
 #include "shell/options.h"
 
-/* Runs until the window is closed or a SIGTERM or SIGINT comes. Returns the exit status; what went
- * wrong was said in one sentence. */
+/* Runs until the window is closed or a SIGTERM or SIGINT comes, or nobody stands there after a
+ * SIGHUP. Returns the exit status; what went wrong was said in one sentence. */
 int shell_run(const struct kiosk_options *options);
 
 #endif
