@@ -66,7 +66,8 @@ static void fail(struct db *db, const char *sql)
     enum status status = status_of_code(code);
     db->status = status != OK ? status : ERR_DB;
     db->failures += db->status != ERR_DB ? 1 : 0;
-    LOG_ERR("%s (%d) in: %.400s", sqlite3_errmsg(db->handle), code, sql);
+    LOG_ERR("%s (%d) in: %.400s%s", sqlite3_errmsg(db->handle), code, sql,
+            status == ERR_FULL ? "; nothing is recorded until you make room on its disk" : "");
 }
 
 static void script_on(sqlite3 *handle, const char *sql, int *code)
