@@ -72,6 +72,8 @@ foreach(folder base picture lang domain content edit db catalogue store members 
   endif()
 endforeach()
 
+add_subdirectory(assets/package)
+
 if(YIZHAN_TESTS)
   enable_testing()
   add_subdirectory(tests)

@@ -1,0 +1,97 @@
+# What is installed, as the components hub and kiosk, and the Debian package of each. They share no
+# file. A program stands in lib/yizhan-COMPONENT with the files that it looks for beside it; bin has
+# a link. Units name programs without a path: systemd looks under /usr/local and /usr.
+set(built ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set(CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE
+  GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
+
+function(install_programs part)
+  foreach(name ${ARGN})
+    set(link ${CMAKE_CURRENT_BINARY_DIR}/${name})
+    install(TARGETS ${name} DESTINATION lib/yizhan-${part} COMPONENT ${part})
+    file(CREATE_LINK ../lib/yizhan-${part}/${name} ${link} SYMBOLIC)
+    install(FILES ${link} DESTINATION bin COMPONENT ${part})
+  endforeach()
+endfunction()
+
+# For preinst: libraries of another release of Debian may have the names and not the manners.
+file(STRINGS /etc/os-release codename REGEX "^VERSION_CODENAME=")
+string(REGEX REPLACE "^VERSION_CODENAME=" "" codename "${codename}")
+
+foreach(part hub kiosk)
+  set(doc share/doc/yizhan-${part})
+  install(FILES ${built}/faces DESTINATION lib/yizhan-${part} COMPONENT ${part})
+  install(DIRECTORY ../manual DESTINATION ${doc} COMPONENT ${part})
+  install(FILES copyright DESTINATION ${doc} COMPONENT ${part})
+  install(DIRECTORY ${PROJECT_SOURCE_DIR}/kiosk-config DESTINATION share/yizhan-${part}
+    COMPONENT ${part})
+  install(FILES ${part}/yizhan-${part}.service DESTINATION lib/systemd/system COMPONENT ${part})
+  install(FILES ${part}/sysusers.conf DESTINATION lib/sysusers.d RENAME yizhan-${part}.conf
+    COMPONENT ${part})
+  install(FILES journald.conf DESTINATION lib/systemd/journald.conf.d RENAME yizhan-${part}.conf
+    COMPONENT ${part})
+endforeach()
+
+install_programs(hub yizhan-hub yizhanctl)
+install(PROGRAMS hub/yizhan-backup DESTINATION bin COMPONENT hub)
+install(FILES hub/yizhan-backup.service hub/yizhan-backup.timer DESTINATION lib/systemd/system
+  COMPONENT hub)
+install(FILES hub/tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME yizhan-hub.conf COMPONENT hub)
+
+install_programs(kiosk yizhan-kiosk)
+install(FILES ${built}/icons.bin ${built}/strokes.bin DESTINATION lib/yizhan-kiosk COMPONENT kiosk)
+install(DIRECTORY ${built}/pinyin-empty DESTINATION lib/yizhan-kiosk COMPONENT kiosk
+  FILE_PERMISSIONS OWNER_READ GROUP_READ WORLD_READ)
+install(FILES ../strokes/ARPHICPL.TXT DESTINATION share/doc/yizhan-kiosk COMPONENT kiosk)
+install(PROGRAMS kiosk/yizhan-kiosk-check DESTINATION bin COMPONENT kiosk)
+install(FILES kiosk/72-yizhan-kiosk.rules DESTINATION lib/udev/rules.d COMPONENT kiosk)
+
+# Only packages write into /etc: an installation under a prefix stays under it.
+foreach(part hub kiosk)
+  install(CODE "
+    if(CMAKE_INSTALL_PREFIX STREQUAL \"/usr\")
+      file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/${part}/${part}.conf\" DESTINATION /etc/yizhan)
+    endif()" COMPONENT ${part})
+endforeach()
+
+set(CPACK_GENERATOR DEB)
+set(CPACK_SET_DESTDIR ON)
+set(CPACK_INSTALL_PREFIX /usr)
+set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS ${CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS})
+set(CPACK_STRIP_FILES ON)
+set(CPACK_VERBATIM_VARIABLES ON)
+set(CPACK_PACKAGE_CONTACT "The Yizhan maintainers")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "touch terminals for community service stations")
+set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_CURRENT_SOURCE_DIR}/version.cmake)
+set(CPACK_YIZHAN_SOURCE_DIR ${PROJECT_SOURCE_DIR})
+set(CPACK_DEB_COMPONENT_INSTALL ON)
+set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+set(CPACK_DEBIAN_PACKAGE_SECTION misc)
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
+
+set(CPACK_DEBIAN_HUB_DESCRIPTION "The hub: the central database that terminals sync with, and yizhanctl.")
+set(CPACK_DEBIAN_HUB_PACKAGE_DEPENDS "systemd")
+set(CPACK_DEBIAN_HUB_PACKAGE_RECOMMENDS
+  "systemd-timesyncd | time-daemon, fonts-noto-cjk, fonts-hanazono")
+
+set(CPACK_DEBIAN_KIOSK_DESCRIPTION "The terminal, alone on the first console from the next boot on.")
+# Beside what is linked: the session, what is loaded on first use, and data.
+string(JOIN ", " CPACK_DEBIAN_KIOSK_PACKAGE_DEPENDS
+  systemd udev cage xwayland seatd kbd
+  libcurl3-gnutls ca-certificates libespeak-ng1 libopusenc0
+  fonts-noto-cjk fonts-hanazono libpinyin-data tegaki-zinnia-simplified-chinese)
+set(CPACK_DEBIAN_KIOSK_PACKAGE_RECOMMENDS "systemd-timesyncd | time-daemon, alsa-utils")
+
+foreach(part hub kiosk)
+  string(TOUPPER ${part} PART)
+  set(control ${CMAKE_CURRENT_BINARY_DIR}/${part})
+  foreach(script preinst postinst prerm postrm)
+    configure_file(${script} ${control}/${script} @ONLY)
+    list(APPEND CPACK_DEBIAN_${PART}_PACKAGE_CONTROL_EXTRA ${control}/${script})
+  endforeach()
+  file(WRITE ${control}/conffiles "/etc/yizhan/${part}.conf\n")
+  list(APPEND CPACK_DEBIAN_${PART}_PACKAGE_CONTROL_EXTRA ${control}/conffiles)
+endforeach()
+
+include(CPack)
