@@ -89,7 +89,11 @@ class Inspection:
     def __init__(self, path, limit_s=300):
         self._socket = socket.socket(socket.AF_UNIX)
         self._socket.settimeout(limit_s)
-        self._socket.connect(path)
+        try:
+            self._socket.connect(path)
+        except OSError:
+            self._socket.close()
+            raise
         self._lines = self._socket.makefile("rb")
 
     def close(self):
