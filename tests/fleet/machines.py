@@ -161,7 +161,7 @@ class Terminal(Machine, Kiosk):
         options = options.replace("--hub scan", hub).replace(
             "dev:/dev/yizhan-printer", "file:/var/lib/yizhan-kiosk/slips")
         self.write("/etc/yizhan/kiosk.conf", self.packaged + "WLR_BACKENDS=headless\n"
-                   'WLR_RENDERER=pixman\nCAGE_OPTIONS=-r\nOPTIONS="%s --inspect %s"\n'
+                   'CAGE_OPTIONS=-r\nOPTIONS="%s --inspect %s"\n'
                    % (options, self.SOCKET))
 
     def let_go(self):
