@@ -1,6 +1,7 @@
 # The messages are compiled from the catalogues; a missing or ill-formed one stops the build.
 set(catalogues ${PROJECT_SOURCE_DIR}/assets/lang/zh.po ${PROJECT_SOURCE_DIR}/assets/lang/en.po)
 set(generated ${PROJECT_BINARY_DIR}/generated)
+file(MAKE_DIRECTORY ${generated})
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_custom_command(
   OUTPUT ${generated}/lang/msg.c ${generated}/lang/msg.h

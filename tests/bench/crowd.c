@@ -18,7 +18,7 @@ enum {
     UNFINISHED_FROM = SLOW_FROM + CROWD_SLOW,
     LARGE_FROM = UNFINISHED_FROM + CROWD_UNFINISHED,
     CROWD_LEN = LARGE_FROM + CROWD_LARGE,
-    HELD_BACK = 4096, /* of an unfinished body */
+    HELD_BACK = 256, /* of an unfinished body; of all together less than a terminal sends */
 };
 
 struct crowd {

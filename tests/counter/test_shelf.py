@@ -3,6 +3,8 @@
 from pages import PageTest
 
 import ending  # pages knows where these are
+from printer import Printer
+from stage import wait_until
 
 
 class ShelfTest(PageTest):
@@ -22,6 +24,16 @@ class ShelfTest(PageTest):
         browser.follow(".sheets a")
         self.assertIn("%d\t1\t✓" % given["number"], browser.text())
         self.check_page(browser, "receipts")
+
+    def test_a_terminal_needs_a_person(self):
+        self.begin(count=1)
+        with Printer("out") as printer:
+            self.stage.start_kiosk(printer=printer.uri)
+            wait_until(lambda: "paper_out" in self.hub.ctl("status"), "its vitals")
+        browser = self.open_browser()
+        self.sign_in(browser, self.li)
+        self.assertRegex(browser.text(), r"梧桐里驿站 \d 号机没纸了\s+放一卷新纸")
+        self.check_page(browser, "trouble")
 
 
 if __name__ == "__main__":

@@ -29,6 +29,8 @@ function(yizhan_sim_library name)
     add_library(${name}_sim STATIC IMPORTED)
     set_target_properties(${name}_sim PROPERTIES IMPORTED_LOCATION ${built}/lib${name}.a
       INTERFACE_LINK_LIBRARIES "${own_links}")
+    get_target_property(headers ${name} INTERFACE_INCLUDE_DIRECTORIES)
+    target_include_directories(${name}_sim INTERFACE ${headers})
     add_dependencies(${name}_sim ${name})
     return()
   endif()
