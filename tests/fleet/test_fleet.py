@@ -95,6 +95,10 @@ class FleetTest(unittest.TestCase):
             for machine in self.machines:
                 machine.tell()
             raise
+        finally:
+            for machine in self.machines:
+                if machine.init is not None:
+                    machine.lose_power()
 
     def submit(self, terminal):
         tree = terminal.tap("submit")
