@@ -21,7 +21,7 @@ string(REGEX REPLACE "^VERSION_CODENAME=" "" codename "${codename}")
 foreach(part hub kiosk)
   set(doc share/doc/yizhan-${part})
   install(FILES ${built}/faces DESTINATION lib/yizhan-${part} COMPONENT ${part})
-  install(DIRECTORY ../manual DESTINATION ${doc} COMPONENT ${part})
+  install(DIRECTORY ../manual DESTINATION ${doc} COMPONENT ${part} PATTERN *.py EXCLUDE)
   install(FILES copyright DESTINATION ${doc} COMPONENT ${part})
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/kiosk-config DESTINATION share/yizhan-${part}
     COMPONENT ${part})
