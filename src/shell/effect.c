@@ -50,10 +50,17 @@ static void do_ask_desk(struct shell *shell, const struct effect *effect)
     }
 }
 
-static void do_enrol(struct shell *shell, const char *text)
+static void do_link(struct shell *shell, const struct effect *effect)
 {
     struct enrol_code code;
-    if (shell->link && enrol_code_parse(text, &code)) {
+    if (!shell->link) {
+        return;
+    }
+    if (effect->kind == EFFECT_ASK) {
+        link_ask(shell->link, effect->arg, effect->text);
+    } else if (effect->kind == EFFECT_LINK_RETRY) {
+        link_retry(shell->link);
+    } else if (enrol_code_parse(effect->text, &code)) {
         link_follow(shell->link, &code);
     }
 }
@@ -66,9 +73,9 @@ static void do_effect(struct shell *shell, const struct effect *effect)
         worker_submit(shell->worker, effect->intent);
         break;
     case EFFECT_ASK:
-        if (shell->link) {
-            link_ask(shell->link, effect->arg, effect->text);
-        }
+    case EFFECT_LINK_RETRY:
+    case EFFECT_ENROL:
+        do_link(shell, effect);
         break;
     case EFFECT_ASK_DESK:
         do_ask_desk(shell, effect);
@@ -96,14 +103,6 @@ static void do_effect(struct shell *shell, const struct effect *effect)
         break;
     case EFFECT_PRINTER_WATCH:
         printer_watch(shell->printer, effect->arg != 0);
-        break;
-    case EFFECT_LINK_RETRY:
-        if (shell->link) {
-            link_retry(shell->link);
-        }
-        break;
-    case EFFECT_ENROL:
-        do_enrol(shell, effect->text);
         break;
     case EFFECT_ENTRY:
         do_entry(shell, effect->entry);

@@ -189,5 +189,4 @@ void shell_take_news(struct shell *shell, const SDL_UserEvent *user)
         break;
     }
     free(user->data1);
-    shell_tell_vitals(shell);
 }

@@ -201,6 +201,7 @@ static void turn(struct shell *shell, int64_t latest_ms)
     shell_show(shell);
     answer_inspections(shell, waits_n);
     desk_turn(shell);
+    shell_tell_vitals(shell);
     foresee(shell);
 }
 

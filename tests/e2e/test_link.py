@@ -17,6 +17,7 @@ from stage import BIN, StageTest
 WORDS = {
     "none": "还没有登记码", "bad": "登记码的写法不对", "used": "已经用过了", "expired": "过期了",
     "unknown": "不认识这个登记码", "other": "不是登记码上的那个中心", "away": "连不上中心",
+    "stranger": "回答的不是中心",
 }
 
 
@@ -194,7 +195,7 @@ class LinkTest(StageTest):
             newcomer = self.not_enrolled("demo.00000000000000000000000000."
                                          "0000000000000000000000000000000000000000000000000000",
                                          hub)
-            self.wait_words(newcomer, "away")
+            self.wait_words(newcomer, "stranger")
         finally:
             portal.close()
         hub.start()

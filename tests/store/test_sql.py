@@ -31,6 +31,7 @@ MAY_SCAN = [
     ("fleet.c", "owner = ?1", "retiring a kiosk is rare"),
     ("fleet.c", "returned = returned +", "retiring a kiosk is rare"),
     ("journal_sqlite.c", "body FROM op ORDER BY n", "a restore reads all of the journal"),
+    ("journal_sqlite.c", "ORDER BY n DESC LIMIT 1", "it ends at the first row, or a restore compares all"),
     ("figures.c", "", "figures for a person who asks"),
 ]
 
@@ -111,6 +112,7 @@ def check(make_store, folders):
         database.execute("CREATE TEMP TABLE incoming(kind TEXT, id TEXT, PRIMARY KEY(kind, id))")
         database.execute("CREATE TEMP TABLE resized(id TEXT PRIMARY KEY, delta INTEGER)")
         database.execute("CREATE TEMP TABLE diff(n INTEGER)")
+        database.execute("ATTACH ? AS other", (str(path),))  # what a restore compares with
         database.execute("SAVEPOINT one_op")
         shared = database
         for source in sorted(file for folder in folders for file in Path(folder).glob("*.c")):
