@@ -112,7 +112,6 @@ def check(make_store, folders):
         database.execute("CREATE TEMP TABLE incoming(kind TEXT, id TEXT, PRIMARY KEY(kind, id))")
         database.execute("CREATE TEMP TABLE resized(id TEXT PRIMARY KEY, delta INTEGER)")
         database.execute("CREATE TEMP TABLE diff(n INTEGER)")
-        database.execute("ATTACH ? AS other", (str(path),))  # what a restore compares with
         database.execute("SAVEPOINT one_op")
         shared = database
         for source in sorted(file for folder in folders for file in Path(folder).glob("*.c")):
@@ -121,6 +120,7 @@ def check(make_store, folders):
             if schema:
                 database.executescript(schema)
                 database.execute("ATTACH ? AS live", (str(path),))  # a hub's, to read from
+                database.execute("ATTACH ? AS other", (str(path),))  # and to compare with
             for sql in sql_texts(source, folders):
                 count += 1
                 if OWN_WORDS.search(sql) and not source.stem.endswith("_sqlite"):
