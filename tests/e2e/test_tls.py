@@ -12,10 +12,12 @@ import ssl
 import stat
 import subprocess
 import threading
+import time
 import types
 
 import ending
 import stage
+from clocks import Clocks
 from stage import StageTest, wait_until
 
 AUTHORITIES = "/etc/ssl/certs/ca-certificates.crt"  # of this machine, as Debian keeps them
@@ -244,6 +246,20 @@ class TlsTest(StageTest):
             kiosk.hub.url = "https://127.0.0.1:%d" % front.port
             kiosk.start().wait_log("does not prove to be the hub")
             self.assertEqual(kiosk.tree().link["state"], "offline")
+
+    def test_an_ordinary_certificate_out_of_its_time(self):
+        """It has expired, or the terminal believes in 1970."""
+        hub = self.stage.start_hub()
+        certificate = make_certificate(self.stage.folder, "proxy")
+        with Front(certificate, hub=hub) as front:
+            for name, error_s in (("late", 3 * 86400), ("early", 1000 - time.time())):
+                clocks = Clocks(os.path.join(self.stage.folder, name))
+                clocks.pass_s(0, error_s=error_s)
+                kiosk = self.newcomer(hub, "https://localhost:%d" % front.port, env=clocks.env,
+                                      inside=self.trusting(certificate))
+                kiosk.wait(lambda tree: "请核对本机的日期" in tree.text(), "what to do")
+                kiosk.wait_log("Look at this machine's date, at the certificate's")
+            self.assertEqual({said[1] for said in front.told}, {"/v1/tls"})
 
     def test_the_hubs_own_key_needs_no_authorities(self):
         """A small machine takes seconds to read them. Here it would never come to an end."""
