@@ -43,6 +43,7 @@ struct link {
     int64_t give_up_ms;
     char mac[MAC_TEXT_SIZE];
     int retry_after_s;
+    int busy_n;                /* answers in a row that said so */
     CURLcode result;           /* of the last request */
     char why[CURL_ERROR_SIZE]; /* the library's words for it */
     struct link_news told;
@@ -398,12 +399,15 @@ static enum outcome send_proved(struct link *self, const struct sync_request *re
 }
 
 /* A hub that has forgotten a session or is too busy is still the hub; of a greeting the signature
- * tells. */
+ * tells. A proxy before a hub that is gone calls itself busy, too, but for ever. */
 static bool has_found_hub(const struct link *self, const struct sync_request *request)
 {
+    enum { BUSY_BELIEVED = 2 };
     enum sync_problem problem = sync_client_problem(self->client);
-    return request->session != NULL || self->retry_after_s > 0 ||
-           (problem != SYNC_UNREACHABLE && problem != SYNC_OTHER_HUB);
+    if (self->busy_n > 0) {
+        return self->busy_n <= BUSY_BELIEVED;
+    }
+    return request->session != NULL || (problem != SYNC_UNREACHABLE && problem != SYNC_OTHER_HUB);
 }
 
 static enum outcome exchange(struct link *self, const struct sync_request *request)
@@ -413,6 +417,7 @@ static enum outcome exchange(struct link *self, const struct sync_request *reque
     struct link_try try = {.is_enrolling = sync_client_state(self->client) == SYNC_ENROLLING};
     enum outcome outcome = send_proved(self, request, &http_status);
     bool is_given_up = outcome == OUTCOME_ABANDONED || outcome == OUTCOME_STOPPED;
+    self->busy_n = http_status == 503 || http_status == 429 ? self->busy_n + 1 : 0;
     if (outcome == OUTCOME_ANSWERED) {
         sync_client_answer(self->client, (int)http_status, self->mac[0] ? self->mac : NULL,
                            self->retry_after_s, self->answer.data ? self->answer.data : "",
@@ -430,7 +435,7 @@ static enum outcome exchange(struct link *self, const struct sync_request *reque
     }
     /* A proxy whose hub is away says 5xx; a portal says that all is well, or leads on. */
     if (outcome == OUTCOME_ANSWERED && !try.has_found_hub && http_status < 500 &&
-        sync_client_problem(self->client) == SYNC_UNREACHABLE) {
+        self->busy_n == 0 && sync_client_problem(self->client) == SYNC_UNREACHABLE) {
         self->stranger = SYNC_NO_HUB;
     }
     return outcome;

@@ -25,9 +25,11 @@ def picture_of(lines, scale=4):
 
 
 class Portal(http.server.BaseHTTPRequestHandler):
+    status = 200
+
     def do_POST(self):
         self.rfile.read(int(self.headers["Content-Length"]))
-        self.send_response(200)
+        self.send_response(self.status)
         self.send_header("Content-Length", "20")
         self.end_headers()
         self.wfile.write(b"<title>Login</title>")
@@ -36,7 +38,19 @@ class Portal(http.server.BaseHTTPRequestHandler):
         pass
 
 
+class Proxy(Portal):
+    """Before a hub that is gone."""
+    status = 503
+
+
 class RouteTest(StageTest):
+    def serve(self, handler, port=0):
+        server = http.server.HTTPServer(("127.0.0.1", port), handler)
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        return server
+
     def newcomer(self, **options):
         kiosk = stage.Kiosk(self.stage, "kiosk%d" % (len(self.stage.kiosks) + 1), station=None,
                             hub=types.SimpleNamespace(url="scan"), **options)
@@ -108,6 +122,17 @@ class RouteTest(StageTest):
             kiosk.stop()
             kiosk.start().wait_online()
 
+    def test_a_proxy_that_is_busy_for_ever(self):
+        hub = self.stage.start_hub()
+        kiosk, port = self.newcomer(), stage.free_port()
+        self.enrol(kiosk, self.code_of(hub, hub.url, "http://127.0.0.1:%d" % port))
+        with kiosk.held_still():
+            hub.stop()
+            self.serve(Proxy, hub.port)
+            hub.port = port
+            hub.start()
+        kiosk.wait_log("the hub answers at " + hub.url)
+
     def test_a_hub_that_has_moved_without_a_word(self):
         hub, other = self.stage.start_hub(tls=True), self.stage.start_hub(tls=True)
         kiosk = self.newcomer()
@@ -141,10 +166,7 @@ class RouteTest(StageTest):
 
     def test_wrong_addresses_are_told_and_mended_by_another_code(self):
         hub, other = self.stage.start_hub(tls=True), self.stage.start_hub(tls=True)
-        portal = http.server.HTTPServer(("127.0.0.1", 0), Portal)
-        threading.Thread(target=portal.serve_forever, args=(0.05,), daemon=True).start()
-        self.addCleanup(portal.server_close)
-        self.addCleanup(portal.shutdown)
+        portal = self.serve(Portal)
         kiosk = self.newcomer()
         for url, words in (("https://127.0.0.1:%d" % stage.free_port(), "连不上中心"),
                            ("https://127.0.0.1:%d" % hub.port, "回答的不是中心"),
