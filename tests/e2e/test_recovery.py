@@ -68,6 +68,14 @@ class RecoveryTest(StageTest):
         self.assertEqual(result.returncode, 1)
         self.assertIn("is damaged", result.stderr)
         self.assertTrue(os.path.exists(self.path("late.db")))
+        # Nor does the night's script throw that copy away.
+        os.mkdir(self.path("nights"))
+        result = subprocess.run(
+            [os.path.join(stage.ROOT, "assets/package/hub/yizhan-backup"), hub.db, self.path("nights")],
+            env={**os.environ, "PATH": stage.BIN + ":" + os.environ["PATH"]}, capture_output=True, text=True,
+            check=False)
+        self.assertEqual((result.returncode, len(os.listdir(self.path("nights")))), (1, 1))
+        self.assertIn("its keys were not sealed", result.stderr)
 
     def test_another_machine(self):
         """The terminal knows a later TLS key than the copy, and has a booking that it lacks."""
