@@ -13,7 +13,8 @@
 /* A busy loop tells of itself no more often. */
 enum { FEED_GAP_MS = 1000 };
 
-static void tell(const char *text)
+/* flags: of the socket. */
+static void tell(const char *text, int flags)
 {
     struct sockaddr_un to = {.sun_family = AF_UNIX};
     const char *name = getenv("NOTIFY_SOCKET");
@@ -24,8 +25,7 @@ static void tell(const char *text)
     if (name[0] == '@') {
         to.sun_path[0] = '\0'; /* an abstract name */
     }
-    /* A manager that is busy must not hold up the loop: the next turn tells it again. */
-    int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | flags, 0);
     if (fd >= 0) {
         socklen_t len = (socklen_t)(offsetof(struct sockaddr_un, sun_path) + strlen(name));
         (void)sendto(fd, text, strlen(text), MSG_NOSIGNAL, (const struct sockaddr *)&to, len);
@@ -37,7 +37,7 @@ void service_tell_ready(void)
 {
     char text[64];
     snprintf(text, sizeof text, "MAINPID=%ld\nREADY=1", (long)getpid());
-    tell(text);
+    tell(text, 0); /* it is said once, so it waits for a manager that is busy */
 }
 
 /* WATCHDOG_PID is not asked: under a compositor it names that. */
@@ -54,7 +54,7 @@ void watchdog_feed(struct watchdog *watchdog, int64_t now_ms)
     if (watchdog->span_ms != 0 &&
         (now_ms >= watchdog->fed_ms + FEED_GAP_MS || now_ms >= watchdog_deadline_ms(watchdog))) {
         watchdog->fed_ms = now_ms;
-        tell("WATCHDOG=1");
+        tell("WATCHDOG=1", SOCK_NONBLOCK); /* the next turn tells it again */
     }
 }
 
