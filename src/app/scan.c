@@ -305,13 +305,10 @@ static void arrive(struct app *app)
 static void take_enrolment(struct app *app, const char *text, const struct enrol_code *code,
                            struct effects *effects)
 {
-    enum scan_news news = SCAN_HUB;
-    if (app->setup.is_alone || !app->setup.store) {
-        news = SCAN_HUB_NEEDLESS;
-    } else if (!enrol_code_is_for(code, app->setup.store)) {
+    bool has_hub = !app->setup.is_alone && app->setup.store;
+    enum scan_news news = has_hub && app->link.state != LINK_ONLINE ? SCAN_HUB : SCAN_HUB_NEEDLESS;
+    if (has_hub && !enrol_code_is_for(code, app->setup.store)) {
         news = SCAN_OTHER_HUB;
-    } else if (app->link.state == LINK_ONLINE) {
-        news = SCAN_HUB_NEEDLESS;
     }
     if (is_free(app)) {
         arrive(app);

@@ -215,7 +215,8 @@ enum status kiosk_data_open(const struct kiosk_options *options, const struct en
     }
     bool is_in_force = false;
     (void)kiosk_data_catalogue(&data, &is_in_force);
-    if (!is_alone && !is_in_force) {
+    /* Without a station there is nothing of it to show. */
+    if (!is_alone && !is_in_force && options->station[0] != '\0') {
         take_content(options->content, env, &data);
     }
     *out = data;
