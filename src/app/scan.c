@@ -425,6 +425,12 @@ bool scan_take(struct app *app, const char *text, struct effects *effects)
 bool scan_take_unknown(struct app *app, const char *text)
 {
     char came[CONTENT_ID_SIZE];
+    if (app_location(app)->screen == SCREEN_ENROLL && !app->link.is_enrolled &&
+        !app->link.has_token) { /* else the scanner would seem dead */
+        app->link.has_token = app->is_stale = true;
+        app->link.problem = SYNC_TOKEN_BAD;
+        return true;
+    }
     if (!is_free(app)) {
         return false;
     }

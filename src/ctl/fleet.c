@@ -49,20 +49,24 @@ static enum status make_token(struct ctl *ctl, const char *station, const char *
     return status;
 }
 
-static void warn_unknown_station(struct ctl *ctl, const struct program *program,
-                                 const char *station)
+static bool is_unknown(struct ctl *ctl, const char *station)
 {
     const struct catalogue *catalogue = store_catalogue(ctl->store);
-    if (catalogue != NULL && catalogue->stations_len > 0 &&
-        catalogue_find_station(catalogue, station) == NULL) {
-        fprintf(stderr, "%s: warning: the content in force has no station “%s”\n", program->name,
-                station);
-    }
+    return catalogue != NULL && catalogue->stations_len > 0 &&
+           catalogue_find_station(catalogue, station) == NULL;
 }
 
 /* Before a token is made for nothing. 0, or the exit status after a sentence. */
-static int prepare_code(struct ctl *ctl, const struct program *program, struct enrol_code *code)
+static int prepare_code(struct ctl *ctl, const struct program *program, const char *station,
+                        struct enrol_code *code)
 {
+    /* Above a code nobody would see a warning. */
+    if (is_unknown(ctl, station)) {
+        return ctl_fail(program,
+                        "the content in force has no station “%s”; load it first, or look "
+                        "at the spelling",
+                        station);
+    }
     addresses_read(ctl->store, &code->addresses);
     if (code->addresses.first[0] == '\0') {
         return ctl_fail(program, "--qr: the hub has no address to put into the code; name it "
@@ -97,12 +101,15 @@ static int enroll(const struct program *program, const char *db_path, const char
     snprintf(beside, sizeof beside, "%s.key", db_path);
     int exit_status = ctl_open(&ctl, program, db_path, CTL_MAY_CREATE, STORE_READ_WRITE);
     if (exit_status == EXIT_SUCCESS && has_code) {
-        exit_status = prepare_code(&ctl, program, &code);
+        exit_status = prepare_code(&ctl, program, station, &code);
     }
     if (exit_status != EXIT_SUCCESS) {
         goto out;
     }
-    warn_unknown_station(&ctl, program, station);
+    if (is_unknown(&ctl, station)) {
+        fprintf(stderr, "%s: warning: the content in force has no station “%s”\n", program->name,
+                station);
+    }
     if (make_token(&ctl, station, key_path != NULL ? key_path : beside, code.token, why,
                    sizeof why) == OK) {
         printf("%s\n", code.token);
@@ -151,7 +158,16 @@ static int take_addresses(const struct program *program, const char *const *urls
         if (!address_is_valid(urls[i])) {
             return options_complain(program, "“%s”: " ADDRESS_EXPECTED, urls[i]);
         }
+        if (str_starts(urls[i], "https://0.0.0.0") || str_starts(urls[i], "https://[::]")) {
+            return options_complain(program,
+                                    "“%s”: expected the address by which terminals reach "
+                                    "the hub, not the one that it listens on",
+                                    urls[i]);
+        }
         (void)str_copy(places[i], ADDRESS_SIZE, urls[i]);
+    }
+    if (urls[0] != NULL && str_equal(places[0], places[1])) {
+        return options_complain(program, "expected a reserve that is another address");
     }
     memset(longest.token, 'a', sizeof longest.token - 1);
     if (!enrol_code_format(&longest, text)) {
@@ -168,7 +184,7 @@ static int address(const struct program *program, const char *db_path, const cha
     bool is_told = urls[0] != NULL;
     int exit_status = take_addresses(program, urls, &addresses);
     if (exit_status == EXIT_SUCCESS) {
-        exit_status = ctl_open(&ctl, program, db_path, is_told ? CTL_MAY_CREATE : CTL_MUST_EXIST,
+        exit_status = ctl_open(&ctl, program, db_path, CTL_MUST_EXIST,
                                is_told ? STORE_READ_WRITE : STORE_READ_ONLY);
     }
     enum status status =

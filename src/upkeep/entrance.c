@@ -85,7 +85,10 @@ static const char *help_for(const struct canvas *canvas, enum msg words)
     if (is_of_address && address[0] != '\0') {
         return TF(canvas, MSG_ENROLL_ADDRESS_DO, address);
     }
-    return T(canvas, words == MSG_ENROLL_NO_TOKEN ? MSG_ENROLL_NO_TOKEN_DO : MSG_ENROLL_HELP);
+    bool needs_code = words == MSG_ENROLL_NO_TOKEN || words == MSG_ENROLL_TOKEN_BAD ||
+                      words == MSG_ENROLL_TOKEN_USED || words == MSG_ENROLL_TOKEN_EXPIRED ||
+                      words == MSG_ENROLL_TOKEN_UNKNOWN;
+    return T(canvas, needs_code ? MSG_ENROLL_NO_TOKEN_DO : MSG_ENROLL_HELP);
 }
 
 static void put_problem(const struct canvas *canvas, struct column *column)

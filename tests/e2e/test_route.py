@@ -75,6 +75,7 @@ class RouteTest(StageTest):
         hub = self.stage.start_hub(tls=True, content=content)
         kiosk = self.newcomer()
         self.assertIn("yizhanctl enroll --qr", kiosk.settled().text())
+        kiosk.scan_until("6901234567892", lambda tree: "登记码的写法不对" in tree.text())
         self.enrol(kiosk, self.code_of(hub).swapcase())  # a scanner's Caps Lock
         kiosk.book_small_table()
         self.assertEqual(hub.wait_report("booking")[0]["programme"], "small")
@@ -192,10 +193,15 @@ class RouteTest(StageTest):
                       hub.ctl("enroll", "--station", "demo", "--qr", check=False).stderr)
         self.assertEqual(hub.rows("SELECT * FROM enrolment"), [])
         for words in (["hub.example:8443"], ["http://hub.example:80"], [hub.url, "https://"],
-                      ["https://" + "a" * 150] * 2):
+                      ["https://0.0.0.0:8443"], [hub.url] * 2,
+                      ["https://" + letter * 150 for letter in "ab"]):
             told = hub.ctl("address", *words, check=False)
             self.assertEqual(told.returncode, 2, words)
         self.assertEqual(hub.ctl("address").split(), ["address", "none", "reserve", "address", "none"])
+        hub.ctl("address", hub.url)
+        told = hub.ctl("enroll", "--station", "dmeo", "--qr", check=False)
+        self.assertEqual((told.returncode, told.stdout), (1, ""))
+        self.assertNotEqual(self.stage.ctl("address", hub.url, "--db", "hbu.db", check=False).returncode, 0)
         told = subprocess.run([os.path.join(stage.BIN, "yizhan-kiosk"), "--data", "x", "--content",
                                stage.CONTENT, "--hub", "scan", "--station", "demo"],
                               capture_output=True, text=True, check=False)

@@ -39,7 +39,9 @@ class VitalsTest(MemberTest):
         self.assertRegex(said, r"printer out, .* last touch 2\d\d\d-")
         self.assertIn('yizhan_kiosk_trouble{kiosk="demo-1",station="demo",trouble="paper_out"} 1\n',
                       self.hub.get("/metrics")[1])
-        self.assertRegex(self.staff_read(other, badge), " 1 号机没纸了")
+        read = self.staff_read(other, badge)
+        self.assertIn(" 1 号机没纸了", read)
+        self.assertNotIn("没有要办的事", read)
 
         kiosk.end_visit()
         printer.state = "ok"
