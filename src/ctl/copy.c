@@ -175,6 +175,14 @@ static bool keeps_log(const char *path)
 static int take_copy(const struct restoring *r)
 {
     char from[PATH_MAX], to[PATH_MAX];
+    struct stat info;
+    /* SQLite takes an empty file for a new database. */
+    if (stat(r->copy, &info) == 0 && S_ISREG(info.st_mode) && info.st_size == 0) {
+        return ctl_fail(r->place.program,
+                        "%s is empty; expected a copy that yizhanctl backup has "
+                        "written. Nothing was changed",
+                        r->copy);
+    }
     unlink(r->fresh);
     remove_logs(r->fresh); /* of a restore that was killed */
     int exit_status = copy_file(r, r->copy, r->fresh);

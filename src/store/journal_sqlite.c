@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/str.h"
@@ -16,8 +17,10 @@ void journal_path(const char *db_path, char out[PATH_MAX])
 enum status journal_check_not_alone(const char *db_path, char *why, size_t why_size)
 {
     char journal[PATH_MAX];
+    struct stat info;
     journal_path(db_path, journal);
-    if (access(db_path, F_OK) == 0 || access(journal, F_OK) != 0) {
+    /* SQLite takes an empty file for a new database. */
+    if ((stat(db_path, &info) == 0 && info.st_size > 0) || access(journal, F_OK) != 0) {
         return OK;
     }
     snprintf(why, why_size,

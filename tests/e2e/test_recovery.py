@@ -77,6 +77,29 @@ class RecoveryTest(StageTest):
         self.assertEqual((result.returncode, len(os.listdir(self.path("nights")))), (1, 1))
         self.assertIn("its keys were not sealed", result.stderr)
 
+    def test_no_backup_takes_a_good_ones_place(self):
+        hub = self.stage.start_hub()
+        hub.ctl("recovery")
+        nights = pathlib.Path(self.path("nights"))
+        nights.mkdir()
+        for day in ("2020-01-01", "2020-01-02", "2099-01-01", "2099-01-02"):
+            (nights / ("hub-%s.db" % day)).touch()
+        for _ in range(2):
+            subprocess.run([os.path.join(stage.ROOT, "assets/package/hub/yizhan-backup"), hub.db, nights],
+                           env={**os.environ, "PATH": stage.BIN + ":" + os.environ["PATH"],
+                                "BACKUPS_KEPT": "2"}, capture_output=True, check=True)
+        names = sorted(path.name for path in nights.glob("*.db"))
+        self.assertEqual((len(names), names[0]), (5, "hub-2020-01-02.db"))
+
+    def test_an_empty_file_is_no_database(self):
+        hub = self.stage.start_hub()
+        hub.stop()
+        pathlib.Path(self.path("empty.db")).touch()
+        self.assertIn("is empty", hub.ctl("restore", self.path("empty.db"), check=False).stderr)
+        os.truncate(hub.db, 0)
+        with self.assertRaisesRegex(RuntimeError, "restore"):
+            hub.start()
+
     def test_another_machine(self):
         """The terminal knows a later TLS key than the copy, and has a booking that it lacks."""
         content = self.stage.content_with_small_series()
