@@ -314,16 +314,15 @@ static void take_enrolment(struct app *app, const char *text, const struct enrol
         arrive(app);
         tell(app, news, "");
     }
-    if (news == SCAN_HUB &&
-        !app->link.has_content) { /* its first page says at once that it tries */
-        app->link.has_token = true;
+    if (news != SCAN_HUB) {
+        return;
+    }
+    if (!app->link.has_content) { /* its first page says at once that it tries */
+        app->link.has_token = app->is_stale = true;
         app->link.problem = SYNC_OK;
-        app->is_stale = true;
     }
-    if (news == SCAN_HUB) {
-        (void)str_copy(app->visit.scan.code, sizeof app->visit.scan.code, text);
-        effects_add(effects, &(struct effect){.kind = EFFECT_ENROL, .text = app->visit.scan.code});
-    }
+    (void)str_copy(app->visit.scan.code, sizeof app->visit.scan.code, text);
+    effects_add(effects, &(struct effect){.kind = EFFECT_ENROL, .text = app->visit.scan.code});
 }
 
 static bool is_letter(char c)

@@ -182,8 +182,9 @@ static bool is_ailing(enum printer_state state)
 
 /* An idle terminal asks its printers nothing, so it is a touch by which it learns that one was
  * mended. */
-static void note_touch(struct shell *shell)
+static void note_touch(struct shell *shell, int64_t at_ms)
 {
+    ending_note_touch(&shell->ending, at_ms);
     if (shell->link) {
         link_note_touch(shell->link);
     }
@@ -203,7 +204,7 @@ void shell_update(struct shell *shell, struct event *event)
         event->at_ms = shell_now_ms(shell);
     }
     if (event->kind == EVENT_TOUCH_DOWN || event->kind == EVENT_KEY) {
-        note_touch(shell);
+        note_touch(shell, event->at_ms);
     }
     app_update(&shell->app, event, &shell->effects);
     struct effects effects = shell->effects;

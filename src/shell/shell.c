@@ -74,9 +74,6 @@ static void handle(struct shell *shell, const SDL_Event *sdl)
     }
     int n = window_events(&shell->window, sdl, events);
     for (int i = 0; i < n; i++) {
-        if (events[i].kind == EVENT_TOUCH_DOWN || events[i].kind == EVENT_KEY) {
-            ending_note_touch(&shell->ending, events[i].at_ms);
-        }
         shell_update(shell, &events[i]);
     }
 }

@@ -96,7 +96,7 @@ static enum status start_app(struct shell *shell, char *why, size_t why_size)
     shell->revision = catalogue ? catalogue->revision : -1;
     shell->edition = catalogue ? catalogue->edition : 0;
     /* What a hub has taken away may come back; else somebody has mistyped it. */
-    bool may_come = station[0] == '\0' || (!shell->data.is_alone && shell->is_in_force);
+    bool may_come = !shell->data.is_alone && shell->is_in_force;
     if (catalogue && !may_come && !catalogue_find_station(catalogue, station)) {
         snprintf(why, why_size, "--station %s: the content has no such station", station);
         return ERR_NOT_FOUND;
