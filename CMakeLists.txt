@@ -31,9 +31,24 @@ foreach(pair
 endforeach()
 find_library(UNIBREAK_LIBRARY unibreak REQUIRED)
 
+# The time of the commit follows the version, so that apt knows which of two packages is the later one
+# and the hub which terminal has it. Builds for tests go without: each commit would link them all anew.
+set(version ${PROJECT_VERSION})
+if(CMAKE_BUILD_TYPE MATCHES "Rel")
+  execute_process(
+    COMMAND ${CMAKE_COMMAND} -E env TZ=UTC git log -1 --format=%cd --date=format-local:%Y%m%d.%H%M%S
+    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+    OUTPUT_VARIABLE committed OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+  if(committed)
+    string(APPEND version +${committed})
+  endif()
+endif()
+
+file(CONFIGURE OUTPUT generated/base/version_number.h CONTENT "#define VERSION_NUMBER \"${version}\"\n")
+
 add_library(flags INTERFACE)
-target_compile_definitions(flags INTERFACE _POSIX_C_SOURCE=200809L
-  YIZHAN_VERSION="${PROJECT_VERSION}")
+target_include_directories(flags INTERFACE ${PROJECT_BINARY_DIR}/generated)
+target_compile_definitions(flags INTERFACE _POSIX_C_SOURCE=200809L)
 target_compile_options(flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion
   -Wmissing-prototypes -Wstrict-prototypes -Wvla -Wformat=2 -Wundef -Werror
   -fno-omit-frame-pointer)

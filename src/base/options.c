@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/version.h"
 
 int options_complain(const struct program *program, const char *format, ...)
 {
@@ -181,7 +182,7 @@ enum options_result options_parse(const struct program *program, int argc, char 
             return OPTIONS_DONE;
         }
         if (!options_ended && str_equal(text, "--version")) {
-            printf("%s %s\n", program->name, YIZHAN_VERSION);
+            printf("%s %s\n", program->name, version_text);
             return OPTIONS_DONE;
         }
         if (!options_ended && str_equal(text, "--")) {

@@ -5,6 +5,7 @@
 
 #include "base/log.h"
 #include "base/str.h"
+#include "base/version.h"
 #include "ctl/ctl.h"
 
 static const struct command {
@@ -76,7 +77,7 @@ int main(int argc, char **argv)
         return EXIT_SUCCESS;
     }
     if (word != NULL && str_equal(word, "--version")) {
-        printf("yizhanctl %s\n", YIZHAN_VERSION);
+        printf("yizhanctl %s\n", version_text);
         return EXIT_SUCCESS;
     }
     for (int i = 0; word != NULL && i < COMMANDS_LEN; i++) {

@@ -6,6 +6,7 @@
 
 #include "base/file.h"
 #include "base/str.h"
+#include "base/version.h"
 #include "picture/picture.h"
 #include "screens/screens.h"
 #include "store/parts.h"
@@ -162,8 +163,9 @@ static void end_call(struct op_maker *maker, bool is_alone)
 /* What the main thread knows of them. */
 static struct vitals vitals_of(const struct shell *shell)
 {
-    struct vitals vitals = {.version = YIZHAN_VERSION};
+    struct vitals vitals = {0};
     enum printer_state at_desk = shell->desk.printer ? shell->desk.state : PRINTER_NONE;
+    (void)str_copy(vitals.version, sizeof vitals.version, version_text);
     (void)str_copy(vitals.printer, sizeof vitals.printer,
                    printer_state_name((enum printer_state)shell->app.printer));
     (void)str_copy(vitals.desk_printer, sizeof vitals.desk_printer, printer_state_name(at_desk));

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include "base/options.h"
+#include "base/version.h"
 #include "check.h"
 
 static const struct program_option options[] = {
@@ -130,7 +131,9 @@ static void test_help_and_version(void)
     CHECK(strstr(got.said, "begin anew") != NULL);
     parse((const char *[WORDS_MAX]){"--version"}, &got);
     CHECK_INT(got.result, OPTIONS_DONE);
-    CHECK_STR(got.said, "yizhan-test " YIZHAN_VERSION "\n");
+    char version[64];
+    snprintf(version, sizeof version, "yizhan-test %s\n", version_text);
+    CHECK_STR(got.said, version);
 }
 
 int main(void)

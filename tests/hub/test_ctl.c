@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/version.h"
 #include "check.h"
 #include "process.h"
 #include "trust/enrolment.h"
@@ -61,7 +62,7 @@ static void test_words(void)
     RUN(&ran, CTL, "--help");
     EXPECT(0, "restore FILE --db PATH", NULL);
     RUN(&ran, CTL, "--version");
-    EXPECT(0, "yizhanctl " YIZHAN_VERSION, NULL);
+    EXPECT(0, "yizhanctl 0.", NULL);
     static const char *const commands[] = {"check",   "load",    "enroll",  "retire", "status",
                                            "backup",  "restore", "request", "call",   "rebuild",
                                            "printer", "staff",   "export"};
@@ -69,7 +70,7 @@ static void test_words(void)
         RUN(&ran, CTL, commands[i], "--help");
         EXPECT(0, "Usage: yizhanctl ", NULL);
         RUN(&ran, CTL, commands[i], "--version");
-        EXPECT(0, YIZHAN_VERSION, NULL);
+        EXPECT(0, version_text, NULL);
         RUN(&ran, CTL, commands[i]);
         EXPECT(2, NULL, "expected");
         RUN(&ran, CTL, commands[i], "--xyzzy");

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/version.h"
 #include "check.h"
 #include "client.h"
 #include "domain/number.h"
@@ -63,7 +64,7 @@ static void test_words(void)
     EXPECT(0, "");
     CHECK(strstr(ran.out, "--public-url URL") != NULL);
     RUN(&ran, HUB, "--version");
-    CHECK_STR(ran.out, "yizhan-hub " YIZHAN_VERSION "\n");
+    CHECK(str_starts(ran.out, "yizhan-hub ") && strstr(ran.out, version_text) != NULL);
     RUN(&ran, HUB);
     EXPECT(2, "--db is missing; expected --db PATH");
     RUN(&ran, HUB, "--prot", "80");
