@@ -17,11 +17,32 @@
 #include "domain/calendar.h"
 #include "mechanisms/mechanisms.h"
 #include "store/feed.h"
+#include "store/figures.h"
 #include "store/fleet.h"
 #include "store/journal.h"
 #include "store/verify.h"
 #include "trust/env_real.h"
 #include "trust/hub_data.h"
+
+/* For status and /metrics. The copy is good without it. */
+static void note_backup(const struct hub_place *place, const struct env *env)
+{
+    char why[CTL_WHY_SIZE] = "";
+    struct store *store = NULL;
+    struct store_options options = {.mechanisms = mechanisms,
+                                    .path = place->db,
+                                    .role = STORE_HUB,
+                                    .access = STORE_READ_WRITE,
+                                    .env = env,
+                                    .leaves_log = true,
+                                    .older = STORE_OLDER_STAYS};
+    if (store_open(&options, &store, why, sizeof why) != OK ||
+        figures_note_backup(store, env->wall(env->ctx)) != OK) {
+        fprintf(stderr, "%s: warning: %s cannot be written, so status will not tell of this copy\n",
+                place->program->name, place->db);
+    }
+    store_close(store);
+}
 
 int ctl_backup(int argc, char **argv)
 {
@@ -55,6 +76,7 @@ int ctl_backup(int argc, char **argv)
         if (store_backup(ctl.store, arguments[0], why, sizeof why) == OK) {
             printf("%s is a checked copy of %s\n", arguments[0], values[DB]);
             exit_status = sealed_write(&place, &ctl, arguments[0]);
+            note_backup(&place, &ctl.env);
         } else {
             exit_status = ctl_fail(&program, "%s", why);
         }
@@ -74,6 +96,7 @@ struct restoring {
     char live_hub[META_VALUE_MAX]; /* whose the replaced database is */
     bool has_kiosks;               /* the replaced database has enrolled some */
     bool has_others;               /* keys that are not the copy's, and go aside */
+    bool is_keyless;               /* the copy's keys are not here */
     bool is_stranger;              /* what is replaced is another hub, which has served nobody */
     char lock_path[PATH_MAX];
     char fresh[PATH_MAX]; /* the copy of the copy, beside the database */
@@ -223,6 +246,23 @@ static int check_sealed(struct restoring *r, const char *recorded)
     return EXIT_SUCCESS;
 }
 
+/* Whoever has the sealed keys at hand has forgotten the option; others may bring the file later. */
+static int check_keyless(struct restoring *r, enum status status, const char *recorded)
+{
+    char sealed[PATH_MAX];
+    place_name_file(sealed, r->copy, ".key.sealed");
+    if (access(sealed, F_OK) == 0) {
+        return ctl_fail(r->place.program,
+                        "%s: %s, and no hub starts without its keys. They are in %s: add "
+                        "--recovery - and type the recovery code. Nothing was changed",
+                        r->place.key, status_text(status), sealed);
+    }
+    r->is_keyless = true;
+    fprintf(stderr, "%s: warning: %s: %s; the hub needs the key file of %.16s to start\n",
+            r->place.program->name, r->place.key, status_text(status), recorded);
+    return EXIT_SUCCESS;
+}
+
 /* The key file must be the copy's, or the hub would refuse it afterwards. */
 static int check_key(struct restoring *r, struct store *store)
 {
@@ -237,11 +277,7 @@ static int check_key(struct restoring *r, struct store *store)
     }
     enum status status = hub_keys_load(r->place.key, &keys);
     if (status != OK) {
-        fprintf(
-            stderr,
-            "%s: warning: %s: %s; the hub needs the key file of %.16s to start: bring it, or restore with --recovery CODE\n",
-            r->place.program->name, r->place.key, status_text(status), recorded);
-        return EXIT_SUCCESS;
+        return check_keyless(r, status, recorded);
     }
     hub_data_record(&keys, mine);
     keys_wipe(&keys, sizeof keys);
@@ -436,6 +472,11 @@ static int swap(const struct restoring *r)
     }
     exit_status = sealed_commit(&r->place, &r->sealed);
     fputs(r->said.data, stdout);
+    if (r->is_keyless) {
+        printf("the hub cannot start yet: put its key file at %s, or bring %s.key.sealed and "
+               "restore again with --recovery -\n",
+               r->place.key, r->copy);
+    }
     return exit_status;
 }
 

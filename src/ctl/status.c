@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "ctl/ctl.h"
 #include "fleet/trouble.h"
+#include "lang/text.h"
 #include "store/figures.h"
 #include "store/fleet.h"
 #include "trust/ticket.h"
@@ -29,7 +30,9 @@ static void print_troubles(const struct fleet_status *status, const struct vital
     const char *words[TROUBLES_OF_ONE_MAX];
     size_t n = troubles_of(status, vitals, now, words);
     for (size_t i = 0; i < n; i++) {
-        printf("      needs a person: %s. %s\n", words[i], trouble_help(LANG_EN, words[i]));
+        const char *says = text_word(LANG_EN, "trouble_says", words[i]);
+        printf("      needs a person: %s. %s\n", says ? says : words[i],
+               trouble_help(LANG_EN, words[i]));
     }
 }
 
@@ -46,6 +49,24 @@ static void print_kiosk(void *ctx, const struct fleet_status *status)
         print_vitals(&vitals);
         print_troubles(status, &vitals, ctl->env.wall(ctl->env.ctx));
     }
+    if (status->kiosk.is_active && status->set_back_at != 0) {
+        ctl_format_time(status->set_back_at, contact);
+        printf("      on %s it used its numbers again: its disk was put back to an older state, or "
+               "two machines run from one disk image. If so, empty the data of one and enrol it\n",
+               contact);
+    }
+}
+
+static void print_backup(instant at, instant now)
+{
+    enum { LATE_S = 2 * DAY_S };
+    char time[CTL_TIME_SIZE];
+    ctl_format_time(at, time);
+    printf("last backup      %s", time);
+    if (at != 0 && now - at >= LATE_S) {
+        printf(" (%" PRId64 " days ago: see journalctl -u yizhan-backup)", (now - at) / DAY_S);
+    }
+    printf("\n");
 }
 
 static void print_ops(const struct op_tally *tally)
@@ -81,6 +102,7 @@ static int print_status(const struct program *program, struct ctl *ctl)
                ? " (none: codes on slips open no page on a phone; start the hub with --public-url)"
                : "");
     ctl_print_addresses(ctl);
+    print_backup(figures.backed_up_at, ctl->env.wall(ctl->env.ctx));
     printf("content revision %" PRId64 "\n", figures.revision);
     printf("feed head        %" PRId64 " in run %" PRId64 "\n", figures.feed_head, figures.runs);
     printf("requests         %" PRId64 " open, %" PRId64 " overdue\n", figures.open_requests,
@@ -91,6 +113,7 @@ static int print_status(const struct program *program, struct ctl *ctl)
     for (size_t i = 0; i < figures.staff_len; i++) {
         printf("staff %-12s %" PRId64 "\n", figures.staff[i].kind, figures.staff[i].items);
     }
+    printf("terminals        contact without an op is noted every ten minutes\n");
     fleet_each(ctl->store, print_kiosk, ctl);
     print_ops(&tally);
     return EXIT_SUCCESS;

@@ -79,6 +79,8 @@ static void put_figures(struct buf *out, const struct figures *figures)
     put_one(out, "revision", "gauge", "The content revision in force.", figures->revision);
     put_one(out, "feed_head", "counter", "The last seq of the feed.", figures->feed_head);
     put_one(out, "runs_total", "counter", "Starts of the hub.", figures->runs);
+    put_one(out, "last_backup_timestamp_seconds", "gauge", "The last checked copy; 0: none.",
+            figures->backed_up_at);
     put_one(out, "waiting_ops", "gauge", "Ops about tickets that have not arrived.",
             figures->waiting_ops);
     put_one(out, "open_calls", "gauge", "Calls of visitors to the desk that stand.",

@@ -10,6 +10,7 @@
 #include "base/lock.h"
 #include "base/str.h"
 #include "content/content.h"
+#include "fleet/enrol_code.h"
 #include "store/fleet.h"
 #include "trust/ticket.h"
 
@@ -193,6 +194,26 @@ static enum status open_replica(const struct kiosk_options *options, const struc
     return status;
 }
 
+/* Until a terminal has something to enrol with, no hub can know its key. It makes another at each
+ * start, so that machines from one disk image do not share it. */
+static enum status renew_key(const struct kiosk_options *options, const struct env *env,
+                             struct kiosk_data *data, char *why, size_t why_size)
+{
+    char path[PATH_MAX];
+    struct enrol_code code;
+    if (options->enroll != NULL || enrol_code_read(options->data, &code) ||
+        !store_meta_is_absent(data->reader, "kiosk")) {
+        return OK;
+    }
+    path_in(options->data, "kiosk.key", path);
+    kiosk_keys_make(env, &data->keys);
+    enum status status = kiosk_keys_save(path, &data->keys);
+    if (status != OK) {
+        snprintf(why, why_size, "%s: %s", path, status_text(status));
+    }
+    return status;
+}
+
 enum status kiosk_data_open(const struct kiosk_options *options, const struct env *env,
                             struct kiosk_data *out, char *why, size_t why_size)
 {
@@ -208,6 +229,9 @@ enum status kiosk_data_open(const struct kiosk_options *options, const struct en
     if (status == OK) {
         status = is_alone ? open_alone(options, env, &data, why, why_size)
                           : open_replica(options, env, &data, why, why_size);
+    }
+    if (status == OK && !is_alone) {
+        status = renew_key(options, env, &data, why, why_size);
     }
     if (status != OK) {
         kiosk_data_close(&data);

@@ -1,5 +1,6 @@
 /* A copy in one step (a backup in pieces starts over with every foreign commit), then checked, then
  * given its name: what stands under that name is whole, whenever power goes. */
+#include <libgen.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -72,6 +73,14 @@ enum status store_backup(struct store *store, const char *target, char *why, siz
     if (access(target, F_OK) == 0) {
         snprintf(why, why_size, "%s is there already; choose another name", target);
         return ERR_CONFLICT;
+    }
+    char folder[PATH_MAX];
+    if (!str_copy(folder, sizeof folder, target) || access(dirname(folder), W_OK) != 0) {
+        snprintf(why, why_size,
+                 "the copy %s cannot be written; expected a folder that is there and that this "
+                 "user may write to",
+                 target);
+        return ERR_IO;
     }
     return backup_write(store->db, target, why, why_size);
 }

@@ -1,8 +1,13 @@
 #include "store/figures.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+
 #include "base/str.h"
 #include "store/feed.h"
 #include "store/internal.h"
+
+#define META_BACKED_UP_AT "backed_up_at"
 
 static void read_staff(struct store *store, struct figures *out)
 {
@@ -20,8 +25,11 @@ enum status figures_read(struct store *store, instant now, struct figures *out)
 {
     struct db *db = store->db;
     struct figures figures = {0};
-    char revision[META_VALUE_MAX];
+    char revision[META_VALUE_MAX], at[META_VALUE_MAX];
     db_clear(db);
+    if (store_meta_get(store, META_BACKED_UP_AT, at, sizeof at)) {
+        str_to_int(at, 0, INT64_MAX, &figures.backed_up_at);
+    }
     if (store_setting_get(store, "revision", revision, sizeof revision)) {
         str_to_int(revision, 0, INT64_MAX, &figures.revision);
     }
@@ -41,6 +49,13 @@ enum status figures_read(struct store *store, instant now, struct figures *out)
         *out = figures;
     }
     return status;
+}
+
+enum status figures_note_backup(struct store *store, instant at)
+{
+    char text[32];
+    snprintf(text, sizeof text, "%" PRId64, at);
+    return store_meta_set(store, META_BACKED_UP_AT, text);
 }
 
 enum status figures_tally_ops(struct store *store, struct op_tally *tally)

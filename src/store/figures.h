@@ -16,7 +16,8 @@ struct figures {
     int64_t revision; /* content in force, 0: none */
     int64_t feed_head;
     int64_t runs;
-    int64_t waiting_ops; /* about tickets that have not arrived */
+    instant backed_up_at; /* 0: never */
+    int64_t waiting_ops;  /* about tickets that have not arrived */
     int64_t open_requests, overdue_requests;
     int64_t open_calls; /* of visitors to the desk */
     int64_t envelopes;  /* not erased yet */
@@ -27,6 +28,9 @@ struct figures {
     size_t staff_len;
 };
 enum status figures_read(struct store *store, instant now, struct figures *out) MUST_CHECK;
+
+/* A checked copy was made. */
+enum status figures_note_backup(struct store *store, instant at) MUST_CHECK;
 
 /* Ops by kind and verdict as they stood when they were tallied; kinds that this program does not
  * know count as the last. A zeroed tally begins with the first op. */

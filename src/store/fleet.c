@@ -286,6 +286,10 @@ void fleet_each(struct store *store, void (*each)(void *ctx, const struct fleet_
         if (query_kiosk(store, id, &status.kiosk) && fleet_chain_get(store, id, &chain)) {
             status.last_seq = chain.last_seq;
             status.last_contact = chain.last_contact;
+            status.set_back_at = db_int(store->db, 0,
+                                        "SELECT at FROM staff_item WHERE kind = 'alarm'"
+                                        " AND ref = ?1 AND detail = 'set_back'",
+                                        "s", id);
             each(ctx, &status);
         }
     }

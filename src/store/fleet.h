@@ -75,6 +75,7 @@ struct fleet_status {
     struct kiosk_row kiosk;
     int64_t last_seq;
     instant last_contact;
+    instant set_back_at; /* when it first sent other ops under numbers that it had used; 0: never */
 };
 void fleet_each(struct store *store, void (*each)(void *ctx, const struct fleet_status *status),
                 void *ctx);

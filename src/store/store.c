@@ -245,6 +245,11 @@ bool store_meta_get(struct store *store, const char *key, char *out, size_t size
     return is_there;
 }
 
+bool store_meta_is_absent(struct store *store, const char *key)
+{
+    return db_int(store->db, 1, "SELECT count(*) FROM meta WHERE key = ?1", "s", key) == 0;
+}
+
 enum status store_meta_set(struct store *store, const char *key, const char *value)
 {
     db_run(store->db,

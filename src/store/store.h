@@ -122,6 +122,8 @@ enum { META_VALUE_MAX = 512 };
 /* false when there is none. Keys: kiosk, station, number, incarnation, hub_key, salt, public_url …
  */
 bool store_meta_get(struct store *store, const char *key, char *out, size_t size);
+/* Surely not there; false also when it cannot be read. */
+bool store_meta_is_absent(struct store *store, const char *key);
 enum status store_meta_set(struct store *store, const char *key, const char *value) MUST_CHECK;
 
 /* ---- settings the hub gives to every kiosk (table setting): revision public_url salt box_key

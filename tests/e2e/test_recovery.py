@@ -129,6 +129,14 @@ class RecoveryTest(StageTest):
         self.assertEqual([row["ticket"] for row in new.wait_report("booking")], [booked["ticket"]])
         self.assertIn(".key.sealed", new.ctl("backup", self.path("next.db")))
 
+    def test_a_restore_without_keys_says_so(self):
+        _, copy = self.back_up(self.stage.start_hub())
+        new = self.new_machine()
+        self.check_refused(new.ctl("restore", copy, check=False), "add --recovery -")
+        self.assertFalse(os.path.exists(new.db))
+        os.unlink(copy + ".key.sealed")
+        self.assertIn("the hub cannot start yet", new.ctl("restore", copy).splitlines()[-1])
+
     def test_nothing_is_half_restored(self):
         code, copy = self.back_up(self.stage.start_hub())
         others_code, others = self.back_up(self.stage.start_hub(), "other.db")

@@ -2,6 +2,7 @@
 
 import http.server
 import os
+import pathlib
 import shutil
 import subprocess
 import threading
@@ -69,6 +70,39 @@ class RouteTest(StageTest):
         kiosk.scan_until(code, lambda tree: tree.screen != "enroll" or TRYING in tree.text())
         kiosk.wait_online()
         return kiosk.wait(lambda tree: tree.screen == "home", "the first page")
+
+    def test_machines_from_one_image_have_their_own_keys(self):
+        hub = self.stage.start_hub()
+        kiosk = self.newcomer()
+        key = pathlib.Path(kiosk.data, "kiosk.key")
+        imaged = key.read_text()
+        kiosk.stop()
+        kiosk.start()
+        own = key.read_text()
+        self.assertNotEqual(own, imaged)
+        self.enrol(kiosk, self.code_of(hub))
+        kiosk.stop()
+        kiosk.start().wait_online()
+        self.assertEqual(key.read_text(), own)
+
+    def test_two_machines_from_an_enrolled_one_are_named(self):
+        content = self.stage.content_with_small_series()
+        hub = self.stage.start_hub(content=content)
+        kiosk, twin = self.newcomer(), self.newcomer()
+        self.enrol(kiosk, self.code_of(hub))
+        kiosk.stop()
+        twin.stop()
+        shutil.rmtree(twin.data)
+        shutil.copytree(kiosk.data, twin.data)
+        kiosk.start().wait_online()
+        twin.start().wait_online()
+        self.assertNotIn("disk image", hub.ctl("status"))
+        for machine in (kiosk, twin):
+            machine.tap("nav.call")
+            machine.wait_handed_over()
+        kiosk.end_visit()
+        kiosk.book_small_table()
+        stage.wait_until(lambda: "disk image" in hub.ctl("status"), "the twins")
 
     def test_a_scan_is_all_it_takes(self):
         content = self.stage.content_with_small_series()
@@ -185,7 +219,7 @@ class RouteTest(StageTest):
         clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
         clocks.pass_s(0, error_s=1000 - clocks.now().timestamp())
         self.enrol(self.newcomer(env=clocks.env), self.code_of(hub))
-        stage.wait_until(lambda: "needs a person: clock_off" in hub.ctl("status"), "its vitals")
+        stage.wait_until(lambda: "needs a person: its clock is wrong" in hub.ctl("status"), "its vitals")
 
     def test_what_the_operator_mistypes(self):
         hub = self.stage.start_hub()

@@ -35,7 +35,7 @@ class VitalsTest(MemberTest):
 
         printer.state = "out"
         kiosk.book_small_table()
-        said = self.wait_status(lambda said: "needs a person: paper_out" in said, "the paper")
+        said = self.wait_status(lambda said: "needs a person: out of paper. Put in" in said, "the paper")
         self.assertRegex(said, r"printer out, .* last touch 2\d\d\d-")
         self.assertIn('yizhan_kiosk_trouble{kiosk="demo-1",station="demo",trouble="paper_out"} 1\n',
                       self.hub.get("/metrics")[1])
@@ -46,7 +46,7 @@ class VitalsTest(MemberTest):
         kiosk.end_visit()
         printer.state = "ok"
         kiosk.tap("menu.book")
-        self.wait_status(lambda said: "paper_out" not in said, "the new roll")
+        self.wait_status(lambda said: "paper" not in said, "the new roll")
         self.assertNotIn("没纸了", self.staff_read(other, badge))
 
     def test_a_terminal_falls_silent(self):
@@ -66,6 +66,20 @@ class VitalsTest(MemberTest):
         self.hub.ctl("retire", "demo-1")
         clocks.pass_s(3600)
         self.assertNotIn("silent", self.hub.ctl("status"))
+
+    def test_the_last_backup_is_told(self):
+        clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
+        self.stage.env.update(clocks.env)
+        self.hub = self.stage.start_hub()
+        refused = self.hub.ctl("backup", os.path.join(self.stage.folder, "no/copy.db"), check=False)
+        self.assertIn("expected a folder that is there", refused.stderr)
+        self.assertIn("last backup      never\n", self.hub.ctl("status"))
+        self.assertIn("last_backup_timestamp_seconds 0\n", self.hub.get("/metrics")[1])
+        self.hub.ctl("backup", os.path.join(self.stage.folder, "copy.db"))
+        self.assertRegex(self.hub.ctl("status"), r"last backup +2\S+\n")
+        self.assertRegex(self.hub.get("/metrics")[1], r"last_backup_timestamp_seconds \d{10}\n")
+        clocks.pass_s(3 * 86400)
+        self.assertIn("(3 days ago", self.hub.ctl("status"))
 
 
 if __name__ == "__main__":
