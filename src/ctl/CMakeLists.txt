@@ -1,5 +1,5 @@
 yizhan_library(ctl
-  SOURCES age.c badge.c call.c changed.c code.c content.c copy.c counter.c export.c fleet.c glyphs.c grid.c
+  SOURCES age.c badge.c call.c changed.c code.c check.c load.c copy.c counter.c export.c fleet.c glyphs.c grid.c
     keys.c open.c printer.c published.c rebuild.c recovery.c request.c sealed.c staff.c status.c thing.c
   LINKS picture content edit slip face intent sync fleet mechanisms store trust domain base PkgConfig::FREETYPE
     PkgConfig::QRENCODE)
