@@ -33,8 +33,7 @@ static bool is_restyled(const struct app *app)
            visit->theme != THEME_LIGHT || visit->reach != REACH_NORMAL;
 }
 
-/* Whether there is something of a visitor's to wipe: on an untouched home nothing happens. */
-static bool is_visited(const struct app *app)
+bool visit_is_on(const struct app *app)
 {
     const struct visit *visit = &app->visit;
     enum screen_phase phase = app_screen(app)->phase;
@@ -149,7 +148,7 @@ void visit_time(struct app *app, struct effects *effects)
         }
         return;
     }
-    if (!is_visited(app) || (is_busy(app) && app->visit.idle.state == IDLE_NO)) {
+    if (!visit_is_on(app) || (is_busy(app) && app->visit.idle.state == IDLE_NO)) {
         app->visit.idle.since_ms = app->setup.at_ms;
         return;
     }
@@ -176,7 +175,7 @@ int64_t visit_deadline_ms(const struct app *app)
     if (app->visit.idle.state == IDLE_WARNING) {
         return app->setup.at_ms + RING_STEP_MS;
     }
-    if (!is_visited(app) || is_busy(app)) {
+    if (!visit_is_on(app) || is_busy(app)) {
         return minute;
     }
     int64_t warning = app->visit.idle.since_ms + visit_idle_ms(app);
@@ -461,7 +460,7 @@ static bool has_read_what_is_gone(const struct app *app)
 
 bool visit_takes_content(const struct app *app, int64_t since_ms)
 {
-    return !is_visited(app) || has_read_what_is_gone(app) || app_screen(app)->takes_content ||
+    return !visit_is_on(app) || has_read_what_is_gone(app) || app_screen(app)->takes_content ||
            app->setup.at_ms - since_ms >= CONTENT_WAITS_MS;
 }
 

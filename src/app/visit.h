@@ -10,6 +10,8 @@ bool visit_has_menu(const struct app *app, enum visitor visitor);
 enum visitor visit_first(const struct app *app);
 /* Nobody has been here yet: everything of the one before is overwritten. */
 void visit_begin(struct app *app, enum screen_id where);
+/* Whether somebody is there, by what there is of theirs to wipe: on an untouched home nobody is. */
+bool visit_is_on(const struct app *app);
 /* Something was touched or typed. */
 void visit_touched(struct app *app, int64_t at_ms);
 /* A deadline may have come. */

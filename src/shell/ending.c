@@ -55,16 +55,9 @@ void ending_note_touch(struct ending *ending, int64_t at_ms)
     ending->quiet_ms = at_ms + QUIET_MS;
 }
 
-/* New content also comes in the midst of the studio, and after a refusal; an end must not. */
-static bool is_nobody_there(const struct app *app)
-{
-    return visit_takes_content(app, app->setup.at_ms) && !app_screen(app)->takes_content &&
-           app->visit.submission.state == SUBMISSION_NONE;
-}
-
 bool ending_is_due(const struct ending *ending, const struct app *app, int64_t now_ms)
 {
-    return ending->is_waiting && now_ms >= ending->quiet_ms && is_nobody_there(app) &&
+    return ending->is_waiting && now_ms >= ending->quiet_ms && !visit_is_on(app) &&
            app_is_settled(app);
 }
 
