@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 static enum status status_of_errno(int error)
@@ -143,4 +144,10 @@ void file_beside_program(const char *name, const char *built, char *out)
         }
     }
     (void)snprintf(out, PATH_MAX, "%s/%s", built, name);
+}
+
+int64_t file_disk_free(const char *path)
+{
+    struct statvfs disk;
+    return statvfs(path, &disk) == 0 ? (int64_t)disk.f_bavail * (int64_t)disk.f_frsize : -1;
 }

@@ -3,6 +3,7 @@
 #define BASE_FILE_H
 
 #include <stddef.h>
+#include <stdint.h>
 
 #include "base/arena.h"
 #include "base/status.h"
@@ -18,6 +19,8 @@ enum status file_replace(const char *path, const void *data, size_t len, unsigne
 enum status file_move(const char *from, const char *to) MUST_CHECK;
 /* Names made, changed or removed in the folder of path are on the disk for good. ERR_IO. */
 enum status file_sync_folder(const char *path) MUST_CHECK;
+/* Bytes that somebody who is not root may still write to the disk of path; -1: it does not say. */
+int64_t file_disk_free(const char *path);
 /* Where a file that the build puts beside the programs is: there, else in the folder `built`, where
  * it was built. out holds PATH_MAX bytes. */
 void file_beside_program(const char *name, const char *built, char *out);

@@ -3,12 +3,12 @@
 #include <limits.h>
 #include <stdio.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 
 #include "shell/paper.h"
 #include "upkeep/pause_file.h"
 
 #define LOG_MODULE "kiosk"
+#include "base/file.h"
 #include "base/log.h"
 
 enum paper { PAPER_SLIP, PAPER_TEST };
@@ -130,15 +130,14 @@ static int64_t size_of(const char *path)
 
 static struct disk_news look_at_disk(const struct shell *shell)
 {
-    struct statvfs disk;
+    int64_t free_bytes = file_disk_free(shell->options->data);
     char log[PATH_MAX + 8];
-    if (statvfs(shell->options->data, &disk) != 0) {
+    if (free_bytes < 0) {
         return (struct disk_news){.state = DISK_SILENT};
     }
     (void)snprintf(log, sizeof log, "%s-wal", shell->data.db);
-    return (struct disk_news){.state = DISK_READ,
-                              .free = (int64_t)disk.f_bavail * (int64_t)disk.f_frsize,
-                              .database = size_of(shell->data.db) + size_of(log)};
+    return (struct disk_news){
+        .state = DISK_READ, .free = free_bytes, .database = size_of(shell->data.db) + size_of(log)};
 }
 
 static void keep_pause(struct shell *shell, const struct pause *wanted)

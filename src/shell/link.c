@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/statvfs.h>
 
 #include "base/arena.h"
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/str.h"
 #include "shell/link_curl.h"
 #include "shell/link_line.h"
@@ -268,7 +268,6 @@ static enum giving_way take_calls(struct link *self, bool *is_stopping)
 /* Between requests. A new token is a new beginning for the client. */
 static void take_code_and_vitals(struct link *self)
 {
-    struct statvfs disk;
     struct sync_client *client = NULL;
     const struct link_setup *setup = &self->setup;
     pthread_mutex_lock(&self->mutex);
@@ -289,8 +288,7 @@ static void take_code_and_vitals(struct link *self)
         }
         self->open_ask = 0;
     }
-    vitals.disk_free =
-        statvfs(setup->dir, &disk) == 0 ? (int64_t)disk.f_bavail * (int64_t)disk.f_frsize : -1;
+    vitals.disk_free = file_disk_free(setup->dir);
     sync_client_set_vitals(self->client, &vitals);
 }
 

@@ -251,7 +251,9 @@ static void test_replace(void)
     CHECK(mkdtemp(folder) != NULL);
     snprintf(path, sizeof path, "%s/f", folder);
     CHECK_INT(file_read(&arena, path, 10, &data, &len), ERR_NOT_FOUND);
+    CHECK_INT(file_disk_free(path), -1);
     CHECK_INT(file_replace(path, "one", 3, 0600), OK);
+    CHECK(file_disk_free(path) > 0);
     CHECK_INT(file_replace(path, "four", 4, 0600), OK);
     CHECK_INT(file_read(&arena, path, 10, &data, &len), OK);
     CHECK_STR(data, "four");
