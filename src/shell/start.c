@@ -70,7 +70,7 @@ static enum status choose_station(struct shell *shell, char *why, size_t why_siz
         fprintf(
             stderr,
             "yizhan-kiosk: this terminal belongs to station %s; --station %s is ignored. To move "
-            "it: yizhanctl retire, then a token for the new station\n",
+            "it: yizhanctl retire, then a code for the new station\n",
             shell->station, options->station);
     }
     if (is_enrolled) {
@@ -78,7 +78,7 @@ static enum status choose_station(struct shell *shell, char *why, size_t why_siz
     }
     if (options->enroll && enrol_token_parse(options->enroll, &token) &&
         !str_equal(token.station, options->station)) {
-        snprintf(why, why_size, "--enroll: the token is for --station %s, not %s", token.station,
+        snprintf(why, why_size, "--enroll: the code is for --station %s, not %s", token.station,
                  options->station);
         return ERR_PARSE;
     }

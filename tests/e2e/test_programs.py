@@ -403,7 +403,7 @@ class ProgramsTest(StageTest):
         other = self.stage.start_kiosk(is_enrolled=False, station="other", content=content)
         other.stop()
         other.token = hub.enrol("demo")
-        with self.assertRaisesRegex(RuntimeError, "the token is for --station demo, not other"):
+        with self.assertRaisesRegex(RuntimeError, "the code is for --station demo, not other"):
             other.start()
         kiosk.stop()
         kiosk.station = "other"

@@ -97,6 +97,20 @@ BANNER = r"/\*\s*[-=*~#]{6,}|[-=~#*]{10,}\s*\*/|//\s*[-=~#*]{6,}"
 OWN_MACHINE = r"(?<![\w.])/(?:home|work|Users)/[\w.]+"
 
 
+@check("terms",
+       bad=[{"assets/lang/en.po": 'msgid "a"\nmsgstr "No token yet"\n'},
+            {"assets/lang/en.po": 'msgid "a"\nmsgstr "Centre"\n'}],
+       good=[{"assets/lang/en.po": 'msgid "no_token"\nmsgstr "No code from the hub yet"\n'}])
+def terms(tree):
+    """Who sets a terminal up reads the manual's words on its screens."""
+    manual = {"token": "code", "centre": "hub", "center": "hub"}
+    return [f"{file.name}:{number}: the manual says {manual[word]}, not {word}"
+            for file in tree.files("assets/lang/en.po")
+            for number, line in enumerate(file.read_text(encoding="utf-8").splitlines(), 1)
+            if not line.startswith(("msgid", "#"))
+            for word in re.findall(r"\b(" + "|".join(manual) + r")s?\b", line.lower())]
+
+
 @check("notes",
        bad=[{"src/base/a.c": "/* TO" "DO: finish */\n"},
             {"src/base/a.c": "/* a stub */\n"},
