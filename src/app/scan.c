@@ -310,14 +310,15 @@ static void take_enrolment(struct app *app, const char *text, const struct enrol
     if (has_hub && !enrol_code_is_for(code, app->setup.store)) {
         news = SCAN_OTHER_HUB;
     }
-    if (is_free(app)) {
+    if (is_free(app) || (app_is_retired(app) && app->setup.catalogue)) {
         arrive(app);
         tell(app, news, "");
     }
     if (news != SCAN_HUB) {
         return;
     }
-    if (!app->link.has_content) { /* its first page says at once that it tries */
+    if (!app->link.has_content &&
+        !app->link.is_refused) { /* its first page says at once that it tries */
         app->link.has_token = app->is_stale = true;
         app->link.problem = SYNC_OK;
     }

@@ -77,8 +77,11 @@ void app_home(struct app *app);
 void app_drop_kept(struct app *app);
 bool app_is_on_trail(const struct app *app, enum screen_id screen);
 /* Whether visitors can use the terminal: it belongs to a hub, has content, that has its station,
- * and staff have not taken it out of use. */
+ * it is not retired, and staff have not taken it out of use. */
 bool app_is_in_use(const struct app *app);
+/* Somebody at the hub has taken it out of service. One that is refused by a mishap stays in use,
+ * for looking things up. */
+bool app_is_retired(const struct app *app);
 /* That may have changed: they are shown why they cannot, or home; staff stay where they are. False:
  * it has not. */
 bool app_follow_use(struct app *app);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "sync/client.h"
 
 void app_load(struct app *app)
 {
@@ -139,10 +140,16 @@ void app_home(struct app *app)
     arrive(app);
 }
 
+bool app_is_retired(const struct app *app)
+{
+    return app->link.is_refused && app->link.problem == SYNC_RETIRED;
+}
+
 bool app_is_in_use(const struct app *app)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
-    return !app->pause.is_on && app->link.is_enrolled && app->link.has_content && catalogue &&
+    return !app->pause.is_on && !app_is_retired(app) && app->link.is_enrolled &&
+           app->link.has_content && catalogue &&
            catalogue_find_station(catalogue, app->setup.station);
 }
 

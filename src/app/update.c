@@ -43,7 +43,12 @@ static void follow_link(struct app *app, const struct event *event, struct effec
     }
     bool is_changed =
         app->link.state != event->link.state || app->link.is_refused != event->link.is_refused;
+    bool was_retired = app_is_retired(app);
     app->link = event->link;
+    if (app_is_retired(app) && !was_retired) {
+        visit_close(app, effects);
+        return;
+    }
     if (app_follow_use(app)) {
         return;
     }

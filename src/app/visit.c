@@ -142,7 +142,8 @@ void visit_time(struct app *app, struct effects *effects)
 {
     int64_t idle_ms = app->setup.at_ms - app->visit.idle.since_ms;
     /* Who read why it is out of use leaves nothing else behind, and needs no question. */
-    if (app_screen(app)->phase == SCREEN_LOCKED && is_restyled(app)) {
+    if (app_screen(app)->phase == SCREEN_LOCKED &&
+        (is_restyled(app) || app->visit.scan.news != SCAN_NOTHING)) {
         if (idle_ms >= visit_idle_ms(app) && !app->is_speaking) {
             app_wipe(app, SCREEN_HOME, effects);
         }
@@ -480,6 +481,12 @@ void visit_new_content(struct app *app)
     }
 }
 
+void visit_close(struct app *app, struct effects *effects)
+{
+    app->visit.submission.job = 0; /* the slip of whoever stood here comes all the same */
+    app_wipe(app, SCREEN_HOME, effects);
+}
+
 void visit_pause(struct app *app, const struct pause *pause, struct effects *effects)
 {
     app->visit.pausing.has_failed = pause == NULL;
@@ -489,7 +496,8 @@ void visit_pause(struct app *app, const struct pause *pause, struct effects *eff
     }
     app->pause = *pause;
     if (pause->is_on) {
-        app->visit.submission.job = 0; /* the slip of whoever stood here comes all the same */
+        visit_close(app, effects);
+    } else {
+        app_wipe(app, SCREEN_HOME, effects);
     }
-    app_wipe(app, SCREEN_HOME, effects);
 }

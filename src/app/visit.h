@@ -40,6 +40,8 @@ bool visit_has_kept(const struct app *app, const char *request);
  * on what they began with, unless that takes too long, or content is what they edit. */
 enum { CONTENT_WAITS_MS = 10 * MINUTE_S * 1000 };
 bool visit_takes_content(const struct app *app, int64_t since_ms);
+/* The terminal is out of use from now on: nothing stays of whoever stood here. */
+void visit_close(struct app *app, struct effects *effects);
 /* Staff took the terminal out of use, or put it into use again; NULL: it could not be kept, and is
  * as it was. */
 void visit_pause(struct app *app, const struct pause *pause, struct effects *effects);

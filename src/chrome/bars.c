@@ -121,7 +121,7 @@ size_t chrome_tools(const struct canvas *canvas, struct tool tools[TOOLS_MAX])
 void chrome_offline(const struct canvas *canvas, struct page_header *header)
 {
     const struct app *app = canvas->app;
-    if (app->link.state != LINK_OFFLINE || !app->link.is_enrolled) {
+    if (app->link.state != LINK_OFFLINE || !app->link.is_enrolled || app_is_retired(app)) {
         return;
     }
     if (app->link.is_refused) {

@@ -134,9 +134,7 @@ static void put_refusal(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     bool is_taken = app->link.problem == SYNC_TAKEN;
-    enum msg why = is_taken                                 ? MSG_REFUSED_TAKEN
-                   : app->link.problem == SYNC_UNKNOWN_HERE ? MSG_REFUSED_UNKNOWN
-                                                            : MSG_REFUSED_RETIRED;
+    enum msg why = is_taken ? MSG_REFUSED_TAKEN : MSG_REFUSED_UNKNOWN;
     column_section(column, T(canvas, MSG_REFUSED_STAFF), "");
     /* Apart, since a low window has no room for both in one. */
     column_banner(column, &(struct banner){TONE_YELLOW, "key", T(canvas, why), NULL});

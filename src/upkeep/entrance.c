@@ -5,8 +5,8 @@
 #include "sync/client.h"
 
 /* What everybody sees while visitors cannot use this terminal: until it belongs to a hub, while
- * that has no content for its station, and while staff have taken it out of use. It goes on by
- * itself. */
+ * that has no content for its station, while staff have taken it out of use, and once it is
+ * retired. It goes on by itself. */
 
 enum msg entrance_words(const struct link_news *link)
 {
@@ -46,11 +46,9 @@ static bool is_paused(const struct app *app)
     return app->pause.is_on || (app->link.is_enrolled && app->link.has_content);
 }
 
-static void put_pause(const struct canvas *canvas, struct column *column)
+static void put_whom_to_ask(const struct canvas *canvas, struct column *column, const char *says)
 {
     const struct app *app = canvas->app;
-    const char *says =
-        app->pause.is_on ? pause_says(canvas, &app->pause) : T(canvas, MSG_PAUSED_NO_STATION);
     struct desk_phone phone = {.number = ""};
     if (app->setup.catalogue) {
         phone = desk_phone(app);
@@ -71,10 +69,37 @@ static void put_pause(const struct canvas *canvas, struct column *column)
         written_put_number(canvas, column);
         column_space(column);
     }
+}
+
+static void put_pause(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    put_whom_to_ask(canvas, column,
+                    app->pause.is_on ? pause_says(canvas, &app->pause)
+                                     : T(canvas, MSG_PAUSED_NO_STATION));
     column_text(column, &(struct text_block){.utf8 = T(canvas, MSG_PAUSED_KEPT),
                                              .type = TYPE_LEAD,
                                              .role = ROLE_TEXT,
                                              .back = app->style.bg});
+}
+
+static void put_retired(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    put_whom_to_ask(canvas, column, T(canvas, MSG_RETIRED_ASK));
+    column_section(column, T(canvas, MSG_REFUSED_STAFF), "");
+    column_text(column,
+                &(struct text_block){.utf8 = TF(canvas, MSG_RETIRED_MEND, app->setup.station),
+                                     .type = TYPE_BODY,
+                                     .role = ROLE_TEXT,
+                                     .back = app->style.bg});
+    if (app->link.pending > 0) {
+        column_space(column);
+        column_banner(
+            column,
+            &(struct banner){TONE_YELLOW, "clock",
+                             TF(canvas, MSG_REFUSED_PENDING, TN(canvas, app->link.pending)), NULL});
+    }
 }
 
 static const char *help_for(const struct canvas *canvas, enum msg words)
@@ -103,13 +128,14 @@ static void put_problem(const struct canvas *canvas, struct column *column)
 static void view_enroll(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
-    if (is_paused(app)) {
+    bool is_retired = app_is_retired(app);
+    if (is_retired || is_paused(app)) {
+        const char *title = T(canvas, is_retired ? MSG_ENROLL_RETIRED : MSG_PAUSED_TITLE);
         if (app->style.orientation == PORTRAIT) {
             chrome_bottom_plain(canvas, &rest, NULL, 0); /* for the tools that stand there */
         }
-        chrome_hero(canvas, &rest,
-                    &(struct page_hero){.title = T(canvas, MSG_PAUSED_TITLE), .icon = "lock"});
-        chrome_column(canvas, rest, "list.paused", T(canvas, MSG_PAUSED_TITLE), put_pause);
+        chrome_hero(canvas, &rest, &(struct page_hero){.title = title, .icon = "lock"});
+        chrome_column(canvas, rest, "list.paused", title, is_retired ? put_retired : put_pause);
         return;
     }
     /* Whoever sets it up looks first whether all of it works. */

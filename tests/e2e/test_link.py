@@ -233,15 +233,12 @@ class LinkTest(StageTest):
         kiosk.tap(kiosk.tap("day.1").ids("session.small.")[0])
         return kiosk.tap("session.book")
 
-    def wait_refused(self, kiosk):
-        return kiosk.wait(lambda tree: "只能查，不能办" in tree.text(), "the kiosk to be refused")
-
     def enrol_again(self, kiosk, hub):
         kiosk.stop()
         kiosk.token = hub.enrol()
         kiosk.start()
         kiosk.wait_handed_over()
-        self.assertNotIn("只能查，不能办", kiosk.settled().text())
+        self.assertEqual(kiosk.settled().screen, "home")
 
     def test_a_retired_kiosk(self):
         """It says so, promises nothing and prints nothing; a new token sends what it has kept."""
@@ -256,15 +253,15 @@ class LinkTest(StageTest):
         kiosk.end_visit()
         hub.ctl("retire", "demo-1")
         hub.start()
-        self.wait_refused(kiosk)
+        kiosk.wait(lambda tree: "这台机器已停用" in tree.text(), "the kiosk to be refused")
         hub.stop()
         kiosk.stop()
         kiosk.start()  # with the token of its first day, and nobody to ask
-        self.assertIn("只能查，不能办", kiosk.tree().text())
+        tree = kiosk.tree()
+        self.assertIn("这台机器已停用", tree.text())
         with open(kiosk.log, encoding="utf-8") as log:
             self.assertEqual(log.read().count("refuses this terminal (retired)"), 2)
-        tree = self.to_booking(kiosk)
-        self.assertEqual(tree.screen, "call")
+        self.assertFalse(tree.has("menu.book"))
         self.assertIn("yizhanctl enroll", tree.text())
         self.assertEqual(len(kiosk.slips()), 1)
         hub.start()

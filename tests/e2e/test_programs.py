@@ -417,7 +417,7 @@ class ProgramsTest(StageTest):
         hub.ctl("load", self.other_station())
         kiosk = self.stage.start_kiosk()
         hub.ctl("retire", "demo-1")
-        kiosk.wait(lambda tree: "只能查，不能办" in tree.text(), "the kiosk to be refused")
+        kiosk.wait(lambda tree: "这台机器已停用" in tree.text(), "the kiosk to be refused")
         kiosk.stop()
         kiosk.station = "other"
         kiosk.token = hub.enrol("other")

@@ -190,7 +190,7 @@ class RouteTest(StageTest):
         kiosk = self.newcomer()
         self.assertFalse(self.enrol(kiosk, self.code_of(hub)).has("amenity.hill-water"))
         hub.ctl("retire", "demo-1")
-        kiosk.wait(lambda tree: "只能查，不能办" in tree.text(), "the refusal")
+        kiosk.wait(lambda tree: "这台机器已停用" in tree.text(), "the refusal")
         kiosk.scan_until(self.code_of(hub, station="hill"), lambda tree: tree.screen == "scan")
         kiosk.wait_online()
         kiosk.tap("scan.close")

@@ -232,11 +232,15 @@ static void set_printer(struct player *player, const char *word)
 
 static void set_link(struct player *player, const char *word)
 {
-    bool is_refused = str_equal(word, "retired") || str_equal(word, "unknown");
+    enum sync_problem refusal = str_equal(word, "retired")   ? SYNC_RETIRED
+                                : str_equal(word, "unknown") ? SYNC_UNKNOWN_HERE
+                                : str_equal(word, "taken")   ? SYNC_TAKEN
+                                                             : SYNC_OK;
+    bool is_refused = refusal != SYNC_OK;
     struct link_news news = {.state = str_equal(word, "online")    ? LINK_ONLINE
                                       : str_equal(word, "offline") ? LINK_OFFLINE
                                                                    : LINK_NONE,
-                             .problem = str_equal(word, "unknown") ? SYNC_UNKNOWN_HERE : SYNC_OK,
+                             .problem = (int)refusal,
                              .is_refused = is_refused,
                              .is_enrolled = !str_equal(word, "enrolling"),
                              .has_content = true,

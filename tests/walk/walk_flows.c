@@ -225,6 +225,12 @@ static void look_at_links(struct walk *walk)
         walk_tap(walk, "#nav.call");
         walk_look_through(walk);
     }
+    struct link_news retired = world->app.link;
+    retired.problem = SYNC_RETIRED;
+    world_event(world, (struct event){.kind = EVENT_LINK, .link = retired});
+    walk_start(walk);
+    (void)snprintf(walk->way, sizeof walk->way, "retired");
+    walk_look_through(walk);
     go_alone(world);
 }
 
