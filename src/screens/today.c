@@ -1,5 +1,7 @@
 #include "screens/today.h"
 
+#include <string.h>
+
 #include "app/scan.h"
 #include "chrome/chrome.h"
 #include "domain/calendar.h"
@@ -417,6 +419,18 @@ static enum msg greeting_of(instant now)
     return hour >= 12 && hour < 18 ? MSG_HOME_GREETING_AFTERNOON : MSG_HOME_GREETING_EVENING;
 }
 
+/* In the narrow field beside the tiles each of its two sentences has a line. */
+static struct page_hero greeting_hero(const struct canvas *canvas, const char *greeting)
+{
+    const char *stop = strstr(greeting, ". ");
+    if (canvas->app->style.orientation == PORTRAIT || !stop) {
+        return (struct page_hero){.title = greeting};
+    }
+    return (struct page_hero){.title = arena_printf(canvas->arena, "%.*s.\n%s",
+                                                    (int)(stop - greeting), greeting, stop + 2),
+                              .title_lines = 2};
+}
+
 void today_view(const struct canvas *canvas, struct box *rest, const struct menu *menu,
                 int tiles_px)
 {
@@ -430,7 +444,7 @@ void today_view(const struct canvas *canvas, struct box *rest, const struct menu
     greeting = queue_call_words(canvas) ? queue_call_words(canvas) : known ? known : greeting;
     struct box at = chrome_hero_box(canvas, *rest);
     struct ui quiet = widget_dry(&canvas->ui);
-    struct page_hero hero = {.title = greeting};
+    struct page_hero hero = greeting_hero(canvas, greeting);
     int words_h = page_hero(&quiet, at, &hero);
     struct box box = {at.x + style->margin_px, at.y + words_h, at.w - 2 * style->margin_px, 0};
     /* Beside the tiles, and above low ones, there is the whole height; else a share of it. */

@@ -39,7 +39,9 @@ struct page_hero {
     enum hero_icon icon_kind;
     int extra_px;
     int least_px; /* no lower than this, extra_px aside */
-    bool is_bare; /* its field is there already */
+    size_t
+        title_lines; /* beside the content the title is smaller if so many hold it then; 0: any */
+    bool is_bare;    /* its field is there already */
 };
 int page_hero(const struct ui *ui, struct box box, const struct page_hero *hero);
 /* The same as one low band across a wide window: the other words stand beside the title. */

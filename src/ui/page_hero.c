@@ -3,6 +3,8 @@
 
 #include "ui/part.h"
 
+enum { TITLE_LEAST_PX = 40 };
+
 static struct text_block head_text(const struct ui *ui, const char *utf8, enum type type, int px,
                                    enum face face)
 {
@@ -92,18 +94,31 @@ static void hero_icon(const struct ui *ui, struct box at, const struct page_hero
     part_icon(ui, at, at.w * 64 / 100, hero->icon, line, is_contrast || is_seal ? 0 : accent->mid);
 }
 
+/* The largest size at which the title takes no more lines than it wishes; else its usual one. */
+static int wished_px(const struct ui *ui, int width_px, const struct page_hero *hero, int usual_px)
+{
+    for (int px = usual_px; hero->title_lines > 0 && px >= TITLE_LEAST_PX; px -= 2) {
+        struct text_block title = head_text(ui, hero->title, TYPE_DISPLAY, px, FACE_BOLD);
+        if (widget_text_lines(ui, width_px, &title).n <= hero->title_lines) {
+            return px;
+        }
+    }
+    return usual_px;
+}
+
 int page_hero(const struct ui *ui, struct box box, const struct page_hero *hero)
 {
     const struct style *st = ui->style;
     bool has_icon = part_has(hero->icon);
-    int top = part_px(ui, has_icon ? 24 : 8), foot = part_px(ui, has_icon ? 40 : 28);
-    int title_px = has_icon ? 68 : 60;
+    int top = part_px(ui, has_icon || hero->title_lines > 0 ? 24 : 8),
+        foot = part_px(ui, has_icon ? 40 : 28);
     struct box inner = box_inset(box, st->margin_px, 0);
+    int title_px = wished_px(ui, inner.w, hero, has_icon ? 68 : 60);
     inner.y += top;
     struct hero_form form = hero_form(ui, inner, hero, title_px);
     /* Beside the content its field is as high as the window: a title too long for it is smaller. */
     bool is_beside = st->orientation == LANDSCAPE && box.h > 0;
-    while (is_beside && top + form.body_px + hero->extra_px > box.h && title_px > 40) {
+    while (is_beside && top + form.body_px + hero->extra_px > box.h && title_px > TITLE_LEAST_PX) {
         title_px -= 4;
         form = hero_form(ui, inner, hero, title_px);
     }

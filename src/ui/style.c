@@ -180,9 +180,12 @@ static void style_set_sizes(struct style *style)
     style->edge_px = style_px(style, is_contrast ? 4 : 3);
     style->chosen_px = style_px(style, is_contrast ? 7 : 5);
     style->hair_px = style_px(style, is_contrast ? 4 : 2);
-    style->header_px = at_least(size_px(style, header_size),
-                                style->type[TYPE_LEAD].title_line_px +
-                                    style->type[TYPE_SMALL].title_line_px + style_px(style, 2));
+    /* A wide window's header is low: large type would fill it to its edges. */
+    bool is_filled = style->orientation == LANDSCAPE && style->type_scale == SCALE_LARGE;
+    style->header_px =
+        at_least(size_px(style, header_size), style->type[TYPE_LEAD].title_line_px +
+                                                  style->type[TYPE_SMALL].title_line_px +
+                                                  style_px(style, is_filled ? 18 : 2));
     style->steps_px = at_least(size_px(style, steps_size),
                                style->type[TYPE_SMALL].title_line_px + style_px(style, 44));
     style->bottom_px = size_px(style, bottom_size);

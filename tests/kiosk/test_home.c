@@ -163,6 +163,29 @@ static void test_long_notice_is_seen_from_afar(void)
     finish(world);
 }
 
+static const struct draw_cmd *line_of(struct world *world, const char *words)
+{
+    const struct draw_list *frame = app_frame(&world->app);
+    for (size_t i = 0; i < frame->n; i++) {
+        if (frame->cmds[i].kind == DRAW_TEXT && str_equal(frame->cmds[i].text.utf8, words)) {
+            return &frame->cmds[i];
+        }
+    }
+    return NULL;
+}
+
+static void test_greeting_beside_the_tiles(void)
+{
+    struct world *world = begin(&(struct size){1920, 1080});
+    CHECK(world_tap(world, "#nav.lang"));
+    const struct draw_cmd *name = line_of(world, "Wutongli Station");
+    const struct draw_cmd *first = line_of(world, "Good afternoon.");
+    CHECK(first && line_of(world, "How can we help?"));
+    CHECK(name && name->box.y >= 6);
+    CHECK(first && first->box.y >= world->app.style.header_px + 16);
+    finish(world);
+}
+
 int main(void)
 {
     text_init();
@@ -173,5 +196,6 @@ int main(void)
     }
     test_tomorrow_takes_place();
     test_long_notice_is_seen_from_afar();
+    test_greeting_beside_the_tiles();
     return check_done();
 }
