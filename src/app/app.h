@@ -446,7 +446,8 @@ struct fingers {
 /* What is found of the machine itself while staff look at that, and what they try (src/upkeep). */
 struct machine {
     bool is_open;
-    int64_t look_at_ms; /* when the disk is looked at again */
+    char kiosk[META_VALUE_MAX]; /* its id; "": it is not enrolled */
+    int64_t look_at_ms;         /* when the disk is looked at again */
     struct disk_news disk;
     int64_t waits_s; /* the oldest op without an answer: link.pending says how many there are */
     struct dispute disputes[DISPUTES_MAX];

@@ -310,6 +310,9 @@ static void take_enrolment(struct app *app, const char *text, const struct enrol
     if (has_hub && !enrol_code_is_for(code, app->setup.store)) {
         news = SCAN_OTHER_HUB;
     }
+    if (news == SCAN_HUB && !app->link.has_content) {
+        app_home(app); /* the first page tells how it goes, and leads on by itself */
+    }
     if (is_free(app) || (app_is_retired(app) && app->setup.catalogue)) {
         arrive(app);
         tell(app, news, "");

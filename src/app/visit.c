@@ -461,8 +461,8 @@ static bool has_read_what_is_gone(const struct app *app)
 
 bool visit_takes_content(const struct app *app, int64_t since_ms)
 {
-    return !visit_is_on(app) || has_read_what_is_gone(app) || app_screen(app)->takes_content ||
-           app->setup.at_ms - since_ms >= CONTENT_WAITS_MS;
+    return !visit_is_on(app) || !app->link.has_content || has_read_what_is_gone(app) ||
+           app_screen(app)->takes_content || app->setup.at_ms - since_ms >= CONTENT_WAITS_MS;
 }
 
 void visit_new_content(struct app *app)

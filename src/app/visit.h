@@ -37,7 +37,8 @@ void visit_resume_form(struct app *app);
  */
 bool visit_has_kept(const struct app *app, const char *request);
 /* Whether new content that has been there since then may be put in place: whoever stands there ends
- * on what they began with, unless that takes too long, or content is what they edit. */
+ * on what they began with, unless that takes too long, content is what they edit, or it is the
+ * first. */
 enum { CONTENT_WAITS_MS = 10 * MINUTE_S * 1000 };
 bool visit_takes_content(const struct app *app, int64_t since_ms);
 /* The terminal is out of use from now on: nothing stays of whoever stood here. */

@@ -88,11 +88,10 @@ static void put_retired(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     put_whom_to_ask(canvas, column, T(canvas, MSG_RETIRED_ASK));
     column_section(column, T(canvas, MSG_REFUSED_STAFF), "");
-    column_text(column,
-                &(struct text_block){.utf8 = TF(canvas, MSG_RETIRED_MEND, app->setup.station),
-                                     .type = TYPE_BODY,
-                                     .role = ROLE_TEXT,
-                                     .back = app->style.bg});
+    column_text(column, &(struct text_block){.utf8 = T(canvas, MSG_RETIRED_MEND),
+                                             .type = TYPE_BODY,
+                                             .role = ROLE_TEXT,
+                                             .back = app->style.bg});
     if (app->link.pending > 0) {
         column_space(column);
         column_banner(
@@ -119,10 +118,11 @@ static const char *help_for(const struct canvas *canvas, enum msg words)
 static void put_problem(const struct canvas *canvas, struct column *column)
 {
     enum msg words = entrance_words(&canvas->app->link);
-    bool is_calm = words == MSG_ENROLL_TRYING || words == MSG_ENROLL_FIRST_SYNC;
-    column_banner(column,
-                  &(struct banner){is_calm ? TONE_BLUE : TONE_RED, is_calm ? "clock" : "alert",
-                                   T(canvas, words), help_for(canvas, words)});
+    bool is_first_step = words == MSG_ENROLL_NO_TOKEN;
+    bool is_calm = is_first_step || words == MSG_ENROLL_TRYING || words == MSG_ENROLL_FIRST_SYNC;
+    const char *icon = is_first_step ? "scan" : is_calm ? "clock" : "alert";
+    column_banner(column, &(struct banner){is_calm ? TONE_BLUE : TONE_RED, icon, T(canvas, words),
+                                           help_for(canvas, words)});
 }
 
 static void view_enroll(const struct app *app, struct canvas *canvas)

@@ -1,4 +1,6 @@
 /* How the machine is: a line for each of its parts, with what to do about it. */
+#include <string.h>
+
 #include "base/str.h"
 #include "chrome/chrome.h"
 #include "upkeep/entrance.h"
@@ -209,6 +211,21 @@ static bool is_of_staff(const struct app *app)
     return !str_equal(app_location(app)->ref, MACHINE_OF_ANYBODY);
 }
 
+/* What it is called where staff are told of its troubles; NULL: it has no number yet. */
+static const char *own_name(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    const char *dash = strrchr(app->machine.kiosk, '-');
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct station *station =
+        catalogue ? catalogue_find_station(catalogue, app->setup.station) : NULL;
+    if (!dash) {
+        return NULL;
+    }
+    return TF(canvas, MSG_TROUBLE_WHO,
+              station ? canvas_text(canvas, station->name) : app->setup.station, dash + 1);
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -219,7 +236,9 @@ static void body(const struct canvas *canvas, struct column *column)
             rows[n++] = part_row(canvas, (enum machine_part)part);
         }
     }
-    column_title(column, T(canvas, MSG_MACHINE_TITLE), summary(canvas));
+    const char *name = own_name(canvas);
+    column_title(column, T(canvas, MSG_MACHINE_TITLE),
+                 name ? TF(canvas, MSG_MACHINE_NAMED, name, summary(canvas)) : summary(canvas));
     column_content(column);
     column_space(column);
     column_rows(column, rows, n);

@@ -20,6 +20,10 @@ void machine_load(struct app *app)
 {
     struct machine *machine = &app->machine;
     struct store *store = app->setup.store;
+    if (!store || !app->link.is_enrolled ||
+        !store_meta_get(store, "kiosk", machine->kiosk, sizeof machine->kiosk)) {
+        machine->kiosk[0] = '\0';
+    }
     if (!store || app->setup.is_alone) {
         return;
     }

@@ -121,6 +121,13 @@ class RouteTest(StageTest):
         kiosk.scan_until(needless, lambda tree: "不用再登记" in tree.text())
         self.enrol(self.newcomer(), needless)
 
+    def test_a_scan_on_the_page_about_the_machine(self):
+        hub = self.stage.start_hub()
+        kiosk = self.newcomer()
+        self.assertEqual(kiosk.tap("enroll.machine").screen, "machine")
+        kiosk.scan_until(self.code_of(hub), lambda tree: tree.screen != "machine")
+        kiosk.wait(lambda tree: tree.screen == "home" and "梧桐里" in tree.text(), "home")
+
     def test_the_power_fails_before_the_hub_answers(self):
         hub = self.stage.start_hub(tls=True)
         code = self.code_of(hub)

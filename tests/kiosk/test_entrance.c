@@ -9,6 +9,8 @@
 #include "screens/world.h"
 #include "sync/client.h"
 
+static const struct link_news enrolled = {
+    .state = LINK_ONLINE, .is_enrolled = true, .has_content = true};
 static const struct link_news retired = {.state = LINK_OFFLINE,
                                          .problem = SYNC_RETIRED,
                                          .is_refused = true,
@@ -91,11 +93,61 @@ static void test_retired_takes_a_code(void)
     finish(world);
 }
 
+static const struct link_news newcomer = {.state = LINK_OFFLINE, .problem = SYNC_TOKEN_BAD};
+
+static void test_first_page_is_calm(void)
+{
+    struct world *world = begin();
+    tell(world, newcomer);
+    const struct draw_node *words = saying(world, "还没有登记码");
+    CHECK(words && words->role == ROLE_TEXT);
+    CHECK(scan_take_unknown(&world->app, "6901234567892"));
+    words = saying(world, "登记码的写法不对");
+    CHECK(words && words->role == ROLE_ALERT);
+    finish(world);
+}
+
+static void test_code_on_the_page_about_the_machine(void)
+{
+    struct world *world = begin();
+    tell(world, newcomer);
+    CHECK(world_tap(world, "#enroll.machine"));
+    CHECK(is_followed(world));
+    CHECK_STR(app_screen_name(&world->app), "enroll");
+    CHECK(saying(world, "正在和中心联系"));
+    tell(world, enrolled);
+    CHECK_STR(app_screen_name(&world->app), "home");
+    finish(world);
+}
+
+/* Else that page would go on without the station's name, and nobody could go home from it. */
+static void test_first_content_does_not_wait(void)
+{
+    struct world *world = begin();
+    tell(world, newcomer);
+    CHECK(world_tap(world, "#enroll.machine"));
+    CHECK(visit_takes_content(&world->app, world->mono_ms));
+    finish(world);
+}
+
+static void test_it_knows_its_number(void)
+{
+    struct world *world = begin();
+    tell(world, enrolled);
+    app_go(&world->app, SCREEN_MACHINE, "");
+    CHECK(saying(world, "梧桐里驿站 1 号机"));
+    finish(world);
+}
+
 int main(void)
 {
     text_init();
     test_retired_while_it_waits();
     test_retired_under_a_visitor();
     test_retired_takes_a_code();
+    test_first_page_is_calm();
+    test_code_on_the_page_about_the_machine();
+    test_first_content_does_not_wait();
+    test_it_knows_its_number();
     return check_done();
 }
