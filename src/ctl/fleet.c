@@ -130,12 +130,12 @@ int ctl_enroll(int argc, char **argv)
         [DB] = {"--db", "PATH", "the hub's database; made if there is none", OPTION_REQUIRED},
         [STATION] = {"--station", "ID", "the station the kiosk will stand in", OPTION_REQUIRED},
         [KEY] = {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
-        [QR] = {"--qr", NULL, "also a code with token and addresses, for the terminal's scanner",
+        [QR] = {"--qr", NULL, "also as a QR code, with the addresses, for the terminal's scanner",
                 OPTION_OPTIONAL},
     };
     static const struct program program = {
         .name = "yizhanctl enroll",
-        .purpose = "Prints a token with which one kiosk can enrol within 24 hours.",
+        .purpose = "Prints a code with which one kiosk can enrol within 24 hours.",
         .options = options,
         .options_len = LEN};
     const char *values[LEN] = {NULL};

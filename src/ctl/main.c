@@ -19,7 +19,7 @@ static const struct command {
     {"address", "[URL [RESERVE]] --db PATH", "tell all terminals where the hub listens, or will",
      ctl_address},
     {"enroll", "--db PATH --station ID [--qr]",
-     "print a token that enrols one kiosk within 24 hours", ctl_enroll},
+     "print a code that enrols one kiosk within 24 hours", ctl_enroll},
     {"retire", "KIOSK --db PATH", "end a kiosk: its key counts no more", ctl_retire},
     {"status", "--db PATH", "print what stations, content and requests are at", ctl_status},
     {"recovery", "--db PATH", "print the code, once, to which backups seal the hub's keys",

@@ -131,13 +131,18 @@ void troubles_take(const json_t *answer, struct troubles *out)
     }
 }
 
+const char *trouble_who(struct arena *arena, enum lang lang, const char *station_name,
+                        const char *kiosk)
+{
+    const char *dash = strrchr(kiosk, '-');
+    return text_fmt(arena, lang, MSG_TROUBLE_WHO, station_name, dash ? dash + 1 : kiosk);
+}
+
 const char *trouble_says(struct arena *arena, enum lang lang, const struct trouble *trouble,
                          instant now)
 {
-    const char *dash = strrchr(trouble->kiosk, '-');
     const char *who =
-        text_fmt(arena, lang, MSG_TROUBLE_WHO, lang == LANG_EN ? trouble->en : trouble->zh,
-                 dash ? dash + 1 : trouble->kiosk);
+        trouble_who(arena, lang, lang == LANG_EN ? trouble->en : trouble->zh, trouble->kiosk);
     const char *what = text_word(lang, "trouble_says", trouble->word);
     if (str_equal(trouble->word, "silent")) {
         what = text_fmt(arena, lang, MSG_TROUBLE_SILENT,

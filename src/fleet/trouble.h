@@ -40,6 +40,9 @@ void troubles_put(struct store *store, const char *station, instant now, struct 
 /* Out of the object that this stands in; none from an older hub. */
 void troubles_take(const struct json_t *answer, struct troubles *out);
 
+/* “Wutong Lane, terminal 1” */
+const char *trouble_who(struct arena *arena, enum lang lang, const char *station_name,
+                        const char *kiosk);
 /* “Wutong Lane, terminal 1 is out of paper”, and what to do about it. One that only a newer hub
  * knows is told in general words. */
 const char *trouble_says(struct arena *arena, enum lang lang, const struct trouble *trouble,

@@ -36,7 +36,7 @@ static bool is_token_of_use(struct sync_client *client)
         return false;
     }
     if (memcmp(hub_key, client->token.hub_key, sizeof hub_key) != 0) {
-        LOG_WARN("the token of --enroll is of another hub than this terminal's");
+        LOG_WARN("the enrolment code is of another hub than this terminal's");
         client->is_token_spent = true;
         return false;
     }
@@ -45,7 +45,7 @@ static bool is_token_of_use(struct sync_client *client)
 
 static void log_token(const char *error)
 {
-    LOG_WARN("the token of --enroll does not count (%s): yizhanctl enroll gives a new one", error);
+    LOG_WARN("the enrolment code does not count (%s): yizhanctl enroll gives a new one", error);
 }
 
 /* ---- enrol ---- */

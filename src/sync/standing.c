@@ -40,7 +40,7 @@ enum sync_problem standing_refusal_of(const char *word)
 static void log_refusal(const char *word)
 {
     LOG_WARN("the hub refuses this terminal (%s): nothing is booked or filed here until it is"
-             " enrolled again, with a new token of yizhanctl enroll",
+             " enrolled again, with a new code of yizhanctl enroll",
              word);
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "chrome/chrome.h"
+#include "fleet/trouble.h"
 #include "upkeep/entrance.h"
 #include "upkeep/trial.h"
 
@@ -215,15 +216,15 @@ static bool is_of_staff(const struct app *app)
 static const char *own_name(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
-    const char *dash = strrchr(app->machine.kiosk, '-');
     const struct catalogue *catalogue = app->setup.catalogue;
     const struct station *station =
         catalogue ? catalogue_find_station(catalogue, app->setup.station) : NULL;
-    if (!dash) {
+    if (app->machine.kiosk[0] == '\0') {
         return NULL;
     }
-    return TF(canvas, MSG_TROUBLE_WHO,
-              station ? canvas_text(canvas, station->name) : app->setup.station, dash + 1);
+    return trouble_who(canvas->arena, canvas->lang,
+                       station ? canvas_text(canvas, station->name) : app->setup.station,
+                       app->machine.kiosk);
 }
 
 static void body(const struct canvas *canvas, struct column *column)

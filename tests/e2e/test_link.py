@@ -85,7 +85,7 @@ class LinkTest(StageTest):
             kiosk.token = token
             kiosk.start()
             self.wait_words(kiosk, words)
-        kiosk.wait_log("the token of --enroll does not count (token_used)")
+        kiosk.wait_log("the enrolment code does not count (token_used)")
         with contextlib.closing(sqlite3.connect(hub.db, timeout=stage.PATIENCE_S)) as db, db:
             db.execute("UPDATE enrolment SET expires_at = 1")
         kiosk.stop()
@@ -265,7 +265,7 @@ class LinkTest(StageTest):
         self.assertIn("yizhanctl enroll", tree.text())
         self.assertEqual(len(kiosk.slips()), 1)
         hub.start()
-        kiosk.wait_log("the token of --enroll does not count (token_used)")
+        kiosk.wait_log("the enrolment code does not count (token_used)")
         self.assertEqual([row["kiosk"] for row in hub.report("op", kind="book")], [])
         self.enrol_again(kiosk, hub)
         self.assertEqual([row["kiosk"] for row in hub.report("op", kind="book")], ["demo-1"])
