@@ -7,6 +7,7 @@
 #include <stdbool.h>
 
 #include "base/env.h"
+#include "base/lang.h"
 #include "base/options.h"
 #include "base/status.h"
 #include "intent/intent.h"
@@ -54,6 +55,14 @@ enum ctl_presence {
 int ctl_open(struct ctl *ctl, const struct program *program, const char *db_path,
              enum ctl_presence presence, enum store_access access);
 void ctl_close(struct ctl *ctl);
+
+/* The row of a command's options, and what it says; without a value (NULL) the locale says it.
+ * 0, or the exit status after a complaint. */
+#define CTL_OPTION_LANG                                                                            \
+    {                                                                                              \
+        "--lang", "zh|en", "the language of what is said; else the locale's", OPTION_OPTIONAL      \
+    }
+int ctl_take_lang(const struct program *program, const char *value, enum lang *out);
 
 /* A path, not a URL, or the exit status after a sentence. */
 int ctl_check_path(const struct program *program, const char *db_path);

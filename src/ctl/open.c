@@ -139,3 +139,26 @@ enum status ctl_submit(struct ctl *ctl, const struct intent *intent, struct verd
     *out = answer.verdict;
     return answer.status;
 }
+
+/* The first that is set decides, as for every program's messages. Only its name is read, so it
+ * counts on a machine that has no such locale installed. */
+static enum lang lang_of_locale(void)
+{
+    static const char *const names[] = {"LC_ALL", "LC_MESSAGES", "LANG"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        const char *locale = getenv(names[i]);
+        if (locale != NULL && locale[0] != '\0') {
+            return strncmp(locale, "zh", 2) == 0 ? LANG_ZH : LANG_EN;
+        }
+    }
+    return LANG_EN;
+}
+
+int ctl_take_lang(const struct program *program, const char *value, enum lang *out)
+{
+    *out = value == NULL ? lang_of_locale() : str_equal(value, "zh") ? LANG_ZH : LANG_EN;
+    if (value != NULL && !str_equal(value, "zh") && !str_equal(value, "en")) {
+        return options_complain(program, "--lang “%s”: expected zh or en", value);
+    }
+    return EXIT_SUCCESS;
+}
