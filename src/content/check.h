@@ -9,6 +9,7 @@
 
 #include <jansson.h>
 
+#include "base/buf.h"
 #include "content/content.h"
 #include "content/keys.h"
 #include "content/yaml.h"
@@ -216,6 +217,11 @@ void check_span(struct checker *checker, const struct node *node);
 /* ---- what an object's JSON gets besides, when it was checked ---- */
 /* Its picture's hash and size; the picture itself becomes an object. */
 void plan_finish(struct checker *checker, const struct node *node, json_t *json);
+/* The hash of each recording; the recordings themselves become objects, as pictures do. */
+void sounds_finish(struct checker *checker, const struct node *node, json_t *json);
+/* Makes an object of bytes that travel beside the content, once; returns their hash. */
+const char *check_add_bytes(struct checker *checker, const struct node *node,
+                            const struct buf *packed);
 /* An announced year says the last day that it speaks for. */
 void calendar_finish(json_t *json);
 /* Tiles that terminals of the first releases do not know go apart. */

@@ -39,8 +39,8 @@ static bool has_picture(const struct checker *checker, const char *hash)
     return false;
 }
 
-static const char *add_picture(struct checker *checker, const struct node *node,
-                               const struct buf *packed)
+const char *check_add_bytes(struct checker *checker, const struct node *node,
+                            const struct buf *packed)
 {
     struct buf text = {0};
     char *hash = arena_alloc(checker->arena, HASH_NAME_SIZE);
@@ -120,7 +120,7 @@ void plan_finish(struct checker *checker, const struct node *node, json_t *json)
     if (read_picture(checker, name, &picture, &packed)) {
         json_object_set_new(json, "width", json_integer(picture.width_px));
         json_object_set_new(json, "height", json_integer(picture.height_px));
-        json_object_set_new(json, "picture", json_string(add_picture(checker, name, &packed)));
+        json_object_set_new(json, "picture", json_string(check_add_bytes(checker, name, &packed)));
     }
     buf_fini(&packed);
     picture_fini(&picture);

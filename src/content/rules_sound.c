@@ -46,3 +46,10 @@ void check_sound(struct checker *checker, const struct node *node)
     }
     arena_fini(&arena);
 }
+
+void sounds_finish(struct checker *checker, const struct node *node, json_t *json)
+{
+    (void)checker;
+    (void)node;
+    (void)json;
+}

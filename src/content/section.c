@@ -19,6 +19,8 @@ static void check_entry(struct checker *checker, const struct node *node,
     }
     if (section->kind == CONTENT_PLAN) {
         plan_finish(checker, node, json);
+    } else if (section->kind == CONTENT_SOUNDS) {
+        sounds_finish(checker, node, json);
     } else if (section->kind == CONTENT_MENU || section->kind == CONTENT_SEASON) {
         menu_finish(json);
     }
