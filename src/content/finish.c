@@ -49,7 +49,7 @@ const char *check_add_bytes(struct checker *checker, const struct node *node,
         buf_put_json_hex(&text, packed->data, packed->len);
         json_t *json = json_object();
         json_object_set_new(json, "id", json_string(hash));
-        json_object_set_new(json, "bytes", json_loads(text.data, JSON_DECODE_ANY, NULL));
+        json_object_set_new(json, "bytes", json_stringn_nocheck(text.data + 1, text.len - 2));
         check_add(checker, CONTENT_PICTURE, hash, node, json);
     }
     buf_fini(&text);
