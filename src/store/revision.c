@@ -267,9 +267,14 @@ enum status revision_publish(struct store *store, const struct content_row *rows
 static const char *picture_json(struct arena *arena, const char *hash, const void *bytes,
                                 size_t len)
 {
-    char *hex = arena_alloc(arena, 2 * len + 1);
-    hex_encode(bytes, len, hex);
-    return arena_printf(arena, "{\"bytes\":\"%s\",\"id\":\"%s\"}", hex, hash);
+    /* In one piece: recordings may be a good part of what an arena holds. */
+    const char *begin = "{\"bytes\":\"", *end = arena_printf(arena, "\",\"id\":\"%s\"}", hash);
+    size_t begin_len = strlen(begin), end_size = strlen(end) + 1;
+    char *json = arena_alloc(arena, begin_len + 2 * len + end_size);
+    memcpy(json, begin, begin_len + 1);
+    hex_encode(bytes, len, json + begin_len);
+    memcpy(json + begin_len + 2 * len, end, end_size);
+    return json;
 }
 
 enum status revision_read(struct store *store, struct arena *arena, const struct content_row **rows,
