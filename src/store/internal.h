@@ -89,6 +89,9 @@ void parts_expect(struct application *application);
 /* Pictures of a publication, {HASH: hexadecimal}; those that the content before it did not name any
  * more go. */
 void pictures_publish(struct store *store, const struct json_t *pictures);
+/* Recordings that no content names go at once: the voice says the text to a visit that began
+ * before. */
+void recordings_forget_unnamed(struct store *store);
 /* Whether it is here and the content in force names it. */
 bool picture_is_in_force(struct store *store, const char *hash);
 /* Kiosk: a plan as the hub has it now, NULL: none. It waits if its picture is not here. */

@@ -170,9 +170,10 @@ enum status parts_read(struct store *store, const struct parts_place *place, str
 /* A plan that waits for its picture stands in `content` as a kind that the catalogue passes over.
  */
 #define KIND_WAITING "plan-waits"
-/* Content names pictures nowhere but in plans, and a hash is found nowhere else in one. */
+/* Content names pictures nowhere but in plans and sounds, and a hash is found nowhere else in one.
+ */
 #define IS_NAMED                                                                                   \
-    "EXISTS(SELECT 1 FROM content c WHERE c.kind IN('plan','plan-waits')"                          \
+    "EXISTS(SELECT 1 FROM content c WHERE c.kind IN('plan','plan-waits','sounds')"                 \
     " AND instr(c.body, picture.hash) > 0)"
 
 bool picture_get(struct store *store, const char *hash, int64_t from, int64_t max, struct buf *out,
@@ -216,6 +217,13 @@ static void forget_unnamed(struct store *store)
     db_run(store->db, "DELETE FROM picture WHERE NOT " IS_NAMED, "");
 }
 
+void recordings_forget_unnamed(struct store *store)
+{
+    static const char begins[] = "RIFF";
+    db_run(store->db, "DELETE FROM picture WHERE NOT " IS_NAMED " AND substr(bytes, 1, ?1) = ?2",
+           "ib", (int64_t)strlen(begins), begins, strlen(begins));
+}
+
 void pictures_publish(struct store *store, const json_t *pictures)
 {
     const char *hash;
@@ -257,7 +265,7 @@ void plan_merge(struct store *store, const char *id, const char *text, const jso
            "sss", waits ? KIND_WAITING : "plan", id, text);
 }
 
-bool picture_wanted(struct store *store, char hash[HASH_NAME_SIZE])
+static bool plan_wants(struct store *store, char hash[HASH_NAME_SIZE])
 {
     struct query *query = db_query(
         store->db, "SELECT body FROM content WHERE kind = '" KIND_WAITING "' ORDER BY id LIMIT 1",
@@ -270,6 +278,35 @@ bool picture_wanted(struct store *store, char hash[HASH_NAME_SIZE])
     bool is_name = str_copy(hash, HASH_NAME_SIZE, row_text(body, "picture"));
     json_decref(body);
     return is_name;
+}
+
+/* What only another station plays stays at the hub. */
+static bool sounds_want(struct store *store, char hash[HASH_NAME_SIZE])
+{
+    char own[META_VALUE_MAX];
+    struct query *query = db_query(
+        store->db, "SELECT body FROM content WHERE kind = 'sounds' ORDER BY id LIMIT 1", "");
+    if (!query_next(query)) {
+        return false;
+    }
+    json_t *body = json_loads(query_text(query, 0), 0, NULL);
+    query_end(query);
+    const json_t *list = json_object_get(body, "recordings");
+    bool has_station = store_meta_get(store, "station", own, sizeof own), lacks = false;
+    for (size_t i = 0; !lacks && i < json_array_size(list); i++) {
+        const json_t *recording = json_array_get(list, i);
+        const char *station = row_text(recording, "station");
+        lacks = (station[0] == '\0' || (has_station && str_equal(station, own))) &&
+                str_copy(hash, HASH_NAME_SIZE, row_text(recording, "hash")) && hash[0] != '\0' &&
+                !is_here(store, hash);
+    }
+    json_decref(body);
+    return lacks;
+}
+
+bool picture_wanted(struct store *store, char hash[HASH_NAME_SIZE])
+{
+    return plan_wants(store, hash) || sounds_want(store, hash);
 }
 
 enum status picture_take(struct store *store, const char *hash, const void *bytes, size_t len)
@@ -291,7 +328,10 @@ enum status picture_take(struct store *store, const char *hash, const void *byte
            "s", hash);
     db_run(store->db, "DELETE FROM content WHERE kind = '" KIND_WAITING "' AND instr(body, ?1) > 0",
            "s", hash);
-    edition_add(store);
+    /* A recording is looked for when its text is said: no screen has to be made anew for it. */
+    if (db_status(store->db) == OK && db_changes(store->db) > 0) {
+        edition_add(store);
+    }
     status = store_commit(store);
     catalogue_forget(store);
     return status;

@@ -1,5 +1,5 @@
-/* A kiosk fetches the pictures that its content names, part by part, whenever it has nothing else
- * to ask or to send. */
+/* A kiosk fetches the pictures and recordings that its content names, part by part, whenever it has
+ * nothing else to ask or to send. */
 #include <stdlib.h>
 #include <string.h>
 
