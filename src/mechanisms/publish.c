@@ -250,6 +250,7 @@ static void publish_effect(struct application *a)
     if (drop_absent(a) || moves) {
         feed_begin_anew(a->store);
     }
+    recordings_forget_unnamed(a->store);
     publish_end(a, a->body.revision);
 }
 
@@ -277,6 +278,9 @@ static void merge_content(struct store *store, const char *key, const char *text
         (void)write_row(store->db, kind, id, body != NULL ? text : NULL);
     }
     note_change(store);
+    if (str_equal(kind, content_kind_word(CONTENT_SOUNDS))) {
+        recordings_forget_unnamed(store);
+    }
 }
 
 static void drop_content(struct store *store, const char *own)
@@ -287,6 +291,7 @@ static void drop_content(struct store *store, const char *own)
            " AND key = kind || '/' || content.id)",
            "");
     note_change(store);
+    recordings_forget_unnamed(store);
 }
 
 /* ---- the mechanism ---- */

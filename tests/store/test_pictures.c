@@ -28,8 +28,8 @@ static void content_make(struct content *content, struct store *hub, char first)
     static char bytes[PICTURE_LEN];
     struct buf hex = {0};
     *content = (struct content){0};
-    struct query *query =
-        db_query(hub->db, "SELECT kind, id, body FROM content WHERE kind <> 'plan'", "");
+    struct query *query = db_query(
+        hub->db, "SELECT kind, id, body FROM content WHERE kind NOT IN('plan','sounds')", "");
     while (query_next(query)) {
         content->rows[content->n++] =
             (struct content_row){arena_strdup(&content->arena, query_text(query, 0)),
@@ -189,10 +189,80 @@ static void test_hub_lacks_it(void)
     world_stop(&world);
 }
 
+/* A plan, and two recordings that have this byte: one for all, one for another station. */
+static void content_make_sounds(struct content *content, struct store *hub, char byte,
+                                char hashes[2][HASH_NAME_SIZE])
+{
+    static char bytes[PICTURE_LEN] = "RIFF";
+    content_make(content, hub, 'A');
+    memset(bytes + 4, byte, sizeof bytes - 4);
+    for (size_t i = 0; i < 2; i++) {
+        struct buf hex = {0};
+        hash_name(bytes, sizeof bytes - i, hashes[i]);
+        buf_put_json_hex(&hex, bytes, sizeof bytes - i);
+        content->rows[content->n++] = (struct content_row){
+            "picture", hashes[i],
+            arena_printf(&content->arena, "{\"bytes\":%s,\"id\":\"%s\"}", hex.data, hashes[i])};
+        buf_fini(&hex);
+    }
+    content->rows[content->n++] = (struct content_row){
+        "sounds", "s",
+        arena_printf(&content->arena,
+                     "{\"id\":\"s\",\"recordings\":[{\"file\":\"old.wav\",\"text\":\"O\"},"
+                     "{\"file\":\"b.wav\",\"hash\":\"%s\",\"station\":\"far\",\"text\":\"B\"},"
+                     "{\"file\":\"a.wav\",\"hash\":\"%s\",\"text\":\"A\"}],\"station\":\"\"}",
+                     hashes[1], hashes[0])};
+}
+
+static bool has(struct store *store, const char *hash)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM picture WHERE hash = ?1", "s", hash) != 0;
+}
+
+static void test_recordings(void)
+{
+    struct world world;
+    struct content content;
+    char first[2][HASH_NAME_SIZE], second[2][HASH_NAME_SIZE], wanted[HASH_NAME_SIZE];
+    world_start(&world, 1);
+    struct test_kiosk *kiosk = &world.kiosks[0];
+    content_make_sounds(&content, world.hub.store, 1, first);
+    publish(&world, &content);
+    exchange_until_waiting(&world);
+    CHECK(picture_wanted(kiosk->store, wanted));
+    CHECK_STR(wanted, content.hash); /* the plan goes first */
+    CHECK_INT(store_catalogue(kiosk->store)->recordings_len, 3);
+    world_settle(&world);
+    CHECK(has(kiosk->store, first[0]) && !has(kiosk->store, first[1]));
+    CHECK(!picture_wanted(kiosk->store, wanted));
+
+    /* The old one goes at once, and no screen is made anew for the one that comes. */
+    arena_fini(&content.arena);
+    content_make_sounds(&content, world.hub.store, 2, second);
+    publish(&world, &content);
+    exchange_until_waiting(&world);
+    int64_t edition = store_edition(kiosk->store);
+    CHECK(!has(kiosk->store, first[0]) && !has(kiosk->store, second[0]));
+    CHECK(!has(world.hub.store, first[0]) && !has(world.hub.store, first[1]));
+    world_settle(&world);
+    CHECK(has(kiosk->store, second[0]));
+    CHECK_INT(store_edition(kiosk->store), edition);
+
+    content.n -= 3;
+    publish(&world, &content);
+    world_settle(&world);
+    CHECK_INT(world_int(kiosk->store, "SELECT count(*) FROM picture"), 1);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM picture"), 1);
+    check_whole(kiosk, &content, "A");
+    arena_fini(&content.arena);
+    world_stop(&world);
+}
+
 int main(void)
 {
     test_old_stays();
     test_published_once();
     test_hub_lacks_it();
+    test_recordings();
     return check_done();
 }
