@@ -6,12 +6,10 @@
 
 #include "audio/sound.h"
 #include "base/arena.h"
-#include "base/file.h"
 #include "base/thread.h"
 #include "prepare/speak_reader.h"
 #include "speech/said.h"
 #include "speech/voice.h"
-#include "speech/wave.h"
 #include "trust/keys.h"
 
 #define LOG_MODULE "speak"
@@ -24,7 +22,7 @@ enum { WHY_SIZE = 300, PAUSE_MS = 220, PAUSE_SAMPLES = VOICE_RATE_HZ * PAUSE_MS 
 struct speak_thread {
     struct speak_calls calls;
     struct thread thread;
-    char *sounds; /* folder */
+    struct recording_places recordings;
     /* ---- the thread's ---- */
     struct voice *voice;
     struct speak_reader *reader;
@@ -72,29 +70,21 @@ static bool take(void *ctx, const int16_t *samples, size_t n)
     return sound_write(ctx, samples, n);
 }
 
-/* A recording instead of the voice; false: there is none, or it cannot be played. */
+/* A recording instead of the voice; false: there is none, or it is not here. */
 static bool play_recording(struct speak_thread *self, struct sound *sound, enum lang lang,
                            const char *line)
 {
-    const char *file = speak_reader_recording(self->reader, lang, line);
-    if (!file) {
-        return false;
-    }
+    const struct recording *recording = speak_reader_recording(self->reader, lang, line);
     struct arena arena = {0};
-    const char *path = arena_printf(&arena, "%s/%s", self->sounds, file);
-    char *bytes = NULL;
-    size_t len = 0, n = 0;
-    struct wave wave;
-    bool is_good = file_read(&arena, path, WAVE_BYTES_MAX, &bytes, &len) == OK &&
-                   wave_read(bytes, len, &wave) == OK;
-    if (is_good) {
-        const int16_t *samples = wave_samples(&wave, &arena, &n);
+    size_t n = 0;
+    const int16_t *samples =
+        recording ? recording_read(&self->recordings, recording, &arena, &n) : NULL;
+    bool is_here = samples != NULL;
+    if (is_here) {
         (void)sound_write(sound, samples, n);
-    } else {
-        LOG_WARN("%s cannot be played, the voice says it; expected %s", path, wave_expects());
     }
     arena_fini(&arena);
-    return is_good;
+    return is_here;
 }
 
 static enum status say_line(struct speak_thread *self, struct sound *sound, enum lang lang,
@@ -263,13 +253,13 @@ static void *run(void *arg)
 
 /* ---- from the main thread ---- */
 
-void speak_thread_create(const char *path, const char *sounds, const struct speak_calls *calls,
-                         struct speak_thread **out)
+void speak_thread_create(const char *path, const struct recording_places *recordings,
+                         const struct speak_calls *calls, struct speak_thread **out)
 {
     struct speak_thread *self = xalloc(sizeof *self);
-    *self = (struct speak_thread){.calls = *calls, .volume = VOLUME_NORMAL};
+    *self =
+        (struct speak_thread){.calls = *calls, .recordings = *recordings, .volume = VOLUME_NORMAL};
     speak_reader_create(path, &self->reader);
-    self->sounds = xstrdup(sounds);
     thread_init(&self->thread);
     *out = self;
 }
@@ -354,6 +344,5 @@ void speak_thread_join(struct speak_thread *self)
     speak_texts_destroy(self->content);
     voice_close(self->voice);
     free(self->text);
-    free(self->sounds);
     free(self);
 }

@@ -11,6 +11,7 @@
 
 #include "app/event.h"
 #include "base/status.h"
+#include "prepare/recording.h"
 
 struct speak_thread;
 
@@ -26,9 +27,9 @@ struct speak_calls {
  * nothing. */
 bool speak_is_possible(void);
 
-/* path: where what is prepared is kept; sounds: the folder of recordings. */
-void speak_thread_create(const char *path, const char *sounds, const struct speak_calls *calls,
-                         struct speak_thread **out);
+/* path: where what is prepared is kept. */
+void speak_thread_create(const char *path, const struct recording_places *recordings,
+                         const struct speak_calls *calls, struct speak_thread **out);
 /* There is content, or another one; NULL: none yet. Copies what it needs. */
 void speak_thread_load(struct speak_thread *thread, const struct catalogue *catalogue,
                        const char *station);

@@ -367,9 +367,9 @@ struct word_reading {
     const char *word, *pinyin; /* "li3 fa4": a syllable with its tone for each character */
 };
 
-/* A recording in the content's folder sounds/ that is played instead of its text. */
+/* What is played instead of a text. hash "": an earlier release loaded it, and left it a file. */
 struct recording {
-    const char *text, *file;
+    const char *text, *file, *hash;
     const char *station; /* "": any */
     enum lang lang;
 };

@@ -166,6 +166,7 @@ static void read_sounds(struct reader *reader, const struct parsed *rows, size_t
         const json_t *object = json_array_get(array, i);
         list[i] = (struct recording){.text = read_string(reader, object, "text"),
                                      .file = read_string(reader, object, "file"),
+                                     .hash = read_string(reader, object, "hash"),
                                      .station = read_string(reader, object, "station")};
         bool is_english = strcmp(read_string(reader, object, "lang"), "en") == 0;
         list[i].lang = is_english ? LANG_EN : LANG_ZH;

@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "content/export_parts.h"
 
-/* One row, but for pictures. */
+/* One row, but for pictures and recordings. */
 struct entry {
     const struct section *section;
     const char *kind, *id, *station;
@@ -38,7 +38,8 @@ struct job {
     struct entries entries;
     struct sheet *sheets; /* those that were there in the order of reading, then new ones */
     size_t sheets_len;
-    const char *path; /* being parsed */
+    struct content_file *recordings; /* by row: the bytes of those that are to be written */
+    const char *path;                /* being parsed */
     struct export_result *out;
 };
 
@@ -261,18 +262,24 @@ static struct sheet *choose_sheet(struct job *job, const struct entry *entry, st
     return named_sheet(job, entry);
 }
 
+/* The row of a picture or a recording; NULL: there is none. */
+static const struct content_row *find_bytes(const struct job *job, const char *hash)
+{
+    for (size_t i = 0; i < job->rows_len; i++) {
+        if (is_kind(job->rows[i].kind, CONTENT_PICTURE) && str_equal(job->rows[i].id, hash)) {
+            return &job->rows[i];
+        }
+    }
+    return NULL;
+}
+
 static const char *name_picture(struct job *job, const struct entry *plan, const struct node *old)
 {
     const char *hash = member(plan->json, "picture"), *named = node_word(old, "picture");
-    const struct content_row *row = NULL;
     if (!job->is_folder) {
         return named[0] != '\0' ? named : "plan.png";
     }
-    for (size_t i = 0; i < job->rows_len; i++) {
-        if (is_kind(job->rows[i].kind, CONTENT_PICTURE) && str_equal(job->rows[i].id, hash)) {
-            row = &job->rows[i];
-        }
-    }
+    const struct content_row *row = find_bytes(job, hash);
     struct content_file change = {.station = arena_strdup(job->arena, plan->station)};
     const char *name = export_picture(job->arena, folder_of(job, plan), named, hash, row, &change);
     if (name == NULL) {
@@ -282,6 +289,65 @@ static const char *name_picture(struct job *job, const struct entry *plan, const
         job->out->changes[job->out->changes_len++] = change;
     }
     return name != NULL ? name : "";
+}
+
+static const json_t *recordings_of(const struct entry *entry)
+{
+    return entry->section->kind == CONTENT_SOUNDS ? json_object_get(entry->json, "recordings")
+                                                  : NULL;
+}
+
+/* Once, however many texts have it; copies under other names share its bytes. False: damaged. */
+static bool add_recording(struct job *job, const char *path, const struct content_row *row)
+{
+    for (size_t i = 0; i < job->out->changes_len; i++) {
+        if (str_equal(job->out->changes[i].path, path)) {
+            return true;
+        }
+    }
+    struct content_file *bytes = row != NULL ? &job->recordings[row - job->rows] : NULL;
+    if (bytes == NULL || (bytes->text == NULL && !export_recording_bytes(job->arena, row, bytes))) {
+        return false;
+    }
+    /* Its folder is made as a station's is. */
+    job->out->changes[job->out->changes_len++] =
+        (struct content_file){path, "sounds", bytes->text, bytes->len};
+    return true;
+}
+
+/* Gives it the name of a file that has it, or will. */
+static void place_recording(struct job *job, json_t *recording)
+{
+    const char *hash = member(recording, "hash"), *named = member(recording, "file");
+    const char *folder = arena_printf(job->arena, "%s/sounds", job->dir);
+    if (hash[0] == '\0') {
+        const char *path = arena_printf(job->arena, "%s/%s", folder, named);
+        if (access(path, F_OK) != 0) {
+            export_names_add(job->arena, &job->out->recordings, path);
+        }
+        return;
+    }
+    bool is_there = false;
+    const char *name = export_recording(job->arena, folder, named, hash, &is_there);
+    if (name == NULL ||
+        (!is_there && !add_recording(job, arena_printf(job->arena, "%s/%s", folder, name),
+                                     find_bytes(job, hash)))) {
+        fail(job, "the recording “%s” is missing or damaged; expected it loaded again", named);
+        return;
+    }
+    json_object_set_new(recording, "file", json_string(name));
+}
+
+/* Texts in memory have no recordings, so the proof is made without their hashes. */
+static void place_recordings(struct job *job, const struct entry *entry)
+{
+    const json_t *list = recordings_of(entry);
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        if (job->is_folder) {
+            place_recording(job, json_array_get(list, i));
+        }
+        json_object_del(json_array_get(list, i), "hash");
+    }
 }
 
 /* Undoes what reading did; what it added has no rule, and is passed over. */
@@ -311,6 +377,7 @@ static void place_entries(struct job *job)
         struct sheet *home = find_home(job, entry, &old);
         sheet =
             choose_sheet(job, entry, home, i > 0 && is_same_list(entry - 1, entry) ? sheet : NULL);
+        place_recordings(job, entry);
         struct wanted *wanted = as_written(job, entry, old);
         if (entry->section->form == SECTION_ONE) {
             wanted->key = entry->section->key;
@@ -396,30 +463,19 @@ static void prove(struct job *job, const struct content_file *files, size_t n, d
 
 /* ---- all of it ---- */
 
-static void find_missing_recordings(struct job *job)
-{
-    for (size_t i = 0; i < job->entries.len; i++) {
-        const struct entry *entry = &job->entries.list[i];
-        const json_t *list = json_object_get(entry->json, "recordings");
-        for (size_t k = 0; entry->section->kind == CONTENT_SOUNDS && k < json_array_size(list);
-             k++) {
-            const char *path = arena_printf(job->arena, "%s/sounds/%s", job->dir,
-                                            member(json_array_get(list, k), "file"));
-            if (access(path, F_OK) != 0) {
-                export_names_add(job->arena, &job->out->recordings, path);
-            }
-        }
-    }
-}
-
 static enum status run(struct job *job, const struct content_file *files, size_t n,
                        day_number today)
 {
     struct export_result *out = job->out;
     job->entries = entries_make(job, job->rows, job->rows_len);
-    /* Each object makes one file at most, and one picture. */
+    /* Each object makes one file at most, and one picture or its recordings. */
+    size_t most = n + 2 * job->entries.len;
+    for (size_t i = 0; i < job->entries.len; i++) {
+        most += json_array_size(recordings_of(&job->entries.list[i]));
+    }
+    job->recordings = arena_array(job->arena, job->rows_len, sizeof *job->recordings);
     job->sheets = arena_array(job->arena, n + job->entries.len, sizeof *job->sheets);
-    out->changes = arena_array(job->arena, n + 2 * job->entries.len, sizeof *out->changes);
+    out->changes = arena_array(job->arena, most, sizeof *out->changes);
     for (size_t i = 0; i < n; i++) {
         read_sheet(job, &files[i]);
     }
@@ -429,9 +485,6 @@ static enum status run(struct job *job, const struct content_file *files, size_t
     if (out->problems.len == 0) {
         const struct content_file *patched = patch_sheets(job, &n);
         prove(job, patched, n, today);
-    }
-    if (out->problems.len == 0 && job->is_folder) {
-        find_missing_recordings(job);
     }
     entries_fini(&job->entries);
     out->changes_len = out->problems.len == 0 ? out->changes_len : 0;

@@ -22,13 +22,14 @@ struct export_result {
     struct content_file *changes;
     size_t changes_len;
     struct export_names strangers;  /* stations of the directory that the rows do not have */
-    struct export_names recordings; /* paths of those that are named, and missing */
+    struct export_names recordings; /* paths of missing ones that an earlier release loaded */
     struct export_names problems; /* why it failed, mostly "FILE:LINE:COLUMN: what; expected …" */
 };
 
-/* Writes nothing; dir need not exist. rows: in any order, pictures among them. ERR_PARSE: a file is
- * no YAML or has something else than sections, or the files would not read back as these rows.
- * ERR_IO: something cannot be read. After both, out has problems and no changes. */
+/* Writes nothing; dir need not exist. rows: in any order, pictures and recordings among them.
+ * ERR_PARSE: a file is no YAML or has something else than sections, or the files would not read
+ * back as these rows. ERR_IO: something cannot be read. After both, out has problems and no
+ * changes. */
 enum status export_prepare(const char *dir, const struct content_row *rows, size_t rows_len,
                            day_number today, struct arena *arena,
                            struct export_result *out) MUST_CHECK;

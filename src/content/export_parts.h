@@ -66,5 +66,12 @@ enum status export_list(struct arena *arena, const char *dir, const struct expor
 const char *export_picture(struct arena *arena, const char *folder, const char *named,
                            const char *hash, const struct content_row *row,
                            struct content_file *change);
+/* The name of a file in folder that loads as this recording (*is_there), or that is free for it:
+ * `named` if that does. NULL: no file would do. */
+const char *export_recording(struct arena *arena, const char *folder, const char *named,
+                             const char *hash, bool *is_there);
+/* Gives file the text and len of the recording in row; false: it is damaged. */
+bool export_recording_bytes(struct arena *arena, const struct content_row *row,
+                            struct content_file *file);
 
 #endif

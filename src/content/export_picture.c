@@ -1,5 +1,6 @@
-/* The file that stands for a plan's picture. What lies in the folder is never written over: it may
- * be the only copy of a photo in its full size. */
+/* The file that stands for a plan's picture, or for a recording. What lies in the folder is never
+ * written over: it may be the only copy of a photo in its full size, or a recording that was not
+ * loaded yet. */
 #include <string.h>
 #include <sys/stat.h>
 
@@ -8,6 +9,7 @@
 #include "base/str.h"
 #include "content/export_parts.h"
 #include "picture/picture.h"
+#include "speech/wave.h"
 
 static bool loads_as(const void *bytes, size_t len, const char *hash)
 {
@@ -36,21 +38,33 @@ static bool file_loads_as(const char *folder, const char *name, const char *hash
     return does;
 }
 
-/* False: the row does not hold the picture of its name. */
-static bool make_file(struct arena *arena, const struct content_row *row, struct content_file *file)
+/* In the arena; NULL: the row holds none. */
+static const unsigned char *bytes_of(struct arena *arena, const struct content_row *row,
+                                     size_t *len)
 {
     json_t *json = json_loads(row->json, 0, NULL);
     const json_t *hex = json_object_get(json, "bytes");
-    size_t len = json_string_length(hex) / 2;
-    unsigned char *packed = arena_alloc(arena, len);
-    bool is_good = len > 0 && hex_decode(json_string_value(hex), packed, len);
+    *len = json_string_length(hex) / 2;
+    unsigned char *bytes = arena_alloc(arena, *len);
+    bool is_good = *len > 0 && hex_decode(json_string_value(hex), bytes, *len);
     json_decref(json);
+    return is_good ? bytes : NULL;
+}
+
+/* False: the row does not hold the picture of its name. */
+static bool make_file(struct arena *arena, const struct content_row *row, struct content_file *file)
+{
+    size_t len = 0;
+    const unsigned char *packed = bytes_of(arena, row, &len);
+    if (packed == NULL) {
+        return false;
+    }
     struct buf saved = {0};
     picture_save_packed(packed, len, &saved);
     file->text = memcpy(arena_alloc(arena, saved.len), saved.data, saved.len);
     file->len = saved.len;
     buf_fini(&saved);
-    return is_good && loads_as(file->text, file->len, row->id);
+    return loads_as(file->text, file->len, row->id);
 }
 
 const char *export_picture(struct arena *arena, const char *folder, const char *named,
@@ -81,6 +95,44 @@ const char *export_picture(struct arena *arena, const char *folder, const char *
             return names[i];
         }
         if (!str_equal(names[i], named) && file_loads_as(folder, names[i], hash)) {
+            return names[i];
+        }
+    }
+    return NULL;
+}
+
+/* ---- recordings ---- */
+
+bool export_recording_bytes(struct arena *arena, const struct content_row *row,
+                            struct content_file *file)
+{
+    char got[HASH_NAME_SIZE];
+    file->text = (const char *)bytes_of(arena, row, &file->len);
+    if (file->text == NULL) {
+        return false;
+    }
+    hash_name(file->text, file->len, got);
+    return str_equal(got, row->id);
+}
+
+const char *export_recording(struct arena *arena, const char *folder, const char *named,
+                             const char *hash, bool *is_there)
+{
+    /* A name stays one that can be loaded, however often it is exported. */
+    enum { STEM_MAX = 150 };
+    const char *dot = strrchr(named, '.');
+    if (dot == NULL || named[0] == '.' || strchr(named, '/') != NULL) {
+        return NULL;
+    }
+    const char *stem =
+        dot - named <= STEM_MAX ? arena_strndup(arena, named, (size_t)(dot - named)) : "sound";
+    const char *names[] = {named, arena_printf(arena, "%s-%.8s.wav", stem, hash),
+                           arena_printf(arena, "%s-%s.wav", stem, hash)};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        struct stat info;
+        const char *path = arena_printf(arena, "%s/%s", folder, names[i]);
+        *is_there = lstat(path, &info) == 0;
+        if (!*is_there || wave_file_has_hash(path, hash)) {
             return names[i];
         }
     }

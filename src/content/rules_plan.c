@@ -6,6 +6,12 @@
 /* Compared with each other; of a longer list its length is the mistake. */
 enum { POINTS_MAX = 300, CODE_MAX = 200 };
 
+/* check_say for a message without placeholders. */
+static void say(struct checker *checker, struct place at, enum msg msg)
+{
+    check_note(checker, CONTENT_ERROR, at, text_get(checker->lang, msg));
+}
+
 /* ---- points ---- */
 
 static const struct node *find_point(const struct node *points, const char *key, const char *word)
@@ -27,35 +33,27 @@ void check_point(struct checker *checker, const struct node *node)
     const struct node *number = yaml_get(node, "number"), *name = yaml_get(node, "name");
     const struct node *way = yaml_get(node, "way"), *gate = yaml_get(node, "gate");
     if (number != NULL && !is_building) {
-        check_error(checker, number->key_at,
-                    "a number of no building; expected \"kind: building\"");
+        say(checker, number->key_at, MSG_CHECK_POINT_NUMBER);
     } else if (name == NULL && !(is_building && number != NULL)) {
-        check_error(checker, node->at,
-                    "\"name\" is missing in a point; expected what people call it%s",
-                    is_building ? ", or its \"number\"" : "");
+        say(checker, node->at,
+            is_building ? MSG_CHECK_POINT_NO_NAME_OR_NUMBER : MSG_CHECK_POINT_NO_NAME);
     }
     if ((yaml_get(node, "opens") == NULL) != (yaml_get(node, "closes") == NULL)) {
-        check_error(checker, node->at,
-                    "only one of \"opens\" and \"closes\"; expected both, or none "
-                    "where it is always open");
+        say(checker, node->at, MSG_CHECK_POINT_HOURS);
     }
     if (strlen(node_word(node, "code")) > CODE_MAX) {
-        check_error(checker, yaml_get(node, "code")->at,
-                    "too long for a code that telephones read; expected at most %d letters, or %d "
-                    "Chinese characters",
-                    CODE_MAX, CODE_MAX / 3);
+        check_say(checker, yaml_get(node, "code")->at, MSG_CHECK_POINT_CODE,
+                  text_number(checker->arena, CODE_MAX), text_number(checker->arena, CODE_MAX / 3));
     }
     if (gate != NULL && !is_building) {
-        check_error(checker, gate->key_at, "a gate of no building; expected \"kind: building\"");
+        say(checker, gate->key_at, MSG_CHECK_POINT_GATE);
     }
     int n = 0;
     for (const struct node *at = way != NULL ? way->first : NULL; at != NULL; at = at->next) {
         n++;
     }
     if (way != NULL && (gate == NULL || n % 2 != 0)) {
-        check_error(checker, way->at,
-                    gate == NULL ? "a way from nowhere; expected \"gate\", too"
-                                 : "an x without its y; expected [x, y, x, y …]");
+        say(checker, way->at, gate == NULL ? MSG_CHECK_POINT_WAY_NO_GATE : MSG_CHECK_POINT_WAY_ODD);
     }
 }
 
@@ -75,21 +73,17 @@ void check_plan(struct checker *checker, const struct node *node)
         const struct node *meant =
             gate != NULL ? find_point(points, "id", node_word(point, "gate")) : NULL;
         if (first != NULL && first != point) {
-            check_error(checker, number->at,
-                        "building %s is there already in line %d; expected it once",
-                        check_quote(checker, node_word(point, "number")), first->at.line);
+            check_say(checker, number->at, MSG_CHECK_POINT_TWICE,
+                      check_quote(checker, node_word(point, "number")),
+                      text_number(checker->arena, first->at.line));
         }
         if (gate != NULL && (meant == NULL || strcmp(node_word(meant, "kind"), "gate") != 0)) {
-            check_error(
-                checker, gate->at,
-                "there is no gate \"%s\" in this plan; expected the id of one of its points "
-                "with \"kind: gate\"",
-                check_quote(checker, node_word(point, "gate")));
+            check_say(checker, gate->at, MSG_CHECK_POINT_NO_GATE,
+                      check_quote(checker, node_word(point, "gate")));
         }
         if (strcmp(node_word(point, "kind"), "here") == 0 &&
             find_point(points, "kind", "here") != point) {
-            check_error(checker, point->at,
-                        "the terminal stands in two places; expected one \"here\"");
+            say(checker, point->at, MSG_CHECK_POINT_HERE_TWICE);
         }
     }
 }
@@ -106,7 +100,7 @@ void check_plan_ref(struct checker *checker, const struct node *ref)
         }
         all = arena_printf(checker->arena, "%s%s%s", all, i == 0 ? "" : ", ", words[i]);
     }
-    check_error(checker, ref->at, "no kind of point on a plan; expected one of: %s", all);
+    check_say(checker, ref->at, MSG_CHECK_POINT_KIND, all);
 }
 
 void check_plans(struct checker *checker, const struct object *const *objects, size_t len)
@@ -117,10 +111,7 @@ void check_plans(struct checker *checker, const struct object *const *objects, s
                 strcmp(objects[k]->station, objects[i]->station) == 0 &&
                 strcmp(objects[k]->id, objects[i]->id) != 0) {
                 checker->file = objects[i]->file;
-                check_error(checker, objects[i]->node->at,
-                            "the station has the plan \"%s\" already; expected one plan, with all "
-                            "points",
-                            objects[k]->id);
+                check_say(checker, objects[i]->node->at, MSG_CHECK_PLAN_SECOND, objects[k]->id);
             }
         }
     }

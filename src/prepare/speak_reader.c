@@ -84,8 +84,8 @@ struct said_reader speak_reader_said(struct speak_reader *self)
     return (struct said_reader){self, read_run};
 }
 
-const char *speak_reader_recording(const struct speak_reader *self, enum lang lang,
-                                   const char *text)
+const struct recording *speak_reader_recording(const struct speak_reader *self, enum lang lang,
+                                               const char *text)
 {
     return speak_texts_recording(self->texts, lang, text);
 }

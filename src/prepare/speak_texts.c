@@ -165,17 +165,19 @@ static void add_recordings(struct speak_texts *out, const struct catalogue *cata
             out->recordings[out->recordings_n++] =
                 (struct recording){.text = arena_strdup(&out->arena, at->text),
                                    .file = arena_strdup(&out->arena, at->file),
+                                   .hash = arena_strdup(&out->arena, at->hash),
                                    .station = "",
                                    .lang = at->lang};
         }
     }
 }
 
-const char *speak_texts_recording(const struct speak_texts *texts, enum lang lang, const char *text)
+const struct recording *speak_texts_recording(const struct speak_texts *texts, enum lang lang,
+                                              const char *text)
 {
     for (size_t i = texts ? texts->recordings_n : 0; i-- > 0;) {
         if (texts->recordings[i].lang == lang && strcmp(texts->recordings[i].text, text) == 0) {
-            return texts->recordings[i].file;
+            return &texts->recordings[i];
         }
     }
     return NULL;

@@ -22,9 +22,9 @@ struct speak_texts {
 /* catalogue NULL: the messages only. */
 void speak_texts_make(const struct catalogue *catalogue, const char *station,
                       struct speak_texts **out);
-/* The file that is played instead of this text; NULL: none. */
-const char *speak_texts_recording(const struct speak_texts *texts, enum lang lang,
-                                  const char *text);
+/* What is played instead of this text; NULL: nothing. */
+const struct recording *speak_texts_recording(const struct speak_texts *texts, enum lang lang,
+                                              const char *text);
 void speak_texts_destroy(struct speak_texts *texts);
 
 #endif

@@ -218,7 +218,7 @@ void shell_update(struct shell *shell, struct event *event)
 /* The screen is up; what it may have to say is prepared meanwhile. */
 void shell_prepare_speech(struct shell *shell)
 {
-    char path[PATH_MAX], sounds[PATH_MAX];
+    char path[PATH_MAX];
     shell->app.setup.can_record =
         microphone_is_possible(shell->app.setup.catalogue, shell->station);
     if (!shell->app.setup.can_speak) {
@@ -226,8 +226,9 @@ void shell_prepare_speech(struct shell *shell)
     }
     if (!shell->speak) {
         (void)snprintf(path, sizeof path, "%s/sayings.db", shell->options->data);
-        (void)snprintf(sounds, sizeof sounds, "%s/sounds", shell->options->content);
-        speak_thread_create(path, sounds,
+        const struct recording_places recordings = {kiosk_data_store(&shell->data, &shell->env),
+                                                    shell->options->content};
+        speak_thread_create(path, &recordings,
                             &(struct speak_calls){&shell->post, post_speech, &shell->audio},
                             &shell->speak);
     }

@@ -116,7 +116,7 @@ class ExportTest(unittest.TestCase):
         before = files_of(new / "dale")
         done = self.ctl("export", "new")
         self.assertIn("station dale is not in the database", done.stdout)
-        self.assertIn("new/sounds/hello.wav: warning: this recording is missing", done.stderr)
+        self.assertIn("wrote new/sounds/hello.wav\n", done.stdout)
         self.assertEqual(files_of(new / "dale"), before)
         self.assertIn("cannot be read", self.ctl("export", "kept/sounds.yaml", status=1).stderr)
 

@@ -2,6 +2,8 @@
  */
 #include "check.h"
 
+#include <string.h>
+
 #include "base/buf.h"
 #include "speech/voice.h"
 #include "speech/wave.h"
@@ -94,9 +96,35 @@ static void test_hostile(void)
     buf_fini(&file);
 }
 
+/* What travels sounds as the file does, and an exported one loads as the same. */
+static void test_packing(void)
+{
+    static const int rates_hz[] = {8000, VOICE_RATE_HZ, 44100, 48000};
+    for (size_t i = 0; i < 2 * (sizeof rates_hz / sizeof rates_hz[0]); i++) {
+        struct buf file = make(1, 16, 2, rates_hz[i / 2], i % 2 ? 1 : 500), once = {0}, twice = {0};
+        struct arena arena = {0};
+        struct wave wave, packed;
+        size_t n, packed_n;
+        CHECK_INT(wave_read(file.data, file.len, &wave), OK);
+        wave_pack(&wave, &once);
+        CHECK_INT(wave_read(once.data, once.len, &packed), OK);
+        CHECK(packed.channels == 1 && packed.rate_hz <= VOICE_RATE_HZ && once.len < file.len);
+        const int16_t *heard = wave_samples(&wave, &arena, &n);
+        const int16_t *packed_heard = wave_samples(&packed, &arena, &packed_n);
+        CHECK(n == packed_n && memcmp(heard, packed_heard, n * sizeof *heard) == 0);
+        wave_pack(&packed, &twice);
+        CHECK(once.len == twice.len && memcmp(once.data, twice.data, once.len) == 0);
+        arena_fini(&arena);
+        buf_fini(&file);
+        buf_fini(&once);
+        buf_fini(&twice);
+    }
+}
+
 int main(void)
 {
     test_reading();
     test_hostile();
+    test_packing();
     return check_done();
 }
