@@ -66,7 +66,7 @@ static bool is_named(const json_t *value, const char *id)
     return value == NULL || str_equal(json_word(value, "id"), id);
 }
 
-static bool is_daily(const struct edit *edit)
+bool edit_is_daily(const struct edit *edit)
 {
     struct content_key key;
     const struct thing *thing = &edit->thing;
@@ -90,7 +90,7 @@ bool edits_are_daily(const json_t *edits)
     bool are = json_is_array(edits);
     for (size_t i = 0; are && i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        are = is_daily(&edit);
+        are = edit_is_daily(&edit);
     }
     return are;
 }
@@ -142,8 +142,7 @@ bool edit_may_cancel(const struct edit *edit)
                                   : kind != CONTENT_STATION && !edit_is_face(edit);
 }
 
-/* Whether the ids that both have stand in the same order. */
-static bool is_same_order(const json_t *a, const json_t *b)
+bool ids_are_in_order(const json_t *a, const json_t *b)
 {
     int last = -1;
     for (size_t i = 0; i < json_array_size(a); i++) {
@@ -159,7 +158,33 @@ static bool is_same_order(const json_t *a, const json_t *b)
 
 bool edit_is_silent(const struct edit *edit)
 {
-    return is_order(&edit->thing) && is_same_order(edit->was, edit->now);
+    return is_order(&edit->thing) && ids_are_in_order(edit->was, edit->now);
+}
+
+bool edits_tell_of(const json_t *edits, const struct edit *edit)
+{
+    bool has_move = false, has_opposite = false;
+    for (size_t i = 0; str_equal(edit->thing.key, "size") && i < json_array_size(edits); i++) {
+        struct edit other = edit_at(edits, i);
+        if (str_equal(other.thing.kind, edit->thing.kind) &&
+            str_equal(other.thing.id, edit->thing.id)) {
+            has_move =
+                has_move || (str_equal(other.thing.key, KEY_ORDER) && !edit_is_silent(&other));
+            has_opposite = has_opposite || (str_equal(other.thing.key, "size") &&
+                                            (other.now == NULL) != (edit->now == NULL));
+        }
+    }
+    return !edit_is_silent(edit) && !(has_move && has_opposite);
+}
+
+size_t edits_count(const json_t *edits)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        n += edits_tell_of(edits, &edit);
+    }
+    return n;
 }
 
 /* ---- applying ---- */
@@ -182,7 +207,7 @@ static bool is_same(const json_t *a, const json_t *b)
 static bool has_value(const json_t *copy, const struct thing *thing, const json_t *wanted)
 {
     json_t *value = copy_get(copy, thing);
-    bool has = is_order(thing) ? is_same_order(value, wanted) : is_same(value, wanted);
+    bool has = is_order(thing) ? ids_are_in_order(value, wanted) : is_same(value, wanted);
     json_decref(value);
     return has;
 }

@@ -27,6 +27,7 @@ void edit_append(json_t *edits, const struct edit *edit);
 
 /* Whether each is an edit of a thing that staff may edit; all below takes that for granted. */
 bool edits_are_daily(const json_t *edits);
+bool edit_is_daily(const struct edit *edit);
 /* Whose it is: a station's id, "" what counts for all. NULL: its object is not in the copy. */
 const char *edit_station(const json_t *copy, const struct edit *edit);
 /* Whether no rule judges by it, so that a terminal may show it before its hub has heard. */
@@ -38,6 +39,12 @@ bool edit_may_cancel(const struct edit *edit);
 bool edit_comes_and_goes(enum content_kind kind);
 /* The order of tiles changes with each that comes or goes; that alone is not worth a word. */
 bool edit_is_silent(const struct edit *edit);
+/* Whether one of them is worth a word: not what only follows from another, as the sizes of tiles
+ * from a move. And how many are. */
+bool edits_tell_of(const json_t *edits, const struct edit *edit);
+size_t edits_count(const json_t *edits);
+/* Whether the ids that both arrays have stand in the same order. */
+bool ids_are_in_order(const json_t *a, const json_t *b);
 
 enum edit_fit {
     EDIT_FITS,    /* the thing is as it was, or already as it is to be */

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "domain/session.h"
+#include "edit/difference.h"
 #include "edit/offer.h"
 #include "lang/text.h"
 
@@ -332,4 +333,67 @@ struct edit_words words_of_edit(const struct wording *wording, const struct edit
     const char *tile = name_of(wording, edit->now != NULL ? edit->now : edit->was, "name");
     return (struct edit_words){
         SAY(wording, edit->now != NULL ? MSG_EDIT_NEW_TILE : MSG_EDIT_DELETED_TILE, tile), where};
+}
+
+/* ---- what only files can change ---- */
+
+static const char *words_of_kind(const struct wording *wording, const char *kind)
+{
+    const char *words = text_word(wording->lang, "file_kind", kind);
+    return words != NULL ? words : arena_strdup(wording->arena, kind);
+}
+
+static const char *words_with_kind(const struct wording *wording, const char *kind,
+                                   const json_t *object)
+{
+    const char *name = words_of_object(wording, kind, object);
+    switch (thing_kind(&(struct thing){.kind = kind})) {
+    case CONTENT_MENU:
+    case CONTENT_SEASON:
+    case CONTENT_NOTICE:
+    case CONTENT_CALENDAR:
+        return name; /* it says what it is */
+    case CONTENT_LIMITS:
+    case CONTENT_NAMES:
+    case CONTENT_SOUNDS:
+    case CONTENT_READINGS:
+        return words_of_kind(wording, kind); /* there is only one */
+    default:
+        return SAY(wording, MSG_EDIT_OF_KIND, words_of_kind(wording, kind), name);
+    }
+}
+
+/* NULL: it is more than a line can say. */
+static const char *words_of_plain(const struct wording *wording, const json_t *value)
+{
+    enum { PLAIN_MOST = 30 };
+    const char *text = json_text(value, wording->lang);
+    return value == NULL            ? text_get(wording->lang, MSG_EDIT_NONE)
+           : json_is_integer(value) ? text_number(wording->arena, json_integer_value(value))
+           : json_is_boolean(value)
+               ? text_get(wording->lang, json_is_true(value) ? MSG_EDIT_YES : MSG_EDIT_NO)
+           : text[0] != '\0' && utf8_count(text) <= PLAIN_MOST ? brief(wording, text, PLAIN_MOST)
+                                                               : NULL;
+}
+
+/* Such keys have no name but the one that stands in the files. */
+struct edit_words words_of_difference(const struct wording *wording, const struct edit *edit)
+{
+    const struct thing *thing = &edit->thing;
+    if (str_equal(thing->key, KEY_PLACE)) {
+        return (struct edit_words){
+            SAY(wording, MSG_EDIT_REORDERED, words_of_kind(wording, thing->kind)), ""};
+    }
+    if (thing->key[0] == '\0') {
+        const json_t *object = edit->now != NULL ? edit->now : edit->was;
+        return (struct edit_words){SAY(wording, edit->now != NULL ? MSG_EDIT_NEW : MSG_EDIT_DELETED,
+                                       words_with_kind(wording, thing->kind, object)),
+                                   ""};
+    }
+    const char *was = words_of_plain(wording, edit->was), *now = words_of_plain(wording, edit->now);
+    return (struct edit_words){
+        was != NULL && now != NULL && !str_equal(was, now)
+            ? SAY(wording, MSG_EDIT_SET, thing->key, was, now)
+            : SAY(wording, MSG_EDIT_OTHERWISE, thing->key),
+        words_with_kind(wording, thing->kind, copy_object(wording->copy, thing->kind, thing->id))};
 }

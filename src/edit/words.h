@@ -31,5 +31,7 @@ struct edit_words {
     const char *what, *where;
 };
 struct edit_words words_of_edit(const struct wording *wording, const struct edit *edit);
+/* The same of one that only files can make (edit/difference.h). */
+struct edit_words words_of_difference(const struct wording *wording, const struct edit *edit);
 
 #endif

@@ -13,32 +13,6 @@ day_number studio_today(const struct studio *studio)
     return day_of_instant(studio->now);
 }
 
-bool edits_tell_of(const json_t *edits, const struct edit *edit)
-{
-    bool has_move = false, has_opposite = false;
-    for (size_t i = 0; str_equal(edit->thing.key, "size") && i < json_array_size(edits); i++) {
-        struct edit other = edit_at(edits, i);
-        if (str_equal(other.thing.kind, edit->thing.kind) &&
-            str_equal(other.thing.id, edit->thing.id)) {
-            has_move =
-                has_move || (str_equal(other.thing.key, KEY_ORDER) && !edit_is_silent(&other));
-            has_opposite = has_opposite || (str_equal(other.thing.key, "size") &&
-                                            (other.now == NULL) != (edit->now == NULL));
-        }
-    }
-    return !edit_is_silent(edit) && !(has_move && has_opposite);
-}
-
-size_t edits_count(const json_t *edits)
-{
-    size_t n = 0;
-    for (size_t i = 0; i < json_array_size(edits); i++) {
-        struct edit edit = edit_at(edits, i);
-        n += edits_tell_of(edits, &edit);
-    }
-    return n;
-}
-
 void studio_say(struct studio *studio, enum studio_tone tone, const char *news)
 {
     free(studio->news);

@@ -59,10 +59,6 @@ struct studio {
 };
 
 day_number studio_today(const struct studio *studio);
-/* Whether one of them is worth a word: not what only follows from another, as the sizes of tiles
- * from a move. And how many are. */
-bool edits_tell_of(const json_t *edits, const struct edit *edit);
-size_t edits_count(const json_t *edits);
 void studio_say(struct studio *studio, enum studio_tone tone, const char *news);
 
 /* A step that would add an error is refused, or taken: between two dates one may be wrong. */
