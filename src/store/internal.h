@@ -7,6 +7,7 @@
 #include "db/db.h"
 #include "store/body.h"
 #include "store/mechanism.h"
+#include "store/revision.h"
 #include "store/store.h"
 
 /* The chain of a kiosk's ops as far as this store has them: read once, written at commit. */
@@ -156,8 +157,6 @@ bool is_hub(const struct store *store);
 struct chain_head *head_find(struct store *store, const char *kiosk);
 /* Ends a batch the caller began itself, by commit or rollback; another's goes on. */
 enum status batch_end(struct store *store, bool is_own, enum status status) MUST_CHECK;
-/* Of the content here; 0: none yet. */
-int64_t revision_in_force(struct store *store);
 void heads_forget(struct store *store);
 void heads_flush(struct store *store);
 const struct catalogue *store_catalogue_locked(struct store *store);

@@ -1,6 +1,7 @@
 #include "store/revision.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -31,7 +32,8 @@ static bool is_kept(const struct content_row *rows, size_t n, const char *remove
     str_copy(station, CONTENT_ID_SIZE, str_equal(kind, station_word) ? id : of != NULL ? of : "");
     json_decref(object);
     return station[0] != '\0' && !has_row(rows, n, station_word, station) &&
-           !(removed != NULL && str_equal(station, removed));
+           !(removed != NULL &&
+             (str_equal(station, removed) || str_equal(removed, REVISION_ALL_OTHERS)));
 }
 
 static void put_object(struct buf *out, const char *kind, const char *id, const char *json)
@@ -198,16 +200,136 @@ enum revision_match revision_compare(struct store *store, const struct content_r
     return match;
 }
 
+/* ---- loads ----
+ *
+ * The op of each has all objects. Where publications have come since the load before, `amended` has
+ * what was otherwise by them, an object that was gone as null: so it is known what it replaced. */
+
+#define LOADS                                                                                      \
+    " FROM op WHERE kiosk = 'hub' AND kind = 'publish' AND code = 'accepted'"                      \
+    " ORDER BY incarnation DESC, seq DESC LIMIT 1 OFFSET ?1"
+
+/* The caller's; NULL: there is none. */
+static json_t *read_body(struct store *store, size_t age)
+{
+    struct query *query = db_query(store->db, "SELECT body" LOADS, "i", (int64_t)age);
+    json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    query_end(query);
+    return body;
+}
+
+/* Puts the [kind, id, object]s into `named`, in the place of what is called the same. */
+static json_t *name_objects(json_t *named, const json_t *objects)
+{
+    for (size_t i = 0; i < json_array_size(objects); i++) {
+        char name[2 * CONTENT_ID_SIZE];
+        json_t *row = json_array_get(objects, i);
+        (void)snprintf(name, sizeof name, "%s/%s", json_string_value(json_array_get(row, 0)),
+                       json_string_value(json_array_get(row, 1)));
+        json_object_set(named, name, row);
+    }
+    return named;
+}
+
+static void put_amended(struct store *store, struct buf *out)
+{
+    json_t *last = read_body(store, 0), *row;
+    if (last == NULL || row_int(last, "revision") == revision_in_force(store)) {
+        json_decref(last);
+        return;
+    }
+    json_t *objects = objects_in_force(store), *amended = json_array();
+    json_t *loaded = name_objects(json_object(), json_object_get(last, "objects"));
+    json_t *present = name_objects(json_object(), objects);
+    const char *name;
+    json_object_foreach(present, name, row)
+    {
+        if (!json_equal(row, json_object_get(loaded, name))) {
+            json_array_append(amended, row);
+        }
+    }
+    json_object_foreach(loaded, name, row)
+    {
+        if (json_object_get(present, name) == NULL) {
+            json_array_append_new(
+                amended, json_pack("[O, O, n]", json_array_get(row, 0), json_array_get(row, 1)));
+        }
+    }
+    char *text = json_dumps(amended, JSON_COMPACT | JSON_SORT_KEYS);
+    buf_printf(out, ",\"amended\":%s", text);
+    free(text);
+    json_decref(present);
+    json_decref(loaded);
+    json_decref(amended);
+    json_decref(objects);
+    json_decref(last);
+}
+
+/* amended may be NULL. */
+static const struct content_row *rows_of(const json_t *body, const json_t *amended,
+                                         struct arena *arena, size_t *n)
+{
+    json_t *named = name_objects(json_object(), json_object_get(body, "objects")), *row;
+    name_objects(named, amended);
+    struct content_row *rows = arena_array(arena, json_object_size(named), sizeof *rows);
+    const char *name;
+    *n = 0;
+    json_object_foreach(named, name, row)
+    {
+        if (json_is_object(json_array_get(row, 2))) {
+            char *text = json_dumps(json_array_get(row, 2), JSON_COMPACT | JSON_SORT_KEYS);
+            rows[(*n)++] =
+                (struct content_row){arena_strdup(arena, json_string_value(json_array_get(row, 0))),
+                                     arena_strdup(arena, json_string_value(json_array_get(row, 1))),
+                                     arena_strdup(arena, text)};
+            free(text);
+        }
+    }
+    json_decref(named);
+    return rows;
+}
+
+bool revision_read_load(struct store *store, size_t age, struct arena *arena,
+                        struct revision_load *out)
+{
+    json_t *body = read_body(store, age);
+    if (body == NULL) {
+        return false;
+    }
+    json_t *earlier = read_body(store, age + 1);
+    const json_t *amended = json_object_get(body, "amended");
+    int64_t replaced = db_int(store->db, -1, "SELECT revision" LOADS, "i", (int64_t)age);
+    *out = (struct revision_load){
+        .revision = row_int(body, "revision"),
+        .undoes = row_int(body, "undoes"),
+        .at = db_int(store->db, 0, "SELECT arrived_at" LOADS, "i", (int64_t)age),
+        .by = arena_strdup(arena, row_text(body, "by")),
+        .knows_before = amended != NULL || replaced == row_int(earlier, "revision")};
+    out->rows = rows_of(body, NULL, arena, &out->n);
+    out->before = rows_of(earlier, amended, arena, &out->before_n);
+    json_decref(earlier);
+    json_decref(body);
+    return true;
+}
+
 /* ---- publishing ---- */
 
 static enum status submit(struct store *store, const struct buf *objects,
-                          const struct buf *pictures, int64_t revision)
+                          const struct buf *pictures, const struct revision_source *source,
+                          int64_t revision)
 {
     struct buf body = {0};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx),
                                     .by_staff = true};
     buf_printf(&body, "{\"revision\":%" PRId64, revision);
+    if (source->by != NULL) {
+        put_text(&body, "by", source->by);
+    }
+    if (source->undoes != 0) {
+        put_int(&body, "undoes", source->undoes);
+    }
+    put_amended(store, &body);
     if (pictures->len > 0) {
         buf_puts(&body, ",\"pictures\":{");
         buf_append(&body, pictures->data, pictures->len);
@@ -221,44 +343,50 @@ static enum status submit(struct store *store, const struct buf *objects,
     return status == OK && verdict.code != VERDICT_ACCEPTED ? ERR_PARSE : status;
 }
 
+enum status revision_follow(struct store *store)
+{
+    instant next_at;
+    due_set_content(store);
+    return store_run_due(store, store->env->wall(store->env->ctx), &next_at);
+}
+
+enum status revision_submit(struct store *store, const struct content_row *rows, size_t n,
+                            const struct revision_source *source, int64_t *out)
+{
+    struct buf objects = {0}, pictures = {0};
+    struct revision_clash clash;
+    enum status status = OK;
+    put_objects(store, rows, n, source->removed, &objects);
+    if (revision_find_clash(store, rows, n, source->removed, &clash)) {
+        status = ERR_PARSE;
+    } else if (compare(store, &objects, out) != REVISION_SAME) {
+        /* Kiosks tell revisions apart by number alone, and a hub that went back to a copy must not
+         * give one twice. */
+        instant now = store->env->wall(store->env->ctx);
+        *out = now > *out ? now : *out + 1;
+        put_pictures(store, rows, n, &pictures);
+        status = submit(store, &objects, &pictures, source, *out);
+    }
+    buf_fini(&pictures);
+    buf_fini(&objects);
+    /* Also where it is no news, as an older release did not follow it. */
+    return status == OK ? revision_follow(store) : status;
+}
+
 enum status revision_publish(struct store *store, const struct content_row *rows, size_t n,
                              const char *removed, int64_t *out)
 {
-    struct buf objects = {0}, pictures = {0};
     int64_t revision = 0;
     enum status status = store_begin(store);
     if (status != OK) {
         return status;
     }
-    struct revision_clash clash;
-    put_objects(store, rows, n, removed, &objects);
-    if (revision_find_clash(store, rows, n, removed, &clash)) {
-        status = ERR_PARSE;
-    } else if (compare(store, &objects, &revision) != REVISION_SAME) {
-        /* Kiosks tell revisions apart by number alone, and a hub that went back to a copy must not
-         * give one twice. */
-        instant now = store->env->wall(store->env->ctx);
-        revision = now > revision ? now : revision + 1;
-        put_pictures(store, rows, n, &pictures);
-        status = submit(store, &objects, &pictures, revision);
-    }
-    if (status == OK) {
-        /* What it means for who has booked comes with it, be it that no hub runs; also where it is
-         * no news, as an older release did not follow it. */
-        due_set_content(store);
-        instant next_at;
-        status = store_run_due(store, store->env->wall(store->env->ctx), &next_at);
-    }
-    if (status == OK) {
-        status = store_commit(store);
-    } else {
-        store_rollback(store);
-    }
+    status =
+        revision_submit(store, rows, n, &(struct revision_source){.removed = removed}, &revision);
+    status = batch_end(store, true, status);
     if (status == OK) {
         *out = revision;
     }
-    buf_fini(&pictures);
-    buf_fini(&objects);
     return status;
 }
 

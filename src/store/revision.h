@@ -13,6 +13,9 @@
 #include "domain/content.h"
 #include "store/store.h"
 
+/* Of the content here; 0: none yet. */
+int64_t revision_in_force(struct store *store);
+
 enum revision_match {
     REVISION_NONE, /* nothing was ever published */
     REVISION_SAME, /* publishing these rows would change nothing */
@@ -39,6 +42,33 @@ bool revision_find_clash(struct store *store, const struct content_row *rows, si
  * need of them; else the store's failures. */
 enum status revision_publish(struct store *store, const struct content_row *rows, size_t n,
                              const char *removed, int64_t *out) MUST_CHECK;
+
+/* As `removed`: every station that the rows do not have. */
+#define REVISION_ALL_OTHERS "*"
+struct revision_source {
+    const char *removed; /* as above */
+    const char *by;      /* who loads; NULL: nobody said */
+    int64_t undoes;      /* the load that this one takes back, or 0 */
+};
+/* The same inside a batch, which is to be rolled back after a failure. */
+enum status revision_submit(struct store *store, const struct content_row *rows, size_t n,
+                            const struct revision_source *source, int64_t *out) MUST_CHECK;
+/* Inside a batch: who has booked follows the content now, be it that no hub runs. */
+enum status revision_follow(struct store *store) MUST_CHECK;
+
+/* A load as its op keeps it, without pictures. */
+struct revision_load {
+    int64_t revision, undoes;
+    instant at;
+    const char *by; /* "": nobody said */
+    const struct content_row *rows, *before;
+    size_t n, before_n;
+    /* Earlier releases did not note what staff had published since the load before. */
+    bool knows_before;
+};
+/* The latest with age 0, the one before it with 1; in the arena. False: there is none. */
+bool revision_read_load(struct store *store, size_t age, struct arena *arena,
+                        struct revision_load *out);
 
 /* What is in force, in no order, in the arena; none where nothing was published. Pictures are rows
  * as content_read gives them, and some may be among them that no plan names any more. Fails as the
