@@ -46,6 +46,16 @@ static const json_t *member_of(const struct application *a, const char *name)
     return json_object_get(a->body.json, name);
 }
 
+/* The hub's operator signs nothing, and may do everything. */
+static bool find_editor(struct application *a, struct member *out)
+{
+    if (a->context->member == NULL && a->context->by_staff && str_equal(a->op->kiosk, "hub")) {
+        *out = (struct member){.role = MEMBER_HEAD};
+        return true;
+    }
+    return right_signer(a, out) && publication_may(a->store, out, a->body.station);
+}
+
 /* ---- judging ---- */
 
 static bool is_in_form(const struct application *a)
@@ -118,7 +128,7 @@ static void edit_judge(struct application *a)
     struct member member;
     if (!is_in_form(a)) {
         settle(a, REASON_BAD_BODY);
-    } else if (!right_signer(a, &member) || !publication_may(a->store, &member, a->body.station) ||
+    } else if (!find_editor(a, &member) ||
                (json_array_size(member_of(a, "stations")) > 0 && member.station[0] != '\0')) {
         settle(a, REASON_NO_RIGHT);
     } else {
@@ -406,8 +416,8 @@ static void edit_effect(struct application *a)
         return; /* a verdict that came with it was not judged here */
     }
     hex_encode(a->op->id.bytes, OP_ID_SIZE, row.id);
-    (void)member_find(a->store, a->body.by, &member);
-    (void)str_copy(row.name, sizeof row.name, member.name);
+    (void)str_copy(row.name, sizeof row.name,
+                   member_find(a->store, a->body.by, &member) ? member.name : a->body.by);
     (void)str_copy(row.origin, sizeof row.origin, a->body.station);
     (void)str_copy(row.station, sizeof row.station, a->body.station);
     unpublished_end(a);
@@ -426,7 +436,7 @@ static void back_judge(struct application *a)
     char id[PUBLICATION_ID_SIZE];
     struct member member;
     hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
-    if (!right_signer(a, &member) || !publication_may(a->store, &member, a->body.station)) {
+    if (!find_editor(a, &member)) {
         settle(a, REASON_NO_RIGHT);
         return;
     }
@@ -446,8 +456,8 @@ static void back_judge(struct application *a)
     settle(a, reason);
 }
 
-/* Everywhere if it is said where it was made, by somebody who could have made it; else at that one
- * station. */
+/* Everywhere if it is said where it was made, by somebody who could have made it, or if the hub's
+ * operator says so; else at that one station. */
 static void back_effect(struct application *a)
 {
     char id[PUBLICATION_ID_SIZE];
@@ -466,9 +476,10 @@ static void back_effect(struct application *a)
         publication_row_write(a->store, &row);
     }
     bool is_everywhere =
-        member_find(a->store, a->body.by, &member) && member.station[0] == '\0' &&
-        db_int(a->store->db, 0, "SELECT 1 FROM publication WHERE op = ?1 AND origin = ?2", "ss", id,
-               a->body.station) != 0;
+        (str_equal(a->op->kiosk, "hub") && json_is_true(member_of(a, "everywhere"))) ||
+        (member_find(a->store, a->body.by, &member) && member.station[0] == '\0' &&
+         db_int(a->store->db, 0, "SELECT 1 FROM publication WHERE op = ?1 AND origin = ?2", "ss",
+                id, a->body.station) != 0);
     turn(a, id, is_everywhere ? "" : a->body.station, PUBLICATION_BACK);
 }
 

@@ -47,7 +47,7 @@ struct publication_terminal {
 
 struct publication {
     const char *id; /* its op's, hexadecimal */
-    const char *origin, *name;
+    const char *station, *origin, *name;
     instant at, starts_at, ends_at, changed_at;
     enum publication_state state;
     bool is_going_back; /* said at this terminal; the hub's row has not come */
@@ -59,6 +59,10 @@ struct publication {
  * newest first. */
 size_t publication_list(struct store *store, const char *station, struct arena *arena,
                         const struct publication **out);
+/* Hub: the same of all stations, as far as they are still to begin or end or have changed since
+ * then; the rows of one publication follow each other, that of its origin first. */
+size_t publication_list_since(struct store *store, instant since, struct arena *arena,
+                              const struct publication **out);
 /* Hub: the revision that files were last loaded as. */
 int64_t publication_last_load(struct store *store);
 /* Known only where it was made. */

@@ -134,22 +134,17 @@ void publication_amended(struct store *store)
     edition_add(store);
 }
 
-size_t publication_list(struct store *store, const char *station, struct arena *arena,
+/* Ends the rows. */
+static size_t list_rows(struct publication_rows rows, struct arena *arena,
                         const struct publication **out)
 {
-    enum { LATEST = 20 };
-    struct publication_rows rows = read_rows(db_query(
-        store->db,
-        "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" IS_LIVE " OR op IN"
-        " (SELECT op FROM publication WHERE station = ?1 ORDER BY at DESC LIMIT ?2))"
-        " AND (station = origin OR edits <> '[]') ORDER BY at DESC, own DESC, revision DESC, op",
-        "si", station, (int64_t)LATEST));
     struct publication *list = arena_array(arena, rows.n, sizeof *list);
     size_t n = rows.n;
     for (size_t i = 0; i < n; i++) {
         const struct publication_row *row = &rows.all[i];
         char *edits = json_dumps(row->edits, JSON_COMPACT);
         list[i] = (struct publication){.id = arena_strdup(arena, row->id),
+                                       .station = arena_strdup(arena, row->station),
                                        .origin = arena_strdup(arena, row->origin),
                                        .name = arena_strdup(arena, row->name),
                                        .at = row->at,
@@ -166,6 +161,31 @@ size_t publication_list(struct store *store, const char *station, struct arena *
     publication_rows_fini(&rows);
     *out = list;
     return n;
+}
+
+size_t publication_list(struct store *store, const char *station, struct arena *arena,
+                        const struct publication **out)
+{
+    enum { LATEST = 20 };
+    struct publication_rows rows = read_rows(db_query(
+        store->db,
+        "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" IS_LIVE " OR op IN"
+        " (SELECT op FROM publication WHERE station = ?1 ORDER BY at DESC LIMIT ?2))"
+        " AND (station = origin OR edits <> '[]') ORDER BY at DESC, own DESC, revision DESC, op",
+        "si", station, (int64_t)LATEST));
+    return list_rows(rows, arena, out);
+}
+
+size_t publication_list_since(struct store *store, instant since, struct arena *arena,
+                              const struct publication **out)
+{
+    struct publication_rows rows = read_rows(
+        db_query(store->db,
+                 "SELECT " COLUMNS " FROM publication WHERE (changed_at >= ?1 OR " IS_LIVE ")"
+                 " AND (station = origin OR edits <> '[]') ORDER BY at DESC,"
+                 " op, station <> origin, station",
+                 "i", since));
+    return list_rows(rows, arena, out);
 }
 
 /* ---- at a terminal, before the hub has said so ---- */

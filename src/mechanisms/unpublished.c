@@ -187,7 +187,9 @@ enum status unpublished_keep(struct store *store, const char *draft)
 
 void unpublished_end(struct application *a)
 {
-    bool is_made_here = !is_hub(a->store) || str_equal(a->op->kiosk, "hub");
+    /* What the hub's operator publishes in somebody's name is not their draft. */
+    bool is_made_here =
+        !is_hub(a->store) || (str_equal(a->op->kiosk, "hub") && a->context->member != NULL);
     if (is_made_here && !a->store->is_rebuilding && a->context->recorded == NULL) {
         db_run(a->store->db, "DELETE FROM draft WHERE id = ?1 AND station = ?2", "ss", a->body.by,
                a->body.station);
