@@ -75,6 +75,7 @@ static int move(struct ctl *ctl, const char *kiosk, enum op_kind kind, const cha
     if (!ctl_copy_words(intent.call.by, sizeof intent.call.by, by, false)) {
         return explain(&verdict, &call, kiosk);
     }
+    ctl_warn_of_stranger(ctl, &program, intent.call.by, LANG_EN);
     enum status status = ctl_submit(ctl, &intent, &verdict);
     if (status != OK) {
         return ctl_fail(&program, "the call of %s cannot be changed: %s", kiosk,

@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 
+#include "base/arena.h"
 #include "base/env.h"
 #include "base/lang.h"
 #include "base/options.h"
@@ -20,6 +21,8 @@ int ctl_check(int argc, char **argv);
 int ctl_grid(int argc, char **argv);
 int ctl_keys(int argc, char **argv);
 int ctl_load(int argc, char **argv);
+int ctl_revisions(int argc, char **argv);
+int ctl_back(int argc, char **argv);
 int ctl_export(int argc, char **argv);
 int ctl_address(int argc, char **argv);
 int ctl_enroll(int argc, char **argv);
@@ -77,6 +80,11 @@ int ctl_print_page(const struct program *by, const char *uri, const struct buf *
 /* Words of a command line as an op keeps them: without control characters. NULL: none, "".
  * False: too long. */
 bool ctl_copy_words(char *to, size_t size, const char *words, bool keep_newline);
+/* What the members or content call somebody of staff; NULL: neither knows them. */
+const char *ctl_find_staff(struct ctl *ctl, const char *id, enum lang lang, struct arena *arena);
+/* A mistyped --by goes on record as it is, so it gets a line on stderr. `by` may be NULL. */
+void ctl_warn_of_stranger(struct ctl *ctl, const struct program *program, const char *by,
+                          enum lang lang);
 /* What staff want becomes an op of the hub; not OK: nothing was written. */
 enum status ctl_submit(struct ctl *ctl, const struct intent *intent, struct verdict *out);
 /* Two lines, as status has them. */

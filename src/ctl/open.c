@@ -8,9 +8,12 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "catalogue/catalogue.h"
 #include "ctl/ctl.h"
 #include "domain/calendar.h"
+#include "lang/text.h"
 #include "mechanisms/mechanisms.h"
+#include "members/member.h"
 #include "store/journal.h"
 #include "trust/env_real.h"
 
@@ -129,6 +132,27 @@ bool ctl_copy_words(char *to, size_t size, const char *words, bool keep_newline)
     bool fits = str_copy(to, size, clean);
     free(clean);
     return fits;
+}
+
+const char *ctl_find_staff(struct ctl *ctl, const char *id, enum lang lang, struct arena *arena)
+{
+    struct member member;
+    if (member_find(ctl->store, id, &member)) {
+        return arena_strdup(arena, member.name);
+    }
+    const struct catalogue *catalogue = store_catalogue(ctl->store);
+    const struct staff *staff = catalogue != NULL ? catalogue_find_staff(catalogue, id) : NULL;
+    return staff != NULL ? arena_strdup(arena, text_in(staff->name, lang)) : NULL;
+}
+
+void ctl_warn_of_stranger(struct ctl *ctl, const struct program *program, const char *by,
+                          enum lang lang)
+{
+    struct arena arena = {0};
+    if (by != NULL && ctl_find_staff(ctl, by, lang, &arena) == NULL) {
+        fprintf(stderr, "%s: %s\n", program->name, text_fmt(&arena, lang, MSG_LOAD_STRANGER, by));
+    }
+    arena_fini(&arena);
 }
 
 enum status ctl_submit(struct ctl *ctl, const struct intent *intent, struct verdict *out)

@@ -28,7 +28,8 @@ static const struct program_option options[LEN] = {
 };
 static const struct program program = {
     .name = "yizhanctl request",
-    .purpose = "Moves a request along; redo opens again what was done.",
+    .purpose =
+        "Moves a request along: take, then work if it takes time, then done; redo opens again what was done.",
     .options = options,
     .options_len = LEN,
     .arguments = "NUMBER " MOVES,
@@ -99,13 +100,36 @@ static void put_possible(const char *state_word, struct buf *out)
     }
 }
 
+/* “; take comes first”: the steps after which the move is possible; nothing where there are none.
+ */
+static const char *missing_steps(const char *state_word, const char *word)
+{
+    enum op_kind kind;
+    int state = request_state_parse(state_word);
+    if (!move_parse(word, &kind)) {
+        return "";
+    }
+    bool needs_take = !request_allows(REQUEST_FILED, false, kind, MOVER_STAFF) &&
+                      request_allows(REQUEST_TAKEN, false, kind, MOVER_STAFF);
+    if (state == REQUEST_FILED && needs_take) {
+        return "; take comes first";
+    }
+    if (state == REQUEST_DONE && kind != OP_DONE && kind != OP_REDO) {
+        return needs_take ? "; redo and take come first" : "; redo comes first";
+    }
+    return kind == OP_REDO &&
+                   (state == REQUEST_FILED || state == REQUEST_TAKEN || state == REQUEST_WORKING)
+               ? "; it is open, and redo is for what was done"
+               : "";
+}
+
 static int explain_state(const char *shown, const char *word, const char *state)
 {
     struct buf possible = {0};
     buf_puts(&possible, "");
     put_possible(state, &possible);
-    int exit_status = ctl_fail(&program, "%s: %s is not possible, the request is %s%s", shown, word,
-                               state, possible.data);
+    int exit_status = ctl_fail(&program, "%s: %s is not possible, the request is %s%s%s", shown,
+                               word, state, missing_steps(state, word), possible.data);
     buf_fini(&possible);
     return exit_status;
 }
@@ -149,6 +173,7 @@ static int move(struct ctl *ctl, struct arena *arena, const char *number, enum o
     if (!fill(number, kind, values, &intent)) {
         return explain(&verdict, shown, op_kind_word(kind), before.state);
     }
+    ctl_warn_of_stranger(ctl, &program, intent.work.by, LANG_EN);
     enum status status = ctl_submit(ctl, &intent, &verdict);
     if (status != OK) {
         return ctl_fail(&program, "%s cannot be changed: %s", shown, status_text(status));
