@@ -1,157 +1,205 @@
 /* load. */
-#include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
-#include "base/arena.h"
 #include "base/str.h"
-#include "booking/change.h"
 #include "catalogue/catalogue.h"
 #include "content/content.h"
-#include "ctl/ctl.h"
-#include "ctl/published.h"
-#include "store/revision.h"
+#include "ctl/publishing.h"
+#include "store/journal.h"
 
-static void print_notes(FILE *to, struct arena *arena, const struct content_report *report)
-{
-    for (size_t i = 0; i < report->notes_len; i++) {
-        fprintf(to, "%s\n", content_note_line(arena, &report->notes[i]));
-    }
-}
+enum { REMOVED = OPTIONS_SHARED, FROM, UNTIL, LEN };
 
-static bool has_station(const struct content_row *rows, size_t n, const char *id)
+static const struct program_option options[LEN] = {
+    PUBLISHING_OPTIONS,
+    {"--remove-station", "ID",
+     "a station that goes, with all that it has; others that DIR does not have stay",
+     OPTION_OPTIONAL},
+    {"--from", "DATE", "the changes count from that day on: 2027-01-05 or 2027/1/5",
+     OPTION_OPTIONAL},
+    {"--until", "DATE", "the last day on which they count", OPTION_OPTIONAL}};
+static const struct program program = {
+    .name = "yizhanctl load",
+    .purpose = "Tells what a content directory changes and whom that concerns, and makes it the "
+               "revision in force, if it has no mistake.",
+    .options = options,
+    .options_len = LEN,
+    .arguments = "DIR",
+    .arguments_min = 1,
+    .arguments_max = 1};
+
+struct loading {
+    const char *what;
+    const struct content_row *rows;
+    size_t n;
+    struct revision_source source;
+    int64_t revision;
+    bool is_same;
+};
+
+static bool has_station(const struct loading *loading, const char *id)
 {
-    for (size_t i = 0; i < n; i++) {
-        if (str_equal(rows[i].kind, content_kind_word(CONTENT_STATION)) &&
-            str_equal(rows[i].id, id)) {
+    for (size_t i = 0; i < loading->n; i++) {
+        if (str_equal(loading->rows[i].kind, content_kind_word(CONTENT_STATION)) &&
+            str_equal(loading->rows[i].id, id)) {
             return true;
         }
     }
     return false;
 }
 
-/* 0, or an exit status after a complaint. */
-static int check_removed(const struct program *program, struct store *store, const char *dir,
-                         const struct content_row *rows, size_t n, const char *removed)
+static int submit(struct publishing *publishing, void *ctx, bool is_trial)
 {
-    const struct catalogue *catalogue = store_catalogue(store);
-    if (has_station(rows, n, removed)) {
-        return options_complain(program, "--remove-station %s: %s has that station", removed, dir);
+    struct loading *loading = ctx;
+    struct store *store = publishing->ctl.store;
+    struct revision_clash clash;
+    int64_t before = revision_in_force(store);
+    enum status status =
+        revision_submit(store, loading->rows, loading->n, &loading->source, &loading->revision);
+    (void)is_trial;
+    loading->is_same = loading->revision == before;
+    if (status == OK) {
+        return EXIT_SUCCESS;
     }
-    if (catalogue == NULL || catalogue_find_station(catalogue, removed) == NULL) {
-        return options_complain(program, "--remove-station %s: there is no such station", removed);
+    if (status != ERR_PARSE) {
+        return publishing_fail(
+            publishing, SAY(publishing, MSG_LOAD_CANNOT_STORE, loading->what, status_text(status)));
     }
-    return EXIT_SUCCESS;
+    return publishing_fail(
+        publishing,
+        revision_find_clash(store, loading->rows, loading->n, loading->source.removed, &clash)
+            ? SAY(publishing, MSG_LOAD_CLASH, loading->what, clash.kind, clash.id, clash.station)
+            : SAY(publishing, MSG_LOAD_UNFIT, loading->what));
 }
 
-static void print_kept(struct store *store, const struct content_row *rows, size_t n)
+int load_rows(struct publishing *publishing, const char *what, const struct content_row *rows,
+              size_t n, struct revision_source source)
 {
-    const struct catalogue *catalogue = store_catalogue(store);
+    struct loading loading = {.what = what, .rows = rows, .n = n, .source = source};
+    loading.source.by = publishing->by;
+    int wrong = publishing_carry_out(publishing, &(struct deed){.run = submit, .ctx = &loading});
+    if (wrong != EXIT_SUCCESS || publishing->is_dry) {
+        return wrong;
+    }
+    printf("%s\n", SAY(publishing, loading.is_same ? MSG_LOAD_SAME : MSG_LOAD_IN_FORCE,
+                       SAY_NUMBER(publishing, loading.revision), SAY_NUMBER(publishing, n)));
+    const struct catalogue *catalogue = store_catalogue(publishing->ctl.store);
     for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
-        const char *id = catalogue->stations[i].id;
-        if (!has_station(rows, n, id)) {
-            printf("station %s stays as it was; --remove-station %s takes it away\n", id, id);
+        if (!has_station(&loading, catalogue->stations[i].id)) {
+            printf("%s\n", SAY(publishing, MSG_LOAD_STATION_STAYS, catalogue->stations[i].id));
         }
     }
+    publishing_print_slips(publishing);
+    return EXIT_SUCCESS;
 }
 
-static int publish(const struct program *program, struct ctl *ctl, const char *dir,
-                   const struct content_row *rows, size_t n, const char *removed)
+/* ---- the command ---- */
+
+static int read_files(struct publishing *publishing, struct loading *loading)
 {
-    int64_t revision = 0;
-    enum revision_match match = revision_compare(ctl->store, rows, n, &revision);
-    enum status status = revision_publish(ctl->store, rows, n, removed, &revision);
-    struct revision_clash clash;
-    if (status == ERR_PARSE && revision_find_clash(ctl->store, rows, n, removed, &clash)) {
-        return ctl_fail(program,
-                        "%s was not loaded: its %s “%s” has the id of one of station %s, which "
-                        "stays; expected an id of its own, or --remove-station %s",
-                        dir, clash.kind, clash.id, clash.station, clash.station);
+    struct content_report report = {0};
+    enum status status = content_read(loading->what, day_of_instant(publishing->now),
+                                      &publishing->arena, &report, &loading->rows, &loading->n);
+    for (size_t i = 0; i < report.notes_len; i++) {
+        fprintf(stderr, "%s\n", content_note_line(&publishing->arena, &report.notes[i]));
     }
-    if (status == ERR_PARSE) {
-        return ctl_fail(program,
-                        "%s was not loaded: what other stations have does not fit it; expected all "
-                        "that they use, or --remove-station",
-                        dir);
+    return status == OK
+               ? EXIT_SUCCESS
+               : publishing_fail(publishing, SAY(publishing, MSG_LOAD_MISTAKES, loading->what));
+}
+
+/* catalogue: NULL where nothing is in force. */
+static int check_removed(const struct catalogue *catalogue, const struct loading *loading)
+{
+    const char *removed = loading->source.removed;
+    if (removed != NULL && has_station(loading, removed)) {
+        return options_complain(&program, "--remove-station %s: %s has that station", removed,
+                                loading->what);
     }
-    if (status != OK) {
-        return ctl_fail(program, "%s cannot be stored: %s", dir, status_text(status));
-    }
-    printf(match == REVISION_SAME && removed == NULL
-               ? "revision %" PRId64 " already has these %zu objects\n"
-               : "revision %" PRId64 " is in force: %zu objects\n",
-           revision, n);
-    print_kept(ctl->store, rows, n);
-    struct change_row first;
-    if (change_list(ctl->store, ctl->env.wall(ctl->env.ctx), &first, 1) > 0) {
-        printf("some slips say another time than is true now: yizhanctl changed lists them\n");
+    if (removed != NULL &&
+        (catalogue == NULL || catalogue_find_station(catalogue, removed) == NULL)) {
+        return options_complain(&program, "--remove-station %s: there is no such station", removed);
     }
     return EXIT_SUCCESS;
 }
 
-static int load(const struct program *program, const char *dir, const char *db_path,
-                const char *removed, bool replaces)
+/* Most often the path is mistyped, and no terminal would ever see what is loaded there. */
+static int load_anew(struct publishing *publishing, const char *db_path,
+                     const struct loading *loading)
 {
-    struct ctl ctl = {0};
-    struct arena arena = {0};
-    struct content_report report = {0};
-    const struct content_row *rows = NULL;
-    size_t rows_len = 0;
-    int exit_status = ctl_open(&ctl, program, db_path, CTL_MAY_CREATE, STORE_READ_WRITE);
-    if (exit_status != EXIT_SUCCESS) {
-        goto out;
+    char why[CTL_WHY_SIZE] = "";
+    if (journal_check_not_alone(db_path, why, sizeof why) != OK) {
+        return publishing_fail(publishing, why);
     }
-    day_number today = day_of_instant(ctl.env.wall(ctl.env.ctx));
-    enum status status = content_read(dir, today, &arena, &report, &rows, &rows_len);
-    print_notes(stderr, &arena, &report);
-    if (status != OK) {
-        exit_status = ctl_fail(program, "%s was not loaded; what was in force stays", dir);
-        goto out;
+    int wrong = check_removed(NULL, loading);
+    if (wrong == EXIT_SUCCESS && (publishing->asks || publishing->is_dry)) {
+        json_t *files = copy_of_rows(loading->rows, loading->n);
+        printf("%s\n%s%s\n", SAY_PLAIN(publishing, MSG_LOAD_CHANGES),
+               telling_differences(publishing, NULL, files, 0),
+               SAY(publishing, MSG_LOAD_NO_DATABASE, db_path));
+        json_decref(files);
+        wrong = publishing_ask(publishing, SAY_PLAIN(publishing, MSG_LOAD_ASK_NEW));
     }
-    if (removed != NULL) {
-        exit_status = check_removed(program, ctl.store, dir, rows, rows_len, removed);
+    if (wrong != EXIT_SUCCESS || publishing->is_dry) {
+        return wrong;
     }
-    if (exit_status == EXIT_SUCCESS &&
-        published_print_lost(ctl.store, rows, rows_len, today, replaces ? stdout : stderr) > 0 &&
-        !replaces) {
-        exit_status = ctl_fail(program,
-                               "%s was not loaded: it would undo what staff have done, see "
-                               "above; expected files that yizhanctl export has written since, or "
-                               "--replace",
-                               dir);
+    wrong = publishing_open(publishing, db_path, CTL_MAY_CREATE);
+    if (wrong == EXIT_SUCCESS && publishing->asks && publishing->revision != 0) {
+        return publishing_fail(publishing, SAY_PLAIN(publishing, MSG_LOAD_MEANWHILE));
     }
-    if (exit_status == EXIT_SUCCESS) {
-        exit_status = publish(program, &ctl, dir, rows, rows_len, removed);
+    publishing->asks = false; /* one question is enough */
+    if (wrong == EXIT_SUCCESS) {
+        wrong = load_rows(publishing, loading->what, loading->rows, loading->n, loading->source);
+        fflush(stdout);
+        fprintf(stderr, "%s: %s\n", program.name, SAY(publishing, MSG_LOAD_NEW_DATABASE, db_path));
     }
-out:
-    arena_fini(&arena);
-    ctl_close(&ctl);
-    return exit_status;
+    return wrong;
+}
+
+static int load(struct publishing *publishing, const char *dir, const char *const *values)
+{
+    struct loading loading = {.what = dir, .source = {.removed = values[REMOVED]}};
+    struct dated_span span;
+    bool is_dated = values[FROM] != NULL || values[UNTIL] != NULL;
+    if (is_dated && values[REMOVED] != NULL) {
+        return options_complain(&program, "--remove-station cannot wait for --from or --until");
+    }
+    int wrong = dated_take_span(publishing, values[FROM], values[UNTIL], &span);
+    wrong = wrong != EXIT_SUCCESS ? wrong : read_files(publishing, &loading);
+    if (wrong == EXIT_SUCCESS && !is_dated && access(values[OPTION_DB], F_OK) != 0) {
+        return load_anew(publishing, values[OPTION_DB], &loading);
+    }
+    wrong = wrong != EXIT_SUCCESS ? wrong
+                                  : publishing_open(publishing, values[OPTION_DB], CTL_MUST_EXIST);
+    wrong = wrong != EXIT_SUCCESS ? wrong
+                                  : check_removed(store_catalogue(publishing->ctl.store), &loading);
+    if (wrong != EXIT_SUCCESS) {
+        return wrong;
+    }
+    enum published_loss loss = published_check(publishing, loading.rows, loading.n);
+    if (loss != PUBLISHED_STAYS) {
+        return publishing_fail(
+            publishing,
+            SAY(publishing, loss == PUBLISHED_EARLY ? MSG_LOAD_TOO_EARLY : MSG_LOAD_WOULD_UNDO,
+                dir));
+    }
+    return is_dated ? dated_load(publishing, dir, loading.rows, loading.n, span)
+                    : load_rows(publishing, dir, loading.rows, loading.n, loading.source);
 }
 
 int ctl_load(int argc, char **argv)
 {
-    static const struct program_option options[] = {
-        {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-        {"--remove-station", "ID",
-         "a station that goes, with all that it has; others that DIR "
-         "does not have stay",
-         OPTION_OPTIONAL},
-        {"--replace", NULL, "also where that undoes what staff have published on a screen",
-         OPTION_OPTIONAL}};
-    static const struct program program = {
-        .name = "yizhanctl load",
-        .purpose = "Makes a content directory the revision in force, if it has no mistake.",
-        .options = options,
-        .options_len = 3,
-        .arguments = "DIR",
-        .arguments_min = 1,
-        .arguments_max = 1};
-    const char *values[3] = {NULL, NULL, NULL};
+    const char *values[LEN] = {NULL};
     const char *arguments[2];
+    struct publishing publishing;
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    return load(&program, arguments[0], values[0], values[1], values[2] != NULL);
+    int exit_status = publishing_init(&publishing, &program, values);
+    if (exit_status == EXIT_SUCCESS) {
+        exit_status = load(&publishing, arguments[0], values);
+    }
+    publishing_fini(&publishing);
+    return exit_status;
 }

@@ -14,12 +14,16 @@ static const struct command {
     int (*run)(int argc, char **argv);
 } commands[] = {
     {"check", "DIR", "name every mistake in a content directory", ctl_check},
-    {"load", "DIR --db PATH", "make a content directory the revision in force", ctl_load},
+    {"load", "DIR --db PATH [--from DATE] [--until DATE]",
+     "tell what a content directory changes, and put it in force", ctl_load},
     {"export", "DIR --db PATH", "write the content in force into a content directory", ctl_export},
     {"address", "[URL [RESERVE]] --db PATH", "tell all terminals where the hub listens, or will",
      ctl_address},
     {"enroll", "--db PATH --station ID [--qr]",
      "print a code that enrols one kiosk within 24 hours", ctl_enroll},
+    {"revisions", "[ID] --db PATH", "list what was loaded and published, by whom and when",
+     ctl_revisions},
+    {"back", "ID --db PATH", "take back a publication, or the last load", ctl_back},
     {"retire", "KIOSK --db PATH", "end a kiosk: its key counts no more", ctl_retire},
     {"status", "--db PATH", "print what stations, content and requests are at", ctl_status},
     {"recovery", "--db PATH", "print the code, once, to which backups seal the hub's keys",

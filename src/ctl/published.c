@@ -1,17 +1,17 @@
-#include "ctl/published.h"
-
+/* What a load would do to what was published since the last one. */
 #include "base/str.h"
 #include "catalogue/catalogue.h"
-#include "edit/edit.h"
-#include "edit/words.h"
-#include "mechanisms/publication.h"
+#include "ctl/publishing.h"
 
 /* The wording's copy is what is in force. */
-static size_t print_lost(const struct wording *wording, const json_t *files, const char *station,
+static size_t print_lost(const struct wording *wording, const json_t *files,
                          const struct publication *publication, FILE *to)
 {
     size_t lost = 0;
     bool stands = publication->state == PUBLICATION_IN_FORCE;
+    enum msg msg = stands                                      ? MSG_LOAD_UNDOES
+                   : publication->state == PUBLICATION_PLANNED ? MSG_LOAD_BRINGS_FORWARD
+                                                               : MSG_LOAD_BRINGS_BACK;
     json_t *edits = json_loads(publication->edits, 0, NULL);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
@@ -19,9 +19,10 @@ static size_t print_lost(const struct wording *wording, const json_t *files, con
             char day[DATE_TEXT_SIZE];
             struct edit_words words = words_of_edit(wording, &edit);
             date_write(day_of_instant(publication->at), day);
-            fprintf(to, "%s at %s, by %s on %s: %s (%s)\n", stands ? "undoes" : "brings back",
-                    station, publication->name, day, words.what,
-                    words.where != NULL ? words.where : edit.thing.id);
+            fprintf(to, "%s\n",
+                    text_fmt(wording->arena, wording->lang, msg, publication->station,
+                             publication->name, day, words.what,
+                             words.where != NULL ? words.where : edit.thing.id));
             lost++;
         }
     }
@@ -29,28 +30,31 @@ static size_t print_lost(const struct wording *wording, const json_t *files, con
     return lost;
 }
 
-size_t published_print_lost(struct store *store, const struct content_row *rows, size_t n,
-                            day_number today, FILE *to)
+enum published_loss published_check(struct publishing *publishing, const struct content_row *rows,
+                                    size_t n)
 {
-    struct arena arena = {0};
-    struct content_row *in_force = NULL;
-    size_t lost = 0, in_force_n = store_content(store, "", &arena, &in_force);
-    json_t *files = copy_of_rows(rows, n), *copy = copy_of_rows(in_force, in_force_n);
-    struct wording wording = {copy, LANG_EN, today, &arena};
+    struct store *store = publishing->ctl.store;
+    json_t *files = copy_of_rows(rows, n), *copy = telling_read_copy(publishing);
+    struct wording wording = telling_wording(publishing, copy);
     int64_t loaded = publication_last_load(store);
+    size_t lost = 0, early = 0;
     for (size_t r = 0; r < n; r++) {
         const struct publication *list = NULL;
         size_t len = str_equal(rows[r].kind, content_kind_word(CONTENT_STATION))
-                         ? publication_list(store, rows[r].id, &arena, &list)
+                         ? publication_list(store, rows[r].id, &publishing->arena, &list)
                          : 0;
         for (size_t i = 0; i < len; i++) {
-            if (list[i].state != PUBLICATION_UNFIT && list[i].revision > loaded) {
-                lost += print_lost(&wording, files, rows[r].id, &list[i], to);
+            bool is_planned = list[i].state == PUBLICATION_PLANNED;
+            if (is_planned || (list[i].state != PUBLICATION_UNFIT && list[i].revision > loaded)) {
+                *(is_planned ? &early : &lost) +=
+                    print_lost(&wording, files, &list[i], publishing->replaces ? stdout : stderr);
             }
         }
     }
     json_decref(files);
     json_decref(copy);
-    arena_fini(&arena);
-    return lost;
+    if (lost + early == 0 || publishing->replaces) {
+        return PUBLISHED_STAYS;
+    }
+    return lost > 0 ? PUBLISHED_UNDONE : PUBLISHED_EARLY;
 }

@@ -39,8 +39,9 @@ class ExportTest(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.folder)
         self.kept = self.folder / "kept"
 
-    def ctl(self, command, folder, status=0):
-        done = subprocess.run([os.path.join(BIN, "yizhanctl"), command, folder, "--db", "hub.db"],
+    def ctl(self, command, folder, *options, status=0):
+        done = subprocess.run([os.path.join(BIN, "yizhanctl"), command, folder, "--db", "hub.db",
+                               *options],
                               cwd=self.folder, capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, status, done.stderr)
         self.assertNotIn("Sanitizer", done.stderr)
@@ -90,7 +91,8 @@ class ExportTest(unittest.TestCase):
         self.check_same("new")
         other = png(600, 100, bytes(3 * 600 * 100))
         (self.kept / "hill/plan.png").write_bytes(other)
-        self.assertEqual(self.ctl("export", "kept").stdout,
+        self.assertIn("picture: changed", self.ctl("export", "kept", status=1).stderr)
+        self.assertEqual(self.ctl("export", "kept", "--replace").stdout,
                          "wrote kept/hill/plan.jpg\nwrote kept/hill/plans.yaml\n")
         self.assertEqual((self.kept / "hill/plan.png").read_bytes(), other)
         self.check_same("kept")

@@ -72,6 +72,13 @@ class StudioTest(MemberTest):
         self.assertNotIn("停水", tree.text())
         self.assertIn("brings back at demo", self.hub.ctl("load", self.files, check=False).stderr)
 
+    def test_taken_back_by_command(self):
+        self.touch("staff.studio", "tile.rooms", "hide", "monday", "review", "publish")
+        self.there.wait(lambda tree: not tree.has("menu.rooms"), "the other terminal to follow")
+        line = next(line for line in self.hub.ctl("revisions").splitlines() if "李姐" in line)
+        self.hub.ctl("back", line.split()[0])
+        self.there.wait(lambda tree: tiles(tree) == self.usual, "the menu of before")
+
     def test_dragged_and_not_lost(self):
         here, there = self.here, self.there
         tree = self.touch("staff.studio")

@@ -177,8 +177,7 @@ static void test_content(void)
     RUN(&ran, CTL, "load", broken, "--db", db);
     EXPECT(1, NULL, "was not loaded");
     CHECK(strstr(ran.err, "limits.yaml:2:") != NULL);
-    RUN(&ran, CTL, "status", "--db", db);
-    EXPECT(0, "content revision 0\n", NULL);
+    CHECK(!file_exists(db));
     RUN(&ran, CTL, "load", "kiosk-config", "--db", db);
     EXPECT(0, " is in force", NULL);
     int64_t revision = revision_said();
