@@ -9,10 +9,10 @@ endforeach()
 configure_file(icons.c.in ${CMAKE_CURRENT_BINARY_DIR}/icons.c @ONLY)
 
 yizhan_library(content
-  SOURCES content.c finish.c rhythm.c rules_bookable.c rules_calendar.c rules_face.c rules_lend.c
+  SOURCES content.c finish.c folder.c meant.c notes.c rhythm.c rules_bookable.c rules_calendar.c rules_face.c rules_lend.c
     keys.c objects.c rules_icon.c rules_menu.c rules_plan.c rules_reading.c
-    rules_request.c rules_sound.c rules_staff.c schema.c schema_bookable.c
-    section.c strings.c value.c walk.c whole.c
+    rules_request.c rules_sound.c rules_staff.c rules_surprise.c schema.c schema_bookable.c
+    section.c value.c walk.c whole.c
     export.c export_folder.c export_patch.c export_picture.c export_text.c export_tree.c
-    yaml.c ${CMAKE_CURRENT_BINARY_DIR}/icons.c
-  LINKS picture speech lang domain base PkgConfig::YAML PkgConfig::JANSSON)
+    ${CMAKE_CURRENT_BINARY_DIR}/icons.c
+  LINKS picture speech typed lang domain base PkgConfig::JANSSON)

@@ -12,17 +12,18 @@
 #include "base/buf.h"
 #include "content/content.h"
 #include "content/keys.h"
-#include "content/yaml.h"
 #include "domain/session.h"
 #include "lang/text.h"
+#include "typed/yaml.h"
 
 /* One object of content that was read. */
 struct object {
     enum content_kind kind;
     const char *id, *station, *file;
     const struct node *node;
-    json_t *json;  /* owned */
-    size_t number; /* in order of reading */
+    json_t *json;     /* owned */
+    size_t number;    /* in order of reading */
+    bool is_in_force; /* of no file: it was checked when it was loaded */
     struct object *next;
 };
 
@@ -36,8 +37,11 @@ struct reference {
     struct reference *next;
 };
 
+enum { NOTE_LINES_MAX = 12 };
 struct note {
     struct content_note note;
+    size_t again; /* of how many more lines it is true */
+    int lines[NOTE_LINES_MAX];
     struct note *next;
 };
 
@@ -47,31 +51,43 @@ struct checker {
     const char *file, *station; /* being read */
     day_number today;
     struct note *notes;
-    size_t errors, warnings;
+    size_t notes_kept[CONTENT_WARNING + 1];
+    size_t errors; /* found, also those that were not kept */
+    struct content_fonts fonts;
     struct object *objects, **objects_tail;
     size_t objects_len;
     struct reference *references;
     int64_t order[CONTENT_KIND_COUNT]; /* of the next object of each kind */
     bool is_folder;                    /* files beside the YAML can be looked at */
-    enum lang lang;                    /* of what is said by check_say */
+    enum lang lang;                    /* of what is said */
     bool is_edit;    /* it was edited on a screen: nobody sees files, and nothing is said of them */
-    bool has_unread; /* a file could not be parsed: what it defines is unknown */
+    bool has_unread; /* something could not be read: what it defines is unknown */
 };
 
-void check_error(struct checker *checker, struct place at, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
-/* Of files alone. */
-void check_warn(struct checker *checker, struct place at, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
-/* What staff can bring about on a screen is said by the catalogues, and so in the same words
- * everywhere: an error, or a warning. */
-#define check_say(checker, at, msg, ...)                                                           \
-    check_note(checker, CONTENT_ERROR, at,                                                         \
-               text_fmt((checker)->arena, (checker)->lang, msg, __VA_ARGS__))
+/* checker, place, a message of the catalogues, and the strings for its placeholders. The same words
+ * serve files and screens; warnings are of files alone. */
+#define check_say(checker, ...) check_tell(checker, CONTENT_ERROR, __VA_ARGS__, (const char *)NULL)
+#define check_warn(checker, ...)                                                                   \
+    check_tell(checker, CONTENT_WARNING, __VA_ARGS__, (const char *)NULL)
+void check_tell(struct checker *checker, enum content_severity severity, struct place at, int msg,
+                ...) __attribute__((sentinel));
 void check_note(struct checker *checker, enum content_severity severity, struct place at,
                 const char *text);
 /* Foreign text fit for a message: one line, no controls, cut to 24 characters. */
 const char *check_quote(struct checker *checker, const char *text);
+const char *check_number(const struct checker *checker, int64_t number);
+/* A list of words, "" at first, with one more. */
+const char *check_join(const struct checker *checker, const char *list, const char *word);
+/* Its id, and what it is called where that says more. */
+const char *check_name(struct checker *checker, const struct object *object);
+void check_report(const struct checker *checker, struct content_report *report);
+/* Which of the words that are offered was mistyped; NULL while none is near enough. */
+struct near {
+    const char *typed, *word;
+    size_t slips;
+};
+void near_offer(struct near *near, const char *word);
+
 /* node's text must be the id of an object of one of `kinds`. */
 void check_refer(struct checker *checker, const struct node *node, unsigned kinds);
 /* The same for a category that groups `of`; nothing when node is NULL or no scalar. */
@@ -132,15 +148,41 @@ const struct section *section_of_kind(enum content_kind kind);
 const struct section *section_of_name(const char *name);
 const struct rule *rule_find(const struct shape *shape, const char *key);
 
+/* Whether any shape has such a key, or it is a section's or a language's. */
+bool schema_has_key(const char *word);
+const char *shape_noun(const struct checker *checker, const struct shape *shape);
+const char *shape_keys(const struct checker *checker, const struct shape *shape);
+
 /* ---- walking ---- */
+/* Changes what stands under a section to the one spelling of what it means. */
+void meant_section(struct checker *checker, struct node *node, const struct section *section);
+/* Of a scalar that does not fit; false: there is no more to say than that. */
+bool meant_explain(struct checker *checker, const struct node *node, const struct rule *rule);
 /* The JSON of a value, or NULL when it is not what the rule wants (reported). */
 json_t *check_value(struct checker *checker, const struct node *node, const struct rule *rule);
 json_t *check_scalar(struct checker *checker, const struct node *node, const struct rule *rule);
 json_t *check_object(struct checker *checker, const struct node *node, const struct shape *shape);
 
 /* ---- files ---- */
+struct folder_files {
+    struct content_file *files; /* in the order of reading */
+    size_t len;
+    enum status status; /* of the last thing that could not be read */
+    bool has_shared;    /* some are for all stations */
+    bool is_of_station; /* it is one station's own */
+};
+/* is_shared_known: what counts for all is not looked for above a station's folder. */
+struct folder_files folder_read(struct checker *checker, const char *dir, bool is_shared_known);
+/* Of a name without .yaml, .yml and the .txt behind them; 0: it is no file of content. */
+size_t folder_stem_len(const char *name);
+/* Of files that differ by their endings alone one counts, NAME.yaml before all. Returns that one if
+ * it is another; names are sorted. */
+const char *folder_rival(const char *const *names, size_t n, const char *name);
+bool folder_has(struct arena *arena, const char *path, const char *stem);
 /* All sections of one file. */
-void check_file(struct checker *checker, const struct node *root);
+void check_file(struct checker *checker, struct node *root);
+/* Those of the rows that count for all stations become objects. */
+void check_add_in_force(struct checker *checker, const struct content_row *rows, size_t n);
 /* What only shows when everything is read: ids twice, references, stations, calendars. The
  * objects, sorted by kind and id. */
 const struct object **check_whole(struct checker *checker, size_t *len);
@@ -163,6 +205,7 @@ const char *node_word(const struct node *map, const char *key);
 bool node_flag(const struct node *map, const char *key);
 bool clock_parse(const char *text, int32_t *second);
 bool id_is_valid(const char *id);
+bool phone_is_valid(const char *text);
 
 /* ---- check functions (content/rules_*.c) ---- */
 void check_series(struct checker *checker, const struct node *node);
@@ -185,6 +228,10 @@ void check_season(struct checker *checker, const struct node *node);
 void check_seasons(struct checker *checker, const struct object *const *objects, size_t len);
 /* Pictures that mislead who cannot read; after all other checks. */
 void check_icons(struct checker *checker, const struct object *const *objects, size_t len);
+void check_surprises(struct checker *checker);
+/* Of a text that is not empty. is_alone: it has no English beside it. False: it has an error. */
+bool check_typed_text(struct checker *checker, const struct node *node, bool is_alone);
+void check_typed_phone(struct checker *checker, const struct node *node);
 /* until is not before from. */
 void check_dates(struct checker *checker, const struct node *node);
 void check_menu_item(struct checker *checker, const struct node *node);

@@ -4,7 +4,7 @@
  *   DIR/categories.yaml  DIR/requests.yaml  DIR/calendar-2026.yaml …
  *   DIR/demo/station.yaml  DIR/demo/series.yaml …  DIR/riverside/station.yaml …
  *
- * Recordings lie in DIR/sounds/, named by sounds.yaml.
+ * A station's folder may be read alone. Recordings lie in DIR/sounds/, named by sounds.yaml.
  *
  * All mistakes are found in one go, each with its place and with what was expected. A directory
  * with a mistake gives no rows, so it can never replace a good revision. What the schema allows
@@ -12,9 +12,12 @@
 #ifndef CONTENT_CONTENT_H
 #define CONTENT_CONTENT_H
 
+#include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "base/arena.h"
+#include "base/lang.h"
 #include "base/status.h"
 #include "domain/calendar.h"
 #include "domain/content.h"
@@ -29,13 +32,16 @@ struct content_note {
     const char *file; /* DIR/… */
     int line, column; /* from 1; columns count characters */
     const char *text; /* "what is wrong; expected …" */
+    enum lang lang;
 };
 
-/* Sorted by file, line, column. In the arena. */
+/* Sorted by file, line, column; what is true of several lines of a file is one note. In the arena.
+ */
 struct content_report {
     const struct content_note *notes;
     size_t notes_len;
     size_t errors, warnings;
+    bool has_in_force; /* what counts for all stations is not from files */
 };
 
 /* "FILE:LINE:COLUMN: what is wrong; expected …", a warning with "warning: " after the place. */
@@ -63,10 +69,26 @@ enum status content_read_files(const struct content_file *files, size_t files_le
                                struct arena *arena, struct content_report *report,
                                const struct content_row **rows, size_t *rows_len) MUST_CHECK;
 
-/* Every string in the rows, texts and ids alike: for whoever checks that each character can be
- * drawn. */
-void content_each_string(const struct content_row *rows, size_t rows_len,
-                         void (*each)(void *ctx, const char *text), void *ctx);
+struct content_fonts {
+    void *ctx;
+    bool (*has)(void *ctx, uint32_t point); /* NULL: nobody looks */
+};
+
+/* Both of the above, which speak English, with all that may be said besides. */
+struct content_source {
+    const char *dir; /* NULL: the files */
+    const struct content_file *files;
+    size_t files_len;
+    day_number today;
+    enum lang lang;
+    /* Of these, what counts for all stations stands in where dir has none of that. */
+    const struct content_row *in_force;
+    size_t in_force_len;
+    struct content_fonts fonts;
+};
+enum status content_read_source(const struct content_source *source, struct arena *arena,
+                                struct content_report *report, const struct content_row **rows,
+                                size_t *rows_len) MUST_CHECK;
 
 /* Names of the icons there are, ended by NULL; made from assets/icons when building. */
 extern const char *const content_icons[];

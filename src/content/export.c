@@ -155,10 +155,10 @@ static bool has_nothing(const struct node *node)
 static void read_sheet(struct job *job, const struct content_file *file)
 {
     struct sheet *sheet = add_sheet(job, *file);
-    sheet->file.text = arena_strndup(job->arena, file->text, file->len);
     job->path = file->path;
-    const struct node *root =
-        yaml_read(job->arena, file->text, file->len, &(struct yaml_sink){job, tell_mistake});
+    const struct node *root = yaml_read(
+        job->arena, file->text, file->len,
+        &(struct yaml_reader){job, tell_mistake, LANG_EN, schema_has_key}, &sheet->file.text);
     if (has_nothing(root)) {
         return;
     }
@@ -176,7 +176,7 @@ static void read_sheet(struct job *job, const struct content_file *file)
             tell_mistake(job, child->key_at,
                          "an unknown key; expected a section such as \"notices\"");
         } else if (sections[i].form == SECTION_LIST) {
-            if (child->kind != NODE_LIST && !has_nothing(child)) {
+            if (child->kind == NODE_SCALAR && !has_nothing(child)) {
                 tell_mistake(job, child->at, "not a list; expected a list (- …)");
             }
             (void)add_list(job, sheet, &sections[i]);
@@ -225,7 +225,9 @@ static struct sheet *named_sheet(struct job *job, const struct entry *entry)
         stem = has_id ? arena_printf(job->arena, "%s-%s", stem, entry->id) : stem;
         const char *path = arena_printf(job->arena, "%s.yaml", stem);
         struct sheet *sheet = job->sheets;
-        while (sheet < job->sheets + job->sheets_len && !str_equal(sheet->file.path, path)) {
+        while (sheet < job->sheets + job->sheets_len &&
+               (folder_stem_len(sheet->file.path) != strlen(stem) ||
+                !str_starts(sheet->file.path, stem))) {
             sheet++;
         }
         if (sheet == job->sheets + job->sheets_len) {

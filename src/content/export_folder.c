@@ -52,9 +52,8 @@ static bool list_names(struct arena *arena, const char *path, struct export_name
         return false;
     }
     for (const struct dirent *entry = readdir(dir); entry != NULL; entry = readdir(dir)) {
-        const char *dot = strrchr(entry->d_name, '.');
-        if (entry->d_name[0] != '.') {
-            export_names_add(arena, dot != NULL && str_equal(dot, ".yaml") ? yaml : others,
+        if (entry->d_name[0] != '.' && !str_starts(entry->d_name, "~$")) {
+            export_names_add(arena, folder_stem_len(entry->d_name) > 0 ? yaml : others,
                              arena_strdup(arena, entry->d_name));
         }
     }
@@ -77,6 +76,9 @@ static struct export_names add_folder(struct listing *listing, const char *path,
         fail_path(listing, path, strerror(errno));
     }
     for (size_t i = 0; i < yaml.len; i++) {
+        if (folder_rival(yaml.list, yaml.len, yaml.list[i]) != NULL) {
+            continue;
+        }
         export_names_add(listing->arena, &listing->paths,
                          arena_printf(listing->arena, "%s/%s", path, yaml.list[i]));
         export_names_add(listing->arena, &listing->stations, station);
@@ -98,6 +100,12 @@ enum status export_list(struct arena *arena, const char *dir, const struct expor
                         struct content_file **files, size_t *files_len, struct export_result *out)
 {
     struct listing listing = {.arena = arena, .out = out};
+    if (folder_has(arena, dir, "station")) {
+        export_names_add(
+            arena, &out->problems,
+            arena_printf(
+                arena, "%s is one station's folder; expected the content directory above it", dir));
+    }
     struct export_names folders = add_folder(&listing, dir, "");
     for (size_t i = 0; i < folders.len; i++) {
         const char *name = folders.list[i], *path = arena_printf(arena, "%s/%s", dir, name);

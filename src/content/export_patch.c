@@ -518,11 +518,11 @@ static void pass_over(void *ctx, struct place at, const char *text)
 static const char *patch_once(struct arena *arena, const char *text, const struct wanted *wanted,
                               const char *line_end, bool avoids_blocks)
 {
-    struct patch p = {
-        .arena = arena,
-        .text = text,
-        .root = yaml_read(arena, text, strlen(text), &(struct yaml_sink){NULL, pass_over}),
-        .writer = {.line_end = line_end, .avoids_blocks = avoids_blocks}};
+    struct patch p = {.arena = arena,
+                      .text = text,
+                      .root = yaml_read(arena, text, strlen(text),
+                                        &(struct yaml_reader){.mistake = pass_over}, NULL),
+                      .writer = {.line_end = line_end, .avoids_blocks = avoids_blocks}};
     put(&p, "");
     if (p.root != NULL && p.root->kind == NODE_MAP) {
         patch_node(&p, p.root, wanted, false);

@@ -1,9 +1,11 @@
 /* New YAML, in the manner of kiosk-config. */
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
 #include "base/utf8.h"
 #include "content/export_parts.h"
+#include "typed/sign.h"
 
 enum { LINE_BYTES = 100 }; /* after which a list of words goes on in the next line */
 
@@ -44,6 +46,29 @@ static bool looks_like_no_text(const char *text)
     return text[strspn(text, "0123456789+-.:")] == '\0';
 }
 
+/* Signs of a Chinese input method where the reader would take them for those of YAML. */
+static bool has_wide_syntax(const struct wanted *wanted, bool is_inside)
+{
+    const char *text = wanted->text;
+    uint32_t before = 0;
+    for (size_t i = 0, len = strlen(text), bytes = 0; i < len; i += bytes) {
+        uint32_t sign = sign_meant(utf8_next(text + i, len - i, &bytes));
+        const char *signs[] = {"#", i == 0 ? " -{\"'|>" : "", i + bytes == len ? " " : "",
+                               is_inside ? "}" : "", wanted->key == NULL ? ",;[]" : ""};
+        for (size_t k = 0; k < sizeof signs / sizeof signs[0]; k++) {
+            if ((bytes > 1 || wanted->key == NULL) && sign < 0x80 &&
+                strchr(signs[k], (int)sign) != NULL) {
+                return true;
+            }
+        }
+        if (sign == ':' && before < 0x80 && (isalpha((int)before) || before == ' ')) {
+            return true;
+        }
+        before = sign;
+    }
+    return false;
+}
+
 static bool needs_quotes(const struct wanted *wanted, bool is_inside)
 {
     const char *text = wanted->text;
@@ -53,7 +78,7 @@ static bool needs_quotes(const struct wanted *wanted, bool is_inside)
         return true;
     }
     if ((type == VALUE_TEXT || type == VALUE_BODY || type == VALUE_STRING) &&
-        looks_like_no_text(text)) {
+        (looks_like_no_text(text) || has_wide_syntax(wanted, is_inside))) {
         return true;
     }
     bool is_negative = type == VALUE_INT && text[0] == '-';

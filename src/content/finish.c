@@ -73,23 +73,21 @@ static bool read_picture(struct checker *checker, const struct node *name, struc
     const char *path = arena_printf(checker->arena, "%s%s", folder_of(checker), name->text);
     enum status status = file_read(&arena, path, PICTURE_BYTES_MAX, &bytes, &len);
     if (status == ERR_NOT_FOUND || status == ERR_IO) {
-        check_error(checker, name->at, "%s cannot be read (%s); expected %s beside this file", path,
-                    status_text(status), picture_expects());
+        check_say(checker, name->at, MSG_FILE_NO_PICTURE, path);
     } else {
         if (status == OK) {
             status = picture_read(bytes, len, PICTURE_SIDE_PX, out);
         }
         int side = out->width_px > out->height_px ? out->width_px : out->height_px;
         if (status != OK) {
-            check_error(checker, name->at, "%s %s; expected %s", path,
-                        status == ERR_LIMIT ? "is too large"
-                                            : "is no picture of that kind, or breaks off",
-                        picture_expects());
+            check_say(checker, name->at,
+                      status == ERR_LIMIT ? MSG_FILE_PICTURE_LARGE : MSG_FILE_PICTURE_BAD, path,
+                      text_fmt(checker->arena, checker->lang, MSG_EXPECTS_PICTURE,
+                               check_number(checker, PICTURE_BYTES_MAX >> 20)));
         } else if (side < SIDE_LEAST_PX) {
-            check_error(checker, name->at,
-                        "%s has only %d × %d dots; expected %d or more on the longer side, or "
-                        "nobody can read it",
-                        path, out->width_px, out->height_px, SIDE_LEAST_PX);
+            check_say(checker, name->at, MSG_FILE_PICTURE_SMALL, path,
+                      check_number(checker, out->width_px), check_number(checker, out->height_px),
+                      check_number(checker, SIDE_LEAST_PX));
             status = ERR_PARSE;
         }
     }
@@ -111,10 +109,7 @@ void plan_finish(struct checker *checker, const struct node *node, json_t *json)
     }
     if (name->text[0] == '\0' || name->text[0] == '.' || strchr(name->text, '/') != NULL ||
         strlen(name->text) > FILE_NAME_MAX) {
-        check_error(
-            checker, name->at,
-            "\"%s\" does not fit; expected the name of a picture that lies beside this file",
-            check_quote(checker, name->text));
+        check_say(checker, name->at, MSG_FILE_PICTURE_NAME, check_quote(checker, name->text));
         return;
     }
     if (read_picture(checker, name, &picture, &packed)) {

@@ -193,6 +193,47 @@ static void add_object(struct checker *checker, struct spots *spots, const char 
     }
 }
 
+static bool is_named_by(const struct checker *checker, const char *hash)
+{
+    bool is_named = false;
+    for (const struct object *object = checker->objects; object != NULL; object = object->next) {
+        char *text = object->kind != CONTENT_PICTURE ? json_dumps(object->json, 0) : NULL;
+        is_named = is_named || (text != NULL && strstr(text, hash) != NULL);
+        free(text);
+    }
+    return is_named;
+}
+
+/* Bytes last: they stay only with what names them. */
+void check_add_in_force(struct checker *checker, const struct content_row *rows, size_t n)
+{
+    struct spots spots = {.arena = checker->arena};
+    checker->file = text_get(checker->lang, MSG_FILE_IN_FORCE);
+    checker->station = "";
+    for (size_t i = 0; i < 2 * n; i++) {
+        const struct content_row *row = &rows[i % n];
+        const struct section *section = section_of_name(row->kind);
+        if (i < n ? section == NULL || section->scope == SCOPE_STATION
+                  : section != NULL || !is_named_by(checker, row->id)) {
+            continue;
+        }
+        json_t *json = json_loads(row->json, 0, NULL);
+        if (json_string_length(json_object_get(json, "station")) > 0) {
+            json_decref(json);
+            continue;
+        }
+        struct object **added = checker->objects_tail;
+        const struct rule rule = {.shape = section != NULL ? section->shape : NULL};
+        check_add(checker, section != NULL ? section->kind : CONTENT_PICTURE, row->id,
+                  node_of(&spots, (struct content_problem){.key = ""}, json, &rule, 0), json);
+        (*added)->is_in_force = true;
+        int64_t *order = &checker->order[(*added)->kind];
+        int64_t next = json_integer_value(json_object_get(json, "order")) + 1;
+        *order = next > *order ? next : *order;
+    }
+    free(spots.all);
+}
+
 static struct content_problems problems_of(const struct checker *checker, const struct spots *spots)
 {
     struct content_problems problems = {0};

@@ -29,22 +29,16 @@ static int compare_days(const void *a, const void *b)
     return (left > right) - (left < right);
 }
 
-static const struct node *list_first(const struct node *map, const char *key)
-{
-    const struct node *list = yaml_get(map, key);
-    return list != NULL && list->kind == NODE_LIST ? list->first : NULL;
-}
-
 static const day_number *days_of(struct checker *checker, const struct node *repeat,
                                  const char *key, size_t *len)
 {
     size_t n = 0;
-    for (const struct node *day = list_first(repeat, key); day != NULL; day = day->next) {
+    for (const struct node *day = yaml_first(repeat, key); day != NULL; day = day->next) {
         n++;
     }
     day_number *days = arena_array(checker->arena, n, sizeof *days);
     *len = 0;
-    for (const struct node *day = list_first(repeat, key); day != NULL; day = day->next) {
+    for (const struct node *day = yaml_first(repeat, key); day != NULL; day = day->next) {
         struct date date;
         if (day->kind == NODE_SCALAR && date_parse(day->text, &date)) {
             days[(*len)++] = day_of_date(date);
@@ -75,7 +69,7 @@ static struct recurrence recurrence_of(struct checker *checker, const struct nod
         recurrence.kind = RECUR_DAILY;
     }
     unsigned mask = 0;
-    for (const struct node *day = list_first(repeat, "weekdays"); day != NULL; day = day->next) {
+    for (const struct node *day = yaml_first(repeat, "weekdays"); day != NULL; day = day->next) {
         if (day->kind == NODE_SCALAR) {
             mask |= 1U << (unsigned)word_index(weekday_words, SUNDAY + 1, day->text);
         }

@@ -11,14 +11,15 @@ static const struct place *place_of_key(const struct node *map, const char *key)
 
 /* Which key each rhythm needs besides. */
 static const struct {
-    const char *every, *key, *expected;
+    const char *every, *key;
+    enum msg expected;
 } repeat_needs[] = {
-    {"week", "weekdays", "a list of mon … sun"},
-    {"month-day", "day", "a day of the month, 1 to 31"},
-    {"month-weekday", "nth", "1 to 5, or -1 for the last"},
-    {"month-weekday", "weekday", "one of mon … sun"},
-    {"quarter-end", "day", "a day of the month, 1 to 31"},
-    {"date", "dates", "a list of dates"},
+    {"week", "weekdays", MSG_EXPECTS_WEEKDAYS},
+    {"month-day", "day", MSG_EXPECTS_MONTH_DAY},
+    {"month-weekday", "nth", MSG_EXPECTS_NTH},
+    {"month-weekday", "weekday", MSG_EXPECTS_WEEKDAY},
+    {"quarter-end", "day", MSG_EXPECTS_MONTH_DAY},
+    {"date", "dates", MSG_EXPECTS_DATES},
 };
 
 static bool repeat_uses(const char *every, const char *key)
@@ -45,16 +46,12 @@ static void check_month_day(struct checker *checker, const struct node *node, co
     int32_t day;
     if (!repeat_uses(every, "day")) {
         if (or_last != NULL && every[0] != '\0') {
-            check_error(checker, or_last->key_at,
-                        "\"or_last\" means nothing for \"every: %s\"; expected it beside \"day\"",
-                        check_quote(checker, every));
+            check_say(checker, or_last->key_at, MSG_FILE_OR_LAST, check_quote(checker, every));
         }
     } else if (or_last == NULL && node_int(node, "day", &day) && day > days_everywhere(every) &&
                day <= 31) {
-        check_warn(checker, *place_of_key(node, "day"),
-                   "months without a day %d are skipped; expected \"or_last: true\" for their last "
-                   "day, or \"or_last: false\"",
-                   day);
+        check_warn(checker, *place_of_key(node, "day"), MSG_FILE_SHORT_MONTHS,
+                   check_number(checker, day));
     }
 }
 
@@ -65,23 +62,22 @@ void check_repeat(struct checker *checker, const struct node *node)
         const struct node *value = yaml_get(node, repeat_needs[i].key);
         bool is_needed = strcmp(repeat_needs[i].every, every) == 0;
         if (is_needed && value == NULL) {
-            check_error(checker, node->at, "\"%s\" is missing for \"every: %s\"; expected %s",
-                        repeat_needs[i].key, every, repeat_needs[i].expected);
+            check_say(checker, node->at, MSG_FILE_EVERY_NEEDS, repeat_needs[i].key, every,
+                      text_get(checker->lang, repeat_needs[i].expected));
         }
     }
     static const char *const keys[] = {"weekdays", "day", "nth", "weekday", "dates"};
     for (size_t i = 0; every[0] != '\0' && i < sizeof keys / sizeof keys[0]; i++) {
         const struct node *value = yaml_get(node, keys[i]);
         if (value != NULL && !repeat_uses(every, keys[i])) {
-            check_error(checker, value->key_at,
-                        "\"%s\" means nothing for \"every: %s\"; expected it only where it counts",
-                        keys[i], check_quote(checker, every));
+            check_say(checker, value->key_at, MSG_FILE_EVERY_UNUSED, keys[i],
+                      check_quote(checker, every));
         }
     }
     check_month_day(checker, node, every);
     int32_t nth;
     if (node_int(node, "nth", &nth) && nth == 0) {
-        check_error(checker, *place_of_key(node, "nth"), "0 is no count; expected 1 to 5, or -1");
+        check_say(checker, *place_of_key(node, "nth"), MSG_FILE_NTH_ZERO);
     }
     check_dates(checker, node);
 }
@@ -89,12 +85,10 @@ void check_repeat(struct checker *checker, const struct node *node)
 static void check_confidential(struct checker *checker, const struct node *node)
 {
     if (node_flag(node, "confidential") && yaml_get(node, "shown") == NULL) {
-        check_error(checker, node->at,
-                    "confidential without \"shown\"; expected a neutral title for slips and lists");
+        check_say(checker, node->at, MSG_FILE_NO_SHOWN);
     }
     if (!node_flag(node, "confidential") && yaml_get(node, "shown") != NULL) {
-        check_error(checker, yaml_get(node, "shown")->key_at,
-                    "\"shown\" without \"confidential: true\"; expected both or neither");
+        check_say(checker, yaml_get(node, "shown")->key_at, MSG_FILE_SHOWN_ALONE);
     }
 }
 
@@ -114,7 +108,7 @@ void check_times(struct checker *checker, const struct node *node)
     } else if (!is_overnight && ends <= starts) {
         bool may_be_night = !checker->is_edit && yaml_get(node, "slot_minutes") == NULL;
         check_say(checker, *place_of_key(node, "ends"), MSG_CHECK_ENDS, node_word(node, "starts"),
-                  may_be_night ? ", or \"overnight: true\"" : "");
+                  may_be_night ? text_get(checker->lang, MSG_FILE_OR_OVERNIGHT) : "");
     }
 }
 
@@ -124,8 +118,7 @@ static void check_check_in(struct checker *checker, const struct node *node)
     bool needs_it = (node_int(node, "no_show_minutes", &minutes) && minutes > 0) ||
                     node_flag(node, "collected");
     if (needs_it && yaml_get(node, "check_in") != NULL && !node_flag(node, "check_in")) {
-        check_error(checker, *place_of_key(node, "check_in"),
-                    "\"no_show_minutes\" and \"collected\" need a check-in; expected it left out");
+        check_say(checker, *place_of_key(node, "check_in"), MSG_FILE_NEEDS_CHECK_IN);
     }
 }
 
@@ -136,9 +129,9 @@ static void check_bookable(struct checker *checker, const struct node *node)
     int32_t party = 1;
     bool has_capacity = node_int(node, "capacity", &capacity);
     if (node_int(node, "party_max", &party) && has_capacity && capacity > 0 && capacity < party) {
-        check_error(checker, *place_of_key(node, "party_max"),
-                    "a party of %d does not fit a capacity of %d; expected at most %d", party,
-                    capacity, capacity);
+        check_say(checker, *place_of_key(node, "party_max"), MSG_FILE_PARTY,
+                  check_number(checker, party), check_number(checker, capacity),
+                  check_number(checker, capacity));
     }
     static const char *const keys[] = {"party_max",      "waiting_max",     "opens_days",
                                        "closes_minutes", "no_show_minutes", "answer_hours",
@@ -146,18 +139,14 @@ static void check_bookable(struct checker *checker, const struct node *node)
     for (size_t i = 0; has_capacity && capacity == 0 && i < sizeof keys / sizeof keys[0]; i++) {
         const struct node *value = yaml_get(node, keys[i]);
         if (value != NULL) {
-            check_error(checker, value->key_at,
-                        "\"%s\" means nothing where everybody may come; expected a capacity",
-                        keys[i]);
+            check_say(checker, value->key_at, MSG_FILE_NO_CAPACITY, keys[i]);
         }
     }
     int32_t waiting = 0;
     const struct node *answer = yaml_get(node, "answer_hours");
     bool has_waiting = node_int(node, "waiting_max", &waiting) && waiting > 0;
     if (answer != NULL && capacity > 0 && !has_waiting) {
-        check_error(checker, answer->key_at,
-                    "\"answer_hours\" is for who moves up from a waiting list; expected a "
-                    "waiting_max of at least 1");
+        check_say(checker, answer->key_at, MSG_FILE_ANSWER_HOURS);
     }
     check_check_in(checker, node);
     check_confidential(checker, node);
@@ -169,14 +158,11 @@ void check_queue(struct checker *checker, const struct node *node)
     int own = (yaml_get(node, "repeat") != NULL) + (yaml_get(node, "starts") != NULL) +
               (yaml_get(node, "ends") != NULL);
     if (letter[0] != '\0' && (letter[0] < 'A' || letter[0] > 'Z' || letter[1] != '\0')) {
-        check_error(checker, *place_of_key(node, "letter"),
-                    "\"%s\" cannot stand before a number; expected one of A to Z",
-                    check_quote(checker, letter));
+        check_say(checker, *place_of_key(node, "letter"), MSG_FILE_LETTER,
+                  check_quote(checker, letter));
     }
     if (own != (yaml_get(node, "during") != NULL ? 0 : 3)) {
-        check_error(checker, node->at,
-                    "it is not said once when numbers are given; expected either \"during\", or "
-                    "\"repeat\", \"starts\" and \"ends\"");
+        check_say(checker, node->at, MSG_FILE_QUEUE_WHEN);
     } else {
         int32_t starts, ends;
         if (node_clock(node, "starts", &starts) && node_clock(node, "ends", &ends) &&
@@ -191,8 +177,7 @@ void check_series(struct checker *checker, const struct node *node)
 {
     const struct node *contact = yaml_get(node, "contact");
     if (node_flag(node, "collected") && strcmp(node_word(contact, "phone"), "required") != 0) {
-        check_error(checker, *place_of_key(node, "collected"),
-                    "nobody could be rung about a child; expected \"contact: {phone: required}\"");
+        check_say(checker, *place_of_key(node, "collected"), MSG_FILE_COLLECTED);
     }
     check_refer_category(checker, yaml_get(node, "category"), "activities");
     check_bookable(checker, node);
@@ -207,20 +192,17 @@ void check_room(struct checker *checker, const struct node *node)
     if (node_clock(node, "starts", &starts) && node_clock(node, "ends", &ends) &&
         node_int(node, "slot_minutes", &slot) && ends > starts && slot > 0 && slot <= 24 * 60 &&
         (ends - starts) % (slot * MINUTE_S) != 0) {
-        check_error(checker, *place_of_key(node, "slot_minutes"),
-                    "slots of %d minutes do not fill %s to %s; expected a length that does", slot,
-                    node_word(node, "starts"), node_word(node, "ends"));
+        check_say(checker, *place_of_key(node, "slot_minutes"), MSG_FILE_SLOTS,
+                  check_number(checker, slot), node_word(node, "starts"), node_word(node, "ends"));
     }
     int32_t capacity = 1;
     check_unique(checker, node, "purposes");
     if (node_int(node, "capacity", &capacity) && capacity > 1 &&
         yaml_get(node, "guests_max") != NULL) {
-        check_error(checker, *place_of_key(node, "guests_max"),
-                    "guests come to a room that is booked as a whole; expected \"party_max\" here");
+        check_say(checker, *place_of_key(node, "guests_max"), MSG_FILE_GUESTS);
     }
     if (capacity == 0) {
-        check_error(checker, *place_of_key(node, "capacity"),
-                    "a room without places; expected at least 1");
+        check_say(checker, *place_of_key(node, "capacity"), MSG_FILE_ROOM_EMPTY);
     }
 }
 
@@ -233,9 +215,7 @@ void check_change(struct checker *checker, const struct node *node)
         return;
     }
     if (session->kind == NODE_SCALAR && session_id_parse(session->text, &ref) && ref.start_s >= 0) {
-        check_error(checker, session->at,
-                    "\"%s\" is an hour of a room; expected SERIES.YYYY-MM-DD, or a notice",
-                    check_quote(checker, session->text));
+        check_say(checker, session->at, MSG_FILE_CHANGE_ROOM, check_quote(checker, session->text));
         return;
     }
     check_refer_session(checker, session);
@@ -249,10 +229,9 @@ void check_changes(struct checker *checker, const struct object *const *objects,
             if (objects[k]->kind == CONTENT_CHANGE && session[0] != '\0' &&
                 strcmp(node_word(objects[k]->node, "session"), session) == 0) {
                 checker->file = objects[i]->file;
-                check_error(checker, yaml_get(objects[i]->node, "session")->at,
-                            "\"%s\" is moved already in %s:%d; expected one change for it",
-                            check_quote(checker, session), objects[k]->file,
-                            yaml_get(objects[k]->node, "session")->at.line);
+                check_say(checker, yaml_get(objects[i]->node, "session")->at, MSG_FILE_MOVED_TWICE,
+                          check_quote(checker, session), objects[k]->file,
+                          check_number(checker, yaml_get(objects[k]->node, "session")->at.line));
                 break;
             }
         }

@@ -3,12 +3,6 @@
 
 #include "content/check.h"
 
-static const struct node *list_first(const struct node *map, const char *key)
-{
-    const struct node *list = yaml_get(map, key);
-    return list != NULL && list->kind == NODE_LIST ? list->first : NULL;
-}
-
 void check_span(struct checker *checker, const struct node *node)
 {
     enum { SPAN_DAYS_MAX = 300 };
@@ -30,7 +24,7 @@ static bool is_in_year(const char *date, const char *year)
 
 static bool is_holiday(const struct node *calendar, day_number day)
 {
-    for (const struct node *holiday = list_first(calendar, "holidays"); holiday != NULL;
+    for (const struct node *holiday = yaml_first(calendar, "holidays"); holiday != NULL;
          holiday = holiday->next) {
         day_number from;
         day_number until;
@@ -66,13 +60,13 @@ void check_calendar(struct checker *checker, const struct node *node)
         return;
     }
     if (strlen(year) != 4 || strspn(year, "0123456789") != 4) {
-        check_error(checker, yaml_get(node, "id")->at, "not a year; expected one such as 2026");
+        check_say(checker, yaml_get(node, "id")->at, MSG_FILE_NO_YEAR);
         return;
     }
-    for (const struct node *day = list_first(node, "workdays"); day != NULL; day = day->next) {
+    for (const struct node *day = yaml_first(node, "workdays"); day != NULL; day = day->next) {
         check_workday(checker, node, day, year);
     }
-    for (const struct node *holiday = list_first(node, "holidays"); holiday != NULL;
+    for (const struct node *holiday = yaml_first(node, "holidays"); holiday != NULL;
          holiday = holiday->next) {
         const char *from = node_word(holiday, "from");
         if (from[0] != '\0' && !is_in_year(from, year)) {

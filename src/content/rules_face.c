@@ -17,9 +17,8 @@ void check_unique(struct checker *checker, const struct node *map, const char *k
         for (const struct node *before = list->first; id[0] != '\0' && before != child;
              before = before->next) {
             if (strcmp(node_word(before, "id"), id) == 0) {
-                check_error(checker, yaml_get(child, "id")->at,
-                            "\"%s\" is there already in line %d; expected an id of its own",
-                            check_quote(checker, id), before->at.line);
+                check_say(checker, yaml_get(child, "id")->at, MSG_FILE_ID_IN_LIST,
+                          check_quote(checker, id), check_number(checker, before->at.line));
                 break;
             }
         }
@@ -64,7 +63,7 @@ static void check_target(struct checker *checker, const struct node *node,
     const char *word = node_word(node, "target");
     const struct node *ref = yaml_get(node, "ref");
     if (word[0] == '\0' && ref != NULL) {
-        check_error(checker, ref->key_at, "\"ref\" without \"target\"; expected both");
+        check_say(checker, ref->key_at, MSG_FILE_REF_ALONE);
     }
     for (size_t i = 0; i < n; i++) {
         const struct target *target = &targets[i];
@@ -73,13 +72,10 @@ static void check_target(struct checker *checker, const struct node *node,
         }
         if (ref == NULL) {
             if (target->need == REF_MUST) {
-                check_error(checker, node->at, "\"ref\" is missing; expected the id of a %s", word);
+                check_say(checker, node->at, MSG_FILE_REF_MISSING, word);
             }
         } else if (target->need == REF_NONE) {
-            check_error(checker, ref->key_at,
-                        "\"ref\" means nothing for \"target: %s\"; "
-                        "expected it left out",
-                        word);
+            check_say(checker, ref->key_at, MSG_FILE_REF_UNUSED, word);
         } else if (target->kind == CONTENT_PLAN) {
             check_plan_ref(checker, ref);
         } else if (ref->kind == NODE_SCALAR && target->of != NULL) {
@@ -101,8 +97,7 @@ void check_menu_item(struct checker *checker, const struct node *node)
     const char *target = node_word(node, "target");
     if (node_flag(node, "quick") && strcmp(target, "request") != 0 &&
         strcmp(target, "requests") != 0) {
-        check_error(checker, yaml_get(node, "quick")->key_at,
-                    "\"quick\" means nothing here; expected \"target: request\" or \"requests\"");
+        check_say(checker, yaml_get(node, "quick")->key_at, MSG_FILE_QUICK);
     }
 }
 
@@ -116,8 +111,7 @@ void check_service(struct checker *checker, const struct node *node)
 void check_way(struct checker *checker, const struct node *node)
 {
     if ((yaml_get(node, "series") == NULL) == (yaml_get(node, "service") == NULL)) {
-        check_error(checker, node->at,
-                    "a way leads to one thing; expected either \"series\" or \"service\"");
+        check_say(checker, node->at, MSG_FILE_WAY);
     }
 }
 
@@ -126,8 +120,7 @@ static void check_paper(struct checker *checker, const struct node *node)
 {
     int32_t width;
     if (node_int(node, "paper_mm", &width) && width != 58 && width != 80) {
-        check_error(checker, yaml_get(node, "paper_mm")->at,
-                    "no usual width of paper; expected 58 or 80");
+        check_say(checker, yaml_get(node, "paper_mm")->at, MSG_FILE_PAPER);
     }
 }
 
@@ -136,9 +129,9 @@ static void check_dots(struct checker *checker, const struct node *printer, int3
     enum { DOTS_A_MM = 8 };
     int32_t dots;
     if (node_int(printer, "dots", &dots) && (dots % 8 != 0 || dots > paper_mm * DOTS_A_MM)) {
-        check_error(checker, yaml_get(printer, "dots")->at,
-                    "%d dots do not go on %d mm; expected a multiple of 8, at most %d", dots,
-                    paper_mm, paper_mm * DOTS_A_MM);
+        check_say(checker, yaml_get(printer, "dots")->at, MSG_FILE_DOTS,
+                  check_number(checker, dots), check_number(checker, paper_mm),
+                  check_number(checker, paper_mm * DOTS_A_MM));
     }
 }
 
@@ -150,8 +143,7 @@ static void check_printer(struct checker *checker, const struct node *station)
     check_paper(checker, station);
     check_paper(checker, printer);
     if (yaml_get(printer, "paper_mm") != NULL && yaml_get(station, "paper_mm") != NULL) {
-        check_error(checker, yaml_get(printer, "paper_mm")->at,
-                    "paper_mm stands in the station, too; expected it once");
+        check_say(checker, yaml_get(printer, "paper_mm")->at, MSG_FILE_PAPER_TWICE);
     }
     (void)(node_int(printer, "paper_mm", &paper_mm) || node_int(station, "paper_mm", &paper_mm));
     check_dots(checker, printer, paper_mm);
@@ -161,16 +153,14 @@ static void check_printer(struct checker *checker, const struct node *station)
  * one of them. */
 void check_desk_printer(struct checker *checker, const struct node *node)
 {
-    static const char expected[] = "expected tcp://HOST:9100";
     const char *text = node_word(node, "uri");
     char why[PRINTER_WHY_SIZE];
     struct printer_uri uri;
     int32_t paper_mm = 58;
     if (yaml_get(node, "uri") == NULL) {
-        check_error(checker, node->at, "\"uri\" is missing in a desk printer; %s", expected);
+        check_say(checker, node->at, MSG_FILE_NO_URI);
     } else if (printer_uri_parse(text, why, &uri) != OK || uri.target != PRINTER_AT_TCP) {
-        check_error(checker, yaml_get(node, "uri")->at, "\"%s\" is no printer in the network; %s",
-                    check_quote(checker, text), expected);
+        check_say(checker, yaml_get(node, "uri")->at, MSG_FILE_URI, check_quote(checker, text));
     }
     check_paper(checker, node);
     (void)node_int(node, "paper_mm", &paper_mm);
@@ -182,9 +172,8 @@ void check_platform(struct checker *checker, const struct node *node)
 {
     enum { CODE_BYTES_MAX = 150 };
     if (strlen(node_word(node, "code")) > CODE_BYTES_MAX) {
-        check_error(checker, yaml_get(node, "code")->at,
-                    "too long for a code on a card; expected an address of at most %d letters",
-                    CODE_BYTES_MAX);
+        check_say(checker, yaml_get(node, "code")->at, MSG_FILE_CODE_LONG,
+                  check_number(checker, CODE_BYTES_MAX));
     }
 }
 
@@ -198,12 +187,11 @@ void check_station(struct checker *checker, const struct node *node)
     }
     struct place at = yaml_get(node, "id")->at;
     if (strlen(id) > STATION_ID_MAX) {
-        check_error(checker, at, "a long station id; expected at most %d characters",
-                    STATION_ID_MAX);
+        check_say(checker, at, MSG_FILE_STATION_LONG, check_number(checker, STATION_ID_MAX));
     }
     if (checker->station[0] != '\0' && strcmp(id, checker->station) != 0) {
-        check_error(checker, at, "\"%s\" stands in the folder of another station; expected \"%s\"",
-                    check_quote(checker, id), checker->station);
+        check_say(checker, at, MSG_FILE_OTHER_FOLDER, check_quote(checker, id), checker->station);
+        checker->has_unread = true; /* the folder's station is missing for this alone */
     }
 }
 
@@ -223,8 +211,8 @@ void check_run(struct checker *checker, const struct node *node)
     int32_t first;
     int32_t last;
     if (node_int(node, "first", &first) && node_int(node, "last", &last) && last < first) {
-        check_error(checker, yaml_get(node, "last")->at,
-                    "before the first building; expected at least %d", first);
+        check_say(checker, yaml_get(node, "last")->at, MSG_FILE_LAST_BUILDING,
+                  check_number(checker, first));
     }
 }
 
@@ -243,9 +231,8 @@ void check_estate(struct checker *checker, const struct node *node)
             continue;
         }
         if (first <= after) {
-            check_error(checker, run->at,
-                        "building %d is there already or out of order; expected more than %d",
-                        first, after);
+            check_say(checker, run->at, MSG_FILE_BUILDING_ORDER, check_number(checker, first),
+                      check_number(checker, after));
         }
         int32_t last = first;
         (void)node_int(run, "last", &last);

@@ -13,25 +13,17 @@ static const char *icon_of(const struct node *node)
     return node_word(node, "icon");
 }
 
-static const struct node *first_of(const struct node *map, const char *key)
-{
-    const struct node *list = yaml_get(map, key);
-    return list != NULL && list->kind == NODE_LIST ? list->first : NULL;
-}
-
 static void warn_shared(struct checker *checker, const struct node *node, const struct node *other)
 {
-    check_warn(checker, yaml_get(node, "icon")->at,
-               "\"%s\" beside it has the icon \"%s\" too; expected a picture of its own, for who "
-               "cannot read",
-               node_word(other, "id"), icon_of(node));
+    check_warn(checker, yaml_get(node, "icon")->at, MSG_FILE_ICON_SHARED, node_word(other, "id"),
+               icon_of(node));
 }
 
 /* ---- lists ---- */
 
 static bool is_way_of(const struct node *way, const struct object *object)
 {
-    for (const struct node *series = first_of(way, "series"); series; series = series->next) {
+    for (const struct node *series = yaml_first(way, "series"); series; series = series->next) {
         if (object->kind == CONTENT_SERIES && str_equal(series->text, object->id)) {
             return true;
         }
@@ -45,7 +37,7 @@ static bool is_way(const struct all *all, const struct object *object)
     for (size_t i = 0; i < all->len; i++) {
         const struct object *need = all->objects[i];
         const struct node *way =
-            need->kind == CONTENT_SERVICE ? first_of(need->node, "ways") : NULL;
+            need->kind == CONTENT_SERVICE ? yaml_first(need->node, "ways") : NULL;
         for (; way != NULL; way = way->next) {
             if (is_way_of(way, object)) {
                 return true;
@@ -120,10 +112,8 @@ static void check_tile(struct checker *checker, const struct all *all, const str
 {
     const struct object *opened = find_opened(all, tile);
     if (opened != NULL && !str_equal(icon_of(opened->node), icon_of(tile))) {
-        check_warn(checker, yaml_get(tile, "icon")->at,
-                   "it opens \"%s\", which has the icon \"%s\"; expected the same picture on both, "
-                   "for who cannot read",
-                   opened->id, icon_of(opened->node));
+        check_warn(checker, yaml_get(tile, "icon")->at, MSG_FILE_ICON_OTHER, opened->id,
+                   icon_of(opened->node));
     }
     for (const struct node *other = first; other != tile; other = other->next) {
         if (!node_flag(other, "hidden") && str_equal(icon_of(other), icon_of(tile))) {
@@ -140,9 +130,9 @@ void check_icons(struct checker *checker, const struct object *const *objects, s
     for (size_t i = 0; i < len && checker->errors == 0; i++) {
         const struct object *object = objects[i];
         bool is_menu = object->kind == CONTENT_MENU || object->kind == CONTENT_SEASON;
-        const struct node *first = is_menu ? first_of(object->node, "items") : NULL;
+        const struct node *first = is_menu ? yaml_first(object->node, "items") : NULL;
         checker->file = object->file;
-        if (is_listed(object)) {
+        if (is_listed(object) && !object->is_in_force) {
             check_listed(checker, &all, object);
         }
         for (const struct node *tile = first; tile != NULL; tile = tile->next) {

@@ -10,9 +10,8 @@ static void check_group(struct checker *checker, const struct node *node)
     const char *group = node_word(node, "group");
     size_t len = strspn(group, "abcdefghijklmnopqrstuvwxyz0123456789");
     if (group[0] != '\0' && (group[len] != '\0' || len < GROUP_LEAST || len > GROUP_MOST)) {
-        check_error(checker, yaml_get(node, "group")->at,
-                    "\"%s\" cannot begin a code; expected %d to %d small letters and digits",
-                    check_quote(checker, group), GROUP_LEAST, GROUP_MOST);
+        check_say(checker, yaml_get(node, "group")->at, MSG_FILE_GROUP, check_quote(checker, group),
+                  check_number(checker, GROUP_LEAST), check_number(checker, GROUP_MOST));
     }
 }
 
@@ -22,9 +21,7 @@ static void check_named(struct checker *checker, const struct node *node)
     const struct node *contact = yaml_get(node, "contact");
     bool is_counted = strcmp(node_word(node, "lent"), "counted") == 0;
     if (contact != NULL && is_counted) {
-        check_error(
-            checker, contact->key_at,
-            "\"contact\" for what is only counted; expected \"lent: scanned\" or no contact");
+        check_say(checker, contact->key_at, MSG_FILE_COUNTED);
     }
 }
 
@@ -32,15 +29,14 @@ void check_lendable(struct checker *checker, const struct node *node)
 {
     const struct node *hours = yaml_get(node, "hours"), *days = yaml_get(node, "days");
     if (hours != NULL && days != NULL) {
-        check_error(checker, days->key_at, "\"days\" beside \"hours\"; expected one of them");
+        check_say(checker, days->key_at, MSG_FILE_DAYS_HOURS);
     } else if (hours == NULL && days == NULL) {
-        check_error(checker, node->at, "nothing says for how long; expected \"hours\" or \"days\"");
+        check_say(checker, node->at, MSG_FILE_HOW_LONG);
     }
     const struct node *after = yaml_get(node, "pause_after_days");
     const struct node *pause = yaml_get(node, "pause_days");
     if ((after == NULL) != (pause == NULL)) {
-        check_error(checker, (after != NULL ? after : pause)->key_at,
-                    "a pause needs \"pause_after_days\" and \"pause_days\"; expected both");
+        check_say(checker, (after != NULL ? after : pause)->key_at, MSG_FILE_PAUSE);
     }
     check_group(checker, node);
     check_named(checker, node);
@@ -56,8 +52,7 @@ void check_supply(struct checker *checker, const struct node *node)
     if (strcmp(node_word(yaml_get(node, "quota"), "per"), "season") == 0 &&
         node_day(node, "from", &from) && node_day(node, "until", &until) &&
         until - from >= SEASON_DAYS_MAX) {
-        check_error(checker, yaml_get(node, "until")->at,
-                    "a season of more than a year; expected an earlier date, or \"months\" alone");
+        check_say(checker, yaml_get(node, "until")->at, MSG_FILE_SEASON_LONG);
     }
 }
 
@@ -76,10 +71,9 @@ void check_groups(struct checker *checker, const struct object *const *objects, 
                 strcmp(objects[j]->station, objects[i]->station) == 0 &&
                 strcmp(node_word(objects[j]->node, "group"), group) == 0) {
                 checker->file = objects[i]->file;
-                check_error(checker, yaml_get(objects[i]->node, "group")->at,
-                            "\"%s\" has this group already in %s:%d; expected one of its own",
-                            objects[j]->id, objects[j]->file,
-                            yaml_get(objects[j]->node, "group")->at.line);
+                check_say(checker, yaml_get(objects[i]->node, "group")->at, MSG_FILE_GROUP_TWICE,
+                          objects[j]->id, objects[j]->file,
+                          check_number(checker, yaml_get(objects[j]->node, "group")->at.line));
                 break;
             }
         }

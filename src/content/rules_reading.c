@@ -47,13 +47,10 @@ void check_reading(struct checker *checker, const struct node *node)
         return;
     }
     if (!is_chinese(word)) {
-        check_error(checker, yaml_get(node, "word")->at,
-                    "\"%s\" does not fit; expected Chinese characters only",
-                    check_quote(checker, word));
+        check_say(checker, yaml_get(node, "word")->at, MSG_FILE_CHINESE_ONLY,
+                  check_quote(checker, word));
     } else if (count_syllables(pinyin) != (int)utf8_count(word)) {
-        check_error(checker, yaml_get(node, "pinyin")->at,
-                    "\"%s\" does not fit; expected %zu syllables, each with its tone 1 to 5 "
-                    "(li3 fa4; 5 is the neutral one, v is ü)",
-                    check_quote(checker, pinyin), utf8_count(word));
+        check_say(checker, yaml_get(node, "pinyin")->at, MSG_FILE_SYLLABLES,
+                  check_quote(checker, pinyin), check_number(checker, (int64_t)utf8_count(word)));
     }
 }

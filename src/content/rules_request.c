@@ -11,29 +11,29 @@ void check_within(struct checker *checker, const struct node *node)
         return;
     }
     static const struct {
-        const char *key, *expected;
+        const char *key;
+        enum msg expected;
         bool for_same_day;
     } keys[] = {
-        {"n", "how many", false},
-        {"hour", "the hour it is done by", true},
-        {"cutoff", "the hour after which it is the next day's", true},
+        {"n", MSG_EXPECTS_HOW_MANY, false},
+        {"hour", MSG_EXPECTS_DONE_BY, true},
+        {"cutoff", MSG_EXPECTS_CUTOFF, true},
     };
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         const struct node *value = yaml_get(node, keys[i].key);
         if (keys[i].for_same_day == is_same_day && value == NULL) {
-            check_error(checker, node->at, "\"%s\" is missing for \"unit: %s\"; expected %s",
-                        keys[i].key, check_quote(checker, unit), keys[i].expected);
+            check_say(checker, node->at, MSG_FILE_UNIT_NEEDS, keys[i].key,
+                      check_quote(checker, unit), text_get(checker->lang, keys[i].expected));
         } else if (keys[i].for_same_day != is_same_day && value != NULL) {
-            check_error(checker, value->key_at,
-                        "\"%s\" means nothing for \"unit: %s\"; expected it left out", keys[i].key,
-                        check_quote(checker, unit));
+            check_say(checker, value->key_at, MSG_FILE_UNIT_UNUSED, keys[i].key,
+                      check_quote(checker, unit));
         }
     }
     int32_t hour;
     int32_t cutoff;
     if (node_int(node, "hour", &hour) && node_int(node, "cutoff", &cutoff) && cutoff > hour) {
-        check_error(checker, yaml_get(node, "cutoff")->at,
-                    "after the hour it is done by; expected at most %d", hour);
+        check_say(checker, yaml_get(node, "cutoff")->at, MSG_FILE_CUTOFF,
+                  check_number(checker, hour));
     }
 }
 
@@ -59,11 +59,9 @@ static void check_use(struct checker *checker, const struct node *field, const c
     const struct node *value = yaml_get(field, key);
     const char *kind = node_word(field, "kind");
     if (use == NEEDED && value == NULL) {
-        check_error(checker, field->at, "\"%s\" is missing for \"kind: %s\"; expected it here", key,
-                    kind);
+        check_say(checker, field->at, MSG_FILE_KIND_NEEDS, key, kind);
     } else if (use == UNUSED && value != NULL) {
-        check_error(checker, value->key_at,
-                    "\"%s\" means nothing for \"kind: %s\"; expected it left out", key, kind);
+        check_say(checker, value->key_at, MSG_FILE_KIND_UNUSED, key, kind);
     }
 }
 
@@ -87,14 +85,16 @@ void check_field(struct checker *checker, const struct node *node)
         return;
     }
     if (node_int(node, "min", &min) && max < min) {
-        check_error(checker, yaml_get(node, "max")->at, "less than min; expected at least %d", min);
+        check_say(checker, yaml_get(node, "max")->at, MSG_FILE_BELOW_MIN,
+                  check_number(checker, min));
     }
     int32_t most = strcmp(kind, "text") == 0       ? TEXT_MAX
                    : strcmp(kind, "date") == 0     ? DAYS_MAX
                    : strcmp(kind, "halfdays") == 0 ? HALFDAYS_MAX
                                                    : INT32_MAX;
     if (max > most) {
-        check_error(checker, yaml_get(node, "max")->at, "too many; expected at most %d", most);
+        check_say(checker, yaml_get(node, "max")->at, MSG_FILE_ABOVE_MOST,
+                  check_number(checker, most));
     }
     const struct node *options = yaml_get(node, "options");
     int32_t n = 0;
@@ -103,8 +103,8 @@ void check_field(struct checker *checker, const struct node *node)
         n++;
     }
     if (strcmp(kind, "choices") == 0 && max > n) {
-        check_error(checker, yaml_get(node, "max")->at,
-                    "more than there are options; expected at most %d", n);
+        check_say(checker, yaml_get(node, "max")->at, MSG_FILE_ABOVE_OPTIONS,
+                  check_number(checker, n));
     }
 }
 
@@ -139,11 +139,10 @@ static void check_option_urgencies(struct checker *checker, const struct node *f
             continue;
         }
         if (!has_entry(urgencies, urgency->text)) {
-            check_error(checker, urgency->at,
-                        "no urgency \"%s\" in this request; expected one of its urgencies' ids",
-                        check_quote(checker, urgency->text));
+            check_say(checker, urgency->at, MSG_FILE_NO_URGENCY,
+                      check_quote(checker, urgency->text));
         } else if (strcmp(node_word(field, "kind"), "text") == 0) {
-            check_error(checker, urgency->at, "a phrase has no urgency; expected it in a choice");
+            check_say(checker, urgency->at, MSG_FILE_PHRASE_URGENCY);
         }
     }
 }
@@ -171,13 +170,11 @@ static void check_condition(struct checker *checker, const struct node *fields,
     const struct node *unless = yaml_get(field, "asked_unless");
     const struct node *answer = only != NULL ? only : unless;
     if (only != NULL && unless != NULL) {
-        check_error(checker, unless->key_at,
-                    "\"asked_unless\" beside \"asked_if\"; expected one of them");
+        check_say(checker, unless->key_at, MSG_FILE_TWO_CONDITIONS);
     } else if (answer != NULL && answer->kind == NODE_SCALAR &&
                !has_answer(fields, field, answer->text)) {
-        check_error(checker, answer->at,
-                    "no answer \"%s\" before this question; expected FIELD.OPTION of a choice",
-                    check_quote(checker, answer->text));
+        check_say(checker, answer->at, MSG_FILE_NO_ANSWER_BEFORE,
+                  check_quote(checker, answer->text));
     }
 }
 
@@ -197,9 +194,8 @@ void check_settled(struct checker *checker, const struct object *const *objects,
         }
         if (!is_there && !checker->has_unread) {
             checker->file = objects[i]->file;
-            check_error(checker, settles->at,
-                        "no answer \"%s\" in its request; expected FIELD.OPTION of a choice",
-                        check_quote(checker, settles->text));
+            check_say(checker, settles->at, MSG_FILE_NO_ANSWER,
+                      check_quote(checker, settles->text));
         }
     }
 }
@@ -214,11 +210,9 @@ static void check_follow_up(struct checker *checker, const struct node *node)
     }
     const struct node *at = yaml_get(node, "follow_up_days");
     if (strcmp(node_word(contact, "phone"), "none") == 0) {
-        check_error(checker, at->key_at,
-                    "\"follow_up_days\" without a phone number; expected a \"contact\" with one");
+        check_say(checker, at->key_at, MSG_FILE_FOLLOW_UP_PHONE);
     } else if (node_int(contact, "erase_days", &erase_days) && erase_days <= days) {
-        check_error(checker, at->at,
-                    "the phone number is erased by then; expected fewer days than \"erase_days\"");
+        check_say(checker, at->at, MSG_FILE_FOLLOW_UP_ERASED);
     }
 }
 
@@ -250,23 +244,16 @@ static void check_in_the_open(struct checker *checker, const struct node *node)
         return;
     }
     if (node_flag(node, "confidential") || node_flag(node, "for_staff")) {
-        check_error(
-            checker, key->key_at,
-            "\"%s\" shows it to everybody; expected neither \"confidential\" nor \"for_staff\"",
-            key->key);
+        check_say(checker, key->key_at, MSG_FILE_IN_THE_OPEN, key->key);
     }
     if (key != yaml_get(node, "in_public") &&
         strcmp(node_word(yaml_get(node, "contact"), "phone"), "required") == 0) {
-        check_error(checker, key->key_at,
-                    "\"%s\" asks nobody for a number; expected \"phone: optional\" or \"none\"",
-                    key->key);
+        check_say(checker, key->key_at, MSG_FILE_ASKS_NO_PHONE, key->key);
     }
     if (node_flag(node, "on_the_way") &&
         (!is_open(find_field(node, "choice")) || strcmp(node_word(place, "class"), "open") != 0 ||
          strcmp(node_word(place, "place"), "spot") != 0)) {
-        check_error(
-            checker, key->key_at,
-            "nothing says what and where; expected a field of \"kind: choice\" and one with \"place: spot\", both of \"class: open\"");
+        check_say(checker, key->key_at, MSG_FILE_WHAT_WHERE);
     }
 }
 
@@ -278,9 +265,7 @@ static void check_joinable(struct checker *checker, const struct node *node)
         (node_flag(node, "confidential") || !is_open(find_field(node, "choice")) ||
          strcmp(node_word(place, "class"), "open") != 0 ||
          strcmp(node_word(place, "place"), "door") == 0)) {
-        check_error(
-            checker, yaml_get(node, "joinable")->key_at,
-            "\"joinable\" shows what and where to everybody; expected a choice and a spot or building, both of \"class: open\", and no \"confidential\"");
+        check_say(checker, yaml_get(node, "joinable")->key_at, MSG_FILE_JOINABLE);
     }
 }
 
@@ -297,21 +282,18 @@ void check_request(struct checker *checker, const struct node *node)
             check_option_urgencies(checker, field, urgencies);
             check_condition(checker, fields, field);
             if (strcmp(node_word(field, "kind"), "place") == 0 && ++places == 2) {
-                check_error(checker, field->at,
-                            "a second place; expected one, it decides the grid");
+                check_say(checker, field->at, MSG_FILE_SECOND_PLACE);
             }
         }
     }
     if (places > 0 && yaml_get(node, "grid") != NULL) {
-        check_error(checker, yaml_get(node, "grid")->key_at,
-                    "\"grid\" beside a place field; expected one of them");
+        check_say(checker, yaml_get(node, "grid")->key_at, MSG_FILE_GRID_AND_PLACE);
     }
     check_follow_up(checker, node);
     check_in_the_open(checker, node);
     check_joinable(checker, node);
     bool is_confidential = node_flag(node, "confidential");
     if (is_confidential != (yaml_get(node, "shown") != NULL)) {
-        check_error(checker, node->at,
-                    "\"confidential: true\" and \"shown\" go together; expected both or neither");
+        check_say(checker, node->at, MSG_FILE_SHOWN_TOGETHER);
     }
 }

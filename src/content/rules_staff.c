@@ -10,9 +10,8 @@ void check_staff(struct checker *checker, const struct node *node)
     const char *badge = node_word(node, "badge");
     bool is_hash = strlen(badge) == BADGE_LEN && strspn(badge, "0123456789abcdef") == BADGE_LEN;
     if (badge[0] != '\0' && !is_hash) {
-        check_error(checker, yaml_get(node, "badge")->at,
-                    "\"%s\" is not a badge's hash; expected the line that `yizhanctl badge` prints",
-                    check_quote(checker, badge));
+        check_say(checker, yaml_get(node, "badge")->at, MSG_FILE_BADGE,
+                  check_quote(checker, badge));
     }
 }
 
@@ -28,10 +27,9 @@ void check_badges(struct checker *checker, const struct object *const *objects, 
             if (badge[0] != '\0' && objects[j]->kind == CONTENT_STAFF &&
                 strcmp(node_word(objects[j]->node, "badge"), badge) == 0) {
                 checker->file = objects[i]->file;
-                check_error(checker, yaml_get(objects[i]->node, "badge")->at,
-                            "\"%s\" has this badge already in %s:%d; expected one of its own",
-                            objects[j]->id, objects[j]->file,
-                            yaml_get(objects[j]->node, "badge")->at.line);
+                check_say(checker, yaml_get(objects[i]->node, "badge")->at, MSG_FILE_BADGE_TWICE,
+                          objects[j]->id, objects[j]->file,
+                          check_number(checker, yaml_get(objects[j]->node, "badge")->at.line));
                 break;
             }
         }
@@ -45,10 +43,8 @@ void check_duty(struct checker *checker, const struct node *node)
     const struct node *dates = yaml_get(node, "dates");
     check_times(checker, node);
     if (weekdays != NULL && dates != NULL) {
-        check_error(checker, dates->key_at,
-                    "\"dates\" beside \"weekdays\"; expected an entry of its own for single days");
+        check_say(checker, dates->key_at, MSG_FILE_DATES_WEEKDAYS);
     } else if (weekdays == NULL && dates == NULL) {
-        check_error(checker, node->at,
-                    "nothing says on which days; expected \"weekdays\" or \"dates\"");
+        check_say(checker, node->at, MSG_FILE_NO_DAYS);
     }
 }

@@ -11,6 +11,7 @@ static void check_entry(struct checker *checker, const struct node *node,
     const char *id = node_word(node, "id");
     if (json == NULL || !id_is_valid(id)) {
         json_decref(json);
+        checker->has_unread = true;
         return;
     }
     json_object_set_new(json, "order", json_integer(checker->order[section->kind]++));
@@ -61,29 +62,38 @@ const struct section *section_of_name(const char *name)
     return NULL;
 }
 
-static void check_section(struct checker *checker, const struct node *node,
-                          const struct section *section)
+static bool shape_has_key(const struct shape *shape, const char *word)
+{
+    for (size_t i = 0; shape != NULL && i < shape->len; i++) {
+        const struct rule *rule = &shape->rules[i];
+        if (strcmp(rule->key, word) == 0 ||
+            shape_has_key(rule->item != NULL ? rule->item->shape : rule->shape, word)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool schema_has_key(const char *word)
+{
+    bool is_key = strcmp(word, "zh") == 0 || strcmp(word, "en") == 0;
+    for (size_t i = 0; i < sections_len && !is_key; i++) {
+        is_key = strcmp(sections[i].key, word) == 0 || shape_has_key(sections[i].shape, word);
+    }
+    return is_key;
+}
+
+static void check_section(struct checker *checker, struct node *node, const struct section *section)
 {
     bool at_top = checker->station[0] == '\0';
-    if (section->scope == SCOPE_STATION && at_top) {
-        check_error(checker, node->key_at,
-                    "\"%s\" belongs to one station; expected it in that station's folder",
-                    section->key);
-    } else if (section->scope == SCOPE_ALL && !at_top) {
-        check_error(checker, node->key_at,
-                    "\"%s\" counts for every station; expected it outside the stations' folders",
-                    section->key);
-    }
-    if (section->form == SECTION_ONE) {
-        check_entry(checker, node, section);
+    if (section->scope == (at_top ? SCOPE_STATION : SCOPE_ALL)) {
+        check_say(checker, node->key_at, at_top ? MSG_FILE_OF_ONE : MSG_FILE_OF_ALL, section->key);
+        checker->has_unread = true;
         return;
     }
-    if (node->kind == NODE_SCALAR && node->text[0] == '\0') {
-        return; /* the last entry was deleted */
-    }
-    if (node->kind != NODE_LIST) {
-        check_error(checker, node->at, "not a list; expected a list (- …) of %s",
-                    section->shape->noun);
+    meant_section(checker, node, section);
+    if (section->form == SECTION_ONE) {
+        check_entry(checker, node, section);
         return;
     }
     for (const struct node *child = node->first; child != NULL; child = child->next) {
@@ -91,23 +101,42 @@ static void check_section(struct checker *checker, const struct node *node,
     }
 }
 
-void check_file(struct checker *checker, const struct node *root)
+static void complain_of_key(struct checker *checker, const struct node *node, const char *keys)
+{
+    struct near near = {.typed = node->key};
+    const char *key = check_quote(checker, node->key);
+    for (size_t i = 0; i < sections_len; i++) {
+        near_offer(&near, sections[i].key);
+    }
+    checker->has_unread = true;
+    if (near.word != NULL && (node->kind == NODE_LIST || !schema_has_key(node->key))) {
+        check_say(checker, node->key_at, MSG_FILE_KEY_NEAR, key, near.word);
+    } else if (schema_has_key(node->key)) {
+        check_say(checker, node->key_at, MSG_FILE_NO_INDENT, key);
+    } else {
+        check_say(checker, node->key_at, MSG_FILE_SECTION, key, keys);
+    }
+}
+
+void check_file(struct checker *checker, struct node *root)
 {
     const char *keys = "";
     for (size_t i = 0; i < sections_len; i++) {
-        keys = arena_printf(checker->arena, "%s%s%s", keys, i == 0 ? "" : ", ", sections[i].key);
+        keys = check_join(checker, keys, sections[i].key);
     }
     if (root->kind != NODE_MAP) {
-        check_error(checker, root->at, "not a map; expected one of: %s", keys);
+        check_say(checker, root->at, MSG_FILE_NO_SECTION, keys);
+        checker->has_unread = true;
         return;
     }
+    /* A line that has lost its indent takes an entry apart; all else would only repeat that. */
     for (const struct node *child = root->first; child != NULL; child = child->next) {
-        const struct section *section = section_find(child->key);
-        if (section == NULL) {
-            check_error(checker, child->key_at, "unknown key \"%s\"; expected one of: %s",
-                        check_quote(checker, child->key), keys);
-        } else {
-            check_section(checker, child, section);
+        if (section_find(child->key) == NULL) {
+            complain_of_key(checker, child, keys);
+            return;
         }
+    }
+    for (struct node *child = root->first; child != NULL; child = child->next) {
+        check_section(checker, child, section_find(child->key));
     }
 }

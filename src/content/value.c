@@ -38,7 +38,7 @@ bool clock_parse(const char *text, int32_t *second)
     return *second <= DAY_S;
 }
 
-static bool phone_is_valid(const char *text)
+bool phone_is_valid(const char *text)
 {
     size_t len = strlen(text);
     return len >= 3 && len <= 20 && strspn(text, "0123456789-") == len && text[0] != '-' &&
@@ -56,13 +56,29 @@ static bool icon_is_known(const char *name)
     return content_icons[0] == NULL && id_is_valid(name);
 }
 
-static const char *word_list(struct arena *arena, const struct vocabulary *words)
+static const char *word_list(const struct checker *checker, const struct vocabulary *words)
 {
-    const char *text = "";
+    const char *list = "";
     for (size_t i = 0; i < words->len; i++) {
-        text = arena_printf(arena, "%s%s%s", text, i == 0 ? "" : ", ", words->list[i]);
+        list = check_join(checker, list, words->list[i]);
     }
-    return text;
+    return list;
+}
+
+/* The one that was mistyped, those of that Chinese name, or else all. */
+static const char *icons_for(const struct checker *checker, const char *typed)
+{
+    struct near near = {.typed = typed};
+    const char *named = "", *all = "";
+    for (size_t i = 0; content_icons[i] != NULL; i++) {
+        const char *icon = content_icons[i], *name = text_word(LANG_ZH, "icon", icon);
+        near_offer(&near, icon);
+        all = check_join(checker, all, icon);
+        if (name != NULL && (strstr(name, typed) != NULL || strstr(typed, name) != NULL)) {
+            named = check_join(checker, named, icon);
+        }
+    }
+    return near.word != NULL ? near.word : named[0] != '\0' ? named : all;
 }
 
 const char *rule_expects(const struct checker *checker, const struct rule *rule)
@@ -72,40 +88,40 @@ const char *rule_expects(const struct checker *checker, const struct rule *rule)
     switch (rule->type) {
     case VALUE_ID:
     case VALUE_NAME:
-        return "an id of a-z, 0-9 and -, at most 32 characters";
+        return text_get(lang, MSG_EXPECTS_ID);
     case VALUE_TEXT:
     case VALUE_BODY:
-        return arena_printf(arena, "%s%s",
-                            text_fmt(arena, lang, MSG_EXPECTS_TEXT, text_number(arena, rule->max)),
-                            checker->is_edit ? "" : ", or {zh: …, en: …}");
+        return text_fmt(arena, lang, checker->is_edit ? MSG_EXPECTS_TEXT : MSG_EXPECTS_TEXTS,
+                        text_number(arena, rule->max));
     case VALUE_STRING:
-        return arena_printf(arena, "a word of at most %d characters", rule->max);
+        return text_fmt(arena, lang, MSG_EXPECTS_STRING, text_number(arena, rule->max));
     case VALUE_PHONE:
         return text_get(lang, MSG_EXPECTS_PHONE);
     case VALUE_INT:
-        return arena_printf(arena, "a whole number from %d to %d", rule->min, rule->max);
+        return text_fmt(arena, lang, MSG_EXPECTS_INT, text_number(arena, rule->min),
+                        text_number(arena, rule->max));
     case VALUE_TENTHS:
-        return arena_printf(arena, "a number from %d to %d with at most one decimal",
-                            rule->min / 10, rule->max / 10);
+        return text_fmt(arena, lang, MSG_EXPECTS_TENTHS, text_number(arena, rule->min / 10),
+                        text_number(arena, rule->max / 10));
     case VALUE_FLAG:
         return text_get(lang, MSG_EXPECTS_FLAG);
     case VALUE_WORD:
-        return text_fmt(arena, lang, MSG_EXPECTS_WORD, word_list(arena, &rule->words));
+        return text_fmt(arena, lang, MSG_EXPECTS_WORD, word_list(checker, &rule->words));
     case VALUE_DATE:
-        return text_get(lang, MSG_EXPECTS_DATE);
+        return text_get(lang, checker->is_edit ? MSG_EXPECTS_DATE : MSG_EXPECTS_DATE_TYPED);
     case VALUE_CLOCK:
         return text_get(lang, MSG_EXPECTS_CLOCK);
     case VALUE_ICON:
         return text_get(lang, MSG_EXPECTS_ICON);
     case VALUE_REF:
-        return "the id of something that exists";
+        return text_get(lang, MSG_EXPECTS_REF);
     case VALUE_OBJECT:
-        return rule->shape->noun;
+        return text_fmt(arena, lang, MSG_EXPECTS_OBJECT, shape_keys(checker, rule->shape));
     case VALUE_LIST:
         return text_fmt(arena, lang, MSG_EXPECTS_LIST, text_number(arena, rule->min),
                         text_number(arena, rule->max));
     }
-    return "something else";
+    return "";
 }
 
 /* Characters that could move the cursor, ring the bell, or turn the reading direction. */
@@ -129,15 +145,19 @@ static bool has_controls(const char *text, enum value_type type)
 
 /* max counts characters of the language given; reports and answers false on a mistake. */
 static bool text_is_good(struct checker *checker, const struct node *node, enum value_type type,
-                         int32_t max)
+                         int32_t max, bool is_alone)
 {
     size_t len = utf8_count(node->text);
-    if (len == 0) {
+    if (len == 0 && node->remark != NULL && node->remark[1] != ' ') {
+        check_say(checker, node->at, MSG_YAML_SIGN, "#");
+    } else if (len == 0) {
         check_say(checker, node->at, MSG_CHECK_EMPTY, text_number(checker->arena, max));
     } else if (has_controls(node->text, type)) {
         check_say(
             checker, node->at, MSG_CHECK_CONTROL,
             text_get(checker->lang, type == VALUE_BODY ? MSG_EXPECTS_LINES : MSG_EXPECTS_LINE));
+    } else if (!check_typed_text(checker, node, is_alone)) {
+        return false;
     } else if (len > (size_t)max) {
         check_say(checker, node->at, MSG_CHECK_LONG, text_number(checker->arena, (int64_t)len),
                   text_number(checker->arena, max));
@@ -171,26 +191,29 @@ static json_t *check_text_map(struct checker *checker, const struct node *node,
     bool is_good = true;
     for (const struct node *child = node->first; child != NULL; child = child->next) {
         if (child != zh && child != en) {
-            check_error(checker, child->key_at, "unknown language \"%s\"; expected zh and en",
-                        check_quote(checker, child->key));
-            is_good = false;
-        } else if (child->kind != NODE_SCALAR) {
-            check_error(checker, child->at, "not a text; expected %s", rule_expects(checker, rule));
+            check_say(checker, child->key_at, child->is_bare ? MSG_FILE_COMMA : MSG_FILE_LANGUAGE,
+                      check_quote(checker, child->key));
+            return NULL;
+        }
+        if (child->kind != NODE_SCALAR) {
+            check_say(checker, child->at, MSG_YAML_SIGN, child->kind == NODE_LIST ? "[" : "{");
             is_good = false;
         } else {
             int32_t max = rule_most(rule, child == zh ? LANG_ZH : LANG_EN);
-            is_good = text_is_good(checker, child, rule->type, max) && is_good;
+            is_good = text_is_good(checker, child, rule->type, max, en == NULL) && is_good;
         }
     }
     if (zh == NULL) {
-        check_error(checker, node->at, "\"zh\" is missing; expected the Chinese text");
+        check_say(checker, node->at, MSG_FILE_NO_CHINESE);
+    }
+    if (zh == NULL || !is_good) {
         return NULL;
     }
     if (en == NULL) {
-        check_warn(checker, node->at, "no English text; expected {zh: …, en: …}");
-    }
-    if (!is_good) {
-        return NULL;
+        check_warn(checker, node->at, MSG_FILE_NO_ENGLISH);
+    } else if (is_ascii(zh->text) &&
+               utf8_is_chinese(utf8_next(en->text, strlen(en->text), &(size_t){0}))) {
+        check_warn(checker, node->at, MSG_FILE_SWAPPED);
     }
     return en == NULL ? json_string(zh->text)
                       : json_pack("{s:s, s:s}", "zh", zh->text, "en", en->text);
@@ -202,14 +225,14 @@ static json_t *check_text(struct checker *checker, const struct node *node, cons
         return check_text_map(checker, node, rule);
     }
     if (node->kind != NODE_SCALAR) {
-        check_error(checker, node->at, "a list; expected %s", rule_expects(checker, rule));
+        check_say(checker, node->at, MSG_FILE_LIST_FOR_TEXT, rule_expects(checker, rule));
         return NULL;
     }
-    if (!text_is_good(checker, node, rule->type, rule->max)) {
+    if (!text_is_good(checker, node, rule->type, rule->max, true)) {
         return NULL;
     }
     if (!is_ascii(node->text)) {
-        check_warn(checker, node->at, "no English text; expected {zh: …, en: …}");
+        check_warn(checker, node->at, MSG_FILE_NO_ENGLISH);
     }
     return json_string(node->text);
 }
@@ -285,24 +308,36 @@ static json_t *scalar_json(const struct node *node, const struct rule *rule)
     }
 }
 
+static void say_unfit(struct checker *checker, const struct node *node, const struct rule *rule)
+{
+    const char *expected = rule_expects(checker, rule);
+    if (node->kind != NODE_SCALAR) {
+        check_say(checker, node->at, node->kind == NODE_LIST ? MSG_FILE_A_LIST : MSG_FILE_A_MAP,
+                  expected);
+    } else if (node->text[0] == '\0') {
+        check_say(checker, node->at, MSG_CHECK_NOTHING, expected);
+    } else if (rule->type == VALUE_ICON && !checker->is_edit) {
+        check_say(checker, node->at, MSG_FILE_ICON, check_quote(checker, node->text),
+                  icons_for(checker, node->text));
+    } else if (checker->is_edit || !meant_explain(checker, node, rule)) {
+        check_say(checker, node->at, MSG_CHECK_UNFIT, check_quote(checker, node->text), expected);
+    }
+}
+
 json_t *check_scalar(struct checker *checker, const struct node *node, const struct rule *rule)
 {
     if (rule->type == VALUE_TEXT || rule->type == VALUE_BODY) {
         return check_text(checker, node, rule);
     }
-    const char *expected = rule_expects(checker, rule);
-    if (node->kind != NODE_SCALAR) {
-        check_error(checker, node->at, "a %s; expected %s",
-                    node->kind == NODE_LIST ? "list" : "map", expected);
-        return NULL;
-    }
-    json_t *json = scalar_json(node, rule);
-    if (json == NULL && node->text[0] == '\0') {
-        check_say(checker, node->at, MSG_CHECK_NOTHING, expected);
-    } else if (json == NULL) {
-        check_say(checker, node->at, MSG_CHECK_UNFIT, check_quote(checker, node->text), expected);
+    json_t *json = node->kind == NODE_SCALAR ? scalar_json(node, rule) : NULL;
+    if (json == NULL) {
+        say_unfit(checker, node, rule);
     } else if (rule->type == VALUE_REF) {
         check_refer(checker, node, rule->refs);
+    } else if (rule->type == VALUE_PHONE) {
+        check_typed_phone(checker, node);
+    } else if (rule->type == VALUE_STRING) {
+        (void)check_typed_text(checker, node, false);
     }
     return json;
 }

@@ -1,60 +1,8 @@
 /* Walks a file's tree along the tables of the schema. */
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "base/utf8.h"
 #include "content/check.h"
-
-enum { NOTES_MAX = 1000 };
-
-void check_note(struct checker *checker, enum content_severity severity, struct place at,
-                const char *text)
-{
-    if (checker->errors + checker->warnings >= NOTES_MAX) {
-        /* Enough to work through; the count stays honest about there being errors. */
-        checker->errors += severity == CONTENT_ERROR;
-        return;
-    }
-    struct note *note = arena_alloc(checker->arena, sizeof *note);
-    note->note = (struct content_note){severity, checker->file, at.line, at.column, text};
-    note->next = checker->notes;
-    checker->notes = note;
-    *(severity == CONTENT_ERROR ? &checker->errors : &checker->warnings) += 1;
-}
-
-void check_error(struct checker *checker, struct place at, const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    check_note(checker, CONTENT_ERROR, at, arena_vprintf(checker->arena, format, args));
-    va_end(args);
-}
-
-void check_warn(struct checker *checker, struct place at, const char *format, ...)
-{
-    if (checker->is_edit) {
-        return;
-    }
-    va_list args;
-    va_start(args, format);
-    check_note(checker, CONTENT_WARNING, at, arena_vprintf(checker->arena, format, args));
-    va_end(args);
-}
-
-const char *check_quote(struct checker *checker, const char *text)
-{
-    enum { QUOTE_MAX = 24 };
-    char *copy = arena_strdup(checker->arena, text);
-    utf8_strip_controls(copy, false);
-    if (utf8_count(copy) <= QUOTE_MAX) {
-        return copy;
-    }
-    while (utf8_count(copy) > QUOTE_MAX) {
-        utf8_drop_last(copy);
-    }
-    return arena_printf(checker->arena, "%s…", copy);
-}
 
 static struct reference *refer(struct checker *checker, const struct node *node, unsigned kinds)
 {
@@ -90,9 +38,7 @@ void check_refer_session(struct checker *checker, const struct node *node)
         return;
     }
     if (!session_id_parse(node->text, &ref)) {
-        check_error(checker, node->at,
-                    "\"%s\" is no session; expected SERIES.YYYY-MM-DD or ROOM.YYYY-MM-DD.HHMM",
-                    check_quote(checker, node->text));
+        check_say(checker, node->at, MSG_FILE_NO_SESSION, check_quote(checker, node->text));
         return;
     }
     struct session_ref *kept = arena_alloc(checker->arena, sizeof *kept);
@@ -119,20 +65,27 @@ const struct rule *rule_find(const struct shape *shape, const char *key)
     return NULL;
 }
 
-static const char *keys_of(struct checker *checker, const struct shape *shape)
+const char *shape_keys(const struct checker *checker, const struct shape *shape)
 {
-    const char *text = "";
+    const char *keys = "";
     for (size_t i = 0; i < shape->len; i++) {
-        text =
-            arena_printf(checker->arena, "%s%s%s", text, i == 0 ? "" : ", ", shape->rules[i].key);
+        keys = check_join(checker, keys, shape->rules[i].key);
     }
-    return text;
+    return keys;
+}
+
+const char *shape_noun(const struct checker *checker, const struct shape *shape)
+{
+    const char *noun = text_word(checker->lang, "noun", shape->word);
+    return noun != NULL               ? noun
+           : checker->lang == LANG_EN ? shape->noun
+                                      : text_get(checker->lang, MSG_FILE_ENTRY);
 }
 
 static json_t *check_list(struct checker *checker, const struct node *node, const struct rule *rule)
 {
     if (node->kind != NODE_LIST) {
-        check_error(checker, node->at, "not a list; expected %s", rule_expects(checker, rule));
+        check_say(checker, node->at, MSG_FILE_NOT_LIST, rule_expects(checker, rule));
         return NULL;
     }
     json_t *array = json_array();
@@ -162,37 +115,46 @@ json_t *check_value(struct checker *checker, const struct node *node, const stru
     return check_scalar(checker, node, rule);
 }
 
-json_t *check_object(struct checker *checker, const struct node *node, const struct shape *shape)
+static void check_missing(struct checker *checker, const struct node *node,
+                          const struct shape *shape)
 {
-    if (node->kind != NODE_MAP) {
-        check_error(checker, node->at, "not a map; expected %s with: %s", shape->noun,
-                    keys_of(checker, shape));
-        return NULL;
-    }
-    json_t *object = json_object();
-    for (const struct node *child = node->first; child != NULL; child = child->next) {
-        const struct rule *rule = rule_find(shape, child->key);
-        if (rule == NULL) {
-            check_error(checker, child->key_at, "unknown key \"%s\" in %s; expected one of: %s",
-                        check_quote(checker, child->key), shape->noun, keys_of(checker, shape));
-            continue;
-        }
-        json_t *value = check_value(checker, child, rule);
-        if (value != NULL) {
-            json_object_set_new(object, rule->key, value);
-        }
-    }
     for (size_t i = 0; i < shape->len; i++) {
         const struct rule *rule = &shape->rules[i];
         if (rule->presence == REQUIRED && yaml_get(node, rule->key) == NULL) {
             const char *label =
                 checker->is_edit ? key_words(checker->lang, "key", shape->word, rule->key) : NULL;
-            const char *noun = text_word(checker->lang, "noun", shape->word);
             check_say(checker, node->at, MSG_CHECK_MISSING, label != NULL ? label : rule->key,
-                      noun != NULL ? noun : shape->noun, rule_expects(checker, rule));
+                      shape_noun(checker, shape), rule_expects(checker, rule));
         }
     }
-    if (shape->check != NULL) {
+}
+
+json_t *check_object(struct checker *checker, const struct node *node, const struct shape *shape)
+{
+    if (node->kind != NODE_MAP) {
+        check_say(checker, node->at, MSG_FILE_NOT_MAP, shape_noun(checker, shape),
+                  shape_keys(checker, shape));
+        return NULL;
+    }
+    json_t *object = json_object();
+    bool has_strange_word = false;
+    for (const struct node *child = node->first; child != NULL; child = child->next) {
+        const struct rule *rule = rule_find(shape, child->key);
+        json_t *value = rule != NULL ? check_value(checker, child, rule) : NULL;
+        if (rule == NULL && child->is_bare) {
+            check_say(checker, child->key_at, MSG_FILE_COMMA, check_quote(checker, child->key));
+        } else if (rule == NULL) {
+            check_say(checker, child->key_at, MSG_FILE_KEY, check_quote(checker, child->key),
+                      shape_noun(checker, shape), shape_keys(checker, shape));
+        } else if (value != NULL) {
+            json_object_set_new(object, rule->key, value);
+        } else if (rule->type == VALUE_WORD) {
+            has_strange_word = true;
+        }
+    }
+    check_missing(checker, node, shape);
+    /* Which other keys belong here depends on such words. */
+    if (shape->check != NULL && !has_strange_word) {
         shape->check(checker, node);
     }
     return object;

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/str.h"
 #include "content/check.h"
 
 struct index {
@@ -66,13 +67,86 @@ static void error_twice(struct checker *checker, const struct object *again,
                         const struct object *first)
 {
     checker->file = again->file;
-    check_error(checker, place_of_id(again),
-                "\"%s\" is there already in %s:%d; expected an id of its own", again->id,
-                first->file, place_of_id(first).line);
+    check_say(checker, place_of_id(again), MSG_FILE_ID_TWICE, again->id, first->file,
+              check_number(checker, place_of_id(first).line));
 }
 
-static void check_ids(struct checker *checker, const struct index *index)
+/* Of two with one id, which lies in the copy of a file or folder: copies get longer names, and a
+ * copied station has another id than its folder at first. */
+static bool is_copy_of(const struct index *index, const struct object *a, const struct object *b)
 {
+    bool a_is_known = index_find(index, CONTENT_STATION, a->station) != NULL;
+    bool b_is_known = index_find(index, CONTENT_STATION, b->station) != NULL;
+    if (a->station[0] != '\0' && b->station[0] != '\0' && a_is_known != b_is_known) {
+        return b_is_known;
+    }
+    size_t a_stem = folder_stem_len(a->file), b_stem = folder_stem_len(b->file);
+    bool is_by_name =
+        a_stem != b_stem && strncmp(a->file, b->file, a_stem < b_stem ? a_stem : b_stem) == 0;
+    return is_by_name ? a_stem > b_stem : a->number > b->number;
+}
+
+/* A station's folder where the other is not in it, else its file. */
+static const char *home_of(struct checker *checker, const struct object *object,
+                           const struct object *other)
+{
+    const char *slash = strrchr(object->file, '/');
+    return slash == NULL || object->station[0] == '\0' || str_equal(object->station, other->station)
+               ? object->file
+               : arena_strndup(checker->arena, object->file, (size_t)(slash - object->file) + 1);
+}
+
+struct twins {
+    const struct object *copy, *original;
+    const char *home; /* of the copy */
+};
+
+/* All that was said of it would be said of the original, too. */
+static void say_copied(struct checker *checker, const struct twins *twins, size_t n)
+{
+    for (struct note **note = &checker->notes; *note != NULL;) {
+        if (str_starts((*note)->note.file, twins->home)) {
+            *note = (*note)->next;
+        } else {
+            note = &(*note)->next;
+        }
+    }
+    checker->file = twins->copy->file;
+    check_say(checker, place_of_id(twins->copy), MSG_FILE_COPIED, check_number(checker, (int64_t)n),
+              twins->home, home_of(checker, twins->original, twins->copy), twins->copy->id,
+              twins->copy->station);
+}
+
+/* False: files or folders were copied, and nothing more is worth saying before that is mended. */
+static bool check_twins(struct checker *checker, struct twins *all, size_t len)
+{
+    enum { COPY_LEAST = 3, HOMES_MAX = 100 };
+    bool has_copy = false;
+    for (size_t i = 0, homes = 0; i < len && homes < HOMES_MAX; i++) {
+        struct twins first = all[i];
+        size_t n = 0;
+        for (size_t k = i; first.home != NULL && k < len; k++) {
+            n += all[k].home != NULL && str_equal(all[k].home, first.home);
+        }
+        if (n >= COPY_LEAST && !str_equal(first.copy->file, first.original->file)) {
+            say_copied(checker, &first, n);
+            has_copy = true;
+            for (size_t k = i; k < len; k++) {
+                all[k].home =
+                    all[k].home != NULL && str_equal(all[k].home, first.home) ? NULL : all[k].home;
+            }
+        } else if (n > 0) {
+            error_twice(checker, first.copy, first.original);
+        }
+        homes += n > 0;
+    }
+    return !has_copy;
+}
+
+static bool check_ids(struct checker *checker, const struct index *index)
+{
+    struct twins *twins = arena_array(checker->arena, index->len, sizeof *twins);
+    size_t n = 0;
     for (size_t i = 0; i < index->len; i++) {
         const struct object *object = index->objects[i];
         const struct object *before = i > 0 ? index->objects[i - 1] : NULL;
@@ -80,7 +154,11 @@ static void check_ids(struct checker *checker, const struct index *index)
                          object->kind == CONTENT_READINGS;
         if (before != NULL && before->kind == object->kind &&
             (is_single || strcmp(before->id, object->id) == 0)) {
-            error_twice(checker, object, before);
+            before = is_single ? before : index_find(index, object->kind, object->id);
+            twins[n] = is_copy_of(index, object, before) ? (struct twins){object, before, NULL}
+                                                         : (struct twins){before, object, NULL};
+            twins[n].home = home_of(checker, twins[n].copy, twins[n].original);
+            n++;
         }
         /* Sessions are named by either, so a room may not be called as an activity is. */
         const struct object *series =
@@ -89,6 +167,8 @@ static void check_ids(struct checker *checker, const struct index *index)
             error_twice(checker, object, series);
         }
     }
+    checker->has_unread = checker->has_unread || n > 0; /* one of them was to have another id */
+    return check_twins(checker, twins, n);
 }
 
 static const struct object *find_target(const struct index *index,
@@ -123,27 +203,57 @@ static const char *kinds_in_words(struct checker *checker, unsigned kinds)
     return text;
 }
 
+/* The one that was mistyped, else those that it could name. */
+static const char *list_fitting(struct checker *checker, const struct reference *reference)
+{
+    enum { LISTED_MAX = 30 };
+    struct near near = {.typed = reference->id};
+    const char *list = "";
+    size_t n = 0;
+    for (const struct object *object = checker->objects; object != NULL; object = object->next) {
+        if ((reference->kinds >> object->kind & 1U) != 0 &&
+            (object->station[0] == '\0' || str_equal(object->station, reference->station)) &&
+            (reference->of == NULL || str_equal(node_word(object->node, "of"), reference->of))) {
+            near_offer(&near, object->id);
+            if (n++ <= LISTED_MAX) {
+                list =
+                    check_join(checker, list, n > LISTED_MAX ? "…" : check_name(checker, object));
+            }
+        }
+    }
+    return near.word != NULL ? text_fmt(checker->arena, checker->lang, MSG_FILE_THIS, near.word)
+           : n > 0           ? text_fmt(checker->arena, checker->lang, MSG_EXPECTS_WORD, list)
+                             : text_get(checker->lang, MSG_FILE_NONE_YET);
+}
+
 static void check_reference(struct checker *checker, const struct index *index,
                             const struct reference *reference)
 {
     const struct object *object = find_target(index, reference);
     const char *kinds = kinds_in_words(checker, reference->kinds);
     const char *id = check_quote(checker, reference->id);
-    if (object == NULL) {
-        /* It may stand in a file that could not be read. */
-        if (!checker->has_unread) {
-            check_say(checker, reference->at, MSG_CHECK_GONE, kinds, id);
-        }
-    } else if (object->station[0] != '\0' && strcmp(object->station, reference->station) != 0) {
+    bool is_elsewhere = object != NULL && object->station[0] != '\0' &&
+                        strcmp(object->station, reference->station) != 0;
+    if ((object == NULL || is_elsewhere) && checker->has_unread) {
+        return; /* it may stand in what could not be read */
+    }
+    if (object == NULL && checker->is_edit) {
+        check_say(checker, reference->at, MSG_CHECK_GONE, kinds, id);
+    } else if (object == NULL) {
+        check_say(checker, reference->at, MSG_FILE_GONE, kinds, id,
+                  list_fitting(checker, reference));
+    } else if (is_elsewhere) {
         check_say(checker, reference->at, MSG_CHECK_ELSEWHERE, kinds, id, object->station);
     } else if (reference->of != NULL && strcmp(node_word(object->node, "of"), reference->of) != 0) {
-        check_error(checker, reference->at,
-                    "the category \"%s\" does not group %s; expected one with \"of: %s\"", id,
-                    reference->of, reference->of);
+        check_say(checker, reference->at, MSG_FILE_CATEGORY_OF, id, reference->of,
+                  list_fitting(checker, reference));
     } else if (reference->session != NULL &&
                !session_is_held(checker, object->node, reference->session)) {
-        check_say(checker, reference->at,
-                  object->kind == CONTENT_ROOM ? MSG_CHECK_NO_SLOT : MSG_CHECK_NO_SESSION, id);
+        /* An activity that changes its weekday does not make its past notices wrong. */
+        enum msg msg = object->kind == CONTENT_ROOM ? MSG_CHECK_NO_SLOT : MSG_CHECK_NO_SESSION;
+        check_tell(checker,
+                   reference->session->day < checker->today ? CONTENT_WARNING : CONTENT_ERROR,
+                   reference->at, (int)msg, id, (const char *)NULL);
     }
 }
 
@@ -168,9 +278,7 @@ static void check_menus(struct checker *checker, const struct index *index)
                 strcmp(node_word(before->node, "audience"), node_word(menu->node, "audience")) ==
                     0) {
                 checker->file = menu->file;
-                check_error(checker, menu->node->at,
-                            "menu \"%s\" is for the same audience; expected one menu for each",
-                            before->id);
+                check_say(checker, menu->node->at, MSG_FILE_MENU_TWICE, before->id);
                 break;
             }
         }
@@ -202,22 +310,18 @@ static void check_stations(struct checker *checker, const struct index *index)
         if (object->kind == CONTENT_STATION) {
             is_any = true;
             if (!has_menu(index, object->id)) {
-                check_error(checker, object->node->at,
-                            "station \"%s\" has no menu; expected one in \"menus\" of its folder",
-                            object->id);
+                check_say(checker, object->node->at, MSG_FILE_NO_MENU, object->id);
             }
         } else if (object->station[0] != '\0' && strcmp(object->station, told) != 0 &&
                    index_find(index, CONTENT_STATION, object->station) == NULL) {
             told = object->station;
-            check_error(checker, object->node->at,
-                        "the folder \"%s\" has no station; expected \"station\" with that id in it",
-                        check_quote(checker, object->station));
+            check_say(checker, object->node->at, MSG_FILE_FOLDER_ALONE,
+                      check_quote(checker, object->station));
         }
     }
     if (!is_any) {
         checker->file = checker->folder;
-        check_error(checker, (struct place){1, 1},
-                    "no station at all; expected a folder with a station.yaml");
+        check_say(checker, (struct place){1, 1}, MSG_FILE_NO_STATION);
     }
 }
 
@@ -237,36 +341,35 @@ static void check_calendars(struct checker *checker, const struct index *index)
         checker->file = object->file;
         struct date end = {(int32_t)year, 12, 31};
         if (!node_flag(object->node, "announced")) {
-            if (day_of_date(end) >= checker->today) {
-                check_warn(checker, object->node->at,
-                           "the holidays of %s are not announced yet; expected them here once "
-                           "they are",
-                           object->id);
+            if (day_of_date(end) >= checker->today && !object->is_in_force) {
+                check_warn(checker, object->node->at, MSG_FILE_UNANNOUNCED, object->id);
             }
             continue;
         }
         calendar_finish(object->json);
         if (day_of_date(end) > known_until) {
             known_until = day_of_date(end);
-            at = object->node->at;
+            at = object->is_in_force ? at : object->node->at;
             file = object->file;
         }
     }
     checker->file = file;
     if (known_until == 0 && !checker->has_unread) {
-        check_warn(checker, at, "no announced calendar; expected \"calendar\" of this year");
+        check_warn(checker, at, MSG_FILE_NO_CALENDAR);
     } else if (known_until > 0 && known_until - checker->today < WARN_DAYS) {
-        struct date last = date_of_day(known_until);
-        check_warn(checker, at,
-                   "the calendar ends on %04d-%02d-%02d; expected the next year's 60 days before",
-                   (int)last.year, (int)last.month, (int)last.day);
+        char last[DATE_TEXT_SIZE];
+        date_write(known_until, last);
+        check_warn(checker, at, MSG_FILE_CALENDAR_ENDS, last);
     }
 }
 
 const struct object **check_whole(struct checker *checker, size_t *len)
 {
     struct index index = index_make(checker);
-    check_ids(checker, &index);
+    *len = index.len;
+    if (!check_ids(checker, &index)) {
+        return index.objects;
+    }
     check_references(checker, &index);
     check_menus(checker, &index);
     check_stations(checker, &index);
@@ -278,7 +381,7 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     check_changes(checker, index.objects, index.len);
     check_seasons(checker, index.objects, index.len);
     check_icons(checker, index.objects, index.len);
-    *len = index.len;
+    check_surprises(checker);
     return index.objects;
 }
 

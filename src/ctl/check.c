@@ -1,70 +1,89 @@
-/* check. */
-#include <limits.h>
-#include <stdio.h>
+#include "ctl/check.h"
+
 #include <stdlib.h>
 
-#include "base/arena.h"
-#include "base/file.h"
-#include "content/content.h"
-#include "ctl/ctl.h"
 #include "ctl/glyphs.h"
+#include "lang/text.h"
+#include "store/revision.h"
 #include "trust/env_real.h"
 
-static void print_notes(FILE *to, struct arena *arena, const struct content_report *report)
+enum status checked_read(struct ctl *ctl, const char *dir, enum lang lang, FILE *to,
+                         struct arena *arena, struct checked *out)
 {
-    for (size_t i = 0; i < report->notes_len; i++) {
-        fprintf(to, "%s\n", content_note_line(arena, &report->notes[i]));
+    struct content_source source = {
+        .dir = dir, .today = day_of_instant(ctl->env.wall(ctl->env.ctx)), .lang = lang};
+    *out = (struct checked){0};
+    enum status status = ctl->store != NULL ? revision_read(ctl->store, arena, &source.in_force,
+                                                            &source.in_force_len)
+                                            : OK;
+    if (status != OK) {
+        return status;
     }
+    source.fonts = glyphs_open();
+    status = content_read_source(&source, arena, &out->report, &out->rows, &out->rows_len);
+    for (size_t i = 0; i < out->report.notes_len; i++) {
+        fprintf(to, "%s\n", content_note_line(arena, &out->report.notes[i]));
+    }
+    if (source.fonts.has == NULL) {
+        fprintf(to, "%s: %s\n", dir,
+                text_fmt(arena, lang, MSG_FILE_WARNING, text_get(lang, MSG_FILE_NO_FONTS)));
+        out->report.warnings++;
+    }
+    glyphs_close(&source.fonts);
+    return status;
 }
 
-/* 0, or how many characters cannot be shown; said, when this machine cannot tell. */
-static size_t check_glyphs(const char *dir, const struct content_row *rows, size_t rows_len,
-                           size_t *warnings)
+static int check(const struct program *program, struct ctl *ctl, const char *dir, enum lang lang)
 {
-    char faces[PATH_MAX];
-    size_t missing = 0;
-    file_beside_program("faces", YIZHAN_FACES_DIR, faces);
-    if (glyphs_check(dir, faces, rows, rows_len, stdout, &missing) != OK) {
-        printf("%s: warning: whether the fonts have every character was not checked; expected the "
-               "fonts that %s names\n",
-               dir, faces);
-        *warnings += 1;
+    struct arena arena = {0};
+    struct checked checked;
+    enum status status = checked_read(ctl, dir, lang, stdout, &arena, &checked);
+    if (status == OK || checked.report.errors > 0) {
+        printf("%s: %s\n", dir,
+               text_fmt(&arena, lang, MSG_FILE_SUM,
+                        text_number(&arena, (int64_t)checked.report.errors),
+                        text_number(&arena, (int64_t)checked.report.warnings)));
+    } else {
+        ctl_fail(program, "%s: %s", dir, status_text(status));
     }
-    return missing;
+    arena_fini(&arena);
+    return status == OK ? EXIT_SUCCESS : EXIT_FAILED;
 }
 
 int ctl_check(int argc, char **argv)
 {
-    static const struct program program = {.name = "yizhanctl check",
-                                           .purpose = "Names every mistake in a content directory, "
-                                                      "with its place and what was expected.",
-                                           .arguments = "DIR",
-                                           .arguments_min = 1,
-                                           .arguments_max = 1};
+    enum { DB, LANG, LEN };
+    static const struct program_option options[LEN] = {
+        [DB] = {"--db", "PATH", "the hub's database, for a station's folder that lies alone",
+                OPTION_OPTIONAL},
+        [LANG] = CTL_OPTION_LANG,
+    };
+    static const struct program program = {
+        .name = "yizhanctl check",
+        .purpose = "Names every mistake in a content directory, or in one station's folder, with "
+                   "its place and what was expected.",
+        .options = options,
+        .options_len = LEN,
+        .arguments = "DIR",
+        .arguments_min = 1,
+        .arguments_max = 1};
+    const char *values[LEN] = {NULL};
     const char *arguments[2];
-    struct arena arena = {0};
-    struct content_report report = {0};
-    struct env env;
-    enum options_result parsed = options_parse(&program, argc, argv, NULL, arguments);
+    struct ctl ctl = {0};
+    enum lang lang = LANG_EN;
+    enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    if (env_real_init(&env) != OK) {
-        return ctl_fail(&program, "the crypto library cannot be initialised");
+    int exit_status = ctl_take_lang(&program, values[LANG], &lang);
+    if (exit_status == EXIT_SUCCESS && values[DB] != NULL) {
+        exit_status = ctl_open(&ctl, &program, values[DB], CTL_MUST_EXIST, STORE_READ_ONLY);
+    } else if (exit_status == EXIT_SUCCESS && env_real_init(&ctl.env) != OK) {
+        exit_status = ctl_fail(&program, "the crypto library cannot be initialised");
     }
-    const struct content_row *rows = NULL;
-    size_t rows_len = 0;
-    enum status status = content_read(arguments[0], day_of_instant(env.wall(env.ctx)), &arena,
-                                      &report, &rows, &rows_len);
-    print_notes(stdout, &arena, &report);
-    if (status == OK) {
-        report.errors += check_glyphs(arguments[0], rows, rows_len, &report.warnings);
+    if (exit_status == EXIT_SUCCESS) {
+        exit_status = check(&program, &ctl, arguments[0], lang);
     }
-    if (status == OK || report.errors > 0) {
-        printf("%s: %zu errors, %zu warnings\n", arguments[0], report.errors, report.warnings);
-    } else {
-        ctl_fail(&program, "%s: %s", arguments[0], status_text(status));
-    }
-    arena_fini(&arena);
-    return status == OK && report.errors == 0 ? EXIT_SUCCESS : EXIT_FAILED;
+    ctl_close(&ctl);
+    return exit_status;
 }

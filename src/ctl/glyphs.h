@@ -1,17 +1,11 @@
-/* Which characters of a content directory no font has. */
+/* Which characters the terminals' fonts have, for the checker. */
 #ifndef CTL_GLYPHS_H
 #define CTL_GLYPHS_H
 
-#include <stddef.h>
-#include <stdio.h>
+#include "content/content.h"
 
-#include "base/status.h"
-#include "domain/content.h"
-
-/* Prints "FILE:LINE: …" for each line of dir's files with a character that is in the rows and in no
- * face of the list at faces_path, as far as the first such lines go; *missing_len is how many
- * characters there are. ERR_NOT_FOUND, ERR_IO, ERR_PARSE: the main fonts cannot be read here. */
-enum status glyphs_check(const char *dir, const char *faces_path, const struct content_row *rows,
-                         size_t rows_len, FILE *to, size_t *missing_len) MUST_CHECK;
+/* Those that the list beside this program names; where they cannot be opened, `has` is NULL. */
+struct content_fonts glyphs_open(void);
+void glyphs_close(struct content_fonts *fonts);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "catalogue/catalogue.h"
-#include "content/content.h"
+#include "ctl/check.h"
 #include "ctl/publishing.h"
 #include "store/journal.h"
 
@@ -20,8 +20,9 @@ static const struct program_option options[LEN] = {
     {"--until", "DATE", "the last day on which they count", OPTION_OPTIONAL}};
 static const struct program program = {
     .name = "yizhanctl load",
-    .purpose = "Tells what a content directory changes and whom that concerns, and makes it the "
-               "revision in force, if it has no mistake.",
+    .purpose =
+        "Tells what a content directory, or one station's folder, changes and whom that concerns, and makes it the "
+        "revision in force, if it has no mistake.",
     .options = options,
     .options_len = LEN,
     .arguments = "DIR",
@@ -97,11 +98,13 @@ int load_rows(struct publishing *publishing, const char *what, const struct cont
 
 static int read_files(struct publishing *publishing, struct loading *loading)
 {
-    struct content_report report = {0};
-    enum status status = content_read(loading->what, day_of_instant(publishing->now),
-                                      &publishing->arena, &report, &loading->rows, &loading->n);
-    for (size_t i = 0; i < report.notes_len; i++) {
-        fprintf(stderr, "%s\n", content_note_line(&publishing->arena, &report.notes[i]));
+    struct checked checked;
+    enum status status = checked_read(&publishing->ctl, loading->what, publishing->lang, stderr,
+                                      &publishing->arena, &checked);
+    loading->rows = checked.rows;
+    loading->n = checked.rows_len;
+    if (status == OK && checked.report.has_in_force) {
+        printf("%s\n", SAY(publishing, MSG_FILE_SHARED_STAYS, loading->what));
     }
     return status == OK
                ? EXIT_SUCCESS
@@ -165,12 +168,14 @@ static int load(struct publishing *publishing, const char *dir, const char *cons
         return options_complain(&program, "--remove-station cannot wait for --from or --until");
     }
     int wrong = dated_take_span(publishing, values[FROM], values[UNTIL], &span);
+    bool is_new = !is_dated && access(values[OPTION_DB], F_OK) != 0;
+    if (wrong == EXIT_SUCCESS && !is_new) {
+        wrong = publishing_open(publishing, values[OPTION_DB], CTL_MUST_EXIST);
+    }
     wrong = wrong != EXIT_SUCCESS ? wrong : read_files(publishing, &loading);
-    if (wrong == EXIT_SUCCESS && !is_dated && access(values[OPTION_DB], F_OK) != 0) {
+    if (wrong == EXIT_SUCCESS && is_new) {
         return load_anew(publishing, values[OPTION_DB], &loading);
     }
-    wrong = wrong != EXIT_SUCCESS ? wrong
-                                  : publishing_open(publishing, values[OPTION_DB], CTL_MUST_EXIST);
     wrong = wrong != EXIT_SUCCESS ? wrong
                                   : check_removed(store_catalogue(publishing->ctl.store), &loading);
     if (wrong != EXIT_SUCCESS) {

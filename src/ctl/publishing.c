@@ -17,7 +17,7 @@ int publishing_init(struct publishing *publishing, const struct program *program
 {
     char name[MEMBER_NAME_SIZE];
     const char *by = values[OPTION_BY];
-    struct env env;
+    struct env *env = &publishing->ctl.env;
     *publishing = (struct publishing){.program = program,
                                       .is_dry = values[OPTION_DRY] != NULL,
                                       .replaces = values[OPTION_REPLACE] != NULL};
@@ -28,10 +28,10 @@ int publishing_init(struct publishing *publishing, const struct program *program
         return options_complain(program, "--by: expected the id of somebody of staff");
     }
     publishing->by = by != NULL ? arena_strdup(&publishing->arena, name) : NULL;
-    if (env_real_init(&env) != OK) {
+    if (env_real_init(env) != OK) {
         return ctl_fail(program, "the crypto library cannot be initialised");
     }
-    publishing->now = env.wall(env.ctx);
+    publishing->now = env->wall(env->ctx);
     int wrong = ctl_take_lang(program, values[OPTION_LANG], &publishing->lang);
     return wrong != EXIT_SUCCESS ? wrong : ctl_check_path(program, values[OPTION_DB]);
 }
@@ -87,6 +87,7 @@ int publishing_ask(struct publishing *publishing, const char *question)
     if (fgets(answer, sizeof answer, stdin) == NULL) {
         printf("\n");
     }
+    utf8_tidy_typed(answer);
     return sscanf(answer, "%63s", word) == 1 && is_yes(word)
                ? EXIT_SUCCESS
                : publishing_fail(publishing, SAY_PLAIN(publishing, MSG_LOAD_DECLINED));

@@ -75,11 +75,11 @@ static void test_staffing(const struct catalogue *catalogue)
     }
 }
 
-/* Clean but for what nobody can know yet. */
+/* Clean but for what nobody can know yet, and for the phones and badges of a demo. */
 static void test_report(const struct demo *demo)
 {
     CHECK_INT(demo->report.errors, 0);
-    CHECK_INT(demo->report.warnings, 2);
+    CHECK_INT(demo->report.warnings, 5);
     CHECK_STR(content_note_line((struct arena *)&demo->arena, &demo->report.notes[0]),
               "kiosk-config/calendar-2026.yaml:8:3: warning: the calendar ends on 2026-12-31; "
               "expected the next year's 60 days before");
@@ -90,7 +90,7 @@ static void test_report(const struct demo *demo)
     struct arena arena = {0};
     struct content_report early;
     CHECK_INT(content_check("kiosk-config/", day(2026, 10, 1), &arena, &early), OK);
-    CHECK_INT(early.warnings, 1);
+    CHECK_INT(early.warnings, 4);
     arena_fini(&arena);
 }
 
@@ -338,13 +338,7 @@ static void test_plans(const struct catalogue *catalogue)
     CHECK_STR(riders->items[5].id, "menu.around");
 }
 
-static void count_text(void *ctx, const char *text)
-{
-    CHECK(utf8_is_valid(text, strlen(text)));
-    *(size_t *)ctx += 1;
-}
-
-/* Equal content gives equal rows, in an order of its own; a hook reaches each string. */
+/* Equal content gives equal rows, in an order of its own. */
 static void test_rows(const struct demo *demo)
 {
     struct arena arena = {0};
@@ -377,9 +371,6 @@ static void test_rows(const struct demo *demo)
         CHECK(strcmp(rows[i].kind, "menu") != 0 || target == NULL ||
               (later != NULL && items < later && target > later));
     }
-    size_t strings = 0;
-    content_each_string(rows, n, count_text, &strings);
-    CHECK(strings > 2000);
     arena_fini(&arena);
 }
 
@@ -392,7 +383,7 @@ static void test_bad_pictures(void)
     static const struct {
         const char *name, *bytes, *says;
     } cases[] = {
-        {"none.png", NULL, "cannot be read (not there)"},
+        {"none.png", NULL, "cannot be read"},
         {"a.png", "\x89PNG\r\n\x1a\n and then nothing", "breaks off"},
         {"a.pdf", "%PDF-1.7 a plan by an office program", "is no picture of that kind"},
         {"../a.png", NULL, "does not fit"},
@@ -451,41 +442,25 @@ static void test_folders(void)
     const char *file = arena_printf(&arena, "%s/demo/a.yaml", folder);
     const char *link = arena_printf(&arena, "%s/b.yaml", folder);
     CHECK(mkdir(station, 0700) == 0);
-    CHECK_INT(file_replace(file, "grids: {}\n", 10, 0600), OK);
+    CHECK_INT(file_replace(file, "grids: no\n", 10, 0600), OK);
     CHECK(symlink("nothing", link) == 0);
     CHECK_INT(content_read(folder, 0, &arena, &report, &rows, &n), ERR_NOT_FOUND);
     CHECK(rows == NULL);
     CHECK_INT(report.errors, 2);
     CHECK_STR(content_note_line(&arena, &report.notes[0]),
               arena_printf(&arena,
-                           "%s:1:1: it cannot be read (not there); expected a readable "
+                           "%s:1:1: it cannot be read; expected a readable "
                            "file or folder",
                            link));
     unlink(link);
 
     CHECK_INT(content_read(file, 0, &arena, &report, &rows, &n), ERR_NOT_FOUND);
     CHECK_STR(content_note_line(&arena, &report.notes[0]),
-              arena_printf(&arena,
-                           "%s:1:1: a file; expected the folder with the content of all stations",
-                           file));
+              arena_printf(
+                  &arena,
+                  "%s:1:1: a file; expected the folder with the content of all stations, or of one",
+                  file));
 
-    /* What an editor or an office suite made of a name. */
-    static const char *const passed_over[] = {"demo/menu.yml", "demo/notices.yaml.txt", "A.YAML"};
-    for (size_t i = 0; i < sizeof passed_over / sizeof passed_over[0]; i++) {
-        const char *other = arena_printf(&arena, "%s/%s", folder, passed_over[i]);
-        const char *line = arena_printf(
-            &arena,
-            "%s:1:1: warning: not read; expected a name that ends in .yaml, if it is to count",
-            other);
-        size_t said = 0;
-        CHECK_INT(file_replace(other, "grids: {}\n", 10, 0600), OK);
-        (void)!content_read(folder, 0, &arena, &report, &rows, &n);
-        for (size_t k = 0; k < report.notes_len; k++) {
-            said += strcmp(content_note_line(&arena, &report.notes[k]), line) == 0;
-        }
-        CHECK_INT(said, 1);
-        unlink(other);
-    }
     unlink(file);
     rmdir(station);
     rmdir(folder);

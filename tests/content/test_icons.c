@@ -5,10 +5,11 @@
 
 #include "content/content.h"
 
-static const char top[] = "categories:\n"
-                          "  - {id: ca, of: activities, icon: hand, name: N}\n"
-                          "  - {id: cr, of: requests, icon: hand, name: N}\n"
-                          "calendar: {id: 2026, announced: true}\n";
+static const char top[] =
+    "categories:\n"
+    "  - {id: ca, of: activities, icon: hand, name: N}\n"
+    "  - {id: cr, of: requests, icon: hand, name: N}\n"
+    "calendar: {id: 2026, announced: true, holidays: {name: N, from: 2026-10-01, until: 2026-10-01}}\n";
 static const char base[] =
     "station: {id: s, name: S, area: A, address: B, hours: H, phone: 000-1,\n"
     "          desk: {opens: 08:30, closes: 17:30}}\n"

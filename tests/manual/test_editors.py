@@ -71,10 +71,10 @@ class Examples(unittest.TestCase):
         self.copy(*lessons())
 
     def assert_clean(self, after):
-        """Warnings about calendars come and go with the date."""
+        """Some warnings come and go with the date, and examples have no real phone numbers."""
         status, said = self.ctl("check", "kiosk-config")
         warnings = [line for line in said.splitlines()
-                    if "warning:" in line and "/calendar-" not in line]
+                    if "warning:" in line and not re.search("/calendar-|all past|of the demo|take place then|ask where", line)]
         self.assertTrue(status == 0 and not warnings, f"after {after}:\n{said}")
 
     def test_each_page_leaves_content_without_a_mistake(self):
@@ -85,6 +85,7 @@ class Examples(unittest.TestCase):
             if blocks(page, "yaml"):
                 self.copy(page)
                 self.assert_clean(page)
+        self.assertNotIn("ask where", self.ctl("check", "kiosk-config")[1])
 
     def test_lines_to_choose_from_are_accepted(self):
         self.copy_alone()
@@ -119,7 +120,7 @@ class Examples(unittest.TestCase):
                 file = next((file for file in good if right.encode() in good[file]), None)
                 self.assertIsNotNone(file, f"no example has “{right}”")
                 file.write_bytes(good[file].replace(right.encode(), wrong.encode(), 1))
-                status, said = self.ctl("check", "kiosk-config")
+                status, said = self.ctl("check", "kiosk-config", "--lang", "zh")
                 file.write_bytes(good[file])
                 self.assertEqual(status, 1, said)
                 self.assertRegex(said, rf"hill/{file.name}:.*{re.escape(message)}")

@@ -1,15 +1,21 @@
-#include "content/yaml.h"
+#include "typed/yaml.h"
 
 #include <string.h>
 
 #include <yaml.h>
 
+#include "base/str.h"
 #include "base/utf8.h"
+#include "lang/text.h"
+#include "typed/encoding.h"
+#include "typed/mend.h"
+#include "typed/why.h"
 
 struct loader {
     yaml_parser_t parser;
     struct arena *arena;
-    const struct yaml_sink *sink;
+    const struct yaml_reader *reader;
+    const struct mended *mended;
     const char *text;
     size_t len;
     size_t skipped;          /* bytes of a byte order mark before text */
@@ -18,9 +24,20 @@ struct loader {
     bool has_failed; /* the parser is of no more use */
 };
 
-static struct place place_of(yaml_mark_t mark)
+/* As it was typed, before signs were mended. */
+static int column_of(const struct loader *loader, size_t character, int otherwise)
 {
-    return (struct place){(int)mark.line + 1, (int)mark.column + 1};
+    const struct buf *columns = &loader->mended->columns;
+    int column = otherwise;
+    if (character < columns->len / sizeof column) {
+        memcpy(&column, columns->data + character * sizeof column, sizeof column);
+    }
+    return column;
+}
+
+static struct place place_of(const struct loader *loader, yaml_mark_t mark)
+{
+    return (struct place){(int)mark.line + 1, column_of(loader, mark.index, (int)mark.column + 1)};
 }
 
 static bool is_inside_character(char byte)
@@ -59,7 +76,7 @@ static struct place place_of_byte(const char *text, size_t len, size_t offset)
     for (size_t i = 0; i < len && i < offset;) {
         size_t bytes;
         (void)utf8_next(text + i, len - i, &bytes);
-        if (text[i] == '\n') {
+        if (text[i] == '\n' || (text[i] == '\r' && text[i + 1] != '\n')) {
             at.line++;
             at.column = 1;
         } else {
@@ -72,7 +89,7 @@ static struct place place_of_byte(const char *text, size_t len, size_t offset)
 
 static void tell(struct loader *loader, struct place at, const char *text)
 {
-    loader->sink->mistake(loader->sink->ctx, at, text);
+    loader->reader->mistake(loader->reader->ctx, at, text);
 }
 
 static void fail(struct loader *loader, struct place at, const char *text)
@@ -83,55 +100,32 @@ static void fail(struct loader *loader, struct place at, const char *text)
     }
 }
 
-/* What Chinese keyboards put where YAML wants its own sign, in the line of the problem or the one
- * before, where the parser has often noticed nothing yet; NULL: nothing of the kind. */
-static const char *find_slip(const struct loader *loader, int line)
+static const char *say(const struct loader *loader, enum msg msg)
 {
-    static const struct {
-        const char *typed, *name, *meant;
-    } slips[] = {
-        {"\xef\xbc\x9a", "“\xef\xbc\x9a”", "“: ”"},
-        {"\xef\xbc\x8c", "“\xef\xbc\x8c”", "“, ”"},
-        {"\xe3\x80\x80", "wide space", "ordinary ones"},
-        {"\t", "tab", "spaces"},
-    };
-    const char *start = loader->text, *end = loader->text + loader->len;
-    for (int at = 1; at < line - 1 && start < end; at++) {
-        const char *newline = memchr(start, '\n', (size_t)(end - start));
-        start = newline != NULL ? newline + 1 : end;
-    }
-    const char *stop = start;
-    for (int i = 0; i < 2 && stop < end; i++) {
-        const char *newline = memchr(stop, '\n', (size_t)(end - stop));
-        stop = newline != NULL ? newline + 1 : end;
-    }
-    const char *lines = arena_strndup(loader->arena, start, (size_t)(stop - start));
-    for (size_t i = 0; i < sizeof slips / sizeof slips[0]; i++) {
-        if (strstr(lines, slips[i].typed) != NULL) {
-            return arena_printf(loader->arena, "is the %s in line %d or before it meant as %s?",
-                                slips[i].name, line, slips[i].meant);
-        }
-    }
-    return NULL;
+    return text_get(loader->reader->lang, msg);
 }
 
 static void fail_parser(struct loader *loader)
 {
     const yaml_parser_t *parser = &loader->parser;
-    if (parser->error == YAML_READER_ERROR) {
-        struct place at = place_of_byte(loader->text, loader->len, parser->problem_offset);
-        bool is_utf8 = utf8_is_valid(loader->text, loader->len);
-        fail(loader, at,
-             is_utf8 ? "a control character; expected it deleted"
-                     : "not UTF-8; expected the file saved again with the encoding UTF-8");
-        return;
+    size_t byte = parser->problem_offset;
+    const char *why = say(loader, MSG_YAML_CONTROL);
+    if (parser->error != YAML_READER_ERROR) {
+        struct objection objection = {loader->text, parser->problem != NULL ? parser->problem : "",
+                                      byte_of(loader, parser->problem_mark) - loader->skipped,
+                                      byte_of(loader, parser->context_mark) - loader->skipped};
+        why = why_not_yaml(loader->arena, loader->reader->lang, &objection, &byte);
     }
-    struct place at = place_of(parser->problem_mark);
-    const char *slip = find_slip(loader, at.line);
-    fail(loader, at,
-         arena_printf(loader->arena, "not YAML: %s; %s",
-                      parser->problem != NULL ? parser->problem : "it cannot be read",
-                      slip != NULL ? slip : "expected the layout of the lines around it"));
+    struct place at = place_of_byte(loader->text, loader->len, byte);
+    at.column =
+        column_of(loader, utf8_count(arena_strndup(loader->arena, loader->text, byte)), at.column);
+    fail(loader, at, why);
+}
+
+static void fail_sign(struct loader *loader, const yaml_event_t *event, const char *sign)
+{
+    fail(loader, place_of(loader, event->start_mark),
+         text_fmt(loader->arena, loader->reader->lang, MSG_YAML_SIGN, sign));
 }
 
 static bool next_event(struct loader *loader, yaml_event_t *event)
@@ -164,10 +158,10 @@ static void refuse_marks(struct loader *loader, const yaml_event_t *event)
         tag = event->data.mapping_start.tag;
     }
     if (anchor != NULL) {
-        tell(loader, place_of(event->start_mark), "an anchor (&); expected the value written out");
+        fail_sign(loader, event, "&");
     }
     if (tag != NULL) {
-        tell(loader, place_of(event->start_mark), "a tag (!); expected the plain value");
+        fail_sign(loader, event, "!");
     }
 }
 
@@ -209,10 +203,24 @@ static const char *read_key(struct loader *loader, const yaml_event_t *event, in
         return NULL;
     }
     if (key->kind != NODE_SCALAR) {
-        tell(loader, key->at, "a key that is a list or a map; expected a word");
+        fail(loader, key->at, say(loader, MSG_YAML_KEY));
         return NULL;
     }
     return key->text;
+}
+
+/* Mostly two entries have become one, or a section's name was copied with its example; what follows
+ * would only repeat that. */
+static void fail_twice(struct loader *loader, struct place at, const struct node *first, int depth)
+{
+    enum msg msg = depth == 1                    ? MSG_YAML_TWICE_SECTION
+                   : str_equal(first->key, "id") ? MSG_YAML_TWICE_ID
+                                                 : MSG_YAML_TWICE;
+    char *key = arena_strdup(loader->arena, first->key);
+    utf8_strip_controls(key, false);
+    fail(loader, at,
+         text_fmt(loader->arena, loader->reader->lang, msg, key,
+                  text_number(loader->arena, first->key_at.line)));
 }
 
 static void read_map(struct loader *loader, struct node *map, int depth)
@@ -223,9 +231,9 @@ static void read_map(struct loader *loader, struct node *map, int depth)
     while (next_event(loader, &event)) {
         bool is_end = event.type == YAML_MAPPING_END_EVENT;
         if (++keys > YAML_KEYS_MAX) {
-            fail(loader, map->at, "too many keys; expected at most 100 in one map");
+            fail(loader, map->at, say(loader, MSG_YAML_KEYS));
         }
-        struct place at = place_of(event.start_mark);
+        struct place at = place_of(loader, event.start_mark);
         size_t key_begin = byte_of(loader, event.start_mark);
         size_t key_end = byte_of(loader, event.end_mark);
         const char *key = is_end ? NULL : read_key(loader, &event, depth);
@@ -241,9 +249,11 @@ static void read_map(struct loader *loader, struct node *map, int depth)
         if (key == NULL || child == NULL) {
             continue;
         }
-        if (yaml_get(map, key) != NULL) {
-            tell(loader, at,
-                 arena_printf(loader->arena, "\"%s\" stands here twice; expected it once", key));
+        child->is_bare = child->kind == NODE_SCALAR && child->begin == child->end &&
+                         memchr(loader->text - loader->skipped + key_end, ':',
+                                child->begin > key_end ? child->begin - key_end : 0) == NULL;
+        if (yaml_get(map, key) != NULL && !child->is_bare) {
+            fail_twice(loader, at, yaml_get(map, key), depth);
             continue;
         }
         child->key = key;
@@ -259,7 +269,7 @@ static void fill_scalar(struct loader *loader, const yaml_event_t *event, struct
     const char *text = (const char *)event->data.scalar.value;
     size_t len = event->data.scalar.length;
     if (memchr(text, '\0', len) != NULL) {
-        tell(loader, node->at, "a NUL character; expected text");
+        tell(loader, node->at, say(loader, MSG_YAML_CONTROL));
     }
     yaml_scalar_style_t style = event->data.scalar.style;
     node->is_block = style == YAML_LITERAL_SCALAR_STYLE || style == YAML_FOLDED_SCALAR_STYLE;
@@ -278,22 +288,26 @@ static void fill_scalar(struct loader *loader, const yaml_event_t *event, struct
     }
     node->text = arena_strndup(loader->arena, text, len);
     node->is_quoted = style != YAML_PLAIN_SCALAR_STYLE;
+    if (!node->is_quoted && str_starts(whole + node->end, " #")) {
+        const char *remark = whole + node->end + 1;
+        node->remark = arena_strndup(loader->arena, remark, strcspn(remark, "\r\n"));
+    }
 }
 
 /* NULL for an alias, or when the parser failed or a limit was passed. */
 static struct node *read_node(struct loader *loader, const yaml_event_t *event, int depth)
 {
-    struct place at = place_of(event->start_mark);
+    struct place at = place_of(loader, event->start_mark);
     if (event->type == YAML_ALIAS_EVENT) {
-        tell(loader, at, "an alias (*); expected the value written out");
+        fail_sign(loader, event, "*");
         return NULL;
     }
     if (depth >= YAML_DEPTH_MAX) {
-        fail(loader, at, "nested too deeply; expected at most 12 levels");
+        fail(loader, at, say(loader, MSG_YAML_DEEP));
         return NULL;
     }
     if (++loader->nodes > YAML_NODES_MAX) {
-        fail(loader, at, "too much in one file; expected at most 50000 values");
+        fail(loader, at, say(loader, MSG_YAML_MUCH));
         return NULL;
     }
     refuse_marks(loader, event);
@@ -324,8 +338,7 @@ static struct node *read_stream(struct loader *loader)
     while (next_event(loader, &event)) {
         bool is_end = event.type == YAML_STREAM_END_EVENT;
         if (event.type == YAML_DOCUMENT_START_EVENT && ++documents > 1) {
-            fail(loader, place_of(event.start_mark),
-                 "a second document (---); expected one document in a file");
+            fail(loader, place_of(loader, event.start_mark), say(loader, MSG_YAML_SECOND));
         } else if (event.type == YAML_SCALAR_EVENT || event.type == YAML_ALIAS_EVENT ||
                    event.type == YAML_SEQUENCE_START_EVENT ||
                    event.type == YAML_MAPPING_START_EVENT) {
@@ -339,29 +352,81 @@ static struct node *read_stream(struct loader *loader)
     return loader->has_failed ? NULL : root;
 }
 
-struct node *yaml_read(struct arena *arena, const char *text, size_t len,
-                       const struct yaml_sink *sink)
+/* wide: see mend_yaml. */
+static struct node *read_text(struct arena *arena, struct encoding_text in,
+                              const struct yaml_reader *reader, int wide, const char **text)
 {
-    struct loader loader = {.arena = arena, .sink = sink, .text = text, .len = len};
-    if (len > YAML_BYTES_MAX) {
-        fail(&loader, (struct place){1, 1}, "the file is too large; expected at most 1 MiB");
-        return NULL;
-    }
-    if (yaml_parser_initialize(&loader.parser) == 0) {
-        fail(&loader, (struct place){1, 1}, "no memory to read it; expected some");
-        return NULL;
-    }
+    struct mended mended;
+    struct node *root = NULL;
     /* The parser would take a byte order mark for the first line's indentation. */
-    if (len >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0) {
-        loader.skipped = 3;
-        loader.text += loader.skipped;
-        loader.len -= loader.skipped;
+    const char *mark = str_starts(in.text, ENCODING_BOM) ? ENCODING_BOM : "";
+    struct loader loader = {
+        .arena = arena, .reader = reader, .mended = &mended, .skipped = strlen(mark)};
+    mend_yaml(arena, in.text + loader.skipped, in.len - loader.skipped, reader, wide, &mended);
+    char *whole = arena_alloc(arena, loader.skipped + mended.text.len + 1);
+    memcpy(whole, mark, loader.skipped);
+    memcpy(whole + loader.skipped, mended.text.data, mended.text.len);
+    *text = whole;
+    loader.text = whole + loader.skipped;
+    loader.len = mended.text.len;
+    if (mended.mistake != NULL) {
+        fail(&loader, mended.at, mended.mistake);
+    } else if (yaml_parser_initialize(&loader.parser) == 0) {
+        fail(&loader, (struct place){1, 1}, say(&loader, MSG_YAML_MUCH));
+    } else {
+        yaml_parser_set_input_string(&loader.parser, (const unsigned char *)loader.text,
+                                     loader.len);
+        yaml_parser_set_encoding(&loader.parser, YAML_UTF8_ENCODING);
+        root = read_stream(&loader);
+        yaml_parser_delete(&loader.parser);
     }
-    yaml_parser_set_input_string(&loader.parser, (const unsigned char *)loader.text, loader.len);
-    yaml_parser_set_encoding(&loader.parser, YAML_UTF8_ENCODING);
-    struct node *root = read_stream(&loader);
-    yaml_parser_delete(&loader.parser);
+    mend_fini(&mended);
     return root;
+}
+
+static void pass_over(void *ctx, struct place at, const char *text)
+{
+    (void)ctx;
+    (void)at;
+    (void)text;
+}
+
+/* Who lines up by the eye gives a wide space the room of two; who has only the wrong input method
+ * on types as many as ever. */
+static int choose_wide(struct encoding_text in, const struct yaml_reader *reader)
+{
+    struct arena arena = {0};
+    struct yaml_reader quiet = *reader;
+    const char *text = NULL;
+    quiet.mistake = pass_over;
+    bool is_one = strstr(in.text, "\xe3\x80\x80") != NULL &&
+                  read_text(&arena, in, &quiet, 2, &text) == NULL &&
+                  read_text(&arena, in, &quiet, 1, &text) != NULL;
+    arena_fini(&arena);
+    return is_one ? 1 : 2;
+}
+
+struct node *yaml_read(struct arena *arena, const char *bytes, size_t len,
+                       const struct yaml_reader *reader, const char **text)
+{
+    static const enum msg why[] = {[ENCODING_DAMAGED] = MSG_YAML_DAMAGED,
+                                   [ENCODING_UNKNOWN] = MSG_YAML_ENCODING,
+                                   [ENCODING_DOCUMENT] = MSG_YAML_DOCUMENT};
+    struct encoding_text in;
+    const char *unused = NULL;
+    text = text != NULL ? text : &unused;
+    *text = "";
+    if (len > YAML_BYTES_MAX) {
+        reader->mistake(reader->ctx, (struct place){1, 1}, text_get(reader->lang, MSG_YAML_LARGE));
+        return NULL;
+    }
+    enum encoding_result result = encoding_read(arena, bytes, len, &in);
+    if (result != ENCODING_READ) {
+        reader->mistake(reader->ctx, place_of_byte(in.text, in.len, in.len),
+                        text_get(reader->lang, why[result]));
+        return NULL;
+    }
+    return read_text(arena, in, reader, choose_wide(in, reader), text);
 }
 
 const struct node *yaml_get(const struct node *map, const char *key)
@@ -375,4 +440,10 @@ const struct node *yaml_get(const struct node *map, const char *key)
         }
     }
     return NULL;
+}
+
+const struct node *yaml_first(const struct node *map, const char *key)
+{
+    const struct node *list = yaml_get(map, key);
+    return list != NULL && list->kind == NODE_LIST ? list->first : NULL;
 }

@@ -1,0 +1,21 @@
+/* A content directory as check and load read it. */
+#ifndef CTL_CHECK_H
+#define CTL_CHECK_H
+
+#include <stdio.h>
+
+#include "content/content.h"
+#include "ctl/ctl.h"
+
+struct checked {
+    struct content_report report;
+    const struct content_row *rows;
+    size_t rows_len;
+};
+
+/* Prints all notes. ctl's store may be NULL; else a station's folder is read beside what is in
+ * force for all. Fails as content_read does; out lies in the arena. */
+enum status checked_read(struct ctl *ctl, const char *dir, enum lang lang, FILE *to,
+                         struct arena *arena, struct checked *out) MUST_CHECK;
+
+#endif

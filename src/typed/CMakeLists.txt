@@ -1,0 +1,1 @@
+yizhan_library(typed LINKS lang domain base PkgConfig::YAML)

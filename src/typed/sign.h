@@ -1,0 +1,12 @@
+/* What a Chinese input method or a word processor gives in the place of a sign of ASCII. */
+#ifndef TYPED_SIGN_H
+#define TYPED_SIGN_H
+
+#include <stdint.h>
+
+enum { SIGN_WIDE_SPACE = 0x3000 };
+
+/* The sign that it looks like or stands for; any other character is its own. */
+uint32_t sign_meant(uint32_t point);
+
+#endif
