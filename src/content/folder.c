@@ -145,6 +145,7 @@ static struct names add_files(struct checker *checker, struct folder_files *fold
                   : errno == ENOENT ? MSG_FILE_NOT_THERE
                   : errno == EFBIG  ? MSG_FILE_TOO_MANY
                                     : MSG_FILE_UNREADABLE);
+        return (struct names){0};
     }
     for (size_t i = 0; i < names.len; i++) {
         const char *name = names.list[i], *rival = folder_rival(names.list, names.len, name);

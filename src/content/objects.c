@@ -211,7 +211,7 @@ void check_add_in_force(struct checker *checker, const struct content_row *rows,
     checker->file = text_get(checker->lang, MSG_FILE_IN_FORCE);
     checker->station = "";
     for (size_t i = 0; i < 2 * n; i++) {
-        const struct content_row *row = &rows[i % n];
+        const struct content_row *row = &rows[i < n ? i : i - n];
         const struct section *section = section_of_name(row->kind);
         if (i < n ? section == NULL || section->scope == SCOPE_STATION
                   : section != NULL || !is_named_by(checker, row->id)) {

@@ -32,12 +32,12 @@ static struct index index_make(struct checker *checker)
     for (const struct object *object = checker->objects; object != NULL; object = object->next) {
         index.len++;
     }
-    index.objects = arena_array(checker->arena, index.len, sizeof *index.objects);
+    index.objects = arena_array(checker->arena, index.len, sizeof(const struct object *));
     size_t n = 0;
     for (const struct object *object = checker->objects; object != NULL; object = object->next) {
         index.objects[n++] = object;
     }
-    qsort(index.objects, index.len, sizeof *index.objects, compare_objects);
+    qsort(index.objects, index.len, sizeof(const struct object *), compare_objects);
     return index;
 }
 

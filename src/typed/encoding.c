@@ -24,7 +24,7 @@ static bool convert(struct arena *arena, const char *from, const char *bytes, si
         is_whole = iconv(converter, &in, &len, &to, &room) != (size_t)-1;
         iconv_close(converter);
     }
-    memcpy(text, ENCODING_BOM, mark);
+    memcpy(text, ENCODING_BOM, sizeof ENCODING_BOM - 1);
     text += begins(text + mark, (size_t)(to - text) - mark, ENCODING_BOM) ? mark : 0;
     *out = (struct encoding_text){text, (size_t)(to - text)};
     return is_whole;
