@@ -37,6 +37,10 @@ static const char *read_date(struct checker *checker, const struct node *node, c
     if (typed_date(word, earliest, &day, &has_year) != TYPED_READ) {
         return NULL;
     }
+    /* Some write 2099 or 9999 for “for good”. */
+    if (date_of_day(day).year > 2099 && date_of_day(day).year != 9999) {
+        check_warn(checker, node->at, MSG_FILE_FAR, day_text(checker->arena, day));
+    }
     if (!has_year) {
         check_warn(checker, node->at, MSG_FILE_NO_YEAR_WRITTEN, check_quote(checker, node->text),
                    day_text(checker->arena, day));

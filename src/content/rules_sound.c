@@ -77,8 +77,9 @@ static const char *minutes_of(struct checker *checker, size_t packed_len)
 static bool read_recording(struct checker *checker, const struct node *name, struct buf *packed)
 {
     const char *path = arena_printf(checker->arena, "%s/sounds/%s", checker->folder, name->text);
-    const char *format = NULL, *how = how_to_convert(checker);
-    enum status status = wave_pack_file(path, packed, &format);
+    struct wave_found found;
+    enum status status = wave_pack_file(path, packed, &found);
+    const char *format = found.format, *how = how_to_convert(checker);
     if (status == ERR_LIMIT) {
         check_say(checker, name->at, MSG_CHECK_SOUND_LONG, path,
                   minutes_of(checker, WAVE_PACKED_MAX),
@@ -92,6 +93,9 @@ static bool read_recording(struct checker *checker, const struct node *name, str
     } else if (status != OK) {
         check_say(checker, name->at,
                   status == ERR_NOT_FOUND ? MSG_CHECK_SOUND_MISSING : MSG_CHECK_SOUND_UNREAD, path);
+    } else if (found.is_cut || found.is_silent) {
+        check_warn(checker, name->at, found.is_cut ? MSG_CHECK_SOUND_CUT : MSG_CHECK_SOUND_SILENT,
+                   path);
     }
     return status == OK;
 }

@@ -44,12 +44,25 @@ static void check_remark(struct checker *checker, const struct node *node)
 static bool has_english_inside(struct checker *checker, const char *text)
 {
     const char *word = typed_word(checker->arena, text);
-    for (const char *en = strstr(word, "en:"); en != NULL; en = strstr(en + 1, "en:")) {
-        if (en > word && !isalnum((unsigned char)en[-1])) {
+    for (const char *en = strstr(word, "en"); en != NULL; en = strstr(en + 1, "en")) {
+        if (en > word && !isalnum((unsigned char)en[-1]) && (en[2] == ':' || en[2] == ';')) {
             return true;
         }
     }
     return false;
+}
+
+/* One that was indented too far, under a text of several lines. */
+static void check_keys_inside(struct checker *checker, const struct node *node)
+{
+    for (const char *line = strchr(node->text, '\n'); line != NULL; line = strchr(line + 1, '\n')) {
+        const char *key = line + 1 + strspn(line + 1, " ");
+        size_t len = strspn(key, "abcdefghijklmnopqrstuvwxyz_");
+        if (len > 1 && str_starts(key + len, ": ")) {
+            check_warn(checker, node->at, MSG_FILE_KEY_INSIDE,
+                       check_quote(checker, arena_strndup(checker->arena, key, len)));
+        }
+    }
 }
 
 bool check_typed_text(struct checker *checker, const struct node *node, bool is_alone)
@@ -60,6 +73,12 @@ bool check_typed_text(struct checker *checker, const struct node *node, bool is_
     }
     if (node->remark != NULL) {
         check_remark(checker, node);
+    }
+    if (node->has_remark_below) {
+        check_warn(checker, node->at, MSG_FILE_REMARK_BELOW);
+    }
+    if (node->is_block) {
+        check_keys_inside(checker, node);
     }
     if (is_alone && !node->is_quoted && has_english_inside(checker, node->text)) {
         check_say(checker, node->at, MSG_FILE_EN_INSIDE);

@@ -30,7 +30,7 @@ static bool read_file(const struct recording_places *places, const struct record
     if (recording->hash[0] != '\0' && !wave_file_has_hash(path, recording->hash)) {
         return false;
     }
-    enum status status = wave_pack_file(path, out, NULL);
+    enum status status = wave_pack_file(path, out, &(struct wave_found){0});
     if (status != OK) {
         LOG_WARN("%s cannot be played (%s), the voice says it; expected the content loaded again, "
                  "so that its recordings come along",

@@ -1,13 +1,14 @@
 #include "speech/wave.h"
 
 #include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/file.h"
 #include "base/hash.h"
 #include "speech/voice.h"
 
-enum { FORMAT_PCM = 1, RATE_LEAST_HZ = 8000, RATE_MOST_HZ = 48000 };
+enum { FORMAT_PCM = 1, FORMAT_EXTENSIBLE = 0xFFFE, RATE_LEAST_HZ = 8000, RATE_MOST_HZ = 48000 };
 
 static uint32_t little(const unsigned char *bytes, size_t n)
 {
@@ -51,16 +52,21 @@ enum status wave_read(const void *bytes, size_t len, struct wave *out)
     for (at += 12; end - at >= 8;) {
         size_t size = little(at + 4, 4), left = (size_t)(end - at) - 8;
         const unsigned char *body = at + 8;
+        /* Who records into a pipe writes the largest size there is. */
+        bool is_cut = size > left && size < INT32_MAX / 2;
         if (size > left) {
             size = left;
         }
         if (memcmp(at, "fmt ", 4) == 0 && size >= 16) {
-            bool is_pcm = little(body, 2) == FORMAT_PCM && little(body + 14, 2) == 16;
+            bool is_extensible = little(body, 2) == FORMAT_EXTENSIBLE && size >= 40;
+            bool is_pcm = little(body + (is_extensible ? 24 : 0), 2) == FORMAT_PCM &&
+                          little(body + 14, 2) == 16;
             wave.channels = is_pcm ? (int)little(body + 2, 2) : 0;
             wave.rate_hz = (int)(little(body + 4, 4) & 0x7fffffff);
         } else if (memcmp(at, "data", 4) == 0) {
             wave.data = body;
             wave.frames = size;
+            wave.is_cut = is_cut;
         }
         if (size + (size & 1) >= left) {
             break;
@@ -147,20 +153,30 @@ void wave_pack(const struct wave *wave, struct buf *out)
     }
 }
 
-enum status wave_pack_file(const char *path, struct buf *out, const char **format)
+static bool is_silent(const struct wave *wave)
+{
+    enum { QUIET = 32 }; /* -60 dB */
+    size_t i = 0;
+    while (i < wave->frames && abs(frame_at(wave, i)) < QUIET) {
+        i++;
+    }
+    return i == wave->frames;
+}
+
+enum status wave_pack_file(const char *path, struct buf *out, struct wave_found *found)
 {
     struct arena arena = {0};
     char *bytes = NULL;
     size_t len = 0, before = out->len;
     struct wave wave;
     enum status status = file_read(&arena, path, WAVE_BYTES_MAX, &bytes, &len);
-    if (format != NULL) {
-        *format = status == OK ? wave_name_format(bytes, len) : NULL;
-    }
+    *found = (struct wave_found){.format = status == OK ? wave_name_format(bytes, len) : NULL};
     if (status == OK) {
         status = wave_read(bytes, len, &wave);
     }
     if (status == OK) {
+        found->is_cut = wave.is_cut;
+        found->is_silent = is_silent(&wave);
         wave_pack(&wave, out);
         status = out->len - before <= WAVE_PACKED_MAX ? OK : ERR_LIMIT;
     }
@@ -172,7 +188,7 @@ bool wave_file_has_hash(const char *path, const char *hash)
 {
     struct buf packed = {0};
     char got[HASH_NAME_SIZE];
-    bool is_read = wave_pack_file(path, &packed, NULL) == OK;
+    bool is_read = wave_pack_file(path, &packed, &(struct wave_found){0}) == OK;
     if (is_read) {
         hash_name(packed.data, packed.len, got);
     }

@@ -26,6 +26,7 @@ struct wave {
     size_t frames;
     int channels;
     int rate_hz;
+    bool is_cut; /* its head promises more */
 };
 
 /* ERR_PARSE: it is none of those. */
@@ -36,9 +37,13 @@ const char *wave_name_format(const void *bytes, size_t len);
 /* Appends a WAV file with no more than is heard: one channel, VOICE_RATE_HZ at most, nothing about
  * who recorded it. Packed again, it stays byte for byte what it is. */
 void wave_pack(const struct wave *wave, struct buf *out);
-/* The same of the file at path. The errors of file_read; ERR_PARSE: it cannot be played, and
- * *format, unless NULL, is what wave_name_format says; ERR_LIMIT also beyond WAVE_PACKED_MAX. */
-enum status wave_pack_file(const char *path, struct buf *out, const char **format) MUST_CHECK;
+struct wave_found {
+    const char *format; /* as wave_name_format says */
+    bool is_cut, is_silent;
+};
+/* The same of the file at path. The errors of file_read; ERR_PARSE: it cannot be played; ERR_LIMIT
+ * also beyond WAVE_PACKED_MAX. */
+enum status wave_pack_file(const char *path, struct buf *out, struct wave_found *found) MUST_CHECK;
 /* Whether the file at path is packed as the bytes of this name (hash_name). */
 bool wave_file_has_hash(const char *path, const char *hash);
 /* How many seconds at VOICE_RATE_HZ fill so many packed bytes. */

@@ -45,20 +45,23 @@ static const char *utf16_of(const char *bytes, size_t len)
     return is_little ? "UTF-16LE" : is_big ? "UTF-16BE" : NULL;
 }
 
-/* GB 18030 takes nearly any pair of bytes, those of Big5 and of European code pages too. Text that
- * is really in it consists mostly of what GB 2312 has, whose bytes are both from A1 on. */
-static bool is_mostly_gb2312(const char *bytes, size_t len)
+/* GB 18030 takes nearly any pair of bytes, those of Big5 and of European code pages too. Those
+ * often have a second byte of ASCII, which it has only for some rare and traditional characters;
+ * and they have no pair of high bytes with one below A1, as most others of these are. */
+static bool looks_like_gb(const char *bytes, size_t len)
 {
-    size_t pairs = 0, common = 0;
+    size_t pairs = 0, doubtful = 0;
+    bool has_own = false;
     for (size_t i = 0; i + 1 < len; i++) {
         unsigned char first = (unsigned char)bytes[i], second = (unsigned char)bytes[i + 1];
         if (first >= 0x80) {
-            pairs += second > '9'; /* else half of one of four bytes, which only it has */
-            common += first >= 0xA1 && second >= 0xA1;
+            pairs++;
+            doubtful += second > '9' && second < 0x80; /* a digit is of one of four bytes */
+            has_own = has_own || (second >= 0x80 && (first < 0xA1 || second < 0xA1));
             i++;
         }
     }
-    return 5 * common >= 4 * pairs;
+    return (has_own ? 2 : 5) * doubtful <= pairs;
 }
 
 /* A few Chinese characters in GB 2312 may by chance be UTF-8, of Greek, Cyrillic or Hebrew letters
@@ -119,7 +122,7 @@ enum encoding_result encoding_read(struct arena *arena, const char *bytes, size_
     struct encoding_text good = good_part(arena, bytes, len);
     bool is_utf8 = good.len == len ? !is_utf8_by_chance(bytes, len)
                                    : begins(bytes, len, ENCODING_BOM) || has_utf8_line(bytes, len);
-    if (!is_utf8 && is_mostly_gb2312(bytes, len) && convert(arena, "GB18030", bytes, len, out)) {
+    if (!is_utf8 && looks_like_gb(bytes, len) && convert(arena, "GB18030", bytes, len, out)) {
         return ENCODING_READ;
     }
     *out = good;

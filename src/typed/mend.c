@@ -502,7 +502,9 @@ static void put_line(struct mender *m)
         bool is_text = is_deeper && (m->going_on == GOES_BLOCK ||
                                      (m->going_on == GOES_PLAIN && !is_sign(m, m->at, "#") &&
                                       !is_key(m, m->at) && !is_entry(m, m->at)));
-        if (!is_text && !is_sign(m, m->at, "#" LINE_END)) {
+        if (!is_text && indent == 0 && skip(m, m->at, "`") >= m->at + strlen("```")) {
+            put(m, '#'); /* the fence around an example, copied with it */
+        } else if (!is_text && !is_sign(m, m->at, "#" LINE_END)) {
             put_structure(m, indent);
             put_blanks(m);
         }

@@ -24,3 +24,9 @@ uint32_t sign_meant(uint32_t point)
     }
     return point;
 }
+
+bool sign_is_unseen(uint32_t point)
+{
+    return (point >= 0x200C && point <= 0x200F) || (point >= 0x202A && point <= 0x202E) ||
+           (point >= 0x2060 && point <= 0x2069) || point == 0xFEFF;
+}

@@ -19,6 +19,9 @@ const char *typed_word(struct arena *arena, const char *text)
         if (sign == '#' && n > 0) {
             break;
         }
+        if (sign_is_unseen(sign)) {
+            continue;
+        }
         if (sign >= 0x80) {
             memcpy(word + n, text + i, bytes);
             n += bytes;

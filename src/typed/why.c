@@ -57,6 +57,11 @@ static const char *say_indent(struct arena *arena, enum lang lang, const char *t
     *at = first_sign(text, *at);
     size_t before = line_before(text, *at);
     size_t begun = before + (text[before] == '-' ? 1 + strspn(text + before + 1, " ") : 0);
+    size_t above = line_begin(text, *at) > 1 ? first_sign(text, line_begin(text, *at) - 2) : *at;
+    if (text[above] == '#' && *at - line_begin(text, *at) == begun - line_begin(text, before)) {
+        *at = above;
+        return text_get(lang, MSG_YAML_REMARK_INSIDE);
+    }
     if (text[*at] == '-') {
         return text_fmt(arena, lang, MSG_YAML_INDENT_ENTRY,
                         text_number(arena, (int64_t)(*at - line_begin(text, *at))));
@@ -93,6 +98,19 @@ static size_t sign_of_value(const char *text, size_t at)
     return value != 0 && value <= at && strchr("[|>&*!%@`,?-", text[value]) != NULL ? value : 0;
 }
 
+/* NEL, LS and PS end a line for the parser, and for no editor. 0: none stands in this line before.
+ */
+static size_t unseen_break(const char *text, size_t at)
+{
+    for (size_t i = line_begin(text, at), bytes = 0; i < at; i += bytes) {
+        uint32_t point = utf8_next(text + i, at - i, &bytes);
+        if (point == 0x85 || point == 0x2028 || point == 0x2029) {
+            return i;
+        }
+    }
+    return 0;
+}
+
 const char *why_not_yaml(struct arena *arena, enum lang lang, const struct objection *objection,
                          size_t *at)
 {
@@ -102,6 +120,12 @@ const char *why_not_yaml(struct arena *arena, enum lang lang, const struct objec
     if (text[first] == '\t') {
         *at = first;
         return text_get(lang, MSG_YAML_TAB);
+    }
+    size_t unseen =
+        unseen_break(text, says(objection, "could not find") ? objection->context : *at);
+    if (unseen != 0) {
+        *at = unseen;
+        return text_get(lang, MSG_YAML_CONTROL);
     }
     if (says(objection, "could not find expected ':'")) {
         *at = objection->context;

@@ -1,5 +1,6 @@
 #include "typed/yaml.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include <yaml.h>
@@ -264,6 +265,22 @@ static void read_map(struct loader *loader, struct node *map, int depth)
     }
 }
 
+/* No remark begins so, with a digit or Chinese close behind its #. */
+static bool has_remark_below(const char *whole, const struct node *node)
+{
+    size_t before = node->begin;
+    while (before > 0 && whole[before - 1] == ' ') {
+        before--;
+    }
+    const char *next = whole + node->end + strspn(whole + node->end, " \r");
+    bool is_alone = node->is_block || (!node->is_quoted && before > 0 && whole[before - 1] == '\n');
+    if (!is_alone || *next != '\n') {
+        return false;
+    }
+    next += 1 + strspn(next + 1, " ");
+    return next[0] == '#' && (isdigit((unsigned char)next[1]) || (unsigned char)next[1] >= 0x80);
+}
+
 static void fill_scalar(struct loader *loader, const yaml_event_t *event, struct node *node)
 {
     const char *text = (const char *)event->data.scalar.value;
@@ -288,6 +305,7 @@ static void fill_scalar(struct loader *loader, const yaml_event_t *event, struct
     }
     node->text = arena_strndup(loader->arena, text, len);
     node->is_quoted = style != YAML_PLAIN_SCALAR_STYLE;
+    node->has_remark_below = has_remark_below(whole, node);
     if (!node->is_quoted && str_starts(whole + node->end, " #")) {
         const char *remark = whole + node->end + 1;
         node->remark = arena_strndup(loader->arena, remark, strcspn(remark, "\r\n"));

@@ -27,11 +27,12 @@ struct place {
 struct node {
     enum node_kind kind;
     struct place at;
-    const char *text;   /* SCALAR: NUL-terminated, without NULs inside */
-    bool is_quoted;     /* SCALAR: quoted or block */
-    bool is_bare;       /* SCALAR: its key stands between commas, without a colon */
-    const char *remark; /* SCALAR: from the # on that follows it after one space, else NULL */
-    const char *key;    /* of this child in its MAP, else NULL */
+    const char *text;      /* SCALAR: NUL-terminated, without NULs inside */
+    bool is_quoted;        /* SCALAR: quoted or block */
+    bool is_bare;          /* SCALAR: its key stands between commas, without a colon */
+    const char *remark;    /* SCALAR: from the # on that follows it after one space, else NULL */
+    bool has_remark_below; /* SCALAR in lines of its own: the next begins with # and a word */
+    const char *key;       /* of this child in its MAP, else NULL */
     struct place key_at;
     struct node *first; /* LIST, MAP: children in the file's order */
     struct node *next;

@@ -41,8 +41,9 @@ static char *text_of(struct arena *arena, const char *path)
 
 static const char *unescaped(struct arena *arena, const char *text)
 {
-    static const char letters[] = "ntswbz";
-    static const char *const signs[] = {"\n", "\t", " ", "\u3000", "\u00a0", "\u200b"};
+    static const char letters[] = "ntswbzLD";
+    static const char *const signs[] = {"\n",     "\t",     " ",      "\u3000",
+                                        "\u00a0", "\u200b", "\u2028", "\u200e"};
     const char *out = "";
     for (; *text != '\0'; text++) {
         const char *letter = text[0] == '\\' && text[1] != '\0' ? strchr(letters, text[1]) : NULL;

@@ -179,6 +179,18 @@ class RecordingsTest(StageTest):
         for sentence, expected in zip(said, cases.values()):
             self.assertRegex(sentence, expected)
 
+    def test_a_cut_or_silent_one_is_warned_of(self):
+        self.make_content()
+        whole = (self.sounds / NAME).read_bytes()
+        (self.sounds / "cut.wav").write_bytes(whole[:len(whole) // 2])
+        record(self.sounds / "silent.wav", 0)
+        pcm = bytes.fromhex("1600100003000000" "0100000000001000800000aa00389b71")
+        (self.sounds / "extensible.wav").write_bytes(
+            whole[:16] + b"\x28\0\0\0\xfe\xff" + whole[22:36] + pcm + whole[36:])
+        self.name_files("cut.wav", "silent.wav", "extensible.wav")
+        said = re.findall(r"sounds/(\w+)\.wav (\w+ \w+)", self.stage.ctl("check", "content"))
+        self.assertEqual(said, [("cut", "breaks off"), ("silent", "is silent")])
+
     def test_the_limits(self):
         self.make_content()
         record(self.sounds / "long.wav", 100, seconds=200, channels=1, rate=RATE)

@@ -148,11 +148,12 @@ class SavedTest(unittest.TestCase):
 
     def test_few_characters_are_not_taken_for_other_ones(self):
         """一 in GB 2312 is a Cyrillic letter in UTF-8; é in UTF-8 is 茅 in GB 2312."""
-        for text, encoding in (("一", "gbk"), ("café", "utf-8"), ("𠮷€", "gb18030")):
+        for text, encoding in (("一", "gbk"), ("長者飯堂會議室", "gbk"), ("café", "utf-8"),
+                               ("𠮷€", "gb18030")):
             (self.content / "t.yaml").write_bytes(f"texts: {{id: t, text: {text}}}".encode(encoding))
             self.load()
-            self.ctl("export", encoding, "--db", "hub.db")
-            self.assertIn(text, (self.folder / encoding / "texts.yaml").read_text(encoding="utf-8"))
+            self.ctl("export", "out", "--db", "hub.db")
+            self.assertIn(text, (self.folder / "out/texts.yaml").read_text(encoding="utf-8"))
 
     def test_export_changes_only_the_file_that_differs(self):
         self.save(lambda text: crlf(TYPED["Chinese colons"](text)).encode("gbk"), ".yaml.txt")
