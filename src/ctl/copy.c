@@ -1,4 +1,4 @@
-/* backup and restore. */
+/* restore: puts a copy in the place of the database. */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -17,75 +17,11 @@
 #include "domain/calendar.h"
 #include "mechanisms/mechanisms.h"
 #include "store/feed.h"
-#include "store/figures.h"
 #include "store/fleet.h"
 #include "store/journal.h"
 #include "store/verify.h"
 #include "trust/env_real.h"
 #include "trust/hub_data.h"
-
-/* For status and /metrics. The copy is good without it. */
-static void note_backup(const struct hub_place *place, const struct env *env)
-{
-    char why[CTL_WHY_SIZE] = "";
-    struct store *store = NULL;
-    struct store_options options = {.mechanisms = mechanisms,
-                                    .path = place->db,
-                                    .role = STORE_HUB,
-                                    .access = STORE_READ_WRITE,
-                                    .env = env,
-                                    .leaves_log = true,
-                                    .older = STORE_OLDER_STAYS};
-    if (store_open(&options, &store, why, sizeof why) != OK ||
-        figures_note_backup(store, env->wall(env->ctx)) != OK) {
-        fprintf(stderr, "%s: warning: %s cannot be written, so status will not tell of this copy\n",
-                place->program->name, place->db);
-    }
-    store_close(store);
-}
-
-int ctl_backup(int argc, char **argv)
-{
-    enum { DB, KEY, LEN };
-    static const struct program_option options[LEN] = {
-        [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-        [KEY] = {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
-    };
-    static const struct program program = {
-        .name = "yizhanctl backup",
-        .purpose =
-            "Writes a copy of the database as it is now, and checks it. The hub's keys go into "
-            "FILE.key.sealed, once yizhanctl recovery has made a code.",
-        .options = options,
-        .options_len = LEN,
-        .arguments = "FILE",
-        .arguments_min = 1,
-        .arguments_max = 1};
-    const char *values[LEN] = {NULL};
-    const char *arguments[2];
-    char why[CTL_WHY_SIZE] = "", beside[PATH_MAX];
-    struct ctl ctl = {0};
-    enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
-    if (parsed != OPTIONS_OK) {
-        return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
-    }
-    place_name_file(beside, values[DB], ".key");
-    struct hub_place place = {&program, values[DB], values[KEY] != NULL ? values[KEY] : beside};
-    int exit_status = ctl_open(&ctl, &program, values[DB], CTL_AS_IT_IS, STORE_READ_ONLY);
-    if (exit_status == EXIT_SUCCESS) {
-        if (store_backup(ctl.store, arguments[0], why, sizeof why) == OK) {
-            printf("%s is a checked copy of %s\n", arguments[0], values[DB]);
-            exit_status = sealed_write(&place, &ctl, arguments[0]);
-            note_backup(&place, &ctl.env);
-        } else {
-            exit_status = ctl_fail(&program, "%s", why);
-        }
-    }
-    ctl_close(&ctl);
-    return exit_status;
-}
-
-/* ---- restore ---- */
 
 struct restoring {
     struct hub_place place;

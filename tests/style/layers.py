@@ -57,7 +57,7 @@ MAY_USE = {
               "content", "entry", "ui", "render", "slip", "prepare", "intent", "app", "upkeep",
               "booking", "screens", "audio", "hub"},
     "ctl": {"fleet", "base", "picture", "domain", "lang", "catalogue", "store", "members", "mechanisms", "trust", "sync", "content",
-            "booking", "edit", "face", "slip", "intent"},
+            "booking", "edit", "face", "slip", "intent", "typed"},
     # No C: what `./yizhan run` starts where there is no display.
     "browser": set(),
 }
