@@ -74,16 +74,20 @@ void age_put_against(struct store *store, const char *path, const char *what, st
     buf_putc(out, '\n');
 }
 
-void age_put_rest(struct store *store, const char *replaced, instant now, struct buf *out)
+void age_put_rest(struct store *store, const char *replaced, bool goes_on, instant now,
+                  struct buf *out)
 {
     char when[CTL_TIME_SIZE];
     struct journal_lack lack = {0};
     instant at = journal_last_at(store);
     ctl_format_time(at, when);
     if (replaced != NULL && journal_count_lack(store, replaced, &lack) == OK) {
-        if (lack.of_kiosks + lack.of_hub == 0) {
+        bool lacks = lack.of_kiosks + lack.of_hub > 0;
+        if (!lacks && goes_on) {
             buf_puts(out, "nothing is lost of the database that it replaces\n");
-        } else {
+            return;
+        }
+        if (lacks) {
             buf_printf(out,
                        "still lacking of the database that it replaces: %" PRId64
                        " made at terminals, %" PRId64 " at the hub\n",
@@ -92,7 +96,8 @@ void age_put_rest(struct store *store, const char *replaced, instant now, struct
     }
     buf_printf(out,
                "terminals offer again by themselves what was done at them %s%s; what was done "
-               "since by yizhanctl or at the counter's PC has to be done again\n",
+               "since by yizhanctl or at the counter's PC has to be done again, such as retiring a "
+               "terminal\n",
                at != 0 ? "after " : "so far", at != 0 ? when : "");
     if (at != 0 && now - at > (int64_t)OFFERED_DAYS * DAY_S) {
         buf_printf(out,

@@ -10,7 +10,9 @@
 void age_put_copy(struct store *store, instant now, struct buf *out);
 /* Against a database or journal that is there; what: "the journal". */
 void age_put_against(struct store *store, const char *path, const char *what, struct buf *out);
-/* After the journal was replayed; replaced: the database that it replaces, or NULL. */
-void age_put_rest(struct store *store, const char *replaced, instant now, struct buf *out);
+/* After the journal was replayed; replaced: the database that it replaces, or NULL.
+ * goes_on: that one went on from the copy, and what is no op was taken from it. */
+void age_put_rest(struct store *store, const char *replaced, bool goes_on, instant now,
+                  struct buf *out);
 
 #endif

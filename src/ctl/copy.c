@@ -257,7 +257,37 @@ static int replay(struct restoring *r, struct store *store)
     return EXIT_SUCCESS;
 }
 
-/* The same, between words on what is older than what. */
+/* What is no op. Where it cannot be read the copy's stays, and its tokens end: one that a terminal
+ * has used since would bring that terminal back whenever it is retired. */
+static int take_notes(struct restoring *r, struct store *store, instant now, bool *goes_on)
+{
+    struct journal_notes notes = {0};
+    const char *from = r->place.db;
+    int64_t ended = 0;
+    if (!r->is_old && !r->is_stranger &&
+        (r->first == 0 || journal_take_notes(store, from, &notes) != OK)) {
+        from = r->journal;
+        if (access(from, F_OK) == 0 && journal_take_notes(store, from, &notes) != OK) {
+            buf_printf(&r->said, "the addresses in %s cannot be read: look at yizhanctl status\n",
+                       from);
+        }
+    }
+    if (notes.has_addresses) {
+        buf_puts(&r->said, "the addresses that were named since then stay\n");
+    }
+    *goes_on = notes.has_tokens;
+    if (!notes.has_tokens && fleet_tokens_end(store, now, &ended) != OK) {
+        return ctl_fail(r->place.program, "%s cannot be written: make room for it", r->fresh);
+    }
+    if (ended > 0) {
+        buf_puts(&r->said,
+                 "enrolment codes that were unused in the copy count no more, as they may "
+                 "have been used since; yizhanctl enroll makes others\n");
+    }
+    return EXIT_SUCCESS;
+}
+
+/* Both, between words on what is older than what. */
 static int catch_up(struct restoring *r, struct store *store)
 {
     instant now = r->env.wall(r->env.ctx);
@@ -278,9 +308,13 @@ static int catch_up(struct restoring *r, struct store *store)
     } else {
         buf_puts(&r->said, "there is no journal of what the hub did since\n");
     }
-    int exit_status = replay(r, store);
+    bool goes_on = false;
+    int exit_status = take_notes(r, store, now, &goes_on);
     if (exit_status == EXIT_SUCCESS) {
-        age_put_rest(store, live, now, &r->said);
+        exit_status = replay(r, store);
+    }
+    if (exit_status == EXIT_SUCCESS) {
+        age_put_rest(store, live, goes_on, now, &r->said);
     }
     return exit_status;
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "store/fleet.h"
 
 enum { HOST_MAX = 253 };
 
@@ -66,8 +67,8 @@ static void read_one(struct store *store, const char *setting, char out[ADDRESS_
 
 void addresses_read(struct store *store, struct addresses *out)
 {
-    read_one(store, "address", out->first);
-    read_one(store, "reserve_address", out->reserve);
+    read_one(store, SETTING_ADDRESS, out->first);
+    read_one(store, SETTING_RESERVE, out->reserve);
 }
 
 enum status addresses_write(struct store *store, const struct addresses *addresses)
@@ -76,9 +77,10 @@ enum status addresses_write(struct store *store, const struct addresses *address
     if (status != OK) {
         return status;
     }
-    status = store_setting_set(store, "address", addresses->first);
+    fleet_note_addresses(store);
+    status = store_setting_set(store, SETTING_ADDRESS, addresses->first);
     if (status == OK) {
-        status = store_setting_set(store, "reserve_address", addresses->reserve);
+        status = store_setting_set(store, SETTING_RESERVE, addresses->reserve);
     }
     if (status != OK) {
         store_rollback(store);

@@ -19,6 +19,23 @@ enum status fleet_token_add(struct store *store, const unsigned char secret_hash
     return status;
 }
 
+enum status fleet_tokens_end(struct store *store, instant now, int64_t *n)
+{
+    *n =
+        db_int(store->db, 0,
+               "SELECT count(*) FROM enrolment WHERE kiosk IS NULL AND expires_at >= ?1", "i", now);
+    db_run(store->db, "UPDATE enrolment SET expires_at = 0 WHERE kiosk IS NULL", "");
+    return db_status(store->db);
+}
+
+void fleet_note_addresses(struct store *store)
+{
+    /* Later than those before, even if the clock was set back. */
+    instant before = store_meta_int(store, META_ADDRESSES_AT, 0);
+    instant now = store->env->wall(store->env->ctx);
+    store_meta_int_set(store, META_ADDRESSES_AT, now > before ? now : before + 1);
+}
+
 struct token_row {
     char station[KIOSK_ID_SIZE];
     char kiosk[KIOSK_ID_SIZE];

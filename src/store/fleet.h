@@ -13,6 +13,17 @@
 enum status fleet_token_add(struct store *store, const unsigned char secret_hash[HASH_SIZE],
                             const char *station, instant expires_at) MUST_CHECK;
 
+/* Ends those that nobody has used; n: how many of them still counted at `now`. */
+enum status fleet_tokens_end(struct store *store, instant now, int64_t *n) MUST_CHECK;
+
+/* The settings that say where the hub listens (fleet/address.h). */
+#define SETTING_ADDRESS "address"
+#define SETTING_RESERVE "reserve_address"
+/* When they were named, so that a restore can tell which are the later ones. */
+#define META_ADDRESSES_AT "addresses_at"
+/* Within the batch that names them. */
+void fleet_note_addresses(struct store *store);
+
 enum token_state {
     TOKEN_GOOD,
     TOKEN_UNKNOWN,

@@ -1,5 +1,6 @@
 /* What a hub did lately, in a file beside its database (a SQLite file, too): each op with its
- * verdict and its envelope. Who puts an older copy of the database in place replays it. */
+ * verdict and its envelope, and the little that it notes without an op. Who puts an older copy of
+ * the database in place replays it. */
 #ifndef STORE_JOURNAL_H
 #define STORE_JOURNAL_H
 
@@ -36,6 +37,18 @@ struct journal_replayed {
  * it is there: the store is to be thrown away. */
 enum status journal_replay(struct store *store, const char *path, struct journal_replayed *out,
                            char *why, size_t why_size) MUST_CHECK;
+
+struct journal_notes {
+    bool goes_on;       /* the other one has the store's newest op, so it knows what came after */
+    bool has_addresses; /* it had later ones */
+    bool has_tokens;    /* it told of each token whether it was used */
+};
+
+/* Takes what is no op, and later than the store's own, from the journal or the database of the same
+ * hub: the addresses, the time of the last backup, the number of the TLS key, how often PINs were
+ * wrong, and the enrolment tokens. Before the replay, outside a batch; all of it or nothing. */
+enum status journal_take_notes(struct store *store, const char *path,
+                               struct journal_notes *out) MUST_CHECK;
 
 /* What a hub's store lacks of a journal, or of another hub's database. */
 struct journal_lack {

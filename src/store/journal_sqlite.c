@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/str.h"
+#include "store/fleet.h"
 #include "store/internal.h"
 
 void journal_path(const char *db_path, char out[PATH_MAX])
@@ -64,7 +65,15 @@ static const char schema_sql[] =
     "  n INTEGER PRIMARY KEY,"
     "  begun_at INTEGER NOT NULL,"
     "  first_op INTEGER NOT NULL"
-    ") STRICT;";
+    ") STRICT;"
+    /* Some rows of the database's tables of these names, so that both files are read alike. Tokens
+       are not here: one that was used in the last half minute would pass for unused. */
+    "CREATE TABLE IF NOT EXISTS meta(key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;"
+    "CREATE TABLE IF NOT EXISTS setting(key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;";
+
+/* Keys of meta: numbers that only rise (figures.c, hub/tls.c), and counts (desk/sign_in.c). */
+#define IS_RISING "key IN('backed_up_at', 'tls_n')"
+#define IS_COUNT "key GLOB 'wrong_pins.*'"
 
 /* The rows of `stage` with the envelope of the op o that is not whole. */
 #define IN_PARTS                                                                                   \
@@ -137,6 +146,20 @@ static void write_new(struct db *db)
     }
 }
 
+/* What has not changed is not written again. */
+static void write_notes(struct db *db)
+{
+    db_run(db,
+           "INSERT OR REPLACE INTO main.meta SELECT key, value FROM live.meta"
+           " WHERE key IN('hub_key', ?1) OR " IS_RISING " OR " IS_COUNT
+           " EXCEPT SELECT key, value FROM main.meta",
+           "s", META_ADDRESSES_AT);
+    db_run(db,
+           "INSERT OR REPLACE INTO main.setting SELECT key, value FROM live.setting"
+           " WHERE key IN(?1, ?2) EXCEPT SELECT key, value FROM main.setting",
+           "ss", SETTING_ADDRESS, SETTING_RESERVE);
+}
+
 enum status journal_write(const char *path, const char *db_path, instant now, char *why,
                           size_t why_size)
 {
@@ -152,6 +175,7 @@ enum status journal_write(const char *path, const char *db_path, instant now, ch
     db_script(db, "BEGIN"); /* of both files: only the journal's write lock is taken */
     forget_old(db, now);
     write_new(db);
+    write_notes(db);
     db_script(db, "COMMIT");
     status = db_status(db);
     db_close(db); /* what was not committed is rolled back */
@@ -328,6 +352,126 @@ enum status journal_replay(struct store *store, const char *path, struct journal
     if (status != OK) {
         snprintf(why, why_size, "%s cannot be replayed: %s", path, status_text(status));
     }
+    return status;
+}
+
+/* ---- what is no op ---- */
+
+static bool has_table(struct db *db, const char *name)
+{
+    return db_int(db, 0, "SELECT 1 FROM sqlite_schema WHERE name = ?1", "s", name) != 0;
+}
+
+/* The journal of an earlier release does not say whose it is, and has no notes. */
+static bool is_same_hub(struct store *store, struct db *other)
+{
+    char key[META_VALUE_MAX] = "";
+    (void)store_meta_get(store, "hub_key", key, sizeof key);
+    return has_table(other, "meta") &&
+           db_int(other, 0, "SELECT 1 FROM meta WHERE key = 'hub_key' AND value = ?1", "s", key) !=
+               0;
+}
+
+static void take_meta(struct store *store, struct db *other, bool goes_on)
+{
+    struct query *query = db_query(other,
+                                   "SELECT key, CAST(value AS INTEGER), " IS_RISING
+                                   " FROM meta WHERE " IS_RISING " OR " IS_COUNT,
+                                   "");
+    while (query_next(query)) {
+        const char *key = query_text(query, 0);
+        int64_t value = query_int(query, 1);
+        if (query_int(query, 2) != 0 ? value > store_meta_int(store, key, 0) : goes_on) {
+            store_meta_int_set(store, key, value);
+        }
+    }
+    query_end(query);
+}
+
+static enum status take_addresses(struct store *store, struct db *other, struct journal_notes *out)
+{
+    enum status status = OK;
+    instant own_at = store_meta_int(store, META_ADDRESSES_AT, 0);
+    instant at = db_int(other, 0, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = ?1", "s",
+                        META_ADDRESSES_AT);
+    /* Earlier releases did not note the time. */
+    if (at < own_at || (at == own_at && !out->goes_on)) {
+        return OK;
+    }
+    store_meta_int_set(store, META_ADDRESSES_AT, at);
+    struct query *query = db_query(other, "SELECT key, value FROM setting WHERE key IN(?1, ?2)",
+                                   "ss", SETTING_ADDRESS, SETTING_RESERVE);
+    while (status == OK && query_next(query)) {
+        char own[META_VALUE_MAX] = "";
+        (void)store_setting_get(store, query_text(query, 0), own, sizeof own);
+        if (str_equal(own, query_text(query, 1))) {
+            continue;
+        }
+        if (!out->has_addresses) {
+            feed_run_add(store); /* as for the replay */
+        }
+        out->has_addresses = true;
+        status = store_setting_set(store, query_text(query, 0), query_text(query, 1));
+    }
+    query_end(query);
+    return status;
+}
+
+/* Only those count on that the other one has unused. */
+static enum status take_tokens(struct store *store, struct db *other)
+{
+    int64_t ended = 0;
+    enum status status = fleet_tokens_end(store, 0, &ended);
+    struct query *query =
+        db_query(other, "SELECT secret_hash, station, expires_at, kiosk, key FROM enrolment", "");
+    while (query_next(query)) {
+        unsigned char hash[HASH_SIZE] = {0}, key[HASH_SIZE] = {0};
+        take_bytes(query, 0, hash, sizeof hash);
+        take_bytes(query, 4, key, sizeof key);
+        db_run(store->db,
+               "INSERT INTO enrolment(secret_hash, station, expires_at) VALUES(?1, ?2, ?3)"
+               " ON CONFLICT(secret_hash) DO UPDATE SET expires_at = excluded.expires_at",
+               "bsi", hash, sizeof hash, query_text(query, 1), query_int(query, 2));
+        if (!query_is_null(query, 3)) {
+            db_run(store->db, "UPDATE enrolment SET kiosk = ?2, key = ?3 WHERE secret_hash = ?1",
+                   "bsb", hash, sizeof hash, query_text(query, 3), key, sizeof key);
+        }
+    }
+    query_end(query);
+    return status;
+}
+
+static enum status take_notes(struct store *store, struct db *other, struct journal_notes *out)
+{
+    if (!is_same_hub(store, other)) {
+        return db_status(other);
+    }
+    out->goes_on = !has_gap(store, other);
+    out->has_tokens = out->goes_on && has_table(other, "enrolment");
+    take_meta(store, other, out->goes_on);
+    enum status status = take_addresses(store, other, out);
+    if (status == OK && out->has_tokens) {
+        status = take_tokens(store, other);
+    }
+    return status == OK ? db_status(other) : status;
+}
+
+enum status journal_take_notes(struct store *store, const char *path, struct journal_notes *out)
+{
+    char why[256];
+    struct db *other = NULL;
+    struct journal_notes notes = {0};
+    /* One that only reads would leave a log beside it. */
+    struct db_options options = {.path = path, .synchronous = 2};
+    enum status status = db_open(&options, &other, why, sizeof why);
+    if (status == OK) {
+        status = store_begin(store);
+    }
+    if (status == OK) {
+        status = batch_end(store, true, take_notes(store, other, &notes));
+    }
+    db_close(other);
+    *out = status == OK ? notes : (struct journal_notes){0};
     return status;
 }
 

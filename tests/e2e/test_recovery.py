@@ -208,6 +208,7 @@ class RecoveryTest(StageTest):
         for words in (", 3 days ago", "3 days older than the database that it replaces, and lacks",
                       "3 days older than the journal", "nothing is lost"):
             self.assertIn(words, said)
+        self.assertNotIn("done again", said)
         make_older(50 * DAY_S)
         said = hub.ctl("restore", "--no-journal", copy)
         self.assertRegex(said, r"still lacking .*: \d+ made at terminals, [1-9]\d* at the hub")
@@ -216,6 +217,90 @@ class RecoveryTest(StageTest):
         said = hub.ctl("restore", copy)
         self.assertIn("60 days newer than the database", said)
         self.assertIn("clock has not reached", said)
+        self.assertFalse("nothing is lost" in said and "done again" in said, said)
+
+    def enrol_after_a_backup(self):
+        """(hub, terminal, the copy, in which the terminal's token is unused)"""
+        hub = self.stage.start_hub()
+        token, copy = hub.enrol(), self.path("copy.db")
+        hub.ctl("backup", copy)
+        kiosk = stage.Kiosk(self.stage, "kiosk", hub=hub)
+        self.stage.kiosks.append(kiosk)
+        kiosk.token = token
+        kiosk.start().wait_online()
+        kiosk.stop()
+        return hub, kiosk, copy
+
+    def check_stays_retired(self, hub, kiosk, refusal):
+        kiosk.start()
+        kiosk.wait_log("the enrolment code does not count (%s)" % refusal)
+        self.assertEqual(hub.rows("SELECT id, state FROM kiosk"), [{"id": "demo-1", "state": "retired"}])
+
+    def test_a_used_token_stays_used(self):
+        hub, kiosk, copy = self.enrol_after_a_backup()
+        hub.ctl("retire", "demo-1")
+        unused = hub.enrol()
+        hub.stop()
+        self.assertNotIn("count no more", hub.ctl("restore", copy))
+        self.check_stays_retired(hub.start(), kiosk, "token_used")
+        kiosk.stop()
+        kiosk.token = unused
+        kiosk.start().wait_online()
+
+    def test_a_token_of_which_nothing_is_known(self):
+        """On a new machine the terminal comes back by its certificate, and is retired there."""
+        old, kiosk, copy = self.enrol_after_a_backup()
+        old.stop()
+        new = self.new_machine(port=old.port)
+        shutil.copy(old.db + ".key", new.db + ".key")
+        self.assertIn("count no more", new.ctl("restore", copy))
+        new.ctl("restore", copy)  # nor does what this replaces make it count
+        new.start()
+        kiosk.start().wait_online()
+        kiosk.stop()
+        new.ctl("retire", "demo-1")
+        self.check_stays_retired(new, kiosk, "token_expired")
+
+    def test_a_token_beside_a_journal_alone(self):
+        hub, kiosk, copy = self.enrol_after_a_backup()
+        hub.ctl("retire", "demo-1")
+        hub.stop()
+        os.unlink(hub.db)
+        hub.ctl("restore", copy)
+        self.check_stays_retired(hub.start(), kiosk, "token_expired")
+
+    def test_what_is_no_op_stays(self):
+        hub = self.stage.start_hub()
+        first, later = (["https://127.0.0.1:%d" % (port + i) for i in (0, 1)] for port in (8001, 8003))
+        copy, newer = self.path("copy.db"), self.path("newer.db")
+
+        def addresses():
+            return [line.split()[-1] for line in hub.ctl("address").splitlines()]
+
+        def notes():
+            return hub.rows("SELECT * FROM meta WHERE key = 'backed_up_at' OR key LIKE 'wrong_pins.%'")
+
+        hub.ctl("address", *first)
+        hub.ctl("backup", copy)
+        hub.ctl("address", *later)
+        hub.ctl("backup", newer)
+        hub.stop()
+        with contextlib.closing(sqlite3.connect(hub.db)) as db, db:
+            db.execute("INSERT INTO meta VALUES('wrong_pins.0a', '4')")
+        noted = notes()
+        self.assertEqual(len(noted), 2)
+        for is_damaged in (False, True):  # then the journal knows them
+            if is_damaged:
+                pathlib.Path(hub.db).write_bytes(b"\xff" * 5000)
+            self.assertIn("addresses that were named since then stay", hub.ctl("restore", copy))
+            self.assertEqual((addresses(), notes()), (later, noted))
+            self.assertIn(later[0], hub.rows("SELECT body FROM feed WHERE key = 'address'")[0]["body"])
+        self.assertNotIn("nothing is lost", hub.ctl("restore", "--no-journal", copy))
+        self.assertEqual(addresses(), first)
+        # Those of what is replaced are not always the later ones.
+        hub.start().stop()
+        hub.ctl("restore", newer)
+        self.assertEqual(addresses(), later)
 
 
 if __name__ == "__main__":

@@ -109,10 +109,10 @@ class KeptTest(stage.StageTest):
         copy = os.path.join(self.stage.folder, "copy.db")
         for ending in ("", "-wal"):
             shutil.copy(hub.db + ending, copy + ending)
-        tokens = hub.rows("SELECT * FROM enrolment")
+        tokens = hub.rows("SELECT secret_hash FROM enrolment")
         hub.stop()
-        hub.ctl("restore", copy)
-        self.assertEqual(hub.rows("SELECT * FROM enrolment"), tokens)
+        hub.ctl("restore", "--no-journal", copy)  # else they are taken from what is replaced
+        self.assertEqual(hub.rows("SELECT secret_hash FROM enrolment"), tokens)
 
     def test_no_room_to_restore(self):
         """The copy itself finds room, what an upgrade adds to it does not."""
