@@ -497,6 +497,20 @@ static int restore(struct restoring *r, const char *code)
     return exit_status;
 }
 
+/* A backup is two files side by side, and either may be named. */
+static int check_name(const struct program *program, const char *copy)
+{
+    static const char ending[] = ".key.sealed";
+    size_t len = strlen(copy), ending_len = sizeof ending - 1;
+    if (len > ending_len && str_equal(copy + len - ending_len, ending)) {
+        return ctl_fail(program,
+                        "%s has the keys only; name the copy, %.*s, and they are found beside it. "
+                        "Nothing was changed",
+                        copy, (int)(len - ending_len), copy);
+    }
+    return EXIT_SUCCESS;
+}
+
 int ctl_restore(int argc, char **argv)
 {
     enum { DB, KEY, RECOVERY, NO_JOURNAL, LEN };
@@ -527,6 +541,7 @@ int ctl_restore(int argc, char **argv)
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
     int wrong = ctl_check_path(&program, values[DB]);
+    wrong = wrong != EXIT_SUCCESS ? wrong : check_name(&program, arguments[0]);
     if (wrong != EXIT_SUCCESS) {
         return wrong;
     }

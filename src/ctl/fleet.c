@@ -10,6 +10,7 @@
 #include "ctl/code.h"
 #include "ctl/ctl.h"
 #include "fleet/enrol_code.h"
+#include "store/feed.h"
 #include "store/fleet.h"
 #include "sync/identity.h"
 #include "trust/enrolment.h"
@@ -87,6 +88,18 @@ static int print_code(const struct program *program, const struct enrol_code *co
     return is_printed ? EXIT_SUCCESS : ctl_fail(program, "--qr: the code cannot be drawn");
 }
 
+/* A mistyped path gives a token, too, and the second time the database is even there. Last of all,
+ * where the eye is. */
+static void warn_of_no_hub(const struct program *program, const char *db_path)
+{
+    fflush(stdout);
+    fprintf(stderr,
+            "\n%s: WARNING: NO HUB HAS EVER RUN ON %s\n"
+            "The code above is of use only with a hub that is started on that very file. If yours "
+            "runs already, --db is mistyped: give its path, and make another code.\n",
+            program->name, db_path);
+}
+
 static int enroll(const struct program *program, const char *db_path, const char *station,
                   const char *key_path, bool has_code)
 {
@@ -99,7 +112,9 @@ static int enroll(const struct program *program, const char *db_path, const char
                                 station, STATION_ID_SIZE - 1);
     }
     snprintf(beside, sizeof beside, "%s.key", db_path);
-    int exit_status = ctl_open(&ctl, program, db_path, CTL_MAY_CREATE, STORE_READ_WRITE);
+    /* A new one would have no address for the code. */
+    int exit_status = ctl_open(&ctl, program, db_path, has_code ? CTL_MUST_EXIST : CTL_MAY_CREATE,
+                               STORE_READ_WRITE);
     if (exit_status == EXIT_SUCCESS && has_code) {
         exit_status = prepare_code(&ctl, program, station, &code);
     }
@@ -114,6 +129,9 @@ static int enroll(const struct program *program, const char *db_path, const char
                    sizeof why) == OK) {
         printf("%s\n", code.token);
         exit_status = has_code ? print_code(program, &code) : EXIT_SUCCESS;
+        if (feed_starts(ctl.store) == 0) {
+            warn_of_no_hub(program, db_path);
+        }
     } else {
         exit_status = ctl_fail(program, "%s", why);
     }
@@ -147,6 +165,42 @@ int ctl_enroll(int argc, char **argv)
     return enroll(&program, values[DB], values[STATION], values[KEY], values[QR] != NULL);
 }
 
+/* What stands for a host in the manual and in these commands' own sentences. */
+static bool is_placeholder(const char *url)
+{
+    static const char *const words[] = {"HOST", "THIS", "NOW", "NEXT", "RESERVE"};
+    const char *host = strstr(url, "://") + 3;
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        if (str_starts(host, words[i]) && strcspn(host, ":/") == strlen(words[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Both may be meant: a proxy listens on 443, and a reserve may be given up. */
+static void warn_of_addresses(const struct program *program, const struct addresses *before,
+                              const struct addresses *now)
+{
+    const char *const urls[] = {now->first, now->reserve};
+    fflush(stdout);
+    for (size_t i = 0; i < 2 && urls[i][0] != '\0'; i++) {
+        const char *colon = strrchr(urls[i], ':');
+        if (colon[1] == '/' || strchr(colon, ']') != NULL) {
+            fprintf(stderr,
+                    "%s: warning: %s has no port, so terminals try 443; unless a proxy listens "
+                    "there, name it again with the port of the hub's --tls, such as :8443\n",
+                    program->name, urls[i]);
+        }
+    }
+    if (before->reserve[0] != '\0' && now->reserve[0] == '\0') {
+        fprintf(stderr,
+                "%s: warning: there is no reserve any more, where it was %s; to have one, name "
+                "both addresses\n",
+                program->name, before->reserve);
+    }
+}
+
 /* 0, or the exit status after a sentence. */
 static int take_addresses(const struct program *program, const char *const *urls,
                           struct addresses *out)
@@ -157,6 +211,12 @@ static int take_addresses(const struct program *program, const char *const *urls
     for (size_t i = 0; i < 2 && urls[i] != NULL; i++) {
         if (!address_is_valid(urls[i])) {
             return options_complain(program, "“%s”: " ADDRESS_EXPECTED, urls[i]);
+        }
+        if (is_placeholder(urls[i])) {
+            return options_complain(program,
+                                    "“%s”: expected a machine's name or address in the place of "
+                                    "the word in capitals",
+                                    urls[i]);
         }
         if (str_starts(urls[i], "https://0.0.0.0") || str_starts(urls[i], "https://[::]")) {
             return options_complain(program,
@@ -180,20 +240,24 @@ static int take_addresses(const struct program *program, const char *const *urls
 static int address(const struct program *program, const char *db_path, const char *const *urls)
 {
     struct ctl ctl = {0};
-    struct addresses addresses;
+    struct addresses addresses, before = {0};
     bool is_told = urls[0] != NULL;
     int exit_status = take_addresses(program, urls, &addresses);
     if (exit_status == EXIT_SUCCESS) {
         exit_status = ctl_open(&ctl, program, db_path, CTL_MUST_EXIST,
                                is_told ? STORE_READ_WRITE : STORE_READ_ONLY);
     }
-    enum status status =
-        exit_status == EXIT_SUCCESS && is_told ? addresses_write(ctl.store, &addresses) : OK;
+    enum status status = OK;
+    if (exit_status == EXIT_SUCCESS && is_told) {
+        addresses_read(ctl.store, &before);
+        status = addresses_write(ctl.store, &addresses);
+    }
     if (status != OK) {
         exit_status = ctl_fail(program, "the database cannot be written: %s", status_text(status));
     }
     if (exit_status == EXIT_SUCCESS) {
         ctl_print_addresses(&ctl);
+        warn_of_addresses(program, &before, &addresses);
     }
     ctl_close(&ctl);
     return exit_status;

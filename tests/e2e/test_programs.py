@@ -103,10 +103,15 @@ class ProgramsTest(StageTest):
         first = told.stdout
         self.assertRegex(first, "^" + TOKEN.pattern + "\n$")
         self.assertLessEqual(len(first.strip()), 90)
+        for _ in range(2):  # who mistypes it again finds the database there
+            self.assertIn("NO HUB HAS EVER RUN ON " + db, told.stderr)
+            told = self.stage.ctl("enroll", "--db", db, "--station", "demo", check=False)
+        self.stage.ctl("enroll", "--db", db + "x", "--station", "demo", "--qr", check=False)
+        self.assertFalse(os.path.exists(db + "x"))
         hub = self.stage.start_hub()
         second = hub.enrol()
         self.assertTrue(TOKEN.fullmatch(second))
-        self.assertNotIn("new", hub.ctl("enroll", "--station", "demo", check=False).stderr)
+        self.assertEqual(hub.ctl("enroll", "--station", "demo", check=False).stderr, "")
         self.assertNotEqual(first.split(".")[1], second.split(".")[1])
         self.assertEqual(first.strip().split(".")[2], second.split(".")[2])
 

@@ -151,6 +151,7 @@ class RecoveryTest(StageTest):
         for wrong in ("", code[:-1], code + "0", ("2" if code[0] == "3" else "3") + code[1:], "码"):
             refused("-", "not copied right", input=wrong)
         refused(others_code, "sealed to another recovery code")
+        self.check_refused(self.restore(new, str(sealed), code), "name the copy, %s," % copy)
         room = os.path.getsize(copy) // 2
         refused(code, "make room", restore_signals=False,
                 preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (room, room)))

@@ -234,12 +234,18 @@ class RouteTest(StageTest):
                       hub.ctl("enroll", "--station", "demo", "--qr", check=False).stderr)
         self.assertEqual(hub.rows("SELECT * FROM enrolment"), [])
         for words in (["hub.example:8443"], ["http://hub.example:80"], [hub.url, "https://"],
-                      ["https://0.0.0.0:8443"], [hub.url] * 2,
+                      ["https://0.0.0.0:8443"], [hub.url] * 2, ["https://THIS:8443"],
+                      [hub.url, "https://RESERVE:8443"],
                       ["https://" + letter * 150 for letter in "ab"]):
             told = hub.ctl("address", *words, check=False)
             self.assertEqual(told.returncode, 2, words)
         self.assertEqual(hub.ctl("address").split(), ["address", "none", "reserve", "address", "none"])
-        hub.ctl("address", hub.url)
+        for words, warned in (([hub.url], "^$"), (["https://127.0.0.1", "https://[::1]/"], "(.*no port.*\n){2}"),
+                              ([hub.url, "https://[::1]:8443"], "^$"), ([], "^$"),
+                              ([hub.url], r"no reserve any more, where it was https://\[::1\]:8443")):
+            told = hub.ctl("address", *words, check=False)
+            self.assertEqual(told.returncode, 0)
+            self.assertRegex(told.stderr, warned)
         told = hub.ctl("enroll", "--station", "dmeo", "--qr", check=False)
         self.assertEqual((told.returncode, told.stdout), (1, ""))
         self.assertNotEqual(self.stage.ctl("address", hub.url, "--db", "hbu.db", check=False).returncode, 0)
