@@ -4,6 +4,7 @@ machines that nobody looks after. One story: each step begins where the one befo
 usage: test_fleet.py FOLDER-WITH-THE-PACKAGES
 """
 
+import os
 import pathlib
 import re
 import shutil
@@ -87,7 +88,7 @@ class FleetTest(unittest.TestCase):
             for step in (self.make_machines, self.install_hub, self.enrol, self.take_last_place,
                          self.restart_and_cut_off, self.replace_hub, self.measure, self.hang,
                          self.fill_disks, self.offer_other_releases, self.update, self.lock_down,
-                         self.remove_and_purge):
+                         self.miss_backup_disk, self.remove_and_purge):
                 begun = time.monotonic()
                 step()
                 print("%s: %.0f s" % (step.__name__, time.monotonic() - begun), flush=True)
@@ -216,8 +217,9 @@ class FleetTest(unittest.TestCase):
         self.hub = self.spare
         self.hub.apt("install", "/srv/yizhan-hub.deb")
         restore(self.hub, "/srv/" + copies[-1].name, self.recovery_code)
-        self.hub.run("systemctl", "start", self.hub.unit)
         self.hub.ctl("export", "/etc/yizhan/kiosk-config")
+        self.hub.run("systemctl", "start", self.hub.unit)
+        self.assertNotIn("mistakes", self.hub.journal())
         self.check_agreement()
 
     def measure(self):
@@ -333,19 +335,60 @@ class FleetTest(unittest.TestCase):
             return self.west.run("yizhan-kiosk-check", check=False).stdout
         for what in ("VT switching", "ctrl-alt-del", "USB storage"):
             self.assertIn("OPEN    " + what, check())
+        told = self.west.run("yizhan-kiosk-check", "--close", check=False)
+        self.assertEqual((told.returncode, "no ssh server" in told.stderr), (1, True))
+        self.assertIn("a stick is taken", check())
+        self.west.write("/etc/systemd/system/ssh.service",
+                        "[Service]\nExecStart=true\n[Install]\nWantedBy=multi-user.target\n")
+        self.west.run("systemctl", "enable", "ssh")
         self.west.run("yizhan-kiosk-check", "--close")
+        self.assertRegex(check(), r"OPEN    VT switching: .*next boot.*\n.*\nOPEN    ctrl-alt-del: .*next boot")
+        self.west.lose_power()
+        self.west.boot()
+        self.west.run("systemctl", "disable", "ssh")
+        self.west.run("yizhan-kiosk-check", "--close", "--without-ssh")  # which changes nothing now
         self.assertRegex(check(), r"closed  VT switching\n.*SysRq.*\nclosed  ctrl-alt-del\n")
         self.assertNotIn("a stick is taken", check())
 
+    def miss_backup_disk(self):
+        """No backup lands on the hub's own disk instead, and each failure says what mends it."""
+        hub, folder = self.hub, "/var/backups/yizhan"
+
+        def fails(words):
+            hub.run("systemctl", "reset-failed", "yizhan-backup", check=False)  # its limit of starts
+            self.assertRaises(AssertionError, back_up, hub)
+            self.assertIn("yizhan-backup.service", hub.run("systemctl", "--failed"))
+            print(hub.wait_log(words, "yizhan-backup"))
+
+        for place in (folder, "/var/backups"):
+            hub.write("/etc/fstab", "LABEL=backup %s ext4 defaults,nofail 0 2\n" % place)
+            fails("LABEL=backup, which /etc/fstab names for %s, is not" % place)
+        self.assertEqual(os.listdir(hub.path(folder)), [])
+        hub.run("mount", "-t", "tmpfs", "-o", "mode=755", "none", "/var/backups")
+        fails("there is no folder")
+        hub.run("mkdir", folder)
+        fails("chown yizhan-hub: " + folder)
+        hub.run("chown", "yizhan-hub:", folder)
+        back_up(hub)
+
     def remove_and_purge(self):
-        self.west.let_go()
-        for machine, data in ((self.hub, DB), (self.west, "/var/lib/yizhan-kiosk/kiosk.db")):
+        hub, west = self.hub, self.west
+        # A box has no first console, so its login is something that needs none.
+        west.write("/etc/systemd/system/getty@tty1.service", "[Service]\nExecStart=sleep infinity\n")
+        for machine, data in ((hub, DB), (west, "/var/lib/yizhan-kiosk/kiosk.db")):
             machine.apt("remove", machine.unit)
             self.assertEqual(machine.show("MainPID"), "0")
             self.assertTrue(machine.path(data).exists())
-            machine.apt("purge", machine.unit)
-            left = machine.run("find", "/etc", "/usr", "/var", "-name", "*yizhan*")
-            self.assertEqual(left, "")
+        wait_until(lambda: west.run("systemctl", "is-active", "getty@tty1", check=False).returncode == 0,
+                   "a login")
+        self.assertIn("the terminal does not run", west.run("dpkg", "--install", "/srv/yizhan-kiosk.deb"))
+        self.assertIn("the backups in /var/backups/yizhan stay", hub.apt("purge", hub.unit))
+        self.assertIn(".key.sealed", hub.run("ls", "/var/backups/yizhan"))
+        hub.run("umount", "/var/backups")
+        hub.run("sh", "/srv/later/DEBIAN/postrm", "purge")  # as it is without such a disk
+        west.apt("purge", west.unit)
+        for machine in (hub, west):
+            self.assertEqual(machine.run("find", "/etc", "/usr", "/var", "-name", "*yizhan*"), "")
 
 
 if __name__ == "__main__":
