@@ -201,6 +201,36 @@ static bool who_fits_stacked(const struct canvas *canvas, struct box box)
     return box.h >= who_head_px(canvas) + canvas->app->style.button_px;
 }
 
+/* What a row of buttons has to spare, or lacks, with the padding that they ask for. */
+static int who_spare_px(const struct ui *ui, int width_px, const struct button *buttons, int n)
+{
+    for (int i = 0; i < n; i++) {
+        width_px -= widget_button_width(ui, &buttons[i]);
+    }
+    return width_px;
+}
+
+/* Where equal parts would break a word, each button is as wide as its words; the pictures go before
+ * the words do. */
+static void put_who_by_words(const struct ui *ui, struct box box, struct button *buttons, int n,
+                             int gap)
+{
+    int width = box.w - (n - 1) * gap;
+    for (int i = 0; i < n; i++) {
+        buttons[i].size = BUTTON_INLINE;
+    }
+    bool is_tight = who_spare_px(ui, width, buttons, n) < -n * style_px(ui->style, 2 * (28 - 10));
+    for (int i = 0; is_tight && i < n; i++) {
+        buttons[i].icon = NULL;
+    }
+    int spare = who_spare_px(ui, width, buttons, n) / n;
+    for (int i = 0; i < n; i++) {
+        int own = i == n - 1 ? box.w : widget_button_width(ui, &buttons[i]) + spare;
+        widget_button(ui, box_cut_left(&box, own), &buttons[i]);
+        box_cut_left(&box, i == n - 1 ? 0 : gap);
+    }
+}
+
 /* A row with its label in front; where there is height for it the label above, and the buttons
  * below share what is left, in two rows where one is too narrow. */
 static void view_who(const struct canvas *canvas, struct box box)
@@ -224,6 +254,10 @@ static void view_who(const struct canvas *canvas, struct box box)
     if (size == BUTTON_INLINE && box.h >= 2 * style->inline_button_px + gap) {
         columns = (n + 1) / 2;
         size = visitor_size(&canvas->ui, box_column(box, 0, columns, gap).w, buttons, n);
+    }
+    if (size == BUTTON_INLINE && columns == n) {
+        put_who_by_words(&canvas->ui, box, buttons, n, gap);
+        return;
     }
     for (int i = 0; i < n; i++) {
         struct box line = box_row(box, i / columns, (n + columns - 1) / columns, gap);
