@@ -6,13 +6,13 @@
 # name: at most 8 Chinese characters.
 categories:
   - {id: daily, of: services, icon: hand, name: {zh: 日常帮手, en: Daily help}}
-  - {id: elder, of: services, icon: elder, name: {zh: 为老服务, en: For elders}}
+  - {id: elder, of: services, icon: elder, name: {zh: 老人服务, en: For seniors}}
   - {id: health, of: services, icon: pulse, name: {zh: 健康, en: Health}}
   - {id: family, of: services, icon: child, name: {zh: 孩子和家庭, en: Families}}
   - {id: law, of: services, icon: scales, name: {zh: 调解和法律, en: Mediation and law}}
-  - {id: affairs, of: services, icon: briefcase, name: {zh: 政策和就业, en: Policy and work}}
+  - {id: affairs, of: services, icon: briefcase, name: {zh: 政策和工作, en: Benefits and jobs}}
   - {id: spaces, of: services, icon: book, name: {zh: 空间和阅读, en: Rooms and reading}}
-  - {id: rider-care, of: services, icon: scooter, name: {zh: 骑手歇脚, en: Rider rest stop}}
+  - {id: rider-care, of: services, icon: scooter, name: {zh: 骑手·快递·环卫, en: Rider rest stop}}
 
   - {id: learn, of: activities, icon: board, name: {zh: 课堂, en: Classes}}
   - {id: arts, of: activities, icon: music, name: {zh: 文艺, en: Arts}}
@@ -21,9 +21,9 @@ categories:
   - {id: council, of: activities, icon: table, name: {zh: 议事, en: Meetings}}
   - {id: together, of: activities, icon: lantern, name: {zh: 集市和节庆, en: Fairs and festivals}}
 
-  - {id: report, of: requests, icon: trouble, name: {zh: 报问题, en: Report}}
+  - {id: report, of: requests, icon: trouble, name: {zh: 反映问题, en: Report}}
   - {id: home, of: requests, icon: visit, name: {zh: 上门帮忙, en: Help at home}}
   - {id: errand, of: requests, icon: bag, name: {zh: 代买代办, en: Errands}}
-  - {id: talks, of: requests, icon: talk, name: {zh: 约谈话, en: Advice}}
-  - {id: voice, of: requests, icon: megaphone, name: {zh: 说诉求, en: Have a say}}
+  - {id: talks, of: requests, icon: talk, name: {zh: 找人聊聊, en: Advice}}
+  - {id: voice, of: requests, icon: megaphone, name: {zh: 有话要说, en: Have your say}}
   - {id: give, of: requests, icon: raise, name: {zh: 出份力, en: Give a hand}}

@@ -42,11 +42,11 @@ requests:
     on_the_way: true
     icon: fire
     name: {zh: 消防隐患, en: Fire hazard}
-    line: {zh: 堵通道、飞线充电，2 小时内整改, en: "Blocked exits, unsafe charging: fixed in 2 hours"}
+    line: {zh: 堵通道、拉线充电，2 小时内处理好, en: "Blocked exits, unsafe charging: fixed in 2 hours"}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 随时，24 小时, en: "Any time, day and night"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 网格员和消防志愿队, en: Grid officers and fire volunteers}
+    who: {zh: 网格员和消防志愿队, en: Community workers and fire volunteers}
     not_done: {zh: 已经着火，请马上打 119；听不见，短信报警 12110, en: "If there is a fire now, call 119; if you cannot hear, text the police at 12110"}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
@@ -57,7 +57,7 @@ requests:
         options:
           - {id: blocked, name: {zh: 堵了消防通道, en: Blocked exit}}
           - id: charging
-            name: {zh: 飞线充电, en: Charging by loose cable}
+            name: {zh: 从楼上拉线充电, en: Cable hung from a window}
             warning: {zh: 看到冒烟，马上打 119，或短信报警 12110, en: "If it smokes, ring 119 at once, or text 12110"}
           - {id: alarm, name: {zh: 烟感或灭火器坏, en: Broken alarm or extinguisher}}
           - {id: clutter, name: {zh: 楼道堆杂物, en: Clutter on the stairs}}
@@ -70,19 +70,19 @@ requests:
           - {id: again, name: {zh: 不是第一次了, en: Not the first time}}
           - {id: locked, name: {zh: 门锁着打不开, en: The door is locked}}
     urgencies:
-      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 2 小时内整改到位, en: Put right within 2 hours}, within: {unit: hours, n: 2}}
+      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 2 小时内处理好, en: Put right within 2 hours}, within: {unit: hours, n: 2}}
     contact: {phone: optional, name: surname}
 
   - id: flood
     category: report
     joinable: true
     icon: flood
-    name: {zh: 积水内涝, en: Flooding}
-    line: {zh: 30 分钟内到场, en: Somebody comes within 30 minutes}
+    name: {zh: 积水淹水, en: Flooding}
+    line: {zh: 30 分钟内有人来, en: Somebody comes within 30 minutes}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 随时，24 小时, en: "Any time, day and night"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 网格员和应急队, en: Grid officers and the emergency team}
+    who: {zh: 网格员和应急队, en: Community workers and the emergency team}
     not_done: {zh: 有人被困，请同时打 119；听不见，短信报警 12110, en: "If somebody is trapped, call 119 as well; if you cannot hear, text the police at 12110"}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
@@ -103,19 +103,19 @@ requests:
           - {id: somebody, name: {zh: 有, en: Somebody is}, warning: {zh: 有人被困，请马上打 119，或短信报警 12110, en: "Ring 119 at once, or text 12110"}}
           - {id: unknown, name: {zh: 不清楚, en: I do not know}}
     urgencies:
-      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 30 分钟内到场, en: On the spot within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true}
+      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 30 分钟内有人来, en: On the spot within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true}
     contact: {phone: optional, name: surname}
 
   - id: road
     category: report
     on_the_way: true
     icon: cone
-    name: {zh: 路面破损, en: Damaged road}
-    line: {zh: 坑、井盖、积水，24 小时到场, en: "Holes, covers, puddles: seen to in 24 hours"}
-    whom: {zh: 所有人，骑手路上看到也请报, en: "Everybody, riders too"}
+    name: {zh: 路坏了, en: Damaged road}
+    line: {zh: 坑、井盖、积水，24 小时内有人来, en: "Potholes, manholes, puddles: within 24 hours"}
+    whom: {zh: 谁看到都可以说, en: Anybody who sees it}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
-    who: {zh: 网格员和市政维护, en: Grid officers and road maintenance}
+    who: {zh: 网格员和维修师傅, en: Community workers and the repair crew}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
       - id: what
@@ -130,14 +130,14 @@ requests:
         kind: choice
         asked_unless: what.cover
         required: true
-        label: {zh: 影响通行吗, en: "Can people pass?"}
+        label: {zh: 还能过去吗, en: "Can people pass?"}
         options:
-          - {id: yes, name: {zh: 不影响, en: Yes}}
+          - {id: yes, name: {zh: 能过, en: Yes}}
           - {id: hardly, name: {zh: 要绕着走, en: Only around it}}
           - {id: no, name: {zh: 过不去, en: No}, urgency: fence}
     urgencies:
-      - {id: fence, name: {zh: 先派人围挡, en: We fence it off first}, promise: {zh: 2 小时内围挡, en: Fenced off within 2 hours}, within: {unit: hours, n: 2}, arrival: true}
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内到场, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
+      - {id: fence, name: {zh: 先派人围起来, en: We fence it off first}, promise: {zh: 2 小时内先围起来, en: Fenced off within 2 hours}, within: {unit: hours, n: 2}, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内有人来, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
     contact: {phone: optional, name: surname}
 
   - id: street-light
@@ -145,11 +145,11 @@ requests:
     on_the_way: true
     icon: lamp
     name: {zh: 路灯坏了, en: Street light}
-    line: {zh: 不亮、一直闪，24 小时到场, en: "Lamp out or flickering: seen to in 24 hours"}
-    whom: {zh: 所有人，骑手路上看到也请报, en: "Everybody, riders too"}
+    line: {zh: 不亮、一直闪，24 小时内有人来, en: "Lamp out or flickering: seen to in 24 hours"}
+    whom: {zh: 谁看到都可以说, en: Anybody who sees it}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
-    who: {zh: 网格员和市政维护, en: Grid officers and road maintenance}
+    who: {zh: 网格员和维修师傅, en: Community workers and the repair crew}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
       - id: what
@@ -160,19 +160,19 @@ requests:
           - {id: out, name: {zh: 路灯不亮, en: Lamp out}}
           - {id: flickers, name: {zh: 路灯一直闪, en: Lamp flickers}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内到场, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内有人来, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
     contact: {phone: optional, name: surname}
 
   - id: looks
     category: report
     on_the_way: true
     icon: trash
-    name: {zh: 市容环境, en: Street tidiness}
+    name: {zh: 脏乱吵, en: Litter and noise}
     line: {zh: 垃圾、乱停、噪音，24 小时内处理, en: "Litter, parking, noise: within 24 hours"}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
-    who: {zh: 网格员, en: Grid officers}
+    who: {zh: 网格员, en: Community workers}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
       - id: what
@@ -182,7 +182,7 @@ requests:
         options:
           - {id: litter, name: {zh: 垃圾没清, en: Litter}}
           - {id: parking, name: {zh: 车辆乱停, en: Parking}}
-          - {id: adverts, name: {zh: 小广告, en: Stuck-up adverts}}
+          - {id: adverts, name: {zh: 小广告, en: Fly-posting}}
           - {id: noise, name: {zh: 噪音, en: Noise}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内处理, en: Dealt with within 24 hours}, within: {unit: hours, n: 24}}
@@ -192,7 +192,7 @@ requests:
     category: report
     for_amenities: true
     icon: cracked
-    name: {zh: 驿站设施坏了, en: Broken at the station}
+    name: {zh: 驿站的东西坏了, en: Broken at the station}
     line: {zh: 1 个工作日内来看, en: Looked at within 1 working day}
     cost: {zh: 免费, en: Free}
     fields:
@@ -206,13 +206,13 @@ requests:
     icon: megaphone
     audiences: [rider]
     in_public: {answer_hours: 12}
-    name: {zh: 骑手诉求, en: Riders' concerns}
-    line: {zh: 12 小时答复，7 天办结, en: "Answer in 12 hours, settled in 7 days"}
-    whom: {zh: 骑手、快递员和户外工作者, en: "Riders, couriers, outdoor workers"}
+    name: {zh: 骑手有话说, en: Riders' concerns}
+    line: {zh: 12 小时内回话，7 天内办好, en: "Answer in 12 hours, settled in 7 days"}
+    whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
     when: {zh: 随时；周三 14:30 也可当面说, en: "Any time; Wednesdays at 14:30 in person"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 社区会同有关部门，限时办结, en: "The community with the offices in charge"}
-    not_done: {zh: 不问平台、不看身份证, en: "We ask for no platform and no papers"}
+    who: {zh: 社区去找管这件事的部门，一起办, en: We take it up with the office in charge}
+    not_done: {zh: 不问您在哪个平台，也不看身份证, en: "We do not ask who you work for, or for your ID"}
     fields:
       - id: words
         kind: text
@@ -232,18 +232,18 @@ requests:
           - {id: pickup, name: {zh: 取餐难, en: Picking up meals}}
           - {id: gate, name: {zh: 小区门禁, en: Gates}}
           - {id: charging, name: {zh: 充电换电, en: Charging}}
-          - {id: rights, name: {zh: 劳动权益, en: Rights at work}}
+          - {id: rights, name: {zh: 工钱和保障, en: Pay and rights}}
           - {id: other, name: {zh: 其他, en: Something else}}
-      - {id: place, kind: place, place: spot, class: open, label: {zh: 哪个小区或路段, en: "Which estate or road?"}, hint: {zh: 不相关可以不选, en: Leave out if it does not matter}}
+      - {id: place, kind: place, place: spot, class: open, label: {zh: 哪个小区或路段, en: "Which estate or road?"}, hint: {zh: 用不着就不选, en: Skip this if it does not matter}}
     urgencies:
-      - {id: usual, name: {zh: 限时办结, en: Time-limited}, promise: {zh: 12 小时内答复，7 天内办结, en: "Answered in 12 hours, settled in 7 days"}, within: {unit: hours, n: 168}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 12 小时内回话，7 天内办好, en: "Answered in 12 hours, settled in 7 days"}, within: {unit: hours, n: 168}}
     contact: {phone: optional, name: surname}
 
   - id: praise
     category: voice
     icon: star
     name: {zh: 表扬、建议、投诉, en: Praise or complaint}
-    line: {zh: 说给谁听都行，2 个工作日答复, en: Answered within 2 working days}
+    line: {zh: 好的坏的都能说，2 个工作日内回话, en: Answered within 2 working days}
     whom: {zh: 所有人, en: Everybody}
     cost: {zh: 免费, en: Free}
     who: {zh: 站长, en: The head of the station}
@@ -271,13 +271,13 @@ requests:
         label: {zh: 说给谁听, en: "Who is it about?"}
         options:
           - {id: desk, name: {zh: 窗口, en: The desk}}
-          - {id: officer, name: {zh: 网格员, en: Grid officers}}
+          - {id: officer, name: {zh: 网格员, en: Community workers}}
           - {id: team, name: {zh: 志愿服务队, en: Volunteers}}
           - {id: head, name: {zh: 站长, en: The station's head}}
           - {id: terminal, name: {zh: 这台机器, en: This terminal}}
           - {id: other, name: {zh: 其他, en: Somebody else}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 个工作日内答复, en: Answered within 2 working days}, within: {unit: working-days, n: 2}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 个工作日内回话, en: Answered within 2 working days}, within: {unit: working-days, n: 2}}
     contact: {phone: optional, name: surname}
 
   - id: message
@@ -285,9 +285,9 @@ requests:
     for_messages: true
     icon: letter
     name: {zh: 给工作人员留言, en: Leave a message}
-    line: {zh: 不用打电话，写下来，凭小票看答复, en: Scan your slip for the reply}
+    line: {zh: 不用打电话，写下来，扫小票看回话, en: Scan your slip for the reply}
     cost: {zh: 免费, en: Free}
-    not_done: {zh: 急事别留言：打 110，或发短信到 12110, en: "Not for emergencies: ring 110, or text 12110"}
+    not_done: {zh: 有急事请打 110，或发短信到 12110, en: "Not for emergencies: ring 110, or text 12110"}
     fields:
       - id: words
         kind: text
@@ -299,7 +299,7 @@ requests:
           - {id: slip, name: {zh: 想问小票上的事, en: About my slip}}
           - {id: deaf, name: {zh: 我听不见，请写给我看, en: "I cannot hear, please write"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内答复, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内回话, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: optional, name: surname}
 
   - id: jot

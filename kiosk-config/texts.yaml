@@ -3,17 +3,17 @@ texts:
   - id: consent
     text:
       zh: |
-        只用来联系这件事，只有经办人和所在网格的工作人员能看到。
+        只为这件事联系您，只有办这件事的人和您那一片的网格员能看到。
         办完 90 天后删掉；没办完先留着。
         屏幕、小票和二维码上都不出现您的名字和电话。
       en: |
-        Used for this matter only, seen by those who handle it.
+        Used only for this request, and seen only by the staff who deal with it.
         Deleted 90 days after it is settled.
         Never shown on screens, slips or QR codes.
   - id: doorstep
     text:
-      zh: 上门的人不收现金、不推销。不放心，请先打电话或发短信问驿站。
-      en: Nobody who comes takes cash or sells anything. In doubt, ring or text the station first.
+      zh: 上门的人不推销，除了商店小票上的钱，不收现金。不放心，请先打电话或发短信问驿站。
+      en: Our helpers sell nothing and take no cash except what is on the shop's receipt. If in doubt, ring or text the station first.
   # Shown to who calls for help while nobody is there. 12110 is the police's number for text messages
   # in all of China; many cities want the last three digits of their area code behind it: ask yours.
   # 119 and 120 have no such number everywhere.
@@ -30,7 +30,7 @@ texts:
       zh: |
         理发
         量血压
-        陪诊
+        看病
         代买
         路灯
         医保
@@ -40,7 +40,8 @@ texts:
       en: |
         haircut
         blood pressure
-        errands
+        doctor
+        shopping
         street light
         health insurance
         meeting room

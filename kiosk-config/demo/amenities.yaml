@@ -13,10 +13,10 @@ amenities:
   - {id: seats, icon: sofa, places: 20, name: {zh: 座位, en: Seats}, line: {zh: 20 个，其中躺椅 4 个, en: "20, four of them recliners"}}
   - {id: phone-charge, icon: bolt, places: 16, percent: 50, name: {zh: 手机充电, en: Phone charging}, line: {zh: 16 位，各种接头, en: "16 places, all plugs"}}
   - {id: battery, icon: battery, places: 12, minutes: 120, percent: 20, name: {zh: 换电柜, en: Battery locker}, line: {zh: 12 格，在站外东侧, en: "12 boxes, outside, east side"}}
-  - {id: microwave, icon: microwave, places: 2, minutes: 5, percent: 30, name: {zh: 微波炉, en: Microwave}, line: {zh: 2 台, en: Two here}}
-  - {id: fridge, icon: fridge, name: {zh: 冰箱, en: Fridge}, line: {zh: 放自己的饭，贴上日期, en: "For your own meal, dated"}}
+  - {id: microwave, icon: microwave, places: 2, minutes: 5, percent: 30, name: {zh: 微波炉, en: Microwave}, line: {zh: 2 台, en: There are two}}
+  - {id: fridge, icon: fridge, name: {zh: 冰箱, en: Fridge}, line: {zh: 放自己的饭，贴上日期, en: "For your own food; please date it"}}
   - {id: warm, icon: aircon, name: {zh: 空调, en: Air conditioning}, line: {zh: 冬暖夏凉，6:00–24:00, en: "Warm or cool, 6:00–24:00"}}
-  - {id: medkit, icon: medkit, name: {zh: 急救药箱, en: First-aid kit}, line: {zh: 用了什么请登记一下, en: Please note what you used}}
+  - {id: medkit, icon: medkit, name: {zh: 急救药箱, en: First-aid kit}, line: {zh: 用了什么请记一下, en: Please note what you used}}
   - {id: rack, icon: hanger, things: rain, name: {zh: 雨具架, en: Rain rack}, line: {zh: 湿雨衣挂这里，下面有沥水盘, en: "Hang wet raincoats here"}}
   - {id: tools, icon: wrench, things: tool, name: {zh: 充气筒和工具, en: Pump and tools}, line: {zh: 在门口右侧，用完放回, en: "Right of the door, please return"}}
   - {id: nursing, icon: feed, name: {zh: 母婴室, en: Nursing room}, line: {zh: 里面能反锁，有热水, en: "Lockable, with hot water"}}

@@ -17,6 +17,6 @@ gifts:
     until: 2027-09-15
   - id: rider-hour
     icon: megaphone
-    name: {zh: 今天 14:30 有人听诉求, en: "Today 14:30: tell us what you need"}
-    line: {zh: 在休息区，上次说的事当面答复, en: "In the riders' room, with answers to last week's"}
+    name: {zh: 今天 14:30 来说说难处, en: "Today 14:30: tell us what you need"}
+    line: {zh: 在休息区，上次说的事当面回话, en: "In the riders' room, with last week's answers"}
     weekdays: [wed]

@@ -23,7 +23,7 @@ lendables:
     hours: 24
     count: 30
     unit: 件
-    instead: {zh: 前台有一次性雨衣, en: "The desk has disposable ones"}
+    instead: {zh: 咨询台有一次性雨衣, en: "The desk has disposable ones"}
   - id: umbrellas
     icon: umbrella
     group: umbr
@@ -38,7 +38,7 @@ lendables:
     icon: powerbank
     group: powr
     name: {zh: 充电宝, en: Power bank}
-    line: {zh: 在前台旁边的架子上, en: "On the shelf beside the desk"}
+    line: {zh: 在咨询台旁边的架子上, en: "On the shelf beside the desk"}
     lent: scanned
     hours: 6
     count: 20
@@ -47,12 +47,12 @@ lendables:
     icon: wheelchair
     group: chair
     name: {zh: 轮椅, en: Wheelchair}
-    line: {zh: 在前台取，会用前先试一试刹车, en: "At the desk; try the brakes first"}
+    line: {zh: 在咨询台取，用之前请试试刹车, en: "At the desk; try the brakes first"}
     lent: scanned
     days: 3
     count: 4
     unit: 辆
-    instead: {zh: 可以请管家上门接送, en: "Your steward can fetch you"}
+    instead: {zh: 可以请网格员上门接送, en: A community worker can fetch you}
     pause_after_days: 7
     pause_days: 7
     contact: {phone: required, name: none, erase_days: 30}
@@ -60,7 +60,7 @@ lendables:
     icon: crutch
     group: crut
     name: {zh: 拐杖, en: Crutches}
-    line: {zh: 在前台取，高度能调, en: "At the desk; the height can be set"}
+    line: {zh: 在咨询台取，高度能调, en: "At the desk; the height is adjustable"}
     lent: scanned
     days: 7
     count: 6

@@ -17,62 +17,62 @@ menus:
   - id: demo-resident
     audience: resident
     items:
-      - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 课堂、演出、议事, en: "Classes, shows, talks"}, target: activities}
+      - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 上课、演出、议事, en: "Classes, shows, talks"}, target: activities}
       - {id: services, size: large, icon: search, name: {zh: 找服务, en: Services}, line: {zh: 理发、体检、代办, en: "Haircuts, check-ups"}, target: services}
-      - {id: report, icon: trouble, name: {zh: 报修诉求, en: Report}, line: {zh: 路灯、积水、隐患, en: "Lamps, leaks"}, target: requests, ref: report}
-      - {id: request, icon: doc, name: {zh: 办事情, en: Requests}, line: {zh: 代买、上门、约谈, en: "Errands, visits"}, target: requests}
+      - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 路灯、积水、垃圾, en: "Lights, litter"}, target: requests, ref: report}
+      - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 代买、找人聊聊, en: "Errands, advice"}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 社保、医保、养老, en: "Pensions, health"}, target: page, ref: policies}
-      - {id: community, icon: steward, name: {zh: 社区事, en: Our area}, line: {zh: 四个网格、管家, en: Local contacts}, target: page, ref: grids}
+      - {id: community, icon: steward, name: {zh: 找网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
       - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水：进门左手, en: Water on the left}, target: page, ref: facilities}
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
       - {id: fair, icon: stall, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
       - {id: queue, icon: queue, name: {zh: 窗口取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 
   - id: demo-elder
     audience: elder
     greeting: {zh: 您好，想办点什么？, en: "Hello, how can we help?"}
     items:
-      - {id: steward, size: large, icon: phone, name: {zh: 请管家找我, en: Ask my steward}, line: {zh: 2 小时内联系您, en: Contact within 2 hours}, target: request, ref: steward-call}
-      - {id: services, size: large, icon: elder, name: {zh: 为老服务, en: For elders}, line: {zh: 代买、助浴、陪诊, en: "Errands, baths, escort"}, target: services, ref: elder}
+      - {id: steward, size: large, icon: phone, name: {zh: 请网格员找我, en: Contact me}, line: {zh: 白天 2 小时内联系您, en: Within 2 hours by day}, target: request, ref: steward-call}
+      - {id: services, size: large, icon: elder, name: {zh: 老人服务, en: For seniors}, line: {zh: 代买、洗澡、陪看病, en: "Shopping, baths"}, target: services, ref: elder}
       - {id: errand, icon: bag, name: {zh: 代买东西, en: Shopping}, line: {zh: 跑腿免费, en: Free of charge}, target: request, ref: errand-shop}
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
       - {id: fair, icon: stall, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
-      - {id: home, icon: visit, name: {zh: 上门帮忙, en: Home help}, line: {zh: 小修、助浴、陪诊, en: "Repairs, baths"}, target: requests, ref: home}
-      - {id: health, icon: pulse, name: {zh: 健康, en: Health}, line: {zh: 量血压、问用药, en: "Check-ups"}, target: services, ref: health}
+      - {id: home, icon: visit, name: {zh: 上门帮忙, en: Home help}, line: {zh: 小修、洗澡、陪看病, en: "Repairs, baths"}, target: requests, ref: home}
+      - {id: health, icon: pulse, name: {zh: 健康, en: Health}, line: {zh: 量血压、问吃药, en: "Check-ups"}, target: services, ref: health}
       - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 老年大学、戏曲, en: "Classes, opera"}, target: activities}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 高龄津贴、医保, en: "Allowances"}, target: page, ref: policies}
-      - {id: community, icon: steward, name: {zh: 我的管家, en: My steward}, line: {zh: 四个网格, en: Who looks after you}, target: page, ref: grids}
+      - {id: community, icon: steward, name: {zh: 我的网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
       - {id: queue, icon: queue, name: {zh: 窗口取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 
   - id: demo-family
     audience: family
     greeting: {zh: 您好，带孩子来玩？, en: "Welcome, families"}
     items:
       - {id: book, size: large, icon: blocks, name: {zh: 亲子活动, en: For children}, line: {zh: 黏土、自然、书法, en: "Clay, nature, art"}, target: activities, ref: kids}
-      - {id: services, size: large, icon: child, name: {zh: 孩子和家庭, en: Families}, line: {zh: 儿童之家、帮看, en: Child minding}, target: services, ref: family}
+      - {id: services, size: large, icon: child, name: {zh: 孩子和家庭, en: Families}, line: {zh: 儿童之家、看孩子, en: Child minding}, target: services, ref: family}
       - {id: after-school, icon: pencil, name: {zh: 四点半课堂, en: After school}, line: {zh: 上学日 16:30, en: "School days, 16:30"}, target: series, ref: half-past-four}
       - {id: reading, icon: book, name: {zh: 空间和阅读, en: Reading}, line: {zh: 书院、共享空间, en: "Library, rooms"}, target: services, ref: spaces}
-      - {id: talk, icon: heart, name: {zh: 预约咨询, en: Counselling}, line: {zh: 免费，保密, en: "Free, in confidence"}, target: request, ref: heart-talk}
-      - {id: request, icon: doc, name: {zh: 办事情, en: Requests}, line: {zh: 上门、报修、约谈, en: "Visits, repairs"}, target: requests}
+      - {id: talk, icon: heart, name: {zh: 找人聊聊, en: Have a chat}, line: {zh: 免费，保密, en: "Free, in confidence"}, target: request, ref: heart-talk}
+      - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 报修、找人聊聊, en: "Repairs, advice"}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、厨房, en: "Meetings, kitchen"}, target: rooms}
       - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 母婴室、饮水, en: "Nursing room"}, target: page, ref: facilities}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 
   - id: demo-rider
     audience: rider
     greeting: {zh: 辛苦了，来歇一会儿, en: "You've earned a rest"}
     items:
-      - {id: report, size: large, icon: trouble, name: {zh: 随手报, en: Report}, line: {zh: 路坏、隐患、市容, en: "Roads, hazards, litter"}, target: requests, ref: report, quick: true}
-      - {id: voice, size: large, icon: megaphone, name: {zh: 说诉求, en: Speak up}, line: {zh: 12 小时内答复, en: Answer in 12 hours}, target: request, ref: rider-voice, quick: true}
+      - {id: report, size: large, icon: trouble, name: {zh: 随手报, en: Report}, line: {zh: 路坏、消防、垃圾, en: "Roads, hazards, litter"}, target: requests, ref: report, quick: true}
+      - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Speak up}, line: {zh: 12 小时内回话, en: Answer in 12 hours}, target: request, ref: rider-voice, quick: true}
       - {id: plan, icon: map, name: {zh: 小区地图, en: Map}, line: {zh: 走哪个门、停哪里, en: "Gates, parking"}, target: plan, ref: gate}
-      - {id: lend, icon: raincoat, name: {zh: 借雨衣, en: Raincoats}, line: {zh: 还有雨伞、充电宝, en: "Umbrellas, power banks"}, target: lend, ref: raincoats}
-      - {id: supplies, icon: gift, name: {zh: 领物资, en: Supplies}, line: {zh: 按季节，免费, en: "Free, by season"}, target: supplies}
-      - {id: around, icon: pin, name: {zh: 周边信息, en: Around here}, line: {zh: 公厕、停车、修车, en: "Toilets, parking"}, target: page, ref: rider-info}
+      - {id: lend, icon: raincoat, name: {zh: 借雨衣, en: Raincoats}, line: {zh: 雨伞、充电宝, en: "Umbrellas, power banks"}, target: lend, ref: raincoats}
+      - {id: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, by season"}, target: supplies}
+      - {id: around, icon: pin, name: {zh: 附近有什么, en: Around here}, line: {zh: 公厕、停车、修车, en: "Toilets, parking"}, target: page, ref: rider-info}
       - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水、充电、微波炉, en: "Water, charging"}, target: page, ref: facilities}
-      - {id: papers, icon: stamp, name: {zh: 代办证件, en: Papers}, line: {zh: 居住证、参保、入学, en: "Residence, school"}, target: request, ref: errand-paper}
-      - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 茶话会、坐诊, en: "Tea, doctor"}, target: activities}
-      - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 参保、职业伤害, en: "Insurance, injury"}, target: page, ref: policies}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
+      - {id: papers, icon: stamp, name: {zh: 代办证件, en: Papers}, line: {zh: 居住证、社保、上学, en: "Permits, school"}, target: request, ref: errand-paper}
+      - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 茶话会、看医生, en: "Tea, doctor"}, target: activities}
+      - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 社保、工伤, en: "Insurance, injury"}, target: page, ref: policies}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}

@@ -15,13 +15,13 @@ notices:
   - id: winter-supplies
     kind: news
     title: {zh: 冬季姜茶、暖贴到站, en: Ginger tea and heat packs}
-    body: {zh: 骑手和户外工作者到咨询台领，姜茶每天 1 杯，暖贴每天 2 片。, en: "For riders and outdoor workers, at the desk: one tea and two heat packs a day."}
+    body: {zh: 骑手、快递、环卫师傅请到咨询台领：每天 1 杯姜茶、2 片暖贴。, en: "Riders, couriers and street cleaners: one tea and two heat packs a day, at the desk."}
     from: 2026-11-01
     until: 2027-02-28
   - id: gas-warning
     kind: news
     title: {zh: 烧炭取暖，当心一氧化碳, en: Carbon monoxide alert}
-    body: {zh: 开窗留缝。头晕恶心，马上到屋外，打 120 或请旁人打。, en: "When you heat, leave a window ajar. Dizzy or sick? Go outside, have 120 called."}
+    body: {zh: 窗户请留条缝。头晕恶心，马上到屋外，打 120 或请身边的人打。, en: "Keep a window ajar. If you feel dizzy or sick, go outside and ring 120, or ask somebody to."}
     from: 2026-11-15
     until: 2027-03-15
   - id: choir-away

@@ -12,50 +12,50 @@ pages:
         body:
           zh: |
             拿来就用，不用问、不用签字。坏了说一声就行。
-            药箱里有创可贴、碘伏、藿香正气、体温计，用了什么请登记一下。
+            药箱里有创可贴、碘伏、藿香正气、体温计，用了什么请记一下。
           en: |
             Just use them: no need to ask or to sign. Tell us if something is broken.
             The first-aid kit holds plasters, iodine and a thermometer: please note what you used.
   - id: grids
     icon: steward
-    name: {zh: 四个网格, en: The four grids}
-    line: {zh: 一格一策，找到您的管家, en: "Each with its plan and its steward"}
+    name: {zh: 找网格员, en: Your community workers}
+    line: {zh: 社区分四片，每片都有人管, en: "Four neighbourhoods, each with somebody to ask"}
     lists: grids
     sections:
-      - heading: {zh: 社区概貌, en: In figures}
-        body: {zh: 2980 户、8160 人，60 岁以上占 28%；9 个院落、61 栋楼；26 个微网格、12 名网格员。, en: "2,980 households, 8,160 people, 28% over 60; 9 estates, 61 buildings; 26 micro-grids, 12 officers."}
+      - heading: {zh: 咱们社区, en: Our community}
+        body: {zh: 住着 2980 户、8160 人，60 岁以上的占 28%。有 12 位网格员，有事就找他们。, en: "Home to 8,160 people in 2,980 households, 28% of them over 60. Our 12 community workers are here to help."}
   - id: policies
     icon: shield
     name: {zh: 看政策, en: Policies}
-    line: {zh: 金额以窗口答复为准, en: Ask the desk for amounts}
+    line: {zh: 能不能领、能领多少，窗口帮您算, en: Ask at the desk what you can get}
     sections:
       - heading: {zh: 高龄津贴, en: Old-age allowance}
-        body: {zh: 给本地户籍的高龄老人。带身份证、户口簿、银行卡，到一楼窗口。, en: "For very old people registered here. Bring ID, household book, bank card to the desk."}
-      - heading: {zh: 医保报销与异地备案, en: Health claims}
-        body: {zh: 给参加医保的居民。带医保卡、发票、病历，到一楼窗口。, en: "For the insured. Bring health card, invoices, records to the desk."}
-      - heading: {zh: 养老保险与资格认证, en: Pensions}
-        body: {zh: 给领养老金的居民，每年认证一次。带身份证，到一楼窗口，也可约入户。, en: "For pensioners, confirmed once a year. Bring your ID to the desk, or ask us to come."}
-      - heading: {zh: 特困供养与低保, en: Minimum income}
-        body: {zh: 给没有劳动能力、没有收入的家庭。带户口簿、收入说明，到一楼窗口。, en: "For households without income. Bring household book and a statement to the desk."}
+        body: {zh: 本地户口、满 80 岁就能领。比如 80 岁起每月 100 元，90 岁起 200 元，100 岁起 500 元。这是举例，年龄和钱数各地不一样。请带身份证、户口簿、银行卡，到一楼窗口。, en: "For people registered here, from age 80. For example, 100 yuan a month from 80, 200 from 90 and 500 from 100; ages and amounts differ from place to place. Bring your ID, household register and bank card to the desk."}
+      - heading: {zh: 医保报销、外地看病, en: Health insurance claims}
+        body: {zh: 交了医保就能办，要去外地看病也先来说一声。请带医保卡、发票、病历，到一楼窗口。, en: "If you are insured, we help you claim, and register for treatment elsewhere. Bring your insurance card, receipts and records to the desk."}
+      - heading: {zh: 养老金每年认证, en: Pensions}
+        body: {zh: 领养老金的，每年要认证一次。请带身份证到一楼窗口；出门不方便，我们上门。, en: "If you draw a pension, you need to confirm it once a year. Bring your ID to the desk, or ask us to visit."}
+      - heading: {zh: 低保和特困补助, en: Income support}
+        body: {zh: 家里人均收入低于本地标准，有工作也能问。请带户口簿和家里的收入说明，到一楼窗口，我们帮您算。, en: For households whose income per person is below the local limit. You can ask even if you work. Bring your household register and details of your income to the desk.}
       - heading: {zh: 临时救助, en: Emergency relief}
-        body: {zh: 给突然遇到难处的家庭和外来务工的人。带身份证和情况说明，到一楼窗口。, en: "For families in sudden trouble, newcomers too. Bring ID and a statement to the desk."}
+        body: {zh: 家里突然遇到难处就来问，外地来打工的也可以。请带身份证，到一楼窗口说说情况。, en: "For anybody in sudden hardship, including workers from elsewhere. Bring your ID to the desk and tell us what happened."}
       - heading: {zh: 残疾人两项补贴, en: Allowances for disabled people}
-        body: {zh: 给持证的残疾人。带残疾人证、身份证、银行卡，到一楼窗口。, en: "For holders of a disability card. Bring card, ID, bank card to the desk."}
-      - heading: {zh: 长期护理评估, en: Long-term care}
-        body: {zh: 给卧床、生活不能自理的人。带病历、医保卡，可请家属代办。, en: "For those who cannot care for themselves. Bring records and health card, relatives may come."}
-      - heading: {zh: 老旧小区加装电梯, en: Lifts for old houses}
-        body: {zh: 给没有电梯的老楼。先和邻居商量，再到一楼窗口拿表。, en: "For old houses without a lift. Talk with your neighbours, then get the form at the desk."}
+        body: {zh: 有残疾人证就可以来问。请带残疾人证、身份证、银行卡，到一楼窗口。, en: "If you have a disability card, bring it to the desk with your ID and bank card."}
+      - heading: {zh: 长期要人照顾, en: Long-term care}
+        body: {zh: 卧床或生活要人照顾的，可以来问护理补助。请带病历、医保卡，家里人代办也行。, en: "For people who are bedridden or need daily care. Bring medical records and the insurance card; a relative can come instead."}
+      - heading: {zh: 老楼装电梯, en: Lifts for older buildings}
+        body: {zh: 老楼想装电梯，请先和邻居商量，再到一楼窗口拿表。, en: "If your building has no lift, talk to your neighbours first, then pick up the form at the desk."}
       - heading: {zh: 居住证, en: Residence permit}
-        body: {zh: 给在本地住满半年的外来居民。带身份证、租房合同，到一楼窗口。, en: "For newcomers after half a year. Bring ID and lease to the desk."}
-      - heading: {zh: 灵活就业参保, en: Insurance for the self-employed}
-        body: {zh: 给骑手、个体户和没有固定单位的人。带身份证，到一楼窗口。, en: "For riders and the self-employed. Bring your ID to the desk."}
-      - heading: {zh: 新业态职业伤害保障, en: Injury at work}
-        body: {zh: 给平台骑手。受伤先就医，留好接单记录和病历，再到一楼窗口。, en: "For platform riders. See a doctor first, keep order and medical records, then come to the desk."}
-      - heading: {zh: 困境儿童关爱, en: Children in need}
-        body: {zh: 给没人照看或家里有难处的孩子。打 000-0101 或在这里留言，我们上门。, en: "For children without care. Call 000-0101 or leave a message here, we come."}
+        body: {zh: 从外地来、在这里住满半年就能办。请带身份证、租房合同，到一楼窗口。, en: You can apply once you have lived here for six months. Bring your ID and lease to the desk.}
+      - heading: {zh: 自己交社保, en: Insurance for the self-employed}
+        body: {zh: 骑手、个体户、没有固定单位的，都能自己交。请带身份证，到一楼窗口。, en: "For riders and the self-employed. Bring your ID to the desk."}
+      - heading: {zh: 跑单受了伤, en: Injury at work}
+        body: {zh: 先去看医生，留好接单记录和病历，再到一楼窗口，我们帮您问职业伤害保障。, en: "If you are hurt on a delivery, see a doctor first. Keep the order and your medical records, then come to the desk."}
+      - heading: {zh: 孩子没人照看, en: Children in need}
+        body: {zh: 知道哪个孩子没人照看，或家里有难处，请打 000-0101 或在这里留言，我们上门。, en: "If a child has nobody to look after them or the family is struggling, ring 000-0101 or leave a message here. We will visit."}
   - id: rider-info
     icon: pin
-    name: {zh: 周边信息, en: Around here}
+    name: {zh: 附近有什么, en: Around here}
     line: {zh: 公厕、换电、停车、修车, en: "Toilets, batteries, parking, repair"}
     sections:
       - heading: {zh: 公厕, en: Toilets}
@@ -72,16 +72,18 @@ pages:
             Theatre Court: please dismount. Arcade west end: 20 short-stay places, 10 minutes.
       - heading: {zh: 修车, en: Repair}
         body: {zh: 望河路 6 号，7:00–21:00；站里有充气筒和工具。, en: "6 Wanghe Road, 7:00–21:00; pump and tools here."}
+      - heading: {zh: 吃饭, en: Meals}
+        body: {zh: 社区食堂在菜市场旁边，11:00–13:00、17:00–19:00 开饭；自己带的饭，站里有微波炉。, en: "The community canteen by the market serves 11:00–13:00 and 17:00–19:00. You can heat your own food here."}
       - heading: {zh: 有话当面说, en: Talk to us}
-        body: {zh: 每周三 14:30 小哥休息区，有人听、有编号、有结果。, en: "Wednesdays 14:30 in the riders' room: heard, numbered, settled."}
+        body: {zh: 每周三 14:30 来小哥休息区，我们听您说，记下来，办完告诉您。, en: "Come to the riders' room on Wednesdays at 14:30. We listen, note it down and tell you what came of it."}
   - id: teams
     icon: users
-    name: {zh: 队伍和合伙人, en: Teams and partners}
-    line: {zh: 10 支微团队，9 支文艺队, en: "10 teams, 9 arts teams"}
+    name: {zh: 谁在帮忙, en: Teams and partners}
+    line: {zh: 10 支志愿队，9 支文艺队, en: "10 volunteer teams, 9 arts groups"}
     sections:
-      - heading: {zh: 微团队, en: Teams}
-        body: {zh: 护理、药事、心理、法律、维修、理发、护苗、文艺、巡逻、反诈。, en: "Nursing, medicine, minds, law, repair, hair, children, arts, patrol, fraud."}
+      - heading: {zh: 志愿队, en: Volunteer teams}
+        body: {zh: 护理、用药、心理、法律、维修、理发、照看孩子、文艺、巡逻、防诈骗。, en: "Nursing, medicines, counselling, law, repairs, haircuts, childcare, arts, patrols and fraud prevention."}
       - heading: {zh: 文艺队, en: Arts teams}
         body: {zh: 戏曲、合唱、舞蹈、模特、太极、器乐、朗诵、快板、秧歌。, en: "Opera, choir, dance, fashion, tai chi, band, recital, clappers, yangge."}
-      - heading: {zh: 合伙单位, en: Partners}
+      - heading: {zh: 来帮忙的单位, en: Partners}
         body: {zh: 卫生服务站、安和养老服务中心、梧桐派出所、法律服务站、第二小学、街角众创空间、梧桐商街商户联盟等。, en: "Health station, Anhe care centre, police, law station, Second Primary School, start-up corner, shop union and others."}

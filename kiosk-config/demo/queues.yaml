@@ -16,4 +16,4 @@ queues:
   - {id: bones, icon: bone, letter: B, during: fair-25, name: {zh: 测骨密度, en: Bone density}, line: {zh: 广场 3 号摊位, en: Stall 3 on the square}}
   - {id: eyes, icon: eye, letter: C, during: fair-25, name: {zh: 查眼底, en: Eye check}, line: {zh: 广场 5 号摊位, en: Stall 5 on the square}}
   - {id: herbs, icon: mortar, letter: D, during: fair-25, name: {zh: 中医问诊, en: Chinese medicine}, line: {zh: 广场 8 号摊位, en: Stall 8 on the square}}
-  - {id: knives, icon: knife, letter: E, during: fair-25, name: {zh: 磨刀, en: Knife grinding}, line: {zh: 广场 14 号摊位, en: Stall 14 on the square}}
+  - {id: knives, icon: knife, letter: E, during: fair-25, name: {zh: 磨刀, en: Knife sharpening}, line: {zh: 广场 14 号摊位, en: Stall 14 on the square}}

@@ -3,12 +3,12 @@ requests:
   - id: steward-call
     category: voice
     icon: phone
-    name: {zh: 请管家联系我, en: Ask my steward}
+    name: {zh: 请网格员联系我, en: Please contact me}
     line: {zh: 工作时间 2 小时内联系您, en: Contact within 2 hours by day}
-    whom: {zh: 居民，尤其是独居老人, en: "Residents, elders above all"}
-    when: {zh: 随时可登记；夜间次日 9 点前联系, en: "Any time; at night we get in touch before 9:00"}
+    whom: {zh: 居民，一个人住的老人更别客气, en: "Residents, especially if you live alone"}
+    when: {zh: 随时都能说；夜里说的，早上 9 点前联系您, en: "Any time; if you ask at night, we get in touch by 9:00"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 您所在网格的管家, en: Your grid's steward}
+    who: {zh: 管您这一片的网格员, en: Your local community worker}
     fields:
       - {id: place, kind: place, place: building, class: staff, required: true, label: {zh: 您住哪栋楼, en: "Which building?"}}
       - id: time
@@ -24,7 +24,7 @@ requests:
       - {id: morning, name: {zh: 上午, en: Morning}, promise: {zh: 上午联系您, en: Contact in the morning}, within: {unit: same-day, hour: 12, cutoff: 11}}
       - {id: afternoon, name: {zh: 下午, en: Afternoon}, promise: {zh: 下午联系您, en: Contact in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 16}}
       - {id: evening, name: {zh: 晚上, en: Evening}, promise: {zh: 晚上联系您, en: Contact in the evening}, within: {unit: same-day, hour: 20, cutoff: 19}}
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 小时内联系您；夜间次日 9 点前, en: "Within 2 hours; at night before 9:00"}, within: {unit: desk-hours, n: 2}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 小时内联系您；夜里说的，早上 9 点前, en: "Within 2 hours; at night before 9:00"}, within: {unit: desk-hours, n: 2}}
     contact: {phone: required, name: surname}
 
   - id: errand-shop
@@ -32,12 +32,12 @@ requests:
     icon: bag
     name: {zh: 代买, en: Shopping}
     line: {zh: 15 点前说，当天 17 点前送到, en: "Before 15:00, delivered by 17:00"}
-    whom: {zh: 行动不便的老人, en: Elders who cannot go out}
+    whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 每天 9:00–17:00, en: "Daily 9:00–17:00"}
-    cost: {zh: 跑腿免费，货款凭小票当面结, en: "The errand is free, you pay for the goods"}
-    who: {zh: 银发管家, en: Silver steward}
-    bring: {zh: 零钱备好, en: Have change ready}
-    not_done: {zh: 不代买处方药、烟酒；一次最多 8 样, en: "No prescription drugs, tobacco, alcohol; 8 items at most"}
+    cost: {zh: 跑腿免费，只付商店小票上的钱, en: You pay only what is on the shop's receipt}
+    who: {zh: 银发管家, en: The seniors' helper}
+    bring: {zh: 买东西的零钱, en: Change to pay for the goods}
+    not_done: {zh: 一次最多 8 样；处方药和烟酒不能代买, en: "Up to 8 items; no prescription medicine, tobacco or alcohol"}
     fields:
       - id: goods
         kind: choices
@@ -185,18 +185,18 @@ requests:
     icon: stamp
     name: {zh: 代办, en: Paperwork}
     line: {zh: 1 个工作日内联系您, en: Contact within 1 working day}
-    whom: {zh: 老人、残疾人、骑手, en: "Elders, disabled people, riders"}
+    whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, riders"}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 银发管家、红色代办员, en: Silver steward and errand runners}
-    bring: {zh: 证件复印件、委托书, en: "Copies of papers, letter of authority"}
-    not_done: {zh: 不保管银行卡、不问密码, en: "We keep no bank cards, ask for no passwords"}
+    who: {zh: 银发管家和代办员, en: The seniors' helper and volunteers}
+    bring: {zh: 证件复印件、委托书, en: "Copies of your papers, a signed note that we may act for you"}
+    not_done: {zh: 我们不拿您的银行卡，也不问密码, en: We never take your bank card or ask for a PIN}
     fields:
       - id: for-whom
         kind: choice
         required: true
         label: {zh: 给谁办, en: "For whom?"}
-        options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: parent, name: {zh: 家里老人, en: An elder at home}}, {id: child, name: {zh: 孩子, en: My child}}]
+        options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: parent, name: {zh: 家里老人, en: An older relative}}, {id: child, name: {zh: 孩子, en: My child}}]
       - id: matter
         kind: choice
         required: true
@@ -207,27 +207,27 @@ requests:
           - {id: pension, name: {zh: 养老认证, en: Pension check}}
           - {id: disability, name: {zh: 残疾人补贴, en: Disability allowance}}
           - {id: permit, name: {zh: 居住证, en: Residence permit}}
-          - {id: insurance, name: {zh: 灵活就业参保, en: Insurance}}
-          - {id: school, name: {zh: 入学材料预审, en: School papers}}
+          - {id: insurance, name: {zh: 自己交社保, en: Insurance}}
+          - {id: school, name: {zh: 看看上学的材料, en: School papers}}
       - id: papers
         kind: choice
         required: true
         label: {zh: 材料齐不齐, en: "Papers complete?"}
         options: [{id: complete, name: {zh: 齐了, en: All there}}, {id: missing, name: {zh: 还缺, en: Some missing}}, {id: unsure, name: {zh: 不清楚, en: Not sure}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系，办结看事项, en: "Contact within 1 working day"}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系您，再说多久办好, en: "Contact within 1 working day"}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: home-service
     category: home
     icon: visit
     name: {zh: 上门服务, en: Service at home}
-    line: {zh: 理发、修甲、测血压、助浴, en: "Hair, nails, pressure, bath"}
-    whom: {zh: 行动不便的老人, en: Elders who cannot go out}
+    line: {zh: 理发、修甲、量血压、洗澡, en: "Haircuts, nails, blood pressure, baths"}
+    whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 1 个工作日内联系，5 个工作日内上门, en: "Contact in 1 working day, a visit in 5"}
-    cost: {zh: 免费；助浴一次 40 元，困难家庭免费, en: "Free; a bath 40 yuan, free for those in need"}
-    who: {zh: 便民服务队、卫生服务站、安和养老, en: "Neighbourhood team, health station, Anhe"}
-    not_done: {zh: 上门的人不收现金、不推销, en: "They take no cash and sell nothing"}
+    cost: {zh: 免费；洗澡一次 40 元，到驿站交，家里困难的免费, en: "Free; a bath is 40 yuan, paid at the station, or free if money is tight"}
+    who: {zh: 便民服务队、卫生服务站、安和养老, en: "Volunteers, the health centre, Anhe care centre"}
+    not_done: {zh: 上门的人不收现金，也不卖东西, en: Our helpers take no cash and sell nothing}
     fields:
       - id: what
         kind: choice
@@ -237,14 +237,14 @@ requests:
           - {id: hair, name: {zh: 理发, en: Haircut}}
           - {id: nails, name: {zh: 修甲, en: Nail care}}
           - {id: pressure, name: {zh: 测血压血糖, en: Blood pressure and sugar}}
-          - {id: bath, name: {zh: 助浴, en: Bath}}
+          - {id: bath, name: {zh: 帮洗澡, en: Bath}}
           - {id: nursing, name: {zh: 护理, en: Nursing}}
           - {id: company, name: {zh: 陪伴, en: A friendly visit}}
       - id: for-whom
         kind: choice
         required: true
         label: {zh: 给谁办, en: "For whom?"}
-        options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: parent, name: {zh: 家里老人, en: An elder at home}}, {id: neighbour, name: {zh: 邻居, en: A neighbour}}]
+        options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: parent, name: {zh: 家里老人, en: An older relative}}, {id: neighbour, name: {zh: 邻居, en: A neighbour}}]
       - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}, hint: {zh: 可以点好几个, en: Tap as many as you like}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
@@ -259,9 +259,9 @@ requests:
     line: {zh: 漏水 4 小时，其他 3 个工作日, en: "Leaks 4 hours, others 3 working days"}
     whom: {zh: 居民, en: Residents}
     when: {zh: 周二、周六上门；漏水随时, en: "Tue and Sat; leaks any time"}
-    cost: {zh: 人工免费，配件按进价, en: "Work free, parts at cost"}
+    cost: {zh: 人工免费，配件照商店小票付钱, en: "Labour is free; parts as on the shop's receipt"}
     who: {zh: 维修志愿队, en: The repair volunteers}
-    not_done: {zh: 不碰燃气和承重墙, en: "No gas, no bearing walls"}
+    not_done: {zh: 燃气和承重墙我们修不了，请找专业师傅, en: Gas and load-bearing walls need a professional}
     fields:
       - id: what
         kind: choice
@@ -287,14 +287,14 @@ requests:
   - id: escort
     category: home
     icon: hospital
-    name: {zh: 陪诊, en: Escort to hospital}
+    name: {zh: 陪您看病, en: Hospital escort}
     line: {zh: 提前 2 个工作日说, en: Ask 2 working days ahead}
-    whom: {zh: 半失能、独居老人, en: Elders who need care or live alone}
-    when: {zh: 1 个工作日内答复, en: Answered within 1 working day}
-    cost: {zh: 免费，挂号自付, en: "Free, the hospital's fees are yours"}
+    whom: {zh: 要人照顾或一个人住的老人, en: Older people who need care or live alone}
+    when: {zh: 1 个工作日内回话, en: Answered within 1 working day}
+    cost: {zh: 陪同免费，挂号看病的钱自己付, en: "Free; you pay the hospital's own fees"}
     who: {zh: 陪诊志愿者, en: Escort volunteers}
-    bring: {zh: 医保卡、病历, en: "Health card, records"}
-    not_done: {zh: 急症请打 120，或请旁人打, en: "Emergencies: ring 120, or have somebody ring"}
+    bring: {zh: 医保卡、病历, en: Your insurance card and medical records}
+    not_done: {zh: 急病请打 120，或请身边的人打, en: "In an emergency ring 120, or ask somebody to"}
     fields:
       - {id: day, kind: date, min: 2, max: 30, working: true, required: true, label: {zh: 哪一天去, en: "Which day?"}}
       - id: hospital
@@ -305,7 +305,7 @@ requests:
       - id: walk
         kind: choice
         required: true
-        label: {zh: 能不能走路, en: Walking}
+        label: {zh: 走路方便吗, en: "How well can you walk?"}
         options: [{id: yes, name: {zh: 能走, en: Can walk}}, {id: stick, name: {zh: 要扶着, en: With help}}, {id: wheelchair, name: {zh: 坐轮椅, en: Wheelchair}}]
       - id: leave
         kind: choice
@@ -314,18 +314,18 @@ requests:
         options: [{id: seven, name: {zh: 7 点, en: "7:00"}}, {id: eight, name: {zh: 8 点, en: "8:00"}}, {id: nine, name: {zh: 9 点, en: "9:00"}}, {id: thirteen, name: {zh: 下午 1 点, en: "13:00"}}]
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里接, en: "Where to meet?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内答复, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内回话, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: elder-fit
     category: home
     icon: rail
-    name: {zh: 适老化看房, en: A look at your home}
+    name: {zh: 上门看看家里安不安全, en: Home safety visit}
     line: {zh: 扶手、防滑、浴室，5 个工作日, en: "Handrails, floors, bath: 5 working days"}
-    whom: {zh: 老人家庭, en: Families with elders}
+    whom: {zh: 家里有老人的, en: Households with older people}
     when: {zh: 周五下午上门看, en: "Visits on Friday afternoons"}
     cost: {zh: 咨询免费, en: Advice is free}
-    who: {zh: 适老改造小组, en: The home safety team}
+    who: {zh: 居家安全小组, en: The home safety team}
     fields:
       - id: what
         kind: choices
@@ -349,12 +349,12 @@ requests:
     category: report
     joinable: true
     icon: building
-    name: {zh: 楼院问题, en: Building trouble}
+    name: {zh: 楼里院里的问题, en: Building problems}
     line: {zh: 楼道灯、门禁、扶手，3 个工作日, en: "Lights, gates, rails: 3 working days"}
     whom: {zh: 居民, en: Residents}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
-    who: {zh: 网格员和物业, en: Grid officers and the property firm}
+    who: {zh: 网格员和物业, en: Community workers and the property manager}
     fields:
       - {id: place, kind: place, place: building, class: open, required: true, label: {zh: 哪栋楼, en: "Which building?"}}
       - id: what
@@ -376,19 +376,19 @@ requests:
         label: {zh: 第几层, en: "Which floor?"}
         hint: {zh: 不清楚可以不写, en: Leave out if not sure}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内办结, en: Settled within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内办好, en: Settled within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: optional, name: surname}
 
   - id: mediation
     category: talks
     icon: talk
     name: {zh: 调解, en: Mediation}
-    line: {zh: 1 个工作日内联系，内容保密, en: "Contact in 1 working day, in confidence"}
+    line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Help to settle a quarrel, in confidence"}
     whom: {zh: 居民、商户, en: "Residents, shops"}
     when: {zh: 工作日，可约晚上, en: "Working days, evenings too"}
     where: {zh: 梧桐和事室, en: Mediation room}
     cost: {zh: 免费, en: Free}
-    who: {zh: 调解员、网格员、民警、法律顾问和热心居民；内容只给他们看, en: "Mediator, officer, police, lawyer, neighbours; only they see it"}
+    who: {zh: 调解员、网格员、民警、律师和热心邻居；您说的只有他们知道, en: "A mediator, community worker, police officer, lawyer and neighbours; nobody else is told"}
     confidential: true
     shown: {zh: 预约谈话, en: A talk}
     fields:
@@ -396,14 +396,14 @@ requests:
         kind: choice
         class: personal
         required: true
-        label: {zh: 和谁有关, en: "With whom?"}
-        options: [{id: neighbour, name: {zh: 邻居, en: A neighbour}}, {id: family, name: {zh: 家里, en: My family}}, {id: property, name: {zh: 物业, en: The property firm}}, {id: shop, name: {zh: 商家, en: A shop}}]
+        label: {zh: 和谁有关, en: "Who is it with?"}
+        options: [{id: neighbour, name: {zh: 邻居, en: A neighbour}}, {id: family, name: {zh: 家里, en: My family}}, {id: property, name: {zh: 物业, en: The property manager}}, {id: shop, name: {zh: 商家, en: A shop}}]
       - id: how
         kind: choice
         class: personal
         required: true
-        label: {zh: 想怎么谈, en: "How to talk?"}
-        options: [{id: alone, name: {zh: 先单独谈, en: Alone first}}, {id: together, name: {zh: 一起谈, en: Together}}, {id: phone, name: {zh: 先电话或短信, en: By phone or text first}}]
+        label: {zh: 想怎么聊, en: "How shall we talk?"}
+        options: [{id: alone, name: {zh: 先单独聊, en: Alone first}}, {id: together, name: {zh: 一起聊, en: Together}}, {id: phone, name: {zh: 先电话或短信, en: By phone or text first}}]
       - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
       - id: words
         kind: text
@@ -418,15 +418,15 @@ requests:
   - id: heart-talk
     category: talks
     icon: heart
-    name: {zh: 心理疏导, en: Counselling}
-    line: {zh: 屏幕和小票只写“预约咨询”, en: Slips only say 'a consultation'}
+    name: {zh: 说说心里话, en: Counselling}
+    line: {zh: 心里有事，找人聊聊，替您保密, en: "Somebody to talk to, in confidence"}
     whom: {zh: 妇女、儿童和家庭, en: "Women, children, families"}
     when: {zh: 周二、周六，一次 50 分钟, en: "Tue and Sat, 50 minutes"}
     cost: {zh: 免费, en: Free}
     who: {zh: 心理咨询师志愿者, en: Volunteer counsellors}
-    not_done: {zh: 不诊断、不开药, en: "No diagnoses, no medicine"}
+    not_done: {zh: 这里陪您聊，看病开药请去医院, en: "We listen; for a diagnosis or medicine, please see a doctor"}
     confidential: true
-    shown: {zh: 预约咨询, en: A consultation}
+    shown: {zh: 找人聊聊, en: Have a chat}
     fields:
       - id: for-whom
         kind: choice
@@ -449,7 +449,7 @@ requests:
     category: talks
     icon: scales
     name: {zh: 法律问题, en: Legal question}
-    line: {zh: 每周四当面答, en: Answered on Thursdays}
+    line: {zh: 周四和律师当面聊，替您保密, en: "See a lawyer on a Thursday, in confidence"}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 周四 14:00–17:00 当面, en: "Thursdays 14:00–17:00"}
     where: {zh: 一楼共享会客厅, en: Parlour downstairs}
@@ -478,12 +478,12 @@ requests:
   - id: policy-visit
     category: talks
     icon: shield
-    name: {zh: 入户讲政策, en: Policies at home}
-    line: {zh: 可要方言，3 个工作日内, en: "In dialect if you like, 3 working days"}
+    name: {zh: 上门讲政策, en: Benefits advice at home}
+    line: {zh: 能说方言，3 个工作日内来, en: "In dialect if you like, 3 working days"}
     whom: {zh: 居民, en: Residents}
     when: {zh: 3 个工作日内约好, en: Arranged within 3 working days}
     cost: {zh: 免费, en: Free}
-    who: {zh: 政策明白人, en: Policy guides}
+    who: {zh: 懂政策的工作人员, en: Our advisers}
     fields:
       - id: policy
         kind: choice
@@ -504,12 +504,12 @@ requests:
     category: voice
     joinable: true
     icon: bench
-    name: {zh: 微实事, en: Small works}
-    line: {zh: 加盏灯、装扶手，7 个工作日答复, en: "A lamp, a rail: answer in 7 working days"}
-    whom: {zh: 居民，邻居可附议, en: "Residents, neighbours may join"}
-    when: {zh: 7 个工作日答复立不立项, en: Decided within 7 working days}
-    cost: {zh: 免费，钱从哪来写明白, en: "Free, and we say who pays"}
-    who: {zh: 社区和合伙单位, en: The community and partners}
+    name: {zh: 给小区添点什么, en: Small improvements}
+    line: {zh: 加盏灯、装扶手，7 个工作日内回话, en: "A lamp, a rail: answer in 7 working days"}
+    whom: {zh: 居民，邻居也能跟着提, en: "Residents; neighbours can add their voice"}
+    when: {zh: 7 个工作日内告诉您能不能办, en: Decided within 7 working days}
+    cost: {zh: 不用您出钱，钱从哪来会告诉大家, en: "Free, and we say who pays"}
+    who: {zh: 社区和来帮忙的单位, en: The community and partners}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where?"}}
       - id: what
@@ -519,18 +519,18 @@ requests:
         options: [{id: lamp, name: {zh: 太阳能灯, en: A solar lamp}}, {id: rail, name: {zh: 扶手, en: Handrails}}, {id: bench, name: {zh: 长椅, en: A bench}}, {id: clean, name: {zh: 楼道清洗, en: Clean stairs}}, {id: extinguisher, name: {zh: 灭火器, en: Extinguishers}}]
       - {id: households, kind: number, min: 1, max: 500, required: true, label: {zh: 多少户用得上, en: "How many households?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 7 个工作日内答复立不立项, en: Decided within 7 working days}, within: {unit: working-days, n: 7}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 7 个工作日内告诉您能不能办, en: Decided within 7 working days}, within: {unit: working-days, n: 7}}
     contact: {phone: optional, name: surname}
 
   - id: topic
     category: voice
     icon: bulb
-    name: {zh: 提个议题, en: A topic}
-    line: {zh: 下次议事会前答复, en: Answered before the next council}
+    name: {zh: 提件事，大家商量, en: Suggest a topic}
+    line: {zh: 下次议事会前回话, en: Answered before the next meeting}
     whom: {zh: 居民, en: Residents}
     when: {zh: 每月 15 日梧桐树下议事, en: The 15th of each month}
     cost: {zh: 免费, en: Free}
-    who: {zh: 社区干部和楼栋长, en: Community officers and building heads}
+    who: {zh: 社区工作者和楼栋长, en: Community workers and building reps}
     fields:
       - id: words
         kind: text
@@ -542,20 +542,20 @@ requests:
         required: true
         label: {zh: 哪方面的事, en: "What is it about?"}
         options: [{id: drying, name: {zh: 晾衣杆放哪儿, en: Drying poles}}, {id: parking, name: {zh: 车位怎么错时用, en: Sharing parking}}, {id: dancing, name: {zh: 广场舞几点收, en: Dancing hours}}, {id: dogs, name: {zh: 养狗, en: Dogs}}, {id: other, name: {zh: 别的, en: Something else}}]
-      - {id: place, kind: place, place: building, class: open, label: {zh: 涉及哪里, en: "Which building?"}}
+      - {id: place, kind: place, place: building, class: open, label: {zh: 是哪栋楼的事, en: "Which building?"}}
     urgencies:
-      - {id: usual, name: {zh: 下次议事会, en: Next council}, promise: {zh: 下次议事会前答复，最多 31 天, en: "Before the next council, 31 days at most"}, within: {unit: hours, n: 744}}
+      - {id: usual, name: {zh: 下次议事会, en: Next meeting}, promise: {zh: 下次议事会前回话，最多 31 天, en: "Before the next meeting, 31 days at most"}, within: {unit: hours, n: 744}}
     contact: {phone: optional, name: surname}
 
   - id: biz-help
     category: voice
     icon: shop
-    name: {zh: 商户企业诉求, en: For shops and firms}
-    line: {zh: 用工、证照、场地，3 个工作日, en: "Staff, permits, space: 3 working days"}
-    whom: {zh: 商户、企业、求职者, en: "Shops, firms, job seekers"}
+    name: {zh: 开店招工找我们, en: For shops and firms}
+    line: {zh: 招人、办证、找场地，3 个工作日回话, en: "Staff, permits, space: 3 working days"}
+    whom: {zh: 开店的、办企业的、找工作的, en: "Shops, firms, job seekers"}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
-    who: {zh: 新兴网格管家和就业联络员, en: The new-work steward and job officer}
+    who: {zh: 商街一带的网格员和社区工作者, en: The arcade's community worker and our jobs adviser}
     grid: g3
     fields:
       - id: words
@@ -568,15 +568,15 @@ requests:
         kind: choice
         required: true
         label: {zh: 哪方面, en: "What about?"}
-        options: [{id: staff, name: {zh: 招工求职, en: Staff and jobs}}, {id: permit, name: {zh: 证照, en: Permits}}, {id: space, name: {zh: 场地, en: Space}}, {id: neighbours, name: {zh: 邻里, en: Neighbours}}]
+        options: [{id: staff, name: {zh: 招工求职, en: Staff and jobs}}, {id: permit, name: {zh: 办证, en: Permits}}, {id: space, name: {zh: 场地, en: Space}}, {id: neighbours, name: {zh: 邻里, en: Neighbours}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内答复, en: Answered within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内回话, en: Answered within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
 
   - id: resource-offer
     category: give
     icon: puzzle
-    name: {zh: 我有资源, en: I offer something}
+    name: {zh: 我能出场地、设备, en: Offer space or tools}
     line: {zh: 场地、设备、技术，5 个工作日联系, en: "Space, tools, skills: 5 working days"}
     whom: {zh: 单位和居民, en: Firms and residents}
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
@@ -603,7 +603,7 @@ requests:
     category: give
     icon: raise
     name: {zh: 我有特长, en: I can help}
-    line: {zh: 也可自荐当楼栋长、流动网格员, en: "Building heads and roving officers, too"}
+    line: {zh: 也欢迎来当楼栋长、流动网格员, en: Or look after your building or street}
     whom: {zh: 居民、骑手, en: "Residents, riders"}
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
     cost: {zh: 免费, en: Free}
@@ -615,7 +615,7 @@ requests:
         min: 1
         max: 4
         label: {zh: 会什么, en: Your skills}
-        options: [{id: repair, name: {zh: 维修, en: Repairs}}, {id: hair, name: {zh: 理发, en: Haircuts}}, {id: nursing, name: {zh: 护理, en: Nursing}}, {id: law, name: {zh: 法律, en: Law}}, {id: arts, name: {zh: 文艺, en: Arts}}, {id: children, name: {zh: 带孩子, en: Children}}, {id: patrol, name: {zh: 巡逻, en: Patrols}}, {id: head, name: {zh: 自荐楼栋长, en: Building head}}]
+        options: [{id: repair, name: {zh: 维修, en: Repairs}}, {id: hair, name: {zh: 理发, en: Haircuts}}, {id: nursing, name: {zh: 护理, en: Nursing}}, {id: law, name: {zh: 法律, en: Law}}, {id: arts, name: {zh: 文艺, en: Arts}}, {id: children, name: {zh: 带孩子, en: Children}}, {id: patrol, name: {zh: 巡逻, en: Patrols}}, {id: head, name: {zh: 想当楼栋长, en: Building rep}}]
       - id: when
         kind: choice
         required: true
@@ -623,8 +623,8 @@ requests:
         options: [{id: weekday, name: {zh: 工作日, en: Weekdays}}, {id: evening, name: {zh: 晚上, en: Evenings}}, {id: weekend, name: {zh: 周末, en: Weekends}}]
       - id: grid
         kind: choice
-        label: {zh: 愿去哪个网格, en: "Which grid?"}
-        options: [{id: g1, name: {zh: 银发网格, en: Silver grid}}, {id: g2, name: {zh: 文艺网格, en: Arts grid}}, {id: g3, name: {zh: 新兴网格, en: New-work grid}}, {id: g4, name: {zh: 童行网格, en: Children's grid}}]
+        label: {zh: 想去哪一片帮忙, en: "Which neighbourhood?"}
+        options: [{id: g1, name: {zh: 银发网格, en: Seniors' quarter}}, {id: g2, name: {zh: 文艺网格, en: Arts quarter}}, {id: g3, name: {zh: 新兴网格, en: Arcade quarter}}, {id: g4, name: {zh: 童行网格, en: Family quarter}}]
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: full}
@@ -632,13 +632,13 @@ requests:
   - id: donate
     category: give
     icon: box
-    name: {zh: 捐赠物资, en: Give things}
-    line: {zh: 不收现金，去向在站里公示, en: "No cash, and we show where it went"}
+    name: {zh: 捐东西, en: Donate things}
+    line: {zh: 不收现金；东西给了谁，站里会贴出来, en: "No cash; we show where it all goes"}
     whom: {zh: 单位和居民, en: Firms and residents}
-    when: {zh: 3 个工作日内约接收, en: Taken in within 3 working days}
+    when: {zh: 3 个工作日内和您约时间, en: We arrange a time within 3 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
-    not_done: {zh: 不收现金、药品、过期食品, en: "No cash, drugs, stale food"}
+    not_done: {zh: 现金、药和过期的食品，我们不能收, en: "We cannot accept cash, medicine or out-of-date food"}
     fields:
       - id: what
         kind: choice
@@ -648,9 +648,9 @@ requests:
       - id: state
         kind: choice
         required: true
-        label: {zh: 成色, en: Condition}
+        label: {zh: 有多新, en: "What condition is it in?"}
         options: [{id: new, name: {zh: 全新, en: New}}, {id: good, name: {zh: 很好, en: Good}}, {id: used, name: {zh: 能用, en: Usable}}]
       - {id: count, kind: number, min: 1, max: 200, required: true, label: {zh: 多少件, en: "How many?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内约接收, en: Taken in within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内和您约时间, en: We arrange a time within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}

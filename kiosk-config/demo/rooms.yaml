@@ -14,9 +14,9 @@ rooms:
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼左手第一间, en: "Upstairs, first on the left"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员开门, en: The attendant opens}
-    bring: {zh: 转接头请自带, en: Your own adapter}
-    not_done: {zh: 不办收费活动、不推销, en: "No paid events, no selling"}
+    who: {zh: 值班员开门, en: The attendant lets you in}
+    bring: {zh: 自己电脑的转接头, en: Your own adapter}
+    not_done: {zh: 请别在这里办收费活动或卖东西, en: "No paid events or selling, please"}
     repeat: {every: day}
     starts: 09:00
     ends: 21:00
@@ -33,8 +33,8 @@ rooms:
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 一楼大厅后面, en: "Ground floor, behind the hall"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员开门, en: The attendant opens}
-    not_done: {zh: 不打牌、不吸烟, en: "No cards, no smoking"}
+    who: {zh: 值班员开门, en: The attendant lets you in}
+    not_done: {zh: 请别在这里打牌、吸烟, en: "No card games or smoking, please"}
     repeat: {every: day}
     starts: 09:00
     ends: 21:00
@@ -58,7 +58,7 @@ rooms:
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼右手尽头, en: "Upstairs, far right"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员开门, en: The attendant opens}
+    who: {zh: 值班员开门, en: The attendant lets you in}
     bring: {zh: 软底鞋, en: Soft shoes}
     repeat: {every: day}
     starts: 09:00
@@ -71,14 +71,14 @@ rooms:
   - id: gym
     icon: dumbbell
     name: {zh: 共享健身房, en: Gym}
-    line: {zh: 10 个位子，16 岁以上, en: "10 places, from 16 years"}
-    whom: {zh: 16 岁以上居民, en: Residents from 16 years}
+    line: {zh: 10 个位子，16 岁以上, en: "10 places, ages 16 and over"}
+    whom: {zh: 16 岁以上居民, en: Residents aged 16 and over}
     when: {zh: 每天 7:00–21:00，一次最多 4 小时, en: "Daily 7:00–21:00, up to 4 hours"}
     where: {zh: 地下一层, en: Basement}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员, en: The attendant}
     bring: {zh: 毛巾、运动鞋, en: "Towel, sports shoes"}
-    not_done: {zh: 没有教练，请量力而行, en: "No coach, know your limits"}
+    not_done: {zh: 没有教练，请量力而行, en: "There is no coach, so please take it gently"}
     repeat: {every: day}
     starts: 07:00
     ends: 21:00
@@ -96,8 +96,8 @@ rooms:
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼左手第二间, en: "Upstairs, second on the left"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员开门, en: The attendant opens}
-    not_done: {zh: 不办收费培训, en: No paid courses}
+    who: {zh: 值班员开门, en: The attendant lets you in}
+    not_done: {zh: 请别在这里办收费的课, en: "No paid courses, please"}
     repeat: {every: day}
     starts: 09:00
     ends: 21:00
@@ -114,8 +114,8 @@ rooms:
     when: {zh: 每天 9:00–18:00，一次最多 4 小时, en: "Daily 9:00–18:00, up to 4 hours"}
     where: {zh: 剧团小院一层, en: "Theatre Court, ground floor"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 文艺网格管家开门, en: The arts steward opens}
-    not_done: {zh: 18 点后是固定排练, en: Fixed rehearsals after 18:00}
+    who: {zh: 网格员来开门, en: A community worker lets you in}
+    not_done: {zh: 18 点以后留给文艺队排练, en: "After 18:00 it is kept for regular rehearsals"}
     repeat: {every: day}
     starts: 09:00
     ends: 18:00
@@ -134,7 +134,7 @@ rooms:
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员教您用设备, en: The attendant shows you how}
     bring: {zh: 自己的账号, en: Your own account}
-    not_done: {zh: 不卖货、不借账号, en: "No selling, no lending of accounts"}
+    not_done: {zh: 请别在这里卖货；站里的账号不外借, en: "No selling, please; we do not lend accounts"}
     repeat: {every: week, weekdays: [tue, wed, thu]}
     starts: 14:00
     ends: 18:00
@@ -147,14 +147,14 @@ rooms:
   - id: kitchen
     icon: pot
     name: {zh: 共享厨房, en: Kitchen}
-    line: {zh: 8 人，周末，限社区活动, en: "8 people, weekends, for neighbours"}
+    line: {zh: 8 人，周末，邻居一起做饭, en: "8 people, weekends, for neighbours"}
     whom: {zh: 邻里小组、社团, en: Neighbour groups and clubs}
     when: {zh: 周六、周日 9:00–17:00，2 小时起, en: "Sat and Sun 9:00–17:00, from two hours"}
     where: {zh: 一楼后院, en: "Ground floor, back yard"}
-    cost: {zh: 水电免费，食材自备, en: "Water and power free, bring your food"}
+    cost: {zh: 水电免费，菜请自己带, en: "Water and power free, bring your food"}
     who: {zh: 值班员在场, en: With the attendant}
     bring: {zh: 食材、围裙, en: "Food, aprons"}
-    not_done: {zh: 不对外卖, en: Nothing is sold}
+    not_done: {zh: 做的饭菜请别拿去卖, en: What you cook here is not for sale}
     repeat: {every: week, weekdays: [sat, sun]}
     starts: 09:00
     ends: 17:00

@@ -30,13 +30,13 @@ series:
     category: together
     icon: stall
     name: {zh: 医养大集, en: Health fair}
-    line: {zh: 22 个摊位，不用预约, en: "22 stalls, just come"}
+    line: {zh: 不用预约；测骨密度等 4 个摊位现场取号, en: "Just come; four stalls hand out numbers"}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 每月 25 日 8:30–11:30, en: "The 25th of each month, 8:30–11:30"}
-    where: {zh: 社区广场；雨天改到大厅，当日 7 点前公告, en: "Community square; in the hall when it rains"}
-    cost: {zh: 免费，配件按进价, en: "Free, spare parts at cost"}
-    who: {zh: 卫生服务站、合伙单位和志愿队, en: "The health station, partners, volunteers"}
-    bring: {zh: 医保卡；测骨密度等 4 个摊位现场取号, en: "Health card; four stalls give numbers on the spot"}
+    where: {zh: 社区广场；下雨改到大厅，当天 7 点前通知, en: "Community square; in the hall when it rains"}
+    cost: {zh: 免费，配件照商店小票付钱, en: "Free; spare parts as on the shop's receipt"}
+    who: {zh: 卫生服务站、来帮忙的单位和志愿者, en: "The health centre, partners, volunteers"}
+    bring: {zh: 医保卡, en: Your health insurance card}
     repeat: {every: month-day, day: 25}
     starts: 08:30
     ends: 11:30
@@ -46,9 +46,9 @@ series:
     category: learn
     icon: cap
     audiences: [elder, resident]
-    name: {zh: 老年大学月课, en: Elders' college}
-    line: {zh: 一月一题：手机拍照、养花、太极, en: "A new topic each month: photos, flowers, tai chi"}
-    whom: {zh: 55 岁以上, en: From 55 years}
+    name: {zh: 老年大学月课, en: Seniors' college}
+    line: {zh: 每月学一样：手机拍照、养花、太极, en: "A new topic each month: photos, flowers, tai chi"}
+    whom: {zh: 55 岁以上, en: Ages 55 and over}
     when: {zh: 每月 7 日 9:00–10:30, en: "The 7th of each month, 9:00–10:30"}
     where: {zh: 一楼多功能厅, en: Ground-floor hall}
     cost: {zh: 免费, en: Free}
@@ -70,14 +70,14 @@ series:
     grid: g4
     audiences: [family, resident]
     name: {zh: 四点半课堂, en: After-school class}
-    line: {zh: 写作业、读书，接走要签出, en: "Homework and reading, signed out by you"}
+    line: {zh: 写作业、读书，接孩子时请说一声, en: Homework and reading until you collect}
     whom: {zh: 小学 1–4 年级, en: Grades 1 to 4}
     when: {zh: 上学日 16:30–18:00, en: "School days, 16:30–18:00"}
     where: {zh: 儿童之家, en: Children's room}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员和大学生志愿者, en: Attendants and student volunteers}
     bring: {zh: 作业、水杯, en: "Homework, water bottle"}
-    not_done: {zh: 不补课、不代替家长签字, en: "No tutoring, no signing for parents"}
+    not_done: {zh: 这里不补课，作业请家长自己签字, en: "We do not tutor, or sign homework for parents"}
     repeat: {every: school-day}
     starts: 16:30
     ends: 18:00
@@ -95,7 +95,7 @@ series:
     grid: g4
     audiences: [family, resident]
     name: {zh: 假期托管班, en: Holiday care}
-    line: {zh: 书法、跑跳、法律小课, en: "Brush writing, games, a little law"}
+    line: {zh: 书法、跑跳、法律小课, en: "Calligraphy, games, a little law"}
     whom: {zh: 小学生, en: Primary pupils}
     when: {zh: 2027 年 7 月 5 日至 30 日，工作日 8:30–17:30, en: "5 to 30 July 2027, weekdays 8:30–17:30"}
     where: {zh: 梧桐书院, en: Wutong library}
@@ -116,13 +116,13 @@ series:
   - id: calligraphy
     category: learn
     icon: brush
-    name: {zh: 墨韵书法班, en: Brush writing}
+    name: {zh: 墨韵书法班, en: Calligraphy}
     line: {zh: 笔墨站里有，空手来就行, en: Brushes and ink are here}
-    whom: {zh: 所有人，8 岁以上, en: Everybody from 8 years}
+    whom: {zh: 所有人，8 岁以上, en: Ages 8 and over}
     when: {zh: 每周六 9:30–11:00, en: "Saturdays 9:30–11:00"}
     where: {zh: 二楼共享教室, en: Classroom upstairs}
     cost: {zh: 免费, en: Free}
-    who: {zh: 墨香书法队, en: The brush writers' team}
+    who: {zh: 墨香书法队, en: The calligraphy group}
     repeat: {every: week, weekdays: [sat], skip_holidays: true}
     starts: 09:30
     ends: 11:00
@@ -166,7 +166,7 @@ series:
     where: {zh: 剧团小院, en: Theatre Court}
     cost: {zh: 免费, en: Free}
     who: {zh: 戏曲队, en: The opera team}
-    bring: {zh: 乐器可自带, en: Your instrument if you like}
+    bring: {zh: 自己的乐器（有就带上）, en: Your instrument if you like}
     repeat: {every: week, weekdays: [fri], skip_holidays: true}
     starts: 14:30
     ends: 16:30
@@ -204,9 +204,9 @@ series:
     when: {zh: 每月第一个周六 8:30–11:00, en: "First Saturday of the month, 8:30–11:00"}
     where: {zh: 一楼健康角, en: Health corner}
     cost: {zh: 免费, en: Free}
-    who: {zh: 卫生服务站医生, en: A doctor of the health station}
+    who: {zh: 卫生服务站医生, en: A doctor from the health centre}
     bring: {zh: 病历、医保卡、正在吃的药, en: "Records, health card, your medicine"}
-    not_done: {zh: 不开药；急症请打 120，或请旁人打, en: "No prescriptions; in an emergency ring 120, or have somebody ring"}
+    not_done: {zh: 这里不开药；急病请打 120，或请身边的人打, en: "No prescriptions; in an emergency ring 120, or ask somebody to"}
     repeat: {every: month-weekday, nth: 1, weekday: sat}
     starts: 08:30
     ends: 11:00
@@ -245,12 +245,12 @@ series:
     category: learn
     icon: board
     name: {zh: 微课堂, en: Short talks}
-    line: {zh: 反诈、用火用电、医保怎么报, en: "Fraud, fire safety, health claims"}
+    line: {zh: 防诈骗、用火用电、医保怎么报, en: "Fraud, fire safety, health claims"}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 每周三 19:00–19:40, en: "Wednesdays 19:00–19:40"}
     where: {zh: 一楼多功能厅, en: Ground-floor hall}
     cost: {zh: 免费, en: Free}
-    who: {zh: 民警、消防员、政策明白人轮流讲, en: "Police, firefighters, policy guides in turn"}
+    who: {zh: 民警、消防员、社区工作者轮流讲, en: "Police, firefighters and our advisers in turn"}
     repeat: {every: week, weekdays: [wed], skip_holidays: true}
     starts: 19:00
     ends: 19:40
@@ -263,12 +263,12 @@ series:
     category: council
     icon: tree
     name: {zh: 梧桐树下议事, en: Talk under the tree}
-    line: {zh: 先看议题再来说, en: "Read the topics, then speak up"}
+    line: {zh: 小区的事，大家一起商量, en: Talk over local matters together}
     whom: {zh: 居民, en: Residents}
     when: {zh: 每月 15 日 19:00–20:30, en: "The 15th of each month, 19:00–20:30"}
     where: {zh: 院里大梧桐下，雨天进厅, en: "Under the old tree, indoors when it rains"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 社区干部和楼栋长, en: Community officers and building heads}
+    who: {zh: 社区工作者和楼栋长, en: Community workers and building reps}
     repeat: {every: month-day, day: 15}
     starts: 19:00
     ends: 20:30
@@ -280,13 +280,13 @@ series:
   - id: grid-council
     category: council
     icon: table
-    name: {zh: 网格议事会, en: Grid council}
-    line: {zh: 合伙人和居民代表，供需对接, en: "Partners and residents, needs and offers"}
-    whom: {zh: 合伙单位、居民代表, en: "Partners, residents' delegates"}
+    name: {zh: 网格议事会, en: Community meeting}
+    line: {zh: 谁缺什么、谁能帮，坐下来商量, en: "Who needs what, and who can help"}
+    whom: {zh: 来帮忙的单位、居民代表, en: Partners and residents' representatives}
     when: {zh: 每月最后一个周五 14:30–16:30, en: "Last Friday of the month, 14:30–16:30"}
     where: {zh: 二楼共享会议室, en: Meeting room upstairs}
     cost: {zh: 免费, en: Free}
-    who: {zh: 社区书记主持, en: Chaired by the secretary}
+    who: {zh: 社区书记主持, en: Chaired by the community secretary}
     repeat: {every: month-weekday, nth: -1, weekday: fri}
     starts: 14:30
     ends: 16:30
@@ -303,12 +303,12 @@ series:
     grid: g3
     audiences: [rider]
     name: {zh: 骑手茶话会, en: Riders' tea}
-    line: {zh: 有事说事，诉求当场编号, en: "Say it, get a number at once"}
-    whom: {zh: 骑手、快递员, en: Riders and couriers}
+    line: {zh: 有事就说，我们当场记下, en: "Tell us, and we note it on the spot"}
+    whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
     when: {zh: 每周三 14:30–15:00, en: "Wednesdays 14:30–15:00"}
     where: {zh: 小哥休息区, en: Riders' room}
     cost: {zh: 免费，有茶点, en: "Free, with tea and snacks"}
-    who: {zh: 新兴网格管家, en: The new-work steward}
+    who: {zh: 商街一带的网格员, en: The arcade's community worker}
     repeat: {every: week, weekdays: [wed]}
     starts: 14:30
     ends: 15:00
@@ -367,13 +367,13 @@ series:
     grid: g4
     audiences: [family, resident]
     name: {zh: 小小志愿者, en: Little volunteers}
-    line: {zh: 清洁家园，各院轮流, en: "Tidying a court, each month another"}
-    whom: {zh: 6 岁以上，大人同行, en: "From 6 years, with an adult"}
+    line: {zh: 每月打扫一个院子, en: We tidy a different courtyard each month}
+    whom: {zh: 6 岁以上，大人同行, en: "Ages 6 and over, with an adult"}
     when: {zh: 每月第一个周日 9:30–11:00, en: "First Sunday of the month, 9:30–11:00"}
     where: {zh: 驿站门口集合, en: Meet outside the station}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区便民服务队, en: The volunteer team}
-    bring: {zh: 手套站里有，穿旧衣服, en: "Old clothes, gloves are here"}
+    bring: {zh: 不怕脏的衣服（手套站里有）, en: Old clothes (we have gloves)}
     repeat: {every: month-weekday, nth: 1, weekday: sun}
     starts: 09:30
     ends: 11:00
@@ -405,8 +405,8 @@ series:
     category: together
     icon: lantern
     grid: g2
-    name: {zh: 节庆惠民演出, en: Festival show}
-    line: {zh: 豫剧、快板、合唱，站票现场放, en: "Opera, clapper talk, choir; standing room at the door"}
+    name: {zh: 过节看演出, en: Festival show}
+    line: {zh: 豫剧、快板、合唱，没约上也能站着看, en: "Opera, clapper talk, choir; standing room at the door"}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 2027 年 2 月 8 日、2 月 20 日、10 月 1 日 14:30, en: "8 and 20 February, 1 October 2027, 14:30"}
     where: {zh: 剧团小院, en: Theatre Court}
@@ -425,12 +425,12 @@ series:
     category: together
     icon: users
     name: {zh: 邻居节, en: Neighbours' day}
-    line: {zh: 节目、义卖、合伙人摊位, en: "Shows, a charity sale, partners' stalls"}
+    line: {zh: 看节目、逛义卖、赶小集, en: "Shows, a charity sale, stalls"}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 2027 年 6 月 25 日 18:30–21:00, en: "25 June 2027, 18:30–21:00"}
     where: {zh: 社区广场, en: Community square}
     cost: {zh: 免费, en: Free}
-    who: {zh: 社区合伙人赞助, en: Sponsored by partners}
+    who: {zh: 社区和来帮忙的单位, en: The community and its partners}
     repeat: {every: date, dates: [2027-06-25]}
     starts: 18:30
     ends: 21:00
@@ -445,12 +445,12 @@ series:
     audiences: [elder, resident]
     name: {zh: 站内理发, en: Haircuts here}
     line: {zh: 每场 16 位，可约可现场等, en: "16 places, or wait on the spot"}
-    whom: {zh: 60 岁以上, en: From 60 years}
+    whom: {zh: 60 岁以上, en: Ages 60 and over}
     when: {zh: 每月 10 日 8:30–11:00, en: "The 10th of each month, 8:30–11:00"}
     where: {zh: 一楼大厅, en: The hall}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}
-    not_done: {zh: 不烫不染, en: "No perms, no dyeing"}
+    not_done: {zh: 只剪，不烫不染, en: "Cuts only, no perms or colour"}
     repeat: {every: month-day, day: 10}
     starts: 08:30
     ends: 11:00
@@ -466,13 +466,13 @@ series:
     icon: nails
     audiences: [elder, resident]
     name: {zh: 理发和修甲, en: Hair and nails}
-    line: {zh: 每场 16 位；修甲 70 岁以上, en: "16 places; nails from 70 years"}
-    whom: {zh: 60 岁以上；修甲 70 岁以上, en: From 60 years; nails from 70}
+    line: {zh: 每场 16 位；修甲 70 岁以上, en: "16 places; nail care for over-70s"}
+    whom: {zh: 60 岁以上；修甲 70 岁以上, en: "Ages 60 and over; nails 70 and over"}
     when: {zh: 每月 20 日 8:30–11:00, en: "The 20th of each month, 8:30–11:00"}
     where: {zh: 一楼大厅, en: The hall}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}
-    not_done: {zh: 糖尿病足请先问医生, en: Diabetic feet need a doctor first}
+    not_done: {zh: 有糖尿病的，修脚前请先问医生, en: "If you have diabetes, please ask your doctor first"}
     repeat: {every: month-day, day: 20}
     starts: 08:30
     ends: 11:00
@@ -494,7 +494,7 @@ series:
     cost: {zh: 免费, en: Free}
     who: {zh: 法律服务站志愿律师, en: Volunteer lawyers}
     bring: {zh: 合同或票据, en: Contracts or receipts}
-    not_done: {zh: 不代写状子、不代理打官司, en: "No court papers, no lawsuits"}
+    not_done: {zh: 律师帮您出主意，不代写诉状，也不替您打官司, en: "The lawyers advise; they do not draft papers or go to court for you"}
     repeat: {every: week, weekdays: [thu], skip_holidays: true}
     starts: 14:00
     ends: 17:00
@@ -512,7 +512,7 @@ series:
     category: together
     icon: video
     name: {zh: 梧桐直播间, en: Wutong live}
-    line: {zh: 揽才、问策、寻味、赋能、睦邻, en: "Jobs, policy, food, skills, neighbours"}
+    line: {zh: 聊工作、政策、美食、手艺和邻里, en: "Jobs, policy, food, skills, neighbours"}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 每周五 19:00–20:00, en: "Fridays 19:00–20:00"}
     where: {zh: 二楼共享直播间, en: Studio upstairs}

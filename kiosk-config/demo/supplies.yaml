@@ -16,8 +16,8 @@ supplies:
     icon: glove
     group: glove
     name: {zh: 防寒手套, en: Gloves}
-    line: {zh: 在小哥休息区的物资柜, en: "In the cupboard of the riders' room"}
-    whom: {zh: 骑手、户外工作者, en: "Riders, outdoor workers"}
+    line: {zh: 在小哥休息区的柜子里, en: "In the cupboard of the riders' room"}
+    whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
     months: [11, 12, 1, 2]
     count: 120
     unit: 副
@@ -54,7 +54,7 @@ supplies:
     icon: gift
     group: parcel
     name: {zh: 冬季慰问品, en: Winter parcel}
-    line: {zh: 在一楼窗口，窗口时间内, en: "At the desk, while it is open"}
+    line: {zh: 窗口开着的时候，到一楼领, en: "At the desk, while it is open"}
     whom: {zh: 80 岁以上老人、困难家庭, en: "People over 80, families in need"}
     months: [11, 12, 1]
     count: 90

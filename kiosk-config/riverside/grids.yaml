@@ -1,8 +1,8 @@
 # 网格 Grids of this station.
 grids:
   - id: rs1
-    name: {zh: 临河网格, en: Riverside grid}
-    portrait: {zh: 夜市、写字楼和骑手集散点，骑手和快递员 90 多名。, en: "Night market, offices, riders' meeting point: over 90 riders and couriers."}
-    plan: {zh: 歇脚、充电、随手报，每周一次听诉求。, en: "Rest, charging, reports, a weekly hour for concerns."}
-    steward: {zh: 临河网格管家, en: Riverside steward}
+    name: {zh: 临河网格, en: Riverside}
+    portrait: {zh: 有夜市和写字楼，90 多位骑手、快递员常在这里等单。, en: "Night market, offices, riders' meeting point: over 90 riders and couriers."}
+    plan: {zh: 能歇脚、充电、随手报，每周听大家说说难处。, en: "Rest, charging, quick reports and a weekly time to speak up."}
+    steward: {zh: 临河的网格员, en: Riverside's community worker}
     steward_hours: {zh: 每天 10:00–20:00, en: "Every day, 10:00–20:00"}

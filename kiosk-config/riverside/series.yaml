@@ -6,12 +6,12 @@ series:
     grid: rs1
     audiences: [rider]
     name: {zh: 临河骑手夜话, en: Riders' night talk}
-    line: {zh: 有事说事，当场编号, en: "Say it, get a number at once"}
-    whom: {zh: 骑手、快递员, en: Riders and couriers}
+    line: {zh: 有事就说，我们当场记下, en: "Tell us, and we note it on the spot"}
+    whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
     when: {zh: 每周四 21:30–22:00, en: "Thursdays 21:30–22:00"}
     where: {zh: 驿站大厅, en: The hall}
     cost: {zh: 免费，有热茶, en: "Free, with hot tea"}
-    who: {zh: 临河网格管家, en: Riverside steward}
+    who: {zh: 临河的网格员, en: Riverside's community worker}
     repeat: {every: week, weekdays: [thu]}
     starts: 21:30
     ends: 22:00

@@ -216,7 +216,7 @@ size_t facts_of(const struct canvas *canvas, const struct facts *facts, struct f
         {"info", MSG_FIELD_COST, facts->cost},
         {"hand", MSG_FIELD_BY, facts->who},
         {"bag", MSG_FIELD_BRING, facts->bring},
-        {"close", MSG_FIELD_NOT_DONE, facts->not_done},
+        {"info", MSG_FIELD_NOT_DONE, facts->not_done},
     };
     size_t n = 0;
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {

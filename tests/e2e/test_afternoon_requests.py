@@ -51,7 +51,7 @@ class RequestsTest(AfternoonTest):
         self.took("a hole at a crossing", 5)
         ticket = self.last_filed()["ticket"]
         slip = result.of_role("qr")[0].value
-        self.assertIn("24 小时内到场", self.hub.get("/T/" + slip.rsplit("/T/", 1)[1])[1])
+        self.assertIn("24 小时内有人来", self.hub.get("/T/" + slip.rsplit("/T/", 1)[1])[1])
         self.hub.ctl("request", ticket, "take", "--by", "li")
         self.hub.ctl("request", ticket, "done", "--by", "li", "--note", "填平了")
 

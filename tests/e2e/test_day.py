@@ -14,7 +14,7 @@ from stage import wait_until
 OTHER_MENU = """menus:
   - id: other-menu
     audience: resident
-    items: [{id: other-tickets, icon: ticket, name: {zh: 我的办理, en: My tickets}, target: tickets}]
+    items: [{id: other-tickets, icon: ticket, name: {zh: 查进度, en: My tickets}, target: tickets}]
 """
 
 

@@ -24,7 +24,7 @@ OTHER_MENUS = """menus:
   - id: %s
     audience: resident
     items:
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票, en: Scan}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票, en: Scan}, target: tickets}
 """
 
 

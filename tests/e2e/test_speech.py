@@ -97,7 +97,7 @@ class SpeechTest(StageTest):
         kiosk = self.start()
         self.assertIn("加号下一个", self.press(kiosk, "KP_Add"))
         wait_until(lambda: self.loudness(self.samples()) > 100, "a voice")
-        for words in ("报修诉求", "路灯坏了", "开始填写", "路上", "梧桐路", "驿站门口", "路灯不亮"):
+        for words in ("反映问题", "路灯坏了", "开始填写", "路上", "梧桐路", "驿站门口", "路灯不亮"):
             self.pick(kiosk, words)
         # The keypad's + moves here, too, and begins no foreign number.
         self.assertIn("还没有填", self.press(kiosk, "KP_Add"))
@@ -109,7 +109,7 @@ class SpeechTest(StageTest):
         self.press(kiosk, "KP_Add")
         kiosk.end_visit()
         self.press(kiosk, "KP_Add")
-        self.pick(kiosk, "我的办理")
+        self.pick(kiosk, "查进度")
         self.pick(kiosk, "输入编号")
         for digit in short.replace(" ", ""):
             kiosk.key(digit)

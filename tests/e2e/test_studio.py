@@ -39,7 +39,7 @@ class StudioTest(MemberTest):
         self.touch("key.done", "tile.rooms", "hide", "monday", "notices", "new")
         self.write(here, "停水", "tingshui")
         tree = self.touch("key.done", "week", "review")
-        self.assertIn("“报修诉求”改名为“报修”", tree.text())
+        self.assertIn("“反映问题”改名为“报修”", tree.text())
         self.assertEqual(tiles(there.settled()), self.usual)
         self.touch("publish")
         print("published in %d touches" % self.touches)
@@ -68,7 +68,7 @@ class StudioTest(MemberTest):
         self.touch(here.settled().ids("back.")[0])
         print("back in %d touches" % self.touches)
         tree = there.wait(lambda tree: tiles(tree) == self.usual, "the menu of before")
-        self.assertEqual(tree.node("menu.report").name, "报修诉求")
+        self.assertEqual(tree.node("menu.report").name, "反映问题")
         self.assertNotIn("停水", tree.text())
         self.assertIn("brings back at demo", self.hub.ctl("load", self.files, check=False).stderr)
 

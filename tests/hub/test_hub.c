@@ -252,7 +252,7 @@ static void test_staff(struct kiosk *a)
     CHECK_INT(kiosk_file(a, ticket).code, VERDICT_ACCEPTED);
     CHECK(kiosk_settle(a));
     get_page(ticket);
-    CHECK(shows("等待接单") && shows("办理时限"));
+    CHECK(shows("等待接单") && shows("最晚时间"));
     /* Another program's change reaches the kiosk that waits. */
     RUN(&ran, CTL, "request", ticket, "take", "--db", db, "--by", "staff-1", "--note", "ok");
     EXPECT(0, "");

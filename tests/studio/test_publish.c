@@ -47,7 +47,7 @@ static void test_published_and_back(void)
               "tile.report later rename =报修 tile.rooms hide monday notices new =周五停水 week");
     CHECK_STR(station_tiles(world, 0, "demo"), USUAL);
     editor_do(li, "review");
-    CHECK(editor_reads(li, "报修诉求") && editor_reads(li, "周五停水") &&
+    CHECK(editor_reads(li, "反映问题") && editor_reads(li, "周五停水") &&
           editor_reads(li, "11月30日"));
     editor_do(li, "publish");
     CHECK_INT(li->verdict.code, VERDICT_PROVISIONAL);

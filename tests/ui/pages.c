@@ -103,7 +103,7 @@ static void home_tiles(const struct ui *ui, struct box box)
     const struct tile tiles[] = {
         sample_tile(0, "预约活动", "今天 4 场，明天有医养大集", "calendar"),
         sample_tile(1, "找服务", "理发、代买、体检、助浴、代办", "hand"),
-        sample_tile(2, "报修诉求", "路灯、下水、楼道", "wrench"),
+        sample_tile(2, "反映问题", "路灯、下水、楼道", "wrench"),
         sample_tile(3, "共享空间", "会议室、舞蹈室", "room"),
         sample_tile(4, "借雨伞", "现有 12 把", "umbrella"),
         sample_tile(5, "微心愿", "许愿或认领", "heart"),
@@ -159,7 +159,7 @@ static void home_audiences(const struct ui *ui, struct box box)
 static void home_bottom(const struct ui *ui, struct box *body)
 {
     const struct button mains[] = {{.tap = {.id = "menu.tickets", .action = {.kind = 12}},
-                                    .label = "我的办理",
+                                    .label = "查进度",
                                     .line = "扫小票或输查询码",
                                     .icon = "ticket",
                                     .kind = BUTTON_FILLED}};
@@ -365,7 +365,7 @@ void page_draw_contact(const struct ui *ui)
 void page_draw_result(const struct ui *ui)
 {
     struct box body = sample_body(ui, sample_header(ui));
-    sample_bottom(ui, &body, "办完了，清屏", "exit", TAP_NORMAL);
+    sample_bottom(ui, &body, "办完了，结束", "exit", TAP_NORMAL);
     struct page_hero hero = {.title = "已经收到",
                              .line = "路灯报修，文艺网格 9 号楼东侧",
                              .icon = "check",
@@ -399,7 +399,7 @@ void page_draw_ticket(const struct ui *ui)
     struct box body = sample_body(ui, sample_header(ui));
     sample_bottom(ui, &body, "确认修好了", "check", TAP_BUSY);
     struct box inner = box_inset(body, ui->style->margin_px, px(ui, 24));
-    box_cut_top(&inner, page_title(ui, inner, "路灯报修", "我的办理，1A2-7K3M-9QX") + px(ui, 20));
+    box_cut_top(&inner, page_title(ui, inner, "路灯报修", "查进度，1A2-7K3M-9QX") + px(ui, 20));
     box_cut_top(&inner, widget_timeline(ui, inner, moments, 4) + px(ui, 20));
     struct banner banner = {.tone = TONE_GOOD,
                             .icon = "clock",
@@ -531,7 +531,7 @@ void page_draw_idle(const struct ui *ui)
     struct page_dialog dialog = {
         .ring_permille = 800,
         .title = "您还在吗？",
-        .line = "再过一会儿就清屏，填的内容不会留下。\n点“继续”，多久都可以。",
+        .line = "再过一会儿就结束，填的内容不会留下。\n点“继续”，多久都可以。",
         .go_on = {.tap = {.id = "idle.continue", .action = {.kind = 80}},
                   .label = "继续",
                   .kind = BUTTON_FILLED},

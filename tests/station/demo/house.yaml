@@ -4,13 +4,13 @@ menus:
     items:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 课堂、演出、议事, en: "Classes, shows, talks"}, target: activities}
       - {id: services, size: large, icon: search, name: {zh: 找服务, en: Services}, line: {zh: 理发、体检、代办, en: "Haircuts, check-ups"}, target: services}
-      - {id: report, icon: cone, name: {zh: 报修诉求, en: Report}, line: {zh: 路灯、积水、隐患, en: "Lamps, leaks"}, target: requests, ref: report}
-      - {id: request, icon: doc, name: {zh: 办事情, en: Requests}, line: {zh: 代买、上门、约谈, en: "Errands, visits"}, target: requests}
+      - {id: report, icon: cone, name: {zh: 反映问题, en: Report}, line: {zh: 路灯、积水、隐患, en: "Lamps, leaks"}, target: requests, ref: report}
+      - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 代买、找人聊聊, en: "Errands, advice"}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 社保、医保、养老, en: "Pensions, health"}, target: page, ref: policies}
-      - {id: community, icon: map, name: {zh: 社区事, en: Community}, line: {zh: 四个网格、管家, en: "Grids, stewards"}, target: page, ref: grids}
+      - {id: community, icon: map, name: {zh: 社区事, en: Community}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
       - {id: about, icon: info, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水、厕所、充电, en: "Water, toilet"}, target: page, ref: facilities}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
   - id: elder
     audience: elder
     greeting: {zh: 您好，想办点什么？, en: "Hello, how can we help?"}
@@ -21,7 +21,7 @@ menus:
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
       - {id: fair, icon: medkit, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
       - {id: queue, icon: list, name: {zh: 窗口取号, en: Get a number}, line: {zh: 不用留名字, en: For the desk}, target: queue, ref: counter}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
   - id: family
     audience: family
     greeting: {zh: 您好，带孩子来玩？, en: "Welcome, families"}
@@ -29,27 +29,27 @@ menus:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 课堂、演出、议事, en: "Classes, shows, talks"}, target: activities}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
       - {id: after-school, icon: pencil, name: {zh: 四点半课堂, en: After school}, line: {zh: 上学日 16:30, en: "School days, 16:30"}, target: series, ref: half-past-four}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
   - id: rider
     audience: rider
     greeting: {zh: 辛苦了，来歇一会儿, en: "You've earned a rest"}
     items:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 课堂、演出、议事, en: "Classes, shows, talks"}, target: activities}
-      - {id: report, size: large, icon: cone, name: {zh: 报修诉求, en: Report}, line: {zh: 路灯、积水、隐患, en: "Lamps, leaks"}, target: requests, ref: report, quick: true}
+      - {id: report, size: large, icon: cone, name: {zh: 反映问题, en: Report}, line: {zh: 路灯、积水、隐患, en: "Lamps, leaks"}, target: requests, ref: report, quick: true}
       - {id: plan, icon: map, name: {zh: 小区地图, en: Map}, line: {zh: 走哪个门、停哪里, en: "Gates, parking"}, target: plan, ref: gate}
       - {id: services, icon: search, name: {zh: 找服务, en: Services}, line: {zh: 理发、体检、代办, en: "Haircuts, check-ups"}, target: services}
-      - {id: request, icon: doc, name: {zh: 办事情, en: Requests}, line: {zh: 代买、上门、约谈, en: "Errands, visits"}, target: requests}
+      - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 代买、找人聊聊, en: "Errands, advice"}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
       - {id: lend, icon: raincoat, name: {zh: 借雨衣, en: Raincoats}, line: {zh: 还有雨伞、充电宝, en: "Umbrellas, power banks"}, target: lend, ref: raincoats}
       - {id: supplies, icon: gift, name: {zh: 领物资, en: Supplies}, line: {zh: 按季节，免费, en: "Free, by season"}, target: supplies}
-      - {id: voice, icon: talk, name: {zh: 说诉求, en: Speak up}, target: request, ref: rider-voice, quick: true}
+      - {id: voice, icon: talk, name: {zh: 有话要说, en: Speak up}, target: request, ref: rider-voice, quick: true}
       - {id: about, icon: info, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水、厕所、充电, en: "Water, toilet"}, target: page, ref: facilities}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 grids:
   - id: g1
     name: {zh: 银发网格, en: Silver grid}
     portrait: {zh: 纺机新村、梧桐里一区和梧桐路小院，老人多，老楼没有电梯。, en: "Fangji New Village, Wutongli 1 and Wutong Road Court: many elders, old houses without lifts."}
-    plan: {zh: 每户一位专职管家，代买、代办两项基本服务，再加量血压、理发、修甲、陪伴。, en: "A steward for each household; shopping and paperwork, plus blood pressure, haircuts, nail care, company."}
+    plan: {zh: 每户都有一位银发管家，帮您买东西、办手续，还能量血压、理发、修甲、陪您聊天。, en: "Every household has a helper for shopping and paperwork, blood pressure checks, haircuts, nail care and company."}
     steward: {zh: 银发管家, en: Silver steward}
     steward_hours: {zh: 每天 9:00–17:00 可找, en: "Every day, 9:00–17:00"}
     steward_phone: 000-0111
@@ -84,7 +84,7 @@ pages:
   - id: grids
     icon: map
     name: {zh: 网格, en: The grids}
-    line: {zh: 找到您的管家, en: Find your steward}
+    line: {zh: 找到您的网格员, en: Find your community worker}
     lists: grids
     sections:
       - heading: {zh: 社区概貌, en: In figures}

@@ -11,7 +11,7 @@ series:
     when: {zh: 每周三 14:30–15:00, en: "Wednesdays 14:30–15:00"}
     where: {zh: 小哥休息区, en: Riders' room}
     cost: {zh: 免费，有茶点, en: "Free, with tea and snacks"}
-    who: {zh: 新兴网格管家, en: The new-work steward}
+    who: {zh: 商街一带的网格员, en: The arcade's community worker}
     repeat: {every: week, weekdays: [wed]}
     starts: 14:30
     ends: 15:00
@@ -306,7 +306,7 @@ requests:
           - {id: light, name: {zh: 楼道灯不亮, en: Stair light out}}
           - {id: gate, name: {zh: 门禁坏了, en: Door lock broken}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内办结, en: Settled within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内办好, en: Settled within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: optional, name: surname}
   - id: legal
     category: talks

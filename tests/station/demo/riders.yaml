@@ -37,7 +37,7 @@ requests:
     audiences: [rider]
     in_public: {answer_hours: 12}
     name: {zh: 骑手诉求, en: Riders' concerns}
-    line: {zh: 12 小时答复，7 天办结, en: "Answer in 12 hours, settled in 7 days"}
+    line: {zh: 12 小时内回话，7 天内办好, en: "Answer in 12 hours, settled in 7 days"}
     cost: {zh: 免费, en: Free}
     fields:
       - id: about
@@ -61,5 +61,5 @@ requests:
           - {id: locked, name: {zh: 送餐门不开, en: The gate stays shut}}
           - {id: full, name: {zh: 换电柜总是满, en: Battery lockers are full}}
     urgencies:
-      - {id: usual, name: {zh: 限时办结, en: Time-limited}, promise: {zh: 12 小时内答复，7 天内办结, en: "Answered in 12 hours, settled in 7 days"}, within: {unit: hours, n: 168}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 12 小时内回话，7 天内办好, en: "Answered in 12 hours, settled in 7 days"}, within: {unit: hours, n: 168}}
     contact: {phone: optional, name: surname}

@@ -16,16 +16,16 @@ menus:
     items:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Book}, line: {zh: 课堂, en: Classes}, target: activities}
       - {id: services, size: large, icon: search, name: {zh: 找服务, en: Services}, line: {zh: 代买, en: Errands}, target: services}
-      - {id: report, icon: cone, name: {zh: 报修诉求, en: Report}, line: {zh: 隐患, en: Hazards}, target: requests, ref: report}
+      - {id: report, icon: cone, name: {zh: 反映问题, en: Report}, line: {zh: 隐患, en: Hazards}, target: requests, ref: report}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室, en: Meetings}, target: rooms}
       - {id: about, icon: info, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水, en: Water}, target: page, ref: facilities}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 我的办理, en: My tickets}, line: {zh: 扫小票, en: Scan}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票, en: Scan}, target: tickets}
 grids:
   - id: g1
     name: {zh: 一网格, en: Grid one}
     portrait: {zh: 老楼。, en: Old houses.}
     plan: {zh: 上门。, en: Visits.}
-    steward: {zh: 管家, en: Steward}
+    steward: {zh: 网格员, en: Community worker}
     steward_hours: {zh: 每天, en: Daily}
     steward_phone: 000-0111
     lately: {zh: 无。, en: Nothing.}
