@@ -43,6 +43,7 @@ requests:
     icon: fire
     name: {zh: 消防隐患, en: Fire hazard}
     line: {zh: 堵通道、拉线充电，2 小时内处理好, en: "Blocked exits, unsafe charging: fixed in 2 hours"}
+    found_by: {zh: 着火 灭火器 飞线充电, en: hazards smoke}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 随时，24 小时, en: "Any time, day and night"}
     cost: {zh: 免费, en: Free}
@@ -79,6 +80,7 @@ requests:
     icon: flood
     name: {zh: 积水淹水, en: Flooding}
     line: {zh: 30 分钟内有人来, en: Somebody comes within 30 minutes}
+    found_by: {zh: 内涝 下水道, en: drain}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 随时，24 小时, en: "Any time, day and night"}
     cost: {zh: 免费, en: Free}
@@ -112,6 +114,7 @@ requests:
     icon: cone
     name: {zh: 路坏了, en: Damaged road}
     line: {zh: 坑、井盖、积水，24 小时内有人来, en: "Potholes, manholes, puddles: within 24 hours"}
+    found_by: {zh: 路面破损, en: roads pavement}
     whom: {zh: 谁看到都可以说, en: Anybody who sees it}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
@@ -146,6 +149,7 @@ requests:
     icon: lamp
     name: {zh: 路灯坏了, en: Street light}
     line: {zh: 不亮、一直闪，24 小时内有人来, en: "Lamp out or flickering: seen to in 24 hours"}
+    found_by: {zh: 报修, en: lights lamps}
     whom: {zh: 谁看到都可以说, en: Anybody who sees it}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
@@ -169,6 +173,7 @@ requests:
     icon: trash
     name: {zh: 脏乱吵, en: Litter and noise}
     line: {zh: 垃圾、乱停、噪音，24 小时内处理, en: "Litter, parking, noise: within 24 hours"}
+    found_by: {zh: 市容 卫生 扰民, en: rubbish}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
@@ -208,6 +213,7 @@ requests:
     in_public: {answer_hours: 12}
     name: {zh: 骑手有话说, en: Riders' concerns}
     line: {zh: 12 小时内回话，7 天内办好, en: "Answer in 12 hours, settled in 7 days"}
+    found_by: {zh: 提意见, en: complain}
     whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
     when: {zh: 随时；周三 14:30 也可当面说, en: "Any time; Wednesdays at 14:30 in person"}
     cost: {zh: 免费, en: Free}
@@ -244,6 +250,7 @@ requests:
     icon: star
     name: {zh: 表扬、建议、投诉, en: Praise or complaint}
     line: {zh: 好的坏的都能说，2 个工作日内回话, en: Answered within 2 working days}
+    found_by: {zh: 提意见 感谢, en: thanks feedback}
     whom: {zh: 所有人, en: Everybody}
     cost: {zh: 免费, en: Free}
     who: {zh: 站长, en: The head of the station}

@@ -19,6 +19,7 @@ lendables:
     group: coat
     name: {zh: 雨衣, en: Raincoat}
     line: {zh: 在门口雨具架上，自己拿, en: "On the rack by the door"}
+    found_by: {zh: 借雨衣 雨披 下雨, en: raincoats poncho}
     lent: counted
     hours: 24
     count: 30
@@ -29,6 +30,7 @@ lendables:
     group: umbr
     name: {zh: 雨伞, en: Umbrella}
     line: {zh: 在门口雨具架上，自己拿, en: "On the rack by the door"}
+    found_by: {zh: 借伞 下雨, en: umbrellas rain}
     lent: counted
     hours: 24
     count: 40
@@ -39,6 +41,7 @@ lendables:
     group: powr
     name: {zh: 充电宝, en: Power bank}
     line: {zh: 在咨询台旁边的架子上, en: "On the shelf beside the desk"}
+    found_by: {zh: 没电, en: power banks charger}
     lent: scanned
     hours: 6
     count: 20
@@ -71,6 +74,7 @@ lendables:
     group: tool
     name: {zh: 工具箱, en: Toolbox}
     line: {zh: 螺丝刀、扳手、锤子、卷尺, en: "Screwdrivers, spanners, hammer"}
+    found_by: {zh: 修东西, en: tools fix}
     lent: scanned
     hours: 4
     count: 3
@@ -80,6 +84,7 @@ lendables:
     group: pump
     name: {zh: 打气筒, en: Pump}
     line: {zh: 电动车、自行车都能用, en: "For scooters and bicycles"}
+    found_by: {zh: 充气 车胎, en: pumps tyre}
     lent: scanned
     hours: 2
     count: 2

@@ -20,6 +20,7 @@ pages:
     icon: steward
     name: {zh: 找网格员, en: Your community workers}
     line: {zh: 社区分四片，每片都有人管, en: "Four neighbourhoods, each with somebody to ask"}
+    found_by: {zh: 居委会 社区电话, en: contacts}
     lists: grids
     sections:
       - heading: {zh: 咱们社区, en: Our community}
@@ -28,6 +29,7 @@ pages:
     icon: shield
     name: {zh: 看政策, en: Policies}
     line: {zh: 能不能领、能领多少，窗口帮您算, en: Ask at the desk what you can get}
+    found_by: {zh: 社保 医保 养老 高龄津贴 低保 工伤 补贴 救助 退休金, en: pensions health insurance allowances injury benefits}
     sections:
       - heading: {zh: 高龄津贴, en: Old-age allowance}
         body: {zh: 本地户口、满 80 岁就能领。比如 80 岁起每月 100 元，90 岁起 200 元，100 岁起 500 元。这是举例，年龄和钱数各地不一样。请带身份证、户口簿、银行卡，到一楼窗口。, en: "For people registered here, from age 80. For example, 100 yuan a month from 80, 200 from 90 and 500 from 100; ages and amounts differ from place to place. Bring your ID, household register and bank card to the desk."}
@@ -57,6 +59,7 @@ pages:
     icon: pin
     name: {zh: 附近有什么, en: Around here}
     line: {zh: 公厕、换电、停车、修车, en: "Toilets, batteries, parking, repair"}
+    found_by: {zh: 吃饭 食堂 厕所, en: food eat canteen}
     sections:
       - heading: {zh: 公厕, en: Toilets}
         body: {zh: 本站 24 小时；菜市场东门 6:00–22:00；商街西口 24 小时。, en: "Here day and night; market east gate 6:00–22:00; arcade west end day and night."}

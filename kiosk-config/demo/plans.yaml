@@ -25,6 +25,7 @@
 plans:
   - id: demo-plan
     name: {zh: 纺机新村, en: Fangji New Village}
+    found_by: {zh: 小区地图 走哪个门 停哪里 停车 几号楼 问路, en: map gates parking directions}
     picture: plan.png
     grid: g1
     points:

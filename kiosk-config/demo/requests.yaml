@@ -5,6 +5,7 @@ requests:
     icon: phone
     name: {zh: 请网格员联系我, en: Please contact me}
     line: {zh: 工作时间 2 小时内联系您, en: Contact within 2 hours by day}
+    found_by: {zh: 找人 回电话, en: call back}
     whom: {zh: 居民，一个人住的老人更别客气, en: "Residents, especially if you live alone"}
     when: {zh: 随时都能说；夜里说的，早上 9 点前联系您, en: "Any time; if you ask at night, we get in touch by 9:00"}
     cost: {zh: 免费, en: Free}
@@ -32,6 +33,7 @@ requests:
     icon: bag
     name: {zh: 代买, en: Shopping}
     line: {zh: 15 点前说，当天 17 点前送到, en: "Before 15:00, delivered by 17:00"}
+    found_by: {zh: 买东西 买菜 跑腿, en: groceries errands}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 每天 9:00–17:00, en: "Daily 9:00–17:00"}
     cost: {zh: 跑腿免费，只付商店小票上的钱, en: You pay only what is on the shop's receipt}
@@ -185,6 +187,7 @@ requests:
     icon: stamp
     name: {zh: 代办, en: Paperwork}
     line: {zh: 1 个工作日内联系您, en: Contact within 1 working day}
+    found_by: {zh: 居住证 社保 上学 办证 开证明, en: permits school documents}
     whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, riders"}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
     cost: {zh: 免费, en: Free}
@@ -223,6 +226,7 @@ requests:
     icon: visit
     name: {zh: 上门服务, en: Service at home}
     line: {zh: 理发、修甲、量血压、洗澡, en: "Haircuts, nails, blood pressure, baths"}
+    found_by: {zh: 护理 陪聊天, en: baths}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 1 个工作日内联系，5 个工作日内上门, en: "Contact in 1 working day, a visit in 5"}
     cost: {zh: 免费；洗澡一次 40 元，到驿站交，家里困难的免费, en: "Free; a bath is 40 yuan, paid at the station, or free if money is tight"}
@@ -257,6 +261,7 @@ requests:
     icon: wrench
     name: {zh: 小修, en: Small repairs}
     line: {zh: 漏水 4 小时，其他 3 个工作日, en: "Leaks 4 hours, others 3 working days"}
+    found_by: {zh: 修东西 维修 报修 水管 马桶, en: fix mend plumber electrician}
     whom: {zh: 居民, en: Residents}
     when: {zh: 周二、周六上门；漏水随时, en: "Tue and Sat; leaks any time"}
     cost: {zh: 人工免费，配件照商店小票付钱, en: "Labour is free; parts as on the shop's receipt"}
@@ -289,6 +294,7 @@ requests:
     icon: hospital
     name: {zh: 陪您看病, en: Hospital escort}
     line: {zh: 提前 2 个工作日说, en: Ask 2 working days ahead}
+    found_by: {zh: 陪看病 陪诊 去医院, en: doctor}
     whom: {zh: 要人照顾或一个人住的老人, en: Older people who need care or live alone}
     when: {zh: 1 个工作日内回话, en: Answered within 1 working day}
     cost: {zh: 陪同免费，挂号看病的钱自己付, en: "Free; you pay the hospital's own fees"}
@@ -351,6 +357,7 @@ requests:
     icon: building
     name: {zh: 楼里院里的问题, en: Building problems}
     line: {zh: 楼道灯、门禁、扶手，3 个工作日, en: "Lights, gates, rails: 3 working days"}
+    found_by: {zh: 报修 物业 电梯, en: lift stairs}
     whom: {zh: 居民, en: Residents}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
@@ -450,6 +457,7 @@ requests:
     icon: scales
     name: {zh: 法律问题, en: Legal question}
     line: {zh: 周四和律师当面聊，替您保密, en: "See a lawyer on a Thursday, in confidence"}
+    found_by: {zh: 律师 欠薪, en: lawyer}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 周四 14:00–17:00 当面, en: "Thursdays 14:00–17:00"}
     where: {zh: 一楼共享会客厅, en: Parlour downstairs}

@@ -10,6 +10,7 @@ rooms:
     icon: table
     name: {zh: 共享会议室, en: Meeting room}
     line: {zh: 16 座，有投影, en: "16 seats, projector"}
+    found_by: {zh: 开会, en: meetings}
     whom: {zh: 居民、社团；商户和企业工作日上午, en: "Residents and clubs; firms on weekday mornings"}
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼左手第一间, en: "Upstairs, first on the left"}
@@ -54,6 +55,7 @@ rooms:
     icon: dance
     name: {zh: 共享舞蹈室, en: Dance room}
     line: {zh: 镜墙，可容 24 人, en: "Mirrors, room for 24"}
+    found_by: {zh: 跳舞, en: dancing}
     whom: {zh: 居民和社团, en: Residents and clubs}
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼右手尽头, en: "Upstairs, far right"}
@@ -72,6 +74,7 @@ rooms:
     icon: dumbbell
     name: {zh: 共享健身房, en: Gym}
     line: {zh: 10 个位子，16 岁以上, en: "10 places, ages 16 and over"}
+    found_by: {zh: 锻炼 运动, en: exercise fitness}
     whom: {zh: 16 岁以上居民, en: Residents aged 16 and over}
     when: {zh: 每天 7:00–21:00，一次最多 4 小时, en: "Daily 7:00–21:00, up to 4 hours"}
     where: {zh: 地下一层, en: Basement}
@@ -148,6 +151,7 @@ rooms:
     icon: pot
     name: {zh: 共享厨房, en: Kitchen}
     line: {zh: 8 人，周末，邻居一起做饭, en: "8 people, weekends, for neighbours"}
+    found_by: {zh: 做饭 聚餐, en: cooking}
     whom: {zh: 邻里小组、社团, en: Neighbour groups and clubs}
     when: {zh: 周六、周日 9:00–17:00，2 小时起, en: "Sat and Sun 9:00–17:00, from two hours"}
     where: {zh: 一楼后院, en: "Ground floor, back yard"}

@@ -31,6 +31,7 @@ series:
     icon: stall
     name: {zh: 医养大集, en: Health fair}
     line: {zh: 不用预约；测骨密度等 4 个摊位现场取号, en: "Just come; four stalls hand out numbers"}
+    found_by: {zh: 体检 义诊 赶集 测骨密度 查眼底 中医 磨刀, en: check-ups checkups}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 每月 25 日 8:30–11:30, en: "The 25th of each month, 8:30–11:30"}
     where: {zh: 社区广场；下雨改到大厅，当天 7 点前通知, en: "Community square; in the hall when it rains"}
@@ -48,6 +49,7 @@ series:
     audiences: [elder, resident]
     name: {zh: 老年大学月课, en: Seniors' college}
     line: {zh: 每月学一样：手机拍照、养花、太极, en: "A new topic each month: photos, flowers, tai chi"}
+    found_by: {zh: 上课 学手机, en: classes lessons}
     whom: {zh: 55 岁以上, en: Ages 55 and over}
     when: {zh: 每月 7 日 9:00–10:30, en: "The 7th of each month, 9:00–10:30"}
     where: {zh: 一楼多功能厅, en: Ground-floor hall}
@@ -71,6 +73,7 @@ series:
     audiences: [family, resident]
     name: {zh: 四点半课堂, en: After-school class}
     line: {zh: 写作业、读书，接孩子时请说一声, en: Homework and reading until you collect}
+    found_by: {zh: 放学 托管, en: childcare}
     whom: {zh: 小学 1–4 年级, en: Grades 1 to 4}
     when: {zh: 上学日 16:30–18:00, en: "School days, 16:30–18:00"}
     where: {zh: 儿童之家, en: Children's room}
@@ -118,6 +121,7 @@ series:
     icon: brush
     name: {zh: 墨韵书法班, en: Calligraphy}
     line: {zh: 笔墨站里有，空手来就行, en: Brushes and ink are here}
+    found_by: {zh: 上课 写字 毛笔, en: classes art brush}
     whom: {zh: 所有人，8 岁以上, en: Ages 8 and over}
     when: {zh: 每周六 9:30–11:00, en: "Saturdays 9:30–11:00"}
     where: {zh: 二楼共享教室, en: Classroom upstairs}
@@ -141,6 +145,7 @@ series:
     grid: g2
     name: {zh: 梧桐合唱排练, en: Choir}
     line: {zh: 不看基础，爱唱就来, en: "No training needed, just sing"}
+    found_by: {zh: 唱歌, en: singing music}
     whom: {zh: 居民, en: Residents}
     when: {zh: 每周二 19:00–20:30, en: "Tuesdays 19:00–20:30"}
     where: {zh: 剧团小院排练厅, en: "Rehearsal hall, Theatre Court"}
@@ -161,6 +166,7 @@ series:
     audiences: [elder, resident]
     name: {zh: 戏曲角, en: Opera corner}
     line: {zh: 爱听爱唱都行, en: To listen or to sing}
+    found_by: {zh: 唱戏 听戏 豫剧, en: singing}
     whom: {zh: 戏迷和街坊, en: Opera lovers and neighbours}
     when: {zh: 每周五 14:30–16:30, en: "Fridays 14:30–16:30"}
     where: {zh: 剧团小院, en: Theatre Court}
@@ -180,6 +186,7 @@ series:
     icon: dance
     name: {zh: 舞蹈队排练, en: Dance team}
     line: {zh: 新人有人带, en: Newcomers are shown the steps}
+    found_by: {zh: 跳舞 广场舞, en: dancing}
     whom: {zh: 居民, en: Residents}
     when: {zh: 周一、周四 19:00–20:30, en: "Mondays and Thursdays 19:00–20:30"}
     where: {zh: 二楼共享舞蹈室, en: Dance room upstairs}
@@ -200,6 +207,7 @@ series:
     icon: stethoscope
     name: {zh: 医生坐诊日, en: Doctor's morning}
     line: {zh: 每 10 分钟一位，共 15 位, en: "Ten minutes each, 15 places"}
+    found_by: {zh: 看病 看医生 大夫 不舒服, en: clinic ill sick}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 每月第一个周六 8:30–11:00, en: "First Saturday of the month, 8:30–11:00"}
     where: {zh: 一楼健康角, en: Health corner}
@@ -246,6 +254,7 @@ series:
     icon: board
     name: {zh: 微课堂, en: Short talks}
     line: {zh: 防诈骗、用火用电、医保怎么报, en: "Fraud, fire safety, health claims"}
+    found_by: {zh: 上课 讲座, en: classes scams}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 每周三 19:00–19:40, en: "Wednesdays 19:00–19:40"}
     where: {zh: 一楼多功能厅, en: Ground-floor hall}
@@ -264,6 +273,7 @@ series:
     icon: tree
     name: {zh: 梧桐树下议事, en: Talk under the tree}
     line: {zh: 小区的事，大家一起商量, en: Talk over local matters together}
+    found_by: {zh: 开会 提意见, en: talks}
     whom: {zh: 居民, en: Residents}
     when: {zh: 每月 15 日 19:00–20:30, en: "The 15th of each month, 19:00–20:30"}
     where: {zh: 院里大梧桐下，雨天进厅, en: "Under the old tree, indoors when it rains"}
@@ -325,6 +335,7 @@ series:
     audiences: [family, resident]
     name: {zh: 乐享黏土时光, en: Clay hour}
     line: {zh: 16 组家庭，材料站里有, en: "16 families, clay is here"}
+    found_by: {zh: 手工, en: art crafts}
     whom: {zh: 4–10 岁，大人同行, en: "4 to 10 years, with an adult"}
     when: {zh: 每月第三个周日 10:00–11:30, en: "Third Sunday of the month, 10:00–11:30"}
     where: {zh: 儿童之家, en: Children's room}
@@ -407,6 +418,7 @@ series:
     grid: g2
     name: {zh: 过节看演出, en: Festival show}
     line: {zh: 豫剧、快板、合唱，没约上也能站着看, en: "Opera, clapper talk, choir; standing room at the door"}
+    found_by: {zh: 节目 看戏, en: shows concert}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 2027 年 2 月 8 日、2 月 20 日、10 月 1 日 14:30, en: "8 and 20 February, 1 October 2027, 14:30"}
     where: {zh: 剧团小院, en: Theatre Court}

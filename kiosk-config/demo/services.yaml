@@ -2,6 +2,8 @@
 # To add one: copy a block; category (of: services), icon, name (≤14), line (≤28), then the answers
 # people look for: whom 给谁, when 何时, where 何地, cost 多少钱 (免费 if it costs nothing),
 # who 谁来办, bring 带什么 (things: it is read after 请带), not_done 请留意 (limits and cautions).
+# found_by: other words that people type for it (≤72), parted by spaces; never shown. Activities, rooms,
+# requests, pages, amenities, things to borrow or to get, and the plan may have them too.
 # target says what the button does: request, series or page (ref: its id), rooms; leave it out if
 # there is nothing to do here but to read. settles: FIELD.OPTION of that request is not asked again.
 # ways: one need that is met in several ways, each with a name and either series (activities) or another
@@ -13,6 +15,7 @@ services:
     audiences: [elder, resident]
     name: {zh: 代买东西, en: Shopping for you}
     line: {zh: 跑腿免费，东西照小票付钱, en: You pay only for the goods}
+    found_by: {zh: 买菜 买米 跑腿 送菜, en: groceries errands}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 每天 9:00–17:00, en: "Daily 9:00–17:00"}
     where: {zh: 送到家门口, en: To your door}
@@ -28,6 +31,7 @@ services:
     audiences: [elder, resident]
     name: {zh: 代办手续, en: Paperwork for you}
     line: {zh: 不用您跑，我们替您办, en: We do the queueing for you}
+    found_by: {zh: 办证 盖章 开证明, en: forms documents certificates}
     whom: {zh: 老人、残疾人, en: Older and disabled people}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
     where: {zh: 窗口交材料，也可上门取, en: "Hand in at the desk, or we fetch it"}
@@ -42,6 +46,7 @@ services:
     icon: pulse
     name: {zh: 量血压、测血糖, en: Blood pressure and sugar}
     line: {zh: 每天早上，走过来就测, en: "Every morning, just walk in"}
+    found_by: {zh: 体检 检查身体 高血压 糖尿病, en: check-ups checkups diabetes}
     whom: {zh: 居民, en: Residents}
     when: {zh: 每天 8:30–10:30, en: "Daily 8:30–10:30"}
     where: {zh: 一楼健康角；出门不方便，我们上门, en: "Health corner; at home if you cannot come"}
@@ -57,6 +62,7 @@ services:
     audiences: [elder, resident]
     name: {zh: 问问怎么吃药, en: Medicine advice}
     line: {zh: 吃的药一起带来看看, en: Bring everything you take}
+    found_by: {zh: 问吃药 用药, en: pills medication pharmacist}
     whom: {zh: 常年吃药的老人, en: Older people on long-term medicine}
     when: {zh: 每周三 9:00–11:00, en: "Wednesdays 9:00–11:00"}
     where: {zh: 一楼健康角, en: Health corner}
@@ -70,6 +76,7 @@ services:
     audiences: [elder, resident]
     name: {zh: 理发上门, en: Haircut at home}
     line: {zh: 5 个工作日内约好时间, en: Arranged within 5 working days}
+    found_by: {zh: 剪头发 剃头, en: barber hairdresser haircuts}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 说好后 5 个工作日内上门, en: "Within 5 working days"}
     where: {zh: 您家里, en: Your home}
@@ -86,6 +93,7 @@ services:
     audiences: [elder, resident]
     name: {zh: 理发, en: Haircut}
     line: {zh: 来驿站，还是上门？, en: "Here, or at your home?"}
+    found_by: {zh: 剪头发 剃头, en: barber hairdresser haircuts}
     whom: {zh: 60 岁以上, en: Ages 60 and over}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}
@@ -100,6 +108,7 @@ services:
     audiences: [elder, resident]
     name: {zh: 修甲, en: Nail care}
     line: {zh: 每月 20 日，卧床可上门, en: "On the 20th, at home if bedridden"}
+    found_by: {zh: 剪指甲 修脚, en: toenails feet}
     whom: {zh: 70 岁以上, en: Ages 70 and over}
     when: {zh: 每月 20 日 8:30–11:00, en: "The 20th, 8:30–11:00"}
     where: {zh: 一楼大厅；卧床可上门, en: "The hall; at home if bedridden"}
@@ -114,6 +123,7 @@ services:
     audiences: [elder, resident]
     name: {zh: 上门陪您聊天, en: Friendly visits}
     line: {zh: 聊天、读报、下棋, en: "A chat, the paper, a game of chess"}
+    found_by: {zh: 陪伴 孤单 说话, en: lonely company}
     whom: {zh: 一个人住的老人, en: Older people who live alone}
     when: {zh: 每周 1 次，约 1 小时, en: "Once a week, about an hour"}
     where: {zh: 您家里, en: Your home}
@@ -128,6 +138,7 @@ services:
     icon: wrench
     name: {zh: 家电水电小修, en: Small repairs}
     line: {zh: 人工免费，配件照商店小票付钱, en: "Labour is free; parts as on the shop's receipt"}
+    found_by: {zh: 修东西 维修 报修 水管 马桶, en: fix mend plumber electrician}
     whom: {zh: 居民, en: Residents}
     when: {zh: 周二、周六上门；漏水 4 小时内到, en: "Tue and Sat; leaks within 4 hours"}
     where: {zh: 您家里, en: Your home}
@@ -142,6 +153,7 @@ services:
     audiences: [elder]
     name: {zh: 上门帮洗澡, en: Help with bathing}
     line: {zh: 先上门看看，再约时间, en: "We visit first, then set a time"}
+    found_by: {zh: 助浴 擦身, en: baths shower wash}
     whom: {zh: 生活要人照顾的老人, en: Older people who need care}
     when: {zh: 先上门看看，再约时间, en: "We visit first, then set a time"}
     where: {zh: 您家里，请家里人陪着, en: "At home, with a relative there"}
@@ -158,6 +170,7 @@ services:
     audiences: [elder]
     name: {zh: 上门护理, en: Nursing at home}
     line: {zh: 翻身、清洁、量体温, en: "Turning, washing, temperature"}
+    found_by: {zh: 护工 照顾 卧床, en: carer nurse}
     whom: {zh: 生活要人照顾的老人, en: Older people who need care}
     when: {zh: 先上门看看，再约时间, en: "We visit first, then set a time"}
     where: {zh: 您家里, en: Your home}
@@ -173,6 +186,7 @@ services:
     audiences: [elder]
     name: {zh: 陪您看病, en: Hospital escort}
     line: {zh: 提前 2 个工作日说, en: Ask 2 working days ahead}
+    found_by: {zh: 陪看病 陪诊 去医院 挂号, en: doctor}
     whom: {zh: 要人照顾或一个人住的老人, en: Older people who need care or live alone}
     when: {zh: 请提前 2 个工作日告诉我们, en: Ask 2 working days ahead}
     where: {zh: 第一人民医院或中医院，到家接送, en: "First People's or the Chinese Medicine Hospital, door to door"}
@@ -188,6 +202,7 @@ services:
     audiences: [elder]
     name: {zh: 让家里更安全, en: A safer home}
     line: {zh: 扶手、防滑、浴室，上门看, en: "Handrails, floors, bathroom"}
+    found_by: {zh: 适老化改造 防摔, en: falls grab rails}
     whom: {zh: 家里有老人的, en: Households with older people}
     when: {zh: 每周五下午上门看, en: "Visits on Friday afternoons"}
     where: {zh: 您家里, en: Your home}
@@ -202,6 +217,7 @@ services:
     audiences: [elder, family]
     name: {zh: 问养老院床位, en: Care home places}
     line: {zh: 有没有床、怎么收费, en: Vacancies and what they cost}
+    found_by: {zh: 敬老院, en: nursing home}
     whom: {zh: 老人和家里人, en: Older people and their families}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
     where: {zh: 一楼窗口, en: The desk}
@@ -227,6 +243,7 @@ services:
     audiences: [family, resident]
     name: {zh: 帮看孩子, en: Child minding}
     line: {zh: 每次不超过 2 小时, en: Two hours at most}
+    found_by: {zh: 带孩子 带娃 托管, en: babysitting childcare}
     whom: {zh: 3–10 岁, en: 3 to 10 years}
     when: {zh: 周一至周六 9:00–18:00, en: "Mon to Sat 9:00–18:00"}
     where: {zh: 儿童之家, en: Children's room}
@@ -252,6 +269,7 @@ services:
     icon: talk
     name: {zh: 邻里调解, en: Mediation}
     line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Help to settle a quarrel, in confidence"}
+    found_by: {zh: 吵架 纠纷, en: dispute quarrel}
     whom: {zh: 居民、商户, en: "Residents, shops"}
     when: {zh: 工作日，可约晚上, en: "Working days, evenings too"}
     where: {zh: 梧桐和事室, en: Mediation room}
@@ -264,6 +282,7 @@ services:
     icon: scales
     name: {zh: 法律咨询, en: Legal advice}
     line: {zh: 周四下午，每位 20 分钟, en: "Thursdays, 20 minutes each"}
+    found_by: {zh: 律师 打官司 欠薪, en: lawyer wages}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 周四 14:00–17:00, en: "Thursdays 14:00–17:00"}
     where: {zh: 一楼共享会客厅, en: Parlour downstairs}
@@ -278,6 +297,7 @@ services:
     icon: shield
     name: {zh: 问政策, en: Benefits advice}
     line: {zh: 社保、医保、养老、救助, en: "Pensions, health insurance, hardship"}
+    found_by: {zh: 补贴 退休金, en: allowance}
     whom: {zh: 居民, en: Residents}
     when: {zh: 窗口开着就能问，也能约上门, en: "At the desk, or at home"}
     where: {zh: 一楼窗口, en: The desk}
@@ -303,6 +323,7 @@ services:
     icon: book
     name: {zh: 梧桐书院, en: Wutong library}
     line: {zh: 一次 3 本，借 30 天, en: "3 books for 30 days"}
+    found_by: {zh: 看书 借书 图书馆, en: reading}
     whom: {zh: 居民, en: Residents}
     when: {zh: 每天 9:00–20:00, en: "Daily 9:00–20:00"}
     where: {zh: 驿站二楼, en: Upstairs}
@@ -325,6 +346,7 @@ services:
     icon: briefcase
     name: {zh: 家门口的工作, en: Jobs nearby}
     line: {zh: 每周一更新，不收押金, en: "New on Mondays, no deposits"}
+    found_by: {zh: 找工作 招工 招聘 就业, en: work employment}
     whom: {zh: 找工作的、招人的, en: "Job seekers, shops"}
     when: {zh: 每周一更新, en: New every Monday}
     where: {zh: 一楼窗口和公告栏, en: Desk and board}
@@ -338,6 +360,7 @@ services:
     icon: raise
     name: {zh: 我能帮忙, en: I can help}
     line: {zh: 说说您会什么，也欢迎来当楼栋长, en: "Share a skill, or look after your building"}
+    found_by: {zh: 志愿者 义工, en: volunteer}
     whom: {zh: 居民、骑手、单位, en: "Residents, riders, firms"}
     when: {zh: 随时, en: Any time}
     where: {zh: 这台机器或窗口, en: Here or at the desk}
@@ -352,6 +375,7 @@ services:
     icon: heart
     name: {zh: 舒心驿站, en: Peace of mind}
     line: {zh: 心里有事，找人聊聊，替您保密, en: "Somebody to talk to, in confidence"}
+    found_by: {zh: 心理 心烦 睡不着, en: counselling stress}
     whom: {zh: 妇女、儿童和家庭, en: "Women, children, families"}
     when: {zh: 周二、周六，一次 50 分钟, en: "Tue and Sat, 50 minutes"}
     where: {zh: 联系时告诉您, en: We tell you when we get in touch}
@@ -366,6 +390,7 @@ services:
     icon: cup
     name: {zh: 暖新驿家, en: Riders' rest stop}
     line: {zh: 不登记也能喝水、上厕所, en: "Water and toilets, just walk in"}
+    found_by: {zh: 外卖 快递 环卫 休息 歇脚, en: courier delivery}
     whom: {zh: 骑手·快递·环卫；居民也欢迎, en: "Riders, couriers, street cleaners; residents too"}
     when: {zh: 每天 6:00–24:00, en: "Daily 6:00–24:00"}
     where: {zh: 一楼东侧, en: "Ground floor, east side"}
@@ -379,6 +404,7 @@ services:
     icon: stall
     name: {zh: 医养大集, en: Health fair}
     line: {zh: 每月 25 日，体检、问诊、磨刀, en: "Check-ups and more, on the 25th"}
+    found_by: {zh: 体检 看病 义诊 测骨密度 查眼底 中医 磨刀, en: check-ups checkups doctor}
     whom: {zh: 所有人, en: Everybody}
     when: {zh: 每月 25 日 8:30–11:30, en: "The 25th, 8:30–11:30"}
     where: {zh: 社区广场, en: Community square}
@@ -423,6 +449,7 @@ services:
     audiences: [elder, family]
     name: {zh: 看窗帘，报平安, en: Curtain watch}
     line: {zh: 每天看一眼窗帘, en: A look at the curtain each day}
+    found_by: {zh: 独居 蓝色守护, en: alone}
     whom: {zh: 一个人住的老人，自己或家里人同意就行, en: "Older people living alone, if they or their family agree"}
     when: {zh: 每天；窗帘两天没拉开，我们就来敲门, en: "Daily; if the curtains stay shut for two days, we knock"}
     where: {zh: 您家窗外, en: Outside your window}
@@ -438,6 +465,7 @@ services:
     audiences: [elder, family]
     name: {zh: 一个人住，有人惦记, en: Living alone}
     line: {zh: 每周上门、每天平安电话, en: "A weekly visit, a daily call"}
+    found_by: {zh: 独居 空巢, en: welfare call}
     whom: {zh: 一个人住的老人；家里人在外地也能放心, en: "Older people living alone; we keep distant family informed"}
     when: {zh: 每周上门一次，每天一个电话或短信, en: "One visit a week, one call or text a day"}
     where: {zh: 您家里, en: Your home}

@@ -28,6 +28,7 @@ supplies:
     group: heat
     name: {zh: 暖贴, en: Heat packs}
     line: {zh: 在咨询台旁的筐里, en: In the basket by the desk}
+    found_by: {zh: 暖宝宝, en: hand warmers}
     months: [11, 12, 1, 2]
     count: 2000
     unit: 片

@@ -5,6 +5,7 @@ lendables:
     group: coat
     name: {zh: 雨衣, en: Raincoat}
     line: {zh: 在桥头小屋门后, en: "Behind the door of the hut"}
+    found_by: {zh: 借雨衣 雨披 下雨, en: raincoats poncho}
     lent: counted
     hours: 24
     count: 12
@@ -15,6 +16,7 @@ lendables:
     group: powr
     name: {zh: 充电宝, en: Power bank}
     line: {zh: 在门口柜子里, en: "In the cabinet by the door"}
+    found_by: {zh: 没电, en: power banks charger}
     lent: scanned
     hours: 6
     count: 10
@@ -24,6 +26,7 @@ lendables:
     group: pump
     name: {zh: 打气筒, en: Pump}
     line: {zh: 挂在换电柜旁边, en: "Beside the battery locker"}
+    found_by: {zh: 充气 车胎, en: pumps tyre}
     lent: scanned
     hours: 2
     count: 1

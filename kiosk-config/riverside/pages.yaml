@@ -4,6 +4,7 @@ pages:
     icon: cup
     name: {zh: 驿站设施, en: Facilities}
     line: {zh: 不登记、不收钱, en: "No name, no charge"}
+    found_by: {zh: 公厕 厕所 修车, en: toilet repairs}
     lists: amenities
     sections:
       - heading: {zh: 周边, en: Around}

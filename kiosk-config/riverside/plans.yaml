@@ -2,6 +2,7 @@
 plans:
   - id: riverside-plan
     name: {zh: 临河小区, en: Linhe Estate}
+    found_by: {zh: 小区地图 走哪个门 停哪里 停车 几号楼 问路, en: map gates parking directions}
     picture: plan.png
     points:
       - {id: here, kind: here, name: {zh: 驿站, en: Station}, x: 56, y: 36}

@@ -136,7 +136,7 @@ struct service {
     const char *id, *station, *category, *icon;
     uint32_t visitors; /* 1 << enum visitor; all bits when for everybody */
     bool is_special;
-    struct text name, line; /* line: one sentence under the name */
+    struct text name, line, found_by; /* line: under the name; found_by: only for search */
     struct facts facts;
     enum service_action action;
     const char *action_ref;
@@ -151,7 +151,7 @@ struct series {
     struct bookable bookable; /* what the rules need, with the id */
     const char *id, *station, *category, *icon, *grid;
     uint32_t visitors;
-    struct text name, line;
+    struct text name, line, found_by;
     struct facts facts; /* when: the rhythm in words */
     bool is_room;
     const char *room;   /* of an activity: the room that it needs, or "" */
@@ -221,7 +221,7 @@ struct request_kind {
     const char *id, *station, *category, *icon;
     const char *grid;  /* fixed grid, or "": of the place, or none */
     uint32_t visitors; /* 0: only staff file it, for somebody who came or rang */
-    struct text name, line;
+    struct text name, line, found_by;
     struct facts facts;
     const struct field *fields;
     size_t fields_len;
@@ -271,7 +271,7 @@ struct page_section {
 
 struct page {
     const char *id, *station, *icon;
-    struct text name, line;
+    struct text name, line, found_by;
     enum page_list lists; /* above the sections */
     const struct page_section *sections;
     size_t sections_len;
@@ -279,7 +279,7 @@ struct page {
 
 struct amenity {
     const char *id, *station, *icon;
-    struct text name, line;
+    struct text name, line, found_by;
     const char *things; /* how the codes on its things begin (domain/code.h), or "" */
     struct amenity_use use;
     day_number broken_until; /* of no use until this day is over; 0: staff have said nothing */
@@ -296,7 +296,7 @@ struct gift {
 struct article {
     const char *id, *station, *icon;
     const char *group; /* the same word at all stations; codes on such things begin with it */
-    struct text name, line;
+    struct text name, line, found_by;
     struct text instead; /* what would do as well when there is none */
     const char *unit;    /* the measure word in 还有 3 把, or "" */
     int32_t count;       /* that belong to this station */

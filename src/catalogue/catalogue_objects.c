@@ -133,6 +133,7 @@ void read_service(struct reader *reader, const json_t *row, void *out)
     service->is_special = read_bool(reader, row, "special");
     service->name = read_text(reader, row, "name");
     service->line = read_text(reader, row, "line");
+    service->found_by = read_text(reader, row, "found_by");
     service->facts = read_facts(reader, row);
     service->action = (enum service_action)read_word(reader, row, "target", words_service_action,
                                                      SERVICE_ACTION_NONE);
@@ -229,6 +230,7 @@ void read_page(struct reader *reader, const json_t *row, void *out)
     page->icon = read_string(reader, row, "icon");
     page->name = read_text(reader, row, "name");
     page->line = read_text(reader, row, "line");
+    page->found_by = read_text(reader, row, "found_by");
     page->lists = (enum page_list)read_word(reader, row, "lists", words_page_list, PAGE_LIST_NONE);
     const json_t *array = read_array(reader, row, "sections", &page->sections_len);
     struct page_section *sections =
@@ -293,6 +295,7 @@ void read_amenity(struct reader *reader, const json_t *row, void *out)
     amenity->icon = read_string(reader, row, "icon");
     amenity->name = read_text(reader, row, "name");
     amenity->line = read_text(reader, row, "line");
+    amenity->found_by = read_text(reader, row, "found_by");
     amenity->things = read_string(reader, row, "things");
     amenity->broken_until = read_day(reader, row, "broken_until");
     amenity->use = (struct amenity_use){
@@ -326,6 +329,7 @@ static struct article read_article(struct reader *reader, const json_t *row)
         .group = read_string(reader, row, "group"),
         .name = read_text(reader, row, "name"),
         .line = read_text(reader, row, "line"),
+        .found_by = read_text(reader, row, "found_by"),
         .instead = read_text(reader, row, "instead"),
         .unit = read_string(reader, row, "unit"),
         .count = read_int(reader, row, "count", 0, 0, COUNT_MAX),

@@ -46,6 +46,7 @@ void read_plan(struct reader *reader, const json_t *row, void *out)
     plan->station = read_string(reader, row, "station");
     plan->grid = read_string(reader, row, "grid");
     plan->name = read_text(reader, row, "name");
+    plan->found_by = read_text(reader, row, "found_by");
     plan->picture = read_string(reader, row, "picture");
     plan->width = read_int(reader, row, "width", PERMILLE, 1, SIDE_MAX);
     plan->height = read_int(reader, row, "height", PERMILLE, 1, SIDE_MAX);

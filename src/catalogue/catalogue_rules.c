@@ -95,6 +95,7 @@ void read_series(struct reader *reader, const json_t *row, void *out)
     series->visitors = read_visitors(reader, row);
     series->name = read_text(reader, row, "name");
     series->line = read_text(reader, row, "line");
+    series->found_by = read_text(reader, row, "found_by");
     series->facts = read_facts(reader, row);
     series->is_confidential = read_bool(reader, row, "confidential");
     series->shown = series->is_confidential ? read_text(reader, row, "shown") : series->name;
@@ -287,6 +288,7 @@ void read_request(struct reader *reader, const json_t *row, void *out)
     kind->visitors = read_bool(reader, row, "for_staff") ? 0 : read_visitors(reader, row);
     kind->name = read_text(reader, row, "name");
     kind->line = read_text(reader, row, "line");
+    kind->found_by = read_text(reader, row, "found_by");
     kind->facts = read_facts(reader, row);
     read_urgencies(reader, row, kind);
     read_fields(reader, row, kind);

@@ -60,7 +60,7 @@ struct plan_point {
 /* 小区地图 */
 struct ground_plan {
     const char *id, *station;
-    struct text name;
+    struct text name, found_by;
     const char *grid;    /* of what is reported at its points, or "" */
     const char *picture; /* its hash (store/parts.h), or "" */
     int32_t width, height;

@@ -62,13 +62,14 @@ void search_rest(struct search *search);
 /* How well something fits; the better, the smaller. */
 enum search_rank {
     SEARCH_BEGINNING, /* its title begins so */
-    SEARCH_TITLE,
-    SEARCH_LINE, /* the line below the title, or its category */
-    SEARCH_MORE, /* for whom, when, what to bring; headings of a page */
+    SEARCH_TITLE,     /* its title, or a word that the content says it is found by */
+    SEARCH_LINE,      /* the line below the title, or its category */
+    SEARCH_MORE,      /* for whom, when, what to bring; headings of a page */
 };
 
 struct search_hit {
-    enum content_kind kind; /* service, series, room, request, lendable, supply or page */
+    enum content_kind
+        kind; /* service, series, room, request, lendable, supply, page, amenity, plan */
     char id[CONTENT_ID_SIZE];
     enum search_rank rank;
 };

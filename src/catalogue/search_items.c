@@ -22,6 +22,13 @@ static const char *joined(const struct items *items, const char *a, const char *
     return b[0] == '\0' ? a : a[0] == '\0' ? b : arena_printf(items->arena, "%s\n%s", a, b);
 }
 
+/* The words that it is found by count as its title, though not as how that begins: what is called
+ * so comes first. */
+static const char *title_of(const struct items *items, struct text name, struct text found_by)
+{
+    return joined(items, of(items, name), of(items, found_by));
+}
+
 static const char *facts_of(const struct items *items, const struct facts *facts)
 {
     const struct text texts[] = {facts->whom, facts->when,  facts->where,   facts->cost,
@@ -55,7 +62,7 @@ static void add_bookables(struct items *items, enum content_kind kind, const str
         add(items, series->station,
             &(struct search_item){.kind = kind,
                                   .id = series->id,
-                                  .title = of(items, series->name),
+                                  .title = title_of(items, series->name, series->found_by),
                                   .line = line_of(items, series->line, series->category),
                                   .more = facts_of(items, &series->facts)});
     }
@@ -68,7 +75,7 @@ static void add_services(struct items *items)
         add(items, service->station,
             &(struct search_item){.kind = CONTENT_SERVICE,
                                   .id = service->id,
-                                  .title = of(items, service->name),
+                                  .title = title_of(items, service->name, service->found_by),
                                   .line = line_of(items, service->line, service->category),
                                   .more = facts_of(items, &service->facts)});
     }
@@ -100,7 +107,7 @@ static void add_articles(struct items *items)
         add(items, article->station,
             &(struct search_item){.kind = is_supply ? CONTENT_SUPPLY : CONTENT_LENDABLE,
                                   .id = article->id,
-                                  .title = of(items, article->name),
+                                  .title = title_of(items, article->name, article->found_by),
                                   .line = of(items, article->line),
                                   .more = of(items, article->instead)});
     }
@@ -113,7 +120,7 @@ static void add_amenities(struct items *items)
         add(items, amenity->station,
             &(struct search_item){.kind = CONTENT_AMENITY,
                                   .id = amenity->id,
-                                  .title = of(items, amenity->name),
+                                  .title = title_of(items, amenity->name, amenity->found_by),
                                   .line = "",
                                   .more = ""});
     }
@@ -130,9 +137,22 @@ static void add_pages(struct items *items)
         add(items, page->station,
             &(struct search_item){.kind = CONTENT_PAGE,
                                   .id = page->id,
-                                  .title = of(items, page->name),
+                                  .title = title_of(items, page->name, page->found_by),
                                   .line = listed(items, page),
                                   .more = headings});
+    }
+}
+
+static void add_plan(struct items *items)
+{
+    const struct ground_plan *plan = catalogue_find_plan(items->catalogue, items->station);
+    if (plan != NULL) {
+        add(items, plan->station,
+            &(struct search_item){.kind = CONTENT_PLAN,
+                                  .id = plan->id,
+                                  .title = title_of(items, plan->name, plan->found_by),
+                                  .line = "",
+                                  .more = ""});
     }
 }
 
@@ -141,7 +161,7 @@ struct search_item *search_items(struct arena *arena, const struct catalogue *ca
 {
     size_t most = catalogue->services_len + catalogue->series_len + catalogue->rooms_len +
                   catalogue->requests_len + catalogue->lendables_len + catalogue->supplies_len +
-                  catalogue->pages_len + catalogue->amenities_len;
+                  catalogue->pages_len + catalogue->amenities_len + catalogue->plans_len;
     struct items items = {.arena = arena,
                           .catalogue = catalogue,
                           .station = station,
@@ -158,13 +178,14 @@ struct search_item *search_items(struct arena *arena, const struct catalogue *ca
         add(&items, kind->station,
             &(struct search_item){.kind = CONTENT_REQUEST,
                                   .id = kind->id,
-                                  .title = of(&items, kind->name),
+                                  .title = title_of(&items, kind->name, kind->found_by),
                                   .line = line_of(&items, kind->line, kind->category),
                                   .more = facts_of(&items, &kind->facts)});
     }
     add_articles(&items);
     add_pages(&items);
     add_amenities(&items);
+    add_plan(&items);
     *n = items.n;
     return items.list;
 }

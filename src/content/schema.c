@@ -127,6 +127,7 @@ static const struct rule service_rules[] = {
     FLAG("special"),
     TEXT("name", REQUIRED, NAME),
     TEXT("line", REQUIRED, LINE),
+    FOUND_BY,
     FACTS,
     VALUE_OF("target", OPTIONAL, service_action),
     {.key = "ref", .type = VALUE_NAME},
@@ -196,6 +197,7 @@ static const struct rule request_rules[] = {
     AUDIENCES,
     TEXT("name", REQUIRED, NAME),
     TEXT("line", REQUIRED, LINE),
+    FOUND_BY,
     FACTS,
     LIST_OF("fields", OPTIONAL, &field_item, 1, 12),
     LIST_OF("urgencies", REQUIRED, &urgency_item, 1, 5),
@@ -263,6 +265,7 @@ static const struct rule page_rules[] = {
     ICON(REQUIRED),
     TEXT("name", REQUIRED, NAME),
     TEXT("line", OPTIONAL, LINE),
+    FOUND_BY,
     VALUE_OF("lists", OPTIONAL, page_list),
     LIST_OF("sections", REQUIRED, &page_section_item, 1, 20),
 };
@@ -321,6 +324,7 @@ static const struct rule point_item = {.type = VALUE_OBJECT, .shape = &point_sha
 static const struct rule plan_rules[] = {
     ID,
     TEXT("name", REQUIRED, NAME),
+    FOUND_BY,
     {.key = "picture", .type = VALUE_STRING, .presence = REQUIRED, .max = 60},
     REF("grid", OPTIONAL, KIND(GRID)),
     LIST_OF("points", REQUIRED, &point_item, 1, 200),
@@ -332,6 +336,7 @@ static const struct rule amenity_rules[] = {
     ICON(REQUIRED),
     TEXT("name", REQUIRED, TILE),
     TEXT("line", REQUIRED, LINE),
+    FOUND_BY,
     {.key = "things", .type = VALUE_ID},
     INT("places", OPTIONAL, 1, 999),
     INT("minutes", OPTIONAL, 1, AMENITY_MINUTES_MAX),
@@ -353,7 +358,7 @@ DAILY_SHAPE(gift, "a gift", check_notice, "name line icon from until");
 
 #define ARTICLE                                                                                    \
     ID, ICON(REQUIRED), {.key = "group", .type = VALUE_ID, .presence = REQUIRED},                  \
-        TEXT("name", REQUIRED, TILE), TEXT("line", REQUIRED, LINE),                                \
+        TEXT("name", REQUIRED, TILE), TEXT("line", REQUIRED, LINE), FOUND_BY,                      \
         INT("count", REQUIRED, 0, SEATS), {.key = "unit", .type = VALUE_STRING, .max = 2},         \
         TEXT("instead", OPTIONAL, LINE)
 

@@ -96,6 +96,8 @@ enum {
     TEXT("whom", OPTIONAL, FACT), TEXT("when", OPTIONAL, FACT), TEXT("where", OPTIONAL, FACT),     \
         TEXT("cost", REQUIRED, FACT), TEXT("who", OPTIONAL, FACT), TEXT("bring", OPTIONAL, FACT),  \
         TEXT("not_done", OPTIONAL, FACT)
+/* What people type who look for it and do not know its name; never shown. */
+#define FOUND_BY TEXT("found_by", OPTIONAL, FACT)
 #define AUDIENCES LIST_OF("audiences", OPTIONAL, &visitor_item, 1, 4)
 
 /* Shapes and items that both files of the schema name. */

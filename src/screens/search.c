@@ -31,6 +31,8 @@ static enum screen_id screen_of(enum content_kind kind)
         return SCREEN_THING;
     case CONTENT_AMENITY:
         return SCREEN_AMENITY;
+    case CONTENT_PLAN:
+        return SCREEN_PLAN;
     default:
         return SCREEN_PAGE;
     }
@@ -50,9 +52,11 @@ static struct tag kind_tag(const struct canvas *canvas, enum content_kind kind)
 }
 
 /* The texts of a hit; false: the content has no such thing any more. */
-static bool hit_texts(const struct catalogue *catalogue, const struct search_hit *hit,
-                      const char **icon, struct text *title, struct text *line)
+static bool hit_texts(const struct app *app, const struct search_hit *hit, const char **icon,
+                      struct text *title, struct text *line)
 {
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct ground_plan *plan = NULL;
     const struct service *service = NULL;
     const struct series *bookable = NULL;
     const struct request_kind *request = NULL;
@@ -82,6 +86,9 @@ static bool hit_texts(const struct catalogue *catalogue, const struct search_hit
     } else if (hit->kind == CONTENT_PAGE &&
                (page = catalogue_find_page(catalogue, hit->id)) != NULL) {
         *icon = page->icon, *title = page->name, *line = page->line;
+    } else if (hit->kind == CONTENT_PLAN &&
+               (plan = catalogue_find_plan(catalogue, app->setup.station)) != NULL) {
+        *icon = "map", *title = plan->name, *line = (struct text){"", ""};
     } else {
         return false;
     }
@@ -120,7 +127,7 @@ static size_t found_rows(const struct canvas *canvas, struct row **out)
         const struct search_hit *hit = &finder->hits[i];
         const char *icon = "";
         struct text title, line;
-        if (!hit_texts(canvas->app->setup.catalogue, hit, &icon, &title, &line)) {
+        if (!hit_texts(canvas->app, hit, &icon, &title, &line)) {
             continue;
         }
         rows[n++] = (struct row){

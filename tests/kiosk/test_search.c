@@ -93,6 +93,10 @@ static void test_table(struct search *search)
         {LANG_ZH, "血压", "service.bp-sugar"},
         {LANG_ZH, "量血压", "service.bp-sugar"},
         {LANG_EN, "blood pressure", "service.bp-sugar"},
+        {LANG_ZH, "头晕", "service.bp-sugar"}, /* words that the content says it is found by */
+        {LANG_ZH, "touyun", "service.bp-sugar"},
+        {LANG_ZH, "头y", "service.bp-sugar"},
+        {LANG_EN, "dizzy", "service.bp-sugar"},
         {LANG_ZH, "理发 上门", "service.haircut-home"},
         {LANG_ZH, "haircut", "service.haircut"},
         {LANG_ZH, "zzzz", ""},
@@ -196,10 +200,18 @@ static void test_states(struct fixture *fixture)
     CHECK_INT(make(fixture), INDEX_WAS_THERE);
     CHECK_INT(search_check(fixture->path, &fixture->catalogue, "demo"), SEARCH_WHOLE);
     CHECK_INT(search_check(fixture->path, &fixture->catalogue, "riverside"), SEARCH_MISSING);
+    /* Nothing but a word that something is found by has changed. */
+    struct catalogue worded = fixture->catalogue;
+    struct service first = worded.services[0];
+    worded.services = &first;
+    worded.services_len = 1;
+    char why[256] = "";
+    CHECK_INT(search_build(fixture->path, &worded, "demo", NULL, why, sizeof why), OK);
+    first.found_by.zh = "别名";
+    CHECK_INT(search_check(fixture->path, &worded, "demo"), SEARCH_MISSING);
     /* Other content, while somebody looks at the old index. */
     struct catalogue less = fixture->catalogue;
     less.services_len = 0;
-    char why[256] = "";
     CHECK_INT(search_build(fixture->path, &less, "demo", NULL, why, sizeof why), OK);
     CHECK_INT(search_check(fixture->path, &less, "demo"), SEARCH_WITHOUT_PINYIN);
     CHECK_INT(search_check(fixture->path, &fixture->catalogue, "demo"), SEARCH_MISSING);

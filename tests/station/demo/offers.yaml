@@ -210,6 +210,7 @@ services:
   - id: bp-sugar
     category: elder
     icon: pulse
+    found_by: {zh: 体检 头晕, en: check-ups dizzy}
     name: {zh: 血压血糖监测, en: Blood pressure and sugar}
     line: {zh: 走过来就测, en: Just walk in}
     whom: {zh: 居民, en: Residents}

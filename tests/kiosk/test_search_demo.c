@@ -1,0 +1,165 @@
+/* Search in the shipped kiosk-config: what a tile promises is found, and leads where the tile does;
+ * so are the words that people say instead of a thing's name. */
+#include <string.h>
+
+#include "app/screen.h"
+#include "base/str.h"
+#include "check.h"
+#include "prepare/index.h"
+#include "screens/world.h"
+
+/* What is further down nobody sees above the keys. */
+enum { HITS_MAX = 40, FIRST_FEW = 4 };
+
+struct finds {
+    const struct catalogue *catalogue;
+    struct search *search;
+    struct search_hit hits[HITS_MAX];
+    size_t n;
+};
+
+static void ask(struct finds *finds, enum lang lang, const char *typed)
+{
+    CHECK_INT(search_ask(finds->search, lang, typed, finds->hits, HITS_MAX, &finds->n), OK);
+}
+
+static bool is_in(const struct menu_item *tile, const char *category)
+{
+    return tile->ref[0] == '\0' || str_equal(tile->ref, category);
+}
+
+static bool is_behind(const struct catalogue *catalogue, const struct menu_item *tile,
+                      const struct search_hit *hit)
+{
+    switch (tile->target) {
+    case MENU_SERVICES:
+        return hit->kind == CONTENT_SERVICE &&
+               is_in(tile, catalogue_find_service(catalogue, hit->id)->category);
+    case MENU_ACTIVITIES:
+        return hit->kind == CONTENT_SERIES &&
+               is_in(tile, catalogue_find_bookable(catalogue, hit->id)->category);
+    case MENU_REQUESTS:
+        return hit->kind == CONTENT_REQUEST &&
+               is_in(tile, catalogue_find_request(catalogue, hit->id)->category);
+    case MENU_ROOMS:
+        return hit->kind == CONTENT_ROOM;
+    case MENU_PLAN:
+        return hit->kind == CONTENT_PLAN;
+    case MENU_LEND:
+        return hit->kind == CONTENT_LENDABLE;
+    default:
+        return str_equal(hit->id, tile->ref);
+    }
+}
+
+/* Each of the things that the line counts up. Returns how many. */
+static size_t check_line(struct finds *finds, const struct menu_item *tile, enum lang lang)
+{
+    struct arena arena = {0};
+    const char *comma = lang == LANG_ZH ? "、" : ", ";
+    size_t nouns = 0;
+    for (const char *at = text_in(tile->line, lang); at != NULL; nouns++) {
+        const char *end = strstr(at, comma);
+        const char *noun = arena_strndup(&arena, at, end ? (size_t)(end - at) : strlen(at));
+        bool is_found = false;
+        ask(finds, lang, noun);
+        for (size_t i = 0; i < finds->n; i++) {
+            is_found = is_found || is_behind(finds->catalogue, tile, &finds->hits[i]);
+        }
+        if (!is_found) {
+            CHECK_STR(noun, arena_printf(&arena, "a word that finds what is behind %s", tile->id));
+        }
+        at = end ? end + strlen(comma) : NULL;
+    }
+    arena_fini(&arena);
+    return nouns;
+}
+
+/* A line without 、 is a sentence: when, how fast, that it is free. */
+static void test_tiles(struct finds *finds, const char *station)
+{
+    size_t nouns = 0;
+    for (size_t i = 0; i < finds->catalogue->menus_len; i++) {
+        const struct menu *menu = &finds->catalogue->menus[i];
+        for (size_t k = 0; k < menu->items_len && str_equal(menu->station, station); k++) {
+            if (strstr(menu->items[k].line.zh, "、") != NULL) {
+                nouns += check_line(finds, &menu->items[k], LANG_ZH);
+                nouns += check_line(finds, &menu->items[k], LANG_EN);
+            }
+        }
+    }
+    CHECK(nouns >= 10);
+}
+
+static void test_everyday_words(struct finds *finds, const char *station)
+{
+    static const struct {
+        const char *station;
+        enum lang lang;
+        const char *typed, *id;
+    } rows[] = {
+        {"demo", LANG_ZH, "体检", "bp-sugar"},
+        {"demo", LANG_ZH, "tijian", "fair-25"},
+        {"demo", LANG_ZH, "看病", "doctor-day"},
+        {"demo", LANG_ZH, "陪诊", "escort"},
+        {"demo", LANG_ZH, "吃饭", "rider-info"},
+        {"demo", LANG_ZH, "热饭", "microwave"},
+        {"demo", LANG_ZH, "修东西", "home-repair"},
+        {"demo", LANG_ZH, "厕所", "toilet"},
+        {"demo", LANG_ZH, "洗手间", "toilet"},
+        {"demo", LANG_ZH, "充电", "phone-charge"},
+        {"demo", LANG_ZH, "喝水", "water"},
+        {"demo", LANG_ZH, "买菜", "errand-shop"},
+        {"demo", LANG_ZH, "剪头发", "haircut"},
+        {"demo", LANG_ZH, "找工作", "jobs-board"},
+        {"demo", LANG_ZH, "低保", "policies"},
+        {"demo", LANG_ZH, "地图", "demo-plan"},
+        {"demo", LANG_EN, "doctor", "doctor-day"},
+        {"demo", LANG_EN, "restroom", "toilet"},
+        {"demo", LANG_EN, "plumber", "home-repair"},
+        {"riverside", LANG_ZH, "喝水", "rs-water"},
+        {"riverside", LANG_ZH, "充电", "rs-charge"},
+        {"riverside", LANG_ZH, "厕所", "rs-facilities"},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        bool is_found = !str_equal(rows[i].station, station);
+        ask(finds, rows[i].lang, rows[i].typed);
+        for (size_t k = 0; k < finds->n && k < FIRST_FEW; k++) {
+            is_found = is_found || str_equal(finds->hits[k].id, rows[i].id);
+        }
+        if (!is_found) {
+            CHECK_STR(rows[i].typed, rows[i].id);
+        }
+    }
+}
+
+static void test_station(struct world *world, const char *station)
+{
+    char path[FOLDER_SIZE + 16], why[256] = "";
+    enum index_outcome outcome;
+    struct finds finds = {.catalogue = world->app.setup.catalogue, .search = world->search};
+    (void)snprintf(path, sizeof path, "%s/search.db", world->dir);
+    CHECK_INT(index_make(path, finds.catalogue, station, &outcome, why, sizeof why), OK);
+    test_tiles(&finds, station);
+    test_everyday_words(&finds, station);
+}
+
+static void test_plan_opens(struct world *world)
+{
+    CHECK(world_tap(world, "#home.search"));
+    world_type(world, "ditu", 200);
+    CHECK(world_tap(world, "#found.plan.demo-plan"));
+    CHECK_STR(app_screen_name(&world->app), "plan");
+}
+
+int main(void)
+{
+    static struct world world;
+    text_init();
+    world_open(&world, "kiosk-config", &world_measure, 1080, 1920);
+    test_station(&world, "demo");
+    test_plan_opens(&world);
+    test_station(&world, "riverside");
+    world_close(&world);
+    return check_done();
+}
