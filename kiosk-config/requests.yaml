@@ -24,7 +24,9 @@
 #   contact: phone required, optional or none; name surname, full or none; erase_days (90)
 #   follow_up_days: so many days after it was done staff ring up and ask how it went (回访); needs a
 #     phone number, and fewer days than erase_days
-#   confidential: true needs shown, the neutral title on slips and lists
+#   confidential: true needs shown, the neutral title on slips and lists. Give all of them the same
+#     one, the name of an ordinary request, and its time limit: slips and lists then tell as little
+#     of that one, and nobody can tell them apart
 #   for_staff: true: no visitor sees it; staff who are signed in note down with it what somebody
 #     wants who came or rang (记一笔)
 #   on_the_way: true: 随手报. From a tile with quick: true it is filed by its first choice and its

@@ -397,7 +397,7 @@ requests:
     cost: {zh: 免费, en: Free}
     who: {zh: 调解员、网格员、民警、律师和热心邻居；您说的只有他们知道, en: "A mediator, community worker, police officer, lawyer and neighbours; nobody else is told"}
     confidential: true
-    shown: {zh: 预约谈话, en: A talk}
+    shown: {zh: 约个时间, en: An appointment}
     fields:
       - id: about
         kind: choice
@@ -433,7 +433,7 @@ requests:
     who: {zh: 心理咨询师志愿者, en: Volunteer counsellors}
     not_done: {zh: 这里陪您聊，看病开药请去医院, en: "We listen; for a diagnosis or medicine, please see a doctor"}
     confidential: true
-    shown: {zh: 找人聊聊, en: Have a chat}
+    shown: {zh: 约个时间, en: An appointment}
     fields:
       - id: for-whom
         kind: choice
@@ -465,7 +465,7 @@ requests:
     who: {zh: 法律服务站志愿律师, en: Volunteer lawyers}
     bring: {zh: 合同或票据, en: Contracts or receipts}
     confidential: true
-    shown: {zh: 预约谈话, en: A talk}
+    shown: {zh: 约个时间, en: An appointment}
     fields:
       - id: area
         kind: choice
@@ -480,7 +480,7 @@ requests:
         hint: {zh: 可以不写, en: You may leave it empty}
         options: [{id: wages, name: {zh: 工钱没结, en: Wages unpaid}}, {id: deposit, name: {zh: 押金不退, en: Deposit kept}}, {id: crash, name: {zh: 撞车了, en: An accident}}]
     urgencies:
-      - {id: usual, name: {zh: 每周四, en: Thursdays}, promise: {zh: 7 天内，周四当面答复, en: "Within 7 days, on a Thursday"}, within: {unit: hours, n: 168}}
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系，约好周四见, en: "Contact within 1 working day, to meet on a Thursday"}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: policy-visit
@@ -506,6 +506,30 @@ requests:
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
+    contact: {phone: required, name: surname}
+
+  # The confidential ones above are shown under this name, with this time limit.
+  - id: appointment
+    category: talks
+    icon: clock
+    name: {zh: 约个时间, en: An appointment}
+    line: {zh: 填表、学手机、问事情，来了不用等, en: "Forms, phones or questions, without waiting"}
+    found_by: {zh: 预约 面谈, en: book meet}
+    whom: {zh: 所有人, en: Everybody}
+    when: {zh: 1 个工作日内和您约好, en: Arranged within 1 working day}
+    where: {zh: 联系时告诉您, en: We tell you when we get in touch}
+    cost: {zh: 免费, en: Free}
+    who: {zh: 社区工作者, en: Community workers}
+    fields:
+      - id: about
+        kind: choice
+        class: personal
+        required: true
+        label: {zh: 想聊什么, en: "What is it about?"}
+        options: [{id: form, name: {zh: 帮我填表, en: Filling in a form}}, {id: phone, name: {zh: 学用手机, en: Using my phone}}, {id: policy, name: {zh: 问政策, en: Benefits}}, {id: other, name: {zh: 见面再说, en: I will say when we meet}}]
+      - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: small-works

@@ -517,7 +517,7 @@ series:
     closes_minutes: 60
     no_show_minutes: 10
     confidential: true
-    shown: {zh: 预约谈话, en: A talk}
+    shown: {zh: 约个时间, en: An appointment}
     turn_minutes: 20
 
   - id: live-friday

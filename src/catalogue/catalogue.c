@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "catalogue/catalogue_read.h"
+#include "catalogue/discreet.h"
 
 const char *text_in(struct text text, enum lang lang)
 {
@@ -260,7 +261,7 @@ struct text catalogue_promise(const struct catalogue *catalogue, const char *req
 {
     const struct request_kind *kind = catalogue_find_request(catalogue, request);
     const struct urgency *found = kind ? request_find_urgency(kind, urgency) : NULL;
-    return found && !kind->is_confidential ? found->promise : (struct text){"", ""};
+    return found && !request_is_discreet(catalogue, kind) ? found->promise : (struct text){"", ""};
 }
 
 const struct urgency *request_pick_urgency(const struct request_kind *kind,

@@ -5,6 +5,7 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "catalogue/catalogue.h"
+#include "catalogue/discreet.h"
 #include "desk/token.h"
 #include "domain/booking.h"
 #include "domain/number.h"
@@ -204,8 +205,9 @@ static const struct urgency *find_promise(const struct catalogue *catalogue,
 {
     const struct request_kind *kind =
         catalogue != NULL ? catalogue_find_request(catalogue, view->programme) : NULL;
-    const struct urgency *urgency =
-        kind != NULL && !kind->is_confidential ? request_find_urgency(kind, view->urgency) : NULL;
+    const struct urgency *urgency = kind != NULL && !request_is_discreet(catalogue, kind)
+                                        ? request_find_urgency(kind, view->urgency)
+                                        : NULL;
     for (size_t i = 0; urgency != NULL && i < view->events_len; i++) {
         if (str_equal(view->events[i].kind, op_kind_word(OP_DELAY))) {
             return NULL;

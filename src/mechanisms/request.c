@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "catalogue/discreet.h"
 #include "mechanisms/agreed.h"
 #include "mechanisms/publish.h"
 #include "members/member.h"
@@ -344,10 +345,10 @@ static void hand_over_effect(struct application *a)
 
 /* ---- its tickets ---- */
 
-static bool is_confidential(struct store *store, const char *kind)
+static bool is_discreet(struct store *store, const char *kind)
 {
     const struct request_kind *of = catalogue_find_request(store_catalogue_locked(store), kind);
-    return of == NULL || of->is_confidential;
+    return of == NULL || request_is_discreet(store_catalogue_locked(store), of);
 }
 
 static bool put_request(struct store *store, const char *ticket, struct buf *out)
@@ -371,7 +372,7 @@ static bool put_request(struct store *store, const char *ticket, struct buf *out
     put_int(out, "closed_at", query_int(query, 6));
     put_int(out, "rating", query_int(query, 7));
     put_text(out, "owner", query_text(query, 8));
-    if (!is_confidential(store, query_text(query, 0))) {
+    if (!is_discreet(store, query_text(query, 0))) {
         agreed_read(store, ticket, &agreed);
         agreed_put(&agreed, true, out);
     }

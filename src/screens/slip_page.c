@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "catalogue/discreet.h"
 #include "chrome/booked.h"
 #include "domain/booking.h"
 #include "domain/number.h"
@@ -122,7 +123,7 @@ static void fill_request(const struct app *app, const struct intent *intent,
                                                                : words(lang, promise),
                                         text_fmt(arena, lang, MSG_DAY_BEFORE, due)};
     }
-    if (kind->is_confidential) {
+    if (request_is_discreet(app->setup.catalogue, kind)) {
         return;
     }
     fill_answers(&(struct canvas){.app = app, .arena = arena, .lang = lang}, kind, intent, out);

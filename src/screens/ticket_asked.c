@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "catalogue/discreet.h"
 #include "domain/request.h"
 
 /* It was answered, so if it is not among the open answers it was in no list, and is sealed. */
@@ -14,7 +15,8 @@ static bool is_needed_place(const struct field *field)
 size_t asked_facts(const struct canvas *canvas, const struct request_kind *kind, const char *shown,
                    struct fact out[DRAFT_ANSWERS_MAX])
 {
-    json_t *all = kind->is_confidential ? NULL : json_loads(shown, 0, NULL);
+    bool is_discreet = request_is_discreet(canvas->app->setup.catalogue, kind);
+    json_t *all = is_discreet ? NULL : json_loads(shown, 0, NULL);
     size_t n = 0;
     for (size_t i = 0; all && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const struct field *field = &kind->fields[i];

@@ -1,6 +1,7 @@
 #include "screens/ticket_steps.h"
 
 #include "base/str.h"
+#include "catalogue/discreet.h"
 #include "chrome/answers.h"
 #include "chrome/booked.h"
 #include "domain/booking.h"
@@ -385,7 +386,7 @@ static struct facts facts_known(const struct canvas *canvas)
     const struct series *series = ticket->kind == TICKET_REQUEST
                                       ? NULL
                                       : catalogue_find_bookable(catalogue, ticket->programme);
-    if (kind && !kind->is_confidential) {
+    if (kind && !request_is_discreet(catalogue, kind)) {
         return kind->facts;
     }
     if (series && !series->is_confidential) {

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "catalogue/discreet.h"
 #include "domain/call.h"
 #include "store/internal.h"
 
@@ -171,7 +172,7 @@ bool query_asked_json(struct store *store, const struct catalogue *catalogue, co
     json_t *body = json_loads(query_text(query, 1), 0, NULL);
     query_end(query);
     const json_t *shown = json_object_get(body, "shown");
-    bool is_told = kind != NULL && !kind->is_confidential && json_is_object(shown);
+    bool is_told = kind != NULL && !request_is_discreet(catalogue, kind) && json_is_object(shown);
     if (is_told) {
         put_open(kind, shown, out);
     }
@@ -408,12 +409,12 @@ bool query_kiosk(struct store *store, const char *id, struct kiosk_row *out)
 
 /* ---- a contact's tickets ---- */
 
-static bool is_confidential(struct store *store, const char *programme, bool is_request)
+static bool is_discreet(struct store *store, const char *programme, bool is_request)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
     if (is_request) {
         const struct request_kind *kind = catalogue_find_request(catalogue, programme);
-        return kind == NULL || kind->is_confidential;
+        return kind == NULL || request_is_discreet(catalogue, kind);
     }
     const struct series *series = catalogue_find_bookable(catalogue, programme);
     return series == NULL || series->is_confidential;
@@ -436,7 +437,7 @@ static void put_found(struct store *store, struct query *query, struct buf *out)
     buf_putc(out, '[');
     while (query_next(query)) {
         bool is_request = query_int(query, 0) != 0;
-        if (is_confidential(store, query_text(query, 1), is_request)) {
+        if (is_discreet(store, query_text(query, 1), is_request)) {
             continue;
         }
         buf_printf(out, "%s{\"kind\":\"%s\"", separator, is_request ? "request" : "booking");

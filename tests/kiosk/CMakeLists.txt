@@ -16,6 +16,7 @@ yizhan_test(test_window SOURCES test_window.c ${PROJECT_SOURCE_DIR}/src/shell/wi
   LINKS screens_world PkgConfig::SDL PkgConfig::X11 PkgConfig::XRANDR)
 yizhan_test(test_search SOURCES test_search.c LINKS screens_world)
 yizhan_test(test_search_demo SOURCES test_search_demo.c LINKS screens_world)
+yizhan_test(test_discreet SOURCES test_discreet.c LINKS screens_world hub_routes)
 yizhan_test(test_scan SOURCES test_scan.c LINKS screens_world)
 yizhan_test(test_lookup SOURCES test_lookup.c LINKS screens_world)
 yizhan_test(test_worker SOURCES test_worker.c ${PROJECT_SOURCE_DIR}/src/shell/worker.c

@@ -319,7 +319,7 @@ requests:
     cost: {zh: 免费, en: Free}
     who: {zh: 志愿律师, en: Volunteer lawyers}
     confidential: true
-    shown: {zh: 预约谈话, en: A talk}
+    shown: {zh: 约个时间, en: An appointment}
     fields:
       - id: area
         kind: choice

@@ -1,0 +1,114 @@
+/* Whoever sees the screen after a confidential request of the shipped kiosk-config, or finds its
+ * slip, sees to the letter what an ordinary appointment would have shown. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "check.h"
+#include "hub/pages.h"
+#include "screens/dump.h"
+#include "screens/screens.h"
+#include "screens/world.h"
+#include "slip/slip.h"
+
+enum { SCANNER_GAP_MS = 3, TYPING_GAP_MS = 100 };
+
+static void answer(struct world *world, struct arena *arena, const struct field *field)
+{
+    if (field->kind == FIELD_CHOICE) {
+        CHECK(
+            world_tap(world, arena_printf(arena, "#field.%s.%s", field->id, field->options[0].id)));
+        return;
+    }
+    if (field->kind == FIELD_HALFDAYS) {
+        CHECK(world_tap(world, arena_printf(arena, "#field.%s.2", field->id)));
+    }
+    CHECK(world_tap(world, "#form.next"));
+}
+
+static void file(struct world *world, struct arena *arena, const char *id, enum lang lang)
+{
+    const struct request_kind *kind = catalogue_find_request(world->app.setup.catalogue, id);
+    app_go(&world->app, SCREEN_REQUEST, id);
+    CHECK(world_tap(world, "#item.go") && world_tap(world, "#field.agree"));
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        answer(world, arena, &kind->fields[i]);
+    }
+    CHECK(world_tap(world, "#field.name") && world_tap(world, "#key.王") &&
+          world_tap(world, "#name.done"));
+    world_type(world, "13900001111", TYPING_GAP_MS);
+    world_wait(world, 1000);      /* the last key counts once it is known to be no scanner's */
+    world->app.visit.lang = lang; /* only now: English has no surnames to tap */
+    CHECK(world_tap(world, "#contact.next") && world_tap(world, "#submit"));
+    CHECK_STR(app_screen_name(&world->app), "result");
+}
+
+/* The result, the slip, the page on a phone, and the ticket at a terminal. Each world begins at the
+ * same time with the same dice, so even the number is the same. */
+static void put_seen(const char *id, enum lang lang, struct buf *out)
+{
+    struct arena arena = {0};
+    struct world *world = xalloc(sizeof *world);
+    struct slip_data slip = {0};
+    struct draw_list paper = {0};
+    struct hub_page page;
+    world_open(world, "kiosk-config", &world_measure, 1080, 1920);
+    file(world, &arena, id, lang);
+    dump_page(NULL, app_frame(&world->app), out);
+
+    CHECK(submission_slip(&world->app, &arena, &slip));
+    slip_layout(&slip, SLIP_PAPER_58, &world_measure, &arena, &paper);
+    dump_page(NULL, &paper, out);
+
+    const struct intent_answer *told = &world->app.visit.submission.answer;
+    const char *qr = arena_strdup(&arena, told->qr);
+    const char *signed_number = strstr(qr, told->ticket);
+    CHECK(signed_number != NULL);
+    page_ticket(&arena, world->reader, signed_number ? signed_number : "", world->now, &page);
+    CHECK_INT(page.status, 200);
+    buf_puts(out, page.html);
+
+    CHECK(world_tap(world, "#result.done"));
+    world_type(world, qr, SCANNER_GAP_MS);
+    world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+    CHECK_STR(app_screen_name(&world->app), "ticket");
+    dump_page(NULL, app_frame(&world->app), out);
+    world_close(world);
+    free(world);
+    arena_fini(&arena);
+}
+
+static void test_alike(const struct catalogue *catalogue, const struct request_kind *ordinary,
+                       enum lang lang)
+{
+    struct buf expected = {0};
+    size_t confidential = 0;
+    put_seen(ordinary->id, lang, &expected);
+    CHECK(strstr(expected.data, text_in(ordinary->name, lang)) != NULL);
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        struct buf seen = {0};
+        if (catalogue->requests[i].is_confidential) {
+            put_seen(catalogue->requests[i].id, lang, &seen);
+            CHECK_STR(seen.data, expected.data);
+            confidential++;
+        }
+        buf_fini(&seen);
+    }
+    CHECK(confidential >= 3);
+    buf_fini(&expected);
+}
+
+int main(void)
+{
+    static struct world world;
+    text_init();
+    world_open(&world, "kiosk-config", &world_measure, 1080, 1920);
+    const struct catalogue *catalogue = world.app.setup.catalogue;
+    const struct request_kind *ordinary = catalogue_find_request(catalogue, "appointment");
+    CHECK(ordinary != NULL && !ordinary->is_confidential && ordinary->visitors != 0);
+    for (int lang = 0; ordinary != NULL && lang < LANG_COUNT; lang++) {
+        test_alike(catalogue, ordinary, (enum lang)lang);
+    }
+    world_close(&world);
+    return check_done();
+}
