@@ -212,7 +212,8 @@ static const char *list_fitting(struct checker *checker, const struct reference 
     size_t n = 0;
     for (const struct object *object = checker->objects; object != NULL; object = object->next) {
         if ((reference->kinds >> object->kind & 1U) != 0 &&
-            (object->station[0] == '\0' || str_equal(object->station, reference->station)) &&
+            (object->station[0] == '\0' || object->kind == CONTENT_STATION ||
+             str_equal(object->station, reference->station)) &&
             (reference->of == NULL || str_equal(node_word(object->node, "of"), reference->of))) {
             near_offer(&near, object->id);
             if (n++ <= LISTED_MAX) {
@@ -232,7 +233,8 @@ static void check_reference(struct checker *checker, const struct index *index,
     const struct object *object = find_target(index, reference);
     const char *kinds = kinds_in_words(checker, reference->kinds);
     const char *id = check_quote(checker, reference->id);
-    bool is_elsewhere = object != NULL && object->station[0] != '\0' &&
+    bool is_elsewhere = object != NULL && object->kind != CONTENT_STATION &&
+                        object->station[0] != '\0' &&
                         strcmp(object->station, reference->station) != 0;
     if ((object == NULL || is_elsewhere) && checker->has_unread) {
         return; /* it may stand in what could not be read */

@@ -247,34 +247,12 @@ static int take_back(struct publishing *publishing, const char *name, struct rec
     return wrong;
 }
 
-/* With their pictures, which the store keeps until the next load. */
-static enum status read_before(struct publishing *publishing, const struct revision_load *load,
-                               struct content_row **rows, size_t *n)
-{
-    const struct content_row *kept = NULL;
-    size_t kept_n = 0;
-    enum status status = revision_read(publishing->ctl.store, &publishing->arena, &kept, &kept_n);
-    *rows = arena_array(&publishing->arena, load->before_n + kept_n, sizeof **rows);
-    *n = load->before_n;
-    memcpy(*rows, load->before, *n * sizeof **rows);
-    for (size_t k = 0; k < kept_n; k++) {
-        bool is_picture = str_equal(kept[k].kind, content_kind_word(CONTENT_PICTURE));
-        for (size_t i = 0; is_picture && i < load->before_n; i++) {
-            if (strstr(load->before[i].json, kept[k].id) != NULL) {
-                (*rows)[(*n)++] = kept[k];
-                break;
-            }
-        }
-    }
-    return status;
-}
-
 /* What was in force before is loaded anew: the record only grows. */
 static int load_back(struct publishing *publishing, const char *name,
                      const struct revision_load *load, size_t age)
 {
-    struct content_row *rows = NULL;
-    size_t n = 0;
+    const struct content_row *rows = load->before;
+    size_t n = load->before_n;
     if (age > 0 || !load->knows_before || load->before_n == 0) {
         return publishing_fail(publishing, SAY(publishing,
                                                age > 0               ? MSG_BACK_NOT_LATEST
@@ -282,7 +260,8 @@ static int load_back(struct publishing *publishing, const char *name,
                                                                      : MSG_BACK_NOT_KEPT,
                                                name));
     }
-    enum status status = read_before(publishing, load, &rows, &n);
+    enum status status =
+        revision_add_pictures(publishing->ctl.store, &publishing->arena, &rows, &n);
     if (status != OK) {
         return ctl_fail(publishing->program, "the content cannot be read: %s", status_text(status));
     }

@@ -435,3 +435,46 @@ enum status revision_read(struct store *store, struct arena *arena, const struct
     buf_fini(&all);
     return db_status(store->db);
 }
+
+static bool is_named(const struct content_row *rows, size_t n, const char *hash)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (strstr(rows[i].json, hash) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum status revision_add_pictures(struct store *store, struct arena *arena,
+                                  const struct content_row **rows, size_t *n)
+{
+    const char *kind = content_kind_word(CONTENT_PICTURE), *hash;
+    struct buf all = {0};
+    buf_append(&all, *rows, *n * sizeof **rows);
+    struct query *query = db_query(store->db,
+                                   "SELECT body FROM op WHERE kiosk = 'hub' AND kind = 'publish'"
+                                   " AND body LIKE '%\"pictures\":{%'",
+                                   "");
+    while (query_next(query)) {
+        json_t *body = json_loads(query_text(query, 0), 0, NULL), *bytes;
+        json_object_foreach(json_object_get(body, "pictures"), hash, bytes)
+        {
+            if (json_is_string(bytes) && is_named(*rows, *n, hash) &&
+                !has_row((const void *)all.data, all.len / sizeof **rows, kind, hash)) {
+                struct content_row row = {kind, arena_strdup(arena, hash),
+                                          arena_printf(arena, "{\"bytes\":\"%s\",\"id\":\"%s\"}",
+                                                       json_string_value(bytes), hash)};
+                buf_append(&all, &row, sizeof row);
+            }
+        }
+        json_decref(body);
+    }
+    query_end(query);
+    if (all.len > 0) {
+        *rows = memcpy(arena_alloc(arena, all.len), all.data, all.len);
+        *n = all.len / sizeof **rows;
+    }
+    buf_fini(&all);
+    return db_status(store->db);
+}

@@ -75,5 +75,9 @@ bool revision_read_load(struct store *store, size_t age, struct arena *arena,
  * store does. */
 enum status revision_read(struct store *store, struct arena *arena, const struct content_row **rows,
                           size_t *n) MUST_CHECK;
+/* Makes of a load's rows a longer list, with the pictures and recordings that they name, out of the
+ * ops that brought those. */
+enum status revision_add_pictures(struct store *store, struct arena *arena,
+                                  const struct content_row **rows, size_t *n) MUST_CHECK;
 
 #endif

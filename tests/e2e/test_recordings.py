@@ -179,6 +179,21 @@ class RecordingsTest(StageTest):
         for sentence, expected in zip(said, cases.values()):
             self.assertRegex(sentence, expected)
 
+    def test_going_back_brings_it_back(self):
+        """One for a single station, which no content names in between."""
+        self.make_content()
+        sounds = self.content / "sounds.yaml"
+        sounds.write_text("sounds: {id: a, recordings: {text: T, file: %s, station: demo}}" % NAME,
+                          encoding="utf-8")
+        self.stage.ctl("load", "content", "--db", "hub.db")
+        self.stage.ctl("export", "first", "--db", "hub.db")
+        sounds.unlink()
+        last = re.search(r"revision (\d+)", self.stage.ctl("load", "content", "--db", "hub.db"))[1]
+        self.stage.ctl("back", last, "--db", "hub.db")
+        self.stage.ctl("export", "second", "--db", "hub.db")
+        self.assertTrue(filecmp.cmp(*(self.content.parent / folder / "sounds" / NAME
+                                      for folder in ("first", "second")), shallow=False))
+
     def test_a_cut_or_silent_one_is_warned_of(self):
         self.make_content()
         whole = (self.sounds / NAME).read_bytes()
