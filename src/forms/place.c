@@ -189,20 +189,46 @@ static void put_landmarks(const struct canvas *canvas, struct column *column,
     put_keys(canvas, column, road ? MSG_PLACE_LANDMARK : MSG_PLACE_WHICH_CROSSING, made, 2);
 }
 
+static bool has_roads(const struct app *app)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    size_t i = 0;
+    while (i < catalogue->roads_len &&
+           !catalogue_is_for(catalogue->roads[i].station, app->setup.station)) {
+        i++;
+    }
+    return i < catalogue->roads_len;
+}
+
+static bool has_estates(const struct app *app)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    size_t i = 0;
+    while (i < catalogue->estates_len &&
+           !catalogue_is_for(catalogue->estates[i].station, app->setup.station)) {
+        i++;
+    }
+    return i < catalogue->estates_len;
+}
+
 static void put_ways(const struct canvas *canvas, struct column *column)
 {
     struct keys_made *made = arena_alloc(canvas->arena, sizeof *made);
     add_crossings(canvas, made, NULL);
     bool has_crossings = made->n > 0;
     made->n = 0;
-    add_key(canvas, made, part_action(PART_WAY, PLACE_WAY_STREET, NULL), "street",
-            T(canvas, MSG_PLACE_STREET));
+    if (has_roads(canvas->app)) {
+        add_key(canvas, made, part_action(PART_WAY, PLACE_WAY_STREET, NULL), "street",
+                T(canvas, MSG_PLACE_STREET));
+    }
     if (has_crossings) {
         add_key(canvas, made, part_action(PART_CROSSINGS, 0, NULL), "crossing",
                 T(canvas, MSG_PLACE_CROSSING));
     }
-    add_key(canvas, made, part_action(PART_WAY, PLACE_WAY_HOME, NULL), "home",
-            T(canvas, MSG_PLACE_HOME));
+    if (has_estates(canvas->app)) {
+        add_key(canvas, made, part_action(PART_WAY, PLACE_WAY_HOME, NULL), "home",
+                T(canvas, MSG_PLACE_HOME));
+    }
     put_keys(canvas, column, MSG_COUNT, made, 2);
 }
 
