@@ -107,8 +107,16 @@ void check_times(struct checker *checker, const struct node *node)
                   node_word(node, "starts"));
     } else if (!is_overnight && ends <= starts) {
         bool may_be_night = !checker->is_edit && yaml_get(node, "slot_minutes") == NULL;
+        int32_t later = ends + DAY_S / 2;
+        const char *hint = may_be_night ? text_get(checker->lang, MSG_FILE_OR_OVERNIGHT) : "";
+        if (!checker->is_edit && later > starts && later < starts + DAY_S / 2 - HOUR_S &&
+            later < DAY_S) {
+            hint =
+                text_fmt(checker->arena, checker->lang, MSG_FILE_OR_LATER,
+                         text_clock(checker->arena, instant_of_day(checker->today, later)), hint);
+        }
         check_say(checker, *place_of_key(node, "ends"), MSG_CHECK_ENDS, node_word(node, "starts"),
-                  may_be_night ? text_get(checker->lang, MSG_FILE_OR_OVERNIGHT) : "");
+                  hint);
     }
 }
 

@@ -52,6 +52,16 @@ static bool has_english_inside(struct checker *checker, const char *text)
     return false;
 }
 
+static bool has_chinese(const char *text)
+{
+    for (size_t at = 0, len = strlen(text), bytes = 0; at < len; at += bytes) {
+        if (utf8_is_chinese(utf8_next(text + at, len - at, &bytes))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* One that was indented too far, under a text of several lines. */
 static void check_keys_inside(struct checker *checker, const struct node *node)
 {
@@ -76,6 +86,9 @@ bool check_typed_text(struct checker *checker, const struct node *node, bool is_
     }
     if (node->has_remark_below) {
         check_warn(checker, node->at, MSG_FILE_REMARK_BELOW);
+    } else if (node->joins_lines && (has_chinese(node->text) ||
+                                     strchr(typed_word(checker->arena, node->text), ':') != NULL)) {
+        check_warn(checker, node->at, MSG_FILE_JOINED); /* only English breaks at spaces */
     }
     if (node->is_block) {
         check_keys_inside(checker, node);
@@ -128,6 +141,33 @@ static void check_past(struct checker *checker, const struct node *node)
         check_warn(checker, yaml_get(map, "until")->at, MSG_FILE_ALL_PAST);
     } else if (dates != NULL && are_all_past(checker, map, "dates")) {
         check_warn(checker, dates->at, MSG_FILE_ALL_PAST);
+    }
+}
+
+/* Around New Year the old one is still in the fingers. */
+static void check_year_slip(struct checker *checker, const struct node *map, const char *key)
+{
+    enum { SLIP_DAYS = 180 };
+    day_number before = 0;
+    struct date date;
+    for (const struct node *day = yaml_first(map, key); day != NULL; day = day->next) {
+        day_number now = date_parse(day->text, &date) ? day_of_date(date) : before;
+        if (now < checker->today && now < before - SLIP_DAYS) {
+            check_warn(checker, day->at, MSG_FILE_YEAR_SLIP, day->text);
+        }
+        before = now;
+    }
+}
+
+/* Seven in the evening was written as 7:00. */
+static void check_length(struct checker *checker, const struct node *series)
+{
+    int32_t starts = 0, ends = 0;
+    (void)(node_clock(series, "starts", &starts) && node_clock(series, "ends", &ends));
+    int32_t length = ends - starts + (node_flag(series, "overnight") ? DAY_S : 0);
+    if (length > DAY_S / 2 && length < DAY_S * 2 / 3) {
+        check_warn(checker, yaml_get(series, "starts")->at, MSG_FILE_LONG,
+                   node_word(series, "starts"), node_word(series, "ends"));
     }
 }
 
@@ -223,6 +263,13 @@ void check_surprises(struct checker *checker)
         }
         checker->file = object->file;
         check_past(checker, object->node);
+        check_year_slip(checker, object->node, "dates");
+        if (object->kind == CONTENT_SERIES) {
+            check_length(checker, object->node);
+            check_year_slip(checker, yaml_get(object->node, "repeat"), "dates");
+            check_year_slip(checker, yaml_get(object->node, "repeat"), "also");
+            check_year_slip(checker, yaml_get(object->node, "repeat"), "except");
+        }
         check_demo_badge(checker, object->node);
         if (node_flag(object->node, "announced") && yaml_first(object->node, "holidays") == NULL) {
             check_warn(checker, yaml_get(object->node, "announced")->at, MSG_FILE_NO_HOLIDAYS);

@@ -74,7 +74,8 @@ static const char *icons_for(const struct checker *checker, const char *typed)
         const char *icon = content_icons[i], *name = text_word(LANG_ZH, "icon", icon);
         near_offer(&near, icon);
         all = check_join(checker, all, icon);
-        if (name != NULL && (strstr(name, typed) != NULL || strstr(typed, name) != NULL)) {
+        if (str_starts(typed, icon) ||
+            (name != NULL && (strstr(name, typed) != NULL || strstr(typed, name) != NULL))) {
             named = check_join(checker, named, icon);
         }
     }
@@ -316,6 +317,11 @@ static void say_unfit(struct checker *checker, const struct node *node, const st
                   expected);
     } else if (node->text[0] == '\0') {
         check_say(checker, node->at, MSG_CHECK_NOTHING, expected);
+    } else if (rule->type == VALUE_REF && !checker->is_edit) {
+        check_refer(checker, node,
+                    rule->refs); /* a name, perhaps: it is told which ids there are */
+    } else if (rule->key != NULL && str_equal(rule->key, "category")) {
+        return; /* likewise, by its shape's check */
     } else if (rule->type == VALUE_ICON && !checker->is_edit) {
         check_say(checker, node->at, MSG_FILE_ICON, check_quote(checker, node->text),
                   icons_for(checker, node->text));

@@ -26,7 +26,7 @@ void check_refer(struct checker *checker, const struct node *node, unsigned kind
 
 void check_refer_category(struct checker *checker, const struct node *node, const char *of)
 {
-    if (node != NULL && node->kind == NODE_SCALAR && id_is_valid(node->text)) {
+    if (node != NULL && node->kind == NODE_SCALAR && node->text[0] != '\0') {
         refer(checker, node, 1U << CONTENT_CATEGORY)->of = of;
     }
 }
@@ -97,7 +97,7 @@ static json_t *check_list(struct checker *checker, const struct node *node, cons
         }
         n++;
     }
-    if (n < rule->min || n > rule->max) {
+    if ((n < rule->min && json_array_size(array) == (size_t)n) || n > rule->max) {
         check_say(checker, node->at, n > rule->max ? MSG_CHECK_LIST_FULL : MSG_CHECK_LIST,
                   text_number(checker->arena, n), rule_expects(checker, rule));
     }

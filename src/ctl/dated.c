@@ -4,24 +4,18 @@
 
 #include "base/str.h"
 #include "ctl/publishing.h"
+#include "typed/value.h"
 
 /* ---- days ---- */
 
-/* 2027-01-05, or as a spreadsheet writes it: 2027/1/5. */
-static bool read_day(const char *text, day_number *out)
+/* As in the files; without a year it is the next such day. */
+static bool read_day(struct arena *arena, const char *text, day_number least, day_number *out)
 {
-    char year[5], month[3], day[3], more[2], padded[16];
-    struct date date;
-    if (sscanf(text, "%4[0-9]%*1[/-]%2[0-9]%*1[/-]%2[0-9]%1s", year, month, day, more) != 3) {
-        return false;
-    }
-    (void)snprintf(padded, sizeof padded, "%s-%s%s-%s%s", year, month[1] == '\0' ? "0" : "", month,
-                   day[1] == '\0' ? "0" : "", day);
-    if (!date_parse(padded, &date)) {
-        return false;
-    }
-    *out = day_of_date(date);
-    return true;
+    day_number day = 0;
+    bool has_year = false;
+    bool is_read = typed_date(typed_word(arena, text), least, &day, &has_year) == TYPED_READ;
+    *out = is_read ? day : 0;
+    return is_read;
 }
 
 static int take_day(struct publishing *publishing, const char *option, const char *text,
@@ -30,7 +24,7 @@ static int take_day(struct publishing *publishing, const char *option, const cha
     char first[DATE_TEXT_SIZE];
     date_write(least, first);
     *out = 0;
-    if (text == NULL || (read_day(text, out) && *out >= least)) {
+    if (text == NULL || (read_day(&publishing->arena, text, least, out) && *out >= least)) {
         return EXIT_SUCCESS;
     }
     return options_complain(publishing->program, "%s",

@@ -2,7 +2,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/str.h"
 #include "content/keys.h"
 #include "ctl/ctl.h"
 
@@ -29,8 +28,7 @@ static void print_keys(enum content_kind kind, const char *list, enum lang lang)
 
 int ctl_keys(int argc, char **argv)
 {
-    static const struct program_option options[] = {
-        {"--lang", "zh|en", "of the explanations; en if not given", OPTION_OPTIONAL}};
+    static const struct program_option options[] = {CTL_OPTION_LANG};
     static const struct program program = {
         .name = "yizhanctl keys",
         .purpose = "Explains the keys of a content directory that staff also edit on a screen.",
@@ -41,12 +39,12 @@ int ctl_keys(int argc, char **argv)
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    bool is_chinese = values[0] != NULL && str_equal(values[0], "zh");
-    if (values[0] != NULL && !is_chinese && !str_equal(values[0], "en")) {
-        return options_complain(&program, "--lang %s: expected zh or en", values[0]);
+    enum lang lang = LANG_EN;
+    int wrong = ctl_take_lang(&program, values[0], &lang);
+    if (wrong != EXIT_SUCCESS) {
+        return wrong;
     }
     for (int kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
-        enum lang lang = is_chinese ? LANG_ZH : LANG_EN;
         print_keys((enum content_kind)kind, NULL, lang);
         print_keys((enum content_kind)kind, "items", lang);
         print_keys((enum content_kind)kind, "holidays", lang);

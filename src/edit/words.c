@@ -376,6 +376,73 @@ static const char *words_of_plain(const struct wording *wording, const json_t *v
                                                                : NULL;
 }
 
+/* An entry of a list by what it is called. */
+static const char *words_of_listed(const struct wording *wording, const json_t *entry)
+{
+    static const char *const keys[] = {"name", "label", "heading", "text", "word", "id"};
+    const char *words = words_of_plain(wording, entry);
+    for (size_t i = 0; words == NULL && i < sizeof keys / sizeof keys[0]; i++) {
+        const json_t *name = json_object_get(entry, keys[i]);
+        words = name != NULL ? words_of_plain(wording, name) : NULL;
+    }
+    return words != NULL ? words : "…";
+}
+
+static const char *words_joined(const struct wording *wording, const char *list, const char *more)
+{
+    return list[0] == '\0'
+               ? more
+               : text_join(wording->arena, wording->lang, (const char *[]){list, more}, 2);
+}
+
+/* Those of the one list that the other does not have as they are. */
+static const char *words_of_entries(const struct wording *wording, const json_t *list,
+                                    const json_t *other)
+{
+    const char *words = "";
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        size_t k = 0;
+        while (k < json_array_size(other) &&
+               !json_equal(json_array_get(list, i), json_array_get(other, k))) {
+            k++;
+        }
+        if (k == json_array_size(other)) {
+            words = words_joined(wording, words, words_of_listed(wording, json_array_get(list, i)));
+        }
+    }
+    return words;
+}
+
+static const char *words_of_change(const struct wording *wording, const char *key,
+                                   const json_t *was, const json_t *now)
+{
+    if (json_is_object(was) && json_is_object(now) && json_object_get(now, "zh") == NULL) {
+        const char *words = "", *inner;
+        json_t *both = json_copy((json_t *)was), *unused;
+        json_object_update(both, (json_t *)now);
+        json_object_foreach(both, inner, unused)
+        {
+            const json_t *a = json_object_get(was, inner), *b = json_object_get(now, inner);
+            if (!json_equal(a, b)) {
+                const char *path = arena_printf(wording->arena, "%s.%s", key, inner);
+                words = words_joined(wording, words, words_of_change(wording, path, a, b));
+            }
+        }
+        json_decref(both);
+        return words;
+    }
+    bool is_list = json_is_array(was) || json_is_array(now);
+    const char *from = is_list ? words_of_entries(wording, was, now) : words_of_plain(wording, was);
+    const char *to = is_list ? words_of_entries(wording, now, was) : words_of_plain(wording, now);
+    if (from == NULL || to == NULL || str_equal(from, to)) {
+        return is_list && to[0] != '\0' ? SAY(wording, MSG_EDIT_ENTRY_CHANGED, key, to)
+                                        : SAY(wording, MSG_EDIT_OTHERWISE, key);
+    }
+    return from[0] == '\0' ? SAY(wording, MSG_EDIT_ENTRY_ADDED, key, to)
+           : to[0] == '\0' ? SAY(wording, MSG_EDIT_ENTRY_DROPPED, key, from)
+                           : SAY(wording, MSG_EDIT_SET, key, from, to);
+}
+
 /* Such keys have no name but the one that stands in the files. */
 struct edit_words words_of_difference(const struct wording *wording, const struct edit *edit)
 {
@@ -386,14 +453,12 @@ struct edit_words words_of_difference(const struct wording *wording, const struc
     }
     if (thing->key[0] == '\0') {
         const json_t *object = edit->now != NULL ? edit->now : edit->was;
+        /* With its id: one that has only got another is told as gone and new. */
         return (struct edit_words){SAY(wording, edit->now != NULL ? MSG_EDIT_NEW : MSG_EDIT_DELETED,
                                        words_with_kind(wording, thing->kind, object)),
-                                   ""};
+                                   arena_printf(wording->arena, "id: %s", thing->id)};
     }
-    const char *was = words_of_plain(wording, edit->was), *now = words_of_plain(wording, edit->now);
     return (struct edit_words){
-        was != NULL && now != NULL && !str_equal(was, now)
-            ? SAY(wording, MSG_EDIT_SET, thing->key, was, now)
-            : SAY(wording, MSG_EDIT_OTHERWISE, thing->key),
+        words_of_change(wording, thing->key, edit->was, edit->now),
         words_with_kind(wording, thing->kind, copy_object(wording->copy, thing->kind, thing->id))};
 }

@@ -1,5 +1,6 @@
 #include "typed/encoding.h"
 
+#include <ctype.h>
 #include <iconv.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -72,7 +73,9 @@ static bool is_utf8_by_chance(const char *text, size_t len)
     bool has_odd = false;
     for (size_t i = 0, bytes = 0; i < len; i += bytes) {
         uint32_t point = utf8_next(text + i, len - i, &bytes);
-        if (bytes > 2 || (bytes == 2 && (unsigned char)text[i + 1] < 0xA1)) {
+        bool is_in_word = (i > 0 && isalpha((unsigned char)text[i - 1])) ||
+                          (i + bytes < len && isalpha((unsigned char)text[i + bytes]));
+        if (bytes > 2 || (bytes == 2 && (is_in_word || (unsigned char)text[i + 1] < 0xA1))) {
             return false;
         }
         has_odd = has_odd || point >= LATIN_END;

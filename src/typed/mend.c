@@ -18,6 +18,7 @@ struct mender {
     const struct yaml_reader *reader;
     const uint32_t *in;
     size_t len, at, line_begin;
+    size_t next; /* the sign that was found behind the comments which are being passed */
     int line, wide, parent;
     enum going_on going_on;
     struct mended *out;
@@ -104,12 +105,17 @@ static bool is_entry(const struct mender *m, size_t at)
     return is_sign(m, at, "-") && (is_key(m, next) || is_sign(m, next, "{"));
 }
 
+static bool is_number(const struct mender *m, size_t at)
+{
+    return is_sign(m, skip(m, at, BLANK), "0123456789");
+}
+
 /* inside: the bracket that it stands in, or 0. */
 static bool is_comma(const struct mender *m, size_t at, char inside)
 {
     return inside != 0 &&
-           (is_ascii(m, at, ",") ||
-            (is_sign(m, at, ",;") && (inside == '[' || is_key(m, next_sign(m, at + 1)))));
+           (is_ascii(m, at, ",") || (is_sign(m, at, ",;") && !is_ascii(m, at, ";") &&
+                                     (inside == '[' || is_key(m, next_sign(m, at + 1)))));
 }
 
 static bool is_value_end(const struct mender *m, size_t at, char inside)
@@ -185,11 +191,11 @@ static const char *text_of(const struct mender *m, size_t at, size_t end)
     return text;
 }
 
-/* Wide spaces behind an ordinary one, before Chinese, indent a paragraph. */
+/* Wide spaces behind an ordinary one, before Chinese or a number, indent a paragraph. */
 static void put_after_colon(struct mender *m)
 {
     size_t next = skip(m, m->at, BLANK);
-    if (is_ascii(m, m->at, " ") && utf8_is_chinese(point_at(m, next))) {
+    if (is_ascii(m, m->at, " ") && (utf8_is_chinese(point_at(m, next)) || is_number(m, next))) {
         while (is_ascii(m, m->at, BLANK)) {
             put_sign(m);
         }
@@ -219,13 +225,15 @@ static bool put_key(struct mender *m)
 
 /* ---- texts in quotes ---- */
 
-/* As YAML has it. The end of all: there is none before the next line that is a key or an entry. */
+/* As YAML has it. The end of all: there is none before the next line that is a key or an entry, and
+ * no deeper than its own. */
 static size_t closing_quote(const struct mender *m)
 {
     uint32_t quote = m->in[m->at];
     for (size_t at = m->at + 1; at < m->len; at++) {
         size_t next = is_sign(m, at, LINE_END) ? skip(m, at + 1, BLANK) : 0;
-        if (next != 0 && (is_key(m, next) || is_entry(m, next))) {
+        if (next != 0 && (int)(next - at - 1) <= m->parent &&
+            (is_key(m, next) || is_entry(m, next))) {
             break;
         }
         bool is_escape =
@@ -244,10 +252,13 @@ static size_t closing_curl(const struct mender *m, char inside)
 {
     uint32_t quote = sign_at(m, m->at);
     for (size_t at = m->at + 1; !is_sign(m, at, LINE_END); at++) {
-        if (sign_at(m, at) == quote && is_value_end(m, at + 1, inside)) {
+        size_t next = skip(m, at + 1, BLANK);
+        if (sign_at(m, at) == quote && is_value_end(m, next, inside) &&
+            !(is_sign(m, next, "#") && is_number(m, next + 1))) {
             return at;
         }
-        if (sign_at(m, at) == quote && quote == '"') {
+        if ((sign_at(m, at) == quote && quote == '"') ||
+            (is_comma(m, at, inside) && is_key(m, next))) {
             break;
         }
     }
@@ -291,12 +302,15 @@ static bool put_quoted(struct mender *m, char inside)
 
 /* ---- texts without them ---- */
 
-/* A wide # close before a word is that of 6＃楼. */
+/* A wide # close before a word, or before a number, is that of 6＃楼 or ＃3 窗口. */
 static bool is_comment(const struct mender *m, size_t at)
 {
-    return is_sign(m, at, "#") && at > 0 && is_sign(m, at - 1, BLANK LINE_END) &&
-           (is_ascii(m, at, "#") || is_sign(m, at + 1, BLANK LINE_END) ||
-            is_sign(m, at - 1, LINE_END) || (at > 1 && is_sign(m, at - 2, BLANK)));
+    if (!is_sign(m, at, "#") || at == 0 || !is_sign(m, at - 1, BLANK LINE_END)) {
+        return false;
+    }
+    return is_ascii(m, at, "#") || is_sign(m, at - 1, LINE_END) ||
+           (!is_number(m, at + 1) &&
+            (is_sign(m, at + 1, BLANK LINE_END) || (at > 1 && is_sign(m, at - 2, BLANK))));
 }
 
 static bool ends_plain(const struct mender *m, size_t at, char inside, int brackets)
@@ -318,7 +332,7 @@ static void put_plain(struct mender *m, char inside)
     for (; !ends_plain(m, end, inside, brackets); end++) {
         brackets += is_sign(m, end, "[{") - (brackets > 0 && is_sign(m, end, "]}"));
     }
-    size_t last = end, rest = line_end(m, end);
+    size_t last = end, rest = is_ascii(m, end, "#") ? line_end(m, end) : end;
     while (last > begin + 1 && is_sign(m, last - 1, BLANK)) {
         last--;
     }
@@ -359,10 +373,12 @@ struct bracket {
 };
 
 /* Whether the next line is of the blocks around it again. */
-static bool is_left_open(const struct mender *m, bool has_value)
+static bool is_left_open(struct mender *m, bool has_value)
 {
-    size_t next = next_sign(m, m->at);
-    return next == m->len || is_entry(m, next) || (has_value && is_key(m, next));
+    if (m->next <= m->at) {
+        m->next = next_sign(m, m->at);
+    }
+    return m->next == m->len || is_entry(m, m->next) || (has_value && is_key(m, m->next));
 }
 
 static void put_brackets(struct mender *m)
@@ -396,6 +412,9 @@ static void put_brackets(struct mender *m)
             has_value = true;
         } else if (is_ascii(m, m->at, ",") || (has_value && is_sign(m, m->at, ",;"))) {
             put(m, ',');
+            if (!is_ascii(m, m->at, ",") && !is_sign(m, m->at + 1, BLANK LINE_END)) {
+                put(m, ' ');
+            }
             m->at++;
             has_value = false;
             wants_key = inside == '{';
@@ -457,8 +476,10 @@ static int put_indent(struct mender *m)
 /* Returns the column behind them. */
 static int put_dashes(struct mender *m, int column)
 {
-    while (is_entry(m, m->at) ||
-           (is_sign(m, m->at, "-") && is_sign(m, m->at + 1, BLANK LINE_END))) {
+    for (bool is_first = true;
+         is_entry(m, m->at) || ((is_first ? is_sign(m, m->at, "-") : is_ascii(m, m->at, "-")) &&
+                                is_sign(m, m->at + 1, BLANK LINE_END));
+         is_first = false) {
         size_t before = m->out->text.len;
         m->parent = column;
         put_sign(m);
@@ -490,6 +511,19 @@ static void put_structure(struct mender *m, int indent)
     put_value(m);
 }
 
+/* Whether the line is more of the text before it. A key that is one space off has only slipped. */
+static bool goes_on(const struct mender *m, int indent)
+{
+    char key[KEY_SIZE];
+    if (indent <= m->parent || m->going_on != GOES_PLAIN) {
+        return indent > m->parent && m->going_on == GOES_BLOCK;
+    }
+    if (is_sign(m, m->at, "#")) {
+        return !is_ascii(m, m->at, "#") && is_number(m, m->at + 1);
+    }
+    return !is_entry(m, m->at) && (indent > m->parent + 1 || colon_of_key(m, m->at, key) == 0);
+}
+
 static void put_line(struct mender *m)
 {
     int spaces = 0;
@@ -498,10 +532,7 @@ static void put_line(struct mender *m)
     }
     if (m->going_on != GOES_BLOCK || spaces <= m->parent) {
         int indent = put_indent(m);
-        bool is_deeper = indent > m->parent;
-        bool is_text = is_deeper && (m->going_on == GOES_BLOCK ||
-                                     (m->going_on == GOES_PLAIN && !is_sign(m, m->at, "#") &&
-                                      !is_key(m, m->at) && !is_entry(m, m->at)));
+        bool is_text = goes_on(m, indent);
         if (!is_text && indent == 0 && skip(m, m->at, "`") >= m->at + strlen("```")) {
             put(m, '#'); /* the fence around an example, copied with it */
         } else if (!is_text && !is_sign(m, m->at, "#" LINE_END)) {

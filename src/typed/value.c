@@ -260,14 +260,16 @@ static int32_t take_minutes(const char **at)
 /* -1: that part of the day has no such hour. */
 static int32_t hour_in(enum part part, int32_t hour)
 {
-    enum { DUSK = 5, LATE_NOON = 2 };
+    enum { DUSK = 5, EARLY_NOON = 10, LATE_NOON = 2 };
     switch (part) {
     case PART_EARLY:
         return hour <= 12 ? hour % 12 : -1;
     case PART_MORNING:
         return hour <= 12 ? hour : -1;
     case PART_NOON:
-        return hour >= 1 && hour <= LATE_NOON ? hour + 12 : hour;
+        return hour >= 1 && hour <= LATE_NOON                 ? hour + 12
+               : hour >= EARLY_NOON && hour <= 12 + LATE_NOON ? hour
+                                                              : -1;
     case PART_AFTERNOON:
         return hour < 12 ? hour + 12 : hour;
     case PART_EVENING:

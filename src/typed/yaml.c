@@ -305,6 +305,8 @@ static void fill_scalar(struct loader *loader, const yaml_event_t *event, struct
     }
     node->text = arena_strndup(loader->arena, text, len);
     node->is_quoted = style != YAML_PLAIN_SCALAR_STYLE;
+    node->joins_lines =
+        !node->is_quoted && memchr(whole + node->begin, '\n', node->end - node->begin) != NULL;
     node->has_remark_below = has_remark_below(whole, node);
     if (!node->is_quoted && str_starts(whole + node->end, " #")) {
         const char *remark = whole + node->end + 1;

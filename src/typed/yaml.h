@@ -32,6 +32,7 @@ struct node {
     bool is_bare;          /* SCALAR: its key stands between commas, without a colon */
     const char *remark;    /* SCALAR: from the # on that follows it after one space, else NULL */
     bool has_remark_below; /* SCALAR in lines of its own: the next begins with # and a word */
+    bool joins_lines;      /* SCALAR: its line ends have become spaces */
     const char *key;       /* of this child in its MAP, else NULL */
     struct place key_at;
     struct node *first; /* LIST, MAP: children in the file's order */

@@ -118,7 +118,7 @@ static const struct {
      "s/x.yaml:10:37: no answer \"f.o\" in its request; expected FIELD.OPTION of a choice"},
     {"servces: []\n", "s/x.yaml:1:1: unknown key \"servces\"; expected \"services\""},
     {"services: x\n",
-     "s/x.yaml:1:11: not a map; expected a service with: id, category, icon, audiences, special, name, line, whom, when, where, cost, who, bring, not_done, target, ref, settles, ways"},
+     "s/x.yaml:1:11: not a map; expected a service with: id, category, icon, audiences, special, name, line, found_by, whom, when, where, cost, who, bring, not_done, target, ref, settles, ways"},
     {"limits: {id: limits, open_per_contact: 3, per_kiosk_10_min: 6}\n",
      "s/x.yaml:1:1: \"limits\" counts for every station; expected it outside the stations' "
      "folders"},
@@ -156,14 +156,14 @@ static const struct {
     {"amenities: [{id: a, icon: cup, name: \"a\\nb\", line: L}]\n",
      "s/x.yaml:1:38: a line break or control character in a text; expected one line of letters"},
     {"amenities: [{id: a, icon: cup, colour: red, name: N, line: L}]\n",
-     "s/x.yaml:1:32: unknown key \"colour\" in an amenity; expected one of: id, icon, name, line, things, places, minutes, percent, broken_until"},
+     "s/x.yaml:1:32: unknown key \"colour\" in an amenity; expected one of: id, icon, name, line, found_by, things, places, minutes, percent, broken_until"},
     {"amenities:\n- {id: a, icon: cup, name: N}\n",
      "s/x.yaml:2:3: \"line\" is missing in an amenity; expected a text of at most 28 characters, "
      "or {zh: …, en: …}"},
     {"amenities:\n- {id: a, icon: cup, name: N, line: L}\n- {id: a, icon: cup, name: N, line: L}\n",
      "s/x.yaml:3:8: \"a\" is there already in s/x.yaml:2; expected an id of its own"},
     {"amenities: [3]\n",
-     "s/x.yaml:1:13: not a map; expected an amenity with: id, icon, name, line, things, places, minutes, percent, broken_until"},
+     "s/x.yaml:1:13: not a map; expected an amenity with: id, icon, name, line, found_by, things, places, minutes, percent, broken_until"},
     /* Activities. */
     {SERIES TIMES DAILY "    capacity: many\n",
      "s/x.yaml:11:15: \"many\" does not fit; expected a whole number from 0 to 100000"},

@@ -148,7 +148,7 @@ class SavedTest(unittest.TestCase):
 
     def test_few_characters_are_not_taken_for_other_ones(self):
         """一 in GB 2312 is a Cyrillic letter in UTF-8; é in UTF-8 is 茅 in GB 2312."""
-        for text, encoding in (("一", "gbk"), ("長者飯堂會議室", "gbk"), ("café", "utf-8"),
+        for text, encoding in (("一", "gbk"), ("長者飯堂會議室", "gbk"), ("café 5 μg", "utf-8"),
                                ("𠮷€", "gb18030")):
             (self.content / "t.yaml").write_bytes(f"texts: {{id: t, text: {text}}}".encode(encoding))
             self.load()
@@ -168,6 +168,16 @@ class SavedTest(unittest.TestCase):
                          ["services.yaml.txt"])
         self.assertRegex(after["services.yaml.txt"].decode(), "(?s)^\ufeff.*测血压.*每年核对一次\r\n")
         self.assertIn(SAME, self.load())
+
+    def test_a_change_inside_is_told(self):
+        self.load()
+        self.edit(self.hill / "series.yaml", "- 2026-12-22", "- 2026-12-23")
+        self.edit(self.hill / "series.yaml", "[mon, wed]", "[mon, wed, fri]")
+        self.edit(self.hill / "services.yaml", "hill-lunch", "hill-meal")
+        said = self.load("c", "--dry-run", "--lang", "zh")
+        for words in ("repeat.dates：从“2026-12-22”改为“2026-12-23”", "repeat.weekdays：加上“fri”",
+                      "“长者午餐”（id: hill-lunch）", "“长者午餐”（id: hill-meal）"):
+            self.assertIn(words, said)
 
     def test_a_file_that_is_not_read_is_named(self):
         (self.hill / "旧").mkdir()
@@ -192,6 +202,11 @@ class SavedTest(unittest.TestCase):
         shutil.copy(self.content / "demo/series.yaml", self.content / "demo/series - 副本.yaml")
         message, = self.errors("d")
         self.assertIn("ids of d/demo/series - 副本.yaml are those of d/demo/series.yaml", message)
+
+    def test_large_files_are_refused_at_once(self):
+        for text in ("texts: [" + "a," * 400000 + "]", "texts: [\n" + "#\n" * 400000):
+            (self.content / "t.yaml").write_text(text, encoding="utf-8")
+            self.assertEqual(len(self.errors()), 1)
 
     def test_one_thing_is_said_once(self):
         self.edit(self.hill / "services.yaml", "category: care", "category: cart")
