@@ -438,7 +438,7 @@ class ProgramsTest(StageTest):
         self.assertIn("/nowhere", told.stdout + told.stderr)
 
     def test_a_character_that_no_font_has(self):
-        """A rare character of a name is shown by a fallback font; one without any is a mistake."""
+        """A rare character of a name is shown by a fallback font; one without any is warned of."""
         folder = os.path.join(self.stage.folder, "rare")
         shutil.copytree(CONTENT, folder)
         path = os.path.join(folder, "demo", "house.yaml")
@@ -446,16 +446,13 @@ class ProgramsTest(StageTest):
             lines = file.read().splitlines()
         at = next(i for i, line in enumerate(lines) if "title: {zh: " in line)
         title = lines[at]
-        for character, status in (("\U0002a6a5", 0), ("\U00100bad", 1)):
+        for character, is_missing in (("\U0002a6a5", False), ("\U00100bad", True)):
             lines[at] = title.replace("{zh: ", "{zh: " + character)
             with open(path, "w", encoding="utf-8") as file:
                 file.write("\n".join(lines) + "\n")
-            told = self.stage.ctl("check", folder, check=False)
-            self.assertEqual(told.returncode, status, told.stdout + told.stderr)
-            if status:
-                self.assertIn("house.yaml:%d: " % (at + 1), told.stdout)
-                self.assertIn("“%s” (U+100BAD)" % character, told.stdout)
-                self.assertIn("1 errors", told.stdout)
+            warned = re.findall(r"house.yaml:(\d+):\d+: warning: no font has (.*);",
+                                self.stage.ctl("check", folder))
+            self.assertEqual(warned, [(str(at + 1), "“%s” (U+100BAD)" % character)] * is_missing)
 
     def without(self, *names):
         """A folder of programs put elsewhere, beside which these files are empty."""
