@@ -25,6 +25,8 @@ pages:
     sections:
       - heading: {zh: 咱们社区, en: Our community}
         body: {zh: 住着 2980 户、8160 人，60 岁以上的占 28%。有 12 位网格员，有事就找他们。, en: "Home to 8,160 people in 2,980 households, 28% of them over 60. Our 12 community workers are here to help."}
+      - heading: {zh: 有事先找谁, en: Whom to ask first}
+        body: {zh: 先找您那栋楼的楼栋长；办不了的，楼栋长交给网格员，网格员再交给社区。您也可以直接找网格员。, en: "Start with your building's representative, who passes it on to your community worker if need be, and they to our office. You can also go straight to your community worker."}
   - id: policies
     icon: shield
     name: {zh: 看政策, en: Policies}
@@ -90,3 +92,31 @@ pages:
         body: {zh: 戏曲、合唱、舞蹈、模特、太极、器乐、朗诵、快板、秧歌。, en: "Opera, choir, dance, fashion, tai chi, band, recital, clappers, yangge."}
       - heading: {zh: 来帮忙的单位, en: Partners}
         body: {zh: 卫生服务站、安和养老服务中心、梧桐派出所、法律服务站、第二小学、街角众创空间、梧桐商街商户联盟等。, en: "Health station, Anhe care centre, police, law station, Second Primary School, start-up corner, shop union and others."}
+
+  - id: for-children
+    icon: sprout
+    name: {zh: 孩子去哪儿玩, en: Places for children}
+    line: {zh: 屋里一处，屋外两处, en: "One indoors, two outside"}
+    found_by: {zh: 童行 自然教育角 红色故事角, en: playground}
+    sections:
+      - heading: {zh: 儿童之家, en: Children's room}
+        body: {zh: 学府苑 3 号楼一层，有绘本、玩具和书桌。周二至周日 9:00–18:00。, en: "Xuefu Garden, building 3: picture books, toys and desks. Tue to Sun 9:00–18:00."}
+      - heading: {zh: 自然教育角, en: Nature corner}
+        body: {zh: 彩虹家园的花坛边，可以认叶子、种小葱。随时能去。, en: "By the flower beds of Rainbow Homes: leaves to name, onions to plant. Always open."}
+      - heading: {zh: 红色故事角, en: Story corner}
+        body: {zh: 学府苑的长廊里，有图画和长椅，周末有老人来讲过去的事。, en: "In the arcade of Xuefu Garden, with pictures and benches. At weekends older neighbours tell of the past."}
+      - heading: {zh: 谁陪孩子, en: Who is with them}
+        body: {zh: 爱心守护者服务队、墨香书法队和社区便民服务队。假期的活动在“亲子活动”里约。, en: "The guardians' team, the calligraphy team and our neighbourhood helpers. Book holiday events under For children."}
+
+  - id: young-people
+    icon: lantern
+    name: {zh: 年轻人和夜生活, en: Young people and evenings}
+    line: {zh: 实践、夜市、工人文化宫, en: "Placements, night market, workers' club"}
+    found_by: {zh: 大学生 实习 摆摊 夜市 文化宫, en: students stall}
+    sections:
+      - heading: {zh: 大学生实践, en: Student placements}
+        body: {zh: 师范学院的同学来陪孩子写作业、教老人用手机。想来，请在“我能帮忙”里留个电话。, en: "Students of the teachers' college help with homework and with phones. To join, leave your number under I can help."}
+      - heading: {zh: 河边夜市, en: Riverside night market}
+        body: {zh: 望河路，每天 18:00–23:00。想摆摊、找活干，请点“开店招工找我们”。, en: "Wanghe Road, daily 18:00–23:00. For a stall or a job, see For shops and firms."}
+      - heading: {zh: 工人文化宫, en: Workers' club}
+        body: {zh: 望河路 2 号，有球场和夜校，谁都能进。, en: "2 Wanghe Road: courts and evening classes, open to all."}

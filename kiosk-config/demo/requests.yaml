@@ -289,6 +289,58 @@ requests:
     contact: {phone: required, name: surname}
     follow_up_days: 3
 
+  - id: small-help
+    category: home
+    icon: hand
+    name: {zh: 请人搭把手, en: Ask for a hand}
+    line: {zh: 再小的事，也给您回话, en: "However small, we will answer"}
+    whom: {zh: 所有居民, en: All residents}
+    when: {zh: 1 个工作日内联系, en: Contact within 1 working day}
+    cost: {zh: 免费, en: Free}
+    who: {zh: 您那一片的网格员和邻居, en: Your community worker and neighbours}
+    fields:
+      - id: what
+        kind: choice
+        required: true
+        label: {zh: 要帮什么忙, en: "What do you need?"}
+        options:
+          - {id: carry, name: {zh: 搬点东西, en: Carrying}}
+          - {id: bulb, name: {zh: 换灯泡, en: A light bulb}}
+          - {id: stairs, name: {zh: 扶我下楼, en: Help on the stairs}}
+          - {id: child, name: {zh: 看一会儿孩子, en: Minding a child}}
+          - {id: key, name: {zh: 存一把钥匙, en: Keeping a key}}
+      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
+      - {id: house, kind: place, place: building, required: true, label: {zh: 您住哪栋楼, en: "Which building is yours?"}}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
+    contact: {phone: required, name: surname}
+
+  - id: come-by
+    category: home
+    icon: home
+    name: {zh: 请来我家坐坐, en: Come and see me}
+    line: {zh: 不方便出门，我们上门听您说, en: "If you cannot come to us, we come to you"}
+    found_by: {zh: 四到家 上门 提意见, en: visit}
+    whom: {zh: 所有居民, en: All residents}
+    when: {zh: 3 个工作日内上门, en: A visit within 3 working days}
+    cost: {zh: 免费, en: Free}
+    who: {zh: 您那一片的网格员, en: Your community worker}
+    fields:
+      - id: why
+        kind: choice
+        class: personal
+        required: true
+        label: {zh: 想聊点什么, en: "What is it about?"}
+        options:
+          - {id: opinion, name: {zh: 对社区有意见, en: My views on the area}}
+          - {id: peace, name: {zh: 帮忙说和说和, en: Making peace}}
+          - {id: trouble, name: {zh: 有件事没解决, en: Something unresolved}}
+          - {id: paper, name: {zh: 在家办个手续, en: Paperwork at home}}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
+    contact: {phone: required, name: surname}
+
   - id: escort
     category: home
     icon: hospital

@@ -537,3 +537,40 @@ series:
     party_max: 2
     waiting_max: 4
     opens_days: 14
+
+  - id: police-hour
+    category: council
+    icon: whistle
+    name: {zh: 民警在驿站, en: Meet your police officer}
+    line: {zh: 一人一刻钟，关上门说, en: "A quarter of an hour, in private"}
+    found_by: {zh: 警察 警官 派出所 谈心室 巡逻, en: police patrol}
+    whom: {zh: 所有居民, en: All residents}
+    when: {zh: 每周一 15:00–17:00；之后和网格员一起巡逻, en: "Mondays 15:00–17:00, then on patrol with our community workers"}
+    where: {zh: 一楼谈心室, en: "Quiet room, ground floor"}
+    cost: {zh: 免费, en: Free}
+    who: {zh: 社区民警, en: The neighbourhood police officer}
+    not_done: {zh: 急事别等周一，请打 110, en: "In an emergency do not wait for Monday, call 110"}
+    repeat: {every: week, weekdays: [mon], skip_holidays: true}
+    starts: 15:00
+    ends: 17:00
+    capacity: 8
+    turn_minutes: 15
+
+  - id: new-year-prints
+    category: kids
+    icon: sun
+    grid: g4
+    audiences: [family, resident]
+    name: {zh: 赏年画·过大年, en: New Year prints}
+    line: {zh: 看年画，自己印一张带回家, en: "See the prints, make one to take home"}
+    whom: {zh: 5–12 岁，大人同行, en: "5 to 12 years, with an adult"}
+    when: {zh: 2027 年 1 月 30 日 10:00–11:30, en: "30 January 2027, 10:00–11:30"}
+    where: {zh: 儿童之家, en: Children's room}
+    cost: {zh: 免费, en: Free}
+    who: {zh: 墨香书法队, en: The calligraphy team}
+    repeat: {every: date, dates: [2027-01-30]}
+    starts: 10:00
+    ends: 11:30
+    capacity: 24
+    party_max: 3
+    opens_days: 30

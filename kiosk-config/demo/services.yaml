@@ -97,6 +97,7 @@ services:
     whom: {zh: 60 岁以上, en: Ages 60 and over}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}
+    not_done: {zh: 只剪不烫不染, en: "Cuts only, no perms or colouring"}
     target: series
     ref: haircut-day
     ways:
@@ -237,6 +238,9 @@ services:
     who: {zh: 窗口两人在场, en: "Two of our staff, together"}
     bring: {zh: 身份证（只看一眼，不复印）, en: Your ID card (we only look at it)}
     not_done: {zh: 钥匙上不写门牌，只交给您或您说好的人, en: The key carries no address and goes only to you or someone you name}
+    target: request
+    ref: small-help
+    settles: what.key
   - id: child-mind
     category: family
     icon: child
@@ -251,6 +255,9 @@ services:
     who: {zh: 儿童之家值班员, en: The attendants there}
     bring: {zh: 水杯、接孩子的人的电话, en: "A water bottle, the number of whoever collects"}
     not_done: {zh: 生病的孩子请在家休息, en: "If your child is ill, please keep them at home"}
+    target: request
+    ref: small-help
+    settles: what.child
   - id: lend-a-hand
     category: daily
     icon: hand
@@ -263,7 +270,7 @@ services:
     who: {zh: 邻里志愿者, en: Neighbour volunteers}
     not_done: {zh: 搬家这样的大活，我们帮不了, en: We cannot help with moving house}
     target: request
-    ref: steward-call
+    ref: small-help
   - id: mediation
     category: law
     icon: talk
@@ -275,6 +282,7 @@ services:
     where: {zh: 梧桐和事室, en: Mediation room}
     cost: {zh: 免费, en: Free}
     who: {zh: 调解员、网格员、民警、律师和热心邻居；您说的只有他们知道, en: "A mediator, community worker, police officer, lawyer and neighbours; nobody else is told"}
+    not_done: {zh: 双方都愿意才坐下来谈，我们不判谁对谁错, en: "We meet only if both sides agree, and we do not judge"}
     target: request
     ref: mediation
   - id: law-advice
@@ -318,6 +326,7 @@ services:
     cost: {zh: 免费, en: Free}
     who: {zh: 儿童之家值班员, en: The attendants there}
     bring: {zh: 水杯, en: A water bottle}
+    not_done: {zh: 这里不托管，要人看着请约帮看孩子, en: "This is a playroom; ask for child minding if you need to leave"}
   - id: reading-room
     category: spaces
     icon: book
@@ -340,6 +349,7 @@ services:
     where: {zh: 驿站和剧团小院, en: Station and Theatre Court}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员, en: The attendant}
+    not_done: {zh: 不能用来卖东西、办收费的课, en: "Not for selling, or for classes that charge"}
     target: rooms
   - id: jobs-board
     category: affairs
@@ -366,6 +376,7 @@ services:
     where: {zh: 这台机器或窗口, en: Here or at the desk}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
+    not_done: {zh: 帮忙没有报酬，没空了说一声就行, en: "It is unpaid, and you can stop whenever you like"}
     target: request
     ref: skill-offer
 
@@ -396,6 +407,7 @@ services:
     where: {zh: 一楼东侧, en: "Ground floor, east side"}
     cost: {zh: 免费, en: Free}
     who: {zh: 商街一带的网格员, en: The arcade's community worker}
+    not_done: {zh: 贵重东西请随身带，这里不过夜, en: "Keep valuables with you; we close at midnight"}
     target: page
     ref: facilities
   - id: fair-25
@@ -411,6 +423,7 @@ services:
     cost: {zh: 免费, en: Free}
     who: {zh: 卫生服务站和来帮忙的单位, en: The health centre and partners}
     bring: {zh: 医保卡, en: Your health insurance card}
+    not_done: {zh: 只查只问，不开药，也不卖保健品, en: "Checks and advice only; no prescriptions, and nothing is sold"}
     target: series
     ref: fair-25
   - id: elder-univ-7
@@ -425,6 +438,7 @@ services:
     where: {zh: 一楼多功能厅, en: Ground-floor hall}
     cost: {zh: 免费, en: Free}
     who: {zh: 老年大学老师, en: College teachers}
+    not_done: {zh: 不考试，也不推销任何东西, en: "No exams, and nobody will sell you anything"}
     target: series
     ref: elder-univ-7
   - id: half-past-four
@@ -440,6 +454,7 @@ services:
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员和大学生志愿者, en: Attendants and students}
     bring: {zh: 作业、水杯, en: "Homework, a water bottle"}
+    not_done: {zh: 陪着写作业，不补课，不管晚饭, en: "Help with homework, but no tutoring and no supper"}
     target: series
     ref: half-past-four
   - id: curtain-watch
@@ -471,6 +486,7 @@ services:
     where: {zh: 您家里, en: Your home}
     cost: {zh: 免费, en: Free}
     who: {zh: 银发管家, en: The seniors' helper}
+    not_done: {zh: 我们不是急救，身体不舒服请先打 120, en: "We are not an emergency service; if you feel ill, call 120"}
     target: request
     ref: steward-call
   - id: live-room
@@ -484,5 +500,6 @@ services:
     where: {zh: 二楼共享直播间, en: Studio upstairs}
     cost: {zh: 免费, en: Free}
     who: {zh: 直播小组, en: The studio team}
+    not_done: {zh: 坐在现场可能入镜，不愿意请说一声, en: "You may be on camera; tell us if you would rather not"}
     target: series
     ref: live-friday

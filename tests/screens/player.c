@@ -90,6 +90,14 @@ static void find(struct player *player, const char *what)
     player_fail(player, "on no page there is", what);
 }
 
+static void read_pages(struct player *player, const char *text)
+{
+    int page = 0;
+    do {
+        show(player, text);
+    } while (++page < FIND_PAGES && world_tap(player->world, "#nav.next"));
+}
+
 /* Not every size of type needs a second page. */
 static void show_more(struct player *player, const char *name)
 {
@@ -464,6 +472,7 @@ static const struct {
     {"over", player_over},
     {"line", player_line},
     {"show", show},
+    {"read", read_pages},
 };
 
 static void play(struct player *player, const char *command, const char *text)

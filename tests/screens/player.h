@@ -44,6 +44,7 @@
  *   hear            what is being said now
  *   line N          the voice has come to this line, from 0
  *   over            the voice has come to its end
+ *   read            show, of this page and all that follow
  *   show [NAME]     the same, then the whole screen, one line a node; a picture of this name */
 #ifndef TESTS_SCREENS_PLAYER_H
 #define TESTS_SCREENS_PLAYER_H

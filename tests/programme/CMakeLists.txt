@@ -1,0 +1,11 @@
+# The offices' programmes on the demo content, one script each; kiosk-config/README.md lists them.
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.script)
+set(play ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/play.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+if(TARGET yizhanctl)
+  foreach(script ${scripts})
+    get_filename_component(name ${script} NAME_WE)
+    add_test(NAME programme.${name} COMMAND ${play} ${script})
+  endforeach()
+  add_test(NAME programme_renamed COMMAND ${play} --renamed ${scripts})
+endif()
