@@ -68,7 +68,8 @@ static void put_keys(const struct canvas *canvas, struct column *column, enum ms
 {
     size_t n = made->n < WORDS_MAX ? made->n : WORDS_MAX - 1;
     made->n = n;
-    add_key(canvas, made, part_action(PART_WORDS, 0, NULL), "other", T(canvas, MSG_PLACE_OTHER));
+    add_key(canvas, made, part_action(PART_WORDS, 0, NULL), "other",
+            T(canvas, n > 0 ? MSG_PLACE_OTHER : MSG_PLACE_OWN_WORDS));
     /* Together in the column beside rather than parted between two. */
     struct column here = column_trial(column), next = column_trial(column);
     put_headed(&here, heading, made->words, n, columns);

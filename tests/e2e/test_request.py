@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import pathlib
+import re
 import shutil
 import sqlite3
 
@@ -117,6 +118,21 @@ class RequestTest(FormTest):
         for what in ("menu.report", "item.property", "item.go", "place.fangji", "place.1"):
             tree = kiosk.tap(what)
         self.assertTrue(tree.has("field.what.roof"), str(tree))
+
+    def test_a_station_without_places_takes_a_report(self):
+        house = pathlib.Path(shutil.copytree(CONTENT, self.stage.folder + "/bare"), "demo/house.yaml")
+        text = re.sub(r"(?ms)^estates:.*?(?=^amenities:)", "", house.read_text(encoding="utf-8"))
+        house.write_text(text, encoding="utf-8")
+        self.hub = self.stage.start_hub(content=str(house.parents[1]))
+        kiosk = self.stage.start_kiosk()
+        for what in ("menu.report", "item.road", "item.go"):
+            tree = kiosk.tap(what)
+        self.assertEqual(tree.ids("place."), ["place.other"])
+        kiosk.tap("place.other")
+        kiosk.type("B12")
+        for what in ("form.next", "field.agree", "field.what.cover", "contact.none", "submit"):
+            kiosk.tap(what)
+        self.assertEqual([row["programme"] for row in self.hub.wait_report("request")], ["road"])
 
     def test_nothing_personal_in_clear(self):
         kiosk, = self.begin()
