@@ -29,7 +29,7 @@ class ShelfTest(PageTest):
         self.begin(count=1)
         with Printer("out") as printer:
             self.stage.start_kiosk(printer=printer.uri)
-            wait_until(lambda: "paper_out" in self.hub.ctl("status"), "its vitals")
+            wait_until(lambda: "out of paper" in self.hub.ctl("status"), "its vitals")
         browser = self.open_browser()
         self.sign_in(browser, self.li)
         self.assertRegex(browser.text(), r"梧桐里驿站 \d 号机没纸了\s+放一卷新纸")

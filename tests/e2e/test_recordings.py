@@ -149,7 +149,7 @@ class RecordingsTest(StageTest):
         # One that was not loaded may be the only copy.
         record(self.sounds / NAME, 200)
         mine = (self.sounds / NAME).read_bytes()
-        self.assertRegex(ctl("export", "content"),
+        self.assertRegex(ctl("export", "content", "--replace"),
                          r"^wrote content/sounds/问好-\w{8}\.wav\nwrote content/sounds.yaml\n$")
         self.assertEqual((self.sounds / NAME).read_bytes(), mine)
         self.assertIn("nothing was written", ctl("export", "content"))
