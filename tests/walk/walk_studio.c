@@ -111,7 +111,7 @@ static void take(struct walk *walk, const char *step)
 
 void walk_studio(struct walk *walk)
 {
-    walk->written[0] = "报修";
+    walk->written[0] = "反映";
     walk->written[1] = "周五停水";
     walk_tap(walk, "#nav.home");
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
