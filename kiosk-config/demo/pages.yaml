@@ -1,6 +1,17 @@
 # 说明页 Pages to read. To add one: an id, a picture, a name, then sections of heading and body.
 # lists: amenities or grids puts those of the station above the sections.
 # Write the first sentence about whom it is for, the last about what to bring and where to go.
+# A section with ref: ID is shown as a row that leads to that page; older terminals show its body instead.
+#
+# 政策卡 Policy cards: a page with `card` asks a few questions, then tells what to bring and where to go.
+#   checked     the day you last held it against the rules; shown, and `yizhanctl check` warns after a year
+#   bring, where
+#   questions   1 to 6, each with a label and perhaps a hint. The answers are 是, 不是 and 说不准;
+#               不是 ends in “probably not, but ask at the desk”
+#     options     2 to 4 answers in place of 是 and 不是: a name, and unlikely: true where it ends so
+#     otherwise   a kind word for whom it ends so: what they can do instead
+# Answers are not stored. Promise no money. Older terminals show the sections alone, so let those be enough.
+# Ages, times and amounts below are examples: put in those of your city.
 pages:
   - id: facilities
     icon: cup
@@ -34,12 +45,17 @@ pages:
     found_by: {zh: 社保 医保 养老 高龄津贴 低保 工伤 补贴 救助 退休金, en: pensions health insurance allowances injury benefits}
     sections:
       - heading: {zh: 高龄津贴, en: Old-age allowance}
+        ref: old-age
         body: {zh: 本地户口、满 80 岁就能领。比如 80 岁起每月 100 元，90 岁起 200 元，100 岁起 500 元。这是举例，年龄和钱数各地不一样。请带身份证、户口簿、银行卡，到一楼窗口。, en: "For people registered here, from age 80. For example, 100 yuan a month from 80, 200 from 90 and 500 from 100; ages and amounts differ from place to place. Bring your ID, household register and bank card to the desk."}
-      - heading: {zh: 医保报销、外地看病, en: Health insurance claims}
-        body: {zh: 交了医保就能办，要去外地看病也先来说一声。请带医保卡、发票、病历，到一楼窗口。, en: "If you are insured, we help you claim, and register for treatment elsewhere. Bring your insurance card, receipts and records to the desk."}
+      - heading: {zh: 去外地看病, en: Treatment elsewhere}
+        ref: care-elsewhere
+        body: {zh: 交了医保，要去外地看病，请先带身份证、医保卡到一楼窗口备案。, en: "If you are insured and need treatment elsewhere, register first. Bring your ID and insurance card to the desk."}
+      - heading: {zh: 医保报销, en: Health insurance claims}
+        body: {zh: 交了医保就能来问。请带医保卡、发票、病历，到一楼窗口。, en: "If you are insured, we help you claim. Bring your insurance card, receipts and records to the desk."}
       - heading: {zh: 养老金每年认证, en: Pensions}
         body: {zh: 领养老金的，每年要认证一次。请带身份证到一楼窗口；出门不方便，我们上门。, en: "If you draw a pension, you need to confirm it once a year. Bring your ID to the desk, or ask us to visit."}
       - heading: {zh: 低保和特困补助, en: Income support}
+        ref: low-income
         body: {zh: 家里人均收入低于本地标准，有工作也能问。请带户口簿和家里的收入说明，到一楼窗口，我们帮您算。, en: For households whose income per person is below the local limit. You can ask even if you work. Bring your household register and details of your income to the desk.}
       - heading: {zh: 临时救助, en: Emergency relief}
         body: {zh: 家里突然遇到难处就来问，外地来打工的也可以。请带身份证，到一楼窗口说说情况。, en: "For anybody in sudden hardship, including workers from elsewhere. Bring your ID to the desk and tell us what happened."}
@@ -50,13 +66,121 @@ pages:
       - heading: {zh: 老楼装电梯, en: Lifts for older buildings}
         body: {zh: 老楼想装电梯，请先和邻居商量，再到一楼窗口拿表。, en: "If your building has no lift, talk to your neighbours first, then pick up the form at the desk."}
       - heading: {zh: 居住证, en: Residence permit}
+        ref: residence
         body: {zh: 从外地来、在这里住满半年就能办。请带身份证、租房合同，到一楼窗口。, en: You can apply once you have lived here for six months. Bring your ID and lease to the desk.}
       - heading: {zh: 自己交社保, en: Insurance for the self-employed}
         body: {zh: 骑手、个体户、没有固定单位的，都能自己交。请带身份证，到一楼窗口。, en: "For riders and the self-employed. Bring your ID to the desk."}
       - heading: {zh: 跑单受了伤, en: Injury at work}
+        ref: work-injury
         body: {zh: 先去看医生，留好接单记录和病历，再到一楼窗口，我们帮您问职业伤害保障。, en: "If you are hurt on a delivery, see a doctor first. Keep the order and your medical records, then come to the desk."}
       - heading: {zh: 孩子没人照看, en: Children in need}
         body: {zh: 知道哪个孩子没人照看，或家里有难处，请打 000-0101 或在这里留言，我们上门。, en: "If a child has nobody to look after them or the family is struggling, ring 000-0101 or leave a message here. We will visit."}
+  - id: old-age
+    icon: elder
+    name: {zh: 高龄津贴, en: Old-age allowance}
+    line: {zh: 给高龄老人的，家里人能代办, en: A relative can apply for you}
+    found_by: {zh: 老人补贴 老年补贴 长寿金, en: elderly seniors}
+    sections:
+      - heading: {zh: 是给谁的, en: Whom it is for}
+        body: {zh: 给本地户口的高龄老人。比如 80 岁起每月 100 元，90 岁起 200 元。这是举例，年龄和钱数请问一楼窗口。, en: "For older people registered here: for example, 100 yuan a month from 80 and 200 from 90. These are examples; ask the desk for ages and amounts."}
+    card:
+      checked: 2026-11-02
+      bring: {zh: 老人的身份证、户口簿、银行卡, en: "Their ID, household register and bank card"}
+      where: {zh: 一楼窗口, en: The ground-floor desk}
+      questions:
+        - label: {zh: 老人多大年纪了？, en: How old are they?}
+          hint: {zh: 80 岁是举例，各地不一样, en: 80 is an example; places differ}
+          options:
+            - {name: {zh: 满 80 岁了, en: 80 or older}}
+            - {name: {zh: 下个月满 80 岁, en: 80 next month}}
+            - {name: {zh: 还没到, en: Younger}, unlikely: true}
+          otherwise: {zh: 快满 80 岁时再来就行。别的老年优待，现在就可以问。, en: Come back shortly before the 80th birthday. You can ask about other help for older people now.}
+        - label: {zh: 户口是本地的吗？, en: Is their hukou here?}
+          otherwise: {zh: 一般在户口所在地领，我们可以帮您问那边。, en: It is usually paid where the household is registered. We can help you ask there.}
+  - id: low-income
+    icon: bowl
+    name: {zh: 低保, en: Income support}
+    line: {zh: 日子紧就来问，有工作也能问, en: You can ask even if you work}
+    found_by: {zh: 最低生活保障 特困 困难补助, en: dibao hardship welfare}
+    sections:
+      - heading: {zh: 是给谁的, en: Whom it is for}
+        body: {zh: 给人均收入低于本地标准的家庭，比如每人每月不到 900 元。这是举例，一楼窗口帮您算。, en: "For households whose income per person is below the local limit, say 900 yuan a month. This is an example; the desk works it out with you."}
+    card:
+      checked: 2026-11-02
+      bring: {zh: 身份证、户口簿、家里的收入说明；看病、上学的单据也带上, en: "ID, household register, details of income, and any medical or school bills"}
+      where: {zh: 一楼窗口, en: The ground-floor desk}
+      questions:
+        - label: {zh: 家里有人是本地户口吗？, en: Has anyone at home a local hukou?}
+          options:
+            - {name: {zh: 有, en: "Yes"}}
+            - {name: {zh: 没有, en: "No"}, unlikely: true}
+          otherwise: {zh: 眼下有难处，可以问临时救助，外地户口也行。, en: "If times are hard, ask about emergency relief: it is also for people from elsewhere."}
+        - label: {zh: 家里每人每月有多少收入？, en: Monthly income per person?}
+          hint: {zh: 有工作也能问；900 元是举例, en: Working is fine; 900 is an example}
+          options:
+            - {name: {zh: 不到 900 元, en: Under 900 yuan}}
+            - {name: {zh: 多一些，但看病上学花得多, en: "More, but high bills"}}
+            - {name: {zh: 多不少, en: Well above that}, unlikely: true}
+          otherwise: {zh: 家里突然遇到难处，还可以问临时救助。, en: "If something sudden has happened, ask about emergency relief."}
+  - id: care-elsewhere
+    icon: hospital
+    name: {zh: 医保异地备案, en: Treatment elsewhere}
+    line: {zh: 去外地看病，先说一声, en: Register before you go}
+    found_by: {zh: 异地就医 跨省 转诊, en: insurance province referral}
+    sections:
+      - heading: {zh: 是给谁的, en: Whom it is for}
+        body: {zh: 给交了医保、要在外地看病的人。先备案，在联网的医院就能刷医保卡。能报多少，请问一楼窗口。, en: "For insured people who need care in another place. Once registered, you can use your card at linked hospitals there. Ask the desk what is covered."}
+    card:
+      checked: 2026-11-02
+      bring: {zh: 身份证、医保卡；有转诊单也带上, en: "ID, insurance card, and a referral if you have one"}
+      where: {zh: 一楼窗口, en: The ground-floor desk}
+      questions:
+        - label: {zh: 医保是在本市交的吗？, en: Are you insured in this city?}
+          otherwise: {zh: 备案要找交医保的地方，多数在手机上就能办，我们教您。, en: "You register where you are insured, mostly by phone. We can show you how."}
+        - label: {zh: 为什么去外地看病？, en: Why go elsewhere?}
+          options:
+            - {name: {zh: 要在外地长住, en: I will live there}}
+            - {name: {zh: 医生让转过去, en: My doctor sends me}}
+            - {name: {zh: 出门在外，或自己想去, en: "Travel, or my choice"}}
+  - id: residence
+    icon: home
+    name: {zh: 居住证, en: Residence permit}
+    line: {zh: 从外地来，在这里常住, en: For people from elsewhere}
+    found_by: {zh: 暂住证 居住登记, en: migrant registration}
+    sections:
+      - heading: {zh: 是给谁的, en: Whom it is for}
+        body: {zh: 给户口在外地、在这里住了一段时间的人，比如登记满半年。这是举例，要住多久请问一楼窗口。, en: "For people from elsewhere who have lived here a while, say six months since registering. This is an example; ask the desk how long."}
+    card:
+      checked: 2026-11-02
+      bring: {zh: 身份证、照片，再带租房合同、劳动合同或学生证, en: "ID, a photo, and your lease, work contract or student card"}
+      where: {zh: 一楼窗口, en: The ground-floor desk}
+      questions:
+        - label: {zh: 户口是外地的吗？, en: Is your hukou elsewhere?}
+          otherwise: {zh: 本市户口一般用不着居住证。, en: With a hukou of this city you usually need no permit.}
+        - label: {zh: 是半年以前登记住下的吗？, en: Registered here for six months?}
+          hint: {zh: 半年是举例，各地不一样, en: An example; places differ}
+          otherwise: {zh: 还没登记的，今天就可以登记，从登记那天算起。, en: "If you have not registered, you can today. The time counts from then."}
+        - label: {zh: 是在这里工作、租住或上学吗？, en: "Do you work, rent or study here?"}
+          hint: {zh: 有一样就行，自己的房子也算, en: "One is enough; owning counts, too"}
+  - id: work-injury
+    icon: scooter
+    name: {zh: 新业态职业伤害保障, en: Injury cover for riders}
+    line: {zh: 跑单受了伤，先看医生，再来问, en: "See a doctor first, then ask us"}
+    found_by: {zh: 工伤 受伤 摔伤 职伤, en: hurt accident courier}
+    sections:
+      - heading: {zh: 是给谁的, en: Whom it is for}
+        body: {zh: 给在平台接单时受伤的骑手和司机。伤得重先打 120。请尽快在接单软件里报案，再到一楼窗口，我们帮您问。, en: "For riders and drivers hurt on a platform's job. If it is serious, ring 120. Report it in your work app soon, then come to the desk."}
+    card:
+      checked: 2026-11-02
+      bring: {zh: 身份证、接单记录、病历和发票；有事故认定书也带上, en: "ID, the order, medical records, receipts, and any police report"}
+      where: {zh: 一楼窗口, en: The ground-floor desk}
+      questions:
+        - label: {zh: 您是在平台上接单的吗？, en: Do you work through a platform?}
+          hint: {zh: 送餐、跑腿、开网约车、同城送货, en: "Meals, errands, rides or freight"}
+          otherwise: {zh: 有单位的可以问工伤保险，我们帮您问。, en: "If you have an employer, we can help you ask about work injury insurance."}
+        - label: {zh: 是跑单的时候受的伤吗？, en: Were you hurt on a job?}
+          hint: {zh: 去取单、送完往回走，也请选“是”, en: "On the way there or back: say yes"}
+          otherwise: {zh: 看病的钱，还可以问医保和自己买的意外险。, en: Health insurance or your own accident cover may help with the bills.}
   - id: rider-info
     icon: pin
     name: {zh: 附近有什么, en: Around here}

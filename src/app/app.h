@@ -46,6 +46,8 @@
     X(SERVICES, services)                                                                          \
     X(SERVICE, service)                                                                            \
     X(PAGE, page)                                                                                  \
+    X(POLICY, policy)                                                                              \
+    X(OUTLOOK, outlook)                                                                            \
     X(PLAN, plan)                                                                                  \
     X(NOTICES, notices)                                                                            \
     X(ACTIVITIES, activities)                                                                      \

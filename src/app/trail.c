@@ -91,6 +91,8 @@ void app_return(struct app *app, int at)
  * home is not wiped by time. */
 static void forget_entered(struct app *app)
 {
+    struct trail *trail = &app->visit.trail; /* the way through a card tells what was answered */
+    memset(&trail->locations[1], 0, (TRAIL_MAX - 1) * sizeof trail->locations[0]);
     draft_wipe(&app->visit.draft);
     finder_wipe(app);
     memset(app->visit.lookup.number, 0, sizeof app->visit.lookup.number);

@@ -16,6 +16,7 @@
 #include "base/arena.h"
 #include "base/lang.h"
 #include "base/status.h"
+#include "catalogue/pages.h"
 #include "catalogue/places.h"
 #include "catalogue/text.h"
 #include "domain/amenity.h"
@@ -37,9 +38,6 @@ enum menu_target { MENU_TARGET_LIST(X) MENU_TARGET_COUNT };
 #undef X
 #define X(name, word) MENU_SIZE_##name,
 enum menu_size { MENU_SIZE_LIST(X) MENU_SIZE_COUNT };
-#undef X
-#define X(name, word) PAGE_LIST_##name,
-enum page_list { PAGE_LIST_LIST(X) PAGE_LIST_COUNT };
 #undef X
 #define X(name, word) SERVICE_ACTION_##name,
 enum service_action { SERVICE_ACTION_LIST(X) SERVICE_ACTION_COUNT };
@@ -263,18 +261,6 @@ struct menu {
     size_t items_len;
     struct text name;       /* of a season */
     day_number from, until; /* … and its first and last day */
-};
-
-struct page_section {
-    struct text heading, body; /* body: paragraphs parted by newlines */
-};
-
-struct page {
-    const char *id, *station, *icon;
-    struct text name, line, found_by;
-    enum page_list lists; /* above the sections */
-    const struct page_section *sections;
-    size_t sections_len;
 };
 
 struct amenity {

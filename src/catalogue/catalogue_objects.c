@@ -222,6 +222,35 @@ void read_menu(struct reader *reader, const json_t *row, void *out)
     read_menu_items(reader, row, menu);
 }
 
+static void read_policy_question(struct reader *reader, const json_t *row,
+                                 struct policy_question *out)
+{
+    out->label = read_text(reader, row, "label");
+    out->hint = read_text(reader, row, "hint");
+    out->otherwise = read_text(reader, row, "otherwise");
+    const json_t *array = read_array(reader, row, "options", &out->answers_len);
+    struct policy_answer *answers = arena_array(reader->arena, out->answers_len, sizeof *answers);
+    for (size_t i = 0; i < out->answers_len; i++) {
+        answers[i].name = read_text(reader, json_array_get(array, i), "name");
+        answers[i].is_unlikely = read_bool(reader, json_array_get(array, i), "unlikely");
+    }
+    out->answers = answers;
+}
+
+static void read_policy_card(struct reader *reader, const json_t *row, struct policy_card *out)
+{
+    out->checked = read_day(reader, row, "checked");
+    out->bring = read_text(reader, row, "bring");
+    out->where = read_text(reader, row, "where");
+    const json_t *array = read_array(reader, row, "questions", &out->questions_len);
+    struct policy_question *questions =
+        arena_array(reader->arena, out->questions_len, sizeof *questions);
+    for (size_t i = 0; i < out->questions_len; i++) {
+        read_policy_question(reader, json_array_get(array, i), &questions[i]);
+    }
+    out->questions = questions;
+}
+
 void read_page(struct reader *reader, const json_t *row, void *out)
 {
     struct page *page = out;
@@ -239,8 +268,10 @@ void read_page(struct reader *reader, const json_t *row, void *out)
         const json_t *section = json_array_get(array, i);
         sections[i].heading = read_text(reader, section, "heading");
         sections[i].body = read_text(reader, section, "body");
+        sections[i].ref = read_string(reader, section, "ref");
     }
     page->sections = sections;
+    read_policy_card(reader, json_object_get(row, "card"), &page->card);
 }
 
 void read_estate(struct reader *reader, const json_t *row, void *out)

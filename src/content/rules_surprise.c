@@ -159,6 +159,22 @@ static void check_year_slip(struct checker *checker, const struct node *map, con
     }
 }
 
+/* Ages and limits change from year to year, and people go to the desk on a card's word. */
+static void check_card_age(struct checker *checker, const struct node *card)
+{
+    day_number checked = 0;
+    if (!node_day(card, "checked", &checked)) {
+        return;
+    }
+    struct date next = date_of_day(checked);
+    next.year++;
+    next.day -= next.month == 2 && next.day == 29;
+    if (day_of_date(next) < checker->today) {
+        check_warn(checker, yaml_get(card, "checked")->at, MSG_FILE_CARD_OLD,
+                   node_word(card, "checked"));
+    }
+}
+
 /* Seven in the evening was written as 7:00. */
 static void check_length(struct checker *checker, const struct node *series)
 {
@@ -270,6 +286,7 @@ void check_surprises(struct checker *checker)
             check_year_slip(checker, yaml_get(object->node, "repeat"), "also");
             check_year_slip(checker, yaml_get(object->node, "repeat"), "except");
         }
+        check_card_age(checker, yaml_get(object->node, "card"));
         check_demo_badge(checker, object->node);
         if (node_flag(object->node, "announced") && yaml_first(object->node, "holidays") == NULL) {
             check_warn(checker, yaml_get(object->node, "announced")->at, MSG_FILE_NO_HOLIDAYS);

@@ -256,9 +256,31 @@ DAILY_SHAPE(season, "a season", check_season, "name from until greeting");
 static const struct rule page_section_rules[] = {
     TEXT("heading", REQUIRED, LABEL),
     {.key = "body", .type = VALUE_BODY, .presence = REQUIRED, .max = BODY},
+    REF("ref", OPTIONAL, KIND(PAGE)),
 };
 SHAPE(page_section, "a section", NULL);
 static const struct rule page_section_item = {.type = VALUE_OBJECT, .shape = &page_section_shape};
+
+static const struct rule card_answer_rules[] = {TEXT("name", REQUIRED, CHOICE), FLAG("unlikely")};
+SHAPE(card_answer, "an answer", NULL);
+static const struct rule card_answer_item = {.type = VALUE_OBJECT, .shape = &card_answer_shape};
+
+static const struct rule card_question_rules[] = {
+    TEXT("label", REQUIRED, LABEL),
+    TEXT("hint", OPTIONAL, LINE),
+    TEXT("otherwise", OPTIONAL, FACT),
+    LIST_OF("options", OPTIONAL, &card_answer_item, 2, 4),
+};
+SHAPE(card_question, "a question", NULL);
+static const struct rule card_question_item = {.type = VALUE_OBJECT, .shape = &card_question_shape};
+
+static const struct rule card_rules[] = {
+    DATE("checked", REQUIRED),
+    TEXT("bring", REQUIRED, FACT),
+    TEXT("where", REQUIRED, FACT),
+    LIST_OF("questions", REQUIRED, &card_question_item, 1, 6),
+};
+SHAPE(card, "a policy card", NULL);
 
 static const struct rule page_rules[] = {
     ID,
@@ -268,6 +290,7 @@ static const struct rule page_rules[] = {
     FOUND_BY,
     VALUE_OF("lists", OPTIONAL, page_list),
     LIST_OF("sections", REQUIRED, &page_section_item, 1, 20),
+    OBJECT("card", OPTIONAL, &card_shape),
 };
 SHAPE(page, "a page", NULL);
 

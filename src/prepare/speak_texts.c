@@ -94,12 +94,28 @@ static void add_offers(struct speak_texts *out, const struct catalogue *catalogu
     }
 }
 
+static void add_card(struct speak_texts *out, const struct policy_card *card)
+{
+    add(out, card->bring);
+    add(out, card->where);
+    for (size_t i = 0; i < card->questions_len; i++) {
+        const struct policy_question *question = &card->questions[i];
+        add(out, question->label);
+        add(out, question->hint);
+        add(out, question->otherwise);
+        for (size_t k = 0; k < question->answers_len; k++) {
+            add(out, question->answers[k].name);
+        }
+    }
+}
+
 static void add_pages(struct speak_texts *out, const struct catalogue *catalogue)
 {
     for (size_t i = 0; i < catalogue->pages_len; i++) {
         const struct page *page = &catalogue->pages[i];
         add(out, page->name);
         add(out, page->line);
+        add_card(out, &page->card);
         for (size_t k = 0; k < page->sections_len; k++) {
             add(out, page->sections[k].heading);
             add(out, page->sections[k].body);

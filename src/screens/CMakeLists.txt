@@ -12,6 +12,7 @@ yizhan_library(screens
     notices.c
     offers.c
     order_slip.c
+    policy.c
     refusal.c
     result.c
     result_keys.c

@@ -8,6 +8,7 @@
 #include "chrome/written.h"
 #include "lending/lending.h"
 #include "riders/riders.h"
+#include "screens/policy.h"
 #include "sessions/sessions.h"
 
 /* One thing of the catalogue, with everything a visitor wants to know before starting: a service, a
@@ -345,6 +346,28 @@ static void put_grids(const struct canvas *canvas, struct column *column)
     }
 }
 
+/* Sections that lead to other pages are rows, above what is only read. */
+static void put_leads(const struct canvas *canvas, struct column *column, const struct page *page)
+{
+    struct row *rows = arena_array(canvas->arena, page->sections_len, sizeof *rows);
+    size_t n = 0;
+    for (size_t i = 0; i < page->sections_len; i++) {
+        const struct page_section *section = &page->sections[i];
+        const struct page *to = catalogue_find_page(canvas->app->setup.catalogue, section->ref);
+        if (to) {
+            rows[n++] = (struct row){.tap = {.id = arena_printf(canvas->arena, "item.%s", to->id),
+                                             .action = {ACT_GO, SCREEN_PAGE, to->id}},
+                                     .icon = to->icon,
+                                     .title = canvas_text(canvas, section->heading),
+                                     .line = canvas_text(canvas, to->line),
+                                     .end = ROW_CHEVRON};
+        }
+    }
+    if (n > 0) {
+        column_rows(column, rows, n);
+    }
+}
+
 static void body_page(const struct canvas *canvas, struct column *column)
 {
     const struct page *page = page_of(canvas->app);
@@ -353,9 +376,15 @@ static void body_page(const struct canvas *canvas, struct column *column)
     } else if (page->lists == PAGE_LIST_GRIDS) {
         put_grids(canvas, column);
     }
+    put_leads(canvas, column, page);
     for (size_t i = 0; i < page->sections_len; i++) {
-        column_card(canvas, column, canvas_text(canvas, page->sections[i].heading),
-                    canvas_text(canvas, page->sections[i].body));
+        if (!catalogue_find_page(canvas->app->setup.catalogue, page->sections[i].ref)) {
+            column_card(canvas, column, canvas_text(canvas, page->sections[i].heading),
+                        canvas_text(canvas, page->sections[i].body));
+        }
+    }
+    if (page->card.questions_len > 0) {
+        policy_put_facts(canvas, column, page);
     }
 }
 
@@ -367,7 +396,8 @@ static void view_page(const struct app *app, struct canvas *canvas)
         chrome_gone(canvas, rest);
         return;
     }
-    chrome_bottom(canvas, &rest, NULL, 0);
+    struct button start = policy_start_button(canvas, page);
+    chrome_bottom(canvas, &rest, &start, page->card.questions_len > 0);
     const char *name = menu_title(canvas, MENU_PAGE, page->id, canvas_text(canvas, page->name));
     chrome_hero(canvas, &rest,
                 &(struct page_hero){

@@ -9,6 +9,7 @@
 #include "lending/lending.h"
 #include "plan/plan.h"
 #include "riders/riders.h"
+#include "screens/policy.h"
 #include "screens/screens.h"
 #include "screens/ticket_asked.h"
 #include "sessions/sessions.h"
@@ -230,7 +231,8 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
 
 bool submission_slip(const struct app *app, struct arena *arena, struct slip_data *out)
 {
-    if (plan_slip(app, arena, out) || receipts_slip(app, arena, out)) {
+    if (plan_slip(app, arena, out) || policy_slip(app, arena, out) ||
+        receipts_slip(app, arena, out)) {
         return true;
     }
     if (!submission_gives_slip(&app->visit.submission) || !app->setup.catalogue) {

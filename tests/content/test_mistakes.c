@@ -38,6 +38,9 @@ static const char base[] =
 #define IDS "expected an id of a-z, 0-9 and -, at most 32 characters"
 
 #define POINTS(points) "plans: [{id: p, name: N, picture: p.png, points: [" points "]}]\n"
+#define CARD(day)                                                                                  \
+    "pages: [{id: p, icon: doc, name: N, sections: [{heading: H, body: B}],\n"                     \
+    "  card: {checked: " day ", bring: B, where: W, questions: [{label: L}]}}]\n"
 
 static const struct {
     const char *snippet;
@@ -58,6 +61,9 @@ static const struct {
      "s/x.yaml:2:5: \"steward\" is missing in a grid; expected a text of at most 28 characters, or {zh: …, en: …}\n"
      "s/x.yaml:2:5: \"steward_hours\" is missing in a grid; expected a text of at most 28 characters, or {zh: …, en: …}"},
     {"notices:\n", ""},
+    {CARD("2025-01-01"), ""},
+    {CARD("2024-12-31"),
+     "s/x.yaml:2:19: warning: last checked on 2024-12-31, more than a year ago; expected the card held against the present rules, and that day here"},
     {"texts: [{id: t, text: \"\x01\"}]\n",
      "s/x.yaml:1:24: a control character; expected it deleted"},
     {"texts: [{id: t, text: \"\xff\"}]\n",

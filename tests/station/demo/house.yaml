@@ -96,6 +96,31 @@ pages:
     sections:
       - heading: {zh: 高龄津贴, en: Old-age allowance}
         body: {zh: 带身份证、户口簿、银行卡，到一楼窗口。, en: "Bring ID, household book, bank card to the desk."}
+      - heading: {zh: 老人的补贴, en: For older people}
+        ref: old-age
+        body: {zh: 请到一楼窗口问。, en: Ask at the desk.}
+  - id: old-age
+    icon: elder
+    name: {zh: 高龄津贴, en: Old-age allowance}
+    line: {zh: 给高龄老人的，家里人能代办, en: A relative can apply for you}
+    found_by: {zh: 老人补贴 老年补贴 长寿金, en: elderly seniors}
+    sections:
+      - heading: {zh: 是给谁的, en: Whom it is for}
+        body: {zh: 给本地户口的高龄老人。比如 80 岁起每月 100 元，90 岁起 200 元。这是举例，年龄和钱数请问一楼窗口。, en: "For older people registered here: for example, 100 yuan a month from 80 and 200 from 90. These are examples; ask the desk for ages and amounts."}
+    card:
+      checked: 2026-11-02
+      bring: {zh: 老人的身份证、户口簿、银行卡, en: "Their ID, household register and bank card"}
+      where: {zh: 一楼窗口, en: The ground-floor desk}
+      questions:
+        - label: {zh: 老人多大年纪了？, en: How old are they?}
+          hint: {zh: 80 岁是举例，各地不一样, en: 80 is an example; places differ}
+          options:
+            - {name: {zh: 满 80 岁了, en: 80 or older}}
+            - {name: {zh: 下个月满 80 岁, en: 80 next month}}
+            - {name: {zh: 还没到, en: Younger}, unlikely: true}
+          otherwise: {zh: 快满 80 岁时再来就行。别的老年优待，现在就可以问。, en: Come back shortly before the 80th birthday. You can ask about other help for older people now.}
+        - label: {zh: 户口是本地的吗？, en: Is their hukou here?}
+          otherwise: {zh: 一般在户口所在地领，我们可以帮您问那边。, en: It is usually paid where the household is registered. We can help you ask there.}
 notices:
   - id: winter-supplies
     kind: news

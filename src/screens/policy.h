@@ -1,0 +1,14 @@
+/* 政策卡: what the page of a card shows of it, and its slip. */
+#ifndef SCREENS_POLICY_H
+#define SCREENS_POLICY_H
+
+#include "chrome/chrome.h"
+
+/* Leads to the first question. */
+struct button policy_start_button(const struct canvas *canvas, const struct page *page);
+/* What to bring, where to go, and when the card was last checked. */
+void policy_put_facts(const struct canvas *canvas, struct column *column, const struct page *page);
+/* False: what is to be printed is no card's. */
+bool policy_slip(const struct app *app, struct arena *arena, struct slip_data *out);
+
+#endif
