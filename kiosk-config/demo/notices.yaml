@@ -1,6 +1,7 @@
 # 公告 Notices. kind: news, change or closed. Shown from … until.
 #   sessions   sessions that fall out: SERIES.YYYY-MM-DD, for rooms ROOM.YYYY-MM-DD.HHMM
 #   warning    天气、路况提醒: true where whoever checks in on the way should read it
+# Each is offered as a QR code of its text, for the group chat: about 100 characters fit, so say first what matters.
 #
 # 改期 Changes: one date of an activity at another time. Who has booked it comes along and is told.
 #   date       the new day; left out: the same one. overnight: true when it ends on the next day

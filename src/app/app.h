@@ -50,6 +50,7 @@
     X(OUTLOOK, outlook)                                                                            \
     X(PLAN, plan)                                                                                  \
     X(NOTICES, notices)                                                                            \
+    X(SHARE, share)                                                                                \
     X(ACTIVITIES, activities)                                                                      \
     X(SERIES, series)                                                                              \
     X(SESSION, session)                                                                            \

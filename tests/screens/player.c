@@ -106,6 +106,12 @@ static void show_more(struct player *player, const char *name)
     }
 }
 
+static void bring_today(struct player *player, const char *text)
+{
+    (void)text;
+    (void)world_tap(player->world, "#home.today");
+}
+
 static void show_paper(struct player *player, const struct slip_data *data, const char *name)
 {
     struct arena arena = {0};
@@ -434,6 +440,7 @@ static const struct {
     {"touches", count_touches},
     {"find", find},
     {"more", show_more},
+    {"today", bring_today},
     {"look", take_look},
     {"type", play_type},
     {"draw", play_draw},

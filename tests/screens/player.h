@@ -35,6 +35,7 @@
  *   desk WORD       answer, close: what the desk does about the last call
  *   find WHAT       tap, after turning pages until it is there
  *   more [NAME]     home's second page, where it has one, as show does
+ *   today           home's dates and notices come into reach, where the content is low
  *   look            a new visitor who likes it as player->look says
  *   slip [NAME]     the slip that was printed last; a picture of this name
  *   order [NAME]    the slip that came out at the counter last, in the same way
