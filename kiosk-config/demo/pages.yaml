@@ -1,5 +1,5 @@
 # 说明页 Pages to read. To add one: an id, a picture, a name, then sections of heading and body.
-# lists: amenities or grids puts those of the station above the sections.
+# lists: amenities or grids puts those of the station above the sections; grids can be found by estate, too.
 # Write the first sentence about whom it is for, the last about what to bring and where to go.
 # A section with ref: ID is shown as a row that leads to that page; older terminals show its body instead.
 #

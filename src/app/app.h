@@ -48,6 +48,7 @@
     X(PAGE, page)                                                                                  \
     X(POLICY, policy)                                                                              \
     X(OUTLOOK, outlook)                                                                            \
+    X(STEWARD, steward)                                                                            \
     X(PLAN, plan)                                                                                  \
     X(NOTICES, notices)                                                                            \
     X(SHARE, share)                                                                                \

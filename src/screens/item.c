@@ -7,6 +7,7 @@
 #include "chrome/menu.h"
 #include "chrome/written.h"
 #include "lending/lending.h"
+#include "plan/steward.h"
 #include "riders/riders.h"
 #include "screens/policy.h"
 #include "sessions/sessions.h"
@@ -374,6 +375,7 @@ static void body_page(const struct canvas *canvas, struct column *column)
     if (page->lists == PAGE_LIST_AMENITIES) {
         put_amenities(canvas, column);
     } else if (page->lists == PAGE_LIST_GRIDS) {
+        steward_put_row(canvas, column);
         put_grids(canvas, column);
     }
     put_leads(canvas, column, page);
