@@ -14,6 +14,55 @@ enum { CODE_BYTES_MAX = 362 };
 /* Of a panel 1080 wide. */
 enum { BUTTON_GAP = 12, CODE_PANEL = 660 };
 
+static bool ends_sentence(uint32_t point, char next)
+{
+    enum { FULL_STOP = 0x3002, WIDE_EXCLAMATION = 0xFF01, WIDE_QUESTION = 0xFF1F };
+    return point == FULL_STOP || point == WIDE_EXCLAMATION || point == WIDE_QUESTION ||
+           ((point == '.' || point == '!' || point == '?') && next == ' ');
+}
+
+/* How many bytes of it to take: whole sentences, since half a date or number misleads; else, where
+ * those would leave most of the room empty, whole words or characters. */
+static size_t beginning_len(const char *text, size_t most)
+{
+    size_t sentences = 0, words = 0, at = 0, bytes = 0;
+    for (size_t len = strlen(text); at < len; at += bytes) {
+        uint32_t point = utf8_next(text + at, len - at, &bytes);
+        if (at + bytes > most) {
+            break;
+        }
+        if (ends_sentence(point, text[at + bytes]) || text[at + bytes] == '\n') {
+            sentences = at + bytes;
+        }
+        if (point >= 0x80 || text[at + bytes] == ' ') {
+            words = at + bytes;
+        }
+    }
+    return sentences > most / 2 ? sentences : words > 0 ? words : at;
+}
+
+/* One that is higher than a column goes on in the next, under its title again. Puts all but its
+ * last part, which is left in *banner. */
+static void put_first_parts(const struct canvas *canvas, struct column *column,
+                            struct banner *banner)
+{
+    enum { PART_LEAST_BYTES = 32 };
+    for (;;) {
+        struct banner part = *banner;
+        size_t len = strlen(part.line);
+        while (len > PART_LEAST_BYTES &&
+               column_height(column, widget_banner, &part) > column->box.h) {
+            len = beginning_len(banner->line, len * 9 / 10);
+            part.line = arena_strndup(canvas->arena, banner->line, len);
+        }
+        if (banner->line[len] == '\0') {
+            return;
+        }
+        column_banner(column, &part);
+        banner->line += len + strspn(banner->line + len, " \n");
+    }
+}
+
 static int put_button(const struct ui *ui, struct box box, const struct button *button)
 {
     int width = widget_button_width(ui, button);
@@ -30,6 +79,7 @@ static void put_notice(const struct canvas *canvas, struct column *column,
                             .label = T(canvas, MSG_SHARE_OFFER),
                             .icon = "send",
                             .size = BUTTON_INLINE};
+    put_first_parts(canvas, column, &banner);
     int gap = style_px(&canvas->app->style, BUTTON_GAP);
     int both = column_height(column, widget_banner, &banner) + gap +
                column_height(column, put_button, &button);
@@ -76,33 +126,6 @@ static const struct notice *notice_of(const struct app *app)
         notice = notice_shown(app, i);
     }
     return notice;
-}
-
-static bool ends_sentence(uint32_t point, char next)
-{
-    enum { FULL_STOP = 0x3002, WIDE_EXCLAMATION = 0xFF01, WIDE_QUESTION = 0xFF1F };
-    return point == FULL_STOP || point == WIDE_EXCLAMATION || point == WIDE_QUESTION ||
-           ((point == '.' || point == '!' || point == '?') && next == ' ');
-}
-
-/* How many bytes of it to take: whole sentences, since half a date or number misleads; else, where
- * those would leave most of the room empty, whole words or characters. */
-static size_t beginning_len(const char *text, size_t most)
-{
-    size_t sentences = 0, words = 0, at = 0, bytes = 0;
-    for (size_t len = strlen(text); at < len; at += bytes) {
-        uint32_t point = utf8_next(text + at, len - at, &bytes);
-        if (at + bytes > most) {
-            break;
-        }
-        if (ends_sentence(point, text[at + bytes]) || text[at + bytes] == '\n') {
-            sentences = at + bytes;
-        }
-        if (point >= 0x80 || text[at + bytes] == ' ') {
-            words = at + bytes;
-        }
-    }
-    return sentences > most / 2 ? sentences : words > 0 ? words : at;
 }
 
 /* It is read on another day and far from here, so it says whose it is, and has no “tomorrow”. */
