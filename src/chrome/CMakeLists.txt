@@ -10,6 +10,7 @@ yizhan_library(chrome
     menu.c
     phone.c
     question.c
+    sentences.c
     series.c
     timeline.c
     title.c

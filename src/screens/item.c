@@ -5,6 +5,7 @@
 #include "app/scan.h"
 #include "base/str.h"
 #include "chrome/menu.h"
+#include "chrome/sentences.h"
 #include "chrome/written.h"
 #include "lending/lending.h"
 #include "plan/steward.h"
@@ -302,10 +303,12 @@ static int put_section(const struct ui *ui, struct box box, const char *heading,
     return in.y - box.y;
 }
 
-/* As many paragraphs as stand on one page, at least one; *rest is what is left, NULL if nothing. */
+/* As many paragraphs as stand on one page, or sentences of the first; *rest is what is left, NULL
+ * if nothing. */
 static const char *paragraphs_fitting(const struct canvas *canvas, struct column *column,
                                       const char *heading, const char *text, const char **rest)
 {
+    enum { PART_LEAST_BYTES = 32 };
     char *part = arena_printf(canvas->arena, "%s", text);
     char *cut = NULL;
     *rest = NULL;
@@ -313,6 +316,13 @@ static const char *paragraphs_fitting(const struct canvas *canvas, struct column
            (cut = strrchr(part, '\n')) != NULL) {
         *cut = '\0';
         *rest = text + (cut - part) + 1;
+    }
+    for (size_t len = strlen(part);
+         len > PART_LEAST_BYTES &&
+         column_height(column, put_section, heading, part) > column->box.h;) {
+        len = sentences_len(text, len * 9 / 10);
+        part[len] = '\0';
+        *rest = text + len + strspn(text + len, " ");
     }
     return part;
 }

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "base/utf8.h"
+#include "chrome/sentences.h"
 
 /* What the station has to say today: news, changes, what falls out; and each of them as a code
  * that holds its very text, for the residents' group chat. That needs no server. */
@@ -13,33 +13,6 @@
 enum { CODE_BYTES_MAX = 362 };
 /* Of a panel 1080 wide. */
 enum { BUTTON_GAP = 12, CODE_PANEL = 660 };
-
-static bool ends_sentence(uint32_t point, char next)
-{
-    enum { FULL_STOP = 0x3002, WIDE_EXCLAMATION = 0xFF01, WIDE_QUESTION = 0xFF1F };
-    return point == FULL_STOP || point == WIDE_EXCLAMATION || point == WIDE_QUESTION ||
-           ((point == '.' || point == '!' || point == '?') && next == ' ');
-}
-
-/* How many bytes of it to take: whole sentences, since half a date or number misleads; else, where
- * those would leave most of the room empty, whole words or characters. */
-static size_t beginning_len(const char *text, size_t most)
-{
-    size_t sentences = 0, words = 0, at = 0, bytes = 0;
-    for (size_t len = strlen(text); at < len; at += bytes) {
-        uint32_t point = utf8_next(text + at, len - at, &bytes);
-        if (at + bytes > most) {
-            break;
-        }
-        if (ends_sentence(point, text[at + bytes]) || text[at + bytes] == '\n') {
-            sentences = at + bytes;
-        }
-        if (point >= 0x80 || text[at + bytes] == ' ') {
-            words = at + bytes;
-        }
-    }
-    return sentences > most / 2 ? sentences : words > 0 ? words : at;
-}
 
 /* One that is higher than a column goes on in the next, under its title again. Puts all but its
  * last part, which is left in *banner. */
@@ -52,7 +25,7 @@ static void put_first_parts(const struct canvas *canvas, struct column *column,
         size_t len = strlen(part.line);
         while (len > PART_LEAST_BYTES &&
                column_height(column, widget_banner, &part) > column->box.h) {
-            len = beginning_len(banner->line, len * 9 / 10);
+            len = sentences_len(banner->line, len * 9 / 10);
             part.line = arena_strndup(canvas->arena, banner->line, len);
         }
         if (banner->line[len] == '\0') {
@@ -159,7 +132,7 @@ static void body_share(const struct canvas *canvas, struct column *column)
     bool is_cut = strlen(message) > CODE_BYTES_MAX;
     if (is_cut) {
         const char *tail = T(canvas, MSG_SHARE_REST);
-        size_t len = beginning_len(message, CODE_BYTES_MAX - strlen(tail));
+        size_t len = sentences_len(message, CODE_BYTES_MAX - strlen(tail));
         message = arena_printf(canvas->arena, "%.*s%s", (int)len, message, tail);
     }
     column_title(column, T(canvas, MSG_SHARE_OFFER), notice_title(canvas, notice));
