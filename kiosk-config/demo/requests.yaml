@@ -330,7 +330,7 @@ requests:
         kind: choice
         class: personal
         required: true
-        label: {zh: 想聊点什么, en: "What is it about?"}
+        label: {zh: 想聊点什么, en: "What shall we talk about?"}
         options:
           - {id: opinion, name: {zh: 对社区有意见, en: My views on the area}}
           - {id: peace, name: {zh: 帮忙说和说和, en: Making peace}}
@@ -707,7 +707,7 @@ requests:
         options: [{id: weekday, name: {zh: 工作日, en: Weekdays}}, {id: evening, name: {zh: 晚上, en: Evenings}}, {id: weekend, name: {zh: 周末, en: Weekends}}]
       - id: grid
         kind: choice
-        label: {zh: 想去哪一片帮忙, en: "Which neighbourhood?"}
+        label: {zh: 想去哪一片帮忙, en: "Which area?"}
         options: [{id: g1, name: {zh: 银发网格, en: Seniors' quarter}}, {id: g2, name: {zh: 文艺网格, en: Arts quarter}}, {id: g3, name: {zh: 新兴网格, en: Arcade quarter}}, {id: g4, name: {zh: 童行网格, en: Family quarter}}]
     urgencies:
       - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
