@@ -47,8 +47,11 @@ struct box menu_box(const struct style *style, struct box box, size_t large, siz
     int gap = style->gap_px, plain = (int)(n - large), at = (int)i - (int)large;
     int columns = menu_columns(style, plain), rows = (plain + columns - 1) / columns;
     if (large > 0) {
-        /* The large ones get a little more than their share of the height. */
+        /* The large ones get a little more than their share of the height, unless the others would
+         * then be too low for a finger. */
         int share = (box.h - rows * gap) * 23 / (23 + rows * 20);
+        int most = box.h - rows * (gap + style->touch_px);
+        share = share > most && most >= style->touch_px ? most : share;
         struct box top = rows > 0 ? box_cut_top(&box, share) : box;
         box_cut_top(&box, gap);
         if (i < large) {
