@@ -108,7 +108,7 @@ static void fail_path(struct checker *checker, struct folder_files *folder, enum
 {
     folder->status = status;
     checker->has_unread = true;
-    check_say(checker, WHOLE_FILE, msg);
+    check_say(checker, WHOLE_FILE, (int)msg);
 }
 
 static void add_file(struct checker *checker, struct folder_files *folder, const char *station)
