@@ -25,11 +25,9 @@ enum status figures_read(struct store *store, instant now, struct figures *out)
 {
     struct db *db = store->db;
     struct figures figures = {0};
-    char revision[META_VALUE_MAX], at[META_VALUE_MAX];
+    char revision[META_VALUE_MAX];
     db_clear(db);
-    if (store_meta_get(store, META_BACKED_UP_AT, at, sizeof at)) {
-        str_to_int(at, 0, INT64_MAX, &figures.backed_up_at);
-    }
+    figures.backed_up_at = store_meta_int(store, META_BACKED_UP_AT, 0);
     if (store_setting_get(store, "revision", revision, sizeof revision)) {
         str_to_int(revision, 0, INT64_MAX, &figures.revision);
     }
@@ -51,6 +49,7 @@ enum status figures_read(struct store *store, instant now, struct figures *out)
     return status;
 }
 
+/* Outside a batch store_meta_int_set would keep a failure to itself. */
 enum status figures_note_backup(struct store *store, instant at)
 {
     char text[32];
