@@ -81,7 +81,7 @@ function(yizhan_test name)
   add_test(NAME ${name} COMMAND ${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 
-foreach(folder base picture lang domain typed content export edit db formats catalogue store members reststop booking mechanisms trust fleet ledger desk spreadsheet people care alarm wall matching teams roster office studio counter sync entry face ui render slip speech prepare intent access app chrome plan work lending upkeep riders arrange forms sessions community screens audio hub shell ctl)
+foreach(folder base picture lang domain typed content export edit db formats catalogue store members reststop booking mechanisms trust fleet ledger desk spreadsheet people care alarm wall matching teams roster figures supplement census map reports office paper studio counter sync entry face ui render slip speech prepare intent access app chrome plan work lending upkeep riders arrange forms sessions community screens audio hub shell ctl)
   if(EXISTS ${PROJECT_SOURCE_DIR}/src/${folder}/CMakeLists.txt)
     add_subdirectory(src/${folder})
   endif()

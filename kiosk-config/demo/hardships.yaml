@@ -2,6 +2,7 @@
 #   name      as staff say it; an imported table may have it in its column 类别, or in its title
 #   line      who belongs to it
 #   found_by  what else offices' tables call it, with spaces between
+#   in_public true lets a figure on screens for all say how many there are; never for classes that shame or endanger
 # Keep an id once people are entered under it.
 hardships:
   - id: destitute
@@ -16,13 +17,16 @@ hardships:
     name: {zh: 独居老人, en: Old and alone}
     line: {zh: 60 岁以上，一个人住, en: "Over 60, lives alone"}
     found_by: {zh: 独居 孤寡 孤寡老人, en: alone}
+    in_public: true
   - id: empty-nest
     name: {zh: 空巢老人, en: Children away}
     line: {zh: 子女不在身边, en: Their children live elsewhere}
     found_by: {zh: 空巢, en: nest}
+    in_public: true
   - id: very-old
     name: {zh: 高龄老人, en: Over 80}
     found_by: {zh: 高龄, en: old}
+    in_public: true
   - id: disabled
     name: {zh: 残疾人, en: Disabled}
     found_by: {zh: 残疾 残障 重残, en: disability}

@@ -18,23 +18,6 @@ int care_way_parse(const char *word)
     return words_find(ways, word);
 }
 
-/* The list under this key, each object of it read into `size` bytes. */
-static const void *read_each(struct reader *reader, const json_t *row, const char *key, size_t most,
-                             size_t size, void (*read)(struct reader *, const json_t *, void *),
-                             size_t *len)
-{
-    const json_t *list = read_array(reader, row, key, len);
-    if (*len > most) {
-        read_fail(reader, key, "a shorter list");
-        *len = 0;
-    }
-    char *all = arena_array(reader->arena, *len + 1, size);
-    for (size_t i = 0; i < *len; i++) {
-        read(reader, json_array_get(list, i), all + i * size);
-    }
-    return all;
-}
-
 static void read_kind(struct reader *reader, const json_t *row, void *out)
 {
     struct care_kind *kind = out;

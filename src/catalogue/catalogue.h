@@ -407,6 +407,11 @@ struct catalogue {
     size_t broadcasts_len;
     const struct roster *rosters;
     size_t rosters_len;
+    const struct figure *figures; /* catalogue/figures.h */
+    const struct overview *overviews;
+    const struct report *reports;
+    const struct map *maps;
+    size_t figures_len, overviews_len, reports_len, maps_len;
     struct calendar calendar; /* all years in one */
     const struct feast *feasts;
     size_t feasts_len;

@@ -6,6 +6,7 @@
 #include "catalogue/alarm.h"
 #include "catalogue/care.h"
 #include "catalogue/catalogue_read.h"
+#include "catalogue/figures.h"
 #include "catalogue/matching.h"
 #include "catalogue/roster.h"
 #include "catalogue/teams.h"
@@ -61,6 +62,10 @@ static const struct list lists[] = {
     LIST(CONTENT_OCCASION, struct occasion, read_occasion, occasions),
     LIST(CONTENT_BROADCAST, struct broadcast, read_broadcast, broadcasts),
     LIST(CONTENT_ROSTER, struct roster, read_roster, rosters),
+    LIST(CONTENT_FIGURE, struct figure, read_figure, figures),
+    LIST(CONTENT_OVERVIEW, struct overview, read_overview, overviews),
+    LIST(CONTENT_REPORT, struct report, read_report, reports),
+    LIST(CONTENT_MAP, struct map, read_map, maps),
 };
 
 struct parsed {

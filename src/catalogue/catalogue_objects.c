@@ -278,11 +278,13 @@ void read_page(struct reader *reader, const json_t *row, void *out)
 
 void read_hardship(struct reader *reader, const json_t *row, void *out)
 {
-    *(struct hardship *)out = (struct hardship){.id = read_string(reader, row, "id"),
-                                                .station = read_string(reader, row, "station"),
-                                                .name = read_text(reader, row, "name"),
-                                                .line = read_text(reader, row, "line"),
-                                                .found_by = read_text(reader, row, "found_by")};
+    *(struct hardship *)out =
+        (struct hardship){.id = read_string(reader, row, "id"),
+                          .station = read_string(reader, row, "station"),
+                          .name = read_text(reader, row, "name"),
+                          .line = read_text(reader, row, "line"),
+                          .found_by = read_text(reader, row, "found_by"),
+                          .is_in_public = read_bool(reader, row, "in_public")};
 }
 
 void read_estate(struct reader *reader, const json_t *row, void *out)

@@ -254,3 +254,19 @@ const char *const *read_strings(struct reader *reader, const json_t *object, con
     }
     return strings;
 }
+
+const void *read_each(struct reader *reader, const json_t *row, const char *key, size_t most,
+                      size_t size, void (*read)(struct reader *, const json_t *, void *),
+                      size_t *len)
+{
+    const json_t *list = read_array(reader, row, key, len);
+    if (*len > most) {
+        read_fail(reader, key, "a shorter list");
+        *len = 0;
+    }
+    char *all = arena_array(reader->arena, *len + 1, size);
+    for (size_t i = 0; i < *len; i++) {
+        read(reader, json_array_get(list, i), all + i * size);
+    }
+    return all;
+}

@@ -57,6 +57,10 @@ const day_number *read_days(struct reader *reader, const json_t *object, const c
                             size_t *len);
 const char *const *read_strings(struct reader *reader, const json_t *object, const char *key,
                                 size_t *len);
+/* The list under this key, each object of it read into `size` bytes. */
+const void *read_each(struct reader *reader, const json_t *row, const char *key, size_t most,
+                      size_t size, void (*read)(struct reader *, const json_t *, void *),
+                      size_t *len);
 
 /* One row's object into its struct; out is zeroed. */
 void read_station(struct reader *reader, const json_t *row, void *out);

@@ -30,6 +30,7 @@ struct hardship {
     const char *id, *station;
     struct text name, line;
     struct text found_by; /* what else the tables of offices call it, with spaces between */
+    bool is_in_public;    /* how many there are may stand on screens for all */
 };
 
 struct landmark {

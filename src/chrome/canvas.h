@@ -60,7 +60,7 @@ struct banner warning_banner(const struct canvas *canvas, const struct draft_war
 /* What a request's due time is for; known words where content has none. */
 const char *due_words(const struct canvas *canvas, const char *request, const char *urgency);
 /* What stands in a time limit's place while nobody has received what it would be for. */
-struct figure untold_figure(const struct canvas *canvas);
+struct readout untold_figure(const struct canvas *canvas);
 /* A place on a slip: who reads no Chinese has it in both languages, to show it to somebody. */
 const char *slip_place_words(struct arena *arena, enum lang lang, struct text place);
 /* At a slip's foot; NULL while nobody knows the time. */

@@ -160,7 +160,7 @@ void column_section(struct column *column, const char *title, const char *hint);
 void column_rows(struct column *column, const struct row *rows, size_t n);
 void column_facts(struct column *column, enum facts_kind kind, const struct fact *facts, size_t n);
 /* A time or number that counts, on a card. */
-void column_figure(struct column *column, const struct figure *figure);
+void column_figure(struct column *column, const struct readout *figure);
 /* The same, left out where it would need another page. */
 void column_facts_if_room(struct column *column, enum facts_kind kind, const struct fact *facts,
                           size_t n);

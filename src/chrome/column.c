@@ -173,10 +173,10 @@ void column_section(struct column *column, const char *title, const char *hint)
     page_section(&column->ui, box, title, hint);
 }
 
-void column_figure(struct column *column, const struct figure *figure)
+void column_figure(struct column *column, const struct readout *figure)
 {
     column_space(column);
-    column_put(column, card_figure, figure);
+    column_put(column, card_readout, figure);
     column_note_matter(column);
 }
 

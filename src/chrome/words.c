@@ -195,12 +195,12 @@ const char *due_words(const struct canvas *canvas, const char *request, const ch
     return text_is_empty(promise) ? T(canvas, MSG_RESULT_DUE) : canvas_text(canvas, promise);
 }
 
-struct figure untold_figure(const struct canvas *canvas)
+struct readout untold_figure(const struct canvas *canvas)
 {
-    return (struct figure){.icon = "phone",
-                           .label = T(canvas, MSG_RESULT_UNTOLD),
-                           .value = desk_phone(canvas->app).number,
-                           .type = TYPE_TITLE};
+    return (struct readout){.icon = "phone",
+                            .label = T(canvas, MSG_RESULT_UNTOLD),
+                            .value = desk_phone(canvas->app).number,
+                            .type = TYPE_TITLE};
 }
 
 size_t facts_of(const struct canvas *canvas, const struct facts *facts, struct fact out[FACTS_MAX])

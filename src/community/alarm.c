@@ -131,7 +131,7 @@ static void put_duty(const struct canvas *canvas, struct column *column)
         label = T(canvas, has_other ? MSG_SOS_DUTY_PHONE : MSG_CALL_PHONE);
     }
     column_figure(column,
-                  &(struct figure){.label = label, .value = phone.number, .type = TYPE_CODE});
+                  &(struct readout){.label = label, .value = phone.number, .type = TYPE_CODE});
 }
 
 static void body_sos(const struct canvas *canvas, struct column *column)

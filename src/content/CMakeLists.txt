@@ -14,5 +14,6 @@ yizhan_library(content
     rules_request.c rules_sound.c rules_staff.c rules_surprise.c schema.c schema_bookable.c
     section.c value.c walk.c whole.c
     schema_alarm.c schema_care.c schema_wall.c schema_matching.c schema_teams.c schema_roster.c schema_people.c
+    schema_figures.c
     ${CMAKE_CURRENT_BINARY_DIR}/icons.c
   LINKS picture speech typed lang domain base PkgConfig::JANSSON)

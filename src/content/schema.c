@@ -573,5 +573,9 @@ const struct section sections[] = {
     {"occasions", CONTENT_OCCASION, SECTION_LIST, SCOPE_STATION, &occasion_shape},
     {"broadcasts", CONTENT_BROADCAST, SECTION_LIST, SCOPE_STATION, &broadcast_shape},
     {"roster", CONTENT_ROSTER, SECTION_ONE, SCOPE_STATION, &roster_shape},
+    {"figures", CONTENT_FIGURE, SECTION_LIST, SCOPE_ANY, &figure_shape},
+    {"overviews", CONTENT_OVERVIEW, SECTION_LIST, SCOPE_ANY, &overview_shape},
+    {"reports", CONTENT_REPORT, SECTION_LIST, SCOPE_ANY, &report_shape},
+    {"maps", CONTENT_MAP, SECTION_LIST, SCOPE_STATION, &map_shape},
 };
 const size_t sections_len = LEN(sections);

@@ -112,5 +112,6 @@ extern const struct shape wall_shape, photo_shape;
 extern const struct shape help_shape, partner_shape, matching_shape;
 extern const struct shape team_shape, occasion_shape, broadcast_shape;
 extern const struct shape roster_shape;
+extern const struct shape figure_shape, overview_shape, report_shape, map_shape;
 
 #endif

@@ -6,7 +6,7 @@
 #include "ctl/ctl.h"
 #include "ctl/sealed.h"
 #include "office/mechanisms.h"
-#include "store/figures.h"
+#include "store/gauges.h"
 
 /* For status and /metrics. The copy is good without it. */
 static void note_backup(const struct hub_place *place, const struct env *env)
@@ -21,7 +21,7 @@ static void note_backup(const struct hub_place *place, const struct env *env)
                                     .leaves_log = true,
                                     .older = STORE_OLDER_STAYS};
     if (store_open(&options, &store, why, sizeof why) != OK ||
-        figures_note_backup(store, env->wall(env->ctx)) != OK) {
+        gauges_note_backup(store, env->wall(env->ctx)) != OK) {
         fprintf(stderr, "%s: warning: %s cannot be written, so status will not tell of this copy\n",
                 place->program->name, place->db);
     }

@@ -7,8 +7,8 @@
 #include "ctl/ctl.h"
 #include "fleet/trouble.h"
 #include "lang/text.h"
-#include "store/figures.h"
 #include "store/fleet.h"
+#include "store/gauges.h"
 #include "trust/ticket.h"
 
 static void print_vitals(const struct vitals *vitals)
@@ -72,7 +72,7 @@ static void print_backup(instant at, instant now)
 static void print_ops(const struct op_tally *tally)
 {
     for (int kind = 0; kind <= OP_KIND_COUNT; kind++) {
-        for (int code = 0; code < FIGURE_VERDICTS; code++) {
+        for (int code = 0; code < GAUGE_VERDICTS; code++) {
             if (tally->counts[kind][code] > 0) {
                 printf("ops %-12s %-12s %" PRId64 "\n",
                        kind < OP_KIND_COUNT ? op_kind_word((enum op_kind)kind) : "other",
@@ -84,12 +84,12 @@ static void print_ops(const struct op_tally *tally)
 
 static int print_status(const struct program *program, struct ctl *ctl)
 {
-    struct figures figures;
+    struct gauges figures;
     struct op_tally tally = {0};
     char key[META_VALUE_MAX] = "none yet";
     char url[META_VALUE_MAX] = "none yet";
-    if (figures_read(ctl->store, ctl->env.wall(ctl->env.ctx), &figures) != OK ||
-        figures_tally_ops(ctl->store, &tally) != OK) {
+    if (gauges_read(ctl->store, ctl->env.wall(ctl->env.ctx), &figures) != OK ||
+        gauges_tally_ops(ctl->store, &tally) != OK) {
         return ctl_fail(program, "the database cannot be read");
     }
     if (store_meta_get(ctl->store, "hub_key", key, sizeof key)) {

@@ -57,7 +57,11 @@ enum { CONTENT_NAME_MAX = 32 };
     X(TEAM, "team")                                                                                \
     X(OCCASION, "occasion")                                                                        \
     X(BROADCAST, "broadcast")                                                                      \
-    X(ROSTER, "roster") /* a station's posts, courses and routines */
+    X(ROSTER, "roster")     /* a station's posts, courses and routines */                          \
+    X(FIGURE, "figure")     /* what is counted, and when it needs attention */                     \
+    X(OVERVIEW, "overview") /* tables of figures that belong together */                           \
+    X(REPORT, "report")     /* 报表: the street's own form, mapped to figures */                 \
+    X(MAP, "map")           /* a picture that figures colour */
 
 #define CONTENT_KIND_ENUM(name, word) CONTENT_##name,
 enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
@@ -251,6 +255,63 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
 
 #define ROUTINE_EVERY_LIST(X)                                                                      \
     X(DAY, "day") X(WEEK, "week") X(MONTH, "month") X(QUARTER, "quarter") X(YEAR, "year")
+
+/* What a figure can count; figures/measure.c says how. A stock is what is so on a day, a flow what
+ * happened in a period. */
+#define MEASURE_LIST(X)                                                                            \
+    X(RESIDENTS, "residents")                                                                      \
+    X(IN_NEED, "in-need")                                                                          \
+    X(HOUSEHOLDS, "households")                                                                    \
+    X(LIVING_ALONE, "living-alone")                                                                \
+    X(BUILDINGS, "buildings")                                                                      \
+    X(WITHOUT_LIFT, "without-lift")                                                                \
+    X(CARE_FILES, "care-files")                                                                    \
+    X(CARE_LATE, "care-late")                                                                      \
+    X(OPEN, "open")                                                                                \
+    X(OVERDUE, "overdue")                                                                          \
+    X(UNANSWERED, "unanswered")                                                                    \
+    X(OFFERS, "offers")                                                                            \
+    X(JOBS, "jobs")                                                                                \
+    X(PARTNERS, "partners")                                                                        \
+    X(SERVICES, "services")                                                                        \
+    X(SPECIAL_SERVICES, "special-services")                                                        \
+    X(POSTS, "posts")                                                                              \
+    X(VOLUNTEERS, "volunteers")                                                                    \
+    X(FILED, "filed") /* the first flow */                                                         \
+    X(SETTLED, "settled")                                                                          \
+    X(SETTLED_IN_TIME, "settled-in-time")                                                          \
+    X(RATED, "rated")                                                                              \
+    X(SATISFIED, "satisfied")                                                                      \
+    X(ORDERED, "ordered")                                                                          \
+    X(VISITS, "visits")                                                                            \
+    X(CALLS, "calls")                                                                              \
+    X(BOOKED, "booked")                                                                            \
+    X(ARRIVED, "arrived")                                                                          \
+    X(EVENTS, "events")                                                                            \
+    X(ATTENDANCE, "attendance")                                                                    \
+    X(VOLUNTEER_HOURS, "volunteer-hours")                                                          \
+    X(CHECK_INS, "check-ins")                                                                      \
+    X(LOANS, "loans")                                                                              \
+    X(HAND_OUTS, "hand-outs")                                                                      \
+    X(ALARMS, "alarms")                                                                            \
+    X(ALARMS_IN_TIME, "alarms-in-time")                                                            \
+    X(POSTED, "posted")                                                                            \
+    X(FULFILLED, "fulfilled")                                                                      \
+    X(ENTERED, "entered") /* nothing but what staff enter */
+
+/* Of which days a column of a report tells, beside the period that is asked for. */
+#define REPORT_SPAN_LIST(X)                                                                        \
+    X(PERIOD, "period")                                                                            \
+    X(BEFORE, "before")           /* 上月, 上季度 */                                          \
+    X(YEAR_SO_FAR, "year-so-far") /* 本年累计 */                                               \
+    X(YEAR_BEFORE, "year-before") /* 上年同期 */
+
+enum {
+    TABLE_FIGURES_MAX = 12,
+    OVERVIEW_TABLES_MAX = 12,
+    REPORT_COLUMNS_MAX = 14,
+    REPORT_ROWS_MAX = 120
+};
 
 enum {
     CARE_KINDS_MAX = 8,

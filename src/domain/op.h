@@ -184,7 +184,11 @@
     X(ROSTER_CHANGE, "roster_change")                                                              \
     X(ROSTER_END, "roster_end")                                                                    \
     X(ROSTER_TRAIN, "roster_train")                                                                \
-    X(ROSTER_DONE, "roster_done")
+    X(ROSTER_DONE, "roster_done")                                                                  \
+    X(CENSUS, "census")                                                                            \
+    X(SUPPLEMENT, "supplement")                                                                    \
+    X(SUPPLEMENT_DROP, "supplement_drop")                                                          \
+    X(MAP_PIN, "map_pin")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -19,5 +19,7 @@ extern const int migrations_len;
 /* The parts of format 10, each in a file of its name. */
 extern const char format_10_alarm[], format_10_people[], format_10_care[], format_10_wall[],
     format_10_matching[], format_10_teams[], format_10_roster[];
+/* … and of format 11. */
+extern const char format_11_figures[], format_11_census[], format_11_supplement[], format_11_map[];
 
 #endif

@@ -24,7 +24,7 @@ static void put_ops(struct buf *out, const struct op_tally *tally)
     put_head(out, "ops_total", "counter", "Ops by kind and first verdict.");
     for (int kind = 0; kind <= OP_KIND_COUNT; kind++) {
         const char *word = kind < OP_KIND_COUNT ? op_kind_word((enum op_kind)kind) : "other";
-        for (int code = 0; code < FIGURE_VERDICTS; code++) {
+        for (int code = 0; code < GAUGE_VERDICTS; code++) {
             if (tally->counts[kind][code] > 0) {
                 buf_printf(out, "yizhan_ops_total{kind=\"%s\",verdict=\"%s\"} %" PRId64 "\n", word,
                            verdict_code_word((enum verdict_code)code), tally->counts[kind][code]);
@@ -74,7 +74,7 @@ static void put_answers(struct buf *out, const struct http_counts *counts)
     }
 }
 
-static void put_figures(struct buf *out, const struct figures *figures)
+static void put_figures(struct buf *out, const struct gauges *figures)
 {
     put_one(out, "revision", "gauge", "The content revision in force.", figures->revision);
     put_one(out, "feed_head", "counter", "The last seq of the feed.", figures->feed_head);
@@ -92,7 +92,7 @@ static void put_figures(struct buf *out, const struct figures *figures)
     put_head(out, "staff_items", "gauge", "Things that staff must look at.");
     bool has_parked = false;
     for (size_t i = 0; i < figures->staff_len; i++) {
-        const struct figure_staff *staff = &figures->staff[i];
+        const struct gauge_staff *staff = &figures->staff[i];
         has_parked = has_parked || str_equal(staff->kind, "parked");
         buf_printf(out, "yizhan_staff_items{kind=\"%s\"} %" PRId64 "\n", staff->kind, staff->items);
     }
@@ -174,8 +174,8 @@ const char *metrics_text(struct arena *arena, struct store *reader, struct op_ta
                          const struct shell_figures *shell, const struct http_counts *counts,
                          instant now)
 {
-    struct figures figures;
-    if (figures_tally_ops(reader, tally) != OK || figures_read(reader, now, &figures) != OK) {
+    struct gauges figures;
+    if (gauges_tally_ops(reader, tally) != OK || gauges_read(reader, now, &figures) != OK) {
         return NULL;
     }
     struct buf out = {0};

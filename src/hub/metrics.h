@@ -8,7 +8,7 @@
 #include "base/arena.h"
 #include "base/instant.h"
 #include "hub/shell.h"
-#include "store/figures.h"
+#include "store/gauges.h"
 #include "store/store.h"
 
 enum { HTTP_CLASSES = 6 }; /* answers by the status's first digit */

@@ -373,7 +373,7 @@ void routes_init(struct shell *shell, struct store *reader, const struct env *en
     routes->env = env;
     pthread_mutex_init(&routes->pages, NULL);
     /* The long count, before anybody waits for it. */
-    if (figures_tally_ops(reader, &routes->tally) != OK) {
+    if (gauges_tally_ops(reader, &routes->tally) != OK) {
         LOG_WARN("the ops cannot be counted");
     }
     *out = routes;

@@ -53,10 +53,10 @@ static void put_given(const struct canvas *canvas, struct column *column,
     bool has_slip = submission->intent.hand_out.has_slip;
     if (has_slip) {
         column_figure(column,
-                      &(struct figure){.icon = "ticket",
-                                       .label = T(canvas, MSG_SUPPLY_NUMBER),
-                                       .value = TN(canvas, supply_number(&submission->answer.op)),
-                                       .type = TYPE_CODE});
+                      &(struct readout){.icon = "ticket",
+                                        .label = T(canvas, MSG_SUPPLY_NUMBER),
+                                        .value = TN(canvas, supply_number(&submission->answer.op)),
+                                        .type = TYPE_CODE});
     }
     column_banner(column,
                   &(struct banner){TONE_GOOD, "pin", canvas_text(canvas, supply->article.line),

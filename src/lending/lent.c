@@ -39,11 +39,11 @@ static void put_due(const struct canvas *canvas, struct column *column)
     bool is_timed = verdict->code == VERDICT_ACCEPTED && verdict->due_at != 0;
     if (is_timed || lendable) {
         column_figure(column,
-                      &(struct figure){.icon = "clock",
-                                       .label = T(canvas, MSG_LEND_UNTIL),
-                                       .value = is_timed ? thing_due(canvas, verdict->due_at)
-                                                         : thing_term(canvas, lendable),
-                                       .type = TYPE_TITLE});
+                      &(struct readout){.icon = "clock",
+                                        .label = T(canvas, MSG_LEND_UNTIL),
+                                        .value = is_timed ? thing_due(canvas, verdict->due_at)
+                                                          : thing_term(canvas, lendable),
+                                        .type = TYPE_TITLE});
     }
     if (verdict->reason == REASON_OVERDUE || verdict->reason == REASON_PAUSED) {
         const char *when = text_day(canvas->arena, canvas->lang, verdict->until);

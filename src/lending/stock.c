@@ -130,7 +130,7 @@ static void put_one(const struct canvas *canvas, struct column *column,
     const struct app *app = canvas->app;
     column_title(column, canvas_text(canvas, article->name), stock_line(canvas, article));
     work_put_news(canvas, column);
-    column_figure(column, &(struct figure){
+    column_figure(column, &(struct readout){
                               .icon = article->icon,
                               .label = T(canvas, is_typed(app) ? MSG_STOCK_COUNTED : MSG_STOCK_IS),
                               .value = is_typed(app) ? app->visit.staff.looked_for

@@ -46,6 +46,11 @@
     X(recap)                                                                                       \
     X(volunteer)                                                                                   \
     X(roster)                                                                                      \
+    X(figures)                                                                                     \
+    X(map)                                                                                         \
+    X(reports)                                                                                     \
+    X(supplement)                                                                                  \
+    X(census)                                                                                      \
     X(ticket)                                                                                      \
     X(shared)                                                                                      \
     X(tidy)

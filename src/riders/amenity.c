@@ -120,9 +120,9 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct amenity *amenity = amenity_of(canvas->app);
     const char *state = amenity_tag(canvas, amenity, AMENITY_WHOLE).label;
-    column_figure(column, &(struct figure){.label = T(canvas, MSG_AMENITY_NOW),
-                                           .value = state ? state : T(canvas, MSG_AMENITY_WORKS),
-                                           .type = TYPE_TITLE});
+    column_figure(column, &(struct readout){.label = T(canvas, MSG_AMENITY_NOW),
+                                            .value = state ? state : T(canvas, MSG_AMENITY_WORKS),
+                                            .type = TYPE_TITLE});
     put_says(canvas, column, amenity);
     put_news(canvas, column, amenity); /* below: nothing moves under the finger */
 }

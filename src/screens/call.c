@@ -79,9 +79,9 @@ static void put_phone(const struct canvas *canvas, struct column *column)
     }
     if (phone.number[0] != '\0') {
         column_figure(column,
-                      &(struct figure){.label = desk_phone_words(canvas, &phone, MSG_CALL_PHONE),
-                                       .value = phone.number,
-                                       .type = TYPE_CODE});
+                      &(struct readout){.label = desk_phone_words(canvas, &phone, MSG_CALL_PHONE),
+                                        .value = phone.number,
+                                        .type = TYPE_CODE});
     }
     written_put_number(canvas, column);
 }

@@ -117,7 +117,7 @@ static void put_when(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     if (submission_is_untold(&app->visit.submission)) {
-        struct figure untold = untold_figure(canvas);
+        struct readout untold = untold_figure(canvas);
         untold.type = TYPE_DISPLAY;
         column_figure(column, &untold);
         return;
@@ -153,12 +153,12 @@ static void put_when(const struct canvas *canvas, struct column *column)
         moment = TF(canvas, MSG_DAY_BEFORE, moment);
         label = due_words(canvas, intent->file.request, intent->file.urgency);
     }
-    column_figure(
-        column, &(struct figure){.icon = is_booking ? "calendar" : "clock",
-                                 .label = label,
-                                 .side = text_left(canvas->arena, canvas->lang, at, app->setup.now),
-                                 .value = moment,
-                                 .type = TYPE_DISPLAY});
+    column_figure(column, &(struct readout){
+                              .icon = is_booking ? "calendar" : "clock",
+                              .label = label,
+                              .side = text_left(canvas->arena, canvas->lang, at, app->setup.now),
+                              .value = moment,
+                              .type = TYPE_DISPLAY});
 }
 
 /* A page with room for more than what has to be said. */

@@ -201,7 +201,7 @@ static void put_request_due(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
     if (ticket->is_untold) {
-        struct figure untold = untold_figure(canvas);
+        struct readout untold = untold_figure(canvas);
         column_figure(column, &untold);
         return;
     }
@@ -223,12 +223,12 @@ static void put_request_due(const struct canvas *canvas, struct column *column)
     if (!is_settled(ticket)) {
         if (ticket_is_open(ticket)) {
             column_figure(column,
-                          &(struct figure){.icon = "clock",
-                                           .label = due_label(canvas, ticket),
-                                           .side = time_left(canvas, ticket->due_at),
-                                           .value = TF(canvas, MSG_DAY_BEFORE,
-                                                       moment_words(canvas, ticket->due_at)),
-                                           .type = TYPE_TITLE});
+                          &(struct readout){.icon = "clock",
+                                            .label = due_label(canvas, ticket),
+                                            .side = time_left(canvas, ticket->due_at),
+                                            .value = TF(canvas, MSG_DAY_BEFORE,
+                                                        moment_words(canvas, ticket->due_at)),
+                                            .type = TYPE_TITLE});
         }
         return;
     }
@@ -308,7 +308,7 @@ static void put_booking_start(const struct canvas *canvas, struct column *column
     bool is_ahead = ticket_is_open(ticket) && ticket->starts_at > canvas->app->setup.now;
     column_figure(
         column,
-        &(struct figure){
+        &(struct readout){
             .icon = "calendar",
             .label = T(canvas, is_off     ? MSG_TICKET_WAS
                                : has_turn ? MSG_BOOKED_TURN
@@ -341,19 +341,19 @@ static void put_agreed(const struct canvas *canvas, struct column *column)
     if (ticket->agreed_at == 0 || !ticket_is_open(ticket) || is_settled(ticket)) {
         return;
     }
-    column_figure(column,
-                  &(struct figure){.icon = "calendar",
-                                   .label = T(canvas, MSG_TICKET_AGREED),
-                                   .value = arena_printf(canvas->arena, "%s %s", day,
-                                                         text_span(canvas->arena, ticket->agreed_at,
-                                                                   ticket->agreed_until)),
-                                   .type = TYPE_TITLE});
+    column_figure(
+        column, &(struct readout){.icon = "calendar",
+                                  .label = T(canvas, MSG_TICKET_AGREED),
+                                  .value = arena_printf(canvas->arena, "%s %s", day,
+                                                        text_span(canvas->arena, ticket->agreed_at,
+                                                                  ticket->agreed_until)),
+                                  .type = TYPE_TITLE});
     if (ticket->door_word[0] == '\0') {
         column_banner(
             column, &(struct banner){TONE_BLUE, "key", T(canvas, MSG_TICKET_DOOR_WORD_SCAN), NULL});
         return;
     }
-    column_figure(column, &(struct figure){
+    column_figure(column, &(struct readout){
                               .icon = "key",
                               .label = T(canvas, MSG_TICKET_DOOR_WORD),
                               .value = door_word_in(canvas->arena, canvas->lang, ticket->door_word),

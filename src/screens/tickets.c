@@ -138,13 +138,13 @@ static const char *number_trouble(const struct canvas *canvas)
 /* What to look for on the slip, where there is room between field and keys. */
 static void put_where_number_is(const struct canvas *canvas, struct box box)
 {
-    struct figure figure = {.icon = "ticket",
-                            .label = T(canvas, MSG_TICKETS_NUMBER_WHERE),
-                            .value = NUMBER_PATTERN,
-                            .type = TYPE_TITLE};
+    struct readout figure = {.icon = "ticket",
+                             .label = T(canvas, MSG_TICKETS_NUMBER_WHERE),
+                             .value = NUMBER_PATTERN,
+                             .type = TYPE_TITLE};
     struct ui dry = widget_dry(&canvas->ui);
-    if (card_figure(&dry, (struct box){box.x, box.y, box.w, 0}, &figure) <= box.h) {
-        card_figure(&canvas->ui, (struct box){box.x, box.y, box.w, 0}, &figure);
+    if (card_readout(&dry, (struct box){box.x, box.y, box.w, 0}, &figure) <= box.h) {
+        card_readout(&canvas->ui, (struct box){box.x, box.y, box.w, 0}, &figure);
     }
 }
 

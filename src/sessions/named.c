@@ -94,7 +94,7 @@ static void body(const struct canvas *canvas, struct column *column)
     if (is_ready(app)) {
         bool is_clearing = str_equal(who, NAMED_NOBODY);
         column_figure(column,
-                      &(struct figure){
+                      &(struct readout){
                           .icon = is_clearing ? "trash" : "user",
                           .label = T(canvas, is_clearing                   ? MSG_NAMED_CLEAR
                                              : str_equal(who, NAMED_CHILD) ? MSG_NAMED_IS_CHILD

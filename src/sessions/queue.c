@@ -182,11 +182,11 @@ static void body_number(const struct canvas *canvas, struct column *column)
                       &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_QUEUE_NONE), NULL});
         return;
     }
-    column_figure(column, &(struct figure){.icon = "ticket",
-                                           .label = T(canvas, MSG_QUEUE_YOURS),
-                                           .side = ahead_words(canvas),
-                                           .value = own_number(canvas),
-                                           .type = TYPE_CLOCK});
+    column_figure(column, &(struct readout){.icon = "ticket",
+                                            .label = T(canvas, MSG_QUEUE_YOURS),
+                                            .side = ahead_words(canvas),
+                                            .value = own_number(canvas),
+                                            .type = TYPE_CLOCK});
     bool has_paper =
         submission->job_state != PRINTER_JOB_FAILED && submission->job_state != PRINTER_JOB_WAITING;
     column_banner(

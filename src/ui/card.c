@@ -2,35 +2,35 @@
 
 #include "ui/part.h"
 
-int card_figure(const struct ui *ui, struct box box, const struct figure *figure)
+int card_readout(const struct ui *ui, struct box box, const struct readout *readout)
 {
     const struct style *st = ui->style;
     int pad = part_px(ui, 28);
-    struct text_block label = {.utf8 = figure->label,
+    struct text_block label = {.utf8 = readout->label,
                                .type = TYPE_LEAD,
                                .role = ROLE_TEXT,
-                               .secrecy = figure->secrecy,
+                               .secrecy = readout->secrecy,
                                .ink = st->ink2,
                                .back = st->surface};
-    struct text_block value = {.utf8 = figure->value,
-                               .type = figure->type,
+    struct text_block value = {.utf8 = readout->value,
+                               .type = readout->type,
                                .face = FACE_BOLD,
                                .line_height = LINES_TITLE,
                                .role = ROLE_TEXT,
-                               .secrecy = figure->secrecy,
+                               .secrecy = readout->secrecy,
                                .back = st->surface};
-    struct text_block side = {.utf8 = figure->side,
+    struct text_block side = {.utf8 = readout->side,
                               .type = TYPE_LEAD,
                               .face = FACE_BOLD,
                               .align = ALIGN_RIGHT,
                               .role = ROLE_TEXT,
                               .ink = st->accent.deep,
                               .secrecy =
-                                  figure->secrecy == SECRECY_ALL ? SECRECY_ALL : SECRECY_NONE,
+                                  readout->secrecy == SECRECY_ALL ? SECRECY_ALL : SECRECY_NONE,
                               .back = st->surface};
-    int side_px = part_has(figure->side) ? widget_text_width(ui, &side) + 1 : 0;
+    int side_px = part_has(readout->side) ? widget_text_width(ui, &side) + 1 : 0;
     int least = part_px(ui, part_is_large(ui) ? 960 : 760);
-    int icon = part_has(figure->icon) && box.w >= least ? part_px(ui, 84) : 0;
+    int icon = part_has(readout->icon) && box.w >= least ? part_px(ui, 84) : 0;
     int room = box.w - 2 * pad - (icon > 0 ? icon + pad : 0);
     /* A number or time is read in one go: in one line, rather than with a picture beside it. */
     int value_px = widget_text_width(ui, &value) + 1;
@@ -57,7 +57,7 @@ int card_figure(const struct ui *ui, struct box box, const struct figure *figure
         in.y += widget_text(ui, in, &side);
     }
     sign.h = in.y - sign.y;
-    part_icon(ui, sign, icon, figure->icon, st->accent.deep, st->accent.mid);
+    part_icon(ui, sign, icon, readout->icon, st->accent.deep, st->accent.mid);
     in.y += pad;
     widget_card_end(ui, mark, in.y);
     return in.y - box.y;

@@ -6,13 +6,13 @@
 
 /* What counts, as the biggest thing on the page: what it is, beside that how much is left of it,
  * and below, large, the time or number itself. At its natural height. */
-struct figure {
+struct readout {
     const char *icon; /* where the card is wide; may be NULL */
     const char *label, *side, *value;
     enum type type; /* of the value */
     enum secrecy secrecy;
 };
-int card_figure(const struct ui *ui, struct box box, const struct figure *figure);
+int card_readout(const struct ui *ui, struct box box, const struct readout *readout);
 
 /* A line on the accent's field that leads on: what comes next, or what there is to know. */
 struct strip {

@@ -62,10 +62,10 @@ static void put_whom_to_ask(const struct canvas *canvas, struct column *column, 
     column_gap(column, app->style.margin_px);
     if (phone.number[0] != '\0') {
         column_figure(column,
-                      &(struct figure){.icon = "phone",
-                                       .label = desk_phone_words(canvas, &phone, MSG_PAUSED_PHONE),
-                                       .value = phone.number,
-                                       .type = TYPE_CODE});
+                      &(struct readout){.icon = "phone",
+                                        .label = desk_phone_words(canvas, &phone, MSG_PAUSED_PHONE),
+                                        .value = phone.number,
+                                        .type = TYPE_CODE});
         written_put_number(canvas, column);
         column_space(column);
     }

@@ -102,16 +102,16 @@ void work_put_agreed(const struct canvas *canvas, struct column *column)
     if (one->agreed_at == 0) {
         return;
     }
-    column_figure(column, &(struct figure){.icon = "calendar",
-                                           .label = T(canvas, MSG_STAFF_AGREED),
-                                           .value = work_coming(canvas, one),
-                                           .type = TYPE_TITLE});
+    column_figure(column, &(struct readout){.icon = "calendar",
+                                            .label = T(canvas, MSG_STAFF_AGREED),
+                                            .value = work_coming(canvas, one),
+                                            .type = TYPE_TITLE});
     if (one->door_word[0] != '\0') {
-        column_figure(column, &(struct figure){.icon = "key",
-                                               .label = T(canvas, MSG_STAFF_DOOR_WORD),
-                                               .value = door_word_in(canvas->arena, canvas->lang,
-                                                                     one->door_word),
-                                               .type = TYPE_TITLE,
-                                               .secrecy = SECRECY_VALUE});
+        column_figure(column, &(struct readout){.icon = "key",
+                                                .label = T(canvas, MSG_STAFF_DOOR_WORD),
+                                                .value = door_word_in(canvas->arena, canvas->lang,
+                                                                      one->door_word),
+                                                .type = TYPE_TITLE,
+                                                .secrecy = SECRECY_VALUE});
     }
 }

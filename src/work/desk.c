@@ -137,7 +137,7 @@ void work_put_person(const struct canvas *canvas, struct column *column)
     }
     bool is_deaf = str_equal(person->notify, "text");
     column_figure(
-        column, &(struct figure){
+        column, &(struct readout){
                     .icon = is_deaf ? "sms" : "phone",
                     .secrecy = SECRECY_ALL,
                     .label = person->name[0] != '\0' ? person->name : T(canvas, MSG_STAFF_NO_NAME),

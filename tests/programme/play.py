@@ -33,7 +33,8 @@ FIXED_KINDS = {"station", "calendar", "text"}
 NAMING_KEYS = {"id", "ref", "category", "grid", "room", "during", "answers", "service", "series",
                "crossing", "gate", "session", "sessions", "urgency", "asked_if", "asked_unless",
                "settles", "request", "requests", "page", "pages", "team", "teams", "partner", "partners",
-               "estate", "estates", "grids", "categories", "services", "kind_of", "kinds_of", "courses", "photo"}
+               "estate", "estates", "grids", "categories", "services", "kind_of", "kinds_of", "courses", "photo",
+               "figure", "figures", "share_of", "of", "plan"}
 TITLE_KEYS = {"name", "title", "shown"}
 
 
@@ -49,6 +50,7 @@ def walk(value, change, key=None):
         return [walk(entry, change, key) for entry in value]
     if isinstance(value, dict) and "zh" not in value:
         words = {"contact", "ref"} if value.get("target") == "plan" else {"contact"}  # no ids, no names
+        words |= {"of"} if isinstance(value.get("of"), str) else set()  # a category's is a word
         return {k: v if k in words else walk(v, change, k) for k, v in value.items()}
     return change(key, value)
 
@@ -74,7 +76,7 @@ class Renaming:
         return self.titles.setdefault(text, "".join(map(self.letter, text)))
 
     def change(self, key, value):
-        if key in NAMING_KEYS:
+        if key in NAMING_KEYS and isinstance(value, str):
             return ".".join(self.ids.get(part, part) for part in value.split("."))
         if key in TITLE_KEYS and isinstance(value, dict):
             return {lang: self.title(text) for lang, text in value.items()}

@@ -158,14 +158,14 @@ static const char back_to_1[] =
     "ALTER TABLE booking DROP COLUMN is_offered; ALTER TABLE booking DROP COLUMN answer_by;"
     "PRAGMA user_version=1";
 
-/* From format 10 on only tables were added, and views of them. */
-static void drop_tables(struct db *db, const char *script)
+/* From format 10 on only tables and indices were added, and views and columns of those tables. */
+static void drop_all(struct db *db, const char *script, const char *what)
 {
-    static const char create[] = "CREATE TABLE ";
-    char sql[100];
+    char create[20], sql[100];
+    snprintf(create, sizeof create, "CREATE %s ", what);
     for (const char *at = script; (at = strstr(at, create)) != NULL;) {
         at += strlen(create);
-        snprintf(sql, sizeof sql, "DROP TABLE %.*s", (int)strcspn(at, "( "), at);
+        snprintf(sql, sizeof sql, "DROP %s IF EXISTS %.*s", what, (int)strcspn(at, "( "), at);
         db_script(db, sql);
     }
 }
@@ -181,7 +181,8 @@ void fixture_set_back(const char *path)
     db_script(db, "DROP VIEW report_alarm");
     for (int format = 10; format <= migrations_len; format++) {
         for (size_t part = 0; migrations[format - 1][part] != NULL; part++) {
-            drop_tables(db, migrations[format - 1][part]);
+            drop_all(db, migrations[format - 1][part], "INDEX");
+            drop_all(db, migrations[format - 1][part], "TABLE");
         }
     }
     db_script(db, back_to_1);

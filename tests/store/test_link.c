@@ -5,8 +5,8 @@
 
 #include "check.h"
 #include "db/db.h"
-#include "store/figures.h"
 #include "store/fleet.h"
+#include "store/gauges.h"
 #include "store/link.h"
 #include "store/query.h"
 #include "store/replica.h"
@@ -220,7 +220,7 @@ static void test_large_envelopes(void)
     struct world world;
     char ticket[TICKET_SIZE];
     struct buf ops = {0};
-    struct figures figures;
+    struct gauges figures;
     const int64_t sent_until[] = {2, 3, 4, 6};
     int64_t last = 0, remaining = 0;
     world_start(&world);
@@ -243,7 +243,7 @@ static void test_large_envelopes(void)
     CHECK(link_settle(&world.a, &world.hub));
     CHECK_INT(query_outbox_len(world.a.store), 0);
     check_state(world.hub.store, ticket, "booked");
-    CHECK_INT(figures_read(world.hub.store, TEST_NOW, &figures), OK);
+    CHECK_INT(gauges_read(world.hub.store, TEST_NOW, &figures), OK);
     CHECK_INT(figures.envelopes, 6);
     world_stop(&world);
 }

@@ -372,12 +372,12 @@ void page_draw_result(const struct ui *ui)
                              .icon_kind = HERO_SEAL};
     box_cut_top(&body, page_hero(ui, body, &hero));
     struct box inner = box_inset(body, ui->style->margin_px, px(ui, 24));
-    struct figure due = {.label = "最晚办结时间",
-                         .side = "还有 24 小时",
-                         .value = "明天 14:40 前",
-                         .type = TYPE_DISPLAY};
+    struct readout due = {.label = "最晚办结时间",
+                          .side = "还有 24 小时",
+                          .value = "明天 14:40 前",
+                          .type = TYPE_DISPLAY};
     inner.h = 0;
-    box_cut_top(&inner, card_figure(ui, inner, &due) + px(ui, 20));
+    box_cut_top(&inner, card_readout(ui, inner, &due) + px(ui, 20));
     inner.h = 0;
     struct qr_panel panel = {
         .payload = "HTTPS://YIZHAN.INVALID/T/1A27K3M9QX.0123456789ABCDEFGHJKMNPQRSTVWXYZ",

@@ -1,7 +1,7 @@
-/* Figures for those who run the hub: yizhanctl status and /metrics. Short reads but for the first
+/* Gauges for those who run the hub: yizhanctl status and /metrics. Short reads but for the first
  * tally of ops, which goes over all of them once. */
-#ifndef STORE_FIGURES_H
-#define STORE_FIGURES_H
+#ifndef STORE_GAUGES_H
+#define STORE_GAUGES_H
 
 #include <stdint.h>
 
@@ -10,9 +10,9 @@
 #include "domain/op.h"
 #include "store/store.h"
 
-enum { FIGURE_KINDS_MAX = 12, FIGURE_VERDICTS = VERDICT_PARKED + 1 };
+enum { GAUGE_KINDS_MAX = 12, GAUGE_VERDICTS = VERDICT_PARKED + 1 };
 
-struct figures {
+struct gauges {
     int64_t revision; /* content in force, 0: none */
     int64_t feed_head;
     int64_t runs;
@@ -21,24 +21,24 @@ struct figures {
     int64_t open_requests, overdue_requests;
     int64_t open_calls; /* of visitors to the desk */
     int64_t envelopes;  /* not erased yet */
-    struct figure_staff {
+    struct gauge_staff {
         char kind[24]; /* parked, excess, alarm … */
         int64_t items;
-    } staff[FIGURE_KINDS_MAX];
+    } staff[GAUGE_KINDS_MAX];
     size_t staff_len;
 };
-enum status figures_read(struct store *store, instant now, struct figures *out) MUST_CHECK;
+enum status gauges_read(struct store *store, instant now, struct gauges *out) MUST_CHECK;
 
 /* A checked copy was made. */
-enum status figures_note_backup(struct store *store, instant at) MUST_CHECK;
+enum status gauges_note_backup(struct store *store, instant at) MUST_CHECK;
 
 /* Ops by kind and verdict as they stood when they were tallied; kinds that this program does not
  * know count as the last. A zeroed tally begins with the first op. */
 struct op_tally {
     int64_t upto; /* the last one counted */
-    int64_t counts[OP_KIND_COUNT + 1][FIGURE_VERDICTS];
+    int64_t counts[OP_KIND_COUNT + 1][GAUGE_VERDICTS];
 };
 /* Adds what came since. */
-enum status figures_tally_ops(struct store *store, struct op_tally *tally) MUST_CHECK;
+enum status gauges_tally_ops(struct store *store, struct op_tally *tally) MUST_CHECK;
 
 #endif

@@ -1,4 +1,4 @@
-#include "store/figures.h"
+#include "store/gauges.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -9,22 +9,22 @@
 
 #define META_BACKED_UP_AT "backed_up_at"
 
-static void read_staff(struct store *store, struct figures *out)
+static void read_staff(struct store *store, struct gauges *out)
 {
     struct query *query = db_query(
         store->db, "SELECT kind, count(*) FROM staff_item GROUP BY kind ORDER BY kind", "");
-    while (out->staff_len < FIGURE_KINDS_MAX && query_next(query)) {
-        struct figure_staff *staff = &out->staff[out->staff_len++];
+    while (out->staff_len < GAUGE_KINDS_MAX && query_next(query)) {
+        struct gauge_staff *staff = &out->staff[out->staff_len++];
         str_copy(staff->kind, sizeof staff->kind, query_text(query, 0));
         staff->items = query_int(query, 1);
     }
     query_end(query);
 }
 
-enum status figures_read(struct store *store, instant now, struct figures *out)
+enum status gauges_read(struct store *store, instant now, struct gauges *out)
 {
     struct db *db = store->db;
-    struct figures figures = {0};
+    struct gauges figures = {0};
     char revision[META_VALUE_MAX];
     db_clear(db);
     figures.backed_up_at = store_meta_int(store, META_BACKED_UP_AT, 0);
@@ -50,14 +50,14 @@ enum status figures_read(struct store *store, instant now, struct figures *out)
 }
 
 /* Outside a batch store_meta_int_set would keep a failure to itself. */
-enum status figures_note_backup(struct store *store, instant at)
+enum status gauges_note_backup(struct store *store, instant at)
 {
     char text[32];
     snprintf(text, sizeof text, "%" PRId64, at);
     return store_meta_set(store, META_BACKED_UP_AT, text);
 }
 
-enum status figures_tally_ops(struct store *store, struct op_tally *tally)
+enum status gauges_tally_ops(struct store *store, struct op_tally *tally)
 {
     struct db *db = store->db;
     struct op_tally more = *tally;

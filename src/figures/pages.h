@@ -1,0 +1,25 @@
+/* The ledger of figures, and what other ledgers need who show some. Its paths, where MONTHS is a
+ * word of figures/months.h:
+ *
+ *   figures/MONTHS                       all overviews
+ *   figures/MONTHS/in/OVERVIEW[/TABLE]   a table, with a column for each grid
+ *   figures/MONTHS/grid/GRID             the grid's page
+ *   figures/MONTHS/one/FIGURE[/GRID]     a figure's definition and rows */
+#ifndef FIGURES_PAGES_H
+#define FIGURES_PAGES_H
+
+#include "figures/count.h"
+#include "ledger/ledger.h"
+
+/* Officers and heads, where content has figures for the station. */
+bool figures_may(const struct ledger_call *call);
+/* False where a terminal answers: it has too little to count, which a note then says. */
+bool figures_are_here(struct ledger_call *call);
+/* Those that the word names unless they are still to come; else this month. */
+struct months figures_months(const struct ledger_call *call, const char *word);
+/* Adds the tools months.before and months.after, and the tabs months.month, .quarter and .year.
+ * Each leads to `head`/MONTHS and `tail`, which is "" or begins with a slash. */
+void figures_offer_months(struct ledger_call *call, struct months months, const char *head,
+                          const char *tail);
+
+#endif

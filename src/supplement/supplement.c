@@ -1,0 +1,3 @@
+#include "store/mechanism.h"
+
+const struct mechanism mechanism_supplement = {0};
