@@ -279,6 +279,10 @@ static void put_run(const struct canvas *canvas, struct column *column,
     case OUTLINE_DAY:
         put_days(canvas, column, parts, n);
         break;
+    case OUTLINE_CELL:
+    case OUTLINE_MAP:
+    case OUTLINE_PIN:
+    case OUTLINE_LEGEND:
     case OUTLINE_HEADING:
     case OUTLINE_BUTTON:
     case OUTLINE_MAIN:

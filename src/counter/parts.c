@@ -230,6 +230,11 @@ static void put_run(struct html *html, const struct studio_view *view,
     case OUTLINE_DAY:
         put_group(html, view, parts, n);
         break;
+    case OUTLINE_CELL:
+    case OUTLINE_MAP:
+    case OUTLINE_PIN:
+    case OUTLINE_LEGEND:
+        break;
     case OUTLINE_MAIN:
         html_put(html, "<div class=\"last\">");
         part_put(html, view, parts, parts[0].is_aside ? "chip large" : "chip large filled");
