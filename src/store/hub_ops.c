@@ -12,10 +12,15 @@ static const char first_release[] =
 
 static void put_ops(const struct store *store, struct buf *out)
 {
+    bool is_read[OP_KIND_COUNT] = {false};
+    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
+        for (const struct op_row *row = (*one)->ops; row != NULL && row->judge != NULL; row++) {
+            is_read[row->kind] = (row->flags & (BY_KIOSK | BY_STAFF)) != 0;
+        }
+    }
     buf_puts(out, BOOK_MORE);
     for (int kind = 0; kind < OP_KIND_COUNT; kind++) {
-        if (op_is_of_kiosks(store, (enum op_kind)kind) ||
-            op_is_of_staff(store, (enum op_kind)kind)) {
+        if (is_read[kind]) {
             buf_printf(out, " %s", op_kind_word((enum op_kind)kind));
         }
     }
