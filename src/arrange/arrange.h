@@ -12,12 +12,17 @@ struct studio_page arrange_page(const struct canvas *canvas);
 /* ---- parts.c ---- */
 struct tap part_tap_of(const struct outline_part *part);
 struct banner part_banner_of(const struct outline_part *part);
+/* Its tag; without an icon where it has no mark. */
+struct tag part_mark_of(const struct outline_part *part);
 /* The bottom bar with the page's main button; takes it off *rest. */
 void parts_put_bottom(const struct canvas *canvas, struct box *rest, const struct outline *page);
 /* All parts one after the other, on as many pages as they take. id: of the list; beside: one more
  * button for the bottom bar, or NULL. */
 void parts_put_list(const struct canvas *canvas, struct box rest, const char *id,
                     const struct outline *page, const struct button *beside);
+
+/* ---- cells.c ---- */
+void cells_put(struct column *column, const struct outline_part *parts, size_t n);
 
 /* ---- table.c ---- */
 /* The tiles as they stand on home, with their tools. False, and nothing is drawn: there is no room.

@@ -31,6 +31,16 @@ struct banner part_banner_of(const struct outline_part *part)
     return (struct banner){of[part->tone].tone, of[part->tone].icon, part->label, part->line};
 }
 
+struct tag part_mark_of(const struct outline_part *part)
+{
+    static const struct tag of[] = {[OUTLINE_UNMARKED] = {.tone = TONE_GREY},
+                                    [OUTLINE_BLUE] = {.icon = "mark-blue", .tone = TONE_BLUE},
+                                    [OUTLINE_YELLOW] = {.icon = "mark-yellow", .tone = TONE_YELLOW},
+                                    [OUTLINE_RED] = {.icon = "mark-red", .tone = TONE_RED}};
+    return (struct tag){
+        .label = part->tag, .icon = of[part->mark].icon, .tone = of[part->mark].tone};
+}
+
 /* Without a label where the page has none. */
 static struct button main_of(const struct outline *page)
 {
@@ -67,6 +77,9 @@ static struct row row_of(const struct outline_part *part)
                            .tone = part->tone != OUTLINE_INFO      ? part_banner_of(part).tone
                                    : part->state == OUTLINE_CHOSEN ? TONE_GOOD
                                                                    : TONE_GREY};
+    if (part->mark != OUTLINE_UNMARKED) {
+        row.tag = part_mark_of(part);
+    }
     return row;
 }
 
@@ -280,6 +293,8 @@ static void put_run(const struct canvas *canvas, struct column *column,
         put_days(canvas, column, parts, n);
         break;
     case OUTLINE_CELL:
+        cells_put(column, parts, n);
+        break;
     case OUTLINE_MAP:
     case OUTLINE_PIN:
     case OUTLINE_LEGEND:
@@ -312,6 +327,9 @@ void parts_put_list(const struct canvas *canvas, struct box rest, const char *id
 {
     struct canvas own = *canvas;
     own.subject = page;
+    for (size_t i = 0; i < page->n; i++) {
+        own.is_one_column = own.is_one_column || page->parts[i].kind == OUTLINE_CELL;
+    }
     struct button buttons[2];
     size_t n = 0;
     if (beside != NULL) {

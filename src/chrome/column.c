@@ -398,7 +398,7 @@ static size_t layouts_of(const struct canvas *canvas, struct box box, int pager_
     const struct style *style = &canvas->app->style;
     bool is_large = style->type_scale == SCALE_LARGE;
     size_t n = 0;
-    if (!is_broad(style, box)) {
+    if (!is_broad(style, box) || canvas->is_one_column) {
         out[n++] = (struct layout){box, COLUMN_FLOW, 1, pager_px, AIR_CLOSE};
         return n;
     }

@@ -71,6 +71,15 @@ void part_begin_form(struct html *html, const struct studio_view *view, const ch
     html_hidden(html, "turn", view->turn);
 }
 
+static const char *part_mark_class(enum outline_mark mark)
+{
+    static const char *const of[] = {[OUTLINE_UNMARKED] = "",
+                                     [OUTLINE_BLUE] = "mark-blue",
+                                     [OUTLINE_YELLOW] = "mark-yellow",
+                                     [OUTLINE_RED] = "mark-red"};
+    return of[mark];
+}
+
 static void put_words(struct html *html, const struct outline_part *part)
 {
     bool has_line = part->line != NULL && part->line[0] != '\0' && part->kind != OUTLINE_DAY;
@@ -79,6 +88,12 @@ static void put_words(struct html *html, const struct outline_part *part)
     html_wrap(html, "<b>", part->label, "</b>");
     html_wrap(html, " <span>", has_line ? part->line : NULL, "</span>");
     html_put(html, "</span>");
+    if (part->mark != OUTLINE_UNMARKED) {
+        buf_printf(&html->out, " <span class=\"tag marked %s\">", part_mark_class(part->mark));
+        html_text(html, part->tag != NULL ? part->tag : "");
+        html_put(html, "</span>");
+        return;
+    }
     html_wrap(html,
               part->tone == OUTLINE_WRONG     ? " <span class=\"tag bad\">"
               : part->tone == OUTLINE_CAUTION ? " <span class=\"tag caution\">"
@@ -183,6 +198,37 @@ static void put_group(struct html *html, const struct studio_view *view,
     html_put(html, "</div>\n");
 }
 
+/* Where it is too wide it scrolls by itself, also by keys. */
+static void put_table(struct html *html, const struct studio_view *view,
+                      const struct outline_part *parts, size_t n)
+{
+    const char *name = parts > view->outline.parts && parts[-1].kind == OUTLINE_HEADING
+                           ? parts[-1].label
+                           : view->outline.title;
+    html_put(html, "<div class=\"cells\" tabindex=\"0\"><table");
+    html_wrap(html, " aria-label=\"", name, "\"");
+    html_put(html, "><thead><tr>");
+    for (size_t i = 0, row = 0, column = 0; i < n; i++, column++) {
+        const struct outline_part *cell = &parts[i];
+        if (i > 0 && cell->column == 0) {
+            html_put(html, row++ == 0 ? "</tr></thead>\n<tbody><tr>" : "</tr>\n<tr>");
+            column = 0;
+        }
+        for (; column < (size_t)cell->column; column++) {
+            html_put(html, "<td></td>");
+        }
+        bool is_head = (row == 0 || column == 0) && cell->label != NULL && cell->label[0] != '\0';
+        buf_printf(&html->out, "<%s class=\"%s\">",
+                   !is_head   ? "td"
+                   : row == 0 ? "th scope=\"col\""
+                              : "th scope=\"row\"",
+                   part_mark_class(cell->mark));
+        part_put(html, view, cell, "cell");
+        html_put(html, is_head ? "</th>" : "</td>");
+    }
+    html_put(html, "</tr></table></div>\n");
+}
+
 /* Tools that change with the choice of a tile stand apart from those that stay. */
 static size_t run_of(const struct studio_view *view, size_t at)
 {
@@ -231,6 +277,8 @@ static void put_run(struct html *html, const struct studio_view *view,
         put_group(html, view, parts, n);
         break;
     case OUTLINE_CELL:
+        put_table(html, view, parts, n);
+        break;
     case OUTLINE_MAP:
     case OUTLINE_PIN:
     case OUTLINE_LEGEND:

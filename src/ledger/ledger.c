@@ -1,11 +1,13 @@
 #include "ledger/ledger.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
 
 #include "base/str.h"
+#include "ledger/older.h"
 #include "members/member.h"
 #include "store/internal.h"
 #include "trust/personal.h"
@@ -21,13 +23,33 @@ void ledger_title(struct ledger_call *call, const char *title, const char *line)
     call->page.outline.line = line;
 }
 
+/* Leaves out what there is of the row to which `next` belongs. */
+static void drop_row(struct ledger_call *call, struct outline_part next)
+{
+    size_t *n = &call->page.outline.n;
+    while (next.kind == OUTLINE_CELL && next.column > 0 && *n > 0 &&
+           call->parts[*n - 1].kind == OUTLINE_CELL) {
+        next = call->parts[--*n];
+        call->cells_n--;
+    }
+}
+
 void ledger_add(struct ledger_call *call, struct outline_part part)
 {
-    if (call->page.outline.n >= LEDGER_PARTS_MAX && part.kind != OUTLINE_MAIN) {
-        call->is_cut = true;
-    } else if (call->page.outline.n <= LEDGER_PARTS_MAX) {
+    assert(part.column >= 0);
+    bool is_cell = part.kind == OUTLINE_CELL || part.kind == OUTLINE_PIN;
+    size_t others = call->page.outline.n - call->cells_n;
+    if (part.kind == OUTLINE_CELL && part.column >= OUTLINE_COLUMNS_MAX) {
+        call->lacks_columns = true;
+    } else if (part.kind == OUTLINE_MAIN ? others <= LEDGER_PARTS_MAX
+               : is_cell                 ? !call->is_cut && call->cells_n < LEDGER_CELLS_MAX
+                                         : !call->is_cut && others < LEDGER_PARTS_MAX) {
         part.is_final = part.deed != NULL;
         call->parts[call->page.outline.n++] = part;
+        call->cells_n += is_cell;
+    } else if (!call->is_cut) {
+        drop_row(call, part);
+        call->is_cut = true;
     }
 }
 
@@ -158,7 +180,7 @@ static bool begin(struct ledger_call *call, const struct ledger_asker *asker,
                                  .catalogue = catalogue,
                                  .place = place};
     /* Beside the most: a main button, and the note that there are more. */
-    call->parts = arena_array(arena, LEDGER_PARTS_MAX + 2, sizeof *call->parts);
+    call->parts = arena_array(arena, LEDGER_PARTS_MAX + LEDGER_CELLS_MAX + 2, sizeof *call->parts);
     call->lines = arena_array(arena, LEDGER_PAPER_LINES_MAX, sizeof *call->lines);
     call->page =
         (struct ledger_page){.station = "",
@@ -245,7 +267,7 @@ static void make(struct ledger_call *call, const struct ledger_asker *asker,
         } else if (!show_one(call, path)) {
             continue;
         }
-        if (call->is_cut) {
+        if (call->is_cut || call->lacks_columns) {
             end_cut(call);
         }
         return;
@@ -267,6 +289,9 @@ void ledger_answer(const struct ledger_asker *asker, const json_t *question, str
     struct ledger_place *place = arena_alloc(&arena, sizeof *place);
     ledger_place_take(question, place);
     make(&call, asker, place, &arena);
+    if (!ledger_asker_knows(question, OUTLINE_CELL)) {
+        call.page.outline.n = older_parts(call.parts, call.page.outline.n, &arena);
+    }
     buf_puts(out, "{\"page\":");
     while (!ledger_page_put(&call.page, out)) {
         if (call.page.outline.n <= 2) {
@@ -274,6 +299,7 @@ void ledger_answer(const struct ledger_asker *asker, const json_t *question, str
         }
         size_t all = call.page.outline.n;
         call.page.outline.n /= 3;
+        drop_row(&call, call.parts[call.page.outline.n]);
         for (size_t i = call.page.outline.n; all > 3 && i < all; i++) {
             if (call.parts[i].kind == OUTLINE_MAIN) {
                 call.parts[call.page.outline.n++] = call.parts[i];

@@ -41,7 +41,8 @@ struct ledger_call {
     const struct ledger_place *place;
     struct outline_part *parts;
     struct ledger_line *lines;
-    bool is_cut;
+    size_t cells_n;
+    bool is_cut, lacks_columns;
 };
 
 struct ledger {
@@ -75,8 +76,9 @@ void ledger_put_reminders(const struct ledger_asker *asker, const char *station,
 #define LP(call, ...) arena_printf((call)->arena, __VA_ARGS__)
 
 void ledger_title(struct ledger_call *call, const char *title, const char *line);
-/* Ids are the page's own and shorter than CONTENT_ID_SIZE. What is beyond LEDGER_PARTS_MAX is left
- * out, and the page says so: long lists need a filter. */
+/* Ids are the page's own and shorter than CONTENT_ID_SIZE. What is beyond LEDGER_PARTS_MAX or
+ * LEDGER_CELLS_MAX is left out, a table by whole rows, and the page says so: long lists need a
+ * filter. */
 void ledger_add(struct ledger_call *call, struct outline_part part);
 void ledger_note(struct ledger_call *call, enum outline_tone tone, const char *label,
                  const char *line);

@@ -35,7 +35,7 @@ enum outline_state { OUTLINE_PLAIN, OUTLINE_CHOSEN, OUTLINE_DISABLED };
 enum outline_tone { OUTLINE_INFO, OUTLINE_GOOD, OUTLINE_CAUTION, OUTLINE_WRONG };
 /* 红黄蓝, in the order of enum attention. */
 enum outline_mark { OUTLINE_UNMARKED, OUTLINE_BLUE, OUTLINE_YELLOW, OUTLINE_RED };
-enum { OUTLINE_SHADES = 4, OUTLINE_PERMILLE = 1000 };
+enum { OUTLINE_COLUMNS_MAX = 64, OUTLINE_SHADES = 4, OUTLINE_PERMILLE = 1000 };
 
 /* Texts may be NULL. It can be touched if it has `go` or `deed`, and has an id then. */
 struct outline_part {

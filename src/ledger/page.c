@@ -12,10 +12,12 @@
 #include "trust/keys.h"
 
 /* Parts travel by these numbers, which releases must agree on. */
-static const enum outline_part_kind kinds[] = {OUTLINE_NOTE, OUTLINE_HEADING, OUTLINE_ROW,
-                                               OUTLINE_FACT, OUTLINE_BUTTON,  OUTLINE_CHOICE,
-                                               OUTLINE_TAB,  OUTLINE_TOOL,    OUTLINE_MAIN};
+static const enum outline_part_kind kinds[] = {
+    OUTLINE_NOTE,   OUTLINE_HEADING, OUTLINE_ROW,   OUTLINE_FACT, OUTLINE_BUTTON,
+    OUTLINE_CHOICE, OUTLINE_TAB,     OUTLINE_TOOL,  OUTLINE_MAIN, OUTLINE_CELL,
+    OUTLINE_MAP,    OUTLINE_PIN,     OUTLINE_LEGEND};
 enum { KINDS = sizeof kinds / sizeof kinds[0] };
+enum { FIRST_KINDS = 9 }; /* of terminals that do not say how many they know */
 
 /* ---- the place ---- */
 
@@ -88,6 +90,7 @@ void ledger_place_put(const struct ledger_place *place, struct buf *out)
 {
     put_text(out, "station", place->station);
     put_text(out, "path", place->path);
+    put_int(out, "kinds", KINDS);
     buf_puts(out, ",\"typed\":{");
     for (size_t i = 0; i < LEDGER_TYPED_MAX && place->typed[i].name[0] != '\0'; i++) {
         buf_puts(out, i > 0 ? "," : "");
@@ -109,6 +112,17 @@ void ledger_place_take(const json_t *question, struct ledger_place *out)
     {
         keep(out, name, json_is_string(text) ? json_string_value(text) : "", LEDGER_TEXT_MOST);
     }
+}
+
+bool ledger_asker_knows(const json_t *question, enum outline_part_kind kind)
+{
+    int64_t known = row_int(question, "kinds");
+    for (int i = 0; i < KINDS; i++) {
+        if (kinds[i] == kind) {
+            return i < (known > 0 ? known : FIRST_KINDS);
+        }
+    }
+    return false;
 }
 
 /* ---- the page ---- */
@@ -172,6 +186,11 @@ static void put_part(const struct outline_part *part, struct buf *out)
     buf_printf(out, "{\"kind\":%d", kind);
     put_flag(out, "state", (int)part->state);
     put_flag(out, "tone", (int)part->tone);
+    put_flag(out, "mark", (int)part->mark);
+    put_flag(out, "shade", part->shade);
+    put_flag(out, "column", part->column);
+    put_flag(out, "x", part->x);
+    put_flag(out, "y", part->y);
     put_flag(out, "aside", part->is_aside);
     put_flag(out, "secret", part->is_personal);
     put_some(out, "id", part->id);
@@ -267,6 +286,11 @@ static struct outline_part take_part(const json_t *object, struct arena *arena)
         .kind = kinds[take_below(object, "kind", KINDS)],
         .state = (enum outline_state)take_below(object, "state", OUTLINE_DISABLED + 1),
         .tone = (enum outline_tone)take_below(object, "tone", OUTLINE_WRONG + 1),
+        .mark = (enum outline_mark)take_below(object, "mark", OUTLINE_RED + 1),
+        .shade = take_below(object, "shade", OUTLINE_SHADES + 1),
+        .column = take_below(object, "column", OUTLINE_COLUMNS_MAX),
+        .x = take_below(object, "x", OUTLINE_PERMILLE + 1),
+        .y = take_below(object, "y", OUTLINE_PERMILLE + 1),
         .is_aside = row_int(object, "aside") != 0,
         .is_personal = row_int(object, "secret") != 0,
         .id = take_some(object, "id", arena),

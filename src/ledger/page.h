@@ -23,6 +23,7 @@ enum {
     LEDGER_TEXT_MOST = 200, /* characters */
     LEDGER_TEXT_SIZE = 4 * LEDGER_TEXT_MOST + 1,
     LEDGER_PARTS_MAX = 240,
+    LEDGER_CELLS_MAX = 480,       /* beside those: cells and pins */
     LEDGER_PAGE_SIZE = 96 * 1024, /* as JSON */
     LEDGER_SAID_SIZE = 320,
 };
@@ -99,6 +100,8 @@ void ledger_place_follow(struct ledger_place *place, const char *then, const str
 /* As members of a question: appends ,"station":… and so on; and back. */
 void ledger_place_put(const struct ledger_place *place, struct buf *out);
 void ledger_place_take(const struct json_t *question, struct ledger_place *out);
+/* Whether the terminal that asks can draw such parts. */
+bool ledger_asker_knows(const struct json_t *question, enum outline_part_kind kind);
 
 /* NULL: it has none with this id that can be touched. */
 const struct outline_part *ledger_page_part(const struct ledger_page *page, const char *id);
