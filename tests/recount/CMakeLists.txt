@@ -1,0 +1,4 @@
+# Months of a station's life; also for the benchmarks.
+add_library(life STATIC life.c story.c story_matters.c story_people.c story_visitors.c)
+target_include_directories(life PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(life PRIVATE flags content desk care PkgConfig::JANSSON PUBLIC store_fixture)
