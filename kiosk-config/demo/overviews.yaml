@@ -1,7 +1,8 @@
 # Tables of figures (figures.yaml) for staff, under 台账. Each has a column for every grid and at most 12 figures.
 #   in_public  true: visitors see it, too, on the page of each grid. Counts under 5 are hidden there
 #   contest    true: grids stand beside each other, without a sum, a rank or a person
-#   ranked     true: a contest says which grid comes first
+#   ranked_by  [settled, satisfied] switches a ranking on: first comes the grid with most of the first figure, among
+#              equals that with most of the second
 overviews:
   - id: portrait
     name: {zh: 群体画像, en: Portraits}

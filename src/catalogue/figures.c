@@ -13,11 +13,6 @@ const char *measure_word(enum measure measure)
     return measure < MEASURE_COUNT ? measure_list[measure] : "";
 }
 
-bool measure_is_stock(enum measure measure)
-{
-    return measure < MEASURE_FILED;
-}
-
 bool id_list_has(struct id_list list, const char *id)
 {
     for (size_t i = 0; i < list.len; i++) {
@@ -94,7 +89,8 @@ void read_overview(struct reader *reader, const json_t *row, void *out)
     overview->line = read_text(reader, row, "line");
     overview->is_public = read_bool(reader, row, "in_public");
     overview->is_contest = read_bool(reader, row, "contest");
-    overview->is_ranked = read_bool(reader, row, "ranked");
+    overview->ranked_by = read_ids(reader, row, "ranked_by");
+    overview->is_ranked = overview->is_contest && overview->ranked_by.len > 0;
     overview->tables = read_each(reader, row, "tables", OVERVIEW_TABLES_MAX,
                                  sizeof *overview->tables, read_table, &overview->tables_len);
 }

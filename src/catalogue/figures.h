@@ -5,9 +5,6 @@
 
 #include "catalogue/catalogue.h"
 
-#define X(name, word) MEASURE_##name,
-enum measure { MEASURE_LIST(X) MEASURE_COUNT };
-#undef X
 #define X(name, word) SPAN_##name,
 enum report_span { REPORT_SPAN_LIST(X) SPAN_COUNT };
 #undef X
@@ -49,7 +46,8 @@ struct overview {
     struct text name, line;
     bool is_public;  /* visitors see it on the page of each grid */
     bool is_contest; /* it sets grids beside each other, and has no sum over them */
-    bool is_ranked;  /* … and says which comes first */
+    bool is_ranked;  /* … and says which comes first: that with most of the first of these */
+    struct id_list ranked_by;
     const struct figure_table *tables;
     size_t tables_len;
 };
@@ -93,8 +91,6 @@ const struct report *catalogue_find_report(const struct catalogue *catalogue, co
 const struct map *catalogue_find_map(const struct catalogue *catalogue, const char *station,
                                      const char *id);
 bool id_list_has(struct id_list list, const char *id);
-/* What is so on a day, not what happened in a period. */
-bool measure_is_stock(enum measure measure);
 const char *measure_word(enum measure measure);
 
 struct reader;

@@ -48,7 +48,7 @@ static const struct rule overview_rules[] = {
     ICON(REQUIRED),
     FLAG("in_public"),
     FLAG("contest"),
-    FLAG("ranked"),
+    LIST_OF("ranked_by", OPTIONAL, &figure_item, 1, 4),
     LIST_OF("tables", REQUIRED, &table_item, 1, OVERVIEW_TABLES_MAX),
 };
 SHARED_SHAPE(overview, "an overview", NULL, "");

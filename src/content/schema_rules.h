@@ -20,7 +20,6 @@ enum {
     MINUTES = 60 * 24 * 366,
 };
 
-#define KIND(name) (UINT64_C(1) << CONTENT_##name)
 #define LEN(array) (sizeof(array) / sizeof(array)[0])
 #define DAILY_SHAPE(name, noun, check, daily)                                                      \
     static const struct shape name##_shape = {#name, noun, name##_rules, LEN(name##_rules),        \

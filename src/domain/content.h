@@ -4,6 +4,9 @@
 #ifndef DOMAIN_CONTENT_H
 #define DOMAIN_CONTENT_H
 
+#include <stdbool.h>
+#include <stdint.h>
+
 /* One object of a revision: what travels in a publish op as [kind, id, object]. All three are
  * UTF-8; json is one JSON object in canonical form (sorted keys, no white space). */
 struct content_row {
@@ -66,6 +69,8 @@ enum { CONTENT_NAME_MAX = 32 };
 #define CONTENT_KIND_ENUM(name, word) CONTENT_##name,
 enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
 #undef CONTENT_KIND_ENUM
+/* In a set of kinds. */
+#define KIND(name) (UINT64_C(1) << CONTENT_##name)
 
 /* Who stands before the screen; each has an accent colour of its own. */
 #define VISITOR_LIST(X)                                                                            \
@@ -256,6 +261,16 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
 #define ROUTINE_EVERY_LIST(X)                                                                      \
     X(DAY, "day") X(WEEK, "week") X(MONTH, "month") X(QUARTER, "quarter") X(YEAR, "year")
 
+enum {
+    CARE_KINDS_MAX = 8,
+    CARE_NOTES_MAX = 6,
+    CARE_OPTIONS_MAX = 5,
+    CARE_NEEDS_MAX = 24,
+    CARE_EVERY_DAYS_MAX = 92,
+};
+
+/* ---- figures ---- */
+
 /* What a figure can count; figures/measure.c says how. A stock is what is so on a day, a flow what
  * happened in a period. */
 #define MEASURE_LIST(X)                                                                            \
@@ -299,6 +314,58 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
     X(FULFILLED, "fulfilled")                                                                      \
     X(ENTERED, "entered") /* nothing but what staff enter */
 
+#define MEASURE_ENUM(name, word) MEASURE_##name,
+enum measure { MEASURE_LIST(MEASURE_ENUM) MEASURE_COUNT };
+#undef MEASURE_ENUM
+
+static inline bool measure_is_stock(enum measure measure)
+{
+    return measure < MEASURE_FILED;
+}
+
+/* The kinds of content that its rows are of, and by which a figure chooses among them. */
+static inline uint64_t measure_kinds(enum measure measure)
+{
+    switch (measure) {
+    case MEASURE_RESIDENTS:
+    case MEASURE_IN_NEED:
+    case MEASURE_HOUSEHOLDS:
+    case MEASURE_LIVING_ALONE:
+        return KIND(HARDSHIP);
+    case MEASURE_OPEN:
+    case MEASURE_OVERDUE:
+    case MEASURE_UNANSWERED:
+    case MEASURE_FILED:
+    case MEASURE_SETTLED:
+    case MEASURE_SETTLED_IN_TIME:
+    case MEASURE_RATED:
+    case MEASURE_SATISFIED:
+    case MEASURE_ORDERED:
+        return KIND(REQUEST) | KIND(JOT) | KIND(CATEGORY);
+    case MEASURE_BOOKED:
+    case MEASURE_ARRIVED:
+    case MEASURE_EVENTS:
+    case MEASURE_ATTENDANCE:
+    case MEASURE_VOLUNTEER_HOURS:
+        return KIND(SERIES) | KIND(ROOM) | KIND(OCCASION) | KIND(CATEGORY);
+    case MEASURE_SERVICES:
+    case MEASURE_SPECIAL_SERVICES:
+        return KIND(SERVICE) | KIND(CATEGORY);
+    case MEASURE_OFFERS:
+    case MEASURE_PARTNERS:
+        return KIND(PARTNER);
+    case MEASURE_LOANS:
+        return KIND(LENDABLE);
+    case MEASURE_HAND_OUTS:
+        return KIND(SUPPLY);
+    case MEASURE_POSTED:
+    case MEASURE_FULFILLED:
+        return KIND(WALL);
+    default:
+        return 0;
+    }
+}
+
 /* Of which days a column of a report tells, beside the period that is asked for. */
 #define REPORT_SPAN_LIST(X)                                                                        \
     X(PERIOD, "period")                                                                            \
@@ -311,14 +378,6 @@ enum {
     OVERVIEW_TABLES_MAX = 12,
     REPORT_COLUMNS_MAX = 14,
     REPORT_ROWS_MAX = 120
-};
-
-enum {
-    CARE_KINDS_MAX = 8,
-    CARE_NOTES_MAX = 6,
-    CARE_OPTIONS_MAX = 5,
-    CARE_NEEDS_MAX = 24,
-    CARE_EVERY_DAYS_MAX = 92,
 };
 
 #endif

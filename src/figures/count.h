@@ -16,6 +16,14 @@ struct count;
 struct count *count_begin(struct store *store, const struct hub_keys *keys, const char *station,
                           instant now, struct arena *arena);
 
+struct count_grids {
+    const struct grid **all; /* the station's, in the order of content */
+    size_t n;
+};
+struct count_grids count_grids(const struct count *count);
+/* Its place among them; their number where it is none of them. */
+size_t count_grid_index(const struct count *count, const char *id);
+
 /* NULL and 0: any. The grid "" is what lies in none of the station's. */
 struct region {
     const char *grid, *estate;
@@ -41,6 +49,9 @@ struct amount {
 struct amount count_amount(struct count *count, const struct figure *figure, struct months months,
                            struct region region);
 
+/* Of a ranked contest: each grid's rank from 1, in the order of count_grids. Equals share one. */
+const int *count_ranks(struct count *count, const struct overview *overview, struct months months);
+
 /* One thing that is counted. Texts are never NULL. */
 struct counted {
     day_number day; /* 0 of a stock that has none */
@@ -50,8 +61,9 @@ struct counted {
     const char *subject; /* the id in content of what it is of; of people, those of their classes */
     const char *ref;     /* its ticket, person, event … */
     const char *words;   /* what staff called it, where they did */
-    int32_t age;         /* of people; -1: not known */
-    char sex;            /* … 'f', 'm' or 0 */
+    const char *household; /* of people */
+    int32_t age;           /* … -1: not known */
+    char sex;              /* … 'f', 'm' or 0 */
     bool is_supplement;
 };
 struct counted_rows {
@@ -71,6 +83,12 @@ const char *figure_unit_words(const struct figure *figure, enum lang lang);
 /* 口径: what is counted and what is not, with its filters. */
 const char *figure_definition(const struct catalogue *catalogue, const struct figure *figure,
                               enum lang lang, struct arena *arena);
+/* When it has which colour; NULL: never. */
+const char *figure_rules_words(const struct figure *figure, enum lang lang, struct arena *arena);
+/* What a row's subject is called, neutral where it is confidential; "" where content has none such.
+ */
+const char *counted_subject_words(const struct count *count, const struct figure *figure,
+                                  const struct counted *row, enum lang lang);
 /* 红, 黄, 蓝; "" of none. */
 const char *attention_words(enum attention attention, enum lang lang);
 

@@ -14,6 +14,10 @@ struct months {
 };
 
 struct months months_around(day_number day, enum months_length length);
+static inline bool months_equal(struct months a, struct months b)
+{
+    return a.first == b.first && a.last == b.last;
+}
 int months_count(struct months months);
 /* As many months, so many months later or, below 0, earlier. */
 struct months months_move(struct months months, int by);

@@ -4,11 +4,11 @@
 const char format_11_figures[] =
     "CREATE INDEX request_filed ON request(kiosk, filed_at);"
     "CREATE INDEX request_settled ON request(kiosk, closed_at);"
-    "CREATE INDEX booking_starts ON booking(kiosk, starts_at, state, programme, seats);"
-    "CREATE INDEX presence_kiosk ON presence(kiosk, at);"
+    "CREATE INDEX booking_starts ON booking(programme, starts_at, state, seats);"
+    "CREATE INDEX presence_kiosk ON presence(kiosk, at, grid);"
     "CREATE INDEX loan_lent ON loan(station, lent_at);"
     "CREATE INDEX hand_out_station ON hand_out(station, at);"
-    "CREATE INDEX care_entry_day ON care_entry(day);"
+    "CREATE INDEX posting_station ON posting(station);"
     "CREATE INDEX alarm_raised ON alarm(station, raised_at);"
-    "CREATE INDEX volunteer_hours_day ON volunteer_hours(day);"
+    "CREATE INDEX volunteer_hours_day ON volunteer_hours(volunteer, day);"
     "CREATE INDEX need_order_at ON need_order(ordered_at);";

@@ -49,6 +49,9 @@ struct store {
     struct catalogue *catalogue; /* of the content in force; NULL: to be read */
     int64_t foreign_version;     /* of the database, when the catalogue was last held against it */
     instant copies_end;          /* when a copy from before an upgrade must go; 0: there is none */
+    /* What counting remembers of sealed entries (figures/measure_people.c), and what ends that. */
+    void *traits;
+    void (*traits_fini)(void *traits);
 };
 
 /* One op on its way through the store. */

@@ -106,6 +106,9 @@ void store_close(struct store *store)
     if (store == NULL) {
         return;
     }
+    if (store->traits != NULL) {
+        store->traits_fini(store->traits);
+    }
     db_close(store->db);
     arena_fini(&store->catalogue_arena);
     free(store->heads);

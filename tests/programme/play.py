@@ -34,7 +34,7 @@ NAMING_KEYS = {"id", "ref", "category", "grid", "room", "during", "answers", "se
                "crossing", "gate", "session", "sessions", "urgency", "asked_if", "asked_unless",
                "settles", "request", "requests", "page", "pages", "team", "teams", "partner", "partners",
                "estate", "estates", "grids", "categories", "services", "kind_of", "kinds_of", "courses", "photo",
-               "figure", "figures", "share_of", "of", "plan"}
+               "figure", "figures", "share_of", "ranked_by", "of", "plan"}
 TITLE_KEYS = {"name", "title", "shown"}
 
 
