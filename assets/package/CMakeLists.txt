@@ -70,9 +70,9 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 
 set(CPACK_DEBIAN_HUB_DESCRIPTION "The hub: the central database that terminals sync with, and yizhanctl.")
-set(CPACK_DEBIAN_HUB_PACKAGE_DEPENDS "systemd")
+set(CPACK_DEBIAN_HUB_PACKAGE_DEPENDS "systemd, fonts-noto-cjk") # papers are set in it
 set(CPACK_DEBIAN_HUB_PACKAGE_RECOMMENDS
-  "systemd-timesyncd | time-daemon, fonts-noto-cjk, fonts-hanazono")
+  "systemd-timesyncd | time-daemon, fonts-hanazono")
 
 set(CPACK_DEBIAN_KIOSK_DESCRIPTION "The terminal, alone on the first console from the next boot on.")
 # Beside what is linked: the session, what is loaded on first use, and data.

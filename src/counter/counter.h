@@ -20,6 +20,7 @@
 #include "desk/jot.h"
 #include "domain/op.h"
 #include "domain/verdict.h"
+#include "reports/order.h"
 #include "store/store.h"
 #include "trust/keys.h"
 #include "trust/member.h"
@@ -47,14 +48,16 @@ struct counter_answer {
     const char *type;
     const char *body;
     size_t body_len;
-    const char *location; /* NULL: none, as is the next */
-    const char *cookie;   /* Set-Cookie */
+    const char *location;    /* NULL: none, as is the next */
+    const char *cookie;      /* Set-Cookie */
+    const char *disposition; /* Content-Disposition */
 };
 
 enum counter_next {
     COUNTER_ANSWERS, /* *answer is the answer */
     COUNTER_UNLOCKS, /* counter_unlock, which may make it one of the next; then counter_finish */
     COUNTER_CHANGES, /* counter_change within a transaction of the writer, then counter_finish */
+    COUNTER_WRITES,  /* counter_write, which may take seconds */
 };
 
 /* Zeroed by the caller; counter_finish or counter_drop ends it. */
@@ -95,6 +98,10 @@ struct counter_job {
     struct buf draft; /* to be kept; empty: it is as it was */
     enum status draft_status;
     char link[SITTING_AT_SIZE + 32]; /* where the page goes on */
+    /* COUNTER_WRITES */
+    struct arena paper_arena;
+    struct document paper;
+    enum paper_format format;
 };
 
 /* keys open what visitors left sealed; env and keys outlive the counter. */
@@ -119,5 +126,9 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
                     struct counter_answer *answer);
 /* Instead of the above, when nobody has time for it: says so, and keeps what was typed. */
 void counter_drop(struct counter_job *job, struct arena *arena, struct counter_answer *answer);
+/* Ends a job of COUNTER_WRITES with its file, or, without time, with a word that says so. Needs no
+ * store; one thread. */
+void counter_write(struct counter_job *job, bool has_time, struct arena *arena,
+                   struct counter_answer *answer);
 
 #endif

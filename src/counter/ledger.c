@@ -16,7 +16,7 @@
 #include "desk/envelope.h"
 #include "ledger/ledger.h"
 
-static struct ledger_page page_at(struct turn *turn, const char *path)
+struct ledger_page ledger_page_at(struct turn *turn, const char *path)
 {
     const struct env *env = turn->counter->env;
     struct ledger_place *place = &turn->session->ledger;
@@ -102,11 +102,21 @@ static void show(struct turn *turn, const struct ledger_page *page, const struct
 void ledger_show(struct turn *turn)
 {
     struct ledger_outcome *deed = &turn->session->deed;
-    struct ledger_page page = page_at(turn, turn->request->path + strlen(COUNTER_LEDGER "/"));
+    struct ledger_page page =
+        ledger_page_at(turn, turn->request->path + strlen(COUNTER_LEDGER "/"));
     struct outline_part news = ledger_news(turn->lang, deed->status, &deed->verdict, deed->said);
     ledger_place_arrive(&turn->session->ledger, &page);
+    download_offer(turn, &page);
     show(turn, &page, deed->is_there ? &news : NULL);
     deed->is_there = false;
+}
+
+void ledger_show_refusal(struct turn *turn, const char *path, int status, const char *why)
+{
+    struct ledger_page page = ledger_page_at(turn, path);
+    download_offer(turn, &page);
+    show(turn, &page, &(struct outline_part){.tone = OUTLINE_WRONG, .label = why});
+    turn->answer->status = status;
 }
 
 /* ---- forms ---- */
@@ -169,7 +179,7 @@ enum counter_next ledger_take(struct turn *turn)
     form_take(turn->request->form, "at", at, sizeof at);
     form_take(turn->request->form, "part", id, sizeof id);
     form_take(turn->request->form, "deed", mark, sizeof mark);
-    struct ledger_page page = page_at(turn, at);
+    struct ledger_page page = ledger_page_at(turn, at);
     const struct outline_part *part = ledger_page_part(&page, id);
     bool is_same = str_equal(page.path, at);
     if (is_same && id[0] == '\0' && page.input.kind != LEDGER_NO_INPUT) {

@@ -42,6 +42,8 @@ static const struct command {
     {"staff", "list|add|renew|end --db PATH", "who of staff can sign in", ctl_staff},
     {"import", "FILE --db PATH --station ID",
      "take a table of residents or buildings into the register", ctl_import},
+    {"report", "[PAPER FILE] --db PATH --station ID [--months 2026-11]",
+     "write a form, an overview, pages of events or rows as PDF, xlsx or CSV", ctl_report},
     {"counter", "--db PATH", "how the counter's PC opens the page for staff", ctl_counter},
     {"keys", "[--lang zh]", "explain the keys that staff also edit on a screen", ctl_keys},
     {"printer", "test URI", "print a page that shows what a printer can do, and say what was found",

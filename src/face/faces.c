@@ -142,6 +142,17 @@ enum status faces_open(const char *path, const struct face_reader *reader, struc
     return OK;
 }
 
+enum status faces_list(const char *path, void (*each)(void *ctx, const char *file, long index),
+                       void *ctx)
+{
+    struct faces faces = {.n = 0};
+    enum status status = read_list(&faces, path);
+    for (size_t i = 0; status == OK && i < faces.n; i++) {
+        each(ctx, faces.faces[i].path, faces.faces[i].index);
+    }
+    return status;
+}
+
 void faces_close(struct faces *faces)
 {
     if (faces == NULL) {

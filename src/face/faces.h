@@ -32,6 +32,10 @@ struct faces;
 enum status faces_open(const char *path, const struct face_reader *reader,
                        struct faces **out) MUST_CHECK;
 void faces_close(struct faces *faces);
+/* For who opens fonts by their files: those of the list that can be read, in its order. Fails as
+ * faces_open does. */
+enum status faces_list(const char *path, void (*each)(void *ctx, const char *file, long index),
+                       void *ctx) MUST_CHECK;
 
 /* Faces are called by their place in the list, from 0. */
 enum face_weight faces_weight(const struct faces *faces, size_t at);

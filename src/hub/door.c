@@ -18,6 +18,7 @@ enum { TIDY_MS = 60000 };
 
 static const char policy[] =
     "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; media-src data:; "
+    "img-src data:; "
     "form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
 
 /* One request that is answered later. */
@@ -95,6 +96,7 @@ static void send_answer(struct door *door, struct http_request *request,
                                                .body_len = answer->body_len,
                                                .location = answer->location,
                                                .cookie = answer->cookie,
+                                               .disposition = answer->disposition,
                                                .policy = policy});
 }
 
@@ -116,7 +118,18 @@ static void drop(struct counter_job *job, bool is_stored, struct arena *arena,
                  struct counter_answer *answer)
 {
     (void)is_stored;
-    counter_drop(job, arena, answer);
+    if (job->next == COUNTER_WRITES) {
+        counter_write(job, false, arena, answer);
+    } else {
+        counter_drop(job, arena, answer);
+    }
+}
+
+static void write_file(struct counter_job *job, bool is_stored, struct arena *arena,
+                       struct counter_answer *answer)
+{
+    (void)is_stored;
+    counter_write(job, true, arena, answer);
 }
 
 /* ---- the thread ---- */
@@ -136,7 +149,7 @@ static void work_on(struct door *door, struct caller *caller)
             return;
         }
     }
-    end_with(caller, counter_finish);
+    end_with(caller, caller->work.next == COUNTER_WRITES ? write_file : counter_finish);
 }
 
 /* Under the mutex: sleeps until there is something to do; NULL: it is time to look at the refused
@@ -180,7 +193,7 @@ static void hand_over(struct door *door, struct caller *caller)
 {
     thread_lock(&door->thread);
     bool is_taken = !door->thread.is_stopping &&
-                    (caller->work.next != COUNTER_UNLOCKS || door->queue.len < DOOR_QUEUE_MAX);
+                    (caller->work.next == COUNTER_CHANGES || door->queue.len < DOOR_QUEUE_MAX);
     if (is_taken && !door->thread.is_started) {
         is_taken = thread_start(&door->thread, run, door) == OK;
     }
@@ -289,7 +302,7 @@ void door_handle(struct door *door, struct store *reader, struct http_request *r
     }
     arena_wipe(&arena);
     arena_fini(&arena);
-    if (next == COUNTER_UNLOCKS) {
+    if (next == COUNTER_UNLOCKS || next == COUNTER_WRITES) {
         hand_over(door, caller);
     } else if (next == COUNTER_CHANGES) {
         begin_change(caller);

@@ -77,7 +77,7 @@ struct exchange_state {
     struct http_answer answer; /* its pointers are not used but for those below */
     char *answer_body;         /* the library reads it until the request is completed */
     char mac[MAC_TEXT_SIZE];
-    char *location, *cookie;
+    char *location, *cookie, *disposition;
 };
 
 static struct exchange_state *state_of(struct http_request *request)
@@ -142,6 +142,7 @@ static void state_end(struct exchange_state *state)
     wipe_and_free(state->memory, state->memory_size);
     wipe_and_free(state->answer_body, state->answer.body_len);
     free(state->location);
+    free(state->disposition);
     wipe_and_free(state->cookie, state->cookie != NULL ? strlen(state->cookie) : 0);
     free(state);
     pthread_mutex_lock(&http->mutex);
@@ -220,6 +221,9 @@ static void add_headers(struct MHD_Response *response, const struct exchange_sta
     if (state->location != NULL) {
         add_header(response, MHD_HTTP_HEADER_LOCATION, state->location);
     }
+    if (state->disposition != NULL) {
+        add_header(response, MHD_HTTP_HEADER_CONTENT_DISPOSITION, state->disposition);
+    }
     if (state->cookie != NULL) {
         add_header(response, MHD_HTTP_HEADER_SET_COOKIE, state->cookie);
     }
@@ -267,6 +271,7 @@ void http_answer(struct http_request *request, const struct http_answer *answer)
         assert(false);
     }
     state->location = answer->location != NULL ? xstrdup(answer->location) : NULL;
+    state->disposition = answer->disposition != NULL ? xstrdup(answer->disposition) : NULL;
     state->cookie = answer->cookie != NULL ? xstrdup(answer->cookie) : NULL;
     /* From here on another thread may finish the request and free it. */
     struct MHD_Connection *connection = state->connection;

@@ -38,7 +38,8 @@ struct http_answer {
     const char *mac;    /* Yizhan-Mac; goes gzipped to a client that takes that */
     const char *policy; /* Content-Security-Policy */
     const char *location;
-    const char *cookie; /* Set-Cookie */
+    const char *cookie;      /* Set-Cookie */
+    const char *disposition; /* Content-Disposition */
 };
 
 struct http_handler {

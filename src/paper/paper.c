@@ -1,0 +1,35 @@
+#include "paper/paper.h"
+
+#include <string.h>
+
+#include "base/utf8.h"
+#include "paper/writers.h"
+
+enum status paper_write(const struct document *document, enum paper_format format, struct buf *out)
+{
+    if (format == FORMAT_CSV) {
+        csv_write(&document->list, out);
+        return OK;
+    }
+    return format == FORMAT_PDF ? pdf_write(document, out) : xlsx_write(document, out);
+}
+
+const char *paper_type(enum paper_format format)
+{
+    static const char *const types[PAPER_FORMATS] = {
+        [FORMAT_PDF] = "application/pdf",
+        [FORMAT_XLSX] = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+        [FORMAT_CSV] = "text/csv; charset=utf-8"};
+    return types[format];
+}
+
+const char *paper_file_name(const struct document *document, enum paper_format format,
+                            struct arena *arena)
+{
+    char *name = arena_printf(arena, "%s.%s", document->title, paper_format_word(format));
+    utf8_strip_controls(name, false);
+    for (char *at = name; (at = strpbrk(at, "\\/:*?\"<>|")) != NULL;) {
+        *at = '-';
+    }
+    return name;
+}

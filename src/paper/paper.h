@@ -1,0 +1,19 @@
+/* A document (reports/document.h) as the bytes of a file. One thread at a time. */
+#ifndef PAPER_PAPER_H
+#define PAPER_PAPER_H
+
+#include "base/buf.h"
+#include "base/status.h"
+#include "reports/order.h"
+
+/* Appends the file. ERR_NOT_FOUND: a PDF, and the fonts are not installed. ERR_IO: a library
+ * failed, or has no folder for temporary files. Each is logged; `out` is of no use then. */
+enum status paper_write(const struct document *document, enum paper_format format,
+                        struct buf *out) MUST_CHECK;
+/* Its media type. */
+const char *paper_type(enum paper_format format);
+/* What to call its file, on any system. */
+const char *paper_file_name(const struct document *document, enum paper_format format,
+                            struct arena *arena);
+
+#endif

@@ -1,0 +1,32 @@
+/* Text for a PDF, shaped and broken into lines by Pango in the faces of fonts/faces and no others,
+ * so that a paper looks the same on every hub. Lengths are points. */
+#ifndef PAPER_TYPE_H
+#define PAPER_TYPE_H
+
+#include <stdbool.h>
+
+#include <pango/pangocairo.h>
+
+#include "base/arena.h"
+#include "base/status.h"
+
+struct type {
+    PangoLayout *layout; /* what was set last */
+    PangoFontDescription *font;
+};
+
+struct setting {
+    double size, width;
+    bool is_bold;
+    PangoAlignment align;
+};
+
+/* ERR_NOT_FOUND, logged: there is no list of faces, or none of them can be read. */
+enum status type_open(struct type *type, struct arena *arena) MUST_CHECK;
+void type_close(struct type *type);
+/* Sets it into the layout, and returns its height. */
+double type_set(struct type *type, const char *text, struct setting setting);
+/* Of what was set last. */
+double type_width(const struct type *type);
+
+#endif
