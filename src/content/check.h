@@ -289,5 +289,7 @@ void check_unique(struct checker *checker, const struct node *map, const char *k
 
 /* The answers that kinds of help name are among their requests'. */
 void check_helps(struct checker *checker, const struct object *const *objects, size_t len);
+/* What shares are of, and what visitors are to see. */
+void check_figures(struct checker *checker, const struct object *const *objects, size_t len);
 
 #endif

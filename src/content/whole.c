@@ -381,6 +381,7 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     check_plans(checker, index.objects, index.len);
     check_settled(checker, index.objects, index.len);
     check_helps(checker, index.objects, index.len);
+    check_figures(checker, index.objects, index.len);
     check_changes(checker, index.objects, index.len);
     check_seasons(checker, index.objects, index.len);
     check_icons(checker, index.objects, index.len);

@@ -10,7 +10,7 @@
 
 /* What one figure has in some months, before it is divided by another. */
 struct sum {
-    const char *figure;
+    struct figure figure;
     struct months months;
     const struct counted **rows;
     size_t n;
@@ -203,7 +203,7 @@ static bool take_census(const struct count *count, struct sum *sum)
     struct query *query =
         db_query(count->store->db,
                  "SELECT grid, n FROM census WHERE station = ?1 AND day = ?2 AND figure = ?3",
-                 "sis", count->station, (int64_t)sum->months.last, sum->figure);
+                 "sis", count->station, (int64_t)sum->months.last, sum->figure.id);
     while (query_next(query)) {
         size_t grid = count_grid_index(count, query_text(query, 0));
         int64_t n = query_int(query, 1);
@@ -266,19 +266,27 @@ static void take_rows(struct count *count, const struct figure *figure, struct s
     }
 }
 
+/* Not every figure is content's, with an id of its own. */
+static bool count_alike(const struct figure *a, const struct figure *b)
+{
+    return a->measure == b->measure && str_equal(a->id, b->id) && str_equal(a->sex, b->sex) &&
+           a->has_age == b->has_age && a->age_from == b->age_from && a->age_to == b->age_to &&
+           a->of.ids == b->of.ids && a->of.len == b->of.len;
+}
+
 static const struct sum *sum_of(struct count *count, const struct figure *figure,
                                 struct months months)
 {
     struct sum *sum = count->sums;
     while (sum != NULL &&
-           !(months_equal(sum->months, months) && str_equal(sum->figure, figure->id))) {
+           !(months_equal(sum->months, months) && count_alike(&sum->figure, figure))) {
         sum = sum->next;
     }
     if (sum != NULL) {
         return sum;
     }
     sum = arena_alloc(count->arena, sizeof *sum);
-    *sum = (struct sum){.figure = figure->id, .months = months, .next = count->sums};
+    *sum = (struct sum){.figure = *figure, .months = months, .next = count->sums};
     sum->parts = arena_array(count->arena, count->grids.n + 2, sizeof *sum->parts);
     count->sums = sum;
     if (figure->measure == MEASURE_COUNT || months.first > count->today) {

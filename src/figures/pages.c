@@ -18,6 +18,14 @@ bool figures_are_here(struct ledger_call *call)
     return call->keys != NULL;
 }
 
+void figures_check_read(struct ledger_call *call, int64_t before)
+{
+    if (store_failures(call->store) != before) {
+        call->page.outline.n = 0;
+        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_FIGURES_FAILED), NULL);
+    }
+}
+
 struct months figures_months(const struct ledger_call *call, const char *word)
 {
     day_number today = day_of_instant(call->now);

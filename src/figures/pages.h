@@ -15,6 +15,9 @@
 bool figures_may(const struct ledger_call *call);
 /* False where a terminal answers: it has too little to count, which a note then says. */
 bool figures_are_here(struct ledger_call *call);
+/* Last of a page: where the store has failed more often than `before`, a note takes the place of
+ * numbers that would be too small. */
+void figures_check_read(struct ledger_call *call, int64_t before);
 /* Those that the word names unless they are still to come; else this month. */
 struct months figures_months(const struct ledger_call *call, const char *word);
 /* Adds the tools months.before and months.after, and the tabs months.month, .quarter and .year.

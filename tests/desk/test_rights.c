@@ -139,7 +139,7 @@ static void sign_in(struct stage *stage, struct member_at *by)
 static void begin(struct stage *stage)
 {
     static const char rows[] =
-#define KIND(id, more)                                                                             \
+#define REQUEST_KIND(id, more)                                                                     \
     ",[\"request\",\"" id "\",{\"id\":\"" id "\",\"name\":\"N\"" more                              \
     ",\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":2}}]," \
     "\"fields\":[],\"contact\":{\"phone\":\"optional\",\"name\":\"surname\"}}]"
@@ -148,8 +148,9 @@ static void begin(struct stage *stage)
     "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\",\"ends\":\"11:00\",\"opens_days\":14,"    \
     "\"party_max\":4,\"waiting_max\":6,\"no_show_minutes\":0,"                                     \
     "\"contact\":{\"phone\":\"optional\",\"name\":\"surname\"}}]"
-        KIND("secret", ",\"confidential\":true,\"shown\":\"S\"") KIND("jot", ",\"for_staff\":true")
-            KIND("jot-secret", ",\"for_staff\":true,\"confidential\":true,\"shown\":\"S\"")
+        REQUEST_KIND("secret", ",\"confidential\":true,\"shown\":\"S\"")
+            REQUEST_KIND("jot", ",\"for_staff\":true") REQUEST_KIND(
+                "jot-secret", ",\"for_staff\":true,\"confidential\":true,\"shown\":\"S\"")
                 SERIES("open", ",\"station\":\"demo\"") SERIES("anywhere", "") SERIES(
                     "private", ",\"station\":\"demo\",\"confidential\":true,\"shown\":\"S\"");
     memset(stage, 0, sizeof *stage);

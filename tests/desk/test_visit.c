@@ -10,7 +10,7 @@
 #include "store/query.h"
 
 /* One that wants to hear how it went, and one in confidence. */
-#define KIND(id, more)                                                                             \
+#define REQUEST_KIND(id, more)                                                                     \
     ",[\"request\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"" id "\","        \
     "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":2}}],"  \
     "\"fields\":[]," more "}]"
@@ -172,7 +172,7 @@ static void test_agreed_in_confidence(void)
     char ticket[TICKET_SIZE];
     world_start(&world, 1);
     fixture_publish_changed(world.hub.store, 2, NULL, NULL,
-                            KIND("talk", "\"confidential\":true,\"shown\":\"T\""));
+                            REQUEST_KIND("talk", "\"confidential\":true,\"shown\":\"T\""));
     hire(&world, "li", MEMBER_HEAD, "demo", &li);
     file_as(&world, "talk", "", "", ticket);
     instant from = instant_of_day(day_of_instant(world.clock.wall) + 1, 9 * HOUR_S);
@@ -210,7 +210,8 @@ static void test_follow_up(void)
     struct clerk li, wang;
     char ticket[TICKET_SIZE], other[TICKET_SIZE];
     world_start(&world, 1);
-    fixture_publish_changed(world.hub.store, 2, NULL, NULL, KIND("mend", "\"follow_up_days\":3"));
+    fixture_publish_changed(world.hub.store, 2, NULL, NULL,
+                            REQUEST_KIND("mend", "\"follow_up_days\":3"));
     hire(&world, "li", MEMBER_GREETER, "demo", &li);
     hire(&world, "wang", MEMBER_GREETER, "demo", &wang);
     file_as(&world, "mend", "", "", ticket);

@@ -502,7 +502,7 @@ static void test_ask(void)
 }
 
 #define HIDDEN "\"confidential\":true,\"shown\":\"S\",\"contact\":{}"
-#define KIND(id, more)                                                                             \
+#define REQUEST_KIND(id, more)                                                                     \
     ",[\"request\",\"" id "\",{\"id\":\"" id "\",\"name\":\"N\",\"fields\":[]," more               \
     ",\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":2}}]}]"
 
@@ -530,7 +530,7 @@ static void test_ask_is_discreet(void)
     world_start(&world, 1);
     publish(
         &world, 2,
-        KIND("advice", HIDDEN) KIND(
+        REQUEST_KIND("advice", HIDDEN) REQUEST_KIND(
             "hazard",
             "\"contact\":{}") ",[\"series\",\"talk\",{\"id\":"
                               "\"talk\",\"name\":\"T\",\"capacity\":9,\"repeat\":{\"every\":\"day\"},"

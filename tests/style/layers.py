@@ -76,7 +76,7 @@ MAY_USE = {
     "hub": {"census", "office", "fleet", "base", "domain", "lang", "catalogue", "store", "mechanisms", "trust", "desk", "counter", "sync",
             "content"},
     # Alone (no --hub) a terminal is hub and kiosk in one process.
-    "shell": {"office", "fleet", "base", "picture", "domain", "lang", "catalogue", "store", "mechanisms", "trust", "desk", "sync", "speech",
+    "shell": {"census", "office", "fleet", "base", "picture", "domain", "lang", "catalogue", "store", "mechanisms", "trust", "desk", "sync", "speech",
               "content", "entry", "ui", "render", "slip", "prepare", "intent", "app", "upkeep",
               "booking", "screens", "audio", "hub"},
     "ctl": {"figures", "supplement", "reports", "paper", "office", "export", "desk", "people", "spreadsheet", "fleet", "base", "picture", "domain", "lang", "catalogue", "store", "members", "mechanisms", "trust", "sync", "content",
