@@ -442,6 +442,7 @@ struct model {
     size_t offers_len;
     const struct recap *lately; /* set by each screen that shows it (sessions/sessions.h) */
     size_t lately_n;
+    const struct portrait *portrait; /* of the grid that is shown (census/portrait.h) */
 };
 
 /* What can be guessed: phones that were looked for, short numbers that led nowhere. */
