@@ -49,16 +49,16 @@ static void put_figure(struct figures_view *view, const struct figure *figure,
 {
     struct ledger_call *call = view->call;
     struct amount amount = count_amount(view->count, figure, view->months, IN_GRID(grid->id));
-    ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_ROW,
-                                     .id = id,
-                                     .label = text_in(figure->name, call->lang),
-                                     .line = view_amount(view, figure, amount),
-                                     .mark = (enum outline_mark)amount.attention,
-                                     .tag = amount.attention != ATTENTION_NONE
-                                                ? attention_words(amount.attention, call->lang)
-                                                : NULL,
-                                     .go = view_figure_path(view, figure, grid->id, back)});
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_ROW,
+                         .id = id,
+                         .label = LF(call, MSG_FIGURES_NAMED, text_in(figure->name, call->lang),
+                                     view_amount(view, figure, amount)),
+                         .mark = (enum outline_mark)amount.attention,
+                         .tag = amount.attention != ATTENTION_NONE
+                                    ? attention_words(amount.attention, call->lang)
+                                    : NULL,
+                         .go = view_figure_path(view, figure, grid->id, back)});
 }
 
 static void put_tables(struct figures_view *view, const struct overview *overview,
@@ -119,7 +119,11 @@ static bool show_grid(struct figures_view *view)
         catalogue_find_overview(call->catalogue, call->station, call->args[ARG_OVERVIEW]);
     const char *home = LP(call, "grid/%s", grid->id),
                *path = chosen != NULL ? LP(call, "%s/%s", home, chosen->id) : home;
-    view_begin(view, text_in(grid->name, call->lang), LP(call, "/%s", path));
+    const char *name = text_in(grid->name, call->lang);
+    view_begin(view,
+               chosen != NULL ? LF(call, MSG_FIGURES_NAMED, name, text_in(chosen->name, call->lang))
+                              : name,
+               LP(call, "/%s", path));
     if (chosen != NULL) {
         put_tables(view, chosen, grid, path);
         return true;

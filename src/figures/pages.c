@@ -40,32 +40,37 @@ void figures_offer_months(struct ledger_call *call, struct months months, const 
     static const struct {
         enum months_length length;
         const char *id;
-        enum msg label;
-    } tabs[] = {{A_MONTH, "months.month", MSG_FIGURES_BY_MONTH},
-                {A_QUARTER, "months.quarter", MSG_FIGURES_BY_QUARTER},
-                {A_YEAR, "months.year", MSG_FIGURES_BY_YEAR}};
+        enum msg label, before, after;
+    } lengths[] = {{A_MONTH, "months.month", MSG_FIGURES_BY_MONTH, MSG_FIGURES_MONTH_BEFORE,
+                    MSG_FIGURES_MONTH_AFTER},
+                   {A_QUARTER, "months.quarter", MSG_FIGURES_BY_QUARTER, MSG_FIGURES_QUARTER_BEFORE,
+                    MSG_FIGURES_QUARTER_AFTER},
+                   {A_YEAR, "months.year", MSG_FIGURES_BY_YEAR, MSG_FIGURES_YEAR_BEFORE,
+                    MSG_FIGURES_YEAR_AFTER}};
     day_number today = day_of_instant(call->now);
-    int length = months_count(months);
-    for (size_t i = 0; i < sizeof tabs / sizeof tabs[0]; i++) {
+    size_t chosen = 0;
+    for (size_t i = 0; i < sizeof lengths / sizeof lengths[0]; i++) {
         struct months other =
-            months_around(months.last < today ? months.last : today, tabs[i].length);
-        ledger_add(call,
-                   (struct outline_part){
-                       .kind = OUTLINE_TAB,
-                       .id = tabs[i].id,
-                       .label = LT(call, tabs[i].label),
-                       .state = (int)tabs[i].length == length ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                       .go = LP(call, "%s/%s%s", head, months_word(other, call->arena), tail)});
+            months_around(months.last < today ? months.last : today, lengths[i].length);
+        bool is_chosen = (int)lengths[i].length == months_count(months);
+        chosen = is_chosen ? i : chosen;
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = lengths[i].id,
+                                               .label = LT(call, lengths[i].label),
+                                               .state = is_chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                                               .go = LP(call, "%s/%s%s", head,
+                                                        months_word(other, call->arena), tail)});
     }
     for (int way = -1; way <= 1; way += 2) {
-        struct months other = months_move(months, way * length);
+        struct months other = months_move(months, way * months_count(months));
         const char *word = months_word(other, call->arena);
         if (other.first <= today && months_parse(word, &other)) {
             ledger_add(call,
                        (struct outline_part){.kind = OUTLINE_TOOL,
                                              .id = way < 0 ? "months.before" : "months.after",
                                              .icon = way < 0 ? "back" : "next",
-                                             .label = months_words(other, call->lang, call->arena),
+                                             .label = LT(call, way < 0 ? lengths[chosen].before
+                                                                       : lengths[chosen].after),
                                              .go = LP(call, "%s/%s%s", head, word, tail)});
         }
     }

@@ -20,7 +20,7 @@ bool figures_are_here(struct ledger_call *call);
 void figures_check_read(struct ledger_call *call, int64_t before);
 /* Those that the word names unless they are still to come; else this month. */
 struct months figures_months(const struct ledger_call *call, const char *word);
-/* Adds the tools months.before and months.after, and the tabs months.month, .quarter and .year.
+/* Adds the tools months.month, .quarter, .year, .before and .after.
  * Each leads to `head`/MONTHS and `tail`, which is "" or begins with a slash. */
 void figures_offer_months(struct ledger_call *call, struct months months, const char *head,
                           const char *tail);

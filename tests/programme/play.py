@@ -4,6 +4,7 @@ They are those of screens/player.h, and compare no whole screens. Besides:
 
   sees TEXT       it stood in what was shown, read or printed last
   lacks TEXT      it did not
+  row NAME CELL …   a table there has this row; NAME has no space
   {ID}            an id of the content
   {KIND:ID}       what that thing is called; {KIND:ID.KEY} another of its texts
   each KIND LINE; LINE …   these lines for each such thing that the station lists, with its id for %
@@ -121,17 +122,24 @@ class Content:
                     if of == kind and body["station"] in ("", STATION) and body["id"] not in ways
                     for part in rest.split("; ") for one in self.lines(part.replace("%", name))]
         line = re.sub(r"\{(?:([a-z]+):)?([a-z0-9-]+)(?:\.([a-z_]+))?\}", self.fill, line)
-        return ["say " + line if line.startswith(("sees ", "lacks ")) else line]
+        return ["say " + line if line.startswith(("sees ", "lacks ", "row ")) else line]
+
+
+def has_row(shown, words):
+    name, *cells = words.split()
+    return re.findall(rf'"{re.escape(name)} [^"]*" = "([^" ]+)', shown) == cells
 
 
 def failures(output):
     """A line may break anywhere, so spaces do not count."""
     shown, is_judged = "", False
     for line in output.splitlines():
-        claim = re.match(r"# (sees|lacks) (.*)", line)
+        claim = re.match(r"# (sees|lacks|row) (.*)", line)
         if claim:
             is_judged = True
-            if (re.sub(r"\s", "", claim[2]) in re.sub(r"\s|\\n", "", shown)) != (claim[1] == "sees"):
+            is_there = (has_row(shown, claim[2]) if claim[1] == "row" else
+                        re.sub(r"\s", "", claim[2]) in re.sub(r"\s|\\n", "", shown))
+            if is_there == (claim[1] == "lacks"):
                 yield f"{shown}not so: {claim[1]} {claim[2]}\n"
         else:
             shown = ("" if is_judged else shown) + line + "\n"
