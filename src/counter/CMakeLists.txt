@@ -11,7 +11,7 @@ add_custom_command(OUTPUT ${generated}/files.c
   VERBATIM)
 
 yizhan_library(counter
-  SOURCES attempts.c code.c counter.c download.c editing.c form.c jobs.c ledger.c matter.c html.c page_guests.c page_hand_over.c page_jot.c page_list.c page_matter.c
+  SOURCES attempts.c code.c counter.c editing.c form.c jobs.c ledger.c matter.c html.c page_guests.c page_hand_over.c page_jot.c page_list.c page_matter.c
     page_rebook.c page_sessions.c page_shelf.c page_slip.c page_studio.c page_tell.c page_there.c
     page_tiles.c parts.c pasted.c session.c show.c signed.c sitting.c turn.c ${generated}/files.c
   LINKS paper reports people spreadsheet studio ledger desk mechanisms store catalogue trust lang domain base PkgConfig::JANSSON PkgConfig::QRENCODE Threads::Threads)

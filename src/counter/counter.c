@@ -447,8 +447,8 @@ enum counter_next counter_ask(struct counter *counter, struct store *store, stru
     } else if (turn.found == SESSION_IN && (str_equal(request->path, COUNTER_STUDIO) ||
                                             str_starts(request->path, COUNTER_STUDIO "/"))) {
         next = editing_show(&turn);
-    } else if (turn.found == SESSION_IN && download_is_asked(request->path)) {
-        next = download_begin(&turn);
+    } else if (turn.found == SESSION_IN && ledger_is_file(request->path)) {
+        next = ledger_make_file(&turn);
     } else {
         counter_show(&turn);
     }

@@ -82,16 +82,9 @@ enum counter_next ledger_take(struct turn *turn);
 void ledger_change(struct counter_job *job, struct store *store);
 void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer);
-/* … the member's page with this path or the nearest above it; and that as the answer, under the
- * reason why a file of it is not to be had. */
-struct ledger_page ledger_page_at(struct turn *turn, const char *path);
-void ledger_show_refusal(struct turn *turn, const char *path, int status, const char *why);
-
-/* download.c: a paper's page gets the links to its files; and what they lead to, for somebody who
- * is signed in. */
-void download_offer(struct turn *turn, struct ledger_page *page);
-bool download_is_asked(const char *path);
-enum counter_next download_begin(struct turn *turn);
+/* … whether the path is of a paper's file; and that paper, for somebody who is signed in. */
+bool ledger_is_file(const char *path);
+enum counter_next ledger_make_file(struct turn *turn);
 
 /* signed.c: what the form of this turn, whose sender is signed in, asks for. The op of a matter;
  * call: the one that it answers, or "". */

@@ -6,7 +6,7 @@
 #include "base/status.h"
 #include "reports/order.h"
 
-/* Appends the file. ERR_NOT_FOUND: a PDF, and the fonts are not installed. ERR_IO: a library
+/* Into an empty `out`. ERR_NOT_FOUND: a PDF, and the fonts are not installed. ERR_IO: a library
  * failed, or has no folder for temporary files. Each is logged; `out` is of no use then. */
 enum status paper_write(const struct document *document, enum paper_format format,
                         struct buf *out) MUST_CHECK;

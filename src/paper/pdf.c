@@ -154,11 +154,24 @@ struct strip {
     const struct paper_table *table;
     size_t *columns;
     size_t n;
-    double em; /* how wide one is made, so that they fill the page */
+    double em;   /* how wide one is made, so that they fill the page */
+    double tail; /* the height of the notes and signs that stay with its last row */
 };
 
-static struct strip strip_from(struct pages *pages, const struct paper_table *table, size_t from)
+static double tail_height(struct pages *pages, const struct paper_block *block)
 {
+    double height = GAP;
+    for (; block != NULL && block->kind == BLOCK_NOTE; block = block->next) {
+        height += 1 + type_set(&pages->type, block->words[0],
+                               over_page(pages, SMALL_SIZE, PANGO_ALIGN_LEFT));
+    }
+    height += block != NULL && block->kind == BLOCK_SIGNS ? SIGN_HEIGHT : 0;
+    return height > GAP ? height : 0;
+}
+
+static struct strip strip_from(struct pages *pages, const struct paper_block *block, size_t from)
+{
+    const struct paper_table *table = &block->table;
     struct strip strip = {.table = table,
                           .columns = arena_array(pages->arena, table->columns_len, sizeof(size_t))};
     double ems = 0;
@@ -173,6 +186,9 @@ static struct strip strip_from(struct pages *pages, const struct paper_table *ta
         strip.columns[strip.n++] = i;
     }
     strip.em = pages->width / ems;
+    if (strip.columns[strip.n - 1] + 1 == table->columns_len) {
+        strip.tail = tail_height(pages, block->next);
+    }
     return strip;
 }
 
@@ -258,7 +274,7 @@ static double strip_beginning(struct pages *pages, const struct strip *strip)
                (table->rows_len - table->head_rows <= SHORT_ROWS ? SHORT_ROWS : FIRST_ROWS);
     double height = 0;
     for (const struct paper_row *row = table->first; row != NULL && n-- > 0; row = row->next) {
-        height += row_height(pages, strip, row);
+        height += row_height(pages, strip, row) + (row->next == NULL ? strip->tail : 0);
     }
     return height < pages->bottom / 2 ? height : pages->bottom / 2;
 }
@@ -270,7 +286,9 @@ static void put_strip(struct pages *pages, const struct strip *strip)
         double height = row_height(pages, strip, row);
         bool is_heading = row->next != NULL && row->cells[0].kind == PAPER_LABEL && strip->n > 1 &&
                           row->cells[1].is_joined;
-        double with_next = is_heading ? row_height(pages, strip, row->next) : 0;
+        double with_next = is_heading          ? row_height(pages, strip, row->next)
+                           : row->next == NULL ? strip->tail
+                                               : 0;
         if (pages->y + height + with_next > pages->bottom) {
             tag_end(pages, "Table");
             turn_page(pages);
@@ -282,14 +300,14 @@ static void put_strip(struct pages *pages, const struct strip *strip)
     pages->y += GAP;
 }
 
-static void put_table(struct pages *pages, const struct paper_table *table)
+static void put_table(struct pages *pages, const struct paper_block *block)
 {
-    size_t from = table->head_columns;
+    size_t from = block->table.head_columns;
     do {
-        struct strip strip = strip_from(pages, table, from);
+        struct strip strip = strip_from(pages, block, from);
         put_strip(pages, &strip);
         from = strip.columns[strip.n - 1] + 1;
-    } while (from < table->columns_len);
+    } while (from < block->table.columns_len);
 }
 
 /* ---- the other blocks ---- */
@@ -300,8 +318,7 @@ static void put_heading(struct pages *pages, const struct paper_block *block)
     double height = type_set(&pages->type, block->words[0], setting) + GAP +
                     (block->words[1] != NULL && block->words[1][0] != '\0' ? LINE_HEIGHT : 0);
     if (block->next != NULL && block->next->kind == BLOCK_TABLE) {
-        struct strip strip =
-            strip_from(pages, &block->next->table, block->next->table.head_columns);
+        struct strip strip = strip_from(pages, block->next, block->next->table.head_columns);
         height += strip_beginning(pages, &strip);
     }
     need(pages, height);
@@ -389,7 +406,7 @@ static void put_sheet(struct pages *pages, const struct paper_sheet *sheet)
             put_heading(pages, block);
             break;
         case BLOCK_TABLE:
-            put_table(pages, &block->table);
+            put_table(pages, block);
             break;
         case BLOCK_NOTE:
             put_note(pages, block->words[0]);
@@ -429,6 +446,7 @@ static cairo_status_t draw(struct pages *pages, struct buf *out)
     minute_write(document->made_at, made);
     made[DATE_TEXT_SIZE - 1] = 'T';
     cairo_surface_t *surface = cairo_pdf_surface_create_for_stream(append, out, A4_SHORT, A4_LONG);
+    cairo_pdf_surface_restrict_to_version(surface, CAIRO_PDF_VERSION_1_4); /* for pdf_declare */
     cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_TITLE, document->title);
     cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_AUTHOR, document->author);
     cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_CREATOR, "Yizhan");
@@ -448,12 +466,15 @@ enum status pdf_write(const struct document *document, struct buf *out)
 {
     struct arena arena = {0};
     struct pages pages = {.document = document, .arena = &arena};
-    enum status status = type_open(&pages.type, &arena);
+    enum status status = type_open(&pages.type, document->lang, &arena);
     if (status == OK) {
         put_sheets(&pages);
         cairo_status_t drawn = draw(&pages, out);
         if (drawn != CAIRO_STATUS_SUCCESS) {
             LOG_ERR("write a PDF: %s", cairo_status_to_string(drawn));
+            status = ERR_IO;
+        } else if (!pdf_declare(out, document->lang, &arena)) {
+            LOG_ERR("cairo %s ends a PDF in a way that is not known here", cairo_version_string());
             status = ERR_IO;
         }
         type_close(&pages.type);

@@ -40,7 +40,7 @@ static void add_face(void *ctx, const char *file, long index)
 
 /* Without hinting: paper has no pixels. The language is Chinese on English papers, too: it chooses
  * the simplified forms of characters, and names are Chinese there. */
-static PangoLayout *make_layout(FcConfig *config)
+static PangoLayout *make_layout(FcConfig *config, enum lang lang)
 {
     PangoFontMap *map = pango_cairo_font_map_new_for_font_type(CAIRO_FONT_TYPE_FT);
     pango_fc_font_map_set_config(PANGO_FC_FONT_MAP(map), config);
@@ -53,8 +53,11 @@ static PangoLayout *make_layout(FcConfig *config)
     pango_context_set_language(context, pango_language_from_string("zh-cn"));
     PangoLayout *layout = pango_layout_new(context);
     PangoAttrList *attributes = pango_attr_list_new();
-    /* One glyph for each character, so that what is copied is what was written. */
-    pango_attr_list_insert(attributes, pango_attr_font_features_new("liga=0,ccmp=0"));
+    /* One glyph for each character, so that what is copied is what was written; in English,
+     * quotation marks of their own width. */
+    pango_attr_list_insert(
+        attributes,
+        pango_attr_font_features_new(lang == LANG_ZH ? "liga=0,ccmp=0" : "liga=0,ccmp=0,pwid=1"));
     pango_attr_list_insert(attributes, pango_attr_insert_hyphens_new(FALSE));
     pango_layout_set_attributes(layout, attributes);
     pango_layout_set_wrap(layout, PANGO_WRAP_WORD_CHAR);
@@ -65,7 +68,7 @@ static PangoLayout *make_layout(FcConfig *config)
     return layout;
 }
 
-enum status type_open(struct type *type, struct arena *arena)
+enum status type_open(struct type *type, enum lang lang, struct arena *arena)
 {
     char path[PATH_MAX];
     struct fonts fonts = {FcConfigCreate(), "", arena};
@@ -74,7 +77,7 @@ enum status type_open(struct type *type, struct arena *arena)
     /* Pango would have the machine's own fonts read, and a cache written, unless these stand for
      * them. */
     if (is_there && FcConfigSetCurrent(fonts.config)) {
-        *type = (struct type){make_layout(fonts.config), pango_font_description_new()};
+        *type = (struct type){make_layout(fonts.config, lang), pango_font_description_new()};
         pango_font_description_set_family(type->font, fonts.families);
     } else {
         LOG_ERR("no PDF without the fonts that %s names", path);

@@ -8,6 +8,7 @@
 #include <pango/pangocairo.h>
 
 #include "base/arena.h"
+#include "base/lang.h"
 #include "base/status.h"
 
 struct type {
@@ -22,7 +23,7 @@ struct setting {
 };
 
 /* ERR_NOT_FOUND, logged: there is no list of faces, or none of them can be read. */
-enum status type_open(struct type *type, struct arena *arena) MUST_CHECK;
+enum status type_open(struct type *type, enum lang lang, struct arena *arena) MUST_CHECK;
 void type_close(struct type *type);
 /* Sets it into the layout, and returns its height. */
 double type_set(struct type *type, const char *text, struct setting setting);

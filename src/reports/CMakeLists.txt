@@ -1,2 +1,2 @@
-yizhan_library(reports LINKS figures teams people desk ledger mechanisms members store catalogue db trust lang domain base
+yizhan_library(reports LINKS figures teams desk ledger mechanisms members store catalogue db trust lang domain base
   PkgConfig::JANSSON)

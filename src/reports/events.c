@@ -7,7 +7,7 @@
 #include "store/internal.h"
 #include "teams/recap.h"
 
-enum { COMING_DAYS = 7, SIGNED_ABREAST = 3, SIGN_IN_LINES = 30, SIGN_IN_LINES_MAX = 300 };
+enum { COMING_DAYS = 7, SIGNED_ABREAST = 4, SIGN_IN_LINES = 32, SIGN_IN_LINES_MAX = 320 };
 
 /* Texts are never NULL. */
 struct event {
@@ -229,7 +229,7 @@ static void put_sign_in(struct making *making, int64_t first, int64_t last)
     struct paper_head pairs[2 * SIGNED_ABREAST];
     for (size_t i = 0; i < SIGNED_ABREAST; i++) {
         pairs[2 * i] = (struct paper_head){MSG_PAPER_CODE, {.em = EM_CODE}};
-        pairs[2 * i + 1] = (struct paper_head){MSG_PAPER_SIGNATURE, {.em = EM_NAME}};
+        pairs[2 * i + 1] = (struct paper_head){MSG_PAPER_SIGNATURE, {.em = EM_NAME - EM_CODE}};
     }
     making_heading(making, MT(making, MSG_PAPER_SIGN_IN), NULL);
     struct paper_table *table = making_table(making, 0);

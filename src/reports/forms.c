@@ -68,11 +68,11 @@ enum {
 static void begin_list(struct making *making, bool has_rank)
 {
     static const struct paper_head heads[LIST_LEN] = {
-        {.name = MSG_PAPER_TABLE},     {.name = MSG_PAPER_CODE},     {.name = MSG_PAPER_FIGURE_ID},
-        {.name = MSG_PAPER_FIGURE},    {.name = MSG_PAPER_COLUMN},   {.name = MSG_PAPER_FIRST_DAY},
-        {.name = MSG_PAPER_LAST_DAY},  {.name = MSG_PAPER_GRID_ID},  {.name = MSG_PAPER_GRID},
-        {.name = MSG_PAPER_VALUE},     {.name = MSG_PAPER_UNIT},     {.name = MSG_PAPER_SUPPLEMENT},
-        {.name = MSG_PAPER_ATTENTION}, {.name = MSG_PAPER_RANK_HEAD}};
+        {.name = MSG_PAPER_TABLE},     {.name = MSG_PAPER_CODE},    {.name = MSG_PAPER_FIGURE_ID},
+        {.name = MSG_PAPER_FIGURE},    {.name = MSG_PAPER_COLUMN},  {.name = MSG_PAPER_FIRST_DAY},
+        {.name = MSG_PAPER_LAST_DAY},  {.name = MSG_PAPER_GRID_ID}, {.name = MSG_PAPER_GRID},
+        {.name = MSG_PAPER_VALUE},     {.name = MSG_PAPER_UNIT},    {.name = MSG_PAPER_SUPPLEMENT},
+        {.name = MSG_PAPER_ATTENTION}, {.name = MSG_FIGURES_RANK}};
     making_heads(making, &making->document->list, heads, has_rank ? LIST_LEN : LIST_RANK);
 }
 
@@ -245,6 +245,7 @@ static void put_across(struct making *making, const struct report *report, struc
             continue;
         }
         lines[n++] = line;
+        table->columns[n].em = EM_NUMBER + 1; /* for its name */
         heads[n] = making_label(head_across(making, &line));
         if (groups != NULL) {
             groups[n] = group;
@@ -304,14 +305,21 @@ static void put_table(struct making *making, const struct figure_table *of, stru
     }
 }
 
-static void put_ranks(struct making *making, struct scopes scopes)
+static void put_ranks(struct making *making, const struct overview *overview, struct scopes scopes)
 {
     struct paper_cell *cells = making_row(making, &making->document->last->last->table);
-    cells[0] = making_label(MT(making, MSG_PAPER_RANK_HEAD));
+    cells[0] = making_label(MT(making, MSG_FIGURES_RANK));
     making_join(cells, 2);
     for (size_t i = 0; i < scopes.n; i++) {
         cells[2 + i] = making_number(making, scopes.all[i].rank);
     }
+    const char **names = arena_array(making->arena, overview->ranked_by.len, sizeof *names);
+    for (size_t i = 0; i < overview->ranked_by.len; i++) {
+        const struct figure *figure = find_figure(making, overview->ranked_by.ids[i]);
+        names[i] = figure != NULL ? text_in(figure->name, making->lang) : "";
+    }
+    making_note(making, MF(making, MSG_FIGURES_RANKED_BY,
+                           text_join(making->arena, making->lang, names, overview->ranked_by.len)));
 }
 
 static const char *definition_of(struct making *making, const struct figure *figure)
@@ -372,7 +380,7 @@ enum status overview_make(struct making *making)
         put_table(making, &overview->tables[i], scopes);
     }
     if (is_ranked && scopes.all[0].grid != NULL) {
-        put_ranks(making, scopes);
+        put_ranks(making, overview, scopes);
     }
     if (!overview->is_contest && scopes.n > 1) {
         making_note(making, MT(making, MSG_PAPER_NOTE_TOTAL));

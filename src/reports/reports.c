@@ -14,7 +14,7 @@
 #include "store/mechanism.h"
 #include "teams/recap.h"
 
-enum { CELLS_MOST = 200 };
+enum { CELLS_MOST = 200 /* of one part of a form */ };
 
 static void lead(struct ledger_call *call, const struct paper_order *order, const char *tail,
                  struct outline_part row)
@@ -172,16 +172,18 @@ static void put_cells(struct ledger_call *call, const struct paper_table *table,
     const struct paper_cell *name = &row->cells[heads > 1 ? heads - 2 : 0];
     const char *code = heads > 2 && !name->is_joined && !is_head ? row->cells[0].text : "";
     bool has_unit = heads > 1 && !is_head && !row->cells[heads - 1].is_joined;
-    ledger_add(call, (struct outline_part){
-                         .kind = OUTLINE_CELL,
-                         .label = LP(call, "%s%s%s", code, code[0] != '\0' ? " " : "", name->text),
-                         .line = has_unit ? row->cells[heads - 1].text : NULL});
+    const char *unit = has_unit && row->cells[heads - 1].text ? row->cells[heads - 1].text : "";
+    const char *line =
+        LP(call, "%s%s%s", code, code[0] != '\0' && unit[0] != '\0' ? " · " : "", unit);
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_CELL,
+                                           .label = name->text,
+                                           .line = line[0] != '\0' ? line : NULL});
     for (size_t i = heads; i < table->columns_len && i - heads + 1 < OUTLINE_COLUMNS_MAX; i++) {
         const struct paper_cell *cell = &row->cells[i];
         char *text = arena_strdup(call->arena, cell->text && !cell->is_joined ? cell->text : "");
-        char *unit = strchr(text, '\n');
-        if (unit != NULL) {
-            *unit++ = '\0';
+        char *below = strchr(text, '\n');
+        if (below != NULL) {
+            *below++ = '\0';
         }
         ledger_add(call, (struct outline_part){.kind = OUTLINE_CELL,
                                                .column = (int)(i - heads + 1),
@@ -213,6 +215,9 @@ static void put_form(struct ledger_call *call, const struct paper_order *order,
             (n >= table->head_rows && (n - table->head_rows) / each + 1 == (size_t)part)) {
             put_cells(call, table, row, n < table->head_rows);
         }
+    }
+    if (wide > OUTLINE_COLUMNS_MAX) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_PAPER_TOO_WIDE), NULL);
     }
 }
 

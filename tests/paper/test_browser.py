@@ -1,0 +1,39 @@
+"""The papers at the counter's PC: a click leaves a file with its Chinese name in the downloads."""
+
+import os
+import pathlib
+
+from pages import PageTest
+
+import ending  # pages knows where these are
+from stage import ROOT, wait_until
+
+
+def part(name):
+    return '[data-part="%s"]' % name
+
+
+class PapersTest(PageTest):
+    def test_a_form_is_downloaded(self):
+        self.begin(count=3, content=os.path.join(ROOT, "kiosk-config"))
+        downloads = pathlib.Path(self.stage.folder, "downloads")
+        browser = self.open_browser()
+        self.sign_in(browser, self.head)
+        browser.ask("Page.setDownloadBehavior", behavior="allow", downloadPath=str(downloads))
+        browser.follow('header a[href$="/ledger/"]')
+        browser.follow(part("reports"))
+        self.check_page(browser, "papers")
+        browser.follow(part("paper.form.street-monthly"))
+        self.check_page(browser, "paper-form")
+        for ending_, magic in (("pdf", b"%PDF"), ("xlsx", b"PK"), ("csv", b"\xef\xbb\xbf")):
+            browser.click(part("paper." + ending_))
+            file, = wait_until(lambda: list(downloads.glob("*社区网格工作报表*." + ending_)), ending_)
+            self.assertTrue(file.read_bytes().startswith(magic))
+        browser.follow('header a[href$="/ledger/"]')
+        for name in ("reports", "paper.coming", "paper.event.1"):
+            browser.follow(part(name))
+        self.check_page(browser, "paper-event")
+
+
+if __name__ == "__main__":
+    ending.main()
