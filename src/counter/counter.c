@@ -35,6 +35,7 @@ void counter_init(const struct env *env, const struct hub_keys *keys,
 void counter_destroy(struct counter *counter)
 {
     if (counter != NULL) {
+        press_fini(&counter->press);
         sessions_fini(&counter->sessions);
         pthread_mutex_destroy(&counter->mutex);
         free(counter);

@@ -8,6 +8,7 @@
 #include "counter/counter.h"
 #include "counter/html.h"
 #include "counter/session.h"
+#include "paper/paper.h"
 
 #define SESSION_COOKIE "yizhan_counter"
 /* Apart from the other, so that a link from elsewhere, which browsers send no cookies with, does
@@ -24,6 +25,7 @@ struct counter {
     const struct env *env;
     const struct hub_keys *keys;
     const struct contact_cost *cost;
+    struct press press;    /* counter_write's */
     pthread_mutex_t mutex; /* protects what follows */
     struct sessions sessions;
     struct attempts attempts;

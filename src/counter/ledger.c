@@ -234,7 +234,7 @@ void counter_write(struct counter_job *job, bool has_time, struct arena *arena,
                    struct counter_answer *answer)
 {
     struct buf bytes = {0};
-    if (has_time && paper_write(&job->paper, job->format, &bytes) == OK) {
+    if (has_time && paper_write(&job->counter->press, &job->paper, job->format, &bytes) == OK) {
         *answer = (struct counter_answer){
             .status = 200,
             .type = paper_type(job->format),

@@ -87,6 +87,7 @@ static int write_paper(const struct paper_order *order, const char *paper, const
                        struct arena *arena)
 {
     struct document document;
+    struct press press = {0};
     struct buf bytes = {0};
     store_hold(order->store);
     enum status status = paper_make(order, arena, &document);
@@ -101,11 +102,12 @@ static int write_paper(const struct paper_order *order, const char *paper, const
         return ctl_fail(&program, "%s", paper_why_not(order, status, arena));
     }
     int wrong = EXIT_SUCCESS;
-    if (paper_write(&document, order->format, &bytes) != OK) {
+    if (paper_write(&press, &document, order->format, &bytes) != OK) {
         wrong = ctl_fail(&program, "%s", text_get(order->lang, MSG_PAPER_UNWRITTEN));
     } else if ((status = file_replace(path, bytes.data, bytes.len, 0644)) != OK) {
         wrong = ctl_fail(&program, "%s cannot be written: %s", path, status_text(status));
     }
+    press_fini(&press);
     buf_fini(&bytes);
     return wrong;
 }

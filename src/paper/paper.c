@@ -3,15 +3,27 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "paper/type.h"
 #include "paper/writers.h"
 
-enum status paper_write(const struct document *document, enum paper_format format, struct buf *out)
+void press_fini(struct press *press)
+{
+    type_close(press->type);
+    press->type = NULL;
+}
+
+enum status paper_write(struct press *press, const struct document *document,
+                        enum paper_format format, struct buf *out)
 {
     if (format == FORMAT_CSV) {
         csv_write(&document->list, out);
         return OK;
     }
-    return format == FORMAT_PDF ? pdf_write(document, out) : xlsx_write(document, out);
+    if (format == FORMAT_XLSX) {
+        return xlsx_write(document, out);
+    }
+    enum status status = press->type == NULL ? type_open(&press->type) : OK;
+    return status == OK ? pdf_write(press->type, document, out) : status;
 }
 
 const char *paper_type(enum paper_format format)

@@ -26,7 +26,7 @@ enum { SIGNS_ABREAST = 3, BLACK = 0, GREY = 0x555555 };
 
 struct pages {
     const struct document *document;
-    struct type type;
+    struct type *type;
     struct arena *arena;
     cairo_t *cr; /* NULL: they are only counted */
     int number, count;
@@ -62,7 +62,7 @@ static void show(struct pages *pages, double x, double y, uint32_t ink)
     if (pages->cr != NULL) {
         choose_ink(pages->cr, ink);
         cairo_move_to(pages->cr, MARGIN + x, y);
-        pango_cairo_show_layout(pages->cr, pages->type.layout);
+        pango_cairo_show_layout(pages->cr, pages->type->layout);
     }
 }
 
@@ -93,7 +93,7 @@ static double put_text(struct pages *pages, const char *tag, const char *text,
     if (text == NULL || text[0] == '\0') {
         return 0;
     }
-    double height = type_set(&pages->type, text, setting);
+    double height = type_set(pages->type, text, setting);
     tag_begin(pages, tag);
     show(pages, x, pages->y, ink);
     tag_end(pages, tag);
@@ -109,9 +109,9 @@ static void end_page(struct pages *pages)
         return;
     }
     double y = pages->bottom + GAP;
-    type_set(&pages->type, pages->document->made, over_page(pages, SMALL_SIZE, PANGO_ALIGN_LEFT));
+    type_set(pages->type, pages->document->made, over_page(pages, SMALL_SIZE, PANGO_ALIGN_LEFT));
     show(pages, 0, y, GREY);
-    type_set(&pages->type,
+    type_set(pages->type,
              text_fmt(pages->arena, pages->document->lang, MSG_PAPER_PAGE,
                       text_number(pages->arena, pages->number),
                       text_number(pages->arena, pages->count)),
@@ -162,7 +162,7 @@ static double tail_height(struct pages *pages, const struct paper_block *block)
 {
     double height = GAP;
     for (; block != NULL && block->kind == BLOCK_NOTE; block = block->next) {
-        height += 1 + type_set(&pages->type, block->words[0],
+        height += 1 + type_set(pages->type, block->words[0],
                                over_page(pages, SMALL_SIZE, PANGO_ALIGN_LEFT));
     }
     height += block != NULL && block->kind == BLOCK_SIGNS ? SIGN_HEIGHT : 0;
@@ -211,7 +211,7 @@ static struct span set_span(struct pages *pages, const struct strip *strip,
     if (span.cell->text != NULL && span.cell->text[0] != '\0') {
         bool is_left = !is_head && (column->is_text || *at > first + 1);
         span.height =
-            type_set(&pages->type,
+            type_set(pages->type,
                      arena_printf(pages->arena, "%s%s", span.cell->text,
                                   cell_marks(span.cell, pages->arena)),
                      (struct setting){.size = TEXT_SIZE,
@@ -315,7 +315,7 @@ static void put_table(struct pages *pages, const struct paper_block *block)
 static void put_heading(struct pages *pages, const struct paper_block *block)
 {
     struct setting setting = {.size = 11.5, .width = pages->width, .is_bold = true};
-    double height = type_set(&pages->type, block->words[0], setting) + GAP +
+    double height = type_set(pages->type, block->words[0], setting) + GAP +
                     (block->words[1] != NULL && block->words[1][0] != '\0' ? LINE_HEIGHT : 0);
     if (block->next != NULL && block->next->kind == BLOCK_TABLE) {
         struct strip strip = strip_from(pages, block->next, block->next->table.head_columns);
@@ -332,7 +332,7 @@ static void put_heading(struct pages *pages, const struct paper_block *block)
 static void put_note(struct pages *pages, const char *text)
 {
     struct setting setting = over_page(pages, SMALL_SIZE, PANGO_ALIGN_LEFT);
-    need(pages, type_set(&pages->type, text, setting));
+    need(pages, type_set(pages->type, text, setting));
     pages->y += put_text(pages, "P", text, setting, 0, BLACK) + 1;
 }
 
@@ -364,9 +364,9 @@ static void put_signs(struct pages *pages, const struct paper_block *block)
         for (size_t i = first; i < block->words_len && i < first + SIGNS_ABREAST; i++) {
             struct setting setting = {.size = TEXT_SIZE, .width = width * 0.65};
             double x = (double)(i - first) * width;
-            pages->y = top + SIGN_HEIGHT - GAP - type_set(&pages->type, block->words[i], setting);
+            pages->y = top + SIGN_HEIGHT - GAP - type_set(pages->type, block->words[i], setting);
             pages->y += put_text(pages, "P", block->words[i], setting, x, BLACK);
-            double used = type_width(&pages->type) + PAD_X;
+            double used = type_width(pages->type) + PAD_X;
             frame(pages, x + used, width - used - GAP, 0, PAPER_WHITE);
         }
         pages->y = top + SIGN_HEIGHT;
@@ -462,22 +462,20 @@ static cairo_status_t draw(struct pages *pages, struct buf *out)
     return status;
 }
 
-enum status pdf_write(const struct document *document, struct buf *out)
+enum status pdf_write(struct type *type, const struct document *document, struct buf *out)
 {
     struct arena arena = {0};
-    struct pages pages = {.document = document, .arena = &arena};
-    enum status status = type_open(&pages.type, document->lang, &arena);
-    if (status == OK) {
-        put_sheets(&pages);
-        cairo_status_t drawn = draw(&pages, out);
-        if (drawn != CAIRO_STATUS_SUCCESS) {
-            LOG_ERR("write a PDF: %s", cairo_status_to_string(drawn));
-            status = ERR_IO;
-        } else if (!pdf_declare(out, document->lang, &arena)) {
-            LOG_ERR("cairo %s ends a PDF in a way that is not known here", cairo_version_string());
-            status = ERR_IO;
-        }
-        type_close(&pages.type);
+    struct pages pages = {.document = document, .type = type, .arena = &arena};
+    enum status status = ERR_IO;
+    type_choose(type, document->lang);
+    put_sheets(&pages);
+    cairo_status_t drawn = draw(&pages, out);
+    if (drawn != CAIRO_STATUS_SUCCESS) {
+        LOG_ERR("write a PDF: %s", cairo_status_to_string(drawn));
+    } else if (!pdf_declare(out, document->lang, &arena)) {
+        LOG_ERR("cairo %s ends a PDF in a way that is not known here", cairo_version_string());
+    } else {
+        status = OK;
     }
     arena_fini(&arena);
     return status;

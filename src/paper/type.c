@@ -1,6 +1,7 @@
 #include "paper/type.h"
 
 #include <limits.h>
+#include <stdlib.h>
 
 #include <pango/pangofc-fontmap.h>
 
@@ -40,7 +41,7 @@ static void add_face(void *ctx, const char *file, long index)
 
 /* Without hinting: paper has no pixels. The language is Chinese on English papers, too: it chooses
  * the simplified forms of characters, and names are Chinese there. */
-static PangoLayout *make_layout(FcConfig *config, enum lang lang)
+static PangoLayout *make_layout(FcConfig *config)
 {
     PangoFontMap *map = pango_cairo_font_map_new_for_font_type(CAIRO_FONT_TYPE_FT);
     pango_fc_font_map_set_config(PANGO_FC_FONT_MAP(map), config);
@@ -52,6 +53,46 @@ static PangoLayout *make_layout(FcConfig *config, enum lang lang)
     pango_context_set_round_glyph_positions(context, FALSE);
     pango_context_set_language(context, pango_language_from_string("zh-cn"));
     PangoLayout *layout = pango_layout_new(context);
+    pango_layout_set_wrap(layout, PANGO_WRAP_WORD_CHAR);
+    cairo_font_options_destroy(options);
+    g_object_unref(context);
+    g_object_unref(map);
+    return layout;
+}
+
+enum status type_open(struct type **out)
+{
+    char path[PATH_MAX];
+    struct arena arena = {0};
+    struct fonts fonts = {FcConfigCreate(), "", &arena};
+    file_beside_program("faces", YIZHAN_FACES_DIR, path);
+    bool is_there = faces_list(path, add_face, &fonts) == OK && fonts.families[0] != '\0';
+    /* Pango would have the machine's own fonts read, and a cache written, unless these stand for
+     * them. */
+    if (is_there && FcConfigSetCurrent(fonts.config)) {
+        struct type *type = *out = xalloc(sizeof *type);
+        *type = (struct type){make_layout(fonts.config), pango_font_description_new()};
+        pango_font_description_set_family(type->font, fonts.families);
+    } else {
+        LOG_ERR("no PDF without the fonts that %s names", path);
+        is_there = false;
+    }
+    FcConfigDestroy(fonts.config);
+    arena_fini(&arena);
+    return is_there ? OK : ERR_NOT_FOUND;
+}
+
+void type_close(struct type *type)
+{
+    if (type != NULL) {
+        g_object_unref(type->layout);
+        pango_font_description_free(type->font);
+        free(type);
+    }
+}
+
+void type_choose(struct type *type, enum lang lang)
+{
     PangoAttrList *attributes = pango_attr_list_new();
     /* One glyph for each character, so that what is copied is what was written; in English,
      * quotation marks of their own width. */
@@ -59,38 +100,8 @@ static PangoLayout *make_layout(FcConfig *config, enum lang lang)
         attributes,
         pango_attr_font_features_new(lang == LANG_ZH ? "liga=0,ccmp=0" : "liga=0,ccmp=0,pwid=1"));
     pango_attr_list_insert(attributes, pango_attr_insert_hyphens_new(FALSE));
-    pango_layout_set_attributes(layout, attributes);
-    pango_layout_set_wrap(layout, PANGO_WRAP_WORD_CHAR);
+    pango_layout_set_attributes(type->layout, attributes);
     pango_attr_list_unref(attributes);
-    cairo_font_options_destroy(options);
-    g_object_unref(context);
-    g_object_unref(map);
-    return layout;
-}
-
-enum status type_open(struct type *type, enum lang lang, struct arena *arena)
-{
-    char path[PATH_MAX];
-    struct fonts fonts = {FcConfigCreate(), "", arena};
-    file_beside_program("faces", YIZHAN_FACES_DIR, path);
-    bool is_there = faces_list(path, add_face, &fonts) == OK && fonts.families[0] != '\0';
-    /* Pango would have the machine's own fonts read, and a cache written, unless these stand for
-     * them. */
-    if (is_there && FcConfigSetCurrent(fonts.config)) {
-        *type = (struct type){make_layout(fonts.config, lang), pango_font_description_new()};
-        pango_font_description_set_family(type->font, fonts.families);
-    } else {
-        LOG_ERR("no PDF without the fonts that %s names", path);
-        is_there = false;
-    }
-    FcConfigDestroy(fonts.config);
-    return is_there ? OK : ERR_NOT_FOUND;
-}
-
-void type_close(struct type *type)
-{
-    g_object_unref(type->layout);
-    pango_font_description_free(type->font);
 }
 
 double type_set(struct type *type, const char *text, struct setting setting)

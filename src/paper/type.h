@@ -7,7 +7,6 @@
 
 #include <pango/pangocairo.h>
 
-#include "base/arena.h"
 #include "base/lang.h"
 #include "base/status.h"
 
@@ -23,8 +22,10 @@ struct setting {
 };
 
 /* ERR_NOT_FOUND, logged: there is no list of faces, or none of them can be read. */
-enum status type_open(struct type *type, enum lang lang, struct arena *arena) MUST_CHECK;
+enum status type_open(struct type **out) MUST_CHECK;
+/* NULL is fine. */
 void type_close(struct type *type);
+void type_choose(struct type *type, enum lang lang);
 /* Sets it into the layout, and returns its height. */
 double type_set(struct type *type, const char *text, struct setting setting);
 /* Of what was set last. */

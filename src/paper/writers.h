@@ -6,7 +6,9 @@
 #include "base/status.h"
 #include "reports/document.h"
 
-enum status pdf_write(const struct document *document, struct buf *out) MUST_CHECK;
+struct type;
+enum status pdf_write(struct type *type, const struct document *document,
+                      struct buf *out) MUST_CHECK;
 /* Adds to cairo's file that it is tagged, and its language. False: it does not end as expected. */
 bool pdf_declare(struct buf *pdf, enum lang lang, struct arena *arena) MUST_CHECK;
 enum status xlsx_write(const struct document *document, struct buf *out) MUST_CHECK;

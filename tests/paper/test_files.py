@@ -234,6 +234,11 @@ class FilesTest(unittest.TestCase):
         self.addCleanup(self.stage.env.clear)
         said = self.hub.ctl("report", "form/street-monthly", "no.xlsx", "--station", "demo", check=False)
         self.assertEqual((said.returncode, "文件没有做出来" in said.stderr), (1, True), said.stderr)
+        (self.folder / "faces").write_text("regular 0 gone.ttf\nbold 0 gone.ttf\n", encoding="utf-8")
+        said = subprocess.run([shutil.copy(os.path.join(BIN, "yizhanctl"), self.folder), "report", "events", "no.pdf",
+                               "--station", "demo", "--db", self.hub.db],
+                              cwd=self.folder, capture_output=True, encoding="utf-8", check=False)
+        self.assertEqual((said.returncode, "缺字体" in said.stderr), (1, True), said.stderr)
         self.assertEqual(list(self.folder.glob("no.*")), [])
 
     def test_the_counter_gives_files_to_who_may(self):
