@@ -1,2 +1,2 @@
-yizhan_library(census LINKS figures teams people desk ledger mechanisms members store catalogue db trust lang domain base
-  PkgConfig::JANSSON)
+yizhan_library(census
+  LINKS figures ledger reststop store catalogue db trust lang domain base PkgConfig::JANSSON)

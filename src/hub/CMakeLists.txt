@@ -15,7 +15,7 @@ yizhan_library(hub_routes
 # Requests in, answers out: no sockets, no threads.
 yizhan_library(hub
   SOURCES step.c
-  LINKS sync store trust domain base)
+  LINKS census sync store trust domain base)
 
 yizhan_library(hub_data
   SOURCES data.c

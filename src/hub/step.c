@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "census/census.h"
 #include "store/feed.h"
 #include "sync/identity.h"
 #include "sync/server.h"
@@ -15,8 +16,10 @@
 
 struct hub {
     struct store *store;
+    const struct hub_keys *keys;
     const struct env *env;
     struct sync_server *server;
+    struct census_pace census;
     int64_t head; /* of the feed after the last step */
     int64_t commit_ms;
 };
@@ -83,6 +86,7 @@ enum status hub_open(struct store *store, const struct hub_keys *keys, const str
     }
     struct hub *hub = xalloc(sizeof *hub);
     hub->store = store;
+    hub->keys = keys;
     hub->env = env;
     hub->head = feed_head(store);
     sync_server_open(store, keys, env, &hub->server);
@@ -189,6 +193,7 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
         refuse_all(answers, n, status);
         due = hub->env->wall(hub->env->ctx) + 1;
     } else {
+        census_run(hub->store, hub->keys, &hub->census, hub->env->wall(hub->env->ctx), &due);
         head = feed_head(hub->store);
     }
     *changed = head != hub->head;

@@ -1,9 +1,10 @@
 #include "plan/steward.h"
 
 #include "base/str.h"
+#include "plan/portrait.h"
 
 /* 谁是我的网格员: people know where they live, not what their grid is called. Without a ref the
- * station's estates, with one who looks after that estate. */
+ * station's estates, with one who looks after that estate, and who lives in its grid. */
 
 /* NULL: the estate is another station's, or content has it or its grid no more. */
 static const struct grid *grid_of(const struct app *app, const struct estate *estate)
@@ -79,6 +80,15 @@ static void body_grid(const struct canvas *canvas, struct column *column)
     column_facts(column, FACTS_BESIDE, facts, sizeof facts / sizeof facts[0]);
     column_banner_if_room(column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STEWARD_PLAN),
                                                    canvas_text(canvas, grid->plan)});
+    portrait_put(canvas, column, app->model.portrait);
+}
+
+static void load(struct app *app)
+{
+    const struct grid *grid = grid_of(app, estate_of(app));
+    app->model.portrait = grid ? portrait_read(app->setup.store, app->setup.catalogue,
+                                               app->setup.station, grid->id, &app->model.arena)
+                               : NULL;
 }
 
 static void view(const struct app *app, struct canvas *canvas)
@@ -101,4 +111,4 @@ static void view(const struct app *app, struct canvas *canvas)
                   grid ? body_grid : body_estates);
 }
 
-const struct screen screen_steward = {.name = "steward", .view = view};
+const struct screen screen_steward = {.name = "steward", .load = load, .view = view};

@@ -20,7 +20,7 @@ add_executable(yizhan-kiosk
   window.c
   worker.c
   x11.c)
-target_link_libraries(yizhan-kiosk PRIVATE flags audio upkeep screens app prepare intent hub hub_data content entry speech render
+target_link_libraries(yizhan-kiosk PRIVATE flags audio upkeep screens app prepare intent census hub hub_data content entry speech render
   PkgConfig::SDL PkgConfig::X11 PkgConfig::XRANDR Threads::Threads)
 # libcurl is loaded by the link, not linked: only its declarations are taken here.
 target_include_directories(yizhan-kiosk SYSTEM PRIVATE ${CURL_INCLUDE_DIRS})

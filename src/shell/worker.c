@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/str.h"
 #include "base/thread.h"
+#include "census/census.h"
 #include "desk/desk.h"
 #include "mechanisms/publication.h"
 #include "mechanisms/unpublished.h"
@@ -43,6 +44,7 @@ struct worker {
     struct op_maker maker; /* the thread's */
     struct worker_calls calls;
     struct sign_in_unwritten unwritten; /* likewise */
+    struct census_pace census; /* likewise */
     /* ---- protected by the thread's mutex ---- */
     bool is_poked;
     struct intent queue[QUEUE_MAX];
@@ -182,6 +184,9 @@ static int64_t run_due(struct worker *self)
     int64_t before = store_data_version(self->maker.store);
     if (store_run_due(self->maker.store, at, &next_at) != OK) {
         return DUE_SLEEP_MAX_MS;
+    }
+    if (self->maker.hub_keys != NULL) {
+        census_run(self->maker.store, self->maker.hub_keys, &self->census, at, &next_at);
     }
     if (store_data_version(self->maker.store) != before) {
         self->calls.changed(self->calls.ctx);

@@ -12,6 +12,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/str.h"
+#include "census/census.h"
 #include "domain/calendar.h"
 #include "domain/code.h"
 #include "domain/number.h"
@@ -208,6 +209,21 @@ static void scan(struct player *player, const char *text)
     world_event(player->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
 }
 
+/* The hub has had the time for every station. */
+static void take_census(struct world *world)
+{
+    int64_t before = store_data_version(world->store);
+    struct census_pace pace;
+    do {
+        instant next_at = 0;
+        pace = (struct census_pace){0};
+        census_run(world->store, &world->hub_keys, &pace, world->now, &next_at);
+    } while (pace.rests_until != 0 && pace.rests_until < world->now + MINUTE_S);
+    if (store_data_version(world->store) != before) {
+        world_event(world, (struct event){.kind = EVENT_DATA});
+    }
+}
+
 static void set_clock(struct player *player, const char *text)
 {
     struct date date;
@@ -222,7 +238,9 @@ static void set_clock(struct player *player, const char *text)
     if (!date_parse(day, &date)) {
         player_fail(player, "no such day:", text);
     }
+    take_census(player->world);
     player->world->now = instant_of_day(day_of_date(date), hour * HOUR_S + minute * MINUTE_S);
+    take_census(player->world);
     world_event(player->world, (struct event){.kind = EVENT_TIME});
 }
 

@@ -22,7 +22,7 @@
  *   hold MS WHAT    a finger stays on it so long
  *   enter           the Enter key
  *   wait N          seconds
- *   at YYYY-MM-DD HH:MM   sets the clock, at the station
+ *   at YYYY-MM-DD HH:MM   sets the clock, at the station; the hub takes its census
  *   size W H        of the window
  *   printer WORD    ok, out, gone, unknown, none: what becomes of slips
  *   microphone N    there is one, and who speaks does so for N seconds
@@ -33,7 +33,8 @@
  *   content KIND ID MEMBERS   an editor changes these members (JSON) of this object, or adds it;
  *                             null takes it away
  *   hire ROLE NAME [GRID…]   somebody of staff
- *   resident ESTATE BUILDING DOOR NAME PHONE [CLASS…]   is in the register (people/people.h)
+ *   resident ESTATE BUILDING DOOR NAME PHONE [born=1941-03] [sex=f] [CLASS…]
+ *                   is in the register (people/people.h)
  *   desk WORD       answer, close: what the desk does about the last call
  *   find WHAT       tap, after turning pages until it is there
  *   more [NAME]     home's second page, where it has one, as show does

@@ -28,6 +28,18 @@ static const char *household_at(struct world *world, const struct people_filter 
     return "";
 }
 
+/* Takes NAME=VALUE off the front of *text; "": it does not stand there. */
+static const char *take_option(const char **text, const char *name, struct arena *arena)
+{
+    size_t name_len = strlen(name), len = strcspn(*text, " ");
+    if (strncmp(*text, name, name_len) != 0) {
+        return "";
+    }
+    const char *value = arena_strndup(arena, *text + name_len, len - name_len);
+    *text += len + strspn(*text + len, " ");
+    return value;
+}
+
 void player_resident(struct player *player, const char *text)
 {
     struct world *world = player->world;
@@ -53,14 +65,16 @@ void player_resident(struct player *player, const char *text)
                                      .classes = text + rest};
     struct verdict verdict;
     struct arena arena = {0};
+    details.born = take_option(&details.classes, "born=", &arena);
+    details.sex = take_option(&details.classes, "sex=", &arena);
     struct people_filter filter = {.station = of->station, .estate = estate, .building = building};
     json_t *body =
         resident_body(of, building, household_at(world, &filter, &details, &arena), NULL);
-    arena_fini(&arena);
     if (people_enter(world->store, NULL, OP_RESIDENT, body, person_details_json(&details), NULL,
                      &verdict) != OK ||
         verdict.code != VERDICT_ACCEPTED) {
         player_fail(player, "the register does not take", text);
     }
+    arena_fini(&arena);
     world_event(world, (struct event){.kind = EVENT_DATA});
 }
