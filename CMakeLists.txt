@@ -4,7 +4,7 @@ project(yizhan VERSION 0.1.0 LANGUAGES C)
 option(YIZHAN_TESTS "build the tests" ON)
 option(YIZHAN_SANITIZE "address and undefined behaviour sanitizers" OFF)
 set(YIZHAN_OPTIMISED "${CMAKE_BINARY_DIR}/bin" CACHE PATH
-  "where walk and yizhan-sim are for the long tests that repeat what short ones did under sanitizers")
+  "where the programs are of those long tests that repeat what short ones did under sanitizers")
 
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)
@@ -81,7 +81,7 @@ function(yizhan_test name)
   add_test(NAME ${name} COMMAND ${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 
-foreach(folder base picture lang domain typed content export edit db formats catalogue store members reststop booking mechanisms trust fleet ledger desk spreadsheet people care alarm wall matching teams roster figures supplement census map reports office paper studio counter sync entry face ui render slip speech prepare intent access app chrome plan work lending upkeep riders arrange forms sessions community screens audio hub shell ctl)
+foreach(folder base picture lang domain typed content export edit db formats catalogue store members reststop booking mechanisms trust fleet ledger desk spreadsheet people care alarm wall matching teams roster figures supplement census map reports office face paper studio counter sync entry ui render slip speech prepare intent access app chrome plan work lending upkeep riders arrange forms sessions community screens audio hub shell ctl)
   if(EXISTS ${PROJECT_SOURCE_DIR}/src/${folder}/CMakeLists.txt)
     add_subdirectory(src/${folder})
   endif()

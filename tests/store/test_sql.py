@@ -37,7 +37,7 @@ MAY_SCAN = [
     ("fleet.c", "returned = returned +", "retiring a kiosk is rare"),
     ("journal_sqlite.c", "body FROM op ORDER BY n", "a restore reads all of the journal"),
     ("journal_sqlite.c", "ORDER BY n DESC LIMIT 1", "it ends at the first row, or a restore compares all"),
-    ("figures.c", "", "figures for a person who asks"),
+    ("gauges.c", "", "figures for a person who asks"),
 ]
 
 # Indexes that hold only the few rows in question.
