@@ -99,13 +99,30 @@ static void put_note(const struct canvas *canvas, struct column *column, const c
                             .utf8 = text, .type = TYPE_BODY, .ink = canvas->app->style.ink2});
 }
 
+/* Whether the date and the first table would stand together from here on. */
+static bool is_together(const struct canvas *canvas, struct column trial,
+                        const struct portrait *portrait)
+{
+    int chunk = trial.chunk;
+    put_note(canvas, &trial, portrait_as_of(portrait, canvas->lang, canvas->arena));
+    (void)put_table(canvas, &trial, portrait, &portrait->tables[0]);
+    return trial.chunk == chunk;
+}
+
 void portrait_put(const struct canvas *canvas, struct column *column,
                   const struct portrait *portrait)
 {
-    bool is_explained = false;
-    if (portrait->n > 0) {
-        put_note(canvas, column, portrait_as_of(portrait, canvas->lang, canvas->arena));
+    if (portrait->n == 0) {
+        return;
     }
+    struct column next = column_trial(column);
+    column_break(&next);
+    if (!is_together(canvas, column_trial(column), portrait) &&
+        is_together(canvas, next, portrait)) {
+        column_break(column);
+    }
+    put_note(canvas, column, portrait_as_of(portrait, canvas->lang, canvas->arena));
+    bool is_explained = false;
     for (size_t i = 0; i < portrait->n; i++) {
         if (put_table(canvas, column, portrait, &portrait->tables[i]) && !is_explained) {
             put_note(canvas, column, T(canvas, MSG_PORTRAIT_WHY));

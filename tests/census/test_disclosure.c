@@ -348,6 +348,8 @@ static void test_no_more_than_needed(void)
         {{{10, 30, 12, 6}, 8, 0, 5, 7}, {58, 10, 30, 12, 6, 33, 8, 5, 7, 18}},
         {{{10, 30, 12, 6}, 8, 0, 2, 7}, {58, 10, 30, 12, 6, 33, 8, FEW, 7, 18}},
         {{{10, 30, 12, 3}, 8, 0, 2, 7}, {55, 10, OUT, 12, FEW, 31, 8, OUT, OUT, OUT}},
+        /* Were the sum 8 told, there could not be 4 children. */
+        {{{3, 5, 12, 6}, 6, 0, 0, 0}, {26, OUT, OUT, OUT, OUT, 16, 6, OUT, OUT, OUT}},
         {{{3, 30, 12, 6}, 0, 0, 0, 0}, {51, FEW, OUT, 12, 6, 25, FEW, OUT, OUT, 18}},
     };
     struct arena arena = {0};
