@@ -165,7 +165,7 @@ static bool read_event(struct making *making, const char *id, struct event *even
     read_numbers(making, event);
     event->grid = making_grid_name(making, event->grid_id);
     event->when = text_date_year(making->arena, making->lang, instant_of_day(event->day, 0));
-    if (is_planned) {
+    if (is_planned && !event->is_imported) {
         event->when = arena_printf(making->arena, "%s %s", event->when,
                                    text_span(making->arena, plan.starts_at, plan.ends_at));
     }
@@ -178,6 +178,13 @@ static struct paper_cell hours_cell(struct making *making, int64_t minutes)
 {
     static const struct figure hours = {.measure = MEASURE_VOLUNTEER_HOURS, .share_of = ""};
     return making_amount(making, &hours, (struct amount){.is_known = true, .n = minutes});
+}
+
+/* An import assumes a length where its table has none, and a paper states no guess. */
+static struct paper_cell minutes_cell(struct making *making, const struct event *event)
+{
+    return event->is_noted && !event->is_imported ? making_number(making, event->minutes)
+                                                  : (struct paper_cell){0};
 }
 
 static void put_facts(struct making *making, const struct event *event)
@@ -198,10 +205,9 @@ static void put_facts(struct making *making, const struct event *event)
         {{.text = event->who}, MSG_PAPER_EVENT_WHO, false},
         {{.text = event->teams}, MSG_PAPER_EVENT_TEAMS, false},
         {{.text = event->grid}, MSG_PAPER_GRID, false},
-        {event->is_noted ? making_number(making, event->minutes) : none, MSG_PAPER_EVENT_MINUTES,
-         false},
-        {event->capacity > 0 ? making_number(making, event->booked) : none, MSG_PAPER_EVENT_BOOKED,
-         false},
+        {minutes_cell(making, event), MSG_PAPER_EVENT_MINUTES, false},
+        {event->capacity > 0 && !event->is_imported ? making_number(making, event->booked) : none,
+         MSG_PAPER_EVENT_BOOKED, false},
         {event->is_noted ? came : none, MSG_PAPER_EVENT_CAME, false},
         {has_volunteers ? making_number(making, event->volunteers) : none,
          MSG_PAPER_EVENT_VOLUNTEERS, false},
@@ -325,7 +331,7 @@ static void put_row(struct making *making, struct paper_table *table, const stru
         hours_cell(making, event->volunteer_minutes),
         making_number(making, event->volunteers),
         making_number(making, event->booked),
-        making_number(making, event->minutes),
+        minutes_cell(making, event),
         {.text = event->is_imported ? MT(making, MSG_PAPER_YES) : NULL},
         {.text = event->where},
         {.text = event->teams},

@@ -191,7 +191,7 @@ class FilesTest(unittest.TestCase):
         self.assertIn("另有1场不公开的活动", cover)
         self.assertRegex(choir, r"2025年3月5日.*参与队伍.*合唱.*参加人数41志愿者人数1志愿时长（小时）2\.5活动情况唱了三首新歌"
                                 r"签到(序号签名){4}1234.*3132活动照片.*记录人")
-        self.assertRegex(imported, r"=学雷锋日.*参加人数100\*.*\*补录")
+        self.assertRegex(imported, r"=学雷锋日.*时长（分钟）预约人数参加人数100\*.*\*补录")
         rows = self.table("events") + self.table("rows/attendance")
         self.assertEqual([row.get("参加人数") or row["数值"] for row in rows], ["41", "100", "41", "2", "100"])
         self.assertNotRegex(cover + choir + imported + str(rows), "谈心|家里的事|counselling")
