@@ -77,19 +77,26 @@ static void take_look(struct player *player, const char *text)
     app_restyle(&player->world->app);
 }
 
+/* Taps the pager's button #ID; false: there is no page that way. */
+static bool turn(struct player *player, const char *button)
+{
+    const struct draw_cmd *cmd = draw_find_id(app_frame(&player->world->app), button + 1);
+    return cmd != NULL && cmd->node.enabled != NODE_DISABLED && world_tap(player->world, button);
+}
+
 /* What is not on this page is looked for on the next ones, and behind “more”. */
 static void find(struct player *player, const char *what)
 {
     if (world_tap(player->world, what)) {
         return;
     }
-    for (int page = 0; page < FIND_PAGES && world_tap(player->world, "#nav.previous"); page++) {
+    for (int page = 0; page < FIND_PAGES && turn(player, "#nav.previous"); page++) {
     }
     for (int page = 0; page < FIND_PAGES; page++) {
         if (world_tap(player->world, what)) {
             return;
         }
-        if (!world_tap(player->world, "#nav.next") && !world_tap(player->world, "#home.more")) {
+        if (!turn(player, "#nav.next") && !world_tap(player->world, "#home.more")) {
             break;
         }
     }
@@ -101,7 +108,7 @@ static void read_pages(struct player *player, const char *text)
     int page = 0;
     do {
         show(player, text);
-    } while (++page < FIND_PAGES && world_tap(player->world, "#nav.next"));
+    } while (++page < FIND_PAGES && turn(player, "#nav.next"));
 }
 
 /* Not every size of type needs a second page. */
