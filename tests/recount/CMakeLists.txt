@@ -1,4 +1,9 @@
 # Months of a station's life; also for the benchmarks.
-add_library(life STATIC life.c story.c story_matters.c story_people.c story_visitors.c)
+add_library(life STATIC life.c story.c story_matters.c story_people.c story_visitors.c tour.c)
 target_include_directories(life PUBLIC ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(life PRIVATE flags content desk care PkgConfig::JANSSON PUBLIC store_fixture)
+target_link_libraries(life PRIVATE flags content desk care PkgConfig::JANSSON PUBLIC store_fixture ledger)
+
+add_executable(yizhan-life main.c)
+target_link_libraries(yizhan-life PRIVATE flags life PkgConfig::JANSSON)
+
+yizhan_test(test_steps SOURCES test_steps.c LINKS life reports PkgConfig::JANSSON)

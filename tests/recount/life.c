@@ -120,6 +120,12 @@ static void open_scene(struct life *life, struct scene *scene)
     assert(status == OK);
 }
 
+static void start_hub(struct life *life)
+{
+    link_hub_start(&life->hub, life->plan.folder, &life->clock);
+    db_script(store_db(life->hub.store), "PRAGMA synchronous=OFF");
+}
+
 struct life *life_begin(const struct life_plan *plan)
 {
     char key_path[600];
@@ -133,8 +139,8 @@ struct life *life_begin(const struct life_plan *plan)
                                      {.station = LIFE_OTHER_STATION, .size = plan->other}},
                           .planned = first - 1,
                           .random = plan->seed};
-    link_hub_start(&life->hub, plan->folder, &life->clock);
-    db_script(store_db(life->hub.store), "PRAGMA synchronous=OFF");
+    start_hub(life);
+    db_script(store_db(life->hub.store), "PRAGMA cache_size=-1000000");
     snprintf(key_path, sizeof key_path, "%s/hub.db.key", plan->folder);
     enum status status = hub_keys_save(key_path, &life->hub.keys);
     assert(status == OK);
@@ -147,6 +153,14 @@ struct life *life_begin(const struct life_plan *plan)
     open_scene(life, &life->scenes[0]);
     open_scene(life, &life->scenes[1]);
     return life;
+}
+
+void life_restart(struct life *life)
+{
+    link_hub_stop(&life->hub);
+    start_hub(life);
+    const struct catalogue *catalogue = store_catalogue(life->hub.store);
+    assert(catalogue != NULL);
 }
 
 void life_end(struct life *life)
@@ -191,15 +205,16 @@ static struct story take_first(struct life *life)
     return first;
 }
 
-/* How many begin with each ten thousand ops. A station has only so many volunteers, posts and
- * buildings, however busy it is: `most` a day, in hundredths. */
+/* How many begin on a day at a pace of ten thousand. A station has only so many events, volunteers
+ * and posts: `most` in a hundred days. Beyond BUSY_PACE it stands for several. */
+enum { BUSY_PACE = 250 };
 static const struct beginning {
     story_step *step;
     int often, most;
 } beginnings[] = {
     {story_request, 650, 0}, {story_booking, 500, 0},   {story_check_in, 500, 0},
     {story_loan, 200, 0},    {story_hand_out, 250, 0},  {story_care, 60, 0},
-    {story_event, 200, 0},   {story_alarm, 80, 0},      {story_posting, 90, 0},
+    {story_event, 200, 130}, {story_alarm, 80, 0},      {story_posting, 90, 0},
     {story_offer, 60, 0},    {story_household, 50, 0},  {story_resident, 120, 0},
     {story_lift, 40, 20},    {story_volunteer, 40, 30}, {story_post, 50, 30},
 };
@@ -209,7 +224,8 @@ static void plan_day(struct life *life, struct scene *scene, day_number day)
     bool is_first = date_of_day(day).day == 1, is_last = date_of_day(day + 1).day == 1;
     for (size_t i = 0; i < sizeof beginnings / sizeof beginnings[0]; i++) {
         struct story story = {.step = beginnings[i].step, .scene = scene};
-        int often = beginnings[i].often * scene->size.pace, most = 100 * beginnings[i].most;
+        int often = beginnings[i].often * scene->size.pace,
+            most = 100 * beginnings[i].most * (1 + scene->size.pace / BUSY_PACE);
         often = most > 0 && often > most ? most : often;
         for (int n = (often + story_roll(life, 10000)) / 10000; n > 0; n--) {
             story.at = instant_of_day(day, 7 * HOUR_S + story_roll(life, 14 * HOUR_S));
@@ -259,18 +275,20 @@ static void live_until(struct life *life, instant end)
     life->clock.wall = end;
 }
 
-/* The hub looks at its clock at midnight, before anything else happens, and at noon. */
+/* The hub looks at its clock at the midnights that begin the 1st, 11th and 21st, before anything
+ * else happens: more often would take most of the time. */
 void life_live(struct life *life, instant until)
 {
     while (life->clock.wall < until) {
         day_number day = day_of_instant(life->clock.wall);
-        if (day > life->planned) {
-            life->planned = day;
-            plan_day(life, &life->scenes[0], day);
-            plan_day(life, &life->scenes[1], day);
-        }
-        bool is_morning = second_of_instant(life->clock.wall) < DAY_S / 2;
-        instant end = instant_of_day(day, is_morning ? DAY_S / 2 : DAY_S);
+        do {
+            for (size_t i = 0; day > life->planned && i < 2; i++) {
+                plan_day(life, &life->scenes[i], day);
+            }
+            day++;
+        } while (date_of_day(day).day % 10 != 1 || date_of_day(day).day == 31);
+        life->planned = day - 1;
+        instant end = instant_of_day(day, 0);
         live_until(life, end < until ? end : until);
         catch_up(life);
     }

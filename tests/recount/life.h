@@ -23,7 +23,7 @@ struct life_plan {
     const char *folder;  /* gets hub.db and hub.db.key */
     const char *content; /* kiosk-config */
     uint64_t seed;
-    struct date first;
+    struct date first; /* after 2026-01-01: a hub believes no earlier clock */
     struct life_size own, other;
     /* NULL, or gets lines of JSON: each row of content as {"kind", "id", "object"}, then each op
      * that was not refused, but for those that time makes, as {"op", "id", "at", "station", "body",
@@ -35,6 +35,8 @@ struct life;
 struct life *life_begin(const struct life_plan *plan);
 /* May be called again with a later time. The hub has then done what was due. */
 void life_live(struct life *life, instant until);
+/* The hub is stopped and started, and has read its content. */
+void life_restart(struct life *life);
 /* Closes the database; the files stay. */
 void life_end(struct life *life);
 
