@@ -125,7 +125,7 @@ static void change_content(struct counter_job *job, struct store *store)
     }
 }
 
-/* What was previewed is done, or nothing. */
+/* What was previewed is done, or nothing. `said` brings its digest, and takes back the path that follows. */
 static void import_table(struct counter_job *job, struct store *store)
 {
     struct arena arena = {0};
@@ -135,6 +135,8 @@ static void import_table(struct counter_job *job, struct store *store)
     bool is_same = job->said.len > 0 && import_is_due(&plan) &&
                    str_equal(job->said.data, arena_printf(&arena, "%" PRIx64, plan.digest));
     job->status = is_same ? import_carry_out(&request, &plan) : ERR_CONFLICT;
+    buf_clear(&job->said);
+    buf_puts(&job->said, plan.then);
     arena_wipe(&arena);
     arena_fini(&arena);
 }
@@ -268,7 +270,8 @@ static void finish_import(struct counter_job *job, bool is_stored, struct arena 
         (void)str_copy(session->deed.said, sizeof session->deed.said,
                        text_get(job->lang, MSG_IMPORT_DONE));
     }
-    counter_redirect(answer, ledger_link(arena, "people"));
+    bool has_run = job->status == OK && job->said.len > 0;
+    counter_redirect(answer, ledger_link(arena, has_run && is_stored ? job->said.data : "people"));
 }
 
 /* ---- their end ---- */

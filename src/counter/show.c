@@ -364,11 +364,12 @@ static void show_import(struct turn *turn, const char *station, const struct imp
     html_put(&html, "</div>\n");
     if (plan != NULL) {
         view.outline = import_outline(plan, turn->lang, IMPORT_ROWS_SHOWN, turn->arena);
-        parts_put(&html, &view, 1U << OUTLINE_NOTE);
     } else {
-        part_put_note(&html, &view,
-                      &(struct outline_part){.label = text_get(turn->lang, MSG_IMPORT_COLUMNS),
-                                             .line = text_get(turn->lang, MSG_IMPORT_RULES)});
+        view.outline = import_help(turn->store, turn->lang, turn->arena);
+    }
+    parts_put(&html, &view, 1U << OUTLINE_NOTE);
+    if (plan == NULL) {
+        html_wrap(&html, "<p class=\"hint\">", text_get(turn->lang, MSG_IMPORT_RULES), "</p>");
     }
     begin_upload(&html);
     if (is_due) {

@@ -13,7 +13,7 @@ enum { DB, STATION, KEY, LANG, YES, DRY, LEN, LINES_MOST = 200 };
 
 static const struct program_option options[LEN] = {
     {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-    {"--station", "ID", "whose people they are", OPTION_REQUIRED},
+    {"--station", "ID", "whose table it is", OPTION_REQUIRED},
     {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
     CTL_OPTION_LANG,
     {"--yes", NULL, "do not ask; only somebody at a terminal is asked", OPTION_OPTIONAL},
@@ -21,7 +21,7 @@ static const struct program_option options[LEN] = {
 static const struct program program = {
     .name = "yizhanctl import",
     .purpose =
-        "Tells what a table of residents or buildings (xlsx, CSV) changes in the register, and "
+        "Tells what a table of residents, buildings, past events or figures (xlsx, CSV) changes, and "
         "imports it whole, if no cell is wrong.",
     .options = options,
     .options_len = LEN,

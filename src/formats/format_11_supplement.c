@@ -13,12 +13,26 @@ const char format_11_supplement[] =
     "  n INTEGER NOT NULL,"  /* as in struct amount (figures/count.h) */
     "  words TEXT NOT NULL," /* where it comes from */
     "  is_imported INTEGER NOT NULL,"
+    "  batch TEXT NOT NULL DEFAULT ''," /* the import that brought it */
     "  by TEXT NOT NULL,"
     "  at INTEGER NOT NULL"
     ") STRICT, WITHOUT ROWID;"
     "CREATE INDEX supplement_day ON supplement(station, last_day);"
+    "CREATE INDEX supplement_figure ON supplement(station, figure, last_day);"
+    "CREATE INDEX supplement_batch ON supplement(station, batch);"
 
     /* Of an event that came in an office's table: what it was called there, and its grid. */
     "ALTER TABLE recap ADD COLUMN title TEXT NOT NULL DEFAULT '';"
     "ALTER TABLE recap ADD COLUMN grid TEXT NOT NULL DEFAULT '';"
-    "ALTER TABLE recap ADD COLUMN is_imported INTEGER NOT NULL DEFAULT 0;";
+    "ALTER TABLE recap ADD COLUMN is_imported INTEGER NOT NULL DEFAULT 0;"
+    "ALTER TABLE recap ADD COLUMN batch TEXT NOT NULL DEFAULT '';"
+    "CREATE INDEX recap_batch ON recap(station, batch);"
+
+    /* Hub: who imported a table, and when. */
+    "CREATE TABLE import_batch("
+    "  station TEXT NOT NULL,"
+    "  batch TEXT NOT NULL,"
+    "  by TEXT NOT NULL,"
+    "  at INTEGER NOT NULL,"
+    "  PRIMARY KEY(station, batch)"
+    ") STRICT, WITHOUT ROWID;";

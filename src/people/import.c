@@ -7,9 +7,43 @@
 #include "people/sheet.h"
 #include "store/internal.h"
 
-/* A sheet is of the first that fits. */
-static const struct sheet_kind *const kinds[] = {&sheet_of_people, &sheet_of_buildings};
-enum { KINDS = sizeof kinds / sizeof kinds[0], HEADER_WITHIN = 20 /* rows */ };
+enum { HEADER_WITHIN = 20 }; /* rows */
+
+/* ---- kinds ---- */
+
+const struct sheet_kind *sheet_kind_at(const struct store *store, size_t n)
+{
+    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
+        for (size_t i = 0; (*one)->sheets != NULL && (*one)->sheets[i] != NULL; i++) {
+            if (n-- == 0) {
+                return (*one)->sheets[i];
+            }
+        }
+    }
+    return NULL;
+}
+
+static size_t count_kinds(const struct store *store)
+{
+    size_t n = 0;
+    while (sheet_kind_at(store, n) != NULL) {
+        n++;
+    }
+    return n;
+}
+
+struct outline import_help(const struct store *store, enum lang lang, struct arena *arena)
+{
+    size_t kinds = count_kinds(store), n = 0;
+    struct outline_part *parts = arena_array(arena, kinds, sizeof *parts);
+    for (size_t i = 0; i < kinds; i++) {
+        enum msg help = sheet_kind_at(store, i)->help;
+        if (i == 0 || help != sheet_kind_at(store, i - 1)->help) {
+            parts[n++].label = text_get(lang, help);
+        }
+    }
+    return (struct outline){.parts = parts, .n = n};
+}
 
 /* ---- headers ---- */
 
@@ -143,31 +177,45 @@ static bool is_entry(const struct sheet_row *row, const struct header *header, s
 }
 
 struct rows {
+    const struct sheet_kind *kind;
     struct sheet_row *all;
-    size_t n;
+    size_t n; /* of a kind that takes whole sheets: those */
 };
 
+static bool is_of_kind(struct import *import, const struct sheet *sheet,
+                       const struct sheet_kind *kind, struct header *header)
+{
+    return kind->take != NULL ? kind->take(import, sheet)
+                              : (*header = find_header(kind, sheet)).found > 0;
+}
+
 /* Returns how many rows it has; those beyond IMPORT_ROWS_MAX are only counted. */
-static size_t gather_rows(struct import *import, const struct sheet *sheet, struct rows rows[KINDS])
+static size_t gather_rows(struct import *import, const struct sheet *sheet, struct rows *rows, size_t kinds)
 {
     struct arena scratch = {0};
     struct header *header = arena_alloc(import->arena, sizeof *header);
     size_t kind = 0, n = 0;
-    while (kind < KINDS && (*header = find_header(kinds[kind], sheet)).found == 0) {
+    while (kind < kinds && !is_of_kind(import, sheet, rows[kind].kind, header)) {
         kind++;
     }
-    if (kind == KINDS) {
+    if (kind == kinds) {
         if (sheet->rows > 0 || sheet->is_hidden) {
             import_tell(import, IMPORT_REMARK, sheet->name,
                         IT(import, sheet->is_hidden ? MSG_IMPORT_HIDDEN : MSG_IMPORT_NO_HEADER));
         }
         return 0;
     }
-    tell_unread(import, sheet, header);
+    if (rows[kind].kind->take == NULL) {
+ tell_unread(import, sheet, header);
+}
     tell_count(import, sheet, MSG_IMPORT_HIDDEN_ROWS, sheet->hidden_rows);
     tell_count(import, sheet, MSG_IMPORT_UNSAVED, sheet->unsaved);
+    if (rows[kind].kind->take != NULL) {
+ rows[kind].n++;
+ return 1;
+}
     struct sheet_row row = {import, sheet, title_of(sheet, header->row, import->arena), header->at,
-                            header->row};
+header->row, header->row};
     while (++row.row < sheet->rows) {
         if (is_entry(&row, header, &scratch)) {
             n++;
@@ -182,22 +230,25 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
 
 static void plan_book(struct import *import)
 {
-    struct rows rows[KINDS] = {0};
-    size_t n = 0;
-    for (size_t kind = 0; kind < KINDS; kind++) {
+    size_t kinds = count_kinds(import->request->store), n = 0;
+    struct rows *rows = arena_array(import->arena, kinds, sizeof *rows);
+    for (size_t kind = 0; kind < kinds; kind++) {
+        rows[kind].kind = sheet_kind_at(import->request->store, kind);
         rows[kind].all = arena_array(import->arena, IMPORT_ROWS_MAX + 1, sizeof *rows[kind].all);
     }
     for (size_t i = 0; i < import->book.n; i++) {
-        n += gather_rows(import, &import->book.sheets[i], rows);
+        n += gather_rows(import, &import->book.sheets[i], rows, kinds);
     }
     if (n == 0 || n > IMPORT_ROWS_MAX) {
         import_tell(import, IMPORT_MISTAKE, "",
                     IT(import, n == 0 ? MSG_IMPORT_NO_ROWS : MSG_IMPORT_TOO_LARGE));
         return;
     }
-    for (size_t kind = 0; kind < KINDS; kind++) {
-        if (rows[kind].n > 0) {
-            kinds[kind]->plan(import, rows[kind].all, rows[kind].n);
+    for (size_t kind = 0; kind < kinds; kind++) {
+        if (rows[kind].n > 0 && rows[kind].kind->take != NULL) {
+            rows[kind].kind->finish(import);
+        } else if (rows[kind].n > 0) {
+            rows[kind].kind->plan(import, rows[kind].all, rows[kind].n);
         }
     }
 }
@@ -213,7 +264,7 @@ struct import_plan import_plan(const struct import_request *request, struct aren
                             .arena = arena,
                             .lang = request->lang,
                             .today = day_of_instant(env->wall(env->ctx)),
-                            .plan.digest = HASH_BEGIN};
+                            .plan = {.digest = HASH_BEGIN, .then = "people"}};
     int64_t failures = store_failures(request->store);
     enum spreadsheet_result result =
         spreadsheet_read(request->bytes, request->len, arena, &import.book);

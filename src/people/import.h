@@ -38,9 +38,12 @@ struct import_plan {
     } lines[IMPORT_NEWS];
     size_t same;
     uint64_t digest; /* of the lines: another one where the plan is another */
+    const char *then; /* the path of the ledger that shows what came of it */
     struct import_step *steps, *last_step;
 };
 
+/* Notes that tell which tables can be imported. */
+struct outline import_help(const struct store *store, enum lang lang, struct arena *arena);
 struct import_plan import_plan(const struct import_request *request, struct arena *arena);
 /* It has no mistake, and something to do. */
 bool import_is_due(const struct import_plan *plan);

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "people/details.h"
+#include "people/import.h"
 #include "people/pages.h"
 #include "people/pick.h"
 
@@ -337,7 +338,11 @@ static bool show_search(struct ledger_call *call)
 static bool show_import(struct ledger_call *call)
 {
     ledger_title(call, LT(call, MSG_IMPORT_TITLE), NULL);
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_IMPORT_AT_COUNTER), LT(call, MSG_IMPORT_COLUMNS));
+    ledger_note(call, OUTLINE_INFO, LT(call, MSG_IMPORT_AT_COUNTER), NULL);
+    struct outline help = import_help(call->store, call->lang, call->arena);
+    for (size_t i = 0; i < help.n; i++) {
+        ledger_add(call, help.parts[i]);
+    }
     return true;
 }
 
@@ -349,10 +354,14 @@ static bool show(struct ledger_call *call)
     } pages[] = {
         {"", show_first},         {"at", show_place},         {"lift", show_lift},
         {"home", show_home},      {"person", show_person},    {"end", show_end},
-        {"needs", show_needs},    {"search", show_search},    {"import", show_import},
+        {"needs", show_needs},    {"search", show_search},
         {"new", people_show_new}, {"join", people_show_join}, {"move", people_show_move},
         {"set", people_show_set},
     };
+    /* Other ledgers' tables come by this door too, also where there is no register. */
+    if (str_equal(call->args[0], "import")) {
+        return ledger_may(call, RIGHT_EDIT, "") && show_import(call);
+    }
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (str_equal(call->args[0], pages[i].step)) {
             return people_may_any(call) && pages[i].show(call);

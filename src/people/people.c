@@ -10,6 +10,7 @@
 #include "members/right.h"
 #include "people/details.h"
 #include "people/pages.h"
+#include "people/sheet.h"
 #include "store/internal.h"
 
 /* ---- judges ---- */
@@ -334,7 +335,8 @@ static const struct derived_row derived[] = {
     {"building", "estate, number, station, lift, floors, households"},
     {0},
 };
-const struct mechanism mechanism_people = {.ops = ops,
+static const struct sheet_kind *const sheets[] = {&sheet_of_people, &sheet_of_buildings, NULL};
+const struct mechanism mechanism_people = {.ops = ops, .sheets = sheets,
                                            .rows = rows,
                                            .derived = derived,
                                            .ledger = &people_ledger,

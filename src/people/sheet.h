@@ -1,5 +1,5 @@
-/* A kind of sheet that can be imported: a table of its columns, and what becomes of its rows. A new
- * one has its line in people/import.c. */
+/* A kind of sheet that can be imported: a table of its columns, and what becomes of its rows. A
+ * mechanism names its own (store/mechanism.h); a sheet is of the first that fits. */
 #ifndef PEOPLE_SHEET_H
 #define PEOPLE_SHEET_H
 
@@ -21,6 +21,7 @@ struct import {
     day_number today;
     struct workbook book;
     struct import_plan plan;
+    void *left; /* by a kind for the later ones of its mechanism */
 };
 
 struct sheet_row {
@@ -28,7 +29,7 @@ struct sheet_row {
     const struct sheet *sheet;
     const char *title; /* the sheet's name, and what stands above its header */
     const int *at;     /* for each of the kind's columns the sheet's; -1: it has none */
-    size_t row;
+    size_t row, header;
 };
 
 struct sheet_kind {
@@ -39,11 +40,22 @@ struct sheet_kind {
     bool (*fits)(const int *at);
     /* All rows of all sheets of this kind, without headers, blank rows and totals. */
     void (*plan)(struct import *import, const struct sheet_row *rows, size_t n);
+    /* A kind whose headings are no fixed words has these two in the place of all that. `take` reads
+     * a sheet if it is of the kind, and tells whether it was; `finish` follows the last sheet, and
+     * the plans of the kinds before it. */
+    bool (*take)(struct import *import, const struct sheet *sheet);
+    void (*finish)(struct import *import);
+    enum msg help; /* what such a table must have */
 };
 extern const struct sheet_kind sheet_of_people, sheet_of_buildings;
 
 #define IT(import, msg) text_get((import)->lang, (msg))
 #define IF(import, msg, ...) text_fmt((import)->arena, (import)->lang, (msg), __VA_ARGS__)
+
+/* ---- import.c ---- */
+
+/* The n-th of all mechanisms' kinds; NULL past the last. */
+const struct sheet_kind *sheet_kind_at(const struct store *store, size_t n);
 
 /* ---- plan.c ---- */
 

@@ -14,6 +14,7 @@ struct content_row;
 struct json_t;
 struct ledger;
 struct member;
+struct sheet_kind;
 struct store;
 struct verdict;
 
@@ -128,6 +129,7 @@ struct mechanism {
     const struct ticket_row *ticket;
     const struct charge_row *charges;
     const struct ledger *ledger; /* its pages for staff (ledger/ledger.h) */
+    const struct sheet_kind *const *sheets; /* that can be imported (people/sheet.h), until NULL */
     /* Kiosk: the hub's verdict on one of its ops came; what hangs on that op follows. */
     void (*follow)(struct store *store, int64_t op, const struct verdict *verdict);
     /* Kiosk: one of its own ops was just made, with this verdict of its own; in the same

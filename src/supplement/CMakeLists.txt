@@ -1,2 +1,2 @@
-yizhan_library(supplement LINKS figures teams people desk ledger mechanisms members store catalogue db trust lang domain base
-  PkgConfig::JANSSON)
+yizhan_library(supplement LINKS figures teams people spreadsheet desk ledger mechanisms members store
+  catalogue db trust typed lang domain base PkgConfig::JANSSON)

@@ -1,5 +1,7 @@
 #include "teams/pages.h"
 
+#include "base/str.h"
+#include "store/internal.h"
 #include "teams/recap.h"
 
 bool teams_are_kept(const struct ledger_call *call)
@@ -9,7 +11,10 @@ bool teams_are_kept(const struct ledger_call *call)
             return ledger_may(call, RIGHT_EDIT, "");
         }
     }
-    return false;
+    return db_int(call->store->db, 0,
+                  "SELECT 1 FROM recap WHERE station = ?1 AND batch > '' LIMIT 1", "s",
+                  call->station) != 0 &&
+           ledger_may(call, RIGHT_EDIT, "");
 }
 
 const char *teams_hours(struct ledger_call *call, int64_t minutes)
@@ -37,6 +42,16 @@ const char *teams_date(struct ledger_call *call, day_number day)
     return text;
 }
 
+const char *teams_grid_name(struct ledger_call *call, const char *id)
+{
+    for (size_t i = 0; i < call->catalogue->grids_len; i++) {
+        if (str_equal(call->catalogue->grids[i].id, id)) {
+            return text_in(call->catalogue->grids[i].name, call->lang);
+        }
+    }
+    return id;
+}
+
 bool teams_day_parse(const char *text, day_number *out)
 {
     enum { FIRST_YEAR = 2000, LAST_YEAR = 2999 }; /* so that days around it are days too */
@@ -51,6 +66,10 @@ bool teams_day_parse(const char *text, day_number *out)
 const char *teams_event_name(struct ledger_call *call, const char *event)
 {
     struct recap_subject subject;
+    struct recap recap;
+    if (recap_find(call->store, event, call->arena, &recap) && recap.minutes > 0 && recap.title[0] != '\0') {
+        return recap.title;
+    }
     return recap_subject_find(call->catalogue, event, &subject) ? text_in(subject.name, call->lang)
                                                                 : LT(call, MSG_RECAP_UNNAMED);
 }

@@ -16,7 +16,7 @@ extern const struct ledger recap_ledger;
 extern const struct ledger volunteer_ledger;
 
 /* ---- pages.c ---- */
-/* Whether the member keeps these records, and the station does: its content has an occasion. */
+/* Whether the member keeps these records, and the station does: its content has an occasion, or events were imported. */
 bool teams_are_kept(const struct ledger_call *call);
 /* "1.5 h". */
 const char *teams_hours(struct ledger_call *call, int64_t minutes);
@@ -24,6 +24,8 @@ const char *teams_hours(struct ledger_call *call, int64_t minutes);
 const char *teams_day(struct ledger_call *call, day_number day);
 const char *teams_date(struct ledger_call *call, day_number day);
 bool teams_day_parse(const char *text, day_number *out);
+/* Its id where content has lost it. */
+const char *teams_grid_name(struct ledger_call *call, const char *id);
 /* What an event was, also where content has lost it. */
 const char *teams_event_name(struct ledger_call *call, const char *event);
 /* A row, a small button or the main one that only leads somewhere. */

@@ -7,6 +7,11 @@
  *   recap_drop  {"event", "station", "date", "version", "by"}: it was noted by mistake, or is not
  *               worth noting; volunteers' hours at it go too
  *
+ * With "imported": true both are about an event that came in an office's table, which only the hub
+ * keeps and no visitor is told of. It needs no date in a calendar, and where it is of no activity
+ * or occasion its id begins with RECAP_UNLISTED. The import itself adds "batch", "title" and
+ * "grid", and has no "by" where the hub's operator makes it; a correction leaves those as they are.
+ *
  * Each says all anew. `version` is one more than that of what its maker saw; the highest counts,
  * and of equal ones what reached the hub last, so that no clock decides. */
 #ifndef TEAMS_RECAP_H
@@ -21,7 +26,10 @@ enum {
     RECAP_MINUTES_MAX = 24 * 60,
     RECAP_WORDS_MOST = 60, /* characters */
     RECAP_TEAMS_MAX = 16,
+    RECAP_USUAL_MINUTES = 120,
+    RECAP_BATCH_SIZE = 17,
 };
+#define RECAP_UNLISTED "-"
 
 struct recap {
     const char *event;
@@ -32,6 +40,8 @@ struct recap {
     const char *teams; /* ids with a space between them */
     int64_t version;
     const char *by;
+    bool is_imported;
+    const char *programme, *title, *grid; /* each may be "" */
 };
 
 /* What content says of an event. */
@@ -57,12 +67,17 @@ enum recap_of { RECAP_OF_SERIES, RECAP_OF_TEAM, RECAP_OF_PAGE };
 size_t recap_lately(struct store *store, const struct catalogue *catalogue, enum recap_of of,
                     const char *id, struct arena *arena, struct recap out[RECAP_LATELY]);
 
-/* ---- for the rest of this folder ---- */
 struct application;
+/* In an effect: the events that this import brought to the op's station are dropped. */
+void recap_drop_batch(struct application *a, const char *batch);
+
 struct query;
 #define RECAP_COLUMNS                                                                              \
-    "SELECT r.event, r.day, r.came, r.minutes, r.words, r.teams, r.version, r.by FROM recap r"
+    "SELECT r.event, r.day, r.came, r.minutes, r.words, r.teams, r.version, r.by, r.is_imported,"  \
+    " r.programme, r.title, r.grid FROM recap r"
 struct recap recap_read(struct query *query, struct arena *arena);
+
+/* ---- for the rest of this folder ---- */
 /* Whether who signed the op may keep the records of this station. */
 bool recap_may(struct application *a, const char *station);
 /* A whole number of the op's body within these limits. */

@@ -14,12 +14,13 @@
 #define SAYING_TYPED "typed"
 #define SAYING_NONE "none"
 
-enum { CAME_DIGITS = 5, USUAL_MINUTES = 120, TEAMS_SIZE = 5 * RECAP_TEAMS_MAX + 2 };
+enum { CAME_DIGITS = 5, TEAMS_SIZE = 5 * RECAP_TEAMS_MAX + 2 };
 
 struct form {
     const char *event;
     struct recap_subject subject;
     struct recap was; /* minutes 0: it is not noted */
+    bool is_imported; /* … it came in a table, and nothing is told of it */
     day_number day;
     int64_t came; /* -1: nobody knows yet */
     const char *came_from;
@@ -50,7 +51,7 @@ static const char *saying_at(const struct form *form, size_t n)
 static const char *words_of(struct ledger_call *call, const struct form *form)
 {
     int64_t n = 0;
-    if (form->subject.is_confidential) {
+    if (form->subject.is_confidential || form->is_imported) {
         return "";
     }
     if (str_to_int(form->saying, 1, INT32_MAX, &n) && saying_at(form, (size_t)n - 1) != NULL) {
@@ -166,8 +167,12 @@ static void show_minutes(struct ledger_call *call, const struct form *form)
 
 static json_t *body_of(struct ledger_call *call, const struct form *form)
 {
-    return json_pack("{ss ss ss sI}", "event", form->event, "station", call->station, "date",
+    json_t *body = json_pack("{ss ss ss sI}", "event", form->event, "station", call->station, "date",
                      teams_date(call, form->day), "version", (json_int_t)form->was.version + 1);
+    if (form->is_imported) {
+        json_object_set_new(body, "imported", json_true());
+    }
+    return body;
 }
 
 static void put_deeds(struct ledger_call *call, const struct form *form)
@@ -221,7 +226,7 @@ static void show_form(struct ledger_call *call, const struct form *form)
     for (size_t i = 0; i < n; i++) {
         names[i] = text_in(call->catalogue->teams[chosen[i]].name, call->lang);
     }
-    ledger_title(call, text_in(form->subject.name, call->lang), teams_day(call, form->day));
+    ledger_title(call, teams_event_name(call, form->event), teams_day(call, form->day));
     call->page.up = form->was.minutes > 0 ? LP(call, "events/one/%s", form->event) : "events";
     put_answer(call, form, "came", MSG_RECAP_CAME,
                form->came < 0 ? LT(call, MSG_RECAP_CAME_UNKNOWN)
@@ -234,7 +239,7 @@ static void show_form(struct ledger_call *call, const struct form *form)
     }
     if (form->subject.is_confidential) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_REASON_RECAP_CONFIDENTIAL), NULL);
-    } else {
+    } else if (!form->is_imported) {
         put_sayings(call, form);
     }
     put_deeds(call, form);
@@ -271,8 +276,13 @@ static bool fill(struct ledger_call *call, struct form *form)
     struct session_ref ref;
     struct session_plan plan;
     *form = (struct form){.event = call->args[1], .was = {.words = "", .teams = ""}};
-    if (!recap_subject_find(call->catalogue, form->event, &form->subject) ||
-        !str_equal(form->subject.station, call->station) || !session_id_parse(form->event, &ref)) {
+    form->is_imported =
+        db_int(call->store->db, 0,
+               "SELECT is_imported FROM recap WHERE event = ?1 AND station = ?2 AND minutes > 0",
+               "ss", form->event, call->station) != 0;
+    bool is_own = recap_subject_find(call->catalogue, form->event, &form->subject) &&
+                  str_equal(form->subject.station, call->station);
+    if ((!is_own && !form->is_imported) || !session_id_parse(form->event, &ref)) {
         return false;
     }
     bool is_planned = catalogue_find_session(call->catalogue, form->event, &plan);
@@ -281,7 +291,7 @@ static bool fill(struct ledger_call *call, struct form *form)
     if (!str_to_int(call->args[2], 1, RECAP_MINUTES_MAX, &form->minutes)) {
         form->minutes = form->was.minutes > 0 ? form->was.minutes
                         : is_planned          ? (plan.ends_at - plan.starts_at) / MINUTE_S
-                                              : USUAL_MINUTES;
+                                              : RECAP_USUAL_MINUTES;
     }
     form->saying = call->args[3][0] != '\0' && strlen(call->args[3]) < sizeof SAYING_TYPED
                        ? call->args[3]

@@ -23,6 +23,8 @@ struct said {
     int64_t day, came, minutes, version;
     char words[4 * RECAP_WORDS_MOST + 1];
     char teams[RECAP_TEAMS_MAX * CONTENT_ID_SIZE];
+    bool is_imported;
+    char batch[RECAP_BATCH_SIZE], title[4 * RECAP_WORDS_MOST + 1], grid[CONTENT_ID_SIZE];
 };
 
 static bool take_teams(const json_t *list, struct said *out)
@@ -51,6 +53,19 @@ static bool take_said(const struct application *a, struct said *out)
         return false;
     }
     out->day = day_of_date(date);
+    const json_t *imported = json_object_get(body, "imported");
+    out->is_imported = json_is_true(imported);
+    if (imported != NULL &&
+        (!out->is_imported || !take_text(body, "batch", out->batch, sizeof out->batch) ||
+         out->batch[strspn(out->batch, "0123456789abcdef")] != '\0' ||
+         !take_text(body, "title", out->title, sizeof out->title) ||
+         utf8_count(out->title) > RECAP_WORDS_MOST ||
+         !take_text(body, "grid", out->grid, sizeof out->grid))) {
+        return false;
+    }
+    if (a->body.by[0] == '\0' && out->batch[0] == '\0') {
+        return false;
+    }
     return a->kind == OP_RECAP_DROP ||
            (recap_take_int(a, "came", 0, RECAP_CAME_MAX, &out->came) &&
             recap_take_int(a, "minutes", 1, RECAP_MINUTES_MAX, &out->minutes) &&
@@ -93,13 +108,65 @@ static enum reason judge_event(struct application *a, const struct said *said)
                                                              : REASON_NONE;
 }
 
+/* Whether content has what a table names, at this station. */
+static bool is_listed(const struct catalogue *catalogue, const struct said *said,
+                      const char *station)
+{
+    const struct series *series = catalogue_find_series(catalogue, said->ref.bookable);
+    const struct occasion *occasion = catalogue_find_occasion(catalogue, said->ref.bookable);
+    bool has_grid = said->grid[0] == '\0';
+    for (size_t i = 0; i < catalogue->grids_len; i++) {
+        has_grid = has_grid || (str_equal(catalogue->grids[i].id, said->grid) &&
+                                str_equal(catalogue->grids[i].station, station));
+    }
+    return has_grid && (series != NULL     ? catalogue_is_for(series->station, station)
+                        : occasion != NULL ? catalogue_is_for(occasion->station, station)
+                                           : str_equal(said->ref.bookable, RECAP_UNLISTED) &&
+                                                 said->title[0] != '\0');
+}
+
+/* No table overwrites what staff have noted. */
+static enum reason judge_imported(struct application *a, const struct said *said)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    struct query *query = db_query(
+        a->store->db, "SELECT station, day, minutes, is_imported FROM recap WHERE event = ?1", "s",
+        said->event);
+    bool is_noted = query_next(query);
+    bool is_own = !is_noted || str_equal(query_text(query, 0), a->body.station);
+    bool stands = is_noted && query_int(query, 2) > 0;
+    bool was_imported = stands && query_int(query, 3) != 0;
+    int64_t day = stands ? query_int(query, 1) : said->ref.day;
+    query_end(query);
+    if (!is_own) {
+        return REASON_NO_RIGHT;
+    }
+    if (said->words[0] != '\0' || said->day != day || day > day_of_instant(a->judged_at)) {
+        return REASON_BAD_BODY;
+    }
+    if (!is_hub(a->store) || (was_imported && said->batch[0] == '\0')) {
+        return REASON_NONE;
+    }
+    if (said->batch[0] == '\0' || stands != was_imported) {
+        return REASON_EDITED_MEANWHILE;
+    }
+    return catalogue != NULL && is_listed(catalogue, said, a->body.station)
+               ? REASON_NONE
+               : REASON_UNKNOWN_SESSION;
+}
+
 static void judge(struct application *a)
 {
-    struct said said;
+    struct said said = {0};
     enum reason reason = !recap_may(a, a->body.station) ? REASON_NO_RIGHT
                          : !take_said(a, &said)         ? REASON_BAD_BODY
+                         : said.is_imported             ? judge_imported(a, &said)
                                                         : judge_event(a, &said);
-    verdict_set(a, reason == REASON_NONE ? VERDICT_ACCEPTED : VERDICT_REFUSED, reason);
+    if (said.is_imported) {
+        verdict_set_by_hub(a, reason);
+    } else {
+        verdict_set(a, reason == REASON_NONE ? VERDICT_ACCEPTED : VERDICT_REFUSED, reason);
+    }
 }
 
 /* False: a higher version is there. */
@@ -115,9 +182,12 @@ static bool keep(struct store *store, const struct said *said, const char *stati
     db_run(db, "DELETE FROM recap_team WHERE event = ?1", "s", said->event);
     db_run(db,
            "INSERT INTO recap(event, station, programme, day, came, minutes, words, teams, version,"
-           " by, op) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)",
-           "sssiiissisi", said->event, station, said->ref.bookable, said->day, said->came,
-           said->minutes, said->words, said->teams, said->version, by, op);
+           " by, op, is_imported, batch, title, grid)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15)",
+           "sssiiissisiisss", said->event, station,
+           str_equal(said->ref.bookable, RECAP_UNLISTED) ? "" : said->ref.bookable, said->day,
+           said->came, said->minutes, said->words, said->teams, said->version, by, op,
+           (int64_t)said->is_imported, said->batch, said->title, said->grid);
     for (const char *at = said->teams; *at != '\0'; at += strspn(at, " ")) {
         char team[CONTENT_ID_SIZE];
         size_t len = strcspn(at, " ");
@@ -130,18 +200,49 @@ static bool keep(struct store *store, const struct said *said, const char *stati
     return true;
 }
 
+/* A correction leaves what the table said beside the numbers. */
+static void recall_imported(struct store *store, struct said *said)
+{
+    struct query *query = db_query(
+        store->db, "SELECT batch, title, grid FROM recap WHERE event = ?1", "s", said->event);
+    if (query_next(query)) {
+        (void)str_copy(said->batch, sizeof said->batch, query_text(query, 0));
+        (void)str_copy(said->title, sizeof said->title, query_text(query, 1));
+        (void)str_copy(said->grid, sizeof said->grid, query_text(query, 2));
+        query_end(query);
+    }
+}
+
 static void effect(struct application *a)
 {
     struct said said;
-    if (!take_said(a, &said)) {
+    if (!take_said(a, &said) || (said.is_imported && !is_hub(a->store))) {
         return;
+    }
+    if (said.is_imported && said.batch[0] == '\0') {
+        recall_imported(a->store, &said);
     }
     int64_t was =
         db_int(a->store->db, 0, "SELECT minutes FROM recap WHERE event = ?1", "s", said.event);
     if (keep(a->store, &said, a->body.station, a->body.by, a->n)) {
         volunteers_follow_event(a->store, said.event, was, said.minutes);
     }
-    feed_mark(a->store, "recap", said.event);
+    if (!said.is_imported) {
+        feed_mark(a->store, "recap", said.event);
+    }
+}
+
+#define OF_BATCH " WHERE event IN (SELECT event FROM recap WHERE station = ?1 AND batch = ?2)"
+
+void recap_drop_batch(struct application *a, const char *batch)
+{
+    struct db *db = a->store->db;
+    db_run(db, "DELETE FROM volunteer_hours" OF_BATCH, "ss", a->body.station, batch);
+    db_run(db, "DELETE FROM recap_team" OF_BATCH, "ss", a->body.station, batch);
+    db_run(db,
+           "UPDATE recap SET came = 0, minutes = 0, teams = '', version = version + 1, by = ?3,"
+           " op = ?4 WHERE station = ?1 AND batch = ?2",
+           "sssi", a->body.station, batch, a->body.by, a->n);
 }
 
 /* ---- replication ---- */
@@ -153,7 +254,7 @@ static void put_row(struct store *store, const char *event)
         db_query(store->db,
                  "SELECT station, json_object('station', station, 'day', day, 'came', came,"
                  " 'minutes', minutes, 'words', words, 'teams', teams, 'version', version,"
-                 " 'by', by) FROM recap WHERE event = ?1",
+                 " 'by', by) FROM recap WHERE event = ?1 AND is_imported = 0",
                  "s", event);
     if (query_next(query)) {
         (void)snprintf(scope, sizeof scope, "station:%s", query_text(query, 0));
@@ -221,7 +322,7 @@ static void forget(struct store *store, instant before)
 /* ---- the mechanism ---- */
 
 static const struct op_row ops[] = {
-    {OP_RECAP, BY_STAFF | RIGHT_ALWAYS, "station by", judge, effect},
+    {OP_RECAP, BY_STAFF | RIGHT_ALWAYS, "station", judge, effect},
     {OP_RECAP_DROP, BY_STAFF | RIGHT_ALWAYS, "station by", judge, effect},
     {0},
 };
@@ -230,7 +331,8 @@ static const struct replica_row rows[] = {
     {0},
 };
 static const struct derived_row derived[] = {
-    {"recap", "event, station, programme, day, came, minutes, words, teams, version, by, op"},
+    {"recap", "event, station, programme, day, came, minutes, words, teams, version, by, op,"
+              " is_imported, batch, title, grid"},
     {"recap_team", "event, team, day"},
     {0},
 };

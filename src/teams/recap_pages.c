@@ -233,6 +233,7 @@ static void put_month(struct ledger_call *call, day_number first, day_number nex
                                                .id = LP(call, "event.%lld", (long long)++n),
                                                .label = teams_event_name(call, recap.event),
                                                .line = text_join(call->arena, call->lang, parts, 3),
+ .tag = recap.is_imported ? LT(call, MSG_SUPPLEMENT_IMPORTED) : NULL,
                                                .go = LP(call, "events/one/%s", recap.event)});
     }
     if (n == 0) {
@@ -246,7 +247,7 @@ static void put_month(struct ledger_call *call, day_number first, day_number nex
 
 static bool show_month(struct ledger_call *call)
 {
-    enum { INTO_NEXT = 31 };
+    enum { INTO_NEXT = 31, INTO_LAST_YEAR = 360 };
     day_number today = day_of_instant(call->now), day = today;
     if (call->args[1][0] != '\0' && !teams_day_parse(call->args[1], &day)) {
         return false;
@@ -254,6 +255,8 @@ static bool show_month(struct ledger_call *call)
     day_number first = month_of(day), next = month_of(first + INTO_NEXT);
     call->page.up = "";
     put_tabs(call, false);
+    teams_lead(call, OUTLINE_TOOL, "year.before", MSG_RECAP_YEAR_BEFORE,
+               LP(call, "events/month/%s", teams_date(call, month_of(first - INTO_LAST_YEAR))));
     teams_lead(call, OUTLINE_TOOL, "month.before", MSG_RECAP_MONTH_BEFORE,
                LP(call, "events/month/%s", teams_date(call, first - 1)));
     if (next <= today) {
@@ -285,6 +288,9 @@ static void put_drop(struct ledger_call *call, const struct recap *recap)
     json_t *body =
         json_pack("{ss ss ss sI}", "event", recap->event, "station", call->station, "date",
                   teams_date(call, recap->day), "version", (json_int_t)recap->version + 1);
+    if (recap->is_imported) {
+        json_object_set_new(body, "imported", json_true());
+    }
     ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_RECAP_DROP_SURE),
                 LT(call, MSG_RECAP_DROP_LINE));
     ledger_add(call,
@@ -312,15 +318,21 @@ static bool show_one(struct ledger_call *call)
     }
     bool is_known = recap_subject_find(call->catalogue, recap.event, &subject);
     call->page.up = "events";
+    if (recap.is_imported) {
+        call->page.up = LP(call, "events/month/%s", teams_date(call, recap.day));
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_RECAP_IMPORTED),
+                    LT(call, MSG_RECAP_IMPORTED_LINE));
+        ledger_fact(call, LT(call, MSG_SUPPLEMENT_GRID), teams_grid_name(call, recap.grid));
+    }
     ledger_fact(call, LT(call, MSG_RECAP_CAME), LF(call, MSG_RECAP_PEOPLE, LN(call, recap.came)));
     ledger_fact(call, LT(call, MSG_RECAP_HOW_LONG), teams_hours(call, recap.minutes));
     ledger_fact(call, LT(call, MSG_RECAP_WORDS), recap_words(&subject, recap.words, call->lang));
     ledger_fact(call, LT(call, MSG_RECAP_TEAMS), team_names(call, recap.teams));
     ledger_fact(call, LT(call, MSG_VOLUNTEER_TITLE), volunteers_at(call, recap.event));
-    ledger_fact(call, LT(call, MSG_RECAP_BY), ledger_member_name(call, recap.by));
+    ledger_fact(call, LT(call, MSG_RECAP_BY), recap.by[0] != '\0' ? ledger_member_name(call, recap.by) : LT(call, MSG_SUPPLEMENT_OPERATOR));
     teams_lead(call, OUTLINE_TOOL, "event.volunteers", MSG_RECAP_VOLUNTEERS,
                LP(call, "volunteers/at/%s", recap.event));
-    if (is_known) {
+    if (is_known || recap.is_imported) {
         teams_lead(call, OUTLINE_TOOL, "event.correct", MSG_RECAP_CORRECT,
                    LP(call, "events/note/%s", recap.event));
     }

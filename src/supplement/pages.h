@@ -1,0 +1,22 @@
+/* The ledger of supplements. MONTHS is a word of figures/months.h.
+ *
+ *   supplement[/MONTHS]                   what was added for those
+ *   supplement/new[/FIGURE/…]             the form (form.c)
+ *   supplement/one/ID[/drop]
+ *   supplement/imports[/BATCH[/drop]]     what came in tables */
+#ifndef SUPPLEMENT_PAGES_H
+#define SUPPLEMENT_PAGES_H
+
+#include "ledger/ledger.h"
+#include "supplement/supplement.h"
+
+#define SUPPLEMENT_IMPORTS_PATH "supplement/imports"
+
+extern const struct ledger supplement_ledger;
+
+/* ---- form.c ---- */
+bool supplement_form_show(struct ledger_call *call);
+/* The path of the form that corrects one that was entered by hand. */
+const char *supplement_form_path(struct ledger_call *call, const struct supplement *one);
+
+#endif
