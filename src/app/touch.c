@@ -279,6 +279,17 @@ static bool swipes(struct app *app, const struct touch_point *point, int y, stru
     return true;
 }
 
+/* Where on its target the finger came down. */
+static int64_t spot_of(struct app *app, const struct touch_point *point)
+{
+    const struct draw_cmd *hit = draw_hit(app_frame(app), point->from_x, point->from_y);
+    if (!is_target(point, hit)) {
+        return point->action.arg;
+    }
+    return ACTION_SPOT((point->from_x - hit->box.x) * 1000 / hit->box.w,
+                       (point->from_y - hit->box.y) * 1000 / hit->box.h);
+}
+
 static void up(struct app *app, const struct event *event, struct effects *effects)
 {
     struct touch *touch = &app->visit.touch;
@@ -309,6 +320,9 @@ static void up(struct app *app, const struct event *event, struct effects *effec
     struct action action = action_of(&was);
     if (!counts) {
         return;
+    }
+    if (is_tap && action.kind == ACT_SPOT) {
+        action.arg = spot_of(app, &was);
     }
     touch->tapped = is_tap ? was.target : 0;
     if (is_tap) {

@@ -24,6 +24,13 @@ void parts_put_list(const struct canvas *canvas, struct box rest, const char *id
 /* ---- cells.c ---- */
 void cells_put(struct column *column, const struct outline_part *parts, size_t n);
 
+/* ---- map.c ---- */
+/* How many of these belong to the map that is the first. */
+size_t map_parts(const struct outline_part *parts, size_t n);
+/* Such parts, as large as box allows, from its top on. Returns the w and h that they take. */
+struct box map_put(const struct canvas *canvas, const struct ui *ui, struct box box,
+                   const struct outline_part *parts, size_t n);
+
 /* ---- table.c ---- */
 /* The tiles as they stand on home, with their tools. False, and nothing is drawn: there is no room.
  */

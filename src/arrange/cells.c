@@ -2,7 +2,7 @@
  * to the next page; each piece has the heads again. */
 #include "arrange/arrange.h"
 
-#include "ui/tabular.h"
+#include "ui/chart.h"
 
 enum { HEADS_PX = 300 }; /* of a panel 1080 wide: wider heads of rows are broken */
 

@@ -9,10 +9,11 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "chrome/writing.h"
+#include "ledger/labels.h"
 #include "work/work.h"
 
 /* Of a panel 1080 wide: title, field and what is said of it. */
-enum { ABOVE_PX = 520, ABOVE_LARGE_PX = 640, NOTES_MAX = 2 };
+enum { ABOVE_PX = 520, ABOVE_LARGE_PX = 640, NOTES_MAX = 3 };
 
 static struct ledger_clerk *ledger_of(struct app *app)
 {
@@ -21,13 +22,15 @@ static struct ledger_clerk *ledger_of(struct app *app)
 
 /* ---- a list ---- */
 
-/* What became of the last deed or question stands above the page's own parts. */
+/* What became of the last deed or question stands above the page's own parts; but below a map
+ * that is touched, which would move under the finger when that goes. */
 static struct outline with_news(const struct canvas *canvas, struct outline page)
 {
     const struct staff_state *staff = &canvas->app->visit.staff;
     const struct clerk *clerk = &staff->clerk;
     struct outline_part *parts = arena_array(canvas->arena, page.n + NOTES_MAX, sizeof *parts);
-    size_t n = 0;
+    bool is_placing = page.n > 0 && page.parts[0].kind == OUTLINE_MAP && page.parts[0].go != NULL;
+    size_t first = is_placing ? map_parts(page.parts, page.n) : 0, n = first;
     if (staff->has_moved) {
         parts[n++] = ledger_news(canvas->lang, staff->status, &staff->verdict, clerk->ledger.said);
     }
@@ -40,12 +43,15 @@ static struct outline with_news(const struct canvas *canvas, struct outline page
                                            .label = T(canvas, MSG_STAFF_UNANSWERED)};
     } else if (clerk->ledger.page[0] == '\0') {
         parts[n++] = (struct outline_part){.label = T(canvas, MSG_STAFF_ASKING)};
-    } else if (canvas->app->link.state == LINK_OFFLINE && n == 0) {
+    } else if (canvas->app->link.state == LINK_OFFLINE && n == first) {
         parts[n++] =
             (struct outline_part){.tone = OUTLINE_CAUTION, .label = T(canvas, MSG_LEDGER_OFFLINE)};
     }
+    if (clerk->ledger.lacks_picture) {
+        parts[n++] = (struct outline_part){.label = T(canvas, MSG_MAP_NO_PICTURE)};
+    }
     for (size_t i = 0; i < page.n; i++) {
-        parts[n++] = page.parts[i];
+        parts[i < first ? i : n++] = page.parts[i];
     }
     return (struct outline){page.title[0] != '\0' ? page.title : T(canvas, MSG_LEDGER_TITLE),
                             page.line, parts, n};
@@ -226,8 +232,9 @@ static void send(struct app *app, const struct ledger_deed *deed, struct effects
     free(intent);
 }
 
-/* id NULL: what was typed is done. While the next page is awaited the old one does nothing. */
-static void touch(struct app *app, const char *id, struct effects *effects)
+/* id NULL: what was typed is done. spot: of ACT_SPOT. While the next page is awaited the old one
+ * does nothing. */
+static void touch(struct app *app, const char *id, int64_t spot, struct effects *effects)
 {
     struct arena arena = {0};
     struct ledger_clerk *ledger = ledger_of(app);
@@ -241,7 +248,12 @@ static void touch(struct app *app, const char *id, struct effects *effects)
             go(app, page.input.then, effects);
         }
     } else if (!is_awaited && part != NULL && part->go != NULL) {
-        go(app, part->go, effects);
+        go(app,
+           part->kind != OUTLINE_MAP
+               ? part->go
+               : arena_printf(&arena, "%s/%d-%d", part->go, (int)(spot % ACTION_SPOT_ROW),
+                              (int)(spot / ACTION_SPOT_ROW)),
+           effects);
     } else if (!is_awaited && part != NULL) {
         send(app, part->deed, effects);
     }
@@ -256,7 +268,7 @@ static void key(struct app *app, uint32_t code, struct effects *effects)
         return;
     }
     if (code == KEY_DONE || code == EVENT_KEY_ENTER) {
-        touch(app, NULL, effects);
+        touch(app, NULL, 0, effects);
         return;
     }
     if (ledger->input == LEDGER_TEXT) {
@@ -285,7 +297,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
 {
     switch ((enum action_kind)action->kind) {
     case ACT_PART:
-        touch(app, action->ref, effects);
+    case ACT_SPOT:
+        touch(app, action->ref, action->arg, effects);
         return true;
     case ACT_KEY:
         key(app, (uint32_t)action->arg, effects);
@@ -306,12 +319,39 @@ static bool types(const struct app *app)
     return app->visit.staff.clerk.ledger.input == LEDGER_TEXT;
 }
 
+/* Looks whether the picture of the page's map is here. Returns what tells the page from others:
+ * its path, but while a pin is moved about the map's own, which has no spot in it. */
+static uint64_t look_at_page(struct app *app)
+{
+    struct arena arena = {0};
+    struct ledger_clerk *ledger = ledger_of(app);
+    struct outline page = ledger_clerk_page(ledger, &arena).outline;
+    const char *path = ledger->shown;
+    bool lacks_picture = false;
+    for (size_t i = 0; i < page.n; i++) {
+        if (page.parts[i].kind == OUTLINE_MAP) {
+            const char *hash = labels_picture_of(app->setup.catalogue, &page.parts[i]).hash;
+            lacks_picture = hash == NULL || !photo_is_here(app, hash);
+            path = page.parts[i].go != NULL ? page.parts[i].go : path;
+        }
+    }
+    uint64_t place = hash_text(HASH_BEGIN, path);
+    app->is_stale = app->is_stale || lacks_picture != ledger->lacks_picture;
+    ledger->lacks_picture = lacks_picture;
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return place;
+}
+
 /* Another page is another place: it begins at its top, with its own keyboard and slip. */
 static void follow(struct app *app, struct effects *effects)
 {
     char ref[CONTENT_ID_SIZE];
     struct location *location = app_location_mutable(app);
-    snprintf(ref, sizeof ref, "%016" PRIx64, hash_text(HASH_BEGIN, ledger_of(app)->shown));
+    if (ledger_of(app)->place_hash == 0 || ledger_of(app)->lacks_picture) {
+        ledger_of(app)->place_hash = look_at_page(app);
+    }
+    snprintf(ref, sizeof ref, "%016" PRIx64, ledger_of(app)->place_hash);
     if (ledger_of(app)->has_come && !str_equal(ref, location->ref)) {
         (void)str_copy(location->ref, sizeof location->ref, ref);
         location->page = 0;

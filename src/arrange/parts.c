@@ -4,6 +4,7 @@
 #include "arrange/arrange.h"
 
 enum { WEEK_DAYS = 7, ICON_LEAST_PX = 150 };
+enum { MAP_PERMILLE = 560 }; /* of a wide window that a map takes at most */
 
 static bool is_touchable(const struct outline_part *part)
 {
@@ -248,10 +249,31 @@ static void put_note(const struct canvas *canvas, struct column *column,
     }
 }
 
+/* Below the title rather than on a page of its own, with room for buttons that move a pin; a wide
+ * window has it beside the column. */
+static void put_map(const struct canvas *canvas, struct column *column,
+                    const struct outline_part *parts, size_t n)
+{
+    const struct style *style = &canvas->app->style;
+    struct ui dry = column_measuring(column);
+    if (style->orientation == LANDSCAPE) {
+        return;
+    }
+    column_space(column);
+    struct box box = column_natural(column);
+    box.h = column_room(column) - (parts->go != NULL ? style->chip_px + 2 * style->gap_px : 0);
+    box.h = box.h >= column->box.h / 2 ? box.h : column->box.h;
+    box = column_take(column, map_put(canvas, &dry, box, parts, n).h);
+    map_put(canvas, &column->ui, box, parts, n);
+}
+
 static size_t run_of(const struct outline_part *parts, size_t n)
 {
     enum outline_part_kind kind = parts[0].kind;
     size_t len = 1;
+    if (kind == OUTLINE_MAP) {
+        return map_parts(parts, n);
+    }
     while (
         len < n && kind != OUTLINE_NOTE && kind != OUTLINE_HEADING &&
         (parts[len].kind == kind || (kind == OUTLINE_ROW && parts[len].kind == OUTLINE_BUTTON))) {
@@ -296,6 +318,8 @@ static void put_run(const struct canvas *canvas, struct column *column,
         cells_put(column, parts, n);
         break;
     case OUTLINE_MAP:
+        put_map(canvas, column, parts, n);
+        break;
     case OUTLINE_PIN:
     case OUTLINE_LEGEND:
     case OUTLINE_HEADING:
@@ -322,6 +346,24 @@ static void body(const struct canvas *canvas, struct column *column)
     }
 }
 
+/* The map stays while the rest is turned beside it. */
+static void put_beside_map(const struct canvas *canvas, struct box rest, const char *id, size_t at)
+{
+    const struct outline *page = canvas->subject;
+    const struct style *style = &canvas->app->style;
+    const struct outline_part *map = &page->parts[at];
+    size_t n = map_parts(map, page->n - at);
+    struct ui dry = widget_dry(&canvas->ui);
+    parts_put_bottom(canvas, &rest, page);
+    struct box box = box_inset(rest, style->margin_px, style->gap_px);
+    box.w = box.w * MAP_PERMILLE / 1000;
+    int width = map_put(canvas, &dry, box, map, n).w;
+    box.w = width > box.w * 3 / 4 ? width : box.w * 3 / 4;
+    box_cut_left(&rest, style->margin_px + box.w);
+    chrome_column(canvas, rest, id, page->title, body);
+    map_put(canvas, &canvas->ui, box, map, n);
+}
+
 void parts_put_list(const struct canvas *canvas, struct box rest, const char *id,
                     const struct outline *page, const struct button *beside)
 {
@@ -329,6 +371,11 @@ void parts_put_list(const struct canvas *canvas, struct box rest, const char *id
     own.subject = page;
     for (size_t i = 0; i < page->n; i++) {
         own.is_one_column = own.is_one_column || page->parts[i].kind == OUTLINE_CELL;
+        if (page->parts[i].kind == OUTLINE_MAP && canvas->app->style.orientation == LANDSCAPE) {
+            own.is_one_column = true;
+            put_beside_map(&own, rest, id, i);
+            return;
+        }
     }
     struct button buttons[2];
     size_t n = 0;

@@ -186,6 +186,8 @@ void column_history(struct column *column, const char *title, const struct momen
 /* The photo with this id, for a screen's load; and it is put, if its picture is here (photo.c). */
 void photo_load(struct app *app, const char *id);
 void column_photo(struct column *column, const char *id);
+/* Whether the picture with this hash has come; not for a view. */
+bool photo_is_here(struct app *app, const char *hash);
 /* Half of a wide window: long lines and side notes are left out. */
 bool column_is_narrow(const struct column *column);
 /* Keys to tap, such as buildings or surnames. */

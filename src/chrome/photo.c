@@ -6,11 +6,15 @@
 
 enum { PHOTO_MOST_PX = 440 }; /* high, of a panel 1080 wide */
 
+bool photo_is_here(struct app *app, const char *hash)
+{
+    return app->setup.store && picture_is_here(app->setup.store, hash);
+}
+
 void photo_load(struct app *app, const char *id)
 {
     const struct photo *photo = catalogue_find_photo(app->setup.catalogue, id);
-    bool is_here = photo && app->setup.store && picture_is_here(app->setup.store, photo->picture);
-    app->model.photo = is_here ? photo : NULL;
+    app->model.photo = photo && photo_is_here(app, photo->picture) ? photo : NULL;
 }
 
 void column_photo(struct column *column, const char *id)

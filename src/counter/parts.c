@@ -3,10 +3,13 @@
 
 #include <jansson.h>
 
+#include "base/base64.h"
 #include "base/str.h"
 #include "counter/files.h"
 #include "counter/page_studio.h"
+#include "ledger/labels.h"
 #include "ledger/page.h"
+#include "store/parts.h"
 
 enum { WEEK_DAYS = 7 };
 
@@ -229,6 +232,139 @@ static void put_table(struct html *html, const struct studio_view *view,
     html_put(html, "</tr></table></div>\n");
 }
 
+/* ---- a map ---- */
+
+/* In the units of its drawing, which is shown with about one dot for each. */
+enum { MAP_WIDTH = 800, MAP_EM = 15, MAP_LINE = 19, MAP_PAD = 7, MAP_MARK = 17, MAP_LEAST = 26 };
+
+/* Browsers have their own faces: a little more than any of them needs. */
+static int width_of(const char *text)
+{
+    int tenths = 0;
+    for (const unsigned char *at = (const unsigned char *)text; at != NULL && *at != '\0'; at++) {
+        tenths += *at >= 0xC0 ? 10 : *at < 0x80 ? 6 : 0;
+    }
+    return MAP_EM * tenths / 10;
+}
+
+static struct label label_of(const struct outline_part *pin, bool is_named)
+{
+    int name = is_named || pin->line == NULL ? width_of(pin->label) : 0;
+    int number = width_of(pin->line) + (pin->mark != OUTLINE_UNMARKED ? MAP_MARK : 0);
+    int width = (name > number ? name : number) + 2 * MAP_PAD;
+    return (struct label){.w = width > MAP_LEAST ? width : MAP_LEAST,
+                          .h = MAP_LINE * (name > 0 && pin->line != NULL ? 2 : 1) + MAP_PAD};
+}
+
+/* Around x and y. */
+static void put_mark(struct html *html, enum outline_mark mark, int x, int y)
+{
+    static const char *const shapes[] = {[OUTLINE_UNMARKED] = "m-7 0a7 7 0 1 0 0-.1z",
+                                         [OUTLINE_BLUE] = "m-6 0a6 6 0 1 0 0-.1z",
+                                         [OUTLINE_YELLOW] = "m0-7 7 13h-14z",
+                                         [OUTLINE_RED] = "m-3-7h6l4 4v6l-4 4h-6l-4-4v-6z"};
+    buf_printf(&html->out, "<path d=\"M%d %d%s\"/>", x, y, shapes[mark]);
+}
+
+static void put_label(struct html *html, const struct outline_part *pin, struct label label)
+{
+    int x = label.x + label.w / 2, y = label.y + (MAP_PAD + MAP_LINE) / 2;
+    buf_printf(&html->out, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" rx=\"6\"/>", label.x,
+               label.y, label.w, label.h);
+    if (pin->line == NULL || label.h > 2 * MAP_LINE) {
+        html_wrap(html, arena_printf(html->arena, "<text x=\"%d\" y=\"%d\">", x, y), pin->label,
+                  "</text>");
+        y += MAP_LINE;
+    }
+    if (pin->mark != OUTLINE_UNMARKED) {
+        put_mark(html, pin->mark, x - width_of(pin->line) / 2 - 2, y);
+        x += MAP_MARK / 2;
+    }
+    html_wrap(html, arena_printf(html->arena, "<text class=\"amount\" x=\"%d\" y=\"%d\">", x, y),
+              pin->line, "</text>");
+}
+
+static void put_pin(struct html *html, const struct outline_part *pin, struct label label,
+                    int height)
+{
+    html_wrap(html, "<a href=\"", pin->go != NULL ? ledger_link(html->arena, pin->go) : NULL, "\"");
+    html_put(html, pin->go != NULL ? "" : "<g");
+    html_wrap(html, " data-part=\"", pin->id, "\"");
+    buf_printf(&html->out, " class=\"map-pin shade-%d %s%s\"><title>", pin->shade,
+               part_mark_class(pin->mark), pin->state == OUTLINE_CHOSEN ? " chosen" : "");
+    html_wrap(html, "", pin->label, "");
+    html_wrap(html, " ", pin->line, "");
+    html_wrap(html, " ", pin->tag, "");
+    html_put(html, "</title>");
+    if (label.has_room) {
+        put_label(html, pin, label);
+    } else {
+        put_mark(html, pin->mark, MAP_WIDTH * pin->x / OUTLINE_PERMILLE,
+                 height * pin->y / OUTLINE_PERMILLE);
+    }
+    html_put(html, pin->go != NULL ? "</a>\n" : "</g>\n");
+}
+
+/* Within the page, so that only who may see that gets it. */
+static void put_picture(struct html *html, const char *hash, int height)
+{
+    struct buf bytes = {0};
+    int64_t size = 0;
+    if (hash != NULL && picture_get(html->store, hash, 0, INT32_MAX, &bytes, &size) &&
+        bytes.len > 0) {
+        buf_printf(&html->out,
+                   "<image width=\"%d\" height=\"%d\" href=\"data:image/%s;base64,", MAP_WIDTH,
+                   height, (unsigned char)bytes.data[0] == 0xFF ? "jpeg" : "png");
+        base64_put(bytes.data, bytes.len, &html->out);
+        html_put(html, "\"/>\n");
+    }
+    buf_fini(&bytes);
+}
+
+/* Its pins follow it. studio.js makes a path of a click on it. */
+static void put_map(struct html *html, const struct outline_part *map, size_t n)
+{
+    struct labels_picture picture = labels_picture_of(store_catalogue(html->store), map);
+    struct labels_room room = {MAP_WIDTH, (int)((int64_t)MAP_WIDTH * picture.height / picture.width),
+                               2};
+    struct label *labels = arena_array(html->arena, n, sizeof *labels);
+    for (size_t turn = 0, lacking = 1; turn < 2 && lacking > 0; turn++) {
+        for (size_t i = 0; i < n; i++) {
+            labels[i] = label_of(&map[1 + i], turn == 0);
+        }
+        lacking = labels_place(map + 1, labels, n, room);
+    }
+    buf_printf(&html->out, "<svg role=\"group\" viewBox=\"0 0 %d %d\"", room.w, room.h);
+    html_wrap(html, " aria-label=\"", map->label, "\"");
+    html_wrap(html, " data-part=\"", map->id, "\"");
+    html_wrap(html, " data-go=\"", map->go != NULL ? ledger_link(html->arena, map->go) : NULL, "\"");
+    html_put(html, ">\n");
+    put_picture(html, picture.hash, room.h);
+    for (size_t i = 0; i < 2 * n; i++) {
+        if (labels[i % n].has_room == (i >= n)) { /* dots lie below labels */
+            put_pin(html, &map[1 + i % n], labels[i % n], room.h);
+        }
+    }
+    html_put(html, "</svg>\n");
+}
+
+static void put_figure(struct html *html, const struct outline_part *parts, size_t n)
+{
+    size_t pins = labels_run(parts + 1, n - 1, OUTLINE_PIN);
+    html_put(html, "<div class=\"map\">");
+    put_map(html, parts, pins);
+    html_put(html, "<p class=\"legend\">");
+    for (size_t i = 1 + pins; i < n; i++) {
+        buf_printf(&html->out, "<span class=\"tag shade-%d %s %s\">", parts[i].shade,
+                   parts[i].mark != OUTLINE_UNMARKED ? "marked" : "", part_mark_class(parts[i].mark));
+        html_wrap(html, "", parts[i].label, "");
+        html_put(html, "</span> ");
+    }
+    html_put(html, "</p></div>\n");
+}
+
+/* ---- all ---- */
+
 /* Tools that change with the choice of a tile stand apart from those that stay. */
 static size_t run_of(const struct studio_view *view, size_t at)
 {
@@ -236,6 +372,10 @@ static size_t run_of(const struct studio_view *view, size_t at)
     const struct outline_part *parts = &page->parts[at];
     enum outline_part_kind kind = parts[0].kind;
     size_t len = 1;
+    if (kind == OUTLINE_MAP) {
+        len += labels_run(parts + len, page->n - at - len, OUTLINE_PIN);
+        return len + labels_run(parts + len, page->n - at - len, OUTLINE_LEGEND);
+    }
     while (
         at + len < page->n && kind != OUTLINE_NOTE && kind != OUTLINE_HEADING &&
         (parts[len].kind == kind || (kind == OUTLINE_ROW && parts[len].kind == OUTLINE_BUTTON)) &&
@@ -280,6 +420,8 @@ static void put_run(struct html *html, const struct studio_view *view,
         put_table(html, view, parts, n);
         break;
     case OUTLINE_MAP:
+        put_figure(html, parts, n);
+        break;
     case OUTLINE_PIN:
     case OUTLINE_LEGEND:
         break;

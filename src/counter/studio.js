@@ -84,6 +84,23 @@ if (ledger) {
   }
 }
 
+/* A click on a map leads to the page that shows the pin there; the page stays where it is, and
+   going back does not go through each try. */
+const picture = document.querySelector(".map [data-go]");
+if (picture) {
+  /* What was said of the last one is gone after a click: the picture must not jump then. */
+  picture.parentNode.after(...ledger.querySelectorAll(".top + .notice"));
+  scrollTo(0, Number(sessionStorage.getItem(own + "map")) || scrollY);
+  sessionStorage.removeItem(own + "map");
+  picture.addEventListener("click", event => {
+    const box = picture.getBoundingClientRect();
+    const permille = share => Math.min(1000, Math.max(0, Math.round(1000 * share)));
+    sessionStorage.setItem(own + "map", scrollY);
+    location.replace(picture.dataset.go + "/" + permille((event.clientX - box.left) / box.width) +
+                     "-" + permille((event.clientY - box.top) / box.height));
+  });
+}
+
 /* A table's preview is the answer to a form: who comes back to it gets the page, not the browser's
    question whether to send the file again. */
 if (ledger && ledger.querySelector("form[enctype]")) {

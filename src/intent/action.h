@@ -81,6 +81,11 @@ enum action_kind {
     ACT_LEDGER, /* arg: which of the reminders, from 1; 0: the page of all ledgers */
     ACT_TILE,   /* ACT_PART of a tile, which can be dragged */
     ACT_DROP,   /* … and was: visit.touch.drag says where */
+    ACT_SPOT,   /* ACT_PART of a picture; arg: ACTION_SPOT of where a finger was, else of its node */
 };
+
+/* A place on a picture, both in permille. */
+enum { ACTION_SPOT_ROW = 1001 };
+#define ACTION_SPOT(x, y) ((int64_t)(y)*ACTION_SPOT_ROW + (x))
 
 #endif

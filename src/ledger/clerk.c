@@ -25,6 +25,7 @@ void ledger_clerk_take(struct ledger_clerk *clerk, const json_t *object)
     clerk->input = page.input.kind;
     clerk->most = page.input.most;
     clerk->has_come = true;
+    clerk->place_hash = 0;
     ledger_place_arrive(&clerk->place, &page);
     arena_wipe(&arena);
     arena_fini(&arena);

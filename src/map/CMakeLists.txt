@@ -1,2 +1,2 @@
-yizhan_library(map LINKS figures teams people desk ledger mechanisms members store catalogue db trust lang domain base
+yizhan_library(map LINKS figures ledger members store catalogue db lang domain base
   PkgConfig::JANSSON)

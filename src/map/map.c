@@ -1,3 +1,0 @@
-#include "store/mechanism.h"
-
-const struct mechanism mechanism_map = {0};

@@ -1,0 +1,11 @@
+yizhan_test(test_map SOURCES test_map.c ../desk/hire.c
+  LINKS store_fixture map ledger intent desk PkgConfig::JANSSON)
+
+# By real clicks and a real finger.
+if(TARGET yizhan-hub AND TARGET yizhanctl)
+  find_package(Python3 REQUIRED COMPONENTS Interpreter)
+  add_test(NAME counter_map COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_clicks.py
+    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/tests/counter)
+  set_tests_properties(counter_map PROPERTIES LABELS long COST 20 ENVIRONMENT
+    "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/counter")
+endif()
