@@ -311,7 +311,7 @@ const struct measure_row *measure_row(enum measure measure)
         [MEASURE_CARE_LATE] = {measure_care, NULL, IN_BUILDINGS, "care/file/", true},
         [MEASURE_OPEN] = OF_REQUESTS(OPEN),
         [MEASURE_OVERDUE] = OF_REQUESTS(OPEN " AND r.due_at <> 0 AND r.due_at < ?2"),
-        [MEASURE_UNANSWERED] = OF_REQUESTS(OPEN " AND r.owner = ''"),
+        [MEASURE_UNANSWERED] = OF_REQUESTS(OPEN " AND r.state = 'filed'"),
         [MEASURE_OFFERS] = {.read = read_offers, .leads_to = "matching/offer/"},
         [MEASURE_JOBS] = {.read = read_offers, .leads_to = "matching/offer/"},
         [MEASURE_PARTNERS] = {.read = read_partners, .leads_to = "matching/partner/"},
