@@ -160,6 +160,7 @@ static bool read_fixed(const char *word, struct label *out)
         {MSG_COLUMN_SUM, LABEL_SUM, AXIS_NONE},
         {MSG_COLUMN_AMOUNT, LABEL_AMOUNT, AXIS_NONE},
         {MSG_COLUMN_AMOUNT_NOW, LABEL_AMOUNT, AXIS_NONE},
+        {MSG_COLUMN_AMOUNT_YEAR, LABEL_AMOUNT, AXIS_NONE},
         {MSG_COLUMN_FIGURE, LABEL_NAMES, AXIS_FIGURE},
         {MSG_COLUMN_GRID, LABEL_NAMES, AXIS_GRID},
         {MSG_COLUMN_YEAR, LABEL_NAMES, AXIS_YEAR},
@@ -173,6 +174,7 @@ static bool read_fixed(const char *word, struct label *out)
             out->kind = all[i].kind;
             out->axis = all[i].axis;
             out->about.is_of_now = all[i].words == MSG_COLUMN_AMOUNT_NOW;
+ out->about.is_of_year = all[i].words == MSG_COLUMN_AMOUNT_YEAR;
             return true;
         }
     }
@@ -206,7 +208,7 @@ static bool read_sum(struct import *import, const char *word, struct arena *scra
             const char *of = arena_strndup(scratch, word, (size_t)(at - word));
             out->about.grid = grid_read(import, of, scratch);
             if (out->about.grid != NULL || read_months(import, of, AXIS_NONE, out) ||
-                sheet_is_among(of, MSG_COLUMN_AMOUNT)) {
+                read_fixed(of, out)) {
                 out->kind = LABEL_SUM;
                 out->axis = AXIS_NONE;
                 return true;
@@ -267,6 +269,18 @@ static const struct figure *figure_in(struct import *import, const char *word)
     return best != NULL && !is_ambiguous && best->figure->share_of[0] == '\0' ? best->figure : NULL;
 }
 
+static bool has_numbered_grid(const char *word)
+{
+    for (; *word != '\0'; word++) {
+        const char *at = word + strspn(word, DIGITS);
+        if ((at > word || word_take(&at, MSG_SHEET_NUMERALS) >= 0) &&
+            word_take(&at, MSG_COLUMN_GRID) >= 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void label_read_title(struct import *import, struct cell cell, struct arena *scratch,
                       struct about *out)
 {
@@ -282,7 +296,7 @@ void label_read_title(struct import *import, struct cell cell, struct arena *scr
     }
     when_find(&import->book, word, &out->when);
     about_add(out, &(struct about){.figure = figure_in(import, word),
-                                   .grid = grid_find(import, word, scratch)});
+                                   .grid = grid_find(import, word, scratch), .is_until = word_has(word, MSG_SHEET_AS_OF), .names_no_grid = has_numbered_grid(word)});
 }
 
 void about_add(struct about *about, const struct about *more)
@@ -298,4 +312,7 @@ void about_add(struct about *about, const struct about *more)
         about->unit = more->unit;
     }
     about->is_of_now = about->is_of_now || more->is_of_now;
+    about->is_of_year = about->is_of_year || more->is_of_year;
+    about->is_until = about->is_until || more->is_until;
+    about->names_no_grid = about->names_no_grid || more->names_no_grid;
 }

@@ -10,7 +10,8 @@ extern const struct sheet_kind sheet_of_events, sheet_of_figures;
 
 /* ---- words.c: what cells say. A `word` is what cell_word gives ---- */
 
-/* As sheet_word, without a spreadsheet's binary noise: 2024.0999999999999 is 2024.1. */
+/* As sheet_word, without a spreadsheet's binary noise: 2024.0999999999999 is 2024.1, and a date has
+ * no midnight. */
 const char *cell_word(struct arena *arena, struct cell cell);
 /* Goes over the longest of the message's words that stands there. Returns its place among those of
  * its language; -1: none does. */
@@ -24,8 +25,8 @@ struct when {
     int first, last; /* 1 … 12; 0: not said */
     bool is_tenth;   /* it is written 2024.1, as a spreadsheet saves 2024.10 too */
 };
-/* 2024年3月, 三月份, 2024.03, 202403, Mar-24, 第一季度, 1-6月, 2024年度, or a month's first or last day,
- * also as a spreadsheet counts it. */
+/* 2024年3月, 三月份, 2024.03, 202403, Mar-24, 第一季度, 1-6月, 2024年度, or a month's first or last
+ * day, also as a spreadsheet counts it. */
 bool when_read(const struct workbook *book, const char *word, struct when *out);
 /* Adds what a title says anywhere in it. Where it contradicts itself or `out`, that is -1. */
 void when_find(const struct workbook *book, const char *word, struct when *out);

@@ -27,7 +27,7 @@ struct table {
     size_t first, mistakes;    /* how many amounts and mistakes there were before it */
     struct buf sums; /* struct sum */
     struct told passed[ROLES], unknown_rows, units;
-    bool has_told_title, has_told_when;
+    bool has_told_title, has_told_when, has_told_grid;
 };
 
 static bool tell_once(struct told *told, const char *word)
@@ -113,6 +113,11 @@ static bool read_months(struct table *t, struct spot spot, struct about about, s
     struct when when = about.when, title = t->layout.title.when;
     if (when.year == 0 && when.first == 0) {
         when = title;
+        if (t->layout.title.is_until && when.first == when.last && when.first > 1 &&
+            !measure_is_stock(about.figure->measure)) {
+            spot_mistake(t->import, spot, IT(t->import, MSG_CELL_SINCE_WHEN));
+            return false;
+        }
     } else if (when.year == 0) {
         when.year = title.year;
     }
@@ -136,6 +141,11 @@ static bool read_months(struct table *t, struct spot spot, struct about about, s
 static void read_amount(struct table *t, struct spot spot, struct about about)
 {
     struct table_amount amount = {spot, about.figure, about.grid != NULL ? about.grid : "", {0}, 0};
+    if (about.grid == NULL && t->layout.title.names_no_grid && !t->has_told_grid) {
+        import_tell(t->import, IMPORT_MISTAKE, spot_name(t->import, spot),
+                    IF(t->import, MSG_IMPORT_TITLE_GRID, grids_expected(t->import)));
+        t->has_told_grid = true;
+    }
     if (!read_number(t, spot, &about, &amount.n) || !read_months(t, spot, about, &amount.months)) {
     } else if (t->gathered->amounts_len < IMPORT_ROWS_MAX) {
         t->gathered->amounts[t->gathered->amounts_len++] = amount;
@@ -372,6 +382,8 @@ static void read_cell(struct table *t, struct row *row, struct spot spot)
         if (!is_sum) {
             (void)tell_once(&t->passed[LAYOUT_UNKNOWN], column->heading);
         }
+    } else if (about.is_of_year && about.when.first == 0 && title->when.first != 0 && !is_sum) {
+        (void)tell_once(&t->passed[LAYOUT_RUNNING], column->heading);
     } else if (cell_at(spot).is_merged) { /* one number for two months is of neither */
         spot_mistake(import, spot, IT(import, MSG_CELL_AMOUNT_MERGED));
     } else if (!is_sum) {

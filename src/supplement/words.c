@@ -10,9 +10,14 @@ enum { LAST_YEAR = 2099, MONTHS = 12, TEN = 10, NUMBER_DIGITS_MOST = 12, HOUR_MI
 
 const char *cell_word(struct arena *arena, struct cell cell)
 {
-    return cell.is_number && strlen(cell.text) > 15
-               ? arena_printf(arena, "%.15g", strtod(cell.text, NULL))
-               : sheet_word(arena, cell.text);
+    if (cell.is_number && strlen(cell.text) > 15) {
+        return arena_printf(arena, "%.15g", strtod(cell.text, NULL));
+    }
+    /* Exports add midnight to a date. */
+    const char *word = sheet_word(arena, cell.text), *midnight = strstr(word, "00:00:00");
+    return midnight != NULL && midnight > word && str_equal(midnight, "00:00:00")
+               ? arena_strndup(arena, word, strlen(word) - strlen(midnight) - (midnight[-1] == 't'))
+               : word;
 }
 
 int word_take(const char **at, enum msg words)
@@ -174,7 +179,6 @@ bool when_read(const struct workbook *book, const char *word, struct when *out)
     }
     if (signs > 0) {
         (void)takes(&word, MSG_SHEET_DAY);
-        word += strspn(word, "t0:"); /* midnight */
         return *word == '\0' && out->first == out->last &&
                is_month((struct date){out->year, out->first, n}, out);
     }
