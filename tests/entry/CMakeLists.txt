@@ -11,5 +11,6 @@ yizhan_test(test_compose SOURCES test_compose.c ${PROJECT_SOURCE_DIR}/src/entry/
 yizhan_test(test_names SOURCES test_names.c trial.c LINKS entry face base PkgConfig::FREETYPE m)
 target_compile_definitions(test_names PRIVATE
   TEST_STROKES_FILE="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/strokes.bin")
-add_test(NAME test_names_long COMMAND test_names --all WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+add_test(NAME test_names_long COMMAND ${YIZHAN_OPTIMISED}/test_names --all
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(test_names_long PROPERTIES LABELS long)

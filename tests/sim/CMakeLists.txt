@@ -65,15 +65,15 @@ target_link_libraries(sim_world PRIVATE flags PUBLIC sim_machine hub_step_sim)
 add_executable(yizhan-sim main.c)
 target_link_libraries(yizhan-sim PRIVATE flags sim_world)
 
-yizhan_test(test_sim_plants SOURCES test_plants.c LINKS sim_world)
+add_executable(test_sim_plants EXCLUDE_FROM_ALL test_plants.c)
+target_include_directories(test_sim_plants PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(test_sim_plants PRIVATE flags sim_world)
+add_test(NAME test_sim_plants COMMAND ${YIZHAN_OPTIMISED}/test_sim_plants)
 # Some histories; among the long tests a hundred, in parts that ctest runs side by side.
-add_test(NAME sim_histories COMMAND yizhan-sim --histories 4 --seed 5000 --jobs 1)
+add_test(NAME sim_histories COMMAND yizhan-sim --histories 6 --seed 5000 --jobs 1)
 foreach(part 1 2 3 4)
-  set(program ${YIZHAN_OPTIMISED}/yizhan-sim)
-  if(part EQUAL 1)
-    set(program yizhan-sim)
-  endif()
-  add_test(NAME sim_histories_${part} COMMAND ${program} --histories 25 --seed ${part}000 --jobs 1)
+  add_test(NAME sim_histories_${part}
+    COMMAND ${YIZHAN_OPTIMISED}/yizhan-sim --histories 25 --seed ${part}000 --jobs 1)
   set_tests_properties(sim_histories_${part} PROPERTIES LABELS long)
 endforeach()
 
