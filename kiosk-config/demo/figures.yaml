@@ -17,7 +17,8 @@
 #   age_from, age_to, sex (f, m)   only such people of the register
 #   share_of  shown in percent of this other figure
 #   red, yellow, blue   {from: N} or {below: N}: when a grid needs attention. The gravest that fits counts. N is of
-#             one month, so three times as much in a quarter; of a share it is percent
+#             one month: of what happens, it counts once for each month of the period that has begun. Of a share
+#             it is percent. A sum over grids has no colour
 #   line      what the office adds to the definition
 #   found_by  what else imported tables call it, with spaces between
 figures:
@@ -47,19 +48,19 @@ figures:
   - {id: visits, name: {zh: 上门探访, en: Home visits}, unit: {zh: 人次, en: times}, counts: visits, found_by: {zh: 入户走访 走访 走访人次, en: visits}}
   - {id: calls, name: {zh: 电话问候, en: Care calls}, unit: {zh: 人次, en: times}, counts: calls}
   - {id: filed, name: {zh: 受理事项, en: Matters filed}, unit: {zh: 件, en: items}, counts: filed, found_by: {zh: 受理数 诉求受理, en: filed}}
-  - {id: settled, name: {zh: 办结事项, en: Matters settled}, unit: {zh: 件, en: items}, counts: settled, found_by: {zh: 办结数 解决问题, en: settled}}
-  - {id: in-time, name: {zh: 按时办结率, en: Settled in time}, counts: settled-in-time, share_of: settled, red: {below: 60}, yellow: {below: 80}, blue: {below: 95}}
+  - {id: settled, name: {zh: 办好的事, en: Matters settled}, unit: {zh: 件, en: items}, counts: settled, found_by: {zh: 办结事项 办结数 解决问题, en: settled}}
+  - {id: in-time, name: {zh: 按时办好率, en: Settled in time}, counts: settled-in-time, share_of: settled, red: {below: 60}, yellow: {below: 80}, blue: {below: 95}}
   - {id: rated, name: {zh: 居民评价, en: Ratings}, unit: {zh: 件, en: items}, counts: rated}
   - {id: satisfied, name: {zh: 满意率, en: Satisfied}, counts: satisfied, share_of: rated, red: {below: 60}, yellow: {below: 80}, blue: {below: 90}}
   - {id: open, name: {zh: 在办事项, en: Open matters}, unit: {zh: 件, en: items}, counts: open, blue: {from: 1}}
-  - {id: overdue, name: {zh: 超时未办结, en: Overdue}, unit: {zh: 件, en: items}, counts: overdue, red: {from: 1}}
+  - {id: overdue, name: {zh: 超时没办好, en: Overdue}, unit: {zh: 件, en: items}, counts: overdue, red: {from: 1}}
   - {id: unanswered, name: {zh: 还没人接, en: Nobody has it}, unit: {zh: 件, en: items}, counts: unanswered, yellow: {from: 1}, red: {from: 5}}
   - {id: ordered, name: {zh: 已派单, en: Given to a taker}, unit: {zh: 件, en: items}, counts: ordered}
   - {id: reported, name: {zh: 上报隐患和问题, en: Problems reported}, unit: {zh: 件, en: items}, counts: filed, of: [report], found_by: {zh: 隐患排查, en: reported}}
-  - {id: mended, name: {zh: 整改完成, en: Problems mended}, unit: {zh: 件, en: items}, counts: settled, of: [report]}
-  - {id: unmended, name: {zh: 待整改, en: Still to mend}, unit: {zh: 件, en: items}, counts: open, of: [report], blue: {from: 1}, yellow: {from: 3}, red: {from: 8}}
+  - {id: mended, name: {zh: 已处理好, en: Problems mended}, unit: {zh: 件, en: items}, counts: settled, of: [report]}
+  - {id: unmended, name: {zh: 还没处理好, en: Still to mend}, unit: {zh: 件, en: items}, counts: open, of: [report], blue: {from: 1}, yellow: {from: 3}, red: {from: 8}}
   - {id: helped, name: {zh: 上门和代办, en: Help and errands}, unit: {zh: 件, en: items}, counts: settled, of: [home, errand]}
-  - {id: voices, name: {zh: 意见和诉求, en: Concerns raised}, unit: {zh: 件, en: items}, counts: filed, of: [voice]}
+  - {id: voices, name: {zh: 意见和建议, en: Concerns raised}, unit: {zh: 件, en: items}, counts: filed, of: [voice]}
   - {id: offers, name: {zh: 共享资源, en: Resources shared}, unit: {zh: 项, en: items}, counts: offers}
   - {id: jobs, name: {zh: 招聘岗位, en: Jobs offered}, unit: {zh: 个, en: items}, counts: jobs}
   - {id: partners, name: {zh: 合伙单位, en: Partner units}, unit: {zh: 家, en: units}, counts: partners}

@@ -36,7 +36,7 @@ overviews:
       - {id: houses, name: {zh: 楼栋, en: Buildings}, figures: [buildings, without-lift]}
       - {id: groups, name: {zh: 重点人群, en: Groups in need}, figures: [in-need, old-alone, disabled, child-in-need]}
       - {id: care, name: {zh: 探访关爱, en: Care}, figures: [care-files, visits, calls, care-late]}
-      - {id: matters, name: {zh: 居民诉求, en: Matters}, figures: [filed, settled, open, overdue, in-time, satisfied]}
+      - {id: matters, name: {zh: 居民的事, en: Matters}, figures: [filed, settled, open, overdue, in-time, satisfied]}
       - {id: safety, name: {zh: 安全隐患, en: Safety}, figures: [reported, mended, unmended, alarms, alarms-in-time]}
       - {id: life, name: {zh: 社区活动, en: Events}, figures: [events, attendance, booked, arrived]}
       - {id: riders, name: {zh: 新就业群体, en: Riders}, figures: [check-ins, hand-outs, loans, voices]}

@@ -22,11 +22,11 @@ reports:
       - {code: "04", figure: in-need}
       - {name: {zh: 二、为民办事, en: 2. Matters}, heading: true}
       - {code: "05", figure: filed}
-      - {code: "06", figure: settled}
-      - {code: "07", figure: in-time}
+      - {code: "06", figure: settled, name: {zh: 办结事项, en: Matters settled}}
+      - {code: "07", figure: in-time, name: {zh: 按时办结率, en: Settled in time}}
       - {code: "08", figure: satisfied}
       - {code: "09", figure: reported}
-      - {code: "10", figure: mended}
+      - {code: "10", figure: mended, name: {zh: 整改完成, en: Problems mended}}
       - {name: {zh: 三、关爱和活动, en: 3. Care and events}, heading: true}
       - {code: "11", figure: visits}
       - {code: "12", figure: events}
@@ -51,8 +51,8 @@ reports:
       - {figure: households}
       - {figure: residents}
       - {figure: filed}
-      - {figure: settled}
-      - {figure: in-time}
+      - {figure: settled, name: {zh: 办结事项, en: Matters settled}}
+      - {figure: in-time, name: {zh: 按时办结率, en: Settled in time}}
       - {figure: reported}
       - {figure: visits}
       - {figure: events}

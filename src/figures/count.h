@@ -39,8 +39,8 @@ bool figure_knows_grids(const struct figure *figure);
 bool figure_knows_buildings(const struct figure *figure);
 
 struct amount {
-    /* False: a stock of which nothing was kept then, a share of nothing, months to come, or a
-     * region that the figure does not know. */
+    /* False: a stock of which nothing was kept then, a flow of before the station began, a share of
+     * nothing, months to come, or a region that the figure does not know. */
     bool is_known;
     int64_t n;                /* in the figure's unit; a share is rounded to the nearest */
     bool is_supplemented;     /* some of it passed no terminal */

@@ -136,6 +136,9 @@ void ask(struct browser *browser, const char *path, const char *form, const char
         change(&job, hub);
         counter_finish(&job, true, &arena, &answer);
         break;
+    case COUNTER_WRITES:
+        counter_write(&job, !browser->is_writer_busy, &arena, &answer);
+        break;
     }
     take_answer(browser, &answer);
     arena_fini(&arena);

@@ -176,7 +176,7 @@ class FilesTest(unittest.TestCase):
 
     def test_colours_are_words_too_and_a_contest_has_no_total(self):
         pages = "".join(pages_of(self.make("overview/nine-tables", "pdf", None), "-raw"))
-        self.assertRegex(pages, r"在办事项件(\d+蓝){4}.*指标口径.*在办事项还没办结")
+        self.assertRegex(pages, r"在办事项件(\d+蓝){4}.*指标口径.*在办事项还没办好")
         book = openpyxl.load_workbook(self.make("overview/nine-tables", "xlsx", None))
         cell = next(row[2] for row in book.active if row[0].value == "在办事项")
         self.assertEqual((cell.data_type, cell.number_format, cell.fill.fgColor.rgb), ("n", '0" 蓝"', "FFCFE2FA"))

@@ -51,6 +51,8 @@ def said(tree, file, words, shown):
 def wording(tree):
     problems = []
     for file in tree.files("kiosk-config/**/*.yaml"):
+        if file.name == "reports.yaml":  # the street's forms keep its words; no visitor reads them
+            continue
         problems += said(tree, file, EVERYWHERE | IN_CONTENT, lambda line: re.sub(UNSEEN, "", line))
     for file in tree.files("assets/lang/*.po"):
         problems += said(tree, file, EVERYWHERE, lambda line: "" if line.startswith("#") else line)
