@@ -84,6 +84,11 @@ if (ledger) {
   }
 }
 
+/* counter.js follows a link by its href, which within an SVG is no text. */
+for (const pin of document.querySelectorAll("a.map-pin")) {
+  Object.defineProperty(pin, "href", {value: pin.getAttribute("href")});
+}
+
 /* A click on a map leads to the page that shows the pin there; the page stays where it is, and
    going back does not go through each try. */
 const picture = document.querySelector(".map [data-go]");
