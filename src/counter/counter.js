@@ -119,7 +119,7 @@ document.addEventListener("click", async event => {
   event.preventDefault();
   try {
     await reach();
-    location.href = link.href;
+    location.href = link.getAttribute("href"); // of a link in an SVG, .href is no string
   } catch {
     complain(document.querySelector(".list .find, .studio"), document.body.dataset.lost);
   }

@@ -142,7 +142,8 @@ static void add_part(const struct count *count, struct sum *sum, const struct co
                             &sum->parts[count->grids.n + 1]};
     for (size_t i = 0; i < 2; i++) {
         parts[i]->n += row->n;
-        parts[i]->is_supplemented = parts[i]->is_supplemented || row->is_supplement;
+        parts[i]->is_supplemented =
+            parts[i]->is_supplemented || row->is_supplement || row->is_imported;
     }
 }
 
@@ -220,7 +221,7 @@ static bool take_census(const struct count *count, struct sum *sum)
 }
 
 /* What was told of the latest day; without a word of the whole station that is the sum of its
- * grids. */
+ * grids, if it has all of them. */
 static void take_told_stock(struct count *count, const struct figure *figure, struct sum *sum)
 {
     struct reading told = read_supplements(count, figure, sum->months);
@@ -236,7 +237,7 @@ static void take_told_stock(struct count *count, const struct figure *figure, st
             sum->rows[sum->n++] = &told.rows[i];
         }
     }
-    if (told.n > 0 && !all->is_known) {
+    if (told.n > 0 && !all->is_known && sum->n == count->grids.n) {
         *all = (struct part){of_grids, true, true};
     }
 }

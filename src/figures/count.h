@@ -64,7 +64,8 @@ struct counted {
     const char *household; /* of people */
     int32_t age;           /* … -1: not known */
     char sex;              /* … 'f', 'm' or 0 */
-    bool is_supplement;
+    bool is_supplement;    /* `ref` is its id then */
+    bool is_imported;      /* an event of an office's table */
 };
 struct counted_rows {
     const struct counted **all; /* the latest first */

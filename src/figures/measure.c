@@ -59,12 +59,13 @@ const struct reading *measure_read(struct count *count, enum measure measure, st
 
 /* ---- by one statement ----
  * Each is given the station; a flow's also its first second and the one behind its last, a stock's
- * now. It answers with day, amount, grid, subject, ref, words, estate and building. */
+ * now. It answers with day, amount, grid, subject, ref, words, estate, building and whether it was
+ * imported. */
 
 #define DAY(at) "(" at " + 28800) / 86400"
 #define WITHIN(at) " AND " at " >= ?2 AND " at " < ?3"
 #define ON_DAYS(day) " AND " day " >= " DAY("?2") " AND " day " < " DAY("?3")
-#define NOWHERE ", '', 0"
+#define NOWHERE ", '', 0, 0"
 #define KIOSKS " IN(SELECT id FROM kiosk WHERE station = ?1)"
 
 static const char *keep(struct reading *reading, struct query *query, int column)
@@ -90,7 +91,8 @@ static void add_rows(struct reading *reading, const char *first,
                               .ref = keep(reading, query, 4),
                               .words = keep(reading, query, 5),
                               .estate = keep(reading, query, 6),
-                              .building = (int32_t)query_int(query, 7)};
+                              .building = (int32_t)query_int(query, 7),
+                              .is_imported = query_int(query, 8) != 0};
         if (amend != NULL) {
             amend(count, &row);
         }
@@ -136,7 +138,7 @@ static void read_requests(struct reading *reading)
         "o.ordered_at")
 
 #define CARED(result)                                                                                            \
-    "SELECT e.day, 1, e.grid, '', e.person, '', p.estate, p.building FROM care_file f"                           \
+    "SELECT e.day, 1, e.grid, '', e.person, '', p.estate, p.building, 0 FROM care_file f"                        \
     " JOIN resident p ON p.id = f.person JOIN care_entry e ON e.person = f.person WHERE f.station = ?1" ON_DAYS( \
         "e.day") " AND e.result = '" result "' AND e.undone = ''"
 
@@ -158,7 +160,7 @@ static void read_events(struct reading *reading)
 }
 
 #define EVENTS(n)                                                                                  \
-    "SELECT day, " n ", grid, programme, event, title" NOWHERE                                     \
+    "SELECT day, " n ", grid, programme, event, title, '', 0, is_imported"                         \
     " FROM recap WHERE station = ?1" ON_DAYS("day") " AND minutes > 0"
 #define HOURS                                                                                                             \
     "SELECT h.day, sum(h.minutes), coalesce((SELECT grid FROM recap WHERE event = h.event), ''), '', h.event, ''" NOWHERE \

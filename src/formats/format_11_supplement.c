@@ -19,14 +19,14 @@ const char format_11_supplement[] =
     ") STRICT, WITHOUT ROWID;"
     "CREATE INDEX supplement_day ON supplement(station, last_day);"
     "CREATE INDEX supplement_figure ON supplement(station, figure, last_day);"
-    "CREATE INDEX supplement_batch ON supplement(station, batch);"
+    "CREATE INDEX supplement_batch ON supplement(station, batch, last_day);"
 
     /* Of an event that came in an office's table: what it was called there, and its grid. */
     "ALTER TABLE recap ADD COLUMN title TEXT NOT NULL DEFAULT '';"
     "ALTER TABLE recap ADD COLUMN grid TEXT NOT NULL DEFAULT '';"
     "ALTER TABLE recap ADD COLUMN is_imported INTEGER NOT NULL DEFAULT 0;"
     "ALTER TABLE recap ADD COLUMN batch TEXT NOT NULL DEFAULT '';"
-    "CREATE INDEX recap_batch ON recap(station, batch);"
+    "CREATE INDEX recap_batch ON recap(station, batch, day);"
 
     /* Hub: who imported a table, and when. */
     "CREATE TABLE import_batch("

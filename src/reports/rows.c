@@ -60,7 +60,8 @@ static void put_row(struct making *making, const struct figure *counted, const s
     char ticket[TICKET_SIZE], shown[NUMBER_SHOWN_SIZE];
     cells[DAY].text = row->day != 0 ? making_date(making, row->day) : NULL;
     cells[VALUE] = making_amount(making, counted, (struct amount){.is_known = true, .n = row->n});
-    cells[SUPPLEMENT].text = row->is_supplement ? MT(making, MSG_PAPER_YES) : NULL;
+    cells[SUPPLEMENT].text =
+        row->is_supplement || row->is_imported ? MT(making, MSG_PAPER_YES) : NULL;
     if (is_confidential(making->catalogue, of, row->subject)) {
         cells[SUBJECT].text = MT(making, MSG_PAPER_UNTOLD);
         return;
