@@ -63,7 +63,7 @@ struct type;
 enum status type_create(const char *faces_path, struct type **out) MUST_CHECK;
 void type_destroy(struct type *type);
 bool type_has(struct type *type, uint32_t point);
-int type_width(struct type *type, struct font font, const char *utf8, size_t len);
+int type_line_width(struct type *type, struct font font, const char *utf8, size_t len);
 /* The last text that was set. */
 void type_forget(struct type *type);
 struct cover type_cover(struct type *type, struct font font, const char *utf8, size_t len);

@@ -92,7 +92,7 @@ int fonts_width(struct fonts *fonts, struct font font, const char *utf8, size_t 
     uint64_t key = text_key(font, utf8, len);
     struct known_width *known = &fonts->widths[key % N_WIDTHS];
     if (known->key != key) {
-        *known = (struct known_width){key, type_width(fonts->type, font, utf8, len)};
+        *known = (struct known_width){key, type_line_width(fonts->type, font, utf8, len)};
     }
     return known->width_px;
 }

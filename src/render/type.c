@@ -179,7 +179,7 @@ static long run_width(struct type *type, const struct run *run)
     return width + (left < 0 ? left : 0) - (right > advance ? right - advance : 0);
 }
 
-int type_width(struct type *type, struct font font, const char *utf8, size_t len)
+int type_line_width(struct type *type, struct font font, const char *utf8, size_t len)
 {
     long width = 0;
     for (size_t at = 0; at < len;) {
@@ -279,7 +279,7 @@ static void draw_run(struct type *type, struct cover *cover, const struct run *r
 struct cover type_cover(struct type *type, struct font font, const char *utf8, size_t len)
 {
     enum face_weight weight = weight_of(font);
-    int margin = font.px / 8, width = type_width(type, font, utf8, len);
+    int margin = font.px / 8, width = type_line_width(type, font, utf8, len);
     TTF_Font *main = font_at(type, faces_main(type->faces, weight), font.px);
     int ascent = main != NULL ? TTF_FontAscent(main) : font.px;
     int descent = main != NULL ? -TTF_FontDescent(main) : 0;
