@@ -106,7 +106,7 @@ json_t *bench_badge(void)
     struct env env;
     struct member member = {.is_active = true};
     char code[BADGE_CODE_SIZE];
-    struct series pins = {.len = 0}, badges = {.len = 0};
+    struct rounds pins = {.len = 0}, badges = {.len = 0};
     long online = sysconf(_SC_NPROCESSORS_ONLN);
     int cores = online < 1 ? 1 : online > CORES_MAX ? CORES_MAX : (int)online;
     if (env_real_init(&env) != OK) {
@@ -118,22 +118,22 @@ json_t *bench_badge(void)
     }
     for (int round = 0; round < ROUNDS; round++) {
         bench_say("badge: round %d of %d", round + 1, ROUNDS);
-        series_add(&pins, rate(try_pins, cores, &member, code));
-        series_add(&badges, rate(try_badges, cores, &member, code));
+        rounds_add(&pins, rate(try_pins, cores, &member, code));
+        rounds_add(&badges, rate(try_badges, cores, &member, code));
     }
     /* Half of them, on average. */
-    double pin_h = count_pins() / 2.0 / series_median(&pins) / 3600;
+    double pin_h = count_pins() / 2.0 / rounds_median(&pins) / 3600;
     double badge_h = (double)(UINT64_C(1) << (BADGE_BITS / 2)) *
-                     (double)(UINT64_C(1) << (BADGE_BITS / 2 - 1)) / series_median(&badges) / 3600;
+                     (double)(UINT64_C(1) << (BADGE_BITS / 2 - 1)) / rounds_median(&badges) / 3600;
     printf("\n## A stolen terminal's folder, tried with %d cores\n\n"
            "| the thief has | tries a second | hours until a matter is open, on average |\n"
            "|---|---|---|\n"
            "| a badge without its PIN | %.1f PINs | %.1f |\n"
            "| a PIN without its badge | %.3g badges | %.2g |\n"
            "| neither | %.3g badges, then %.1f PINs | %.2g |\n",
-           cores, series_median(&pins), pin_h, series_median(&badges), badge_h,
-           series_median(&badges), series_median(&pins), badge_h + pin_h);
+           cores, rounds_median(&pins), pin_h, rounds_median(&badges), badge_h,
+           rounds_median(&badges), rounds_median(&pins), badge_h + pin_h);
     return json_pack("{s:i, s:o, s:o, s:{s:f, s:f, s:f}}", "cores", cores, "pins_s",
-                     series_json(&pins), "badges_s", series_json(&badges), "hours", "badge", pin_h,
+                     rounds_json(&pins), "badges_s", rounds_json(&badges), "hours", "badge", pin_h,
                      "pin", badge_h, "neither", badge_h + pin_h);
 }

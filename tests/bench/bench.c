@@ -9,12 +9,12 @@
 #include <time.h>
 #include <unistd.h>
 
-void series_add(struct series *series, double value)
+void rounds_add(struct rounds *rounds, double value)
 {
-    if (series->len == ROUNDS) {
+    if (rounds->len == ROUNDS) {
         bench_fail("more rounds than planned");
     }
-    series->values[series->len++] = value;
+    rounds->values[rounds->len++] = value;
 }
 
 static int compare(const void *a, const void *b)
@@ -24,33 +24,33 @@ static int compare(const void *a, const void *b)
     return (*x > *y) - (*x < *y);
 }
 
-double series_median(const struct series *series)
+double rounds_median(const struct rounds *rounds)
 {
     double sorted[ROUNDS];
-    if (series->len == 0) {
+    if (rounds->len == 0) {
         return 0;
     }
-    memcpy(sorted, series->values, series->len * sizeof *sorted);
-    qsort(sorted, series->len, sizeof *sorted, compare);
-    return sorted[series->len / 2];
+    memcpy(sorted, rounds->values, rounds->len * sizeof *sorted);
+    qsort(sorted, rounds->len, sizeof *sorted, compare);
+    return sorted[rounds->len / 2];
 }
 
-struct series series_ratio(const struct series *a, const struct series *b)
+struct rounds rounds_ratio(const struct rounds *a, const struct rounds *b)
 {
-    struct series ratio = {0};
+    struct rounds ratio = {0};
     for (size_t i = 0; i < a->len && i < b->len; i++) {
-        series_add(&ratio, b->values[i] > 0 ? a->values[i] / b->values[i] : 0);
+        rounds_add(&ratio, b->values[i] > 0 ? a->values[i] / b->values[i] : 0);
     }
     return ratio;
 }
 
-json_t *series_json(const struct series *series)
+json_t *rounds_json(const struct rounds *rounds)
 {
-    json_t *rounds = json_array();
-    for (size_t i = 0; i < series->len; i++) {
-        json_array_append_new(rounds, json_real(series->values[i]));
+    json_t *values = json_array();
+    for (size_t i = 0; i < rounds->len; i++) {
+        json_array_append_new(values, json_real(rounds->values[i]));
     }
-    return json_pack("{s:f, s:o}", "median", series_median(series), "rounds", rounds);
+    return json_pack("{s:f, s:o}", "median", rounds_median(rounds), "rounds", values);
 }
 
 double seconds_now(void)

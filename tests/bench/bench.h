@@ -13,16 +13,16 @@
 enum { ROUNDS = 5, BENCH_PATH_SIZE = 512 };
 
 /* A row of a table: one figure of every round. */
-struct series {
+struct rounds {
     double values[ROUNDS];
     size_t len;
 };
-void series_add(struct series *series, double value);
-double series_median(const struct series *series);
+void rounds_add(struct rounds *rounds, double value);
+double rounds_median(const struct rounds *rounds);
 /* values[i] = a[i] / b[i]. */
-struct series series_ratio(const struct series *a, const struct series *b);
+struct rounds rounds_ratio(const struct rounds *a, const struct rounds *b);
 /* {"median":…,"rounds":[…]} */
-json_t *series_json(const struct series *series);
+json_t *rounds_json(const struct rounds *rounds);
 
 /* Seconds since some moment, rising. */
 double seconds_now(void);
@@ -52,5 +52,7 @@ json_t *bench_entry_all(void);
 json_t *bench_badge(void);
 /* Takes minutes; only when it is asked for. */
 json_t *bench_growth(void);
+/* Its second half alone: what figures take to show and to print as the log grows. */
+json_t *bench_figures(void);
 
 #endif

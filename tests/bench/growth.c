@@ -416,5 +416,6 @@ json_t *bench_growth(void)
                                 "new_terminal_bytes", (json_int_t)bytes);
     bench_folder_remove(g->folder);
     free(g);
+    json_object_set_new(figures, "figures", bench_figures());
     return figures;
 }

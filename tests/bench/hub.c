@@ -31,9 +31,9 @@ struct hub_bench {
     struct statements *kiosk_trace;
     struct side {
         struct statements *trace; /* of its bookings, in their order */
-        struct series rate, p50, p99, per_commit, busy, bare;
+        struct rounds rate, p50, p99, per_commit, busy, bare;
     } single, batched;
-    struct series kiosk_rate;
+    struct rounds kiosk_rate;
 };
 
 /* ---- bare SQLite ---- */
@@ -122,7 +122,7 @@ static void measure_bare(const struct hub_bench *bench, struct side *side)
     world_copy(&bench->world, folder, path);
     double took = statements_replay(side->trace, path);
     check_bookings(path, OPS_TOTAL);
-    series_add(&side->bare, OPS_TOTAL / took);
+    rounds_add(&side->bare, OPS_TOTAL / took);
     bench_folder_remove(folder);
 }
 
@@ -158,11 +158,11 @@ static void run_plan(struct hub_bench *bench, const struct plan *plan, int conne
     }
     check_bookings(path, OPS_TOTAL);
     bench_folder_remove(folder);
-    series_add(&side->rate, OPS_TOTAL / result.seconds);
-    series_add(&side->p50, result.p50_ms);
-    series_add(&side->p99, result.p99_ms);
-    series_add(&side->per_commit, result.per_commit * plan->per_request);
-    series_add(&side->busy, result.busy);
+    rounds_add(&side->rate, OPS_TOTAL / result.seconds);
+    rounds_add(&side->p50, result.p50_ms);
+    rounds_add(&side->p99, result.p99_ms);
+    rounds_add(&side->per_commit, result.per_commit * plan->per_request);
+    rounds_add(&side->busy, result.busy);
 }
 
 static void measure_single(struct hub_bench *bench)
@@ -179,7 +179,7 @@ static void measure_kiosk(struct hub_bench *bench)
 {
     char folder[BENCH_PATH_SIZE];
     bench_folder_make(folder);
-    series_add(&bench->kiosk_rate, kiosk_side_run(&bench->world, folder, OPS_KIOSK, NULL));
+    rounds_add(&bench->kiosk_rate, kiosk_side_run(&bench->world, folder, OPS_KIOSK, NULL));
     bench_folder_remove(folder);
 }
 
@@ -194,10 +194,10 @@ static void record_kiosk(struct hub_bench *bench)
 
 /* ---- the table ---- */
 
-static void print_row(const char *name, const struct series *rate, const char *ratio,
+static void print_row(const char *name, const struct rounds *rate, const char *ratio,
                       const char *goal)
 {
-    printf("| %s | %.0f | %s | %s |", name, series_median(rate), ratio, goal);
+    printf("| %s | %.0f | %s | %s |", name, rounds_median(rate), ratio, goal);
     for (size_t i = 0; i < rate->len; i++) {
         printf("%s%.0f", i == 0 ? " " : ", ", rate->values[i]);
     }
@@ -206,34 +206,34 @@ static void print_row(const char *name, const struct series *rate, const char *r
 
 static void print_side(const char *name, const struct side *side)
 {
-    printf("| %s | %.1f | %.1f | %.0f | %.0f %% |\n", name, series_median(&side->p50),
-           series_median(&side->p99), series_median(&side->per_commit),
-           100 * series_median(&side->busy));
+    printf("| %s | %.1f | %.1f | %.0f | %.0f %% |\n", name, rounds_median(&side->p50),
+           rounds_median(&side->p99), rounds_median(&side->per_commit),
+           100 * rounds_median(&side->busy));
 }
 
-static json_t *side_json(const struct side *side, const struct series *ratio)
+static json_t *side_json(const struct side *side, const struct rounds *ratio)
 {
-    return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "ops_s", series_json(&side->rate),
-                     "bare_ops_s", series_json(&side->bare), "of_bare", series_json(ratio),
-                     "p50_ms", series_json(&side->p50), "p99_ms", series_json(&side->p99),
-                     "ops_per_commit", series_json(&side->per_commit), "writer_busy",
-                     series_json(&side->busy));
+    return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "ops_s", rounds_json(&side->rate),
+                     "bare_ops_s", rounds_json(&side->bare), "of_bare", rounds_json(ratio),
+                     "p50_ms", rounds_json(&side->p50), "p99_ms", rounds_json(&side->p99),
+                     "ops_per_commit", rounds_json(&side->per_commit), "writer_busy",
+                     rounds_json(&side->busy));
 }
 
 static json_t *report(const struct hub_bench *bench)
 {
     char text[32];
-    struct series single = series_ratio(&bench->single.rate, &bench->single.bare);
-    struct series single_hard = series_ratio(&bench->single.rate, &bench->batched.bare);
-    struct series batched = series_ratio(&bench->batched.rate, &bench->batched.bare);
+    struct rounds single = rounds_ratio(&bench->single.rate, &bench->single.bare);
+    struct rounds single_hard = rounds_ratio(&bench->single.rate, &bench->batched.bare);
+    struct rounds batched = rounds_ratio(&bench->batched.rate, &bench->batched.bare);
     printf("\n## Hub: bookings per second, authentication on, SQLite FULL (SQLite %s)\n\n"
            "The load runs on the same cores. Median of %zu rounds of %d bookings each, order"
            " alternating.\n\n"
            "| | ops/s | of bare | goal | rounds |\n|---|---:|---:|---|---|\n",
            sqlite3_libversion(), bench->single.rate.len, (int)OPS_TOTAL);
-    snprintf(text, sizeof text, "%.2f", series_median(&single));
+    snprintf(text, sizeof text, "%.2f", rounds_median(&single));
     print_row("one op a request, 64 connections", &bench->single.rate, text, "0.30, aim 0.45");
-    snprintf(text, sizeof text, "%.2f", series_median(&batched));
+    snprintf(text, sizeof text, "%.2f", rounds_median(&batched));
     print_row("bare SQLite, their statements, 50 a transaction", &bench->single.bare, "1", "");
     print_row("batches of 50, 16 connections", &bench->batched.rate, text, "0.60, aim 0.80");
     print_row("bare SQLite, their statements, 50 a transaction", &bench->batched.bare, "1", "");
@@ -241,7 +241,7 @@ static json_t *report(const struct hub_bench *bench)
     printf(
         "\nFifty ops of one kiosk touch fewer rows than one of each of fifty kiosks, so each load"
         " stands\nbeside its own bookings. One op a request is %.2f of the second bare figure.\n",
-        series_median(&single_hard));
+        rounds_median(&single_hard));
     printf("\n| | p50 ms | p99 ms | ops a commit | writer at work |\n|---|---:|---:|---:|---:|\n");
     print_side("one op a request", &bench->single);
     print_side("batches of 50", &bench->batched);
@@ -252,7 +252,7 @@ static json_t *report(const struct hub_bench *bench)
     statements_print(bench->kiosk_trace, "Kiosk, `store_submit`", BATCH);
     return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o}", "single", side_json(&bench->single, &single),
                      "batched", side_json(&bench->batched, &batched), "single_of_batched_bare",
-                     series_json(&single_hard), "kiosk_ops_s", series_json(&bench->kiosk_rate),
+                     rounds_json(&single_hard), "kiosk_ops_s", rounds_json(&bench->kiosk_rate),
                      "hub_statements", statements_json(bench->single.trace, OPS_TOTAL),
                      "kiosk_statements", statements_json(bench->kiosk_trace, BATCH));
 }

@@ -32,7 +32,7 @@ static double read_load(void)
 }
 
 static void measure(const struct world *world, const struct plan *plan, enum storm_kind kind,
-                    struct series series[FIGURES])
+                    struct rounds series[FIGURES])
 {
     struct storm_result r;
     storm_run(world, plan, kind, &r);
@@ -40,13 +40,13 @@ static void measure(const struct world *world, const struct plan *plan, enum sto
         r.drained_s,     r.settled_s,           r.p50_s, r.p99_s,    r.most_s,
         (double)r.taken, (double)r.turned_away, r.ops,   read_load()};
     for (size_t i = 0; i < FIGURES; i++) {
-        series_add(&series[i], values[i]);
+        rounds_add(&series[i], values[i]);
     }
     bench_say("storm: %s: drained in %.2f s, p99 %.2f s, %zu turned away, load %.1f",
               kinds[kind].name, r.drained_s, r.p99_s, r.turned_away, values[LOAD]);
 }
 
-static json_t *report(struct series series[KINDS][FIGURES])
+static json_t *report(struct rounds series[KINDS][FIGURES])
 {
     json_t *all = json_object();
     printf("\n## Storm: %d terminals come back at once on TLS, %d bookings each\n\n"
@@ -63,8 +63,8 @@ static json_t *report(struct series series[KINDS][FIGURES])
         json_t *figures = json_object();
         printf("| %s |", kinds[kind].name);
         for (size_t i = 0; i < FIGURES; i++) {
-            printf(" %.*f |", i < TAKEN || i == LOAD ? 2 : 0, series_median(&series[kind][i]));
-            json_object_set_new(figures, figure_keys[i], series_json(&series[kind][i]));
+            printf(" %.*f |", i < TAKEN || i == LOAD ? 2 : 0, rounds_median(&series[kind][i]));
+            json_object_set_new(figures, figure_keys[i], rounds_json(&series[kind][i]));
         }
         printf("\n");
         json_object_set_new(all, kinds[kind].key, figures);
@@ -75,7 +75,7 @@ static json_t *report(struct series series[KINDS][FIGURES])
 json_t *bench_storm(void)
 {
     char folder[BENCH_PATH_SIZE];
-    struct series series[KINDS][FIGURES] = {0};
+    struct rounds series[KINDS][FIGURES] = {0};
     struct world *world = xalloc(sizeof *world);
     struct plan plan;
     bench_say("storm: preparing the bookings of %d kiosks", KIOSKS_MAX);

@@ -1,0 +1,14 @@
+/* A terminal that has all that a hub tells it, and shows the public figures of a grid. */
+#ifndef BENCH_FIGURES_SCREEN_H
+#define BENCH_FIGURES_SCREEN_H
+
+#include "recount/life.h"
+
+struct portrait_terminal;
+/* Enrols it; its database lies in the folder. It has shown its first screen. */
+struct portrait_terminal *portrait_terminal_start(struct life *life, const char *folder);
+/* Reads the page anew and lays it out with the real fonts. Painting is `bench screen`'s. */
+void portrait_terminal_show(struct portrait_terminal *terminal);
+void portrait_terminal_stop(struct portrait_terminal *terminal);
+
+#endif
