@@ -34,6 +34,7 @@ static bool copy_for_other(const struct content_row *row, struct arena *arena,
         *out = (struct content_row){row->kind, arena_printf(arena, "other-%s", row->id), NULL};
         json_object_set_new(object, "id", json_string(out->id));
         json_object_set_new(object, "station", json_string(LIFE_OTHER_STATION));
+        (void)json_object_del(object, "series"); /* those are the demo's */
         char *text = json_dumps(object, JSON_COMPACT | JSON_SORT_KEYS);
         out->json = arena_strdup(arena, text);
         free(text);
@@ -152,6 +153,9 @@ struct life *life_begin(const struct life_plan *plan)
     buf_fini(&name);
     open_scene(life, &life->scenes[0]);
     open_scene(life, &life->scenes[1]);
+    story_add(life, &(struct story){.at = instant_of_day(first + 3, 10 * HOUR_S),
+                                    .step = story_imports,
+                                    .scene = life->scenes});
     return life;
 }
 
@@ -212,11 +216,12 @@ static const struct beginning {
     story_step *step;
     int often, most;
 } beginnings[] = {
-    {story_request, 650, 0}, {story_booking, 500, 0},   {story_check_in, 500, 0},
-    {story_loan, 200, 0},    {story_hand_out, 250, 0},  {story_care, 60, 0},
-    {story_event, 200, 130}, {story_alarm, 80, 0},      {story_posting, 90, 0},
-    {story_offer, 60, 0},    {story_household, 50, 0},  {story_resident, 120, 0},
-    {story_lift, 40, 20},    {story_volunteer, 40, 30}, {story_post, 50, 30},
+    {story_request, 650, 0},     {story_booking, 500, 0},   {story_check_in, 500, 0},
+    {story_loan, 200, 0},        {story_hand_out, 250, 0},  {story_care, 60, 0},
+    {story_event, 200, 130},     {story_alarm, 80, 0},      {story_posting, 90, 0},
+    {story_offer, 60, 0},        {story_household, 50, 0},  {story_resident, 120, 0},
+    {story_lift, 40, 20},        {story_volunteer, 40, 30}, {story_post, 50, 30},
+    {story_supplement, 200, 50},
 };
 
 static void plan_day(struct life *life, struct scene *scene, day_number day)
@@ -256,22 +261,26 @@ static void catch_up(struct life *life)
     } while (life->hub_due != 0 && life->hub_due <= life->clock.wall);
 }
 
-/* All that is done before then, in one transaction. */
+/* All that is done before then. A transaction's cost grows faster than its ops. */
 static void live_until(struct life *life, instant end)
 {
-    enum status status = store_begin(life->hub.store);
-    assert(status == OK);
+    enum { STEPS_A_COMMIT = 1000 };
     while (life->stories_n > 0 && life->stories[0].at < end) {
-        struct story story = take_first(life);
-        life->clock.wall = story.at;
-        story.at = story.step(life, &story);
-        if (story.at != 0) {
-            assert(story.at >= life->clock.wall);
-            story_add(life, &story);
+        enum status status = store_begin(life->hub.store);
+        assert(status == OK);
+        for (int n = 0; n < STEPS_A_COMMIT && life->stories_n > 0 && life->stories[0].at < end;
+             n++) {
+            struct story story = take_first(life);
+            life->clock.wall = story.at;
+            story.at = story.step(life, &story);
+            if (story.at != 0) {
+                assert(story.at >= life->clock.wall);
+                story_add(life, &story);
+            }
         }
+        status = store_commit(life->hub.store);
+        assert(status == OK);
     }
-    status = store_commit(life->hub.store);
-    assert(status == OK);
     life->clock.wall = end;
 }
 

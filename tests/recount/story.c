@@ -43,7 +43,7 @@ const struct estate *story_building(struct life *life, const struct story *story
     const struct estate *estate;
     STORY_PICK(life, story, estate, estates);
     const struct building_run *run = STORY_ANY(life, estate->buildings);
-    *building = run->first + story_roll(life, (size_t)(run->last - run->first + 1));
+    *building = run->first + story_roll(life, (size_t)run->last - (size_t)run->first + 1);
     return estate;
 }
 

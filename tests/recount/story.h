@@ -110,5 +110,6 @@ void story_add(struct life *life, const struct story *story);
 story_step story_household, story_resident, story_lift, story_care, story_post;
 story_step story_request, story_posting, story_offer, story_alarm;
 story_step story_booking, story_event, story_volunteer, story_check_in, story_loan, story_hand_out;
+story_step story_supplement, story_imports;
 
 #endif

@@ -15,6 +15,14 @@ const char *const tour_kinds[] = {
     "figures/MONTHS/in/TABLE",
     "figures/MONTHS/grid/GRID",
     "figures/MONTHS/one/FIGURE",
+    "map/MONTHS/FIGURE/MAP",
+    "map/MONTHS/filed/MAP/figures",
+    "map/MONTHS/filed/MAP/pins",
+    "supplement/MONTHS",
+    "supplement/new",
+    "supplement/one/SUPPLEMENT",
+    "supplement/imports",
+    "supplement/imports/BATCH",
     "reports/MONTHS",
     "reports/MONTHS/form/REPORT",
     "reports/MONTHS/overview/OVERVIEW",
@@ -54,6 +62,16 @@ static void add(struct tour *tour, const char *station, const char *id)
         add(&ids, catalogue->list[i].station, catalogue->list[i].id);                              \
     }
 
+/* Ids that are not content's: a few of each. */
+static const struct {
+    const char *word, *sql;
+} noted[] = {
+    {"EVENT",
+     "SELECT event FROM recap WHERE station = ?1 AND minutes > 0 ORDER BY day DESC LIMIT 3"},
+    {"SUPPLEMENT", "SELECT id FROM supplement WHERE station = ?1 ORDER BY last_day DESC LIMIT 3"},
+    {"BATCH", "SELECT batch FROM import_batch WHERE station = ?1"},
+};
+
 /* What a step of a kind stands for. */
 static struct tour list_ids(struct store *store, const char *word, struct arena *arena)
 {
@@ -71,15 +89,15 @@ static struct tour list_ids(struct store *store, const char *word, struct arena 
                 arena_printf(arena, "%s/%s", overview->id, overview->tables[k].id));
         }
     }
-    if (str_equal(word, "EVENT")) {
-        struct query *query = db_query(store_db(store),
-                                       "SELECT event FROM recap WHERE station = ?1 AND minutes > 0"
-                                       " ORDER BY day DESC LIMIT 3",
-                                       "s", LIFE_STATION);
-        while (query_next(query)) {
+    for (size_t i = 0; i < sizeof noted / sizeof noted[0]; i++) {
+        struct query *query = str_equal(word, noted[i].word)
+                                  ? db_query(store_db(store), noted[i].sql, "s", LIFE_STATION)
+                                  : NULL;
+        while (query != NULL && query_next(query)) {
             add(&ids, LIFE_STATION, arena_strdup(arena, query_text(query, 0)));
         }
-    } else if (word[0] >= 'a') {
+    }
+    if (word[0] >= 'a') {
         add(&ids, LIFE_STATION, word);
     }
     return ids;
