@@ -21,7 +21,7 @@ bool figures_are_here(struct ledger_call *call)
 void figures_check_read(struct ledger_call *call, int64_t before)
 {
     if (store_failures(call->store) != before) {
-        call->page.outline.n = 0;
+        ledger_clear(call);
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_FIGURES_FAILED), NULL);
     }
 }

@@ -53,6 +53,12 @@ void ledger_add(struct ledger_call *call, struct outline_part part)
     }
 }
 
+void ledger_clear(struct ledger_call *call)
+{
+    call->page.outline.n = call->cells_n = 0;
+    call->is_cut = call->lacks_columns = false;
+}
+
 void ledger_note(struct ledger_call *call, enum outline_tone tone, const char *label,
                  const char *line)
 {

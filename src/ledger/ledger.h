@@ -80,6 +80,8 @@ void ledger_title(struct ledger_call *call, const char *title, const char *line)
  * LEDGER_CELLS_MAX is left out, a table by whole rows, and the page says so: long lists need a
  * filter. */
 void ledger_add(struct ledger_call *call, struct outline_part part);
+/* Takes back all parts. */
+void ledger_clear(struct ledger_call *call);
 void ledger_note(struct ledger_call *call, enum outline_tone tone, const char *label,
                  const char *line);
 void ledger_heading(struct ledger_call *call, const char *label);

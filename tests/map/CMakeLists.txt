@@ -1,5 +1,5 @@
 yizhan_test(test_map SOURCES test_map.c ../desk/hire.c
-  LINKS store_fixture map ledger intent desk PkgConfig::JANSSON)
+  LINKS store_fixture map figures ledger intent desk PkgConfig::JANSSON)
 
 # By real clicks and a real finger.
 if(TARGET yizhan-hub AND TARGET yizhanctl)

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "check.h"
 #include "desk/hire.h"
+#include "figures/pages.h"
 #include "ledger/labels.h"
 #include "ledger/ledger.h"
 #include "map/pin.h"
@@ -91,7 +92,7 @@ static enum reason send(struct stage *stage, const struct clerk *clerk, const ch
 
 /* As a terminal gets it: one of this release, or of that before. */
 static struct ledger_page page_at(struct stage *stage, const struct clerk *clerk, const char *path,
-                              bool is_older)
+                                  bool is_older)
 {
     struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys, &clerk->member,
                                  stage->world.clock.wall, LANG_EN};
@@ -179,7 +180,8 @@ static void test_moved_and_taken_off(void)
     CHECK_STR(ledger_page_part(&page, "pin.b")->line, "400");
     CHECK_INT(ledger_page_part(&page, "pin.b")->mark, OUTLINE_RED);
     CHECK_INT(ledger_page_part(&page, "pin.a.2")->mark, OUTLINE_UNMARKED);
-    CHECK_STR(page_at(&stage, &stage.li, ledger_page_part(&page, "pin.b")->go, false).outline.title, "g1");
+    CHECK_STR(page_at(&stage, &stage.li, ledger_page_part(&page, "pin.b")->go, false).outline.title,
+              "g1");
     CHECK_INT(send(&stage, &stage.li, ON("a.2")), REASON_NONE);
     CHECK_INT(send(&stage, &stage.li, ON("b")), REASON_NONE);
     CHECK_INT(x_of(&stage, "pin.a.2"), 200);
@@ -227,6 +229,18 @@ static void test_older_terminals(void)
     end(&stage);
 }
 
+static void test_a_failed_read_is_told(void)
+{
+    struct stage stage;
+    struct outline_part parts[2];
+    begin(&stage);
+    struct ledger_call call = {.store = stage.world.hub.store, .parts = parts};
+    ledger_add(&call, (struct outline_part){.kind = OUTLINE_PIN});
+    figures_check_read(&call, store_failures(call.store) - 1);
+    CHECK(call.page.outline.n == 1 && parts[0].tone == OUTLINE_WRONG && !call.is_cut);
+    end(&stage);
+}
+
 static void test_labels_keep_apart(void)
 {
     const struct outline_part pins[] = {{.line = "1", .x = 0, .y = 0},
@@ -248,6 +262,7 @@ int main(void)
     test_moved_and_taken_off();
     test_a_full_map();
     test_older_terminals();
+    test_a_failed_read_is_told();
     test_labels_keep_apart();
     return check_done();
 }
