@@ -168,7 +168,9 @@ int ctl_report(int argc, char **argv)
                 : ctl_open(&ctl, &program, values[DB], CTL_MUST_EXIST, STORE_READ_ONLY);
     wrong = wrong != EXIT_SUCCESS ? wrong : take_place(&ctl, values, &order);
     if (wrong == EXIT_SUCCESS && arguments[0] == NULL) {
+        store_hold(ctl.store); /* new content would free the catalogue that is being listed */
         print_papers(&order, &arena);
+        store_let_go(ctl.store);
     } else if (wrong == EXIT_SUCCESS && (wrong = open_keys(&ctl, values, &keys)) == EXIT_SUCCESS) {
         wrong = write_paper(&order, arguments[0], arguments[1], &arena);
     }
