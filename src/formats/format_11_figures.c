@@ -1,9 +1,12 @@
 #include "formats/migrations.h"
 
-/* By which the measures (figures/measure.h) find a station's days among all stations' years. */
+/* By which the measures (figures/measure.h) find a station's days among all stations' years. The
+ * wide ones have all that is read: a station's rows lie scattered among the others'. */
 const char format_11_figures[] =
-    "CREATE INDEX request_filed ON request(kiosk, filed_at);"
-    "CREATE INDEX request_settled ON request(kiosk, closed_at) WHERE closed_at IS NOT NULL;"
+    "CREATE INDEX request_filed ON request(kiosk, filed_at, state, grid, kind, ticket);"
+    "CREATE INDEX request_settled ON request(kiosk, closed_at, state, grid, kind, ticket,"
+    " due_at, rating) WHERE closed_at IS NOT NULL;"
+    "CREATE INDEX care_entry_counted ON care_entry(person, result, day, grid, undone);"
     "CREATE INDEX request_pending ON request(kiosk, filed_at) WHERE closed_at IS NULL;"
     "CREATE INDEX booking_starts ON booking(programme, starts_at, state, seats);"
     "CREATE INDEX presence_kiosk ON presence(kiosk, at, grid);"
