@@ -1,6 +1,6 @@
 /* Tables as offices keep them, xlsx or CSV, as rows of cells. What a file is, its bytes tell, not
- * its name. Formulas give what was saved as their result; formats are not read, so whether a number
- * is a date is for who knows the column. Any thread. */
+ * its name. Formulas give what was saved as their result; times and percentages are text, as
+ * in a CSV; dates stay numbers, for many have no format that tells. Any thread. */
 #ifndef SPREADSHEET_SPREADSHEET_H
 #define SPREADSHEET_SPREADSHEET_H
 
@@ -24,6 +24,7 @@ enum {
 struct cell {
     const char *text; /* UTF-8 in one line, without blanks at its ends; never NULL */
     bool is_number;   /* xlsx: it was saved as one, of which 15 digits are kept */
+    bool is_date;     /* … and its format shows it as a day */
     bool is_merged;   /* it lies under another, whose text it has */
 };
 

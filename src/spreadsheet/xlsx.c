@@ -7,8 +7,9 @@
 
 #include "base/str.h"
 #include "spreadsheet/gather.h"
+#include "spreadsheet/shown.h"
 
-enum { DEPTH_MAX = 64 };
+enum { DEPTH_MAX = 64, FORMATS_MAX = 1024, STYLES_MAX = 65536 };
 
 struct span {
     size_t top, left, bottom, right;
@@ -21,7 +22,10 @@ struct xlsx {
     size_t unpacked; /* bytes so far */
     size_t covered;  /* cells under merged ones so far */
     const char *ids[SPREADSHEET_SHEETS_MAX], *parts[SPREADSHEET_SHEETS_MAX]; /* of the sheets */
-    const char *strings_part;
+    const char *strings_part, *styles_part;
+    uint8_t formats[FORMATS_MAX]; /* enum shown, by a format's id */
+    struct buf styles;            /* enum shown in a byte, by the number that cells name */
+    bool is_in_formats, is_in_styles;
     struct buf strings; /* const char *: those that cells share */
     struct buf spans;   /* struct span: the merged cells of the sheet being read */
     /* the part being read */
@@ -32,6 +36,7 @@ struct xlsx {
     struct buf text;
     size_t row, column, next_row;
     char type[16];
+    enum shown shown;
     struct sheet *sheet;
     bool is_hidden_row, is_formula;
 };
@@ -178,6 +183,10 @@ static void begin_in_relations(struct xlsx *x, const char *name, const char **at
     if (x->strings_part == NULL && strstr(attribute(attributes, "Type"), "/sharedStrings")) {
         x->strings_part = part_named(x, target);
     }
+    if (x->styles_part == NULL && strstr(attribute(attributes, "Type"), "/styles") &&
+        !strstr(attribute(attributes, "Type"), "/stylesWith")) {
+        x->styles_part = part_named(x, target);
+    }
     for (size_t i = 0; i < x->book->n; i++) {
         if (x->parts[i] == NULL && str_equal(x->ids[i], attribute(attributes, "Id"))) {
             x->parts[i] = part_named(x, target);
@@ -192,6 +201,32 @@ static void end_in_strings(struct xlsx *x, const char *name)
     } else if (str_equal(name, "si")) {
         const char *text = take_text(x);
         buf_append(&x->strings, (const void *)&text, sizeof text);
+    }
+}
+
+/* Conditional formats and named styles have elements of the same names. */
+static void begin_in_styles(struct xlsx *x, const char *name, const char **attributes)
+{
+    int64_t id = 0;
+    bool has_id = str_to_int(attribute(attributes, "numFmtId"), 0, FORMATS_MAX - 1, &id);
+    if (x->depth == 2) {
+        x->is_in_formats = str_equal(name, "numFmts");
+        x->is_in_styles = str_equal(name, "cellXfs");
+    } else if (x->is_in_formats && has_id && str_equal(name, "numFmt")) {
+        x->formats[id] = (uint8_t)shown_by_code(attribute(attributes, "formatCode"));
+    } else if (x->is_in_styles && str_equal(name, "xf") && x->styles.len < STYLES_MAX) {
+        buf_putc(&x->styles, (char)(has_id ? x->formats[id] : SHOWN_PLAIN));
+    }
+}
+
+static void read_styles(struct xlsx *x)
+{
+    for (int id = 0; id < FORMATS_MAX; id++) {
+        x->formats[id] = (uint8_t)shown_by_id(id);
+    }
+    x->begin = begin_in_styles;
+    if (x->styles_part != NULL && zip_name_locate(x->zip, x->styles_part, ZIP_FL_NOCASE) >= 0) {
+        read_part(x, x->styles_part);
     }
 }
 
@@ -231,6 +266,9 @@ static void begin_in_sheet(struct xlsx *x, const char *name, const char **attrib
             gather_fail(x->gather, SPREADSHEET_DAMAGED);
         }
         str_copy(x->type, sizeof x->type, attribute(attributes, "t"));
+        x->shown = str_to_int(attribute(attributes, "s"), 0, (int64_t)x->styles.len - 1, &number)
+                       ? (enum shown)x->styles.data[number]
+                       : SHOWN_PLAIN;
         x->is_formula = false;
         buf_clear(&x->text);
     } else if (str_equal(name, "mergeCell")) {
@@ -263,7 +301,7 @@ static void end_in_sheet(struct xlsx *x, const char *name)
     } else {
         x->sheet->unsaved += x->is_formula && cell.is_number;
     }
-    gather_cell(x->gather, x->row, x->column++, cell);
+    gather_cell(x->gather, x->row, x->column++, shown_cell(cell, x->shown, x->gather->arena));
 }
 
 static void fill_merged(struct xlsx *x, struct sheet *sheet, struct span span)
@@ -306,6 +344,7 @@ static void read_parts(struct xlsx *x)
     read_part(x, "xl/workbook.xml");
     x->begin = begin_in_relations;
     read_part(x, "xl/_rels/workbook.xml.rels");
+    read_styles(x);
     x->begin = NULL;
     x->end = end_in_strings;
     buf_clear(&x->text);
@@ -335,5 +374,6 @@ void xlsx_read(struct gather *gather, const void *bytes, size_t len, struct work
     zip_discard(x.zip);
     buf_wipe(&x.text);
     buf_fini(&x.strings);
+    buf_fini(&x.styles);
     buf_fini(&x.spans);
 }

@@ -196,7 +196,7 @@ static void read_length(struct event_row *out, struct arena *scratch)
                                                      : QUANTITY_BARE;
     }
     double minutes = length.n * (length.unit == QUANTITY_HOURS ? HOUR_MINUTES : 1);
-    /* Less is a time of day that a spreadsheet has saved as a part of a day. */
+    /* Less is a time of day that a spreadsheet has saved as a part of a day, without its format. */
     if (!is_good || length.unit < QUANTITY_HOURS || length.is_myriads ||
         minutes < SHORTEST_MINUTES || minutes > RECAP_MINUTES_MAX) {
         row_mistake(row, EVENT_LENGTH, IT(row->import, MSG_CELL_MINUTES));

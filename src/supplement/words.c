@@ -300,7 +300,7 @@ bool quantity_read(struct arena *arena, struct cell cell, struct quantity *out)
     double minutes = 0;
     *out = (struct quantity){0};
     word += *word == '\'';
-    if (has_two_numbers(cell.text) || !take_decimal(&word, &out->n)) {
+    if (cell.is_date || has_two_numbers(cell.text) || !take_decimal(&word, &out->n)) {
         return false;
     }
     if (*word == '\0' || unit_read(word, out)) {

@@ -1,6 +1,6 @@
 """Writes the workbooks beside it, by writers that are not ours (python3-openpyxl, python3-xlsxwriter).
 What must come of each stands in ../tables.txt. All numbers are invented."""
-from datetime import date, datetime, time
+from datetime import date, datetime
 from pathlib import Path
 
 import xlsxwriter
@@ -36,7 +36,7 @@ book("events-1904", EVENTS, "A1:G1 A3:A4 B3:B4 C3:E3 F3:F4 G3:G4 F6:F7", CALENDA
 book("events-by-year", {year: [["时间", "活动主题", "参与人数"], [day, "清洁家园", 12]]
                         for year, day in (("2023年", 3.15), ("2024", "3.1"))})
 book("events-wrong", {"活动": [["2024年"], ["日期", "活动名称", "人数", "时长"], [3.1, "甲", 1], [date(2024, 3, 2), "乙", 2.5],
-                             [date(2024, 3, 3), "丙", 3, time(1, 30)], [date(2024, 3, 4), N, 4]]})
+                             [date(2024, 3, 3), "丙", 3, 0.0625], [date(2024, 3, 4), N, 4]]})
 book("grids-merged", {"Sheet1": [
     ["2023年度各网格工作统计表"], ["网格", "上半年", N, "下半年", N], [N, "受理数", "办结数", "受理数", "办结数"],
     ["银发网格", 10, 9, 20, 21], ["文艺网格", 1, 2, 3, 4], ["合计", 11, 11, 23, 25], ["填表人：小王", N, N, "审核人：老李"]]},
@@ -66,3 +66,19 @@ with xlsxwriter.Workbook(HERE / "formulas.xlsx") as out:
                                  ("E7", "E5+E6", 10.3), ("F5", "E5/E7", 5.3 / 10.3)):
         sheet.write_formula(cell, formula, None, value)
     sheet.set_row(5, None, None, {"hidden": True})
+
+# Each cell with its format: a number is one that the file names without spelling it.
+for name, rows in {
+    "hours-as-times": [["指标", "2024年1月", "2024年2月", "2024年3月", "2024年4月"],
+                       ["志愿服务时长", (36.5 / 24, "[h]:mm"), (140 / 1440, 20), (0.5, 'h"时"mm"分"'), (1.5, '[Red]0.0"h"\\s')]],
+    "lengths-as-times": [["活动名称", "日期", "时间", "人数", "时长"], ["包粽子", (45451, 31), (0.375, 32), 45, (0.0625, 46)],
+                         ["长跑", (45452.375, "h:mm"), "", 45, (0.25, "[$-F400]h:mm:ss\\ AM/PM")]],
+    "amounts-formatted": [["指标", "2024年1月", "2024年2月", "2024年3月", "2024年4月"],
+                          ["受理事项", (45356, 'm"月"d"日"'), (1, 9), (1, "[h]:mm"), (45356, "#,##0")]],
+}.items():
+    with xlsxwriter.Workbook(HERE / f"{name}.xlsx") as out:
+        sheet = out.add_worksheet("Sheet1")
+        for r, row in enumerate(rows):
+            for c, cell in enumerate(row):
+                value, form = cell if isinstance(cell, tuple) else (cell, "General")
+                sheet.write(r, c, value, out.add_format({"num_format": form}))
