@@ -86,8 +86,9 @@ static void write_note(const struct turn *turn)
 
 static bool is_kept(const struct turn *turn, day_number day)
 {
-    return db_int(turn->store->db, 0, "SELECT 1 FROM census WHERE station = ?1 AND day = ?2 LIMIT 1",
-                  "si", turn->station, (int64_t)day) != 0;
+    return db_int(turn->store->db, 0,
+                  "SELECT 1 FROM census WHERE station = ?1 AND day = ?2 LIMIT 1", "si",
+                  turn->station, (int64_t)day) != 0;
 }
 
 /* Takes over `body`. */
@@ -104,9 +105,10 @@ static enum outcome submit(const struct turn *turn, json_t *body)
 
 /* ---- the month's end ---- */
 
-/* NULL: it is not known. */
+/* NULL: it is not known. Noughts are left out but for one figure's, which tell what grids there
+ * were. */
 static json_t *count_figure(const struct turn *turn, struct count *count, struct figure figure,
-                            struct months month)
+                            struct months month, bool *has_noughts)
 {
     figure.share_of = "";
     struct amount whole = count_amount(count, &figure, month, WHOLE_STATION);
@@ -115,11 +117,12 @@ static json_t *count_figure(const struct turn *turn, struct count *count, struct
         const struct grid *grid = &turn->catalogue->grids[i];
         if (catalogue_is_for(grid->station, turn->station)) {
             struct amount part = count_amount(count, &figure, month, IN_GRID(grid->id));
-            if (part.is_known && part.n != 0) {
+            if (part.is_known && (part.n != 0 || !*has_noughts)) {
                 json_object_set_new(amounts, grid->id, json_integer(part.n));
             }
         }
     }
+    *has_noughts = *has_noughts || (amounts != NULL && figure_knows_grids(&figure));
     return amounts;
 }
 
@@ -134,11 +137,13 @@ static enum outcome take_census(struct turn *turn)
     struct count *count = count_begin(turn->store, turn->keys, turn->station,
                                       instant_of_day(month.last, DAY_S - 1), turn->arena);
     json_t *figures = json_object();
+    bool has_noughts = false;
     for (size_t i = 0; i < turn->catalogue->figures_len; i++) {
         const struct figure *figure = &turn->catalogue->figures[i];
         bool is_wanted =
             measure_is_stock(figure->measure) && catalogue_is_for(figure->station, turn->station);
-        json_t *amounts = is_wanted ? count_figure(turn, count, *figure, month) : NULL;
+        json_t *amounts =
+            is_wanted ? count_figure(turn, count, *figure, month, &has_noughts) : NULL;
         if (amounts != NULL) {
             json_object_set_new(figures, figure->id, amounts);
         }
@@ -159,9 +164,9 @@ static enum outcome renew_portrait(struct turn *turn)
 {
     struct note *note = &turn->note;
     const char *terms = portrait_terms(turn->catalogue, turn->station, turn->arena);
-    int64_t entered = db_int(turn->store->db, 0,
-                             "SELECT max(number) FROM resident WHERE station = ?1", "s",
-                             turn->station);
+    int64_t entered =
+        db_int(turn->store->db, 0, "SELECT max(number) FROM resident WHERE station = ?1", "s",
+               turn->station);
     bool is_old = note->portrayed < turn->month.first || note->portrayed > turn->today ||
                   entered - note->entered >= CENSUS_NEWCOMERS;
     if (str_equal(terms, note->terms) && (!is_old || terms[0] == '\0')) {

@@ -187,6 +187,8 @@ static struct reading read_supplements(struct count *count, const struct figure 
                                      .ref = arena_strdup(count->arena, query_text(query, 3)),
                                      .words = arena_strdup(count->arena, query_text(query, 4)),
                                      .is_supplement = true});
+        struct counted *row = &reading.rows[reading.n - 1];
+        row->is_of_former_grid = row->grid[0] == '\0' && query_text(query, 2)[0] != '\0';
     }
     return reading;
 }
@@ -217,27 +219,37 @@ static bool take_census(const struct count *count, struct sum *sum)
             none->n -= n;
         }
     }
+    /* A grid that was made later had no 0. */
+    for (size_t i = 0; all->is_known && i < count->grids.n; i++) {
+        sum->parts[i].is_known =
+            sum->parts[i].n != 0 ||
+            db_int(count->store->db, 0,
+                   "SELECT 1 FROM census WHERE station = ?1 AND day = ?2 AND grid = ?3 LIMIT 1",
+                   "sis", count->station, (int64_t)sum->months.last, count->grids.all[i]->id) != 0;
+    }
     return all->is_known;
 }
 
 /* What was told of the latest day; without a word of the whole station that is the sum of its
- * grids, if it has all of them. */
+ * grids, if it has all of them. Grids that content has no more count as none, and stand for those
+ * that have come in their place. */
 static void take_told_stock(struct count *count, const struct figure *figure, struct sum *sum)
 {
     struct reading told = read_supplements(count, figure, sum->months);
-    struct part *all = &sum->parts[count->grids.n + 1];
+    struct part *none = &sum->parts[count->grids.n], *all = none + 1;
     int64_t of_grids = 0;
     sum->rows = arena_array(count->arena, told.n + 1, sizeof(const struct counted *));
     for (size_t i = 0; i < told.n && told.rows[i].day == told.rows[0].day; i++) {
         size_t grid = count_grid_index(count, told.rows[i].grid);
         struct part *part = grid < count->grids.n ? &sum->parts[grid] : all;
-        if (!part->is_known) {
-            *part = (struct part){told.rows[i].n, true, true};
-            of_grids += part != all ? part->n : 0;
+        part = told.rows[i].is_of_former_grid ? none : part;
+        if (!part->is_known || part == none) {
+            *part = (struct part){part->n + told.rows[i].n, true, true};
+            of_grids += part != all ? told.rows[i].n : 0;
             sum->rows[sum->n++] = &told.rows[i];
         }
     }
-    if (told.n > 0 && !all->is_known && sum->n == count->grids.n) {
+    if (told.n > 0 && !all->is_known && sum->n >= count->grids.n) {
         *all = (struct part){of_grids, true, true};
     }
 }
@@ -347,6 +359,7 @@ static enum attention attention_of(const struct count *count, const struct figur
         scale *= months_count(
             (struct months){months.first, months.last < count->today ? months.last : count->today});
     }
+    n = figure_unit(figure) == UNIT_MINUTES ? minutes_as_shown(n) : n;
     for (int attention = ATTENTION_RED; attention > ATTENTION_NONE; attention--) {
         struct threshold rule = figure->thresholds[attention];
         if ((rule.kind == THRESHOLD_FROM && n >= rule.n * scale) ||

@@ -61,11 +61,12 @@ struct counted {
     const char *subject; /* the id in content of what it is of; of people, those of their classes */
     const char *ref;     /* its ticket, person, event … */
     const char *words;   /* what staff called it, where they did */
-    const char *household; /* of people */
-    int32_t age;           /* … -1: not known */
-    char sex;              /* … 'f', 'm' or 0 */
-    bool is_supplement;    /* `ref` is its id then */
-    bool is_imported;      /* an event of an office's table */
+    const char *household;  /* of people */
+    int32_t age;            /* … -1: not known */
+    char sex;               /* … 'f', 'm' or 0 */
+    bool is_supplement;     /* `ref` is its id then */
+    bool is_of_former_grid; /* … and it names a grid that content has no more */
+    bool is_imported;       /* an event of an office's table */
 };
 struct counted_rows {
     const struct counted **all; /* the latest first */
@@ -77,6 +78,8 @@ struct counted_rows count_rows(struct count *count, const struct figure *figure,
 
 /* ---- words.c ---- */
 
+/* To a tenth of an hour: what shows as 10.0 has the colour of 10. */
+int64_t minutes_as_shown(int64_t minutes);
 /* 1204, 12.5, 96.0%, or a dash; without unit or sign of a supplement. */
 const char *amount_number(const struct figure *figure, struct amount amount, struct arena *arena);
 /* 人, 小时, % */

@@ -105,21 +105,23 @@ static void read_plain(struct reading *reading)
     add_rows(reading, reading->count->station, NULL);
 }
 
-/* A figure of one kind must not tell which tickets are of a confidential one. */
+/* A figure of one kind must not tell which tickets are of a confidential one, as any may have
+ * been that content has no more. */
 static void read_requests(struct reading *reading)
 {
     const struct catalogue *catalogue = reading->count->catalogue;
     read_plain(reading);
-    for (size_t k = 0; k < catalogue->requests_len; k++) {
-        const struct request_kind *kind = &catalogue->requests[k];
-        bool is_hidden = catalogue_is_for(kind->station, reading->count->station) &&
-                         request_is_discreet(catalogue, kind);
-        for (size_t i = 0; is_hidden && i < reading->n; i++) {
-            if (str_equal(reading->rows[i].subject, kind->id)) {
-                reading->rows[i].ref = "";
-            }
+    json_t *hidden = json_object(); /* by kind */
+    for (struct counted *row = reading->rows; row != NULL && row < reading->rows + reading->n;
+         row++) {
+        if (json_object_get(hidden, row->subject) == NULL) {
+            const struct request_kind *kind = catalogue_find_request(catalogue, row->subject);
+            json_object_set_new(hidden, row->subject,
+                                json_boolean(kind == NULL || request_is_discreet(catalogue, kind)));
         }
+        row->ref = json_is_false(json_object_get(hidden, row->subject)) ? row->ref : "";
     }
+    json_decref(hidden);
 }
 
 #define REQUESTS(at) "SELECT " DAY(at) ", 1, r.grid, r.kind, r.ticket, ''" NOWHERE " FROM request r"

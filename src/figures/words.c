@@ -10,9 +10,16 @@
 #include "figures/measure.h"
 #include "lang/text.h"
 
+enum { TENTH_MINUTES = 6 };
+
+int64_t minutes_as_shown(int64_t minutes)
+{
+    return (minutes + TENTH_MINUTES / 2) / TENTH_MINUTES * TENTH_MINUTES;
+}
+
 const char *amount_number(const struct figure *figure, struct amount amount, struct arena *arena)
 {
-    int64_t tenths = (amount.n + 3) / 6; /* of hours */
+    int64_t tenths = minutes_as_shown(amount.n) / TENTH_MINUTES; /* of hours */
     if (!amount.is_known) {
         return "\u2014";
     }

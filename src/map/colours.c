@@ -54,9 +54,11 @@ static struct colours colours_of(const struct map_view *view)
         if (colours.is_by_building) {
             region = (struct region){.estate = thing.estate->id, .building = thing.building};
         }
-        *one = (struct coloured){&view->pins.all[i],
-                                 grid_of(call->catalogue, thing.estate),
+        *one = (struct coloured){&view->pins.all[i], grid_of(call->catalogue, thing.estate),
                                  count_amount(count, view->figure, view->months, region)};
+        if (figure_unit(view->figure) == UNIT_MINUTES) {
+            one->amount.n = minutes_as_shown(one->amount.n);
+        }
         most = one->amount.is_known && one->amount.n > most ? one->amount.n : most;
     }
     for (int i = ATTENTION_BLUE; i < ATTENTION_COUNT; i++) {
@@ -71,7 +73,8 @@ static struct colours colours_of(const struct map_view *view)
 
 static const char *number_of(const struct map_view *view, int64_t n)
 {
-    return amount_number(view->figure, (struct amount){.is_known = true, .n = n}, view->call->arena);
+    return amount_number(view->figure, (struct amount){.is_known = true, .n = n},
+                         view->call->arena);
 }
 
 static const char *with_unit(const struct map_view *view, struct amount amount)
@@ -149,11 +152,11 @@ static void add_shades(const struct colours *colours)
 {
     struct ledger_call *call = colours->view->call;
     for (int i = 1; colours->step > 0 && i <= OUTLINE_SHADES; i++) {
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_LEGEND,
-                             .shade = i,
-                             .label = LF(call, MSG_MAP_AT_MOST,
-                                         number_of(colours->view, i * colours->step))});
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_LEGEND,
+                                         .shade = i,
+                                         .label = LF(call, MSG_MAP_AT_MOST,
+                                                     number_of(colours->view, i * colours->step))});
     }
 }
 
@@ -190,7 +193,8 @@ static void add_row(const struct colours *colours, const struct coloured *one)
     bool is_grid = !colours->is_by_building && grid != NULL;
     const char *amount = with_unit(view, one->amount);
     part.kind = OUTLINE_ROW;
-    part.id = LP(call, "row.%s", is_grid ? one->grid->id : map_thing_key(one->pin->thing, call->arena));
+    part.id =
+        LP(call, "row.%s", is_grid ? one->grid->id : map_thing_key(one->pin->thing, call->arena));
     part.label = is_grid ? grid : map_thing_name(view, one->pin->thing);
     part.line = is_grid ? NULL : grid;
     part.tag = part.tag != NULL ? LP(call, "%s %s", part.tag, amount) : amount;

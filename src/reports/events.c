@@ -162,6 +162,7 @@ static bool read_event(struct making *making, const char *id, struct event *even
         .is_confidential = subject.is_confidential,
         .capacity = series != NULL ? series->bookable.capacity : 0};
     read_recap(making, &subject, event);
+    event->programme = is_known ? event->programme : ""; /* it may have been confidential */
     read_numbers(making, event);
     event->grid = making_grid_name(making, event->grid_id);
     event->when = text_date_year(making->arena, making->lang, instant_of_day(event->day, 0));

@@ -35,7 +35,7 @@ static bool is_confidential(const struct catalogue *catalogue, enum rows_of of, 
 {
     if (of == OF_REQUESTS) {
         const struct request_kind *kind = catalogue_find_request(catalogue, subject);
-        return kind != NULL && request_is_discreet(catalogue, kind);
+        return kind != NULL ? request_is_discreet(catalogue, kind) : subject[0] != '\0';
     }
     const struct series *series = catalogue_find_bookable(catalogue, subject);
     const struct occasion *occasion = series != NULL ? catalogue_occasion_of(catalogue, subject)
@@ -60,6 +60,11 @@ static void put_row(struct making *making, const struct figure *counted, const s
     char ticket[TICKET_SIZE], shown[NUMBER_SHOWN_SIZE];
     cells[DAY].text = row->day != 0 ? making_date(making, row->day) : NULL;
     cells[VALUE] = making_amount(making, counted, (struct amount){.is_known = true, .n = row->n});
+    /* Tenths of hours would not add up to the figure. */
+    if (figure_unit(counted) == UNIT_MINUTES && row->n != minutes_as_shown(row->n)) {
+        cells[VALUE].text =
+            arena_printf(making->arena, "%.*f", row->n % 3 == 0 ? 2 : 4, (double)row->n / 60);
+    }
     cells[SUPPLEMENT].text =
         row->is_supplement || row->is_imported ? MT(making, MSG_PAPER_YES) : NULL;
     if (is_confidential(making->catalogue, of, row->subject)) {
@@ -70,9 +75,12 @@ static void put_row(struct making *making, const struct figure *counted, const s
         number_show(ticket, shown);
         cells[NUMBER].text = arena_strdup(making->arena, shown);
     }
-    cells[SUBJECT_ID].text = arena_strdup(making->arena, row->subject);
     cells[SUBJECT].text = arena_strdup(
         making->arena, counted_subject_words(making->count, counted, row, making->lang));
+    /* What content has no more may have been confidential, and its id would tell. */
+    if (of == OF_THINGS || cells[SUBJECT].text[0] != '\0') {
+        cells[SUBJECT_ID].text = arena_strdup(making->arena, row->subject);
+    }
     cells[GRID_ID].text = arena_strdup(making->arena, row->grid);
     cells[GRID].text = making_grid_name(making, row->grid);
     if (row->is_supplement || of == OF_EVENTS) {

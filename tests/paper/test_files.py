@@ -26,7 +26,7 @@ RESIDENT = "欧阳素芬"
 # What a spreadsheet would make something else of.
 TRAPS = ["=1+1", "+86", "-2", "@SUM(A1)", "007", "12E45", "2025-03-04", "mar-1", "TRUE", '他说"好",走了']
 RARE = "𠮷𡘙一人二月 office"  # beyond the basic plane; radicals share these glyphs; a ligature
-DISCREET = ("mediation", "appointment")  # a confidential request, and what keeps it company
+DISCREET = ("mediation", "appointment", "former")  # a confidential request, its company, and one that may have been
 LONG = 100
 
 CONTENT = """
@@ -49,7 +49,10 @@ reports:
     rows:
       - {name: {zh: 大类, en: Group}, heading: true}
 %s
+figures:
+  - {id: toil, name: {zh: 工时, en: Toil}, counts: volunteer-hours, yellow: {from: 1}}
 overviews:
+  - {id: toils, name: {zh: 工时, en: Toil}, icon: star, tables: [{id: all, name: {zh: 全部, en: All}, figures: [toil]}]}
   - {id: ranked, name: {zh: 排名, en: Ranked}, icon: star, contest: true, ranked_by: attendance,
      tables: [{id: all, name: {zh: 全部, en: All}, figures: [attendance]}]}
 """ % ("\n".join("      - {figure: attendance, name: {zh: '%s', en: x}}" % name for name in TRAPS + [RARE]),
@@ -104,6 +107,17 @@ class FilesTest(unittest.TestCase):
             db.execute("INSERT INTO supplement(id, station, figure, grid, first_day, last_day, n, words, is_imported,"
                        " by, at) VALUES('s', 'demo', 'leaflets', 'g1', ?1, ?1, 300, '', 0, 'wang', 0)",
                        (day("2025-03-10"),))
+            # Of an activity and a grid that content has no more, and before g4 was made.
+            note_event(db, "former.2022-05-04", 3)
+            db.execute("UPDATE recap SET grid = 'g1' WHERE programme = 'former'")
+            db.execute("INSERT INTO volunteer_hours VALUES('v', 'former.2022-05-04', ?, 58)", (day("2022-05-04"),))
+            for grid, n in (("g1", 1), ("g2", 2), ("g3", 3), ("former", 4)):
+                db.execute("INSERT INTO supplement(id, station, figure, grid, first_day, last_day, n, words, is_imported,"
+                           " by, at) VALUES(?1, 'demo', 'residents', ?1, ?2, ?2, ?3, '', 1, 'wang', 0)",
+                           (grid, day("2022-04-30"), n))
+            db.executemany("INSERT INTO census(station, day, figure, grid, n) VALUES('demo', ?, ?, ?, ?)",
+                           [(day("2022-05-31"), *row) for row in (("residents", "", 9), ("residents", "g1", 5),
+                                                                  ("residents", "g2", 4), ("women", "g3", 0))])
         cls.hub.start()
 
     def make(self, paper, ending_, months="2025-03", *more):
@@ -213,9 +227,20 @@ class FilesTest(unittest.TestCase):
         self.assertEqual(told, {ticket: kind for ticket, kind in kinds.items()
                                 if kind not in DISCREET})
         self.assertTrue(all(row["类别"] for row in rows))
-        self.assertNotRegex(str(rows), RESIDENT + "|13812345678|mediation|调解")
+        self.assertNotRegex(str(rows), RESIDENT + "|13812345678|mediation|调解|former")
         for paper in ("rows/residents", "rows/visits"):
             self.assertEqual(self.hub.ctl("report", paper, "x.csv", "--station", "demo", check=False).returncode, 2)
+
+    def test_when_content_has_changed(self):
+        for months, want in (("2022-04", ["1", "2", "3", "", "10"]), ("2022-05", ["5", "4", "0", "", "9"])):
+            rows = self.table("overview/portrait", months)
+            self.assertEqual([row["数值"] for row in rows if row["指标代码"] == "residents"], want)
+        rows = self.table("events", "2022-05") + self.table("rows/events", "2022-05")
+        self.assertEqual([row["类别代码"] for row in rows], ["", ""])
+
+    def test_hours_are_coloured_as_shown_and_listed_so_that_they_add_up(self):
+        self.assertRegex(str(self.table("overview/toils", "2022-05")[0]), r"'1\.0'.*'黄")
+        self.assertEqual([row["数值"] for row in self.table("rows/toil", "2022-05")], ["0.9667"])
 
     def test_a_failure_gives_no_paper(self):
         broken = self.folder / "broken.db"
