@@ -1,6 +1,7 @@
 /* The form for an amount that passed no terminal:
  * supplement/new/FIGURE[/GRID/DATE/SOURCE/HALF/WAS[/STEP[/UNTIL]]]. SOURCE is a ready phrase's
- * number or "typed"; HALF is 1 for half an hour more; WAS is the supplement that is corrected. */
+ * number or "typed"; FIGURE "_" asks for it; a DATE to come is today; HALF is 1 for half an hour
+ * more; WAS is the supplement that is corrected. */
 #include <string.h>
 
 #include <jansson.h>
@@ -70,13 +71,19 @@ static const char *grid_offered(struct ledger_call *call)
     return NULL;
 }
 
+static day_number day_asked(const struct ledger_call *call)
+{
+    day_number today = day_of_instant(call->now), day = today;
+    return teams_day_parse(call->args[DATE], &day) && day <= today ? day : today;
+}
+
 static bool fill(struct ledger_call *call, struct form *form)
 {
     const char *const *args = call->args;
-    day_number today = day_of_instant(call->now);
     *form = (struct form){
         .figure = catalogue_find_figure(call->catalogue, call->station, args[FIGURE]),
         .grid = args[GRID],
+        .day = day_asked(call),
         .source = args[SOURCE][0] != '\0' && strlen(args[SOURCE]) < sizeof SOURCE_TYPED
                       ? args[SOURCE]
                       : NONE};
@@ -86,9 +93,6 @@ static bool fill(struct ledger_call *call, struct form *form)
     if (supplement_grid(call->catalogue, call->station, form->grid) == NULL ||
         !ledger_may(call, RIGHT_CARE, form->grid)) {
         form->grid = grid_offered(call);
-    }
-    if (!teams_day_parse(args[DATE], &form->day) || form->day > today) {
-        form->day = today;
     }
     form->has_half = is_of_hours(form) && str_equal(args[HALF], "1");
     return args[WAS][0] == '\0' || str_equal(args[WAS], NONE) ||
@@ -126,20 +130,29 @@ static void put_choice(struct ledger_call *call, const char *id, const char *lab
 
 /* ---- its steps ---- */
 
+const char *supplement_new_path(struct ledger_call *call, day_number day)
+{
+    return LP(call, "supplement/new/" NONE "/" NONE "/%s", teams_date(call, day));
+}
+
 static bool show_figures(struct ledger_call *call)
 {
+    day_number day = day_asked(call);
     ledger_title(call, LT(call, MSG_SUPPLEMENT_WHAT), NULL);
+    call->page.up =
+        LP(call, "supplement/%s", months_word(months_around(day, A_MONTH), call->arena));
     for (size_t i = 0, n = 0; i < call->catalogue->figures_len; i++) {
         const struct figure *figure = &call->catalogue->figures[i];
         if (catalogue_find_figure(call->catalogue, call->station, figure->id) == figure &&
             supplement_is_by_hand(figure)) {
-            ledger_add(call, (struct outline_part){
-                                 .kind = OUTLINE_TOOL,
-                                 .id = strlen(figure->id) < CONTENT_ID_SIZE - sizeof "add."
-                                           ? LP(call, "add.%s", figure->id)
-                                           : LP(call, "add_%zu", ++n),
-                                 .label = text_in(figure->name, call->lang),
-                                 .go = LP(call, "supplement/new/%s", figure->id)});
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                                   .id = strlen(figure->id) <
+                                                                 CONTENT_ID_SIZE - sizeof "add."
+                                                             ? LP(call, "add.%s", figure->id)
+                                                             : LP(call, "add_%zu", ++n),
+                                                   .label = text_in(figure->name, call->lang),
+                                                   .go = LP(call, "supplement/new/%s/" NONE "/%s",
+                                                            figure->id, teams_date(call, day))});
         }
     }
     return true;
@@ -207,11 +220,10 @@ static void put_counted(struct ledger_call *call, const struct form *form)
         count_amount(count_begin(call->store, call->keys, call->station, call->now, call->arena),
                      form->figure, month, is_of_grid ? IN_GRID(form->grid) : WHOLE_STATION);
     if (amount.is_known && amount.n > 0 && form->was.id == NULL) {
-        ledger_note(
-            call, OUTLINE_INFO,
-            LF(call, MSG_SUPPLEMENT_COUNTED, months_words(month, call->lang, call->arena),
-               supplement_amount_words(form->figure, amount.n, call->lang, call->arena)),
-            LT(call, MSG_SUPPLEMENT_COUNTED_LINE));
+        ledger_note(call, OUTLINE_INFO,
+                    LF(call, MSG_SUPPLEMENT_COUNTED, months_words(month, call->lang, call->arena),
+                       supplement_amount_words(form->figure, amount.n, call->lang, call->arena)),
+                    LT(call, MSG_SUPPLEMENT_COUNTED_LINE));
     }
 }
 
@@ -277,8 +289,8 @@ static void show_form(struct ledger_call *call, const struct form *form)
     int64_t n = number_of(call, form);
     n = is_of_hours(form) ? n * HOUR_MINUTES + (form->has_half ? HOUR_MINUTES / 2 : 0) : n;
     ledger_title(call, text_in(form->figure->name, call->lang), LT(call, MSG_SUPPLEMENT_TITLE));
-    call->page.up =
-        form->was.id != NULL ? LP(call, "supplement/one/%s", form->was.id) : "supplement/new";
+    call->page.up = form->was.id != NULL ? LP(call, "supplement/one/%s", form->was.id)
+                                         : supplement_new_path(call, form->day);
     put_counted(call, form);
     put_answer(call, form, "amount", MSG_SUPPLEMENT_HOW_MANY,
                n > 0 ? supplement_amount_words(form->figure, n, call->lang, call->arena)
@@ -286,7 +298,12 @@ static void show_form(struct ledger_call *call, const struct form *form)
     if (is_of_hours(form)) {
         struct form next = *form;
         next.has_half = !form->has_half;
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL, .id = "supplement.half", .label = LT(call, MSG_SUPPLEMENT_HALF), .state = form->has_half ? OUTLINE_CHOSEN : OUTLINE_PLAIN, .go = path_of(call, next, "")});
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_TOOL,
+                                         .id = "supplement.half",
+                                         .label = LT(call, MSG_SUPPLEMENT_HALF),
+                                         .state = form->has_half ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                                         .go = path_of(call, next, "")});
     }
     put_answer(call, form, "day", MSG_RECAP_WHEN, teams_day(call, form->day));
     put_answer(call, form, "grid", MSG_SUPPLEMENT_GRID,
@@ -306,7 +323,7 @@ bool supplement_form_show(struct ledger_call *call)
         call->page.up = "supplement";
         return true;
     }
-    if (call->args[FIGURE][0] == '\0') {
+    if (call->args[FIGURE][0] == '\0' || str_equal(call->args[FIGURE], NONE)) {
         return show_figures(call);
     }
     if (!fill(call, &form)) {

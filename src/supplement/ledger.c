@@ -86,10 +86,10 @@ static bool show_months(struct ledger_call *call)
         (int64_t)LEDGER_PARTS_MAX);
     while (query_next(query)) {
         struct supplement one = supplement_read(query, call->arena);
-        const char *parts[] = {supplement_days_words(one.first, one.last, call->lang, call->arena),
-                               grid_of(call, &one),
-                               LP(call, "%s %s", who(call, one.by),
-                                  text_date(call->arena, call->lang, one.at))};
+        const char *parts[] = {
+            supplement_days_words(one.first, one.last, call->lang, call->arena),
+            grid_of(call, &one),
+            LP(call, "%s %s", who(call, one.by), text_date(call->arena, call->lang, one.at))};
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_ROW,
                              .id = LP(call, "supplement.%zu", ++n),
@@ -102,7 +102,8 @@ static bool show_months(struct ledger_call *call)
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_SUPPLEMENT_NONE),
                     LT(call, MSG_SUPPLEMENT_NONE_DO));
     }
-    teams_lead(call, OUTLINE_MAIN, "supplement.add", MSG_SUPPLEMENT_ADD, "supplement/new");
+    teams_lead(call, OUTLINE_MAIN, "supplement.add", MSG_SUPPLEMENT_ADD,
+               supplement_new_path(call, months.last));
     return true;
 }
 

@@ -16,6 +16,8 @@ extern const struct ledger supplement_ledger;
 
 /* ---- form.c ---- */
 bool supplement_form_show(struct ledger_call *call);
+/* The path at which one is added for this day, or for today where that is still to come. */
+const char *supplement_new_path(struct ledger_call *call, day_number day);
 /* The path of the form that corrects one that was entered by hand. */
 const char *supplement_form_path(struct ledger_call *call, const struct supplement *one);
 
