@@ -15,6 +15,7 @@
 #define A4_LONG 841.89
 #define MARGIN 50.0
 #define TEXT_SIZE 9.5
+#define SQUEEZE 0.9 /* columns are made so narrow before a table is cut: twelve grids fit */
 #define SMALL_SIZE 8.5
 #define LINE_HEIGHT 14.0
 #define PAD_X 3.5
@@ -174,12 +175,16 @@ static struct strip strip_from(struct pages *pages, const struct paper_block *bl
     const struct paper_table *table = &block->table;
     struct strip strip = {.table = table,
                           .columns = arena_array(pages->arena, table->columns_len, sizeof(size_t))};
-    double ems = 0;
+    double ems = 0, all = 0;
+    for (size_t i = 0; i < table->columns_len; i++) {
+        all += table->columns[i].em;
+    }
+    bool is_whole = all * TEXT_SIZE * SQUEEZE <= pages->width;
     for (size_t i = 0; i < table->columns_len; i++) {
         if (i >= table->head_columns && i < from) {
             continue;
         }
-        if (i > from && (ems + table->columns[i].em) * TEXT_SIZE > pages->width) {
+        if (!is_whole && i > from && (ems + table->columns[i].em) * TEXT_SIZE > pages->width) {
             break;
         }
         ems += table->columns[i].em;

@@ -223,7 +223,8 @@ static const char *tab_name(struct book *book, const char *wanted)
                : NULL;
 }
 
-static void set_up(struct book *book, const struct paper_sheet *sheet)
+/* Returns over how many pages it goes across. */
+static int set_up(struct book *book, const struct paper_sheet *sheet)
 {
     enum { PAGE_EM = 90 }; /* wider than this is not shrunk onto one page */
     lxw_worksheet *worksheet = book->worksheet;
@@ -244,6 +245,7 @@ static void set_up(struct book *book, const struct paper_sheet *sheet)
     worksheet_fit_to_pages(worksheet, across, 0);
     worksheet_center_horizontally(worksheet);
     check(book, worksheet_set_footer(worksheet, "&C&P / &N"));
+    return across;
 }
 
 static void put_sheet(struct book *book, const struct paper_sheet *sheet, const char *made)
@@ -252,9 +254,10 @@ static void put_sheet(struct book *book, const struct paper_sheet *sheet, const 
     for (const struct paper_block *block = sheet->first; block != NULL; block = block->next) {
         tables += block->kind == BLOCK_TABLE;
     }
-    set_up(book, sheet);
-    put_line(book, sheet->title, plain(16, LXW_ALIGN_CENTER, true));
-    put_line(book, sheet->line, plain(TEXT_PT, LXW_ALIGN_CENTER, false));
+    /* The middle of a very wide sheet is out of sight, and where its pages are cut. */
+    uint8_t align = set_up(book, sheet) > 1 ? LXW_ALIGN_LEFT : LXW_ALIGN_CENTER;
+    put_line(book, sheet->title, plain(16, align, true));
+    put_line(book, sheet->line, plain(TEXT_PT, align, false));
     if (sheet->left != NULL && sheet->right != NULL) {
         put_line(book, arena_printf(book->arena, "%s    %s", sheet->left, sheet->right),
                  plain(TEXT_PT, LXW_ALIGN_LEFT, false));
