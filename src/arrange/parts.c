@@ -234,6 +234,34 @@ static void put_days(const struct canvas *canvas, struct column *column,
 }
 
 /* One that leads somewhere is a row. */
+/* Up to and with the end of its first sentence, or of a part of one. */
+static size_t sentence_len(const char *text)
+{
+    static const char *const ends[] = {". ", "; ", "\xe3\x80\x82", "\xef\xbc\x9b"};
+    size_t len = strlen(text);
+    for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
+        const char *at = strstr(text, ends[i]);
+        if (at != NULL && (size_t)(at - text) < len) {
+            len = (size_t)(at - text) + strlen(ends[i]);
+        }
+    }
+    return len;
+}
+
+/* A note that is higher than a page goes on in the next column. */
+static void put_long_note(const struct canvas *canvas, struct column *column,
+                          const struct outline_part *part)
+{
+    column_section(column, part->label, NULL);
+    for (const char *at = part->line; at[0] != '\0'; at += sentence_len(at)) {
+        column_text(column,
+                    &(struct text_block){.utf8 = arena_strndup(canvas->arena, at, sentence_len(at)),
+                                         .type = TYPE_BODY,
+                                         .role = ROLE_TEXT,
+                                         .ink = canvas->app->style.ink});
+    }
+}
+
 static void put_note(const struct canvas *canvas, struct column *column,
                      const struct outline_part *part)
 {
@@ -241,7 +269,12 @@ static void put_note(const struct canvas *canvas, struct column *column,
     if (part->id != NULL && strcmp(part->id, STUDIO_DRAG_HINT) == 0) {
         banner.title = T(canvas, MSG_STUDIO_HINT_LIST);
     }
-    column_banner(column, &banner);
+    if (part->line != NULL && !part->is_personal &&
+        column_height(column, widget_banner, &banner) > column->box.h) {
+        put_long_note(canvas, column, part);
+    } else {
+        column_banner(column, &banner);
+    }
     if (part->go != NULL) {
         struct chip chip = {
             .tap = part_tap_of(part), .label = T(canvas, MSG_STUDIO_MEND), .icon = "pen"};

@@ -163,6 +163,14 @@ static void put_rows(const struct figure_page *page)
 
 /* ---- the page ---- */
 
+/* What is added from here is of this grid and of these months. */
+static const char *adding_path(const struct figure_page *page)
+{
+    char date[DATE_TEXT_SIZE];
+    date_write(page->view->months.last, date);
+    return LP(page->view->call, "supplement/new/%s/%s/%s", page->figure->id, page->step, date);
+}
+
 static void offer_tools(const struct figure_page *page)
 {
     struct ledger_call *call = page->view->call;
@@ -185,15 +193,40 @@ static void offer_tools(const struct figure_page *page)
                                                .id = "figure.add",
                                                .icon = "plus",
                                                .label = LT(call, MSG_FIGURES_ADD),
-                                               .go = LP(call, "supplement/new/%s", figure->id)});
+                                               .go = adding_path(page)});
     }
 }
 
-static void put_fact(struct ledger_call *call, enum msg label, const char *line)
+/* A share's rows are only those above the line; this leads to those below it. */
+static void put_whole(const struct figure_page *page)
 {
-    if (line != NULL) {
+    struct figures_view *view = page->view;
+    struct ledger_call *call = view->call;
+    const struct figure *whole =
+        catalogue_find_figure(call->catalogue, call->station, page->figure->share_of);
+    if (whole != NULL) {
+        struct amount amount = count_amount(view->count, whole, view->months, page->region);
         ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_FACT, .label = LT(call, label), .line = line});
+                             .kind = OUTLINE_ROW,
+                             .id = "figure.whole",
+                             .label = LF(call, MSG_FIGURES_WHOLE, text_in(whole->name, call->lang)),
+                             .line = view_amount(view, whole, amount),
+                             .go = LP(call, "%s/one/%s/%s/0%s", view->base, whole->id, page->step,
+                                      page->back)});
+    }
+}
+
+/* A definition is too long to stand beside its label on a small glass. */
+static void put_definition(const struct figure_page *page)
+{
+    struct ledger_call *call = page->view->call;
+    const char *rules = figure_rules_words(page->figure, call->lang, call->arena);
+    ledger_note(call, OUTLINE_INFO, LT(call, MSG_FIGURES_DEFINITION),
+                figure_definition(call->catalogue, page->figure, call->lang, call->arena));
+    if (rules != NULL) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_FACT,
+                                               .label = LT(call, MSG_FIGURES_COLOURS),
+                                               .line = rules});
     }
 }
 
@@ -220,7 +253,10 @@ bool view_show_figure(struct figures_view *view)
     struct amount amount = count_amount(view->count, page.figure, view->months, page.region);
     view_begin(view, text_in(page.figure->name, call->lang),
                LP(call, "/one/%s/%s/0%s", page.figure->id, page.step, page.back));
-    call->page.up = LP(call, "%s%s", view->base, page.back);
+    /* From a form the way back is a whole path: its months may be others. */
+    call->page.up = str_equal(call->args[ARG_BACK], "reports")
+                        ? page.back + 1
+                        : LP(call, "%s%s", view->base, page.back);
     offer_tools(&page);
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_ROW,
@@ -232,9 +268,8 @@ bool view_show_figure(struct figures_view *view)
                          .tag = amount.attention != ATTENTION_NONE
                                     ? attention_words(amount.attention, call->lang)
                                     : NULL});
-    put_fact(call, MSG_FIGURES_DEFINITION,
-             figure_definition(call->catalogue, page.figure, call->lang, call->arena));
-    put_fact(call, MSG_FIGURES_COLOURS, figure_rules_words(page.figure, call->lang, call->arena));
+    put_whole(&page);
+    put_definition(&page);
     put_rows(&page);
     return true;
 }

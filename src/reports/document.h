@@ -20,6 +20,7 @@ struct paper_cell {
     bool is_supplemented;
     enum attention attention;
     const char *attention_word; /* for copies in black and white; NULL: it has none */
+    const char *opens;          /* the ledger's page of what it counts; NULL: none */
 };
 
 struct paper_row {

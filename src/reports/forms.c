@@ -177,6 +177,18 @@ static struct line line_of(struct making *making, const struct report_row *row)
     return line;
 }
 
+/* NULL: no page is of these months. */
+static const char *page_of(struct making *making, const struct figure *figure,
+                           const struct scope *scope)
+{
+    const char *word = months_word(scope->months, making->arena);
+    struct months named;
+    return months_parse(word, &named) && months_equal(named, scope->months)
+               ? arena_printf(making->arena, "figures/%s/one/%s/%s/0", word, figure->id,
+                              scope->grid != NULL ? scope->grid->id : "_")
+               : NULL;
+}
+
 /* 红黄蓝 are the station's own business: the street's form has no place for them. */
 static struct paper_cell form_cell(struct making *making, const struct line *line,
                                    const struct scope *scope)
@@ -186,7 +198,9 @@ static struct paper_cell form_cell(struct making *making, const struct line *lin
     }
     struct amount amount = amount_in(making, line->figure, scope);
     amount.attention = ATTENTION_NONE;
-    return put_amount(making, line, scope, amount);
+    struct paper_cell cell = put_amount(making, line, scope, amount);
+    cell.opens = amount.is_known ? page_of(making, line->figure, scope) : NULL;
+    return cell;
 }
 
 static void put_down(struct making *making, const struct report *report, struct scopes scopes)
@@ -261,6 +275,20 @@ static void put_across(struct making *making, const struct report *report, struc
     }
 }
 
+/* Whoever adds up the grids then misses what lies in none. */
+static bool has_total(struct scopes scopes)
+{
+    for (size_t i = 0; i < scopes.n; i++) {
+        for (size_t k = 0; scopes.all[i].grid == NULL && k < scopes.n; k++) {
+            if (scopes.all[k].grid != NULL &&
+                months_equal(scopes.all[k].months, scopes.all[i].months)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 enum status form_make(struct making *making)
 {
     const struct report *report =
@@ -271,7 +299,11 @@ enum status form_make(struct making *making)
     making_sheet_of_months(making, making_copy(making, report->name))->line =
         making_copy(making, report->line);
     begin_list(making, false);
-    (report->is_across ? put_across : put_down)(making, report, scopes_of(making, report));
+    struct scopes scopes = scopes_of(making, report);
+    (report->is_across ? put_across : put_down)(making, report, scopes);
+    if (has_total(scopes)) {
+        making_note(making, MT(making, MSG_PAPER_NOTE_TOTAL));
+    }
     making_legend(making);
     const char **signs = arena_array(making->arena, report->signs_len, sizeof *signs);
     for (size_t i = 0; i < report->signs_len; i++) {
@@ -382,7 +414,7 @@ enum status overview_make(struct making *making)
     if (is_ranked && scopes.all[0].grid != NULL) {
         put_ranks(making, overview, scopes);
     }
-    if (!overview->is_contest && scopes.n > 1) {
+    if (has_total(scopes)) {
         making_note(making, MT(making, MSG_PAPER_NOTE_TOTAL));
     }
     making_legend(making);

@@ -15,6 +15,7 @@
 #include "teams/recap.h"
 
 enum { CELLS_MOST = 200 /* of one part of a form */ };
+enum { HANDING_IN_DAYS = 10 /* at a month's start, when papers are of the one before */ };
 
 static void lead(struct ledger_call *call, const struct paper_order *order, const char *tail,
                  struct outline_part row)
@@ -32,7 +33,16 @@ static void lead(struct ledger_call *call, const struct paper_order *order, cons
 
 static const char *months_of(struct ledger_call *call, const struct paper_order *order)
 {
-    return months_words(order->months, call->lang, call->arena);
+    const char *words = months_words(order->months, call->lang, call->arena);
+    return order->months.last >= day_of_instant(call->now) ? LF(call, MSG_FIGURES_SO_FAR, words)
+                                                           : words;
+}
+
+static struct months months_asked(const struct ledger_call *call)
+{
+    return call->args[0][0] != '\0'
+               ? figures_months(call, call->args[0])
+               : months_around(day_of_instant(call->now) - HANDING_IN_DAYS, A_MONTH);
 }
 
 static void offer_months(struct ledger_call *call, const struct paper_order *order)
@@ -164,10 +174,11 @@ static bool show_figures(struct ledger_call *call, const struct paper_order *ord
 
 /* ---- one paper ---- */
 
-/* Its heads of rows are one cell here. A heading has only that. */
+/* Its heads of rows are one cell here. A heading has only that. `number` 0: the head. */
 static void put_cells(struct ledger_call *call, const struct paper_table *table,
-                      const struct paper_row *row, bool is_head)
+                      const struct paper_row *row, size_t number)
 {
+    bool is_head = number == 0;
     size_t heads = table->head_columns;
     const struct paper_cell *name = &row->cells[heads > 1 ? heads - 2 : 0];
     const char *code = heads > 2 && !name->is_joined && !is_head ? row->cells[0].text : "";
@@ -185,12 +196,18 @@ static void put_cells(struct ledger_call *call, const struct paper_table *table,
         if (below != NULL) {
             *below++ = '\0';
         }
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_CELL,
-                                               .column = (int)(i - heads + 1),
-                                               .label = text,
-                                               .line = cell->is_supplemented
-                                                           ? LT(call, MSG_PAPER_SUPPLEMENT)
-                                                           : unit});
+        const char *go = cell->opens != NULL
+                             ? LP(call, "%s/%s/form/%s", cell->opens, call->page.up, call->args[2])
+                             : NULL;
+        go = go != NULL && strlen(go) >= LEDGER_PATH_SIZE ? cell->opens : go;
+        ledger_add(call,
+                   (struct outline_part){
+                       .kind = OUTLINE_CELL,
+                       .column = (int)(i - heads + 1),
+                       .id = go != NULL ? LP(call, "cell.%zu.%zu", number, i - heads + 1) : NULL,
+                       .go = go,
+                       .label = text,
+                       .line = cell->is_supplemented ? LT(call, MSG_FIGURES_SUPPLEMENTED) : below});
     }
 }
 
@@ -213,11 +230,22 @@ static void put_form(struct ledger_call *call, const struct paper_order *order,
     for (const struct paper_row *row = table->first; row != NULL; row = row->next, n++) {
         if (n + 1 == table->head_rows ||
             (n >= table->head_rows && (n - table->head_rows) / each + 1 == (size_t)part)) {
-            put_cells(call, table, row, n < table->head_rows);
+            put_cells(call, table, row, n + 1 - table->head_rows);
         }
     }
     if (wide > OUTLINE_COLUMNS_MAX) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_PAPER_TOO_WIDE), NULL);
+    }
+}
+
+/* Of the notes on paper that about totals: the others explain signs which stand here as words. */
+static void put_notes(struct ledger_call *call, const struct paper_sheet *sheet)
+{
+    const char *note = LT(call, MSG_PAPER_NOTE_TOTAL);
+    for (const struct paper_block *block = sheet->first; block != NULL; block = block->next) {
+        if (block->kind == BLOCK_NOTE && str_equal(block->words[0], note)) {
+            ledger_note(call, OUTLINE_INFO, note, NULL);
+        }
     }
 }
 
@@ -283,6 +311,7 @@ static bool show_paper(struct ledger_call *call, struct paper_order *order)
     }
     if (order->kind == PAPER_FORM) {
         put_form(call, order, &sheet->first->table);
+        put_notes(call, sheet);
     } else if (order->kind == PAPER_EVENT) {
         struct recap recap;
         bool is_noted =
@@ -309,7 +338,7 @@ static bool show(struct ledger_call *call)
                                 .station = call->station,
                                 .now = call->now,
                                 .lang = call->lang,
-                                .months = figures_months(call, call->args[0])};
+                                .months = months_asked(call)};
     call->page.up = LP(call, REPORTS_WORD "/%s", months_word(order.months, call->arena));
     if (id[0] == '\0') {
         return page[0] == '\0'             ? show_all(call, &order)
