@@ -85,6 +85,11 @@ bool figure_knows_buildings(const struct figure *figure)
     return measure_row(figure->measure)->lies == IN_BUILDINGS;
 }
 
+bool figure_counts_people(const struct figure *figure)
+{
+    return measure_row(figure->measure)->is_of_people;
+}
+
 /* ---- which rows are a figure's ---- */
 
 /* What it names, and all that is of a category or an occasion among that. */
@@ -142,8 +147,7 @@ static void add_part(const struct count *count, struct sum *sum, const struct co
                             &sum->parts[count->grids.n + 1]};
     for (size_t i = 0; i < 2; i++) {
         parts[i]->n += row->n;
-        parts[i]->is_supplemented =
-            parts[i]->is_supplemented || row->is_supplement || row->is_imported;
+        parts[i]->is_supplemented = parts[i]->is_supplemented || counted_is_by_hand(row);
     }
 }
 
@@ -154,7 +158,8 @@ static void choose_rows(struct count *count, const struct figure *figure,
     const char *household = "";
     for (size_t i = 0; i < reading->n; i++) {
         const struct counted *row = &reading->rows[i];
-        if ((figure->has_age && (row->age < figure->age_from || row->age > figure->age_to)) ||
+        if ((row->traits & reading->needs) != reading->needs ||
+            (figure->has_age && (row->age < figure->age_from || row->age > figure->age_to)) ||
             (figure->sex[0] != '\0' && row->sex != figure->sex[0]) ||
             (subjects.len > 0 && !is_among(row->subject, subjects)) ||
             (figure->measure == MEASURE_HOUSEHOLDS && str_equal(row->household, household))) {

@@ -37,6 +37,8 @@ enum figure_unit figure_unit(const struct figure *figure);
 /* Whether what it counts lies in grids at all, and in buildings. */
 bool figure_knows_grids(const struct figure *figure);
 bool figure_knows_buildings(const struct figure *figure);
+/* Its rows are people of the register: below the grid they are for who looks after that. */
+bool figure_counts_people(const struct figure *figure);
 
 struct amount {
     /* False: a stock of which nothing was kept then, a flow of before the station began, a share of
@@ -52,6 +54,12 @@ struct amount count_amount(struct count *count, const struct figure *figure, str
 /* Of a ranked contest: each grid's rank from 1, in the order of count_grids. Equals share one. */
 const int *count_ranks(struct count *count, const struct overview *overview, struct months months);
 
+enum counted_trait {
+    COUNTED_IMPORTED = 1, /* an event of an office's table */
+    COUNTED_IN_TIME = 2,  /* this and the rest: a settled matter */
+    COUNTED_RATED = 4,
+    COUNTED_SATISFIED = 8,
+};
 /* One thing that is counted. Texts are never NULL. */
 struct counted {
     day_number day; /* 0 of a stock that has none */
@@ -66,8 +74,13 @@ struct counted {
     char sex;               /* … 'f', 'm' or 0 */
     bool is_supplement;     /* `ref` is its id then */
     bool is_of_former_grid; /* … and it names a grid that content has no more */
-    bool is_imported;       /* an event of an office's table */
+    unsigned traits;        /* of enum counted_trait */
 };
+/* It passed no terminal, and is marked wherever it counts. */
+static inline bool counted_is_by_hand(const struct counted *row)
+{
+    return row->is_supplement || (row->traits & COUNTED_IMPORTED) != 0;
+}
 struct counted_rows {
     const struct counted **all; /* the latest first */
     size_t n;
@@ -82,6 +95,9 @@ struct counted_rows count_rows(struct count *count, const struct figure *figure,
 int64_t minutes_as_shown(int64_t minutes);
 /* 1204, 12.5, 96.0%, or a dash; without unit or sign of a supplement. */
 const char *amount_number(const struct figure *figure, struct amount amount, struct arena *arena);
+/* 12 人 */
+const char *amount_words(const struct figure *figure, struct amount amount, enum lang lang,
+                         struct arena *arena);
 /* 人, 小时, % */
 const char *figure_unit_words(const struct figure *figure, enum lang lang);
 /* 口径: what is counted and what is not, with its filters. */

@@ -1,5 +1,6 @@
 #include "figures/measure.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -59,8 +60,7 @@ const struct reading *measure_read(struct count *count, enum measure measure, st
 
 /* ---- by one statement ----
  * Each is given the station; a flow's also its first second and the one behind its last, a stock's
- * now. It answers with day, amount, grid, subject, ref, words, estate, building and whether it was
- * imported. */
+ * now. It answers with day, amount, grid, subject, ref, words, estate, building and traits. */
 
 #define DAY(at) "(" at " + 28800) / 86400"
 #define WITHIN(at) " AND " at " >= ?2 AND " at " < ?3"
@@ -92,7 +92,7 @@ static void add_rows(struct reading *reading, const char *first,
                               .words = keep(reading, query, 5),
                               .estate = keep(reading, query, 6),
                               .building = (int32_t)query_int(query, 7),
-                              .is_imported = query_int(query, 8) != 0};
+                              .traits = (unsigned)query_int(query, 8)};
         if (amend != NULL) {
             amend(count, &row);
         }
@@ -124,13 +124,31 @@ static void read_requests(struct reading *reading)
     json_decref(hidden);
 }
 
+/* A table has several of these, and a year's matters are read once for all. */
+static void read_of_settled(struct reading *reading)
+{
+    const struct reading *all = measure_read(reading->count, MEASURE_SETTLED, reading->months);
+    reading->needs = reading->measure == MEASURE_SETTLED_IN_TIME ? COUNTED_IN_TIME
+                     : reading->measure == MEASURE_RATED         ? COUNTED_RATED
+                                                                 : COUNTED_SATISFIED;
+    reading->rows = all->rows;
+    reading->n = all->n;
+}
+
 #define REQUESTS(at) "SELECT " DAY(at) ", 1, r.grid, r.kind, r.ticket, ''" NOWHERE " FROM request r"
 #define OPEN                                                                                       \
     REQUESTS("r.filed_at")                                                                         \
     " WHERE r.kiosk" KIOSKS " AND r.closed_at IS NULL AND r.state <> 'provisional'"
-#define SETTLED                                                                                    \
-    REQUESTS("r.closed_at")                                                                        \
-    " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at") " AND r.state IN('done', 'confirmed')"
+#define SETTLED                                                                                                \
+    "SELECT " DAY(                                                                                             \
+        "r.closed_at") ", 1, r.grid, r.kind, r.ticket, '', '', 0,"                                             \
+                       " CASE WHEN r.due_at = 0 OR r.closed_at <= r.due_at THEN 2 ELSE 0 END"                  \
+                       " + CASE WHEN r.rating >= 4 THEN 12 WHEN r.rating > 0 THEN 4 ELSE 0 END FROM request r" \
+                       " WHERE r.kiosk" KIOSKS WITHIN(                                                         \
+                           "r.closed_at") " AND r.state IN('done', 'confirmed')"
+static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 4 &&
+                  COUNTED_SATISFIED == 8,
+              "as the statements have them");
 #define FILED                                                                                      \
     REQUESTS("r.filed_at")                                                                         \
     " WHERE r.kiosk" KIOSKS WITHIN("r.filed_at") " AND r.state <> 'provisional'"
@@ -325,10 +343,9 @@ const struct measure_row *measure_row(enum measure measure)
         [MEASURE_VOLUNTEERS] = {.read = read_plain, .sql = VOLUNTEERS},
         [MEASURE_FILED] = OF_REQUESTS(FILED),
         [MEASURE_SETTLED] = OF_REQUESTS(SETTLED),
-        [MEASURE_SETTLED_IN_TIME] =
-            OF_REQUESTS(SETTLED " AND (r.due_at = 0 OR r.closed_at <= r.due_at)"),
-        [MEASURE_RATED] = OF_REQUESTS(SETTLED " AND r.rating > 0"),
-        [MEASURE_SATISFIED] = OF_REQUESTS(SETTLED " AND r.rating >= 4"),
+        [MEASURE_SETTLED_IN_TIME] = {read_of_settled, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_RATED] = {read_of_settled, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_SATISFIED] = {read_of_settled, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
         [MEASURE_ORDERED] = OF_REQUESTS(ORDERED),
         [MEASURE_VISITS] = {read_plain, CARED("seen"), IN_BUILDINGS, "care/file/", true},
         [MEASURE_CALLS] = {read_plain, CARED("phoned"), IN_BUILDINGS, "care/file/", true},

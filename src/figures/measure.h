@@ -27,6 +27,7 @@ struct reading {
     instant from, until; /* the same; until is the first second behind them */
     struct counted *rows;
     size_t n, room;
+    unsigned needs; /* traits, of which a row has all or is not its own */
     struct reading *next;
 };
 

@@ -21,10 +21,6 @@ const char *view_amount(const struct figures_view *view, const struct figure *fi
                         struct amount amount)
 {
     struct ledger_call *call = view->call;
-    const char *number = amount_number(figure, amount, call->arena),
-               *unit = figure_unit_words(figure, call->lang);
-    if (amount.is_known && figure_unit(figure) != UNIT_PERMILLE && unit[0] != '\0') {
-        number = LP(call, "%s %s", number, unit);
-    }
+    const char *number = amount_words(figure, amount, call->lang, call->arena);
     return amount.is_supplemented ? LF(call, MSG_FIGURES_WITH_SUPPLEMENT, number) : number;
 }

@@ -45,6 +45,17 @@ const char *figure_unit_words(const struct figure *figure, enum lang lang)
     }
 }
 
+const char *amount_words(const struct figure *figure, struct amount amount, enum lang lang,
+                         struct arena *arena)
+{
+    const char *number = amount_number(figure, amount, arena),
+               *unit = figure_unit_words(figure, lang);
+    /* English units are plurals. */
+    bool is_bare = !amount.is_known || figure_unit(figure) == UNIT_PERMILLE || unit[0] == '\0' ||
+                   (lang != LANG_ZH && str_equal(number, "1"));
+    return is_bare ? number : arena_printf(arena, "%s %s", number, unit);
+}
+
 const char *attention_words(enum attention attention, enum lang lang)
 {
     static const enum msg words[] = {[ATTENTION_BLUE] = MSG_FIGURES_BLUE,

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "map/pages.h"
+#include "people/people.h"
 
 enum { LISTED_MAX = 60 };
 
@@ -31,11 +32,22 @@ static const struct grid *grid_of(const struct catalogue *catalogue, const struc
 }
 
 /* That a grid has too few of something says nothing of one of its buildings. */
-static bool has_rule(const struct figure *figure, int attention)
+static bool has_rule(const struct colours *colours, int attention)
 {
+    const struct figure *figure = colours->view->figure;
     return figure->thresholds[attention].kind == THRESHOLD_FROM ||
            (figure->thresholds[attention].kind == THRESHOLD_BELOW &&
-            (figure_unit(figure) == UNIT_PERMILLE || !figure_knows_buildings(figure)));
+            (figure_unit(figure) == UNIT_PERMILLE || !colours->is_by_building));
+}
+
+/* One in need in a building is nearly a name. */
+static bool goes_by_building(const struct map_view *view)
+{
+    bool may = figure_knows_buildings(view->figure);
+    for (size_t i = 0; may && figure_counts_people(view->figure) && i < view->pins.n; i++) {
+        may = people_may(view->call, view->pins.all[i].thing.estate->grid);
+    }
+    return may;
 }
 
 static struct colours colours_of(const struct map_view *view)
@@ -45,7 +57,7 @@ static struct colours colours_of(const struct map_view *view)
         count_begin(call->store, call->keys, call->station, call->now, call->arena);
     struct colours colours = {.view = view,
                               .all = arena_array(call->arena, view->pins.n, sizeof *colours.all),
-                              .is_by_building = figure_knows_buildings(view->figure)};
+                              .is_by_building = goes_by_building(view)};
     int64_t most = 0;
     for (size_t i = 0; i < view->pins.n && view->pins.all[i].thing.gate == NULL; i++) {
         struct map_thing thing = view->pins.all[i].thing;
@@ -62,7 +74,7 @@ static struct colours colours_of(const struct map_view *view)
         most = one->amount.is_known && one->amount.n > most ? one->amount.n : most;
     }
     for (int i = ATTENTION_BLUE; i < ATTENTION_COUNT; i++) {
-        colours.has_rules = colours.has_rules || has_rule(view->figure, i);
+        colours.has_rules = colours.has_rules || has_rule(&colours, i);
     }
     /* Whole hours and percents. */
     enum figure_unit unit = figure_unit(view->figure);
@@ -80,11 +92,8 @@ static const char *number_of(const struct map_view *view, int64_t n)
 static const char *with_unit(const struct map_view *view, struct amount amount)
 {
     struct ledger_call *call = view->call;
-    const char *number = amount_number(view->figure, amount, call->arena);
-    if (!amount.is_known || figure_unit(view->figure) == UNIT_PERMILLE) {
-        return number;
-    }
-    return LP(call, "%s %s", number, figure_unit_words(view->figure, call->lang));
+    const char *words = amount_words(view->figure, amount, call->lang, call->arena);
+    return amount.is_supplemented ? LF(call, MSG_FIGURES_WITH_SUPPLEMENT, words) : words;
 }
 
 /* Its colour and where it leads. */
@@ -118,7 +127,14 @@ static void add_pins(const struct colours *colours)
         part.id = LP(call, "pin.%s", map_thing_key(one->pin->thing, call->arena));
         part.label = view->map->estates.len > 1 ? map_thing_name(view, one->pin->thing)
                                                 : map_thing_label(view, one->pin->thing);
-        part.line = amount_number(view->figure, one->amount, call->arena);
+        /* On each of its buildings a grid's one matter would read as twelve. */
+        part.line = part.tag != NULL ? part.tag : "\u00b7";
+        if (!colours->is_by_building && one->pin->thing.building != 0) {
+            part.tag = NULL;
+        } else {
+            part.line = LP(call, "%s%s", amount_number(view->figure, one->amount, call->arena),
+                           one->amount.is_supplemented ? "*" : "");
+        }
         part.x = one->pin->at.x;
         part.y = one->pin->at.y;
         ledger_add(call, part);
@@ -126,8 +142,9 @@ static void add_pins(const struct colours *colours)
 }
 
 /* As content has them: of one month, whatever months are shown. */
-static void add_rules(const struct map_view *view)
+static void add_rules(const struct colours *colours)
 {
+    const struct map_view *view = colours->view;
     struct ledger_call *call = view->call;
     const struct figure *figure = view->figure;
     bool is_share = figure_unit(figure) == UNIT_PERMILLE;
@@ -135,7 +152,7 @@ static void add_rules(const struct map_view *view)
         !is_share && !measure_is_stock(figure->measure) && months_count(view->months) > 1;
     for (int i = ATTENTION_RED; i > ATTENTION_NONE; i--) {
         struct threshold rule = figure->thresholds[i];
-        if (has_rule(figure, i)) {
+        if (has_rule(colours, i)) {
             const char *label =
                 LF(call, rule.kind == THRESHOLD_FROM ? MSG_FIGURES_FROM : MSG_FIGURES_BELOW,
                    attention_words((enum attention)i, call->lang),
@@ -239,7 +256,7 @@ void map_show_colours(const struct map_view *view, void (*between)(const struct 
     add_pins(&colours);
     map_add_gates(view, NULL);
     if (colours.has_rules) {
-        add_rules(view);
+        add_rules(&colours);
     } else {
         add_shades(&colours);
     }

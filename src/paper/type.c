@@ -10,6 +10,7 @@
 #include "face/faces.h"
 
 #define LOG_MODULE "paper"
+#include "base/hash.h"
 #include "base/log.h"
 
 struct fonts {
@@ -54,6 +55,7 @@ static PangoLayout *make_layout(FcConfig *config)
     pango_context_set_language(context, pango_language_from_string("zh-cn"));
     PangoLayout *layout = pango_layout_new(context);
     pango_layout_set_wrap(layout, PANGO_WRAP_WORD_CHAR);
+    pango_layout_set_auto_dir(layout, FALSE);
     cairo_font_options_destroy(options);
     g_object_unref(context);
     g_object_unref(map);
@@ -71,7 +73,8 @@ enum status type_open(struct type **out)
      * them. */
     if (is_there && FcConfigSetCurrent(fonts.config)) {
         struct type *type = *out = xalloc(sizeof *type);
-        *type = (struct type){make_layout(fonts.config), pango_font_description_new()};
+        *type =
+            (struct type){.blank = make_layout(fonts.config), .font = pango_font_description_new()};
         pango_font_description_set_family(type->font, fonts.families);
     } else {
         LOG_ERR("no PDF without the fonts that %s names", path);
@@ -82,10 +85,18 @@ enum status type_open(struct type **out)
     return is_there ? OK : ERR_NOT_FOUND;
 }
 
+static void forget_texts(struct type *type)
+{
+    for (size_t i = 0; i < TYPE_KEPT; i++) {
+        g_clear_object(&type->kept[i].layout);
+    }
+}
+
 void type_close(struct type *type)
 {
     if (type != NULL) {
-        g_object_unref(type->layout);
+        forget_texts(type);
+        g_object_unref(type->blank);
         pango_font_description_free(type->font);
         free(type);
     }
@@ -100,20 +111,59 @@ void type_choose(struct type *type, enum lang lang)
         attributes,
         pango_attr_font_features_new(lang == LANG_ZH ? "liga=0,ccmp=0" : "liga=0,ccmp=0,pwid=1"));
     pango_attr_list_insert(attributes, pango_attr_insert_hyphens_new(FALSE));
-    pango_layout_set_attributes(type->layout, attributes);
+    pango_layout_set_attributes(type->blank, attributes);
+    forget_texts(type);
     pango_attr_list_unref(attributes);
+}
+
+/* Pango would draw the character's number in a box, and that is what one would copy. */
+static void square_unknown(PangoLayout *layout)
+{
+    GString *text = g_string_new(NULL);
+    PangoLayout *one = pango_layout_copy(layout);
+    for (const char *at = pango_layout_get_text(layout); *at != '\0'; at = g_utf8_next_char(at)) {
+        pango_layout_set_text(one, at, (int)(g_utf8_next_char(at) - at));
+        g_string_append_unichar(
+            text, pango_layout_get_unknown_glyphs_count(one) > 0 ? 0x25A1 : g_utf8_get_char(at));
+    }
+    pango_layout_set_text(layout, text->str, -1);
+    g_object_unref(one);
+    g_string_free(text, TRUE);
+}
+
+static PangoLayout *set_anew(struct type *type, const char *text, struct setting setting)
+{
+    PangoLayout *layout = pango_layout_copy(type->blank);
+    pango_font_description_set_absolute_size(type->font, setting.size * PANGO_SCALE);
+    pango_font_description_set_weight(type->font,
+                                      setting.is_bold ? PANGO_WEIGHT_BOLD : PANGO_WEIGHT_NORMAL);
+    pango_layout_set_font_description(layout, type->font);
+    pango_layout_set_width(layout, pango_units_from_double(setting.width));
+    pango_layout_set_alignment(layout, setting.align);
+    pango_layout_set_text(layout, text, -1);
+    if (pango_layout_get_unknown_glyphs_count(layout) > 0) {
+        square_unknown(layout);
+    }
+    return layout;
 }
 
 double type_set(struct type *type, const char *text, struct setting setting)
 {
+    const int facts[] = {pango_units_from_double(setting.size),
+                         pango_units_from_double(setting.width), setting.is_bold,
+                         (int)setting.align};
+    uint64_t hash = hash_part(HASH_BEGIN, text);
+    for (size_t i = 0; i < sizeof facts; i++) {
+        hash = hash_byte(hash, ((const unsigned char *)facts)[i]);
+    }
+    struct set_text *kept = &type->kept[(hash >> 32) % TYPE_KEPT];
+    if (kept->layout == NULL || kept->hash != hash ||
+        !str_equal(pango_layout_get_text(kept->layout), text)) {
+        g_clear_object(&kept->layout);
+        *kept = (struct set_text){hash, set_anew(type, text, setting)};
+    }
     int height = 0;
-    pango_font_description_set_absolute_size(type->font, setting.size * PANGO_SCALE);
-    pango_font_description_set_weight(type->font,
-                                      setting.is_bold ? PANGO_WEIGHT_BOLD : PANGO_WEIGHT_NORMAL);
-    pango_layout_set_font_description(type->layout, type->font);
-    pango_layout_set_width(type->layout, pango_units_from_double(setting.width));
-    pango_layout_set_alignment(type->layout, setting.align);
-    pango_layout_set_text(type->layout, text, -1);
+    type->layout = kept->layout;
     pango_layout_get_size(type->layout, NULL, &height);
     return pango_units_to_double(height);
 }

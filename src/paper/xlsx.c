@@ -208,14 +208,20 @@ static void put_signs(struct book *book, const struct paper_block *block)
     put_line(book, line, plain(TEXT_PT, LXW_ALIGN_LEFT, false));
 }
 
-/* A name that Excel takes; NULL: the library's own. */
+/* A name that Excel takes; NULL: the library's own. The library puts it twice into the 128 bytes of
+ * the print titles, and without quotes even where it reads as a cell. */
 static const char *tab_name(struct book *book, const char *wanted)
 {
-    char *name = arena_strdup(book->arena, wanted);
+    enum { TAB_BYTES_MOST = 51 };
+    size_t letters = strspn(wanted, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz");
+    bool is_like_cell = wanted[letters] >= '0' && wanted[letters] <= '9' &&
+                        strlen(wanted) < TAB_MOST && utf8_count(wanted) == strlen(wanted) &&
+                        !strchr(wanted, ' ');
+    char *name = arena_printf(book->arena, "%s%s", wanted, is_like_cell ? " ." : "");
     for (char *at = name; (at = strpbrk(at, "[]:*?/\\'")) != NULL;) {
         *at = ' ';
     }
-    while (utf8_count(name) > TAB_MOST) {
+    while (utf8_count(name) > TAB_MOST || strlen(name) > TAB_BYTES_MOST) {
         utf8_drop_last(name);
     }
     return name[0] != '\0' && workbook_validate_sheet_name(book->workbook, name) == LXW_NO_ERROR

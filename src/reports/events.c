@@ -284,9 +284,10 @@ enum status event_make(struct making *making)
     }
     put_page(making, &event);
     making_title(making, MT(making, MSG_PAPER_EVENTS), making->document->last->name);
-    /* Where people are still to sign, there is a line for each place. */
+    /* There is a line for each who came, or, before that is known, for each place. */
     int64_t places = event.booked > event.capacity ? event.booked : event.capacity;
-    if (!event.is_noted && places > SIGN_IN_LINES) {
+    places = event.is_noted ? event.came : places;
+    if (places > SIGN_IN_LINES) {
         struct paper_sheet *sheet = begin_sheet(making, &event);
         sheet->right = sheet->name;
         sheet->title = MF(making, MSG_PAPER_CONTINUED, sheet->title);
@@ -323,15 +324,18 @@ static void put_row(struct making *making, struct paper_table *table, const stru
     struct paper_cell came = making_number(making, event->came);
     came.is_supplemented = event->is_imported;
     making->has_supplement = making->has_supplement || event->is_imported;
+    /* What an office's table did not say is not 0. */
+    const struct paper_cell none = {0};
+    bool has_volunteers = !event->is_imported || event->volunteers > 0;
     const struct paper_cell cells[HEADS_ALL] = {
         making_number(making, (int64_t)table->rows_len),
         {.text = making_date(making, event->day)},
         {.text = event->name},
         {.text = event->grid},
         came,
-        hours_cell(making, event->volunteer_minutes),
-        making_number(making, event->volunteers),
-        making_number(making, event->booked),
+        has_volunteers ? hours_cell(making, event->volunteer_minutes) : none,
+        has_volunteers ? making_number(making, event->volunteers) : none,
+        event->is_imported ? none : making_number(making, event->booked),
         minutes_cell(making, event),
         {.text = event->is_imported ? MT(making, MSG_PAPER_YES) : NULL},
         {.text = event->where},

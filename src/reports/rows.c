@@ -65,8 +65,7 @@ static void put_row(struct making *making, const struct figure *counted, const s
         cells[VALUE].text =
             arena_printf(making->arena, "%.*f", row->n % 3 == 0 ? 2 : 4, (double)row->n / 60);
     }
-    cells[SUPPLEMENT].text =
-        row->is_supplement || row->is_imported ? MT(making, MSG_PAPER_YES) : NULL;
+    cells[SUPPLEMENT].text = counted_is_by_hand(row) ? MT(making, MSG_PAPER_YES) : NULL;
     if (is_confidential(making->catalogue, of, row->subject)) {
         cells[SUBJECT].text = MT(making, MSG_PAPER_UNTOLD);
         return;

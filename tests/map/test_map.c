@@ -29,6 +29,7 @@ static const char *const objects[] = {
     OBJECT("plan", "p", ",'points':[{'id':'b2','kind':'building','number':2,'x':200,'y':300}]"),
     OBJECT("map", "m", ",'plan':'p','estates':['a','b']"),
     OBJECT("figure", "blocks", ",'counts':'buildings','red':{'from':100}"),
+    OBJECT("figure", "need", ",'counts':'in-need'"),
     OBJECT("overview", "o", ",'tables':[{'id':'t','name':'t','figures':['blocks']}]"),
 };
 
@@ -193,6 +194,21 @@ static void test_moved_and_taken_off(void)
     end(&stage);
 }
 
+/* A grid's number stands on none of its buildings. */
+static void test_people_by_building_are_for_their_officer(void)
+{
+    struct stage stage;
+    begin(&stage);
+    struct clerk other = stage.li;
+    other.member.grids[0] = '\0';
+    struct ledger_page page = page_at(&stage, &other, "map/2026-11/need/m", false);
+    CHECK_STR(ledger_page_part(&page, "pin.a.2")->line, "·");
+    CHECK(ledger_page_part(&page, "row.a.2") == NULL);
+    page = page_at(&stage, &stage.li, "map/2026-11/need/m", false);
+    CHECK_STR(ledger_page_part(&page, "pin.a.2")->line, "0");
+    end(&stage);
+}
+
 static void test_a_full_map(void)
 {
     struct stage stage;
@@ -260,6 +276,7 @@ int main(void)
 {
     test_refusals();
     test_moved_and_taken_off();
+    test_people_by_building_are_for_their_officer();
     test_a_full_map();
     test_older_terminals();
     test_a_failed_read_is_told();

@@ -14,6 +14,7 @@ import sqlite3
 import subprocess
 import unicodedata
 import unittest
+import zipfile
 import urllib.parse
 
 import openpyxl
@@ -43,7 +44,8 @@ reports:
     rows:
 %s
   - id: wide
-    name: {zh: 宽表, en: Wide}
+    name: {zh: 某某街道社区网格化服务管理工作情况月度统计报表, en: E3}
+    line: {zh: 红包🧧和\ue816, en: Wide}
     across: true
     columns: [{name: {zh: 本期, en: Now}}]
     rows:
@@ -171,6 +173,9 @@ class FilesTest(unittest.TestCase):
         self.assertEqual(re.findall(r"C(\d\d)", wide), ["%02d" % n for n in range(30)])
         self.assertEqual(wide.count("大类项目"), 3)
         self.assertEqual(sum(map(len, re.findall(r"本期(3+)", wide.replace("*", "")))), 30)
+        self.assertIn("红包□和□", wide)  # no face has these
+        with zipfile.ZipFile(self.make("form/wide", "xlsx")) as book:
+            self.assertRegex(book.read("xl/workbook.xml").decode(), r">'某某[^']*'!\$A:\$\w,'某某[^']*'!\$\d+:\$\d+<")
 
     def test_a_spreadsheet_has_numbers_and_texts(self):
         sheet = openpyxl.load_workbook(self.make("form/traps", "xlsx")).active

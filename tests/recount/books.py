@@ -446,4 +446,5 @@ class Books:
                               for id in self._event(event, None, 0).of for kind in ("series", "occasion"))
             if is_told and recap["minutes"] > 0 and first.isoformat() <= recap["date"] <= last.isoformat():
                 minutes = sum(n for (at, _), n in self.hours.items() if at == event)
-                yield recap["date"], recap["came"], tenths(fractions.Fraction(minutes, 60))
+                is_known = minutes > 0 or not recap.get("imported")
+                yield recap["date"], recap["came"], tenths(fractions.Fraction(minutes, 60)) if is_known else None

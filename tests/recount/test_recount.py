@@ -148,22 +148,24 @@ class Recount:
 
     def check_events(self, path, period):
         """活动台账: a line for each event, with who came and the volunteers' hours."""
-        expected = sorted(self.books.events(*days_of(period)))
+        def order(one):
+            return *one[:2], -1 if one[2] is None else one[2]
+        expected = sorted(self.books.events(*days_of(period)), key=order)
         if path.suffix == ".csv":
             got = [(row["日期"], int(row["参加人数"]), printed.number(row["志愿时长（小时）"]))
                    for row in printed.read_csv(path)]
         elif path.suffix == ".pdf":
-            lines = (re.fullmatch(r"\s*\d+\s+(\d{4}-\d\d-\d\d)\s.*\s(\d+)[ *]+(\d+\.\d)[ *]*", line)
+            lines = (re.fullmatch(r"\s*\d+\s+(\d{4}-\d\d-\d\d)\s.*\s(\d+)(?:[ *]+(\d+\.\d)|\s*\*)[ *]*", line)
                      for line in printed.pdf_lines(path))
-            got = [(line[1], int(line[2]), printed.number(line[3])) for line in lines if line]
+            got = [(line[1], int(line[2]), printed.number(line[3] or "")) for line in lines if line]
         else:
             rows = printed.xlsx_rows(path)
             heads = next(row for row in rows if "参加人数" in row)
             day, came, hours = (next(i for i, head in enumerate(heads) if head.startswith(word))
                                 for word in ("日期", "参加人数", "志愿时长"))
-            got = [(row[day], row[came].n, row[hours].n) for row in rows
+            got = [(row[day], row[came].n, row[hours].n if row[hours] else None) for row in rows
                    if len(row) > hours and re.fullmatch(r"\d{4}-\d\d-\d\d", str(row[day]))]
-        self.compare(path.name, sorted(got), expected)
+        self.compare(path.name, sorted(got, key=order), expected)
 
     def orders(self, wants_all):
         """Each figure in all periods; each paper in all formats, of a month, a quarter and a year."""
