@@ -15,14 +15,13 @@ enum pins_look { PINS_NAMED, PINS_NUMBERS, PINS_SMALL };
 static struct pin pin_of(const struct canvas *canvas, const struct outline_part *part,
                          enum pins_look look)
 {
-    struct pin pin = {.tap = part_tap_of(part),
-                      .name = look == PINS_NAMED || part->line == NULL ? part->label : NULL,
-                      .number = part->line,
-                      .mark = part_mark_of(part),
-                      .shade = part->shade,
-                      .said = part->state == OUTLINE_CHOSEN || part->kind == OUTLINE_LEGEND
-                                  ? part->label
-                                  : NULL};
+    struct pin pin = {
+        .tap = part_tap_of(part),
+        .name = look == PINS_NAMED || part->line == NULL ? part->label : NULL,
+        .number = part->line,
+        .mark = part_mark_of(part),
+        .shade = part->shade,
+        .said = part->state == OUTLINE_CHOSEN || part->kind == OUTLINE_LEGEND ? part->label : NULL};
     if (look == PINS_SMALL) {
         pin.tap = (struct tap){.state = pin.tap.state};
     } else if (part->line != NULL) {

@@ -61,7 +61,8 @@ static void put_never(struct ledger_call *call)
 
 static bool show(struct ledger_call *call)
 {
-    const struct grid *grid = is_offered(call) && call->args[1][0] == '\0' ? offer_grids(call) : NULL;
+    const struct grid *grid =
+        is_offered(call) && call->args[1][0] == '\0' ? offer_grids(call) : NULL;
     if (grid == NULL) {
         return false;
     }

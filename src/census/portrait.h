@@ -20,8 +20,9 @@ struct json_t;
 
 struct portrait_line {
     const struct figure *figure;
-    int64_t cell;     /* a number, CELL_FEW or CELL_WITHHELD */
-    int32_t permille; /* of the grid's largest number of people, or of households; -1: it has none */
+    int64_t cell; /* a number, CELL_FEW or CELL_WITHHELD */
+    int32_t
+        permille; /* of the grid's largest number of people, or of households; -1: it has none */
 };
 struct portrait {
     day_number day;

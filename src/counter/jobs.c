@@ -125,7 +125,8 @@ static void change_content(struct counter_job *job, struct store *store)
     }
 }
 
-/* What was previewed is done, or nothing. `said` brings its digest, and takes back the path that follows. */
+/* What was previewed is done, or nothing. `said` brings its digest, and takes back the path that
+ * follows. */
 static void import_table(struct counter_job *job, struct store *store)
 {
     struct arena arena = {0};

@@ -312,9 +312,8 @@ static void put_picture(struct html *html, const char *hash, int height)
     int64_t size = 0;
     if (hash != NULL && picture_get(html->store, hash, 0, INT32_MAX, &bytes, &size) &&
         bytes.len > 0) {
-        buf_printf(&html->out,
-                   "<image width=\"%d\" height=\"%d\" href=\"data:image/%s;base64,", MAP_WIDTH,
-                   height, (unsigned char)bytes.data[0] == 0xFF ? "jpeg" : "png");
+        buf_printf(&html->out, "<image width=\"%d\" height=\"%d\" href=\"data:image/%s;base64,",
+                   MAP_WIDTH, height, (unsigned char)bytes.data[0] == 0xFF ? "jpeg" : "png");
         base64_put(bytes.data, bytes.len, &html->out);
         html_put(html, "\"/>\n");
     }
@@ -325,8 +324,8 @@ static void put_picture(struct html *html, const char *hash, int height)
 static void put_map(struct html *html, const struct outline_part *map, size_t n)
 {
     struct labels_picture picture = labels_picture_of(store_catalogue(html->store), map);
-    struct labels_room room = {MAP_WIDTH, (int)((int64_t)MAP_WIDTH * picture.height / picture.width),
-                               2};
+    struct labels_room room = {MAP_WIDTH,
+                               (int)((int64_t)MAP_WIDTH * picture.height / picture.width), 2};
     struct label *labels = arena_array(html->arena, n, sizeof *labels);
     for (size_t turn = 0, lacking = 1; turn < 2 && lacking > 0; turn++) {
         for (size_t i = 0; i < n; i++) {
@@ -337,7 +336,8 @@ static void put_map(struct html *html, const struct outline_part *map, size_t n)
     buf_printf(&html->out, "<svg role=\"group\" viewBox=\"0 0 %d %d\"", room.w, room.h);
     html_wrap(html, " aria-label=\"", map->label, "\"");
     html_wrap(html, " data-part=\"", map->id, "\"");
-    html_wrap(html, " data-go=\"", map->go != NULL ? ledger_link(html->arena, map->go) : NULL, "\"");
+    html_wrap(html, " data-go=\"", map->go != NULL ? ledger_link(html->arena, map->go) : NULL,
+              "\"");
     html_put(html, ">\n");
     put_picture(html, picture.hash, room.h);
     for (size_t i = 0; i < 2 * n; i++) {
@@ -356,7 +356,8 @@ static void put_figure(struct html *html, const struct outline_part *parts, size
     html_put(html, "<p class=\"legend\">");
     for (size_t i = 1 + pins; i < n; i++) {
         buf_printf(&html->out, "<span class=\"tag shade-%d %s %s\">", parts[i].shade,
-                   parts[i].mark != OUTLINE_UNMARKED ? "marked" : "", part_mark_class(parts[i].mark));
+                   parts[i].mark != OUTLINE_UNMARKED ? "marked" : "",
+                   part_mark_class(parts[i].mark));
         html_wrap(html, "", parts[i].label, "");
         html_put(html, "</span> ");
     }

@@ -81,7 +81,7 @@ enum action_kind {
     ACT_LEDGER, /* arg: which of the reminders, from 1; 0: the page of all ledgers */
     ACT_TILE,   /* ACT_PART of a tile, which can be dragged */
     ACT_DROP,   /* … and was: visit.touch.drag says where */
-    ACT_SPOT,   /* ACT_PART of a picture; arg: ACTION_SPOT of where a finger was, else of its node */
+    ACT_SPOT, /* ACT_PART of a picture; arg: ACTION_SPOT of where a finger was, else of its node */
 };
 
 /* A place on a picture, both in permille. */

@@ -13,8 +13,8 @@ struct ledger_clerk {
     char shown[LEDGER_PATH_SIZE]; /* its path */
     enum ledger_input_kind input; /* … and what it asks for */
     int most;
-    uint64_t place_hash;          /* the screen's own; 0: it has not looked at this page yet */
-    bool lacks_picture;           /* its map's is not on this terminal yet */
+    uint64_t place_hash;            /* the screen's own; 0: it has not looked at this page yet */
+    bool lacks_picture;             /* its map's is not on this terminal yet */
     char entered[LEDGER_TEXT_SIZE]; /* there, so far */
     bool is_untouched;              /* a number: the first digit takes its place */
     bool is_missing;                /* … was nothing, and something is needed */

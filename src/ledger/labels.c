@@ -27,8 +27,8 @@ size_t labels_place(const struct outline_part *pins, struct label *labels, size_
     /* In fifths of its size, the nearest first. */
     static const struct {
         int x, y;
-    } steps[] = {{0, 0},  {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {0, 2},  {0, -2},
-                 {2, 0}, {-2, 0}, {2, 2}, {-2, 2}, {2, -2}, {-2, -2}};
+    } steps[] = {{0, 0}, {0, 1},  {0, -1}, {1, 0},  {-1, 0}, {0, 2},  {0, -2},
+                 {2, 0}, {-2, 0}, {2, 2},  {-2, 2}, {2, -2}, {-2, -2}};
     size_t lacking = 0;
     for (size_t i = 0; i < n; i++) {
         struct label *label = &labels[i];

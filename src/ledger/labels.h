@@ -22,7 +22,7 @@ size_t labels_place(const struct outline_part *pins, struct label *labels, size_
 size_t labels_run(const struct outline_part *parts, size_t n, enum outline_part_kind kind);
 
 struct labels_picture {
-    const char *hash; /* NULL: content has no such map, or that has no picture */
+    const char *hash;  /* NULL: content has no such map, or that has no picture */
     int width, height; /* above 0 in any case */
 };
 struct labels_picture labels_picture_of(const struct catalogue *catalogue,

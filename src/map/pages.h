@@ -32,7 +32,8 @@ const char *map_thing_name(const struct map_view *view, struct map_thing thing);
 const char *map_thing_label(const struct map_view *view, struct map_thing thing);
 /* go: NULL, or as OUTLINE_MAP has it. */
 void map_add_picture(const struct map_view *view, const char *go);
-/* The gates that the plan has, and those that staff have placed but for `unless`, which may be NULL. */
+/* The gates that the plan has, and those that staff have placed but for `unless`, which may be
+ * NULL. */
 void map_add_gates(const struct map_view *view, const struct map_pin *unless);
 
 /* ---- colours.c ---- */

@@ -136,7 +136,8 @@ struct map_pins map_pins_of(struct store *store, const struct catalogue *catalog
         if (planned + pins.tapped_n < most &&
             map_thing_parse(catalogue, map, query_text(query, 0), &thing)) {
             struct map_pin *pin = pin_of(&pins, map, thing);
-            pin->at = (struct plan_spot){(int32_t)query_int(query, 1), (int32_t)query_int(query, 2)};
+            pin->at =
+                (struct plan_spot){(int32_t)query_int(query, 1), (int32_t)query_int(query, 2)};
             pin->is_tapped = true;
             pins.tapped_n++;
         }

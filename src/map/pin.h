@@ -1,6 +1,7 @@
 /* What stands where on a map (catalogue/figures.h): what its plan places, and what staff have
  * tapped onto it with the op map_pin {station, map, thing, x, y}, or taken off again with one that
- * has neither x nor y. Only the hub keeps pins. Nothing of them is personal. On the store's thread. */
+ * has neither x nor y. Only the hub keeps pins. Nothing of them is personal. On the store's thread.
+ */
 #ifndef MAP_PIN_H
 #define MAP_PIN_H
 

@@ -149,19 +149,18 @@ static void add_estate(const struct map_view *view, const struct estate *estate)
         all++;
     }
     bool is_done = is_whole || (placed > 0 && placed == all);
-    ledger_add(call,
-               (struct outline_part){
-                   .kind = OUTLINE_ROW,
-                   .id = LP(call, "estate.%s", estate->id),
-                   .label = map_words(view, estate->name),
-                   .line = placed > 0 ? LF(call, MSG_MAP_PLACED_OF, LN(call, placed), LN(call, all))
-                           : is_whole ? LT(call, MSG_MAP_WHOLE)
-                                      : NULL,
-                   .tag = is_done      ? LT(call, MSG_MAP_PLACED)
-                          : placed > 0 ? NULL
-                                       : LT(call, MSG_MAP_NOT_PLACED),
-                   .tone = is_done ? OUTLINE_GOOD : OUTLINE_INFO,
-                   .go = LP(call, "%s/pins/%s", view->path, estate->id)});
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = LP(call, "estate.%s", estate->id),
+                                           .label = map_words(view, estate->name),
+                                           .line = placed > 0 ? LF(call, MSG_MAP_PLACED_OF,
+                                                                   LN(call, placed), LN(call, all))
+                                                   : is_whole ? LT(call, MSG_MAP_WHOLE)
+                                                              : NULL,
+                                           .tag = is_done      ? LT(call, MSG_MAP_PLACED)
+                                                  : placed > 0 ? NULL
+                                                               : LT(call, MSG_MAP_NOT_PLACED),
+                                           .tone = is_done ? OUTLINE_GOOD : OUTLINE_INFO,
+                                           .go = LP(call, "%s/pins/%s", view->path, estate->id)});
 }
 
 bool map_show_pins(const struct map_view *view, const char *estate)
@@ -248,8 +247,8 @@ static const char *spot_path(const struct map_view *view, const struct putting *
 {
     x = x < 0 ? 0 : x > OUTLINE_PERMILLE ? OUTLINE_PERMILLE : x;
     y = y < 0 ? 0 : y > OUTLINE_PERMILLE ? OUTLINE_PERMILLE : y;
-    return LP(view->call, "%s/%d-%d", put_path(view, is_nudged ? "nudge" : "put", putting->thing), x,
-              y);
+    return LP(view->call, "%s/%d-%d", put_path(view, is_nudged ? "nudge" : "put", putting->thing),
+              x, y);
 }
 
 static void add_steps(const struct map_view *view, const struct putting *putting)
@@ -266,13 +265,13 @@ static void add_steps(const struct map_view *view, const struct putting *putting
     struct plan_spot at = putting->at;
     int step = putting->is_nudged ? SMALL_STEP : STEP;
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_TAB,
-                             .id = ways[i].id,
-                             .icon = ways[i].icon,
-                             .label = LT(call, ways[i].label),
-                             .go = spot_path(view, putting, putting->is_nudged,
-                                             at.x + ways[i].x * step, at.y + ways[i].y * step)});
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_TAB,
+                                               .id = ways[i].id,
+                                               .icon = ways[i].icon,
+                                               .label = LT(call, ways[i].label),
+                                               .go = spot_path(view, putting, putting->is_nudged,
+                                                               at.x + ways[i].x * step,
+                                                               at.y + ways[i].y * step)});
     }
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_TAB,
@@ -299,10 +298,10 @@ static void add_others(const struct map_view *view, const struct putting *puttin
         part.id = "map.take_off";
         part.icon = pin->is_planned ? "undo" : "trash";
         part.label = LT(call, pin->is_planned ? MSG_MAP_AS_PLANNED : MSG_MAP_TAKE_OFF);
-        part.deed = ledger_deed(
-            call, OP_MAP_PIN, body_of(view, thing), NULL, call->page.up,
-            LF(call, pin->is_planned ? MSG_MAP_SAID_AS_PLANNED : MSG_MAP_SAID_TAKEN_OFF,
-               putting->name));
+        part.deed =
+            ledger_deed(call, OP_MAP_PIN, body_of(view, thing), NULL, call->page.up,
+                        LF(call, pin->is_planned ? MSG_MAP_SAID_AS_PLANNED : MSG_MAP_SAID_TAKEN_OFF,
+                           putting->name));
         ledger_add(call, part);
     }
     if (pin == NULL && next.estate != NULL) {

@@ -190,7 +190,8 @@ static bool is_of_kind(struct import *import, const struct sheet *sheet,
 }
 
 /* Returns how many rows it has; those beyond IMPORT_ROWS_MAX are only counted. */
-static size_t gather_rows(struct import *import, const struct sheet *sheet, struct rows *rows, size_t kinds)
+static size_t gather_rows(struct import *import, const struct sheet *sheet, struct rows *rows,
+                          size_t kinds)
 {
     struct arena scratch = {0};
     struct header *header = arena_alloc(import->arena, sizeof *header);
@@ -206,16 +207,16 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
         return 0;
     }
     if (rows[kind].kind->take == NULL) {
- tell_unread(import, sheet, header);
-}
+        tell_unread(import, sheet, header);
+    }
     tell_count(import, sheet, MSG_IMPORT_HIDDEN_ROWS, sheet->hidden_rows);
     tell_count(import, sheet, MSG_IMPORT_UNSAVED, sheet->unsaved);
     if (rows[kind].kind->take != NULL) {
- rows[kind].n++;
- return 1;
-}
-    struct sheet_row row = {import, sheet, title_of(sheet, header->row, import->arena), header->at,
-header->row, header->row};
+        rows[kind].n++;
+        return 1;
+    }
+    struct sheet_row row = {import,     sheet,       title_of(sheet, header->row, import->arena),
+                            header->at, header->row, header->row};
     while (++row.row < sheet->rows) {
         if (is_entry(&row, header, &scratch)) {
             n++;

@@ -37,7 +37,7 @@ struct import_plan {
         size_t n;
     } lines[IMPORT_NEWS];
     size_t same;
-    uint64_t digest; /* of the lines: another one where the plan is another */
+    uint64_t digest;  /* of the lines: another one where the plan is another */
     const char *then; /* the path of the ledger that shows what came of it */
     struct import_step *steps, *last_step;
 };

@@ -352,11 +352,10 @@ static bool show(struct ledger_call *call)
         const char *step;
         bool (*show)(struct ledger_call *call);
     } pages[] = {
-        {"", show_first},         {"at", show_place},         {"lift", show_lift},
-        {"home", show_home},      {"person", show_person},    {"end", show_end},
-        {"needs", show_needs},    {"search", show_search},
-        {"new", people_show_new}, {"join", people_show_join}, {"move", people_show_move},
-        {"set", people_show_set},
+        {"", show_first},           {"at", show_place},         {"lift", show_lift},
+        {"home", show_home},        {"person", show_person},    {"end", show_end},
+        {"needs", show_needs},      {"search", show_search},    {"new", people_show_new},
+        {"join", people_show_join}, {"move", people_show_move}, {"set", people_show_set},
     };
     /* Other ledgers' tables come by this door too, also where there is no register. */
     if (str_equal(call->args[0], "import")) {

@@ -336,7 +336,8 @@ static const struct derived_row derived[] = {
     {0},
 };
 static const struct sheet_kind *const sheets[] = {&sheet_of_people, &sheet_of_buildings, NULL};
-const struct mechanism mechanism_people = {.ops = ops, .sheets = sheets,
+const struct mechanism mechanism_people = {.ops = ops,
+                                           .sheets = sheets,
                                            .rows = rows,
                                            .derived = derived,
                                            .ledger = &people_ledger,

@@ -476,4 +476,8 @@ static void plan(struct import *import, const struct sheet_row *rows, size_t n)
     }
 }
 
-const struct sheet_kind sheet_of_people = {.columns = columns, .columns_len = COLUMNS, .fits = fits, .plan = plan, .help = MSG_IMPORT_COLUMNS};
+const struct sheet_kind sheet_of_people = {.columns = columns,
+                                           .columns_len = COLUMNS,
+                                           .fits = fits,
+                                           .plan = plan,
+                                           .help = MSG_IMPORT_COLUMNS};

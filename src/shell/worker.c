@@ -44,7 +44,7 @@ struct worker {
     struct op_maker maker; /* the thread's */
     struct worker_calls calls;
     struct sign_in_unwritten unwritten; /* likewise */
-    struct census_pace census; /* likewise */
+    struct census_pace census;          /* likewise */
     /* ---- protected by the thread's mutex ---- */
     bool is_poked;
     struct intent queue[QUEUE_MAX];

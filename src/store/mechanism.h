@@ -128,7 +128,7 @@ struct mechanism {
     const struct due_kind *due;
     const struct ticket_row *ticket;
     const struct charge_row *charges;
-    const struct ledger *ledger; /* its pages for staff (ledger/ledger.h) */
+    const struct ledger *ledger;            /* its pages for staff (ledger/ledger.h) */
     const struct sheet_kind *const *sheets; /* that can be imported (people/sheet.h), until NULL */
     /* Kiosk: the hub's verdict on one of its ops came; what hangs on that op follows. */
     void (*follow)(struct store *store, int64_t op, const struct verdict *verdict);

@@ -35,6 +35,7 @@ struct event_titles {
 };
 
 /* False: a mistake was told. */
-bool event_row_read(const struct sheet_row *row, struct event_titles *titles, struct event_row *out);
+bool event_row_read(const struct sheet_row *row, struct event_titles *titles,
+                    struct event_row *out);
 
 #endif

@@ -174,7 +174,7 @@ static bool read_fixed(const char *word, struct label *out)
             out->kind = all[i].kind;
             out->axis = all[i].axis;
             out->about.is_of_now = all[i].words == MSG_COLUMN_AMOUNT_NOW;
- out->about.is_of_year = all[i].words == MSG_COLUMN_AMOUNT_YEAR;
+            out->about.is_of_year = all[i].words == MSG_COLUMN_AMOUNT_YEAR;
             return true;
         }
     }
@@ -296,7 +296,9 @@ void label_read_title(struct import *import, struct cell cell, struct arena *scr
     }
     when_find(&import->book, word, &out->when);
     about_add(out, &(struct about){.figure = figure_in(import, word),
-                                   .grid = grid_find(import, word, scratch), .is_until = word_has(word, MSG_SHEET_AS_OF), .names_no_grid = has_numbered_grid(word)});
+                                   .grid = grid_find(import, word, scratch),
+                                   .is_until = word_has(word, MSG_SHEET_AS_OF),
+                                   .names_no_grid = has_numbered_grid(word)});
 }
 
 void about_add(struct about *about, const struct about *more)

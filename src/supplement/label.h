@@ -35,9 +35,9 @@ struct about {
     const char *grid; /* "": the whole station */
     struct when when;
     struct quantity unit;
-    bool is_of_now; /* 本期: a year alone does not tell when that was */
-    bool is_of_year; /* 本年: in a month's table that is a running total */
-    bool is_until; /* 截至: it is not said since when */
+    bool is_of_now;     /* 本期: a year alone does not tell when that was */
+    bool is_of_year;    /* 本年: in a month's table that is a running total */
+    bool is_until;      /* 截至: it is not said since when */
     bool names_no_grid; /* 第五网格, which the station has not */
 };
 

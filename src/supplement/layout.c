@@ -14,7 +14,7 @@ struct finding {
     const struct sheet *sheet;
     size_t rows[HEADER_ROWS_MAX], n; /* of the header */
     bool has_places[HEADER_ROWS_MAX];
-    enum axis across;                /* what bare numbers in it are */
+    enum axis across; /* what bare numbers in it are */
 };
 
 static struct label label_at(const struct finding *f, size_t row, size_t column, enum axis along)
@@ -304,8 +304,8 @@ static bool read_columns(struct finding *f, struct spot wrong[SPREADSHEET_COLUMN
     struct layout *layout = f->layout;
     size_t amounts = 0, sums = 0;
     for (size_t level = 0; level < f->n; level++) {
- f->has_places[level] = has_places(f, f->rows[level]);
-}
+        f->has_places[level] = has_places(f, f->rows[level]);
+    }
     for (size_t i = 0; i < f->sheet->columns; i++) {
         const struct layout_column *column = &layout->columns[i];
         read_column(f, i, amounts + sums > 0, &wrong[i]);

@@ -302,7 +302,7 @@ static void finish(struct import *import)
             if (planned++ % COUNTED_AT_ONCE == 0) {
                 arena_wipe(&scratch);
                 p.count = count_begin(request->store, request->keys, request->station,
-                                  instant_of_day(import->today, DAY_S - 1), &scratch);
+                                      instant_of_day(import->today, DAY_S - 1), &scratch);
             }
             p.near_len = supplement_list(request->store, request->station, p.one->figure->id,
                                          p.one->months, &scratch, &p.near);

@@ -40,9 +40,9 @@ struct gathered *gathered_of(struct import *import)
 {
     if (import->left == NULL) {
         struct gathered *all = arena_alloc(import->arena, sizeof *all);
-        all->batch = arena_printf(
-            import->arena, "%016" PRIx64,
-            hash_words(HASH_BEGIN, import->request->bytes, import->request->len));
+        all->batch =
+            arena_printf(import->arena, "%016" PRIx64,
+                         hash_words(HASH_BEGIN, import->request->bytes, import->request->len));
         all->amounts = arena_array(import->arena, IMPORT_ROWS_MAX, sizeof *all->amounts);
         import->left = all;
     }

@@ -4,7 +4,13 @@
 #include "base/str.h"
 #include "supplement/layout.h"
 
-enum { HOUR_MINUTES = 60, MYRIAD = 10000, TOLD_MOST = 30, HEADERS_MAX = 200, ROLES = LAYOUT_SHARES + 1 };
+enum {
+    HOUR_MINUTES = 60,
+    MYRIAD = 10000,
+    TOLD_MOST = 30,
+    HEADERS_MAX = 200,
+    ROLES = LAYOUT_SHARES + 1
+};
 
 /* A cell that is the sum of others, of which it may say no more than the figure. */
 struct sum {
@@ -24,8 +30,8 @@ struct table {
     struct gathered *gathered;
     struct arena lasting, scratch; /* of a layout; of a row */
     struct layout layout;
-    size_t first, mistakes;    /* how many amounts and mistakes there were before it */
-    struct buf sums; /* struct sum */
+    size_t first, mistakes; /* how many amounts and mistakes there were before it */
+    struct buf sums;        /* struct sum */
     struct told passed[ROLES], unknown_rows, units;
     bool has_told_title, has_told_when, has_told_grid;
 };
@@ -279,17 +285,17 @@ static void read_labels(struct table *t, struct row *row)
         struct cell cell = sheet_cell(layout->sheet, row->at, i);
         is_left = is_left && !has_numbers(column);
         row->own += cell.text[0] != '\0' && !cell.is_merged;
-        row->numbers += has_numbers(column) && !says_nothing(t, cell) &&
-                        !(cell.is_merged && cell.text == sheet_cell(layout->sheet, row->at, 0).text);
+        row->numbers +=
+            has_numbers(column) && !says_nothing(t, cell) &&
+            !(cell.is_merged && cell.text == sheet_cell(layout->sheet, row->at, 0).text);
         if (column->role == LAYOUT_LABELS && !row->is_sum) {
             cell = cell_at(label_spot(t, row->at, i));
         }
         if (column->role == LAYOUT_LABELS || is_left) {
             row->labels[i] = label_read(t->import, cell, column->axis, &t->scratch);
             row->is_sum = row->is_sum || row->labels[i].kind == LABEL_SUM;
-            row->is_header = row->is_header ||
-                             (row->labels[i].kind == LABEL_NAMES && column->role == LAYOUT_LABELS &&
-                              !cell.is_merged);
+            row->is_header = row->is_header || (row->labels[i].kind == LABEL_NAMES &&
+                                                column->role == LAYOUT_LABELS && !cell.is_merged);
         }
     }
 }
@@ -449,7 +455,8 @@ static size_t read_row(struct table *t, size_t at)
     }
     if (row->is_header) { /* another table begins, or another page */
         check_sums(t);
-        t->gathered->is_too_large = t->gathered->is_too_large || ++t->gathered->headers > HEADERS_MAX;
+        t->gathered->is_too_large =
+            t->gathered->is_too_large || ++t->gathered->headers > HEADERS_MAX;
         struct layout *next = arena_alloc(&t->scratch, sizeof *next);
         arena_reset(&t->lasting);
         if (!layout_find(t->import, sheet, at, t->layout.title, &t->lasting, next)) {

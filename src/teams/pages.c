@@ -67,7 +67,8 @@ const char *teams_event_name(struct ledger_call *call, const char *event)
 {
     struct recap_subject subject;
     struct recap recap;
-    if (recap_find(call->store, event, call->arena, &recap) && recap.minutes > 0 && recap.title[0] != '\0') {
+    if (recap_find(call->store, event, call->arena, &recap) && recap.minutes > 0 &&
+        recap.title[0] != '\0') {
         return recap.title;
     }
     return recap_subject_find(call->catalogue, event, &subject) ? text_in(subject.name, call->lang)

@@ -16,7 +16,8 @@ extern const struct ledger recap_ledger;
 extern const struct ledger volunteer_ledger;
 
 /* ---- pages.c ---- */
-/* Whether the member keeps these records, and the station does: its content has an occasion, or events were imported. */
+/* Whether the member keeps these records, and the station does: its content has an occasion, or
+ * events were imported. */
 bool teams_are_kept(const struct ledger_call *call);
 /* "1.5 h". */
 const char *teams_hours(struct ledger_call *call, int64_t minutes);

@@ -56,10 +56,10 @@ struct recap recap_read(struct query *query, struct arena *arena)
                           .teams = arena_strdup(arena, query_text(query, 5)),
                           .version = query_int(query, 6),
                           .by = arena_strdup(arena, query_text(query, 7)),
- .is_imported = query_int(query, 8) != 0,
- .programme = arena_strdup(arena, query_text(query, 9)),
- .title = arena_strdup(arena, query_text(query, 10)),
- .grid = arena_strdup(arena, query_text(query, 11))};
+                          .is_imported = query_int(query, 8) != 0,
+                          .programme = arena_strdup(arena, query_text(query, 9)),
+                          .title = arena_strdup(arena, query_text(query, 10)),
+                          .grid = arena_strdup(arena, query_text(query, 11))};
 }
 
 bool recap_find(struct store *store, const char *event, struct arena *arena, struct recap *out)
@@ -122,7 +122,8 @@ size_t recap_lately(struct store *store, const struct catalogue *catalogue, enum
     } else if (of == RECAP_OF_TEAM) {
         gather(&lately, db_query(store->db,
                                  RECAP_COLUMNS " JOIN recap_team t ON t.event = r.event"
-                                               " WHERE t.team = ?1 AND r.is_imported = 0" " ORDER BY t.day DESC",
+                                               " WHERE t.team = ?1 AND r.is_imported = 0"
+                                               " ORDER BY t.day DESC",
                                  "s", id));
     }
     for (size_t i = 0; of == RECAP_OF_PAGE && i < catalogue->occasions_len; i++) {

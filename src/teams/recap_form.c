@@ -167,8 +167,9 @@ static void show_minutes(struct ledger_call *call, const struct form *form)
 
 static json_t *body_of(struct ledger_call *call, const struct form *form)
 {
-    json_t *body = json_pack("{ss ss ss sI}", "event", form->event, "station", call->station, "date",
-                     teams_date(call, form->day), "version", (json_int_t)form->was.version + 1);
+    json_t *body =
+        json_pack("{ss ss ss sI}", "event", form->event, "station", call->station, "date",
+                  teams_date(call, form->day), "version", (json_int_t)form->was.version + 1);
     if (form->is_imported) {
         json_object_set_new(body, "imported", json_true());
     }

@@ -229,12 +229,13 @@ static void put_month(struct ledger_call *call, day_number first, day_number nex
                                LF(call, MSG_RECAP_PEOPLE, LN(call, recap.came)),
                                teams_hours(call, recap.minutes)};
         came += recap.came;
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                               .id = LP(call, "event.%lld", (long long)++n),
-                                               .label = teams_event_name(call, recap.event),
-                                               .line = text_join(call->arena, call->lang, parts, 3),
- .tag = recap.is_imported ? LT(call, MSG_SUPPLEMENT_IMPORTED) : NULL,
-                                               .go = LP(call, "events/one/%s", recap.event)});
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .id = LP(call, "event.%lld", (long long)++n),
+                             .label = teams_event_name(call, recap.event),
+                             .line = text_join(call->arena, call->lang, parts, 3),
+                             .tag = recap.is_imported ? LT(call, MSG_SUPPLEMENT_IMPORTED) : NULL,
+                             .go = LP(call, "events/one/%s", recap.event)});
     }
     if (n == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_RECAP_MONTH_EMPTY), NULL);
@@ -329,7 +330,9 @@ static bool show_one(struct ledger_call *call)
     ledger_fact(call, LT(call, MSG_RECAP_WORDS), recap_words(&subject, recap.words, call->lang));
     ledger_fact(call, LT(call, MSG_RECAP_TEAMS), team_names(call, recap.teams));
     ledger_fact(call, LT(call, MSG_VOLUNTEER_TITLE), volunteers_at(call, recap.event));
-    ledger_fact(call, LT(call, MSG_RECAP_BY), recap.by[0] != '\0' ? ledger_member_name(call, recap.by) : LT(call, MSG_SUPPLEMENT_OPERATOR));
+    ledger_fact(call, LT(call, MSG_RECAP_BY),
+                recap.by[0] != '\0' ? ledger_member_name(call, recap.by)
+                                    : LT(call, MSG_SUPPLEMENT_OPERATOR));
     teams_lead(call, OUTLINE_TOOL, "event.volunteers", MSG_RECAP_VOLUNTEERS,
                LP(call, "volunteers/at/%s", recap.event));
     if (is_known || recap.is_imported) {

@@ -159,7 +159,8 @@ static struct look look_of(const struct ui *ui, const struct pin *pin)
     int shade = pin->tap.state == TAP_CHOSEN ? PIN_SHADES : pin->shade;
     /* Violet is none of the marks' colours, and stands out from a plan's greys and greens. */
     colour deep = pin->shade > 0 ? style_accent(style, AUDIENCE_FAMILY).deep : style->accent.deep;
-    int share = style->theme == THEME_CONTRAST && shade < PIN_SHADES ? permille[shade] * 7 / 8 : permille[shade];
+    int share = style->theme == THEME_CONTRAST && shade < PIN_SHADES ? permille[shade] * 7 / 8
+                                                                     : permille[shade];
     struct look look = {.fill = colour_mix(deep, style->surface, share),
                         .border = shade > 0 ? deep : style->line,
                         .ink = shade == PIN_SHADES ? style->surface : style->ink,
@@ -181,7 +182,7 @@ struct pin_texts {
 };
 
 static struct pin_texts pin_texts_of(const struct ui *ui, const struct pin *pin,
-                                 const struct look *look)
+                                     const struct look *look)
 {
     bool has_number = part_has(pin->number);
     struct pin_texts texts = {
@@ -204,7 +205,8 @@ struct box pin_size(const struct ui *ui, const struct pin *pin)
 {
     struct pin_texts texts = pin_texts_of(ui, pin, &(struct look){0});
     int least = pin->tap.action.kind != 0 ? ui->style->touch_px : 0;
-    int width = part_max(texts.upper_px, texts.mark_px + texts.lower_px) + 2 * part_px(ui, PIN_PAD_PX);
+    int width =
+        part_max(texts.upper_px, texts.mark_px + texts.lower_px) + 2 * part_px(ui, PIN_PAD_PX);
     return (struct box){0, 0, part_max(least, width),
                         part_max(least, texts.upper_h + texts.lower_h + 2 * part_px(ui, AIR_PX))};
 }

@@ -33,8 +33,8 @@ enum { PIN_SHADES = 4 };
 struct pin {
     struct tap tap;
     const char *name, *number;
-    struct tag mark; /* with an icon, the pin has its tone */
-    int shade;       /* … else 1 to PIN_SHADES, the darkest; or 0 */
+    struct tag mark;  /* with an icon, the pin has its tone */
+    int shade;        /* … else 1 to PIN_SHADES, the darkest; or 0 */
     const char *said; /* the name of its node; NULL: it has none */
 };
 
