@@ -104,7 +104,7 @@ static struct outline_part part_of(const struct colours *colours, const struct c
     if (part.mark != OUTLINE_UNMARKED) {
         part.tag = attention_words(one->amount.attention, call->lang);
     }
-    if (!colours->has_rules && one->amount.is_known && one->amount.n > 0) {
+    if (!colours->has_rules && colours->step > 0 && one->amount.is_known && one->amount.n > 0) {
         part.shade = (int)((one->amount.n + colours->step - 1) / colours->step);
     }
     if (one->grid != NULL) {

@@ -149,13 +149,10 @@ static PangoLayout *set_anew(struct type *type, const char *text, struct setting
 
 double type_set(struct type *type, const char *text, struct setting setting)
 {
-    const int facts[] = {pango_units_from_double(setting.size),
-                         pango_units_from_double(setting.width), setting.is_bold,
-                         (int)setting.align};
     uint64_t hash = hash_part(HASH_BEGIN, text);
-    for (size_t i = 0; i < sizeof facts; i++) {
-        hash = hash_byte(hash, ((const unsigned char *)facts)[i]);
-    }
+    hash = hash_word(hash, (uint64_t)pango_units_from_double(setting.size));
+    hash = hash_word(hash, (uint64_t)pango_units_from_double(setting.width));
+    hash = hash_word(hash, 2U * setting.align + setting.is_bold);
     struct set_text *kept = &type->kept[(hash >> 32) % TYPE_KEPT];
     if (kept->layout == NULL || kept->hash != hash ||
         !str_equal(pango_layout_get_text(kept->layout), text)) {

@@ -34,9 +34,9 @@ struct form {
 static const char *path_of(struct ledger_call *call, struct form form, const char *step)
 {
     return LP(call, "supplement/new/%s/%s/%s/%s/%d/%s%s%s", form.figure->id,
-              form.grid[0] != '\0' ? form.grid : NONE, teams_date(call, form.day), form.source,
-              form.has_half, form.was.id != NULL ? form.was.id : NONE, step[0] != '\0' ? "/" : "",
-              step);
+              form.grid != NULL && form.grid[0] != '\0' ? form.grid : NONE,
+              teams_date(call, form.day), form.source, form.has_half,
+              form.was.id != NULL ? form.was.id : NONE, step[0] != '\0' ? "/" : "", step);
 }
 
 static bool is_of_hours(const struct form *form)
