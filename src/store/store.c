@@ -168,7 +168,8 @@ static void forget_if_old(struct store *store)
 static void forget_old_revision(struct store *store)
 {
     int64_t version = db_data_version(store->db);
-    if (version != store->foreign_version) {
+    if (version != store->foreign_version ||
+        (store->catalogue != NULL && store->catalogue->edition == STORE_EDITION_TORN)) {
         store->foreign_version = version;
         forget_if_old(store);
     }
@@ -492,6 +493,7 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     if (store->catalogue != NULL) {
         return store->catalogue;
     }
+    int64_t failures = store_failures(store);
     /* Before the rows: what another connection brings meanwhile is then noticed. */
     int64_t revision = revision_in_force(store), edition = store_edition(store);
     struct content_row *rows = NULL;
@@ -508,8 +510,8 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     /* What is in the table was checked before it was published; anything else is a bug. */
     assert(status == OK);
     (void)status;
-    catalogue->edition = edition;
     add_called_off(store, catalogue);
+    catalogue->edition = store_failures(store) == failures ? edition : STORE_EDITION_TORN;
     store->catalogue = catalogue;
     return catalogue;
 }

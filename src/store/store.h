@@ -160,6 +160,9 @@ size_t store_content(struct store *store, const char *station, struct arena *are
  * publish something that counts there before the hub has said so. A revision has more for all
  * stations than one of them gets, so its number alone does not tell what is here. */
 int64_t store_edition(struct store *store);
+/* Of content that the disk did not give whole. No store has it, so that is read again, and no op is
+ * judged by it. */
+enum { STORE_EDITION_TORN = -1 };
 
 /* For benchmarks only. */
 struct db;

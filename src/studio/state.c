@@ -276,13 +276,19 @@ void studio_lost_draft(struct studio *studio, enum lang lang)
 
 /* ---- the world ---- */
 
-static void read_base(struct studio *studio, struct store *store)
+/* False: the disk did not give it whole; a base that was there stays. */
+static bool read_base(struct studio *studio, struct store *store)
 {
     struct arena arena = {0};
     struct content_row *rows = NULL;
+    int64_t failures = store_failures(store);
     size_t n = store_content(store, studio->station, &arena, &rows);
-    replace(&studio->base, copy_of_rows(rows, n));
+    bool is_whole = store_failures(store) == failures;
+    if (is_whole || studio->base == NULL) {
+        replace(&studio->base, copy_of_rows(rows, n));
+    }
     arena_fini(&arena);
+    return is_whole;
 }
 
 static void read_records(struct studio *studio, struct store *store)
@@ -341,8 +347,7 @@ static void follow_content(struct studio *studio, struct store *store, bool is_n
         return;
     }
     studio->revision = revision;
-    studio->edition = edition;
-    read_base(studio, store);
+    studio->edition = read_base(studio, store) ? edition : STORE_EDITION_TORN;
     json_t *before = studio_draft(studio);
     load(studio, before);
     json_t *after = studio_draft(studio);

@@ -5,7 +5,9 @@ target_link_libraries(studio_fixture PRIVATE flags
 foreach(test publish together wrong)
   yizhan_test(test_studio_${test} SOURCES test_${test}.c LINKS studio_fixture)
 endforeach()
-yizhan_test(test_studio_power
-  SOURCES test_power.c ../sim/rng.c ../sim/vfs.c ../sim/vfs_disk.c ../sim/vfs_lock.c
-  LINKS studio_fixture PkgConfig::SQLITE)
+foreach(test power reads)
+  yizhan_test(test_studio_${test}
+    SOURCES test_${test}.c ../sim/rng.c ../sim/vfs.c ../sim/vfs_disk.c ../sim/vfs_lock.c
+    LINKS studio_fixture PkgConfig::SQLITE)
+endforeach()
 target_sources(test_studio_together PRIVATE ../sim/rng.c)
