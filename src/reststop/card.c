@@ -16,16 +16,19 @@ static bool take_id(const struct application *a, char id[ID_SIZE])
 
 /* ---- the op ---- */
 
-/* Whichever of the two was made first is in force no more. */
+/* Whichever of the two was made first is in force no more. Of one terminal's that is the one it
+ * told of first, whatever its clock said: it has ended that one already. */
 static void judge_former(struct application *a, const char *id)
 {
     struct query *query = db_query(
         a->store->db,
-        "SELECT c.id, c.made_at FROM card c JOIN envelope e ON e.op = c.op"
+        "SELECT c.id, c.made_at, o.kiosk FROM card c JOIN envelope e ON e.op = c.op"
+        " JOIN op o ON o.n = c.op"
         " WHERE e.contact = ?1 AND c.ended_at IS NULL ORDER BY c.made_at DESC, c.id LIMIT 1",
         "b", a->envelope->contact, sizeof a->envelope->contact);
     if (query_next(query)) {
-        bool is_later = a->judged_at >= query_int(query, 1);
+        bool is_later =
+            a->judged_at >= query_int(query, 1) || str_equal(query_text(query, 2), a->op->kiosk);
         str_copy(a->verdict.next, sizeof a->verdict.next, is_later ? query_text(query, 0) : id);
         query_end(query);
     }

@@ -106,6 +106,25 @@ static void test_late(void)
     world_stop(&world);
 }
 
+/* The card that came out last counts, though the terminal's clock was put back between the two. */
+static void test_clock_put_back(void)
+{
+    struct world world;
+    char first[CARD_ID_SIZE], second[CARD_ID_SIZE];
+    world_start(&world, 2);
+    world.clock.wall += HOUR_S;
+    make(&world.kiosks[0], 7, first);
+    world.clock.wall -= MINUTE_S;
+    make(&world.kiosks[0], 7, second);
+    world.clock.wall += HOUR_S;
+    world_settle(&world);
+    for (int i = -1; i < 2; i++) {
+        CHECK_INT(standing(&world, i, first), CARD_REPLACED);
+        CHECK_INT(standing(&world, i, second), CARD_IN_FORCE);
+    }
+    world_stop(&world);
+}
+
 /* A hub that was set back hears again what ended which. */
 static void test_restored_hub(void)
 {
@@ -240,6 +259,7 @@ int main(void)
 {
     test_known_everywhere();
     test_late();
+    test_clock_put_back();
     test_restored_hub();
     test_last_request();
     test_bad_cards();
