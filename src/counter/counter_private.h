@@ -84,6 +84,8 @@ enum counter_next ledger_take(struct turn *turn);
 void ledger_change(struct counter_job *job, struct store *store);
 void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer);
+/* … the page that the ledgers have for this member at a path, which becomes the session's place. */
+struct ledger_page ledger_page_at(struct turn *turn, const char *path);
 /* … whether the path is of a paper's file; and that paper, for somebody who is signed in. */
 bool ledger_is_file(const char *path);
 enum counter_next ledger_make_file(struct turn *turn);

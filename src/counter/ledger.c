@@ -18,7 +18,7 @@
 #include "ledger/ledger.h"
 #include "paper/paper.h"
 
-static struct ledger_page page_at(struct turn *turn, const char *path)
+struct ledger_page ledger_page_at(struct turn *turn, const char *path)
 {
     const struct env *env = turn->counter->env;
     struct ledger_place *place = &turn->session->ledger;
@@ -154,7 +154,8 @@ static void offer_files(struct turn *turn, struct ledger_page *page)
 void ledger_show(struct turn *turn)
 {
     struct ledger_outcome *deed = &turn->session->deed;
-    struct ledger_page page = page_at(turn, turn->request->path + strlen(COUNTER_LEDGER "/"));
+    struct ledger_page page =
+        ledger_page_at(turn, turn->request->path + strlen(COUNTER_LEDGER "/"));
     struct outline_part news = ledger_news(turn->lang, deed->status, &deed->verdict, deed->said);
     ledger_place_arrive(&turn->session->ledger, &page);
     offer_files(turn, &page);
@@ -166,7 +167,7 @@ void ledger_show(struct turn *turn)
 
 static void show_refusal(struct turn *turn, const char *path, int status, const char *why)
 {
-    struct ledger_page page = page_at(turn, path);
+    struct ledger_page page = ledger_page_at(turn, path);
     offer_files(turn, &page);
     show(turn, &page, &(struct outline_part){.tone = OUTLINE_WRONG, .label = why});
     turn->answer->status = status;
@@ -185,7 +186,7 @@ enum counter_next ledger_make_file(struct turn *turn)
     const char *path = arena_strndup(turn->arena, asked, (size_t)(strrchr(asked, '.') - asked));
     struct counter_job *job = turn->job;
     /* The ledger says who has papers, and of which station. */
-    struct ledger_page all = page_at(turn, REPORTS_WORD);
+    struct ledger_page all = ledger_page_at(turn, REPORTS_WORD);
     struct paper_order order = {.store = turn->store,
                                 .keys = turn->counter->keys,
                                 .station = all.station,
@@ -313,7 +314,7 @@ enum counter_next ledger_take(struct turn *turn)
     form_take(turn->request->form, "at", at, sizeof at);
     form_take(turn->request->form, "part", id, sizeof id);
     form_take(turn->request->form, "deed", mark, sizeof mark);
-    struct ledger_page page = page_at(turn, at);
+    struct ledger_page page = ledger_page_at(turn, at);
     const struct outline_part *part = ledger_page_part(&page, id);
     bool is_same = str_equal(page.path, at);
     if (is_same && id[0] == '\0' && page.input.kind != LEDGER_NO_INPUT) {

@@ -256,8 +256,8 @@ void counter_show(struct turn *turn)
         return;
     }
     if (str_starts(path, COUNTER_LEDGER "/") && turn->found == SESSION_IN) {
-        (str_equal(path, COUNTER_LEDGER "/" PEOPLE_IMPORT_PATH) ? counter_import_show
-                                                                : ledger_show)(turn);
+        (str_starts(path, COUNTER_LEDGER "/" PEOPLE_IMPORT_PATH) ? counter_import_show
+                                                                 : ledger_show)(turn);
         return;
     }
     struct jot_form form;
@@ -321,24 +321,21 @@ static const char *take_word(const struct turn *turn, const char *name)
     return arena_strndup(turn->arena, field.data, field.len < CONTENT_ID_SIZE ? field.len : 0);
 }
 
-/* The ledger says who has this page, and at which station. NULL: not this member. */
-static const char *station_of(struct turn *turn)
+/* The ledger says who has this page, at which station, and what is above it. */
+static bool find_page(struct turn *turn, const char *path, struct ledger_page *page)
 {
-    const struct env *env = turn->counter->env;
-    struct ledger_place *place = &turn->session->ledger;
-    (void)str_copy(place->path, sizeof place->path, PEOPLE_IMPORT_PATH);
-    struct ledger_page page =
-        ledger_make(&(struct ledger_asker){turn->store, turn->counter->keys, &turn->member,
-                                           env->wall(env->ctx), turn->lang},
-                    place, turn->arena);
-    return str_equal(page.path, PEOPLE_IMPORT_PATH) ? page.station : NULL;
+    *page =
+        ledger_page_at(turn, str_starts(path, PEOPLE_IMPORT_PATH) ? arena_strdup(turn->arena, path)
+                                                                  : PEOPLE_IMPORT_PATH);
+    return str_starts(page->path, PEOPLE_IMPORT_PATH);
 }
 
-static void begin_upload(struct html *html)
+static void begin_upload(struct html *html, const char *link)
 {
-    html_put(html,
-             "<form method=\"post\" action=\"" COUNTER_ROOT COUNTER_IMPORT "\" class=\"write\""
-             " enctype=\"multipart/form-data\">");
+    html_wrap(html,
+              "<form method=\"post\" action=\"" COUNTER_ROOT COUNTER_IMPORT "\" class=\"write\""
+              " enctype=\"multipart/form-data\" data-page=\"",
+              link, "\">");
     html_hidden(html, "token", html->token);
 }
 
@@ -350,16 +347,17 @@ static void end_upload(struct html *html, enum msg label)
 }
 
 /* plan: NULL before a file is chosen. */
-static void show_import(struct turn *turn, const char *station, const struct import_plan *plan)
+static void show_import(struct turn *turn, const struct ledger_page *page,
+                        const struct import_plan *plan)
 {
     struct html html;
     struct studio_view view = {.root = COUNTER_LEDGER, .path = PEOPLE_IMPORT_PATH};
-    const char *name =
-        text_in(catalogue_find_station(store_catalogue(turn->store), station)->name, turn->lang);
+    const char *name = text_in(
+        catalogue_find_station(store_catalogue(turn->store), page->station)->name, turn->lang);
     bool is_due = plan != NULL && import_is_due(plan);
     counter_begin_page(turn, &html);
     html_put(&html, "<main class=\"studio ledger\">\n");
-    page_put_top(&html, ledger_link(turn->arena, "people"), text_get(turn->lang, MSG_IMPORT_TITLE),
+    page_put_top(&html, ledger_link(turn->arena, page->up), text_get(turn->lang, MSG_IMPORT_TITLE),
                  name);
     html_put(&html, "</div>\n");
     if (plan != NULL) {
@@ -371,7 +369,7 @@ static void show_import(struct turn *turn, const char *station, const struct imp
     if (plan == NULL) {
         html_wrap(&html, "<p class=\"hint\">", text_get(turn->lang, MSG_IMPORT_RULES), "</p>");
     }
-    begin_upload(&html);
+    begin_upload(&html, ledger_link(turn->arena, page->path));
     if (is_due) {
         html_hidden(&html, "plan", arena_printf(turn->arena, "%" PRIx64, plan->digest));
     } else {
@@ -389,25 +387,25 @@ static void show_import(struct turn *turn, const char *station, const struct imp
 
 void counter_import_show(struct turn *turn)
 {
-    const char *station = station_of(turn);
-    if (station == NULL) {
-        ledger_show(turn);
+    struct ledger_page page;
+    if (find_page(turn, turn->request->path + strlen(COUNTER_LEDGER "/"), &page)) {
+        show_import(turn, &page, NULL);
     } else {
-        show_import(turn, station, NULL);
+        ledger_show(turn);
     }
 }
 
-static void preview(struct turn *turn, const char *station, struct upload file)
+static void preview(struct turn *turn, const struct ledger_page *page, struct upload file)
 {
     struct import_plan plan =
         import_plan(&(struct import_request){turn->store, turn->counter->keys, &turn->member,
-                                             station, turn->lang, file.data, file.len},
+                                             page->station, turn->lang, file.data, file.len},
                     turn->arena);
     buf_wipe(&turn->session->table);
     if (import_is_due(&plan)) {
         buf_append(&turn->session->table, file.data, file.len);
     }
-    show_import(turn, station, &plan);
+    show_import(turn, page, &plan);
 }
 
 enum counter_next counter_import_take(struct turn *turn)
@@ -419,16 +417,16 @@ enum counter_next counter_import_take(struct turn *turn)
         counter_refuse(turn, 403, MSG_COUNTER_OLD_PAGE);
         return COUNTER_ANSWERS;
     }
-    const char *station = turn->found == SESSION_IN ? station_of(turn) : NULL;
+    struct ledger_page page = {0};
+    bool may = turn->found == SESSION_IN && find_page(turn, turn->session->ledger.path, &page);
     struct upload file = upload_field(turn->request->form, turn->request->form_len, "table");
-    if (station != NULL && file.data != NULL) {
-        preview(turn, station, file);
+    if (may && file.data != NULL) {
+        preview(turn, &page, file);
         return COUNTER_ANSWERS;
     }
-    /* Confirmed twice, or too late: the register shows how it stands. */
-    if (station == NULL || turn->session->table.len == 0) {
-        counter_redirect(turn->answer,
-                         station != NULL ? ledger_link(turn->arena, "people") : COUNTER_ROOT);
+    /* Confirmed twice, or too late: the page above shows how it stands. */
+    if (!may || turn->session->table.len == 0) {
+        counter_redirect(turn->answer, may ? ledger_link(turn->arena, page.up) : COUNTER_ROOT);
         return COUNTER_ANSWERS;
     }
     job->is_import = true;
@@ -436,6 +434,6 @@ enum counter_next counter_import_take(struct turn *turn)
     job->personal = turn->session->table;
     turn->session->table = (struct buf){0};
     buf_puts(&job->said, take_word(turn, "plan"));
-    (void)str_copy(job->origin, sizeof job->origin, station);
+    (void)str_copy(job->origin, sizeof job->origin, page.station);
     return COUNTER_CHANGES;
 }

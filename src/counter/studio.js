@@ -108,8 +108,9 @@ if (picture) {
 
 /* A table's preview is the answer to a form: who comes back to it gets the page, not the browser's
    question whether to send the file again. */
-if (ledger && ledger.querySelector("form[enctype]")) {
-  history.replaceState(null, "", root + "/ledger/people/import");
+const upload = ledger && ledger.querySelector("form[enctype]");
+if (upload) {
+  history.replaceState(null, "", upload.dataset.page);
 }
 
 /* ---- who has published sees the terminals answer ---- */

@@ -337,6 +337,9 @@ static bool show_search(struct ledger_call *call)
 
 static bool show_import(struct ledger_call *call)
 {
+    if (call->args[2][0] != '\0') {
+        call->page.up = LP(call, "%s/%s", call->args[1], call->args[2]);
+    }
     ledger_title(call, LT(call, MSG_IMPORT_TITLE), NULL);
     ledger_note(call, OUTLINE_INFO, LT(call, MSG_IMPORT_AT_COUNTER), NULL);
     struct outline help = import_help(call->store, call->lang, call->arena);

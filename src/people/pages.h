@@ -8,7 +8,8 @@
 
 #include "ledger/ledger.h"
 
-/* The counter's PC shows a page of its own there. */
+/* The counter's PC shows a page of its own there. Another ledger that leads to it appends the two
+ * steps of its own page, to which 返回 then goes. */
 #define PEOPLE_IMPORT_PATH "people/import"
 #define PEOPLE_PERSON "people/person"
 

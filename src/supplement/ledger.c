@@ -197,7 +197,8 @@ static bool show_imports(struct ledger_call *call)
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_SUPPLEMENT_IMPORTS_NONE),
                     LT(call, MSG_SUPPLEMENT_IMPORTS_NONE_DO));
     }
-    teams_lead(call, OUTLINE_MAIN, "supplement.table", MSG_IMPORT_TITLE, PEOPLE_IMPORT_PATH);
+    teams_lead(call, OUTLINE_MAIN, "supplement.table", MSG_IMPORT_TITLE,
+               PEOPLE_IMPORT_PATH "/" SUPPLEMENT_IMPORTS_PATH);
     return true;
 }
 

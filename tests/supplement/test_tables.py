@@ -164,7 +164,10 @@ class DoorsTest(StageTest):
         self.assertIn("受理事项 · 2024年2月  6 件", self.take(Table("months-as-dates.xlsx", False).saved(), "--yes"))
         self.assertIn("最多导入 6000 个数", self.take("指标,2020,2021\n" + "受理事项,1,2\n" * 3001, status=1))
         head = self.sign_in("wang", "head")
-        self.assertIn("活动表要有", head.ask("/counter/ledger/people/import")[1])
+        door = re.search(r'href="([^"]*/people/import[^"]*)"', head.ask("/counter/ledger/supplement/imports")[1])[1]
+        self.assertIn("活动表要有", head.ask(door)[1])
+        for page in (head.ask(door)[1], self.send(head, table="指标,2020\n受理事项,x\n")):
+            self.assertIn('href="/counter/ledger/supplement/imports"', page)
         page = self.send(head, plan=self.preview(head, Table("events.xlsx", False).saved()))
         for words in ("已导入", "0 个数，3 场活动", "2 个数，0 场活动"):
             self.assertIn(words, page)
