@@ -23,9 +23,7 @@ struct env {
     void (*random)(void *ctx, void *out, size_t len); /* fit for keys */
     /* BLAKE2b-256 of data; same answer everywhere. */
     void (*hash)(void *ctx, const void *data, size_t len, unsigned char out[HASH_SIZE]);
-#ifdef YIZHAN_PLANTS
-    enum plant plant; /* the simulator's own build only */
-#endif
+    enum plant plant; /* heeded by the simulator's own build only */
 };
 
 #endif

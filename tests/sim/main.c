@@ -1,4 +1,4 @@
-/* yizhan-sim: simulated stations with faults, checked (README, “Simulation”). */
+/* yizhan-sim: simulated stations with faults, checked. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
