@@ -60,6 +60,12 @@ else()
     $<$<NOT:$<CONFIG:Debug>>:_FORTIFY_SOURCE=2>)
 endif()
 
+# Linking the tests' 200 programs takes ld minutes, and mold seconds. What is released, ld links.
+find_program(MOLD mold)
+if(MOLD AND NOT CMAKE_BUILD_TYPE MATCHES "Rel")
+  target_link_options(flags INTERFACE -fuse-ld=mold)
+endif()
+
 # One static library per folder; LINKS states the arrows of README, “The house”.
 # yizhan_library(NAME SOURCES a.c … LINKS lib …); without SOURCES all files of the folder
 function(yizhan_library name)
