@@ -103,6 +103,9 @@ static void take_verdict(struct store *store, const char *id_hex, const json_t *
     query_end(query);
     struct buf data = {0};
     verdict_to_json(&verdict, &data);
+    /* An op that is offered again gets its verdict again, when rows may have gone on since. */
+    bool is_news = db_int(store->db, 0, "SELECT 1 FROM op WHERE n = ?1 AND acked = 1 AND data = ?2",
+                          "is", n, data.data) == 0;
     db_run(store->db,
            "UPDATE op SET code = ?2, reason = ?3, data = ?4, judged_at = ?5, acked = 1"
            " WHERE n = ?1",
@@ -114,7 +117,7 @@ static void take_verdict(struct store *store, const char *id_hex, const json_t *
         db_run(store->db, "UPDATE envelope SET contact = NULL WHERE op = ?1", "i", n);
     }
     const struct mechanism *mechanism = kind >= 0 ? mechanism_of(store, (enum op_kind)kind) : NULL;
-    if (mechanism != NULL && mechanism->follow != NULL) {
+    if (is_news && mechanism != NULL && mechanism->follow != NULL) {
         mechanism->follow(store, n, &verdict);
     }
     buf_fini(&data);

@@ -2,10 +2,13 @@
  * stays as it is; terminals show what the hub has. */
 #include <stdio.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "check.h"
 #include "db/db.h"
 #include "store/query.h"
+#include "store/replica.h"
 #include "store/world.h"
 
 static const char small_next[] = "small.2026-11-26";
@@ -229,6 +232,36 @@ static void test_restored(void)
     world_stop(&world);
 }
 
+/* A terminal that is unsure what the hub has offers all again, and hears the old verdicts. */
+static void test_verdict_again(void)
+{
+    struct world world;
+    struct feed_cursor cursor;
+    char ticket[TICKET_SIZE];
+    world_start(&world, 2);
+    struct store *store = world.kiosks[0].store;
+    link_book(&world.kiosks[0], large, 1, "hub", 1, ticket);
+    rebook(&world, 0, ticket, large_next, 1);
+    world_settle(&world);
+    world.clock.wall += 60;
+    world.clock.mono_ms += 60000;
+    rebook(&world, 1, ticket, "large.2026-11-27", 2);
+    world_settle(&world);
+    struct query *query =
+        db_query(store_db(store),
+                 "SELECT json_group_array(json_object('id', lower(hex(id)), 'verdict', json(data)))"
+                 " FROM op",
+                 "");
+    CHECK(query_next(query));
+    json_t *verdicts = json_loads(query_text(query, 0), 0, NULL);
+    query_end(query);
+    replica_cursor(store, &cursor);
+    CHECK_INT(replica_merge(store, verdicts, true, false, &cursor), OK);
+    CHECK_BOOKING(&world, 0, ticket, "large.2026-11-27", 2, "booked");
+    json_decref(verdicts);
+    world_stop(&world);
+}
+
 int main(void)
 {
     test_date_and_party();
@@ -237,5 +270,6 @@ int main(void)
     test_twice();
     test_from_the_list();
     test_restored();
+    test_verdict_again();
     return check_done();
 }
