@@ -66,8 +66,12 @@ bool alarm_find(struct store *store, const char *id, struct alarm *out)
     return out->raised_at != 0;
 }
 
+/* The hub gives a time to what was done at a terminal without a clock; that one counts. */
 static bool is_sooner(instant at, const char *by, instant than, const char *than_by)
 {
+    if (at != 0 && than != 0 && (at < EARLIEST_CLOCK) != (than < EARLIEST_CLOCK)) {
+        return than < EARLIEST_CLOCK;
+    }
     return at != 0 && (than == 0 || at < than || (at == than && strcmp(by, than_by) < 0));
 }
 

@@ -222,6 +222,23 @@ static void test_wrong_clocks(void)
     }
 }
 
+/* Ended where the clock stands at 1970, it is not taken for one of long ago. */
+static void test_ended_without_clock(void)
+{
+    struct world world;
+    struct clerk li;
+    world_start_with(&world, 2, content);
+    hire(&world, "li", MEMBER_OFFICER, "demo", &li);
+    struct done sos = make(&world.kiosks[1], NULL, OP_SOS, "{}");
+    world_settle(&world);
+    world.clock.wall = DAY_S;
+    CHECK_INT(move(&world.kiosks[0], &li, OP_ALARM_CLOSE, sos.id, ALARM_SETTLED), REASON_NONE);
+    world.clock.wall = TEST_NOW + 60;
+    world_settle(&world);
+    CHECK_INT(known(world.kiosks[0].store, sos.id).closed_at, TEST_NOW + 60);
+    world_stop(&world);
+}
+
 /* A visit goes on with the content that it began with, and screens ask what rings meanwhile. */
 static void test_asking_leaves_the_content(void)
 {
@@ -243,6 +260,7 @@ int main(void)
     test_it_goes_first();
     test_the_latest_word_counts();
     test_wrong_clocks();
+    test_ended_without_clock();
     test_asking_leaves_the_content();
     return check_done();
 }
