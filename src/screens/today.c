@@ -249,13 +249,14 @@ struct today {
     struct strip strip; /* title NULL: none */
 };
 
-/* What it might show, from all to the least. */
+/* What it might show, from all to the least. The notice stays longest: a tile leads to the dates,
+ * but none to notices. */
 struct wish {
     int thing_rows, sessions, notices, strips;
 };
 static const struct wish usual_wishes[] = {
-    {0, 3, 1, 1}, {0, 2, 1, 1}, {0, 1, 1, 1}, {0, 1, 1, 0}, {0, 1, 0, 0}};
-static const struct wish large_wishes[] = {{0, 1, 1, 0}, {0, 1, 0, 0}};
+    {0, 3, 1, 1}, {0, 2, 1, 1}, {0, 1, 1, 1}, {0, 1, 1, 0}, {0, 0, 1, 0}};
+static const struct wish large_wishes[] = {{0, 1, 1, 0}, {0, 0, 1, 0}};
 static const struct wish large_rider_wishes[] = {{2, 0, 0, 0}, {1, 0, 0, 0}, {0, 1, 0, 0}};
 static const struct wish rider_wishes[] = {{4, 3, 0, 1}, {4, 2, 0, 1}, {4, 1, 0, 1},
                                            {4, 0, 0, 1}, {3, 0, 0, 1}, {2, 0, 0, 1},
@@ -312,7 +313,9 @@ static struct today today_of(const struct canvas *canvas, const struct wish *wis
     if (wish->thing_rows > 0) {
         put_things(canvas, &today, wish->thing_rows);
     }
-    today.n = session_rows(canvas, today.rows, (size_t)wish->sessions);
+    bool lacks_notice = wish->notices > 0 && notice_shown(canvas->app, 0) == NULL;
+    int sessions = wish->sessions == 0 && lacks_notice ? 1 : wish->sessions;
+    today.n = session_rows(canvas, today.rows, (size_t)sessions);
     if (wish->notices > 0) {
         today.n += notice_rows(canvas, &today.rows[today.n]);
     }
