@@ -19,16 +19,19 @@ set(CMAKE_C_FLAGS_DEBUG "-O1 -g")
 
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
 foreach(pair
     "SDL:sdl2" "TTF:SDL2_ttf" "X11:x11" "XRANDR:xrandr" "FREETYPE:freetype2" "SQLITE:sqlite3"
     "QRENCODE:libqrencode" "CURL:libcurl" "MICROHTTPD:libmicrohttpd" "SODIUM:libsodium"
     "GNUTLS:gnutls" "JANSSON:jansson" "YAML:yaml-0.1" "PINYIN:libpinyin" "ZINNIA:zinnia"
-    "ESPEAK:espeak-ng" "OPUSENC:libopusenc" "ZLIB:zlib" "JPEG:libjpeg" "PNG:libpng")
+    "ESPEAK:espeak-ng" "OPUSENC:libopusenc" "ZLIB:zlib" "JPEG:libjpeg" "PNG:libpng"
+    "ZIP:libzip" "EXPAT:expat" "XLSXWRITER:xlsxwriter")
   string(REPLACE ":" ";" pair "${pair}")
   list(GET pair 0 name)
   list(GET pair 1 module)
   pkg_check_modules(${name} REQUIRED IMPORTED_TARGET ${module})
 endforeach()
+pkg_check_modules(PANGO REQUIRED IMPORTED_TARGET pangocairo pangofc cairo-pdf fontconfig)
 find_library(UNIBREAK_LIBRARY unibreak REQUIRED)
 
 # The time of the commit follows the version, so that apt knows which of two packages is the later one
@@ -66,14 +69,17 @@ if(MOLD AND NOT CMAKE_BUILD_TYPE MATCHES "Rel")
   target_link_options(flags INTERFACE -fuse-ld=mold)
 endif()
 
-# One static library per folder; LINKS states the arrows of README, “The house”.
-# yizhan_library(NAME SOURCES a.c … LINKS lib …); without SOURCES all files of the folder
+# yizhan_library(NAME [FOLDER dir] [EXCEPT regex] [SOURCES generated.c …] LINKS lib …)
+# Makes a static library of all C files in this folder (or FOLDER) and below it, so a new file needs
+# no change here. Files whose relative path matches EXCEPT are left out.
 function(yizhan_library name)
-  cmake_parse_arguments(ARG "" "" "SOURCES;LINKS" ${ARGN})
-  if(NOT ARG_SOURCES)
-    file(GLOB ARG_SOURCES RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.c)
+  cmake_parse_arguments(ARG "" "FOLDER;EXCEPT" "SOURCES;LINKS" ${ARGN})
+  file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS
+    ${CMAKE_CURRENT_SOURCE_DIR}/${ARG_FOLDER}/*.c)
+  if(ARG_EXCEPT)
+    list(FILTER sources EXCLUDE REGEX ${ARG_EXCEPT})
   endif()
-  add_library(${name} STATIC ${ARG_SOURCES})
+  add_library(${name} STATIC ${sources} ${ARG_SOURCES})
   target_include_directories(${name} PUBLIC ${PROJECT_SOURCE_DIR}/src)
   target_link_libraries(${name} PRIVATE flags PUBLIC ${ARG_LINKS})
 endfunction()
@@ -87,10 +93,8 @@ function(yizhan_test name)
   add_test(NAME ${name} COMMAND ${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 
-foreach(folder base picture lang domain typed content export edit db formats catalogue store members reststop booking mechanisms trust fleet ledger desk spreadsheet people care alarm wall matching teams roster figures supplement census map reports office face paper studio counter sync entry ui render slip speech prepare intent access app chrome plan work lending upkeep riders arrange forms sessions community screens audio hub shell ctl)
-  if(EXISTS ${PROJECT_SOURCE_DIR}/src/${folder}/CMakeLists.txt)
-    add_subdirectory(src/${folder})
-  endif()
+foreach(folder base lib core features service kiosk hub ctl)
+  add_subdirectory(src/${folder})
 endforeach()
 
 add_subdirectory(assets/package)

@@ -2,9 +2,9 @@
 set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
   ${CMAKE_CURRENT_SOURCE_DIR}/environment.cmake)
 
-# One folder per subject; each has a CMakeLists.txt of its own.
-file(GLOB subjects RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)
-list(SORT subjects)
+# Each folder with tests has a CMakeLists.txt of its own.
+file(GLOB_RECURSE subjects RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)
+list(FILTER subjects INCLUDE REGEX /)
 foreach(subject ${subjects})
   get_filename_component(folder ${subject} DIRECTORY)
   add_subdirectory(${folder})

@@ -15,4 +15,4 @@ endif()
 # Freed memory is kept from use for the next 16 MB, not 256: new pages cost more than the checks.
 set(ENV{ASAN_OPTIONS} "quarantine_size_mb=16:$ENV{ASAN_OPTIONS}")
 set(ENV{LSAN_OPTIONS}
-  "print_suppressions=0:suppressions=${CMAKE_CURRENT_LIST_DIR}/e2e/lsan.supp:$ENV{LSAN_OPTIONS}")
+  "print_suppressions=0:suppressions=${CMAKE_CURRENT_LIST_DIR}/support/lsan.supp:$ENV{LSAN_OPTIONS}")

@@ -10,7 +10,7 @@
 
 #include <png.h>
 
-#include "render/icon_file.h"
+#include "lib/render/icon_file.h"
 
 enum { MAX_ICONS = 1024 };
 

@@ -18,7 +18,7 @@ def composed_characters():
 
 
 def packed_strokes(path):
-    """Of each character its strokes as lists of (x, y); src/entry/strokes_file.h has the form."""
+    """Of each character its strokes as lists of (x, y); src/lib/ime/strokes_file.h has the form."""
     data = pathlib.Path(path).read_bytes()
     _, _, n, strokes_len, _ = struct.unpack_from("=8s4I", data)
     out = {}

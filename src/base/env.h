@@ -1,6 +1,6 @@
 /* The one door through which everything uncertain or costly reaches the core: clocks, randomness,
  * and hashes (so that a folder that must not link the crypto library can still use them). The
- * programs pass the real one (trust/env_real.h), the simulator its virtual one. */
+ * programs pass the real one (core/crypto/env_real.h), the simulator its virtual one. */
 #ifndef BASE_ENV_H
 #define BASE_ENV_H
 

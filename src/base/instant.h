@@ -1,5 +1,5 @@
 /* Time. An instant is UTC in seconds since 1970; station time is UTC+8 by arithmetic, and only
- * domain/calendar and what shows times to people convert. */
+ * core/domain/calendar and what shows times to people convert. */
 #ifndef BASE_INSTANT_H
 #define BASE_INSTANT_H
 

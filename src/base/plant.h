@@ -1,6 +1,7 @@
 /* Planted bugs: mistakes made on purpose, in the simulator's own build only, which its checks must
- * find (tests/sim). In every other build plant_is is the constant false and the mistake is not
- * compiled. A plant is chosen per environment, so several worlds may run with different ones. */
+ * find (tests/system/sim). In every other build plant_is is the constant false and the mistake is
+ * not compiled. A plant is chosen per environment, so several worlds may run with different ones.
+ */
 #ifndef BASE_PLANT_H
 #define BASE_PLANT_H
 

@@ -1,4 +1,5 @@
-/* Failures: disk, network, parse. A bug is an assert; a refusal is a struct verdict (domain/). */
+/* Failures: disk, network, parse. A bug is an assert; a refusal is a struct verdict (core/domain).
+ */
 #ifndef BASE_STATUS_H
 #define BASE_STATUS_H
 

@@ -2,10 +2,10 @@
 
 #include <inttypes.h>
 
+#include "core/store/journal.h"
 #include "ctl/ctl.h"
-#include "store/journal.h"
 
-enum { OFFERED_DAYS = 45 }; /* sync/PROTOCOL.md, “Set back” */
+enum { OFFERED_DAYS = 45 }; /* service/sync/PROTOCOL.md, “Set back” */
 
 static void put_count(struct buf *out, int64_t n, const char *noun)
 {

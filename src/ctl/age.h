@@ -4,7 +4,7 @@
 
 #include "base/buf.h"
 #include "base/instant.h"
-#include "store/store.h"
+#include "core/store/store.h"
 
 /* Each appends lines about the copy that `store` is. */
 void age_put_copy(struct store *store, instant now, struct buf *out);

@@ -3,10 +3,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "core/store/gauges.h"
 #include "ctl/ctl.h"
 #include "ctl/sealed.h"
-#include "office/mechanisms.h"
-#include "store/gauges.h"
+#include "service/registry/features.h"
 
 /* For status and /metrics. The copy is good without it. */
 static void note_backup(const struct hub_place *place, const struct env *env)

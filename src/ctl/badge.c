@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/crypto/badge.h"
+#include "core/crypto/env_real.h"
+#include "core/domain/content.h"
 #include "ctl/ctl.h"
-#include "domain/content.h"
-#include "trust/badge.h"
-#include "trust/env_real.h"
 
 enum { ID, NAME, LEN };
 

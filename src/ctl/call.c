@@ -7,9 +7,9 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/store/query.h"
 #include "ctl/ctl.h"
-#include "mechanisms/call.h"
-#include "store/query.h"
+#include "features/help_calls/call.h"
 
 enum { DB, STATION, BY, LEN };
 enum { CALLS_MAX = 256 };

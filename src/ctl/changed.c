@@ -4,10 +4,10 @@
 
 #include "base/buf.h"
 #include "base/str.h"
-#include "booking/change.h"
-#include "catalogue/catalogue.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/domain/number.h"
 #include "ctl/ctl.h"
-#include "domain/number.h"
+#include "features/booking/change.h"
 
 enum { DB, STATION, LEN };
 enum { CHANGED_MAX = 10000 };

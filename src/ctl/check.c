@@ -2,10 +2,10 @@
 
 #include <stdlib.h>
 
+#include "core/crypto/env_real.h"
+#include "core/i18n/text.h"
+#include "core/store/revision.h"
 #include "ctl/glyphs.h"
-#include "lang/text.h"
-#include "store/revision.h"
-#include "trust/env_real.h"
 
 enum status checked_read(struct ctl *ctl, const char *dir, enum lang lang, FILE *to,
                          struct arena *arena, struct checked *out)

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "content/content.h"
+#include "core/content/load/content.h"
 #include "ctl/ctl.h"
 
 struct checked {

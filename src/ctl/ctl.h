@@ -11,9 +11,9 @@
 #include "base/lang.h"
 #include "base/options.h"
 #include "base/status.h"
-#include "intent/intent.h"
-#include "store/store.h"
-#include "trust/keys.h"
+#include "core/crypto/keys.h"
+#include "core/store/store.h"
+#include "service/intent/intent.h"
 
 enum { CTL_WHY_SIZE = 768, CTL_TIME_SIZE = 64 };
 

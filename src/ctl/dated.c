@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/parse/value.h"
 #include "ctl/publishing.h"
-#include "typed/value.h"
 
 /* ---- days ---- */
 

@@ -1,5 +1,5 @@
 /* export: the content in force back into files. */
-#include "export/export.h"
+#include "core/content/export/export.h"
 
 #include <stdio.h>
 #include <stdlib.h>

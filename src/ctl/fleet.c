@@ -6,14 +6,14 @@
 
 #include "base/buf.h"
 #include "base/str.h"
-#include "catalogue/catalogue.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/crypto/enrolment.h"
+#include "core/fleet/enrol_code.h"
+#include "core/store/feed.h"
+#include "core/store/fleet.h"
 #include "ctl/code.h"
 #include "ctl/ctl.h"
-#include "fleet/enrol_code.h"
-#include "store/feed.h"
-#include "store/fleet.h"
-#include "sync/identity.h"
-#include "trust/enrolment.h"
+#include "service/sync/identity.h"
 
 static enum status make_token(struct ctl *ctl, const char *station, const char *key_path,
                               char out[ENROL_TOKEN_SIZE], char *why, size_t why_size)

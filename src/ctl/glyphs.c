@@ -7,7 +7,7 @@
 #include FT_FREETYPE_H
 
 #include "base/file.h"
-#include "face/faces.h"
+#include "lib/fonts/faces.h"
 
 struct glyphs {
     FT_Library library;

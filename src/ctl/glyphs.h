@@ -2,7 +2,7 @@
 #ifndef CTL_GLYPHS_H
 #define CTL_GLYPHS_H
 
-#include "content/content.h"
+#include "core/content/load/content.h"
 
 /* Those that the list beside this program names; where they cannot be opened, `has` is NULL. */
 struct content_fonts glyphs_open(void);

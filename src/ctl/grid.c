@@ -4,7 +4,7 @@
 #include "base/arena.h"
 #include "base/file.h"
 #include "ctl/ctl.h"
-#include "picture/picture.h"
+#include "lib/image/picture.h"
 
 /* The width of the result, so that numbers of one size fit; a digit is 3 × 5 squares. */
 enum { SIDE_PX = 1600, SQUARE_PX = 6, EDGE_PX = 4, STEP = 10, WHITE = 0xFFFFFF, BLACK = 0 };

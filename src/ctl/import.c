@@ -3,11 +3,11 @@
 #include <stdlib.h>
 
 #include "base/file.h"
-#include "catalogue/catalogue.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/spreadsheet/spreadsheet.h"
 #include "ctl/publishing.h"
 #include "ctl/sealed.h"
-#include "people/import.h"
-#include "spreadsheet/spreadsheet.h"
+#include "features/residents/import.h"
 
 enum { DB, STATION, KEY, LANG, YES, DRY, LEN, LINES_MOST = 200 };
 

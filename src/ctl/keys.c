@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "content/keys.h"
+#include "core/content/load/keys.h"
 #include "ctl/ctl.h"
 
 /* list: NULL, or that of the object whose entries are meant. */

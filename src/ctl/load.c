@@ -3,10 +3,10 @@
 #include <unistd.h>
 
 #include "base/str.h"
-#include "catalogue/catalogue.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/store/journal.h"
 #include "ctl/check.h"
 #include "ctl/publishing.h"
-#include "store/journal.h"
 
 enum { REMOVED = OPTIONS_SHARED, FROM, UNTIL, LEN };
 

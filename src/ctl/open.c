@@ -8,14 +8,14 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "catalogue/catalogue.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/crypto/env_real.h"
+#include "core/domain/calendar.h"
+#include "core/i18n/text.h"
+#include "core/staff/member.h"
+#include "core/store/journal.h"
 #include "ctl/ctl.h"
-#include "domain/calendar.h"
-#include "lang/text.h"
-#include "members/member.h"
-#include "office/mechanisms.h"
-#include "store/journal.h"
-#include "trust/env_real.h"
+#include "service/registry/features.h"
 
 int ctl_fail(const struct program *program, const char *format, ...)
 {

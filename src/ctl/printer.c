@@ -7,8 +7,8 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "ctl/ctl.h"
-#include "slip/printer_thread.h"
-#include "slip/test_page.h"
+#include "lib/printer/printer_thread.h"
+#include "lib/printer/test_page.h"
 
 enum { PAPER, DOTS, LEN };
 enum { PAPER_USUAL_MM = 58, PAPER_WIDE_MM = 80, DOTS_USUAL = 384, DOTS_WIDE = 576 };

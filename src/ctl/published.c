@@ -1,6 +1,6 @@
 /* What a load would do to what was published since the last one. */
 #include "base/str.h"
-#include "catalogue/catalogue.h"
+#include "core/content/catalogue/catalogue.h"
 #include "ctl/publishing.h"
 
 /* The wording's copy is what is in force. */

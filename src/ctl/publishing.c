@@ -7,7 +7,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "trust/env_real.h"
+#include "core/crypto/env_real.h"
 
 /* What fits a window beside the question. */
 enum { CHANGES_MOST = 20 };

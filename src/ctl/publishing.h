@@ -6,13 +6,13 @@
 
 #include <stdio.h>
 
-#include "booking/change.h"
+#include "core/content/diff/difference.h"
+#include "core/content/diff/words.h"
+#include "core/i18n/text.h"
+#include "core/store/revision.h"
 #include "ctl/ctl.h"
-#include "edit/difference.h"
-#include "edit/words.h"
-#include "lang/text.h"
-#include "mechanisms/publication.h"
-#include "store/revision.h"
+#include "features/booking/change.h"
+#include "features/publishing/publication.h"
 
 struct publishing {
     const struct program *program;

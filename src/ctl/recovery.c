@@ -4,10 +4,10 @@
 #include <unistd.h>
 
 #include "base/file.h"
+#include "core/crypto/env_real.h"
 #include "ctl/ctl.h"
 #include "ctl/sealed.h"
-#include "slip/escpos.h"
-#include "trust/env_real.h"
+#include "lib/printer/escpos.h"
 
 enum { DB, ANEW, PRINTER, LEN };
 

@@ -5,10 +5,10 @@
 
 #include "base/file.h"
 #include "base/str.h"
+#include "core/i18n/text.h"
 #include "ctl/ctl.h"
 #include "ctl/sealed.h"
-#include "lang/text.h"
-#include "paper/paper.h"
+#include "features/stats/writers/paper.h"
 
 enum { DB, STATION, MONTHS, KEY, LANG, LEN };
 

@@ -7,11 +7,11 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/domain/calendar.h"
+#include "core/domain/number.h"
+#include "core/domain/request.h"
+#include "core/store/query.h"
 #include "ctl/ctl.h"
-#include "domain/calendar.h"
-#include "domain/number.h"
-#include "domain/request.h"
-#include "store/query.h"
 
 enum { DB, BY, NOTE, TO, UNTIL, LEN };
 

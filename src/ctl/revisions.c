@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "catalogue/catalogue.h"
+#include "core/content/catalogue/catalogue.h"
 #include "ctl/publishing.h"
 
 /* The rows of one publication, a station each. */

@@ -2,7 +2,7 @@
  * restore. With them goes the authority of the counter's page, which a PC has installed.
  *
  * The key of the hub's own TLS stays behind. Terminals never take one again that was replaced, as
- * it may have been since the copy was made; a new one they take by themselves (hub/tls.h). */
+ * it may have been since the copy was made; a new one they take by themselves (hub/tls/tls.h). */
 #ifndef CTL_SEALED_H
 #define CTL_SEALED_H
 
@@ -10,9 +10,9 @@
 #include <stdbool.h>
 
 #include "base/arena.h"
+#include "core/crypto/hub_data.h"
+#include "core/crypto/recovery.h"
 #include "ctl/ctl.h"
-#include "trust/hub_data.h"
-#include "trust/recovery.h"
 
 /* Where a hub's files are, and who speaks of them. */
 struct hub_place {

@@ -6,10 +6,10 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "catalogue/catalogue.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/crypto/member.h"
+#include "core/staff/member.h"
 #include "ctl/ctl.h"
-#include "members/member.h"
-#include "trust/member.h"
 
 enum { DB, ID, NAME, ROLE, STATION, GRIDS, LEN };
 enum { MEMBERS_MAX = 1000 };

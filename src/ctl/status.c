@@ -4,12 +4,12 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/crypto/ticket.h"
+#include "core/fleet/trouble.h"
+#include "core/i18n/text.h"
+#include "core/store/fleet.h"
+#include "core/store/gauges.h"
 #include "ctl/ctl.h"
-#include "fleet/trouble.h"
-#include "lang/text.h"
-#include "store/fleet.h"
-#include "store/gauges.h"
-#include "trust/ticket.h"
 
 static void print_vitals(const struct vitals *vitals)
 {

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/code.h"
 #include "ctl/ctl.h"
-#include "domain/code.h"
 
 enum { GROUP, FIRST, LAST, LEN };
 

@@ -1,30 +1,16 @@
-# The shim over libmicrohttpd knows nothing of Yizhan.
-yizhan_library(http
-  SOURCES http.c http_listen.c http_pack.c http_watch.c
-  LINKS trust base PkgConfig::MICROHTTPD PkgConfig::ZLIB Threads::Threads)
+# The files that the staff web page loads are compiled in, so the hub needs no folder beside it.
+set(generated ${PROJECT_BINARY_DIR}/generated/hub/web)
+file(MAKE_DIRECTORY ${generated})
+file(GLOB files CONFIGURE_DEPENDS web/*.css web/*.js ${PROJECT_SOURCE_DIR}/assets/icons/*.svg)
+add_custom_command(OUTPUT ${generated}/files.c
+  COMMAND Python3::Interpreter web/files.py ${generated}/files.c ${files}
+  DEPENDS web/files.py ${files}
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
+  VERBATIM)
 
-# The writer thread; hub_step comes from the library hub, or from a test.
-yizhan_library(hub_shell
-  SOURCES shell.c
-  LINKS base Threads::Threads)
+# Everything but main.c is a library, which the tests link too.
+yizhan_library(hub EXCEPT "^main.c$" SOURCES ${generated}/files.c
+  LINKS service writers PkgConfig::MICROHTTPD PkgConfig::GNUTLS PkgConfig::ZLIB PkgConfig::QRENCODE)
 
-yizhan_library(hub_routes
-  SOURCES door.c metrics.c pages.c rate.c routes.c
-  LINKS http hub_shell counter desk store trust lang domain base)
-
-# Requests in, answers out: no sockets, no threads.
-yizhan_library(hub
-  SOURCES step.c
-  LINKS census sync store trust domain base)
-
-yizhan_library(hub_data
-  SOURCES data.c
-  LINKS office content sync mechanisms store trust domain base)
-
-# Apart, as terminals that are their own hub have no use for it.
-yizhan_library(hub_tls
-  SOURCES tls.c tls_counter.c tls_pem.c
-  LINKS http sync store trust base PkgConfig::GNUTLS)
-
-add_executable(yizhan-hub main.c recorder.c)
-target_link_libraries(yizhan-hub PRIVATE flags hub hub_data hub_routes hub_tls)
+add_executable(yizhan-hub main.c)
+target_link_libraries(yizhan-hub PRIVATE flags hub)

@@ -7,9 +7,9 @@
 #include "base/arena.h"
 #include "base/str.h"
 #include "base/thread.h"
-#include "counter/files.h"
-#include "counter/html.h"
 #include "hub/metrics.h"
+#include "hub/web/files.h"
+#include "hub/web/html.h"
 
 #define LOG_MODULE "door"
 #include "base/log.h"

@@ -1,4 +1,4 @@
-/* The counter's pages (counter/counter.h) at the hub's HTTP: requests in, answers out. What takes
+/* The counter's pages (hub/web/counter.h) at the hub's HTTP: requests in, answers out. What takes
  * time goes on after the request's own thread has left it: signing in on a thread of the door's
  * own, which also waits before it says no, so that nobody learns from how long that took; changes
  * on the hub's writer thread. */
@@ -8,10 +8,10 @@
 #include <stdatomic.h>
 
 #include "base/env.h"
-#include "counter/counter.h"
-#include "hub/http.h"
+#include "core/store/store.h"
+#include "hub/http/http.h"
 #include "hub/shell.h"
-#include "store/store.h"
+#include "hub/web/counter.h"
 
 enum {
     DOOR_FORM_MAX = 16 * 1024, /* a note of NOTE_MAX bytes, each sent as three */

@@ -4,8 +4,8 @@
 
 #include "base/buf.h"
 #include "base/str.h"
-#include "fleet/trouble.h"
-#include "store/fleet.h"
+#include "core/fleet/trouble.h"
+#include "core/store/fleet.h"
 
 static void put_head(struct buf *out, const char *name, const char *type, const char *help)
 {

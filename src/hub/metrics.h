@@ -7,9 +7,9 @@
 
 #include "base/arena.h"
 #include "base/instant.h"
+#include "core/store/gauges.h"
+#include "core/store/store.h"
 #include "hub/shell.h"
-#include "store/gauges.h"
-#include "store/store.h"
 
 enum { HTTP_CLASSES = 6 }; /* answers by the status's first digit */
 

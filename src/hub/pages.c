@@ -4,15 +4,15 @@
 
 #include "base/buf.h"
 #include "base/str.h"
-#include "catalogue/catalogue.h"
-#include "catalogue/discreet.h"
-#include "desk/token.h"
-#include "domain/booking.h"
-#include "domain/number.h"
-#include "domain/request.h"
-#include "lang/door.h"
-#include "lang/text.h"
-#include "store/query.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/domain/booking.h"
+#include "core/domain/number.h"
+#include "core/domain/request.h"
+#include "core/i18n/door.h"
+#include "core/i18n/text.h"
+#include "core/store/query.h"
+#include "service/staff_api/token.h"
 
 /* One page being written. */
 struct writer {

@@ -5,7 +5,7 @@
 
 #include "base/arena.h"
 #include "base/instant.h"
-#include "store/store.h"
+#include "core/store/store.h"
 
 struct hub_page {
     int status; /* HTTP: 200, 403 forged, 404 unknown, 429 */

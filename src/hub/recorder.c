@@ -5,7 +5,7 @@
 
 #include "base/arena.h"
 #include "base/thread.h"
-#include "store/journal.h"
+#include "core/store/journal.h"
 
 #define LOG_MODULE "journal"
 #include "base/log.h"

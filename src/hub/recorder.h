@@ -1,5 +1,5 @@
-/* The thread that writes the hub's journal (store/journal.h): twice a minute, and once more at the
- * end. A journal that cannot be written is said once, and the hub goes on. */
+/* The thread that writes the hub's journal (core/store/journal.h): twice a minute, and once more at
+ * the end. A journal that cannot be written is said once, and the hub goes on. */
 #ifndef HUB_RECORDER_H
 #define HUB_RECORDER_H
 

@@ -8,11 +8,11 @@
 #include "base/arena.h"
 #include "base/hash.h"
 #include "base/str.h"
-#include "counter/html.h"
 #include "hub/door.h"
 #include "hub/metrics.h"
 #include "hub/pages.h"
 #include "hub/rate.h"
+#include "hub/web/html.h"
 
 #define LOG_MODULE "routes"
 #include "base/log.h"

@@ -15,10 +15,10 @@
 #define HUB_ROUTES_H
 
 #include "base/env.h"
-#include "domain/op.h"
-#include "hub/http.h"
+#include "core/domain/op.h"
+#include "core/store/store.h"
+#include "hub/http/http.h"
 #include "hub/shell.h"
-#include "store/store.h"
 
 /* A request's body. Room for the largest op: its bytes are doubled by hexadecimal (the box) and at
  * the most sixfold by escapes (the body), and what else stands in a request is small. */
@@ -31,7 +31,7 @@ struct routes;
 /* All outlive the routes; reader is a STORE_READ_ONLY store for the HTTP shims' threads alone. */
 void routes_init(struct shell *shell, struct store *reader, const struct env *env,
                  struct routes **out);
-/* What /v1/tls answers (sync/line.h); outlives the routes. Before anybody asks. */
+/* What /v1/tls answers (service/sync/line.h); outlives the routes. Before anybody asks. */
 void routes_set_tls_word(struct routes *routes, const char *word);
 /* The counter's pages; they outlive the routes. is_for_all: also where content does not say so.
  * Before anybody asks. */

@@ -9,7 +9,7 @@
 #include "base/service.h"
 #include "base/str.h"
 #include "base/thread.h"
-#include "sync/server.h"
+#include "service/sync/server.h"
 
 #define LOG_MODULE "shell"
 #include "base/log.h"

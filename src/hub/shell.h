@@ -19,8 +19,8 @@
 
 #include "base/env.h"
 #include "base/status.h"
-#include "hub/step.h"
-#include "store/store.h"
+#include "core/store/store.h"
+#include "service/engine/step.h"
 
 struct shell;
 

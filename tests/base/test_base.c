@@ -13,7 +13,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "check.h"
+#include "support/check.h"
 
 static void test_controls_go(void)
 {

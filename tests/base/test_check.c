@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "check.h"
+#include "support/check.h"
 
 enum { SAID_SIZE = 4096 };
 

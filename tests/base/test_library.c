@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "base/library.h"
-#include "check.h"
+#include "support/check.h"
 
 enum { WHY_SIZE = 200 };
 

@@ -4,7 +4,7 @@
 
 #include "base/options.h"
 #include "base/version.h"
-#include "check.h"
+#include "support/check.h"
 
 static const struct program_option options[] = {
     {"--db", "PATH", "the database", OPTION_REQUIRED},

@@ -1,7 +1,7 @@
 /* The frame of a thread: what is given is done in order, a sleep ends with the time or with a call,
  * stopping is heard, and joining waits for what was begun. */
 #include "base/thread.h"
-#include "check.h"
+#include "support/check.h"
 
 enum { GIVEN_MAX = 100, BRIEF_MS = 5, LONG_MS = 1000 * 1000 };
 

@@ -1,11 +1,11 @@
 # Measurements (./yizhan bench); times are no promises, so the one test here asserts none.
 set(storm crowd.c speaker.c storm.c storm_terminals.c tls_line.c)
-set(storm_links hub_tls PkgConfig::GNUTLS PkgConfig::ZLIB Threads::Threads)
+set(storm_links hub PkgConfig::GNUTLS PkgConfig::ZLIB Threads::Threads)
 add_executable(yizhan-bench
   badge.c bench.c entry.c figures.c figures_screen.c growth.c hub.c kiosk_side.c load.c main.c screen.c statements.c traffic.c
   world.c storm_table.c ${storm}
   ${PROJECT_SOURCE_DIR}/tests/hub/client.c ${PROJECT_SOURCE_DIR}/tests/hub/process.c
-  ${PROJECT_SOURCE_DIR}/tests/entry/trial.c)
+  ${PROJECT_SOURCE_DIR}/tests/lib/ime/trial.c)
 target_include_directories(yizhan-bench PRIVATE
   ${PROJECT_SOURCE_DIR}/tests ${PROJECT_SOURCE_DIR}/tests/hub)
 target_compile_definitions(yizhan-bench PRIVATE
@@ -13,17 +13,16 @@ target_compile_definitions(yizhan-bench PRIVATE
   BENCH_CONTENT="${PROJECT_SOURCE_DIR}/kiosk-config"
   BENCH_FACES="${PROJECT_SOURCE_DIR}/fonts/faces"
   BENCH_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}"
-  BENCH_STROKES="${PROJECT_SOURCE_DIR}/tests/entry/data"
+  BENCH_STROKES="${PROJECT_SOURCE_DIR}/tests/lib/ime/data"
   BENCH_SCRIPT="${CMAKE_CURRENT_SOURCE_DIR}/screen.py"
   BENCH_HUB="$<TARGET_FILE:yizhan-hub>")
-target_link_libraries(yizhan-bench PRIVATE flags life paper screens render hub sync office store trust domain entry base
-  PkgConfig::SQLITE PkgConfig::JANSSON ${storm_links})
+target_link_libraries(yizhan-bench PRIVATE flags life writers kiosk ${storm_links})
 add_dependencies(yizhan-bench yizhan-hub yizhan-kiosk yizhanctl)
 
 yizhan_test(test_storm
   SOURCES test_storm.c bench.c load.c world.c ${storm}
     ${PROJECT_SOURCE_DIR}/tests/hub/client.c ${PROJECT_SOURCE_DIR}/tests/hub/process.c
-  LINKS hub sync office store trust domain base PkgConfig::SQLITE PkgConfig::JANSSON ${storm_links})
+  LINKS service ${storm_links})
 target_compile_definitions(test_storm PRIVATE
   BENCH_BUILD="${CMAKE_BINARY_DIR}"
   BENCH_CONTENT="${PROJECT_SOURCE_DIR}/kiosk-config"

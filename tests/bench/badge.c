@@ -6,8 +6,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "trust/env_real.h"
-#include "trust/member.h"
+#include "core/crypto/env_real.h"
+#include "core/crypto/member.h"
 
 #include "bench.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "entry/trial.h"
+#include "lib/ime/trial.h"
 
 #include "bench.h"
 

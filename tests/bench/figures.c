@@ -1,14 +1,15 @@
 /* What figures take to show and to print at three sizes of the log. Each size is a life of fourteen
- * months (recount/life.h) whose last day is measured: there the month and the year are fullest. */
+ * months (system/recount/life.h) whose last day is measured: there the month and the year are
+ * fullest. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
-#include "db/db.h"
-#include "desk/desk.h"
-#include "paper/paper.h"
-#include "recount/tour.h"
+#include "features/stats/writers/paper.h"
+#include "lib/sqlite/db.h"
+#include "service/staff_api/desk.h"
+#include "system/recount/tour.h"
 
 #include "bench.h"
 #include "figures_screen.h"

@@ -2,10 +2,10 @@
 
 #include <stdlib.h>
 
-#include "app/screen.h"
-#include "census/portrait.h"
-#include "render/render.h"
-#include "screens/screens.h"
+#include "features/stats/snapshots/portrait.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/screens.h"
+#include "lib/render/render.h"
 
 #include "bench.h"
 

@@ -2,7 +2,7 @@
 #ifndef BENCH_FIGURES_SCREEN_H
 #define BENCH_FIGURES_SCREEN_H
 
-#include "recount/life.h"
+#include "system/recount/life.h"
 
 struct portrait_terminal;
 /* Enrols it; its database lies in the folder. It has shown its first screen. */

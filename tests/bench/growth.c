@@ -9,14 +9,14 @@
 #include <time.h>
 
 #include "base/str.h"
-#include "db/db.h"
-#include "domain/number.h"
-#include "domain/session.h"
+#include "core/domain/number.h"
+#include "core/domain/session.h"
+#include "core/store/feed.h"
+#include "core/store/fleet.h"
+#include "core/store/query.h"
 #include "hub/process.h"
-#include "store/feed.h"
-#include "store/fleet.h"
-#include "store/link.h"
-#include "store/query.h"
+#include "lib/sqlite/db.h"
+#include "support/link.h"
 
 #include "bench.h"
 

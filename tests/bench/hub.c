@@ -6,9 +6,9 @@
 #include <sqlite3.h>
 
 #include "base/arena.h"
+#include "core/store/store.h"
 #include "hub/process.h"
-#include "office/mechanisms.h"
-#include "store/store.h"
+#include "service/registry/features.h"
 
 #include "kiosk_side.h"
 #include "statements.h"

@@ -1,15 +1,15 @@
 #include "kiosk_side.h"
-#include "office/mechanisms.h"
+#include "service/registry/features.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
-#include "hub/step.h"
-#include "store/fleet.h"
-#include "sync/client.h"
-#include "trust/enrolment.h"
+#include "core/crypto/enrolment.h"
+#include "core/store/fleet.h"
+#include "service/engine/step.h"
+#include "service/sync/client.h"
 
 static void must(enum status status, const char *what)
 {

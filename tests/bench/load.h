@@ -30,7 +30,7 @@ double load_run(const struct load *load, int port, int connections, double *late
 /* The head's end and the body's length; false while there is less than a whole answer. */
 bool load_parse(const struct buf *in, struct load_answer *out, size_t *total);
 
-/* A whole POST; session, counter and mac as in hub/step.h, or NULL. */
+/* A whole POST; session, counter and mac as in service/engine/step.h, or NULL. */
 void load_put_post(struct buf *out, const char *path, const char *session, const char *counter,
                    const char *mac, const char *body, size_t len);
 

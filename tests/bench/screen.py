@@ -20,7 +20,7 @@ import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, os.path.join(ROOT, "tests", "e2e"))
+sys.path.insert(0, os.path.join(ROOT, "tests", "system", "e2e"))
 
 from members import MemberTest  # noqa: E402
 from stage import BIN, CONTENT, Stage, wait_until  # noqa: E402  after the path is set

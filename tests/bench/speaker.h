@@ -2,9 +2,9 @@
 #ifndef BENCH_SPEAKER_H
 #define BENCH_SPEAKER_H
 
-#include "store/feed.h"
-#include "sync/wire.h"
-#include "trust/session.h"
+#include "core/crypto/session.h"
+#include "core/store/feed.h"
+#include "service/sync/wire.h"
 
 #include "world.h"
 

@@ -5,7 +5,7 @@
 
 #include <jansson.h>
 
-#include "db/db.h"
+#include "lib/sqlite/db.h"
 
 struct statements;
 

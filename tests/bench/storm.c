@@ -11,10 +11,10 @@
 
 #include "base/arena.h"
 #include "hub/client.h"
-#include "hub/http_listen.h"
+#include "hub/http/http_listen.h"
 #include "hub/process.h"
-#include "hub/tls.h"
-#include "office/mechanisms.h"
+#include "hub/tls/tls.h"
+#include "service/registry/features.h"
 
 #include "crowd.h"
 #include "storm_terminals.h"

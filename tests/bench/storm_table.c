@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "base/arena.h"
-#include "sync/wire.h"
+#include "service/sync/wire.h"
 
 #include "crowd.h"
 #include "storm.h"

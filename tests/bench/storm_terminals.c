@@ -71,7 +71,7 @@ static const char *header(const struct buf *in, const struct load_answer *answer
     return at != NULL && at < answer->body ? at + strlen(name) : NULL;
 }
 
-/* As sync/client.c does. */
+/* As service/sync/client.c does. */
 static void turn_back(struct terminals *all, struct terminal *terminal,
                       const struct load_answer *answer)
 {

@@ -2,8 +2,8 @@
 #include <stdlib.h>
 
 #include "base/arena.h"
-#include "check.h"
-#include "sync/wire.h"
+#include "service/sync/wire.h"
+#include "support/check.h"
 
 #include "crowd.h"
 #include "storm.h"

@@ -9,7 +9,7 @@
 #include <gnutls/gnutls.h>
 
 #include "base/buf.h"
-#include "hub/http.h"
+#include "hub/http/http.h"
 
 /* Zeroed: closed. */
 struct tls_line {

@@ -1,5 +1,5 @@
 #include "world.h"
-#include "office/mechanisms.h"
+#include "service/registry/features.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,16 +8,16 @@
 
 #include "base/arena.h"
 #include "base/str.h"
-#include "domain/calendar.h"
-#include "domain/number.h"
-#include "domain/session.h"
-#include "hub/step.h"
-#include "store/fleet.h"
-#include "store/query.h"
-#include "store/store.h"
-#include "sync/wire.h"
-#include "trust/env_real.h"
-#include "trust/personal.h"
+#include "core/crypto/env_real.h"
+#include "core/crypto/personal.h"
+#include "core/domain/calendar.h"
+#include "core/domain/number.h"
+#include "core/domain/session.h"
+#include "core/store/fleet.h"
+#include "core/store/query.h"
+#include "core/store/store.h"
+#include "service/engine/step.h"
+#include "service/sync/wire.h"
 
 enum { SERIES_EACH = 4, DAYS = 7, INCARNATION = 77 };
 

@@ -5,8 +5,8 @@
 #define BENCH_WORLD_H
 
 #include "base/buf.h"
-#include "domain/op.h"
-#include "trust/keys.h"
+#include "core/crypto/keys.h"
+#include "core/domain/op.h"
 
 #include "bench.h"
 

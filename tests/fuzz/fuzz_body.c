@@ -1,4 +1,4 @@
-/* Links: mechanisms store domain base */
+/* Links: features */
 #include "fuzz.h"
 
 #include <assert.h>
@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "base/utf8.h"
-#include "domain/number.h"
-#include "office/mechanisms.h"
-#include "store/body.h"
+#include "core/domain/number.h"
+#include "core/store/body.h"
+#include "service/registry/features.h"
 
 static void check_body(const char *members, const char *text)
 {

@@ -1,12 +1,12 @@
-/* Links: content store domain base */
+/* Links: core */
 #include "fuzz.h"
 
 #include <assert.h>
 #include <string.h>
 
 #include "base/utf8.h"
-#include "catalogue/catalogue.h"
-#include "content/content.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/load/content.h"
 
 static const char base[] =
     "station: {id: s, name: S, area: A, address: B, hours: H, phone: 000-1,\n"

@@ -1,13 +1,13 @@
-/* Links: entry base */
+/* Links: ime */
 #include "fuzz.h"
 
 #include <assert.h>
 #include <string.h>
 
 #include "base/utf8.h"
-#include "entry/cloud.h"
-#include "entry/entry.h"
-#include "entry/grid.h"
+#include "lib/ime/cloud.h"
+#include "lib/ime/entry.h"
+#include "lib/ime/grid.h"
 
 static void check_answer(const struct entry_answer *answer, size_t letters)
 {

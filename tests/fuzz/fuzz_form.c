@@ -1,12 +1,12 @@
 /* What a browser, or whoever says to be one, sends of a form. */
-/* Links: counter base */
+/* Links: hub */
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/utf8.h"
-#include "counter/form.h"
 #include "fuzz.h"
+#include "hub/web/form.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -1,10 +1,10 @@
-/* Links: http */
+/* Links: hub */
 #include "fuzz.h"
 
 #include <assert.h>
 #include <string.h>
 
-#include "hub/http.h"
+#include "hub/http/http.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {

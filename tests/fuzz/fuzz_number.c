@@ -1,10 +1,10 @@
-/* Links: domain */
+/* Links: core */
 #include "fuzz.h"
 
 #include <assert.h>
 #include <string.h>
 
-#include "domain/number.h"
+#include "core/domain/number.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {

@@ -1,13 +1,13 @@
-/* Links: hub_routes mechanisms store */
+/* Links: hub */
 #include "fuzz.h"
-#include "office/mechanisms.h"
+#include "service/registry/features.h"
 
 #include <assert.h>
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/crypto/env_real.h"
 #include "hub/pages.h"
-#include "trust/env_real.h"
 
 struct fixture {
     struct env env;

@@ -1,13 +1,13 @@
-/* Links: hub mechanisms store */
+/* Links: service */
 #include "fuzz.h"
-#include "office/mechanisms.h"
+#include "service/registry/features.h"
 
 #include <assert.h>
 #include <string.h>
 
 #include "base/arena.h"
-#include "hub/step.h"
-#include "trust/env_real.h"
+#include "core/crypto/env_real.h"
+#include "service/engine/step.h"
 
 struct fixture {
     struct env env;

@@ -1,11 +1,11 @@
-/* Links: speech base */
+/* Links: speech */
 #include "fuzz.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "speech/said.h"
+#include "lib/speech/said.h"
 
 /* A syllable for every three bytes, as most characters have. */
 static void read_hanzi(void *ctx, const char *hanzi, size_t len, struct buf *out)

@@ -1,11 +1,11 @@
-/* Links: trust domain base */
+/* Links: core */
 #include "fuzz.h"
 
 #include <assert.h>
 #include <string.h>
 
-#include "domain/code.h"
-#include "trust/ticket.h"
+#include "core/crypto/ticket.h"
+#include "core/domain/code.h"
 
 /* A card or a thing that is read is read again from what would be printed for it; no text is two
  * kinds of thing. */

@@ -1,11 +1,11 @@
 /* What somebody types into the search field becomes an expression that holds it as data: quotes
  * come in pairs, and nothing but letters and characters stands between them. */
-/* Links: store domain base */
+/* Links: core */
 #include <assert.h>
 #include <string.h>
 
 #include "base/utf8.h"
-#include "catalogue/search_text.h"
+#include "core/content/catalogue/search_text.h"
 #include "fuzz.h"
 
 static void check_match(const char *match)

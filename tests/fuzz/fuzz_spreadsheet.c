@@ -1,11 +1,11 @@
-/* Links: spreadsheet base */
+/* Links: core */
 #include "fuzz.h"
 
 #include <assert.h>
 #include <string.h>
 
 #include "base/utf8.h"
-#include "spreadsheet/spreadsheet.h"
+#include "core/spreadsheet/spreadsheet.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {

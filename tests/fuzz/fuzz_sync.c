@@ -1,6 +1,6 @@
-/* Links: hub sync mechanisms store trust domain base */
+/* Links: service */
 #include "fuzz.h"
-#include "office/mechanisms.h"
+#include "service/registry/features.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -9,10 +9,10 @@
 
 #include "base/log.h"
 #include "base/str.h"
-#include "store/fleet.h"
-#include "sync/exchange.h"
-#include "sync/server.h"
-#include "trust/env_real.h"
+#include "core/crypto/env_real.h"
+#include "core/store/fleet.h"
+#include "service/sync/exchange.h"
+#include "service/sync/server.h"
 
 /* The first byte chooses what the rest is taken for. */
 enum mode { AS_ENROLL, AS_HELLO, AS_SYNC, AS_ASK, AS_OP, AS_ANSWER, AS_STRANGER, MODES };

@@ -1,10 +1,10 @@
-/* Links: speech base */
+/* Links: speech */
 #include "fuzz.h"
 
 #include <assert.h>
 
-#include "speech/voice.h"
-#include "speech/wave.h"
+#include "lib/speech/voice.h"
+#include "lib/speech/wave.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {

@@ -1,12 +1,12 @@
-/* Links: sync store trust domain base */
+/* Links: service */
 #include "fuzz.h"
 
 #include <assert.h>
 #include <string.h>
 
-#include "sync/wire.h"
-#include "trust/enrolment.h"
-#include "trust/ticket.h"
+#include "core/crypto/enrolment.h"
+#include "core/crypto/ticket.h"
+#include "service/sync/wire.h"
 
 static void check_op(const json_t *object)
 {

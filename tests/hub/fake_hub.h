@@ -8,7 +8,7 @@
 
 #include <pthread.h>
 
-#include "hub/step.h"
+#include "service/engine/step.h"
 
 enum { FAKE_HOLD_MS = 400, FAKE_HOLD_LONG_MS = 20000, FAKE_STEPS_MAX = 4096 };
 

@@ -1,5 +1,5 @@
 #include "kiosk.h"
-#include "office/mechanisms.h"
+#include "service/registry/features.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,9 +8,9 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/str.h"
-#include "catalogue/catalogue.h"
-#include "domain/number.h"
-#include "trust/env_real.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/crypto/env_real.h"
+#include "core/domain/number.h"
 
 void kiosk_open(struct kiosk *kiosk, const char *folder, const char *name, unsigned port,
                 const char *token)

@@ -3,10 +3,10 @@
 #define TESTS_HUB_KIOSK_H
 
 #include "client.h"
-#include "store/query.h"
-#include "store/store.h"
-#include "sync/client.h"
-#include "trust/ticket.h"
+#include "core/crypto/ticket.h"
+#include "core/store/query.h"
+#include "core/store/store.h"
+#include "service/sync/client.h"
 
 struct kiosk {
     struct env env;

@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-#include "folder.h"
+#include "support/folder.h"
 
 enum { SAID_SIZE = 32 * 1024, WORDS_MAX = 24 };
 

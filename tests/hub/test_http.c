@@ -9,9 +9,9 @@
 #include <unistd.h>
 
 #include "base/arena.h"
-#include "check.h"
 #include "client.h"
-#include "hub/http.h"
+#include "hub/http/http.h"
+#include "support/check.h"
 
 /* /echo answers its body at once, /later from another thread after the time in its body, or when
  * the gate is opened if it is empty, /big with more than a socket buffer takes. */

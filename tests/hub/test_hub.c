@@ -7,12 +7,12 @@
 
 #include "base/str.h"
 #include "base/version.h"
-#include "check.h"
 #include "client.h"
-#include "domain/number.h"
+#include "core/domain/number.h"
+#include "features/help_calls/call.h"
 #include "kiosk.h"
-#include "mechanisms/call.h"
 #include "process.h"
+#include "support/check.h"
 
 static struct ran ran;
 static struct reply reply;

@@ -10,11 +10,11 @@
 #include <zlib.h>
 
 #include "base/arena.h"
-#include "check.h"
 #include "client.h"
-#include "hub/http_pack.h"
-#include "hub/http_watch.h"
+#include "hub/http/http_pack.h"
+#include "hub/http/http_watch.h"
 #include "hub/rate.h"
+#include "support/check.h"
 
 static void test_rate(void)
 {

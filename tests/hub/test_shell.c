@@ -8,10 +8,10 @@
 #include <sys/resource.h>
 
 #include "base/arena.h"
-#include "check.h"
 #include "client.h"
 #include "fake_hub.h"
 #include "hub/shell.h"
+#include "support/check.h"
 
 struct world {
     struct hub hub;

@@ -9,12 +9,12 @@
 #include <gnutls/x509.h>
 
 #include "base/file.h"
-#include "check.h"
 #include "client.h"
-#include "hub/http.h"
-#include "hub/tls.h"
-#include "hub/tls_counter.h"
-#include "store/fixture.h"
+#include "hub/http/http.h"
+#include "hub/tls/tls.h"
+#include "hub/tls/tls_counter.h"
+#include "support/check.h"
+#include "support/fixture.h"
 
 struct home {
     char folder[FOLDER_SIZE];

@@ -1,17 +1,17 @@
 /* Who speaks when: what cuts the voice off, what waits for it, what is marked, and what must not
  * keep a visit alive. And hands that tremble on keys and glass. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
-#include "app/ring.h"
-#include "app/speak.h"
-#include "app/touch.h"
 #include "base/str.h"
-#include "domain/number.h"
-#include "screens/world.h"
+#include "core/domain/number.h"
+#include "kiosk/app/ring.h"
+#include "kiosk/app/speak.h"
+#include "kiosk/app/touch.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 
 static struct world *world;
 

@@ -1,16 +1,16 @@
 /* Fingers, keys, time and inspection on the real terminal without a window. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
 #include <jansson.h>
 
-#include "app/screen.h"
 #include "base/str.h"
-#include "screens/inspect.h"
-#include "screens/world.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/inspect.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 static const char phone[] = "13800376021";
 
 static void at(struct world *world, enum event_kind kind, int x, int y)

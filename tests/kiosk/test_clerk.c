@@ -1,17 +1,17 @@
 /* Staff at the terminal: who gets in, which tries count, and who is signed out again. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/screen.h"
 #include "base/str.h"
-#include "db/db.h"
-#include "mechanisms/call.h"
-#include "screens/world.h"
+#include "features/help_calls/call.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
+#include "lib/sqlite/db.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 
 static struct world *begin(enum member_role role)
 {

@@ -4,12 +4,12 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "check.h"
 #include "hub/pages.h"
-#include "screens/dump.h"
-#include "screens/screens.h"
-#include "screens/world.h"
-#include "slip/slip.h"
+#include "kiosk/screens/dump.h"
+#include "kiosk/screens/screens.h"
+#include "kiosk/screens/world.h"
+#include "lib/printer/slip.h"
+#include "support/check.h"
 
 enum { SCANNER_GAP_MS = 3, TYPING_GAP_MS = 100 };
 

@@ -1,13 +1,13 @@
 /* A terminal on its way into service, and out of it. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/scan.h"
-#include "app/visit.h"
-#include "screens/world.h"
-#include "sync/client.h"
+#include "kiosk/app/scan.h"
+#include "kiosk/app/visit.h"
+#include "kiosk/screens/world.h"
+#include "service/sync/client.h"
 
 static const struct link_news enrolled = {
     .state = LINK_ONLINE, .is_enrolled = true, .has_content = true};
@@ -20,7 +20,7 @@ static const struct link_news retired = {.state = LINK_OFFLINE,
 static struct world *begin(void)
 {
     struct world *world = xalloc(sizeof *world);
-    world_open(world, "tests/station", &world_measure, 1080, 1920);
+    world_open(world, "tests/support/station", &world_measure, 1080, 1920);
     world->app.setup.is_alone = false;
     return world;
 }

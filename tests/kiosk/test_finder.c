@@ -3,11 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/screen.h"
 #include "base/arena.h"
 #include "base/str.h"
-#include "check.h"
-#include "screens/world.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
+#include "support/check.h"
 
 static int place_of(const struct app *app, const char *id)
 {
@@ -90,7 +90,7 @@ static void test_forgets(struct world *world)
 int main(void)
 {
     static struct world world;
-    world_open(&world, "tests/station", &world_measure, 1080, 1920);
+    world_open(&world, "tests/support/station", &world_measure, 1080, 1920);
     test_order(&world);
     test_next_after_the_last(&world);
     test_forgets(&world);

@@ -1,13 +1,13 @@
 /* The screen behind a finger that is down, beside the one that really comes. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
-#include "app/screen.h"
-#include "screens/foresight.h"
-#include "screens/world.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/foresight.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 
 static const struct draw_list *press(struct world *world, struct foresight *foresight,
                                      const char *id)

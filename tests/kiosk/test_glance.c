@@ -1,15 +1,15 @@
 /* A finger that comes down on a page which was not there when it decided, or which nobody can have
  * read: a double tap, an impatient second touch, a question that appears under it. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
-#include "app/screen.h"
 #include "base/str.h"
-#include "screens/inspect.h"
-#include "screens/world.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/inspect.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 
 static struct world *world;
 

@@ -1,17 +1,17 @@
 /* Home in large type: two pages, and whoever says who they are begins on the first one. And what it
  * tells of tomorrow. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/ring.h"
-#include "app/screen.h"
 #include "base/str.h"
-#include "screens/world.h"
+#include "kiosk/app/ring.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/station";
+static const char content_dir[] = "tests/support/station";
 
 struct size {
     int w, h;
@@ -144,14 +144,14 @@ static void test_long_notice_is_seen_from_afar(void)
     struct buf notice = {0};
     struct effects effects = {0};
     struct world *world = xalloc(sizeof *world);
-    world_open(world, "tests/station", &world_measure, 1080, 1920);
+    world_open(world, "tests/support/station", &world_measure, 1080, 1920);
     buf_puts(&notice, "{\"kind\":\"closed\",\"title\":{\"zh\":\"停水\"},\"from\":\"2026-11-24\","
                       "\"until\":\"2026-11-25\",\"body\":{\"zh\":\"");
     for (int i = 0; i < 100; i++) {
         buf_puts(&notice, "请提前储水。");
     }
     buf_puts(&notice, "\"}}");
-    world_publish_changed(world, "tests/station", "notice", "long", notice.data);
+    world_publish_changed(world, "tests/support/station", "notice", "long", notice.data);
     app_wipe(&world->app, SCREEN_ATTRACT, &effects);
     bool is_seen = false;
     for (const struct draw_cmd *cmd = NULL;

@@ -1,16 +1,16 @@
 /* From an intent to its ticket: what is stored, what is sealed, what is signed. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
 #include "base/arena.h"
 #include "base/file.h"
 #include "base/str.h"
-#include "db/db.h"
-#include "intent/body.h"
-#include "intent/compose.h"
-#include "screens/world.h"
-#include "store/query.h"
+#include "core/store/query.h"
+#include "kiosk/screens/world.h"
+#include "lib/sqlite/db.h"
+#include "service/intent/body.h"
+#include "service/intent/compose.h"
 
 static const char phone[] = "13800376021";
 static const char secret_name[] = "陈小明";
@@ -320,7 +320,7 @@ int main(void)
     struct world *world = xalloc(sizeof *world);
     text_init();
     test_bodies();
-    world_open(world, "tests/screens/content", &world_measure, 1080, 1920);
+    world_open(world, "tests/kiosk/screens/content", &world_measure, 1080, 1920);
     test_a_draft_becomes_an_intent(world);
     test_a_booking_gets_a_signed_ticket(world);
     test_a_refusal_gives_no_ticket(world);

@@ -1,21 +1,21 @@
 /* What a terminal tells whoever asks for a ticket: how often by a phone number, and whether a slip
  * is genuine that another terminal printed. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/screen.h"
 #include "base/str.h"
-#include "domain/number.h"
-#include "screens/dump.h"
-#include "screens/inspect.h"
-#include "screens/world.h"
-#include "store/fleet.h"
-#include "store/query.h"
+#include "core/domain/number.h"
+#include "core/store/fleet.h"
+#include "core/store/query.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/dump.h"
+#include "kiosk/screens/inspect.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/station";
+static const char content_dir[] = "tests/support/station";
 
 static void set_link(struct world *world, enum link_state state)
 {
@@ -177,7 +177,7 @@ static void scan_slip(struct world *world, int64_t number, uint32_t random,
     scan_slip_of(world, TICKET_BOOKING, number, random, by);
 }
 
-/* Without a network, too: a slip outlives the terminal it came from (trust/ticket.h). */
+/* Without a network, too: a slip outlives the terminal it came from (core/crypto/ticket.h). */
 static void test_a_slip_of_a_retired_terminal(struct world *world)
 {
     struct kiosk_keys other, nobodys;

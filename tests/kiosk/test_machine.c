@@ -1,15 +1,15 @@
 /* How the machine's parts are judged, and what the page about them wants of the shell. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/screen.h"
-#include "screens/world.h"
-#include "sync/client.h"
-#include "upkeep/trial.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/maintenance/trial.h"
+#include "kiosk/screens/world.h"
+#include "service/sync/client.h"
 
-static const char content_dir[] = "tests/station";
+static const char content_dir[] = "tests/support/station";
 
 enum { HOUR_MS = 3600 * 1000 };
 

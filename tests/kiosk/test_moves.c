@@ -1,6 +1,6 @@
 /* Every state of a ticket with every move a visitor may make: its screen shows the button exactly
  * when the store accepts the move. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -8,12 +8,12 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/str.h"
-#include "db/db.h"
-#include "domain/booking.h"
-#include "domain/request.h"
-#include "lang/text.h"
-#include "screens/dump.h"
-#include "screens/world.h"
+#include "core/domain/booking.h"
+#include "core/domain/request.h"
+#include "core/i18n/text.h"
+#include "kiosk/screens/dump.h"
+#include "kiosk/screens/world.h"
+#include "lib/sqlite/db.h"
 
 static const struct visitor_move {
     enum op_kind kind;
@@ -211,7 +211,7 @@ int main(void)
     struct db *db = NULL;
     char path[192], why[256] = "";
     text_init();
-    world_open(world, "tests/screens/content", &world_measure, 1080, 1920);
+    world_open(world, "tests/kiosk/screens/content", &world_measure, 1080, 1920);
     (void)snprintf(path, sizeof path, "%s/yizhan.db", world->dir);
     CHECK_INT(db_open(&(struct db_options){.path = path, .synchronous = 2}, &db, why, sizeof why),
               OK);

@@ -4,16 +4,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/screen.h"
-#include "app/visit.h"
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/str.h"
-#include "check.h"
-#include "intent/compose.h"
-#include "screens/dump.h"
-#include "screens/screens.h"
-#include "screens/world.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/app/visit.h"
+#include "kiosk/screens/dump.h"
+#include "kiosk/screens/screens.h"
+#include "kiosk/screens/world.h"
+#include "service/intent/compose.h"
+#include "support/check.h"
 
 static const char form[] = "elder-fit";
 enum { LIGHT = 1 << 3, OPTIONS_LEFT = 2 };
@@ -309,7 +309,7 @@ static void check_slip(struct world *world, const char *when)
  */
 static void test_session_moved_meanwhile(void)
 {
-    static const char small[] = "tests/screens/content", series[] = "photo-class";
+    static const char small[] = "tests/kiosk/screens/content", series[] = "photo-class";
     struct world *world = xalloc(sizeof *world);
     world_open(world, small, &world_measure, 1080, 1920);
     app_go(&world->app, SCREEN_SESSION, "photo-class.2026-11-25");
@@ -329,7 +329,7 @@ static void test_session_moved_meanwhile(void)
 /* Made confidential between sending and answer: the counter's printer gets no name and no phone. */
 static void test_confidential_meanwhile(void)
 {
-    static const char small[] = "tests/screens/content";
+    static const char small[] = "tests/kiosk/screens/content";
     static const char *const way[] = {
         "#menu.report", "#item.fire-risk",      "#item.go",   "#place.street", "#place.main-road",
         "#place.gate",  "#field.what.charging", "#form.next", "#field.name",   "#key.王",

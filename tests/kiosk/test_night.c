@@ -1,15 +1,15 @@
 /* What begins in the evening and ends after midnight is on until it ends: who comes at half past
  * twelve finds it under today, once. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
-#include "app/screen.h"
 #include "base/str.h"
-#include "desk/agenda.h"
-#include "screens/world.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
+#include "service/staff_api/agenda.h"
 
-static const char content_dir[] = "tests/station";
+static const char content_dir[] = "tests/support/station";
 static const char evening[] = "session.game-night.2026-11-24";
 static const char next_evening[] = "session.game-night.2026-11-25";
 

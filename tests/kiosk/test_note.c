@@ -1,15 +1,15 @@
 /* A spoken note as the application sees it: what is asked of the microphone and when, news that
  * come late, and that nothing of it outlives its visit. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/screen.h"
-#include "intent/compose.h"
-#include "screens/world.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
+#include "service/intent/compose.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 static const char ogg[] = "OggS as it were";
 
 static const char *const way[] = {"#menu.report",         "#item.fire-risk",  "#item.go",

@@ -1,19 +1,19 @@
 /* A terminal that staff took out of use: how that is kept, who ends it, what goes on meanwhile. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "app/screen.h"
 #include "base/file.h"
 #include "base/str.h"
-#include "folder.h"
-#include "screens/world.h"
-#include "upkeep/pause_file.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/maintenance/pause_file.h"
+#include "kiosk/screens/world.h"
+#include "support/folder.h"
 
-static const char content_dir[] = "tests/station";
+static const char content_dir[] = "tests/support/station";
 
 /* The folder's file, and what is read of it. */
 struct kept {

@@ -1,16 +1,16 @@
 /* What a terminal shows as free, lets choose and is promised, with a hub and without: parties of
  * every size against places at the hub and places lent to the terminal. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
-#include "app/screen.h"
 #include "base/arena.h"
 #include "base/str.h"
-#include "screens/screens.h"
-#include "screens/world.h"
-#include "store/link.h"
-#include "store/query.h"
+#include "core/store/query.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/screens.h"
+#include "kiosk/screens/world.h"
+#include "support/link.h"
 
 static const char session[] = "large.2026-11-25"; /* 12 places, 2 of them lent to the terminal */
 enum { PARTY_MAX = 4 };

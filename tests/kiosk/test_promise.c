@@ -1,18 +1,18 @@
 /* What nobody has received carries no time limit: a request kept without a network says whom to
  * ring, and says its time, counted from filing, once the hub has it. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/screen.h"
 #include "base/str.h"
-#include "lang/text.h"
-#include "mechanisms/call.h"
-#include "screens/screens.h"
-#include "screens/world.h"
-#include "store/link.h"
-#include "store/query.h"
+#include "core/i18n/text.h"
+#include "core/store/query.h"
+#include "features/help_calls/call.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/screens.h"
+#include "kiosk/screens/world.h"
+#include "support/link.h"
 
 static const char untold[] = "值班员还不知道，请找人或打电话";
 static const char phone[] = "000"; /* the fixture's station */

@@ -1,14 +1,14 @@
 /* A scan leads to its place from any screen, and nothing entered is lost unasked. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/scan.h"
-#include "domain/code.h"
-#include "screens/world.h"
+#include "core/domain/code.h"
+#include "kiosk/app/scan.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/station";
+static const char content_dir[] = "tests/support/station";
 
 static void key(struct world *world, uint32_t key)
 {

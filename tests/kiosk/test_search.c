@@ -5,10 +5,10 @@
 #include <unistd.h>
 
 #include "base/file.h"
-#include "check.h"
-#include "content/content.h"
-#include "folder.h"
-#include "prepare/index.h"
+#include "core/content/load/content.h"
+#include "kiosk/precompute/index.h"
+#include "support/check.h"
+#include "support/folder.h"
 
 enum { HITS_MAX = 40 };
 
@@ -28,7 +28,7 @@ static bool open_fixture(struct fixture *fixture)
     folder_make(fixture->dir);
     day_number today = day_of_date((struct date){2026, 11, 24});
     bool is_open =
-        content_read("tests/station", today, &fixture->arena, &report, &rows, &n) == OK &&
+        content_read("tests/support/station", today, &fixture->arena, &report, &rows, &n) == OK &&
         catalogue_load(rows, n, 1, &fixture->arena, &fixture->catalogue, why, sizeof why) == OK;
     (void)snprintf(fixture->path, sizeof fixture->path, "%s/search.db", fixture->dir);
     CHECK(is_open);

@@ -2,11 +2,11 @@
  * so are the words that people say instead of a thing's name. */
 #include <string.h>
 
-#include "app/screen.h"
 #include "base/str.h"
-#include "check.h"
-#include "prepare/index.h"
-#include "screens/world.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/precompute/index.h"
+#include "kiosk/screens/world.h"
+#include "support/check.h"
 
 /* What is further down nobody sees above the keys. */
 enum { HITS_MAX = 40, FIRST_FEW = 4 };

@@ -1,14 +1,14 @@
 /* Whoever aims at something hits it though the network goes or comes back meanwhile: what can be
  * touched stays where it is, on every page, window and size of type. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
-#include "app/screen.h"
 #include "base/str.h"
-#include "screens/world.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 
 enum { TARGETS_MAX = 120, WAY_MAX = 5 };
 

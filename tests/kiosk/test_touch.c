@@ -1,13 +1,13 @@
 /* What is a tap and what only looks like one, played on the digit pad of the point screen: each
  * tap that counts leaves a digit. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
-#include "app/touch.h"
-#include "screens/world.h"
+#include "kiosk/app/touch.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 
 enum { STEPS_MAX = 24 };
 

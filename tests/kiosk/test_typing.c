@@ -1,18 +1,18 @@
 /* Typed or scanned: told apart by time and meaning, whoever types and whatever is scanned. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/keys.h"
-#include "app/ring.h"
-#include "app/screen.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "domain/number.h"
-#include "screens/world.h"
+#include "core/domain/number.h"
+#include "kiosk/app/keys.h"
+#include "kiosk/app/ring.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 
 /* ---- chance ---- */
 

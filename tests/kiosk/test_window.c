@@ -1,16 +1,16 @@
 /* The window system's own events, through SDL's queue, to the application: fingers, keys, and what
  * SDL makes of both. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
 #include <SDL_syswm.h>
 
 #include "base/str.h"
-#include "screens/world.h"
-#include "shell/window.h"
+#include "kiosk/screens/world.h"
+#include "kiosk/window.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 
 static struct world *world;
 static struct window window;

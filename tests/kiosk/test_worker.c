@@ -1,6 +1,6 @@
 #define _GNU_SOURCE /* pthread_getattr_np */
 /* The store's thread as a terminal runs it: what it tells, and when, and what it leaves behind. */
-#include "check.h"
+#include "support/check.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -8,15 +8,15 @@
 #include <pthread.h>
 #include <sys/resource.h>
 
-#include "app/screen.h"
 #include "base/str.h"
 #include "base/thread.h"
-#include "screens/world.h"
-#include "shell/worker.h"
-#include "store/query.h"
-#include "trust/env_real.h"
+#include "core/crypto/env_real.h"
+#include "core/store/query.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
+#include "kiosk/worker.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 static const char phone[] = "13800376021";
 
 /* Main thread and worker take turns: one waits for the other, so the world needs no lock. */

@@ -1,17 +1,17 @@
 /* What stands between keys, a finger and a text: answers that come late or not at all, strokes that
  * are none, keys that are held. Answers are written down here; the real engines have their own
  * tests. */
-#include "check.h"
+#include "support/check.h"
 
 #include <stdlib.h>
 
-#include "app/screen.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "lang/text.h"
-#include "screens/world.h"
+#include "core/i18n/text.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
 
-static const char content_dir[] = "tests/screens/content";
+static const char content_dir[] = "tests/kiosk/screens/content";
 
 struct desk {
     struct world world;

@@ -1,5 +1,4 @@
 # The house rules as tests: one per check, each of which first proves on samples that it can fail.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 execute_process(
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/style.py --list
   OUTPUT_VARIABLE checks OUTPUT_STRIP_TRAILING_WHITESPACE RESULT_VARIABLE failed)

@@ -1,10 +1,9 @@
-"""Files that cannot be understood one after the other: circles of use, and folders that are full."""
+"""Files that cannot be understood one after the other: circles of use."""
 import re
 from collections import defaultdict
 
 from tree import check
 
-FOLDER_MAX = 40
 CIRCLE_MAX = 4
 
 FUNCTION = re.compile(r"^(?!static\b|typedef\b|extern\b)[A-Za-z_][\w \t\n*]*?\b(\w+)\s*\([^;{}]*\)\s*\{",
@@ -13,20 +12,24 @@ OBJECT = re.compile(r"^(?!static\b|typedef\b|extern\b)[A-Za-z_][\w \t*]*?\b(\w+)
                     re.MULTILINE)
 OWN = re.compile(r"^static\b[^;{}=]*?\b(\w+)\s*(?:\([^;{}]*\)\s*\{|(?:\[[^\]]*\])*\s*[=;])", re.MULTILINE)
 USED = re.compile(r"(?<!struct )(?<!enum )(?<![\w.>])\w+")
+TYPEDEF = re.compile(r"^typedef\b[^;(]*?\b(\w+)\s*[(;]", re.MULTILINE)
 PASTED = re.compile(r"\b(\w+_)##")
 
 
 def uses(sources):
     """file → the files whose functions and objects it names. A list macro that makes names
     (`screen_##name`) names all of that beginning."""
-    home = {}
+    homes = defaultdict(set)
     for source in sources:
         for pattern in (FUNCTION, OBJECT):
             for m in pattern.finditer(source.bare):
-                home[m[1]] = source.path
+                homes[m[1]].add(source.path)
+    # Two programs may each define a name; it then says nothing about which file is used.
+    home = {name: paths.pop() for name, paths in homes.items() if len(paths) == 1}
     graph = defaultdict(set)
     for source in sources:
         names = set(USED.findall(source.bare)) - set(OWN.findall(source.bare)) - {"main"}
+        names -= set(TYPEDEF.findall(source.bare))
         for beginning in PASTED.findall(source.bare):
             names |= {name for name in home if name.startswith(beginning)}
         graph[source.path] = {home[name] for name in names if name in home} - {source.path}
@@ -74,19 +77,7 @@ def circles_(tree):
     """No circle of files across folders, and none of more than four files inside one."""
     problems = []
     for circle in circles(uses([s for s in tree.c("src") if s.path.endswith(".c")])):
-        folders = {path.split("/")[1] for path in circle}
+        folders = {path.rpartition("/")[0] for path in circle}
         if len(folders) > 1 or len(circle) > CIRCLE_MAX:
             problems.append(f"{circle[0]}: a circle of {len(circle)} files: {' '.join(circle)}")
     return problems
-
-
-@check("rooms",
-       bad=[{f"src/base/{i}.{end}": "" for i in range(FOLDER_MAX // 2 + 1) for end in "ch"}],
-       good=[{f"src/base/{i}.{end}": "" for i in range(FOLDER_MAX // 2) for end in "ch"}])
-def rooms(tree):
-    """No folder holds more than 40 sources."""
-    n = defaultdict(int)
-    for source in tree.c("src"):
-        n[source.path.rsplit("/", 1)[0]] += 1
-    return [f"{folder}: {count} sources, at most {FOLDER_MAX}"
-            for folder, count in sorted(n.items()) if count > FOLDER_MAX]

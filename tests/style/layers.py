@@ -1,219 +1,135 @@
-"""Who may know whom: folders, libraries, and the doors to the outside world."""
+"""Which folder may use which: the layers, outside libraries, and code that must stay pure."""
 import re
+from collections import defaultdict
 
+from circles import circles, uses
 from tree import INCLUDE, check
 
-BELOW_LEDGERS = {"base", "domain", "lang", "db", "catalogue", "store", "members", "trust",
-                 "reststop", "booking", "mechanisms", "ledger", "desk"}
-# The picture of the house: a folder of src and the folders it may include and link.
-MAY_USE = {
-    "base": set(),
-    "picture": {"base"},
-    "domain": {"base"},
-    "lang": {"base", "domain"},
-    "speech": {"base"},
-    "typed": {"base", "domain", "lang"},
-    "content": {"base", "picture", "domain", "lang", "speech", "typed"},
-    "export": {"base", "picture", "domain", "lang", "speech", "typed", "content"},
-    "edit": {"base", "domain", "lang", "content"},
-    "db": {"base"},
-    "formats": set(),
-    "catalogue": {"base", "domain", "db"},
-    "store": {"formats", "base", "domain", "db", "catalogue"},
-    "members": {"base", "domain", "db", "catalogue", "store"},
-    "reststop": {"base", "domain", "db", "catalogue", "store", "members"},
-    "booking": {"base", "domain", "db", "catalogue", "store", "members"},
-    "mechanisms": {"base", "domain", "db", "catalogue", "store", "members", "reststop", "booking", "edit"},
-    "trust": {"base", "domain"},
-    "fleet": {"base", "domain", "lang", "catalogue", "store", "trust"},
-    "ledger": {"base", "domain", "lang", "db", "catalogue", "store", "members", "trust"},
-    "desk": {"ledger", "lang", "fleet", "base", "domain", "db", "catalogue", "store", "members", "reststop", "booking", "mechanisms", "trust"},
-    "spreadsheet": {"base", "domain", "lang", "typed"},
-    "people": BELOW_LEDGERS | {"typed", "spreadsheet"},
-    "care": BELOW_LEDGERS | {"people"},
-    "alarm": BELOW_LEDGERS | {"people", "care"},
-    "wall": BELOW_LEDGERS,
-    "matching": BELOW_LEDGERS,
-    "teams": BELOW_LEDGERS,
-    "roster": BELOW_LEDGERS | {"people"},
-    "figures": BELOW_LEDGERS | {"people", "care", "alarm", "wall", "matching", "teams", "roster"},
-    "supplement": BELOW_LEDGERS | {"typed", "spreadsheet", "people", "teams", "figures"},
-    "census": BELOW_LEDGERS | {"figures"},
-    "map": BELOW_LEDGERS | {"people", "figures"},
-    "reports": BELOW_LEDGERS | {"teams", "figures"},
-    "office": {"base", "domain", "store", "mechanisms", "people", "care", "alarm", "wall", "matching", "teams", "roster",
-               "figures", "supplement", "census", "map", "reports"},
-    "face": {"base"},
-    "paper": {"base", "domain", "lang", "face", "reports"},
-    "studio": {"ledger", "base", "domain", "lang", "content", "edit", "catalogue", "store", "members", "mechanisms"},
-    "counter": {"figures", "supplement", "reports", "paper", "ledger", "people", "spreadsheet", "fleet", "base", "domain", "lang", "catalogue", "store", "members", "booking", "mechanisms", "trust", "desk",
-                "studio"},
-    "sync": {"alarm", "fleet", "base", "domain", "store", "booking", "trust", "desk"},
-    "entry": {"base"},
-    "ui": {"base"},
-    "render": {"base", "picture", "face", "ui"},
-    "slip": {"base"},
-    "prepare": {"base", "domain", "lang", "catalogue", "store", "speech", "entry"},
-    "intent": {"base", "domain", "lang", "catalogue", "store", "booking", "reststop", "trust", "desk"},
-    "access": {"base", "lang", "catalogue", "ui", "intent"},
-    "app": {"ledger", "alarm", "wall", "fleet", "base", "domain", "lang", "catalogue", "store", "members", "mechanisms", "trust", "desk", "sync", "entry",
-            "ui", "slip", "intent", "access", "reststop", "booking"},
-    "chrome": {"store", "base", "domain", "lang", "catalogue", "entry", "ui", "intent", "app"},
-    "plan": {"census", "base", "domain", "lang", "catalogue", "ui", "slip", "app", "chrome"},
-    "work": {"ledger", "fleet", "base", "domain", "lang", "catalogue", "members", "ui", "desk", "studio", "app", "chrome"},
-    "lending": {"base", "domain", "lang", "catalogue", "reststop", "ui", "slip", "intent", "app", "chrome", "work"},
-    "upkeep": {"fleet", "base", "domain", "lang", "catalogue", "store", "sync", "ui", "slip", "app", "chrome"},
-    "riders": {"base", "domain", "lang", "catalogue", "reststop", "trust", "ui", "slip", "app", "chrome", "plan"},
-    "arrange": {"ledger", "work", "trust", "slip", "base", "domain", "lang", "catalogue", "studio", "ui", "app", "chrome"},
-    "forms": {"base", "domain", "lang", "catalogue", "desk", "ui", "intent", "app", "chrome", "riders"},
-    "sessions": {"teams", "base", "domain", "lang", "catalogue", "desk", "ui", "slip", "intent", "app", "chrome", "work",
-                 "riders", "forms"},
-    "community": {"base", "domain", "lang", "catalogue", "store", "trust", "desk", "alarm", "wall", "matching", "teams",
-                  "roster", "ui", "slip", "intent", "app", "chrome", "work", "forms", "sessions"},
-    "screens": {"community", "sessions", "base", "domain", "lang", "catalogue", "store", "trust", "desk", "sync", "ui", "slip",
-                "intent", "access", "app", "chrome", "plan", "work", "lending", "upkeep", "riders", "arrange", "forms"},
-    "audio": {"base", "catalogue", "trust", "speech", "prepare", "app"},
-    "hub": {"census", "office", "fleet", "base", "domain", "lang", "catalogue", "store", "mechanisms", "trust", "desk", "counter", "sync",
-            "content"},
-    # Alone (no --hub) a terminal is hub and kiosk in one process.
-    "shell": {"census", "office", "fleet", "base", "picture", "domain", "lang", "catalogue", "store", "mechanisms", "trust", "desk", "sync", "speech",
-              "content", "entry", "ui", "render", "slip", "prepare", "intent", "app", "upkeep",
-              "booking", "screens", "audio", "hub"},
-    "ctl": {"figures", "supplement", "reports", "paper", "office", "export", "desk", "people", "spreadsheet", "fleet", "base", "picture", "domain", "lang", "catalogue", "store", "members", "mechanisms", "trust", "sync", "content",
-            "booking", "edit", "face", "slip", "intent", "typed"},
-    # No C: what `./yizhan run` starts where there is no display.
-    "browser": set(),
-}
-# A slip is laid out by the screen's text engine and recorded as a display list.
-SINGLE_HEADERS = {"slip": {"ui/text.h", "ui/draw.h"}}
-LINKS_BESIDES = {("slip", "ui")}
+# A shared layer may use the layers before it. A program may use all of them, but no other program.
+SHARED = ["base", "lib", "core", "features", "service"]
+PROGRAMS = ["kiosk", "hub", "ctl"]
+MAY_USE = ({layer: set(SHARED[:i + 1]) for i, layer in enumerate(SHARED)}
+           | {program: {*SHARED, program} for program in PROGRAMS})
+
+
+def layer_of(path):
+    return path.split("/")[1]
+
+
+def folder_of(path):
+    return path.rpartition("/")[0]
+
+
+def dependencies(tree):
+    """Yields (source, line, path) for each header that a source includes, and for each C file
+    whose functions or objects it names."""
+    sources = tree.c("src")
+    named = uses([source for source in sources if source.path.endswith(".c")])
+    for source in sources:
+        yield from ((source, line, "src/" + name)
+                    for line, quote, name in source.includes if quote == '"')
+        yield from ((source, 1, path) for path in sorted(named[source.path]))
 
 
 @check("layers",
-       bad=[{"src/domain/a.c": '#include "store/store.h"\n'},
-            {"src/base/a.h": '#include "domain/op.h"\n'},
-            {"src/store/a.c": '#include "trust/keys.h"\n'},
-            {"src/store/a.c": '#include "content/content.h"\n'},
-            {"src/ui/a.c": '#include "domain/op.h"\n'},
-            {"src/slip/a.c": '#include "ui/widget.h"\n'},
-            {"src/hub/a.c": '#include "app/app.h"\n'},
-            {"src/store/a.c": '#  include   "sync/client.h"\n'},
+       bad=[{"src/core/store/a.c": '#include "features/care/care.h"\n'},
+            {"src/base/a.h": '#include "lib/ui/text.h"\n'},
+            {"src/lib/ui/a.c": '#include "core/domain/op.h"\n'},
+            {"src/features/care/a.c": '#  include   "service/sync/client.h"\n'},
+            {"src/service/sync/a.c": '#include "hub/routes.h"\n'},
+            {"src/hub/a.c": '#include "kiosk/app/app.h"\n'},
             {"src/base/a.c": '#include "str.h"\n'},
-            {"src/base/a.c": '#include "../domain/op.h"\n'},
-            {"src/extra/a.c": '#include "base/str.h"\n'}],
-       good=[{"src/sync/a.c": '#include "trust/keys.h"\n#include "sync/client.h"\n',
-              "src/slip/a.c": '#include "ui/text.h"\n#include <string.h>\n',
-              "src/base/a.c": '/* #include "app/app.h" */\n'}])
+            {"src/base/a.c": '#include "base/../core/domain/op.h"\n'},
+            {"src/extra/a.c": '#include "base/str.h"\n'},
+            {"src/core/store/a.c": "int g(void);\nint f(void)\n{\n    return g();\n}\n",
+             "src/features/care/b.c": "int g(void)\n{\n    return 1;\n}\n"}],
+       good=[{"src/service/sync/a.c": '#include "core/crypto/keys.h"\n#include "service/b.h"\n',
+              "src/kiosk/a.c": '#include "features/care/care.h"\n#include <string.h>\n',
+              "src/base/a.c": '/* #include "kiosk/app/app.h" */\n'}])
 def layers(tree):
-    problems = []
-    for source in tree.c("src"):
-        folder = source.path.split("/")[1]
-        if folder not in MAY_USE:
-            problems.append(source.says(1, f"src/{folder} is not in the picture of the house"))
-            continue
-        for line, quote, name in source.includes:
-            target = name.split("/")[0]
-            if quote == "<" or name in SINGLE_HEADERS.get(folder, ()):
-                continue
-            if name.count("/") != 1 or target not in MAY_USE:
-                problems.append(source.says(line, f"“{name}” is not FOLDER/FILE.h below src"))
-            elif target != folder and target not in MAY_USE[folder]:
-                problems.append(source.says(line, f"{folder} may not know {target} ({name})"))
+    """A file uses only its own layer and the layers below it."""
+    problems = [source.says(1, f"src/{layer_of(source.path)} is not one of the eight folders")
+                for source in tree.c("src") if layer_of(source.path) not in MAY_USE]
+    for source, line, path in dependencies(tree):
+        layer = layer_of(source.path)
+        if ".." in path or layer_of(path) not in MAY_USE:
+            problems.append(source.says(line, f"write the path of “{path[4:]}” from src on"))
+        elif layer_of(path) not in MAY_USE.get(layer, MAY_USE):
+            problems.append(source.says(line, f"{layer} may not use {path}"))
     return problems
 
 
-ROW = re.compile(r"^\| `src/(\w+)` \|", re.MULTILINE)
+@check("cycles",
+       bad=[{"src/features/care/a.c": '#include "features/wall/b.h"\n',
+             "src/features/wall/b.h": '#include "features/teams/c.h"\n',
+             "src/features/teams/c.h": '#include "features/care/a.h"\n'},
+            {"src/hub/a.c": '#include "hub/web/b.h"\nint g(void)\n{\n    return 1;\n}\n',
+             "src/hub/web/b.c": "int g(void);\nint f(void)\n{\n    return g();\n}\n"}],
+       good=[{"src/features/care/a.c": '#include "features/wall/b.h"\n',
+              "src/features/wall/b.h": '#include "features/wall/c.h"\n',
+              "src/features/wall/c.h": '#include "features/wall/b.h"\n'}])
+def cycles(tree):
+    """Folders do not use each other in a cycle."""
+    graph, example = defaultdict(set), {}
+    for source, line, path in dependencies(tree):
+        graph[folder_of(source.path)].add(folder_of(path))
+        example.setdefault((folder_of(source.path), folder_of(path)),
+                           source.says(line, "uses " + path))
+    return ["\n    ".join(["these folders form a cycle: " + " ".join(cycle)]
+                          + [example[a, b] for a in cycle for b in cycle
+                             if a != b and b in graph[a]])
+            for cycle in circles(graph)]
 
 
-@check("picture",
-       bad=[{"README.md": "| `src/base` | a |\n"},
-            {"README.md": "| `src/base` | a |\n| `src/attic` | a |\n"},
-            {"README.md": "".join(f"| `src/{folder}` | a |\n" for folder in reversed(MAY_USE))}],
-       good=[{"README.md": "".join(f"| `src/{folder}` | a |\n" for folder in MAY_USE)}])
-def picture(tree):
-    """README's table has every folder, after those that it uses."""
-    above, problems = set(), []
-    for folder in ROW.findall((tree.root / "README.md").read_text(encoding="utf-8")):
-        late = MAY_USE.get(folder, {"?"}) - above
-        if late:
-            problems.append(f"README.md: src/{folder} stands above what it uses: {' '.join(sorted(late))}")
-        above.add(folder)
-    return problems + [f"README.md: src/{folder} is missing in the table"
-                       for folder in MAY_USE if folder not in above]
-
-
-LIBRARY = re.compile(r"yizhan_library\s*\(\s*(\w+)(.*?)\)", re.DOTALL)
-LINKING = re.compile(r"target_link_libraries\s*\(\s*(\w+)(.*?)\)", re.DOTALL)
-
-
-@check("links",
-       bad=[{"src/base/CMakeLists.txt": "yizhan_library(base SOURCES a.c)\n",
-             "src/domain/CMakeLists.txt": "yizhan_library(domain SOURCES b.c)\n",
-             "src/ui/CMakeLists.txt": "yizhan_library(ui\n  SOURCES c.c\n  LINKS base domain)\n"},
-            {"src/store/CMakeLists.txt": "yizhan_library(store SOURCES b.c)\n",
-             "src/ui/CMakeLists.txt": "yizhan_library(ui SOURCES c.c)\n"
-                                      "target_link_libraries(ui PRIVATE store)\n"}],
-       good=[{"src/base/CMakeLists.txt": "yizhan_library(base SOURCES a.c)\n",
-              "src/ui/CMakeLists.txt": "yizhan_library(ui SOURCES c.c LINKS base PkgConfig::SDL)\n",
-              "src/slip/CMakeLists.txt": "yizhan_library(slip SOURCES d.c LINKS base ui)\n"}])
-def links(tree):
-    """CMake's link lines mirror the picture."""
-    texts = {f.parent.name: re.sub(r"#[^\n]*", "", f.read_text(encoding="utf-8"))
-             for f in tree.files("src/*/CMakeLists.txt")}
-    home = {m[1]: folder for folder, text in texts.items() for m in LIBRARY.finditer(text)}
-    problems = []
-    for folder, text in texts.items():
-        linked = [word for m in LIBRARY.finditer(text)
-                  for word in m[2].partition("LINKS")[2].split()]
-        linked += [word for m in LINKING.finditer(text) for word in m[2].split()]
-        for word in linked:
-            target = home.get(word, folder)
-            if target != folder and target not in MAY_USE.get(folder, ()) \
-                    and (folder, target) not in LINKS_BESIDES:
-                problems.append(f"src/{folder}/CMakeLists.txt: {folder} may not link {word}")
-    return problems
+@check("readmes",
+       bad=[{f"src/{layer}/README.md": "a\n" for layer in SHARED}],
+       good=[{f"src/{layer}/README.md": "a\n" for layer in MAY_USE}])
+def readmes(tree):
+    """Each of the eight folders says what belongs in it."""
+    return [f"src/{layer} has no README.md" for layer in MAY_USE
+            if not tree.files(f"src/{layer}/README.md")]
 
 
 # A library, the names by which it shows in C, and the only files that may know it.
 LIBRARIES = [
-    ("SQLite", r"\bsqlite3\w*", r"src/db/\w+\.[ch]$"),
-    ("SDL", r"\bSDL_\w+|<SDL[^>]*>", r"src/(render/\w+|audio/\w+|shell/\w+)\.[ch]$"),
-    ("SDL2_ttf", r"\bTTF_\w+|<SDL2/SDL_ttf[^>]*>", r"src/render/type\.c$"),
+    ("SQLite", r"\bsqlite3\w*", r"src/lib/sqlite/\w+\.[ch]$"),
+    ("SDL", r"\bSDL_\w+|<SDL[^>]*>", r"src/(lib/render/\w+|kiosk/audio/\w+|kiosk/\w+)\.[ch]$"),
+    ("SDL2_ttf", r"\bTTF_\w+|<SDL2/SDL_ttf[^>]*>", r"src/lib/render/type\.c$"),
     ("FreeType", r"\bFT_\w+|<ft2build[^>]*>", r"src/ctl/glyphs\.c$"),
-    ("libsodium", r"\b(?:sodium|crypto|randombytes)_\w+|<sodium[^>]*>", r"src/trust/\w+\.[ch]$"),
-    ("libmicrohttpd", r"\bMHD_\w+|<microhttpd[^>]*>", r"src/hub/http\w*\.[ch]$"),
-    ("GnuTLS", r"\bgnutls_\w+|<gnutls[^>]*>", r"src/hub/tls\w*\.[ch]$"),
-    ("libcurl", r"\bcurl_\w+|\bCURL\w*|<curl/[^>]*>", r"src/shell/(link\w*|state|start|shell|main)\.[ch]$"),
-    ("libqrencode", r"\bQRcode\w*|<qrencode[^>]*>", r"src/(slip/\w+|render/\w+|counter/code|ctl/code)\.[ch]$"),
-    ("libyaml", r"\byaml_(?:parser|event|token)\w*|<yaml[^>]*>", r"src/typed/\w+\.[ch]$"),
-    ("libpinyin", r"\bpinyin_\w+_t\b|<pinyin[^>]*>", r"src/entry/\w+\.[ch]$"),
-    ("zinnia", r"\bzinnia_\w+|<zinnia[^>]*>", r"src/entry/\w+\.[ch]$"),
-    ("espeak-ng", r"\b(?:espeak|EE)_\w+|<espeak[^>]*>", r"src/speech/voice\.[ch]$"),
-    ("libopusenc", r"\b(?:ope|OPE)_\w+|<opusenc[^>]*>", r"src/speech/opus\.[ch]$"),
-    ("libjpeg", r"\bjpeg_\w+\s*\(|<jpeglib[^>]*>", r"src/picture/jpeg\.c$"),
-    ("libunibreak", r"\bset_linebreaks\w*|<linebreak[^>]*>", r"src/ui/text\w*\.[ch]$"),
+    ("libsodium", r"\b(?:sodium|crypto|randombytes)_\w+|<sodium[^>]*>", r"src/core/crypto/\w+\.[ch]$"),
+    ("libmicrohttpd", r"\bMHD_\w+|<microhttpd[^>]*>", r"src/hub/http/\w+\.[ch]$"),
+    ("GnuTLS", r"\bgnutls_\w+|<gnutls[^>]*>", r"src/hub/tls/\w+\.[ch]$"),
+    ("libcurl", r"\bcurl_\w+|\bCURL\w*|<curl/[^>]*>", r"src/kiosk/(link\w*|state|start|shell|main)\.[ch]$"),
+    ("libqrencode", r"\bQRcode\w*|<qrencode[^>]*>", r"src/(lib/printer/\w+|lib/render/\w+|hub/web/code|ctl/code)\.[ch]$"),
+    ("libyaml", r"\byaml_(?:parser|event|token)\w*|<yaml[^>]*>", r"src/core/parse/\w+\.[ch]$"),
+    ("libpinyin", r"\bpinyin_\w+_t\b|<pinyin[^>]*>", r"src/lib/ime/\w+\.[ch]$"),
+    ("zinnia", r"\bzinnia_\w+|<zinnia[^>]*>", r"src/lib/ime/\w+\.[ch]$"),
+    ("espeak-ng", r"\b(?:espeak|EE)_\w+|<espeak[^>]*>", r"src/lib/speech/voice\.[ch]$"),
+    ("libopusenc", r"\b(?:ope|OPE)_\w+|<opusenc[^>]*>", r"src/lib/speech/opus\.[ch]$"),
+    ("libjpeg", r"\bjpeg_\w+\s*\(|<jpeglib[^>]*>", r"src/lib/image/jpeg\.c$"),
+    ("libunibreak", r"\bset_linebreaks\w*|<linebreak[^>]*>", r"src/lib/ui/text\w*\.[ch]$"),
 ]
 
 
 @check("libraries",
-       bad=[{"src/store/apply.c": "static sqlite3_stmt *statement;\n"},
+       bad=[{"src/core/store/apply.c": "static sqlite3_stmt *statement;\n"},
             {"src/hub/db.c": "#include <sqlite3.h>\n"},
-            {"src/ui/widget.c": "void f(void)\n{\n    SDL_Delay(1);\n}\n"},
-            {"src/screens/app.c": "#include <SDL2/SDL.h>\n"},
-            {"src/sync/merge.c": "#include <sodium.h>\n"},
-            {"src/store/due.c": "void f(void)\n{\n    crypto_generichash(0);\n}\n"},
-            {"src/sync/client.c": "#include <curl/curl.h>\n"},
-            {"src/screens/form.c": "#include <pinyin.h>\n"},
-            {"src/screens/form.c": "zinnia_recognizer_t *recognizer;\n"},
-            {"src/hub/step.c": "#include <microhttpd.h>\n"},
-            {"src/hub/http.c": "#include <gnutls/gnutls.h>\n"},
-            {"src/screens/app.c": "#include <espeak-ng/speak_lib.h>\n"},
-            {"src/screens/note.c": "#include <opusenc.h>\n"}],
-       good=[{"src/db/db.c": "#include <sqlite3.h>\nsqlite3 *db;\n",
-              "src/store/apply.c": "/* sqlite3 */ const char *a = \"sqlite3\";\n",
-              "src/render/text.c": "#include <SDL2/SDL.h>\n",
-              "src/shell/shell.c": "SDL_Event event;\n",
-              "src/trust/keys.c": "#include <sodium.h>\n"}])
+            {"src/lib/ui/widget.c": "void f(void)\n{\n    SDL_Delay(1);\n}\n"},
+            {"src/kiosk/screens/app.c": "#include <SDL2/SDL.h>\n"},
+            {"src/service/sync/merge.c": "#include <sodium.h>\n"},
+            {"src/core/store/due.c": "void f(void)\n{\n    crypto_generichash(0);\n}\n"},
+            {"src/service/sync/client.c": "#include <curl/curl.h>\n"},
+            {"src/kiosk/screens/form.c": "#include <pinyin.h>\n"},
+            {"src/kiosk/screens/form.c": "zinnia_recognizer_t *recognizer;\n"},
+            {"src/service/engine/step.c": "#include <microhttpd.h>\n"},
+            {"src/hub/http/http.c": "#include <gnutls/gnutls.h>\n"},
+            {"src/kiosk/screens/app.c": "#include <espeak-ng/speak_lib.h>\n"},
+            {"src/kiosk/screens/note.c": "#include <opusenc.h>\n"}],
+       good=[{"src/lib/sqlite/db.c": "#include <sqlite3.h>\nsqlite3 *db;\n",
+              "src/core/store/apply.c": "/* sqlite3 */ const char *a = \"sqlite3\";\n",
+              "src/lib/render/text.c": "#include <SDL2/SDL.h>\n",
+              "src/kiosk/shell.c": "SDL_Event event;\n",
+              "src/core/crypto/keys.c": "#include <sodium.h>\n"}])
 def libraries(tree):
     problems = []
     for source in tree.c("src"):
@@ -241,21 +157,23 @@ OUTSIDE_CALLS = (r"(?<![\w.>])(" + "|".join("""
 
 
 @check("purity",
-       bad=[{"src/domain/a.c": "int f(void)\n{\n    return (int)time(NULL);\n}\n"},
-            {"src/sync/a.c": "#include <pthread.h>\n"},
-            {"src/ui/a.c": "#include <sys/socket.h>\n"},
-            {"src/ui/a.c": '#include "base/file.h"\n'},
-            {"src/domain/a.c": "int f(void)\n{\n    return random ();\n}\n"},
-            {"src/sync/a.c": "void f(void)\n{\n    pthread_mutex_lock(0);\n}\n"},
-            {"src/ui/text.c": "void f(void)\n{\n    fopen(0, 0);\n}\n"}],
-       good=[{"src/sync/a.c": "void f(void)\n{\n    env->random(env->ctx, out, 4);\n}\n",
-              "src/domain/a.c": "/* time(NULL) */ int due_time(int t);\n",
-              "src/render/render.c": "#include <time.h>\n",
+       bad=[{"src/core/domain/a.c": "int f(void)\n{\n    return (int)time(NULL);\n}\n"},
+            {"src/service/sync/a.c": "#include <pthread.h>\n"},
+            {"src/features/lending/rules.c": "#include <time.h>\n"},
+            {"src/lib/ui/a.c": "#include <sys/socket.h>\n"},
+            {"src/lib/ui/a.c": '#include "base/file.h"\n'},
+            {"src/core/domain/a.c": "int f(void)\n{\n    return random ();\n}\n"},
+            {"src/service/sync/a.c": "void f(void)\n{\n    pthread_mutex_lock(0);\n}\n"},
+            {"src/lib/ui/text.c": "void f(void)\n{\n    fopen(0, 0);\n}\n"}],
+       good=[{"src/service/sync/a.c": "void f(void)\n{\n    env->random(env->ctx, out, 4);\n}\n",
+              "src/core/domain/a.c": "/* time(NULL) */ int due_time(int t);\n",
+              "src/lib/render/render.c": "#include <time.h>\n",
               "src/hub/a.c": "#include <pthread.h>\n"}])
 def purity(tree):
-    """No clock, chance, file, socket or thread in domain, sync and ui."""
+    """No clock, chance, file, socket or thread in domain, sync, ui and the rules of features."""
     problems = []
-    for source in tree.c("src/domain", "src/sync", "src/ui"):
+    for source in (tree.c("src/core/domain", "src/service/sync", "src/lib/ui")
+                   + [source for source in tree.c("src/features") if "/rules" in source.path]):
         for m in INCLUDE.finditer(source.code):
             if OUTSIDE_HEADERS.search(m[0]):
                 problems.append(source.says(source.line_of(m.start(1)), f"{m[0]} leads outside"))

@@ -28,7 +28,7 @@ CJK = r"[\u2e80-\u303f\u3040-\u30ff\u3400-\u9fff\uf900-\ufaff\ufe30-\ufe4f\uff00
        bad=[{"src/screens/a.c": "const char *a = \"返回\";\n"},
             {"src/ui/a.h": "#define STOP \"。\"\n"},
             {"src/ui/a.c": "const char *a = \"\\u8fd4\\u56de\";\n"}],
-       good=[{"src/domain/a.h": "/* shifted working days (调休) */\nint a;\n",
+       good=[{"src/core/domain/a.h": "/* shifted working days (调休) */\nint a;\n",
               "tests/x/a.c": "const char *a = \"张\";\n",
               "src/ui/a.c": "const char *dots = \"…\";\n"}])
 def chinese(tree):
@@ -59,7 +59,7 @@ def programme_ids(tree):
 
 def vocabulary(tree):
     """Words that both content and C use by right: kinds of rows and of ops."""
-    return {text for source in tree.c("src/domain") if source.path.endswith(("content.h", "op.h"))
+    return {text for source in tree.c("src/core/domain") if source.path.endswith(("content.h", "op.h"))
             for _, text in source.strings}
 
 
@@ -73,7 +73,7 @@ def vocabulary(tree):
             {"kiosk-config/demo/menu.yaml": "menu:\n  - id: book\n"}],
        good=[{"kiosk-config/demo/series.yaml": "series:\n  - id: fair\n  - id: road\n"
                                                "menu:\n  - id: home\n",
-              "src/domain/content.h": "#define A \"road\"\n",
+              "src/core/domain/content.h": "#define A \"road\"\n",
               "src/screens/a.c": "const char *a = \"affair\", *b = \"road\", *c = \"home\";\n"}])
 def programmes(tree):
     """A new programme is a YAML file: C knows none by name."""

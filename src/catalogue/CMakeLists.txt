@@ -1,1 +1,0 @@
-yizhan_library(catalogue LINKS db domain base PkgConfig::JANSSON)

@@ -1,2 +1,0 @@
-yizhan_library(census
-  LINKS figures ledger reststop store catalogue db trust lang domain base PkgConfig::JANSSON)

@@ -1,0 +1,589 @@
+/* The content in force, as plain structs: what screens show and rules look up. Made from the rows
+ * of one revision, all of it in the caller's arena, never changed afterwards, so it may be read
+ * from any thread. Knows no database: whoever calls supplies the rows, in any order.
+ *
+ * Lists keep the order of the content files. Texts and ids are never NULL; "" means none. An id
+ * that names another object is checked when content is imported; a finder may still answer NULL
+ * and a screen must live with it. `station` "" means every station. A session's id is made by
+ * core/domain/session.h. The words of kinds stand in core/domain/content.h. */
+#ifndef CORE_CONTENT_CATALOGUE_CATALOGUE_H
+#define CORE_CONTENT_CATALOGUE_CATALOGUE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/arena.h"
+#include "base/lang.h"
+#include "base/status.h"
+#include "core/content/catalogue/pages.h"
+#include "core/content/catalogue/places.h"
+#include "core/content/catalogue/text.h"
+#include "core/content/catalogue/things.h"
+#include "core/domain/amenity.h"
+#include "core/domain/booking.h"
+#include "core/domain/calendar.h"
+#include "core/domain/content.h"
+#include "core/domain/session.h"
+#include "core/domain/supply.h"
+#include "core/domain/thing.h"
+
+#define X(name, word) VISITOR_##name,
+enum visitor { VISITOR_LIST(X) VISITOR_COUNT };
+#undef X
+#define X(name, word) CATEGORY_OF_##name,
+enum category_of { CATEGORY_OF_LIST(X) CATEGORY_OF_COUNT };
+#undef X
+#define X(name, word) MENU_##name,
+enum menu_target { MENU_TARGET_LIST(X) MENU_TARGET_COUNT };
+#undef X
+#define X(name, word) MENU_SIZE_##name,
+enum menu_size { MENU_SIZE_LIST(X) MENU_SIZE_COUNT };
+#undef X
+#define X(name, word) SERVICE_ACTION_##name,
+enum service_action { SERVICE_ACTION_LIST(X) SERVICE_ACTION_COUNT };
+#undef X
+#define X(name, word) FIELD_##name,
+enum field_kind { FIELD_KIND_LIST(X) FIELD_KIND_COUNT };
+#undef X
+#define X(name, word) FIELD_CLASS_##name,
+enum field_class { FIELD_CLASS_LIST(X) FIELD_CLASS_COUNT };
+#undef X
+#define X(name, word) PLACE_##name,
+enum place_scope { PLACE_SCOPE_LIST(X) PLACE_SCOPE_COUNT };
+#undef X
+#define X(name, word) PHONE_##name,
+enum phone_need { PHONE_NEED_LIST(X) PHONE_NEED_COUNT };
+#undef X
+#define X(name, word) NAME_##name,
+enum name_need { NAME_NEED_LIST(X) NAME_NEED_COUNT };
+#undef X
+#define X(name, word) LENT_##name,
+enum lent { LENT_LIST(X) LENT_COUNT };
+#undef X
+#define X(name, word) NOTICE_##name,
+enum notice_kind { NOTICE_KIND_LIST(X) NOTICE_KIND_COUNT };
+#undef X
+
+/* What a visitor wants to know before starting; each "" if it does not apply, but cost never is. */
+struct facts {
+    struct text whom, when, where, cost, who, bring, not_done;
+};
+
+struct contact_policy {
+    enum phone_need phone;
+    enum name_need name;
+    int32_t erase_days; /* after the ticket is closed */
+};
+
+/* What content says of a station's slip printers. Those of 58 mm have a cutter or not: without a
+ * word nobody knows. */
+enum cutter { CUTTER_UNKNOWN, CUTTER_MISSING, CUTTER_THERE };
+struct printer_facts {
+    int32_t paper_mm; /* the roll's width: 58 or 80 */
+    int32_t dots;     /* that it can print side by side; a multiple of 8 */
+    int32_t speed;    /* mm/s */
+    enum cutter cutter;
+    bool has_buzzer; /* it may call the visitor to the slip */
+};
+
+struct station {
+    const char *id;
+    struct text name, area, address, hours;
+    const char *phone, *night_phone, *text_phone;
+    struct desk_hours desk; /* for term_due */
+    struct printer_facts printer;
+    /* Behind the counter, where orders come out for staff: tcp://HOST[:PORT]; "": there is none. */
+    const char *desk_printer_uri;
+    struct printer_facts desk_printer;
+    int32_t screen_tenths; /* the screens' diagonal in tenths of an inch */
+    uint32_t fuzzy_sounds; /* bit i: the i-th of FUZZY_SOUND_LIST counts as one sound */
+    bool has_microphone;   /* a spoken note may stand for typing */
+    bool has_counter_page; /* its staff may use the hub's page for the counter's PC */
+    struct check_in {
+        int32_t hours;    /* within which somebody's counts once; 0: there is none here */
+        const char *grid; /* whose people they are; "": no grid's */
+    } check_in;
+    struct platform { /* the city's own, which takes pictures from the road */
+        struct text name;
+        const char *code; /* what a phone reads; "": there is none */
+    } platform;
+    struct text return_box; /* where borrowed things are left while nobody is there, or empty */
+};
+
+struct grid {
+    const char *id, *station;
+    struct text name, portrait, plan, steward, steward_hours, lately;
+    const char *steward_phone;
+};
+
+struct category {
+    const char *id, *icon;
+    enum category_of of;
+    struct text name;
+};
+
+/* 来驿站, 上门: by the dates of activities, or by another service. */
+struct service_way {
+    struct text name;
+    const char *const *series;
+    size_t series_len;
+    const char *service; /* or "" */
+};
+
+struct service {
+    const char *id, *station, *category, *icon;
+    uint32_t visitors; /* 1 << enum visitor; all bits when for everybody */
+    bool is_special;
+    struct text name, line, found_by; /* line: under the name; found_by: only for search */
+    struct facts facts;
+    enum service_action action;
+    const char *action_ref;
+    const char
+        *settles; /* FIELD.OPTION of that request: whoever asks for this has said so; or "" */
+    const struct service_way *ways; /* of one need; each stands in no list by itself */
+    size_t ways_len;
+};
+
+/* An activity series or a shared room. */
+struct series {
+    struct bookable bookable; /* what the rules need, with the id */
+    const char *id, *station, *category, *icon, *grid;
+    uint32_t visitors;
+    struct text name, line, found_by;
+    struct facts facts; /* when: the rhythm in words */
+    bool is_room;
+    const char *room;   /* of an activity: the room that it needs, or "" */
+    bool is_collected;  /* … children are signed in and out (features/booking/collect.h) */
+    int32_t guests_max; /* of a room that is booked as a whole; 0: nobody asks how many come */
+    const struct purpose {
+        const char *id;
+        struct text name;
+    } * purposes; /* … nor what for, where there are none */
+    size_t purposes_len;
+    const char *answers; /* the kind of request whose results are told there, or "" */
+    bool is_confidential;
+    struct text shown; /* on slips, lists and tickets' pages: neutral if confidential, else name */
+    struct contact_policy contact;
+};
+
+/* 取号 (features/booking/queue.h). */
+struct queue {
+    const char *id, *station, *icon;
+    const char *letter; /* before its numbers */
+    struct text name, line;
+    const char *during; /* the activity at which numbers are given; "": on its own days and hours */
+    struct recurrence recurrence;
+    int32_t starts_s, ends_s;
+};
+
+struct option {
+    const char *id;
+    struct text name;
+    int32_t urgency;     /* index into the request's urgencies, -1: does not matter */
+    struct text warning; /* what whoever chooses it has to do at once, such as ring 119 */
+    /* Which, how much, up to what price: one of them is picked after it. They have id and name. */
+    const struct option *details;
+    size_t details_len;
+};
+
+/* A question is asked only where an option of an earlier one is chosen (IF), or is not (UNLESS). */
+enum condition_kind { CONDITION_NONE, CONDITION_IF, CONDITION_UNLESS };
+struct field_condition {
+    enum condition_kind kind;
+    size_t field, option; /* indices */
+};
+
+struct field {
+    const char *id;
+    enum field_kind kind;
+    enum field_class class;
+    bool is_required;
+    struct text label, hint;
+    int32_t min, max;         /* see FIELD_KIND_LIST */
+    bool counts_working_days; /* FIELD_DATE */
+    enum place_scope place;   /* FIELD_PLACE */
+    struct field_condition condition;
+    const struct option *options;
+    size_t options_len;
+};
+
+/* From the most urgent to the ordinary one; ops name it by id. */
+struct urgency {
+    const char *id;
+    struct text name, promise; /* promise: what happens by when, in words, for screen and slip */
+    struct term term;
+    bool is_arrival; /* it is kept when staff begin the work, not only when that is done */
+};
+
+struct request_kind {
+    const char *id, *station, *category, *icon;
+    const char *grid;  /* fixed grid, or "": of the place, or none */
+    uint32_t visitors; /* 0: only staff file it, for somebody who came or rang */
+    struct text name, line, found_by;
+    struct facts facts;
+    const struct field *fields;
+    size_t fields_len;
+    const struct urgency *urgencies; /* at least one */
+    size_t urgencies_len;
+    bool is_confidential;
+    struct text shown; /* as in struct series */
+    struct contact_policy contact;
+    /* So many days after it was done somebody rings up and asks how it went; 0: nobody does. */
+    int32_t follow_up_days;
+    bool is_on_the_way; /* what was seen where is all that it needs (features/riders/sighting.h) */
+    bool is_joinable;   /* who reports the same nearby is shown the open one; on the way, always */
+    bool is_for_amenities; /* what is filed when somebody says that one is broken */
+    bool is_for_messages;  /* what is offered in writing beside the desk's phone */
+    int32_t answer_hours;  /* counted in public (features/riders/concern.h); 0: it is not */
+};
+
+struct menu_item {
+    const char *id; /* "menu.…" */
+    const char *icon;
+    struct text name, line;
+    enum menu_target target;
+    const char *ref;
+    enum menu_size size;
+    bool is_quick; /* past the forms: requests by what was seen where, a request by voice */
+    bool has_colour;
+    enum visitor colour; /* whose accent it has then */
+    bool is_hidden;
+    day_number from, until;    /* shown on these days; 0: no limit */
+    int32_t opens_s, closes_s; /* … and between these seconds of the day, also over midnight */
+};
+bool menu_item_is_shown(const struct menu_item *item, instant at);
+
+struct menu {
+    const char *id, *station;
+    enum visitor visitor;
+    struct text greeting;
+    const struct menu_item *items;
+    size_t items_len;
+    struct text name;       /* of a season */
+    day_number from, until; /* … and its first and last day */
+};
+
+/* 借的东西: one that is lent. */
+struct lendable {
+    struct article article;
+    enum lent lent;
+    struct loan_term term;
+    struct contact_policy contact;
+};
+
+/* One that is handed out, not lent. */
+struct supply {
+    struct article article;
+    struct text whom; /* it is meant for; nobody proves it at a terminal */
+    struct supply_terms terms;
+    bool is_signed; /* for, at the desk: there is a slip, and a line on the sheet (签领表) */
+};
+
+struct notice {
+    const char *id, *station;
+    enum notice_kind kind;
+    struct text title, body;
+    day_number from, until;      /* shown on these days */
+    const char *const *sessions; /* ids of sessions that fall out */
+    size_t sessions_len;
+    bool is_warning; /* for everybody who is outside: who checks in reads it */
+    bool is_sudden;  /* staff called off its one session; the title says no more than why */
+};
+
+/* One session of a series at another time, be it another day. It keeps its id, so that who has
+ * booked it comes along; all else is as its series says. */
+struct session_change {
+    const char *id, *station;
+    const char *session;
+    instant starts_at, ends_at;
+    struct text why;
+};
+
+/* Who may help at a terminal (帮办). */
+struct staff {
+    const char *id, *station;
+    struct text name;  /* as shown in public */
+    const char *badge; /* hash of its code (core/crypto/badge.h) */
+    bool is_retired;
+};
+
+/* 值班: who answers for a station, and by which phone. */
+struct duty {
+    const char *id, *station;
+    struct text name;
+    const char *phone;
+    int32_t starts_s, ends_s; /* seconds of the day; past its end where it goes on after midnight;
+                                 both 0: a row that makes no sense, and counts for no hour */
+    uint32_t weekday_mask;    /* bit 0 Monday … */
+    const day_number *dates;  /* days that have an order of their own, sorted */
+    size_t dates_len;
+};
+
+struct feast {
+    day_number first, last;
+    struct text name;
+};
+
+struct word_reading {
+    const char *word, *pinyin; /* "li3 fa4": a syllable with its tone for each character */
+};
+
+/* What is played instead of a text. hash "": an earlier release loaded it, and left it a file. */
+struct recording {
+    const char *text, *file, *hash;
+    const char *station; /* "": any */
+    enum lang lang;
+};
+
+struct catalogue {
+    int64_t revision;
+    int64_t edition; /* another one where a terminal got other content of the same revision */
+    const struct station *stations;
+    size_t stations_len;
+    const struct grid *grids;
+    size_t grids_len;
+    const struct category *categories;
+    size_t categories_len;
+    const struct service *services;
+    size_t services_len;
+    const struct series *series; /* activities */
+    size_t series_len;
+    const struct series *rooms;
+    size_t rooms_len;
+    const struct queue *queues;
+    size_t queues_len;
+    const struct request_kind *requests;
+    size_t requests_len;
+    const struct menu *menus;
+    size_t menus_len;
+    const struct menu *seasons;
+    size_t seasons_len;
+    const struct page *pages;
+    size_t pages_len;
+    const struct estate *estates;
+    size_t estates_len;
+    const struct road *roads;
+    size_t roads_len;
+    const struct ground_plan *plans; /* one a station */
+    size_t plans_len;
+    const struct amenity *amenities;
+    size_t amenities_len;
+    const struct gift *gifts;
+    size_t gifts_len;
+    const struct lendable *lendables;
+    size_t lendables_len;
+    const struct supply *supplies;
+    size_t supplies_len;
+    const struct notice *notices;
+    size_t notices_len;
+    const struct session_change *changes;
+    size_t changes_len;
+    const struct staff *staff;
+    size_t staff_len;
+    const struct duty *duties;
+    size_t duties_len;
+    const struct emergency *emergencies; /* one a station */
+    size_t emergencies_len;
+    const struct hardship *hardships;
+    size_t hardships_len;
+    const struct care_plan *care_plans;
+    size_t care_plans_len;
+    const struct wall *walls;
+    size_t walls_len;
+    const struct photo *photos;
+    size_t photos_len;
+    const struct help *helps; /* core/content/catalogue/matching.h */
+    size_t helps_len;
+    const struct partner *partners;
+    size_t partners_len;
+    const struct matching *matchings; /* one a station */
+    size_t matchings_len;
+    const struct team *teams;
+    size_t teams_len;
+    const struct occasion *occasions;
+    size_t occasions_len;
+    const struct broadcast *broadcasts;
+    size_t broadcasts_len;
+    const struct roster *rosters;
+    size_t rosters_len;
+    const struct figure *figures; /* core/content/catalogue/figures.h */
+    const struct overview *overviews;
+    const struct report *reports;
+    const struct map *maps;
+    size_t figures_len, overviews_len, reports_len, maps_len;
+    struct calendar calendar; /* all years in one */
+    const struct feast *feasts;
+    size_t feasts_len;
+    struct booking_limits limits;
+    const char *const *surnames; /* common ones, to tap */
+    size_t surnames_len;
+    const struct text *addresses; /* forms of address */
+    size_t addresses_len;
+    const struct recording *recordings;
+    size_t recordings_len;
+    const struct word_reading *readings; /* go before what a dictionary says */
+    size_t readings_len;
+    const struct catalogue_text {
+        const char *id;
+        struct text text;
+    } * texts;
+    size_t texts_len;
+};
+
+/* Everything of *out lies in the arena, the rows are not kept. ERR_PARSE: a row is not in the form;
+ * why then names it. Unknown kinds and members are passed over: a newer hub may send them. */
+enum status catalogue_load(const struct content_row *rows, size_t n, int64_t revision,
+                           struct arena *arena, struct catalogue *out, char *why,
+                           size_t why_size) MUST_CHECK;
+
+/* What staff call off at short notice stands beside the content in force, so that loading the same
+ * directory again does not lose it. Here it becomes a notice like any other: all that shows or
+ * judges a session finds it there. Texts and ids hold as long as the catalogue. */
+struct session_off {
+    const char *session;
+    struct text why;
+    instant at; /* since when */
+};
+void catalogue_call_off(struct catalogue *catalogue, const struct session_off *offs, size_t n,
+                        struct arena *arena);
+
+/* By id; NULL when there is none. */
+const struct station *catalogue_find_station(const struct catalogue *catalogue, const char *id);
+const struct category *catalogue_find_category(const struct catalogue *catalogue, const char *id);
+const struct service *catalogue_find_service(const struct catalogue *catalogue, const char *id);
+const struct series *catalogue_find_series(const struct catalogue *catalogue, const char *id);
+const struct series *catalogue_find_room(const struct catalogue *catalogue, const char *id);
+const struct queue *catalogue_find_queue(const struct catalogue *catalogue, const char *id);
+bool catalogue_has_queues(const struct catalogue *catalogue, const char *station);
+bool catalogue_queue_is_open(const struct catalogue *catalogue, const struct queue *queue,
+                             instant at);
+/* When it gives numbers next; 0: not within months. */
+instant catalogue_queue_opens(const struct catalogue *catalogue, const struct queue *queue,
+                              instant now);
+/* The start of the activity's first session that takes place and is not over; 0: likewise. */
+instant catalogue_next_start(const struct catalogue *catalogue, const struct series *series,
+                             instant now);
+/* The activity that needs the room between these two of one day, or NULL. */
+const struct series *catalogue_room_user(const struct catalogue *catalogue, const char *room,
+                                         instant from, instant until);
+/* The service of whose ways this service or activity is one, or NULL. */
+const struct service *catalogue_find_need(const struct catalogue *catalogue, const char *id,
+                                          bool is_series);
+/* Among series and rooms. */
+const struct series *catalogue_find_bookable(const struct catalogue *catalogue, const char *id);
+const struct request_kind *catalogue_find_request(const struct catalogue *catalogue,
+                                                  const char *id);
+/* What staff note down at this station (记一笔); NULL: content has no such kind. */
+const struct request_kind *catalogue_find_jot(const struct catalogue *catalogue,
+                                              const char *station);
+/* What a ticket is for, as slips and lists name it: of a request, else of a series or room; empty
+ * when content does not know it. */
+struct text catalogue_programme(const struct catalogue *catalogue, bool is_request, const char *id);
+/* What is promised until a request's due time, in the words of its urgency: not every one is
+ * settled by then. Empty where content does not know it, and where it would tell what is
+ * confidential. */
+struct text catalogue_promise(const struct catalogue *catalogue, const char *request,
+                              const char *urgency);
+const struct lendable *catalogue_find_lendable(const struct catalogue *catalogue, const char *id);
+/* What this station lends of a group; NULL: it has none. */
+const struct lendable *catalogue_find_group(const struct catalogue *catalogue, const char *station,
+                                            const char *group);
+const struct supply *catalogue_find_supply(const struct catalogue *catalogue, const char *id);
+/* The n-th of all that is lent, then of all that is handed out, anywhere; NULL: no more. */
+const struct article *catalogue_article(const struct catalogue *catalogue, size_t n);
+/* Either kind, by what stock is kept under. */
+const struct article *catalogue_find_article(const struct catalogue *catalogue, const char *station,
+                                             const char *group);
+/* NULL: the article is lent. */
+const struct supply *catalogue_supply_of(const struct catalogue *catalogue,
+                                         const struct article *article);
+/* Whether the station keeps stock of anything. */
+bool catalogue_has_stock(const struct catalogue *catalogue, const char *station);
+const struct amenity *catalogue_find_amenity(const struct catalogue *catalogue, const char *id);
+/* What a broken amenity is filed as there; NULL: content has no such kind. */
+const struct request_kind *catalogue_find_repair(const struct catalogue *catalogue,
+                                                 const char *station);
+/* Whether it lends anything. */
+bool catalogue_lends(const struct catalogue *catalogue, const char *station);
+const struct page *catalogue_find_page(const struct catalogue *catalogue, const char *id);
+const struct estate *catalogue_find_estate(const struct catalogue *catalogue, const char *id);
+const struct road *catalogue_find_road(const struct catalogue *catalogue, const char *id);
+/* The station's plan; NULL: it has none. */
+const struct ground_plan *catalogue_find_plan(const struct catalogue *catalogue,
+                                              const char *station);
+const struct plan_point *plan_find_point(const struct ground_plan *plan, const char *id);
+/* Whether the word is one of PLAN_POINT_LIST; *out is set then. */
+bool point_kind_parse(const char *word, enum point_kind *out);
+const char *point_kind_word(enum point_kind kind);
+/* Open at this second of the day, also over midnight. */
+bool point_is_open(const struct plan_point *point, int32_t second);
+const struct staff *catalogue_find_staff(const struct catalogue *catalogue, const char *id);
+/* Whose badge has this hash; also one of another station, or retired. */
+const struct staff *catalogue_find_badge(const struct catalogue *catalogue, const char *hash);
+/* Who is on duty there at this time; NULL: the rota says nothing. Of several the first counts. */
+const struct duty *catalogue_find_duty(const struct catalogue *catalogue, const char *station,
+                                       instant at);
+/* Whose duty begins on this day, in the order of the rota; returns how many, at most max. */
+size_t catalogue_list_duties(const struct catalogue *catalogue, const char *station, day_number day,
+                             const struct duty **out, size_t max);
+/* The n-th of what there is on this day for who checks in there; NULL: no more. */
+const struct gift *catalogue_gift(const struct catalogue *catalogue, const char *station,
+                                  day_number day, size_t n);
+/* The station's menu for this visitor, else its first one, else NULL. */
+const struct menu *catalogue_find_menu(const struct catalogue *catalogue, const char *station,
+                                       enum visitor visitor);
+/* The same as it is shown on that day: a season's, where one has it. */
+const struct menu *catalogue_menu_of_day(const struct catalogue *catalogue, const char *station,
+                                         enum visitor visitor, day_number day);
+/* A sentence by id; empty when content has none. */
+struct text catalogue_text(const struct catalogue *catalogue, const char *id);
+
+/* Whether an object of station `of` is for the terminal of `station`. */
+bool catalogue_is_for(const char *of, const char *station);
+/* What content says of a session now. All that shows one, decides about one or follows what became
+ * of one asks here. */
+struct session_plan {
+    const struct series *series;
+    instant starts_at, ends_at;
+    instant was_at;            /* when it is by its series' rhythm, if a change moves it; else 0 */
+    bool is_withdrawn;         /* a notice lets it fall out, or staff do, or `user` */
+    const struct series *user; /* the activity that needs this hour of a room, or NULL */
+};
+/* False: there is no such session, be it that there never was or that its series takes place on
+ * other days by now. */
+bool catalogue_find_session(const struct catalogue *catalogue, const char *session_id,
+                            struct session_plan *out);
+/* The same for one whose series is known. */
+bool catalogue_plan_session(const struct catalogue *catalogue, const struct series *series,
+                            const struct session_ref *ref, struct session_plan *out);
+/* The notice that lets this session fall out, or NULL. */
+const struct notice *catalogue_find_session_notice(const struct catalogue *catalogue,
+                                                   const char *session_id);
+/* One sentence on why it falls out or has another time; empty when content says nothing. */
+struct text catalogue_session_why(const struct catalogue *catalogue, const char *session_id);
+
+/* What a room is booked for; empty when there is no such room (NULL) or purpose. */
+struct text series_purpose(const struct series *room, const char *id);
+
+const struct field *request_find_field(const struct request_kind *kind, const char *id);
+/* Its first question of this kind, if the answer is of that class; else NULL. */
+const struct field *request_first_field(const struct request_kind *kind, enum field_kind of,
+                                        enum field_class class);
+const struct option *field_find_option(const struct field *field, const char *id);
+/* FIELD.OPTION as indices; false: the kind has no such answer. */
+bool request_find_answer(const struct request_kind *kind, const char *answer, size_t *field,
+                         size_t *option);
+const struct landmark *road_find_landmark(const struct road *road, const char *id);
+/* NULL when the kind has none of this id. */
+const struct urgency *request_find_urgency(const struct request_kind *kind, const char *id);
+/* The urgency that a filled form has: the most urgent one any chosen option stands for, else the
+ * ordinary one (the last). Never NULL. */
+const struct urgency *request_pick_urgency(const struct request_kind *kind,
+                                           const struct option *const *chosen, size_t n);
+
+/* A word of core/domain/content.h and back; parse answers -1 when the word is none of them. */
+const char *content_kind_word(enum content_kind kind);
+int content_kind_parse(const char *word);
+
+#endif

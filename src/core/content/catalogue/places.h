@@ -1,0 +1,79 @@
+/* The places around a station: estates, roads and its plan. Part of catalogue.h, whose rules hold.
+ */
+#ifndef CORE_CONTENT_CATALOGUE_PLACES_H
+#define CORE_CONTENT_CATALOGUE_PLACES_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/content/catalogue/text.h"
+#include "core/domain/content.h"
+
+#define X(name, word) POINT_##name,
+enum point_kind { PLAN_POINT_LIST(X) POINT_KIND_COUNT };
+#undef X
+
+/* Buildings first … last, all alike; rooms are FLOOR then two digits, 101 … */
+struct building_run {
+    int32_t first, last, units, floors, rooms; /* rooms per floor and unit */
+};
+
+struct estate {
+    const char *id, *station, *grid;
+    struct text name;
+    const struct building_run *buildings;
+    size_t buildings_len;
+};
+
+/* A class of need in the register of residents (features/residents/people.h). */
+struct hardship {
+    const char *id, *station;
+    struct text name, line;
+    struct text found_by; /* what else the tables of offices call it, with spaces between */
+    bool is_in_public;    /* how many there are may stand on screens for all */
+};
+
+struct landmark {
+    const char *id, *grid;
+    struct text name;
+    const char *crossing; /* the road that crosses there, or "" */
+};
+
+struct road {
+    const char *id, *station;
+    struct text name;
+    const struct landmark *landmarks; /* at least one */
+    size_t landmarks_len;
+};
+
+/* Places on a plan are permille of the picture's width and height. */
+struct plan_spot {
+    int32_t x, y;
+};
+
+struct plan_point {
+    const char *id;
+    enum point_kind kind;
+    int32_t number;   /* of a building; 0: it has a name only */
+    struct text name; /* a building with a number may have none */
+    struct text line; /* what to know there */
+    struct plan_spot at;
+    const char *gate;            /* of a building: the point where one goes in, or "" */
+    const struct plan_spot *way; /* the corners between that gate and the building */
+    size_t way_len;
+    int32_t opens_s, closes_s; /* seconds of the day; equal: always open */
+    const char *code;          /* what a telephone reads instead of the words, or "" */
+};
+
+/* 小区地图 */
+struct ground_plan {
+    const char *id, *station;
+    struct text name, found_by;
+    const char *grid;    /* of what is reported at its points, or "" */
+    const char *picture; /* its hash (core/store/parts.h), or "" */
+    int32_t width, height;
+    const struct plan_point *points;
+    size_t points_len;
+};
+
+#endif

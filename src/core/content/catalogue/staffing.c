@@ -1,0 +1,95 @@
+#include "core/content/catalogue/staffing.h"
+
+enum { SHIFTS_MAX = 33 }; /* that begin on one day: the desk's and the rota's */
+
+struct shift {
+    instant from, until;
+};
+
+static size_t list_shifts(const struct catalogue *catalogue, const struct station *station,
+                          day_number day, struct shift out[SHIFTS_MAX])
+{
+    const struct calendar *calendar = &catalogue->calendar;
+    const struct duty *duties[SHIFTS_MAX - 1];
+    size_t len = catalogue_list_duties(catalogue, station->id, day, duties, SHIFTS_MAX - 1), n = 0;
+    bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);
+    instant midnight = instant_of_day(day, 0);
+    if (calendar_is_working_day(calendar, day)) {
+        out[n++] =
+            (struct shift){midnight + station->desk.opens_s, midnight + station->desk.closes_s};
+    }
+    for (size_t i = 0; i < len; i++) {
+        if (!is_holiday || duties[i]->dates_len > 0) {
+            out[n++] = (struct shift){midnight + duties[i]->starts_s, midnight + duties[i]->ends_s};
+        }
+    }
+    return n;
+}
+
+/* The end of the longest shift that has this moment; 0: none has. */
+static instant find_end(const struct catalogue *catalogue, const struct station *station,
+                        instant at)
+{
+    struct shift shifts[SHIFTS_MAX];
+    instant end = 0;
+    for (day_number day = day_of_instant(at) - 1; day <= day_of_instant(at); day++) {
+        size_t n = list_shifts(catalogue, station, day, shifts);
+        for (size_t i = 0; i < n; i++) {
+            if (shifts[i].from <= at && at < shifts[i].until && shifts[i].until > end) {
+                end = shifts[i].until;
+            }
+        }
+    }
+    return end;
+}
+
+static instant find_next(const struct catalogue *catalogue, const struct station *station,
+                         instant at)
+{
+    struct shift shifts[SHIFTS_MAX];
+    instant next = 0;
+    for (day_number day = day_of_instant(at); day < day_of_instant(at) + STAFFING_DAYS && next == 0;
+         day++) {
+        size_t n = list_shifts(catalogue, station, day, shifts);
+        for (size_t i = 0; i < n; i++) {
+            if (shifts[i].from > at && (next == 0 || shifts[i].from < next)) {
+                next = shifts[i].from;
+            }
+        }
+    }
+    return next;
+}
+
+struct staffing staffing_find(const struct catalogue *catalogue, const struct station *station,
+                              instant at)
+{
+    instant until = find_end(catalogue, station, at);
+    if (until == 0) {
+        return (struct staffing){.changes_at = find_next(catalogue, station, at)};
+    }
+    /* One takes over from the other. */
+    while (until < at + (instant)STAFFING_DAYS * DAY_S) {
+        instant later = find_end(catalogue, station, until);
+        if (later == 0) {
+            return (struct staffing){.is_there = true, .changes_at = until};
+        }
+        until = later;
+    }
+    return (struct staffing){.is_there = true};
+}
+
+/* The station's own goes before that of all. */
+const struct request_kind *staffing_find_message(const struct catalogue *catalogue,
+                                                 const char *station)
+{
+    const struct request_kind *found = NULL;
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        if (kind->is_for_messages && kind->visitors != 0 &&
+            catalogue_is_for(kind->station, station) &&
+            (found == NULL || kind->station[0] != '\0')) {
+            found = kind;
+        }
+    }
+    return found;
+}

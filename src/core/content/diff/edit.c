@@ -1,0 +1,487 @@
+#include "core/content/diff/edit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+
+struct edit edit_at(const json_t *edits, size_t i)
+{
+    const json_t *json = json_array_get(edits, i);
+    return (struct edit){.thing = {json_word(json, "kind"), json_word(json, "id"),
+                                   json_word(json, "item"), json_word(json, "key")},
+                         .was = json_object_get(json, "was"),
+                         .now = json_object_get(json, "now")};
+}
+
+size_t edits_find(const json_t *edits, const struct thing *thing)
+{
+    size_t at = 0;
+    for (; at < json_array_size(edits); at++) {
+        struct edit edit = edit_at(edits, at);
+        if (thing_equal(&edit.thing, thing)) {
+            break;
+        }
+    }
+    return at;
+}
+
+void edit_append(json_t *edits, const struct edit *edit)
+{
+    const struct thing *thing = &edit->thing;
+    json_array_append_new(edits,
+                          json_pack("{s:s, s:s, s:s*, s:s*, s:O*, s:O*}", "kind", thing->kind, "id",
+                                    thing->id, "item", thing->item[0] != '\0' ? thing->item : NULL,
+                                    "key", thing->key[0] != '\0' ? thing->key : NULL, "was",
+                                    edit->was, "now", edit->now));
+}
+
+void edit_make_id(const char *kind, const char *a, const char *b, char out[CONTENT_NAME_MAX + 1])
+{
+    uint64_t hash = hash_word(hash_part(hash_part(HASH_BEGIN, a), b), 0);
+    (void)snprintf(out, CONTENT_NAME_MAX + 1, "%.12s-%012" PRIx64, kind, hash >> 16);
+}
+
+/* ---- what an edit is ---- */
+
+static bool is_whole(const struct thing *thing)
+{
+    return thing->item[0] == '\0' && thing->key[0] == '\0';
+}
+
+static bool is_order(const struct thing *thing)
+{
+    return thing_has_tiles(thing) && thing->item[0] == '\0' && str_equal(thing->key, KEY_ORDER);
+}
+
+bool edit_comes_and_goes(enum content_kind kind)
+{
+    return kind == CONTENT_NOTICE || kind == CONTENT_CHANGE || kind == CONTENT_SEASON ||
+           kind == CONTENT_GIFT;
+}
+
+static bool is_named(const json_t *value, const char *id)
+{
+    return value == NULL || str_equal(json_word(value, "id"), id);
+}
+
+bool edit_is_daily(const struct edit *edit)
+{
+    struct content_key key;
+    const struct thing *thing = &edit->thing;
+    if (thing->id[0] == '\0' || strlen(thing->id) > CONTENT_NAME_MAX ||
+        (thing->item[0] != '\0' && !thing_has_tiles(thing))) {
+        return false;
+    }
+    if (is_order(thing)) {
+        return json_is_array(edit->was) && json_is_array(edit->now);
+    }
+    if (thing->key[0] != '\0') {
+        return thing_find_key(thing, &key);
+    }
+    const char *id = is_whole(thing) ? thing->id : thing->item;
+    return (edit->was == NULL) != (edit->now == NULL) && is_named(edit->was, id) &&
+           is_named(edit->now, id) && (!is_whole(thing) || edit_comes_and_goes(thing_kind(thing)));
+}
+
+bool edits_are_daily(const json_t *edits)
+{
+    bool are = json_is_array(edits);
+    for (size_t i = 0; are && i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        are = edit_is_daily(&edit);
+    }
+    return are;
+}
+
+const char *edit_station(const json_t *copy, const struct edit *edit)
+{
+    const json_t *object = copy_object(copy, edit->thing.kind, edit->thing.id);
+    if (object == NULL && is_whole(&edit->thing)) {
+        object = edit->now != NULL ? edit->now : edit->was;
+    }
+    if (object == NULL) {
+        return NULL;
+    }
+    return json_word(object, thing_kind(&edit->thing) == CONTENT_STATION ? "id" : "station");
+}
+
+bool edit_is_face(const struct edit *edit)
+{
+    switch (thing_kind(&edit->thing)) {
+    case CONTENT_MENU:
+    case CONTENT_SEASON:
+    case CONTENT_GIFT:
+    case CONTENT_AMENITY:
+        return true;
+    case CONTENT_NOTICE:
+        return json_object_get(edit->was, "sessions") == NULL &&
+               json_object_get(edit->now, "sessions") == NULL;
+    case CONTENT_STATION:
+        return !str_starts(edit->thing.key, "desk.");
+    default:
+        return false;
+    }
+}
+
+bool edits_are_face(const json_t *edits)
+{
+    bool are = true;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        are = are && edit_is_face(&edit);
+    }
+    return are;
+}
+
+bool edit_may_cancel(const struct edit *edit)
+{
+    enum content_kind kind = thing_kind(&edit->thing);
+    return kind == CONTENT_SERIES ? edit->was != NULL
+                                  : kind != CONTENT_STATION && !edit_is_face(edit);
+}
+
+bool ids_are_in_order(const json_t *a, const json_t *b)
+{
+    int last = -1;
+    for (size_t i = 0; i < json_array_size(a); i++) {
+        const char *id = json_string_value(json_array_get(a, i));
+        int place = id != NULL ? json_place(b, id) : -1;
+        if (place >= 0 && place < last) {
+            return false;
+        }
+        last = place >= 0 ? place : last;
+    }
+    return true;
+}
+
+bool edit_is_silent(const struct edit *edit)
+{
+    return is_order(&edit->thing) && ids_are_in_order(edit->was, edit->now);
+}
+
+bool edits_tell_of(const json_t *edits, const struct edit *edit)
+{
+    bool has_move = false, has_opposite = false;
+    for (size_t i = 0; str_equal(edit->thing.key, "size") && i < json_array_size(edits); i++) {
+        struct edit other = edit_at(edits, i);
+        if (str_equal(other.thing.kind, edit->thing.kind) &&
+            str_equal(other.thing.id, edit->thing.id)) {
+            has_move =
+                has_move || (str_equal(other.thing.key, KEY_ORDER) && !edit_is_silent(&other));
+            has_opposite = has_opposite || (str_equal(other.thing.key, "size") &&
+                                            (other.now == NULL) != (edit->now == NULL));
+        }
+    }
+    return !edit_is_silent(edit) && !(has_move && has_opposite);
+}
+
+size_t edits_count(const json_t *edits)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        n += edits_tell_of(edits, &edit);
+    }
+    return n;
+}
+
+/* ---- applying ---- */
+
+/* Where an object stands among the others is nobody's edit. */
+static bool is_same(const json_t *a, const json_t *b)
+{
+    if (a == NULL || b == NULL || json_equal(a, b)) {
+        return (a == NULL) == (b == NULL);
+    }
+    json_t *left = json_copy((json_t *)a), *right = json_copy((json_t *)b);
+    json_object_del(left, "order");
+    json_object_del(right, "order");
+    bool is = json_equal(left, right);
+    json_decref(left);
+    json_decref(right);
+    return is;
+}
+
+static bool has_value(const json_t *copy, const struct thing *thing, const json_t *wanted)
+{
+    json_t *value = copy_get(copy, thing);
+    bool has = is_order(thing) ? ids_are_in_order(value, wanted) : is_same(value, wanted);
+    json_decref(value);
+    return has;
+}
+
+bool edit_is_in(const json_t *copy, const struct edit *edit)
+{
+    return has_value(copy, &edit->thing, edit->now);
+}
+
+enum edit_fit edit_fit(const json_t *copy, const struct edit *edit)
+{
+    const struct thing *thing = &edit->thing;
+    bool is_there = thing->key[0] != '\0'
+                        ? copy_holder(copy, thing) != NULL
+                        : is_whole(thing) || copy_object(copy, thing->kind, thing->id) != NULL;
+    if (edit_is_silent(edit)) {
+        return EDIT_FITS;
+    }
+    if (!is_there) {
+        return EDIT_IS_GONE;
+    }
+    return has_value(copy, thing, edit->was) || edit_is_in(copy, edit) ? EDIT_FITS : EDIT_CLASHES;
+}
+
+/* New tiles go behind the one that they stood behind, in whatever order the others are by now. */
+static void place_new_tiles(json_t *copy, const struct edit *edit)
+{
+    json_t *ids = copy_get(copy, &edit->thing);
+    int behind = -1;
+    for (size_t i = 0; i < json_array_size(edit->now); i++) {
+        const char *id = json_string_value(json_array_get(edit->now, i));
+        int place = id != NULL ? json_place(ids, id) : -1;
+        if (place >= 0 && json_place(edit->was, id) < 0) {
+            json_array_remove(ids, (size_t)place);
+            place = place <= behind ? behind : behind + 1;
+            json_array_insert_new(ids, (size_t)place, json_string(id));
+        }
+        behind = place >= 0 ? place : behind;
+    }
+    (void)copy_set(copy, &edit->thing, ids);
+    json_decref(ids);
+}
+
+bool edit_apply(json_t *copy, const struct edit *edit)
+{
+    if (edit_is_silent(edit)) {
+        place_new_tiles(copy, edit);
+        return true;
+    }
+    if (is_whole(&edit->thing) && is_same(copy_holder(copy, &edit->thing), edit->now)) {
+        return true;
+    }
+    return copy_set(copy, &edit->thing, edit->now);
+}
+
+json_t *edits_apply(json_t *copy, const json_t *edits)
+{
+    json_t *others = json_array();
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (edit_fit(copy, &edit) != EDIT_FITS || !edit_apply(copy, &edit)) {
+            edit_append(others, &edit);
+        }
+    }
+    return others;
+}
+
+json_t *edits_inverse(const json_t *edits)
+{
+    json_t *inverse = json_array();
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        edit_append(inverse, &(struct edit){edit.thing, edit.now, edit.was});
+    }
+    return inverse;
+}
+
+/* ---- comparing ---- */
+
+static void compare(const json_t *before, const json_t *after, struct thing thing, json_t *edits)
+{
+    json_t *was = copy_get(before, &thing), *now = copy_get(after, &thing);
+    if (!is_same(was, now)) {
+        edit_append(edits, &(struct edit){thing, was, now});
+    }
+    json_decref(was);
+    json_decref(now);
+}
+
+/* Of what both have key by key. */
+static void compare_holder(const json_t *before, const json_t *after, struct thing thing,
+                           json_t *edits)
+{
+    struct content_key keys[CONTENT_KEYS_MAX];
+    if (copy_holder(before, &thing) == NULL || copy_holder(after, &thing) == NULL) {
+        compare(before, after, thing, edits);
+        return;
+    }
+    for (size_t i = 0, n = thing_keys(&thing, keys); i < n; i++) {
+        thing.key = keys[i].name;
+        compare(before, after, thing, edits);
+    }
+}
+
+/* Their order comes last: it finds all of them there, also on the way back. */
+static void compare_tiles(const json_t *before, const json_t *after, struct thing order,
+                          json_t *edits)
+{
+    json_t *ids[] = {copy_get(before, &order), copy_get(after, &order)};
+    for (size_t side = 0; side < 2; side++) {
+        for (size_t i = 0; i < json_array_size(ids[side]); i++) {
+            const char *id = json_string_value(json_array_get(ids[side], i));
+            if (side == 0 || json_place(ids[0], id) < 0) {
+                compare_holder(before, after, (struct thing){order.kind, order.id, id, ""}, edits);
+            }
+        }
+    }
+    compare(before, after, order, edits);
+    json_decref(ids[0]);
+    json_decref(ids[1]);
+}
+
+static void compare_object(const json_t *before, const json_t *after, const char *name,
+                           json_t *edits)
+{
+    char kind[THING_NAME_SIZE];
+    const json_t *was = json_object_get(before, name), *now = json_object_get(after, name);
+    if (was == now) {
+        return;
+    }
+    (void)snprintf(kind, sizeof kind, "%.*s", (int)strcspn(name, "/"), name);
+    struct thing thing = {kind, name + strlen(kind) + 1, "", ""};
+    compare_holder(before, after, thing, edits);
+    if (was != NULL && now != NULL && thing_has_tiles(&thing)) {
+        thing.key = KEY_ORDER;
+        compare_tiles(before, after, thing, edits);
+    }
+}
+
+json_t *edits_between(const json_t *before, const json_t *after)
+{
+    json_t *edits = json_array(), *object;
+    const char *name;
+    json_object_foreach((json_t *)before, name, object)
+    {
+        compare_object(before, after, name, edits);
+    }
+    json_object_foreach((json_t *)after, name, object)
+    {
+        if (json_object_get(before, name) == NULL) {
+            compare_object(before, after, name, edits);
+        }
+    }
+    return edits;
+}
+
+/* ---- checking ---- */
+
+struct content_problems edits_check(const json_t *copy, const json_t *edits, day_number today,
+                                    enum lang lang, struct arena *arena)
+{
+    struct content_problems problems = {0};
+    json_t *touched = json_object();
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        char name[THING_NAME_SIZE];
+        struct edit edit = edit_at(edits, i);
+        thing_name(&edit.thing, name);
+        json_object_set_new(touched, name, json_true());
+    }
+    if (json_object_size(touched) > 0) {
+        problems = content_check_copy(copy, touched, today, lang, arena);
+    }
+    json_decref(touched);
+    return problems;
+}
+
+/* How closely an edit has to do with an error. */
+enum blame { BLAME_ITEM, BLAME_OBJECT, BLAME_ALL };
+
+static bool is_blamed(const struct edit *edit, const struct content_problems *problems,
+                      enum blame blame)
+{
+    for (size_t i = 0; i < problems->errors; i++) {
+        const struct content_problem *error = &problems->all[i];
+        bool is_of_object =
+            str_equal(error->kind, edit->thing.kind) && str_equal(error->id, edit->thing.id);
+        if (is_of_object && (blame != BLAME_ITEM || str_equal(error->item, edit->thing.item))) {
+            return true;
+        }
+    }
+    return blame == BLAME_ALL;
+}
+
+/* At least one goes. */
+static void drop_blamed(json_t *edits, const struct content_problems *problems, int *left)
+{
+    size_t n = json_array_size(edits);
+    for (int blame = BLAME_ITEM; json_array_size(edits) == n; blame++) {
+        for (size_t i = n; i-- > 0;) {
+            struct edit edit = edit_at(edits, i);
+            if (is_blamed(&edit, problems, (enum blame)blame)) {
+                *left += !edit_is_silent(&edit);
+                json_array_remove(edits, i);
+            }
+        }
+    }
+}
+
+json_t *edits_apply_sound(const json_t *copy, const json_t *edits, enum edit_force force,
+                          day_number today, int *left)
+{
+    json_t *trying = json_copy((json_t *)edits);
+    *left = 0;
+    for (;;) {
+        struct arena arena = {0};
+        json_t *after = json_copy((json_t *)copy);
+        int unfit = 0;
+        for (size_t i = 0; i < json_array_size(trying); i++) {
+            struct edit edit = edit_at(trying, i);
+            bool is_removal = edit.thing.key[0] == '\0' && edit.now == NULL;
+            bool yields =
+                force == EDITS_YIELD && !is_removal && edit_fit(after, &edit) != EDIT_FITS;
+            unfit += yields || !edit_apply(after, &edit);
+        }
+        struct content_problems problems = edits_check(after, trying, today, LANG_EN, &arena);
+        if (problems.errors > 0) {
+            drop_blamed(trying, &problems, left);
+        }
+        arena_fini(&arena);
+        if (problems.errors == 0) {
+            *left += unfit;
+            json_decref(trying);
+            return after;
+        }
+        json_decref(after);
+    }
+}
+
+/* ---- for another station ---- */
+
+static void add_twin(json_t *edits, struct edit edit, const char *station)
+{
+    char id[CONTENT_NAME_MAX + 1];
+    edit_make_id(edit.thing.kind, edit.thing.id, station, id);
+    json_t *whole = is_whole(&edit.thing) ? json_deep_copy(edit.now) : NULL;
+    edit.thing.id = id;
+    if (whole != NULL) {
+        json_object_set_new(whole, "id", json_string(id));
+        json_object_set_new(whole, "station", json_string(station));
+        json_object_del(whole, "order");
+        edit.now = whole;
+    }
+    edit_append(edits, &edit);
+    json_decref(whole);
+}
+
+json_t *edits_for_station(const json_t *edits, const json_t *from, const json_t *to,
+                          const char *station)
+{
+    json_t *theirs = json_array();
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        enum content_kind kind = thing_kind(&edit.thing);
+        const char *whose = edit_station(from, &edit);
+        if (whose == NULL || whose[0] == '\0') {
+            continue;
+        }
+        if (kind == CONTENT_MENU) {
+            const json_t *ours = copy_object(from, edit.thing.kind, edit.thing.id);
+            edit.thing.id = json_word(copy_menu(to, json_word(ours, "audience")), "id");
+            edit_append(theirs, &edit);
+        } else if (edit_comes_and_goes(kind) && kind != CONTENT_CHANGE) {
+            add_twin(theirs, edit, station);
+        }
+    }
+    return theirs;
+}

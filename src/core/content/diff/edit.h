@@ -1,0 +1,85 @@
+/* An edit says of one thing (core/content/diff/copy.h) what it was and what it is now:
+ *
+ *   {"kind", "id", ["item"], ["key"], ["was"], ["now"]}      without was it is new, without now
+ * gone
+ *
+ * A draft and a publication are arrays of edits. With `was` each carries its own base: two people
+ * who change different things never meet, also in one tile, and whoever finds a thing other than it
+ * was knows that somebody else has been at it. No clock, no I/O. Arrays that are returned are the
+ * caller's. */
+#ifndef CORE_CONTENT_DIFF_EDIT_H
+#define CORE_CONTENT_DIFF_EDIT_H
+
+#include "core/content/diff/copy.h"
+
+/* So many bytes of JSON fit into one op beside all else. */
+enum { EDITS_BYTES_MAX = 15000 };
+
+/* Points into the JSON that it was read from. */
+struct edit {
+    struct thing thing;
+    const json_t *was, *now;
+};
+struct edit edit_at(const json_t *edits, size_t i);
+/* The place of the first edit of this thing; their number: there is none. */
+size_t edits_find(const json_t *edits, const struct thing *thing);
+void edit_append(json_t *edits, const struct edit *edit);
+
+/* Whether each is an edit of a thing that staff may edit; all below takes that for granted. */
+bool edits_are_daily(const json_t *edits);
+bool edit_is_daily(const struct edit *edit);
+/* Whose it is: a station's id, "" what counts for all. NULL: its object is not in the copy. */
+const char *edit_station(const json_t *copy, const struct edit *edit);
+/* Whether no rule judges by it, so that a terminal may show it before its hub has heard. */
+bool edit_is_face(const struct edit *edit);
+bool edits_are_face(const json_t *edits);
+/* Whether a session that somebody has booked may move or fall out by it. */
+bool edit_may_cancel(const struct edit *edit);
+/* Staff make and delete objects of these kinds; of the others they change keys. */
+bool edit_comes_and_goes(enum content_kind kind);
+/* The order of tiles changes with each that comes or goes; that alone is not worth a word. */
+bool edit_is_silent(const struct edit *edit);
+/* Whether one of them is worth a word: not what only follows from another, as the sizes of tiles
+ * from a move. And how many are. */
+bool edits_tell_of(const json_t *edits, const struct edit *edit);
+size_t edits_count(const json_t *edits);
+/* Whether the ids that both arrays have stand in the same order. */
+bool ids_are_in_order(const json_t *a, const json_t *b);
+
+enum edit_fit {
+    EDIT_FITS,    /* the thing is as it was, or already as it is to be */
+    EDIT_CLASHES, /* somebody else has changed it */
+    EDIT_IS_GONE, /* … or taken away what it is a part of */
+};
+enum edit_fit edit_fit(const json_t *copy, const struct edit *edit);
+/* Whether the thing is as the edit has made it. */
+bool edit_is_in(const json_t *copy, const struct edit *edit);
+/* Whether it fits or not. False: it is gone. */
+bool edit_apply(json_t *copy, const struct edit *edit);
+
+/* What makes the one of the other. */
+json_t *edits_between(const json_t *before, const json_t *after);
+json_t *edits_inverse(const json_t *edits);
+/* Applies those that fit; returns the others. */
+json_t *edits_apply(json_t *copy, const json_t *edits);
+/* What is wrong with a copy that has them. */
+struct content_problems edits_check(const json_t *copy, const json_t *edits, day_number today,
+                                    enum lang lang, struct arena *arena);
+
+/* For when nobody is there to decide: a copy with as many of them as leave it without an error.
+ * *left: how many are not in it. */
+/* Where somebody else has changed the thing. What is to go goes either way: a typo that was mended
+ * does not make it stay. */
+enum edit_force { EDITS_YIELD, EDITS_PREVAIL };
+json_t *edits_apply_sound(const json_t *copy, const json_t *edits, enum edit_force force,
+                          day_number today, int *left);
+/* The same edits for another station, whose content is `to`: tiles by their audience and id;
+ * notices, seasons and gifts as copies of their own. `from` has the objects that they name. What
+ * can only be one station's, and what counts for all anyway, is not among them. */
+json_t *edits_for_station(const json_t *edits, const json_t *from, const json_t *to,
+                          const char *station);
+
+/* An id that nothing else has, and that is the same for the same two texts. */
+void edit_make_id(const char *kind, const char *a, const char *b, char out[CONTENT_NAME_MAX + 1]);
+
+#endif

@@ -1,0 +1,151 @@
+#include "core/content/load/content.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/load/check.h"
+
+static void tell_mistake(void *ctx, struct place at, const char *text)
+{
+    struct checker *checker = ctx;
+    checker->has_unread = true;
+    check_note(checker, CONTENT_ERROR, at, text);
+}
+
+static const char *kind_word(enum content_kind kind)
+{
+#define WORD(name, word) word,
+    static const char *const words[] = {CONTENT_KIND_LIST(WORD)};
+#undef WORD
+    return words[kind];
+}
+
+/* Terminals of the first release do not know for_staff and would offer the request to everybody;
+ * kinds that they do not know they pass over. */
+static enum content_kind kind_published(const struct object *object)
+{
+    bool is_jot =
+        object->kind == CONTENT_REQUEST && json_is_true(json_object_get(object->json, "for_staff"));
+    return is_jot ? CONTENT_JOT : object->kind;
+}
+
+static void fill_rows(struct arena *arena, const struct object **objects, size_t n,
+                      const struct content_row **rows, size_t *rows_len)
+{
+    struct content_row *list = arena_array(arena, n, sizeof *list);
+    for (size_t i = 0; i < n; i++) {
+        char *json = json_dumps(objects[i]->json, JSON_COMPACT | JSON_SORT_KEYS);
+        list[i] = (struct content_row){
+            .kind = kind_word(kind_published(objects[i])),
+            .id = objects[i]->id,
+            .json = arena_strdup(arena, json),
+        };
+        free(json);
+    }
+    *rows = list;
+    *rows_len = n;
+}
+
+/* A file without a sign was cut off or never saved, and would take away all that it had; one of
+ * remarks alone was emptied on purpose. */
+static void read_file(struct checker *checker, const struct content_file *file)
+{
+    checker->file = file->path;
+    checker->station = file->station;
+    size_t errors = checker->errors;
+    const char *text = NULL;
+    const struct yaml_reader reader = {checker, tell_mistake, checker->lang, schema_has_key};
+    struct node *root = yaml_read(checker->arena, file->text, file->len, &reader, &text);
+    if (root != NULL && !(root->kind == NODE_SCALAR && root->text[0] == '\0')) {
+        check_file(checker, root);
+    } else if (checker->errors == errors && strchr(text, '#') != NULL) {
+        check_warn(checker, (struct place){1, 1}, MSG_FILE_REMARKS_ONLY);
+    } else if (checker->errors == errors) {
+        tell_mistake(checker, (struct place){1, 1}, text_get(checker->lang, MSG_FILE_EMPTY));
+    }
+}
+
+static bool has_shared(const struct content_source *source)
+{
+    for (size_t i = 0; i < source->in_force_len; i++) {
+        if (str_equal(source->in_force[i].kind, kind_word(CONTENT_CATEGORY))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum status read_all(struct checker *checker, const struct content_file *files, size_t n,
+                            const struct content_row **rows, size_t *rows_len)
+{
+    for (size_t i = 0; i < n; i++) {
+        read_file(checker, &files[i]);
+    }
+    size_t objects_len;
+    const struct object **objects = check_whole(checker, &objects_len);
+    if (checker->errors == 0) {
+        fill_rows(checker->arena, objects, objects_len, rows, rows_len);
+    }
+    for (struct object *object = checker->objects; object != NULL; object = object->next) {
+        json_decref(object->json);
+    }
+    return checker->errors == 0 ? OK : ERR_PARSE;
+}
+
+enum status content_read_source(const struct content_source *source, struct arena *arena,
+                                struct content_report *report, const struct content_row **rows,
+                                size_t *rows_len)
+{
+    struct checker checker = {.arena = arena,
+                              .today = source->today,
+                              .folder = ".",
+                              .station = "",
+                              .lang = source->lang,
+                              .fonts = source->fonts};
+    checker.objects_tail = &checker.objects;
+    if (source->dir == NULL) {
+        enum status status = read_all(&checker, source->files, source->files_len, rows, rows_len);
+        check_report(&checker, report);
+        return status;
+    }
+    struct folder_files folder = folder_read(&checker, source->dir, has_shared(source));
+    bool has_in_force = folder.len > 0 && !folder.has_shared && has_shared(source);
+    if (has_in_force) {
+        check_add_in_force(&checker, source->in_force, source->in_force_len);
+    } else if (folder.is_of_station && !folder.has_shared) {
+        checker.file = source->dir;
+        tell_mistake(&checker, (struct place){1, 1}, text_get(checker.lang, MSG_FILE_NO_SHARED));
+    }
+    enum status status = folder.len > 0 || folder.status == OK
+                             ? read_all(&checker, folder.files, folder.len, rows, rows_len)
+                             : folder.status;
+    check_report(&checker, report);
+    report->has_in_force = has_in_force;
+    return folder.status != OK ? folder.status : status;
+}
+
+enum status content_read_files(const struct content_file *files, size_t files_len, day_number today,
+                               struct arena *arena, struct content_report *report,
+                               const struct content_row **rows, size_t *rows_len)
+{
+    struct content_source source = {
+        .files = files, .files_len = files_len, .today = today, .lang = LANG_EN};
+    return content_read_source(&source, arena, report, rows, rows_len);
+}
+
+enum status content_read(const char *dir, day_number today, struct arena *arena,
+                         struct content_report *report, const struct content_row **rows,
+                         size_t *rows_len)
+{
+    struct content_source source = {.dir = dir, .today = today, .lang = LANG_EN};
+    return content_read_source(&source, arena, report, rows, rows_len);
+}
+
+enum status content_check(const char *dir, day_number today, struct arena *arena,
+                          struct content_report *report)
+{
+    const struct content_row *rows;
+    size_t rows_len;
+    return content_read(dir, today, arena, report, &rows, &rows_len);
+}

@@ -1,0 +1,282 @@
+#include "core/content/load/objects.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/load/check.h"
+
+static bool has_tiles(const char *kind)
+{
+    return str_equal(kind, "menu") || str_equal(kind, "season");
+}
+
+json_t *content_object_of_row(const struct content_row *row)
+{
+    json_t *object = json_loads(row->json, 0, NULL);
+    if (has_tiles(row->kind)) {
+        menu_gather(object);
+    }
+    return object;
+}
+
+const char *content_object_to_row(const char *kind, const json_t *object, struct arena *arena)
+{
+    json_t *row = json_deep_copy(object);
+    if (has_tiles(kind)) {
+        menu_finish(row);
+    } else if (str_equal(kind, "calendar")) {
+        calendar_finish(row);
+    }
+    char *text = json_dumps(row, JSON_COMPACT | JSON_SORT_KEYS);
+    const char *kept = arena_strdup(arena, text);
+    free(text);
+    json_decref(row);
+    return kept;
+}
+
+/* ---- JSON as the tree that a file would have given ---- */
+
+/* What stands in the place of lines: a node's `line` is its index here, from 1. */
+struct spots {
+    struct arena *arena;
+    struct content_problem *all;
+    size_t n, room;
+};
+
+static struct place add_spot(struct spots *spots, const struct content_problem *spot)
+{
+    if (spots->n == spots->room) {
+        spots->room = 2 * spots->room + 64;
+        spots->all = xrealloc(spots->all, spots->room * sizeof *spots->all);
+    }
+    spots->all[spots->n++] = *spot;
+    return (struct place){(int)spots->n, 1};
+}
+
+static const char *scalar_text(struct arena *arena, const json_t *value, const struct rule *rule)
+{
+    long long number = json_integer_value(value);
+    if (json_is_integer(value)) {
+        return rule != NULL && rule->type == VALUE_TENTHS
+                   ? arena_printf(arena, "%lld.%lld", number / 10, number % 10)
+                   : arena_printf(arena, "%lld", number);
+    }
+    return json_is_string(value)  ? json_string_value(value)
+           : json_is_true(value)  ? "true"
+           : json_is_false(value) ? "false"
+                                  : "";
+}
+
+/* What reading has added to an object, and no file says. */
+static bool is_added(const char *key)
+{
+    return str_equal(key, "order") || str_equal(key, "station") || str_equal(key, "known_until");
+}
+
+static struct node *node_of(struct spots *spots, struct content_problem spot, const json_t *value,
+                            const struct rule *rule, int depth);
+
+static void add_members(struct spots *spots, struct content_problem spot, const json_t *object,
+                        const struct shape *shape, int depth, struct node *map)
+{
+    struct node **tail = &map->first;
+    const char *outer = spot.key, *key;
+    json_t *member;
+    json_object_foreach((json_t *)object, key, member)
+    {
+        if (depth == 0 && is_added(key)) {
+            continue;
+        }
+        if (shape != NULL) {
+            spot.key = outer[0] == '\0' ? key : arena_printf(spots->arena, "%s.%s", outer, key);
+        }
+        *tail =
+            node_of(spots, spot, member, shape != NULL ? rule_find(shape, key) : NULL, depth + 1);
+        (*tail)->key = key;
+        (*tail)->key_at = (*tail)->at;
+        tail = &(*tail)->next;
+    }
+}
+
+static struct node *node_of(struct spots *spots, struct content_problem spot, const json_t *value,
+                            const struct rule *rule, int depth)
+{
+    struct node *node = arena_alloc(spots->arena, sizeof *node), **tail = &node->first;
+    node->at = add_spot(spots, &spot);
+    if (json_is_object(value) && depth < YAML_DEPTH_MAX) {
+        node->kind = NODE_MAP;
+        add_members(spots, spot, value, rule != NULL ? rule->shape : NULL, depth, node);
+    } else if (json_is_array(value) && depth < YAML_DEPTH_MAX) {
+        node->kind = NODE_LIST;
+        for (size_t i = 0; i < json_array_size(value); i++, tail = &(*tail)->next) {
+            const json_t *entry = json_array_get(value, i);
+            const char *id = json_string_value(json_object_get(entry, "id"));
+            if (json_is_object(entry)) {
+                spot.item = id != NULL ? id : arena_printf(spots->arena, "%zu", i);
+                spot.key = "";
+            }
+            *tail = node_of(spots, spot, entry, rule != NULL ? rule->item : NULL, depth + 1);
+        }
+    } else {
+        node->text = scalar_text(spots->arena, value, rule);
+        node->is_quoted = json_is_string(value);
+    }
+    return node;
+}
+
+/* ---- checking ---- */
+
+static struct checker edit_checker(struct arena *arena, enum lang lang, day_number today)
+{
+    return (struct checker){.arena = arena,
+                            .today = today,
+                            .file = "",
+                            .folder = "",
+                            .station = "",
+                            .lang = lang,
+                            .is_edit = true};
+}
+
+const char *content_key_check(const struct content_key *key, const json_t *value, enum lang lang,
+                              struct arena *arena)
+{
+    struct checker checker = edit_checker(arena, lang, 0);
+    struct spots spots = {.arena = arena};
+    const struct node *node =
+        node_of(&spots, (struct content_problem){.key = ""}, value, key->rule, 1);
+    json_decref(check_value(&checker, node, key->rule));
+    free(spots.all);
+    return checker.notes != NULL ? checker.notes->note.text : NULL;
+}
+
+/* In a file these are history; whoever has just written one means something else. */
+static void check_still_to_come(struct checker *checker, const struct object *object)
+{
+    const char *key = object->kind == CONTENT_CHANGE    ? "date"
+                      : object->kind == CONTENT_AMENITY ? "broken_until"
+                                                        : "until";
+    day_number day;
+    if (node_day(object->node, key, &day) && day < checker->today) {
+        check_note(
+            checker, CONTENT_WARNING, yaml_get(object->node, key)->at,
+            text_fmt(checker->arena, checker->lang, MSG_CHECK_PAST, node_word(object->node, key)));
+    }
+}
+
+static void add_object(struct checker *checker, struct spots *spots, const char *name,
+                       const json_t *json, bool is_touched)
+{
+    const struct section *section = section_of_name(name);
+    if (section == NULL) {
+        return;
+    }
+    const char *id = strchr(name, '/') + 1;
+    const char *station = json_string_value(json_object_get(json, "station"));
+    struct content_problem spot = {.kind =
+                                       arena_strndup(checker->arena, name, (size_t)(id - name - 1)),
+                                   .id = id,
+                                   .item = "",
+                                   .key = ""};
+    const struct node *node =
+        node_of(spots, spot, json, &(struct rule){.shape = section->shape}, 0);
+    struct object **added = checker->objects_tail;
+    checker->station = section->kind == CONTENT_STATION ? id : station != NULL ? station : "";
+    check_add(checker, section->kind, id, node, NULL);
+    /* These name sessions, which an activity may have lost. */
+    if (is_touched || section->kind == CONTENT_NOTICE || section->kind == CONTENT_CHANGE) {
+        json_decref(check_object(checker, node, section->shape));
+    }
+    if (is_touched) {
+        check_still_to_come(checker, *added);
+    }
+}
+
+static bool is_named_by(const struct checker *checker, const char *hash)
+{
+    bool is_named = false;
+    for (const struct object *object = checker->objects; object != NULL; object = object->next) {
+        char *text = object->kind != CONTENT_PICTURE ? json_dumps(object->json, 0) : NULL;
+        is_named = is_named || (text != NULL && strstr(text, hash) != NULL);
+        free(text);
+    }
+    return is_named;
+}
+
+/* Bytes last: they stay only with what names them. */
+void check_add_in_force(struct checker *checker, const struct content_row *rows, size_t n)
+{
+    struct spots spots = {.arena = checker->arena};
+    checker->file = text_get(checker->lang, MSG_FILE_IN_FORCE);
+    checker->station = "";
+    for (size_t i = 0; i < 2 * n; i++) {
+        const struct content_row *row = &rows[i < n ? i : i - n];
+        const struct section *section = section_of_name(row->kind);
+        if (i < n ? section == NULL || section->scope == SCOPE_STATION
+                  : section != NULL || !is_named_by(checker, row->id)) {
+            continue;
+        }
+        json_t *json = json_loads(row->json, 0, NULL);
+        if (json_string_length(json_object_get(json, "station")) > 0) {
+            json_decref(json);
+            continue;
+        }
+        struct object **added = checker->objects_tail;
+        const struct rule rule = {.shape = section != NULL ? section->shape : NULL};
+        check_add(checker, section != NULL ? section->kind : CONTENT_PICTURE, row->id,
+                  node_of(&spots, (struct content_problem){.key = ""}, json, &rule, 0), json);
+        (*added)->is_in_force = true;
+        int64_t *order = &checker->order[(*added)->kind];
+        int64_t next = json_integer_value(json_object_get(json, "order")) + 1;
+        *order = next > *order ? next : *order;
+    }
+    free(spots.all);
+}
+
+static struct content_problems problems_of(const struct checker *checker, const struct spots *spots)
+{
+    struct content_problems problems = {0};
+    for (const struct note *note = checker->notes; note != NULL; note = note->next) {
+        problems.n++;
+        problems.errors += note->note.severity == CONTENT_ERROR;
+    }
+    struct content_problem *all = arena_array(checker->arena, problems.n, sizeof *all);
+    size_t ends[] = {[CONTENT_ERROR] = problems.errors, [CONTENT_WARNING] = problems.n};
+    for (const struct note *note = checker->notes; note != NULL; note = note->next) {
+        assert(spots->all != NULL); /* a note is of a node */
+        const struct content_problem *spot = &spots->all[note->note.line - 1];
+        all[--ends[note->note.severity]] =
+            (struct content_problem){note->note.severity,
+                                     spot->kind,
+                                     arena_strdup(checker->arena, spot->id),
+                                     arena_strdup(checker->arena, spot->item),
+                                     arena_strdup(checker->arena, spot->key),
+                                     note->note.text};
+    }
+    problems.all = all;
+    return problems;
+}
+
+struct content_problems content_check_copy(const json_t *copy, const json_t *touched,
+                                           day_number today, enum lang lang, struct arena *arena)
+{
+    struct checker checker = edit_checker(arena, lang, today);
+    struct spots spots = {.arena = arena};
+    const char *name;
+    json_t *object;
+    checker.objects_tail = &checker.objects;
+    /* What was touched comes last: of two that do not go together it is the one that is named. */
+    for (int is_touched = 0; is_touched <= 1; is_touched++) {
+        json_object_foreach((json_t *)copy, name, object)
+        {
+            if ((json_object_get(touched, name) != NULL) == is_touched) {
+                add_object(&checker, &spots, name, object, is_touched);
+            }
+        }
+    }
+    check_edited(&checker);
+    struct content_problems problems = problems_of(&checker, &spots);
+    free(spots.all);
+    return problems;
+}

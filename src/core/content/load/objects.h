@@ -1,0 +1,34 @@
+/* Content that is edited without files. A *copy* is a JSON object that has each object of content
+ * under "KIND/ID", as its row has it but for a menu, whose tiles stand in one list again. It is
+ * checked by the tables and rules that files are checked by. */
+#ifndef CORE_CONTENT_LOAD_OBJECTS_H
+#define CORE_CONTENT_LOAD_OBJECTS_H
+
+#include "base/lang.h"
+#include "core/content/load/content.h"
+
+struct json_t;
+
+/* A row's object for a copy; the caller owns it. NULL: the row is no JSON. */
+struct json_t *content_object_of_row(const struct content_row *row);
+/* And back, in canonical form, in the arena. */
+const char *content_object_to_row(const char *kind, const struct json_t *object,
+                                  struct arena *arena);
+
+/* What is wrong in a copy, or worth knowing. All texts are "" where they do not apply. */
+struct content_problem {
+    enum content_severity severity;
+    const char *kind, *id;
+    const char *item; /* a tile's id, or the place of a holiday from 0 */
+    const char *key;
+    const char *text; /* what is wrong; what to do */
+};
+struct content_problems {
+    const struct content_problem *all; /* errors first; in the arena */
+    size_t n, errors;
+};
+/* Looks at the objects whose names are members of `touched`, and at what they can upset. */
+struct content_problems content_check_copy(const struct json_t *copy, const struct json_t *touched,
+                                           day_number today, enum lang lang, struct arena *arena);
+
+#endif

@@ -1,0 +1,112 @@
+#include "core/domain/member.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "base/str.h"
+
+static const char *const words[] = {
+#define MEMBER_ROLE_WORD(name, word) [MEMBER_##name] = word,
+    MEMBER_ROLE_LIST(MEMBER_ROLE_WORD)
+#undef MEMBER_ROLE_WORD
+};
+
+/* Whose matters a right reaches. */
+enum extent { NOBODYS, OWN, GRIDS, STATIONS };
+
+static const enum extent rights[RIGHT_COUNT][MEMBER_COUNT] = {
+    /*                            greeter   officer   head */
+    [RIGHT_LIST] = {STATIONS, STATIONS, STATIONS},
+    [RIGHT_OPEN_BOOKING] = {STATIONS, STATIONS, STATIONS},
+    [RIGHT_OPEN_REQUEST] = {OWN, GRIDS, STATIONS},
+    [RIGHT_OPEN_CONFIDENTIAL] = {NOBODYS, OWN, STATIONS},
+    [RIGHT_ANSWER] = {STATIONS, STATIONS, STATIONS},
+    [RIGHT_CHECK_IN] = {STATIONS, STATIONS, STATIONS},
+    [RIGHT_JOT] = {STATIONS, STATIONS, STATIONS},
+    [RIGHT_TAKE] = {STATIONS, STATIONS, STATIONS},
+    [RIGHT_SETTLE] = {OWN, OWN, STATIONS},
+    [RIGHT_PASS] = {OWN, GRIDS, STATIONS},
+    [RIGHT_REFUSE] = {NOBODYS, OWN, STATIONS},
+    [RIGHT_CALL_OFF] = {NOBODYS, STATIONS, STATIONS},
+    [RIGHT_TELL] = {STATIONS, STATIONS, STATIONS},
+    [RIGHT_HAND_OVER] = {OWN, OWN, STATIONS},
+    [RIGHT_MACHINE] = {STATIONS, STATIONS, STATIONS},
+    [RIGHT_THINGS] = {STATIONS, STATIONS, STATIONS},
+    [RIGHT_EDIT] = {NOBODYS, STATIONS, STATIONS},
+    [RIGHT_MEMBERS] = {NOBODYS, NOBODYS, STATIONS},
+    [RIGHT_CARE] = {NOBODYS, GRIDS, STATIONS},
+};
+
+static bool covers(enum extent extent, const struct right_matter *matter)
+{
+    switch (extent) {
+    case NOBODYS:
+        return false;
+    case OWN:
+        return matter->is_own;
+    case GRIDS:
+        return matter->is_own || (matter->is_of_station && matter->is_of_own_grid);
+    case STATIONS:
+        return matter->is_own || matter->is_of_station;
+    }
+    return false;
+}
+
+bool member_may(enum member_role role, enum right right, const struct right_matter *matter)
+{
+    assert((size_t)role < MEMBER_COUNT && (size_t)right < RIGHT_COUNT);
+    /* What is told in confidence stays with who has taken it and who answers for all: others do not
+     * take it either. */
+    bool is_open = !matter->is_confidential || right == RIGHT_LIST ||
+                   rights[RIGHT_OPEN_CONFIDENTIAL][role] != NOBODYS;
+    if (matter->is_confidential && (right == RIGHT_OPEN_REQUEST || right == RIGHT_OPEN_BOOKING)) {
+        return covers(rights[RIGHT_OPEN_CONFIDENTIAL][role], matter);
+    }
+    return is_open && covers(rights[right][role], matter);
+}
+
+enum right right_of_move(enum op_kind kind)
+{
+    switch (kind) {
+    case OP_TAKE:
+        return RIGHT_TAKE;
+    case OP_TRANSFER:
+        return RIGHT_PASS;
+    case OP_REFUSE:
+        return RIGHT_REFUSE;
+    case OP_FOLLOW_UP:
+    case OP_REDO:
+        return RIGHT_OPEN_REQUEST; /* who may read the number may ring it */
+    default:
+        return RIGHT_SETTLE;
+    }
+}
+
+const char *member_role_word(enum member_role role)
+{
+    assert((size_t)role < MEMBER_COUNT);
+    return words[role];
+}
+
+int member_role_parse(const char *word)
+{
+    for (int i = 0; i < MEMBER_COUNT; i++) {
+        if (str_equal(words[i], word)) {
+            return i;
+        }
+    }
+    return -1;
+}
+
+bool member_has_grid(const struct member *member, const char *grid)
+{
+    size_t len = strlen(grid);
+    for (const char *at = member->grids; len > 0 && *at != '\0'; at += strspn(at, " ")) {
+        size_t word_len = strcspn(at, " ");
+        if (word_len == len && memcmp(at, grid, len) == 0) {
+            return true;
+        }
+        at += word_len;
+    }
+    return false;
+}

@@ -1,0 +1,90 @@
+/* Members: staff who sign in with badge and PIN, and what each may do. One table, role by right;
+ * terminal, hub and the counter's page ask it, and nobody else decides. Pure.
+ *
+ * Least rights: who greets needs today's guests and what was taken at the desk, a grid officer the
+ * matters of the own grids, the head of a station all of it. */
+#ifndef CORE_DOMAIN_MEMBER_H
+#define CORE_DOMAIN_MEMBER_H
+
+#include <stdbool.h>
+
+#include "core/domain/op.h"
+
+#define MEMBER_ROLE_LIST(X)                                                                        \
+    X(GREETER, "greeter") /* 迎宾: stands at the counter */                                      \
+    X(OFFICER, "officer") /* 网格员: looks after grids */                                       \
+    X(HEAD, "head")       /* 站长: answers for the station */
+
+#define MEMBER_ROLE_ENUM(name, word) MEMBER_##name,
+enum member_role { MEMBER_ROLE_LIST(MEMBER_ROLE_ENUM) MEMBER_COUNT };
+#undef MEMBER_ROLE_ENUM
+
+enum right {
+    RIGHT_LIST,              /* which matters there are, without anything personal */
+    RIGHT_OPEN_BOOKING,      /* who has booked, and their phone number */
+    RIGHT_OPEN_REQUEST,      /* the same of a request, with what is sealed of its answers */
+    RIGHT_OPEN_CONFIDENTIAL, /* the same where content calls the kind confidential */
+    RIGHT_ANSWER,            /* calls from terminals to the desk */
+    RIGHT_CHECK_IN,          /* somebody came, with or without a slip */
+    RIGHT_JOT,               /* notes down what somebody wants who came or rang */
+    RIGHT_TAKE,
+    RIGHT_SETTLE, /* works on it, puts it off, closes it with its result */
+    RIGHT_PASS,   /* to somebody else, or back to who gives matters out */
+    RIGHT_REFUSE,
+    RIGHT_CALL_OFF,  /* a session, at short notice */
+    RIGHT_TELL,      /* notes who was told of a change */
+    RIGHT_HAND_OVER, /* all of somebody's matters at once */
+    RIGHT_MACHINE,   /* the terminal itself: tests, out of use and back */
+    RIGHT_THINGS,    /* counts and moves what is lent, forgives who kept it too long */
+    RIGHT_EDIT,      /* the daily keys of content: menus, notices, hours */
+    RIGHT_MEMBERS,   /* who signs in */
+    RIGHT_CARE,      /* care files, and who is visited */
+    RIGHT_COUNT
+};
+
+/* How a matter stands to the member who wants something of it. */
+struct right_matter {
+    bool is_own;          /* the member has taken it */
+    bool is_of_own_grid;  /* … looks after its grid */
+    bool is_of_station;   /* … works where it is settled */
+    bool is_confidential; /* as its kind is in content */
+    bool is_booking;      /* nobody takes those: they are everybody's at the counter */
+};
+
+/* About no matter in particular: that of one's own station. */
+bool member_may(enum member_role role, enum right right, const struct right_matter *matter);
+/* The right that staff need for a move of a request. */
+enum right right_of_move(enum op_kind kind);
+
+const char *member_role_word(enum member_role role);
+/* -1 when word is none of them. */
+int member_role_parse(const char *word);
+
+enum {
+    MEMBER_NAME_SIZE = 48,
+    MEMBER_GRIDS_SIZE = 256, /* their ids with a space between them */
+    MEMBER_SALT_SIZE = 16,
+    MEMBER_SECRET_SIZE = 48,
+    MEMBER_BADGE_SIZE = 33,
+};
+
+/* What a node knows of one; nothing of it opens anything without badge and PIN
+ * (core/crypto/member.h). */
+struct member {
+    char id[CONTENT_ID_SIZE];
+    char station[KIOSK_ID_SIZE]; /* "": works at each of them */
+    char name[MEMBER_NAME_SIZE]; /* as shown to visitors */
+    char grids[MEMBER_GRIDS_SIZE];
+    char badge[MEMBER_BADGE_SIZE]; /* hash of the badge's code (core/crypto/badge.h) */
+    enum member_role role;
+    bool is_active;
+    unsigned char sign_public[HASH_SIZE];
+    unsigned char box_public[HASH_SIZE];
+    unsigned char salt[MEMBER_SALT_SIZE];
+    unsigned char secret[MEMBER_SECRET_SIZE];
+};
+
+/* Whether the member looks after this grid; "" is nobody's. */
+bool member_has_grid(const struct member *member, const char *grid);
+
+#endif

@@ -1,0 +1,55 @@
+#include "core/domain/turn.h"
+
+#include <assert.h>
+#include <stdbool.h>
+
+void turns_begin(struct turns *turns, const struct bookable *bookable, int32_t length_s)
+{
+    *turns = (struct turns){.turn_s = bookable->turn_s};
+    if (turns->turn_s > 0) {
+        int32_t n = length_s / turns->turn_s;
+        turns->n = n < 1 ? 1 : n > TURNS_MAX ? TURNS_MAX : n;
+        turns->at_once = (bookable->capacity + turns->n - 1) / turns->n;
+    }
+}
+
+static int32_t turn_of(const struct turns *turns, int32_t after_s)
+{
+    int32_t turn = after_s < 0 ? 0 : after_s / turns->turn_s;
+    return turn < turns->n ? turn : turns->n - 1;
+}
+
+void turns_take(struct turns *turns, int32_t after_s, int32_t seats)
+{
+    assert(turns->n > 0);
+    for (int32_t turn = turn_of(turns, after_s); seats > 0; turn++) {
+        int32_t room = turn + 1 < turns->n ? turns->at_once - turns->load[turn] : seats;
+        int32_t taken = room < 0 ? 0 : room < seats ? room : seats;
+        turns->load[turn] += taken;
+        seats -= taken;
+    }
+}
+
+static bool fits(const struct turns *turns, int32_t turn, int32_t seats)
+{
+    for (; seats > 0 && turn < turns->n && turns->load[turn] < turns->at_once; turn++) {
+        seats -= turns->at_once - turns->load[turn];
+    }
+    return seats <= 0;
+}
+
+int32_t turns_choose(const struct turns *turns, int32_t seats, int32_t wanted_s, int32_t earliest_s)
+{
+    assert(turns->n > 0);
+    if (wanted_s != TURN_NONE && fits(turns, turn_of(turns, wanted_s), seats)) {
+        return turn_of(turns, wanted_s) * turns->turn_s;
+    }
+    int32_t emptiest = turn_of(turns, earliest_s + turns->turn_s - 1);
+    for (int32_t turn = emptiest; turn < turns->n; turn++) {
+        if (fits(turns, turn, seats)) {
+            return turn * turns->turn_s;
+        }
+        emptiest = turns->load[turn] < turns->load[emptiest] ? turn : emptiest;
+    }
+    return emptiest * turns->turn_s;
+}

@@ -1,0 +1,29 @@
+/* Times within a session: sixteen haircuts between 8:30 and 11:00 are one session, and each party
+ * is given a turn in it, so that nobody sits there for two hours. Pure. */
+#ifndef CORE_DOMAIN_TURN_H
+#define CORE_DOMAIN_TURN_H
+
+#include <stdint.h>
+
+#include "core/domain/session.h"
+
+enum { TURN_LEAST_MINUTES = 5, TURNS_MAX = 24 * 60 / TURN_LEAST_MINUTES, TURN_NONE = -1 };
+
+struct turns {
+    int32_t turn_s;          /* how long one is */
+    int32_t n;               /* 0: the session has none */
+    int32_t at_once;         /* people a turn: as few as gives everybody one */
+    int32_t load[TURNS_MAX]; /* people who have it */
+};
+
+/* Nobody has one yet. */
+void turns_begin(struct turns *turns, const struct bookable *bookable, int32_t length_s);
+/* A party has its turn so long after the start; who does not fit into that one follows in the next.
+ * The earlier parties first. */
+void turns_take(struct turns *turns, int32_t after_s, int32_t seats);
+/* Seconds after the start for one more party: `wanted_s` (or TURN_NONE) if they fit there, else the
+ * first turn from `earliest_s` on at which they follow each other, else the emptiest of those. */
+int32_t turns_choose(const struct turns *turns, int32_t seats, int32_t wanted_s,
+                     int32_t earliest_s);
+
+#endif

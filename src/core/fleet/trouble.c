@@ -1,0 +1,160 @@
+#include "core/fleet/trouble.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/i18n/text.h"
+#include "core/store/body.h"
+
+/* The hub writes down every ten minutes whom it hears; a line that is away for less mends itself.
+ */
+enum { SILENT_S = 30 * MINUTE_S };
+
+static const struct {
+    const char *state, *own, *at_desk;
+} printers[] = {
+    {"out", "paper_out", "desk_paper_out"},
+    {"cover", "cover_open", "desk_printer"},
+    {"error", "printer_error", "desk_printer"},
+    {"gone", "printer_gone", "desk_printer"},
+    {"near_end", "paper_low", NULL},
+};
+
+/* NULL: nothing is wrong with it. */
+static const char *of_printer(const char *state, bool is_at_desk)
+{
+    for (size_t i = 0; i < sizeof printers / sizeof printers[0]; i++) {
+        if (str_equal(state, printers[i].state)) {
+            return is_at_desk ? printers[i].at_desk : printers[i].own;
+        }
+    }
+    return NULL;
+}
+
+static const char *of_disk(int64_t bytes)
+{
+    return bytes < DISK_FULL_BYTES ? "disk_full" : bytes < DISK_LOW_BYTES ? "disk_low" : NULL;
+}
+
+size_t troubles_of(const struct fleet_status *status, const struct vitals *vitals, instant now,
+                   const char *out[TROUBLES_OF_ONE_MAX])
+{
+    if (!status->kiosk.is_active) {
+        return 0;
+    }
+    if (now - status->last_contact >= SILENT_S) {
+        out[0] = "silent";
+        return 1;
+    }
+    const char *all[TROUBLES_OF_ONE_MAX] = {
+        of_printer(vitals->printer, false),
+        of_printer(vitals->desk_printer, true),
+        vitals->disk_free < 0 ? "disk_error" : of_disk(vitals->disk_free),
+        llabs(vitals->clock_ahead_s) >= CLOCK_OFF_S ? "clock_off" : NULL,
+    };
+    size_t n = 0;
+    for (size_t i = 0; i < TROUBLES_OF_ONE_MAX; i++) {
+        if (all[i] != NULL) {
+            out[n++] = all[i];
+        }
+    }
+    return n;
+}
+
+struct telling {
+    struct store *store;
+    const char *station;
+    instant now;
+    struct buf *out;
+    int64_t n;
+};
+
+static void put_one(struct telling *telling, const struct fleet_status *status, const char *word)
+{
+    struct buf *out = telling->out;
+    const struct catalogue *catalogue = store_catalogue(telling->store);
+    const char *id = status->kiosk.station;
+    const struct station *station = catalogue ? catalogue_find_station(catalogue, id) : NULL;
+    buf_puts(out, telling->n > 0 ? ",{\"kiosk\":" : "{\"kiosk\":");
+    buf_put_json(out, status->kiosk.id);
+    buf_puts(out, ",\"zh\":");
+    buf_put_json(out, station ? text_in(station->name, LANG_ZH) : id);
+    buf_puts(out, ",\"en\":");
+    buf_put_json(out, station ? text_in(station->name, LANG_EN) : id);
+    buf_printf(out, ",\"word\":\"%s\",\"heard_at\":%" PRId64 "}", word, status->last_contact);
+}
+
+static void put_kiosk(void *ctx, const struct fleet_status *status)
+{
+    struct telling *telling = ctx;
+    struct vitals vitals;
+    const char *words[TROUBLES_OF_ONE_MAX];
+    bool is_meant =
+        telling->station[0] == '\0' || str_equal(telling->station, status->kiosk.station);
+    if (!is_meant || !vitals_read(telling->store, status->kiosk.id, &vitals)) {
+        return;
+    }
+    size_t n = troubles_of(status, &vitals, telling->now, words);
+    for (size_t i = 0; i < n; i++, telling->n++) {
+        if (telling->n < TROUBLES_MAX) {
+            put_one(telling, status, words[i]);
+        }
+    }
+}
+
+void troubles_put(struct store *store, const char *station, instant now, struct buf *out)
+{
+    struct telling telling = {.store = store, .station = station, .now = now, .out = out};
+    buf_puts(out, ",\"troubles\":[");
+    fleet_each(store, put_kiosk, &telling);
+    buf_printf(out, "],\"troubles_more\":%" PRId64,
+               telling.n > TROUBLES_MAX ? telling.n - TROUBLES_MAX : 0);
+}
+
+void troubles_take(const json_t *answer, struct troubles *out)
+{
+    const json_t *rows = json_object_get(answer, "troubles");
+    *out = (struct troubles){.more = row_int(answer, "troubles_more")};
+    for (size_t i = 0; i < json_array_size(rows) && i < TROUBLES_MAX; i++) {
+        const json_t *row = json_array_get(rows, i);
+        struct trouble *trouble = &out->items[out->n++];
+        (void)str_copy(trouble->kiosk, sizeof trouble->kiosk, row_text(row, "kiosk"));
+        (void)str_copy(trouble->zh, sizeof trouble->zh, row_text(row, "zh"));
+        (void)str_copy(trouble->en, sizeof trouble->en, row_text(row, "en"));
+        (void)str_copy(trouble->word, sizeof trouble->word, row_text(row, "word"));
+        trouble->heard_at = row_int(row, "heard_at");
+    }
+}
+
+const char *trouble_who(struct arena *arena, enum lang lang, const char *station_name,
+                        const char *kiosk)
+{
+    const char *dash = strrchr(kiosk, '-');
+    return text_fmt(arena, lang, MSG_TROUBLE_WHO, station_name, dash ? dash + 1 : kiosk);
+}
+
+const char *trouble_says(struct arena *arena, enum lang lang, const struct trouble *trouble,
+                         instant now)
+{
+    const char *who =
+        trouble_who(arena, lang, lang == LANG_EN ? trouble->en : trouble->zh, trouble->kiosk);
+    const char *what = text_word(lang, "trouble_says", trouble->word);
+    if (str_equal(trouble->word, "silent")) {
+        what = text_fmt(arena, lang, MSG_TROUBLE_SILENT,
+                        text_day_near(arena, lang, trouble->heard_at, now),
+                        text_clock(arena, trouble->heard_at));
+    }
+    return text_fmt(arena, lang, MSG_TROUBLE_LINE, who,
+                    what ? what : text_get(lang, MSG_TROUBLE_OTHER));
+}
+
+const char *trouble_help(enum lang lang, const char *word)
+{
+    const char *help = text_word(lang, "trouble_help", word);
+    return help ? help : text_get(lang, MSG_TROUBLE_OTHER_DO);
+}

@@ -1,0 +1,52 @@
+/* What about a terminal needs a person. It is read off its vitals whenever somebody looks, so it
+ * ends by itself when the terminal says that it is well. */
+#ifndef CORE_FLEET_TROUBLE_H
+#define CORE_FLEET_TROUBLE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/arena.h"
+#include "base/buf.h"
+#include "base/lang.h"
+#include "core/fleet/vitals.h"
+#include "core/store/fleet.h"
+
+struct json_t;
+
+enum { TROUBLES_OF_ONE_MAX = 4, TROUBLES_MAX = 12, TROUBLE_PLACE_SIZE = 96 };
+
+/* The words of all that is wrong with it, the worst first: "paper_out", "disk_low" …; static. Of
+ * one that is "silent" nothing else is known. */
+size_t troubles_of(const struct fleet_status *status, const struct vitals *vitals, instant now,
+                   const char *out[TROUBLES_OF_ONE_MAX]);
+
+/* As staff are told. */
+struct trouble {
+    char kiosk[KIOSK_ID_SIZE];
+    char zh[TROUBLE_PLACE_SIZE], en[TROUBLE_PLACE_SIZE]; /* the name of its station */
+    char word[VITALS_WORD_SIZE];
+    instant heard_at;
+};
+struct troubles {
+    struct trouble items[TROUBLES_MAX];
+    int n;
+    int64_t more; /* left out */
+};
+
+/* At the hub: appends ,"troubles":[…] and ,"troubles_more":N, of a station's terminals, "": of all.
+ */
+void troubles_put(struct store *store, const char *station, instant now, struct buf *out);
+/* Out of the object that this stands in; none from an older hub. */
+void troubles_take(const struct json_t *answer, struct troubles *out);
+
+/* “Wutong Lane, terminal 1” */
+const char *trouble_who(struct arena *arena, enum lang lang, const char *station_name,
+                        const char *kiosk);
+/* “Wutong Lane, terminal 1 is out of paper”, and what to do about it. One that only a newer hub
+ * knows is told in general words. */
+const char *trouble_says(struct arena *arena, enum lang lang, const struct trouble *trouble,
+                         instant now);
+const char *trouble_help(enum lang lang, const char *word);
+
+#endif

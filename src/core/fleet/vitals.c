@@ -1,0 +1,99 @@
+#include "core/fleet/vitals.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/body.h"
+
+enum { NAME_SIZE = sizeof "vitals." + KIOSK_ID_SIZE };
+
+/* Beyond these no number is true, and within them none overflows what is reckoned with it. */
+#define SECONDS_MAX (INT64_C(1) << 37)
+
+void vitals_put(const struct vitals *vitals, struct buf *out)
+{
+    buf_printf(
+        out,
+        "{\"version\":\"%s\",\"printer\":\"%s\",\"desk_printer\":\"%s\",\"disk_free\":%" PRId64
+        ",\"clock_ahead\":%" PRId64 ",\"queue\":%" PRId64 ",\"touched_at\":%" PRId64 "}",
+        vitals->version, vitals->printer, vitals->desk_printer, vitals->disk_free,
+        vitals->clock_ahead_s, vitals->queue, vitals->touched_at);
+}
+
+static void take_word(const json_t *object, const char *name, char out[VITALS_WORD_SIZE])
+{
+    const char *text = row_text(object, name);
+    size_t len = strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789_.+-");
+    bool is_word = len > 0 && len < VITALS_WORD_SIZE && text[len] == '\0';
+    (void)str_copy(out, VITALS_WORD_SIZE, is_word ? text : "unknown");
+}
+
+static int64_t take_number(const json_t *object, const char *name, int64_t min, int64_t max,
+                           int64_t otherwise)
+{
+    const json_t *value = json_object_get(object, name);
+    int64_t n = json_integer_value(value);
+    return json_is_integer(value) && n >= min && n <= max ? n : otherwise;
+}
+
+bool vitals_take(const json_t *object, struct vitals *out)
+{
+    if (!json_is_object(object)) {
+        return false;
+    }
+    take_word(object, "version", out->version);
+    take_word(object, "printer", out->printer);
+    take_word(object, "desk_printer", out->desk_printer);
+    out->disk_free = take_number(object, "disk_free", 0, INT64_MAX, -1);
+    out->clock_ahead_s = take_number(object, "clock_ahead", -SECONDS_MAX, SECONDS_MAX, 0);
+    out->queue = take_number(object, "queue", 0, INT32_MAX, 0);
+    out->touched_at = take_number(object, "touched_at", 0, SECONDS_MAX, 0);
+    return true;
+}
+
+static int disk_grade(int64_t bytes)
+{
+    return (bytes >= 0) + (bytes >= DISK_FULL_BYTES) + (bytes >= DISK_LOW_BYTES);
+}
+
+bool vitals_differ(const struct vitals *a, const struct vitals *b)
+{
+    return !str_equal(a->version, b->version) || !str_equal(a->printer, b->printer) ||
+           !str_equal(a->desk_printer, b->desk_printer) ||
+           disk_grade(a->disk_free) != disk_grade(b->disk_free) ||
+           llabs(a->clock_ahead_s - b->clock_ahead_s) >= CLOCK_OFF_S / 2 || a->queue != b->queue;
+}
+
+static void name_of(const char *kiosk, char out[NAME_SIZE])
+{
+    (void)snprintf(out, NAME_SIZE, "vitals.%s", kiosk);
+}
+
+enum status vitals_keep(struct store *store, const char *kiosk, const struct vitals *vitals)
+{
+    char name[NAME_SIZE];
+    struct buf text = {0};
+    name_of(kiosk, name);
+    vitals_put(vitals, &text);
+    enum status status = store_meta_set(store, name, text.data);
+    buf_fini(&text);
+    return status;
+}
+
+bool vitals_read(struct store *store, const char *kiosk, struct vitals *out)
+{
+    char name[NAME_SIZE], text[META_VALUE_MAX];
+    name_of(kiosk, name);
+    if (!store_meta_get(store, name, text, sizeof text)) {
+        return false;
+    }
+    json_t *object = json_loads(text, 0, NULL);
+    bool is_there = vitals_take(object, out);
+    json_decref(object);
+    return is_there;
+}

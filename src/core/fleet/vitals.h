@@ -1,0 +1,52 @@
+/* How a terminal is, in its own words. They ride on a sync when they have changed, and the hub
+ * keeps the last of each terminal: they are no ops, for nothing is derived from them and
+ * yesterday's are of no use. service/sync/PROTOCOL.md, “Vitals”. */
+#ifndef CORE_FLEET_VITALS_H
+#define CORE_FLEET_VITALS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/buf.h"
+#include "base/instant.h"
+#include "base/status.h"
+#include "core/store/store.h"
+
+struct json_t;
+
+enum { VITALS_WORD_SIZE = 24 };
+
+/* Below the first there is no room for the copy that an upgrade makes; below the second the next
+ * busy day may not fit. */
+#define DISK_LOW_BYTES (INT64_C(1) << 30)
+#define DISK_FULL_BYTES (INT64_C(100) << 20)
+/* Two clocks that differ by less serve people alike. */
+enum { CLOCK_OFF_S = 60 };
+
+/* Words are of a-z 0-9 _ . + - alone, so that they can stand in any report as they are. */
+struct vitals {
+    char version[VITALS_WORD_SIZE];
+    char printer[VITALS_WORD_SIZE];      /* printer_state_name, as it was seen last */
+    char desk_printer[VITALS_WORD_SIZE]; /* the one behind the counter */
+    int64_t disk_free;                   /* bytes; -1: it cannot be told */
+    int64_t clock_ahead_s;               /* of the hub's; 0 while that is not measured */
+    int64_t queue;                       /* ops that wait behind those of this request */
+    instant touched_at;                  /* by the hub's clock; 0: not since its start */
+};
+
+/* One JSON object. */
+void vitals_put(const struct vitals *vitals, struct buf *out);
+/* False: it is no object. What is no word counts as "unknown". */
+bool vitals_take(const struct json_t *object, struct vitals *out);
+/* Whether the change is worth a write at the hub now; the rest goes with the next one. */
+bool vitals_differ(const struct vitals *a, const struct vitals *b);
+
+/* ---- at the hub ---- */
+
+/* Within the caller's batch or alone. */
+enum status vitals_keep(struct store *store, const char *kiosk,
+                        const struct vitals *vitals) MUST_CHECK;
+/* False: it has never told any; terminals of the first release do not. */
+bool vitals_read(struct store *store, const char *kiosk, struct vitals *out);
+
+#endif

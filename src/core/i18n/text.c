@@ -1,0 +1,219 @@
+#include "core/i18n/text.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <string.h>
+
+#include "core/domain/calendar.h"
+#include "core/i18n/table.h"
+
+const char *text_get(enum lang lang, enum msg msg)
+{
+    assert(lang < LANG_COUNT && msg < MSG_COUNT);
+    return lang_table[lang][msg];
+}
+
+/* “Today 14:30” within a sentence: English has capitals only at its beginning. */
+static bool is_small_there(enum lang lang, const char *before, size_t len, const char *arg)
+{
+    static const enum msg days[] = {MSG_DAY_TODAY, MSG_DAY_TOMORROW};
+    bool is_within = len >= 2 && before[len - 1] == ' ' && before[len - 2] != '.' &&
+                     (unsigned char)before[len - 2] < 0x80;
+    for (size_t i = 0; is_within && lang == LANG_EN && i < sizeof days / sizeof days[0]; i++) {
+        size_t day_len = strlen(lang_table[lang][days[i]]);
+        if (strncmp(arg, lang_table[lang][days[i]], day_len) == 0) {
+            const char *rest = arg + day_len; /* what people wrote has other words there */
+            return rest[0] == '\0' || (rest[0] == ' ' && rest[1] >= '0' && rest[1] <= '9');
+        }
+    }
+    return false;
+}
+
+static bool is_hole(const char *p)
+{
+    return p[0] == '{' && p[1] >= '1' && p[1] <= '9' && p[2] == '}';
+}
+
+/* Returns the new length. */
+static size_t append(char *to, size_t len, const char *text)
+{
+    size_t more = strlen(text);
+    memcpy(to + len, text, more + 1);
+    return len + more;
+}
+
+const char *text_fill(struct arena *arena, enum lang lang, enum msg msg, const char *const *args,
+                      size_t args_len)
+{
+    assert(lang < LANG_COUNT && msg < MSG_COUNT);
+    assert(args_len == lang_holes[msg]);
+    const char *pattern = lang_table[lang][msg];
+    size_t size = strlen(pattern) + 1, len = 0;
+    for (const char *p = pattern; *p; p++) {
+        size += is_hole(p) ? strlen(args[p[1] - '1']) : 0;
+    }
+    /* In the arena alone, which is wiped: what fills a hole may be somebody's name. */
+    char *filled = arena_alloc(arena, size);
+    for (const char *p = pattern; *p; p++) {
+        if (!is_hole(p)) {
+            filled[len++] = *p;
+            continue;
+        }
+        const char *arg = args[p[1] - '1'];
+        filled[len] = '\0';
+        if (len > 0 && is_small_there(lang, filled, len, arg)) {
+            filled[len++] = (char)(*arg++ - 'A' + 'a');
+        }
+        len = append(filled, len, arg);
+        p += 2;
+    }
+    filled[len] = '\0';
+    return filled;
+}
+
+const char *text_word(enum lang lang, const char *group, const char *word)
+{
+    assert(lang < LANG_COUNT);
+    size_t group_len = strlen(group);
+    for (size_t i = 0; i < MSG_COUNT; i++) {
+        const char *key = lang_keys[i];
+        if (strncmp(key, group, group_len) == 0 && key[group_len] == '.' &&
+            strcmp(key + group_len + 1, word) == 0) {
+            return lang_table[lang][i];
+        }
+    }
+    return NULL;
+}
+
+const char *text_said(enum lang lang, const char *words)
+{
+    assert(lang < LANG_COUNT);
+    for (size_t i = 0; lang != LANG_ZH && words[0] != '\0' && i < MSG_COUNT; i++) {
+        if (strcmp(lang_table[LANG_ZH][i], words) == 0) {
+            return lang_table[lang][i];
+        }
+    }
+    return words;
+}
+
+const char *text_number(struct arena *arena, int64_t number)
+{
+    return arena_printf(arena, "%" PRId64, number);
+}
+
+const char *text_groups(struct arena *arena, const char *typed, char between)
+{
+    size_t n = strlen(typed);
+    if (n <= 3) {
+        return typed;
+    }
+    if (n <= 7) {
+        return arena_printf(arena, "%.3s%c%s", typed, between, typed + 3);
+    }
+    return arena_printf(arena, "%.3s%c%.4s%c%s", typed, between, typed + 3, between, typed + 7);
+}
+
+const char *text_phone(struct arena *arena, const char *typed)
+{
+    size_t first = 0; /* where a landline or a foreign number parts, nobody knows more */
+    if (strncmp(typed, "+86", 3) == 0) {
+        first = 3;
+    } else if (typed[0] == '0' && typed[1] != '\0') {
+        first = typed[1] == '0' ? 2 : typed[1] <= '2' ? 3 : 4;
+    } else if (typed[0] == '1') {
+        return text_groups(arena, typed, ' ');
+    }
+    return first > 0 && strlen(typed) > first
+               ? arena_printf(arena, "%.*s %s", (int)first, typed, typed + first)
+               : typed;
+}
+
+const char *text_weekday(enum lang lang, instant at)
+{
+    return text_get(lang, (enum msg)(MSG_DAY_MON + (int)weekday_of_day(day_of_instant(at))));
+}
+
+const char *text_day(struct arena *arena, enum lang lang, instant at)
+{
+    struct date date = date_of_day(day_of_instant(at));
+    const char *month = text_get(lang, (enum msg)(MSG_MONTH_JAN + date.month - 1));
+    return text_fmt(arena, lang, MSG_DAY_DATE, month, text_number(arena, date.day),
+                    text_weekday(lang, at));
+}
+
+const char *text_date(struct arena *arena, enum lang lang, instant at)
+{
+    struct date date = date_of_day(day_of_instant(at));
+    const char *month = text_get(lang, (enum msg)(MSG_MONTH_JAN + date.month - 1));
+    return text_fmt(arena, lang, MSG_DAY_SHORT, month, text_number(arena, date.day));
+}
+
+const char *text_date_year(struct arena *arena, enum lang lang, instant at)
+{
+    return text_fmt(arena, lang, MSG_DAY_WITH_YEAR,
+                    text_number(arena, date_of_day(day_of_instant(at)).year),
+                    text_date(arena, lang, at));
+}
+
+const char *text_clock(struct arena *arena, instant at)
+{
+    int32_t second = second_of_instant(at);
+    return arena_printf(arena, "%d:%02d", second / HOUR_S, second % HOUR_S / MINUTE_S);
+}
+
+const char *text_day_near(struct arena *arena, enum lang lang, instant at, instant now)
+{
+    day_number ahead = day_of_instant(at) - day_of_instant(now);
+    if (ahead == 0) {
+        return text_get(lang, MSG_DAY_TODAY);
+    }
+    if (ahead == 1) {
+        return text_get(lang, MSG_DAY_TOMORROW);
+    }
+    return text_day(arena, lang, at);
+}
+
+const char *text_moment(struct arena *arena, enum lang lang, instant at, instant now)
+{
+    return arena_printf(arena, "%s %s", text_day_near(arena, lang, at, now), text_clock(arena, at));
+}
+
+const char *text_left(struct arena *arena, enum lang lang, instant at, instant now)
+{
+    int64_t left_s = at - now;
+    if (left_s <= 0) {
+        return "";
+    }
+    if (left_s < 2 * HOUR_S) {
+        return text_fmt(arena, lang, MSG_RESULT_LEFT_MINUTES,
+                        text_number(arena, (left_s + MINUTE_S / 2) / MINUTE_S));
+    }
+    if (left_s < 2 * DAY_S) {
+        return text_fmt(arena, lang, MSG_RESULT_LEFT_HOURS,
+                        text_number(arena, (left_s + HOUR_S / 2) / HOUR_S));
+    }
+    /* On a Thursday evening it is three days to Sunday morning, whatever the hours say. */
+    day_number days = day_of_instant(at) - day_of_instant(now);
+    return text_fmt(arena, lang, MSG_RESULT_LEFT_DAYS, text_number(arena, days));
+}
+
+const char *text_span(struct arena *arena, instant from, instant until)
+{
+    return arena_printf(arena, "%s\xe2\x80\x93%s", text_clock(arena, from),
+                        text_clock(arena, until));
+}
+
+const char *text_join(struct arena *arena, enum lang lang, const char *const *parts, size_t n)
+{
+    const char *comma = text_get(lang, MSG_LIST_COMMA);
+    size_t size = 1, len = 0;
+    for (size_t i = 0; i < n; i++) {
+        size += strlen(comma) + strlen(parts[i]);
+    }
+    char *joined = arena_alloc(arena, size);
+    joined[0] = '\0';
+    for (size_t i = 0; i < n; i++) {
+        len = append(joined, append(joined, len, i > 0 ? comma : ""), parts[i]);
+    }
+    return joined;
+}

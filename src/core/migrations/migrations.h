@@ -1,0 +1,25 @@
+/* The tables, as each database format has added to them. The SQL's comments are the data
+ * dictionary. */
+#ifndef CORE_MIGRATIONS_MIGRATIONS_H
+#define CORE_MIGRATIONS_MIGRATIONS_H
+
+/* What makes each format of the one before it, as scripts that are run in order until
+ * a NULL. One that was released is never changed. */
+enum { MIGRATION_PARTS_MAX = 16 };
+extern const char *const migrations[][MIGRATION_PARTS_MAX];
+extern const int migrations_len;
+
+/* Whose a row of content is: a station's id, '' for all; NULL for stations and pictures, and of
+ * recordings whose the first is that names one. An index
+ * has it, so it never changes. */
+#define CONTENT_STATION_SQL                                                                         \
+    "CASE WHEN instr(body, '\"station\":\"') THEN substr(body, instr(body, '\"station\":\"') + 11," \
+    " instr(substr(body, instr(body, '\"station\":\"') + 11), '\"') - 1) END"
+
+/* The parts of format 10, each in a file of its name. */
+extern const char format_10_alarm[], format_10_people[], format_10_care[], format_10_wall[],
+    format_10_matching[], format_10_teams[], format_10_roster[];
+/* … and of format 11. */
+extern const char format_11_figures[], format_11_census[], format_11_supplement[], format_11_map[];
+
+#endif

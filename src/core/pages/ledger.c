@@ -1,0 +1,337 @@
+#include "core/pages/ledger.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/crypto/personal.h"
+#include "core/pages/older.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+
+/* Of the page of all ledgers, for who works at all stations. */
+#define AT_STATION "at/"
+
+/* ---- parts ---- */
+
+void ledger_title(struct ledger_call *call, const char *title, const char *line)
+{
+    call->page.outline.title = title;
+    call->page.outline.line = line;
+}
+
+/* Leaves out what there is of the row to which `next` belongs. */
+static void drop_row(struct ledger_call *call, struct outline_part next)
+{
+    size_t *n = &call->page.outline.n;
+    while (next.kind == OUTLINE_CELL && next.column > 0 && *n > 0 &&
+           call->parts[*n - 1].kind == OUTLINE_CELL) {
+        next = call->parts[--*n];
+        call->cells_n--;
+    }
+}
+
+void ledger_add(struct ledger_call *call, struct outline_part part)
+{
+    assert(part.column >= 0);
+    bool is_cell = part.kind == OUTLINE_CELL || part.kind == OUTLINE_PIN;
+    size_t others = call->page.outline.n - call->cells_n;
+    if (part.kind == OUTLINE_CELL && part.column >= OUTLINE_COLUMNS_MAX) {
+        call->lacks_columns = true;
+    } else if (part.kind == OUTLINE_MAIN ? others <= LEDGER_PARTS_MAX
+               : is_cell                 ? !call->is_cut && call->cells_n < LEDGER_CELLS_MAX
+                                         : !call->is_cut && others < LEDGER_PARTS_MAX) {
+        part.is_final = part.deed != NULL;
+        call->parts[call->page.outline.n++] = part;
+        call->cells_n += is_cell;
+    } else if (!call->is_cut) {
+        drop_row(call, part);
+        call->is_cut = true;
+    }
+}
+
+void ledger_clear(struct ledger_call *call)
+{
+    call->page.outline.n = call->cells_n = 0;
+    call->is_cut = call->lacks_columns = false;
+}
+
+void ledger_note(struct ledger_call *call, enum outline_tone tone, const char *label,
+                 const char *line)
+{
+    ledger_add(call, (struct outline_part){.tone = tone, .label = label, .line = line});
+}
+
+void ledger_heading(struct ledger_call *call, const char *label)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_HEADING, .label = label});
+}
+
+void ledger_fact(struct ledger_call *call, const char *label, const char *value)
+{
+    if (value != NULL && value[0] != '\0') {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_FACT,
+                                               .label = label,
+                                               .line = arena_strdup(call->arena, value),
+                                               .is_personal = true});
+    }
+}
+
+static const char *text_of(json_t *object, struct arena *arena)
+{
+    size_t len = json_dumpb(object, NULL, 0, JSON_COMPACT);
+    char *text = arena_alloc(arena, len + 1);
+    text[json_dumpb(object, text, len, JSON_COMPACT)] = '\0';
+    json_decref(object);
+    return text;
+}
+
+struct ledger_deed *ledger_deed(struct ledger_call *call, enum op_kind kind, json_t *body,
+                                json_t *personal, const char *then, const char *said)
+{
+    struct ledger_deed *deed = arena_alloc(call->arena, sizeof *deed);
+    json_object_set_new(body, "by", json_string(call->member->id));
+    *deed = (struct ledger_deed){.kind = kind,
+                                 .body = text_of(body, call->arena),
+                                 .personal = personal ? text_of(personal, call->arena) : NULL,
+                                 .then = then,
+                                 .said = said};
+    return deed;
+}
+
+void ledger_keep(struct ledger_call *call)
+{
+    call->page.keeps_typed = true;
+}
+
+const char *ledger_typed(struct ledger_call *call, const char *name)
+{
+    ledger_keep(call);
+    for (size_t i = 0; i < LEDGER_TYPED_MAX; i++) {
+        if (str_equal(call->place->typed[i].name, name)) {
+            return arena_strdup(call->arena, call->place->typed[i].text);
+        }
+    }
+    return "";
+}
+
+void ledger_ask(struct ledger_call *call, struct ledger_input input)
+{
+    const char *typed = ledger_typed(call, input.name);
+    input.text = typed[0] != '\0' ? typed : input.text;
+    call->page.input = input;
+}
+
+bool ledger_print(struct ledger_call *call, const char *label, const char *text)
+{
+    bool has_room = call->page.paper.n < LEDGER_PAPER_LINES_MAX;
+    if (has_room) {
+        call->lines[call->page.paper.n++] = (struct ledger_line){label, text};
+    }
+    return has_room;
+}
+
+/* ---- what ledgers ask ---- */
+
+json_t *ledger_open(struct ledger_call *call, int64_t op)
+{
+    if (call->keys == NULL) {
+        return NULL;
+    }
+    json_t *opened = NULL;
+    struct query *query = db_query(
+        call->store->db, "SELECT box FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i", op);
+    if (query_next(query)) {
+        size_t box_len = 0, len = 0;
+        char *plain = NULL;
+        const unsigned char *box = query_blob(query, 0, &box_len);
+        if (personal_open(call->keys, call->arena, box, box_len, &plain, &len) == OK) {
+            opened = json_loadb(plain, len, 0, NULL);
+        }
+        query_end(query);
+    }
+    return opened;
+}
+
+bool ledger_may(const struct ledger_call *call, enum right right, const char *grid)
+{
+    return member_may(
+        call->member->role, right,
+        &(struct right_matter){.is_of_station = true,
+                               .is_of_own_grid = member_has_grid(call->member, grid)});
+}
+
+const char *ledger_member_name(struct ledger_call *call, const char *id)
+{
+    struct member member;
+    return arena_strdup(call->arena, member_find(call->store, id, &member) ? member.name : id);
+}
+
+/* ---- making pages ---- */
+
+/* False: there is no content yet, or none of the member's station. */
+static bool begin(struct ledger_call *call, const struct ledger_asker *asker,
+                  const struct ledger_place *place, const char *station, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue(asker->store);
+    *call = (struct ledger_call){.store = asker->store,
+                                 .keys = asker->keys,
+                                 .member = asker->member,
+                                 .now = asker->now,
+                                 .lang = asker->lang,
+                                 .arena = arena,
+                                 .catalogue = catalogue,
+                                 .place = place};
+    /* Beside the most: a main button, and the note that there are more. */
+    call->parts = arena_array(arena, LEDGER_PARTS_MAX + LEDGER_CELLS_MAX + 2, sizeof *call->parts);
+    call->lines = arena_array(arena, LEDGER_PAPER_LINES_MAX, sizeof *call->lines);
+    call->page =
+        (struct ledger_page){.station = "",
+                             .path = "",
+                             .up = LEDGER_TO_DESK,
+                             .outline = {.title = LT(call, MSG_LEDGER_TITLE), .parts = call->parts},
+                             .paper.lines = call->lines};
+    for (size_t i = 0; i < LEDGER_ARGS_MAX; i++) {
+        call->args[i] = "";
+    }
+    if (catalogue == NULL || catalogue->stations_len == 0) {
+        return false;
+    }
+    if (asker->member->station[0] != '\0') {
+        station = asker->member->station;
+    } else if (catalogue_find_station(catalogue, station) == NULL) {
+        station = catalogue->stations[0].id;
+    }
+    call->station = call->page.station = arena_strdup(arena, station);
+    return catalogue_find_station(catalogue, station) != NULL;
+}
+
+static void show_all(struct ledger_call *call)
+{
+    const struct catalogue *catalogue = call->catalogue;
+    bool has_choice = call->member->station[0] == '\0' && call->keys != NULL;
+    for (size_t i = 0; has_choice && catalogue->stations_len > 1 && i < catalogue->stations_len;
+         i++) {
+        const struct station *station = &catalogue->stations[i];
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_TAB,
+                             .id = LP(call, "at.%s", station->id),
+                             .label = arena_strdup(call->arena, text_in(station->name, call->lang)),
+                             .state = str_equal(station->id, call->station) ? OUTLINE_CHOSEN
+                                                                            : OUTLINE_PLAIN,
+                             .go = LP(call, AT_STATION "%s", station->id)});
+    }
+    for (const struct mechanism *const *one = call->store->mechanisms; *one != NULL; one++) {
+        if ((*one)->ledger != NULL) {
+            (*one)->ledger->offer(call);
+        }
+    }
+}
+
+static const char *above(const char *path, struct arena *arena)
+{
+    const char *last = strrchr(path, '/');
+    return arena_strndup(arena, path, last != NULL ? (size_t)(last - path) : 0);
+}
+
+static bool show_one(struct ledger_call *call, const char *path)
+{
+    char *step = arena_strdup(call->arena, path);
+    const char *word = step;
+    for (size_t i = 0; i < LEDGER_ARGS_MAX && (step = strchr(step, '/')) != NULL; i++) {
+        *step++ = '\0';
+        call->args[i] = step;
+    }
+    call->page.path = path;
+    call->page.up = above(path, call->arena);
+    for (const struct mechanism *const *one = call->store->mechanisms; *one != NULL; one++) {
+        if ((*one)->ledger != NULL && str_equal((*one)->ledger->word, word)) {
+            return (*one)->ledger->show(call);
+        }
+    }
+    return false;
+}
+
+static void end_cut(struct ledger_call *call)
+{
+    call->parts[call->page.outline.n++] =
+        (struct outline_part){.tone = OUTLINE_CAUTION, .label = LT(call, MSG_LEDGER_TOO_MANY)};
+}
+
+static void make(struct ledger_call *call, const struct ledger_asker *asker,
+                 const struct ledger_place *place, struct arena *arena)
+{
+    bool is_choice = str_starts(place->path, AT_STATION);
+    const char *station = is_choice ? place->path + strlen(AT_STATION) : place->station;
+    const char *path = arena_strdup(arena, is_choice ? "" : place->path);
+    for (; begin(call, asker, place, station, arena); path = above(path, arena)) {
+        if (path[0] == '\0') {
+            show_all(call);
+        } else if (!show_one(call, path)) {
+            continue;
+        }
+        if (call->is_cut || call->lacks_columns) {
+            end_cut(call);
+        }
+        return;
+    }
+}
+
+struct ledger_page ledger_make(const struct ledger_asker *asker, const struct ledger_place *place,
+                               struct arena *arena)
+{
+    struct ledger_call call;
+    make(&call, asker, place, arena);
+    return call.page;
+}
+
+void ledger_answer(const struct ledger_asker *asker, const json_t *question, struct buf *out)
+{
+    struct arena arena = {0};
+    struct ledger_call call;
+    struct ledger_place *place = arena_alloc(&arena, sizeof *place);
+    ledger_place_take(question, place);
+    make(&call, asker, place, &arena);
+    if (!ledger_asker_knows(question, OUTLINE_CELL)) {
+        call.page.outline.n = older_parts(call.parts, call.page.outline.n, &arena);
+    }
+    buf_puts(out, "{\"page\":");
+    while (!ledger_page_put(&call.page, out)) {
+        if (call.page.outline.n <= 2) {
+            call.page.paper.title = NULL;
+        }
+        size_t all = call.page.outline.n;
+        call.page.outline.n /= 3;
+        drop_row(&call, call.parts[call.page.outline.n]);
+        for (size_t i = call.page.outline.n; all > 3 && i < all; i++) {
+            if (call.parts[i].kind == OUTLINE_MAIN) {
+                call.parts[call.page.outline.n++] = call.parts[i];
+            }
+        }
+        end_cut(&call);
+    }
+    buf_putc(out, '}');
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+void ledger_put_reminders(const struct ledger_asker *asker, const char *station, struct buf *out)
+{
+    static const struct ledger_place nowhere;
+    struct arena arena = {0};
+    struct ledger_call call;
+    bool is_there = begin(&call, asker, &nowhere, station, &arena);
+    for (const struct mechanism *const *one = asker->store->mechanisms; is_there && *one; one++) {
+        if ((*one)->ledger != NULL && (*one)->ledger->remind != NULL) {
+            (*one)->ledger->remind(&call);
+        }
+    }
+    buf_puts(out, ",\"reminders\":");
+    if (!ledger_page_put(&call.page, out)) {
+        buf_puts(out, "null");
+    }
+    arena_fini(&arena);
+}

@@ -1,0 +1,181 @@
+#include "core/spreadsheet/spreadsheet.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/parse/encoding.h"
+#include "core/parse/sign.h"
+#include "core/spreadsheet/gather.h"
+
+#define DIGITS "0123456789"
+
+/* ---- gathering ---- */
+
+struct placed {
+    size_t row, column;
+    struct cell cell;
+};
+
+void gather_fail(struct gather *gather, enum spreadsheet_result result)
+{
+    gather->result = gather->result == SPREADSHEET_READ ? result : gather->result;
+}
+
+const char *gather_text(struct gather *gather, const struct buf *text)
+{
+    char line[SPREADSHEET_TEXT_MAX + 6];
+    size_t len = 0;
+    for (size_t i = 0, bytes = 0; i < text->len && len < SPREADSHEET_TEXT_MAX; i += bytes) {
+        uint32_t point = utf8_next(text->data + i, text->len - i, &bytes);
+        if (point <= ' ' || sign_meant(point) == ' ') {
+            line[len] = ' ';
+            len += len > 0 && line[len - 1] != ' ';
+        } else if (!sign_is_unseen(point)) {
+            len += utf8_put(point, line + len);
+        }
+    }
+    line[len] = '\0';
+    utf8_strip_controls(line, false);
+    const char *first = line + strspn(line, " ");
+    for (len = strlen(first); len > 0 && first[len - 1] == ' ';) {
+        len--;
+    }
+    return len > 0 ? arena_strndup(gather->arena, first, len) : "";
+}
+
+void gather_cell(struct gather *gather, size_t row, size_t column, struct cell cell)
+{
+    struct placed placed = {row, column, cell};
+    if (cell.text[0] == '\0') {
+        return;
+    }
+    if (row >= SPREADSHEET_ROWS_MAX || column >= SPREADSHEET_COLUMNS_MAX ||
+        gather->laid + gather->cells.len / sizeof placed >= SPREADSHEET_CELLS_MAX) {
+        gather_fail(gather, SPREADSHEET_TOO_LARGE);
+        return;
+    }
+    gather->rows = row >= gather->rows ? row + 1 : gather->rows;
+    gather->columns = column >= gather->columns ? column + 1 : gather->columns;
+    buf_append(&gather->cells, &placed, sizeof placed);
+}
+
+void gather_lay_out(struct gather *gather, struct sheet *sheet)
+{
+    gather->laid += gather->rows * gather->columns;
+    if (gather->laid > SPREADSHEET_CELLS_MAX) {
+        gather_fail(gather, SPREADSHEET_TOO_LARGE);
+    }
+    if (gather->result == SPREADSHEET_READ) {
+        sheet->rows = gather->rows;
+        sheet->columns = gather->columns;
+        sheet->cells =
+            arena_array(gather->arena, sheet->rows * sheet->columns, sizeof *sheet->cells);
+        for (size_t at = 0; at < gather->cells.len; at += sizeof(struct placed)) {
+            struct placed placed;
+            memcpy(&placed, gather->cells.data + at, sizeof placed);
+            sheet->cells[placed.row * sheet->columns + placed.column] = placed.cell;
+        }
+    }
+    buf_clear(&gather->cells);
+    gather->rows = gather->columns = 0;
+}
+
+/* ---- files ---- */
+
+/* Some systems hand out a web page under the name of a spreadsheet. */
+static void read_text(struct gather *gather, const char *bytes, size_t len, struct workbook *book)
+{
+    struct encoding_text text;
+    enum encoding_result result = encoding_read(gather->arena, bytes, len, &text);
+    if (result != ENCODING_READ || memchr(text.text, '\0', text.len) != NULL) {
+        gather_fail(gather,
+                    result == ENCODING_DAMAGED ? SPREADSHEET_DAMAGED : SPREADSHEET_OTHER_FORMAT);
+        return;
+    }
+    size_t mark = text.len >= 3 && memcmp(text.text, ENCODING_BOM, 3) == 0 ? 3 : 0;
+    if (text.len > mark && text.text[mark] == '<') {
+        gather_fail(gather, SPREADSHEET_OTHER_FORMAT);
+        return;
+    }
+    csv_read(gather, text.text + mark, text.len - mark, book);
+}
+
+enum spreadsheet_result spreadsheet_read(const void *bytes, size_t len, struct arena *arena,
+                                         struct workbook *out)
+{
+    struct gather gather = {.arena = arena};
+    struct workbook book = {.sheets =
+                                arena_array(arena, SPREADSHEET_SHEETS_MAX, sizeof *book.sheets)};
+    if (len > SPREADSHEET_FILE_MAX) {
+        return SPREADSHEET_TOO_LARGE;
+    }
+    if (len >= 4 && memcmp(bytes, "PK\3\4", 4) == 0) {
+        xlsx_read(&gather, bytes, len, &book);
+    } else {
+        read_text(&gather, len > 0 ? arena_strndup(arena, bytes, len) : "", len, &book);
+    }
+    buf_fini(&gather.cells);
+    if (gather.result == SPREADSHEET_READ) {
+        *out = book;
+    }
+    return gather.result;
+}
+
+/* ---- cells ---- */
+
+struct cell sheet_cell(const struct sheet *sheet, size_t row, size_t column)
+{
+    struct cell cell = {0};
+    if (row < sheet->rows && column < sheet->columns) {
+        cell = sheet->cells[row * sheet->columns + column];
+    }
+    cell.text = cell.text != NULL ? cell.text : "";
+    return cell;
+}
+
+const char *sheet_cell_name(size_t row, size_t column, struct arena *arena)
+{
+    const char first[] = {column >= 26 ? (char)('A' + column / 26 - 1) : '\0', '\0'};
+    return arena_printf(arena, "%s%c%zu", first, (char)('A' + column % 26), row + 1);
+}
+
+/* Spreadsheets believe in 29 February 1900, so their count is right from day 61 on. */
+bool workbook_day(const struct workbook *book, const char *number, day_number *out)
+{
+    size_t whole = strspn(number, DIGITS);
+    const char *rest = number + whole + (number[whole] == '.');
+    if (whole == 0 || whole > 5 || rest[strspn(rest, DIGITS)] != '\0') {
+        return false;
+    }
+    day_number days = (day_number)strtol(number, NULL, 10);
+    *out =
+        days + day_of_date(book->is_1904 ? (struct date){1904, 1, 1} : (struct date){1899, 12, 30});
+    return book->is_1904 || days >= 61;
+}
+
+const char *spreadsheet_digits(const char *text, struct arena *arena, size_t *zeros)
+{
+    size_t whole = strspn(text, DIGITS);
+    const char *fraction = text + whole + (text[whole] == '.');
+    size_t places = strspn(fraction, DIGITS);
+    const char *end = fraction + places;
+    int64_t power = 0;
+    *zeros = 0;
+    if (whole == 0 ||
+        (*end != '\0' && ((*end != 'e' && *end != 'E') || (end[1] != '+' && text[whole] != '.') ||
+                          !str_to_int(end + 1 + (end[1] == '+'), 0, 30, &power)))) {
+        return text;
+    }
+    size_t taken = places < (size_t)power ? places : (size_t)power;
+    if (strspn(fraction + taken, "0") != places - taken) {
+        return text;
+    }
+    *zeros = (size_t)power - taken;
+    char *digits = arena_alloc(arena, whole + (size_t)power + 1);
+    memset(digits, '0', whole + (size_t)power);
+    memcpy(digits, text, whole);
+    memcpy(digits + whole, fraction, taken);
+    return digits;
+}

@@ -1,0 +1,69 @@
+/* Tables as offices keep them, xlsx or CSV, as rows of cells. What a file is, its bytes tell, not
+ * its name. Formulas give what was saved as their result; times and percentages are text, as
+ * in a CSV; dates stay numbers, for many have no format that tells. Any thread. */
+#ifndef CORE_SPREADSHEET_SPREADSHEET_H
+#define CORE_SPREADSHEET_SPREADSHEET_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/arena.h"
+#include "core/domain/calendar.h"
+
+enum {
+    SPREADSHEET_FILE_MAX = 4 * 1024 * 1024,      /* bytes */
+    SPREADSHEET_UNPACKED_MAX = 48 * 1024 * 1024, /* of all that is read of an xlsx */
+    SPREADSHEET_SHEETS_MAX = 64,
+    SPREADSHEET_ROWS_MAX = 12000,   /* of a sheet: none below it has anything */
+    SPREADSHEET_COLUMNS_MAX = 128,  /* likewise */
+    SPREADSHEET_CELLS_MAX = 600000, /* of all sheets, each to its last row and column */
+    SPREADSHEET_TEXT_MAX = 1000,    /* bytes of a cell; what is beyond is dropped */
+};
+
+struct cell {
+    const char *text; /* UTF-8 in one line, without blanks at its ends; never NULL */
+    bool is_number;   /* xlsx: it was saved as one, of which 15 digits are kept */
+    bool is_date;     /* … and its format shows it as a day */
+    bool is_merged;   /* it lies under another, whose text it has */
+};
+
+struct sheet {
+    const char *name; /* "" of a CSV */
+    bool is_hidden;   /* then its cells are not read */
+    size_t rows, columns;
+    struct cell *cells;
+    size_t hidden_rows; /* that have something; they are read as the others */
+    size_t unsaved;     /* formulas whose result was not saved, which are empty */
+};
+
+struct workbook {
+    struct sheet *sheets;
+    size_t n;
+    bool is_1904; /* days count from that year, as on old Macs */
+};
+
+enum spreadsheet_result {
+    SPREADSHEET_READ,
+    SPREADSHEET_OTHER_FORMAT, /* .xls, .et, .ods, a document, or locked with a password */
+    SPREADSHEET_DAMAGED,
+    SPREADSHEET_TOO_LARGE,
+};
+
+/* All of it lies in the arena. */
+enum spreadsheet_result spreadsheet_read(const void *bytes, size_t len, struct arena *arena,
+                                         struct workbook *out);
+
+/* From 0; an empty one outside the sheet. */
+struct cell sheet_cell(const struct sheet *sheet, size_t row, size_t column);
+/* C17 */
+const char *sheet_cell_name(size_t row, size_t column, struct arena *arena);
+
+/* The day that a spreadsheet means by a number, whose time of day is dropped. False: it is no
+ * number, or one before March 1900. */
+bool workbook_day(const struct workbook *book, const char *number, day_number *out);
+/* 1.3800000001E+10 and 301.0 as their digits, in the arena; anything else as it is. *zeros: how
+ * many at its end were not written, and may have been other digits. */
+const char *spreadsheet_digits(const char *text, struct arena *arena, size_t *zeros);
+
+#endif

@@ -1,0 +1,379 @@
+/* xlsx: XML parts in a zip file, each parsed while it is unpacked. */
+#include <stdlib.h>
+#include <string.h>
+
+#include <expat.h>
+#include <zip.h>
+
+#include "base/str.h"
+#include "core/spreadsheet/gather.h"
+#include "core/spreadsheet/shown.h"
+
+enum { DEPTH_MAX = 64, FORMATS_MAX = 1024, STYLES_MAX = 65536 };
+
+struct span {
+    size_t top, left, bottom, right;
+};
+
+struct xlsx {
+    struct gather *gather;
+    struct workbook *book;
+    zip_t *zip;
+    size_t unpacked; /* bytes so far */
+    size_t covered;  /* cells under merged ones so far */
+    const char *ids[SPREADSHEET_SHEETS_MAX], *parts[SPREADSHEET_SHEETS_MAX]; /* of the sheets */
+    const char *strings_part, *styles_part;
+    uint8_t formats[FORMATS_MAX]; /* enum shown, by a format's id */
+    struct buf styles;            /* enum shown in a byte, by the number that cells name */
+    bool is_in_formats, is_in_styles;
+    struct buf strings; /* const char *: those that cells share */
+    struct buf spans;   /* struct span: the merged cells of the sheet being read */
+    /* the part being read */
+    void (*begin)(struct xlsx *x, const char *name, const char **attributes);
+    void (*end)(struct xlsx *x, const char *name);
+    int depth;
+    bool is_text, is_phonetic;
+    struct buf text;
+    size_t row, column, next_row;
+    char type[16];
+    enum shown shown;
+    struct sheet *sheet;
+    bool is_hidden_row, is_formula;
+};
+
+/* ---- XML, whatever its prefixes are ---- */
+
+static const char *local(const char *name)
+{
+    const char *colon = strrchr(name, ':');
+    return colon != NULL ? colon + 1 : name;
+}
+
+static const char *attribute(const char **attributes, const char *name)
+{
+    for (; *attributes != NULL; attributes += 2) {
+        if (str_equal(local(attributes[0]), name)) {
+            return attributes[1];
+        }
+    }
+    return "";
+}
+
+static bool is_true(const char *value)
+{
+    return str_equal(value, "1") || str_equal(value, "true");
+}
+
+static void on_begin(void *ctx, const char *name, const char **attributes)
+{
+    struct xlsx *x = ctx;
+    name = local(name);
+    if (++x->depth > DEPTH_MAX) {
+        gather_fail(x->gather, SPREADSHEET_DAMAGED);
+    }
+    x->is_phonetic = x->is_phonetic || str_equal(name, "rPh");
+    x->is_text = !x->is_phonetic && (str_equal(name, "t") || str_equal(name, "v"));
+    if (x->begin != NULL) {
+        x->begin(x, name, attributes);
+    }
+}
+
+static void on_end(void *ctx, const char *name)
+{
+    struct xlsx *x = ctx;
+    name = local(name);
+    x->depth--;
+    x->is_phonetic = x->is_phonetic && !str_equal(name, "rPh");
+    x->is_text = false;
+    if (x->end != NULL) {
+        x->end(x, name);
+    }
+}
+
+static void on_text(void *ctx, const char *text, int len)
+{
+    struct xlsx *x = ctx;
+    if (x->is_text && x->text.len <= SPREADSHEET_TEXT_MAX) {
+        buf_append(&x->text, text, (size_t)len);
+    }
+}
+
+/* No spreadsheet writes one, and its entities could grow without bounds. */
+static void on_doctype(void *ctx, const char *name, const char *system, const char *public,
+                       int has_subset)
+{
+    (void)name;
+    (void)system;
+    (void)public;
+    (void)has_subset;
+    gather_fail(((struct xlsx *)ctx)->gather, SPREADSHEET_DAMAGED);
+}
+
+static void read_part(struct xlsx *x, const char *name)
+{
+    char chunk[16 * 1024];
+    struct gather *gather = x->gather;
+    zip_file_t *file = name != NULL ? zip_fopen(x->zip, name, ZIP_FL_NOCASE) : NULL;
+    XML_Parser parser = file != NULL ? XML_ParserCreate(NULL) : NULL;
+    if (parser == NULL) {
+        gather_fail(gather, SPREADSHEET_DAMAGED);
+    } else {
+        XML_SetUserData(parser, x);
+        XML_SetElementHandler(parser, on_begin, on_end);
+        XML_SetCharacterDataHandler(parser, on_text);
+        XML_SetStartDoctypeDeclHandler(parser, on_doctype);
+    }
+    for (zip_int64_t len = 1; len > 0 && gather->result == SPREADSHEET_READ;) {
+        len = zip_fread(file, chunk, sizeof chunk);
+        x->unpacked += len > 0 ? (size_t)len : 0;
+        if (x->unpacked > SPREADSHEET_UNPACKED_MAX) {
+            gather_fail(gather, SPREADSHEET_TOO_LARGE);
+        } else if (len < 0 || XML_Parse(parser, chunk, (int)len, len == 0) != XML_STATUS_OK) {
+            gather_fail(gather, SPREADSHEET_DAMAGED);
+        }
+    }
+    XML_ParserFree(parser);
+    if (file != NULL) {
+        zip_fclose(file);
+    }
+}
+
+/* Excel writes a carriage return as _x000D_. */
+static const char *take_text(struct xlsx *x)
+{
+    for (char *at = x->text.data; at != NULL && (at = strstr(at, "_x000D_")) != NULL;) {
+        memset(at, ' ', strlen("_x000D_"));
+    }
+    const char *text = gather_text(x->gather, &x->text);
+    buf_clear(&x->text);
+    return text;
+}
+
+/* ---- the workbook ---- */
+
+static void begin_in_book(struct xlsx *x, const char *name, const char **attributes)
+{
+    struct workbook *book = x->book;
+    if (str_equal(name, "workbookPr")) {
+        book->is_1904 = book->is_1904 || is_true(attribute(attributes, "date1904"));
+    } else if (str_equal(name, "sheet") && book->n == SPREADSHEET_SHEETS_MAX) {
+        gather_fail(x->gather, SPREADSHEET_TOO_LARGE);
+    } else if (str_equal(name, "sheet")) {
+        const char *state = attribute(attributes, "state");
+        buf_clear(&x->text);
+        buf_puts(&x->text, attribute(attributes, "name"));
+        x->ids[book->n] = arena_strdup(x->gather->arena, attribute(attributes, "id"));
+        book->sheets[book->n++] = (struct sheet){
+            .name = take_text(x), .is_hidden = state[0] != '\0' && !str_equal(state, "visible")};
+    }
+}
+
+static const char *part_named(struct xlsx *x, const char *target)
+{
+    return target[0] == '/' ? arena_strdup(x->gather->arena, target + 1)
+                            : arena_printf(x->gather->arena, "xl/%s", target);
+}
+
+static void begin_in_relations(struct xlsx *x, const char *name, const char **attributes)
+{
+    const char *target = attribute(attributes, "Target");
+    if (!str_equal(name, "Relationship") || strlen(target) > SPREADSHEET_TEXT_MAX) {
+        return;
+    }
+    if (x->strings_part == NULL && strstr(attribute(attributes, "Type"), "/sharedStrings")) {
+        x->strings_part = part_named(x, target);
+    }
+    if (x->styles_part == NULL && strstr(attribute(attributes, "Type"), "/styles") &&
+        !strstr(attribute(attributes, "Type"), "/stylesWith")) {
+        x->styles_part = part_named(x, target);
+    }
+    for (size_t i = 0; i < x->book->n; i++) {
+        if (x->parts[i] == NULL && str_equal(x->ids[i], attribute(attributes, "Id"))) {
+            x->parts[i] = part_named(x, target);
+        }
+    }
+}
+
+static void end_in_strings(struct xlsx *x, const char *name)
+{
+    if (str_equal(name, "si") && x->strings.len / sizeof(char *) >= SPREADSHEET_CELLS_MAX) {
+        gather_fail(x->gather, SPREADSHEET_TOO_LARGE);
+    } else if (str_equal(name, "si")) {
+        const char *text = take_text(x);
+        buf_append(&x->strings, (const void *)&text, sizeof text);
+    }
+}
+
+/* Conditional formats and named styles have elements of the same names. */
+static void begin_in_styles(struct xlsx *x, const char *name, const char **attributes)
+{
+    int64_t id = 0;
+    bool has_id = str_to_int(attribute(attributes, "numFmtId"), 0, FORMATS_MAX - 1, &id);
+    if (x->depth == 2) {
+        x->is_in_formats = str_equal(name, "numFmts");
+        x->is_in_styles = str_equal(name, "cellXfs");
+    } else if (x->is_in_formats && has_id && str_equal(name, "numFmt")) {
+        x->formats[id] = (uint8_t)shown_by_code(attribute(attributes, "formatCode"));
+    } else if (x->is_in_styles && str_equal(name, "xf") && x->styles.len < STYLES_MAX) {
+        buf_putc(&x->styles, (char)(has_id ? x->formats[id] : SHOWN_PLAIN));
+    }
+}
+
+static void read_styles(struct xlsx *x)
+{
+    for (int id = 0; id < FORMATS_MAX; id++) {
+        x->formats[id] = (uint8_t)shown_by_id(id);
+    }
+    x->begin = begin_in_styles;
+    if (x->styles_part != NULL && zip_name_locate(x->zip, x->styles_part, ZIP_FL_NOCASE) >= 0) {
+        read_part(x, x->styles_part);
+    }
+}
+
+/* ---- a sheet ---- */
+
+/* C17; returns what follows it, or NULL. */
+static const char *take_place(const char *at, size_t *row, size_t *column)
+{
+    size_t letters = strspn(at, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    size_t digits = strspn(at + letters, "0123456789"), n = 0;
+    if (letters == 0 || letters > 3 || digits == 0 || digits > 7 || at[letters] == '0') {
+        return NULL;
+    }
+    for (size_t i = 0; i < letters; i++) {
+        n = n * 26 + (size_t)(at[i] - 'A' + 1);
+    }
+    *column = n - 1;
+    *row = strtoul(at + letters, NULL, 10) - 1;
+    return at + letters + digits;
+}
+
+/* Rows and cells need not say where they are: then they follow the one before. */
+static void begin_in_sheet(struct xlsx *x, const char *name, const char **attributes)
+{
+    const char *place = attribute(attributes, "r");
+    int64_t number = 0;
+    struct span span;
+    if (str_equal(name, "row")) {
+        x->row = str_to_int(place, 1, INT32_MAX, &number) ? (size_t)number - 1 : x->next_row;
+        x->next_row = x->row + 1;
+        x->column = 0;
+        x->is_hidden_row = is_true(attribute(attributes, "hidden"));
+    } else if (str_equal(name, "f")) {
+        x->is_formula = true;
+    } else if (str_equal(name, "c")) {
+        if (place[0] != '\0' && take_place(place, &x->row, &x->column) == NULL) {
+            gather_fail(x->gather, SPREADSHEET_DAMAGED);
+        }
+        str_copy(x->type, sizeof x->type, attribute(attributes, "t"));
+        x->shown = str_to_int(attribute(attributes, "s"), 0, (int64_t)x->styles.len - 1, &number)
+                       ? (enum shown)x->styles.data[number]
+                       : SHOWN_PLAIN;
+        x->is_formula = false;
+        buf_clear(&x->text);
+    } else if (str_equal(name, "mergeCell")) {
+        const char *rest = take_place(attribute(attributes, "ref"), &span.top, &span.left);
+        if (rest != NULL && *rest == ':' && take_place(rest + 1, &span.bottom, &span.right)) {
+            buf_append(&x->spans, &span, sizeof span);
+        }
+    }
+}
+
+static void end_in_sheet(struct xlsx *x, const char *name)
+{
+    if (!str_equal(name, "c")) {
+        return;
+    }
+    struct cell cell = {.text = take_text(x),
+                        .is_number = x->type[0] == '\0' || str_equal(x->type, "n")};
+    int64_t index = 0;
+    if (str_equal(x->type, "s") && cell.text[0] != '\0') {
+        if (!str_to_int(cell.text, 0, (int64_t)(x->strings.len / sizeof(char *)) - 1, &index)) {
+            gather_fail(x->gather, SPREADSHEET_DAMAGED);
+            return;
+        }
+        memcpy((void *)&cell.text, x->strings.data + (size_t)index * sizeof(char *),
+               sizeof cell.text);
+    }
+    if (cell.text[0] != '\0') {
+        x->sheet->hidden_rows += x->is_hidden_row;
+        x->is_hidden_row = false;
+    } else {
+        x->sheet->unsaved += x->is_formula && cell.is_number;
+    }
+    gather_cell(x->gather, x->row, x->column++, shown_cell(cell, x->shown, x->gather->arena));
+}
+
+static void fill_merged(struct xlsx *x, struct sheet *sheet, struct span span)
+{
+    struct cell first = sheet_cell(sheet, span.top, span.left);
+    for (size_t row = span.top; row <= span.bottom && row < sheet->rows; row++) {
+        x->covered++;
+        for (size_t at = span.left; at <= span.right && at < sheet->columns; at++) {
+            first.is_merged = row != span.top || at != span.left;
+            sheet->cells[row * sheet->columns + at] = first;
+            x->covered++;
+        }
+    }
+    if (x->covered > 2 * (size_t)SPREADSHEET_CELLS_MAX) {
+        gather_fail(x->gather, SPREADSHEET_DAMAGED); /* they lie upon each other */
+    }
+}
+
+static void read_sheet(struct xlsx *x, const char *part, struct sheet *sheet)
+{
+    x->row = x->column = x->next_row = 0;
+    x->sheet = sheet;
+    buf_clear(&x->spans);
+    read_part(x, part);
+    gather_lay_out(x->gather, sheet);
+    for (size_t at = 0; at < x->spans.len && x->gather->result == SPREADSHEET_READ;
+         at += sizeof(struct span)) {
+        struct span span;
+        memcpy(&span, x->spans.data + at, sizeof span);
+        fill_merged(x, sheet, span);
+    }
+}
+
+static void read_parts(struct xlsx *x)
+{
+    if (zip_name_locate(x->zip, "xl/workbook.xml", ZIP_FL_NOCASE) < 0) {
+        gather_fail(x->gather, SPREADSHEET_OTHER_FORMAT);
+    }
+    x->begin = begin_in_book;
+    read_part(x, "xl/workbook.xml");
+    x->begin = begin_in_relations;
+    read_part(x, "xl/_rels/workbook.xml.rels");
+    read_styles(x);
+    x->begin = NULL;
+    x->end = end_in_strings;
+    buf_clear(&x->text);
+    if (x->strings_part != NULL) {
+        read_part(x, x->strings_part);
+    }
+    x->begin = begin_in_sheet;
+    x->end = end_in_sheet;
+    for (size_t i = 0; i < x->book->n; i++) {
+        if (!x->book->sheets[i].is_hidden) {
+            read_sheet(x, x->parts[i], &x->book->sheets[i]);
+        }
+    }
+}
+
+void xlsx_read(struct gather *gather, const void *bytes, size_t len, struct workbook *book)
+{
+    struct xlsx x = {.gather = gather, .book = book};
+    zip_source_t *source = zip_source_buffer_create(bytes, len, 0, NULL);
+    x.zip = source != NULL ? zip_open_from_source(source, ZIP_RDONLY, NULL) : NULL;
+    if (x.zip == NULL) {
+        zip_source_free(source);
+        gather_fail(gather, SPREADSHEET_DAMAGED);
+        return;
+    }
+    read_parts(&x);
+    zip_discard(x.zip);
+    buf_wipe(&x.text);
+    buf_fini(&x.strings);
+    buf_fini(&x.styles);
+    buf_fini(&x.spans);
+}

@@ -1,3 +1,0 @@
-yizhan_library(db
-  SOURCES db.c
-  LINKS base PkgConfig::SQLITE)

@@ -1,1 +1,0 @@
-yizhan_library(domain LINKS base)

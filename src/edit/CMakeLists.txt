@@ -1,1 +1,0 @@
-yizhan_library(edit LINKS content lang domain base PkgConfig::JANSSON)

@@ -1,1 +1,0 @@
-yizhan_library(face SOURCES faces.c LINKS base)

@@ -1,0 +1,443 @@
+/* Booking: verdicts, and their effects on sessions, pools and bookings. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/turn.h"
+#include "core/staff/member.h"
+#include "features/booking/places.h"
+
+enum { RECENT_S = 10 * MINUTE_S, NEXT_DAYS = 35, LATE_S = HOUR_S };
+
+/* ---- book ---- */
+
+static const unsigned char *contact_of(const struct application *a)
+{
+    return a->envelope != NULL && a->envelope->has_contact ? a->envelope->contact : NULL;
+}
+
+/* No more than the rule needs to know. A kiosk forgets a contact when the hub has it; what it
+ * cannot tell any more does not count there, the hub still can. */
+static int32_t recent_of_kiosk(struct application *a, const struct booking_facts *facts)
+{
+    if (facts->by_staff || facts->has_contact || facts->limits.per_kiosk_10_min <= 0) {
+        return 0;
+    }
+    return (int32_t)db_int(
+        a->store->db, 0,
+        "SELECT count(*) FROM (SELECT 1 FROM booking b JOIN op o ON o.n = b.op"
+        " LEFT JOIN envelope e ON e.op = b.op WHERE b.kiosk = ?1"
+        " AND b.created_at > ?2 AND b.created_at <= ?3 AND b.state <> 'refused'"
+        " AND b.ticket <> ?6 AND o.body ->> 'lead' IS NULL"
+        " AND b.helper = '' AND (e.op IS NULL OR"
+        "  (e.contact IS NULL AND e.box IS NOT NULL AND (?4 <> 0 OR o.acked = 0)))"
+        " LIMIT ?5)",
+        "siiiis", a->op->kiosk, a->judged_at - RECENT_S, a->judged_at, (int64_t)is_hub(a->store),
+        (int64_t)facts->limits.per_kiosk_10_min, a->body.lead);
+}
+
+/* By the rule itself: what is offered to somebody must be there when they take it. */
+static bool has_room(struct application *a, const char *id)
+{
+    struct booking_facts facts;
+    return booking_gather(a, id, contact_of(a), &facts) &&
+           booking_judge(&facts, a->body.seats, a->judged_at).code == VERDICT_ACCEPTED;
+}
+
+/* The next session of the same series with room for the party, for who found this one full. */
+static void find_next(struct application *a, const struct session_plan *full)
+{
+    const struct bookable *bookable = &full->series->bookable;
+    struct session_ref ref;
+    if (!session_id_parse(a->body.session, &ref)) {
+        return;
+    }
+    for (day_number day = ref.day + 1; day <= ref.day + NEXT_DAYS; day++) {
+        char id[CONTENT_ID_SIZE];
+        session_id_make(bookable->id, day, ref.start_s, id);
+        if (has_room(a, id)) {
+            str_copy(a->verdict.next, sizeof a->verdict.next, id);
+            return;
+        }
+    }
+}
+
+/* Somebody of the staff in force stands beside the visitor; the kiosk has seen the badge. */
+static bool is_helped(struct application *a)
+{
+    const struct staff *helper =
+        a->body.helper[0] != '\0'
+            ? catalogue_find_staff(store_catalogue_locked(a->store), a->body.helper)
+            : NULL;
+    struct member member;
+    return helper != NULL ? !helper->is_retired
+                          : a->body.helper[0] != '\0' &&
+                                member_find(a->store, a->body.helper, &member) && member.is_active;
+}
+
+/* Who came without a booking is let in by the same op that gives them a place. */
+static bool is_let_in(const struct application *a)
+{
+    return row_int(a->body.json, "there") != 0;
+}
+
+static void book_judge(struct application *a)
+{
+    struct booking_facts facts = {.has_clock = a->has_clock,
+                                  .by_staff = a->context->by_staff || is_helped(a),
+                                  .is_there = is_let_in(a),
+                                  .is_sharer = facts_is_sharer(a),
+                                  .limits = store_catalogue_locked(a->store)->limits};
+    struct session_plan session;
+    /* Only what its owner accepted stands drawn on a kiosk's pool, and that comes recorded; the hub
+     * judges anything else on its own pool. */
+    const char *pool = is_hub(a->store) ? "hub" : a->body.pool;
+    facts.is_drawn_on_hub = str_equal(pool, "hub");
+    facts.owns_pool = is_hub(a->store) || str_equal(pool, a->op->kiosk);
+    facts.session_exists = session_lookup(a->store, a->body.session, &session);
+    if (facts.session_exists) {
+        booking_facts_of_session(&session.series->bookable, session.starts_at, session.ends_at,
+                                 &facts);
+        facts.is_withdrawn = session.is_withdrawn;
+        a->has_session = facts_gather_pool(a, a->body.session, &session, pool, &facts);
+        facts_gather_contact(a, contact_of(a), a->body.session,
+                             &facts); /* before what it decides about */
+        facts.kiosk_recent = recent_of_kiosk(a, &facts);
+        slots_gather(a, &session, &facts);
+    }
+    a->verdict = booking_judge(&facts, a->body.seats, a->judged_at);
+    a->verdict.judged_at = a->judged_at;
+    if (facts.is_there && !facts.by_staff) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
+    }
+    if (a->verdict.code == VERDICT_ACCEPTED) {
+        str_copy(a->verdict.pool, sizeof a->verdict.pool, pool);
+    }
+    if (a->verdict.code == VERDICT_REFUSED && a->verdict.reason == REASON_FULL &&
+        a->body.slots <= 1) {
+        find_next(a, &session);
+    }
+}
+
+static enum booking_state state_of(const struct verdict *verdict)
+{
+    switch (verdict->code) {
+    case VERDICT_ACCEPTED:
+        return BOOKING_BOOKED;
+    case VERDICT_WAITING:
+        return BOOKING_WAITING;
+    default:
+        return BOOKING_PROVISIONAL;
+    }
+}
+
+/* A promise for a session that the content in force does not have any more: when it was to be the
+ * op says, or, where an older terminal made it, the hours that its series has now. How long it was
+ * to last nobody needs. */
+static bool plan_as_promised(struct application *a, struct session_ref *ref,
+                             struct session_plan *out)
+{
+    instant starts_at = row_int(a->body.json, "starts_at");
+    if (!session_id_parse(a->body.session, ref)) {
+        return false;
+    }
+    const struct series *series =
+        catalogue_find_bookable(store_catalogue_locked(a->store), ref->bookable);
+    if (starts_at == 0 && series != NULL) {
+        starts_at =
+            instant_of_day(ref->day, ref->start_s >= 0 ? ref->start_s : series->bookable.starts_s);
+    }
+    *out = (struct session_plan){
+        .starts_at = starts_at, .ends_at = starts_at + HOUR_S, .is_withdrawn = true};
+    return starts_at != 0;
+}
+
+static void let_in(struct application *a)
+{
+    struct booking_row row;
+    if (is_let_in(a) && booking_read(a, a->body.ticket, &row) &&
+        row.facts.state == BOOKING_BOOKED) {
+        booking_move(a, a->body.ticket, &row, BOOKING_CHECKED_IN);
+        ticket_event_add(a, a->body.ticket, "check_in", "");
+    }
+}
+
+static void insert(struct application *a, const char *programme, const struct session_plan *session,
+                   const char *pool, enum booking_state state)
+{
+    char purpose[CONTENT_ID_SIZE];
+    int64_t guests = row_int(a->body.json, "guests");
+    if (!take_text(a->body.json, "purpose", purpose, sizeof purpose)) {
+        purpose[0] = '\0';
+    }
+    db_run(a->store->db,
+           "INSERT INTO booking(op, ticket, kiosk, programme, session, starts_at, ends_at, seats,"
+           " pool, state, created_at, helper, is_sharer, guests, purpose)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15)",
+           "issssiiissisiis", a->n, a->body.ticket, a->op->kiosk, programme, a->body.session,
+           session->starts_at, session->ends_at, (int64_t)a->body.seats, pool,
+           booking_state_word(state), a->judged_at, a->body.helper, (int64_t)facts_is_sharer(a),
+           guests > 0 && guests <= INT32_MAX ? guests : 0, purpose);
+}
+
+/* Most have none, and need not be read again. */
+static bool has_extent(struct application *a)
+{
+    struct session_plan plan;
+    return a->body.slots > 1 ||
+           (session_lookup(a->store, a->body.session, &plan) && plan.series->bookable.turn_s > 0);
+}
+
+static void draw(struct application *a, const char *pool)
+{
+    struct booking_row row;
+    pool_draw(a, a->body.session, pool, a->body.seats, a->body.ticket);
+    if (is_hub(a->store) && has_extent(a) && booking_read(a, a->body.ticket, &row)) {
+        extent_take(a, a->body.ticket, &row);
+    }
+}
+
+static void book_effect(struct application *a)
+{
+    struct session_plan session;
+    struct session_ref ref;
+    enum booking_state state = state_of(&a->verdict);
+    const char *pool = a->verdict.pool[0] != '\0' ? a->verdict.pool : a->body.pool;
+    bool is_there = session_lookup(a->store, a->body.session, &session);
+    if (!is_there && !plan_as_promised(a, &ref, &session)) {
+        staff_add(a, "excess", a->body.ticket, "unknown_session");
+        a->verdict.code = VERDICT_PARKED;
+        return;
+    }
+    if (!is_there &&
+        db_int(a->store->db, 0, "SELECT 1 FROM session WHERE id = ?1", "s", a->body.session) == 0) {
+        state = BOOKING_CANCELLED; /* there are no places to draw on */
+    } else if (is_there && is_hub(a->store) && !a->has_session) {
+        session_ensure(a->store, a->body.session, &session);
+    }
+    if (is_there && !slots_add(a, &session)) {
+        session.is_withdrawn = true;
+    }
+    insert(a, is_there ? session.series->id : ref.bookable, &session, pool, state);
+    a->over_at = session.ends_at;
+    if (state == BOOKING_BOOKED && (is_hub(a->store) || str_equal(pool, a->op->kiosk))) {
+        draw(a, pool);
+    }
+    if (state == BOOKING_WAITING && is_hub(a->store)) {
+        db_run(a->store->db,
+               "UPDATE session SET waiting_seats = waiting_seats + ?2,"
+               " waiting_parties = waiting_parties + 1 WHERE id = ?1",
+               "si", a->body.session, (int64_t)a->body.seats);
+        pool_recall(a, a->body.session);
+        if (a->context->recorded != NULL) {
+            session_promote_later(a, a->body.session); /* a restored hub may have room by now */
+        }
+    }
+    if (state == BOOKING_BOOKED && is_hub(a->store) && session.ends_at <= a->context->arrived_at) {
+        /* Absent, unless its check-in is on its way behind it. */
+        due_set(a->store, "miss", a->body.session, a->context->arrived_at + LATE_S);
+    }
+    if (is_hub(a->store)) {
+        change_late_booking(a, &session);
+    }
+    let_in(a);
+    feed_mark(a->store, "session", a->body.session);
+}
+
+/* ---- moves of a booking ---- */
+
+static bool takes_place(enum booking_state state)
+{
+    return state == BOOKING_BOOKED || state == BOOKING_CHECKED_IN;
+}
+
+void booking_move(struct application *a, const char *ticket, const struct booking_row *row,
+                  enum booking_state to)
+{
+    struct db *db = a->store->db;
+    enum booking_state from = row->facts.state;
+    db_run(db, "UPDATE booking SET state = ?2, is_offered = 0, answer_by = 0 WHERE ticket = ?1",
+           "ss", ticket, booking_state_word(to));
+    if ((from == BOOKING_WAITING) != (to == BOOKING_WAITING)) {
+        int64_t parties = to == BOOKING_WAITING ? 1 : -1;
+        db_run(db,
+               "UPDATE session SET waiting_seats = waiting_seats + ?2,"
+               " waiting_parties = waiting_parties + ?3 WHERE id = ?1",
+               "sii", row->session, parties * row->seats, parties);
+    }
+    if (takes_place(from) && !takes_place(to)) {
+        pool_give_up(a, row->session, row->seats);
+        extent_give_up(a, ticket, row);
+    } else if (!takes_place(from) && takes_place(to)) {
+        pool_draw(a, row->session, "hub", row->seats, ticket);
+        extent_take(a, ticket, row);
+    }
+    feed_mark(a->store, "session", row->session);
+}
+
+void booking_settle(struct application *a, struct verdict verdict)
+{
+    a->verdict = verdict;
+    a->verdict.judged_at = a->judged_at;
+    if (!is_hub(a->store) && verdict.code == VERDICT_ACCEPTED) {
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
+    }
+}
+
+static void cancel_judge(struct application *a)
+{
+    struct booking_row row;
+    struct session_plan plan;
+    facts_aim_at_date(a);
+    bool is_known = booking_read(a, a->body.ticket, &row);
+    bool is_collected =
+        is_known && session_lookup(a->store, row.session, &plan) && plan.series->is_collected;
+    if (is_known && is_hub(a->store) &&
+        (last_word_was_before_absence(a, &row) || change_has_called_off(a, a->body.ticket))) {
+        row.facts.state = BOOKING_BOOKED; /* who does not want it is not called back either */
+    }
+    if (is_known &&
+        booking_may_leave(row.facts.state, is_collected, row.facts.starts_at, a->judged_at) &&
+        !last_word_is_later(a, OP_CHECK_IN)) {
+        row.facts.state = BOOKING_BOOKED;
+    }
+    if (!move_settle_proof(a, is_known)) {
+        booking_settle(a, booking_judge_cancel(&row.facts, a->judged_at));
+        if (is_hub(a->store) && last_word_is_to_come(a)) {
+            verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
+        }
+        if (a->verdict.code == VERDICT_ACCEPTED) {
+            promote_waiting(a, row.session);
+        }
+    }
+}
+
+static void cancel_effect(struct application *a)
+{
+    struct booking_row row;
+    facts_aim_at_date(a);
+    if (!is_hub(a->store) || !booking_read(a, a->body.ticket, &row)) {
+        return;
+    }
+    booking_move(a, a->body.ticket, &row, BOOKING_CANCELLED);
+    ticket_event_add(a, a->body.ticket, "cancel", "");
+    promote_effect(a, row.session);
+}
+
+/* ---- its tickets ---- */
+
+static bool put_booking(struct store *store, const char *ticket, struct buf *out)
+{
+    struct query *query = db_query(
+        store->db,
+        "SELECT programme, session, starts_at, ends_at, seats, state, created_at,"
+        " CASE WHEN state = 'waiting' THEN (SELECT count(*) FROM booking w WHERE w.session = b.session"
+        "  AND w.state = 'waiting' AND w.op <= b.op) ELSE 0 END,"
+        " is_offered, answer_by, CASE WHEN state IN('booked','checked_in') THEN turn_s ELSE -1 END,"
+        " guests, purpose FROM booking b WHERE ticket = ?1",
+        "s", ticket);
+    if (!query_next(query)) {
+        return false;
+    }
+    put_text(out, "programme", query_text(query, 0));
+    put_text(out, "session", query_text(query, 1));
+    put_int(out, "starts_at", query_int(query, 2));
+    put_int(out, "ends_at", query_int(query, 3));
+    put_int(out, "seats", query_int(query, 4));
+    put_text(out, "state", query_text(query, 5));
+    put_int(out, "created_at", query_int(query, 6));
+    put_int(out, "place", query_int(query, 7));
+    if (query_int(query, 8) != 0) {
+        put_int(out, "is_offered", 1);
+        put_int(out, "answer_by", booking_until(query_int(query, 9), query_int(query, 2)));
+    }
+    if (query_int(query, 10) != TURN_NONE) {
+        put_int(out, "turn_at", query_int(query, 2) + query_int(query, 10));
+    }
+    if (query_int(query, 11) != 0 || query_text(query, 12)[0] != '\0') {
+        put_int(out, "guests", query_int(query, 11));
+        put_text(out, "purpose", query_text(query, 12));
+    }
+    const struct series *series =
+        catalogue_find_series(store_catalogue_locked(store), query_text(query, 0));
+    query_end(query);
+    if (series != NULL && series->is_collected && is_hub(store)) {
+        collect_put_named(store, ticket, out);
+    }
+    return true;
+}
+
+static void merge_booking(struct store *store, const char *ticket, const struct json_t *body)
+{
+    if (booking_state_parse(row_text(body, "state")) >= 0) {
+        db_run(store->db,
+               "UPDATE booking SET state = ?2, starts_at = ?3, ends_at = ?4, session = ?5,"
+               " seats = ?6, is_offered = ?7, answer_by = ?8,"
+               " turn_s = CASE ?9 WHEN 0 THEN -1 ELSE ?9 - ?3 END WHERE ticket = ?1",
+               "ssiisiiii", ticket, row_text(body, "state"), row_int(body, "starts_at"),
+               row_int(body, "ends_at"), row_text(body, "session"), row_int(body, "seats"),
+               row_int(body, "is_offered"), row_int(body, "answer_by"), row_int(body, "turn_at"));
+    }
+}
+
+/* Also what it was changed to since: that comes anew. A series' sessions are of one length. */
+static void reset_booking(struct store *store, int64_t op)
+{
+    db_run(store->db,
+           "UPDATE booking AS b SET state = 'provisional', session = o.body ->> 'session',"
+           " seats = o.body ->> 'seats', starts_at = w.at, ends_at = b.ends_at - b.starts_at + w.at"
+           " FROM op o, (SELECT c.op AS n, CASE WHEN c.session = p.body ->> 'session'"
+           "  THEN c.starts_at ELSE coalesce(p.body ->> 'starts_at', c.starts_at) END AS at"
+           "  FROM booking c JOIN op p ON p.n = c.op WHERE c.op = ?1) w"
+           " WHERE b.op = ?1 AND o.n = b.op AND w.n = b.op",
+           "i", op);
+}
+
+/* Only as long as it stands as it was made: later moves came with the ticket's own row. */
+static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    bool is_refused = verdict->code == VERDICT_REFUSED || verdict->code == VERDICT_PARKED;
+    enum booking_state state = is_refused ? BOOKING_REFUSED : state_of(verdict);
+    db_run(store->db,
+           "UPDATE booking SET state = ?2, pool = CASE WHEN ?3 = '' THEN pool ELSE ?3 END"
+           " WHERE op = ?1 AND state IN('provisional','waiting')",
+           "iss", op, booking_state_word(state), verdict->pool);
+    db_run(store->db,
+           "UPDATE booking SET turn_s = ?2 - starts_at WHERE op = ?1 AND turn_s < 0"
+           " AND ?2 >= starts_at AND ?2 < ends_at",
+           "ii", op, verdict->turn_at);
+}
+
+static void forget_bookings(struct store *store, instant before)
+{
+    db_run(store->db, "DELETE FROM booking WHERE ends_at < ?1 AND op IN " OLD_OPS, "i", before);
+    db_run(store->db, "DELETE FROM booking_slot WHERE op NOT IN (SELECT op FROM booking)", "");
+    db_run(store->db,
+           "DELETE FROM ticket WHERE kind = 'booking' AND op IN " OLD_OPS
+           " AND op NOT IN (SELECT op FROM booking)",
+           "i", before);
+}
+
+static bool booking_is_over(struct store *store, const char *number, instant before)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM booking WHERE ticket = ?1 AND ends_at < ?2", "si",
+                  number, before) != 0;
+}
+
+/* ---- the mechanism ---- */
+
+static const struct op_row ops[] = {
+    {OP_BOOK, BY_KIOSK, "ticket session seats pool", book_judge, book_effect},
+    {OP_CANCEL, BY_KIOSK, "ticket", cancel_judge, cancel_effect},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {"booking", "op, ticket, kiosk, programme, session, starts_at, ends_at, seats, pool, state,"
+                " created_at, helper, is_offered, answer_by, turn_s, is_sharer, guests, purpose"},
+    {0},
+};
+static const struct ticket_row ticket = {
+    "booking", put_booking, merge_booking, reset_booking, forget_bookings, booking_is_over,
+};
+const struct mechanism mechanism_booking = {
+    .ops = ops, .derived = derived, .ticket = &ticket, .follow = follow_verdict};

@@ -1,0 +1,124 @@
+/* What the rules need to know of a session, a contact and a booking, read by SQL. */
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "core/store/query.h"
+#include "features/booking/places.h"
+
+bool booking_read(struct application *a, const char *ticket, struct booking_row *out)
+{
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT session, state, seats, starts_at, ends_at, is_offered, answer_by, turn_s,"
+                 " is_sharer, EXISTS (SELECT 1 FROM booking_slot s WHERE s.op = b.op)"
+                 " FROM booking b WHERE ticket = ?1",
+                 "s", ticket);
+    if (!query_next(query)) {
+        return false;
+    }
+    struct booking_row row = {0};
+    str_copy(row.session, sizeof row.session, query_text(query, 0));
+    str_copy(row.state_word, sizeof row.state_word, query_text(query, 1));
+    row.seats = (int32_t)query_int(query, 2);
+    row.facts.is_known = true;
+    row.facts.is_proven = true; /* move_settle_proof has looked at the proof */
+    row.facts.has_clock = a->has_clock;
+    row.facts.state = (enum booking_state)booking_state_parse(row.state_word);
+    row.facts.starts_at = query_int(query, 3);
+    row.facts.ends_at = query_int(query, 4);
+    row.facts.is_offered = query_int(query, 5) != 0;
+    row.facts.answer_by = query_int(query, 6);
+    row.turn_s = (int32_t)query_int(query, 7);
+    row.is_sharer = query_int(query, 8) != 0;
+    row.has_slots = query_int(query, 9) != 0;
+    query_end(query);
+    *out = row;
+    return true;
+}
+
+void facts_gather_contact(struct application *a, const unsigned char *contact, const char *session,
+                          struct booking_facts *facts)
+{
+    if (contact == NULL) {
+        return;
+    }
+    struct query *query = db_query(
+        a->store->db,
+        "SELECT count(DISTINCT CASE WHEN b.is_sharer = 0 AND t.lead <> ?5 AND t.lead IS NOT"
+        "  (SELECT lead FROM ticket WHERE number = ?4 LIMIT 1) THEN t.lead END),"
+        " coalesce(sum(b.session = ?2 AND (b.is_sharer = 0 OR ?6)), 0) FROM envelope e"
+        " JOIN booking b ON b.op = e.op JOIN ticket t ON t.op = b.op"
+        " WHERE e.contact = ?1 AND b.ends_at > ?3"
+        " AND b.state IN('booked','waiting','provisional') AND b.ticket <> ?4",
+        "bsissi", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket, a->body.lead,
+        (int64_t)facts->is_sharer);
+    facts->has_contact = true;
+    if (query_next(query)) {
+        facts->contact_open = (int32_t)query_int(query, 0);
+        facts->contact_in_session = (int32_t)query_int(query, 1);
+        query_end(query);
+    }
+}
+
+bool facts_gather_pool(struct application *a, const char *id, const struct session_plan *session,
+                       const char *pool, struct booking_facts *facts)
+{
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT s.waiting_seats, s.waiting_parties, p.granted - p.returned - p.drawn"
+                 " FROM session s LEFT JOIN pool p ON p.session = s.id AND p.owner = ?2"
+                 " WHERE s.id = ?1",
+                 "ss", id, pool);
+    facts->pool_left = str_equal(pool, "hub") ? session->series->bookable.capacity : 0;
+    if (!query_next(query)) {
+        return false;
+    }
+    facts->waiting_seats = (int32_t)query_int(query, 0);
+    facts->waiting_parties = (int32_t)query_int(query, 1);
+    if (!query_is_null(query, 2)) {
+        facts->pool_left = (int32_t)query_int(query, 2);
+    }
+    query_end(query);
+    return true;
+}
+
+bool facts_is_sharer(struct application *a)
+{
+    struct booking_row row;
+    return a->kind == OP_BOOK ? row_int(a->body.json, "sharer") != 0
+                              : booking_read(a, a->body.ticket, &row) && row.is_sharer;
+}
+
+bool booking_gather(struct application *a, const char *id, const unsigned char *contact,
+                    struct booking_facts *facts)
+{
+    struct session_plan session;
+    *facts = (struct booking_facts){.has_clock = true, .owns_pool = true, .is_drawn_on_hub = true};
+    if (!session_lookup(a->store, id, &session)) {
+        return false;
+    }
+    booking_facts_of_session(&session.series->bookable, session.starts_at, session.ends_at, facts);
+    facts->is_withdrawn = session.is_withdrawn;
+    facts->is_sharer = contact != NULL && facts_is_sharer(a);
+    (void)facts_gather_pool(a, id, &session, "hub", facts);
+    facts_gather_contact(a, contact, id, facts);
+    return true;
+}
+
+void facts_aim_at_date(struct application *a)
+{
+    struct slip_date dates[BOOKING_DATES_MAX];
+    struct booking_row row;
+    bool is_lead = is_hub(a->store) &&
+                   db_int(a->store->db, 0, "SELECT 1 FROM ticket WHERE number = ?1 AND lead = ?1",
+                          "s", a->body.ticket) != 0;
+    size_t n = is_lead ? query_dates(a->store, a->body.ticket, dates) : 0;
+    if (n == 0) {
+        return;
+    }
+    const struct slip_date *meant = query_date_meant(dates, n, a->judged_at);
+    bool is_of_slip = row_int(a->body.json, "slip") != 0 ||
+                      !booking_read(a, a->body.ticket, &row) || row.facts.ends_at <= a->judged_at;
+    if (is_of_slip && meant->ends_at > a->judged_at) {
+        str_copy(a->body.ticket, sizeof a->body.ticket, meant->ticket);
+    }
+}

@@ -1,0 +1,255 @@
+#include "features/booking/guest.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/calendar.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "core/store/internal.h"
+#include "core/store/query.h"
+#include "features/booking/change.h"
+#include "features/booking/places.h"
+
+/* A request may have a spoken note in its envelope, so not as many are held in memory. */
+enum { CHANGES_MAX = 2000, REQUESTS_MAX = 400, REQUEST_KEPT_S = 30 * DAY_S };
+
+#define BOOKING_COLUMNS                                                                            \
+    "SELECT 0, b.ticket, b.programme, b.state, b.starts_at, b.ends_at, b.seats, e.box, b.session," \
+    " b.turn_s, b.guests, b.purpose"                                                               \
+    " FROM booking b LEFT JOIN envelope e ON e.op = b.op"
+#define REQUEST_COLUMNS                                                                            \
+    "SELECT 1, r.ticket, r.kind, r.state, r.filed_at, 0, 0, e.box, '', -1, 0, ''"                  \
+    " FROM request r LEFT JOIN envelope e ON e.op = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
+
+/* What was done at this terminal is so for who stands at it. */
+static void tell_done_here(struct store *store, struct guest_row *row)
+{
+    char kind[OP_KIND_SIZE];
+    query_pending_move(store, row->ticket, kind);
+    if (str_equal(kind, op_kind_word(OP_CHECK_IN))) {
+        str_copy(row->state, sizeof row->state, booking_state_word(BOOKING_CHECKED_IN));
+    } else if (str_equal(kind, op_kind_word(OP_CANCEL))) {
+        str_copy(row->state, sizeof row->state, booking_state_word(BOOKING_CANCELLED));
+    }
+}
+
+static void read_guest(struct store *store, struct query *query, struct arena *arena,
+                       struct guest_row *row)
+{
+    *row = (struct guest_row){.is_request = query_int(query, 0) != 0,
+                              .starts_at = query_int(query, 4),
+                              .ends_at = query_int(query, 5),
+                              .seats = (int32_t)query_int(query, 6),
+                              .guests = (int32_t)query_int(query, 10)};
+    row->turn_at = query_int(query, 9) >= 0 ? row->starts_at + query_int(query, 9) : 0;
+    str_copy(row->purpose, sizeof row->purpose, query_text(query, 11));
+    str_copy(row->ticket, sizeof row->ticket, query_text(query, 1));
+    str_copy(row->programme, sizeof row->programme, query_text(query, 2));
+    str_copy(row->state, sizeof row->state, query_text(query, 3));
+    const void *box = query_blob(query, 7, &row->box_len);
+    if (row->box_len > 0) {
+        unsigned char *copy = arena_alloc(arena, row->box_len);
+        memcpy(copy, box, row->box_len);
+        row->box = copy;
+    }
+    row->has_room = str_equal(row->state, booking_state_word(BOOKING_MISSED)) &&
+                    pool_balance(store, query_text(query, 8), "hub", 0) >= row->seats;
+    if (!is_hub(store)) {
+        tell_done_here(store, row);
+    }
+}
+
+/* Of a query by the columns above; ends it. */
+static size_t read_guests(struct store *store, struct query *query, const char *station,
+                          struct arena *arena, struct guest_row *out, size_t max)
+{
+    size_t n = 0;
+    while (n < max && query_next(query)) {
+        read_guest(store, query, arena, &out[n]);
+        n +=
+            out[n].is_request || (member_expects(store, out[n].ticket, out[n].programme, station) &&
+                                  !str_equal(out[n].state, "cancelled"));
+    }
+    query_end(query);
+    return n;
+}
+
+size_t guest_today(struct store *store, const char *station, instant now, struct arena *arena,
+                   struct guest_row *out, size_t max)
+{
+    instant midnight = instant_of_day(day_of_instant(now), 0);
+    return read_guests(
+        store,
+        db_query(store->db,
+                 BOOKING_COLUMNS
+                 " WHERE b.starts_at < ?2 AND b.ends_at > ?1 AND b.state"
+                 " IN('booked','provisional','waiting','checked_in','missed')"
+                 " ORDER BY b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END, b.op",
+                 "ii", midnight, midnight + DAY_S),
+        station, arena, out, max);
+}
+
+size_t guest_others(struct store *store, const char *station, instant now, struct arena *arena,
+                    struct guest_row *out, size_t max)
+{
+    instant tomorrow = instant_of_day(day_of_instant(now) + 1, 0);
+    assert(max > REQUESTS_MAX);
+    size_t n = read_guests(store,
+                           db_query(store->db,
+                                    BOOKING_COLUMNS " WHERE b.ends_at > ?1 AND b.starts_at >= ?1"
+                                                    " AND b.state"
+                                                    " IN('booked','provisional','waiting')"
+                                                    " ORDER BY b.ends_at",
+                                    "i", tomorrow),
+                           station, arena, out, max - REQUESTS_MAX);
+    n += read_guests(store,
+                     db_query(store->db,
+                              REQUEST_COLUMNS " WHERE r.closed_at IS NULL"
+                                              " AND (?1 = '' OR k.station = ?1) ORDER BY r.due_at",
+                              "s", station),
+                     station, arena, out + n, max - n);
+    return n + read_guests(store,
+                           db_query(store->db,
+                                    REQUEST_COLUMNS " WHERE r.closed_at > ?1 AND r.state = 'done'"
+                                                    " AND (?2 = '' OR k.station = ?2)"
+                                                    " ORDER BY r.closed_at DESC",
+                                    "is", now - REQUEST_KEPT_S, station),
+                           station, arena, out + n, max - n);
+}
+
+bool guest_find(struct store *store, const char *ticket, struct arena *arena, struct guest_row *out)
+{
+    struct query *query = db_query(store->db,
+                                   BOOKING_COLUMNS " WHERE b.ticket = ?1 UNION ALL " REQUEST_COLUMNS
+                                                   " WHERE r.ticket = ?1",
+                                   "s", ticket);
+    bool is_there = query_next(query);
+    if (is_there) {
+        read_guest(store, query, arena, out);
+        query_end(query);
+    }
+    return is_there;
+}
+
+/* ---- whom to tell ---- */
+
+/* What they have to hear, as the op keeps it: when it takes place, 0 when it does not. */
+static instant news_of(const struct change_row *row)
+{
+    return row->is_called_off ? 0 : row->starts_at;
+}
+
+static void read_told(struct store *store, const struct change_row *row, struct concerned_row *out)
+{
+    struct query *query =
+        db_query(store->db, "SELECT result, at FROM told WHERE ticket = ?1 AND about = ?2", "si",
+                 row->ticket, news_of(row));
+    if (query_next(query)) {
+        str_copy(out->result, sizeof out->result, query_text(query, 0));
+        out->tried_at = query_int(query, 1);
+        query_end(query);
+    }
+}
+
+/* It takes place as their slip says: only who was told otherwise has to hear of it. */
+static bool is_as_they_know(struct store *store, const struct change_row *row)
+{
+    return !row->is_called_off && row->was_at == row->starts_at &&
+           db_int(store->db, 0,
+                  "SELECT 1 FROM told WHERE ticket = ?1 AND result = 'told' AND about <> ?2", "si",
+                  row->ticket, row->starts_at) == 0;
+}
+
+/* Of an offer; at least one, should content give them no time any more. */
+static int32_t answer_hours_of(struct store *store, const struct change_row *row)
+{
+    const struct series *series =
+        row->is_offered ? catalogue_find_bookable(store_catalogue_locked(store), row->programme)
+                        : NULL;
+    return !row->is_offered                              ? 0
+           : series && series->bookable.answer_hours > 0 ? series->bookable.answer_hours
+                                                         : 1;
+}
+
+size_t guest_concerned(struct store *store, const char *station, instant now,
+                       struct concerned_row *out, size_t max)
+{
+    struct change_row *rows = xalloc(2 * CHANGES_MAX * sizeof *rows);
+    size_t n = 0;
+    size_t all = change_list(store, now, rows, CHANGES_MAX);
+    all += change_list_promoted(store, now, rows + all, CHANGES_MAX);
+    for (size_t i = 0; i < all && n < max; i++) {
+        struct concerned_row *row = &out[n];
+        *row = (struct concerned_row){.was_at = rows[i].was_at,
+                                      .starts_at = rows[i].starts_at,
+                                      .is_called_off = rows[i].is_called_off,
+                                      .has_phone = rows[i].has_phone,
+                                      .seats = rows[i].seats,
+                                      .answer_hours = answer_hours_of(store, &rows[i]),
+                                      .answer_by = rows[i].answer_by};
+        str_copy(row->ticket, sizeof row->ticket, rows[i].ticket);
+        str_copy(row->programme, sizeof row->programme, rows[i].programme);
+        read_told(store, &rows[i], row);
+        bool has_to_hear = !str_equal(row->result, "told") || rows[i].is_offered;
+        n += member_expects(store, row->ticket, row->programme, station) && has_to_hear &&
+             !is_as_they_know(store, &rows[i]);
+    }
+    free(rows);
+    return n;
+}
+
+/* ---- telling ---- */
+
+static bool is_result(const char *word)
+{
+#define IS_WORD(name, text) str_equal(word, text) ||
+    return TOLD_LIST(IS_WORD) false;
+#undef IS_WORD
+}
+
+static void tell_judge(struct application *a)
+{
+    if (!is_result(a->body.note)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+    } else if (is_hub(a->store) && !ticket_is_known(a->store, a->body.ticket)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_UNKNOWN_TICKET);
+    } else if (!right_holds(a, RIGHT_TELL, a->body.ticket)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
+    } else if (!is_hub(a->store)) {
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
+    } else {
+        offer_judge_told(a);
+    }
+}
+
+/* They heard what was true when they were told: another change puts them on the list again. */
+static void tell_effect(struct application *a)
+{
+    if (is_hub(a->store)) {
+        offer_follow_told(a);
+        /* Whoever has answered has been told. */
+        bool has_answered =
+            str_equal(a->body.note, "coming") || str_equal(a->body.note, "declined");
+        db_run(a->store->db,
+               "INSERT INTO told(ticket, about, at, by, result) SELECT b.ticket,"
+               " CASE b.state WHEN 'cancelled' THEN 0 ELSE b.starts_at END, ?2, ?3, ?4"
+               " FROM booking b WHERE b.ticket = ?1 ON CONFLICT(ticket) DO UPDATE SET"
+               " about = excluded.about, at = excluded.at, by = excluded.by,"
+               " result = excluded.result",
+               "siss", a->body.ticket, a->judged_at, a->body.by,
+               has_answered ? "told" : a->body.note);
+    }
+}
+
+static const struct op_row ops[] = {
+    {OP_TELL, BY_STAFF, "ticket by note", tell_judge, tell_effect},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {"told", "ticket, about, at, by, result"},
+    {0},
+};
+const struct mechanism mechanism_guest = {.ops = ops, .derived = derived};

@@ -1,0 +1,64 @@
+/* People who have booked, as staff at the counter see them: who comes today, and who has to be told
+ * of a change (要通知的人). Names and phone numbers are sealed; whoever opens them is the caller's
+ * to judge (service/staff_api/desk.h). */
+#ifndef FEATURES_BOOKING_GUEST_H
+#define FEATURES_BOOKING_GUEST_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/arena.h"
+#include "core/domain/member.h"
+#include "core/store/store.h"
+
+/* What came of telling them; of who was offered a place from the waiting list also what they said:
+ * COMING, the place is theirs, DECLINED, it goes to the next. */
+#define TOLD_LIST(X)                                                                               \
+    X(TOLD, "told")                                                                                \
+    X(UNREACHED, "unreached")                                                                      \
+    X(LATER, "later")                                                                              \
+    X(COMING, "coming")                                                                            \
+    X(DECLINED, "declined")
+
+struct guest_row {
+    char ticket[TICKET_SIZE];
+    char programme[CONTENT_ID_SIZE];
+    char state[16];             /* with what was done here and the hub has yet to hear */
+    bool is_request;            /* else a booking */
+    instant starts_at, ends_at; /* of a request: when it was filed, and 0 */
+    int32_t seats;
+    instant turn_at; /* their own time within the session; 0: none */
+    int32_t guests;  /* of a room; 0: not asked */
+    char purpose[CONTENT_ID_SIZE];
+    bool has_room;            /* marked as absent, and nobody else has the place yet */
+    const unsigned char *box; /* in the arena; NULL: nothing is sealed */
+    size_t box_len;
+};
+/* Those who come on the day of `now` to what takes place at the station, "": at each. By time. */
+size_t guest_today(struct store *store, const char *station, instant now, struct arena *arena,
+                   struct guest_row *out, size_t max);
+/* What else somebody may have a slip of: bookings of days to come, then requests that are open,
+ * then those that were settled within a month and await an answer. */
+size_t guest_others(struct store *store, const char *station, instant now, struct arena *arena,
+                    struct guest_row *out, size_t max);
+/* Any of them by its ticket; false: it is not here. */
+bool guest_find(struct store *store, const char *ticket, struct arena *arena,
+                struct guest_row *out);
+
+struct concerned_row {
+    char ticket[TICKET_SIZE];
+    char programme[CONTENT_ID_SIZE];
+    instant was_at;    /* as their slip says; 0: they waited for a place and have one now */
+    instant starts_at; /* as it is now */
+    bool is_called_off, has_phone;
+    int32_t seats;
+    char result[12]; /* of the last try to tell them, "" none */
+    instant tried_at;
+    int32_t answer_hours; /* so long they have to say whether they come, once told; 0: not asked */
+    instant answer_by;    /* they were told, and have until then; 0: not yet */
+};
+/* Whom nobody has told yet what is true now, or who has yet to answer; the earliest first. */
+size_t guest_concerned(struct store *store, const char *station, instant now,
+                       struct concerned_row *out, size_t max);
+
+#endif

@@ -1,0 +1,111 @@
+/* What bookings, pools and new content have to do with each other. Private to the mechanisms. */
+#ifndef FEATURES_BOOKING_PLACES_H
+#define FEATURES_BOOKING_PLACES_H
+
+#include "core/domain/booking.h"
+#include "core/store/internal.h"
+
+/* facts.c */
+struct booking_row {
+    char session[CONTENT_ID_SIZE];
+    char state_word[16];
+    int32_t seats;
+    int32_t turn_s; /* TURN_NONE, or what they have or had */
+    bool has_slots, is_sharer;
+    struct booking_move_facts facts;
+};
+bool booking_read(struct application *application, const char *ticket, struct booking_row *out);
+/* What the rule needs to know of a session and the hub's pool, and of the contact's other bookings
+ * but that of the op's ticket; contact NULL: none. False: there is no such session. */
+bool booking_gather(struct application *application, const char *session,
+                    const unsigned char *contact, struct booking_facts *facts);
+/* Its parts. Limits count slips; who shares a phone counts for other sharers alone. */
+void facts_gather_contact(struct application *application, const unsigned char *contact,
+                          const char *session, struct booking_facts *facts);
+/* Returns whether anybody ever used the session. */
+bool facts_gather_pool(struct application *application, const char *id,
+                       const struct session_plan *session, const char *pool,
+                       struct booking_facts *facts);
+/* A terminal that does not know a slip's dates names the ticket on it and means the next date: it
+ * says so (`slip`), or that ticket is over or was refused. Puts that date's into the op's body
+ * (hub). */
+void facts_aim_at_date(struct application *application);
+/* As the op says, or the booking that it is about. */
+bool facts_is_sharer(struct application *application);
+/* booking_gather with the contact of who holds the op's ticket (rebook.c). */
+bool booking_gather_holder(struct application *application, const char *session,
+                           struct booking_facts *facts);
+
+/* booking.c */
+/* The verdict on a move: a kiosk refuses what it knows to be impossible; only the hub accepts. */
+void booking_settle(struct application *application, struct verdict verdict);
+/* The new state, and what it means for places and the waiting list: a place that comes free goes to
+ * the hub's pool whichever it came from, one that is taken comes from there. */
+void booking_move(struct application *application, const char *ticket,
+                  const struct booking_row *row, enum booking_state to);
+
+/* extent.c */
+/* Adds the further slots of the op's room to the facts of its first. */
+void slots_gather(struct application *application, const struct session_plan *first,
+                  struct booking_facts *facts);
+/* Notes them for the op's booking, and has the plan end with the last. False: one of them does not
+ * take place. */
+bool slots_add(struct application *application, struct session_plan *plan);
+/* Hub: the booking has got its places, or has them no more. */
+void extent_take(struct application *application, const char *ticket,
+                 const struct booking_row *row);
+void extent_give_up(struct application *application, const char *ticket,
+                    const struct booking_row *row);
+
+/* collect.c: appends how many are named on its slip, as members of a ticket. */
+void collect_put_named(struct store *store, const char *ticket, struct buf *out);
+/* A date on its slip is another one now: the names are kept until after the last. */
+void collect_follow_dates(struct application *application, const char *ticket);
+
+/* promotion.c: moves waiting parties up; notes them in the verdict. */
+void promote_waiting(struct application *application, const char *session);
+void promote_effect(struct application *application, const char *session);
+
+/* offer.c: what staff's telling somebody (OP_TELL) does to the offer of a place (hub). The verdict
+ * says until when they have to answer, if they have to. */
+void offer_judge_told(struct application *application);
+void offer_follow_told(struct application *application);
+
+/* last_word.c: whether this has happened to the ticket at a later time than the op is of. Whoever
+ * speaks twice means what they said last, in whatever order the hub hears of it. */
+bool last_word_is_later(struct application *application, enum op_kind kind);
+/* Time has marked its holder as absent, before the hub heard of what they had said by then. */
+bool last_word_was_before_absence(struct application *application, const struct booking_row *row);
+/* They have since done anything by which they want it after all. */
+bool last_word_is_to_come(struct application *application);
+
+/* pool.c: seats of the ticket from the owner's pool. On the hub what that pool lacks comes from
+ * the hub's; below zero staff are told, and below the largest party that may come lent places are
+ * asked back. */
+void pool_draw(struct application *application, const char *session, const char *owner,
+               int32_t seats, const char *ticket);
+/* They go to the hub's pool, whichever they came from. */
+void pool_give_up(struct application *application, const char *session, int32_t seats);
+void pool_recall(struct application *application, const char *session);
+/* After a new revision: the same for every session that is to come. */
+void pool_follow_content(struct application *application);
+
+/* change.c */
+/* A booking that was just made by what a terminal knew: what has become of its session since
+ * (hub). */
+void change_late_booking(struct application *application, const struct session_plan *plan);
+/* Whether it was cancelled because its session does not take place. */
+bool change_has_called_off(struct application *application, const char *ticket);
+
+/* session.c: a session by its id in the content in force. */
+bool session_lookup(struct store *store, const char *id, struct session_plan *out);
+/* When who did not come is marked: when their place is free again, else at the end. */
+instant session_miss_at(const struct session_plan *plan);
+/* Makes the rows of a session that nobody used yet (hub). */
+void session_ensure(struct store *store, const char *id, const struct session_plan *plan);
+/* Has time look for who can move up, where a verdict cannot say it (hub). */
+void session_promote_later(struct application *application, const char *session);
+int32_t pool_balance(struct store *store, const char *session, const char *owner,
+                     int32_t otherwise);
+
+#endif

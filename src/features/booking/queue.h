@@ -1,0 +1,34 @@
+/* 取号: a number for the service counter or a stall, without a name. The terminal gives it, at once
+ * and without a network, so each terminal of a station counts in a hundred of its own: 1 … 99,
+ * 101 … 199. Staff call the numbers in the order in which they were taken. A number is good for its
+ * day. All terminals of the station have them all. */
+#ifndef FEATURES_BOOKING_QUEUE_H
+#define FEATURES_BOOKING_QUEUE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/store/store.h"
+
+enum { QUEUE_NUMBERS = 99, QUEUE_CALL_SHOWN_S = 2 * MINUTE_S };
+
+struct queue_number {
+    struct op_id op; /* that took it */
+    char queue[CONTENT_ID_SIZE];
+    int32_t number; /* 0: there is none */
+    instant called_at;
+};
+
+/* On the day of `now`. */
+struct queue_state {
+    int32_t waiting;
+    struct queue_number called, next; /* last, and to be */
+};
+void queue_read(struct store *store, const char *queue, instant now, struct queue_state *out);
+/* How many are called before the number that this op took; -1: it has been called. */
+int32_t queue_ahead(struct store *store, const struct op_id *op);
+/* What was called last at the station, if that was a moment ago. */
+bool queue_just_called(struct store *store, const char *station, instant now,
+                       struct queue_number *out);
+
+#endif

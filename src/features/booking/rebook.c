@@ -1,0 +1,204 @@
+/* 改时间, 改人数: a booking keeps its ticket and has another date of its series, or another number
+ * of people. What is given back and what is taken instead is one transaction on the hub's pool,
+ * also where the place was promised from a kiosk's. Several hours of a room are cancelled
+ * and booked anew instead. */
+#include "core/domain/rebook.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "features/booking/places.h"
+
+#define EVENT "rebook"
+
+static bool read_contact(struct application *a, unsigned char contact[HASH_SIZE])
+{
+    size_t len = 0;
+    struct query *query = db_query(a->store->db,
+                                   "SELECT e.contact FROM booking b JOIN envelope e ON e.op = b.op"
+                                   " WHERE b.ticket = ?1 AND e.contact IS NOT NULL",
+                                   "s", a->body.ticket);
+    if (query_next(query)) {
+        const void *bytes = query_blob(query, 0, &len);
+        memcpy(contact, bytes, len == HASH_SIZE ? HASH_SIZE : 0);
+        query_end(query);
+    }
+    return len == HASH_SIZE;
+}
+
+bool booking_gather_holder(struct application *a, const char *session, struct booking_facts *facts)
+{
+    unsigned char contact[HASH_SIZE];
+    return booking_gather(a, session, read_contact(a, contact) ? contact : NULL, facts);
+}
+
+static bool is_same_series(const char *one, const char *other)
+{
+    struct session_ref a, b;
+    return session_id_parse(one, &a) && session_id_parse(other, &b) &&
+           str_equal(a.bookable, b.bookable);
+}
+
+/* Called off, or marked as absent where they had said before that they come another time. */
+static bool is_taken_away(struct application *a, const struct booking_row *row)
+{
+    return change_has_called_off(a, a->body.ticket) || last_word_was_before_absence(a, row);
+}
+
+static void judge(struct application *a)
+{
+    struct booking_row row;
+    bool is_known = booking_read(a, a->body.ticket, &row);
+    if (move_settle_proof(a, is_known)) {
+        return;
+    }
+    if (row.has_slots) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
+        return;
+    }
+    bool is_same = str_equal(row.session, a->body.session);
+    if (!is_same && is_taken_away(a, &row)) {
+        row.facts.state = BOOKING_BOOKED; /* another date is what they need */
+    }
+    struct rebook_facts facts = {.held = row.facts,
+                                 .held_seats = row.seats,
+                                 .is_same_session = is_same,
+                                 .is_same_series = is_same_series(row.session, a->body.session),
+                                 .is_outdated = last_word_is_later(a, OP_REBOOK)};
+    (void)booking_gather_holder(a, a->body.session, &facts.to);
+    facts.to.owns_pool = is_hub(a->store);
+    facts.to.limits = store_catalogue_locked(a->store)->limits;
+    booking_settle(a, rebook_judge(&facts, a->body.seats, a->judged_at));
+}
+
+/* What became of it for its holder: the time it had, or, if that stayed, for how many it was. */
+static void tell(struct application *a, const struct booking_row *was, bool is_moved)
+{
+    char note[MINUTE_TEXT_SIZE];
+    if (is_moved) {
+        minute_write(was->facts.starts_at, note);
+    } else {
+        (void)snprintf(note, sizeof note, "%d", (int)was->seats);
+    }
+    ticket_event_add(a, a->body.ticket, EVENT, note);
+    /* Nobody need ring them up about the date that they have left, nor about a place off the
+     * waiting list that they had heard of. */
+    if (!a->store->is_rebuilding) {
+        db_run(a->store->db,
+               "DELETE FROM staff_item WHERE ref = ?1 AND (?2 AND kind IN('changed', 'promoted')"
+               " OR kind = 'promoted' AND NOT EXISTS(SELECT 1 FROM ticket_event WHERE ticket = ?1"
+               "  AND kind = 'promoted' AND at > ?3))",
+               "sii", a->body.ticket, (int64_t)is_moved, a->judged_at);
+    }
+}
+
+/* Whoever waited has a place on the date they went to. */
+static void write_change(struct store *store, const char *ticket, const char *session,
+                         int32_t seats, const struct session_plan *plan)
+{
+    db_run(store->db,
+           "UPDATE booking SET session = ?2, seats = ?3, starts_at = ?4, ends_at = ?5,"
+           " state = CASE WHEN state = 'waiting' AND session <> ?2 THEN 'booked' ELSE state END"
+           " WHERE ticket = ?1",
+           "ssiii", ticket, session, (int64_t)seats, plan->starts_at, plan->ends_at);
+}
+
+/* One that a restored hub has heard to be over before it heard of this stays so. */
+static enum booking_state state_after(const struct booking_row *row, bool is_moved,
+                                      bool is_taken_away)
+{
+    bool had_none = row->facts.state == BOOKING_WAITING || row->facts.state == BOOKING_PROVISIONAL;
+    return is_moved && (had_none || is_taken_away) ? BOOKING_BOOKED : row->facts.state;
+}
+
+/* They changed the number of people before they heard that they have moved up: they are still
+ * asked whether they come. */
+static void keep_offer(struct application *a, const struct booking_row *was)
+{
+    db_run(a->store->db,
+           "UPDATE booking SET is_offered = 1, answer_by = ?3 WHERE ticket = ?1 AND EXISTS"
+           " (SELECT 1 FROM ticket_event WHERE ticket = ?1 AND kind = 'promoted' AND at > ?2)",
+           "sii", a->body.ticket, a->judged_at, was->facts.answer_by);
+}
+
+static void effect(struct application *a)
+{
+    struct booking_row was, now;
+    struct session_plan plan;
+    const char *ticket = a->body.ticket, *session = a->body.session;
+    if (!is_hub(a->store) || !booking_read(a, ticket, &was) || last_word_is_later(a, OP_REBOOK)) {
+        return;
+    }
+    bool is_moved = !str_equal(was.session, session);
+    bool is_called_off = change_has_called_off(a, ticket);
+    if (!session_lookup(a->store, session, &plan)) {
+        /* Replayed where content has lost it: they have a slip for it. */
+        staff_add(a, "excess", ticket, "unknown_session");
+        return;
+    }
+    if (!is_moved && was.seats == a->body.seats) {
+        return;
+    }
+    enum booking_state state = state_after(&was, is_moved, is_taken_away(a, &was));
+    session_ensure(a->store, session, &plan);
+    booking_move(a, ticket, &was, BOOKING_PROVISIONAL);
+    write_change(a->store, ticket, session, a->body.seats, &plan);
+    if (booking_read(a, ticket, &now)) {
+        booking_move(a, ticket, &now, state);
+    }
+    db_run(a->store->db,
+           "UPDATE booking SET pool = 'hub' WHERE ticket = ?1 AND state IN('booked','checked_in')",
+           "s", ticket);
+    /* Whose day to be forgotten counts from the end of it. */
+    db_run(a->store->db,
+           "UPDATE envelope SET erase_at = ?2 + erase_days * 86400 WHERE erase_at IS NOT NULL"
+           " AND op = (SELECT op FROM booking WHERE ticket = ?1)",
+           "si", ticket, plan.ends_at);
+    collect_follow_dates(a, ticket);
+    if (was.facts.is_offered && !is_moved) {
+        keep_offer(a, &was);
+    }
+    /* A restored hub may have heard before that it does not take place. */
+    if (plan.is_withdrawn && state == BOOKING_BOOKED) {
+        change_late_booking(a, &plan);
+    } else if (is_moved || !is_called_off) {
+        tell(a, &was, is_moved);
+    }
+    session_promote_later(a, was.session);
+}
+
+/* ---- at a kiosk ---- */
+
+/* The hub has taken it: what is shown and printed of a booking of this kiosk is right at once, also
+ * before its row comes. */
+static void follow(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    char ticket[TICKET_SIZE], session[CONTENT_ID_SIZE];
+    struct session_plan plan;
+    struct query *query =
+        db_query(store->db,
+                 "SELECT o.ticket, o.body ->> 'session', o.body ->> 'seats' FROM op o"
+                 " JOIN booking b ON b.ticket = o.ticket WHERE o.n = ?1"
+                 " AND b.state IN('booked','waiting','provisional')",
+                 "i", op);
+    if (!query_next(query)) {
+        return;
+    }
+    str_copy(ticket, sizeof ticket, query_text(query, 0));
+    str_copy(session, sizeof session, query_text(query, 1));
+    int32_t seats = (int32_t)query_int(query, 2);
+    query_end(query);
+    if (verdict->code == VERDICT_ACCEPTED && session_lookup(store, session, &plan)) {
+        write_change(store, ticket, session, seats, &plan);
+        db_run(store->db,
+               "UPDATE booking SET turn_s = ?2 - starts_at WHERE ticket = ?1 AND ?2 >= starts_at",
+               "si", ticket, verdict->turn_at);
+    }
+}
+
+static const struct op_row ops[] = {
+    {OP_REBOOK, BY_KIOSK, "ticket session seats", judge, effect},
+    {0},
+};
+const struct mechanism mechanism_rebook = {.ops = ops, .follow = follow};

@@ -1,0 +1,305 @@
+#include "features/booking/session_off.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/session_off.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "features/booking/places.h"
+
+/* ---- the ops ---- */
+
+static bool may_call_off(const struct member *member, const struct series *series)
+{
+    struct right_matter matter = {.is_booking = true,
+                                  .is_of_station =
+                                      member->station[0] == '\0' ||
+                                      catalogue_is_for(series->station, member->station),
+                                  .is_confidential = series->is_confidential};
+    return member_may(member->role, RIGHT_CALL_OFF, &matter);
+}
+
+bool session_off_may(struct store *store, const struct member *member, const char *session)
+{
+    struct session_plan plan;
+    return session_lookup(store, session, &plan) && may_call_off(member, plan.series);
+}
+
+static bool is_content_s(struct store *store, const char *session)
+{
+    const struct notice *notice =
+        catalogue_find_session_notice(store_catalogue_locked(store), session);
+    return notice != NULL && !notice->is_sudden;
+}
+
+static void judge(struct application *a)
+{
+    struct session_plan plan;
+    struct member member;
+    char en[OFF_WHY_EN_SIZE];
+    const char *by = a->context->member;
+    struct session_off_facts facts = {.is_known = session_lookup(a->store, a->body.session, &plan)};
+    if (!take_text(a->body.json, "en", en, sizeof en)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+        return;
+    }
+    if (facts.is_known) {
+        facts.is_settled = is_content_s(a->store, a->body.session);
+        facts.may = by == NULL || (right_signer(a, &member) && may_call_off(&member, plan.series));
+        facts.ends_at = plan.ends_at;
+    }
+    a->verdict = session_off_judge(&facts, a->kind == OP_SESSION_OFF, a->body.note, a->judged_at);
+    if (a->verdict.code == VERDICT_ACCEPTED && !is_hub(a->store)) {
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB); /* and yet so at this terminal */
+    }
+}
+
+/* Other content is in force by it. */
+static void follow_content(struct store *store)
+{
+    catalogue_forget(store);
+    edition_add(store);
+}
+
+/* Whoever said it last is right, also where a terminal without a network is heard late. */
+#define UNLESS_LATER                                                                               \
+    " ON CONFLICT(session, op) DO UPDATE SET is_off = excluded.is_off, at = excluded.at,"          \
+    " ends_at = excluded.ends_at, by = excluded.by, zh = excluded.zh, en = excluded.en"            \
+    " WHERE excluded.at >= session_off.at"
+
+static void effect(struct application *a)
+{
+    struct session_plan plan = {0};
+    char en[OFF_WHY_EN_SIZE];
+    /* Replayed where content has lost it: then it is for nobody to show. */
+    (void)session_lookup(a->store, a->body.session, &plan);
+    (void)take_text(a->body.json, "en", en, sizeof en);
+    db_run(a->store->db,
+           "INSERT INTO session_off(session, op, is_off, at, ends_at, by, zh, en)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)" UNLESS_LATER,
+           "siiiisss", a->body.session, is_hub(a->store) ? (int64_t)0 : a->n,
+           (int64_t)(a->kind == OP_SESSION_OFF), a->judged_at, plan.ends_at, a->body.by,
+           a->body.note, en);
+    follow_content(a->store);
+    due_set_content(a->store);
+    feed_mark(a->store, "session_off", a->body.session);
+}
+
+/* The hub has taken what was said here, which is then what the hub says; or it has not. */
+static void follow(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    if (verdict->code == VERDICT_PROVISIONAL) {
+        return;
+    }
+    if (verdict->code == VERDICT_ACCEPTED) {
+        db_run(store->db,
+               "INSERT INTO session_off(session, op, is_off, at, ends_at, by, zh, en)"
+               " SELECT session, 0, is_off, at, ends_at, by, zh, en FROM session_off"
+               " WHERE op = ?1" UNLESS_LATER,
+               "i", op);
+    }
+    db_run(store->db, "DELETE FROM session_off WHERE op = ?1", "i", op);
+    if (db_status(store->db) == OK && db_changes(store->db) > 0) {
+        follow_content(store);
+    }
+}
+
+/* ---- replication ---- */
+
+static void put_row(struct store *store, const char *session)
+{
+    struct buf body = {0};
+    struct session_plan plan;
+    char scope[48] = "*";
+    struct query *query = db_query(
+        store->db,
+        "SELECT is_off, at, ends_at, by, zh, en FROM session_off WHERE session = ?1 AND op = 0",
+        "s", session);
+    if (!query_next(query)) {
+        return;
+    }
+    buf_printf(&body, "{\"is_off\":%d", (int)query_int(query, 0));
+    put_int(&body, "at", query_int(query, 1));
+    put_int(&body, "ends_at", query_int(query, 2));
+    put_text(&body, "by", query_text(query, 3));
+    put_text(&body, "zh", query_text(query, 4));
+    put_text(&body, "en", query_text(query, 5));
+    buf_putc(&body, '}');
+    query_end(query);
+    if (session_lookup(store, session, &plan) && plan.series->station[0] != '\0') {
+        (void)snprintf(scope, sizeof scope, "station:%s", plan.series->station);
+    }
+    feed_put(store, "session_off", session, scope, body.data);
+    buf_fini(&body);
+}
+
+static void merge_row(struct store *store, const char *key, const char *text,
+                      const struct json_t *body)
+{
+    (void)text;
+    db_run(store->db, "DELETE FROM session_off WHERE session = ?1 AND op = 0", "s", key);
+    if (body != NULL) {
+        db_run(store->db,
+               "INSERT INTO session_off(session, op, is_off, at, ends_at, by, zh, en)"
+               " VALUES(?1, 0, ?2, ?3, ?4, ?5, ?6, ?7)",
+               "siiisss", key, (int64_t)(row_int(body, "is_off") != 0), row_int(body, "at"),
+               row_int(body, "ends_at"), row_text(body, "by"), row_text(body, "zh"),
+               row_text(body, "en"));
+    }
+    follow_content(store);
+}
+
+static void drop_rows(struct store *store, const char *own)
+{
+    (void)own;
+    db_run(store->db,
+           "DELETE FROM session_off WHERE op = 0"
+           " AND session NOT IN (SELECT key FROM stage WHERE tbl = 'session_off')",
+           "");
+    if (db_status(store->db) == OK && db_changes(store->db) > 0) {
+        follow_content(store);
+    }
+}
+
+static bool is_over(struct store *store, const char *session, instant before)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM session_off WHERE session = ?1 AND ends_at < ?2",
+                  "si", session, before) != 0;
+}
+
+static void forget(struct store *store, instant before)
+{
+    db_run(store->db, "DELETE FROM session_off WHERE ends_at < ?1", "i", before);
+}
+
+/* ---- what may have to be called off ---- */
+
+struct list {
+    struct store *store;
+    const struct catalogue *catalogue;
+    instant now;
+    struct coming_session *out;
+    size_t n, max;
+};
+
+static void count_guests(struct store *store, struct coming_session *session)
+{
+    struct query *query = db_query(
+        store->db,
+        "SELECT coalesce(sum(b.seats), 0),"
+        " coalesce(sum(CASE WHEN e.contact IS NOT NULL THEN b.seats ELSE 0 END), 0)"
+        " FROM booking b LEFT JOIN envelope e ON e.op = b.op WHERE b.session = ?1"
+        " AND (b.state IN('booked','waiting','provisional','checked_in') OR " BOOKING_IS_CALLED_OFF
+        ")",
+        "s", session->id);
+    if (query_next(query)) {
+        session->seats = (int32_t)query_int(query, 0);
+        session->seats_phoned = (int32_t)query_int(query, 1);
+        query_end(query);
+    }
+}
+
+static void add(struct list *list, const struct series *series, const struct session_ref *ref)
+{
+    struct session_plan plan;
+    struct coming_session session = {.is_partial = !is_hub(list->store), .zh = "", .en = ""};
+    if (list->n == list->max || !catalogue_plan_session(list->catalogue, series, ref, &plan) ||
+        plan.ends_at <= list->now ||
+        day_of_instant(plan.starts_at) >= day_of_instant(list->now) + OFF_DAYS) {
+        return;
+    }
+    session_id_make(series->id, ref->day, ref->start_s, session.id);
+    const struct notice *notice = catalogue_find_session_notice(list->catalogue, session.id);
+    str_copy(session.programme, sizeof session.programme, series->id);
+    session.starts_at = plan.starts_at;
+    session.ends_at = plan.ends_at;
+    session.is_withdrawn = plan.is_withdrawn;
+    session.is_off = notice != NULL && notice->is_sudden;
+    if (notice != NULL) {
+        session.zh = notice->title.zh;
+        session.en = notice->title.en;
+    }
+    count_guests(list->store, &session);
+    if (!series->is_room || session.seats > 0 || session.is_off) {
+        list->out[list->n++] = session;
+    }
+}
+
+static void add_series(struct list *list, const struct series *series)
+{
+    const struct bookable *bookable = &series->bookable;
+    day_number today = day_of_instant(list->now);
+    struct session_ref ref = {.start_s = -1};
+    str_copy(ref.bookable, sizeof ref.bookable, series->id);
+    for (ref.day = today - 1; ref.day < today + OFF_DAYS; ref.day++) {
+        if (bookable->slot_s == 0) {
+            add(list, series, &ref);
+            continue;
+        }
+        for (ref.start_s = bookable->starts_s; ref.start_s + bookable->slot_s <= bookable->ends_s;
+             ref.start_s += bookable->slot_s) {
+            add(list, series, &ref);
+        }
+    }
+    /* What was moved here from other weeks. */
+    for (size_t i = 0; i < list->catalogue->changes_len; i++) {
+        const struct session_change *change = &list->catalogue->changes[i];
+        if (session_id_parse(change->session, &ref) && str_equal(ref.bookable, series->id) &&
+            (ref.day < today - 1 || ref.day >= today + OFF_DAYS)) {
+            add(list, series, &ref);
+        }
+    }
+}
+
+static int by_start(const void *a, const void *b)
+{
+    const struct coming_session *x = a, *y = b;
+    return x->starts_at != y->starts_at ? (x->starts_at < y->starts_at ? -1 : 1)
+                                        : strcmp(x->id, y->id);
+}
+
+size_t session_off_coming(struct store *store, const char *station, instant now,
+                          struct coming_session *out, size_t max)
+{
+    enum { ALL_MAX = 1000 };
+    const struct catalogue *catalogue = store_catalogue(store);
+    struct list list = {.store = store,
+                        .catalogue = catalogue,
+                        .now = now,
+                        .out = xalloc(ALL_MAX * sizeof *list.out),
+                        .max = ALL_MAX};
+    for (size_t i = 0; i < catalogue->series_len + catalogue->rooms_len; i++) {
+        const struct series *series = i < catalogue->series_len
+                                          ? &catalogue->series[i]
+                                          : &catalogue->rooms[i - catalogue->series_len];
+        if (station[0] == '\0' || catalogue_is_for(series->station, station)) {
+            add_series(&list, series);
+        }
+    }
+    qsort(list.out, list.n, sizeof *list.out, by_start);
+    size_t n = list.n < max ? list.n : max;
+    memcpy(out, list.out, n * sizeof *out);
+    free(list.out);
+    return n;
+}
+
+/* ---- the mechanism ---- */
+
+static const struct op_row ops[] = {
+    {OP_SESSION_OFF, BY_STAFF, "session by", judge, effect},
+    {OP_SESSION_ON, BY_STAFF, "session by", judge, effect},
+    {0},
+};
+static const struct replica_row rows[] = {
+    {"session_off", PHASE_CONTENT, put_row, merge_row, drop_rows, is_over, forget},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {"session_off", "session, op, is_off, at, ends_at, by, zh, en"},
+    {0},
+};
+const struct mechanism mechanism_session_off = {
+    .ops = ops, .rows = rows, .derived = derived, .follow = follow};

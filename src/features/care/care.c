@@ -1,0 +1,47 @@
+#include "features/care/care.h"
+
+#include "features/care/entry.h"
+#include "features/care/pages.h"
+
+enum care_escape care_escape_of(struct store *store, const char *person)
+{
+    struct care_file file;
+    return !care_file_find(store, person, &file) || file.is_over ? CARE_NO_FILE
+           : file.is_carried                                     ? CARE_CARRY
+                                                                 : CARE_CALL;
+}
+
+static const struct op_row ops[] = {
+    {OP_CARE_OPEN, BY_STAFF, "by person", care_file_judge, care_file_effect},
+    {OP_CARE_CLOSE, BY_STAFF, "by person", care_file_judge, care_file_effect},
+    {OP_CARE_LOOK, BY_STAFF, "by person", care_file_judge, care_file_effect},
+    {OP_CARE_ASSESS, BY_STAFF, "by person carried", care_file_judge, care_file_effect},
+    {OP_CARE_SIGN, BY_STAFF, "by person", care_file_judge, care_file_effect},
+    {OP_CARE_STEWARD, BY_STAFF, "by person to", care_file_judge, care_file_effect},
+    {OP_CARE_BEGIN, BY_STAFF, "by person care", care_file_judge, care_file_effect},
+    {OP_CARE_STOP, BY_STAFF, "by person care", care_file_judge, care_file_effect},
+    {OP_CARE_ENTER, BY_STAFF, "by person way result day", care_enter_judge, care_enter_effect},
+    {OP_CARE_UNDO, BY_STAFF, "by person op", care_undo_judge, care_undo_effect},
+    {OP_CARE_WISH, BY_STAFF, "by person request urgency kiosk", care_wish_judge, care_wish_effect},
+    {0},
+};
+static const struct replica_row rows[] = {
+    {"care_file", PHASE_LAST, care_file_put, care_file_merge, care_file_drop, NULL, NULL},
+    {"care_entry", PHASE_LAST, care_entry_put, care_entry_merge, care_entry_drop,
+     care_entry_is_over, care_entry_forget},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {"care_file", "person, station, steward, is_carried, sealed, opened_at, signed_at, closed_at"},
+    {"care_rhythm", "person, kind, since, consent"},
+    {"care_entry", "id, op, person, day, at, turn, way, result, member, grid, undone"},
+    {"care_event", "person, turn, at, kind, member, ref, consent"},
+    {0},
+};
+const struct mechanism mechanism_care = {.ops = ops,
+                                         .rows = rows,
+                                         .derived = derived,
+                                         .charges = &care_charges,
+                                         .ledger = &care_ledger,
+                                         .follow = care_entry_follow,
+                                         .heard = care_file_heard};

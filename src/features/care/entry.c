@@ -1,0 +1,278 @@
+#include "features/care/entry.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/staff/right.h"
+#include "core/store/internal.h"
+
+enum { ID_SIZE = 2 * OP_ID_SIZE + 1 };
+
+bool care_may_enter(const struct member *member, const struct care_file *file,
+                    const struct care_standing *standing, enum care_way way,
+                    enum care_result result)
+{
+    bool is_called_for = way == CARE_BY_CURTAIN ? standing->is_unseen
+                                                : standing->alert != CARE_CALM &&
+                                                      result != CARE_MOVED && result != CARE_LATER;
+    return care_may(member, file) || (is_called_for && care_works_at(member, file->person.station));
+}
+
+/* ---- enter ---- */
+
+static enum reason why_not_enter(struct application *a, const struct care_file *file)
+{
+    struct member member;
+    struct care_standing standing;
+    int way = care_way_parse(row_text(a->body.json, "way"));
+    int result = care_result_parse(row_text(a->body.json, "result"));
+    int64_t day = row_int(a->body.json, "day"), today = day_of_instant(a->judged_at);
+    if (way < 0 || result < 0 || !care_result_fits((enum care_result)result, (enum care_way)way) ||
+        day > today || day < today - CARE_LATE_DAYS) {
+        return REASON_BAD_BODY;
+    }
+    care_stand(a->store, file, a->judged_at, &standing);
+    if (a->context->member != NULL &&
+        !(right_signer(a, &member) &&
+          care_may_enter(&member, file, &standing, (enum care_way)way, (enum care_result)result))) {
+        return REASON_NO_RIGHT;
+    }
+    if (file->is_over) {
+        return REASON_NOT_ALLOWED_NOW;
+    }
+    const struct care_due *watch = care_due_by(&standing, CARE_BY_CURTAIN);
+    return way == CARE_BY_CURTAIN && (watch == NULL || day < watch->since) ? REASON_CARE_NO_CONSENT
+                                                                           : REASON_NONE;
+}
+
+void care_enter_judge(struct application *a)
+{
+    struct care_file file;
+    enum reason reason = care_file_named(a, &file);
+    verdict_set_by_hub(a, reason != REASON_NONE ? reason : why_not_enter(a, &file));
+}
+
+/* The register says what the last entry does that knows where they are. */
+static void tell_register(struct application *a, const struct person *person)
+{
+    int result = CARE_SEEN;
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT result FROM care_entry WHERE person = ?1 AND undone = ''"
+                 " AND result IN('seen', 'hospital', 'moved') ORDER BY day DESC, at DESC, turn DESC"
+                 " LIMIT 1",
+                 "s", person->id);
+    if (query_next(query)) {
+        result = care_result_parse(query_text(query, 0));
+        query_end(query);
+    }
+    enum person_state state = result == CARE_HOSPITAL ? PERSON_IN_HOSPITAL
+                              : result == CARE_MOVED  ? PERSON_MOVED
+                                                      : PERSON_HERE;
+    if (is_hub(a->store) && state != person->state && person->state != PERSON_DIED) {
+        people_set_state(a, person->id, state);
+    }
+}
+
+void care_enter_effect(struct application *a)
+{
+    struct care_file file;
+    char id[ID_SIZE];
+    /* A restored hub may hear of it before it hears of the file again. */
+    bool has_file = care_file_named(a, &file) == REASON_NONE;
+    const char *word = row_text(a->body.json, "result");
+    int result = care_result_parse(word);
+    hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
+    db_run(a->store->db,
+           "INSERT INTO care_entry(id, op, person, day, at, turn, way, result, member, grid)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10) ON CONFLICT DO NOTHING",
+           "sisiiissss", id, a->n, row_text(a->body.json, "person"), row_int(a->body.json, "day"),
+           a->judged_at, a->turn, row_text(a->body.json, "way"), word,
+           result == CARE_UNSEEN ? "" : a->body.by, file.person.grid);
+    feed_mark(a->store, "care_entry", id);
+    if (has_file && (result == CARE_SEEN || result == CARE_HOSPITAL || result == CARE_MOVED)) {
+        tell_register(a, &file.person);
+    }
+}
+
+/* ---- undo ---- */
+
+void care_undo_judge(struct application *a)
+{
+    struct care_file file;
+    struct member member;
+    char id[ID_SIZE];
+    enum reason reason = care_file_named(a, &file);
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    int64_t is_own = db_int(a->store->db, -1,
+                            "SELECT CASE WHEN member = ?3 THEN 1 ELSE 0 END FROM care_entry"
+                            " WHERE id = ?1 AND person = ?2 AND undone = ''",
+                            "sss", id, file.person.id, a->body.by);
+    bool may = care_right_holds(a, &file) || (is_own > 0 && right_signer(a, &member));
+    verdict_set_by_hub(a, reason != REASON_NONE ? reason
+                          : !may                ? REASON_NO_RIGHT
+                          : is_own < 0          ? REASON_NOT_ALLOWED_NOW
+                                                : REASON_NONE);
+}
+
+void care_undo_effect(struct application *a)
+{
+    struct care_file file;
+    char id[ID_SIZE], own[ID_SIZE];
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    hex_encode(a->op->id.bytes, OP_ID_SIZE, own);
+    db_run(a->store->db, "UPDATE care_entry SET undone = ?2 WHERE id = ?1", "ss", id, own);
+    if (db_changes(a->store->db) == 0) {
+        staff_add(a, "excess", own, op_kind_word(a->kind));
+    }
+    /* What was noted may be of somebody else. */
+    db_run(a->store->db,
+           "UPDATE envelope SET erase_at = ?2 WHERE box IS NOT NULL"
+           " AND op = (SELECT op FROM care_entry WHERE id = ?1)",
+           "si", id, a->judged_at);
+    feed_mark(a->store, "care_entry", id);
+    if (care_file_named(a, &file) != REASON_NONE) {
+        return;
+    }
+    /* What the register has from elsewhere stays. */
+    enum care_result told = file.person.state == PERSON_HERE    ? CARE_SEEN
+                            : file.person.state == PERSON_MOVED ? CARE_MOVED
+                                                                : CARE_HOSPITAL;
+    if (db_int(a->store->db, 0, "SELECT 1 FROM care_entry WHERE id = ?1 AND result = ?2", "ss", id,
+               care_result_word(told)) != 0) {
+        tell_register(a, &file.person);
+    }
+}
+
+/* ---- a wish is filed by the rules of requests ---- */
+
+void care_wish_judge(struct application *a)
+{
+    struct care_file file;
+    enum reason reason = care_file_named(a, &file);
+    const struct request_kind *jot =
+        catalogue_find_jot(store_catalogue_locked(a->store), file.person.station);
+    /* One that is made at the hub names the terminal at which it counts as filed. */
+    const struct chain_head *at =
+        head_find(a->store, str_equal(a->op->kiosk, "hub") ? a->body.kiosk : a->op->kiosk);
+    bool is_whole = a->op->has_envelope && jot != NULL && str_equal(jot->id, a->body.request) &&
+                    at != NULL && str_equal(at->station, file.person.station);
+    reason = reason != REASON_NONE         ? reason
+             : !care_right_holds(a, &file) ? REASON_NO_RIGHT
+             : !is_whole                   ? REASON_BAD_BODY
+                                           : REASON_NONE;
+    if (reason == REASON_NONE && is_hub(a->store)) {
+        op_row_of(a->store, OP_FILE)->judge(a);
+    } else {
+        verdict_set_by_hub(a, reason);
+    }
+}
+
+void care_wish_effect(struct application *a)
+{
+    struct application filed = *a;
+    struct care_file file;
+    if (!is_hub(a->store) || care_file_named(a, &file) != REASON_NONE) {
+        return;
+    }
+    uint32_t random = 0;
+    for (size_t i = 0; i < sizeof random; i++) {
+        random = random << 8 | a->op->id.bytes[i];
+    }
+    do {
+        number_make(NUMBER_OF_HUB, random++ & ((UINT32_C(1) << 30) - 1), filed.body.ticket);
+    } while (ticket_is_known(a->store, filed.body.ticket));
+    filed.kind = OP_FILE;
+    str_copy(filed.body.grid, sizeof filed.body.grid, file.person.grid);
+    ticket_add(a->store, a->op, OP_FILE, a->n, filed.body.ticket);
+    op_row_of(a->store, OP_FILE)->effect(&filed);
+    a->stays_open = filed.stays_open;
+    feed_mark_ticket(a->store, filed.body.ticket);
+    care_event_add(a, file.person.id, OP_CARE_WISH, filed.body.ticket);
+}
+
+/* ---- replication ---- */
+
+void care_entry_put(struct store *store, const char *id)
+{
+    struct buf body = {0};
+    char scope[48];
+    struct query *query =
+        db_query(store->db,
+                 "SELECT e.day, e.at, e.turn, e.person, e.way, e.result, e.member, e.undone,"
+                 " f.station FROM care_entry e JOIN care_file f ON f.person = e.person"
+                 " WHERE e.id = ?1",
+                 "s", id);
+    if (!query_next(query)) {
+        return;
+    }
+    buf_printf(&body, "{\"day\":%lld", (long long)query_int(query, 0));
+    put_int(&body, "at", query_int(query, 1));
+    put_int(&body, "turn", query_int(query, 2));
+    put_text(&body, "person", query_text(query, 3));
+    put_text(&body, "way", query_text(query, 4));
+    put_text(&body, "result", query_text(query, 5));
+    put_text(&body, "member", query_text(query, 6));
+    put_text(&body, "undone", query_text(query, 7));
+    buf_putc(&body, '}');
+    snprintf(scope, sizeof scope, "station:%s", query_text(query, 8));
+    query_end(query);
+    feed_put(store, "care_entry", id, scope, body.data);
+    buf_fini(&body);
+}
+
+void care_entry_merge(struct store *store, const char *id, const char *text,
+                      const struct json_t *body)
+{
+    (void)text;
+    db_run(store->db, "DELETE FROM care_entry WHERE id = ?1", "s", id);
+    if (body != NULL) {
+        db_run(store->db,
+               "INSERT INTO care_entry(id, op, person, day, at, turn, way, result, member, grid,"
+               " undone) VALUES(?1, 0, ?2, ?3, ?4, ?5, ?6, ?7, ?8, '', ?9)",
+               "ssiiissss", id, row_text(body, "person"), row_int(body, "day"), row_int(body, "at"),
+               row_int(body, "turn"), row_text(body, "way"), row_text(body, "result"),
+               row_text(body, "member"), row_text(body, "undone"));
+    }
+}
+
+void care_entry_drop(struct store *store, const char *own)
+{
+    (void)own;
+    db_run(store->db,
+           "DELETE FROM care_entry WHERE id NOT IN (SELECT key FROM stage WHERE tbl = 'care_entry')"
+           " AND op NOT IN (SELECT n FROM op WHERE acked = 0)",
+           "");
+}
+
+bool care_entry_is_over(struct store *store, const char *id, instant before)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM care_entry WHERE id = ?1 AND day < ?2", "si", id,
+                  (int64_t)day_of_instant(before) - CARE_REACH_DAYS) != 0;
+}
+
+void care_entry_forget(struct store *store, instant before)
+{
+    db_run(store->db, "DELETE FROM care_entry WHERE day < ?1", "i",
+           (int64_t)day_of_instant(before) - CARE_REACH_DAYS);
+}
+
+/* What the hub refused never was. */
+void care_entry_follow(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    char id[ID_SIZE];
+    size_t len = 0;
+    if (verdict->code != VERDICT_REFUSED && verdict->code != VERDICT_PARKED) {
+        return;
+    }
+    struct query *query = db_query(store->db, "SELECT id FROM op WHERE n = ?1", "i", op);
+    if (query_next(query)) {
+        const void *bytes = query_blob(query, 0, &len);
+        hex_encode(bytes, len < OP_ID_SIZE ? len : OP_ID_SIZE, id);
+        query_end(query);
+        db_run(store->db, "DELETE FROM care_entry WHERE id = ?1", "s", id);
+        db_run(store->db, "UPDATE care_entry SET undone = '' WHERE undone = ?1", "s", id);
+    }
+}

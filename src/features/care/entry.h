@@ -1,0 +1,40 @@
+/* One entry serves visit, patrol, curtain and call. A terminal counts its own at once.
+ *
+ * Ops, each with `by` and `person`:
+ *   care_enter  way result day   words of CARE_WAY_LIST and CARE_RESULT_LIST; the day that it tells
+ *               of, at most CARE_LATE_DAYS ago. Envelope, if any: {notes: {zh, en}, words}
+ *   care_undo   op               of the entry
+ *   care_wish   request urgency kiosk   as of a request that is noted at the desk
+ * (features/requests/jot.h), with the same envelope; the hub gives it its number */
+#ifndef FEATURES_CARE_ENTRY_H
+#define FEATURES_CARE_ENTRY_H
+
+#include "features/care/standing.h"
+
+/* As long as a terminal whose clock nobody trusts may be without a network. */
+enum { CARE_LATE_DAYS = 31 };
+
+/* Beside who has RIGHT_CARE, anybody of the station tells what was found after an alert, and looks
+ * at a curtain that nobody has looked at. */
+bool care_may_enter(const struct member *member, const struct care_file *file,
+                    const struct care_standing *standing, enum care_way way,
+                    enum care_result result);
+
+/* ---- for the mechanism ---- */
+
+void care_enter_judge(struct application *a);
+void care_enter_effect(struct application *a);
+void care_undo_judge(struct application *a);
+void care_undo_effect(struct application *a);
+void care_wish_judge(struct application *a);
+void care_wish_effect(struct application *a);
+
+void care_entry_put(struct store *store, const char *id);
+void care_entry_merge(struct store *store, const char *id, const char *text,
+                      const struct json_t *body);
+void care_entry_drop(struct store *store, const char *own);
+bool care_entry_is_over(struct store *store, const char *id, instant before);
+void care_entry_forget(struct store *store, instant before);
+void care_entry_follow(struct store *store, int64_t op, const struct verdict *verdict);
+
+#endif

@@ -1,0 +1,220 @@
+#include "features/care/page.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+enum { LOOK_LASTS_S = 30 * MINUTE_S };
+
+struct care_case care_case_of(struct ledger_call *call, const struct care_file *file)
+{
+    struct care_case one = {.plan = catalogue_find_care(call->catalogue, call->station),
+                            .file = *file,
+                            .has_file = true,
+                            .may = care_may(call->member, file)};
+    care_stand(call->store, file, call->now, &one.standing);
+    return one;
+}
+
+void care_case_open(struct ledger_call *call, struct care_case *one)
+{
+    const struct person *person = &one->file.person;
+    bool is_sent = (one->standing.alert != CARE_CALM || one->standing.is_unseen) &&
+                   care_may_be_steward(call->member, call->station);
+    json_t *sealed = one->may || is_sent ? ledger_open(call, person->op) : NULL;
+    one->label = people_number_words(person, call->lang, call->arena);
+    one->building = people_building_words(call->catalogue, call->lang, person->estate,
+                                          person->building, call->arena);
+    one->door = "";
+    if (sealed != NULL) {
+        struct person_details *details = arena_alloc(call->arena, sizeof *details);
+        *details = person_details_take(sealed, call->arena);
+        json_decref(sealed);
+        one->details = details;
+        one->label = details->name[0] != '\0' ? details->name : one->label;
+        one->door = people_door_words(details, call->lang, call->arena);
+    }
+    one->address = LP(call, "%s%s%s", one->building, one->door[0] != '\0' ? " " : "", one->door);
+}
+
+/* ---- deeds ---- */
+
+const char *care_path(struct ledger_call *call, const char *page, const struct care_case *one)
+{
+    return LP(call, "care/%s/%s", page, one->file.person.id);
+}
+
+json_t *care_body(const struct care_case *one)
+{
+    return json_pack("{ss}", "person", one->file.person.id);
+}
+
+struct ledger_deed *care_entry_deed(struct ledger_call *call, const struct care_case *one,
+                                    enum care_way way, enum care_result result, int32_t days_ago,
+                                    json_t *sealed, const char *then)
+{
+    day_number day = day_of_instant(call->now) - days_ago;
+    json_t *body = json_pack("{sssssssi}", "person", one->file.person.id, "way", care_way_word(way),
+                             "result", care_result_word(result), "day", (int)day);
+    struct ledger_deed *deed = ledger_deed(call, OP_CARE_ENTER, body, sealed, then,
+                                           LF(call, MSG_CARE_ENTERED, care_day_words(call, day),
+                                              care_result_words(call, way, result)));
+    deed->erase_days = one->plan->erase_days;
+    return deed;
+}
+
+bool care_has_looked(struct ledger_call *call, const struct care_case *one)
+{
+    return db_int(call->store->db, 0,
+                  "SELECT 1 FROM care_event WHERE person = ?1 AND kind IN('care_look', 'care_open')"
+                  " AND member = ?2 AND at > ?3 LIMIT 1",
+                  "ssi", one->file.person.id, call->member->id, call->now - LOOK_LASTS_S) != 0;
+}
+
+void care_lead_to_file(struct ledger_call *call, const struct care_case *one,
+                       struct outline_part *part)
+{
+    const char *path = care_path(call, "file", one);
+    if (call->keys == NULL || care_has_looked(call, one)) {
+        part->go = path;
+    } else {
+        part->deed = ledger_deed(call, OP_CARE_LOOK, care_body(one), NULL, path,
+                                 LT(call, MSG_CARE_LOOK_NOTED));
+    }
+}
+
+struct care_assessment care_assessment_of(struct ledger_call *call, const struct care_case *one)
+{
+    struct care_assessment out = {NULL, 0};
+    json_t *sealed = ledger_open(call, one->file.sealed);
+    const json_t *needs = json_object_get(sealed, "needs");
+    for (size_t i = 0; i < one->plan->abilities_len; i++) {
+        if (str_equal(one->plan->abilities[i].id, row_text(sealed, "ability"))) {
+            out.ability = &one->plan->abilities[i];
+        }
+    }
+    for (size_t i = 0; i < one->plan->needs_len; i++) {
+        for (size_t k = 0; k < json_array_size(needs); k++) {
+            const char *id = json_string_value(json_array_get(needs, k));
+            out.needs |= id != NULL && str_equal(id, one->plan->needs[i].id) ? 1U << i : 0U;
+        }
+    }
+    json_decref(sealed);
+    return out;
+}
+
+/* ---- words ---- */
+
+const char *care_result_words(struct ledger_call *call, enum care_way way, enum care_result result)
+{
+    return way == CARE_BY_CALL && result == CARE_PHONED
+               ? LT(call, MSG_CARE_SAFE)
+               : text_word(call->lang, "care_result", care_result_word(result));
+}
+
+const char *care_alert_words(struct ledger_call *call, const struct care_standing *standing)
+{
+    return LT(call, standing->alert == CARE_STILL_SHUT   ? MSG_CARE_STILL_SHUT
+                    : standing->alert == CARE_NO_REPLY   ? MSG_CARE_NO_REPLY
+                    : standing->alert == CARE_NOT_CALLED ? MSG_CARE_NOT_CALLED
+                                                         : MSG_CARE_NOT_LOOKED);
+}
+
+const char *care_day_words(struct ledger_call *call, day_number day)
+{
+    day_number today = day_of_instant(call->now);
+    instant at = instant_of_day(day, 0);
+    return day == today - 1 ? LT(call, MSG_CARE_YESTERDAY)
+           : day == today || day == today + 1
+               ? text_day_near(call->arena, call->lang, at, call->now)
+           : day < today - CARE_REACH_DAYS ? text_date_year(call->arena, call->lang, at)
+                                           : text_date(call->arena, call->lang, at);
+}
+
+const char *care_steward_words(struct ledger_call *call, const struct care_file *file)
+{
+    return file->steward[0] != '\0'
+               ? LF(call, MSG_CARE_STEWARD_IS, ledger_member_name(call, file->steward))
+               : LT(call, MSG_CARE_NO_STEWARD);
+}
+
+const char *care_rhythm_words(struct ledger_call *call, const struct care_kind *kind)
+{
+    return kind->every_days == 1 ? LT(call, MSG_CARE_DAILY)
+                                 : LF(call, MSG_CARE_EVERY, LN(call, kind->every_days));
+}
+
+const char *care_join(struct ledger_call *call, const char *first, const char *second)
+{
+    return LP(call, "%s%s%s", first, first[0] != '\0' && second[0] != '\0' ? " · " : "", second);
+}
+
+/* ---- parts ---- */
+
+void care_tab(struct ledger_call *call, const char *id, const char *label, bool is_chosen,
+              const char *go)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_TAB,
+                                           .id = id,
+                                           .label = label,
+                                           .state = is_chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                                           .go = go});
+}
+
+void care_tool(struct ledger_call *call, const char *id, const char *icon, const char *label,
+               const char *go)
+{
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_TOOL, .id = id, .icon = icon, .label = label, .go = go});
+}
+
+static const char *notes_of(struct ledger_call *call, int64_t op)
+{
+    json_t *sealed = ledger_open(call, op);
+    const char *notes = care_join(
+        call, row_text(json_object_get(sealed, "notes"), call->lang == LANG_EN ? "en" : "zh"),
+        row_text(sealed, "words"));
+    json_decref(sealed);
+    return notes;
+}
+
+void care_put_entries(struct ledger_call *call, const struct care_case *one, int64_t most,
+                      bool with_notes)
+{
+    struct query *query =
+        db_query(call->store->db,
+                 "SELECT id, op, day, way, result, member FROM care_entry WHERE person = ?1"
+                 " AND undone = '' ORDER BY day DESC, at DESC, turn DESC LIMIT ?2",
+                 "si", one->file.person.id, most);
+    for (int n = 0; query_next(query);) {
+        int way = care_way_parse(query_text(query, 3));
+        int result = care_result_parse(query_text(query, 4));
+        const char *by = query_text(query, 5);
+        if (way < 0 || result < 0 || !(one->may || str_equal(by, call->member->id))) {
+            continue;
+        }
+        if (n++ == 0) {
+            ledger_heading(call, LT(call, MSG_CARE_ENTRIES));
+        }
+        const char *line = care_join(call, text_word(call->lang, "care_way", query_text(query, 3)),
+                                     by[0] != '\0' ? ledger_member_name(call, by) : "");
+        ledger_add(call,
+                   (struct outline_part){
+                       .kind = OUTLINE_ROW,
+                       .label = care_join(
+                           call, care_day_words(call, (day_number)query_int(query, 2)),
+                           care_result_words(call, (enum care_way)way, (enum care_result)result)),
+                       .line = care_join(call, line,
+                                         with_notes ? notes_of(call, query_int(query, 1)) : ""),
+                       .is_personal = true});
+        json_t *body =
+            json_pack("{ssss}", "person", one->file.person.id, "op", query_text(query, 0));
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
+                                               .id = LP(call, "undo.%d", n),
+                                               .label = LT(call, MSG_CARE_UNDO),
+                                               .deed = ledger_deed(call, OP_CARE_UNDO, body, NULL,
+                                                                   NULL, LT(call, MSG_CARE_UNDONE)),
+                                               .is_personal = true});
+    }
+}

@@ -1,0 +1,82 @@
+/* What the pages of the ledger of care share. Their paths begin "care/PAGE", and of those about one
+ * person "care/PAGE/PERSON". */
+#ifndef FEATURES_CARE_PAGE_H
+#define FEATURES_CARE_PAGE_H
+
+#include "core/pages/ledger.h"
+#include "features/care/entry.h"
+
+/* Somebody, as this member may know them. */
+struct care_case {
+    const struct care_plan *plan;
+    struct care_file file;
+    struct care_standing standing;
+    bool has_file;
+    bool may; /* by RIGHT_CARE */
+    /* after care_case_open */
+    const struct person_details *details; /* NULL: they cannot be opened, or not by this member */
+    const char *label, *building, *door, *address;
+};
+
+struct care_case care_case_of(struct ledger_call *call, const struct care_file *file);
+/* For who has the right, and for any steward of the station while somebody must go there. */
+void care_case_open(struct ledger_call *call, struct care_case *one);
+
+const char *care_path(struct ledger_call *call, const char *page, const struct care_case *one);
+/* Of an op about them; for ledger_deed. */
+struct json_t *care_body(const struct care_case *one);
+/* Of an entry so many days ago. sealed may be NULL. */
+struct ledger_deed *care_entry_deed(struct ledger_call *call, const struct care_case *one,
+                                    enum care_way way, enum care_result result, int32_t days_ago,
+                                    struct json_t *sealed, const char *then);
+/* Makes the part lead into their file, which goes on record. */
+void care_lead_to_file(struct ledger_call *call, const struct care_case *one,
+                       struct outline_part *part);
+/* Whether that is on record, and not long ago. */
+bool care_has_looked(struct ledger_call *call, const struct care_case *one);
+
+const char *care_result_words(struct ledger_call *call, enum care_way way, enum care_result result);
+const char *care_alert_words(struct ledger_call *call, const struct care_standing *standing);
+const char *care_day_words(struct ledger_call *call, day_number day);
+const char *care_steward_words(struct ledger_call *call, const struct care_file *file);
+const char *care_rhythm_words(struct ledger_call *call, const struct care_kind *kind);
+/* Both with a dot between them, or the one that is not "". */
+const char *care_join(struct ledger_call *call, const char *first, const char *second);
+
+void care_tab(struct ledger_call *call, const char *id, const char *label, bool is_chosen,
+              const char *go);
+void care_tool(struct ledger_call *call, const char *id, const char *icon, const char *label,
+               const char *go);
+/* Their last entries, the latest first, each with a button that takes it back. */
+void care_put_entries(struct ledger_call *call, const struct care_case *one, int64_t most,
+                      bool with_notes);
+
+/* ---- pages; false as of `show` ---- */
+
+bool care_page_day(struct ledger_call *call);
+bool care_page_alerts(struct ledger_call *call);
+bool care_page_files(struct ledger_call *call);
+void care_offer(struct ledger_call *call);
+void care_remind(struct ledger_call *call);
+
+bool care_page_enter(struct ledger_call *call, const struct care_case *one);
+bool care_page_wish(struct ledger_call *call, const struct care_case *one);
+
+bool care_page_file(struct ledger_call *call, const struct care_case *one);
+bool care_page_history(struct ledger_call *call, const struct care_case *one);
+bool care_page_agreement(struct ledger_call *call, const struct care_case *one);
+
+bool care_page_new(struct ledger_call *call, const struct care_case *one);
+bool care_page_assess(struct ledger_call *call, const struct care_case *one);
+bool care_page_kinds(struct ledger_call *call, const struct care_case *one);
+bool care_page_steward(struct ledger_call *call, const struct care_case *one);
+bool care_page_close(struct ledger_call *call, const struct care_case *one);
+
+/* What is sealed of their file, as far as content still has it. */
+struct care_assessment {
+    const struct care_ability *ability; /* NULL: none */
+    uint32_t needs;                     /* bit i: the plan's i-th */
+};
+struct care_assessment care_assessment_of(struct ledger_call *call, const struct care_case *one);
+
+#endif

@@ -1,0 +1,282 @@
+/* One entry, and the wish that somebody has. */
+#include "features/care/page.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "features/requests/jot.h"
+
+enum { DAYS_OFFERED = 4, ENTRIES_SHOWN = 3, WISH_MOST = 60 };
+
+/* care/enter/PERSON/WAY/DAYS_AGO/NOTES, where NOTES has a digit for each note: its option, from 1.
+ */
+struct choices {
+    enum care_way way;
+    int32_t days_ago;
+    char notes[CARE_NOTES_MAX + 1];
+};
+
+static const char *path_of(struct ledger_call *call, const struct care_case *one,
+                           struct choices choices)
+{
+    return LP(call, "%s/%s/%d/%s", care_path(call, "enter", one), care_way_word(choices.way),
+              choices.days_ago, choices.notes);
+}
+
+static struct choices choices_of(const struct ledger_call *call, const struct care_plan *plan)
+{
+    int way = care_way_parse(call->args[2]);
+    int64_t days_ago = 0;
+    (void)str_to_int(call->args[3], 0, DAYS_OFFERED - 1, &days_ago);
+    struct choices choices = {way < 0 ? CARE_BY_VISIT : (enum care_way)way, (int32_t)days_ago, "0"};
+    for (size_t i = 0; i < plan->notes_len; i++) {
+        int digit = i < strlen(call->args[4]) ? call->args[4][i] - '0' : 0;
+        choices.notes[i] =
+            "0123456789"[digit > 0 && digit <= (int)plan->notes[i].options_len ? digit : 0];
+    }
+    return choices;
+}
+
+static bool is_noted(const struct care_plan *plan, enum care_way way)
+{
+    for (size_t i = 0; i < plan->kinds_len; i++) {
+        if (plan->kinds[i].way == way && plan->kinds[i].is_noted) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* In words, which keep their meaning whatever becomes of the content. */
+static const char *notes_in(struct ledger_call *call, const struct care_plan *plan,
+                            const struct choices *choices, enum lang lang)
+{
+    const char *all = "";
+    for (size_t i = 0; is_noted(plan, choices->way) && i < plan->notes_len; i++) {
+        const struct care_note *note = &plan->notes[i];
+        if (choices->notes[i] != '0') {
+            all = care_join(call, all,
+                            text_fmt(call->arena, lang, MSG_CARE_NOTED, text_in(note->name, lang),
+                                     text_in(note->options[choices->notes[i] - '1'].name, lang)));
+        }
+    }
+    return all;
+}
+
+static json_t *sealed_of(struct ledger_call *call, const struct care_plan *plan,
+                         const struct choices *choices)
+{
+    const char *zh = notes_in(call, plan, choices, LANG_ZH), *words = ledger_typed(call, "words");
+    return zh[0] == '\0' && words[0] == '\0'
+               ? NULL
+               : json_pack("{s{ssss}ss}", "notes", "zh", zh, "en",
+                           notes_in(call, plan, choices, LANG_EN), "words", words);
+}
+
+static void put_tabs(struct ledger_call *call, const struct care_case *one, struct choices chosen)
+{
+    bool has_choice = one->may && chosen.way != CARE_BY_VISIT;
+    for (size_t i = 0; one->may && i < one->standing.dues_len; i++) {
+        has_choice = has_choice || one->standing.dues[i].kind->way != CARE_BY_VISIT;
+    }
+    for (enum care_way way = 0; has_choice && way < CARE_WAY_COUNT; way++) {
+        struct choices other = chosen;
+        other.way = way;
+        if (way == CARE_BY_VISIT || way == chosen.way || care_due_by(&one->standing, way) != NULL) {
+            care_tab(call, LP(call, "way.%s", care_way_word(way)),
+                     text_word(call->lang, "care_way", care_way_word(way)), way == chosen.way,
+                     path_of(call, one, other));
+        }
+    }
+    ledger_heading(call, LT(call, MSG_CARE_WHICH_DAY));
+    for (int32_t days_ago = 0; days_ago < DAYS_OFFERED; days_ago++) {
+        struct choices other = chosen;
+        other.days_ago = days_ago;
+        care_tab(call, LP(call, "day.%d", days_ago),
+                 care_day_words(call, day_of_instant(call->now) - days_ago),
+                 days_ago == chosen.days_ago, path_of(call, one, other));
+    }
+}
+
+static void put_notes(struct ledger_call *call, const struct care_case *one, struct choices chosen)
+{
+    for (size_t i = 0; i < one->plan->notes_len; i++) {
+        const struct care_note *note = &one->plan->notes[i];
+        ledger_heading(call, text_in(note->name, call->lang));
+        for (size_t k = 0; k < note->options_len; k++) {
+            struct choices other = chosen;
+            bool is_chosen = chosen.notes[i] == "123456789"[k];
+            other.notes[i] = "0123456789"[is_chosen ? 0 : k + 1];
+            care_tab(call, LP(call, "note.%zu.%zu", i + 1, k + 1),
+                     text_in(note->options[k].name, call->lang), is_chosen,
+                     path_of(call, one, other));
+        }
+    }
+}
+
+/* The usual one is the main button. Where notes follow, that stands behind them, and a visit
+ * without any is entered above. */
+static void put_results(struct ledger_call *call, const struct care_case *one,
+                        const struct choices *chosen)
+{
+    bool has_notes = is_noted(one->plan, chosen->way);
+    struct outline_part main = {0};
+    ledger_heading(call, LT(call, has_notes ? MSG_CARE_RESULT : MSG_CARE_OR_ELSE));
+    for (enum care_result result = 0; result < CARE_RESULT_COUNT; result++) {
+        if (!care_result_fits(result, chosen->way) ||
+            !care_may_enter(call->member, &one->file, &one->standing, chosen->way, result)) {
+            continue;
+        }
+        /* Who has moved is on no list any more; in the file it can be taken back. */
+        const char *then = result == CARE_MOVED ? care_path(call, "file", one) : call->page.up;
+        struct outline_part part = {
+            .kind = OUTLINE_TOOL,
+            .id = LP(call, "result.%s", care_result_word(result)),
+            .label = care_result_words(call, chosen->way, result),
+            .deed = care_entry_deed(call, one, chosen->way, result, chosen->days_ago,
+                                    sealed_of(call, one->plan, chosen), then)};
+        if (has_notes || main.id != NULL) {
+            ledger_add(call, part);
+        }
+        main = main.id != NULL ? main : part;
+    }
+    main.kind = OUTLINE_MAIN;
+    main.icon = "check";
+    if (has_notes) {
+        main.id = "care.save";
+        main.label = LF(call, MSG_CARE_SAVE_AS, main.label);
+    }
+    ledger_add(call, main);
+}
+
+static void put_alert(struct ledger_call *call, const struct care_case *one)
+{
+    const struct person_details *details = one->details;
+    ledger_note(call, OUTLINE_WRONG, care_alert_words(call, &one->standing),
+                LT(call, details != NULL ? MSG_CARE_GO_AND_TELL : MSG_CARE_ASK_STEWARD));
+    if (details != NULL) {
+        ledger_fact(call, LT(call, MSG_CARE_PHONE), text_phone(call->arena, details->phone));
+        ledger_fact(
+            call, LT(call, MSG_CARE_CONTACT),
+            care_join(call, details->contact, text_phone(call->arena, details->contact_phone)));
+    }
+    if (one->file.steward[0] != '\0') {
+        ledger_fact(call, LT(call, MSG_CARE_STEWARD), ledger_member_name(call, one->file.steward));
+    }
+}
+
+static void put_more(struct ledger_call *call, const struct care_case *one, struct choices chosen)
+{
+    ledger_heading(call, LT(call, MSG_CARE_BESIDES));
+    care_tool(call, "care.words", "pen", LT(call, MSG_CARE_WORDS),
+              LP(call, "%s/words", path_of(call, one, chosen)));
+    if (one->may) {
+        struct outline_part file = {.kind = OUTLINE_TOOL,
+                                    .id = "care.file",
+                                    .icon = "doc",
+                                    .label = LT(call, MSG_CARE_LOOK)};
+        care_tool(call, "care.wish", "raise", LT(call, MSG_CARE_WISH),
+                  LP(call, "%s/%s/%d/%s", care_path(call, "wish", one), care_way_word(chosen.way),
+                     chosen.days_ago, chosen.notes));
+        care_lead_to_file(call, one, &file);
+        ledger_add(call, file);
+    }
+    ledger_fact(call, LT(call, MSG_CARE_WORDS), ledger_typed(call, "words"));
+}
+
+bool care_page_enter(struct ledger_call *call, const struct care_case *one)
+{
+    struct choices chosen = choices_of(call, one->plan);
+    bool is_curtain = chosen.way == CARE_BY_CURTAIN;
+    bool is_alert = one->standing.alert != CARE_CALM;
+    if (!care_may_enter(call->member, &one->file, &one->standing, chosen.way, CARE_SEEN) ||
+        (is_curtain && care_due_by(&one->standing, CARE_BY_CURTAIN) == NULL)) {
+        return false;
+    }
+    if (str_equal(call->args[5], "words")) {
+        call->page.up = path_of(call, one, chosen);
+        ledger_title(call, LT(call, MSG_CARE_WORDS), LT(call, MSG_CARE_WORDS_HINT));
+        ledger_ask(call, (struct ledger_input){LEDGER_TEXT, "words", NULL, LEDGER_TEXT_MOST, true,
+                                               call->page.up});
+        return true;
+    }
+    bool is_own = str_equal(one->file.steward, call->member->id);
+    call->page.up = is_alert || (one->standing.is_unseen && !is_own)
+                        ? "care/alerts"
+                        : LP(call, "care/day/%s/%s/%d", is_own ? "mine" : "all",
+                             care_way_word(chosen.way), (int)one->file.person.number);
+    if (is_alert) {
+        put_alert(call, one);
+    } else if (chosen.way == CARE_BY_CALL && one->details != NULL) {
+        ledger_fact(call, LT(call, MSG_CARE_PHONE), text_phone(call->arena, one->details->phone));
+    }
+    put_tabs(call, one, chosen);
+    put_results(call, one, &chosen);
+    if (is_noted(one->plan, chosen.way)) {
+        put_notes(call, one, chosen);
+    }
+    put_more(call, one, chosen);
+    care_put_entries(call, one, ENTRIES_SHOWN, false);
+    return true;
+}
+
+/* ---- a wish ---- */
+
+/* As if it had been noted at the desk, with who it is for. */
+static struct ledger_deed *wish_deed(struct ledger_call *call, const struct care_case *one,
+                                     const struct jot_form *form, const char *what)
+{
+    json_t *body = json_pack(
+        "{sssssssss{}s{}}", "person", one->file.person.id, "request", form->kind->id, "urgency",
+        request_pick_urgency(form->kind, NULL, 0)->id, "kiosk", form->kiosk, "fields", "shown");
+    json_t *sealed = json_pack("{sssss{ss}s{s[s]}}", "name", one->label, "phone",
+                               one->details != NULL ? one->details->phone : "", "fields",
+                               form->what->id, care_join(call, what, one->address), "shown",
+                               form->what->id, text_in(form->what->label, call->lang));
+    struct ledger_deed *deed =
+        ledger_deed(call, OP_CARE_WISH, body, sealed, LP(call, LEDGER_AMID "%s", call->page.up),
+                    LT(call, MSG_CARE_WISHED));
+    deed->erase_days = form->kind->contact.erase_days;
+    return deed;
+}
+
+/* care/wish/PERSON, and the choices of the entry to which it leads back. */
+bool care_page_wish(struct ledger_call *call, const struct care_case *one)
+{
+    struct jot_form form;
+    struct choices chosen = choices_of(call, one->plan);
+    const char *here = LP(call, "%s/%s/%d/%s", care_path(call, "wish", one),
+                          care_way_word(chosen.way), chosen.days_ago, chosen.notes);
+    const char *typed = ledger_typed(call, "wish");
+    call->page.up = path_of(call, one, chosen);
+    ledger_title(call, care_join(call, one->label, LT(call, MSG_CARE_WISH)),
+                 LT(call, MSG_CARE_WISH_HINT));
+    if (!jot_find_at(call->store, call->member, call->station, &form)) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_NO_JOT), NULL);
+    } else if (str_equal(call->args[5], "words")) {
+        call->page.up = here;
+        ledger_title(call, text_in(form.what->label, call->lang), NULL);
+        ledger_ask(call, (struct ledger_input){LEDGER_TEXT, "wish", NULL, WISH_MOST, false,
+                                               LP(call, "%s/typed", here)});
+    } else if (str_equal(call->args[5], "typed") && typed[0] != '\0') {
+        ledger_title(call, LT(call, MSG_CARE_WISH), NULL);
+        ledger_fact(call, one->label, typed);
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                               .id = "wish.send",
+                                               .label = LT(call, MSG_CARE_WISH_SEND),
+                                               .deed = wish_deed(call, one, &form, typed)});
+    } else {
+        for (size_t i = 0; i < one->plan->needs_len; i++) {
+            const char *name = text_in(one->plan->needs[i].name, call->lang);
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                                   .id = LP(call, "wish.%zu", i + 1),
+                                                   .label = name,
+                                                   .deed = wish_deed(call, one, &form, name)});
+        }
+        care_tool(call, "wish.other", "pen", LT(call, MSG_CARE_WISH_OTHER),
+                  LP(call, "%s/words", here));
+    }
+    return true;
+}

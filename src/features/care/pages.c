@@ -1,0 +1,93 @@
+#include "features/care/pages.h"
+
+#include "base/str.h"
+#include "features/care/page.h"
+
+/* What a page about one person needs. */
+enum needs {
+    NEEDS_RIGHT = 1,
+    NEEDS_FILE = 2,
+    NEEDS_OPEN = 4,  /* … that is not over */
+    NEEDS_HUB = 8,   /* only there a file changes */
+    NEEDS_LOOK = 16, /* it shows what is sealed */
+    CHANGES = NEEDS_RIGHT | NEEDS_OPEN | NEEDS_HUB,
+};
+
+static const struct page_row {
+    const char *word;
+    unsigned needs;
+    bool (*show)(struct ledger_call *call, const struct care_case *one);
+} pages[] = {
+    {"enter", NEEDS_OPEN, care_page_enter},
+    {"wish", NEEDS_RIGHT | NEEDS_OPEN, care_page_wish},
+    {"file", NEEDS_RIGHT | NEEDS_FILE | NEEDS_LOOK, care_page_file},
+    {"history", NEEDS_RIGHT | NEEDS_FILE | NEEDS_LOOK, care_page_history},
+    {"new", NEEDS_RIGHT | NEEDS_HUB, care_page_new},
+    {"assess", CHANGES | NEEDS_LOOK, care_page_assess},
+    {"kinds", CHANGES, care_page_kinds},
+    {"steward", CHANGES, care_page_steward},
+    {"agreement", CHANGES, care_page_agreement},
+    {"close", CHANGES, care_page_close},
+};
+
+static bool show_look(struct ledger_call *call, const struct care_case *one)
+{
+    struct outline_part main = {
+        .kind = OUTLINE_MAIN, .id = "care.look", .label = LT(call, MSG_CARE_LOOK), .icon = "eye"};
+    care_lead_to_file(call, one, &main);
+    ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARE_LOOK_NOTED), NULL);
+    ledger_add(call, main);
+    call->page.up = "care/files";
+    return true;
+}
+
+static bool show_about(struct ledger_call *call, const struct page_row *page)
+{
+    struct care_file file;
+    bool has_file = care_file_find(call->store, call->args[1], &file);
+    if (!str_equal(file.person.station, call->station)) {
+        return false;
+    }
+    struct care_case one = care_case_of(call, &file);
+    one.has_file = has_file;
+    unsigned has = (one.may ? NEEDS_RIGHT : 0U) | (has_file ? NEEDS_FILE : 0U) |
+                   (file.is_over ? 0U : NEEDS_OPEN) | (call->keys != NULL ? NEEDS_HUB : 0U) |
+                   NEEDS_LOOK;
+    if ((page->needs & ~has) != 0) {
+        return false;
+    }
+    care_case_open(call, &one);
+    ledger_title(call, one.label, one.address);
+    call->page.up = care_path(call, "file", &one);
+    bool must_look =
+        (page->needs & NEEDS_LOOK) != 0 && call->keys != NULL && !care_has_looked(call, &one);
+    return must_look ? show_look(call, &one) : page->show(call, &one);
+}
+
+static bool show(struct ledger_call *call)
+{
+    const char *word = call->args[0];
+    if (catalogue_find_care(call->catalogue, call->station) == NULL) {
+        return false;
+    }
+    for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
+        if (str_equal(word, pages[i].word)) {
+            return show_about(call, &pages[i]);
+        }
+    }
+    if (str_equal(word, "alerts")) {
+        return care_page_alerts(call);
+    }
+    if (!care_may_be_steward(call->member, call->station)) {
+        return false;
+    }
+    if (str_equal(word, "pick")) {
+        call->page.up = call->args[1][0] == '\0' ? "care/files" : call->page.up;
+        return call->keys != NULL && people_pick(call, "care/pick", 1, "care/new");
+    }
+    return str_equal(word, "files")
+               ? care_page_files(call)
+               : (word[0] == '\0' || str_equal(word, "day")) && care_page_day(call);
+}
+
+const struct ledger care_ledger = {"care", care_offer, care_remind, show};

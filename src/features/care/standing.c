@@ -1,0 +1,279 @@
+#include "features/care/standing.h"
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+enum { LATER_DAYS = 3, AWAY_DAYS = 3, HOSPITAL_DAYS = 7, SHUT_LOOKS = 2 };
+
+#define CARE_RESULT_WORD(name, word) word,
+static const char *const words[] = {CARE_RESULT_LIST(CARE_RESULT_WORD)};
+#undef CARE_RESULT_WORD
+
+const char *care_result_word(enum care_result result)
+{
+    return words[result];
+}
+
+int care_result_parse(const char *word)
+{
+    for (int i = 0; i < CARE_RESULT_COUNT; i++) {
+        if (str_equal(words[i], word)) {
+            return i;
+        }
+    }
+    return -1;
+}
+
+bool care_result_fits(enum care_result result, enum care_way way)
+{
+    bool is_at_door = way == CARE_BY_VISIT || way == CARE_BY_PATROL;
+    switch (result) {
+    case CARE_OPEN:
+    case CARE_SHUT:
+    case CARE_UNSEEN:
+        return way == CARE_BY_CURTAIN;
+    case CARE_UNANSWERED:
+        return way == CARE_BY_CALL;
+    case CARE_PHONED:
+    case CARE_AWAY:
+    case CARE_HOSPITAL:
+        return way != CARE_BY_CURTAIN;
+    default:
+        return is_at_door;
+    }
+}
+
+/* ---- entry by entry, the oldest first ---- */
+
+struct entry {
+    day_number day;
+    enum care_way way;
+    enum care_result result;
+};
+
+struct tally {
+    struct care_standing *out;
+    day_number seen_on, looked_on, unseen_on, rests_until;
+    int shut, shut_before; /* looks in a row; … before the day of the last one */
+    bool has_no_reply;
+};
+
+static int32_t least(int32_t a, int32_t b)
+{
+    return a < b ? a : b;
+}
+
+static day_number later_of(day_number a, day_number b)
+{
+    return a > b ? a : b;
+}
+
+static day_number next_due(const struct care_due *due, const struct entry *entry, bool is_resting)
+{
+    enum care_way way = due->kind->way;
+    int32_t every = due->kind->every_days;
+    bool is_same = way == entry->way;
+    /* Who is back early is looked after again at once. */
+    day_number back = is_resting ? least(due->day, entry->day + 1) : due->day;
+    switch (entry->result) {
+    case CARE_SEEN: /* in passing is no visit */
+        return is_same || way != CARE_BY_VISIT ? entry->day + every : back;
+    case CARE_PHONED:
+        return way == CARE_BY_CALL ? entry->day + every
+               : is_same           ? later_of(back, entry->day + (every + 1) / 2)
+                                   : back;
+    case CARE_NO_ANSWER:
+        return is_same ? entry->day + 1 : due->day;
+    case CARE_LATER:
+        return is_same ? entry->day + least(every, LATER_DAYS) : due->day;
+    case CARE_AWAY:
+        return later_of(back, entry->day + AWAY_DAYS);
+    case CARE_HOSPITAL:
+        return later_of(back, entry->day + HOSPITAL_DAYS);
+    case CARE_MOVED: /* until a terminal hears it of the register */
+        return entry->day + CARE_REACH_DAYS;
+    case CARE_OPEN:
+    case CARE_SHUT:
+        return is_same ? later_of(due->day, entry->day + every) : due->day;
+    default:
+        return due->day;
+    }
+}
+
+/* The last look of a day counts for it. A day without one does not break a row. */
+static void count_look(struct tally *tally, const struct entry *entry)
+{
+    if (entry->day != tally->looked_on) {
+        tally->looked_on = entry->day;
+        tally->shut_before = tally->shut;
+    }
+    tally->unseen_on = 0;
+    tally->shut = tally->shut_before >= SHUT_LOOKS ? tally->shut_before
+                  : entry->result == CARE_SHUT     ? tally->shut_before + 1
+                                                   : 0;
+}
+
+static void count_entry(struct tally *tally, const struct entry *entry)
+{
+    bool is_resting = entry->day < tally->rests_until;
+    for (size_t i = 0; i < tally->out->dues_len; i++) {
+        tally->out->dues[i].day = next_due(&tally->out->dues[i], entry, is_resting);
+    }
+    const struct care_due *watch = care_due_by(tally->out, entry->way);
+    bool is_watched = watch != NULL && entry->day >= watch->since && !is_resting;
+    switch (entry->result) {
+    case CARE_OPEN:
+    case CARE_SHUT:
+        if (is_watched && entry->day != tally->seen_on) {
+            count_look(tally, entry);
+        }
+        return;
+    case CARE_UNSEEN:
+        tally->unseen_on = entry->day;
+        return;
+    case CARE_UNANSWERED:
+        tally->has_no_reply = tally->has_no_reply || is_watched;
+        return;
+    case CARE_NO_ANSWER:
+    case CARE_LATER:
+        return;
+    default: /* it is known how they are */
+        *tally = (struct tally){.out = tally->out,
+                                .seen_on = entry->result == CARE_SEEN ? entry->day : tally->seen_on,
+                                .rests_until = entry->result == CARE_AWAY ? entry->day + AWAY_DAYS
+                                               : entry->result == CARE_HOSPITAL
+                                                   ? entry->day + HOSPITAL_DAYS
+                                                   : 0};
+    }
+}
+
+/* ---- reading ---- */
+
+static void read_rhythms(struct store *store, const struct care_file *file,
+                         struct care_standing *out)
+{
+    const struct care_plan *plan =
+        catalogue_find_care(store_catalogue_locked(store), file->person.station);
+    struct care_due all[CARE_KINDS_MAX] = {0};
+    struct query *query =
+        db_query(store->db, "SELECT kind, since, consent FROM care_rhythm WHERE person = ?1", "s",
+                 file->person.id);
+    while (query_next(query)) {
+        const struct care_kind *kind = care_find_kind(plan, query_text(query, 0));
+        if (kind != NULL && (!kind->needs_consent || query_text(query, 2)[0] != '\0')) {
+            struct care_due *due = &all[kind - plan->kinds];
+            due->kind = kind;
+            due->since = due->day = (day_number)query_int(query, 1);
+            str_copy(due->consent, sizeof due->consent, query_text(query, 2));
+        } else {
+            str_copy(out->lost, sizeof out->lost, query_text(query, 0));
+        }
+    }
+    for (size_t i = 0; i < CARE_KINDS_MAX; i++) {
+        if (all[i].kind != NULL) {
+            out->dues[out->dues_len++] = all[i];
+        }
+    }
+}
+
+/* Staff may say in the register, and in no entry, that somebody is in hospital or back. */
+static void count_register(struct tally *tally, const struct person *person,
+                           enum person_state by_entries)
+{
+    day_number day = day_of_instant(person->state_at);
+    if (person->state == by_entries) {
+        return;
+    }
+    for (size_t i = 0; by_entries != PERSON_HERE && i < tally->out->dues_len; i++) {
+        tally->out->dues[i].day = least(tally->out->dues[i].day, day + 1);
+    }
+    tally->rests_until = 0;
+    if (person->state == PERSON_IN_HOSPITAL) {
+        count_entry(tally, &(struct entry){day, CARE_BY_VISIT, CARE_HOSPITAL});
+    }
+}
+
+/* What came before the last visit that found them has no bearing. */
+static void read_entries(struct store *store, const struct person *person, day_number today,
+                         struct tally *tally)
+{
+    enum person_state by_entries = PERSON_HERE;
+    bool is_register_due = true; /* its word is not counted yet, and came of no entry */
+    int64_t first = today - CARE_REACH_DAYS;
+    first = db_int(store->db, first,
+                   "SELECT day FROM care_entry WHERE person = ?1 AND day > ?2 AND way = 'visit'"
+                   " AND result = 'seen' AND undone = '' ORDER BY day DESC LIMIT 1",
+                   "si", person->id, first);
+    struct query *query = db_query(store->db,
+                                   "SELECT day, way, result, at FROM care_entry WHERE person = ?1"
+                                   " AND day >= ?2 AND undone = '' ORDER BY day, at, turn",
+                                   "si", person->id, first);
+    while (query_next(query)) {
+        day_number day = (day_number)query_int(query, 0);
+        int way = care_way_parse(query_text(query, 1));
+        int result = care_result_parse(query_text(query, 2));
+        bool is_later = query_int(query, 3) >= person->state_at;
+        if (result == CARE_SEEN || result == CARE_HOSPITAL || result == CARE_MOVED) {
+            is_register_due = is_register_due && query_int(query, 3) != person->state_at &&
+                              !(is_later && by_entries == person->state);
+        }
+        if (is_register_due && is_later && day >= day_of_instant(person->state_at)) {
+            count_register(tally, person, by_entries);
+            is_register_due = false;
+        }
+        by_entries = result == CARE_SEEN       ? PERSON_HERE
+                     : result == CARE_HOSPITAL ? PERSON_IN_HOSPITAL
+                     : result == CARE_MOVED    ? PERSON_MOVED
+                                               : by_entries;
+        if (way >= 0 && result >= 0) { /* else a later release's */
+            count_entry(tally, &(struct entry){day, (enum care_way)way, (enum care_result)result});
+        }
+    }
+    if (is_register_due) {
+        count_register(tally, person, by_entries);
+    }
+}
+
+/* Nothing is missed on the day on which it was agreed. */
+static bool is_missed(const struct care_due *due, instant now)
+{
+    return due != NULL &&
+           now >= instant_of_day(later_of(due->day, due->since + 1), due->kind->until_s);
+}
+
+void care_stand(struct store *store, const struct care_file *file, instant now,
+                struct care_standing *out)
+{
+    struct tally tally = {.out = out};
+    *out = (struct care_standing){.alert = CARE_CALM};
+    if (!file->is_over) {
+        read_rhythms(store, file, out);
+    }
+    if (out->dues_len == 0) {
+        return;
+    }
+    read_entries(store, &file->person, day_of_instant(now), &tally);
+    for (size_t i = 0; i < out->dues_len; i++) {
+        out->dues[i].day = later_of(out->dues[i].day, out->dues[i].since);
+    }
+    const struct care_due *curtain = care_due_by(out, CARE_BY_CURTAIN);
+    out->alert = tally.shut >= SHUT_LOOKS                         ? CARE_STILL_SHUT
+                 : tally.has_no_reply                             ? CARE_NO_REPLY
+                 : is_missed(care_due_by(out, CARE_BY_CALL), now) ? CARE_NOT_CALLED
+                                                                  : CARE_CALM;
+    out->is_unseen =
+        out->alert == CARE_CALM &&
+        (is_missed(curtain, now) || (curtain != NULL && tally.unseen_on >= curtain->day));
+}
+
+const struct care_due *care_due_by(const struct care_standing *standing, enum care_way way)
+{
+    const struct care_due *first = NULL;
+    for (size_t i = 0; i < standing->dues_len; i++) {
+        const struct care_due *due = &standing->dues[i];
+        if (due->kind->way == way && (first == NULL || due->day < first->day)) {
+            first = due;
+        }
+    }
+    return first;
+}

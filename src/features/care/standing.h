@@ -1,0 +1,60 @@
+/* What is due for somebody and whether anybody must go and look. It is worked out of the entries
+ * whenever it is asked and kept nowhere: so an entry that comes late, or is taken back, counts as
+ * if it had always been so, and a terminal without a network raises the same alerts as the hub. */
+#ifndef FEATURES_CARE_STANDING_H
+#define FEATURES_CARE_STANDING_H
+
+#include "features/care/file.h"
+
+#define CARE_RESULT_LIST(X)                                                                        \
+    X(SEEN, "seen")             /* 见到了 */                                                    \
+    X(NO_ANSWER, "no_answer")   /* 没开门: again the next day */                                \
+    X(PHONED, "phoned")         /* 电话; in a visit's place it counts for half its rhythm */     \
+    X(UNANSWERED, "unanswered") /* 没人接 */                                                    \
+    X(LATER, "later")           /* 改天 */                                                       \
+    X(AWAY, "away")             /* known to be elsewhere: all rests */                             \
+    X(HOSPITAL, "hospital")     /* 住院: for longer */                                           \
+    X(MOVED, "moved")           /* 搬走: so says the register then */                            \
+    X(OPEN, "open")             /* 拉开 */                                                       \
+    X(SHUT, "shut")             /* 未拉开 */                                                    \
+    X(UNSEEN, "unseen")         /* 没去看 */
+#define CARE_RESULT_ENUM(name, word) CARE_##name,
+enum care_result { CARE_RESULT_LIST(CARE_RESULT_ENUM) CARE_RESULT_COUNT };
+#undef CARE_RESULT_ENUM
+
+const char *care_result_word(enum care_result result);
+/* -1 when word is none of them. */
+int care_result_parse(const char *word);
+/* Whether that can come of going about it in this way. */
+bool care_result_fits(enum care_result result, enum care_way way);
+
+/* Entries older than this count for nothing that is due. */
+enum { CARE_REACH_DAYS = CARE_EVERY_DAYS_MAX + 8 };
+
+/* Each stands until somebody has seen or heard them, or knows where they are. */
+enum care_alert {
+    CARE_CALM,
+    CARE_STILL_SHUT, /* at two looks in a row */
+    CARE_NO_REPLY,   /* to a call */
+    CARE_NOT_CALLED, /* by the hour that content names */
+};
+
+struct care_standing {
+    struct care_due {
+        const struct care_kind *kind; /* of the store's catalogue */
+        day_number since, day;
+        char consent[CARE_CONSENT_SIZE];
+    } dues[CARE_KINDS_MAX];
+    size_t dues_len; /* in the order of content; none of a file that is over */
+    /* One of their kinds that content no longer has, or only with a consent that they lack. */
+    char lost[CONTENT_ID_SIZE];
+    enum care_alert alert;
+    bool is_unseen; /* nobody has looked at the curtain in time */
+};
+
+void care_stand(struct store *store, const struct care_file *file, instant now,
+                struct care_standing *out);
+/* Of the kinds that are done in this way the one that is due first; NULL: they have none. */
+const struct care_due *care_due_by(const struct care_standing *standing, enum care_way way);
+
+#endif

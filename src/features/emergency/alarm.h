@@ -1,0 +1,66 @@
+/* An alarm: a visitor's 紧急求助, or staff's 吹哨. It rings at its station and the neighbours until
+ * somebody has it. What happened at a terminal is a fact and accepted there, line or not; and each
+ * move only adds to what is known, so that all nodes agree in whatever order they hear of them.
+ *
+ *   sos                                       a visitor, at this terminal
+ *   sos_off       op                          … pressed it by mistake
+ *   whistle       by station kind minutes what_zh what_en where_zh where_en
+ *                                             (the words go along: neighbours lack the content)
+ *   alarm_take    op by      alarm_arrive  op by      alarm_close  op by result
+ *   alarm_ahead   op kiosk kind at due_at what_zh …   (the hub's: alarm_hear_ahead) */
+#ifndef FEATURES_EMERGENCY_ALARM_H
+#define FEATURES_EMERGENCY_ALARM_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/buf.h"
+#include "base/lang.h"
+#include "core/store/store.h"
+
+struct application;
+struct json_t;
+
+enum {
+    ALARM_ID_SIZE = 2 * OP_ID_SIZE + 1,
+    ALARM_WORDS_SIZE = 200,
+    ALARM_SOS_MINUTES = 10,
+    ALARM_MINUTES_MAX = 24 * 60,
+};
+
+#define ALARM_SETTLED "settled"
+#define ALARM_PASSED "passed" /* to the street or the services (分级办理) */
+#define ALARM_FALSE "false"
+
+/* Times are 0 until that has happened. */
+struct alarm {
+    char id[ALARM_ID_SIZE], station[KIOSK_ID_SIZE], kiosk[KIOSK_ID_SIZE];
+    char kind[CONTENT_ID_SIZE]; /* "": a visitor's, which has no words */
+    char what[LANG_COUNT][ALARM_WORDS_SIZE], where[LANG_COUNT][ALARM_WORDS_SIZE];
+    instant raised_at, due_at, taken_at, arrived_at, closed_at;
+    char raised_by[CONTENT_ID_SIZE], taken_by[CONTENT_ID_SIZE], closed_by[CONTENT_ID_SIZE];
+    char result[12];
+};
+
+bool alarm_find(struct store *store, const char *id, struct alarm *out);
+/* Whether what is raised at `origin` rings at that station. */
+bool alarm_concerns(struct store *store, const char *origin, const char *station);
+/* Those that concern the station and are open, or with `since` those closed from then on; the
+ * newest first. Returns how many, at most max. */
+size_t alarm_list(struct store *store, const char *station, instant since, struct alarm *out,
+                  size_t max);
+/* Whether other terminals and the counter can know of it. */
+bool alarm_is_told(struct store *store, const struct alarm *alarm);
+
+/* For effects. What a terminal has accepted keeps the time of its clock; where that cannot be
+ * right, the hub takes the arrival. */
+instant alarm_time_of(const struct application *application, instant told);
+
+/* A terminal's ops reach the hub in their order, and after days without a line many stand before
+ * an alarm. So each request names those that still ring and are not acknowledged: appends
+ * ,"ahead":[…]; false: there are none. The hub has them ring at once; in a batch. */
+bool alarm_put_ahead(struct store *store, struct buf *out);
+void alarm_hear_ahead(struct store *store, const char *kiosk, const struct json_t *ahead,
+                      instant now);
+
+#endif

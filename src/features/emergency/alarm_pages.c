@@ -1,0 +1,353 @@
+/* 吹哨 as staff see it:
+ *
+ *   alarm                              what is open, what to raise, the last month's
+ *   alarm/one/ID                       one of them, with its moves
+ *   alarm/new/KIND[/AREA[/SPOT[/MINUTES]]]   AREA: here, e.ESTATE or r.ROAD */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/alarm.h"
+#include "features/emergency/pages.h"
+
+enum { OPEN_MAX = 30, REMINDED_MAX = 4, PAST_MAX = 40, PAST_DAYS = 31 };
+enum { SOON_MINUTES = 30, LATER_MINUTES = 120 };
+
+const char *alarm_words(const struct alarm *alarm, const struct catalogue *catalogue,
+                        const char *here, enum lang lang, struct arena *arena)
+{
+    const struct station *station = catalogue_find_station(catalogue, alarm->station);
+    const char *name = station != NULL ? text_in(station->name, lang) : alarm->station;
+    if (alarm->kind[0] == '\0') {
+        return text_fmt(arena, lang, MSG_ALARM_SOS_AT, name);
+    }
+    const char *words = arena_printf(
+        arena, "%s · %s", text_in((struct text){alarm->what[LANG_ZH], alarm->what[LANG_EN]}, lang),
+        text_in((struct text){alarm->where[LANG_ZH], alarm->where[LANG_EN]}, lang));
+    return str_equal(alarm->station, here)
+               ? words
+               : text_fmt(arena, lang, MSG_ALARM_NEXT_DOOR, name, words);
+}
+
+static const char *moment(struct ledger_call *call, instant at)
+{
+    return at != 0 ? text_moment(call->arena, call->lang, at, call->now) : NULL;
+}
+
+/* “李姐 · 今天 14:32”; staff of another station are not known here by name. */
+static const char *by_whom(struct ledger_call *call, const char *member, instant at)
+{
+    return at == 0 || member[0] == '\0'
+               ? moment(call, at)
+               : LP(call, "%s · %s", ledger_member_name(call, member), moment(call, at));
+}
+
+static const char *standing(struct ledger_call *call, const struct alarm *alarm)
+{
+    if (alarm->closed_at != 0) {
+        return text_word(call->lang, "alarm_result", alarm->result);
+    }
+    const char *who = alarm->taken_at == 0
+                          ? LT(call, MSG_ALARM_NOBODY)
+                          : LF(call, alarm->arrived_at != 0 ? MSG_ALARM_THERE : MSG_ALARM_GOING,
+                               ledger_member_name(call, alarm->taken_by));
+    return LP(call, "%s · %s", who,
+              LF(call, call->now > alarm->due_at ? MSG_ALARM_WAS_DUE : MSG_ALARM_DUE,
+                 moment(call, alarm->due_at)));
+}
+
+static struct outline_part row_of(struct ledger_call *call, const struct alarm *alarm,
+                                  const char *id)
+{
+    bool is_open = alarm->closed_at == 0;
+    return (struct outline_part){
+        .kind = OUTLINE_ROW,
+        .id = id,
+        .icon = "whistle",
+        .label = alarm_words(alarm, call->catalogue, call->station, call->lang, call->arena),
+        .line = is_open ? standing(call, alarm) : moment(call, alarm->raised_at),
+        .tag = is_open ? LT(call, MSG_LEDGER_URGENT) : standing(call, alarm),
+        .tone = is_open ? OUTLINE_WRONG : OUTLINE_INFO,
+        .state = is_open && alarm->taken_at == 0 ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+        .go = LP(call, "alarm/one/%s", alarm->id)};
+}
+
+static size_t put_open(struct ledger_call *call, size_t most)
+{
+    struct alarm *open = arena_array(call->arena, OPEN_MAX, sizeof *open);
+    size_t n = alarm_list(call->store, call->station, 0, open, OPEN_MAX), shown = 0;
+    for (int is_taken = 0; is_taken <= 1; is_taken++) {
+        for (size_t i = 0; i < n && shown < most; i++) {
+            if ((open[i].taken_at != 0) == (is_taken != 0)) {
+                ledger_add(call, row_of(call, &open[i], LP(call, "alarm.%zu", ++shown)));
+            }
+        }
+    }
+    return n;
+}
+
+static void show_all(struct ledger_call *call, const struct emergency *emergency)
+{
+    struct alarm *past = arena_array(call->arena, PAST_MAX, sizeof *past);
+    ledger_title(call, LT(call, MSG_ALARM_TITLE), LT(call, MSG_ALARM_LINE));
+    put_open(call, OPEN_MAX);
+    if (emergency != NULL) {
+        ledger_heading(call, LT(call, MSG_ALARM_WHAT));
+    }
+    for (size_t i = 0; emergency != NULL && i < emergency->alarms_len; i++) {
+        const struct alarm_kind *kind = &emergency->alarms[i];
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = LP(call, "kind.%s", kind->id),
+                                               .icon = kind->icon,
+                                               .label = text_in(kind->name, call->lang),
+                                               .go = LP(call, "alarm/new/%s", kind->id)});
+    }
+    size_t n = alarm_list(call->store, call->station, call->now - PAST_DAYS * (instant)DAY_S, past,
+                          PAST_MAX);
+    for (size_t i = 0; i < n; i++) {
+        if (i == 0) {
+            ledger_heading(call, LT(call, MSG_ALARM_PAST));
+        }
+        ledger_add(call, row_of(call, &past[i], LP(call, "past.%zu", i + 1)));
+    }
+}
+
+/* ---- one ---- */
+
+static void put_closings(struct ledger_call *call, const struct alarm *alarm)
+{
+    static const char *const results[] = {ALARM_SETTLED, ALARM_PASSED, ALARM_FALSE};
+    ledger_heading(call, LT(call, MSG_ALARM_END));
+    for (size_t i = 0; i < sizeof results / sizeof results[0]; i++) {
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_TOOL,
+                             .id = LP(call, "alarm.%s", results[i]),
+                             .label = text_word(call->lang, "alarm_result", results[i]),
+                             .deed = ledger_deed(
+                                 call, OP_ALARM_CLOSE,
+                                 json_pack("{s:s, s:s}", "op", alarm->id, "result", results[i]),
+                                 NULL, NULL, LT(call, MSG_ALARM_CLOSED))});
+    }
+}
+
+/* Only what concerns this station is shown. */
+static bool find_concerning(struct ledger_call *call, const char *id, struct alarm *out)
+{
+    return alarm_find(call->store, id, out) &&
+           alarm_concerns(call->store, out->station, call->station);
+}
+
+static bool show_one(struct ledger_call *call)
+{
+    struct alarm *alarm = arena_alloc(call->arena, sizeof *alarm);
+    if (!find_concerning(call, call->args[1], alarm)) {
+        return false;
+    }
+    call->page.up = "alarm";
+    ledger_title(call, alarm_words(alarm, call->catalogue, call->station, call->lang, call->arena),
+                 standing(call, alarm));
+    if (alarm->closed_at == 0 && !alarm_is_told(call->store, alarm)) {
+        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_ALARM_UNTOLD), NULL);
+    }
+    ledger_fact(call, LT(call, MSG_ALARM_RAISED),
+                by_whom(call, alarm->raised_by, alarm->raised_at));
+    ledger_fact(call, LT(call, MSG_ALARM_KIOSK), alarm->kind[0] == '\0' ? alarm->kiosk : NULL);
+    ledger_fact(call, LT(call, MSG_ALARM_TAKEN), by_whom(call, alarm->taken_by, alarm->taken_at));
+    ledger_fact(call, LT(call, MSG_ALARM_ARRIVED), moment(call, alarm->arrived_at));
+    ledger_fact(call, LT(call, MSG_ALARM_END), by_whom(call, alarm->closed_by, alarm->closed_at));
+    if (alarm->closed_at != 0) {
+        return true;
+    }
+    put_closings(call, alarm);
+    bool is_taken = alarm->taken_at != 0;
+    if (alarm->arrived_at == 0) {
+        ledger_add(
+            call, (struct outline_part){
+                      .kind = OUTLINE_MAIN,
+                      .id = is_taken ? "alarm.arrive" : "alarm.take",
+                      .icon = "check",
+                      .label = LT(call, is_taken ? MSG_ALARM_ARRIVE : MSG_ALARM_TAKE),
+                      .deed = ledger_deed(call, is_taken ? OP_ALARM_ARRIVE : OP_ALARM_TAKE,
+                                          json_pack("{s:s}", "op", alarm->id), NULL, NULL,
+                                          LT(call, is_taken ? MSG_ALARM_NOTED : MSG_ALARM_YOURS))});
+    }
+    return true;
+}
+
+/* ---- a new one ---- */
+
+static void put_choice(struct ledger_call *call, const char *step, const char *label)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                           .id = LP(call, "place.%s", step),
+                                           .label = label,
+                                           .go = LP(call, "%s/%s", call->page.path, step)});
+}
+
+static void put_areas(struct ledger_call *call)
+{
+    const struct catalogue *catalogue = call->catalogue;
+    put_choice(call, "here", LT(call, MSG_ALARM_HERE));
+    for (size_t i = 0; i < catalogue->estates_len; i++) {
+        const struct estate *estate = &catalogue->estates[i];
+        if (str_equal(estate->station, call->station)) {
+            put_choice(call, LP(call, "e.%s", estate->id), text_in(estate->name, call->lang));
+        }
+    }
+    for (size_t i = 0; i < catalogue->roads_len; i++) {
+        const struct road *road = &catalogue->roads[i];
+        if (str_equal(road->station, call->station)) {
+            put_choice(call, LP(call, "r.%s", road->id), text_in(road->name, call->lang));
+        }
+    }
+}
+
+static struct text joined(struct ledger_call *call, struct text area, const char *zh,
+                          const char *en)
+{
+    return (struct text){LP(call, "%s %s", text_in(area, LANG_ZH), zh),
+                         LP(call, "%s, %s", text_in(area, LANG_EN), en)};
+}
+
+/* The words for the chosen spot of the area; without a choice it lists them, and is empty. */
+static struct text spot_of(struct ledger_call *call, const struct estate *estate,
+                           const struct road *road, const char *spot)
+{
+    struct text area = estate != NULL ? estate->name : road->name, found = {"", ""};
+    if (spot[0] == '\0') {
+        put_choice(call, "any", LT(call, MSG_ALARM_ANYWHERE));
+    }
+    for (size_t i = 0; estate != NULL && i < estate->buildings_len; i++) {
+        for (int32_t n = estate->buildings[i].first; n <= estate->buildings[i].last; n++) {
+            const char *number = LN(call, n);
+            if (spot[0] == '\0') {
+                put_choice(call, number, LF(call, MSG_ALARM_BUILDING, number));
+            } else if (str_equal(spot, number)) {
+                found =
+                    joined(call, area, text_fmt(call->arena, LANG_ZH, MSG_ALARM_BUILDING, number),
+                           text_fmt(call->arena, LANG_EN, MSG_ALARM_BUILDING, number));
+            }
+        }
+    }
+    for (size_t i = 0; road != NULL && i < road->landmarks_len; i++) {
+        const struct landmark *mark = &road->landmarks[i];
+        if (spot[0] == '\0') {
+            put_choice(call, mark->id, text_in(mark->name, call->lang));
+        } else if (str_equal(spot, mark->id)) {
+            found = joined(call, area, text_in(mark->name, LANG_ZH), text_in(mark->name, LANG_EN));
+        }
+    }
+    return str_equal(spot, "any") && text_is_empty(found) ? area : found;
+}
+
+static const char *span_words(struct ledger_call *call, int64_t minutes)
+{
+    return minutes % 60 == 0 ? LF(call, MSG_ALARM_HOURS, LN(call, minutes / 60))
+                             : LF(call, MSG_ALARM_MINUTES, LN(call, minutes));
+}
+
+static void put_whistle(struct ledger_call *call, const struct alarm_kind *kind, struct text where)
+{
+    const int64_t spans[] = {SOON_MINUTES, LATER_MINUTES, kind->minutes};
+    size_t n = kind->minutes == SOON_MINUTES || kind->minutes == LATER_MINUTES ? 2 : 3;
+    int64_t minutes = kind->minutes;
+    const char *spot = call->args[3][0] != '\0' ? call->args[3] : "any";
+    (void)str_to_int(call->args[4], 1, ALARM_MINUTES_MAX, &minutes);
+    call->page.up = LP(call, "alarm/new/%s", kind->id);
+    ledger_title(call, text_in(kind->name, call->lang), text_in(where, call->lang));
+    ledger_heading(call, LT(call, MSG_ALARM_HOW_SOON));
+    for (size_t i = 0; i < n; i++) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_CHOICE,
+                                               .id = LP(call, "within.%d", (int)spans[i]),
+                                               .label = span_words(call, spans[i]),
+                                               .state = spans[i] == minutes ? OUTLINE_CHOSEN
+                                                                            : OUTLINE_PLAIN,
+                                               .go = LP(call, "alarm/new/%s/%s/%s/%d", kind->id,
+                                                        call->args[2], spot, (int)spans[i])});
+    }
+    ledger_note(call, OUTLINE_INFO, LT(call, MSG_ALARM_RINGS), LT(call, MSG_ALARM_NO_119));
+    json_t *body =
+        json_pack("{s:s, s:s, s:I, s:s, s:s, s:s, s:s}", "station", call->station, "kind", kind->id,
+                  "minutes", (json_int_t)minutes, "what_zh", text_in(kind->name, LANG_ZH),
+                  "what_en", text_in(kind->name, LANG_EN), "where_zh", text_in(where, LANG_ZH),
+                  "where_en", text_in(where, LANG_EN));
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                           .id = "alarm.whistle",
+                                           .icon = "whistle",
+                                           .label = LT(call, MSG_ALARM_WHISTLE),
+                                           .deed = ledger_deed(call, OP_WHISTLE, body, NULL,
+                                                               "alarm/one/" LEDGER_OP,
+                                                               LT(call, MSG_ALARM_WHISTLED))});
+}
+
+static bool show_new(struct ledger_call *call, const struct alarm_kind *kind)
+{
+    const char *area = call->args[2];
+    const struct estate *estate =
+        str_starts(area, "e.") ? catalogue_find_estate(call->catalogue, area + 2) : NULL;
+    const struct road *road =
+        str_starts(area, "r.") ? catalogue_find_road(call->catalogue, area + 2) : NULL;
+    struct text where = {text_get(LANG_ZH, MSG_ALARM_HERE), text_get(LANG_EN, MSG_ALARM_HERE)};
+    ledger_title(call, LT(call, MSG_ALARM_WHERE), text_in(kind->name, call->lang));
+    if (area[0] == '\0') {
+        call->page.up = "alarm";
+        put_areas(call);
+        return true;
+    }
+    if (estate != NULL || road != NULL) {
+        where = spot_of(call, estate, road, call->args[3]);
+    } else if (!str_equal(area, "here")) {
+        return false;
+    }
+    if (text_is_empty(where)) {
+        return call->args[3][0] == '\0';
+    }
+    put_whistle(call, kind, where);
+    return true;
+}
+
+/* ---- the ledger ---- */
+
+static bool show(struct ledger_call *call)
+{
+    const struct emergency *emergency = catalogue_find_emergency(call->catalogue, call->station);
+    if (call->args[0][0] == '\0') {
+        show_all(call, emergency);
+        return true;
+    }
+    for (size_t i = 0; emergency != NULL && i < emergency->alarms_len; i++) {
+        if (str_equal(call->args[0], "new") && str_equal(call->args[1], emergency->alarms[i].id)) {
+            return show_new(call, &emergency->alarms[i]);
+        }
+    }
+    return str_equal(call->args[0], "one") && show_one(call);
+}
+
+static void offer(struct ledger_call *call)
+{
+    if (catalogue_find_emergency(call->catalogue, call->station) != NULL) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "ledger.alarm",
+                                               .icon = "whistle",
+                                               .label = LT(call, MSG_ALARM_TITLE),
+                                               .line = LT(call, MSG_ALARM_LINE),
+                                               .go = "alarm"});
+    }
+}
+
+static void remind(struct ledger_call *call)
+{
+    size_t n = put_open(call, REMINDED_MAX);
+    if (n > REMINDED_MAX) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "alarm.more",
+                                               .icon = "whistle",
+                                               .tone = OUTLINE_WRONG,
+                                               .label = LF(call, MSG_ALARM_MORE,
+                                                           LN(call, (int64_t)(n - REMINDED_MAX))),
+                                               .go = "alarm"});
+    }
+}
+
+const struct ledger alarm_ledger = {"alarm", offer, remind, show};

@@ -1,0 +1,15 @@
+/* The ledgers of alarms (alarm_pages.c) and of the response (response_pages.c), and the words that
+ * visitors' screens share with them. */
+#ifndef FEATURES_EMERGENCY_PAGES_H
+#define FEATURES_EMERGENCY_PAGES_H
+
+#include "core/pages/ledger.h"
+#include "features/emergency/alarm.h"
+
+extern const struct ledger alarm_ledger, response_ledger;
+
+/* “积水 · 纺机新村 3 号楼”, and before it the station where that is not `here`. */
+const char *alarm_words(const struct alarm *alarm, const struct catalogue *catalogue,
+                        const char *here, enum lang lang, struct arena *arena);
+
+#endif

@@ -1,0 +1,32 @@
+/* 应急响应 and what stands behind it. Each of these ops says one word of one thing of a station,
+ * and the latest counts, at whichever terminal it was said:
+ *
+ *   op        ref                  word
+ *   respond   ""                   the response of the content that is on; "": none
+ *   reach     a person (people.h)  reached, unreached, moved
+ *   inspect   a reserve's id       good, short
+ *
+ * Bodies: by station ref word. */
+#ifndef FEATURES_EMERGENCY_RESPONSE_H
+#define FEATURES_EMERGENCY_RESPONSE_H
+
+#include "core/content/catalogue/alarm.h"
+#include "core/domain/member.h"
+#include "core/store/store.h"
+
+struct application;
+
+struct response_word {
+    char word[CONTENT_ID_SIZE], member[CONTENT_ID_SIZE];
+    instant at; /* 0: nothing was said */
+};
+struct response_word response_read(struct store *store, const char *station, enum op_kind topic,
+                                   const char *ref);
+/* NULL: none is on, or content has it no more. */
+const struct response *response_find_on(struct store *store, const struct catalogue *catalogue,
+                                        const char *station);
+
+/* Whether who signed the op has this right, in whichever grid, at that station. */
+bool response_signer_may(struct application *a, enum right right, const char *station);
+
+#endif

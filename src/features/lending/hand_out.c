@@ -1,0 +1,178 @@
+#include "features/lending/hand_out.h"
+
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/lending/thing.h"
+#include "features/riders/card.h"
+
+enum { EACH_MAX = 99 };
+
+struct asked {
+    struct thing_said said;
+    char item[CONTENT_ID_SIZE];
+    const struct supply *supply; /* NULL: the content in force has none such there */
+};
+
+bool hand_out_is_given(const struct verdict *verdict)
+{
+    return verdict->code == VERDICT_ACCEPTED ||
+           (verdict->code == VERDICT_PROVISIONAL && verdict->reason == REASON_NO_CLOCK);
+}
+
+static bool read_asked(struct application *a, struct asked *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    int64_t n = row_int(a->body.json, "n");
+    *out = (struct asked){.said = {.act = THING_GIVEN, .n = (int32_t)n}};
+    struct thing_said *said = &out->said;
+    if (n < 1 || n > EACH_MAX || !station_of_op(a, said->station) ||
+        !take_text(a->body.json, "item", out->item, sizeof out->item) ||
+        !take_text(a->body.json, "group", said->group, sizeof said->group)) {
+        return false;
+    }
+    const struct article *article = catalogue_find_article(catalogue, said->station, said->group);
+    out->supply = article != NULL ? catalogue_supply_of(catalogue, article) : NULL;
+    return true;
+}
+
+static bool is_named(const struct application *a)
+{
+    return a->envelope != NULL && a->envelope->has_contact;
+}
+
+static struct supply_facts gather(struct application *a, const struct supply *supply)
+{
+    const struct article *article = &supply->article;
+    struct supply_facts facts = {
+        .left = stock_left(a->store, article->station, article->group, article->count)};
+    if (!is_named(a)) {
+        return facts;
+    }
+    struct supply_days days =
+        supply_period(&supply->terms, supply->terms.per, day_of_instant(a->judged_at));
+    struct holder holder;
+    card_find_holder(a->store, a->envelope->contact, &holder);
+    for (size_t i = 0; i < holder.n; i++) {
+        struct query *query =
+            db_query(a->store->db,
+                     "SELECT h.at, h.number FROM envelope e JOIN hand_out h ON h.op = e.op"
+                     " WHERE e.contact = ?1 AND h.grp = ?2 AND h.at >= ?3 AND h.at < ?4",
+                     "bsii", holder.keys[i], (size_t)HASH_SIZE, article->group,
+                     instant_of_day(days.first, 0), instant_of_day(days.last + 1, 0));
+        while (query_next(query)) {
+            facts.taken++;
+            if (day_of_instant(query_int(query, 0)) == day_of_instant(a->judged_at)) {
+                facts.number = (int32_t)query_int(query, 1);
+            }
+        }
+        query_end(query);
+    }
+    return facts;
+}
+
+static void judge_by_terms(struct application *a, const struct asked *asked)
+{
+    struct supply_terms terms = asked->supply->terms;
+    struct supply_facts facts = gather(a, asked->supply);
+    if (!a->has_clock) { /* nobody here knows the season */
+        terms.month_mask = 0;
+        terms.from = terms.until = 0;
+    }
+    a->verdict = supply_judge(&terms, &facts, asked->said.n, a->judged_at);
+    if (a->verdict.code == VERDICT_ACCEPTED && !a->has_clock) {
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_NO_CLOCK);
+    }
+}
+
+static void judge(struct application *a)
+{
+    struct asked asked;
+    bool is_given = row_int(a->body.json, "is_given") != 0;
+    if (!read_asked(a, &asked)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+    } else if (is_given && a->store->role == STORE_HUB) {
+        verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+    } else if (!is_given && !is_hub(a->store)) {
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
+    } else if (is_hub(a->store) && a->context->arrived_at - a->judged_at > HAND_OUT_WAITS_S) {
+        verdict_set(a, VERDICT_REFUSED, REASON_TOO_LATE);
+    } else if (asked.supply == NULL) {
+        verdict_set(a, VERDICT_REFUSED, REASON_CLOSED);
+    } else {
+        judge_by_terms(a, &asked);
+    }
+}
+
+static void tell_excess(struct application *a, const struct asked *asked)
+{
+    char ref[KIOSK_ID_SIZE + GROUP_SIZE], op[24];
+    struct supply_facts facts = gather(a, asked->supply);
+    int32_t times = asked->supply->terms.times;
+    snprintf(ref, sizeof ref, "%s/%s", asked->said.station, asked->said.group);
+    snprintf(op, sizeof op, "%lld", (long long)a->n);
+    if (facts.left < asked->said.n) {
+        staff_add(a, HAND_OUT_OVER_STOCK, ref, op);
+    }
+    if (times > 0 && facts.taken >= times) {
+        staff_add(a, HAND_OUT_OVER_QUOTA, ref, op);
+    }
+}
+
+static instant period_end(const struct supply *supply, instant at)
+{
+    return instant_of_day(
+        supply_period(&supply->terms, supply->terms.per, day_of_instant(at)).last + 1, 0);
+}
+
+/* New content may make a season longer: who had their share is remembered to its end. */
+static void heard(struct application *a)
+{
+    if (a->kind != OP_PUBLISH) {
+        return;
+    }
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    for (size_t i = 0; i < catalogue->supplies_len; i++) {
+        const struct supply *supply = &catalogue->supplies[i];
+        day_number first =
+            supply_period(&supply->terms, supply->terms.per, day_of_instant(a->judged_at)).first;
+        db_run(a->store->db,
+               "UPDATE envelope SET erase_at = ?3 WHERE box IS NOT NULL AND erase_at < ?3"
+               " AND op IN (SELECT op FROM hand_out WHERE item = ?1 AND at >= ?2)",
+               "sii", supply->article.id, instant_of_day(first, 0),
+               period_end(supply, a->judged_at));
+    }
+}
+
+static void effect(struct application *a)
+{
+    struct asked asked;
+    const struct thing_said *said = &asked.said;
+    if (!hand_out_is_given(&a->verdict) || !read_asked(a, &asked)) {
+        return;
+    }
+    if (is_hub(a->store) && asked.supply != NULL) {
+        tell_excess(a, &asked);
+        /* By this clock, whatever the terminal's made of the period. */
+        a->over_at = period_end(asked.supply, a->judged_at) -
+                     (a->envelope != NULL ? a->envelope->erase_days * (instant)DAY_S : 0);
+    }
+    db_run(a->store->db,
+           "INSERT INTO hand_out(op, station, item, grp, n, at, number, is_for_other)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
+           "isssiiii", a->n, said->station, asked.item, said->group, (int64_t)said->n, a->judged_at,
+           (int64_t)supply_number(&a->op->id), (int64_t)(row_int(a->body.json, "for_other") != 0));
+    stock_add_act(a, said, said->station, -said->n, 0);
+    stock_change(a, said->station, said->group, -said->n);
+}
+
+static const struct op_row ops[] = {
+    {OP_HAND_OUT, BY_KIOSK, "item group n", judge, effect},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {"hand_out", "op, station, item, grp, n, at, number, is_for_other"},
+    {0},
+};
+const struct mechanism mechanism_hand_out = {.ops = ops, .derived = derived, .heard = heard};

@@ -1,0 +1,25 @@
+/* Hand-outs from stock (core/domain/supply.h).
+ *
+ * With a line the hub decides, so the last pair of gloves goes to one of two who ask at once.
+ * Without one the terminal gives by what it knows, and that is final: where it turns out to be one
+ * too many, of the stock or for that person, staff are told (service/staff_api/shelf.h). A quota
+ * counts by group, over all stations. */
+#ifndef FEATURES_LENDING_HAND_OUT_H
+#define FEATURES_LENDING_HAND_OUT_H
+
+#include <stdbool.h>
+
+#include "core/domain/verdict.h"
+
+/* So long somebody waits for the hub's word. What arrives later is refused: they have left, and
+ * would lose their share without having had it. */
+enum { HAND_OUT_WAITS_S = 30 };
+
+/* Kinds of staff items; ref is STATION/GROUP, detail the op's row. */
+#define HAND_OUT_OVER_STOCK "over_stock"
+#define HAND_OUT_OVER_QUOTA "over_quota"
+
+/* Whether they may take it. Without a clock only the time is left to the hub. */
+bool hand_out_is_given(const struct verdict *verdict);
+
+#endif

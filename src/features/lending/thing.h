@@ -1,0 +1,80 @@
+/* Things that are lent: what this node knows of stock and loans.
+ *
+ * Every act about a thing is kept with its station and time (table thing_act). What follows from
+ * them does not hang on the order in which they arrive: a thing with a code is out after a loan and
+ * in after a return, whichever of the two a hub hears of first, and what staff counted goes before
+ * all that happened earlier. Of things without a code a return closes the oldest loan that is open.
+ *
+ * The hub tells every terminal the stock of all stations; a terminal adds what it has done itself
+ * and not been answered yet. Under zero means that somebody has to count. */
+#ifndef FEATURES_LENDING_THING_H
+#define FEATURES_LENDING_THING_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "core/domain/thing.h"
+#include "core/domain/verdict.h"
+
+struct application;
+struct lendable;
+struct store;
+
+enum { GROUP_SIZE = 16, THING_SIZE = 25, STOCK_TEXT_SIZE = 128 };
+
+struct stock_row {
+    char station[KIOSK_ID_SIZE];
+    char group[GROUP_SIZE];
+    int32_t left;
+    int32_t out;                         /* lent there and not back, anywhere */
+    int32_t broken;                      /* brought there since staff have counted last */
+    char broken_things[STOCK_TEXT_SIZE]; /* the latest that still lie there: " CODE " each */
+    /* What it and its station are called; a terminal has no content of other stations. */
+    char zh[STOCK_TEXT_SIZE], en[STOCK_TEXT_SIZE];
+    char place_zh[STOCK_TEXT_SIZE], place_en[STOCK_TEXT_SIZE];
+};
+/* How many are at a station now. `belongs`: as content says, until anybody has told otherwise. */
+int32_t stock_left(struct store *store, const char *station, const char *group, int32_t belongs);
+/* The same with what is out and broken; a group that nobody has heard of is all zero. */
+void stock_read(struct store *store, const char *station, const char *group, int32_t belongs,
+                struct stock_row *out);
+/* Which other stations have at least so many, the most first; returns how many, at most max. */
+size_t stock_elsewhere(struct store *store, const char *station, const char *group, int32_t least,
+                       struct stock_row *out, size_t max);
+/* What things are whose code begins like this, from any station's stock; the longest group counts.
+ */
+bool stock_find(struct store *store, const char *code, struct stock_row *out);
+
+struct loan_row {
+    char ticket[TICKET_SIZE];
+    char item[CONTENT_ID_SIZE];
+    char group[GROUP_SIZE];
+    char thing[THING_SIZE]; /* its code's body, or "" */
+    instant lent_at, due_at;
+    bool is_forgiven; /* staff see to it that nothing follows from its being late */
+};
+/* The open loan of a thing with a code, as far as this node knows. */
+bool loan_of_thing(struct store *store, const char *thing, struct loan_row *out);
+
+/* ---- between the files of this mechanism ---- */
+
+/* One thing, or several without a code, as an op tells. */
+struct thing_said {
+    enum thing_act act;
+    char station[KIOSK_ID_SIZE], to[KIOSK_ID_SIZE]; /* to: only of what is moved */
+    char group[GROUP_SIZE], thing[THING_SIZE];
+    int32_t n;
+};
+
+/* stock.c: the stock changes by so many from then on, unless staff have counted since (hub). */
+void stock_change(struct application *a, const char *station, const char *group, int32_t delta);
+/* The act has another effect on the stock than before, since something came that happened earlier
+ * (hub). */
+void stock_change_again(struct application *a, int64_t op, int32_t delta);
+/* Notes the act itself; spare: so many came back of which no loan is known. */
+void stock_add_act(struct application *a, const struct thing_said *said, const char *station,
+                   int32_t delta, int32_t spare);
+void stock_count(struct application *a, const struct thing_said *said);
+void stock_mark(struct store *store, const char *station, const char *group);
+
+#endif

@@ -1,0 +1,78 @@
+/* 需求与资源 among the ledgers, and on the desk's own list. */
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/matching/pages.h"
+
+enum { COUNCIL_REMIND_S = 3 * DAY_S };
+
+static void offer_pages(struct ledger_call *call)
+{
+    const struct matching *matching = catalogue_find_matching(call->catalogue, call->station);
+    if (matching == NULL) {
+        return;
+    }
+    matching_add_link(call, "ledger.matching", "puzzle", LT(call, MSG_MATCHING_TITLE),
+                      LT(call, MSG_MATCHING_LINE), MATCHING_HOME);
+    matching_add_link(call, "ledger.delivery", "check", LT(call, MSG_MATCHING_DELIVERY),
+                      LT(call, MSG_MATCHING_DELIVERY_LINE), "matching/delivery");
+    if (matching->jobs.days > 0) {
+        matching_add_link(call, "ledger.jobs", "briefcase", LT(call, MSG_MATCHING_JOBS),
+                          LF(call, MSG_MATCHING_JOBS_LINE, LN(call, matching->jobs.days)),
+                          MATCHING_JOBS);
+    }
+}
+
+static void remind(struct ledger_call *call)
+{
+    const struct matching *matching = catalogue_find_matching(call->catalogue, call->station);
+    if (matching == NULL || !matching_may_edit(call)) {
+        return;
+    }
+    struct need_reader reader = matching_reader(call);
+    int64_t n = (int64_t)need_list_handed_in(&reader).len;
+    if (n > 0) {
+        matching_add_link(call, "matching.incoming", "raise", LT(call, MSG_MATCHING_INCOMING),
+                          LF(call, MSG_MATCHING_INCOMING_N, LN(call, n)), "matching/incoming");
+    }
+    n = db_int(call->store->db, 0,
+               "SELECT count(*) FROM offer WHERE station = ?1 AND until > ?2 AND until <= ?3"
+               " AND is_ended = 0",
+               "sii", call->station, call->now, call->now + OFFER_REMIND_S);
+    if (n > 0) {
+        matching_add_link(call, "matching.confirm", "briefcase", LT(call, MSG_MATCHING_TO_CONFIRM),
+                          LF(call, MSG_MATCHING_TO_CONFIRM_N, LN(call, n)), "matching/confirm");
+    }
+    const struct series *council = catalogue_find_series(call->catalogue, matching->series);
+    instant at = council != NULL ? catalogue_next_start(call->catalogue, council, call->now) : 0;
+    if (at != 0 && at <= call->now + COUNCIL_REMIND_S) {
+        matching_add_link(call, "matching.council", council->icon,
+                          text_in(council->name, call->lang),
+                          LF(call, MSG_MATCHING_COUNCIL_SOON,
+                             text_moment(call->arena, call->lang, at, call->now)),
+                          "matching/council");
+    }
+}
+
+static bool show(struct ledger_call *call)
+{
+    static const struct {
+        const char *word;
+        bool (*show)(struct ledger_call *call);
+    } pages[] = {
+        {"", matching_show_list},           {"list", matching_show_list},
+        {"need", matching_show_need},       {"pair", matching_show_pair},
+        {"offer", matching_show_offer},     {"partner", matching_show_partner},
+        {"enter", matching_show_entry},     {"incoming", matching_show_incoming},
+        {"jobs", matching_show_jobs},       {"confirm", matching_show_confirm},
+        {"council", matching_show_council}, {"delivery", matching_show_delivery},
+    };
+    for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
+        if (str_equal(call->args[0], pages[i].word)) {
+            return catalogue_find_matching(call->catalogue, call->station) != NULL &&
+                   pages[i].show(call);
+        }
+    }
+    return false;
+}
+
+const struct ledger matching_ledger = {"matching", offer_pages, remind, show};

@@ -1,0 +1,294 @@
+/* Requests as needs: which kinds of help, which grid and which times their answers mean. */
+#include "features/matching/need.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/i18n/text.h"
+#include "core/staff/standing.h"
+#include "core/store/internal.h"
+
+/* One answer of a filed form, which may have several to a question. */
+struct answer {
+    const struct field *field;
+    const struct option *option; /* or NULL */
+    const char *value;           /* without a detail or a half of the day */
+};
+struct answers {
+    struct answer all[64];
+    size_t len;
+    int64_t count; /* what a question for a number was answered; 0: there is none */
+};
+
+static void answers_read(const struct request_kind *kind, const json_t *fields, struct arena *arena,
+                         struct answers *out)
+{
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        const struct field *field = &kind->fields[i];
+        const json_t *said = field->kind != FIELD_TEXT ? json_object_get(fields, field->id) : NULL;
+        size_t n = json_is_array(said) ? json_array_size(said) : 1;
+        out->count = json_is_integer(said) ? json_integer_value(said) : out->count;
+        for (size_t k = 0; k < n && out->len < sizeof out->all / sizeof out->all[0]; k++) {
+            const char *text =
+                json_string_value(json_is_array(said) ? json_array_get(said, k) : said);
+            if (text != NULL) {
+                text = arena_strndup(arena, text, strcspn(text, "."));
+                out->all[out->len++] = (struct answer){field, field_find_option(field, text), text};
+            }
+        }
+    }
+}
+
+static bool is_among(const struct answer *answer, const char *const *names, size_t n)
+{
+    size_t len = strlen(answer->field->id);
+    for (size_t i = 0; answer->option != NULL && i < n; i++) {
+        if (str_starts(names[i], answer->field->id) && names[i][len] == '.' &&
+            str_equal(names[i] + len + 1, answer->value)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Adds the kinds that this answer makes it of, NULL: that it is of by itself; false: none. */
+static bool add_kinds(const struct need_reader *reader, bool is_offering,
+                      const struct answer *answer, struct need *need)
+{
+    bool has_any = false;
+    for (size_t i = 0; i < reader->catalogue->helps_len; i++) {
+        const struct help *help = &reader->catalogue->helps[i];
+        size_t n = is_offering ? help->offered_len : help->needs_len;
+        for (size_t k = 0; str_equal(help->station, reader->station) && k < n; k++) {
+            const struct help_form *form = is_offering ? &help->offered[k] : &help->needs[k];
+            if (str_equal(form->request, need->request->id) &&
+                (answer != NULL ? is_among(answer, form->answers, form->answers_len)
+                                : form->answers_len == 0)) {
+                need->kinds = id_set_with(reader->arena, need->kinds, help->id);
+                has_any = true;
+            }
+        }
+    }
+    return has_any;
+}
+
+static void add_where_and_when(const struct need_reader *reader, const struct answer *answer,
+                               struct need *need)
+{
+    const struct matching *matching = catalogue_find_matching(reader->catalogue, reader->station);
+    struct date date;
+    if (answer->option == NULL && date_parse(answer->value, &date)) {
+        bool is_working = calendar_is_working_day(&reader->catalogue->calendar, day_of_date(date));
+        need->times = id_set_with(reader->arena, need->times, is_working ? "weekday" : "weekend");
+    }
+    for (size_t i = 0; matching != NULL && i < matching->times_len; i++) {
+        if (is_among(answer, matching->times[i].answers, matching->times[i].answers_len)) {
+            need->times = id_set_with(reader->arena, need->times, matching->times[i].time);
+        }
+    }
+    if (offer_find_grid(reader->catalogue, reader->station, answer->value) != NULL) {
+        need->grids = id_set_with(reader->arena, need->grids, answer->value);
+    }
+}
+
+static void read_meaning(const struct need_reader *reader, const char *filed, struct need *need)
+{
+    struct answers answers = {0};
+    const char *zh[sizeof answers.all / sizeof answers.all[0]], *en[sizeof zh / sizeof zh[0]];
+    size_t n = 0;
+    bool is_offering = need_offering(reader, need->request->id) != NULL;
+    json_t *body = json_loads(filed, 0, NULL);
+    answers_read(need->request, json_object_get(body, "fields"), reader->arena, &answers);
+    json_decref(body);
+    add_kinds(reader, is_offering, NULL, need);
+    for (size_t i = 0; i < answers.len; i++) {
+        add_where_and_when(reader, &answers.all[i], need);
+        if (add_kinds(reader, is_offering, &answers.all[i], need)) {
+            zh[n] = text_in(answers.all[i].option->name, LANG_ZH);
+            en[n++] = text_in(answers.all[i].option->name, LANG_EN);
+        }
+    }
+    need->what = n == 0 ? need->request->name
+                        : (struct text){text_join(reader->arena, LANG_ZH, zh, n),
+                                        text_join(reader->arena, LANG_EN, en, n)};
+    if (is_offering && answers.count > 0) {
+        const char *count = text_number(reader->arena, answers.count);
+        need->what = (struct text){
+            text_fmt(reader->arena, LANG_ZH, MSG_MATCHING_TIMES_N, need->what.zh, count),
+            text_fmt(reader->arena, LANG_EN, MSG_MATCHING_TIMES_N, need->what.en, count)};
+    }
+}
+
+const struct matching_form *need_offering(const struct need_reader *reader, const char *request)
+{
+    const struct matching *matching = catalogue_find_matching(reader->catalogue, reader->station);
+    for (size_t i = 0; matching != NULL && i < matching->forms_len; i++) {
+        if (str_equal(matching->forms[i].request, request)) {
+            return &matching->forms[i];
+        }
+    }
+    return NULL;
+}
+
+/* ---- lists ---- */
+
+#define NEED_COLUMNS                                                                               \
+    "SELECT r.ticket, r.kind, r.grid, r.state, r.owner, r.filed_at, r.due_at, o.body"              \
+    " FROM request r JOIN op o ON o.n = r.op JOIN kiosk k ON k.id = r.kiosk"
+
+static bool read_need(const struct need_reader *reader, struct query *query, struct need *out)
+{
+    const struct request_kind *kind =
+        catalogue_find_request(reader->catalogue, query_text(query, 1));
+    if (kind == NULL || request_is_discreet(reader->catalogue, kind)) {
+        return false;
+    }
+    struct request_standing standing;
+    request_stands(reader->store, query_text(query, 0), query_text(query, 3), query_text(query, 4),
+                   &standing);
+    *out = (struct need){
+        .ticket = arena_strdup(reader->arena, query_text(query, 0)),
+        .station = reader->station,
+        .request = kind,
+        .kinds = "",
+        .grids = arena_strdup(reader->arena, query_text(query, 2)),
+        .times = "",
+        .state = standing.state,
+        .owner = arena_strdup(reader->arena, standing.owner),
+        .filed_at = query_int(query, 5),
+        .due_at = query_int(query, 6),
+        .is_closed = standing.state == REQUEST_DONE || standing.state == REQUEST_CONFIRMED ||
+                     standing.state == REQUEST_REFUSED || standing.state == REQUEST_WITHDRAWN};
+    read_meaning(reader, query_text(query, 7), out);
+    return true;
+}
+
+enum wanted { WANTED_OPEN, WANTED_HANDED_IN, WANTED_ANY };
+
+static struct needs read_all(const struct need_reader *reader, struct query *query,
+                             enum wanted wanted)
+{
+    struct need *all = arena_array(reader->arena, NEEDS_MAX, sizeof *all);
+    size_t n = 0;
+    while (n < NEEDS_MAX && query_next(query)) {
+        bool is_offering = need_offering(reader, query_text(query, 1)) != NULL;
+        if (is_offering == (wanted == WANTED_HANDED_IN) && read_need(reader, query, &all[n]) &&
+            (wanted == WANTED_ANY || !all[n].is_closed)) {
+            n += is_offering ? !offer_is_entered(reader->store, all[n].ticket)
+                             : all[n].kinds[0] != '\0';
+        }
+    }
+    query_end(query);
+    return (struct needs){all, n};
+}
+
+static struct query *query_open(const struct need_reader *reader)
+{
+    return db_query(reader->store->db,
+                    NEED_COLUMNS " WHERE r.closed_at IS NULL AND k.station = ?1"
+                                 " ORDER BY r.due_at, r.op",
+                    "s", reader->station);
+}
+
+struct needs need_list_open(const struct need_reader *reader)
+{
+    return read_all(reader, query_open(reader), WANTED_OPEN);
+}
+
+struct needs need_list_handed_in(const struct need_reader *reader)
+{
+    return read_all(reader, query_open(reader), WANTED_HANDED_IN);
+}
+
+struct needs need_list_closed(const struct need_reader *reader, instant since)
+{
+    return read_all(reader,
+                    db_query(reader->store->db,
+                             NEED_COLUMNS " WHERE r.closed_at > ?2 AND k.station = ?1"
+                                          " ORDER BY r.closed_at DESC, r.op DESC",
+                             "si", reader->station, since),
+                    WANTED_ANY);
+}
+
+struct needs need_list_ordered(const struct need_reader *reader, const char *partner,
+                               const char *offer)
+{
+#define ORDERED_BY(column)                                                                         \
+    NEED_COLUMNS " JOIN need_order d ON d.ticket = r.ticket WHERE d." column " = ?1"               \
+                 " ORDER BY d.ordered_at DESC"
+    struct db *db = reader->store->db;
+    return read_all(reader,
+                    partner != NULL ? db_query(db, ORDERED_BY("partner"), "s", partner)
+                                    : db_query(db, ORDERED_BY("offer"), "s", offer),
+                    WANTED_ANY);
+}
+
+bool need_find(const struct need_reader *reader, const char *ticket, struct need *out)
+{
+    struct query *query =
+        db_query(reader->store->db, NEED_COLUMNS " WHERE r.ticket = ?1 AND k.station = ?2", "ss",
+                 ticket, reader->station);
+    bool is_there = query_next(query) && read_need(reader, query, out);
+    query_end(query);
+    return is_there;
+}
+
+/* ---- what became of one ---- */
+
+/* What was done at this terminal counts, though the hub has not heard. NULL: nothing was. */
+static const char *pending_taker(const struct need_reader *reader, const char *ticket)
+{
+    struct query *query =
+        db_query(reader->store->db,
+                 "SELECT body FROM op WHERE acked = 0 AND ticket = ?1 AND code = 'provisional'"
+                 " AND kind IN('need_order','need_recall') ORDER BY n DESC LIMIT 1",
+                 "s", ticket);
+    if (!query_next(query)) {
+        return NULL;
+    }
+    json_t *body = json_loads(query_text(query, 0), 0, NULL);
+    query_end(query);
+    const struct offer *offer =
+        offer_by_id(reader->store, reader->catalogue, row_text(body, "offer"), reader->arena);
+    json_decref(body);
+    return offer != NULL ? offer_from_words(reader->catalogue, offer, LANG_ZH, reader->arena) : "";
+}
+
+static const char *first_text(struct query *query, struct arena *arena)
+{
+    const char *text = query_next(query) ? arena_strdup(arena, query_text(query, 0)) : "";
+    query_end(query);
+    return text;
+}
+
+const char *need_taker(const struct need_reader *reader, const char *ticket)
+{
+    const char *pending = is_hub(reader->store) ? NULL : pending_taker(reader, ticket);
+    return pending != NULL
+               ? pending
+               : first_text(db_query(reader->store->db,
+                                     "SELECT note FROM ticket_event WHERE ticket = ?1 AND kind"
+                                     " IN('need_order','need_recall') ORDER BY turn DESC LIMIT 1",
+                                     "s", ticket),
+                            reader->arena);
+}
+
+const char *need_taker_offer(const struct need_reader *reader, const char *ticket)
+{
+    return first_text(
+        db_query(reader->store->db, "SELECT offer FROM need_order WHERE ticket = ?1", "s", ticket),
+        reader->arena);
+}
+
+const char *need_measure(const struct need_reader *reader, const char *ticket)
+{
+    return first_text(db_query(reader->store->db,
+                               "SELECT CASE kind WHEN 'reopen' THEN '' ELSE note END"
+                               " FROM ticket_event WHERE ticket = ?1 AND kind"
+                               " IN('done','refuse','delay','reopen') ORDER BY turn DESC LIMIT 1",
+                               "s", ticket),
+                      reader->arena);
+}

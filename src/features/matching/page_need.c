@@ -1,0 +1,121 @@
+/* One need with who could help, and giving it to one of them. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "features/matching/pages.h"
+
+static bool may_settle(struct ledger_call *call, const struct need *need)
+{
+    return str_equal(need->owner, call->member->id) || ledger_may(call, RIGHT_SETTLE, "");
+}
+
+static void add_owner(struct ledger_call *call, const struct need *need)
+{
+    ledger_fact(call, LT(call, MSG_MATCHING_OWNER),
+                need->owner[0] != '\0' ? ledger_member_name(call, need->owner)
+                                       : LT(call, MSG_MATCHING_NOBODY));
+}
+
+/* Those that fit, then the rest of its kinds: a time can be talked about. */
+static void add_helpers(struct ledger_call *call, const struct need *need)
+{
+    struct offers offers = matching_offers(call, call->now);
+    size_t n = 0;
+    for (int is_fitting = 1; is_fitting >= 0; is_fitting--) {
+        size_t before = n;
+        for (const struct offer *offer = offers.all; offer < offers.all + offers.len; offer++) {
+            if (!matching_is_of_kind(call, need, offer) ||
+                matching_fits(call, need, offer) != is_fitting) {
+                continue;
+            }
+            if (n == before) {
+                ledger_heading(call,
+                               LT(call, is_fitting ? MSG_MATCHING_WHO_CAN : MSG_MATCHING_WHO_ELSE));
+            }
+            struct outline_part row = matching_offer_row(call, offer, ++n);
+            row.go = LP(call, "matching/pair/%s/%s", need->ticket, offer->id);
+            ledger_add(call, row);
+        }
+        if (n == 0 && is_fitting) {
+            ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_MATCHING_NONE_OFFERS),
+                        LT(call, MSG_MATCHING_TO_COUNCIL));
+        }
+    }
+}
+
+bool matching_show_need(struct ledger_call *call)
+{
+    struct need_reader reader = matching_reader(call);
+    struct need need;
+    if (!need_find(&reader, call->args[1], &need) || need_offering(&reader, need.request->id)) {
+        return false;
+    }
+    const char *taker = matching_taker(call, &need);
+    call->page.up = MATCHING_HOME;
+    ledger_title(call, matching_need_title(call, &need), matching_need_terms(call, &need));
+    add_owner(call, &need);
+    ledger_fact(call, LT(call, MSG_MATCHING_TAKER), taker);
+    ledger_fact(call, LT(call, MSG_MATCHING_MEASURE),
+                text_said(call->lang, need_measure(&reader, need.ticket)));
+    const char *offer = need_taker_offer(&reader, need.ticket);
+    if (offer[0] != '\0') {
+        matching_add_link(call, "need.taker", "phone", LT(call, MSG_MATCHING_TO_TAKER), NULL,
+                          LP(call, "matching/offer/%s", offer));
+    }
+    if (!need.is_closed && taker[0] == '\0') {
+        add_helpers(call, &need);
+    } else if (!need.is_closed && may_settle(call, &need)) {
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .id = "need.recall",
+                             .icon = "undo",
+                             .label = LT(call, MSG_MATCHING_RECALL),
+                             .deed = ledger_deed(call, OP_NEED_RECALL,
+                                                 json_pack("{ss}", "ticket", need.ticket), NULL,
+                                                 NULL, LT(call, MSG_MATCHING_RECALL_SAID))});
+    }
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                           .id = "need.matter",
+                                           .label = LT(call, MSG_MATCHING_TO_MATTER),
+                                           .is_aside = true,
+                                           .go = LP(call, LEDGER_TO_MATTER "%s", need.ticket)});
+    return true;
+}
+
+bool matching_show_pair(struct ledger_call *call)
+{
+    struct need_reader reader = matching_reader(call);
+    struct need need;
+    const struct offer *offer =
+        offer_by_id(call->store, call->catalogue, call->args[2], call->arena);
+    if (offer == NULL || !need_find(&reader, call->args[1], &need) || need.is_closed ||
+        !offer_stands(offer, call->now) || !str_equal(offer->station, call->station) ||
+        matching_taker(call, &need)[0] != '\0') {
+        return matching_show_need(call);
+    }
+    const char *from = offer_from_words(call->catalogue, offer, call->lang, call->arena);
+    struct outline_part button = {.kind = OUTLINE_MAIN, .icon = "check"};
+    call->page.up = LP(call, "matching/need/%s", need.ticket);
+    ledger_title(call, LF(call, MSG_MATCHING_ORDER_TITLE, from), LT(call, MSG_MATCHING_ORDER_LINE));
+    ledger_add(call, matching_need_row(call, &need, 1));
+    ledger_add(call, matching_offer_row(call, offer, 1));
+    add_owner(call, &need);
+    if (need.owner[0] == '\0') {
+        button.id = "pair.take";
+        button.label = LT(call, MSG_MATCHING_TAKE);
+        button.deed = ledger_deed(call, OP_TAKE, json_pack("{ss}", "ticket", need.ticket), NULL,
+                                  NULL, LT(call, MSG_MATCHING_TAKEN));
+    } else if (may_settle(call, &need)) {
+        button.id = "pair.order";
+        button.label = LT(call, MSG_MATCHING_ORDER);
+        button.deed = ledger_deed(call, OP_NEED_ORDER,
+                                  json_pack("{ssss}", "ticket", need.ticket, "offer", offer->id),
+                                  NULL, call->page.up, LF(call, MSG_MATCHING_ORDER_SAID, from));
+    } else {
+        ledger_note(call, OUTLINE_CAUTION,
+                    LF(call, MSG_MATCHING_NOT_YOURS, ledger_member_name(call, need.owner)), NULL);
+        return true;
+    }
+    ledger_add(call, button);
+    return true;
+}

@@ -1,0 +1,189 @@
+/* Needs and offers as every page of the ledger shows them. */
+#include "base/str.h"
+#include "core/domain/calendar.h"
+#include "core/domain/number.h"
+#include "features/matching/pages.h"
+
+const char *matching_arg(const struct ledger_call *call, int i)
+{
+    return str_equal(call->args[i], "-") ? "" : call->args[i];
+}
+
+const char *matching_step(const char *text)
+{
+    return text != NULL && text[0] != '\0' ? text : "-";
+}
+
+struct need_reader matching_reader(const struct ledger_call *call)
+{
+    return (struct need_reader){call->store, call->catalogue, call->station, call->arena};
+}
+
+bool matching_may_edit(const struct ledger_call *call)
+{
+    return ledger_may(call, RIGHT_EDIT, "");
+}
+
+const char *matching_line(struct ledger_call *call, const char *one, const char *other)
+{
+    return LP(call, "%s%s%s", one, one[0] != '\0' && other[0] != '\0' ? " · " : "", other);
+}
+
+void matching_add_link(struct ledger_call *call, const char *id, const char *icon,
+                       const char *label, const char *line, const char *go)
+{
+    ledger_add(
+        call,
+        (struct outline_part){
+            .kind = OUTLINE_ROW, .id = id, .icon = icon, .label = label, .line = line, .go = go});
+}
+
+struct matching_choice matching_choice(struct ledger_call *call, const char *of, size_t i)
+{
+#define TIME_WORD(name, word) word,
+    static const char *const times[] = {OFFER_TIME_LIST(TIME_WORD)};
+    const struct catalogue *all = call->catalogue;
+    if (str_equal(of, "time") && i < sizeof times / sizeof times[0]) {
+        return (struct matching_choice){times[i], text_word(call->lang, "offer_time", times[i])};
+    }
+    for (size_t k = 0; str_equal(of, "kind") && k < all->helps_len; k++) {
+        if (str_equal(all->helps[k].station, call->station) && i-- == 0) {
+            return (struct matching_choice){all->helps[k].id,
+                                            text_in(all->helps[k].name, call->lang)};
+        }
+    }
+    for (size_t k = 0; str_equal(of, "grid") && k < all->grids_len; k++) {
+        if (str_equal(all->grids[k].station, call->station) && i-- == 0) {
+            return (struct matching_choice){all->grids[k].id,
+                                            text_in(all->grids[k].name, call->lang)};
+        }
+    }
+    for (size_t k = 0; str_equal(of, "partner") && k < all->partners_len; k++) {
+        if (str_equal(all->partners[k].station, call->station) && i-- == 0) {
+            return (struct matching_choice){all->partners[k].id,
+                                            text_in(all->partners[k].name, call->lang)};
+        }
+    }
+    return (struct matching_choice){NULL, NULL};
+}
+
+const char *matching_set_words(struct ledger_call *call, const char *of, const char *set)
+{
+    return str_equal(of, "kind") ? offer_kinds_words(call->catalogue, set, call->lang, call->arena)
+           : str_equal(of, "grid")
+               ? offer_grids_words(call->catalogue, set, call->lang, call->arena)
+               : offer_times_words(set, call->lang, call->arena);
+}
+
+struct offers matching_offers(struct ledger_call *call, instant since)
+{
+    struct offers offers = {0};
+    offers.all =
+        offer_list_at(call->store, call->catalogue, call->station, since, call->arena, &offers.len);
+    return offers;
+}
+
+const char *matching_list_path(struct ledger_call *call, enum offer_sort sort)
+{
+    return sort == OFFER_JOB ? MATCHING_JOBS
+                             : LP(call, "matching/list/%s/-/-/-", offer_sort_word(sort));
+}
+
+const char *matching_entry_path(struct ledger_call *call, const struct offer *like)
+{
+    return LP(call, "matching/enter/%s/%s/%s/%s/%s/%s", offer_sort_word(like->sort),
+              matching_step(like->id), matching_step(like->kinds), matching_step(like->grids),
+              matching_step(like->times), matching_step(like->partner));
+}
+
+bool matching_is_of_kind(struct ledger_call *call, const struct need *need,
+                         const struct offer *offer)
+{
+    return offer->sort != OFFER_JOB && need->kinds[0] != '\0' &&
+           id_sets_meet(call->arena, need->kinds, offer->kinds);
+}
+
+bool matching_fits(struct ledger_call *call, const struct need *need, const struct offer *offer)
+{
+    return matching_is_of_kind(call, need, offer) &&
+           id_sets_meet(call->arena, need->grids, offer->grids) &&
+           id_sets_meet(call->arena, need->times, offer->times);
+}
+
+const char *matching_need_title(struct ledger_call *call, const struct need *need)
+{
+    const char *name = text_in(need->request->name, call->lang);
+    const char *what = text_in(need->what, call->lang);
+    return str_equal(name, what) ? name : LF(call, MSG_MATCHING_PAIR, name, what);
+}
+
+const char *matching_terms(struct ledger_call *call, const char *grids, const char *times)
+{
+    return matching_line(
+        call,
+        grids[0] != '\0' ? offer_grids_words(call->catalogue, grids, call->lang, call->arena) : "",
+        times[0] != '\0' ? offer_times_words(times, call->lang, call->arena) : "");
+}
+
+const char *matching_need_terms(struct ledger_call *call, const struct need *need)
+{
+    char shown[NUMBER_SHOWN_SIZE];
+    number_show(need->ticket, shown);
+    return matching_line(call, matching_terms(call, need->grids, need->times), shown);
+}
+
+const char *matching_offer_terms(struct ledger_call *call, const struct offer *offer)
+{
+    return matching_line(
+        call, offer_from_words(call->catalogue, offer, call->lang, call->arena),
+        offer->sort == OFFER_JOB ? offer->pay : matching_terms(call, offer->grids, offer->times));
+}
+
+const char *matching_taker(struct ledger_call *call, const struct need *need)
+{
+    struct need_reader reader = matching_reader(call);
+    const char *name = need_taker(&reader, need->ticket);
+    for (size_t i = 0; i < call->catalogue->partners_len; i++) {
+        if (str_equal(call->catalogue->partners[i].name.zh, name)) {
+            return text_in(call->catalogue->partners[i].name, call->lang);
+        }
+    }
+    return text_said(call->lang, name);
+}
+
+static const char *icon_of(struct ledger_call *call, const char *kinds, const char *otherwise)
+{
+    const char *first = id_set_next(call->arena, &kinds);
+    const struct help *help = first != NULL ? catalogue_find_help(call->catalogue, first) : NULL;
+    return help != NULL ? help->icon : otherwise;
+}
+
+struct outline_part matching_need_row(struct ledger_call *call, const struct need *need, size_t n)
+{
+    return (struct outline_part){.kind = OUTLINE_ROW,
+                                 .id = LP(call, "need.%zu", n),
+                                 .icon = icon_of(call, need->kinds, need->request->icon),
+                                 .label = matching_need_title(call, need),
+                                 .line = matching_need_terms(call, need),
+                                 .go = LP(call, "matching/need/%s", need->ticket)};
+}
+
+struct outline_part matching_offer_row(struct ledger_call *call, const struct offer *offer,
+                                       size_t n)
+{
+    struct outline_part row = {
+        .kind = OUTLINE_ROW,
+        .id = LP(call, "%s.%zu", offer->sort == OFFER_JOB ? "job" : "offer", n),
+        .icon = icon_of(call, offer->kinds, "briefcase"),
+        .label = text_in(offer->what, call->lang),
+        .line = matching_offer_terms(call, offer),
+        .go = LP(call, "matching/offer/%s", offer->id)};
+    if (offer->until != 0 && offer->until <= call->now + OFFER_REMIND_S) {
+        row.tone = OUTLINE_CAUTION;
+        row.tag = LT(call, offer->until > call->now ? MSG_MATCHING_ENDING : MSG_MATCHING_LAPSED);
+    } else if (offer->sort == OFFER_JOB) {
+        row.tag = LF(call, MSG_MATCHING_UNTIL_SHORT,
+                     text_date(call->arena, call->lang, offer->until - 1));
+    }
+    return row;
+}

@@ -1,0 +1,530 @@
+/* Publications: who may make them, and what they do at the hub. */
+#include "features/publishing/publication.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/diff/edit.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "features/publishing/publication_row.h"
+#include "features/publishing/publish.h"
+#include "features/publishing/unpublished.h"
+
+#define DUE_KIND "publication"
+
+bool publication_may(struct store *store, const struct member *member, const char *station)
+{
+    bool is_theirs =
+        member->station[0] == '\0' || str_equal(member->station, station) ||
+        (station[0] == '\0' &&
+         db_int(store->db, 0, "SELECT 1 FROM kiosk WHERE state = 'active' AND station <> ?1", "s",
+                member->station) == 0);
+    return member_may(member->role, RIGHT_EDIT, &(struct right_matter){.is_of_station = is_theirs});
+}
+
+static json_t *copy_of_station(struct store *store, const char *station)
+{
+    struct arena arena = {0};
+    struct content_row *rows = NULL;
+    size_t n = store_content(store, station, &arena, &rows);
+    json_t *copy = copy_of_rows(rows, n);
+    arena_fini(&arena);
+    return copy;
+}
+
+/* The hub's own clock: what is on its way for days is published when it comes. */
+static instant now_of(const struct application *a)
+{
+    return is_hub(a->store) ? a->context->arrived_at : a->judged_at;
+}
+
+static const json_t *member_of(const struct application *a, const char *name)
+{
+    return json_object_get(a->body.json, name);
+}
+
+/* The hub's operator signs nothing, and may do everything. */
+static bool find_editor(struct application *a, struct member *out)
+{
+    if (a->context->member == NULL && a->context->by_staff && str_equal(a->op->kiosk, "hub")) {
+        *out = (struct member){.role = MEMBER_HEAD};
+        return true;
+    }
+    return right_signer(a, out) && publication_may(a->store, out, a->body.station);
+}
+
+/* ---- judging ---- */
+
+static bool is_in_form(const struct application *a)
+{
+    const json_t *stations = member_of(a, "stations");
+    instant starts_at = row_int(a->body.json, "starts_at"),
+            ends_at = row_int(a->body.json, "ends_at");
+    bool is = stations == NULL || json_is_array(stations);
+    for (size_t i = 0; i < json_array_size(stations); i++) {
+        is = is && json_is_string(json_array_get(stations, i));
+    }
+    return is && edits_are_daily(member_of(a, "edits")) && starts_at >= 0 &&
+           (ends_at == 0 || ends_at > starts_at);
+}
+
+/* Ids are for all stations: what is new here must not take the place of another one's. */
+static bool may_edit(struct application *a, const struct member *member, const json_t *copy,
+                     const struct edit *edit)
+{
+    const struct thing *thing = &edit->thing;
+    const char *whose = edit_station(copy, edit);
+    if (copy_object(copy, thing->kind, thing->id) == NULL &&
+        db_int(a->store->db, 0, "SELECT 1 FROM content WHERE kind = ?1 AND id = ?2", "ss",
+               thing->kind, thing->id) != 0) {
+        return false;
+    }
+    if (thing->item[0] == '\0' && thing->key[0] == '\0' && edit->now != NULL &&
+        !str_equal(json_word(edit->now, "station"), whose)) {
+        return false;
+    }
+    return whose == NULL || str_equal(whose, a->body.station) ||
+           (whose[0] == '\0' && publication_may(a->store, member, ""));
+}
+
+static enum reason judge_edits(struct application *a, const struct member *member, json_t *copy)
+{
+    struct arena arena = {0};
+    const json_t *edits = member_of(a, "edits");
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (!may_edit(a, member, copy, &edit)) {
+            return REASON_NO_RIGHT;
+        }
+    }
+    json_t *unfit = edits_apply(copy, edits);
+    enum reason reason =
+        json_array_size(unfit) > 0 ? REASON_EDITED_MEANWHILE
+        : edits_check(copy, edits, day_of_instant(now_of(a)), LANG_EN, &arena).errors > 0
+            ? REASON_UNSOUND
+            : REASON_NONE;
+    json_decref(unfit);
+    arena_fini(&arena);
+    return reason;
+}
+
+static void edit_judge(struct application *a)
+{
+    struct member member;
+    if (!is_in_form(a)) {
+        verdict_set_by_hub(a, REASON_BAD_BODY);
+    } else if (!find_editor(a, &member) ||
+               (json_array_size(member_of(a, "stations")) > 0 && member.station[0] != '\0')) {
+        verdict_set_by_hub(a, REASON_NO_RIGHT);
+    } else {
+        json_t *copy = copy_of_station(a->store, a->body.station);
+        verdict_set_by_hub(a, copy_object(copy, "station", a->body.station) != NULL
+                                  ? judge_edits(a, &member, copy)
+                                  : REASON_UNSOUND);
+        json_decref(copy);
+    }
+}
+
+/* ---- the hub's content ---- */
+
+/* Writes what differs; returns that as edits, the caller's. */
+static json_t *write_copy(struct application *a, const json_t *before, const json_t *after)
+{
+    struct arena arena = {0};
+    json_t *done = edits_between(before, after);
+    for (size_t i = 0; i < json_array_size(done); i++) {
+        struct thing thing = edit_at(done, i).thing;
+        const json_t *object = copy_object(after, thing.kind, thing.id);
+        struct content_row row = {thing.kind, thing.id,
+                                  object != NULL ? content_object_to_row(thing.kind, object, &arena)
+                                                 : NULL};
+        publish_row(a, &row, object != NULL ? object : copy_object(before, thing.kind, thing.id));
+    }
+    arena_fini(&arena);
+    return done;
+}
+
+/* Where among the edits this key is set; their number: nowhere. */
+static size_t place_of_key(const json_t *edits, const struct thing *thing)
+{
+    size_t at = thing->key[0] != '\0' ? edits_find(edits, thing) : json_array_size(edits);
+    struct edit edit = edit_at(edits, at);
+    return edit_is_silent(&edit) ? json_array_size(edits) : at;
+}
+
+/* What a later publication has set as well stays so, and is to go back to what was there before
+ * both. Returns the row's other edits, the caller's. */
+static json_t *hand_down(struct store *store, const struct publication_row *ending)
+{
+    struct publication_rows later = publication_rows_in_force(store, ending->station);
+    json_t *others = json_array();
+    for (size_t i = 0; i < json_array_size(ending->edits); i++) {
+        struct edit ours = edit_at(ending->edits, i);
+        bool is_handed = false;
+        for (size_t r = 0; r < later.n && !is_handed; r++) {
+            size_t at = place_of_key(later.all[r].edits, &ours.thing);
+            json_t *theirs = json_array_get(later.all[r].edits, at);
+            const json_t *was = json_object_get(theirs, "was");
+            is_handed = theirs != NULL && later.all[r].revision > ending->revision &&
+                        (was == ours.now || json_equal(was, ours.now));
+            if (is_handed) {
+                json_object_del(theirs, "was");
+                json_object_set(theirs, "was", (json_t *)ours.was);
+                publication_row_write(store, &later.all[r]);
+            }
+        }
+        if (!is_handed) {
+            edit_append(others, &ours);
+        }
+    }
+    publication_rows_fini(&later);
+    return others;
+}
+
+/* The row's edits become what they really did. A key that was so already stays among them: the
+ * publication that made it so may end first. */
+static void begin_row(struct application *a, struct publication_row *row, const json_t *before)
+{
+    int left_out = 0;
+    json_t *after =
+        edits_apply_sound(before, row->edits, EDITS_PREVAIL, day_of_instant(now_of(a)), &left_out);
+    json_t *done = write_copy(a, before, after);
+    for (size_t i = 0; i < json_array_size(row->edits); i++) {
+        struct content_key key;
+        struct edit edit = edit_at(row->edits, i);
+        if (thing_find_key(&edit.thing, &key) && copy_holder(before, &edit.thing) != NULL &&
+            edit_is_in(before, &edit)) {
+            edit_append(done, &(struct edit){edit.thing, edit.now, edit.now});
+        }
+    }
+    row->left_out += left_out;
+    if (json_array_size(done) == 0 && left_out > 0) {
+        row->state = PUBLICATION_UNFIT; /* what was meant stays, to be edited again */
+        json_decref(done);
+    } else {
+        json_decref(row->edits);
+        row->edits = done;
+    }
+
+    json_decref(after);
+}
+
+static void end_row(struct application *a, struct publication_row *row, const json_t *before)
+{
+    json_t *own = hand_down(a->store, row), *inverse = edits_inverse(own);
+    json_t *after =
+        edits_apply_sound(before, inverse, EDITS_YIELD, day_of_instant(now_of(a)), &row->left_out);
+    row->left_out += (int)(json_array_size(row->edits) - json_array_size(own));
+    json_decref(write_copy(a, before, after));
+    json_decref(after);
+    json_decref(inverse);
+    json_decref(own);
+}
+
+/* One station's row goes into force or out of it. */
+static void turn_row(struct application *a, struct publication_row *row, enum publication_state to,
+                     int64_t revision)
+{
+    bool ends = row->state == PUBLICATION_IN_FORCE;
+    row->state = to;
+    if (ends || to == PUBLICATION_IN_FORCE) {
+        json_t *before = copy_of_station(a->store, row->station);
+        (ends ? end_row : begin_row)(a, row, before);
+        row->revision = revision;
+        json_decref(before);
+    }
+    row->changed_at = now_of(a);
+    publication_row_write(a->store, row);
+}
+
+static bool can_turn(enum publication_state from, enum publication_state to)
+{
+    return from == PUBLICATION_PLANNED || (from == PUBLICATION_IN_FORCE && to != from);
+}
+
+static void set_due(struct store *store, const char *id)
+{
+    instant at = db_int(store->db, 0,
+                        "SELECT min(CASE WHEN state = 'planned' THEN starts_at ELSE ends_at END)"
+                        " FROM publication WHERE op = ?1"
+                        " AND (state = 'planned' OR (state = 'in_force' AND ends_at <> 0))",
+                        "s", id);
+    if (at != 0) {
+        due_set(store, DUE_KIND, id, at);
+    } else if (!store->is_rebuilding) {
+        db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", DUE_KIND, id);
+    }
+}
+
+/* The rows of one station, or with "" of all; together they make one revision. */
+static void turn(struct application *a, const char *id, const char *station,
+                 enum publication_state to)
+{
+    struct publication_rows rows = publication_rows_of(a->store, id);
+    int64_t last = revision_in_force(a->store);
+    int64_t revision = now_of(a) > last ? now_of(a) : last + 1;
+    bool is_revised = false;
+    for (size_t i = 0; i < rows.n; i++) {
+        struct publication_row *row = &rows.all[i];
+        if (can_turn(row->state, to) && (station[0] == '\0' || str_equal(row->station, station))) {
+            turn_row(a, row, to, revision);
+            is_revised = is_revised || row->revision == revision;
+        }
+    }
+    publication_rows_fini(&rows);
+    if (is_revised) {
+        publish_end(a, revision);
+    }
+    publication_note_others(a->store, id);
+    set_due(a->store, id);
+}
+
+/* ---- edit ---- */
+
+static bool touches_all(const json_t *copy, const json_t *edits)
+{
+    bool does = false;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        const char *whose = edit_station(copy, &edit);
+        does = does || (whose != NULL && whose[0] == '\0');
+    }
+    return does;
+}
+
+/* Before its op has come only a restored hub has one, which has heard first that it went back. */
+static bool has_row(struct store *store, const char *id, const char *station)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM publication WHERE op = ?1 AND station = ?2", "ss",
+                  id, station) != 0;
+}
+
+/* What it would change there today is what it is to change. */
+static void plan_other(struct application *a, struct publication_row row, const json_t *from,
+                       bool is_named)
+{
+    json_t *before = copy_of_station(a->store, row.station);
+    json_t *edits =
+        is_named ? edits_for_station(row.edits, from, before, row.station) : json_array();
+    json_t *after =
+        edits_apply_sound(before, edits, EDITS_PREVAIL, day_of_instant(now_of(a)), &row.left_out);
+    bool is_shared = touches_all(from, row.edits);
+    bool is_in_vain = row.left_out > 0 || json_array_size(edits) == 0;
+    row.edits = edits_between(before, after);
+    if (json_array_size(row.edits) == 0 && is_in_vain && !is_shared) {
+        row.state = PUBLICATION_UNFIT;
+    }
+    publication_row_write(a->store, &row);
+    json_decref(row.edits);
+    json_decref(after);
+    json_decref(edits);
+    json_decref(before);
+}
+
+static void plan_others(struct application *a, struct publication_row row)
+{
+    json_t *from = copy_of_station(a->store, row.origin), *stations = json_array();
+    const json_t *named = member_of(a, "stations");
+    bool is_shared = touches_all(from, row.edits);
+    struct query *query = db_query(
+        a->store->db, "SELECT id FROM content WHERE kind = 'station' AND id <> ?1 ORDER BY id", "s",
+        row.origin);
+    while (query_next(query)) {
+        json_array_append_new(stations, json_string(query_text(query, 0)));
+    }
+    for (size_t i = 0; i < json_array_size(stations); i++) {
+        const char *station = json_string_value(json_array_get(stations, i));
+        bool is_named = json_place(named, station) >= 0 || json_place(named, ALL_STATIONS) >= 0;
+        if ((is_named || is_shared) && !has_row(a->store, row.id, station) &&
+            str_copy(row.station, sizeof row.station, station)) {
+            plan_other(a, row, from, is_named);
+        }
+    }
+    json_decref(stations);
+    json_decref(from);
+}
+
+/* A restored hub hears again what was accepted, terminal by terminal and so in another order: what
+ * a later one has set stays. The caller's. */
+static json_t *not_overtaken(struct application *a, const struct publication_row *row)
+{
+    json_t *copy = copy_of_station(a->store, row->station), *edits = json_array();
+    for (size_t i = 0; i < json_array_size(row->edits); i++) {
+        struct edit edit = edit_at(row->edits, i);
+        struct publication_rows others = edit_fit(copy, &edit) == EDIT_CLASHES
+                                             ? publication_rows_in_force(a->store, row->station)
+                                             : (struct publication_rows){0};
+        bool is_overtaken = false;
+        for (size_t r = 0; r < others.n; r++) {
+            const json_t *theirs = others.all[r].edits;
+            is_overtaken =
+                is_overtaken || (others.all[r].at > row->at &&
+                                 edits_find(theirs, &edit.thing) < json_array_size(theirs));
+        }
+        if (!is_overtaken) {
+            edit_append(edits, &edit);
+        }
+        publication_rows_fini(&others);
+    }
+    json_decref(copy);
+    return edits;
+}
+
+static void begin_at_hub(struct application *a, struct publication_row row)
+{
+    row.edits = not_overtaken(a, &row);
+    publication_row_write(a->store, &row);
+    plan_others(a, row);
+    if (row.ends_at != 0 && row.ends_at <= now_of(a)) {
+        turn(a, row.id, "", PUBLICATION_OVER);
+    } else if (row.starts_at <= now_of(a)) {
+        turn(a, row.id, "", PUBLICATION_IN_FORCE);
+    } else {
+        publication_note_others(a->store, row.id);
+        set_due(a->store, row.id);
+    }
+    json_decref(row.edits);
+}
+
+static void edit_effect(struct application *a)
+{
+    struct member member = {0};
+    struct publication_row row = {.at = a->judged_at,
+                                  .changed_at = a->judged_at,
+                                  .starts_at = row_int(a->body.json, "starts_at"),
+                                  .ends_at = row_int(a->body.json, "ends_at"),
+                                  .state =
+                                      is_hub(a->store) ? PUBLICATION_PLANNED : PUBLICATION_UNSENT,
+                                  .own = is_hub(a->store) ? 0 : a->n,
+                                  .edits = (json_t *)member_of(a, "edits")};
+    if (!is_in_form(a)) {
+        return; /* a verdict that came with it was not judged here */
+    }
+    hex_encode(a->op->id.bytes, OP_ID_SIZE, row.id);
+    (void)str_copy(row.name, sizeof row.name,
+                   member_find(a->store, a->body.by, &member) ? member.name : a->body.by);
+    (void)str_copy(row.origin, sizeof row.origin, a->body.station);
+    (void)str_copy(row.station, sizeof row.station, a->body.station);
+    unpublished_end(a);
+    if (!is_hub(a->store)) {
+        publication_row_write(a->store, &row);
+        publication_amended(a->store);
+    } else if (!has_row(a->store, row.id, row.station)) {
+        begin_at_hub(a, row);
+    }
+}
+
+/* ---- back, and what time does ---- */
+
+static void back_judge(struct application *a)
+{
+    char id[PUBLICATION_ID_SIZE];
+    struct member member;
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    if (!find_editor(a, &member)) {
+        verdict_set_by_hub(a, REASON_NO_RIGHT);
+        return;
+    }
+    struct publication_rows rows = publication_rows_of(a->store, id);
+    enum reason reason = REASON_NOT_ALLOWED_NOW;
+    for (size_t i = 0; i < rows.n; i++) {
+        const struct publication_row *row = &rows.all[i];
+        if (str_equal(row->station, a->body.station) &&
+            (row->state == PUBLICATION_UNSENT || can_turn(row->state, PUBLICATION_BACK))) {
+            json_t *copy = copy_of_station(a->store, row->station);
+            bool may = !touches_all(copy, row->edits) || publication_may(a->store, &member, "");
+            reason = may ? REASON_NONE : REASON_NO_RIGHT;
+            json_decref(copy);
+        }
+    }
+    publication_rows_fini(&rows);
+    verdict_set_by_hub(a, reason);
+}
+
+/* Everywhere if it is said where it was made, by somebody who could have made it, or if the hub's
+ * operator says so; else at that one station. */
+static void back_effect(struct application *a)
+{
+    char id[PUBLICATION_ID_SIZE];
+    struct member member = {0};
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    if (!is_hub(a->store)) {
+        db_run(a->store->db, "UPDATE publication SET back = ?2 WHERE op = ?1", "si", id, a->n);
+        publication_amended(a->store);
+        return;
+    }
+    if (!has_row(a->store, id, a->body.station)) {
+        struct publication_row row = {
+            .at = a->judged_at, .changed_at = a->judged_at, .state = PUBLICATION_BACK};
+        (void)str_copy(row.id, sizeof row.id, id);
+        (void)str_copy(row.station, sizeof row.station, a->body.station);
+        publication_row_write(a->store, &row);
+    }
+    bool is_everywhere =
+        (str_equal(a->op->kiosk, "hub") && json_is_true(member_of(a, "everywhere"))) ||
+        (member_find(a->store, a->body.by, &member) && member.station[0] == '\0' &&
+         db_int(a->store->db, 0, "SELECT 1 FROM publication WHERE op = ?1 AND origin = ?2", "ss",
+                id, a->body.station) != 0);
+    turn(a, id, is_everywhere ? "" : a->body.station, PUBLICATION_BACK);
+}
+
+static void time_judge(struct application *a)
+{
+    verdict_set_by_hub(a, REASON_NONE);
+}
+
+static void time_effect(struct application *a)
+{
+    char id[PUBLICATION_ID_SIZE];
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    turn(a, id, "", a->kind == OP_EDIT_BEGIN ? PUBLICATION_IN_FORCE : PUBLICATION_OVER);
+}
+
+/* Of those that are due at one instant first what ends, then as they were made. */
+static void run_due(struct store *store, const struct due_row *due, instant now)
+{
+    char id[sizeof due->key], body[sizeof due->key + 16];
+    struct query *query = db_query(store->db,
+                                   "SELECT p.op, p.ends_at FROM due d JOIN publication p"
+                                   " ON p.op = d.key WHERE d.kind = ?1 AND d.at = ?2"
+                                   " ORDER BY p.ends_at <> d.at, p.at, p.op",
+                                   "si", DUE_KIND, due->at);
+    bool is_there = query_next(query);
+    instant ends_at = is_there ? query_int(query, 1) : 0;
+    (void)str_copy(id, sizeof id, is_there ? query_text(query, 0) : due->key);
+    query_end(query);
+    (void)snprintf(body, sizeof body, "{\"op\":\"%s\"}", id);
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", DUE_KIND, id);
+    due_submit(store, ends_at != 0 && ends_at <= now ? OP_EDIT_END : OP_EDIT_BEGIN, id, due->at,
+               body, now);
+}
+
+/* Kiosk: the hub has not taken what counted here. */
+static void follow(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    if (verdict->code != VERDICT_REFUSED && verdict->code != VERDICT_PARKED) {
+        return;
+    }
+    unpublished_return(store, op);
+    db_run(store->db, "DELETE FROM publication WHERE own = ?1", "i", op);
+    db_run(store->db, "UPDATE publication SET back = 0 WHERE back = ?1", "i", op);
+    publication_amended(store);
+}
+
+static const struct op_row ops[] = {
+    {OP_EDIT, BY_STAFF | RIGHT_ALWAYS, "station by edits", edit_judge, edit_effect},
+    {OP_EDIT_BACK, BY_STAFF | RIGHT_ALWAYS, "op station by", back_judge, back_effect},
+    {OP_EDIT_BEGIN, BY_HUB, "op", time_judge, time_effect},
+    {OP_EDIT_END, BY_HUB, "op", time_judge, time_effect},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {"publication", "op, station, origin, at, starts_at, ends_at, state, revision, left_out"},
+    {0},
+};
+static const struct due_kind due[] = {{DUE_KIND, run_due}, {0}};
+const struct mechanism mechanism_publication = {
+    .ops = ops, .derived = derived, .due = due, .follow = follow};

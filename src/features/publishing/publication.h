@@ -1,0 +1,80 @@
+/* A publication: edits (core/content/diff/edit.h) that a member of staff has given out at once, to
+ * their station or to others too, now or from a day on, for good or until a day. The hub makes a
+ * revision of it when it begins, ends, or is taken back, in one transaction with its op; it keeps
+ * for each station what that really changed there, and so can undo just that.
+ *
+ * The hub refuses it whole where somebody else has changed one of its things meanwhile, or the
+ * content would have an error; its edits are a draft again then
+ * (features/publishing/unpublished.h). At other stations, and on a later day, nobody is there to
+ * decide: what does not fit is left out, and counted.
+ *
+ * A terminal does not wait for the hub with what no rule judges by (edit_is_face): it shows its own
+ * publication at once, and begins and ends those that it has heard of by its own clock. */
+#ifndef FEATURES_PUBLISHING_PUBLICATION_H
+#define FEATURES_PUBLISHING_PUBLICATION_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "core/domain/member.h"
+#include "core/store/store.h"
+
+struct json_t;
+
+#define PUBLICATION_STATE_LIST(X)                                                                  \
+    X(UNSENT, "unsent")   /* made at this terminal; the hub's row has not come */                  \
+    X(PLANNED, "planned") /* its first day is to come */                                           \
+    X(IN_FORCE, "in_force")                                                                        \
+    X(OVER, "over")   /* its last day is */                                                        \
+    X(BACK, "back")   /* staff took it back */                                                     \
+    X(UNFIT, "unfit") /* nothing of it could be done at this station */
+#define X(name, word) PUBLICATION_##name,
+enum publication_state { PUBLICATION_STATE_LIST(X) PUBLICATION_STATES };
+#undef X
+const char *publication_state_word(enum publication_state state);
+
+enum { PUBLICATION_ID_SIZE = 2 * OP_ID_SIZE + 1 };
+/* Among the stations of an op. */
+#define ALL_STATIONS "*"
+
+/* A terminal that it concerns; or, with kiosk "", a station at which nothing of it could be done.
+ */
+struct publication_terminal {
+    const char *kiosk, *station;
+    instant shown_at; /* since when it shows what the publication's state came with; 0: no word */
+    int left_out;     /* at its station */
+};
+
+struct publication {
+    const char *id; /* its op's, hexadecimal */
+    const char *station, *origin, *name;
+    instant at, starts_at, ends_at, changed_at;
+    enum publication_state state;
+    bool is_going_back; /* said at this terminal; the hub's row has not come */
+    int64_t revision;   /* that its state came with, for terminals to answer; 0: none */
+    int left_out;
+    const char *edits; /* JSON */
+};
+/* A station's, in the arena: those that are still to begin or end, and the latest others; the
+ * newest first. */
+size_t publication_list(struct store *store, const char *station, struct arena *arena,
+                        const struct publication **out);
+/* Hub: the same of all stations, as far as they are still to begin or end or have changed since
+ * then; the rows of one publication follow each other, that of its origin first. */
+size_t publication_list_since(struct store *store, instant since, struct arena *arena,
+                              const struct publication **out);
+/* Hub: the revision that files were last loaded as. */
+int64_t publication_last_load(struct store *store);
+/* Known only where it was made. */
+size_t publication_terminals(struct store *store, const char *id, struct arena *arena,
+                             const struct publication_terminal **out);
+
+/* Whether the member may edit that station's content; "": what counts for all, which is theirs who
+ * work at all stations, and anybody's who may edit where no other station has a terminal. */
+bool publication_may(struct store *store, const struct member *member, const char *station);
+
+/* This terminal shows that revision now: tells the hub, by an op, if a publication waits for that.
+ * Outside a batch. */
+enum status publication_answer(struct store *store, int64_t revision) MUST_CHECK;
+
+#endif

@@ -1,0 +1,339 @@
+/* Publications as rows: kept, told to terminals, and what they mean there before the hub has made a
+ * revision of them. */
+#include "features/publishing/publication_row.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/diff/edit.h"
+
+#define COLUMNS                                                                                    \
+    "op, station, origin, name, at, starts_at, ends_at, changed_at, state, revision, own, back,"   \
+    " left_out, edits"
+/* It has yet to begin or to end. */
+#define IS_LIVE "(state IN('unsent','planned') OR (state = 'in_force' AND ends_at <> 0))"
+
+#define WORD(name, word) word,
+static const char *const state_words[] = {PUBLICATION_STATE_LIST(WORD)};
+#undef WORD
+
+const char *publication_state_word(enum publication_state state)
+{
+    return state_words[state];
+}
+
+/* Of one that a later release has added nothing follows. */
+static enum publication_state state_of(const char *word)
+{
+    int state = 0;
+    while (state < PUBLICATION_UNFIT && !str_equal(state_words[state], word)) {
+        state++;
+    }
+    return (enum publication_state)state;
+}
+
+static struct publication_rows read_rows(struct query *query)
+{
+    struct publication_rows rows = {0};
+    while (query_next(query)) {
+        rows.all = xrealloc(rows.all, (rows.n + 1) * sizeof *rows.all);
+        struct publication_row *row = &rows.all[rows.n++];
+        *row = (struct publication_row){.at = query_int(query, 4),
+                                        .starts_at = query_int(query, 5),
+                                        .ends_at = query_int(query, 6),
+                                        .changed_at = query_int(query, 7),
+                                        .state = state_of(query_text(query, 8)),
+                                        .revision = query_int(query, 9),
+                                        .own = query_int(query, 10),
+                                        .back = query_int(query, 11),
+                                        .left_out = (int)query_int(query, 12),
+                                        .edits = json_loads(query_text(query, 13), 0, NULL)};
+        (void)str_copy(row->id, sizeof row->id, query_text(query, 0));
+        (void)str_copy(row->station, sizeof row->station, query_text(query, 1));
+        (void)str_copy(row->origin, sizeof row->origin, query_text(query, 2));
+        (void)str_copy(row->name, sizeof row->name, query_text(query, 3));
+    }
+    return rows;
+}
+
+struct publication_rows publication_rows_of(struct store *store, const char *id)
+{
+    return read_rows(db_query(store->db,
+                              "SELECT " COLUMNS
+                              " FROM publication WHERE op = ?1 ORDER BY station <> origin, station",
+                              "s", id));
+}
+
+struct publication_rows publication_rows_in_force(struct store *store, const char *station)
+{
+    return read_rows(
+        db_query(store->db,
+                 "SELECT " COLUMNS
+                 " FROM publication WHERE station = ?1 AND state = 'in_force' ORDER BY revision",
+                 "s", station));
+}
+
+void publication_rows_fini(struct publication_rows *rows)
+{
+    for (size_t i = 0; i < rows->n; i++) {
+        json_decref(rows->all[i].edits);
+    }
+    free(rows->all);
+    *rows = (struct publication_rows){0};
+}
+
+static void mark(struct store *store, const char *id, const char *station)
+{
+    char key[PUBLICATION_ID_SIZE + KIOSK_ID_SIZE];
+    (void)snprintf(key, sizeof key, "%s/%s", id, station);
+    feed_mark(store, "publication", key);
+}
+
+void publication_row_write(struct store *store, const struct publication_row *row)
+{
+    char *edits = json_dumps(row->edits, JSON_COMPACT | JSON_SORT_KEYS);
+    db_run(
+        store->db,
+        "INSERT INTO publication(" COLUMNS ", others)"
+        " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, 0, ?12, ?13, '[]')"
+        " ON CONFLICT(op, station) DO UPDATE SET at = excluded.at, changed_at = excluded.changed_at,"
+        " state = excluded.state, revision = excluded.revision, own = excluded.own,"
+        " left_out = excluded.left_out, edits = excluded.edits",
+        "ssssiiiisiiis", row->id, row->station, row->origin, row->name, row->at, row->starts_at,
+        row->ends_at, row->changed_at, state_words[row->state], row->revision, row->own,
+        (int64_t)row->left_out, edits != NULL ? edits : "[]");
+    free(edits);
+    mark(store, row->id, row->station);
+}
+
+void publication_note_others(struct store *store, const char *id)
+{
+    struct publication_rows rows = publication_rows_of(store, id);
+    json_t *others = json_array();
+    for (size_t i = 1; i < rows.n; i++) {
+        json_array_append_new(others,
+                              json_pack("[s, s, i]", rows.all[i].station,
+                                        state_words[rows.all[i].state], rows.all[i].left_out));
+    }
+    if (rows.n > 1) {
+        char *text = json_dumps(others, JSON_COMPACT);
+        db_run(store->db, "UPDATE publication SET others = ?2 WHERE op = ?1 AND station = origin",
+               "ss", id, text);
+        mark(store, id, rows.all[0].station);
+        free(text);
+    }
+    json_decref(others);
+    publication_rows_fini(&rows);
+}
+
+void publication_amended(struct store *store)
+{
+    catalogue_forget(store);
+    edition_add(store);
+}
+
+/* Ends the rows. */
+static size_t list_rows(struct publication_rows rows, struct arena *arena,
+                        const struct publication **out)
+{
+    struct publication *list = arena_array(arena, rows.n, sizeof *list);
+    size_t n = rows.n;
+    for (size_t i = 0; i < n; i++) {
+        const struct publication_row *row = &rows.all[i];
+        char *edits = json_dumps(row->edits, JSON_COMPACT);
+        list[i] = (struct publication){.id = arena_strdup(arena, row->id),
+                                       .station = arena_strdup(arena, row->station),
+                                       .origin = arena_strdup(arena, row->origin),
+                                       .name = arena_strdup(arena, row->name),
+                                       .at = row->at,
+                                       .starts_at = row->starts_at,
+                                       .ends_at = row->ends_at,
+                                       .changed_at = row->changed_at,
+                                       .state = row->state,
+                                       .is_going_back = row->back != 0,
+                                       .revision = row->revision,
+                                       .left_out = row->left_out,
+                                       .edits = arena_strdup(arena, edits != NULL ? edits : "[]")};
+        free(edits);
+    }
+    publication_rows_fini(&rows);
+    *out = list;
+    return n;
+}
+
+size_t publication_list(struct store *store, const char *station, struct arena *arena,
+                        const struct publication **out)
+{
+    enum { LATEST = 20 };
+    struct publication_rows rows = read_rows(db_query(
+        store->db,
+        "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" IS_LIVE " OR op IN"
+        " (SELECT op FROM publication WHERE station = ?1 ORDER BY at DESC LIMIT ?2))"
+        " AND (station = origin OR edits <> '[]') ORDER BY at DESC, own DESC, revision DESC, op",
+        "si", station, (int64_t)LATEST));
+    return list_rows(rows, arena, out);
+}
+
+size_t publication_list_since(struct store *store, instant since, struct arena *arena,
+                              const struct publication **out)
+{
+    struct publication_rows rows = read_rows(
+        db_query(store->db,
+                 "SELECT " COLUMNS " FROM publication WHERE (changed_at >= ?1 OR " IS_LIVE ")"
+                 " AND (station = origin OR edits <> '[]') ORDER BY at DESC,"
+                 " op, station <> origin, station",
+                 "i", since));
+    return list_rows(rows, arena, out);
+}
+
+/* ---- at a terminal, before the hub has said so ---- */
+
+static instant hub_time(struct store *store)
+{
+    return store->env->wall(store->env->ctx) + store_meta_int(store, "offset", 0);
+}
+
+static int64_t amendments(struct store *store)
+{
+    /* Each day that comes or goes adds one: those that are over weigh more than those in force. */
+    return db_int(store->db, 0,
+                  "SELECT coalesce(sum(CASE WHEN ends_at <> 0 AND ends_at <= ?1 THEN 2"
+                  " WHEN starts_at <= ?1 THEN 1 ELSE 0 END), 0) FROM publication WHERE " IS_LIVE,
+                  "i", hub_time(store));
+}
+
+static json_t *amend_by(json_t *copy, const struct publication_row *row, day_number today)
+{
+    bool is_behind = row->state == PUBLICATION_IN_FORCE;
+    int left_out = 0;
+    json_t *faces = json_array();
+    for (size_t i = 0; edits_are_daily(row->edits) && i < json_array_size(row->edits); i++) {
+        struct edit edit = edit_at(row->edits, i);
+        if (edit_is_face(&edit)) {
+            edit_append(faces, is_behind ? &(struct edit){edit.thing, edit.now, edit.was} : &edit);
+        }
+    }
+    json_t *after =
+        edits_apply_sound(copy, faces, is_behind ? EDITS_YIELD : EDITS_PREVAIL, today, &left_out);
+    json_decref(faces);
+    json_decref(copy);
+    return after;
+}
+
+static void amend(struct store *store, struct arena *arena, struct content_row **content, size_t *n)
+{
+    instant now = hub_time(store);
+    /* What ends goes first, the newest first; then what begins, in the order it was made. */
+    struct publication_rows rows = read_rows(db_query(
+        store->db,
+        "SELECT " COLUMNS
+        " FROM publication WHERE (state IN('unsent','planned') AND back = 0 AND starts_at <= ?1"
+        "  AND (ends_at = 0 OR ends_at > ?1))"
+        " OR (state = 'in_force' AND (back <> 0 OR (ends_at <> 0 AND ends_at <= ?1)))"
+        " ORDER BY state <> 'in_force', revision DESC, own, starts_at, at, op",
+        "i", now));
+    if (rows.n > 0) {
+        json_t *copy = copy_of_rows(*content, *n);
+        for (size_t i = 0; i < rows.n; i++) {
+            copy = amend_by(copy, &rows.all[i], day_of_instant(now));
+        }
+        *content = copy_to_rows(copy, arena, n);
+        json_decref(copy);
+    }
+    publication_rows_fini(&rows);
+}
+
+/* ---- replication ---- */
+
+static void put_row(struct store *store, const char *key)
+{
+    struct buf body = {0};
+    char scope[CONTENT_ID_SIZE], id[PUBLICATION_ID_SIZE];
+    const char *station = key + PUBLICATION_ID_SIZE;
+    (void)snprintf(id, sizeof id, "%.*s", PUBLICATION_ID_SIZE - 1, key);
+    struct query *query = db_query(
+        store->db, "SELECT " COLUMNS ", others FROM publication WHERE op = ?1 AND station = ?2",
+        "ss", id, station);
+    if (!query_next(query)) {
+        return;
+    }
+    buf_printf(&body, "{\"edits\":%s,\"others\":%s", query_text(query, 13), query_text(query, 14));
+    put_text(&body, "origin", query_text(query, 2));
+    put_text(&body, "name", query_text(query, 3));
+    put_int(&body, "at", query_int(query, 4));
+    put_int(&body, "starts_at", query_int(query, 5));
+    put_int(&body, "ends_at", query_int(query, 6));
+    put_int(&body, "changed_at", query_int(query, 7));
+    put_text(&body, "state", query_text(query, 8));
+    put_int(&body, "revision", query_int(query, 9));
+    put_int(&body, "left_out", query_int(query, 12));
+    buf_putc(&body, '}');
+    query_end(query);
+    (void)snprintf(scope, sizeof scope, "station:%s", station);
+    feed_put(store, "publication", key, scope, body.data);
+    buf_fini(&body);
+}
+
+static void merge_row(struct store *store, const char *key, const char *text, const json_t *body)
+{
+    struct publication_row row = {.at = row_int(body, "at"),
+                                  .starts_at = row_int(body, "starts_at"),
+                                  .ends_at = row_int(body, "ends_at"),
+                                  .changed_at = row_int(body, "changed_at"),
+                                  .state = state_of(row_text(body, "state")),
+                                  .revision = row_int(body, "revision"),
+                                  .left_out = (int)row_int(body, "left_out"),
+                                  .edits = json_object_get(body, "edits")};
+    (void)text;
+    if (body == NULL || strlen(key) <= PUBLICATION_ID_SIZE ||
+        !str_copy(row.station, sizeof row.station, key + PUBLICATION_ID_SIZE)) {
+        return;
+    }
+    memcpy(row.id, key, PUBLICATION_ID_SIZE - 1);
+    (void)str_copy(row.origin, sizeof row.origin, row_text(body, "origin"));
+    (void)str_copy(row.name, sizeof row.name, row_text(body, "name"));
+    publication_row_write(store, &row);
+    char *others = json_dumps(json_object_get(body, "others"), JSON_COMPACT);
+    db_run(store->db,
+           "UPDATE publication SET others = ?2,"
+           " back = CASE WHEN state IN('planned','in_force') THEN back ELSE 0 END WHERE op = ?1",
+           "ss", row.id, others != NULL ? others : "[]");
+    free(others);
+    publication_amended(store);
+}
+
+static void drop_rows(struct store *store, const char *own)
+{
+    (void)own;
+    db_run(store->db,
+           "DELETE FROM publication WHERE own NOT IN (SELECT n FROM op WHERE acked = 0)"
+           " AND op || '/' || station NOT IN (SELECT key FROM stage WHERE tbl = 'publication')",
+           "");
+    if (db_status(store->db) == OK && db_changes(store->db) > 0) {
+        publication_amended(store);
+    }
+}
+
+static bool is_over(struct store *store, const char *key, instant before)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM publication WHERE op = substr(?1, 1, 32) AND changed_at < ?2"
+                  " AND station = substr(?1, 34) AND NOT " IS_LIVE,
+                  "si", key, before) != 0;
+}
+
+static void forget(struct store *store, instant before)
+{
+    db_run(store->db, "DELETE FROM publication WHERE changed_at < ?1 AND back = 0 AND NOT " IS_LIVE,
+           "i", before);
+    db_run(store->db, "DELETE FROM shown WHERE op NOT IN (SELECT op FROM publication)", "");
+}
+
+static const struct replica_row rows[] = {
+    {"publication", PHASE_CONTENT, put_row, merge_row, drop_rows, is_over, forget},
+    {0},
+};
+const struct mechanism mechanism_publication_replica = {
+    .rows = rows, .amend = amend, .amendments = amendments};

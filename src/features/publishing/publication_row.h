@@ -1,0 +1,36 @@
+/* The table of publications (features/publishing/publication.h). Private to mechanisms/. */
+#ifndef FEATURES_PUBLISHING_PUBLICATION_ROW_H
+#define FEATURES_PUBLISHING_PUBLICATION_ROW_H
+
+#include "core/store/internal.h"
+#include "features/publishing/publication.h"
+
+struct publication_row {
+    char id[PUBLICATION_ID_SIZE];
+    char station[KIOSK_ID_SIZE], origin[KIOSK_ID_SIZE];
+    char name[MEMBER_NAME_SIZE];
+    instant at, starts_at, ends_at, changed_at;
+    enum publication_state state;
+    int64_t revision, own, back;
+    int left_out;
+    struct json_t *edits;
+};
+
+/* They own their edits; end with publication_rows_fini. */
+struct publication_rows {
+    struct publication_row *all;
+    size_t n;
+};
+/* That of its origin first. */
+struct publication_rows publication_rows_of(struct store *store, const char *id);
+struct publication_rows publication_rows_in_force(struct store *store, const char *station);
+void publication_rows_fini(struct publication_rows *rows);
+
+/* New or changed; a hub tells the terminals of its station. */
+void publication_row_write(struct store *store, const struct publication_row *row);
+/* Hub: the origin's row is to say how it stands at the other stations. */
+void publication_note_others(struct store *store, const char *id);
+/* Kiosk: other content counts here by them. */
+void publication_amended(struct store *store);
+
+#endif

@@ -1,0 +1,316 @@
+/* Content: a revision replaces what was in force. */
+#include "features/publishing/publish.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/parts.h"
+#include "features/booking/places.h"
+#include "features/publishing/publication.h"
+
+enum { KEY_SIZE_MAX = 2 * CONTENT_ID_SIZE, SCOPE_SIZE = CONTENT_ID_SIZE + 16 };
+
+static const char *text_at(const json_t *array, size_t index)
+{
+    const char *text = json_string_value(json_array_get(array, index));
+    return text != NULL ? text : "";
+}
+
+static bool is_object_row(const json_t *row)
+{
+    return json_is_array(row) && json_array_size(row) == 3 && text_at(row, 0)[0] != '\0' &&
+           text_at(row, 1)[0] != '\0' && json_is_object(json_array_get(row, 2));
+}
+
+/* The rows must load as a catalogue, or screens and rules would stand on sand. It holds as long as
+ * arena and objects do. */
+static bool rows_load(const json_t *objects, int64_t revision, struct arena *arena,
+                      struct catalogue *out)
+{
+    char why[256];
+    size_t n = json_array_size(objects);
+    struct content_row *rows = arena_array(arena, n, sizeof *rows);
+    bool is_good = true;
+    for (size_t i = 0; i < n && is_good; i++) {
+        const json_t *row = json_array_get(objects, i);
+        is_good = is_object_row(row);
+        if (is_good) {
+            char *json = json_dumps(json_array_get(row, 2), JSON_COMPACT | JSON_SORT_KEYS);
+            rows[i] =
+                (struct content_row){text_at(row, 0), text_at(row, 1), arena_strdup(arena, json)};
+            free(json);
+        }
+    }
+    return is_good && catalogue_load(rows, n, revision, arena, out, why, sizeof why) == OK;
+}
+
+/* The op's body begins with its revision (revision_publish). What staff publish changes no kind of
+ * request, so of such a revision the load before it speaks. */
+static json_t *read_revision(struct store *store, int64_t revision)
+{
+    static const char begins[] = "{\"revision\":";
+    json_t *body = NULL;
+    struct query *query = db_query(store->db,
+                                   "SELECT body FROM op WHERE kiosk = 'hub' AND kind = 'publish'"
+                                   " ORDER BY incarnation DESC, seq DESC",
+                                   "");
+    while (body == NULL && query_next(query)) {
+        const char *text = query_text(query, 0);
+        if (str_starts(text, begins) && strtoll(text + strlen(begins), NULL, 10) <= revision) {
+            body = json_loads(text, 0, NULL);
+        }
+    }
+    query_end(query);
+    return body;
+}
+
+int64_t publication_last_load(struct store *store)
+{
+    json_t *body = read_revision(store, INT64_MAX);
+    int64_t revision = row_int(body, "revision");
+    json_decref(body);
+    return revision;
+}
+
+bool publish_term(struct store *store, int64_t revision, const char *request, const char *urgency,
+                  struct term *out)
+{
+    struct arena arena = {0};
+    struct catalogue catalogue;
+    json_t *body = read_revision(store, revision);
+    const json_t *objects = json_object_get(body, "objects");
+    const struct request_kind *kind =
+        json_is_array(objects) && rows_load(objects, revision, &arena, &catalogue)
+            ? catalogue_find_request(&catalogue, request)
+            : NULL;
+    const struct urgency *found = kind ? request_find_urgency(kind, urgency) : NULL;
+    if (found) {
+        *out = found->term;
+    }
+    arena_fini(&arena);
+    json_decref(body);
+    return found != NULL;
+}
+
+static void publish_judge(struct application *a)
+{
+    const json_t *objects = json_object_get(a->body.json, "objects");
+    struct arena arena = {0};
+    struct catalogue catalogue;
+    if (json_is_array(objects) && rows_load(objects, a->body.revision, &arena, &catalogue)) {
+        verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+    } else {
+        verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+    }
+    arena_fini(&arena);
+}
+
+/* Tells the terminals that it concerns: what belongs to a station goes to those of that station. An
+ * object that has not changed (json as it was) is told only if others are to have it than had it,
+ * also by a hub that gave everything to everybody. Returns whether that is so. */
+static bool tell(struct application *a, const char *kind, const char *id, const json_t *object,
+                 const char *json, bool has_changed)
+{
+    char key[KEY_SIZE_MAX];
+    char scope[SCOPE_SIZE] = "*";
+    const char *of = json_string_value(json_object_get(object, "station"));
+    const char *station = str_equal(kind, content_kind_word(CONTENT_STATION)) ? id : of;
+    if (station != NULL && station[0] != '\0') {
+        snprintf(scope, sizeof scope, "station:%s", station);
+    }
+    snprintf(key, sizeof key, "%s/%s", kind, id);
+    bool moves = db_int(a->store->db, 0,
+                        "SELECT 1 FROM feed WHERE tbl = 'content' AND key = ?1 AND scope <> ?2",
+                        "ss", key, scope) != 0;
+    if (has_changed || moves) {
+        feed_put(a->store, "content", key, scope, json);
+    }
+    return moves;
+}
+
+/* json NULL: it goes. Returns whether that is news. */
+static bool write_row(struct db *db, const char *kind, const char *id, const char *json)
+{
+    if (json == NULL) {
+        db_run(db, "DELETE FROM content WHERE kind = ?1 AND id = ?2", "ss", kind, id);
+    } else {
+        db_run(
+            db,
+            "INSERT INTO content(kind, id, body) VALUES(?1, ?2, ?3)"
+            " ON CONFLICT(kind, id) DO UPDATE SET body = excluded.body WHERE body <> excluded.body",
+            "sss", kind, id, json);
+    }
+    return db_status(db) == OK && db_changes(db) > 0;
+}
+
+void publish_row(struct application *a, const struct content_row *row, const json_t *object)
+{
+    (void)tell(a, row->kind, row->id, object, row->json,
+               write_row(a->store->db, row->kind, row->id, row->json));
+}
+
+static bool put_object(struct application *a, const json_t *row)
+{
+    struct db *db = a->store->db;
+    const char *kind = text_at(row, 0);
+    const char *id = text_at(row, 1);
+    char *json = json_dumps(json_array_get(row, 2), JSON_COMPACT | JSON_SORT_KEYS);
+    db_run(db, "INSERT INTO incoming(kind, id) VALUES(?1, ?2)", "ss", kind, id);
+    bool moves = tell(a, kind, id, json_array_get(row, 2), json, write_row(db, kind, id, json));
+    free(json);
+    return moves;
+}
+
+static bool drop_absent(struct application *a)
+{
+    struct db *db = a->store->db;
+    bool moves = false;
+    struct query *query = db_query(db,
+                                   "SELECT kind, id, body FROM content"
+                                   " WHERE (kind, id) NOT IN (SELECT kind, id FROM incoming)",
+                                   "");
+    while (query_next(query)) {
+        json_t *object = json_loads(query_text(query, 2), 0, NULL);
+        moves = tell(a, query_text(query, 0), query_text(query, 1), object, NULL, true) || moves;
+        json_decref(object);
+    }
+    query_end(query);
+    db_run(db, "DELETE FROM content WHERE (kind, id) NOT IN (SELECT kind, id FROM incoming)", "");
+    return moves;
+}
+
+/* A changed capacity moves the hub's pool of sessions that already have one. */
+static void follow_capacities(struct application *a)
+{
+    struct db *db = a->store->db;
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    struct query *query = db_query(
+        db, "SELECT id, programme, capacity FROM session WHERE starts_at > ?1", "i", a->judged_at);
+    db_run(db, "DELETE FROM resized", "");
+    while (query_next(query)) {
+        const struct series *series = catalogue_find_bookable(catalogue, query_text(query, 1));
+        int64_t now = series != NULL ? series->bookable.capacity : query_int(query, 2);
+        if (now != query_int(query, 2)) {
+            db_run(db, "INSERT INTO resized(id, delta) VALUES(?1, ?2)", "si", query_text(query, 0),
+                   now - query_int(query, 2));
+            session_promote_later(a, query_text(query, 0));
+            feed_mark(a->store, "session", query_text(query, 0));
+        }
+    }
+    query_end(query);
+    db_run(db,
+           "UPDATE pool SET granted = granted + (SELECT delta FROM resized r WHERE r.id = session)"
+           " WHERE owner = 'hub' AND session IN (SELECT id FROM resized)",
+           "");
+    db_run(db,
+           "UPDATE session SET capacity = capacity + (SELECT delta FROM resized r"
+           " WHERE r.id = session.id) WHERE id IN (SELECT id FROM resized)",
+           "");
+    query =
+        db_query(db,
+                 "SELECT session FROM pool WHERE owner = 'hub' AND granted - returned - drawn < 0"
+                 " AND session IN (SELECT id FROM resized)",
+                 "");
+    while (query_next(query)) {
+        staff_add(a, "excess", query_text(query, 0), "capacity");
+    }
+    query_end(query);
+    pool_follow_content(a);
+}
+
+void publish_end(struct application *a, int64_t revision)
+{
+    char text[32];
+    snprintf(text, sizeof text, "%lld", (long long)revision);
+    if (store_setting_set(a->store, "revision", text) != OK) {
+        return; /* sticks in the db and fails the op */
+    }
+    db_script(a->store->db,
+              "CREATE TEMP TABLE IF NOT EXISTS resized(id TEXT PRIMARY KEY, delta INTEGER)");
+    catalogue_forget(a->store);
+    follow_capacities(a);
+    due_set_content(a->store);
+}
+
+static void publish_effect(struct application *a)
+{
+    struct db *db = a->store->db;
+    const json_t *objects = json_object_get(a->body.json, "objects");
+    db_script(db, "CREATE TEMP TABLE IF NOT EXISTS incoming(kind TEXT, id TEXT,"
+                  " PRIMARY KEY(kind, id)) WITHOUT ROWID;"
+                  "DELETE FROM incoming");
+    pictures_publish(a->store, json_object_get(a->body.json, "pictures"));
+    bool moves = false;
+    for (size_t i = 0; i < json_array_size(objects); i++) {
+        moves = put_object(a, json_array_get(objects, i)) || moves;
+    }
+    if (drop_absent(a) || moves) {
+        feed_begin_anew(a->store);
+    }
+    recordings_forget_unnamed(a->store);
+    publish_end(a, a->body.revision);
+}
+
+/* ---- replication ---- */
+
+static void note_change(struct store *store)
+{
+    if (db_status(store->db) == OK && db_changes(store->db) > 0) {
+        edition_add(store);
+    }
+}
+
+static void merge_content(struct store *store, const char *key, const char *text,
+                          const struct json_t *body)
+{
+    char kind[CONTENT_ID_SIZE * 2];
+    if (!str_copy(kind, sizeof kind, key) || strchr(kind, '/') == NULL) {
+        return;
+    }
+    char *id = strchr(kind, '/');
+    *id++ = '\0';
+    if (str_equal(kind, content_kind_word(CONTENT_PHOTO))) {
+        pictures_forget_unnamed(store);
+    }
+    if (str_equal(kind, content_kind_word(CONTENT_PLAN))) {
+        plan_merge(store, id, text, body);
+    } else {
+        (void)write_row(store->db, kind, id, body != NULL ? text : NULL);
+    }
+    note_change(store);
+    if (str_equal(kind, content_kind_word(CONTENT_SOUNDS))) {
+        recordings_forget_unnamed(store);
+    }
+}
+
+static void drop_content(struct store *store, const char *own)
+{
+    (void)own;
+    db_run(store->db,
+           "DELETE FROM content WHERE NOT EXISTS (SELECT 1 FROM stage WHERE tbl = 'content'"
+           " AND key = kind || '/' || content.id)",
+           "");
+    note_change(store);
+    recordings_forget_unnamed(store);
+}
+
+/* ---- the mechanism ---- */
+
+static const struct op_row ops[] = {
+    {OP_PUBLISH, BY_HUB, "objects", publish_judge, publish_effect},
+    {0},
+};
+static const struct replica_row rows[] = {
+    {"content", PHASE_CONTENT, NULL, merge_content, drop_content, NULL, NULL},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {"content", "kind, id, body"},
+    {"picture", "hash, bytes"},
+    {0},
+};
+const struct mechanism mechanism_publish = {.ops = ops, .rows = rows, .derived = derived};

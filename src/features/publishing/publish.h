@@ -1,0 +1,19 @@
+/* How other content comes into force at the hub, and what was in force before. Private to
+ * mechanisms/. */
+#ifndef FEATURES_PUBLISHING_PUBLISH_H
+#define FEATURES_PUBLISHING_PUBLISH_H
+
+#include "core/domain/calendar.h"
+#include "core/store/internal.h"
+
+/* Hub: within what time a request was promised to be settled by that revision; false when it had no
+ * such kind or urgency, or there was none so early. Reads that whole revision. */
+bool publish_term(struct store *store, int64_t revision, const char *request, const char *urgency,
+                  struct term *out);
+
+/* One row comes, changes or, with its json NULL, goes; `object` says whose it is. */
+void publish_row(struct application *a, const struct content_row *row, const struct json_t *object);
+/* After the rows: they are this revision, and what hangs on content follows. */
+void publish_end(struct application *a, int64_t revision);
+
+#endif

@@ -1,0 +1,279 @@
+#include "features/publishing/unpublished.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/diff/copy.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "features/riders/board.h"
+
+enum { KEY_SIZE_MOST = 2 * KIOSK_ID_SIZE + CONTENT_ID_SIZE };
+
+/* ---- the stations' names ---- */
+
+static json_t *make_stations(struct store *store, const char *station)
+{
+    json_t *names = json_object();
+    struct query *query =
+        db_query(store->db, "SELECT id, body FROM content WHERE kind = 'station' ORDER BY id", "");
+    (void)station;
+    while (query_next(query)) {
+        json_t *object = json_loads(query_text(query, 1), 0, NULL);
+        json_object_set(names, query_text(query, 0), json_object_get(object, "name"));
+        json_decref(object);
+    }
+    return names;
+}
+
+static const struct board stations_board = {"stations", make_stations};
+
+json_t *unpublished_stations(struct store *store, const char *station)
+{
+    return board_read(store, &stations_board, station);
+}
+
+/* ---- who has one ---- */
+
+static void note(struct store *store, const char *kiosk, const char *member, const char *station,
+                 instant at)
+{
+    char key[KEY_SIZE_MOST], scope[CONTENT_ID_SIZE], body[40];
+    db_run(store->db, "DELETE FROM unpublished WHERE kiosk = ?1 AND member = ?2 AND station = ?3",
+           "sss", kiosk, member, station);
+    if (at != 0) {
+        db_run(store->db,
+               "INSERT INTO unpublished(kiosk, member, station, at) VALUES(?1, ?2, ?3, ?4)", "sssi",
+               kiosk, member, station, at);
+    }
+    (void)snprintf(key, sizeof key, "%s/%s/%s", station, kiosk, member);
+    (void)snprintf(scope, sizeof scope, "station:%s", station);
+    (void)snprintf(body, sizeof body, "{\"at\":%lld}", (long long)at);
+    feed_put(store, "unpublished", key, scope, at != 0 ? body : NULL);
+}
+
+static void own_name(struct store *store, char out[META_VALUE_MAX])
+{
+    if (is_hub(store) || !store_meta_get(store, "kiosk", out, META_VALUE_MAX)) {
+        (void)str_copy(out, META_VALUE_MAX, UNPUBLISHED_AT_HUB);
+    }
+}
+
+/* The first of whom something else is said than is so here; at 0: they have none any more. */
+struct news {
+    char member[CONTENT_ID_SIZE], station[KIOSK_ID_SIZE];
+    instant at;
+};
+
+static bool find_news(struct store *store, const char *own, struct news *out)
+{
+    struct query *query = db_query(
+        store->db,
+        "SELECT member, station, at FROM draft d WHERE NOT EXISTS (SELECT 1 FROM unpublished u"
+        "  WHERE u.kiosk = ?1 AND u.member = d.member AND u.station = d.station)"
+        " UNION ALL SELECT member, station, 0 FROM unpublished u WHERE kiosk = ?1 AND NOT EXISTS"
+        "  (SELECT 1 FROM draft d WHERE u.member = d.member AND u.station = d.station) LIMIT 1",
+        "s", own);
+    bool is_there = query_next(query) &&
+                    str_copy(out->member, sizeof out->member, query_text(query, 0)) &&
+                    str_copy(out->station, sizeof out->station, query_text(query, 1));
+    out->at = is_there ? query_int(query, 2) : 0;
+    query_end(query);
+    return is_there;
+}
+
+enum { NEWS_MOST = 50 };
+
+/* What lies at a hub needs no op. */
+static void note_at_hub(struct store *store)
+{
+    struct news news;
+    for (int i = 0; is_hub(store) && i < NEWS_MOST && find_news(store, UNPUBLISHED_AT_HUB, &news);
+         i++) {
+        note(store, UNPUBLISHED_AT_HUB, news.member, news.station, news.at);
+    }
+}
+
+enum status unpublished_tell(struct store *store)
+{
+    char own[META_VALUE_MAX];
+    struct news news;
+    enum status status = OK;
+    own_name(store, own);
+    for (int i = 0; status == OK && !is_hub(store) && i < NEWS_MOST && find_news(store, own, &news);
+         i++) {
+        struct buf body = {0};
+        struct verdict verdict;
+        struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx)};
+        buf_printf(&body, "{\"number\":%d", news.at != 0);
+        put_text(&body, "member", news.member);
+        put_text(&body, "station", news.station);
+        buf_putc(&body, '}');
+        status = store_submit(store, OP_DRAFTED, body.data, NULL, &context, NULL, &verdict);
+        buf_fini(&body);
+    }
+    return status;
+}
+
+static void judge(struct application *a)
+{
+    verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+}
+
+static void effect(struct application *a)
+{
+    if (a->store->is_rebuilding) {
+        return; /* drafts are no part of the record */
+    }
+    note(a->store, a->op->kiosk, a->body.member, a->body.station,
+         a->body.number != 0 ? a->judged_at : 0);
+    if (is_hub(a->store) && a->body.number != 0) {
+        board_put(a->store, &stations_board, a->body.station);
+    }
+}
+
+/* ---- drafts ---- */
+
+/* Of a draft or an op's body; the caller frees it. */
+static char *plan_of(const json_t *json)
+{
+    json_t *plan =
+        json_pack("{s:O*, s:O*, s:O*}", "stations", json_object_get(json, "stations"), "starts_at",
+                  json_object_get(json, "starts_at"), "ends_at", json_object_get(json, "ends_at"));
+    char *text = json_dumps(plan, JSON_COMPACT);
+    json_decref(plan);
+    return text;
+}
+
+static void write_draft(struct store *store, const json_t *draft)
+{
+    const char *station = json_word(draft, "station"), *member = json_word(draft, "member");
+    const json_t *took = json_object_get(draft, "took"), *edits = json_object_get(draft, "edits");
+    for (size_t i = 0; i <= json_array_size(took); i++) {
+        const char *id =
+            i < json_array_size(took) ? json_string_value(json_array_get(took, i)) : member;
+        db_run(store->db, "DELETE FROM draft WHERE id = ?1 AND station = ?2", "ss", id, station);
+    }
+    if (json_array_size(edits) > 0) {
+        char *text = json_dumps(edits, JSON_COMPACT), *plan = plan_of(draft);
+        db_run(
+            store->db,
+            "INSERT INTO draft(id, station, member, at, edits, plan) VALUES(?1, ?2, ?1, ?3, ?4, ?5)",
+            "ssiss", member, station,
+            store->env->wall(store->env->ctx) + store_meta_int(store, "offset", 0), text, plan);
+        free(plan);
+        free(text);
+    }
+    note_at_hub(store);
+}
+
+enum status unpublished_keep(struct store *store, const char *draft)
+{
+    json_t *json = json_loads(draft, 0, NULL);
+    bool is_alone = !store->is_in_batch;
+    enum status status =
+        json_word(json, "station")[0] == '\0' || json_word(json, "member")[0] == '\0' ? ERR_PARSE
+        : is_alone ? store_begin(store)
+                   : OK;
+    if (status == OK) {
+        write_draft(store, json);
+        status = batch_end(store, is_alone, db_status(store->db));
+    }
+    json_decref(json);
+    return status;
+}
+
+void unpublished_end(struct application *a)
+{
+    /* What the hub's operator publishes in somebody's name is not their draft. */
+    bool is_made_here =
+        !is_hub(a->store) || (str_equal(a->op->kiosk, "hub") && a->context->member != NULL);
+    if (is_made_here && !a->store->is_rebuilding && a->context->recorded == NULL) {
+        db_run(a->store->db, "DELETE FROM draft WHERE id = ?1 AND station = ?2", "ss", a->body.by,
+               a->body.station);
+        note_at_hub(a->store);
+    }
+    if (is_hub(a->store) && !a->store->is_rebuilding) {
+        board_put(a->store, &stations_board, a->body.station);
+    }
+}
+
+void unpublished_return(struct store *store, int64_t op)
+{
+    struct query *query = db_query(store->db, "SELECT body FROM op WHERE n = ?1", "i", op);
+    json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    query_end(query);
+    char *plan = plan_of(body);
+    db_run(store->db,
+           "INSERT INTO draft(id, station, member, at, edits, plan) SELECT op, station, ?2, at,"
+           " edits, ?3 FROM publication WHERE own = ?1 AND back = 0 ON CONFLICT DO NOTHING",
+           "iss", op, json_word(body, "by"), plan);
+    free(plan);
+    json_decref(body);
+}
+
+size_t unpublished_list(struct store *store, const char *station, struct arena *arena,
+                        const struct unpublished **out)
+{
+    enum { LISTED_MOST = 100 };
+    char own[META_VALUE_MAX];
+    struct unpublished *list = arena_array(arena, LISTED_MOST, sizeof *list);
+    size_t n = 0;
+    own_name(store, own);
+    struct query *query = db_query(
+        store->db,
+        "SELECT member, '' AS kiosk, id, edits, at, plan, rowid FROM draft WHERE station = ?1"
+        " UNION ALL SELECT member, kiosk, '', '[]', at, '{}', 0 FROM unpublished WHERE station = ?1 AND kiosk <> ?2"
+        "  AND kiosk NOT IN (SELECT id FROM kiosk WHERE state <> 'active') ORDER BY 5, 7",
+        "ss", station, own);
+    while (n < LISTED_MOST && query_next(query)) {
+        struct unpublished *one = &list[n++];
+        *one = (struct unpublished){.member = arena_strdup(arena, query_text(query, 0)),
+                                    .kiosk = arena_strdup(arena, query_text(query, 1)),
+                                    .id = arena_strdup(arena, query_text(query, 2)),
+                                    .edits = arena_strdup(arena, query_text(query, 3)),
+                                    .plan = arena_strdup(arena, query_text(query, 5)),
+                                    .at = query_int(query, 4)};
+        one->was_refused = one->kiosk[0] == '\0' && !str_equal(one->id, one->member);
+    }
+    query_end(query);
+    for (size_t i = 0; i < n; i++) {
+        struct member member;
+        list[i].name = member_find(store, list[i].member, &member)
+                           ? arena_strdup(arena, member.name)
+                           : list[i].member;
+    }
+    *out = list;
+    return n;
+}
+
+/* ---- replication, under STATION/KIOSK/MEMBER ---- */
+
+static void merge_row(struct store *store, const char *key, const char *text, const json_t *body)
+{
+    char parts[KEY_SIZE_MOST], own[META_VALUE_MAX];
+    char *kiosk = str_copy(parts, sizeof parts, key) ? strchr(parts, '/') : NULL;
+    char *member = kiosk != NULL ? strchr(kiosk + 1, '/') : NULL;
+    (void)text;
+    own_name(store, own);
+    if (member != NULL) {
+        *kiosk++ = *member++ = '\0';
+        if (!str_equal(kiosk, own)) { /* what this one said last may still be on its way */
+            note(store, kiosk, member, parts, row_int(body, "at"));
+        }
+    }
+}
+
+static void drop_rows(struct store *store, const char *own)
+{
+    db_run(store->db, "DELETE FROM unpublished WHERE kiosk <> ?1", "s", own);
+}
+
+static const struct op_row ops[] = {{OP_DRAFTED, BY_KIOSK, "member station", judge, effect}, {0}};
+static const struct replica_row rows[] = {
+    {"unpublished", PHASE_LAST, NULL, merge_row, drop_rows, NULL, NULL},
+    {0},
+};
+const struct mechanism mechanism_unpublished = {.ops = ops, .rows = rows};

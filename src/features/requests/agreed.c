@@ -1,0 +1,116 @@
+#include "features/requests/agreed.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+static bool take(const json_t *body, struct agreed *out)
+{
+    *out = (struct agreed){.at = row_int(body, "number"), .until = row_int(body, "until")};
+    return take_text(body, "word", out->word, sizeof out->word) && out->word[0] != '\0';
+}
+
+void agreed_judge(struct application *a)
+{
+    struct agreed agreed;
+    bool is_good = take(a->body.json, &agreed);
+    if (!is_good || !request_may_agree(agreed.at, agreed.until, a->judged_at)) {
+        bool is_over = is_good && agreed.at < agreed.until && agreed.until <= a->judged_at;
+        verdict_set(a, VERDICT_REFUSED, is_over ? REASON_TOO_LATE : REASON_BAD_BODY);
+    }
+}
+
+void agreed_write(struct application *a, int64_t op)
+{
+    struct agreed agreed;
+    if (!take(a->body.json, &agreed)) {
+        return;
+    }
+    db_run(a->store->db,
+           "UPDATE request SET agreed_at = ?2, agreed_until = ?3,"
+           " door_word = CASE door_word WHEN '' THEN ?4 ELSE door_word END,"
+           " due_at = CASE WHEN due_at <> 0 AND due_at < ?3 THEN ?3 ELSE due_at END WHERE op = ?1",
+           "iiis", op, agreed.at, agreed.until, agreed.word);
+}
+
+/* ---- reading ---- */
+
+/* What was done here since, in its order. */
+static void follow_waiting(struct store *store, const char *ticket, struct agreed *out)
+{
+    struct query *query = db_query(
+        store->db,
+        "SELECT kind, body FROM op WHERE ticket = ?1 AND acked = 0"
+        " AND code = 'provisional' AND kind IN('agree', 'delay', 'done', 'refuse', 'withdraw')"
+        " ORDER BY n",
+        "s", ticket);
+    while (query_next(query)) {
+        struct agreed agreed = {0};
+        if (str_equal(query_text(query, 0), op_kind_word(OP_AGREE))) {
+            json_t *body = json_loads(query_text(query, 1), 0, NULL);
+            (void)take(body, &agreed);
+            json_decref(body);
+            if (out->word[0] != '\0') {
+                str_copy(agreed.word, sizeof agreed.word, out->word);
+            }
+        }
+        *out = agreed;
+    }
+    query_end(query);
+}
+
+instant agreed_due(struct store *store, const char *ticket, instant due_at)
+{
+    if (is_hub(store)) {
+        return due_at;
+    }
+    struct query *query = db_query(
+        store->db,
+        "SELECT kind, body ->> 'number', body ->> 'until' FROM op WHERE ticket = ?1 AND acked = 0"
+        " AND code = 'provisional' AND kind IN('agree', 'delay') ORDER BY n",
+        "s", ticket);
+    while (query_next(query)) {
+        if (str_equal(query_text(query, 0), op_kind_word(OP_DELAY))) {
+            due_at = query_int(query, 1);
+        } else if (due_at != 0 && due_at < query_int(query, 2)) {
+            due_at = query_int(query, 2);
+        }
+    }
+    query_end(query);
+    return due_at;
+}
+
+void agreed_read(struct store *store, const char *ticket, struct agreed *out)
+{
+    *out = (struct agreed){0};
+    struct query *query = db_query(
+        store->db, "SELECT agreed_at, agreed_until, door_word FROM request WHERE ticket = ?1", "s",
+        ticket);
+    if (query_next(query)) {
+        out->at = query_int(query, 0);
+        out->until = query_int(query, 1);
+        str_copy(out->word, sizeof out->word, query_text(query, 2));
+        query_end(query);
+    }
+    if (!is_hub(store)) {
+        follow_waiting(store, ticket, out);
+    }
+}
+
+void agreed_put(const struct agreed *agreed, bool has_word, struct buf *out)
+{
+    if (agreed->at != 0) {
+        put_int(out, "agreed_at", agreed->at);
+        put_int(out, "agreed_until", agreed->until);
+        put_text(out, "door_word", has_word ? agreed->word : "");
+    }
+}
+
+void agreed_merge(struct store *store, const char *ticket, const json_t *body)
+{
+    db_run(store->db,
+           "UPDATE request SET agreed_at = ?2, agreed_until = ?3, door_word = ?4 WHERE ticket = ?1",
+           "siis", ticket, row_int(body, "agreed_at"), row_int(body, "agreed_until"),
+           row_text(body, "door_word"));
+}

@@ -1,0 +1,40 @@
+/* When somebody comes for a request, as it was agreed on the phone, and the word that they say at
+ * the door (上门口令). Both are for who holds the slip and for who settles the matter, and go when
+ * it is settled or put off. They never stand on an order slip: that has name and door already, and
+ * lies about. Of what is confidential the visitor's side is told neither, for others may hold the
+ * slip. */
+#ifndef FEATURES_REQUESTS_AGREED_H
+#define FEATURES_REQUESTS_AGREED_H
+
+#include <stdbool.h>
+
+#include "base/buf.h"
+#include "base/instant.h"
+#include "core/domain/request.h"
+#include "core/store/store.h"
+
+struct application;
+struct json_t;
+
+struct agreed {
+    instant at, until; /* 0: nothing is agreed */
+    char word[DOOR_WORD_SIZE];
+};
+
+/* Of an op that the rule for moves has accepted: whether its times and its word will do. */
+void agreed_judge(struct application *application);
+/* Writes what was agreed for the request of that row. Who was told a word keeps it when the time
+ * changes; a visit after the due time is no delay, for the visitor has agreed to it. */
+void agreed_write(struct application *application, int64_t op);
+
+/* As it stands with what was done at this terminal and the hub has not heard. */
+void agreed_read(struct store *store, const char *ticket, struct agreed *out);
+/* Members agreed_at, agreed_until and door_word of a row, where something is agreed. Appends. */
+void agreed_put(const struct agreed *agreed, bool has_word, struct buf *out);
+/* Kiosk: takes over what the hub tells of it. */
+void agreed_merge(struct store *store, const char *ticket, const struct json_t *body);
+
+/* The due time as the hub will have it once it hears what was agreed or put off here. */
+instant agreed_due(struct store *store, const char *ticket, instant due_at);
+
+#endif

@@ -1,0 +1,402 @@
+#include "features/requests/matter.h"
+
+#include <jansson.h>
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/matching.h"
+#include "core/domain/request.h"
+#include "core/staff/member.h"
+#include "core/staff/standing.h"
+#include "core/store/internal.h"
+#include "core/store/query.h"
+#include "features/requests/agreed.h"
+#include "features/riders/amenity.h"
+#include "features/riders/card.h"
+
+/* What is counted in public is due for its answer first (features/riders/concern.h). */
+#define MATTER_COLUMNS                                                                                \
+    "SELECT r.ticket, r.kind, r.state, r.urgency, r.grid, r.owner, coalesce(m.name, r.owner),"        \
+    " r.filed_at, CASE WHEN c.op IS NOT NULL AND c.answered_at IS NULL THEN c.answer_by"              \
+    " ELSE r.due_at END AS due, e.op IS NOT NULL AND e.box IS NOT NULL, r.op, coalesce(r.rating, 0)," \
+    " coalesce((SELECT max(v.at) FROM ticket_event v WHERE v.ticket = r.ticket"                       \
+    "           AND v.kind = 'reopen'), r.filed_at), r.closed_at, r.rings, r.rung_at,"                \
+    " e.contact, (SELECT s.spot FROM sighting s WHERE s.op = r.op)"                                   \
+    " FROM request r LEFT JOIN kiosk k ON k.id = r.kiosk LEFT JOIN member m ON m.id = r.owner"        \
+    " LEFT JOIN envelope e ON e.op = r.op LEFT JOIN concern c ON c.op = r.op"
+enum {
+    TICKET,
+    KIND,
+    STATE,
+    URGENCY,
+    GRID,
+    OWNER,
+    OWNER_NAME,
+    FILED_AT,
+    DUE_AT,
+    PERSON,
+    OP,
+    RATING,
+    BEGAN_AT,
+    CLOSED_AT,
+    RINGS,
+    RUNG_AT,
+    CONTACT,
+    SPOT
+};
+/* Whoever was not rung up by then has forgotten what it was about. */
+enum { TO_RING_MAX = 20, TO_RING_LATE_S = 14 * DAY_S };
+_Static_assert(FOLLOW_UP_TRIES_MAX == 3, "as the index request_to_ring has it");
+
+/* What is confidential is told to those alone who may open it. */
+static bool is_told(struct store *store, const struct member *member, const char *ticket)
+{
+    struct right_matter matter;
+    return member_matter(store, member, ticket, &matter) &&
+           (!matter.is_confidential || member_may(member->role, RIGHT_OPEN_REQUEST, &matter));
+}
+
+/* The name of what was asked for; neutral where the member is not to know it. */
+void matter_put_title(struct store *store, const struct member *member, const char *ticket,
+                      const char *kind, struct buf *out)
+{
+    const struct request_kind *of = catalogue_find_request(store_catalogue_locked(store), kind);
+    buf_puts(out, ",\"title\":");
+    if (of != NULL && is_told(store, member, ticket)) {
+        buf_puts(out, "{\"zh\":");
+        buf_put_json(out, of->name.zh);
+        buf_puts(out, ",\"en\":");
+        buf_put_json(out, text_in(of->name, LANG_EN));
+        buf_putc(out, '}');
+    } else {
+        query_title_json(store, kind, true, out);
+    }
+}
+
+/* Where it is: in this grid, or at the amenity that the spot names. */
+static void put_grid(struct store *store, const char *id, const char *spot, struct buf *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    const struct amenity *amenity =
+        catalogue != NULL && str_starts(spot, AMENITY_SPOT)
+            ? catalogue_find_amenity(catalogue, spot + strlen(AMENITY_SPOT))
+            : NULL;
+    struct text name = amenity != NULL ? amenity->name : (struct text){"", ""};
+    for (size_t i = 0; catalogue != NULL && i < catalogue->grids_len; i++) {
+        name = str_equal(catalogue->grids[i].id, id) ? catalogue->grids[i].name : name;
+    }
+    put_text(out, "grid", id);
+    put_text(out, "where", text_in(name, LANG_ZH));
+    put_text(out, "where_en", text_in(name, LANG_EN));
+}
+
+/* When somebody comes, for who may know what it is about; the word for who may go. */
+static void put_agreed(struct store *store, const struct member *member, const char *ticket,
+                       bool is_own, struct buf *out)
+{
+    struct right_matter matter;
+    struct agreed agreed;
+    if (is_told(store, member, ticket) && member_matter(store, member, ticket, &matter)) {
+        matter.is_own = is_own;
+        agreed_read(store, ticket, &agreed);
+        agreed_put(&agreed, member_may(member->role, RIGHT_SETTLE, &matter), out);
+    }
+}
+
+/* All but the closing brace. */
+static void put_row(struct store *store, const struct member *member, struct query *query,
+                    struct buf *out)
+{
+    struct request_standing standing;
+    struct member owner;
+    request_stands(store, query_text(query, TICKET), query_text(query, STATE),
+                   query_text(query, OWNER), &standing);
+    bool is_another = !str_equal(standing.owner, query_text(query, OWNER)) &&
+                      member_find(store, standing.owner, &owner);
+    buf_puts(out, "{\"ticket\":");
+    buf_put_json(out, query_text(query, TICKET));
+    matter_put_title(store, member, query_text(query, TICKET), query_text(query, KIND), out);
+    put_text(out, "state", request_state_word(standing.state));
+    put_int(out, "is_pending", standing.is_pending);
+    put_text(out, "urgency", query_text(query, URGENCY));
+    put_grid(store, query_text(query, GRID), query_text(query, SPOT), out);
+    put_text(out, "owner", standing.owner);
+    put_text(out, "owner_name",
+             is_another                  ? owner.name
+             : standing.owner[0] == '\0' ? ""
+                                         : query_text(query, OWNER_NAME));
+    put_int(out, "filed_at", query_int(query, FILED_AT));
+    put_int(out, "began_at", query_int(query, BEGAN_AT));
+    put_int(out, "due_at", agreed_due(store, query_text(query, TICKET), query_int(query, DUE_AT)));
+    put_int(out, "closed_at", query_int(query, CLOSED_AT));
+    put_int(out, "has_person", query_int(query, PERSON));
+    put_int(out, "is_own", str_equal(standing.owner, member->id));
+    put_int(out, "is_of_own_grid", member_has_grid(member, query_text(query, GRID)));
+    put_agreed(store, member, query_text(query, TICKET), str_equal(standing.owner, member->id),
+               out);
+}
+
+static bool has_phone(struct query *query)
+{
+    size_t len = 0;
+    const unsigned char *contact = query_blob(query, CONTACT, &len);
+    return len == HASH_SIZE && !card_is_key(contact);
+}
+
+static bool is_to_ring(struct store *store, const struct member *member, struct query *query,
+                       int32_t days, instant now)
+{
+    struct right_matter matter;
+    if (!str_equal(query_text(query, STATE), request_state_word(REQUEST_DONE))) {
+        return false;
+    }
+    instant at = request_follow_up_at(query_int(query, CLOSED_AT), days,
+                                      (int32_t)query_int(query, RINGS), query_int(query, RUNG_AT));
+    return at != 0 && at <= now && has_phone(query) && query_int(query, RATING) == 0 &&
+           member_matter(store, member, query_text(query, TICKET), &matter) &&
+           member_may(member->role, right_of_move(OP_FOLLOW_UP), &matter);
+}
+
+/* Whom this member may ring up about how it went, those who wait longest first. */
+static int put_to_ring(struct store *store, const struct member *member,
+                       const struct request_kind *kind, int n, struct buf *out)
+{
+    instant now = store->env->wall(store->env->ctx);
+    instant until = now - kind->follow_up_days * (instant)DAY_S;
+    struct query *query =
+        db_query(store->db,
+                 MATTER_COLUMNS " WHERE r.state = 'done' AND r.rings < 3 AND r.kind = ?1"
+                                " AND r.closed_at > ?2 AND r.closed_at <= ?3"
+                                " AND (?4 = '' OR k.station = ?4) ORDER BY r.closed_at",
+                 "siis", kind->id, until - TO_RING_LATE_S, until, member->station);
+    while (n < TO_RING_MAX && query_next(query)) {
+        if (is_to_ring(store, member, query, kind->follow_up_days, now)) {
+            buf_puts(out, n++ > 0 ? "," : "");
+            put_row(store, member, query, out);
+            put_int(out, "is_to_ring", 1);
+            buf_putc(out, '}');
+        }
+    }
+    query_end(query);
+    return n;
+}
+
+void matter_put_open(struct store *store, const struct member *member, struct buf *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    int n = 0;
+    buf_putc(out, '[');
+    /* A terminal alone could not say whom to ring: their numbers are at the hub. */
+    for (size_t i = 0; is_hub(store) && catalogue != NULL && i < catalogue->requests_len; i++) {
+        if (catalogue->requests[i].follow_up_days > 0) {
+            n = put_to_ring(store, member, &catalogue->requests[i], n, out);
+        }
+    }
+    const char *separator = n > 0 ? "," : "";
+    /* However many there are, one's own are among them. */
+    struct query *query =
+        db_query(store->db,
+                 MATTER_COLUMNS " WHERE r.op IN (SELECT r.op FROM request r LEFT JOIN kiosk k"
+                                "  ON k.id = r.kiosk WHERE r.closed_at IS NULL"
+                                "  AND (?1 = '' OR k.station = ?1)"
+                                "  ORDER BY r.owner <> ?3, r.due_at, r.op LIMIT ?2)"
+                                " ORDER BY due, r.op",
+                 "sis", member->station, (int64_t)(MATTERS_MAX - n), member->id);
+    while (query_next(query)) {
+        buf_puts(out, separator);
+        put_row(store, member, query, out);
+        buf_putc(out, '}');
+        separator = ",";
+    }
+    query_end(query);
+    buf_putc(out, ']');
+}
+
+/* ---- one ---- */
+
+static void put_question(const char *question, struct buf *out)
+{
+    buf_puts(out, out->data[out->len - 1] == '[' ? "[" : ",[");
+    buf_put_json(out, question);
+    buf_putc(out, ',');
+}
+
+/* What the program keeps of an answer, as far as it can be read without the form. */
+static void put_value(const struct field *field, const json_t *value, struct buf *out)
+{
+    const char *text = json_string_value(value);
+    const struct option *option =
+        field != NULL && text != NULL ? field_find_option(field, text) : NULL;
+    char *plain = text == NULL ? json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY) : NULL;
+    if (json_object_get(value, "note_s") != NULL && plain != NULL) {
+        buf_puts(out, plain);
+    } else {
+        buf_put_json(out, option != NULL  ? option->name.zh
+                          : text != NULL  ? text
+                          : plain != NULL ? plain
+                                          : "");
+    }
+    free(plain);
+}
+
+/* Terminals of the first release send no words, only what the program makes of them. */
+static void put_plain(const struct request_kind *kind, const json_t *fields, struct buf *out)
+{
+    const char *id;
+    json_t *value;
+    json_object_foreach((json_t *)fields, id, value)
+    {
+        const struct field *field = kind != NULL ? request_find_field(kind, id) : NULL;
+        put_question(field != NULL ? field->label.zh : id, out);
+        put_value(field, value, out);
+        buf_putc(out, ']');
+    }
+}
+
+/* As the visitor read them; their own words stand in `fields` alone. */
+static void put_shown(const json_t *shown, const json_t *fields, struct buf *out)
+{
+    const char *id;
+    json_t *pair;
+    json_object_foreach((json_t *)shown, id, pair)
+    {
+        const char *question = json_string_value(json_array_get(pair, 0));
+        const json_t *answer = json_array_get(pair, 1);
+        answer = answer != NULL ? answer : json_object_get(fields, id);
+        if (question != NULL && answer != NULL) {
+            put_question(question, out);
+            put_value(NULL, answer, out);
+            buf_putc(out, ']');
+        }
+    }
+}
+
+void matter_put_answers(struct store *store, const char *ticket, const json_t *said,
+                        struct buf *out)
+{
+    const json_t *shown = json_object_get(said, "shown");
+    const json_t *fields = json_object_get(said, "fields");
+    char kind[CONTENT_ID_SIZE] = "";
+    struct query *query =
+        db_query(store->db, "SELECT kind FROM request WHERE ticket = ?1", "s", ticket);
+    if (query_next(query)) {
+        str_copy(kind, sizeof kind, query_text(query, 0));
+        query_end(query);
+    }
+    buf_puts(out, ",\"answers\":[");
+    if (shown != NULL) {
+        put_shown(shown, fields, out);
+    } else {
+        put_plain(catalogue_find_request(store_catalogue_locked(store), kind), fields, out);
+    }
+    buf_putc(out, ']');
+}
+
+static void put_filed(struct store *store, int64_t op, const char *ticket, struct buf *out)
+{
+    struct query *query = db_query(store->db, "SELECT body FROM op WHERE n = ?1", "i", op);
+    json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    query_end(query);
+    matter_put_answers(store, ticket, body, out);
+    json_decref(body);
+}
+
+/* is_told_all: the notes, too, which speak of what is confidential. */
+static void put_events(struct store *store, const char *ticket, bool is_told_all, struct buf *out)
+{
+    const char *separator = "";
+    struct query *query = db_query(store->db,
+                                   "SELECT at, kind, note FROM ticket_event WHERE ticket = ?1"
+                                   " ORDER BY turn",
+                                   "s", ticket);
+    buf_puts(out, ",\"events\":[");
+    while (query_next(query)) {
+        buf_printf(out, "%s{\"at\":%lld", separator, (long long)query_int(query, 0));
+        put_text(out, "kind", query_text(query, 1));
+        put_text(out, "note", is_told_all ? query_text(query, 2) : "");
+        buf_putc(out, '}');
+        separator = ",";
+    }
+    query_end(query);
+    buf_putc(out, ']');
+}
+
+/* Who does it in the owner's stead, and whether somebody could be looked for. */
+static void put_taker(struct store *store, const char *ticket, const struct request_kind *kind,
+                      struct buf *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct query *query = db_query(store->db,
+                                   "SELECT note FROM ticket_event WHERE ticket = ?1 AND kind"
+                                   " IN('need_order','need_recall') ORDER BY turn DESC LIMIT 1",
+                                   "s", ticket);
+    put_text(out, "taker", query_next(query) ? query_text(query, 0) : "");
+    query_end(query);
+    put_int(out, "is_need",
+            kind != NULL && catalogue_has_needs(catalogue, kind->id) &&
+                !request_is_discreet(catalogue, kind));
+}
+
+/* What the rule would accept now, so that nothing is offered to be refused. */
+static void put_moves(struct store *store, const struct member *member, const char *ticket,
+                      const struct request_standing *standing, struct buf *out)
+{
+    struct right_matter matter;
+    bool is_known = member_matter(store, member, ticket, &matter);
+    matter.is_own = is_known && str_equal(standing->owner, member->id);
+    const char *separator = "";
+    put_int(out, "may_open", is_known && member_may(member->role, RIGHT_OPEN_REQUEST, &matter));
+    buf_puts(out, ",\"moves\":[");
+    for (int kind = 0; is_known && kind < OP_KIND_COUNT; kind++) {
+        /* Who works on it rings up; afterwards whoever may read the number. */
+        bool is_anothers =
+            kind == OP_FOLLOW_UP && standing->state != REQUEST_DONE && !matter.is_own;
+        if (!is_anothers &&
+            request_allows(standing->state, false, (enum op_kind)kind, MOVER_STAFF) &&
+            member_may(member->role, right_of_move((enum op_kind)kind), &matter)) {
+            buf_printf(out, "%s\"%s\"", separator, op_kind_word((enum op_kind)kind));
+            separator = ",";
+        }
+    }
+    buf_putc(out, ']');
+}
+
+bool matter_put(struct store *store, const struct member *member, const char *ticket,
+                struct buf *out)
+{
+    struct query *query = db_query(store->db, MATTER_COLUMNS " WHERE r.ticket = ?1", "s", ticket);
+    if (!query_next(query)) {
+        return false;
+    }
+    char kind[CONTENT_ID_SIZE];
+    struct request_standing standing;
+    int64_t op = query_int(query, OP);
+    bool is_told_all = is_told(store, member, ticket);
+    str_copy(kind, sizeof kind, query_text(query, KIND));
+    request_stands(store, ticket, query_text(query, STATE), query_text(query, OWNER), &standing);
+    put_row(store, member, query, out);
+    put_int(out, "rating", query_int(query, RATING));
+    const struct request_kind *of = catalogue_find_request(store_catalogue_locked(store), kind);
+    put_int(out, "is_noted", of != NULL && of->visitors == 0); /* by staff */
+    put_int(out, "is_public", of != NULL && of->answer_hours > 0);
+    struct text promise =
+        catalogue_promise(store_catalogue_locked(store), kind, query_text(query, URGENCY));
+    put_text(out, "promise", text_in(promise, LANG_ZH));
+    put_text(out, "promise_en", text_in(promise, LANG_EN));
+    put_int(out, "is_to_ring",
+            of != NULL && is_to_ring(store, member, query, of->follow_up_days,
+                                     store->env->wall(store->env->ctx)));
+    query_end(query);
+    if (is_told_all) {
+        put_filed(store, op, ticket, out);
+    } else {
+        buf_puts(out, ",\"answers\":[]");
+    }
+    put_taker(store, ticket, of, out);
+    put_events(store, ticket, is_told_all, out);
+    put_moves(store, member, ticket, &standing, out);
+    buf_putc(out, '}');
+    return true;
+}

@@ -1,0 +1,43 @@
+/* What staff see of the requests they settle: read models of terminal and hub, as JSON, without
+ * anything personal. Who may see what is the caller's to ask (service/staff_api/desk.h). */
+#ifndef FEATURES_REQUESTS_MATTER_H
+#define FEATURES_REQUESTS_MATTER_H
+
+#include <stdbool.h>
+
+#include "base/buf.h"
+#include "core/domain/member.h"
+#include "core/store/store.h"
+
+struct json_t;
+
+enum { MATTERS_MAX = 300 };
+
+/* An array of the requests that are not settled at the member's station, the earliest due first; of
+ * more than MATTERS_MAX the member's own and the earliest:
+ *   ticket title{zh en} state urgency grid where where_en owner owner_name filed_at began_at
+ *   due_at has_person (somebody can be called) is_own is_of_own_grid
+ *   [agreed_at agreed_until door_word]   when somebody comes (features/requests/agreed.h)
+ * Before them, at the hub, whom this member is to ring up about how it went: is_to_ring, closed_at,
+ * and a state of done. Appends. */
+void matter_put_open(struct store *store, const struct member *member, struct buf *out);
+/* The same of one ticket, settled or not, and
+ *   answers [[question answer]…]   as the visitor read them; a spoken one is {"note_s": seconds}
+ *   events [{at kind note}…]
+ *   is_to_ring                     as above, 0 or 1
+ *   taker is_need                  who does it, or ""; one may be looked for
+ * (features/matching/need.h) may_open                       whom to call; of what is not is_own,
+ * with a reason moves ["take"…]                what this member may do with it now Answers and
+ * notes of what is confidential are there for those who may open it. false: there is no such
+ * request. */
+bool matter_put(struct store *store, const struct member *member, const char *ticket,
+                struct buf *out);
+/* The member "title" as above, with a comma before it; kind: the request's. Appends. */
+void matter_put_title(struct store *store, const struct member *member, const char *ticket,
+                      const char *kind, struct buf *out);
+/* The member "answers" as above, with a comma before it, of what was filed openly or was sealed:
+ * both have `fields` and, but for the first release's, `shown`. Appends. */
+void matter_put_answers(struct store *store, const char *ticket, const struct json_t *said,
+                        struct buf *out);
+
+#endif

@@ -1,0 +1,478 @@
+/* Requests: filing with a due time, and the moves of a filed one. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/staff/member.h"
+#include "core/staff/owner.h"
+#include "core/staff/right.h"
+#include "core/staff/standing.h"
+#include "core/store/internal.h"
+#include "features/publishing/publish.h"
+#include "features/requests/agreed.h"
+#include "features/riders/concern.h"
+#include "features/riders/sighting.h"
+
+/* ---- file ---- */
+
+/* Where it counts as filed: what staff note at the hub (features/requests/jot.h) names a kiosk. */
+static const char *kiosk_of(const struct application *a)
+{
+    bool is_named = str_equal(a->op->kiosk, "hub") && a->body.kiosk[0] != '\0';
+    return is_named ? a->body.kiosk : a->op->kiosk;
+}
+
+/* The station whose desk settles what was filed at this kiosk. */
+static const struct station *station_of(struct application *a, const char *kiosk)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    const struct chain_head *head = head_find(a->store, kiosk);
+    const struct station *station =
+        head != NULL ? catalogue_find_station(catalogue, head->station) : NULL;
+    return station != NULL || catalogue->stations_len == 0 ? station : &catalogue->stations[0];
+}
+
+/* By the content in force; a form that was begun with an older one, or filled in while the terminal
+ * was without a network, counts by that. */
+static bool find_term(struct application *a, const struct catalogue *catalogue, struct term *out)
+{
+    const struct request_kind *kind = catalogue_find_request(catalogue, a->body.request);
+    const struct urgency *urgency =
+        kind != NULL ? request_find_urgency(kind, a->body.urgency) : NULL;
+    if (urgency != NULL) {
+        *out = urgency->term;
+        return true;
+    }
+    return is_hub(a->store) && a->op->revision != catalogue->revision &&
+           publish_term(a->store, a->op->revision, a->body.request, a->body.urgency, out);
+}
+
+/* A form of staff's is for who is signed in; the terminal names them as who helps. One that was
+ * everybody's in older content is so for who began with that. */
+static bool may_note(struct application *a, const struct request_kind *kind)
+{
+    bool is_of_staff = kind != NULL && kind->visitors == 0 &&
+                       a->op->revision >= store_catalogue_locked(a->store)->revision;
+    if (!is_of_staff || (a->context->by_staff && a->context->member == NULL)) {
+        return true;
+    }
+    struct apply_context named = *a->context;
+    struct application asked = *a;
+    named.member = a->context->member != NULL ? a->context->member : a->body.helper;
+    asked.context = &named;
+    return right_holds_at(&asked, RIGHT_JOT, kiosk_of(a), kind->is_confidential);
+}
+
+static void file_judge(struct application *a)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    const struct station *station = station_of(a, kiosk_of(a));
+    struct term term;
+    bool is_known = station != NULL && find_term(a, catalogue, &term);
+    if (!is_known && !is_hub(a->store) && a->op->revision != catalogue->revision) {
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB); /* only a hub keeps old content */
+        return;
+    }
+    if (!is_known) {
+        verdict_set(a, VERDICT_REFUSED, REASON_UNKNOWN_KIND);
+        return;
+    }
+    if (!may_note(a, catalogue_find_request(catalogue, a->body.request))) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
+        return;
+    }
+    a->verdict.due_at = term_due(&term, &catalogue->calendar, &station->desk, a->judged_at);
+    if (a->has_clock) {
+        verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+    } else {
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_NO_CLOCK);
+    }
+}
+
+static void file_effect(struct application *a)
+{
+    enum request_state state =
+        a->verdict.code == VERDICT_ACCEPTED ? REQUEST_FILED : REQUEST_PROVISIONAL;
+    db_run(a->store->db,
+           "INSERT INTO request(op, ticket, kiosk, kind, grid, urgency, state, filed_at, due_at)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
+           "issssssii", a->n, a->body.ticket, kiosk_of(a), a->body.request, a->body.grid,
+           a->body.urgency, request_state_word(state), a->judged_at, a->verdict.due_at);
+    a->stays_open = true;
+    if (is_hub(a->store)) {
+        sighting_filed(a);
+        concern_filed(a);
+    }
+}
+
+/* ---- moves ---- */
+
+enum { DELAY_MAX_S = 60 * DAY_S };
+
+struct request_row {
+    int64_t op;
+    char kiosk[KIOSK_ID_SIZE]; /* where it was filed */
+    char kind[CONTENT_ID_SIZE];
+    char urgency[CONTENT_ID_SIZE];
+    struct request_facts facts;
+};
+
+static bool request_read(struct application *a, struct request_row *out)
+{
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT op, kind, urgency, state, rating, kiosk FROM request WHERE ticket = ?1",
+                 "s", a->body.ticket);
+    if (!query_next(query)) {
+        return false;
+    }
+    struct request_row row = {.op = query_int(query, 0)};
+    str_copy(row.kind, sizeof row.kind, query_text(query, 1));
+    str_copy(row.urgency, sizeof row.urgency, query_text(query, 2));
+    row.facts.is_known = true;
+    row.facts.is_proven = true; /* move_settle_proof has looked at the proof */
+    row.facts.by_staff = a->context->by_staff || str_equal(a->op->kiosk, "hub");
+    row.facts.has_right = true;
+    row.facts.has_note = a->body.note[0] != '\0' || (a->kind == OP_REOPEN && a->op->has_envelope);
+    row.facts.rating = a->body.rating;
+    row.facts.state = (enum request_state)request_state_parse(query_text(query, 3));
+    row.facts.is_rated = !query_is_null(query, 4);
+    str_copy(row.kiosk, sizeof row.kiosk, query_text(query, 5));
+    query_end(query);
+    if (!is_hub(a->store) && a->context->by_staff) {
+        /* What they did a moment ago counts, though the hub has not heard. */
+        struct request_standing standing;
+        request_stands(a->store, a->body.ticket, request_state_word(row.facts.state), "",
+                       &standing);
+        row.facts.state = standing.state;
+    }
+    *out = row;
+    return true;
+}
+
+/* A reopened request gets its term anew, from the moment it is reopened, by the hours of the desk
+ * that has it. */
+static instant due_anew(struct application *a, const struct request_row *row)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    const struct request_kind *kind = catalogue_find_request(catalogue, row->kind);
+    const struct urgency *urgency = kind != NULL ? request_find_urgency(kind, row->urgency) : NULL;
+    const struct station *station = station_of(a, row->kiosk);
+    if (urgency == NULL || station == NULL) {
+        return a->judged_at + DAY_S; /* its kind is gone from content; a day is a fair promise */
+    }
+    return term_due(&urgency->term, &catalogue->calendar, &station->desk, a->judged_at);
+}
+
+/* Put off is to a day to come, and not for ever. */
+static void settle_delay(struct application *a)
+{
+    instant until = a->body.number;
+    if (until > a->judged_at && until <= a->judged_at + DELAY_MAX_S) {
+        a->verdict.due_at = until;
+    } else {
+        bool is_over = until > 0 && until <= a->judged_at;
+        verdict_set(a, VERDICT_REFUSED, is_over ? REASON_TOO_LATE : REASON_BAD_BODY);
+    }
+}
+
+/* Not every desk that a matter goes to is a member's. */
+static void settle_transfer(struct application *a)
+{
+    struct member to;
+    enum reason reason = member_find(a->store, a->body.to, &to)
+                             ? right_to_receive(a, a->body.ticket, &to)
+                             : REASON_NONE;
+    if (reason != REASON_NONE) {
+        verdict_set(a, VERDICT_REFUSED, reason);
+    }
+}
+
+/* The note is what came of it, as that of a tell is. */
+static void settle_follow_up(struct application *a, enum request_state state)
+{
+    bool is_reached = str_equal(a->body.note, "satisfied");
+    if (!is_reached && !str_equal(a->body.note, "unreached")) {
+        verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+    } else if (is_reached && state != REQUEST_DONE) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
+    }
+}
+
+static void follow_up(struct application *a, int64_t op)
+{
+    bool is_reached = str_equal(a->body.note, "satisfied");
+    db_run(a->store->db,
+           "UPDATE request SET rings = CASE ?2 WHEN 0 THEN rings + 1 ELSE ?2 END, rung_at = ?3"
+           " WHERE op = ?1",
+           "iii", op, (int64_t)(is_reached ? FOLLOW_UP_TRIES_MAX : 0), a->judged_at);
+    ticket_event_add(a, a->body.ticket, is_reached ? op_kind_word(OP_FOLLOW_UP) : "unreached", "");
+}
+
+static void move_judge(struct application *a)
+{
+    struct request_row row;
+    enum request_state to;
+    bool is_known = request_read(a, &row);
+    if (move_settle_proof(a, is_known)) {
+        return;
+    }
+    row.facts.has_right = right_holds(a, right_of_move(a->kind), a->body.ticket);
+    /* Not for the effect: what earlier releases accepted stands. */
+    row.facts.is_joined = a->kind == OP_WITHDRAW && sighting_is_joined(a->store, a->body.ticket);
+    a->verdict = request_judge_move(&row.facts, a->kind, a->judged_at, &to);
+    a->verdict.judged_at = a->judged_at;
+    if (a->verdict.code == VERDICT_ACCEPTED && (a->kind == OP_REOPEN || a->kind == OP_REDO)) {
+        a->verdict.due_at = due_anew(a, &row);
+    }
+    if (a->verdict.code == VERDICT_ACCEPTED && a->kind == OP_DELAY) {
+        settle_delay(a);
+    }
+    if (a->verdict.code == VERDICT_ACCEPTED && a->kind == OP_AGREE) {
+        agreed_judge(a);
+    }
+    if (a->verdict.code == VERDICT_ACCEPTED && a->kind == OP_FOLLOW_UP) {
+        settle_follow_up(a, row.facts.state);
+    }
+    if (a->verdict.code == VERDICT_ACCEPTED && a->kind == OP_TRANSFER) {
+        settle_transfer(a);
+    }
+    if (!is_hub(a->store) && a->verdict.code == VERDICT_ACCEPTED) {
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
+    }
+}
+
+static bool is_closing(enum request_state state)
+{
+    return state == REQUEST_DONE || state == REQUEST_CONFIRMED || state == REQUEST_REFUSED ||
+           state == REQUEST_WITHDRAWN;
+}
+
+static void set_state(struct application *a, const struct request_row *row, enum request_state to)
+{
+    bool was_closed = is_closing(row->facts.state);
+    db_run(a->store->db, "UPDATE request SET state = ?2 WHERE op = ?1", "is", row->op,
+           request_state_word(to));
+    if (is_closing(to) && !was_closed) {
+        db_run(a->store->db,
+               "UPDATE request SET closed_at = ?2, agreed_at = 0, agreed_until = 0,"
+               " door_word = '', rings = 0, rung_at = 0 WHERE op = ?1",
+               "ii", row->op, a->judged_at);
+        db_run(a->store->db,
+               "UPDATE envelope SET erase_at = ?2 + erase_days * 86400 WHERE op = ?1"
+               " AND box IS NOT NULL",
+               "ii", row->op, a->judged_at);
+    }
+    if (!is_closing(to) && was_closed) {
+        db_run(a->store->db,
+               "UPDATE request SET closed_at = NULL, rating = NULL, due_at = ?2 WHERE op = ?1",
+               "ii", row->op, a->verdict.due_at);
+        db_run(a->store->db, "UPDATE envelope SET erase_at = NULL WHERE op = ?1", "i", row->op);
+    }
+}
+
+static void move_effect(struct application *a)
+{
+    struct request_row row;
+    enum request_state to;
+    if (!is_hub(a->store) || !request_read(a, &row)) {
+        return;
+    }
+    row.facts.by_staff = !op_is_of_kiosks(a->store, a->kind); /* looked at when it was judged */
+    struct verdict again = request_judge_move(&row.facts, a->kind, a->judged_at, &to);
+    if (again.code != VERDICT_ACCEPTED) {
+        /* Recorded as accepted although the rule forbids it now: staff must know. */
+        staff_add(a, "excess", a->body.ticket, op_kind_word(a->kind));
+        return;
+    }
+    set_state(a, &row, to);
+    sighting_moved(a);
+    concern_moved(a, row.op);
+    if (a->kind == OP_TAKE || a->kind == OP_TRANSFER) {
+        db_run(a->store->db, "UPDATE request SET owner = ?2 WHERE op = ?1", "is", row.op,
+               a->kind == OP_TAKE ? a->body.by : a->body.to);
+    }
+    if (a->kind == OP_DELAY) {
+        /* Nobody comes when it was agreed any more. */
+        db_run(a->store->db,
+               "UPDATE request SET due_at = ?2, agreed_at = 0, agreed_until = 0, door_word = ''"
+               " WHERE op = ?1",
+               "ii", row.op, a->verdict.due_at);
+    }
+    if (a->kind == OP_AGREE) {
+        agreed_write(a, row.op);
+    }
+    if (a->kind == OP_FOLLOW_UP) {
+        follow_up(a, row.op);
+        return;
+    }
+    if (a->body.rating > 0) {
+        db_run(a->store->db, "UPDATE request SET rating = ?2 WHERE op = ?1", "ii", row.op,
+               (int64_t)a->body.rating);
+    }
+    /* Whoever said so on the phone has it opened again as with the slip in hand. */
+    ticket_event_add(a, a->body.ticket, op_kind_word(a->kind == OP_REDO ? OP_REOPEN : a->kind),
+                     a->body.note);
+}
+
+/* ---- all of somebody's ---- */
+
+static void hand_over_judge(struct application *a)
+{
+    struct member from, to;
+    const struct right_matter own = {.is_own = true};
+    char which[TICKET_SIZE] = "";
+    bool may = a->context->member == NULL ||
+               (right_signer(a, &from) && member_may(from.role, RIGHT_HAND_OVER, &own));
+    bool is_there = member_find(a->store, a->body.to, &to) && to.is_active;
+    enum reason reason = !may        ? REASON_NO_RIGHT
+                         : !is_there ? REASON_NOT_ALLOWED_NOW
+                                     : right_to_receive_all(a, a->body.by, &to, which);
+    if (reason == REASON_NONE && !owner_may_pass_charges(a->store, a->body.by, &to)) {
+        reason = REASON_CARE_NO_STEWARD;
+        which[0] = '\0';
+    }
+    if (reason != REASON_NONE) {
+        verdict_set(a, VERDICT_REFUSED, reason);
+        str_copy(a->verdict.next, sizeof a->verdict.next, which);
+    } else if (is_hub(a->store)) {
+        verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+    } else {
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
+    }
+}
+
+static void hand_over_effect(struct application *a)
+{
+    owner_hand_over(a, a->body.by, a->body.to);
+}
+
+/* ---- its tickets ---- */
+
+static bool is_discreet(struct store *store, const char *kind)
+{
+    const struct request_kind *of = catalogue_find_request(store_catalogue_locked(store), kind);
+    return of == NULL || request_is_discreet(store_catalogue_locked(store), of);
+}
+
+static bool put_request(struct store *store, const char *ticket, struct buf *out)
+{
+    struct query *query =
+        db_query(store->db,
+                 "SELECT kind, grid, urgency, state, filed_at, due_at,"
+                 " coalesce(closed_at, 0), coalesce(rating, 0), owner FROM request"
+                 " WHERE ticket = ?1",
+                 "s", ticket);
+    struct agreed agreed;
+    if (!query_next(query)) {
+        return false;
+    }
+    put_text(out, "programme", query_text(query, 0));
+    put_text(out, "grid", query_text(query, 1));
+    put_text(out, "urgency", query_text(query, 2));
+    put_text(out, "state", query_text(query, 3));
+    put_int(out, "created_at", query_int(query, 4));
+    put_int(out, "due_at", agreed_due(store, ticket, query_int(query, 5)));
+    put_int(out, "closed_at", query_int(query, 6));
+    put_int(out, "rating", query_int(query, 7));
+    put_text(out, "owner", query_text(query, 8));
+    if (!is_discreet(store, query_text(query, 0))) {
+        agreed_read(store, ticket, &agreed);
+        agreed_put(&agreed, true, out);
+    }
+    query_end(query);
+    return true;
+}
+
+/* What staff read at the terminal itself goes with the request. */
+static void forget_copy(struct store *store, const char *ticket)
+{
+    db_run(store->db,
+           "DELETE FROM desk_copy WHERE op IN (SELECT op FROM request WHERE ticket = ?1"
+           " AND closed_at IS NOT NULL)",
+           "s", ticket);
+}
+
+static void merge_request(struct store *store, const char *ticket, const struct json_t *body)
+{
+    if (request_state_parse(row_text(body, "state")) >= 0) {
+        db_run(store->db,
+               "UPDATE request SET state = ?2, due_at = ?3, closed_at = nullif(?4, 0),"
+               " rating = nullif(?5, 0), owner = ?6 WHERE ticket = ?1",
+               "ssiiis", ticket, row_text(body, "state"), row_int(body, "due_at"),
+               row_int(body, "closed_at"), row_int(body, "rating"), row_text(body, "owner"));
+        agreed_merge(store, ticket, body);
+        forget_copy(store, ticket);
+    }
+}
+
+static void reset_request(struct store *store, int64_t op)
+{
+    db_run(store->db,
+           "UPDATE request SET state = 'provisional', closed_at = NULL, rating = NULL,"
+           " agreed_at = 0, agreed_until = 0, door_word = '' WHERE op = ?1",
+           "i", op);
+}
+
+static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    bool is_refused = verdict->code == VERDICT_REFUSED || verdict->code == VERDICT_PARKED;
+    if (is_refused) {
+        db_run(store->db,
+               "UPDATE request SET state = 'refused', closed_at = ?2 WHERE op = ?1"
+               " AND state = 'provisional'",
+               "ii", op, verdict->judged_at);
+    } else {
+        db_run(store->db,
+               "UPDATE request SET state = ?2, due_at = ?3 WHERE op = ?1 AND state = 'provisional'",
+               "isi", op, verdict->code == VERDICT_ACCEPTED ? "filed" : "provisional",
+               verdict->due_at);
+    }
+}
+
+static void forget_requests(struct store *store, instant before)
+{
+    db_run(store->db, "DELETE FROM desk_copy WHERE op IN " OLD_OPS, "i", before);
+    db_run(store->db, "DELETE FROM request WHERE closed_at < ?1 AND op IN " OLD_OPS, "i", before);
+    db_run(store->db,
+           "DELETE FROM ticket WHERE kind = 'request' AND op IN " OLD_OPS
+           " AND op NOT IN (SELECT op FROM request)",
+           "i", before);
+}
+
+static bool request_is_over(struct store *store, const char *number, instant before)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1 AND closed_at < ?2", "si",
+                  number, before) != 0;
+}
+
+/* ---- the mechanism ---- */
+
+static const struct op_row ops[] = {
+    {OP_FILE, BY_KIOSK, "ticket request urgency", file_judge, file_effect},
+    {OP_WITHDRAW, BY_KIOSK, "ticket", move_judge, move_effect},
+    {OP_CONFIRM, BY_KIOSK, "ticket", move_judge, move_effect},
+    {OP_REOPEN, BY_KIOSK, "ticket", move_judge, move_effect},
+    {OP_RATE, BY_KIOSK, "ticket rating", move_judge, move_effect},
+    {OP_TAKE, BY_STAFF, "ticket by", move_judge, move_effect},
+    {OP_WORK, BY_STAFF, "ticket by", move_judge, move_effect},
+    {OP_DONE, BY_STAFF, "ticket by", move_judge, move_effect},
+    {OP_REFUSE, BY_STAFF, "ticket by", move_judge, move_effect},
+    {OP_TRANSFER, BY_STAFF, "ticket by", move_judge, move_effect},
+    {OP_DELAY, BY_STAFF, "ticket by number", move_judge, move_effect},
+    {OP_AGREE, BY_STAFF, "ticket by number", move_judge, move_effect},
+    {OP_FOLLOW_UP, BY_STAFF, "ticket by", move_judge, move_effect},
+    {OP_REDO, BY_STAFF, "ticket by", move_judge, move_effect},
+    {OP_HAND_OVER, BY_STAFF, "by to", hand_over_judge, hand_over_effect},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {"request", "op, ticket, kiosk, kind, grid, urgency, state, filed_at, due_at, closed_at,"
+                " rating, owner, agreed_at, agreed_until, door_word, rings, rung_at"},
+    {0},
+};
+static const struct ticket_row ticket = {
+    "request", put_request, merge_request, reset_request, forget_requests, request_is_over,
+};
+const struct mechanism mechanism_request = {
+    .ops = ops, .derived = derived, .ticket = &ticket, .follow = follow_verdict};

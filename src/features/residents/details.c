@@ -1,0 +1,142 @@
+#include "features/residents/details.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+
+#define FIELD(member, label)                                                                       \
+    {                                                                                              \
+#member, label, offsetof(struct person_details, member)                                    \
+    }
+static const struct {
+    const char *word;
+    enum msg label;
+    size_t at;
+} fields[DETAILS] = {
+    FIELD(name, MSG_PEOPLE_NAME),
+    FIELD(phone, MSG_PEOPLE_PHONE),
+    FIELD(classes, MSG_PEOPLE_CLASSES),
+    FIELD(born, MSG_PEOPLE_BORN),
+    FIELD(sex, MSG_PEOPLE_SEX),
+    FIELD(contact, MSG_PEOPLE_CONTACT),
+    FIELD(contact_phone, MSG_PEOPLE_CONTACT_PHONE),
+};
+
+const struct person_details details_none = {"", "", "", "", "", "", "", "", ""};
+
+const char *detail_word(enum detail detail)
+{
+    return fields[detail].word;
+}
+
+const char *detail_label(enum detail detail, enum lang lang)
+{
+    return text_get(lang, fields[detail].label);
+}
+
+const char *detail_get(const struct person_details *details, enum detail detail)
+{
+    return *(const char *const *)((const char *)details + fields[detail].at);
+}
+
+void detail_set(struct person_details *details, enum detail detail, const char *value)
+{
+    *(const char **)((char *)details + fields[detail].at) = value;
+}
+
+const char *detail_words(const struct person_details *details, enum detail detail,
+                         const struct catalogue *catalogue, enum lang lang, struct arena *arena)
+{
+    const char *value = detail_get(details, detail);
+    if (value[0] == '\0' || (detail != DETAIL_SEX && detail != DETAIL_CLASSES)) {
+        return value;
+    }
+    if (detail == DETAIL_SEX) {
+        return text_get(lang, str_equal(value, "f") ? MSG_PEOPLE_FEMALE : MSG_PEOPLE_MALE);
+    }
+    const char **names =
+        (const char **)arena_array(arena, catalogue->hardships_len + 1, sizeof *names);
+    size_t n = 0;
+    for (size_t i = 0; i < catalogue->hardships_len; i++) {
+        names[n] = text_in(catalogue->hardships[i].name, lang);
+        n += classes_have(value, catalogue->hardships[i].id);
+    }
+    return text_join(arena, lang, names, n);
+}
+
+/* NULL: it is not among them. */
+static const char *find_class(const char *classes, const char *id)
+{
+    for (const char *at = classes; *at != '\0'; at += strspn(at, " ")) {
+        size_t len = strcspn(at, " ");
+        if (len == strlen(id) && memcmp(at, id, len) == 0) {
+            return at;
+        }
+        at += len;
+    }
+    return NULL;
+}
+
+bool classes_have(const char *classes, const char *id)
+{
+    return find_class(classes, id) != NULL;
+}
+
+const char *classes_with(const char *classes, const char *id, bool has, struct arena *arena)
+{
+    const char *at = find_class(classes, id);
+    if (has == (at != NULL)) {
+        return classes;
+    }
+    if (has) {
+        return arena_printf(arena, "%s%s%s", classes, classes[0] != '\0' ? " " : "", id);
+    }
+    const char *behind = at + strlen(id);
+    return at == classes ? behind + strspn(behind, " ")
+                         : arena_printf(arena, "%.*s%s", (int)(at - classes - 1), classes, behind);
+}
+
+bool details_share_door(const struct person_details *a, const struct person_details *b)
+{
+    return a->room[0] != '\0' && str_equal(a->room, b->room) && str_equal(a->unit, b->unit);
+}
+
+json_t *resident_body(const struct estate *estate, int32_t building, const char *household,
+                      const struct person *was)
+{
+    json_t *body =
+        json_pack("{ss ss si ss*}", "station", estate->station, "estate", estate->id, "building",
+                  (int)building, "household", household[0] ? household : NULL);
+    if (was != NULL) {
+        json_object_set_new(body, "person", json_string(was->id));
+        json_object_set_new(body, "version", json_integer(was->version));
+    }
+    return body;
+}
+
+const char *building_facts(const struct building *building, enum lang lang, struct arena *arena)
+{
+    const char *parts[3];
+    size_t n = 0;
+    if (building->floors != 0) {
+        parts[n++] = text_fmt(arena, lang, MSG_PEOPLE_FLOORS, text_number(arena, building->floors));
+    }
+    if (building->lift != LIFT_UNKNOWN) {
+        parts[n++] =
+            text_get(lang, building->lift == LIFT_THERE ? MSG_PEOPLE_LIFT : MSG_PEOPLE_NO_LIFT);
+    }
+    if (building->households != 0) {
+        parts[n++] =
+            text_fmt(arena, lang, MSG_PEOPLE_HOUSEHOLDS, text_number(arena, building->households));
+    }
+    return text_join(arena, lang, parts, n);
+}
+
+json_t *building_body(const struct estate *estate, int32_t number, const struct building *building)
+{
+    return json_pack("{ss ss si si si si}", "station", estate->station, "estate", estate->id,
+                     "building", (int)number, "lift", (int)building->lift, "floors",
+                     (int)building->floors, "households", (int)building->households);
+}

@@ -1,0 +1,344 @@
+/* The register's ops, and its rows at terminals. */
+#include "features/residents/people.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/staff/right.h"
+#include "core/store/internal.h"
+#include "features/residents/details.h"
+#include "features/residents/pages.h"
+#include "features/residents/sheet.h"
+
+/* ---- judges ---- */
+
+bool people_right_holds(struct application *a, const char *station, const char *grid)
+{
+    struct member member;
+    if (a->context->member == NULL) {
+        return true;
+    }
+    return right_signer(a, &member) &&
+           member_may(member.role, RIGHT_CARE,
+                      &(struct right_matter){.is_of_station = member.station[0] == '\0' ||
+                                                              str_equal(member.station, station),
+                                             .is_of_own_grid = member_has_grid(&member, grid)});
+}
+
+/* Also where it is not there. */
+static bool is_id(const json_t *body, const char *name)
+{
+    const char *id = row_text(body, name);
+    return json_object_get(body, name) == NULL ||
+           (strlen(id) == PERSON_ID_SIZE - 1 && strspn(id, "0123456789abcdef") == strlen(id));
+}
+
+static bool is_within(const json_t *body, const char *name, int64_t most)
+{
+    const json_t *value = json_object_get(body, name);
+    return value == NULL || (json_is_integer(value) && json_integer_value(value) >= 0 &&
+                             json_integer_value(value) <= most);
+}
+
+static enum reason why_not_there(struct application *a)
+{
+    const json_t *body = a->body.json;
+    struct building building;
+    const struct estate *estate =
+        catalogue_find_estate(store_catalogue_locked(a->store), row_text(body, "estate"));
+    if (!is_within(body, "building", INT32_MAX)) {
+        return REASON_BAD_BODY;
+    }
+    if (estate == NULL || !str_equal(estate->station, a->body.station) ||
+        !people_building(a->store, estate->id, (int32_t)row_int(body, "building"), &building)) {
+        return REASON_UNKNOWN_BUILDING;
+    }
+    return people_right_holds(a, estate->station, estate->grid) ? REASON_NONE : REASON_NO_RIGHT;
+}
+
+static enum reason why_not_them(struct application *a, struct person *person)
+{
+    if (!people_find(a->store, row_text(a->body.json, "person"), person)) {
+        return REASON_UNKNOWN_RESIDENT;
+    }
+    return people_right_holds(a, person->station, person->grid) ? REASON_NONE : REASON_NO_RIGHT;
+}
+
+static enum reason why_not_resident(struct application *a)
+{
+    const json_t *body = a->body.json;
+    struct person person;
+    if (!a->op->has_envelope || !is_id(body, "person") || !is_id(body, "household") ||
+        !is_within(body, "version", INT32_MAX)) {
+        return REASON_BAD_BODY;
+    }
+    enum reason reason = why_not_there(a);
+    if (reason != REASON_NONE || json_object_get(body, "person") == NULL) {
+        return reason;
+    }
+    reason = why_not_them(a, &person);
+    return reason != REASON_NONE                         ? reason
+           : !str_equal(person.station, a->body.station) ? REASON_UNKNOWN_RESIDENT
+           : person.version != row_int(body, "version")  ? REASON_RESIDENT_CHANGED
+                                                         : REASON_NONE;
+}
+
+static void judge_resident(struct application *a)
+{
+    verdict_set_by_hub(a, why_not_resident(a));
+}
+
+static void judge_state(struct application *a)
+{
+    struct person person;
+    bool is_good = person_state_parse(row_text(a->body.json, "state")) >= 0;
+    verdict_set_by_hub(a, is_good ? why_not_them(a, &person) : REASON_BAD_BODY);
+}
+
+static void judge_building(struct application *a)
+{
+    const json_t *body = a->body.json;
+    bool is_good = is_within(body, "lift", LIFT_THERE) &&
+                   is_within(body, "floors", BUILDING_FLOORS_MOST) &&
+                   is_within(body, "households", BUILDING_HOUSEHOLDS_MOST);
+    verdict_set_by_hub(a, is_good ? why_not_there(a) : REASON_BAD_BODY);
+}
+
+/* ---- effects ---- */
+
+/* 0: it stays. */
+static void erase_at(struct application *a, int64_t op, instant at)
+{
+    if (is_hub(a->store) && !a->store->is_rebuilding) {
+        db_run(a->store->db,
+               "UPDATE envelope SET erase_at = nullif(?2, 0) WHERE op = ?1 AND box IS NOT NULL",
+               "ii", op, at);
+    }
+}
+
+static int64_t own_op(const struct application *a)
+{
+    return is_hub(a->store) ? 0 : a->n;
+}
+
+static void resident_effect(struct application *a)
+{
+    const json_t *body = a->body.json;
+    char id[PERSON_ID_SIZE];
+    struct person was;
+    hex_encode(a->op->id.bytes, sizeof a->op->id.bytes, id);
+    const char *household = row_text(body, "household")[0] ? row_text(body, "household") : id;
+    if (json_object_get(body, "person") == NULL) {
+        int64_t last =
+            db_int(a->store->db, 0, "SELECT max(number) FROM resident WHERE station = ?1", "s",
+                   a->body.station);
+        db_run(a->store->db,
+               "INSERT INTO resident(id, station, number, estate, building, household, state,"
+               " state_at, version, op, own_op)"
+               " VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'here', ?7, 1, ?8, nullif(?9, 0))",
+               "ssisisiii", id, a->body.station, is_hub(a->store) ? last + 1 : 0,
+               row_text(body, "estate"), row_int(body, "building"), household, a->judged_at, a->n,
+               own_op(a));
+        a->stays_open = true;
+        feed_mark(a->store, "resident", id);
+    } else if (people_find(a->store, row_text(body, "person"), &was)) {
+        db_run(a->store->db,
+               "UPDATE resident SET estate = ?2, building = ?3, household = ?4, version = ?5,"
+               " op = ?6, own_op = nullif(?7, 0) WHERE id = ?1",
+               "ssisiii", was.id, row_text(body, "estate"), row_int(body, "building"), household,
+               row_int(body, "version") + 1, a->n, own_op(a));
+        erase_at(a, was.op, a->judged_at);
+        a->stays_open = !person_has_ended(&was);
+        a->over_at = was.state_at;
+        feed_mark(a->store, "resident", was.id);
+    }
+}
+
+void people_set_state(struct application *a, const char *id, enum person_state state)
+{
+    struct person person;
+    if (!people_find(a->store, id, &person)) {
+        staff_add(a, "excess", id, op_kind_word(a->kind)); /* a restored hub has lost them */
+        return;
+    }
+    if (person.state == state || (is_hub(a->store) && person.state_at > a->judged_at)) {
+        return;
+    }
+    person.state = state;
+    db_run(a->store->db,
+           "UPDATE resident SET state = ?2, state_at = ?3, own_op = nullif(?4, 0) WHERE id = ?1",
+           "ssii", id, person_state_word(state), a->judged_at, own_op(a));
+    erase_at(a, person.op,
+             person_has_ended(&person) ? a->judged_at + PEOPLE_ERASE_DAYS * (instant)DAY_S : 0);
+    feed_mark(a->store, "resident", id);
+}
+
+static void state_effect(struct application *a)
+{
+    int state = person_state_parse(row_text(a->body.json, "state"));
+    if (state >= 0) {
+        people_set_state(a, row_text(a->body.json, "person"), (enum person_state)state);
+    }
+}
+
+static void building_write(struct store *store, const json_t *row)
+{
+    db_run(store->db,
+           "INSERT INTO building(estate, number, station, lift, floors, households)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT(estate, number) DO UPDATE SET"
+           " station = excluded.station, lift = excluded.lift, floors = excluded.floors,"
+           " households = excluded.households",
+           "sisiii", row_text(row, "estate"), row_int(row, "building"), row_text(row, "station"),
+           row_int(row, "lift"), row_int(row, "floors"), row_int(row, "households"));
+}
+
+/* A terminal waits for the hub's word: nothing there hangs on it. */
+static void building_effect(struct application *a)
+{
+    const json_t *body = a->body.json;
+    char key[CONTENT_ID_SIZE + 16], scope[48];
+    struct buf row = {0};
+    if (!is_hub(a->store)) {
+        return;
+    }
+    building_write(a->store, body);
+    snprintf(key, sizeof key, "%s/%d", row_text(body, "estate"), (int)row_int(body, "building"));
+    snprintf(scope, sizeof scope, "station:%s", a->body.station);
+    buf_printf(&row, "{\"building\":%d", (int)row_int(body, "building"));
+    put_text(&row, "estate", row_text(body, "estate"));
+    put_text(&row, "station", a->body.station);
+    put_int(&row, "lift", row_int(body, "lift"));
+    put_int(&row, "floors", row_int(body, "floors"));
+    put_int(&row, "households", row_int(body, "households"));
+    buf_putc(&row, '}');
+    feed_put(a->store, "building", key, scope, row.data);
+    buf_fini(&row);
+}
+
+/* ---- replication ---- */
+
+static void resident_put(struct store *store, const char *id)
+{
+    struct person person;
+    struct buf row = {0};
+    char scope[48];
+    if (!people_find(store, id, &person)) {
+        return;
+    }
+    buf_printf(&row, "{\"number\":%d", (int)person.number);
+    put_text(&row, "station", person.station);
+    put_text(&row, "estate", person.estate);
+    put_int(&row, "building", person.building);
+    put_text(&row, "household", person.household);
+    put_text(&row, "state", person_state_word(person.state));
+    put_int(&row, "state_at", person.state_at);
+    put_int(&row, "version", person.version);
+    buf_putc(&row, '}');
+    snprintf(scope, sizeof scope, "station:%s", person.station);
+    feed_put(store, "resident", id, scope, row.data);
+    buf_fini(&row);
+}
+
+static void resident_merge(struct store *store, const char *id, const char *text, const json_t *row)
+{
+    db_run(store->db, "DELETE FROM resident WHERE id = ?1", "s", id);
+    if (row != NULL) {
+        db_run(store->db,
+               "INSERT INTO resident(id, station, number, estate, building, household, state,"
+               " state_at, version, op, told) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, 0, ?10)",
+               "ssisissiis", id, row_text(row, "station"), row_int(row, "number"),
+               row_text(row, "estate"), row_int(row, "building"), row_text(row, "household"),
+               row_text(row, "state"), row_int(row, "state_at"), row_int(row, "version"), text);
+    }
+}
+
+void people_follow(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    char id[PERSON_ID_SIZE];
+    struct buf told = {0};
+    if (verdict->code != VERDICT_REFUSED && verdict->code != VERDICT_PARKED) {
+        return;
+    }
+    struct query *query =
+        db_query(store->db, "SELECT id, told FROM resident WHERE own_op = ?1", "i", op);
+    if (!query_next(query)) {
+        return;
+    }
+    str_copy(id, sizeof id, query_text(query, 0));
+    buf_puts(&told, query_text(query, 1));
+    query_end(query);
+    json_t *row = told.len > 0 ? json_loads(told.data, 0, NULL) : NULL;
+    resident_merge(store, id, told.data, row);
+    json_decref(row);
+    buf_fini(&told);
+}
+
+static void residents_drop(struct store *store, const char *own)
+{
+    (void)own;
+    db_run(store->db,
+           "DELETE FROM resident WHERE id NOT IN (SELECT key FROM stage WHERE tbl = 'resident')"
+           " AND coalesce(own_op, 0) NOT IN (SELECT n FROM op WHERE acked = 0)",
+           "");
+}
+
+static bool resident_is_over(struct store *store, const char *id, instant before)
+{
+    struct person person;
+    return !people_find(store, id, &person) ||
+           (person_has_ended(&person) && person.state_at < before);
+}
+
+static void residents_forget(struct store *store, instant before)
+{
+    db_run(store->db,
+           "DELETE FROM resident WHERE state IN ('moved', 'died') AND state_at < ?1"
+           " AND own_op IS NULL",
+           "i", before);
+}
+
+static void building_merge(struct store *store, const char *key, const char *text,
+                           const json_t *row)
+{
+    (void)key;
+    (void)text;
+    if (row != NULL) {
+        building_write(store, row);
+    }
+}
+
+static void buildings_drop(struct store *store, const char *own)
+{
+    (void)own;
+    db_run(store->db, "DELETE FROM building", "");
+}
+
+/* ---- the mechanism ---- */
+
+static const struct op_row ops[] = {
+    {OP_RESIDENT, BY_STAFF, "station estate building", judge_resident, resident_effect},
+    {OP_RESIDENT_STATE, BY_STAFF, "person state", judge_state, state_effect},
+    {OP_BUILDING, BY_STAFF, "station estate building", judge_building, building_effect},
+    {0},
+};
+static const struct replica_row rows[] = {
+    {"resident", PHASE_TICKET, resident_put, resident_merge, residents_drop, resident_is_over,
+     residents_forget},
+    {"building", PHASE_TICKET, NULL, building_merge, buildings_drop, NULL, NULL},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {"resident", "id, station, number, estate, building, household, state, state_at, version, op"},
+    {"building", "estate, number, station, lift, floors, households"},
+    {0},
+};
+static const struct sheet_kind *const sheets[] = {&sheet_of_people, &sheet_of_buildings, NULL};
+const struct mechanism mechanism_people = {.ops = ops,
+                                           .sheets = sheets,
+                                           .rows = rows,
+                                           .derived = derived,
+                                           .ledger = &people_ledger,
+                                           .follow = people_follow};

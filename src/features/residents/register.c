@@ -1,0 +1,185 @@
+/* Reading the register, and its words. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/i18n/text.h"
+#include "core/store/internal.h"
+#include "features/residents/people.h"
+
+static const char *const states[PERSON_STATES] = {"here", "in_hospital", "moved", "died"};
+
+const char *person_state_word(enum person_state state)
+{
+    return states[state];
+}
+
+int person_state_parse(const char *word)
+{
+    for (int i = 0; i < PERSON_STATES; i++) {
+        if (str_equal(states[i], word)) {
+            return i;
+        }
+    }
+    return -1;
+}
+
+bool person_has_ended(const struct person *person)
+{
+    return person->state == PERSON_MOVED || person->state == PERSON_DIED;
+}
+
+/* ---- people ---- */
+
+#define PERSON_COLUMNS                                                                             \
+    "SELECT id, household, station, estate, building, number, state, state_at, version, op"        \
+    " FROM resident "
+
+static struct person read_person(struct query *query, const struct catalogue *catalogue)
+{
+    int state = person_state_parse(query_text(query, 6));
+    struct person person = {.building = (int32_t)query_int(query, 4),
+                            .number = (int32_t)query_int(query, 5),
+                            .state = state >= 0 ? (enum person_state)state : PERSON_HERE,
+                            .state_at = query_int(query, 7),
+                            .version = query_int(query, 8),
+                            .op = query_int(query, 9)};
+    str_copy(person.id, sizeof person.id, query_text(query, 0));
+    str_copy(person.household, sizeof person.household, query_text(query, 1));
+    str_copy(person.station, sizeof person.station, query_text(query, 2));
+    str_copy(person.estate, sizeof person.estate, query_text(query, 3));
+    const struct estate *estate = catalogue_find_estate(catalogue, person.estate);
+    str_copy(person.grid, sizeof person.grid, estate != NULL ? estate->grid : "");
+    return person;
+}
+
+bool people_find(struct store *store, const char *id, struct person *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct query *query = db_query(store->db, PERSON_COLUMNS "WHERE id = ?1", "s", id);
+    if (!query_next(query)) {
+        return false;
+    }
+    *out = read_person(query, catalogue);
+    query_end(query);
+    return true;
+}
+
+static struct query *query_people(struct db *db, const struct people_filter *filter)
+{
+    if (filter->household != NULL) {
+        return db_query(db, PERSON_COLUMNS "WHERE household = ?2 AND station = ?1 ORDER BY number",
+                        "ss", filter->station, filter->household);
+    }
+    if (filter->estate != NULL) {
+        return db_query(db,
+                        PERSON_COLUMNS "WHERE station = ?1 AND estate = ?2"
+                                       " AND building BETWEEN ?3 AND ?4 ORDER BY building, number",
+                        "ssii", filter->station, filter->estate, (int64_t)filter->building,
+                        (int64_t)(filter->building != 0 ? filter->building : INT32_MAX));
+    }
+    return db_query(db, PERSON_COLUMNS "WHERE station = ?1 ORDER BY estate, building, number", "s",
+                    filter->station);
+}
+
+struct people people_list(struct store *store, const struct people_filter *filter,
+                          struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct people people = {0};
+    size_t room = 0;
+    struct query *query = query_people(store->db, filter);
+    while (query_next(query)) {
+        struct person person = read_person(query, catalogue);
+        if ((filter->grid != NULL && !str_equal(filter->grid, person.grid)) ||
+            (!filter->has_ended && person_has_ended(&person))) {
+            continue;
+        }
+        if (people.n == room) {
+            room = room > 0 ? 4 * room : 16;
+            struct person *more = arena_array(arena, room, sizeof *more);
+            for (size_t i = 0; i < people.n; i++) {
+                more[i] = people.all[i];
+            }
+            people.all = more;
+        }
+        people.all[people.n++] = person;
+    }
+    return people;
+}
+
+struct person_details person_details_take(const json_t *sealed, struct arena *arena)
+{
+#define TAKE(member) .member = arena_strdup(arena, row_text(sealed, #member))
+    return (struct person_details){TAKE(name),    TAKE(phone),   TAKE(unit),
+                                   TAKE(room),    TAKE(born),    TAKE(sex),
+                                   TAKE(classes), TAKE(contact), TAKE(contact_phone)};
+#undef TAKE
+}
+
+json_t *person_details_json(const struct person_details *details)
+{
+#define PUT(member) #member, details->member != NULL ? details->member : ""
+    return json_pack("{ss ss ss ss ss ss ss ss ss}", PUT(name), PUT(phone), PUT(unit), PUT(room),
+                     PUT(born), PUT(sex), PUT(classes), PUT(contact), PUT(contact_phone));
+#undef PUT
+}
+
+/* ---- buildings ---- */
+
+bool people_building(struct store *store, const char *estate, int32_t number, struct building *out)
+{
+    const struct estate *of = catalogue_find_estate(store_catalogue_locked(store), estate);
+    const struct building_run *run = NULL;
+    for (size_t i = 0; of != NULL && i < of->buildings_len; i++) {
+        if (of->buildings[i].first <= number && number <= of->buildings[i].last) {
+            run = &of->buildings[i];
+        }
+    }
+    if (run == NULL) {
+        return false;
+    }
+    *out = (struct building){.floors = run->floors, .units = run->units};
+    struct query *query =
+        db_query(store->db,
+                 "SELECT lift, floors, households FROM building WHERE estate = ?1 AND number = ?2",
+                 "si", estate, (int64_t)number);
+    if (query_next(query)) {
+        out->lift = (enum building_lift)query_int(query, 0);
+        out->floors = query_int(query, 1) != 0 ? (int32_t)query_int(query, 1) : out->floors;
+        out->households = (int32_t)query_int(query, 2);
+        query_end(query);
+    }
+    return true;
+}
+
+/* ---- words ---- */
+
+const char *people_building_words(const struct catalogue *catalogue, enum lang lang,
+                                  const char *estate, int32_t building, struct arena *arena)
+{
+    const struct estate *of = catalogue_find_estate(catalogue, estate);
+    return text_fmt(arena, lang, MSG_PEOPLE_ESTATE_BUILDING,
+                    of != NULL ? text_in(of->name, lang) : estate, text_number(arena, building));
+}
+
+const char *people_number_words(const struct person *person, enum lang lang, struct arena *arena)
+{
+    return person->number == 0
+               ? text_get(lang, MSG_PEOPLE_NUMBER_NONE)
+               : text_fmt(arena, lang, MSG_PEOPLE_NUMBER, text_number(arena, person->number));
+}
+
+const char *people_door_words(const struct person_details *details, enum lang lang,
+                              struct arena *arena)
+{
+    return details->unit[0] == '\0'
+               ? details->room
+               : text_fmt(arena, lang, MSG_PEOPLE_DOOR, details->unit, details->room);
+}
+
+const char *people_state_words(enum person_state state, enum lang lang)
+{
+    static const enum msg words[PERSON_STATES] = {MSG_PEOPLE_HERE, MSG_PEOPLE_IN_HOSPITAL,
+                                                  MSG_PEOPLE_MOVED, MSG_PEOPLE_DIED};
+    return text_get(lang, words[state]);
+}

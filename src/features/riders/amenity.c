@@ -1,0 +1,224 @@
+#include "features/riders/amenity.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+enum { HOW_SIZE = 8, CHECK_INS_MAX = 200 };
+
+/* ---- the op ---- */
+
+struct word {
+    char station[KIOSK_ID_SIZE], amenity[CONTENT_ID_SIZE], how[HOW_SIZE];
+};
+
+static bool read_word(struct application *a, struct word *out)
+{
+    return station_of_op(a, out->station) &&
+           take_text(a->body.json, "amenity", out->amenity, sizeof out->amenity) &&
+           take_text(a->body.json, "how", out->how, sizeof out->how) &&
+           (str_equal(out->how, "full") || str_equal(out->how, "free") ||
+            str_equal(out->how, "mended"));
+}
+
+static void judge(struct application *a)
+{
+    struct word word;
+    if (!read_word(a, &word)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+    } else if (is_hub(a->store)) {
+        verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+    } else { /* when it was, among what others said */
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
+    }
+}
+
+static void tell_mended(struct application *a, const struct word *word)
+{
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT r.ticket FROM request r CROSS JOIN sighting s WHERE s.op = r.op"
+                 " AND r.closed_at IS NULL AND s.station = ?1 AND s.spot = ?2 || ?3 AND s.at <= ?4"
+                 " ORDER BY r.due_at",
+                 "sssi", word->station, AMENITY_SPOT, word->amenity, a->judged_at);
+    while (query_next(query)) {
+        ticket_event_add(a, query_text(query, 0), "mended", "");
+    }
+    query_end(query);
+}
+
+static void effect(struct application *a)
+{
+    struct word word;
+    if (!is_hub(a->store) || !read_word(a, &word)) {
+        return;
+    }
+    db_run(a->store->db,
+           "INSERT INTO amenity_word(station, amenity, how, at, op) VALUES(?1, ?2, ?3, ?4, ?5)"
+           " ON CONFLICT(station, amenity, how) DO UPDATE SET at = excluded.at, op = excluded.op"
+           " WHERE excluded.at >= amenity_word.at",
+           "sssii", word.station, word.amenity, word.how, a->judged_at, a->n);
+    if (str_equal(word.how, "mended")) {
+        tell_mended(a, &word);
+    }
+}
+
+static void heard(struct application *a)
+{
+    char station[KIOSK_ID_SIZE];
+    if ((a->kind == OP_CONDITION || a->kind == OP_PRESENT) && station_of_op(a, station)) {
+        board_mark(a->store, &amenity_board, station);
+    }
+}
+
+/* ---- the board: {check_ins: [AT…], full: {ID: AT}, filed: {ID: {ticket, is_broken}}} ---- */
+
+static json_t *make_check_ins(struct store *store, const char *station)
+{
+    json_t *all = json_array();
+    instant now = store->env->wall(store->env->ctx);
+    struct query *query = db_query(
+        store->db,
+        "SELECT p.at FROM presence p JOIN kiosk k ON k.id = p.kiosk WHERE p.at BETWEEN ?2 AND ?3"
+        " AND k.station = ?1 ORDER BY p.at DESC LIMIT ?4",
+        "siii", station, now - AMENITY_MINUTES_MAX * (instant)MINUTE_S, now + MINUTE_S,
+        (int64_t)CHECK_INS_MAX);
+    while (query_next(query)) {
+        json_array_append_new(all, json_integer(query_int(query, 0)));
+    }
+    query_end(query);
+    return all;
+}
+
+static json_t *make_board(struct store *store, const char *station)
+{
+    json_t *full = json_object(), *filed = json_object();
+    struct query *query =
+        db_query(store->db,
+                 "SELECT amenity, CASE how WHEN 'full' THEN at ELSE 0 END FROM amenity_word"
+                 " WHERE station = ?1 AND how <> 'mended' ORDER BY at, op",
+                 "s", station);
+    while (query_next(query)) {
+        json_object_set_new(full, query_text(query, 0), json_integer(query_int(query, 1)));
+    }
+    query_end(query);
+    query = db_query(
+        store->db,
+        "SELECT s.spot, s.ticket, NOT EXISTS (SELECT 1 FROM amenity_word w WHERE w.station = ?1"
+        "  AND ?2 || w.amenity = s.spot AND w.how = 'mended' AND (w.at, w.op) > (s.at, s.op))"
+        " FROM request r CROSS JOIN sighting s WHERE s.ticket = r.ticket AND r.closed_at IS NULL"
+        " AND s.station = ?1 AND s.spot LIKE ?2 || '%' ORDER BY s.at, s.op",
+        "ss", station, AMENITY_SPOT);
+    while (query_next(query)) {
+        json_object_set_new(filed, query_text(query, 0) + strlen(AMENITY_SPOT),
+                            json_pack("{s:s, s:i}", "ticket", query_text(query, 1), "is_broken",
+                                      (int)query_int(query, 2)));
+    }
+    query_end(query);
+    return json_pack("{s:o, s:o, s:o}", "check_ins", make_check_ins(store, station), "full", full,
+                     "filed", filed);
+}
+
+const struct board amenity_board = {"amenities", make_board};
+
+/* ---- reading ---- */
+
+struct reading {
+    const struct catalogue *catalogue;
+    struct amenity_facts *facts; /* both by the catalogue's amenities */
+    struct amenity_news *news;
+    instant check_ins[CHECK_INS_MAX];
+    size_t check_ins_n; /* ever added: the oldest give way */
+};
+
+static void add_check_in(struct reading *reading, instant at)
+{
+    reading->check_ins[reading->check_ins_n++ % CHECK_INS_MAX] = at;
+}
+
+static void take_board(struct reading *reading, const json_t *board)
+{
+    const json_t *check_ins = json_object_get(board, "check_ins");
+    for (size_t i = json_array_size(check_ins); i > 0; i--) {
+        add_check_in(reading, json_integer_value(json_array_get(check_ins, i - 1)));
+    }
+    for (size_t i = 0; i < reading->catalogue->amenities_len; i++) {
+        const char *id = reading->catalogue->amenities[i].id;
+        const json_t *filed = json_object_get(json_object_get(board, "filed"), id);
+        reading->facts[i].full_at = row_int(json_object_get(board, "full"), id);
+        reading->facts[i].is_broken = row_int(filed, "is_broken") != 0;
+        (void)str_copy(reading->news[i].ticket, TICKET_SIZE, row_text(filed, "ticket"));
+    }
+}
+
+/* how "": it was filed as broken. */
+static void take_word(struct reading *reading, const char *id, const char *how, instant at)
+{
+    const struct amenity *amenity = catalogue_find_amenity(reading->catalogue, id);
+    if (amenity == NULL) {
+        return;
+    }
+    size_t i = (size_t)(amenity - reading->catalogue->amenities);
+    if (how[0] == '\0' || str_equal(how, "mended")) {
+        reading->facts[i].is_broken = reading->news[i].is_untold = how[0] == '\0';
+    } else {
+        reading->facts[i].full_at = str_equal(how, "full") ? at : 0;
+    }
+}
+
+static void take_unsent(struct reading *reading, struct store *store)
+{
+    struct query *query = db_query(
+        store->db,
+        "SELECT kind, judged_at, coalesce(body ->> 'spot', ?1 || (body ->> 'amenity')),"
+        " body ->> 'how' FROM op WHERE acked = 0 AND kind IN('present','condition','file','join')"
+        " AND code IN('accepted','provisional') ORDER BY n",
+        "s", AMENITY_SPOT);
+    while (query_next(query)) {
+        const char *spot = query_text(query, 2);
+        if (str_equal(query_text(query, 0), op_kind_word(OP_PRESENT))) {
+            add_check_in(reading, query_int(query, 1));
+        } else if (str_starts(spot, AMENITY_SPOT)) {
+            take_word(reading, spot + strlen(AMENITY_SPOT), query_text(query, 3),
+                      query_int(query, 1));
+        }
+    }
+    query_end(query);
+}
+
+const struct amenity_news *amenity_read(struct store *store, const struct catalogue *catalogue,
+                                        const char *station, instant now, struct arena *arena)
+{
+    size_t n = catalogue->amenities_len;
+    struct reading reading = {.catalogue = catalogue,
+                              .facts = arena_array(arena, n, sizeof *reading.facts),
+                              .news = arena_array(arena, n, sizeof *reading.news)};
+    json_t *board = board_read(store, &amenity_board, station);
+    take_board(&reading, board);
+    json_decref(board);
+    take_unsent(&reading, store);
+    for (size_t i = 0; i < n; i++) {
+        struct amenity_facts *facts = &reading.facts[i];
+        facts->check_ins = reading.check_ins;
+        facts->check_ins_len =
+            reading.check_ins_n < CHECK_INS_MAX ? reading.check_ins_n : CHECK_INS_MAX;
+        const struct amenity *amenity = &catalogue->amenities[i];
+        if (catalogue_is_for(amenity->station, station)) {
+            reading.news[i].state = day_of_instant(now) <= amenity->broken_until
+                                        ? (struct amenity_state){.is_broken = true, .is_out = true}
+                                        : amenity_estimate(&amenity->use, facts, now);
+        }
+    }
+    return reading.news;
+}
+
+static const struct op_row ops[] = {
+    {OP_CONDITION, BY_KIOSK, "amenity how", judge, effect},
+    {0},
+};
+static const struct derived_row derived[] = {{"amenity_word", "station, amenity, how, at, op"},
+                                             {0}};
+const struct mechanism mechanism_amenity = {.ops = ops, .derived = derived, .heard = heard};

@@ -1,0 +1,25 @@
+/* How a station's amenities are (core/domain/amenity.h). Anybody says “full”, “free” or “mended”,
+ * by an op of its own. “Broken” is a request like any other, whose spot is the amenity: it counts
+ * until staff have settled it or somebody says “mended”, which staff read in its history. */
+#ifndef FEATURES_RIDERS_AMENITY_H
+#define FEATURES_RIDERS_AMENITY_H
+
+#include "core/content/catalogue/catalogue.h"
+#include "features/riders/board.h"
+
+/* A request's spot is this and the amenity's id. */
+#define AMENITY_SPOT "amenity/"
+
+struct amenity_news {
+    struct amenity_state state;
+    char ticket[TICKET_SIZE]; /* of the open request about it that the hub knows, or "" */
+    bool is_untold;           /* it was called broken here, and no hub has heard */
+};
+/* One for each of the catalogue's amenities, in the arena; what this terminal has not sent yet
+ * counts. Those of other stations say nothing. */
+const struct amenity_news *amenity_read(struct store *store, const struct catalogue *catalogue,
+                                        const char *station, instant now, struct arena *arena);
+
+extern const struct board amenity_board;
+
+#endif

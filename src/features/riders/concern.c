@@ -1,0 +1,127 @@
+#include "features/riders/concern.h"
+
+#include <jansson.h>
+
+#include "core/store/internal.h"
+
+void concern_filed(struct application *a)
+{
+    char station[KIOSK_ID_SIZE];
+    const struct request_kind *kind =
+        catalogue_find_request(store_catalogue_locked(a->store), a->body.request);
+    if (kind == NULL || kind->answer_hours == 0 || !station_of_op(a, station)) {
+        return;
+    }
+    const struct field *topic = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
+    const struct option *what =
+        topic != NULL
+            ? field_find_option(topic, row_text(json_object_get(a->body.json, "fields"), topic->id))
+            : NULL;
+    instant answer_by = a->judged_at + kind->answer_hours * (instant)HOUR_S;
+    db_run(a->store->db,
+           "INSERT INTO concern(op, station, kind, what, answer_by, settle_by)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6)",
+           "isssii", a->n, station, kind->id, what != NULL ? what->id : "",
+           answer_by < a->verdict.due_at ? answer_by : a->verdict.due_at, a->verdict.due_at);
+    board_mark(a->store, &concern_board, station);
+}
+
+void concern_moved(struct application *a, int64_t op)
+{
+    struct query *query =
+        db_query(a->store->db, "SELECT station FROM concern WHERE op = ?1", "i", op);
+    if (!query_next(query)) {
+        return;
+    }
+    board_mark(a->store, &concern_board, query_text(query, 0));
+    query_end(query);
+    if (op_is_of_staff(a->store, a->kind)) {
+        db_run(a->store->db,
+               "UPDATE concern SET answered_at = ?2 WHERE op = ?1 AND answered_at IS NULL", "ii",
+               op, a->judged_at);
+    }
+}
+
+/* ---- the board: {REQUEST: [{answer: [BY, AT], settle: [BY, AT], at, what, state, words}…]} ----
+ */
+
+static json_t *make_list(struct store *store, const char *station, const char *request)
+{
+    json_t *list = json_array();
+    struct query *query = db_query(
+        store->db,
+        "SELECT c.answer_by, c.answered_at, c.settle_by, r.closed_at, r.filed_at, c.what, r.state,"
+        " (SELECT CASE WHEN length(e.note) > ?4 THEN substr(e.note, 1, ?4) || '…' ELSE e.note END"
+        "  FROM ticket_event e WHERE e.ticket = r.ticket AND e.kind IN('done','refuse')"
+        "  AND r.closed_at IS NOT NULL ORDER BY e.turn DESC LIMIT 1)"
+        " FROM concern c JOIN request r ON r.op = c.op WHERE c.station = ?1 AND c.kind = ?2"
+        " AND r.state <> 'withdrawn' ORDER BY c.op DESC LIMIT ?3",
+        "ssii", station, request, (int64_t)CONCERNS_COUNTED, (int64_t)CONCERN_WORDS_MAX);
+    while (query_next(query)) {
+        json_t *row = json_pack("{s:[I, I], s:[I, I]}", "answer", (json_int_t)query_int(query, 0),
+                                (json_int_t)query_int(query, 1), "settle",
+                                (json_int_t)query_int(query, 2), (json_int_t)query_int(query, 3));
+        if (json_array_size(list) < CONCERNS_TOLD) {
+            json_object_update_new(
+                row, json_pack("{s:I, s:s, s:s, s:s}", "at", (json_int_t)query_int(query, 4),
+                               "what", query_text(query, 5), "state", query_text(query, 6), "words",
+                               query_text(query, 7)));
+        }
+        json_array_append_new(list, row);
+    }
+    query_end(query);
+    return list;
+}
+
+static json_t *make_board(struct store *store, const char *station)
+{
+    json_t *board = json_object();
+    struct query *query =
+        db_query(store->db, "SELECT DISTINCT kind FROM concern WHERE station = ?1", "s", station);
+    while (query_next(query)) {
+        const struct request_kind *kind =
+            catalogue_find_request(store_catalogue_locked(store), query_text(query, 0));
+        if (kind != NULL && kind->answer_hours > 0) {
+            json_object_set_new(board, kind->id, make_list(store, station, kind->id));
+        }
+    }
+    query_end(query);
+    return board;
+}
+
+const struct board concern_board = {"concerns", make_board};
+
+static void count(const json_t *limit, instant now, struct concern_count *to)
+{
+    instant by = json_integer_value(json_array_get(limit, 0));
+    instant at = json_integer_value(json_array_get(limit, 1));
+    to->kept += at != 0 && at <= by;
+    to->missed += (at != 0 ? at : now) > by;
+}
+
+void concern_read(struct store *store, const char *station, const char *request, instant now,
+                  struct arena *arena, struct concerns *out)
+{
+    json_t *board = board_read(store, &concern_board, station);
+    const json_t *list = json_object_get(board, request);
+    *out = (struct concerns){.n = (int32_t)json_array_size(list)};
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t *row = json_array_get(list, i);
+        count(json_object_get(row, "answer"), now, &out->answered);
+        count(json_object_get(row, "settle"), now, &out->settled);
+        if (i < CONCERNS_TOLD) {
+            out->last[out->last_n++] =
+                (struct concern){.what = arena_strdup(arena, row_text(row, "what")),
+                                 .state = arena_strdup(arena, row_text(row, "state")),
+                                 .words = arena_strdup(arena, row_text(row, "words")),
+                                 .filed_at = row_int(row, "at")};
+        }
+    }
+    json_decref(board);
+}
+
+static const struct derived_row derived[] = {
+    {"concern", "op, station, kind, what, answer_by, settle_by, answered_at"},
+    {0},
+};
+const struct mechanism mechanism_concern = {.derived = derived};

@@ -1,0 +1,40 @@
+/* 诉求: requests of a kind that is counted in public. Each has two limits, until staff first move
+ * it and until it is settled; everybody reads how often they were kept, and what became of the last
+ * ones: the topic that was tapped and staff's closing words, never the visitor's own. What was
+ * filed before its kind became public stays out of it. */
+#ifndef FEATURES_RIDERS_CONCERN_H
+#define FEATURES_RIDERS_CONCERN_H
+
+#include "base/arena.h"
+#include "base/instant.h"
+#include "features/riders/board.h"
+
+struct application;
+
+enum { CONCERNS_COUNTED = 50, CONCERNS_TOLD = 6, CONCERN_WORDS_MAX = 60 /* characters */ };
+
+struct concern {
+    const char *what; /* the id of an option, or "" */
+    const char *state, *words;
+    instant filed_at;
+};
+/* Whose limit still runs is in neither number. */
+struct concern_count {
+    int32_t kept, missed;
+};
+struct concerns {
+    int32_t n; /* the last ones that were not withdrawn, CONCERNS_COUNTED at most */
+    struct concern_count answered, settled;
+    struct concern last[CONCERNS_TOLD]; /* the newest first; texts lie in the arena */
+    size_t last_n;
+};
+void concern_read(struct store *store, const char *station, const char *request, instant now,
+                  struct arena *arena, struct concerns *out);
+
+/* Effects of requests, at a hub: one was filed, or that of this op has moved. */
+void concern_filed(struct application *a);
+void concern_moved(struct application *a, int64_t op);
+
+extern const struct board concern_board;
+
+#endif

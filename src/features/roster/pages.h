@@ -1,0 +1,86 @@
+/* What the files of the roster's ledger share. Its paths, behind "roster/":
+ *
+ *   team/GRID   can/ABILITY   vacant/ESTATE   offers   calendar/GRID
+ *   training/COURSE/on/DAY/GRID
+ *   person/PERSON/WHAT
+ *   enter/WHO/POST/PLACE/BACKGROUND/WAY/STEP   WHO: "new", "from.TICKET", or a PERSON whose post
+ *                                              changes; PLACE: "-", GRID or ESTATE.BUILDING.UNIT */
+#ifndef FEATURES_ROSTER_PAGES_H
+#define FEATURES_ROSTER_PAGES_H
+
+#include "core/content/catalogue/roster.h"
+#include "core/pages/ledger.h"
+#include "features/roster/card.h"
+
+extern const struct ledger roster_ledger;
+
+struct roster_view {
+    struct ledger_call *call;
+    const struct roster *roster;
+    struct roster_people people; /* by post, then by place */
+    day_number today;
+    int rows; /* of people, so far */
+};
+
+/* words.c */
+const char *roster_text(const struct roster_view *view, struct text text);
+/* "" where content has it no more. */
+const char *roster_term_name(const struct roster_view *view, struct roster_terms terms,
+                             const char *id);
+/* Of notes, or of a body that has the same members. */
+const char *roster_place_name(const struct roster_view *view, const struct json_t *notes);
+const char *roster_day_name(const struct roster_view *view, day_number day);
+const char *roster_day_word(const struct roster_view *view, day_number day);
+struct roster_contact {
+    const char *name, *phone; /* "": unknown here */
+};
+struct roster_contact roster_open(const struct roster_view *view, int64_t op);
+/* Never empty. */
+const char *roster_name(const struct roster_view *view, const struct roster_card *person);
+/* Numbered; it leads to their page. */
+struct outline_part roster_row(struct roster_view *view, const struct roster_card *person);
+void roster_link(const struct roster_view *view, enum outline_part_kind kind, const char *id,
+                 const char *label, const char *go, bool is_chosen);
+/* A tab for each grid, which leads to PATH/GRID. */
+void roster_grid_tabs(const struct roster_view *view, const char *path, const char *chosen);
+/* Takes over the body, to which the station is added. */
+struct ledger_deed *roster_deed(const struct roster_view *view, enum op_kind kind,
+                                struct json_t *body, const char *then, enum msg said);
+
+/* training.c */
+bool roster_is_untrained(const struct roster_view *view, const struct roster_card *person);
+/* What they have had or lack, as rows. */
+void roster_put_courses(const struct roster_view *view, const struct roster_card *person);
+bool roster_show_training(struct roster_view *view);
+
+/* person.c */
+bool roster_show_person(struct roster_view *view);
+/* NULL: nobody has a post under this id. */
+const struct roster_card *roster_find_person(const struct roster_view *view, const char *id);
+/* The steps "name" and "phone" behind `path`, which end at "ok"; false: it is neither. */
+bool roster_ask_contact(const struct roster_view *view, const char *path, const char *step,
+                        struct roster_contact before);
+/* True: this is no whole number, and the page asks for it once more. */
+bool roster_ask_again(const struct roster_view *view, const char *path, const char *phone);
+/* Shows them as facts, and gives them to the deed for its envelope. */
+void roster_seal(const struct roster_view *view, struct ledger_deed *deed,
+                 struct roster_contact contact);
+/* Those who sign in at the station. */
+size_t roster_members(const struct roster_view *view, struct member **out);
+extern const struct roster_way {
+    const char *word;
+    enum msg name;
+} roster_ways[]; /* up to one without a word */
+/* NULL: it is none. */
+const char *roster_way_name(const struct roster_view *view, const char *word);
+
+/* enter.c */
+bool roster_show_entry(struct roster_view *view);
+/* The op of the open offer with this ticket if the member has taken it; else 0. */
+int64_t roster_own_offer(const struct roster_view *view, const char *ticket);
+
+/* calendar.c; these need no people */
+bool roster_show_calendar(struct roster_view *view);
+void roster_remind(struct roster_view *view);
+
+#endif

@@ -1,0 +1,458 @@
+#include "features/stats/indicators/count.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/teams.h"
+#include "core/store/internal.h"
+#include "features/stats/indicators/measure.h"
+
+/* What one figure has in some months, before it is divided by another. */
+struct sum {
+    struct figure figure;
+    struct months months;
+    const struct counted **rows;
+    size_t n;
+    /* Of each grid, then of none, then of all. */
+    struct part {
+        int64_t n;
+        bool is_known, is_supplemented;
+    } * parts;
+    bool has_rows; /* false: only sums were kept */
+    struct sum *next;
+};
+
+struct count *count_begin(struct store *store, const struct hub_keys *keys, const char *station,
+                          instant now, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct count *count = arena_alloc(arena, sizeof *count);
+    instant since =
+        db_int(store->db, now,
+               "SELECT enrolled_at FROM kiosk WHERE station = ?1 ORDER BY enrolled_at LIMIT 1", "s",
+               station);
+    *count = (struct count){.store = store,
+                            .keys = keys,
+                            .catalogue = catalogue,
+                            .station = station,
+                            .now = now,
+                            .today = day_of_instant(now),
+                            .since = day_of_instant(since < now ? since : now),
+                            .arena = arena};
+    count->grids.all = arena_array(arena, catalogue->grids_len + 1, sizeof(const struct grid *));
+    for (size_t i = 0; i < catalogue->grids_len; i++) {
+        if (str_equal(catalogue->grids[i].station, station)) {
+            count->grids.all[count->grids.n++] = &catalogue->grids[i];
+        }
+    }
+    return count;
+}
+
+struct count_grids count_grids(const struct count *count)
+{
+    return count->grids;
+}
+
+size_t count_grid_index(const struct count *count, const char *id)
+{
+    size_t i = 0;
+    /* Rows have the catalogue's own texts, and there are many of them. */
+    while (i < count->grids.n && count->grids.all[i]->id != id) {
+        i++;
+    }
+    for (size_t k = 0; i == count->grids.n && id[0] != '\0' && k < count->grids.n; k++) {
+        i = str_equal(count->grids.all[k]->id, id) ? k : i;
+    }
+    return i;
+}
+
+enum figure_unit figure_unit(const struct figure *figure)
+{
+    if (figure->share_of[0] != '\0') {
+        return UNIT_PERMILLE;
+    }
+    return figure->measure == MEASURE_VOLUNTEER_HOURS ? UNIT_MINUTES : UNIT_PIECES;
+}
+
+bool figure_knows_grids(const struct figure *figure)
+{
+    return measure_row(figure->measure)->lies >= IN_GRIDS;
+}
+
+bool figure_knows_buildings(const struct figure *figure)
+{
+    return measure_row(figure->measure)->lies == IN_BUILDINGS;
+}
+
+bool figure_counts_people(const struct figure *figure)
+{
+    return measure_row(figure->measure)->is_of_people;
+}
+
+/* ---- which rows are a figure's ---- */
+
+/* What it names, and all that is of a category or an occasion among that. */
+static struct id_list subjects_of(const struct count *count, const struct figure *figure)
+{
+    const struct catalogue *catalogue = count->catalogue;
+    size_t n = figure->of.len;
+    const char **ids = arena_array(count->arena,
+                                   n + catalogue->requests_len + catalogue->series_len +
+                                       catalogue->rooms_len + catalogue->services_len,
+                                   sizeof *ids);
+    memcpy((void *)ids, (const void *)figure->of.ids, n * sizeof *ids);
+    uint64_t kinds = measure_kinds(figure->measure);
+    for (size_t i = 0; kinds & KIND(REQUEST) && i < catalogue->requests_len; i++) {
+        if (id_list_has(figure->of, catalogue->requests[i].category)) {
+            ids[n++] = catalogue->requests[i].id;
+        }
+    }
+    for (size_t i = 0; kinds & KIND(SERVICE) && i < catalogue->services_len; i++) {
+        if (id_list_has(figure->of, catalogue->services[i].category)) {
+            ids[n++] = catalogue->services[i].id;
+        }
+    }
+    for (size_t i = 0; kinds & KIND(SERIES) && i < catalogue->series_len + catalogue->rooms_len;
+         i++) {
+        const struct series *one = i < catalogue->series_len
+                                       ? &catalogue->series[i]
+                                       : &catalogue->rooms[i - catalogue->series_len];
+        const struct occasion *occasion = catalogue_occasion_of(catalogue, one->id);
+        if (id_list_has(figure->of, one->category) ||
+            (occasion != NULL && id_list_has(figure->of, occasion->id))) {
+            ids[n++] = one->id;
+        }
+    }
+    return (struct id_list){ids, n};
+}
+
+/* People may be of several classes. */
+static bool is_among(const char *words, struct id_list ids)
+{
+    for (size_t len = 0; *words != '\0'; words += len + (words[len] == ' ')) {
+        len = strcspn(words, " ");
+        for (size_t i = 0; i < ids.len; i++) {
+            if (strncmp(ids.ids[i], words, len) == 0 && ids.ids[i][len] == '\0') {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void add_part(const struct count *count, struct sum *sum, const struct counted *row)
+{
+    struct part *parts[] = {&sum->parts[count_grid_index(count, row->grid)],
+                            &sum->parts[count->grids.n + 1]};
+    for (size_t i = 0; i < 2; i++) {
+        parts[i]->n += row->n;
+        parts[i]->is_supplemented = parts[i]->is_supplemented || counted_is_by_hand(row);
+    }
+}
+
+static void choose_rows(struct count *count, const struct figure *figure,
+                        const struct reading *reading, struct sum *sum)
+{
+    struct id_list subjects = figure->of.len > 0 ? subjects_of(count, figure) : figure->of;
+    const char *household = "";
+    for (size_t i = 0; i < reading->n; i++) {
+        const struct counted *row = &reading->rows[i];
+        if ((row->traits & reading->needs) != reading->needs ||
+            (figure->has_age && (row->age < figure->age_from || row->age > figure->age_to)) ||
+            (figure->sex[0] != '\0' && row->sex != figure->sex[0]) ||
+            (subjects.len > 0 && !is_among(row->subject, subjects)) ||
+            (figure->measure == MEASURE_HOUSEHOLDS && str_equal(row->household, household))) {
+            continue;
+        }
+        household = row->household;
+        sum->rows[sum->n++] = row;
+        add_part(count, sum, row);
+    }
+}
+
+/* ---- what the log does not know ---- */
+
+/* The latest first. */
+static struct reading read_supplements(struct count *count, const struct figure *figure,
+                                       struct months months)
+{
+    struct reading reading = {.count = count};
+    struct query *query = db_query(
+        count->store->db,
+        "SELECT last_day, n, grid, id, words FROM supplement WHERE station = ?1 AND last_day >= ?2"
+        " AND last_day <= ?3 AND first_day >= ?4 AND figure = ?5 ORDER BY last_day DESC, at DESC",
+        "siiis", count->station, (int64_t)months.first, (int64_t)months.last,
+        (int64_t)(measure_is_stock(figure->measure) ? 0 : months.first), figure->id);
+    while (query_next(query)) {
+        reading_add(&reading,
+                    (struct counted){.day = (day_number)query_int(query, 0),
+                                     .n = query_int(query, 1),
+                                     .grid = query_text(query, 2),
+                                     .ref = arena_strdup(count->arena, query_text(query, 3)),
+                                     .words = arena_strdup(count->arena, query_text(query, 4)),
+                                     .is_supplement = true});
+        struct counted *row = &reading.rows[reading.n - 1];
+        row->is_of_former_grid = row->grid[0] == '\0' && query_text(query, 2)[0] != '\0';
+    }
+    return reading;
+}
+
+static void know_all(const struct count *count, struct sum *sum)
+{
+    for (size_t i = 0; i < count->grids.n + 2; i++) {
+        sum->parts[i].is_known = true;
+    }
+}
+
+static bool take_census(const struct count *count, struct sum *sum)
+{
+    struct part *none = &sum->parts[count->grids.n], *all = none + 1;
+    struct query *query =
+        db_query(count->store->db,
+                 "SELECT grid, n FROM census WHERE station = ?1 AND day = ?2 AND figure = ?3",
+                 "sis", count->station, (int64_t)sum->months.last, sum->figure.id);
+    while (query_next(query)) {
+        size_t grid = count_grid_index(count, query_text(query, 0));
+        int64_t n = query_int(query, 1);
+        if (query_text(query, 0)[0] == '\0') {
+            know_all(count, sum);
+            all->n = n;
+            none->n += n;
+        } else if (grid < count->grids.n) {
+            sum->parts[grid].n = n;
+            none->n -= n;
+        }
+    }
+    /* A grid that was made later had no 0. */
+    for (size_t i = 0; all->is_known && i < count->grids.n; i++) {
+        sum->parts[i].is_known =
+            sum->parts[i].n != 0 ||
+            db_int(count->store->db, 0,
+                   "SELECT 1 FROM census WHERE station = ?1 AND day = ?2 AND grid = ?3 LIMIT 1",
+                   "sis", count->station, (int64_t)sum->months.last, count->grids.all[i]->id) != 0;
+    }
+    return all->is_known;
+}
+
+/* What was told of the latest day; without a word of the whole station that is the sum of its
+ * grids, if it has all of them. Grids that content has no more count as none, and stand for those
+ * that have come in their place. */
+static void take_told_stock(struct count *count, const struct figure *figure, struct sum *sum)
+{
+    struct reading told = read_supplements(count, figure, sum->months);
+    struct part *none = &sum->parts[count->grids.n], *all = none + 1;
+    int64_t of_grids = 0;
+    sum->rows = arena_array(count->arena, told.n + 1, sizeof(const struct counted *));
+    for (size_t i = 0; i < told.n && told.rows[i].day == told.rows[0].day; i++) {
+        size_t grid = count_grid_index(count, told.rows[i].grid);
+        struct part *part = grid < count->grids.n ? &sum->parts[grid] : all;
+        part = told.rows[i].is_of_former_grid ? none : part;
+        if (!part->is_known || part == none) {
+            *part = (struct part){part->n + told.rows[i].n, true, true};
+            of_grids += part != all ? told.rows[i].n : 0;
+            sum->rows[sum->n++] = &told.rows[i];
+        }
+    }
+    if (told.n > 0 && !all->is_known && sum->n >= count->grids.n) {
+        *all = (struct part){of_grids, true, true};
+    }
+}
+
+/* ---- sums ---- */
+
+static void take_rows(struct count *count, const struct figure *figure, struct sum *sum)
+{
+    bool is_stock = measure_is_stock(figure->measure);
+    const struct reading *reading = measure_read(count, figure->measure, sum->months);
+    struct reading added =
+        is_stock ? (struct reading){0} : read_supplements(count, figure, sum->months);
+    sum->rows = arena_array(count->arena, reading->n + added.n + 1, sizeof(const struct counted *));
+    sum->has_rows = true;
+    choose_rows(count, figure, reading, sum);
+    for (size_t i = 0; i < added.n; i++) {
+        sum->rows[sum->n++] = &added.rows[i];
+        add_part(count, sum, &added.rows[i]);
+    }
+    /* Before the station began, nothing is no 0. */
+    if (sum->months.last >= count->since) {
+        know_all(count, sum);
+    }
+    for (size_t i = 0; i < sum->n && sum->months.last < count->since; i++) {
+        sum->parts[count_grid_index(count, sum->rows[i]->grid)].is_known = true;
+        sum->parts[count->grids.n + 1].is_known = true;
+    }
+}
+
+/* Not every figure is content's, with an id of its own. */
+static bool count_alike(const struct figure *a, const struct figure *b)
+{
+    return a->measure == b->measure && str_equal(a->id, b->id) && str_equal(a->sex, b->sex) &&
+           a->has_age == b->has_age && a->age_from == b->age_from && a->age_to == b->age_to &&
+           a->of.ids == b->of.ids && a->of.len == b->of.len;
+}
+
+static const struct sum *sum_of(struct count *count, const struct figure *figure,
+                                struct months months)
+{
+    struct sum *sum = count->sums;
+    while (sum != NULL &&
+           !(months_equal(sum->months, months) && count_alike(&sum->figure, figure))) {
+        sum = sum->next;
+    }
+    if (sum != NULL) {
+        return sum;
+    }
+    sum = arena_alloc(count->arena, sizeof *sum);
+    *sum = (struct sum){.figure = *figure, .months = months, .next = count->sums};
+    sum->parts = arena_array(count->arena, count->grids.n + 2, sizeof *sum->parts);
+    count->sums = sum;
+    if (figure->measure == MEASURE_COUNT || months.first > count->today) {
+        return sum;
+    }
+    if (!measure_is_stock(figure->measure) || months.last >= count->today) {
+        take_rows(count, figure, sum);
+    } else if (!take_census(count, sum)) {
+        take_told_stock(count, figure, sum);
+    }
+    return sum;
+}
+
+static bool lies_in(const struct counted *row, struct region region)
+{
+    return (region.building == 0 || row->building == region.building) &&
+           (region.estate == NULL || str_equal(row->estate, region.estate)) &&
+           (region.grid == NULL || str_equal(row->grid, region.grid));
+}
+
+static struct part part_of(struct count *count, const struct figure *figure, struct months months,
+                           struct region region)
+{
+    const struct sum *sum = sum_of(count, figure, months);
+    const struct part *all = &sum->parts[count->grids.n + 1];
+    if (region.estate != NULL) {
+        struct part part = {.is_known = figure_knows_buildings(figure) && sum->has_rows &&
+                                        months.last >= count->since};
+        for (size_t i = 0; part.is_known && i < sum->n; i++) {
+            part.n += lies_in(sum->rows[i], region) ? sum->rows[i]->n : 0;
+        }
+        return part;
+    }
+    if (region.grid == NULL) {
+        return *all;
+    }
+    return figure_knows_grids(figure) ? sum->parts[count_grid_index(count, region.grid)]
+                                      : (struct part){0};
+}
+
+/* ---- amounts ---- */
+
+static enum attention attention_of(const struct count *count, const struct figure *figure,
+                                   struct months months, struct region region, int64_t n)
+{
+    static const int64_t scales[] = {[UNIT_PIECES] = 1, [UNIT_MINUTES] = 60, [UNIT_PERMILLE] = 10};
+    int64_t scale = scales[figure_unit(figure)];
+    bool is_share = figure_unit(figure) == UNIT_PERMILLE;
+    bool is_whole = region.grid == NULL && region.estate == NULL;
+    /* A rule for one grid says nothing of all together, and of a part of one only what is too much.
+     */
+    if (is_whole && !is_share && figure_knows_grids(figure) && count->grids.n > 0) {
+        return ATTENTION_NONE;
+    }
+    bool is_part = !is_share && !is_whole && (region.estate != NULL || region.grid[0] == '\0');
+    if (!is_share && !measure_is_stock(figure->measure)) {
+        scale *= months_count(
+            (struct months){months.first, months.last < count->today ? months.last : count->today});
+    }
+    n = figure_unit(figure) == UNIT_MINUTES ? minutes_as_shown(n) : n;
+    for (int attention = ATTENTION_RED; attention > ATTENTION_NONE; attention--) {
+        struct threshold rule = figure->thresholds[attention];
+        if ((rule.kind == THRESHOLD_FROM && n >= rule.n * scale) ||
+            (rule.kind == THRESHOLD_BELOW && !is_part && n < rule.n * scale)) {
+            return (enum attention)attention;
+        }
+    }
+    return ATTENTION_NONE;
+}
+
+struct amount count_amount(struct count *count, const struct figure *figure, struct months months,
+                           struct region region)
+{
+    struct part part = part_of(count, figure, months, region);
+    if (figure->share_of[0] != '\0') {
+        const struct figure *of =
+            catalogue_find_figure(count->catalogue, count->station, figure->share_of);
+        struct part whole = of != NULL ? part_of(count, of, months, region) : (struct part){0};
+        /* What was added by hand to the whole says nothing of its share. */
+        const struct sum *sum = of != NULL ? sum_of(count, of, months) : NULL;
+        for (size_t i = 0; whole.is_supplemented && !part.is_supplemented && i < sum->n; i++) {
+            whole.n -=
+                sum->rows[i]->is_supplement && lies_in(sum->rows[i], region) ? sum->rows[i]->n : 0;
+        }
+        part.is_known = part.is_known && whole.is_known && whole.n > 0;
+        part.n = part.is_known ? (2000 * part.n + whole.n) / (2 * whole.n) : 0;
+    }
+    if (!part.is_known) {
+        return (struct amount){0};
+    }
+    return (struct amount){true, part.n, part.is_supplemented,
+                           attention_of(count, figure, months, region, part.n)};
+}
+
+/* Above 0: the first of the two grids is ahead. What is not known is least. */
+static int64_t lead_of(struct count *count, const struct overview *overview, struct months months,
+                       size_t one, size_t other)
+{
+    int64_t lead = 0;
+    for (size_t i = 0; lead == 0 && i < overview->ranked_by.len; i++) {
+        const struct figure *figure =
+            catalogue_find_figure(count->catalogue, count->station, overview->ranked_by.ids[i]);
+        if (figure != NULL) {
+            struct amount a =
+                count_amount(count, figure, months, IN_GRID(count->grids.all[one]->id));
+            struct amount b =
+                count_amount(count, figure, months, IN_GRID(count->grids.all[other]->id));
+            lead = (a.is_known ? a.n : -1) - (b.is_known ? b.n : -1);
+        }
+    }
+    return lead;
+}
+
+const int *count_ranks(struct count *count, const struct overview *overview, struct months months)
+{
+    int *ranks = arena_array(count->arena, count->grids.n + 1, sizeof *ranks);
+    for (size_t i = 0; i < count->grids.n; i++) {
+        ranks[i] = 1;
+        for (size_t other = 0; other < count->grids.n; other++) {
+            ranks[i] += lead_of(count, overview, months, other, i) > 0;
+        }
+    }
+    return ranks;
+}
+
+/* Those of one day stay as they were read. */
+static int latest_first(const void *one, const void *other)
+{
+    const struct counted *a = *(const struct counted *const *)one,
+                         *b = *(const struct counted *const *)other;
+    if (a->day != b->day) {
+        return b->day - a->day;
+    }
+    return a->is_supplement != b->is_supplement ? a->is_supplement - b->is_supplement
+                                                : (a > b) - (a < b);
+}
+
+struct counted_rows count_rows(struct count *count, const struct figure *figure,
+                               struct months months, struct region region)
+{
+    const struct sum *sum = sum_of(count, figure, months);
+    struct counted_rows rows = {
+        .all = arena_array(count->arena, sum->n + 1, sizeof(const struct counted *))};
+    for (size_t i = 0; i < sum->n; i++) {
+        if (lies_in(sum->rows[i], region)) {
+            rows.all[rows.n++] = sum->rows[i];
+        }
+    }
+    qsort((void *)rows.all, rows.n, sizeof(const struct counted *), latest_first);
+    return rows;
+}

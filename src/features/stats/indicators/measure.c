@@ -1,0 +1,372 @@
+#include "features/stats/indicators/measure.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/pages/page.h"
+#include "core/store/internal.h"
+#include "features/emergency/alarm.h"
+#include "features/matching/offer.h"
+#include "features/roster/card.h"
+
+/* ---- gathering ---- */
+
+void reading_add(struct reading *reading, struct counted row)
+{
+    const struct count *count = reading->count;
+    if (reading->n == reading->room) {
+        reading->room = reading->room > 0 ? 4 * reading->room : 64;
+        struct counted *more = arena_array(count->arena, reading->room, sizeof *more);
+        for (size_t i = 0; i < reading->n; i++) {
+            more[i] = reading->rows[i];
+        }
+        reading->rows = more;
+    }
+    const char **texts[] = {&row.grid, &row.estate, &row.subject,
+                            &row.ref,  &row.words,  &row.household};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        *texts[i] = *texts[i] != NULL ? *texts[i] : "";
+    }
+    size_t grid = count_grid_index(count, row.grid);
+    row.grid = grid < count->grids.n ? count->grids.all[grid]->id : "";
+    reading->rows[reading->n++] = row;
+}
+
+const struct reading *measure_read(struct count *count, enum measure measure, struct months months)
+{
+    months = measure_is_stock(measure) ? (struct months){0} : months;
+    struct reading *reading = count->readings;
+    while (reading != NULL &&
+           (reading->measure != measure || !months_equal(reading->months, months))) {
+        reading = reading->next;
+    }
+    if (reading == NULL) {
+        reading = arena_alloc(count->arena, sizeof *reading);
+        *reading = (struct reading){.count = count,
+                                    .measure = measure,
+                                    .months = months,
+                                    .from = instant_of_day(months.first, 0),
+                                    .until = instant_of_day(months.last + 1, 0),
+                                    .next = count->readings};
+        count->readings = reading;
+        measure_row(measure)->read(reading);
+    }
+    return reading;
+}
+
+/* ---- by one statement ----
+ * Each is given the station; a flow's also its first second and the one behind its last, a stock's
+ * now. It answers with day, amount, grid, subject, ref, words, estate, building and traits. */
+
+#define DAY(at) "(" at " + 28800) / 86400"
+#define WITHIN(at) " AND " at " >= ?2 AND " at " < ?3"
+#define ON_DAYS(day) " AND " day " >= " DAY("?2") " AND " day " < " DAY("?3")
+#define NOWHERE ", '', 0, 0"
+#define KIOSKS " IN(SELECT id FROM kiosk WHERE station = ?1)"
+
+static const char *keep(struct reading *reading, struct query *query, int column)
+{
+    const char *text = query_text(query, column);
+    return text[0] != '\0' ? arena_strdup(reading->count->arena, text) : "";
+}
+
+static void add_rows(struct reading *reading, const char *first,
+                     void (*amend)(const struct count *, struct counted *))
+{
+    const struct count *count = reading->count;
+    const char *sql = measure_row(reading->measure)->sql;
+    struct query *query =
+        measure_is_stock(reading->measure)
+            ? db_query(count->store->db, sql, strstr(sql, "?2") ? "si" : "s", first, count->now)
+            : db_query(count->store->db, sql, "sii", first, reading->from, reading->until);
+    while (query_next(query)) {
+        struct counted row = {.day = (day_number)query_int(query, 0),
+                              .n = query_int(query, 1),
+                              .grid = query_text(query, 2),
+                              .subject = keep(reading, query, 3),
+                              .ref = keep(reading, query, 4),
+                              .words = keep(reading, query, 5),
+                              .estate = keep(reading, query, 6),
+                              .building = (int32_t)query_int(query, 7),
+                              .traits = (unsigned)query_int(query, 8)};
+        if (amend != NULL) {
+            amend(count, &row);
+        }
+        reading_add(reading, row);
+    }
+}
+
+static void read_plain(struct reading *reading)
+{
+    add_rows(reading, reading->count->station, NULL);
+}
+
+/* A figure of one kind must not tell which tickets are of a confidential one, as any may have
+ * been that content has no more. */
+static void read_requests(struct reading *reading)
+{
+    const struct catalogue *catalogue = reading->count->catalogue;
+    read_plain(reading);
+    json_t *hidden = json_object(); /* by kind */
+    for (struct counted *row = reading->rows; row != NULL && row < reading->rows + reading->n;
+         row++) {
+        if (json_object_get(hidden, row->subject) == NULL) {
+            const struct request_kind *kind = catalogue_find_request(catalogue, row->subject);
+            json_object_set_new(hidden, row->subject,
+                                json_boolean(kind == NULL || request_is_discreet(catalogue, kind)));
+        }
+        row->ref = json_is_false(json_object_get(hidden, row->subject)) ? row->ref : "";
+    }
+    json_decref(hidden);
+}
+
+/* A table has several of these, and a year's matters are read once for all. */
+static void read_of_settled(struct reading *reading)
+{
+    const struct reading *all = measure_read(reading->count, MEASURE_SETTLED, reading->months);
+    reading->needs = reading->measure == MEASURE_SETTLED_IN_TIME ? COUNTED_IN_TIME
+                     : reading->measure == MEASURE_RATED         ? COUNTED_RATED
+                                                                 : COUNTED_SATISFIED;
+    reading->rows = all->rows;
+    reading->n = all->n;
+}
+
+#define REQUESTS(at) "SELECT " DAY(at) ", 1, r.grid, r.kind, r.ticket, ''" NOWHERE " FROM request r"
+#define OPEN                                                                                       \
+    REQUESTS("r.filed_at")                                                                         \
+    " WHERE r.kiosk" KIOSKS " AND r.closed_at IS NULL AND r.state <> 'provisional'"
+#define SETTLED                                                                                                \
+    "SELECT " DAY(                                                                                             \
+        "r.closed_at") ", 1, r.grid, r.kind, r.ticket, '', '', 0,"                                             \
+                       " CASE WHEN r.due_at = 0 OR r.closed_at <= r.due_at THEN 2 ELSE 0 END"                  \
+                       " + CASE WHEN r.rating >= 4 THEN 12 WHEN r.rating > 0 THEN 4 ELSE 0 END FROM request r" \
+                       " WHERE r.kiosk" KIOSKS WITHIN(                                                         \
+                           "r.closed_at") " AND r.state IN('done', 'confirmed')"
+static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 4 &&
+                  COUNTED_SATISFIED == 8,
+              "as the statements have them");
+#define FILED                                                                                      \
+    REQUESTS("r.filed_at")                                                                         \
+    " WHERE r.kiosk" KIOSKS WITHIN("r.filed_at") " AND r.state <> 'provisional'"
+#define ORDERED                                                                                                   \
+    REQUESTS("o.ordered_at")                                                                                      \
+    " JOIN need_order o ON o.ticket = r.ticket WHERE (SELECT station FROM kiosk WHERE id = r.kiosk) = ?1" WITHIN( \
+        "o.ordered_at")
+
+#define CARED(result)                                                                                            \
+    "SELECT e.day, 1, e.grid, '', e.person, '', p.estate, p.building, 0 FROM care_file f"                        \
+    " JOIN resident p ON p.id = f.person JOIN care_entry e ON e.person = f.person WHERE f.station = ?1" ON_DAYS( \
+        "e.day") " AND e.result = '" result "' AND e.undone = ''"
+
+/* An event's id begins with that of its activity or occasion. */
+static void place_event(const struct count *count, struct counted *row)
+{
+    if (row->subject[0] == '\0') {
+        row->subject = arena_strndup(count->arena, row->ref, strcspn(row->ref, "."));
+    }
+    const struct series *series = catalogue_find_bookable(count->catalogue, row->subject);
+    if (row->grid[0] == '\0' && series != NULL) {
+        row->grid = series->grid;
+    }
+}
+
+static void read_events(struct reading *reading)
+{
+    add_rows(reading, reading->count->station, place_event);
+}
+
+#define EVENTS(n)                                                                                  \
+    "SELECT day, " n ", grid, programme, event, title, '', 0, is_imported"                         \
+    " FROM recap WHERE station = ?1" ON_DAYS("day") " AND minutes > 0"
+#define HOURS                                                                                                             \
+    "SELECT h.day, sum(h.minutes), coalesce((SELECT grid FROM recap WHERE event = h.event), ''), '', h.event, ''" NOWHERE \
+    " FROM volunteer v JOIN volunteer_hours h ON h.volunteer = v.id WHERE v.station = ?1" ON_DAYS(                        \
+        "h.day") " AND h.minutes > 0 GROUP BY h.event, h.day"
+
+/* Of a programme that content has no more: where it was booked. */
+static bool was_booked_here(const struct count *count, const char *programme)
+{
+    return db_int(
+               count->store->db, 0,
+               "SELECT k.station = ?2 FROM booking b JOIN kiosk k ON k.id = b.kiosk WHERE b.programme = ?1 LIMIT 1",
+               "ss", programme, count->station) != 0;
+}
+
+/* A booking is of its programme's station, at whichever terminal it was made. */
+static void read_bookings(struct reading *reading)
+{
+    const struct count *count = reading->count;
+    char programme[CONTENT_ID_SIZE] = "";
+    for (bool has_more = true; has_more;) {
+        struct query *query = db_query(
+            count->store->db,
+            "SELECT programme FROM booking WHERE programme > ?1 ORDER BY programme LIMIT 1", "s",
+            arena_strdup(count->arena, programme));
+        has_more = query_next(query) && str_copy(programme, sizeof programme, query_text(query, 0));
+        query_end(query);
+        const struct series *series = catalogue_find_bookable(count->catalogue, programme);
+        if (has_more && (series != NULL ? str_equal(series->station, count->station)
+                                        : was_booked_here(count, programme))) {
+            add_rows(reading, programme, place_event);
+        }
+    }
+}
+
+#define BOOKINGS(states)                                                                           \
+    "SELECT " DAY("starts_at") ", sum(seats), '', ?1, '', ''" NOWHERE                              \
+                               " FROM booking WHERE programme = ?1" WITHIN(                        \
+                                   "starts_at") " AND state IN(" states ") GROUP BY starts_at"
+
+#define CHECK_INS                                                                                  \
+    "SELECT " DAY("at") ", count(*), grid, '', '', ''" NOWHERE                                     \
+                        " FROM presence WHERE kiosk" KIOSKS WITHIN("at") " GROUP BY 1, 3"
+#define LOANS                                                                                      \
+    "SELECT " DAY("lent_at") ", count(*), '', item, '', ''" NOWHERE                                \
+                             " FROM loan WHERE station = ?1" WITHIN("lent_at") " GROUP BY 1, 4"
+#define HAND_OUTS                                                                                  \
+    "SELECT " DAY("at") ", sum(n), '', item, '', ''" NOWHERE                                       \
+                        " FROM hand_out WHERE station = ?1" WITHIN("at") " GROUP BY 1, 4"
+#define ALARMS                                                                                     \
+    "SELECT " DAY("raised_at") ", 1, '', kind, id, what_zh" NOWHERE                                \
+                               " FROM alarm WHERE station = ?1" WITHIN(                            \
+                                   "raised_at") " AND result <> '" ALARM_FALSE "'"
+#define IN_TIME " AND coalesce(nullif(arrived_at, 0), nullif(closed_at, 0)) <= due_at"
+#define POSTINGS(at)                                                                                  \
+    "SELECT " DAY(                                                                                    \
+        at) ", 1, coalesce(r.grid, ''), p.wall, p.wall || '/' || p.id, ''" NOWHERE                    \
+            " FROM posting p LEFT JOIN request r ON r.ticket = p.source WHERE p.station = ?1" WITHIN( \
+                at) " AND p.is_removed = 0"
+#define NOT_GIVEN_UP " AND coalesce(r.state, '') NOT IN('refused', 'withdrawn')"
+#define VOLUNTEERS                                                                                 \
+    "SELECT 0, 1, '', '', '', ''" NOWHERE " FROM volunteer WHERE station = ?1 AND op <> 0"
+
+/* ---- of content and cards ---- */
+
+static void read_offers(struct reading *reading)
+{
+    const struct count *count = reading->count;
+    size_t n = 0;
+    const struct offer *all =
+        offer_list_at(count->store, count->catalogue, count->station, count->now, count->arena, &n);
+    for (size_t i = 0; i < n; i++) {
+        if (offer_stands(&all[i], count->now) &&
+            (all[i].sort == OFFER_JOB) == (reading->measure == MEASURE_JOBS)) {
+            reading_add(reading, (struct counted){.n = 1,
+                                                  .subject = all[i].partner,
+                                                  .ref = all[i].id,
+                                                  .words = all[i].what.zh});
+        }
+    }
+}
+
+static void read_partners(struct reading *reading)
+{
+    const struct count *count = reading->count;
+    for (size_t i = 0; i < count->catalogue->partners_len; i++) {
+        const struct partner *partner = &count->catalogue->partners[i];
+        if (catalogue_is_for(partner->station, count->station)) {
+            reading_add(reading,
+                        (struct counted){.n = 1, .subject = partner->id, .ref = partner->id});
+        }
+    }
+}
+
+static void read_services(struct reading *reading)
+{
+    const struct count *count = reading->count;
+    for (size_t i = 0; i < count->catalogue->services_len; i++) {
+        const struct service *service = &count->catalogue->services[i];
+        if (catalogue_is_for(service->station, count->station) &&
+            service->is_special == (reading->measure == MEASURE_SPECIAL_SERVICES)) {
+            reading_add(reading, (struct counted){.n = 1, .subject = service->id});
+        }
+    }
+}
+
+static void read_posts(struct reading *reading)
+{
+    const struct count *count = reading->count;
+    struct roster_people people = roster_people_read(count->store, count->station, count->arena);
+    for (size_t i = 0; i < people.n; i++) {
+        const json_t *notes = people.at[i].notes;
+        const struct estate *estate =
+            catalogue_find_estate(count->catalogue, row_text(notes, "estate"));
+        reading_add(reading, (struct counted){
+                                 .n = 1,
+                                 .grid = estate != NULL ? estate->grid : row_text(notes, "grid"),
+                                 .subject = arena_strdup(count->arena, row_text(notes, "post")),
+                                 .ref = people.at[i].id});
+    }
+    roster_people_fini(&people);
+}
+
+static void read_nothing(struct reading *reading)
+{
+    (void)reading;
+}
+
+/* ---- the measures ---- */
+
+#define OF_PEOPLE(reader, statement)                                                               \
+    {                                                                                              \
+        reader, statement, IN_BUILDINGS, "people/person/", true                                    \
+    }
+#define OF_REQUESTS(statement)                                                                     \
+    {                                                                                              \
+        read_requests, statement, IN_GRIDS, LEDGER_TO_MATTER, false                                \
+    }
+
+const struct measure_row *measure_row(enum measure measure)
+{
+    static const struct measure_row rows[MEASURE_COUNT + 1] = {
+        [MEASURE_RESIDENTS] = OF_PEOPLE(measure_residents, NULL),
+        [MEASURE_IN_NEED] = OF_PEOPLE(measure_of_residents, NULL),
+        [MEASURE_HOUSEHOLDS] = OF_PEOPLE(measure_of_residents, NULL),
+        [MEASURE_LIVING_ALONE] = OF_PEOPLE(measure_of_residents, NULL),
+        [MEASURE_BUILDINGS] = {.read = measure_buildings, .lies = IN_BUILDINGS},
+        [MEASURE_WITHOUT_LIFT] = {.read = measure_buildings, .lies = IN_BUILDINGS},
+        [MEASURE_CARE_FILES] = {measure_care, NULL, IN_BUILDINGS, "care/file/", true},
+        [MEASURE_CARE_LATE] = {measure_care, NULL, IN_BUILDINGS, "care/file/", true},
+        [MEASURE_OPEN] = OF_REQUESTS(OPEN),
+        [MEASURE_OVERDUE] = OF_REQUESTS(OPEN " AND r.due_at <> 0 AND r.due_at < ?2"),
+        [MEASURE_UNANSWERED] = OF_REQUESTS(OPEN " AND r.state = 'filed'"),
+        [MEASURE_OFFERS] = {.read = read_offers, .leads_to = "matching/offer/"},
+        [MEASURE_JOBS] = {.read = read_offers, .leads_to = "matching/offer/"},
+        [MEASURE_PARTNERS] = {.read = read_partners, .leads_to = "matching/partner/"},
+        [MEASURE_SERVICES] = {.read = read_services},
+        [MEASURE_SPECIAL_SERVICES] = {.read = read_services},
+        [MEASURE_POSTS] = {.read = read_posts, .lies = IN_GRIDS, .leads_to = "roster/person/"},
+        [MEASURE_VOLUNTEERS] = {.read = read_plain, .sql = VOLUNTEERS},
+        [MEASURE_FILED] = OF_REQUESTS(FILED),
+        [MEASURE_SETTLED] = OF_REQUESTS(SETTLED),
+        [MEASURE_SETTLED_IN_TIME] = {read_of_settled, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_RATED] = {read_of_settled, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_SATISFIED] = {read_of_settled, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_ORDERED] = OF_REQUESTS(ORDERED),
+        [MEASURE_VISITS] = {read_plain, CARED("seen"), IN_BUILDINGS, "care/file/", true},
+        [MEASURE_CALLS] = {read_plain, CARED("phoned"), IN_BUILDINGS, "care/file/", true},
+        [MEASURE_BOOKED] = {read_bookings, BOOKINGS("'booked', 'checked_in', 'missed'"), IN_GRIDS,
+                            NULL, false},
+        [MEASURE_ARRIVED] = {read_bookings, BOOKINGS("'checked_in'"), IN_GRIDS, NULL, false},
+        [MEASURE_EVENTS] = {read_events, EVENTS("1"), IN_GRIDS, "events/one/", false},
+        [MEASURE_ATTENDANCE] = {read_events, EVENTS("came"), IN_GRIDS, "events/one/", false},
+        [MEASURE_VOLUNTEER_HOURS] = {read_events, HOURS, IN_GRIDS, NULL, false},
+        [MEASURE_CHECK_INS] = {.read = read_plain, .sql = CHECK_INS, .lies = IN_GRIDS},
+        [MEASURE_LOANS] = {.read = read_plain, .sql = LOANS},
+        [MEASURE_HAND_OUTS] = {.read = read_plain, .sql = HAND_OUTS},
+        [MEASURE_ALARMS] = {.read = read_plain, .sql = ALARMS, .leads_to = "alarm/one/"},
+        [MEASURE_ALARMS_IN_TIME] = {.read = read_plain,
+                                    .sql = ALARMS IN_TIME,
+                                    .leads_to = "alarm/one/"},
+        [MEASURE_POSTED] = {read_plain, POSTINGS("p.posted_at"), IN_GRIDS, "walls/", false},
+        [MEASURE_FULFILLED] = {read_plain, POSTINGS("p.ended_at") NOT_GIVEN_UP, IN_GRIDS, "walls/",
+                               false},
+        [MEASURE_ENTERED] = {.read = read_nothing, .lies = IN_GRIDS},
+        [MEASURE_COUNT] = {.read = read_nothing},
+    };
+    return &rows[measure];
+}

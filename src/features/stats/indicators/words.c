@@ -1,0 +1,193 @@
+/* Figures in words (features/stats/indicators/count.h). */
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/matching.h"
+#include "core/content/catalogue/roster.h"
+#include "core/content/catalogue/teams.h"
+#include "core/content/catalogue/wall.h"
+#include "core/i18n/text.h"
+#include "features/stats/indicators/measure.h"
+
+enum { TENTH_MINUTES = 6 };
+
+int64_t minutes_as_shown(int64_t minutes)
+{
+    return (minutes + TENTH_MINUTES / 2) / TENTH_MINUTES * TENTH_MINUTES;
+}
+
+const char *amount_number(const struct figure *figure, struct amount amount, struct arena *arena)
+{
+    int64_t tenths = minutes_as_shown(amount.n) / TENTH_MINUTES; /* of hours */
+    if (!amount.is_known) {
+        return "\u2014";
+    }
+    switch (figure_unit(figure)) {
+    case UNIT_PERMILLE:
+        return arena_printf(arena, "%" PRId64 ".%d%%", amount.n / 10, (int)(amount.n % 10));
+    case UNIT_MINUTES:
+        return arena_printf(arena, "%" PRId64 ".%d", tenths / 10, (int)(tenths % 10));
+    default:
+        return text_number(arena, amount.n);
+    }
+}
+
+const char *figure_unit_words(const struct figure *figure, enum lang lang)
+{
+    switch (figure_unit(figure)) {
+    case UNIT_PERMILLE:
+        return "%";
+    case UNIT_MINUTES:
+        return text_get(lang, MSG_FIGURES_HOURS);
+    default:
+        return text_in(figure->unit, lang);
+    }
+}
+
+const char *amount_words(const struct figure *figure, struct amount amount, enum lang lang,
+                         struct arena *arena)
+{
+    const char *number = amount_number(figure, amount, arena),
+               *unit = figure_unit_words(figure, lang);
+    /* English units are plurals. */
+    bool is_bare = !amount.is_known || figure_unit(figure) == UNIT_PERMILLE || unit[0] == '\0' ||
+                   (lang != LANG_ZH && str_equal(number, "1"));
+    return is_bare ? number : arena_printf(arena, "%s %s", number, unit);
+}
+
+const char *attention_words(enum attention attention, enum lang lang)
+{
+    static const enum msg words[] = {[ATTENTION_BLUE] = MSG_FIGURES_BLUE,
+                                     [ATTENTION_YELLOW] = MSG_FIGURES_YELLOW,
+                                     [ATTENTION_RED] = MSG_FIGURES_RED};
+    return attention != ATTENTION_NONE ? text_get(lang, words[attention]) : "";
+}
+
+const char *figure_rules_words(const struct figure *figure, enum lang lang, struct arena *arena)
+{
+    const char *rules[ATTENTION_COUNT];
+    bool is_share = figure_unit(figure) == UNIT_PERMILLE;
+    size_t n = 0;
+    for (int attention = ATTENTION_RED; attention > ATTENTION_NONE; attention--) {
+        struct threshold rule = figure->thresholds[attention];
+        if (rule.kind != THRESHOLD_NONE) {
+            rules[n++] = text_fmt(
+                arena, lang, rule.kind == THRESHOLD_FROM ? MSG_FIGURES_FROM : MSG_FIGURES_BELOW,
+                attention_words((enum attention)attention, lang),
+                arena_printf(arena, "%d%s", (int)rule.n, is_share ? "%" : ""));
+        }
+    }
+    const char *all = n > 0 ? text_join(arena, lang, rules, n) : NULL;
+    return n == 0 || is_share || measure_is_stock(figure->measure)
+               ? all
+               : text_fmt(arena, lang, MSG_FIGURES_A_MONTH, all);
+}
+
+/* ---- names ---- */
+
+/* Empty where none of these kinds has the id. */
+static struct text name_of(const struct catalogue *catalogue, uint64_t kinds, const char *id)
+{
+#define AMONG(kind, list, name)                                                                    \
+    for (size_t i = 0; kinds & KIND(kind) && i < catalogue->list##_len; i++) {                     \
+        if (str_equal(catalogue->list[i].id, id)) {                                                \
+            return catalogue->list[i].name;                                                        \
+        }                                                                                          \
+    }
+    AMONG(HARDSHIP, hardships, name)
+    AMONG(REQUEST, requests, shown)
+    AMONG(SERIES, series, shown)
+    AMONG(ROOM, rooms, shown)
+    AMONG(OCCASION, occasions, name)
+    AMONG(SERVICE, services, name)
+    AMONG(PARTNER, partners, name)
+    AMONG(CATEGORY, categories, name)
+#undef AMONG
+    const struct lendable *lendable =
+        kinds & KIND(LENDABLE) ? catalogue_find_lendable(catalogue, id) : NULL;
+    const struct supply *supply =
+        kinds & KIND(SUPPLY) ? catalogue_find_supply(catalogue, id) : NULL;
+    const struct wall *wall = kinds & KIND(WALL) ? catalogue_find_wall(catalogue, id) : NULL;
+    const struct page *page = wall != NULL ? catalogue_find_page(catalogue, wall->page) : NULL;
+    if (lendable != NULL || supply != NULL) {
+        return lendable != NULL ? lendable->article.name : supply->article.name;
+    }
+    return page != NULL ? page->name : (struct text){"", ""};
+}
+
+const char *counted_subject_words(const struct count *count, const struct figure *figure,
+                                  const struct counted *row, enum lang lang)
+{
+    const struct roster *roster = figure->measure == MEASURE_POSTS
+                                      ? catalogue_find_roster(count->catalogue, count->station)
+                                      : NULL;
+    const struct roster_term *post =
+        roster != NULL ? roster_find_term(roster->posts, row->subject) : NULL;
+    return text_in(post != NULL
+                       ? post->name
+                       : name_of(count->catalogue, measure_kinds(figure->measure), row->subject),
+                   lang);
+}
+
+/* ---- definitions ---- */
+
+static const char *ages_of(const struct figure *figure, enum lang lang, struct arena *arena)
+{
+    const char *from = text_number(arena, figure->age_from),
+               *to = text_number(arena, figure->age_to);
+    if (figure->age_to == INT32_MAX) {
+        return text_fmt(arena, lang, MSG_FIGURES_AGE_FROM, from);
+    }
+    return figure->age_from == 0 ? text_fmt(arena, lang, MSG_FIGURES_AGE_TO, to)
+                                 : text_fmt(arena, lang, MSG_FIGURES_AGE_SPAN, from, to);
+}
+
+/* NULL: it takes all. */
+static const char *filters_of(const struct catalogue *catalogue, const struct figure *figure,
+                              enum lang lang, struct arena *arena)
+{
+    const char **only = arena_array(arena, figure->of.len + 2, sizeof *only);
+    size_t n = 0;
+    if (figure->has_age) {
+        only[n++] = ages_of(figure, lang, arena);
+    }
+    if (figure->sex[0] != '\0') {
+        only[n++] = text_get(lang, figure->sex[0] == 'f' ? MSG_FIGURES_WOMEN : MSG_FIGURES_MEN);
+    }
+    for (size_t i = 0; i < figure->of.len; i++) {
+        only[n++] =
+            text_in(name_of(catalogue, measure_kinds(figure->measure), figure->of.ids[i]), lang);
+    }
+    return n > 0 ? text_fmt(arena, lang, MSG_FIGURES_ONLY, text_join(arena, lang, only, n)) : NULL;
+}
+
+const char *figure_definition(const struct catalogue *catalogue, const struct figure *figure,
+                              enum lang lang, struct arena *arena)
+{
+    char *word = arena_strdup(arena, measure_word(figure->measure));
+    for (char *dash = word; (dash = strchr(dash, '-')) != NULL;) {
+        *dash = '_';
+    }
+    const struct figure *whole = NULL;
+    for (size_t i = 0; i < catalogue->figures_len; i++) {
+        whole =
+            str_equal(catalogue->figures[i].id, figure->share_of) ? &catalogue->figures[i] : whole;
+    }
+    const char *sentences[] = {
+        text_word(lang, "measure", word),
+        filters_of(catalogue, figure, lang, arena),
+        figure->has_age ? text_get(lang, MSG_FIGURES_AGE_KNOWN) : NULL,
+        whole != NULL ? text_fmt(arena, lang, MSG_FIGURES_SHARE, text_in(whole->name, lang)) : NULL,
+        measure_is_stock(figure->measure) ? text_get(lang, MSG_FIGURES_STOCK) : NULL,
+        text_in(figure->line, lang),
+    };
+    const char *all = "";
+    for (size_t i = 0; i < sizeof sentences / sizeof sentences[0]; i++) {
+        if (sentences[i] != NULL && sentences[i][0] != '\0') {
+            all = arena_printf(arena, "%s%s%s", all, all[0] != '\0' && lang != LANG_ZH ? " " : "",
+                               sentences[i]);
+        }
+    }
+    return all;
+}

@@ -1,0 +1,378 @@
+/* 活动台账: a page for each event. What is not known yet is left to be written in by hand. No name
+ * stands on it: people sign for themselves. Confidential events have no page and no row. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/store/internal.h"
+#include "features/stats/reports/making.h"
+#include "features/teams/recap.h"
+
+enum { COMING_DAYS = 7, SIGNED_ABREAST = 4, SIGN_IN_LINES = 32, SIGN_IN_LINES_MAX = 320 };
+
+/* Texts are never NULL. */
+struct event {
+    const char *id, *programme, *name, *when, *where, *who, *grid_id, *grid, *teams, *words;
+    day_number day;
+    bool is_noted, is_imported, is_confidential;
+    int64_t capacity, booked, came, minutes, volunteers, volunteer_minutes;
+};
+
+/* ---- reading ---- */
+
+struct event_list events_noted(const struct paper_order *order, struct arena *arena)
+{
+#define NOTED " FROM recap WHERE station = ?1 AND day >= ?2 AND day <= ?3 AND minutes > 0"
+    const struct catalogue *catalogue = store_catalogue(order->store);
+    int64_t first = order->months.first, last = order->months.last;
+    int64_t most =
+        db_int(order->store->db, 0, "SELECT count(*)" NOTED, "sii", order->station, first, last);
+    struct event_list list = {.all = arena_array(arena, (size_t)most, sizeof *list.all)};
+    struct query *query =
+        db_query(order->store->db, "SELECT event, day, title" NOTED " ORDER BY day, event LIMIT ?4",
+                 "siii", order->station, first, last, most);
+    while (query_next(query)) {
+        struct recap_subject subject = {0};
+        const char *id = query_text(query, 0), *title = query_text(query, 2);
+        bool is_known = recap_subject_find(catalogue, id, &subject);
+        if (subject.is_confidential) {
+            list.untold++;
+            continue;
+        }
+        const char *name = title[0] != '\0' ? title
+                           : is_known       ? text_in(subject.name, order->lang)
+                                            : text_get(order->lang, MSG_RECAP_UNNAMED);
+        list.all[list.n++] =
+            (struct event_line){arena_strdup(arena, id), arena_strdup(arena, name),
+                                instant_of_day((day_number)query_int(query, 1), 0)};
+    }
+    return list;
+}
+
+static int compare_lines(const void *a, const void *b)
+{
+    const struct event_line *left = a, *right = b;
+    return left->at != right->at ? (left->at > right->at ? 1 : -1) : strcmp(left->id, right->id);
+}
+
+struct event_list events_coming(const struct paper_order *order, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue(order->store);
+    day_number today = day_of_instant(order->now);
+    struct event_list list = {
+        .all = arena_array(arena, catalogue->series_len * (COMING_DAYS + 1), sizeof *list.all)};
+    for (size_t i = 0; i < catalogue->series_len; i++) {
+        const struct series *series = &catalogue->series[i];
+        for (day_number day = today;
+             day <= today + COMING_DAYS && catalogue_is_for(series->station, order->station);
+             day++) {
+            char id[CONTENT_ID_SIZE];
+            struct session_plan plan;
+            struct recap_subject subject;
+            session_id_make(series->id, day, -1, id);
+            if (catalogue_find_session(catalogue, id, &plan) && !plan.is_withdrawn &&
+                recap_subject_find(catalogue, id, &subject) && !subject.is_confidential) {
+                list.all[list.n++] = (struct event_line){
+                    arena_strdup(arena, id),
+                    arena_strdup(arena, text_in(series->name, order->lang)), plan.starts_at};
+            }
+        }
+    }
+    qsort(list.all, list.n, sizeof *list.all, compare_lines);
+    return list;
+}
+
+static const char *team_names(struct making *making, const char *ids)
+{
+    const char *names[RECAP_TEAMS_MAX];
+    size_t n = 0;
+    for (const char *at = ids; *at != '\0' && n < RECAP_TEAMS_MAX; at += strspn(at, " ")) {
+        size_t len = strcspn(at, " ");
+        const struct team *team =
+            catalogue_find_team(making->catalogue, arena_strndup(making->arena, at, len));
+        if (team != NULL) {
+            names[n++] = making_copy(making, team->name);
+        }
+        at += len;
+    }
+    return n > 0 ? text_join(making->arena, making->lang, names, n) : "";
+}
+
+static void read_recap(struct making *making, const struct recap_subject *subject,
+                       struct event *event)
+{
+    struct arena *arena = making->arena;
+    struct query *query = db_query(
+        making->order->store->db,
+        "SELECT programme, day, came, minutes, words, teams, title, grid, is_imported FROM recap"
+        " WHERE event = ?1 AND station = ?2 AND minutes > 0",
+        "ss", event->id, making->order->station);
+    while (query_next(query)) {
+        const char *title = query_text(query, 6), *grid = query_text(query, 7);
+        event->is_noted = true;
+        event->programme = arena_strdup(arena, query_text(query, 0));
+        event->day = (day_number)query_int(query, 1);
+        event->came = query_int(query, 2);
+        event->minutes = query_int(query, 3);
+        event->words =
+            arena_strdup(arena, recap_words(subject, query_text(query, 4), making->lang));
+        event->teams = team_names(making, query_text(query, 5));
+        event->name = title[0] != '\0' ? arena_strdup(arena, title) : event->name;
+        event->grid_id = grid[0] != '\0' ? arena_strdup(arena, grid) : event->grid_id;
+        event->is_imported = query_int(query, 8) != 0;
+    }
+}
+
+static void read_numbers(struct making *making, struct event *event)
+{
+    struct db *db = making->order->store->db;
+    event->booked = db_int(db, 0,
+                           "SELECT coalesce(sum(seats), 0) FROM booking WHERE session = ?1"
+                           " AND state IN('booked', 'checked_in', 'missed')",
+                           "s", event->id);
+    struct query *query = db_query(db,
+                                   "SELECT count(*), coalesce(sum(minutes), 0) FROM volunteer_hours"
+                                   " WHERE event = ?1 AND minutes > 0",
+                                   "s", event->id);
+    while (query_next(query)) {
+        event->volunteers = query_int(query, 0);
+        event->volunteer_minutes = query_int(query, 1);
+    }
+}
+
+/* False: it was not noted, and is no session that takes place at this station. */
+static bool read_event(struct making *making, const char *id, struct event *event)
+{
+    struct recap_subject subject = {0};
+    struct session_plan plan = {0};
+    bool is_known = recap_subject_find(making->catalogue, id, &subject);
+    const struct series *series = subject.series;
+    bool is_planned = series != NULL && catalogue_find_session(making->catalogue, id, &plan) &&
+                      !plan.is_withdrawn &&
+                      catalogue_is_for(series->station, making->order->station);
+    *event = (struct event){
+        .id = arena_strdup(making->arena, id),
+        .programme = "",
+        .name = is_known ? making_copy(making, subject.name) : MT(making, MSG_RECAP_UNNAMED),
+        .where = series != NULL ? making_copy(making, series->facts.where) : "",
+        .who = series != NULL ? making_copy(making, series->facts.who) : "",
+        .grid_id = series != NULL ? arena_strdup(making->arena, series->grid) : "",
+        .teams = "",
+        .words = "",
+        .day = day_of_instant(plan.starts_at),
+        .is_confidential = subject.is_confidential,
+        .capacity = series != NULL ? series->bookable.capacity : 0};
+    read_recap(making, &subject, event);
+    event->programme = is_known ? event->programme : ""; /* it may have been confidential */
+    read_numbers(making, event);
+    event->grid = making_grid_name(making, event->grid_id);
+    event->when = text_date_year(making->arena, making->lang, instant_of_day(event->day, 0));
+    if (is_planned && !event->is_imported) {
+        event->when = arena_printf(making->arena, "%s %s", event->when,
+                                   text_span(making->arena, plan.starts_at, plan.ends_at));
+    }
+    return event->is_noted || is_planned;
+}
+
+/* ---- pages ---- */
+
+static struct paper_cell hours_cell(struct making *making, int64_t minutes)
+{
+    static const struct figure hours = {.measure = MEASURE_VOLUNTEER_HOURS, .share_of = ""};
+    return making_amount(making, &hours, (struct amount){.is_known = true, .n = minutes});
+}
+
+/* An import assumes a length where its table has none, and a paper states no guess. */
+static struct paper_cell minutes_cell(struct making *making, const struct event *event)
+{
+    return event->is_noted && !event->is_imported ? making_number(making, event->minutes)
+                                                  : (struct paper_cell){0};
+}
+
+static void put_facts(struct making *making, const struct event *event)
+{
+    enum { COLUMNS = 4 };
+    const struct paper_cell none = {0};
+    struct paper_cell came = making_number(making, event->came);
+    came.is_supplemented = event->is_imported;
+    bool has_volunteers = event->volunteers > 0;
+    const struct {
+        struct paper_cell value;
+        enum msg label;
+        bool is_wide;
+    } facts[] = {
+        {{.text = event->name}, MSG_PAPER_EVENT_NAME, true},
+        {{.text = event->when}, MSG_PAPER_EVENT_WHEN, false},
+        {{.text = event->where}, MSG_PAPER_EVENT_WHERE, false},
+        {{.text = event->who}, MSG_PAPER_EVENT_WHO, false},
+        {{.text = event->teams}, MSG_PAPER_EVENT_TEAMS, false},
+        {{.text = event->grid}, MSG_PAPER_GRID, false},
+        {minutes_cell(making, event), MSG_PAPER_EVENT_MINUTES, false},
+        {event->capacity > 0 && !event->is_imported ? making_number(making, event->booked) : none,
+         MSG_PAPER_EVENT_BOOKED, false},
+        {event->is_noted ? came : none, MSG_PAPER_EVENT_CAME, false},
+        {has_volunteers ? making_number(making, event->volunteers) : none,
+         MSG_PAPER_EVENT_VOLUNTEERS, false},
+        {has_volunteers ? hours_cell(making, event->volunteer_minutes) : none,
+         MSG_PAPER_EVENT_HOURS, false},
+        {{.text = event->words}, MSG_PAPER_EVENT_WORDS, true},
+    };
+    struct paper_table *table = making_table(making, COLUMNS);
+    struct paper_cell *cells = NULL;
+    for (size_t i = 0; i < COLUMNS; i++) {
+        table->columns[i] = (struct paper_column){i % 2 == 0 ? 8.6 : 16, true};
+    }
+    for (size_t i = 0, at = 0; i < sizeof facts / sizeof facts[0]; i++) {
+        cells = at == 0 ? making_row(making, table) : cells;
+        cells[at] = making_label(MT(making, facts[i].label));
+        cells[at + 1] = facts[i].value;
+        making_join(&cells[at + 1], facts[i].is_wide ? COLUMNS - 1 : 1);
+        at = facts[i].is_wide ? 0 : (at + 2) % COLUMNS;
+    }
+    table->last->lines = 4;
+}
+
+static void put_sign_in(struct making *making, int64_t first, int64_t last)
+{
+    struct paper_head pairs[2 * SIGNED_ABREAST];
+    for (size_t i = 0; i < SIGNED_ABREAST; i++) {
+        pairs[2 * i] = (struct paper_head){MSG_PAPER_CODE, {.em = EM_CODE}};
+        pairs[2 * i + 1] = (struct paper_head){MSG_PAPER_SIGNATURE, {.em = EM_NAME - EM_CODE}};
+    }
+    making_heading(making, MT(making, MSG_PAPER_SIGN_IN), NULL);
+    struct paper_table *table = making_table(making, 0);
+    making_heads(making, table, pairs, sizeof pairs / sizeof pairs[0]);
+    for (int64_t n = first; n <= last;) {
+        struct paper_cell *cells = making_row(making, table);
+        table->last->lines = 2;
+        for (size_t i = 0; i < SIGNED_ABREAST; i++) {
+            cells[2 * i] = making_number(making, n++);
+        }
+    }
+}
+
+static struct paper_sheet *begin_sheet(struct making *making, const struct event *event)
+{
+    struct paper_sheet *sheet = making_sheet(making, MT(making, MSG_PAPER_EVENTS));
+    sheet->name =
+        arena_printf(making->arena, "%s %s", making_date(making, event->day), event->name);
+    sheet->left = MF(making, MSG_PAPER_STATION, making->document->author);
+    return sheet;
+}
+
+static void put_page(struct making *making, const struct event *event)
+{
+    const char *photo = MT(making, MSG_PAPER_PHOTO);
+    const char *signs[] = {MF(making, MSG_PAPER_SIGN, MT(making, MSG_PAPER_SIGN_RECORDER)),
+                           MF(making, MSG_PAPER_SIGN, MT(making, MSG_PAPER_SIGN_HEAD)),
+                           MF(making, MSG_PAPER_SIGN, MT(making, MSG_PAPER_DATE))};
+    begin_sheet(making, event);
+    put_facts(making, event);
+    if (event->is_imported) {
+        making_note(making, MT(making, MSG_PAPER_EVENT_IMPORTED));
+    }
+    put_sign_in(making, 1, SIGN_IN_LINES);
+    making_heading(making, MT(making, MSG_PAPER_PHOTOS), NULL);
+    making_words(making, BLOCK_BOXES, (const char *const[]){photo, photo}, 2);
+    making_words(making, BLOCK_SIGNS, signs, sizeof signs / sizeof signs[0]);
+}
+
+enum status event_make(struct making *making)
+{
+    struct event event;
+    if (!read_event(making, making->order->id, &event) || event.is_confidential) {
+        return ERR_NOT_FOUND;
+    }
+    put_page(making, &event);
+    making_title(making, MT(making, MSG_PAPER_EVENTS), making->document->last->name);
+    /* There is a line for each who came, or, before that is known, for each place. */
+    int64_t places = event.booked > event.capacity ? event.booked : event.capacity;
+    places = event.is_noted ? event.came : places;
+    if (places > SIGN_IN_LINES) {
+        struct paper_sheet *sheet = begin_sheet(making, &event);
+        sheet->right = sheet->name;
+        sheet->title = MF(making, MSG_PAPER_CONTINUED, sheet->title);
+        put_sign_in(making, SIGN_IN_LINES + 1,
+                    places < SIGN_IN_LINES_MAX ? places : SIGN_IN_LINES_MAX);
+    }
+    return OK;
+}
+
+/* ---- all of some months ---- */
+
+static const struct paper_head heads[] = {
+    {MSG_PAPER_CODE, {EM_CODE, false}},
+    {MSG_PAPER_DATE, {6.5, false}},
+    {MSG_PAPER_EVENT_NAME, {2 * EM_NAME, true}},
+    {MSG_PAPER_GRID, {7, true}},
+    {MSG_PAPER_EVENT_CAME, {EM_NUMBER, false}},
+    {MSG_PAPER_EVENT_HOURS, {EM_NUMBER, false}},
+    {MSG_PAPER_EVENT_VOLUNTEERS, {EM_NUMBER, false}},
+    {MSG_PAPER_EVENT_BOOKED, {EM_NUMBER, false}},
+    {MSG_PAPER_EVENT_MINUTES, {EM_NUMBER, false}},
+    {MSG_PAPER_SUPPLEMENT, {EM_NUMBER, false}},
+    {MSG_PAPER_EVENT_WHERE, {EM_NAME, true}},
+    {MSG_PAPER_EVENT_TEAMS, {EM_NAME, true}},
+    {MSG_PAPER_EVENT_WORDS, {2 * EM_NAME, true}},
+    {MSG_PAPER_SUBJECT_ID, {EM_NAME, true}},
+    {MSG_PAPER_GRID_ID, {EM_NUMBER, true}},
+};
+/* A PDF's list has only the first of them: the rest stands on its pages. */
+enum { HEADS_ALL = sizeof heads / sizeof heads[0], HEADS_PRINTED = 6 };
+
+static void put_row(struct making *making, struct paper_table *table, const struct event *event)
+{
+    struct paper_cell came = making_number(making, event->came);
+    came.is_supplemented = event->is_imported;
+    making->has_supplement = making->has_supplement || event->is_imported;
+    /* What an office's table did not say is not 0. */
+    const struct paper_cell none = {0};
+    bool has_volunteers = !event->is_imported || event->volunteers > 0;
+    const struct paper_cell cells[HEADS_ALL] = {
+        making_number(making, (int64_t)table->rows_len),
+        {.text = making_date(making, event->day)},
+        {.text = event->name},
+        {.text = event->grid},
+        came,
+        has_volunteers ? hours_cell(making, event->volunteer_minutes) : none,
+        has_volunteers ? making_number(making, event->volunteers) : none,
+        event->is_imported ? none : making_number(making, event->booked),
+        minutes_cell(making, event),
+        {.text = event->is_imported ? MT(making, MSG_PAPER_YES) : NULL},
+        {.text = event->where},
+        {.text = event->teams},
+        {.text = event->words},
+        {.text = event->programme},
+        {.text = event->grid_id}};
+    memcpy(making_row(making, table), cells, table->columns_len * sizeof cells[0]);
+}
+
+enum status events_make(struct making *making)
+{
+    struct event_list list = events_noted(making->order, making->arena);
+    bool has_pages = making->order->format == FORMAT_PDF;
+    if (has_pages && list.n > PAPER_EVENTS_MAX) {
+        return ERR_LIMIT;
+    }
+    struct event *events = arena_array(making->arena, list.n, sizeof *events);
+    making_sheet_of_months(making, MT(making, MSG_PAPER_EVENTS))->name =
+        MT(making, MSG_PAPER_EVENTS_LIST);
+    struct paper_table *table = making_table(making, 0);
+    making_heads(making, table, heads, has_pages ? HEADS_PRINTED : HEADS_ALL);
+    for (size_t i = 0; i < list.n; i++) {
+        read_event(making, list.all[i].id, &events[i]);
+        put_row(making, table, &events[i]);
+    }
+    making->document->list = *table;
+    making_legend(making);
+    if (list.untold > 0) {
+        making_note(making, MF(making, MSG_PAPER_EVENTS_UNTOLD, MN(making, (int64_t)list.untold)));
+    } else if (list.n == 0) {
+        making_note(making, MT(making, MSG_PAPER_EVENTS_NONE));
+    }
+    for (size_t i = 0; has_pages && i < list.n; i++) {
+        put_page(making, &events[i]);
+        making->document->last->right =
+            arena_printf(making->arena, "%s %zu", MT(making, MSG_PAPER_CODE), i + 1);
+    }
+    return OK;
+}

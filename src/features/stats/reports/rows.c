@@ -1,0 +1,115 @@
+/* 明细: the rows behind a figure, with names beside their ids. A file is passed on, so a row has no
+ * place finer than a grid, and one that is confidential only its day and amount. */
+#include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/teams.h"
+#include "core/domain/number.h"
+#include "features/stats/reports/making.h"
+
+/* What the rows of a measure are of. */
+enum rows_of { OF_PEOPLE, OF_REQUESTS, OF_BOOKINGS, OF_EVENTS, OF_THINGS };
+
+static enum rows_of rows_of(enum measure measure)
+{
+    static const enum rows_of all[MEASURE_COUNT + 1] = {
+        [MEASURE_OPEN] = OF_REQUESTS,       [MEASURE_OVERDUE] = OF_REQUESTS,
+        [MEASURE_UNANSWERED] = OF_REQUESTS, [MEASURE_FILED] = OF_REQUESTS,
+        [MEASURE_SETTLED] = OF_REQUESTS,    [MEASURE_SETTLED_IN_TIME] = OF_REQUESTS,
+        [MEASURE_RATED] = OF_REQUESTS,      [MEASURE_SATISFIED] = OF_REQUESTS,
+        [MEASURE_ORDERED] = OF_REQUESTS,    [MEASURE_BOOKED] = OF_BOOKINGS,
+        [MEASURE_ARRIVED] = OF_BOOKINGS,    [MEASURE_EVENTS] = OF_EVENTS,
+        [MEASURE_ATTENDANCE] = OF_EVENTS,   [MEASURE_VOLUNTEER_HOURS] = OF_EVENTS,
+        [MEASURE_CHECK_INS] = OF_THINGS,    [MEASURE_LOANS] = OF_THINGS,
+        [MEASURE_HAND_OUTS] = OF_THINGS,    [MEASURE_POSTED] = OF_THINGS,
+        [MEASURE_FULFILLED] = OF_THINGS,    [MEASURE_SERVICES] = OF_THINGS,
+        [MEASURE_ENTERED] = OF_THINGS,      [MEASURE_SPECIAL_SERVICES] = OF_THINGS};
+    return all[measure];
+}
+
+bool paper_has_rows(const struct paper_order *order, const struct figure *figure)
+{
+    return rows_of(figure->measure) != OF_PEOPLE &&
+           !(measure_is_stock(figure->measure) && order->months.last < day_of_instant(order->now));
+}
+
+static bool is_confidential(const struct catalogue *catalogue, enum rows_of of, const char *subject)
+{
+    if (of == OF_REQUESTS) {
+        const struct request_kind *kind = catalogue_find_request(catalogue, subject);
+        return kind != NULL ? request_is_discreet(catalogue, kind) : subject[0] != '\0';
+    }
+    const struct series *series = catalogue_find_bookable(catalogue, subject);
+    const struct occasion *occasion = series != NULL ? catalogue_occasion_of(catalogue, subject)
+                                                     : catalogue_find_occasion(catalogue, subject);
+    return of != OF_THINGS && ((series != NULL && series->is_confidential) ||
+                               (occasion != NULL && occasion->is_confidential));
+}
+
+static const struct paper_head heads[] = {
+    {MSG_PAPER_DATE, {6.5, false}},          {MSG_PAPER_NUMBER, {8, false}},
+    {MSG_PAPER_SUBJECT_ID, {8, true}},       {MSG_PAPER_SUBJECT, {EM_NAME, true}},
+    {MSG_PAPER_GRID_ID, {EM_NUMBER, true}},  {MSG_PAPER_GRID, {7, true}},
+    {MSG_PAPER_VALUE, {EM_NUMBER, false}},   {MSG_PAPER_SUPPLEMENT, {EM_NUMBER, false}},
+    {MSG_PAPER_REMARK, {EM_NAME + 5, true}},
+};
+enum { DAY, NUMBER, SUBJECT_ID, SUBJECT, GRID_ID, GRID, VALUE, SUPPLEMENT, REMARK, COLUMNS };
+
+static void put_row(struct making *making, const struct figure *counted, const struct counted *row,
+                    struct paper_cell *cells)
+{
+    enum rows_of of = rows_of(counted->measure);
+    char ticket[TICKET_SIZE], shown[NUMBER_SHOWN_SIZE];
+    cells[DAY].text = row->day != 0 ? making_date(making, row->day) : NULL;
+    cells[VALUE] = making_amount(making, counted, (struct amount){.is_known = true, .n = row->n});
+    /* Tenths of hours would not add up to the figure. */
+    if (figure_unit(counted) == UNIT_MINUTES && row->n != minutes_as_shown(row->n)) {
+        cells[VALUE].text =
+            arena_printf(making->arena, "%.*f", row->n % 3 == 0 ? 2 : 4, (double)row->n / 60);
+    }
+    cells[SUPPLEMENT].text = counted_is_by_hand(row) ? MT(making, MSG_PAPER_YES) : NULL;
+    if (is_confidential(making->catalogue, of, row->subject)) {
+        cells[SUBJECT].text = MT(making, MSG_PAPER_UNTOLD);
+        return;
+    }
+    if ((of == OF_REQUESTS || of == OF_BOOKINGS) && number_parse(row->ref, ticket)) {
+        number_show(ticket, shown);
+        cells[NUMBER].text = arena_strdup(making->arena, shown);
+    }
+    cells[SUBJECT].text = arena_strdup(
+        making->arena, counted_subject_words(making->count, counted, row, making->lang));
+    /* What content has no more may have been confidential, and its id would tell. */
+    if (of == OF_THINGS || cells[SUBJECT].text[0] != '\0') {
+        cells[SUBJECT_ID].text = arena_strdup(making->arena, row->subject);
+    }
+    cells[GRID_ID].text = arena_strdup(making->arena, row->grid);
+    cells[GRID].text = making_grid_name(making, row->grid);
+    if (row->is_supplement || of == OF_EVENTS) {
+        cells[REMARK].text = arena_strdup(making->arena, row->words);
+    }
+}
+
+enum status rows_make(struct making *making)
+{
+    const struct paper_order *order = making->order;
+    const struct figure *figure =
+        catalogue_find_figure(making->catalogue, order->station, order->id);
+    if (figure == NULL || !paper_has_rows(order, figure)) {
+        return ERR_NOT_FOUND;
+    }
+    struct counted_rows rows = count_rows(making->count, figure, order->months, WHOLE_STATION);
+    if (rows.n > PAPER_ROWS_MAX) {
+        return ERR_LIMIT;
+    }
+    struct figure counted = *figure; /* of a share, the rows are what is divided */
+    counted.share_of = "";
+    making_sheet_of_months(making,
+                           MF(making, MSG_PAPER_ROWS_OF, text_in(figure->name, making->lang)))
+        ->line = arena_strdup(
+        making->arena, figure_definition(making->catalogue, figure, making->lang, making->arena));
+    struct paper_table *table = making_table(making, 0);
+    making_heads(making, table, heads, COLUMNS);
+    for (size_t i = rows.n; i-- > 0;) {
+        put_row(making, &counted, rows.all[i], making_row(making, table));
+    }
+    making->document->list = *table;
+    return OK;
+}

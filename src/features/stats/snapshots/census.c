@@ -1,0 +1,276 @@
+#include "features/stats/snapshots/census.h"
+
+#include <stdlib.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "core/store/replica.h"
+#include "features/stats/indicators/count.h"
+#include "features/stats/snapshots/portrait.h"
+
+#define LOG_MODULE "census"
+#include "base/log.h"
+
+enum { REST_S = 2, RETRY_S = 10 * MINUTE_S };
+/* In table meta: before this there is nothing to count. 0: nobody has looked yet. */
+#define META_NEXT "census_at"
+
+/* One station being looked at. */
+struct turn {
+    struct store *store;
+    const struct hub_keys *keys;
+    const struct catalogue *catalogue;
+    const char *station;
+    instant now;
+    day_number today;
+    struct months month;
+    struct arena *arena;
+    struct note {
+        day_number since, too_early, portrayed;
+        int64_t entered;
+        const char *terms;
+    } note; /* its row of census_note */
+};
+
+enum outcome { OUTCOME_NOTHING, OUTCOME_COUNTED, OUTCOME_FAILED };
+
+static instant next_month_at(instant now)
+{
+    return instant_of_day(months_around(day_of_instant(now), A_MONTH).last + 1, 0);
+}
+
+void census_hear(struct application *a)
+{
+    if (a->kind != OP_PUBLISH && a->kind != OP_RESIDENT) {
+        return;
+    }
+    instant now = a->store->env->wall(a->store->env->ctx);
+    instant at = store_meta_int(a->store, META_NEXT, 0), quiet_at = now + CENSUS_QUIET_S;
+    if (a->kind == OP_PUBLISH && at != 0) {
+        store_meta_int_set(a->store, META_NEXT, 0);
+    } else if (at > now && at != quiet_at && quiet_at < next_month_at(now)) {
+        store_meta_int_set(a->store, META_NEXT, quiet_at);
+    }
+}
+
+/* ---- notes ---- */
+
+static struct note read_note(const struct turn *turn)
+{
+    struct note note = {.since = INT32_MAX, .terms = ""};
+    struct query *query = db_query(
+        turn->store->db,
+        "SELECT since, too_early, portrayed, entered, terms FROM census_note WHERE station = ?1",
+        "s", turn->station);
+    if (query_next(query)) {
+        note = (struct note){(day_number)query_int(query, 0), (day_number)query_int(query, 1),
+                             (day_number)query_int(query, 2), query_int(query, 3),
+                             arena_strdup(turn->arena, query_text(query, 4))};
+        query_end(query);
+    }
+    return note;
+}
+
+static void write_note(const struct turn *turn)
+{
+    const struct note *note = &turn->note;
+    db_run(turn->store->db,
+           "INSERT INTO census_note(station, since, too_early, portrayed, entered, terms)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT(station) DO UPDATE SET since = ?2,"
+           " too_early = ?3, portrayed = ?4, entered = ?5, terms = ?6",
+           "siiiis", turn->station, (int64_t)note->since, (int64_t)note->too_early,
+           (int64_t)note->portrayed, note->entered, note->terms);
+}
+
+static bool is_kept(const struct turn *turn, day_number day)
+{
+    return db_int(turn->store->db, 0,
+                  "SELECT 1 FROM census WHERE station = ?1 AND day = ?2 LIMIT 1", "si",
+                  turn->station, (int64_t)day) != 0;
+}
+
+/* Takes over `body`. */
+static enum outcome submit(const struct turn *turn, json_t *body)
+{
+    struct apply_context context = {.arrived_at = turn->now, .by_staff = true};
+    struct verdict verdict;
+    char *text = json_dumps(body, JSON_COMPACT);
+    enum status status = store_submit(turn->store, OP_CENSUS, text, NULL, &context, NULL, &verdict);
+    free(text);
+    json_decref(body);
+    return status == OK && verdict.code == VERDICT_ACCEPTED ? OUTCOME_COUNTED : OUTCOME_FAILED;
+}
+
+/* ---- the month's end ---- */
+
+/* NULL: it is not known. Noughts are left out but for one figure's, which tell what grids there
+ * were. */
+static json_t *count_figure(const struct turn *turn, struct count *count, struct figure figure,
+                            struct months month, bool *has_noughts)
+{
+    figure.share_of = "";
+    struct amount whole = count_amount(count, &figure, month, WHOLE_STATION);
+    json_t *amounts = whole.is_known ? json_pack("{s:I}", "", (json_int_t)whole.n) : NULL;
+    for (size_t i = 0; amounts != NULL && i < turn->catalogue->grids_len; i++) {
+        const struct grid *grid = &turn->catalogue->grids[i];
+        if (catalogue_is_for(grid->station, turn->station)) {
+            struct amount part = count_amount(count, &figure, month, IN_GRID(grid->id));
+            if (part.is_known && (part.n != 0 || !*has_noughts)) {
+                json_object_set_new(amounts, grid->id, json_integer(part.n));
+            }
+        }
+    }
+    *has_noughts = *has_noughts || (amounts != NULL && figure_knows_grids(&figure));
+    return amounts;
+}
+
+/* As of the month's last second, so that ages and due times are those of that day. */
+static enum outcome take_census(struct turn *turn)
+{
+    struct months month = months_move(turn->month, -1);
+    if (turn->today - month.last > CENSUS_LATE_DAYS || turn->note.since > month.last ||
+        (is_kept(turn, month.last) && turn->note.too_early != month.last)) {
+        return OUTCOME_NOTHING;
+    }
+    struct count *count = count_begin(turn->store, turn->keys, turn->station,
+                                      instant_of_day(month.last, DAY_S - 1), turn->arena);
+    json_t *figures = json_object();
+    bool has_noughts = false;
+    for (size_t i = 0; i < turn->catalogue->figures_len; i++) {
+        const struct figure *figure = &turn->catalogue->figures[i];
+        bool is_wanted =
+            measure_is_stock(figure->measure) && catalogue_is_for(figure->station, turn->station);
+        json_t *amounts =
+            is_wanted ? count_figure(turn, count, *figure, month, &has_noughts) : NULL;
+        if (amounts != NULL) {
+            json_object_set_new(figures, figure->id, amounts);
+        }
+    }
+    if (json_object_size(figures) == 0) {
+        json_decref(figures);
+        return OUTCOME_NOTHING;
+    }
+    turn->note.too_early = 0;
+    write_note(turn);
+    return submit(turn, json_pack("{s:s,s:i,s:o}", "station", turn->station, "day", month.last,
+                                  "figures", figures));
+}
+
+/* ---- the portrait ---- */
+
+static enum outcome renew_portrait(struct turn *turn)
+{
+    struct note *note = &turn->note;
+    const char *terms = portrait_terms(turn->catalogue, turn->station, turn->arena);
+    int64_t entered =
+        db_int(turn->store->db, 0, "SELECT max(number) FROM resident WHERE station = ?1", "s",
+               turn->station);
+    bool is_old = note->portrayed < turn->month.first || note->portrayed > turn->today ||
+                  entered - note->entered >= CENSUS_NEWCOMERS;
+    if (str_equal(terms, note->terms) && (!is_old || terms[0] == '\0')) {
+        return OUTCOME_NOTHING;
+    }
+    *note = (struct note){note->since, note->too_early, turn->today, entered, terms};
+    write_note(turn);
+    struct count *count =
+        count_begin(turn->store, turn->keys, turn->station, turn->now, turn->arena);
+    json_t *board = portrait_make(turn->store, count, turn->station, turn->today, turn->arena);
+    if (board == NULL) {
+        return entered > 0 ? OUTCOME_COUNTED : OUTCOME_NOTHING; /* which needs no rest */
+    }
+    return submit(turn, json_pack("{s:s,s:o}", "station", turn->station, "portrait", board));
+}
+
+/* ---- all stations ---- */
+
+static enum outcome look_at_station(struct turn *turn)
+{
+    struct note *note = &turn->note;
+    *note = read_note(turn);
+    /* This month is the last that was kept: the clock has come back. */
+    bool is_too_early = note->too_early != turn->month.last && is_kept(turn, turn->month.last) &&
+                        !is_kept(turn, months_move(turn->month, 1).last);
+    if (is_too_early || note->since > turn->today) {
+        note->too_early = is_too_early ? turn->month.last : note->too_early;
+        note->since = note->since < turn->today ? note->since : turn->today;
+        write_note(turn);
+    }
+    enum outcome outcome = take_census(turn);
+    return outcome == OUTCOME_NOTHING ? renew_portrait(turn) : outcome;
+}
+
+/* Until one was counted. */
+static enum outcome look_at_stations(struct store *store, const struct hub_keys *keys, instant now)
+{
+    if (store_begin(store) != OK) {
+        return OUTCOME_FAILED;
+    }
+    int64_t failures = store_failures(store);
+    struct arena arena = {0};
+    struct turn turn = {.store = store,
+                        .keys = keys,
+                        .catalogue = store_catalogue(store),
+                        .now = now,
+                        .today = day_of_instant(now),
+                        .month = months_around(day_of_instant(now), A_MONTH),
+                        .arena = &arena};
+    enum outcome outcome = OUTCOME_NOTHING;
+    for (size_t i = 0; outcome == OUTCOME_NOTHING && i < turn.catalogue->stations_len; i++) {
+        turn.station = arena_strdup(&arena, turn.catalogue->stations[i].id);
+        outcome = look_at_station(&turn);
+    }
+    if (outcome == OUTCOME_NOTHING) {
+        store_meta_int_set(store, META_NEXT, next_month_at(now));
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    if (outcome == OUTCOME_FAILED || store_failures(store) != failures) {
+        store_rollback(store);
+        return OUTCOME_FAILED;
+    }
+    return store_commit(store) == OK ? outcome : OUTCOME_FAILED;
+}
+
+/* When to look next; 0: only after something else has happened. A time that is too far ahead was
+ * set by a clock that has come back. */
+static instant wanted_at(struct store *store, const struct census_pace *pace, instant now)
+{
+    if (pace->rests_until > now && pace->rests_until <= now + RETRY_S) {
+        return pace->rests_until;
+    }
+    instant at = store_meta_int(store, META_NEXT, 0);
+    if (at > now && at <= next_month_at(now)) {
+        return at;
+    }
+    /* A leap that is not proved yet (core/store/due.c) has the store ask for a call when it is. */
+    if (now < EARLIEST_CLOCK || store_meta_int(store, "leapt", 0) != 0) {
+        return 0;
+    }
+    bool has_figures = store_catalogue(store)->figures_len > 0 ||
+                       db_int(store->db, 0, "SELECT 1 FROM census_note LIMIT 1", "") != 0;
+    return has_figures ? now : 0;
+}
+
+void census_run(struct store *store, const struct hub_keys *keys, struct census_pace *pace,
+                instant now, instant *next_at)
+{
+    instant at = wanted_at(store, pace, now);
+    if (at == now) {
+        enum outcome outcome = look_at_stations(store, keys, now);
+        if (outcome == OUTCOME_FAILED) {
+            LOG_ERR("figures could not be counted and kept; that is tried again in %d minutes",
+                    RETRY_S / MINUTE_S);
+        }
+        if (outcome == OUTCOME_NOTHING) {
+            at = next_month_at(now);
+        } else {
+            at = store->env->wall(store->env->ctx) + (outcome == OUTCOME_FAILED ? RETRY_S : REST_S);
+            pace->rests_until = at;
+        }
+    }
+    if (at != 0 && (*next_at == 0 || at < *next_at)) {
+        *next_at = at;
+    }
+}

@@ -1,0 +1,56 @@
+/* The pages, by the first word of their paths. Each fills maker->page, or answers false where what
+ * it is about is not there; `up` is set even then, and that page is shown instead. Private to
+ * studio/. */
+#ifndef FEATURES_STUDIO_PAGES_H
+#define FEATURES_STUDIO_PAGES_H
+
+#include "features/studio/maker.h"
+
+#define STUDIO_PAGE_LIST(X)                                                                        \
+    X(tiles)   /* tiles.c: a menu, with one of its tiles chosen */                                 \
+    X(preview) /* … as visitors see it */                                                        \
+    X(add)     /* … what a new tile is for */                                                    \
+    X(hide)    /* … for how long one is hidden */                                                \
+    X(carry)   /* … to which other menu it goes */                                               \
+    X(thing)   /* things.c: an object or an item, key by key */                                    \
+    X(daily)   /* … all that is no tile */                                                       \
+    X(list)    /* … the objects of a kind */                                                     \
+    X(move)    /* … which session gets another time */                                           \
+    X(key)     /* values.c: one key's value */                                                     \
+    X(quick)   /* … the same, coming from the menu */                                            \
+    X(new)     /* … the first words of a new object */                                           \
+    X(seasons) /* seasons.c */                                                                     \
+    X(twin)    /* … the same season for another audience */                                      \
+    X(review)  /* review.c: 本次改动 */                                                        \
+    X(where)   /* … to which stations */                                                         \
+    X(when)    /* … from or until which day */                                                   \
+    X(records) /* records.c: what was published */                                                 \
+    X(record)  /* … one of them */                                                               \
+    X(back)    /* … before one goes back that people may have booked by */
+
+#define X(name) bool studio_make_##name(struct maker *maker);
+STUDIO_PAGE_LIST(X)
+#undef X
+
+/* ---- what pages have of each other ---- */
+/* The tile goes to where the other one stands. */
+void tiles_move(struct doing *doing, const struct thing *tile, const char *onto);
+/* Sets the page's menu and its input's tile to those of the place. */
+void tiles_find(struct maker *maker);
+/* The station's offers by their groups; each one's deed has its KEY_TARGET, as JSON, for a word. */
+void tiles_put_offers(struct maker *maker, const json_t *tile, struct studio_deed deed);
+/* Of the menu that was looked at last. */
+const char *seasons_audience(const struct studio *studio, struct arena *arena);
+/* One of that name for this audience, with the tiles of the last of its name or else the usual
+ * ones; first 0: its dates are asked for. */
+void seasons_make(struct doing *doing, const json_t *name, const char *audience, day_number first,
+                  day_number last);
+void seasons_put_next_year(struct maker *maker);
+/* What is published to come or to end of this object or item. */
+void records_put_planned(struct maker *maker, const struct thing *object);
+/* What a new season has other than the usual menu, as rows; and who has none on its days. */
+void seasons_put_edits(struct maker *maker, const struct edit *season);
+void seasons_put_others(struct maker *maker);
+/* Others' drafts. */
+void records_put_drafts(struct maker *maker);
+#endif

@@ -1,0 +1,360 @@
+/* What was published: how each stands, which terminals show it, and the way back; and what others
+ * have not published. */
+#include <string.h>
+
+#include "base/str.h"
+#include "features/studio/pages.h"
+
+static bool can_go_back(const struct publication *publication)
+{
+    return !publication->is_going_back && publication->state <= PUBLICATION_IN_FORCE;
+}
+
+static void take_back(struct doing *doing, const struct studio_deed *deed)
+{
+    struct studio *studio = doing->studio;
+    studio->sending = OP_EDIT_BACK;
+    (void)str_copy(studio->sent, sizeof studio->sent, deed->word);
+    buf_printf(&studio->body, "{\"op\":\"%s\",\"station\":\"%s\",\"by\":\"%s\"}", deed->word,
+               studio->station, studio->member.id);
+}
+
+/* word: edits; the thing's id: of the stored draft that they are, or "". */
+static void take(struct doing *doing, const struct studio_deed *deed)
+{
+    studio_take(doing->studio, deed->word, deed->thing.id[0] != '\0' ? deed->thing.id : NULL);
+    doing->next = STUDIO_REVIEW;
+}
+
+void records_put_drafts(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    bool has_heading = false;
+    for (size_t i = 0; i < studio->drafts_n; i++) {
+        const struct unpublished *draft = &studio->drafts[i];
+        bool is_here = draft->kiosk[0] == '\0';
+        if (is_here && (str_equal(draft->member, studio->member.id) ||
+                        json_place(studio->took, draft->id) >= 0)) {
+            continue;
+        }
+        if (!has_heading) {
+            maker_put_heading(maker, T(maker, MSG_STUDIO_DRAFTS));
+        }
+        has_heading = true;
+        maker_put(
+            maker,
+            (struct outline_part){
+                .kind = OUTLINE_ROW,
+                .label = TF(maker, MSG_STUDIO_DRAFT_OF, draft->name,
+                            is_here ? T(maker, MSG_STUDIO_HERE)
+                                    : words_of_kiosk(maker->lang, maker->arena, draft->kiosk)),
+                .line = text_moment(maker->arena, maker->lang, draft->at, studio->now)});
+        if (is_here) {
+            maker_put(maker, (struct outline_part){.kind = OUTLINE_BUTTON,
+                                                   .id = FORMAT(maker, "take.%.40s", draft->id),
+                                                   .label = T(maker, MSG_STUDIO_TAKE),
+                                                   .deed = DEED(maker, .run = take,
+                                                                .thing = {.id = draft->id},
+                                                                .word = draft->edits)});
+        }
+    }
+}
+
+void records_put_planned(struct maker *maker, const struct thing *object)
+{
+    const struct studio *studio = maker->studio;
+    for (size_t r = 0; r < studio->records_n; r++) {
+        const struct publication *publication = &studio->records[r].publication;
+        bool is_coming = publication->starts_at > studio->now;
+        json_t *edits = can_go_back(publication) && (is_coming || publication->ends_at != 0)
+                            ? json_loads(publication->edits, 0, NULL)
+                            : NULL;
+        const char *day =
+            words_of_day(&maker->wording, day_of_instant(is_coming ? publication->starts_at
+                                                                   : publication->ends_at - 1));
+        for (size_t i = 0; edits_are_daily(edits) && i < json_array_size(edits); i++) {
+            struct edit edit = edit_at(edits, i);
+            if (str_equal(edit.thing.kind, object->kind) && str_equal(edit.thing.id, object->id) &&
+                str_equal(edit.thing.item, object->item) && edit.thing.key[0] != '\0') {
+                maker_put_note(maker, OUTLINE_INFO, words_of_edit(&maker->wording, &edit).what,
+                               TF(maker, is_coming ? MSG_STUDIO_BEGINS : MSG_STUDIO_ENDS, day));
+            }
+        }
+        json_decref(edits);
+    }
+}
+
+/* ---- how one stands ---- */
+
+static size_t count_silent(const struct record *record)
+{
+    size_t n = 0;
+    for (size_t i = 0; record->publication.revision != 0 && i < record->terminals_n; i++) {
+        n += record->terminals[i].kiosk[0] != '\0' && record->terminals[i].shown_at == 0;
+    }
+    return n;
+}
+
+/* Good only once every terminal has said that it shows it. */
+static struct outline_part standing_of(struct maker *maker, const struct record *record)
+{
+    const struct publication *publication = &record->publication;
+    struct outline_part note = {.kind = OUTLINE_NOTE, .tone = OUTLINE_CAUTION};
+    const char *first = words_of_day(&maker->wording, day_of_instant(publication->starts_at));
+    size_t silent = count_silent(record);
+    note.label = publication->is_going_back ? T(maker, MSG_STUDIO_GOING_BACK)
+                                            : text_word(maker->lang, "studio_state",
+                                                        publication_state_word(publication->state));
+    if (publication->is_going_back || publication->state == PUBLICATION_UNSENT) {
+        json_t *edits = json_loads(publication->edits, 0, NULL);
+        note.line = !publication->is_going_back && publication->starts_at > maker->studio->now
+                        ? TF(maker, MSG_STUDIO_BEGINS, first)
+                        : T(maker, edits_are_face(edits) ? MSG_STUDIO_OFFLINE_FACE
+                                                         : MSG_STUDIO_OFFLINE_RULES);
+        json_decref(edits);
+    } else if (publication->state == PUBLICATION_PLANNED) {
+        note.tone = OUTLINE_INFO;
+        note.line = TF(maker, MSG_STUDIO_BEGINS, first);
+    } else if (silent > 0) {
+        note.line = TF(maker, MSG_STUDIO_SILENT, TN(maker, silent));
+    } else if (publication->left_out > 0) {
+        note.line =
+            TF(maker,
+               publication->state >= PUBLICATION_OVER && publication->state != PUBLICATION_UNFIT
+                   ? MSG_STUDIO_NOT_UNDONE
+                   : MSG_STUDIO_LEFT_OUT,
+               TN(maker, publication->left_out));
+    } else if (publication->revision != 0 && record->terminals_n > 0) {
+        note.tone = OUTLINE_GOOD;
+        note.line = T(maker, MSG_STUDIO_ALL_SHOW);
+    } else {
+        note.tone = OUTLINE_INFO;
+    }
+    return note;
+}
+
+static const char *words_of_who(struct maker *maker, const struct publication *publication)
+{
+    return FORMAT(maker, "%s %s", publication->name,
+                  text_moment(maker->arena, maker->lang, publication->at, maker->studio->now));
+}
+
+/* Those that have not answered first. */
+static void put_terminals(struct maker *maker, const struct record *record)
+{
+    for (int has_shown = 0; has_shown <= 1; has_shown++) {
+        for (size_t i = 0; i < record->terminals_n; i++) {
+            const struct publication_terminal *one = &record->terminals[i];
+            const char *station = words_of_station(maker, one->station),
+                       *line = T(maker, MSG_STUDIO_NO_ANSWER);
+            bool is_own = str_equal(one->station, maker->studio->station),
+                 is_unfit = one->kiosk[0] == '\0';
+            if ((one->shown_at != 0) != has_shown ||
+                (!is_unfit && record->publication.revision == 0)) {
+                continue;
+            }
+            if (is_unfit) {
+                line = T(maker, MSG_STUDIO_STATE_UNFIT);
+            } else if (has_shown) {
+                line = TF(maker, MSG_STUDIO_SHOWN,
+                          day_of_instant(one->shown_at) == studio_today(maker->studio)
+                              ? text_clock(maker->arena, one->shown_at)
+                              : text_moment(maker->arena, maker->lang, one->shown_at,
+                                            maker->studio->now));
+            }
+            if (!is_unfit && !is_own && one->left_out > 0) {
+                line = FORMAT(maker, "%s · %s", line,
+                              TF(maker, MSG_STUDIO_LEFT_OUT, TN(maker, one->left_out)));
+            }
+            const char *kiosk =
+                is_unfit ? "" : words_of_kiosk(maker->lang, maker->arena, one->kiosk);
+            maker_put(maker,
+                      (struct outline_part){
+                          .kind = OUTLINE_ROW,
+                          .id = FORMAT(maker, "terminal.%s", is_unfit ? one->station : one->kiosk),
+                          .icon = has_shown  ? "check"
+                                  : is_unfit ? "alert"
+                                             : "clock",
+                          .label = is_unfit ? station
+                                   : is_own ? kiosk
+                                            : FORMAT(maker, "%s %s", station, kiosk),
+                          .line = line});
+        }
+    }
+}
+
+static bool concerns_guests(const json_t *edits, bool is_back)
+{
+    bool does = false;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        does = does ||
+               edit_may_cancel(is_back ? &(struct edit){edit.thing, edit.now, edit.was} : &edit);
+    }
+    return does;
+}
+
+/* One touch; but who may lose a booking by it is asked about first. */
+static struct outline_part way_back(struct maker *maker, const struct publication *publication,
+                                    const json_t *edits)
+{
+    if (publication->state == PUBLICATION_IN_FORCE && concerns_guests(edits, true) &&
+        !str_equal(maker->place.page, "back")) {
+        return (struct outline_part){.icon = "undo",
+                                     .go = FORMAT(maker, "back/_/%s", publication->id)};
+    }
+    return (struct outline_part){.icon = "undo",
+                                 .is_final = true,
+                                 .deed = DEED(maker, .run = take_back, .word = publication->id)};
+}
+
+static void put_end(struct maker *maker, const struct publication *publication, const json_t *edits)
+{
+    bool goes_back = can_go_back(publication);
+    struct outline_part end =
+        goes_back
+            ? way_back(maker, publication, edits)
+            : (struct outline_part){.icon = "redo",
+                                    .deed = DEED(maker, .run = take, .word = publication->edits)};
+    end.kind = OUTLINE_MAIN;
+    end.state = maker->studio->body.len > 0 ? OUTLINE_DISABLED : OUTLINE_PLAIN;
+    end.id = goes_back ? "back" : "again";
+    end.label = T(maker, goes_back ? MSG_STUDIO_TAKE_BACK : MSG_STUDIO_AGAIN);
+    end.is_aside = true;
+    maker_put_heading(maker, T(maker, MSG_STUDIO_WHAT));
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (edits_tell_of(edits, &edit)) {
+            maker_put_edit(maker, &edit);
+        }
+    }
+    maker_put(maker, end);
+}
+
+static void put_record(struct maker *maker, const struct record *record, const json_t *edits)
+{
+    const struct publication *publication = &record->publication;
+    maker->page.title = T(maker, MSG_STUDIO_RECORD);
+    maker->page.line = words_of_who(maker, publication);
+    maker_put_news(maker);
+    maker_put(maker, standing_of(maker, record));
+    if (publication->ends_at != 0 && can_go_back(publication)) {
+        maker_put_note(maker, OUTLINE_INFO,
+                       TF(maker, MSG_STUDIO_ENDS,
+                          words_of_day(&maker->wording, day_of_instant(publication->ends_at - 1))),
+                       NULL);
+    }
+    if (concerns_guests(edits, publication->state > PUBLICATION_IN_FORCE) &&
+        publication->revision != 0) {
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "tell",
+                                               .icon = "phone",
+                                               .label = T(maker, MSG_STAFF_TELL),
+                                               .line = T(maker, MSG_STUDIO_TELL_LINE),
+                                               .go = STUDIO_TO_TELL});
+    }
+    put_terminals(maker, record);
+    put_end(maker, publication, edits);
+}
+
+/* The caller's; those of a later release that this one cannot read are none. */
+static json_t *edits_of(const struct publication *publication)
+{
+    json_t *edits = json_loads(publication->edits, 0, NULL);
+    if (!edits_are_daily(edits)) {
+        json_decref(edits);
+        return json_array();
+    }
+    return edits;
+}
+
+static const struct record *record_of_place(const struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    for (size_t i = 0; i < studio->records_n; i++) {
+        if (str_equal(studio->records[i].publication.id, maker->place.thing.id)) {
+            return &studio->records[i];
+        }
+    }
+    return NULL;
+}
+
+bool studio_make_record(struct maker *maker)
+{
+    const struct record *record = record_of_place(maker);
+    if (record == NULL) {
+        maker->page.up = STUDIO_REVIEW; /* the hub has refused it */
+        return false;
+    }
+    json_t *edits = edits_of(&record->publication);
+    put_record(maker, record, edits);
+    json_decref(edits);
+    return true;
+}
+
+bool studio_make_back(struct maker *maker)
+{
+    const struct record *record = record_of_place(maker);
+    maker->page.up = path_make(maker->arena, "record", &maker->place.thing, "");
+    if (record == NULL || !can_go_back(&record->publication)) {
+        return false;
+    }
+    json_t *edits = edits_of(&record->publication);
+    maker->page.title = T(maker, MSG_STUDIO_TAKE_BACK);
+    maker->page.line = words_of_who(maker, &record->publication);
+    maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_STUDIO_BACK_GUESTS),
+                   T(maker, MSG_STUDIO_BACK_GUESTS_LINE));
+    put_end(maker, &record->publication, edits);
+    json_decref(edits);
+    return true;
+}
+
+static void put_line(struct maker *maker, const struct record *record, bool is_latest)
+{
+    const struct publication *publication = &record->publication;
+    json_t *edits = edits_of(publication);
+    struct edit first = edit_at(edits, 0);
+    for (size_t i = 1; i < json_array_size(edits) && !edits_tell_of(edits, &first); i++) {
+        first = edit_at(edits, i);
+    }
+    struct outline_part standing = standing_of(maker, record);
+    size_t n = edits_count(edits);
+    const char *what =
+        n > 0 ? words_of_edit(&maker->wording, &first).what : T(maker, MSG_STUDIO_NO_EDITS);
+    const char *state =
+        standing.tone == OUTLINE_CAUTION && count_silent(record) > 0 && standing.line != NULL
+            ? standing.line
+            : standing.label;
+    maker_put(maker, (struct outline_part){
+                         .kind = OUTLINE_ROW,
+                         .id = FORMAT(maker, "record.%s", publication->id),
+                         .label = n > 1 ? TF(maker, MSG_STUDIO_AND_MORE, what, TN(maker, n)) : what,
+                         .line = FORMAT(maker, "%s · %s", words_of_who(maker, publication), state),
+                         .go = FORMAT(maker, "record/_/%s", publication->id)});
+    if (is_latest) {
+        struct outline_part back = way_back(maker, publication, edits);
+        back.kind = OUTLINE_TOOL;
+        back.id = FORMAT(maker, "back.%s", publication->id);
+        back.label = T(maker, MSG_STUDIO_TAKE_LAST_BACK);
+        maker_put(maker, back);
+    }
+    json_decref(edits);
+}
+
+bool studio_make_records(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    maker->page.title = T(maker, MSG_STUDIO_RECORDS);
+    maker->page.line = T(maker, MSG_STUDIO_RECORDS_LINE);
+    maker_put_news(maker);
+    if (studio->records_n == 0) {
+        maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_STUDIO_NO_RECORDS), NULL);
+    }
+    for (size_t i = 0; i < studio->records_n; i++) {
+        put_line(maker, &studio->records[i],
+                 i == 0 && can_go_back(&studio->records[i].publication));
+    }
+    records_put_drafts(maker);
+    maker_put_publish(maker);
+    return true;
+}

@@ -1,0 +1,464 @@
+/* 本次改动: the draft in words, what has to be decided, whom it concerns, where it goes and when.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "features/studio/pages.h"
+
+/* The same for the same thing wherever it stands in the list, which others' publications change. */
+static const char *id_of(struct maker *maker, const char *what, const struct thing *thing)
+{
+    uint64_t hash = hash_part(hash_part(HASH_BEGIN, thing->kind), thing->id);
+    return FORMAT(maker, "%s.%08x", what,
+                  (unsigned)(hash_part(hash_part(hash, thing->item), thing->key) >> 32));
+}
+
+static void without(json_t *edits, const struct thing *thing)
+{
+    for (size_t i = json_array_size(edits); i-- > 0;) {
+        struct edit edit = edit_at(edits, i);
+        if (thing_equal(&edit.thing, thing)) {
+            json_array_remove(edits, i);
+        }
+    }
+}
+
+static void drop(struct doing *doing, const struct studio_deed *deed)
+{
+    const json_t *edits = doing->studio->edits;
+    json_t *draft = studio_draft(doing->studio);
+    without(draft, &deed->thing);
+    for (size_t i = 0; str_equal(deed->thing.key, KEY_ORDER) && i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (str_equal(edit.thing.id, deed->thing.id) && !edits_tell_of(edits, &edit)) {
+            without(draft, &edit.thing);
+        }
+    }
+
+    studio_step_to(doing->studio, draft);
+}
+
+static void drop_all(struct doing *doing, const struct studio_deed *deed)
+{
+    (void)deed;
+    studio_step_to(doing->studio, json_array());
+    studio_say(doing->studio, OUTLINE_INFO, T(doing, MSG_STUDIO_ALL_DROPPED));
+}
+
+/* ---- two at once ---- */
+
+static void prevail(struct doing *doing, const struct studio_deed *deed)
+{
+    struct studio *studio = doing->studio;
+    struct edit edit = edit_at(studio->clashes, (size_t)deed->number);
+    json_t *after = json_copy(studio->copy), *others = json_copy(studio->clashes);
+    (void)edit_apply(after, &edit);
+    without(others, &deed->thing);
+    json_t *draft = edits_between(studio->base, after);
+    json_array_extend(draft, others);
+    studio_step_to(studio, draft);
+    json_decref(others);
+    json_decref(after);
+}
+
+/* Who changed it last; of what came from files nobody knows. */
+static const char *who_changed(struct maker *maker, const struct thing *thing)
+{
+    const char *name = NULL;
+    for (size_t r = maker->studio->records_n; r-- > 0;) {
+        const struct publication *publication = &maker->studio->records[r].publication;
+        json_t *edits = json_loads(publication->edits, 0, NULL);
+        for (size_t i = 0; i < json_array_size(edits); i++) {
+            struct thing theirs = edit_at(edits, i).thing;
+            theirs.key = theirs.key[0] == '\0' ? thing->key : theirs.key;
+            name = thing_equal(&theirs, thing) ? publication->name : name;
+        }
+        json_decref(edits);
+    }
+    return name != NULL ? maker_keep(maker, name) : T(maker, MSG_STUDIO_SOMEBODY);
+}
+
+static void put_clash(struct maker *maker, size_t i)
+{
+    struct edit mine = edit_at(maker->studio->clashes, i);
+    json_t *now = copy_get(maker->studio->copy, &mine.thing);
+    bool is_gone = edit_fit(maker->studio->copy, &mine) == EDIT_IS_GONE;
+    const char *who = who_changed(maker, &mine.thing);
+    struct edit theirs = {mine.thing, mine.was, now};
+    struct edit_words words = words_of_edit(&maker->wording, &mine);
+    bool is_whole = mine.thing.key[0] == '\0' && now != NULL && mine.was != NULL;
+    maker_put_heading(maker, TF(maker, is_gone ? MSG_STUDIO_CLASH_GONE : MSG_STUDIO_CLASH, who));
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
+                                           .state = is_gone ? OUTLINE_DISABLED : OUTLINE_PLAIN,
+                                           .id = id_of(maker, "mine", &mine.thing),
+                                           .label = T(maker, MSG_STUDIO_MINE),
+                                           .line = words.what,
+                                           .deed = DEED(maker, .run = prevail, .thing = mine.thing,
+                                                        .number = (int)i)});
+    maker_put(maker, (struct outline_part){
+                         .kind = OUTLINE_CHOICE,
+                         .id = id_of(maker, "theirs", &mine.thing),
+                         .label = is_gone ? T(maker, MSG_STUDIO_LET_GO)
+                                          : TF(maker, MSG_STUDIO_THEIRS, who),
+                         .line = is_gone    ? NULL
+                                 : is_whole ? T(maker, MSG_STUDIO_STAYS)
+                                            : words_of_edit(&maker->wording, &theirs).what,
+                         .deed = DEED(maker, .run = drop, .thing = mine.thing)});
+    json_decref(now);
+}
+
+/* ---- whom it concerns ---- */
+
+static void add_once(const char **parts, size_t *n, size_t most, const char *words)
+{
+    for (size_t i = 0; i < *n; i++) {
+        words = words != NULL && str_equal(parts[i], words) ? NULL : words;
+    }
+    if (words != NULL && *n < most) {
+        parts[(*n)++] = words;
+    }
+}
+
+static const char *whom_of(struct maker *maker, const struct edit *edit)
+{
+    const struct studio *studio = maker->studio;
+    const json_t *object = copy_object(studio->copy, edit->thing.kind, edit->thing.id);
+    object = object != NULL ? object : edit->was;
+    const json_t *seats = json_object_get(studio->seats, json_word(object, "session"));
+    switch (thing_kind(&edit->thing)) {
+    case CONTENT_MENU:
+    case CONTENT_SEASON:
+        return text_word(maker->lang, "visitor", json_word(object, "audience"));
+    case CONTENT_CHANGE:
+        return seats == NULL ? T(maker, MSG_STUDIO_WHOM_BOOKED)
+               : json_integer_value(seats) > 0
+                   ? TF(maker, MSG_STUDIO_WHOM_SEATS, TN(maker, json_integer_value(seats)))
+                   : T(maker, MSG_STUDIO_WHOM_ALL);
+    case CONTENT_CALENDAR:
+        return T(maker, MSG_STUDIO_WHOM_EVERYWHERE);
+    case CONTENT_GIFT:
+        return T(maker, MSG_VISITOR_RIDER);
+    default:
+        return T(maker, edit_may_cancel(edit) ? MSG_STUDIO_WHOM_BOOKED : MSG_STUDIO_WHOM_ALL);
+    }
+}
+
+static void put_whom(struct maker *maker)
+{
+    enum { MOST = 8 };
+    const char *parts[MOST];
+    bool is_for_all = false;
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(maker->studio->edits); i++) {
+        struct edit edit = edit_at(maker->studio->edits, i);
+        is_for_all = is_for_all || whom_of(maker, &edit) == T(maker, MSG_STUDIO_WHOM_ALL);
+    }
+    for (size_t i = 0; i < json_array_size(maker->studio->edits); i++) {
+        struct edit edit = edit_at(maker->studio->edits, i);
+        add_once(parts, &n, MOST,
+                 is_for_all && edit_is_face(&edit) ? T(maker, MSG_STUDIO_WHOM_ALL)
+                                                   : whom_of(maker, &edit));
+    }
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .icon = "users",
+                                           .label = T(maker, MSG_STUDIO_WHOM),
+                                           .line = text_join(maker->arena, maker->lang, parts, n)});
+}
+
+/* ---- where and when ---- */
+
+static bool is_to_all(const struct studio *studio)
+{
+    return json_place(studio->to, ALL_STATIONS) >= 0;
+}
+
+static const char *words_of_where(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    size_t n = json_array_size(studio->to);
+    const char **names = arena_array(maker->arena, n + 1, sizeof *names);
+    names[0] = words_of_station(maker, studio->station);
+    for (size_t i = 0; i < n; i++) {
+        names[i + 1] = words_of_station(maker, json_string_value(json_array_get(studio->to, i)));
+    }
+    return is_to_all(studio) ? T(maker, MSG_STUDIO_ALL_STATIONS)
+                             : text_join(maker->arena, maker->lang, names, n + 1);
+}
+
+static void choose_station(struct doing *doing, const struct studio_deed *deed)
+{
+    json_t *to = doing->studio->to;
+    int at = json_place(to, deed->word);
+    if (deed->number != 0 || is_to_all(doing->studio)) {
+        json_array_clear(to);
+    }
+    if (at >= 0 && deed->number == 0) {
+        json_array_remove(to, (size_t)at);
+    } else if (deed->word[0] != '\0') {
+        json_array_append_new(to, json_string(deed->word));
+    }
+    doing->studio->is_unkept = true;
+    doing->next = deed->number != 0 ? STUDIO_REVIEW : doing->next;
+}
+
+static void put_station(struct maker *maker, const char *id, const char *label, bool is_chosen,
+                        struct studio_deed deed)
+{
+    deed.run = choose_station;
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
+                                           .state = is_chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                                           .id = id,
+                                           .label = label,
+                                           .deed = maker_keep_deed(maker, deed)});
+}
+
+bool studio_make_where(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    const char *id;
+    json_t *name;
+    maker->page.up = STUDIO_REVIEW;
+    maker->page.title = T(maker, MSG_STUDIO_WHERE);
+    maker->page.line = T(maker, MSG_STUDIO_WHERE_LINE);
+    put_station(maker, "here", T(maker, MSG_STUDIO_THIS_STATION), json_array_size(studio->to) == 0,
+                (struct studio_deed){.number = 1});
+    put_station(maker, "all", T(maker, MSG_STUDIO_ALL_STATIONS), is_to_all(studio),
+                (struct studio_deed){.word = ALL_STATIONS, .number = 1});
+    maker_put_heading(maker,
+                      T(maker, json_object_size(studio->stations) > 0 ? MSG_STUDIO_SOME_STATIONS
+                                                                      : MSG_STUDIO_NO_STATIONS));
+    json_object_foreach(studio->stations, id, name)
+    {
+        if (!str_equal(id, studio->station)) {
+            put_station(maker, FORMAT(maker, "station.%s", id),
+                        maker_keep(maker, json_text(name, maker->lang)),
+                        json_place(studio->to, id) >= 0, (struct studio_deed){.word = id});
+        }
+    }
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_MAIN,
+                                           .id = "done",
+                                           .label = T(maker, MSG_PAD_DONE),
+                                           .icon = "check",
+                                           .go = STUDIO_REVIEW});
+    return studio->member.station[0] == '\0';
+}
+
+static void choose_day(struct doing *doing, const struct studio_deed *deed)
+{
+    struct studio *studio = doing->studio;
+    *(str_equal(doing->place.thing.kind, "last") ? &studio->last : &studio->first) = deed->number;
+    studio->is_unkept = true;
+    doing->next = STUDIO_REVIEW;
+}
+
+bool studio_make_when(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    bool is_last = str_equal(maker->place.thing.kind, "last");
+    day_number today = studio_today(studio), day = is_last ? studio->last : studio->first;
+    day_number start = studio->first > today ? studio->first : today;
+    json_t *chosen = day != 0 ? json_make_day(day) : NULL;
+    struct days days = {.shown = day,
+                        .least = is_last ? start : today + 1,
+                        .chosen = chosen,
+                        .deed = {.run = choose_day}};
+    maker->page.up = STUDIO_REVIEW;
+    maker->page.title = T(maker, is_last ? MSG_STUDIO_LAST : MSG_STUDIO_FIRST);
+    maker->page.line = T(maker, is_last ? MSG_STUDIO_LAST_LINE : MSG_STUDIO_FIRST_LINE);
+    maker_put(maker, (struct outline_part){
+                         .kind = OUTLINE_TOOL,
+                         .id = "none",
+                         .label = T(maker, is_last ? MSG_STUDIO_FOR_GOOD : MSG_STUDIO_NOW),
+                         .deed = DEED(maker, .run = choose_day)});
+    if (is_last) {
+        maker_put_day_tool(maker, &days, "week", MSG_STUDIO_FOR_WEEK, start + 6);
+    } else {
+        maker_put_day_tool(maker, &days, "tomorrow", MSG_DAY_TOMORROW, today + 1);
+    }
+    maker_put_days(maker, &days);
+    json_decref(chosen);
+    return true;
+}
+
+static void put_plan(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    bool is_later = studio->first > studio_today(studio);
+    maker_put_heading(maker, T(maker, MSG_STUDIO_HOW));
+    put_whom(maker);
+    maker_put(maker,
+              (struct outline_part){.kind = OUTLINE_ROW,
+                                    .id = "where",
+                                    .icon = "pin",
+                                    .label = T(maker, MSG_STUDIO_WHERE),
+                                    .line = words_of_where(maker),
+                                    .go = studio->member.station[0] == '\0' ? "where" : NULL});
+    maker_put(maker,
+              (struct outline_part){.kind = OUTLINE_ROW,
+                                    .id = "first",
+                                    .icon = "calendar",
+                                    .label = T(maker, MSG_STUDIO_FIRST),
+                                    .line = is_later ? words_of_day(&maker->wording, studio->first)
+                                                     : T(maker, MSG_STUDIO_NOW),
+                                    .go = "when/first"});
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = "last",
+                                           .icon = "undo",
+                                           .label = T(maker, MSG_STUDIO_LAST),
+                                           .line = studio->last != 0
+                                                       ? words_of_day(&maker->wording, studio->last)
+                                                       : T(maker, MSG_STUDIO_FOR_GOOD),
+                                           .go = "when/last"});
+}
+
+/* ---- publishing ---- */
+
+static void publish(struct doing *doing, const struct studio_deed *deed)
+{
+    struct studio *studio = doing->studio;
+    json_t *body = json_pack("{s:s, s:s, s:O}", "station", studio->station, "by", studio->member.id,
+                             "edits", studio->edits);
+    (void)deed;
+    studio_put_plan(studio, body);
+    char *text = json_dumps(body, JSON_COMPACT);
+    if (strlen(text) < STUDIO_BODY_SIZE) {
+        studio->sending = OP_EDIT;
+        buf_puts(&studio->body, text);
+    } else {
+        studio_say(studio, OUTLINE_WRONG, T(doing, MSG_STUDIO_TOO_MUCH));
+    }
+    free(text);
+    json_decref(body);
+}
+
+static bool ends_too_soon(const struct studio *studio)
+{
+    return studio->last != 0 &&
+           (studio->last < studio->first || studio->last < studio_today(studio));
+}
+
+static void put_main(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    enum msg label = json_array_size(studio->clashes) > 0 ? MSG_STUDIO_DECIDE_FIRST
+                     : studio->problems[maker->lang].errors > 0 || ends_too_soon(studio)
+                         ? MSG_STUDIO_MEND_FIRST
+                     : json_array_size(studio->edits) == 0 ? MSG_STUDIO_NO_EDITS
+                     : studio->body.len > 0                ? MSG_STUDIO_SENDING
+                                                           : MSG_STUDIO_PUBLISH;
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_MAIN,
+                                           .state = label == MSG_STUDIO_PUBLISH ? OUTLINE_PLAIN
+                                                                                : OUTLINE_DISABLED,
+                                           .id = "publish",
+                                           .label = T(maker, label),
+                                           .icon = "send",
+                                           .is_final = true,
+                                           .deed = DEED(maker, .run = publish)});
+}
+
+static bool moves_nothing(const struct studio *studio, const struct edit *edit)
+{
+    struct session_ref ref;
+    if (thing_kind(&edit->thing) != CONTENT_CHANGE ||
+        !session_id_parse(json_word(edit->now, "session"), &ref)) {
+        return false;
+    }
+    const json_t *series = copy_object(studio->copy, "series", ref.bookable);
+    return json_day(json_object_get(edit->now, "date")) == ref.day &&
+           str_equal(json_word(edit->now, "starts"), json_word(series, "starts")) &&
+           str_equal(json_word(edit->now, "ends"), json_word(series, "ends"));
+}
+
+/* Why nobody would see anything of its object's edits; NULL: somebody would. */
+static const char *why_in_vain(struct maker *maker, const struct edit *edit)
+{
+    const struct studio *studio = maker->studio;
+    const json_t *object = copy_object(studio->copy, edit->thing.kind, edit->thing.id);
+    day_number until = json_day(json_object_get(object, "until"));
+    day_number start = studio->first > studio_today(studio) ? studio->first : studio_today(studio);
+    for (size_t i = 0; thing_kind(&edit->thing) == CONTENT_MENU && i < studio->catalogue.menus_len;
+         i++) {
+        const struct menu *usual = &studio->catalogue.menus[i];
+        const struct menu *shown =
+            catalogue_menu_of_day(&studio->catalogue, studio->station, usual->visitor, start);
+        if (str_equal(usual->id, edit->thing.id) && shown != NULL && shown != usual) {
+            return TF(maker, MSG_STUDIO_SEASON_IS_ON, text_in(shown->name, maker->lang),
+                      words_of_day(&maker->wording, shown->until));
+        }
+    }
+    return until >= studio_today(studio) && until < start ? T(maker, MSG_STUDIO_OVER_BEFORE)
+           : moves_nothing(studio, edit)                  ? T(maker, MSG_STUDIO_SAME_TIME)
+                                                          : NULL;
+}
+
+static void put_cautions(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    if (studio->was_refused) {
+        maker_put_waiting(maker);
+    }
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct edit edit = edit_at(studio->edits, i);
+        struct thing object = thing_of_object(&edit.thing),
+                     before = edit_at(studio->edits, i - 1).thing;
+        bool is_first = !str_equal(before.kind, object.kind) || !str_equal(before.id, object.id);
+        const char *why = is_first ? why_in_vain(maker, &edit) : NULL;
+        if (why != NULL) {
+            maker_put_note(maker, OUTLINE_CAUTION, why, words_of_holder(&maker->wording, &object));
+        }
+    }
+    if (ends_too_soon(studio)) {
+        day_number start =
+            studio->first > studio_today(studio) ? studio->first : studio_today(studio);
+        maker_put_note(maker, OUTLINE_WRONG,
+                       TF(maker, MSG_CHECK_UNTIL, words_of_day(&maker->wording, start)), NULL);
+    }
+    if (studio->is_offline && json_array_size(studio->edits) > 0) {
+        maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_STUDIO_OFFLINE),
+                       T(maker, edits_are_face(studio->edits) ? MSG_STUDIO_OFFLINE_FACE
+                                                              : MSG_STUDIO_OFFLINE_RULES));
+    }
+}
+
+bool studio_make_review(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    bool has_edits = json_array_size(studio->edits) + json_array_size(studio->clashes) > 0;
+    maker->page.title = T(maker, MSG_STUDIO_REVIEW);
+    maker->page.line = T(maker, has_edits ? MSG_STUDIO_REVIEW_LINE : MSG_STUDIO_REVIEW_EMPTY);
+    maker_put_news(maker);
+    maker_put_problems(maker, NULL);
+    put_cautions(maker);
+    for (size_t i = 0; i < json_array_size(studio->clashes); i++) {
+        put_clash(maker, i);
+    }
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct edit edit = edit_at(studio->edits, i);
+        if (edits_tell_of(studio->edits, &edit)) {
+            maker_put_edit(maker, &edit);
+            maker_put(maker,
+                      (struct outline_part){.kind = OUTLINE_BUTTON,
+                                            .id = id_of(maker, "drop", &edit.thing),
+                                            .label = T(maker, MSG_STUDIO_DROP),
+                                            .deed = DEED(maker, .run = drop, .thing = edit.thing)});
+            seasons_put_edits(maker, &edit);
+        }
+    }
+    if (json_array_size(studio->edits) > 0) {
+        seasons_put_others(maker);
+        put_plan(maker);
+    }
+    maker_put_travel(maker);
+    if (has_edits) {
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = "drop-all",
+                                               .label = T(maker, MSG_STUDIO_DROP_ALL),
+                                               .icon = "trash",
+                                               .deed = DEED(maker, .run = drop_all)});
+    }
+    records_put_drafts(maker);
+    put_main(maker);
+    return true;
+}

@@ -1,0 +1,420 @@
+#include "features/studio/state.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/i18n/text.h"
+
+enum { STEPS_MOST = 200 };
+
+day_number studio_today(const struct studio *studio)
+{
+    return day_of_instant(studio->now);
+}
+
+void studio_say(struct studio *studio, enum outline_tone tone, const char *news)
+{
+    free(studio->news);
+    studio->news = news != NULL ? xstrdup(news) : NULL;
+    studio->news_tone = tone;
+}
+
+static void replace(json_t **place, json_t *value)
+{
+    json_decref(*place);
+    *place = value;
+}
+
+/* ---- what follows from the draft ---- */
+
+static bool load_catalogue(struct studio *studio, const json_t *copy)
+{
+    char why[128];
+    size_t n = 0;
+    const struct content_row *rows = copy_to_rows(copy, &studio->derived, &n);
+    return catalogue_load(rows, n, studio->revision, &studio->derived, &studio->catalogue, why,
+                          sizeof why) == OK;
+}
+
+/* Half a step, such as an end before its start, makes none: then it goes without that. */
+static void derive(struct studio *studio)
+{
+    arena_reset(&studio->derived);
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        bool is_clean = lang > 0 && studio->problems[0].n == 0;
+        studio->problems[lang] =
+            is_clean ? studio->problems[0]
+                     : edits_check(studio->copy, studio->edits, studio_today(studio),
+                                   (enum lang)lang, &studio->derived);
+    }
+    if (load_catalogue(studio, studio->copy)) {
+        return;
+    }
+    json_t *faces = json_copy(studio->base);
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct edit edit = edit_at(studio->edits, i);
+        if (edit_is_face(&edit)) {
+            (void)edit_apply(faces, &edit);
+        }
+    }
+    if (!load_catalogue(studio, faces)) {
+        studio->catalogue = (struct catalogue){0};
+    }
+    json_decref(faces);
+}
+
+/* One for each thing, with what was wanted last; none for a thing that was edited anew. */
+static json_t *open_clashes(const json_t *unfit, const json_t *edits)
+{
+    json_t *clashes = json_array();
+    for (size_t i = 0; i < json_array_size(unfit); i++) {
+        struct edit edit = edit_at(unfit, i);
+        json_array_remove(clashes, edits_find(clashes, &edit.thing));
+        if (edits_find(edits, &edit.thing) == json_array_size(edits)) {
+            edit_append(clashes, &edit);
+        }
+    }
+    return clashes;
+}
+
+static void load(struct studio *studio, const json_t *draft)
+{
+    json_t *copy = json_copy(studio->base), *unfit = edits_apply(copy, draft);
+    json_t *edits = edits_between(studio->base, copy);
+    replace(&studio->clashes, open_clashes(unfit, edits));
+    replace(&studio->edits, edits);
+    replace(&studio->copy, copy);
+    json_decref(unfit);
+    derive(studio);
+}
+
+json_t *studio_draft(const struct studio *studio)
+{
+    json_t *draft = json_copy(studio->edits);
+    json_array_extend(draft, studio->clashes);
+    return draft;
+}
+
+/* ---- steps ---- */
+
+void studio_step_to(struct studio *studio, json_t *edits)
+{
+    load(studio, edits);
+    json_decref(edits);
+    json_t *draft = studio_draft(studio);
+    if (json_equal(draft, json_array_get(studio->history, studio->step))) {
+        json_decref(draft);
+        return;
+    }
+    while (json_array_size(studio->history) > studio->step + 1) {
+        json_array_remove(studio->history, studio->step + 1);
+    }
+    json_array_append_new(studio->history, draft);
+    if (json_array_size(studio->history) > STEPS_MOST) {
+        json_array_remove(studio->history, 0);
+    }
+    studio->step = json_array_size(studio->history) - 1;
+    studio->is_unkept = true;
+}
+
+/* An error that the draft does not have yet; NULL: there is none. */
+static const char *new_error(const struct studio *studio, const struct content_problems *after,
+                             enum lang lang)
+{
+    const struct content_problems *before = &studio->problems[lang];
+    for (size_t i = 0; i < after->errors; i++) {
+        size_t k = 0;
+        while (k < before->errors && !(str_equal(before->all[k].text, after->all[i].text) &&
+                                       str_equal(before->all[k].id, after->all[i].id))) {
+            k++;
+        }
+        if (k == before->errors) {
+            return after->all[i].text;
+        }
+    }
+    return NULL;
+}
+
+bool studio_step(struct studio *studio, json_t *after, enum step_manner manner, enum lang lang)
+{
+    struct arena arena = {0};
+    json_t *edits = edits_between(studio->base, after);
+    size_t bytes = json_dumpb(edits, NULL, 0, JSON_COMPACT);
+    const char *wrong = NULL;
+    if (bytes > EDITS_BYTES_MAX && bytes > json_dumpb(studio->edits, NULL, 0, JSON_COMPACT)) {
+        wrong = text_get(lang, MSG_STUDIO_TOO_MUCH);
+    } else if (manner == STEP_STRICT) {
+        struct content_problems problems =
+            edits_check(after, edits, studio_today(studio), lang, &arena);
+        wrong = new_error(studio, &problems, lang);
+    }
+    if (wrong != NULL) {
+        studio_say(studio, OUTLINE_WRONG, wrong);
+        json_decref(edits);
+    } else {
+        json_array_extend(edits, studio->clashes);
+        studio_step_to(studio, edits);
+    }
+    json_decref(after);
+    arena_fini(&arena);
+    return wrong == NULL;
+}
+
+/* Appends them, if they are edits that this release can read. */
+static void add_edits(json_t *to, const char *text)
+{
+    json_t *edits = json_loads(text, 0, NULL);
+    if (edits_are_daily(edits)) {
+        json_array_extend(to, edits);
+    }
+    json_decref(edits);
+}
+
+/* They are older than the draft's, and are taken. */
+static void take_edits(struct studio *studio, json_t *edits)
+{
+    json_t *draft = studio_draft(studio);
+    json_array_extend(edits, draft);
+    json_decref(draft);
+    studio_step_to(studio, edits);
+}
+
+void studio_put_plan(const struct studio *studio, json_t *body)
+{
+    if (json_array_size(studio->to) > 0) {
+        json_object_set(body, "stations", studio->to);
+    }
+    if (studio->first > studio_today(studio)) {
+        json_object_set_new(body, "starts_at", json_integer(instant_of_day(studio->first, 0)));
+    }
+    if (studio->last != 0) {
+        json_object_set_new(body, "ends_at", json_integer(instant_of_day(studio->last + 1, 0)));
+    }
+}
+
+/* Where none was chosen yet. */
+static void take_plan(struct studio *studio, const char *text)
+{
+    json_t *plan = json_loads(text, 0, NULL), *stations = json_object_get(plan, "stations");
+    instant starts_at = json_integer_value(json_object_get(plan, "starts_at")),
+            ends_at = json_integer_value(json_object_get(plan, "ends_at"));
+    if (studio->first == 0 && studio->last == 0 && json_array_size(studio->to) == 0) {
+        studio->first = starts_at != 0 ? day_of_instant(starts_at) : 0;
+        studio->last = ends_at != 0 ? day_of_instant(ends_at - 1) : 0;
+        json_array_extend(studio->to, studio->member.station[0] == '\0' ? stations : NULL);
+    }
+    json_decref(plan);
+}
+
+/* Stored drafts go when this one is kept, so undo does not lead to before them. */
+static void forget_steps(struct studio *studio)
+{
+    replace(&studio->history, json_pack("[o]", studio_draft(studio)));
+    studio->step = 0;
+    studio->is_unkept = true;
+}
+
+void studio_take(struct studio *studio, const char *edits, const char *id)
+{
+    json_t *taken = json_array();
+    add_edits(taken, edits);
+    take_edits(studio, taken);
+    for (size_t i = 0; id != NULL && i < studio->drafts_n; i++) {
+        if (str_equal(studio->drafts[i].id, id)) {
+            take_plan(studio, studio->drafts[i].plan);
+            json_array_append_new(studio->took, json_string(id));
+            forget_steps(studio);
+        }
+    }
+}
+
+bool studio_can_travel(const struct studio *studio, int by)
+{
+    return by < 0 ? studio->step > 0 : studio->step + 1 < json_array_size(studio->history);
+}
+
+void studio_travel(struct studio *studio, int by)
+{
+    if (studio_can_travel(studio, by)) {
+        studio->step = by < 0 ? studio->step - 1 : studio->step + 1;
+        load(studio, json_array_get(studio->history, studio->step));
+        studio->is_unkept = true;
+    }
+}
+
+void studio_begin_anew(struct studio *studio)
+{
+    replace(&studio->history, json_pack("[[]]"));
+    replace(&studio->to, json_array());
+    studio->step = 0;
+    studio->first = studio->last = 0;
+    load(studio, NULL);
+}
+
+bool studio_take_draft(struct studio *studio, struct buf *out)
+{
+    if (!studio->is_unkept || studio->was_refused) {
+        return false;
+    }
+    json_t *draft =
+        json_pack("{s:s, s:s, s:o, s:O}", "station", studio->station, "member", studio->member.id,
+                  "edits", studio_draft(studio), "took", studio->took);
+    studio_put_plan(studio, draft);
+    char *text = json_dumps(draft, JSON_COMPACT);
+    buf_puts(out, text);
+    free(text);
+    json_decref(draft);
+    studio->is_unkept = false;
+    return true;
+}
+
+void studio_lost_draft(struct studio *studio, enum lang lang)
+{
+    studio_say(studio, OUTLINE_WRONG, text_get(lang, MSG_STUDIO_NOT_KEPT));
+}
+
+/* ---- the world ---- */
+
+/* False: the disk did not give it whole; a base that was there stays. */
+static bool read_base(struct studio *studio, struct store *store)
+{
+    struct arena arena = {0};
+    struct content_row *rows = NULL;
+    int64_t failures = store_failures(store);
+    size_t n = store_content(store, studio->station, &arena, &rows);
+    bool is_whole = store_failures(store) == failures;
+    if (is_whole || studio->base == NULL) {
+        replace(&studio->base, copy_of_rows(rows, n));
+    }
+    arena_fini(&arena);
+    return is_whole;
+}
+
+static void read_records(struct studio *studio, struct store *store)
+{
+    const struct publication *list = NULL;
+    studio->records_n = publication_list(store, studio->station, &studio->read, &list);
+    struct record *records = arena_array(&studio->read, studio->records_n, sizeof *records);
+    for (size_t i = 0; i < studio->records_n; i++) {
+        records[i].publication = list[i];
+        if (str_equal(list[i].origin, studio->station)) {
+            records[i].terminals_n =
+                publication_terminals(store, list[i].id, &studio->read, &records[i].terminals);
+        }
+    }
+    studio->records = records;
+}
+
+/* What the hub has refused of this member's is theirs to mend; but not into a draft that is on its
+ * way, which is about to be emptied. */
+static void read_drafts(struct studio *studio, struct store *store)
+{
+    json_t *still_there = json_array(), *refused = json_array();
+    bool has_taken = false;
+    studio->drafts_n = unpublished_list(store, studio->station, &studio->read, &studio->drafts);
+    for (size_t i = 0; i < studio->drafts_n; i++) {
+        const struct unpublished *draft = &studio->drafts[i];
+        bool was_taken = json_place(studio->took, draft->id) >= 0;
+        bool takes = !was_taken && draft->was_refused && studio->body.len == 0 &&
+                     str_equal(draft->member, studio->member.id);
+        if (takes) {
+            add_edits(refused, draft->edits);
+            take_plan(studio, draft->plan);
+            has_taken = true;
+        }
+        if (takes || was_taken) {
+            json_array_append_new(still_there, json_string(draft->id));
+        }
+    }
+    replace(&studio->took, still_there);
+    if (has_taken) {
+        take_edits(studio, json_incref(refused));
+        forget_steps(studio);
+        studio->was_refused = true;
+    }
+    json_decref(refused);
+}
+
+static void follow_content(struct studio *studio, struct store *store, bool is_new_day)
+{
+    char text[META_VALUE_MAX] = "";
+    int64_t revision = 0, edition = store_edition(store);
+    (void)store_setting_get(store, "revision", text, sizeof text);
+    (void)str_to_int(text, 0, INT64_MAX, &revision);
+    if (studio->base != NULL && revision == studio->revision && edition == studio->edition &&
+        !is_new_day) {
+        return;
+    }
+    studio->revision = revision;
+    studio->edition = read_base(studio, store) ? edition : STORE_EDITION_TORN;
+    json_t *before = studio_draft(studio);
+    load(studio, before);
+    json_t *after = studio_draft(studio);
+    /* What is on its way is in force here before it is known whether it stays. */
+    studio->is_unkept = studio->is_unkept || (studio->body.len == 0 && !json_equal(before, after));
+    json_decref(after);
+    json_decref(before);
+}
+
+void studio_follow(struct studio *studio, const struct studio_world *world)
+{
+    bool is_new_day = day_of_instant(world->now) != studio_today(studio);
+    studio->now = world->now;
+    studio->is_offline = world->is_offline;
+    studio->may_edit_shared = publication_may(world->store, &studio->member, "");
+    follow_content(studio, world->store, is_new_day);
+    arena_reset(&studio->read);
+    read_records(studio, world->store);
+    read_drafts(studio, world->store);
+    replace(&studio->stations, unpublished_stations(world->store, studio->station));
+}
+
+void studio_note_seats(struct studio *studio, const char *session, int seats, bool is_off)
+{
+    json_object_set_new(studio->seats, session, json_integer(is_off ? -1 : seats));
+}
+
+void studio_open(const struct studio_world *world, const struct member *member, const char *station,
+                 struct studio **out)
+{
+    struct studio *studio = xalloc(sizeof *studio);
+    *studio = (struct studio){.member = *member,
+                              .edits = json_array(),
+                              .clashes = json_array(),
+                              .history = json_pack("[[]]"),
+                              .took = json_array(),
+                              .seats = json_object(),
+                              .to = json_array()};
+    (void)str_copy(studio->station, sizeof studio->station, station);
+    studio_follow(studio, world);
+    for (size_t i = 0; i < studio->drafts_n; i++) {
+        if (str_equal(studio->drafts[i].id, member->id)) {
+            json_t *draft = studio_draft(studio);
+            add_edits(draft, studio->drafts[i].edits);
+            take_plan(studio, studio->drafts[i].plan);
+            studio_step_to(studio, draft);
+            studio->is_unkept = true;
+        }
+    }
+    studio->was_found = studio->step > 0;
+    *out = studio;
+}
+
+void studio_close(struct studio *studio)
+{
+    if (studio == NULL) {
+        return;
+    }
+    json_t *owned[] = {studio->base,     studio->copy,    studio->edits,
+                       studio->clashes,  studio->history, studio->took,
+                       studio->stations, studio->seats,   studio->to};
+    for (size_t i = 0; i < sizeof owned / sizeof owned[0]; i++) {
+        json_decref(owned[i]);
+    }
+    arena_fini(&studio->derived);
+    arena_fini(&studio->read);
+    buf_fini(&studio->body);
+    free(studio->news);
+    free(studio);
+}

@@ -1,0 +1,82 @@
+/* The draft, and what the studio knows around it. Private to studio/. */
+#ifndef FEATURES_STUDIO_STATE_H
+#define FEATURES_STUDIO_STATE_H
+
+#include "core/content/diff/edit.h"
+#include "features/publishing/publication.h"
+#include "features/publishing/unpublished.h"
+#include "features/studio/studio.h"
+
+struct record {
+    struct publication publication;
+    const struct publication_terminal *terminals;
+    size_t terminals_n;
+};
+
+struct studio {
+    struct member member;
+    char station[KIOSK_ID_SIZE];
+    instant now;
+    bool is_offline;
+    bool may_edit_shared; /* what counts for all stations */
+
+    /* All JSON is owned. */
+    int64_t revision, edition; /* of base */
+    json_t *base;              /* a copy of what is in force */
+    json_t *copy;              /* … with the draft */
+    json_t *edits;             /* between the two */
+    json_t *clashes; /* edits of the draft that wait for a decision, and are not in copy */
+    json_t *history; /* the draft after each step */
+    size_t step;     /* which of them it is now */
+    json_t *took;    /* ids of other drafts that went into it, while they are stored */
+    bool is_unkept;
+
+    struct arena derived; /* of copy: */
+    struct content_problems problems[LANG_COUNT];
+    struct catalogue catalogue;
+
+    struct arena read; /* of the store: */
+    const struct record *records;
+    size_t records_n;
+    const struct unpublished *drafts;
+    size_t drafts_n;
+    json_t *stations; /* {ID: name}; NULL: not known here */
+    json_t *seats;    /* {SESSION: how many have booked, or -1: staff have called it off} */
+
+    /* How it is to be published. */
+    json_t *to;                     /* the other stations, or ALL_STATIONS alone */
+    day_number first, last;         /* 0: now; for good */
+    enum op_kind sending;           /* with body */
+    struct buf body;                /* empty: nothing is on its way */
+    char sent[PUBLICATION_ID_SIZE]; /* what is being taken back */
+
+    char menu[STUDIO_PATH_SIZE]; /* the page of the one that was looked at last, or "" */
+    char *news;                  /* what the last touch led to; NULL: nothing to say */
+    enum outline_tone news_tone;
+    bool was_found;   /* the draft is from an earlier time, and nothing was touched yet */
+    bool was_refused; /* likewise, of a publication: until then it stays stored as a refused one */
+    bool was_daily;   /* the list of all else was seen since the last menu */
+};
+
+day_number studio_today(const struct studio *studio);
+void studio_say(struct studio *studio, enum outline_tone tone, const char *news);
+
+/* A step that would add an error is refused, or taken: between two dates one may be wrong. */
+enum step_manner { STEP_STRICT, STEP_LENIENT };
+/* The draft is to be this copy, which is taken. False: it is refused, and the news say why. */
+bool studio_step(struct studio *studio, json_t *after, enum step_manner manner, enum lang lang);
+/* The draft is to be these edits, which are taken; what does not fit waits for a decision. */
+void studio_step_to(struct studio *studio, json_t *edits);
+/* The draft's edits, and then those that wait; the caller's. */
+json_t *studio_draft(const struct studio *studio);
+/* Edits as JSON go into the draft; id: of the stored draft that they are, or NULL. */
+void studio_take(struct studio *studio, const char *edits, const char *id);
+/* Where and when it is to be published, as members of an op's body. */
+void studio_put_plan(const struct studio *studio, json_t *body);
+/* by: -1 undoes a step, 1 does it again. */
+bool studio_can_travel(const struct studio *studio, int by);
+void studio_travel(struct studio *studio, int by);
+/* It is published: there is no draft, and no way back to one. */
+void studio_begin_anew(struct studio *studio);
+
+#endif

@@ -1,0 +1,244 @@
+/* The list of volunteers and students; and the same to tick who helped at an event. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/teams/pages.h"
+#include "features/teams/recap.h"
+#include "features/teams/volunteer.h"
+
+enum { LISTED_MAX = 100, FOUND_FROM = 8 };
+
+#define VOLUNTEER_COLUMNS "SELECT v.id, v.op, v.is_student"
+#define VOLUNTEER_NAMED                                                                            \
+    " FROM volunteer v JOIN envelope e ON e.op = v.op WHERE e.box IS NOT NULL AND v.station = ?1"
+
+/* False: the name does not open. */
+static bool read_volunteer(struct ledger_call *call, struct query *query, struct volunteer *out)
+{
+    json_t *opened = ledger_open(call, query_int(query, 1));
+    *out = (struct volunteer){.id = arena_strdup(call->arena, query_text(query, 0)),
+                              .name = arena_strdup(call->arena, row_text(opened, "name")),
+                              .is_student = query_int(query, 2) != 0};
+    json_decref(opened);
+    return out->name[0] != '\0';
+}
+
+bool volunteer_open(struct ledger_call *call, const char *id, struct volunteer *out)
+{
+    struct query *query =
+        db_query(call->store->db, VOLUNTEER_COLUMNS VOLUNTEER_NAMED " AND v.id = ?2", "ss",
+                 call->station, id);
+    bool is_there = query_next(query) && read_volunteer(call, query, out);
+    query_end(query);
+    return is_there;
+}
+
+const char *volunteers_at(struct ledger_call *call, const char *event)
+{
+    const char *names[LISTED_MAX];
+    size_t n = 0;
+    struct volunteer one;
+    struct query *query =
+        db_query(call->store->db,
+                 VOLUNTEER_COLUMNS " FROM volunteer_hours h JOIN volunteer v ON v.id = h.volunteer"
+                                   " WHERE h.event = ?1 ORDER BY v.op",
+                 "s", event);
+    while (n < LISTED_MAX && query_next(query)) {
+        if (read_volunteer(call, query, &one)) {
+            names[n++] = one.name;
+        }
+    }
+    query_end(query);
+    return n > 0 ? text_join(call->arena, call->lang, names, n) : "";
+}
+
+static const struct ledger_deed *volunteer_deed(struct ledger_call *call,
+                                                struct volunteer volunteer, const char *then)
+{
+    bool is_to_tick = str_equal(call->args[0], "at"); /* being added gives no hours yet */
+    json_t *body = json_pack("{ss sb ss*}", "station", call->station, "student",
+                             volunteer.is_student, "op", volunteer.id);
+    struct ledger_deed *deed =
+        ledger_deed(call, OP_VOLUNTEER, body, json_pack("{ss}", "name", volunteer.name), then,
+                    LT(call, is_to_tick ? MSG_VOLUNTEER_ADDED_TICK : MSG_RECAP_SAVED));
+    deed->erase_days = VOLUNTEER_KEPT_DAYS;
+    return deed;
+}
+
+const struct ledger_deed *volunteer_hours_deed(struct ledger_call *call, const char *id,
+                                               const char *event, int32_t minutes, const char *then)
+{
+    return ledger_deed(call, OP_VOLUNTEER_HOURS,
+                       json_pack("{ss ss si}", "op", id, "event", event, "minutes", minutes), NULL,
+                       then, LT(call, minutes > 0 ? MSG_RECAP_SAVED : MSG_VOLUNTEER_HOURS_GONE));
+}
+
+/* ---- the list ---- */
+
+struct list {
+    const char *path;
+    const struct recap *event; /* NULL: it is the list itself */
+    const char *sought;        /* part of a name, or "" */
+};
+
+static void put_row(struct ledger_call *call, const struct list *list, const struct volunteer *one,
+                    size_t number)
+{
+    struct db *db = call->store->db;
+    struct outline_part row = {.kind = OUTLINE_ROW,
+                               .id = LP(call, "volunteer.%zu", number),
+                               .label = one->name,
+                               .line = one->is_student ? LT(call, MSG_VOLUNTEER_STUDENT) : NULL,
+                               .is_personal = true};
+    if (list->event == NULL) {
+        row.tag = teams_hours(
+            call, db_int(db, 0, "SELECT sum(minutes) FROM volunteer_hours WHERE volunteer = ?1",
+                         "s", one->id));
+        row.go = LP(call, "volunteers/one/%s", one->id);
+    } else {
+        int64_t minutes =
+            db_int(db, 0, "SELECT minutes FROM volunteer_hours WHERE volunteer = ?1 AND event = ?2",
+                   "ss", one->id, list->event->event);
+        row.tag = minutes > 0 ? teams_hours(call, minutes) : LT(call, MSG_VOLUNTEER_ABSENT);
+        row.tone = minutes > 0 ? OUTLINE_GOOD : OUTLINE_INFO;
+        row.deed = volunteer_hours_deed(call, one->id, list->event->event,
+                                        minutes > 0 ? 0 : list->event->minutes, NULL);
+    }
+    ledger_add(call, row);
+}
+
+/* The newest first: an order that no tick changes under the finger. */
+static void put_rows(struct ledger_call *call, const struct list *list)
+{
+    struct volunteer one;
+    size_t n = 0;
+    struct query *query =
+        db_query(call->store->db, VOLUNTEER_COLUMNS VOLUNTEER_NAMED " ORDER BY v.op DESC", "s",
+                 call->station);
+    while (query_next(query)) {
+        if (!read_volunteer(call, query, &one) || strstr(one.name, list->sought) == NULL) {
+            continue;
+        }
+        if (n == LISTED_MAX) {
+            ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_VOLUNTEER_MORE), NULL);
+            break;
+        }
+        put_row(call, list, &one, ++n);
+    }
+    query_end(query);
+    if (n == 0) {
+        ledger_note(
+            call, OUTLINE_INFO,
+            LT(call, list->sought[0] != '\0' ? MSG_VOLUNTEER_NOT_FOUND : MSG_VOLUNTEER_NONE),
+            LT(call, MSG_VOLUNTEER_NONE_DO));
+    }
+}
+
+static void show_list(struct ledger_call *call, const struct list *list)
+{
+    if (list->event != NULL) {
+        ledger_title(call, LT(call, MSG_VOLUNTEER_WHO), teams_event_name(call, list->event->event));
+        call->page.up = LP(call, "events/one/%s", list->event->event);
+    } else {
+        ledger_title(call, LT(call, MSG_VOLUNTEER_TITLE), NULL);
+    }
+    if (list->sought[0] != '\0') {
+        call->page.up = list->path;
+    }
+    if (call->keys == NULL) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_VOLUNTEER_OFFLINE),
+                    LT(call, MSG_VOLUNTEER_OFFLINE_DO));
+        return;
+    }
+    if (db_int(call->store->db, 0, "SELECT count(*)" VOLUNTEER_NAMED, "s", call->station) >=
+        FOUND_FROM) {
+        teams_lead(call, OUTLINE_TOOL, "volunteers.find", MSG_VOLUNTEER_FIND,
+                   LP(call, "%s/find", list->path));
+    }
+    teams_lead(call, list->event != NULL ? OUTLINE_TOOL : OUTLINE_MAIN, "volunteers.add",
+               MSG_VOLUNTEER_ADD, LP(call, "%s/name", list->path));
+    put_rows(call, list);
+    if (list->event != NULL) {
+        teams_lead(call, OUTLINE_MAIN, "volunteers.done", MSG_RECAP_CHOSEN,
+                   LP(call, "events/one/%s", list->event->event));
+    }
+}
+
+bool volunteer_put_kinds(struct ledger_call *call, const char *id, const char *then)
+{
+    struct volunteer one = {.id = id, .name = ledger_typed(call, "name")};
+    ledger_fact(call, LT(call, MSG_VOLUNTEER_NAME), one.name);
+    ledger_note(call, OUTLINE_INFO, LT(call, MSG_VOLUNTEER_TELL),
+                LT(call, MSG_VOLUNTEER_TELL_LINE));
+    for (int i = 0; i < 2; i++) {
+        one.is_student = i == 1;
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .id = one.is_student ? "volunteer.student" : "volunteer.resident",
+                             .icon = one.is_student ? "cap" : "raise",
+                             .label = LT(call, one.is_student ? MSG_VOLUNTEER_AS_STUDENT
+                                                              : MSG_VOLUNTEER_AS_RESIDENT),
+                             .deed = volunteer_deed(call, one, then)});
+    }
+    return one.name[0] != '\0';
+}
+
+static bool show(struct ledger_call *call)
+{
+    struct recap event;
+    struct list list = {.path = "volunteers", .sought = ""};
+    const char *step = call->args[0];
+    if (!teams_are_kept(call)) {
+        return false;
+    }
+    if (str_equal(step, "one")) {
+        return volunteer_page_show(call);
+    }
+    if (str_equal(step, "at")) {
+        if (!recap_find(call->store, call->args[1], call->arena, &event) || event.minutes == 0) {
+            return false;
+        }
+        list = (struct list){LP(call, "volunteers/at/%s", event.event), &event, ""};
+        step = call->args[2];
+    }
+    bool is_find = str_equal(step, "find");
+    if (is_find || str_equal(step, "name")) {
+        ledger_title(call, LT(call, is_find ? MSG_VOLUNTEER_FIND : MSG_VOLUNTEER_NAME),
+                     is_find ? NULL : LT(call, MSG_VOLUNTEER_NAME_HINT));
+        ledger_ask(call, (struct ledger_input){
+                             .kind = LEDGER_TEXT,
+                             .name = "name",
+                             .most = VOLUNTEER_NAME_MOST,
+                             .then = LP(call, "%s/%s", list.path, is_find ? "found" : "new")});
+        return true;
+    }
+    if (str_equal(step, "new")) {
+        ledger_title(call, LT(call, MSG_VOLUNTEER_ADD), NULL);
+        return volunteer_put_kinds(call, NULL,
+                                   list.event != NULL ? list.path : "volunteers/one/" LEDGER_OP);
+    }
+    if (str_equal(step, "found")) {
+        list.sought = ledger_typed(call, "name");
+    } else if (step[0] != '\0') {
+        return false;
+    }
+    show_list(call, &list);
+    return true;
+}
+
+static void offer(struct ledger_call *call)
+{
+    if (teams_are_kept(call)) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "volunteers",
+                                               .icon = "stamp",
+                                               .label = LT(call, MSG_VOLUNTEER_TITLE),
+                                               .line = LT(call, MSG_VOLUNTEER_LINE),
+                                               .go = "volunteers"});
+    }
+}
+
+const struct ledger volunteer_ledger = {"volunteers", offer, NULL, show};

@@ -1,0 +1,296 @@
+#include "features/wall/course.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/domain/request.h"
+#include "core/i18n/text.h"
+#include "core/store/internal.h"
+
+#define DUE_S (POSTING_DUE_DAYS * (instant)DAY_S)
+
+/* Notes on tickets are Chinese, as staff write them. */
+#define NOTE(msg) text_get(LANG_ZH, (msg))
+
+/* ---- its requests ---- */
+
+/* -1: there is no such request. */
+static int state_of(struct store *store, const char *ticket)
+{
+    struct query *query =
+        db_query(store->db, "SELECT state FROM request WHERE ticket = ?1", "s", ticket);
+    if (!query_next(query)) {
+        return -1;
+    }
+    int state = request_state_parse(query_text(query, 0));
+    query_end(query);
+    return state;
+}
+
+/* As if staff had made this move, where the rule allows it. The op is about no ticket, or about
+ * another one, so the turns right after its own are free for the ticket's history. */
+static void move(struct application *a, const char *ticket, enum op_kind kind, const char *note)
+{
+    int state = state_of(a->store, ticket);
+    if (state < 0 || !request_allows((enum request_state)state, false, kind, MOVER_STAFF)) {
+        return;
+    }
+    struct application made = *a;
+    made.kind = kind;
+    made.body = (struct op_body){.json = a->body.json, .note = note};
+    made.turn = a->turn + (kind == OP_DONE);
+    made.verdict.due_at = a->judged_at + DUE_S;
+    str_copy(made.body.ticket, sizeof made.body.ticket, ticket);
+    str_copy(made.body.by, sizeof made.body.by, a->body.by);
+    op_row_of(a->store, kind)->effect(&made);
+}
+
+static void settle(struct application *a, const char *ticket, const char *note)
+{
+    move(a, ticket, OP_TAKE, "");
+    move(a, ticket, OP_DONE, note);
+}
+
+static void tell_source(struct application *a, const struct posting *posting, const char *note)
+{
+    if (db_int(a->store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1 AND closed_at IS NULL",
+               "s", posting->source) != 0) {
+        ticket_event_add(a, posting->source, op_kind_word(OP_POSTING_STEP), note);
+    }
+}
+
+/* 0: it is closed. */
+static instant due_of(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0,
+                  "SELECT due_at FROM request WHERE ticket = ?1 AND closed_at IS NULL", "s",
+                  ticket);
+}
+
+/* ---- the posting ---- */
+
+void course_write(struct application *a, const struct posting *posting)
+{
+    struct posting timed = *posting;
+    timed.claim_until = posting->ended_at == 0 ? due_of(a->store, posting->claim) : 0;
+    posting_write(a->store, &timed);
+    if (timed.claim_until != 0) {
+        due_set(a->store, "posting", posting->id, timed.claim_until);
+    }
+}
+
+void course_begin(struct application *a, const struct posting *posting)
+{
+    if (posting->source[0] != '\0') {
+        db_run(a->store->db, "UPDATE request SET due_at = ?2 WHERE ticket = ?1 AND due_at < ?2",
+               "si", posting->source, a->judged_at + DUE_S);
+        ticket_event_add(a, posting->source, "posted", posting->words.zh);
+    }
+}
+
+static bool is_last(const struct wall *wall, const char *step)
+{
+    return str_equal(wall->steps[wall->steps_len - 1].id, step);
+}
+
+void course_step(struct application *a, const struct wall *wall, struct posting *posting,
+                 struct posting_step step)
+{
+    struct arena arena = {0};
+    const char *name = wall->steps[wall_find_step(wall, step.id)].name.zh;
+    const char *note =
+        text_is_empty(step.words) ? name : arena_printf(&arena, "%s · %s", name, step.words.zh);
+    posting_set_step(posting, step);
+    if (!is_last(wall, step.id)) {
+        tell_source(a, posting, note);
+    } else {
+        if (posting->ended_at == 0) {
+            settle(a, posting->source, note);
+            settle(a, posting->claim, note);
+        }
+        posting->ended_at = step.at;
+    }
+    arena_fini(&arena);
+}
+
+void course_undo(struct application *a, const struct wall *wall, struct posting *posting,
+                 const char *step)
+{
+    if (wall->manner == WALL_CLAIM && wall_find_step(wall, step) == WALL_STEP_CLAIM) {
+        course_release(a, wall, posting, NOTE(MSG_WALL_NOTE_RELEASED));
+        return;
+    }
+    posting_set_step(posting, (struct posting_step){.id = step});
+    if (is_last(wall, step)) {
+        posting->ended_at = 0;
+        move(a, posting->source, OP_REDO, NOTE(MSG_WALL_NOTE_UNDONE));
+        move(a, posting->claim, OP_REDO, NOTE(MSG_WALL_NOTE_UNDONE));
+    } else {
+        tell_source(a, posting, NOTE(MSG_WALL_NOTE_UNDONE));
+    }
+}
+
+void course_release(struct application *a, const struct wall *wall, struct posting *posting,
+                    const char *note)
+{
+    move(a, posting->claim, OP_REFUSE, note);
+    tell_source(a, posting, NOTE(MSG_WALL_NOTE_FREE));
+    posting->claim = "";
+    if (wall != NULL) {
+        posting_set_step(posting, (struct posting_step){.id = wall->steps[WALL_STEP_CLAIM].id});
+    }
+}
+
+void course_remove(struct application *a, struct posting *posting, const char *note)
+{
+    move(a, posting->source, OP_REFUSE, note);
+    move(a, posting->claim, OP_REFUSE, NOTE(MSG_WALL_NOTE_REMOVED));
+    posting->is_removed = true;
+    posting->ended_at = a->judged_at;
+}
+
+/* ---- what is done with requests ---- */
+
+static const struct wall *wall_of(struct application *a, const struct posting *posting)
+{
+    return catalogue_find_wall(store_catalogue_locked(a->store), posting->wall);
+}
+
+static bool is_claimed_by(const struct catalogue *catalogue, const char *request)
+{
+    for (size_t i = 0; i < catalogue->walls_len; i++) {
+        if (catalogue->walls[i].manner == WALL_CLAIM &&
+            str_equal(catalogue->walls[i].answers, request)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An opinion reaches staff whatever has become of its topic. */
+static void vet_filed(struct application *a, struct arena *arena)
+{
+    char id[POSTING_ID_SIZE], station[KIOSK_ID_SIZE];
+    struct posting posting;
+    if (!take_text(a->body.json, "posting", id, sizeof id)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+        return;
+    }
+    if (id[0] == '\0' || !is_claimed_by(store_catalogue_locked(a->store), a->body.request)) {
+        return;
+    }
+    if (!is_hub(a->store)) {
+        verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
+        return;
+    }
+    const struct wall *wall =
+        posting_find(a->store, id, arena, &posting) ? wall_of(a, &posting) : NULL;
+    if (wall == NULL || posting.ended_at != 0) {
+        verdict_set(a, VERDICT_REFUSED, REASON_POSTING_OVER);
+    } else if (!str_equal(wall->answers, a->body.request) ||
+               (station_of_op(a, station) && !str_equal(station, posting.station))) {
+        verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+    } else if (posting.claim[0] != '\0') {
+        verdict_set(a, VERDICT_REFUSED, REASON_POSTING_CLAIMED);
+    }
+}
+
+/* The posting that the op's ticket has answered, and its wall; NULL: none. */
+static const struct wall *find_answered(struct application *a, struct arena *arena,
+                                        struct posting *out)
+{
+    struct query *query = db_query(
+        a->store->db, "SELECT posting FROM posting_answer WHERE ticket = ?1", "s", a->body.ticket);
+    if (!query_next(query)) {
+        return NULL;
+    }
+    const char *id = arena_strdup(arena, query_text(query, 0));
+    query_end(query);
+    return posting_find(a->store, id, arena, out) ? wall_of(a, out) : NULL;
+}
+
+void course_vet(struct application *a)
+{
+    struct arena arena = {0};
+    struct posting posting;
+    if (a->kind == OP_FILE) {
+        vet_filed(a, &arena);
+    } else if (a->kind == OP_REOPEN || a->kind == OP_REDO) {
+        const struct wall *wall = find_answered(a, &arena, &posting);
+        if (wall != NULL && wall->manner == WALL_CLAIM &&
+            (posting.is_removed || !str_equal(posting.claim, a->body.ticket))) {
+            verdict_set(a, VERDICT_REFUSED, REASON_POSTING_CLAIM_OVER);
+        }
+    }
+    arena_fini(&arena);
+}
+
+static void attend_filed(struct application *a, struct arena *arena)
+{
+    struct posting posting;
+    const char *id = row_text(a->body.json, "posting");
+    const struct wall *wall =
+        id[0] != '\0' && posting_find(a->store, id, arena, &posting) ? wall_of(a, &posting) : NULL;
+    if (wall == NULL && id[0] != '\0' && a->verdict.code == VERDICT_ACCEPTED &&
+        is_claimed_by(store_catalogue_locked(a->store), a->body.request)) {
+        /* Promised before the hub went back to a copy that lacks the posting. */
+        staff_add(a, "excess", a->body.ticket, op_kind_word(a->kind));
+    }
+    if (wall == NULL || !str_equal(wall->answers, a->body.request)) {
+        return;
+    }
+    db_run(a->store->db, "INSERT INTO posting_answer(ticket, posting) VALUES(?1, ?2)", "ss",
+           a->body.ticket, id);
+    if (wall->manner != WALL_CLAIM) {
+        return;
+    }
+    if (posting.claim[0] != '\0' || posting.ended_at != 0) {
+        /* Promised before the hub went back to a copy: a person sorts it out. */
+        staff_add(a, "excess", a->body.ticket, op_kind_word(a->kind));
+        return;
+    }
+    posting.claim = a->body.ticket;
+    posting_set_step(
+        &posting, (struct posting_step){wall->steps[WALL_STEP_CLAIM].id, a->judged_at, {"", ""}});
+    tell_source(a, &posting, NOTE(MSG_WALL_NOTE_CLAIMED));
+    course_write(a, &posting);
+}
+
+static void attend_moved(struct application *a, struct arena *arena)
+{
+    struct posting posting;
+    const struct wall *wall = find_answered(a, arena, &posting);
+    bool is_claim = wall != NULL && str_equal(posting.claim, a->body.ticket);
+    if (!is_claim) {
+        wall = posting_of_source(a->store, a->body.ticket, arena, &posting) ? wall_of(a, &posting)
+                                                                            : NULL;
+    }
+    if (wall == NULL || wall->manner != WALL_CLAIM || posting.ended_at != 0) {
+        return;
+    }
+    int state = state_of(a->store, a->body.ticket);
+    bool is_given_up = state == REQUEST_WITHDRAWN || state == REQUEST_REFUSED;
+    if (is_given_up && is_claim) {
+        course_release(a, wall, &posting, "");
+    } else if (is_given_up) {
+        course_remove(a, &posting, "");
+    } else if (a->kind == OP_DONE && !is_claim) {
+        /* Not the note of the desk: that was written for one reader. */
+        course_step(
+            a, wall, &posting,
+            (struct posting_step){wall->steps[wall->steps_len - 1].id, a->judged_at, {"", ""}});
+    }
+    course_write(a, &posting);
+}
+
+void course_attend(struct application *a)
+{
+    struct arena arena = {0};
+    if (a->kind == OP_FILE) {
+        attend_filed(a, &arena);
+    } else if (request_is_move_of(a->kind, MOVER_STAFF) ||
+               request_is_move_of(a->kind, MOVER_VISITOR)) {
+        attend_moved(a, &arena);
+    }
+    arena_fini(&arena);
+}

@@ -1,0 +1,27 @@
+/* The course of a posting, and of the requests that belong to it: what effects do, at the hub. Each
+ * changes *posting, which the caller writes (course_write). */
+#ifndef FEATURES_WALL_COURSE_H
+#define FEATURES_WALL_COURSE_H
+
+#include "features/wall/posting.h"
+
+/* With the time of its claim. */
+void course_write(struct application *a, const struct posting *posting);
+
+/* Its source hears that it is on the wall. */
+void course_begin(struct application *a, const struct posting *posting);
+void course_step(struct application *a, const struct wall *wall, struct posting *posting,
+                 struct posting_step step);
+void course_undo(struct application *a, const struct wall *wall, struct posting *posting,
+                 const char *step);
+/* Back on the wall; `note` is what who had claimed it reads. wall: NULL when content has it no
+ * more. */
+void course_release(struct application *a, const struct wall *wall, struct posting *posting,
+                    const char *note);
+void course_remove(struct application *a, struct posting *posting, const char *note);
+
+/* As in struct mechanism: requests that answer a posting, or have proposed one. */
+void course_vet(struct application *a);
+void course_attend(struct application *a);
+
+#endif

@@ -1,0 +1,402 @@
+#include "features/wall/pages.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/requests/matter.h"
+
+enum { ANSWERS_LISTED = 60 };
+
+/* Open requests of kind ?1 at station ?2 that are not on the wall. */
+#define WAITING_SQL                                                                                               \
+    " FROM request r JOIN kiosk k ON k.id = r.kiosk WHERE r.closed_at IS NULL AND r.kind = ?1 AND k.station = ?2" \
+    " AND NOT EXISTS (SELECT 1 FROM posting p WHERE p.source = r.ticket AND p.ended_at = 0)"
+
+static const char *words_in(struct ledger_call *call, struct text text)
+{
+    return arena_strdup(call->arena, text_in(text, call->lang));
+}
+
+static const char *day_words(struct ledger_call *call, instant at)
+{
+    return text_date(call->arena, call->lang, at);
+}
+
+/* NULL: it is another station's. */
+static const struct page *page_of(const struct ledger_call *call, const struct wall *wall)
+{
+    return wall != NULL && str_equal(wall->station, call->station)
+               ? catalogue_find_page(call->catalogue, wall->page)
+               : NULL;
+}
+
+/* A row that leads on; without the right to post it only tells. */
+static void add_edit(struct ledger_call *call, bool is_open, struct outline_part part,
+                     const char *what)
+{
+    part.kind = OUTLINE_ROW;
+    part.go = is_open && ledger_may(call, RIGHT_EDIT, "") ? LP(call, "%s/%s", call->page.path, what)
+                                                          : NULL;
+    ledger_add(call, part);
+}
+
+static void add_matter(struct ledger_call *call, const char *id, enum msg label, const char *line,
+                       const char *ticket)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = id,
+                                           .icon = "doc",
+                                           .label = LT(call, label),
+                                           .line = line,
+                                           .go = LP(call, LEDGER_TO_MATTER "%s", ticket)});
+}
+
+static void tell_unsent(struct ledger_call *call)
+{
+    int64_t n = db_int(call->store->db, 0,
+                       "SELECT count(*) FROM op WHERE acked = 0 AND code = 'provisional'"
+                       " AND kind IN('post','posting_change','posting_step','posting_remove')",
+                       "");
+    if (n > 0) {
+        ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_WALL_DESK_UNSENT, LN(call, n)), NULL);
+    }
+}
+
+/* ---- a request that proposes something ---- */
+
+/* As the desk knows it, for the caller to give back; NULL: there is none such. */
+static json_t *read_matter(struct ledger_call *call, const char *ticket)
+{
+    struct buf text = {0};
+    json_t *matter = matter_put(call->store, call->member, ticket, &text)
+                         ? json_loads(text.data, 0, NULL)
+                         : NULL;
+    buf_fini(&text);
+    return matter;
+}
+
+/* Of a pair of question and answer; "" where it was spoken. */
+static const char *said_in(struct ledger_call *call, const json_t *pair, size_t which)
+{
+    const char *text = json_string_value(json_array_get(pair, which));
+    return arena_strdup(call->arena, text != NULL ? text : "");
+}
+
+static bool is_checked(const json_t *matter)
+{
+    return str_equal(row_text(matter, "state"), "taken") ||
+           str_equal(row_text(matter, "state"), "working");
+}
+
+static void add_waiting(struct ledger_call *call, const char *ticket, int64_t n)
+{
+    json_t *matter = read_matter(call, ticket);
+    const json_t *answers = json_object_get(matter, "answers");
+    const char **parts = arena_array(call->arena, json_array_size(answers) + 1, sizeof *parts);
+    size_t parts_n = 0;
+    for (size_t i = 0; i < json_array_size(answers); i++) {
+        parts[parts_n] = said_in(call, json_array_get(answers, i), 1);
+        parts_n += parts[parts_n][0] != '\0';
+    }
+    ledger_add(
+        call,
+        (struct outline_part){
+            .kind = OUTLINE_ROW,
+            .id = LP(call, "proposal.%d", (int)n),
+            .is_personal = true,
+            .label = parts_n > 0 ? text_join(call->arena, call->lang, parts, parts_n) : ticket,
+            .line = day_words(call, row_int(matter, "filed_at")),
+            .tag = LT(call, is_checked(matter) ? MSG_WALL_DESK_CHECKED : MSG_WALL_DESK_UNCHECKED),
+            .tone = is_checked(matter) ? OUTLINE_GOOD : OUTLINE_CAUTION,
+            .go = LP(call, "%s/" WALL_OF_TICKET "%s", call->page.path, ticket)});
+    json_decref(matter);
+}
+
+static void show_proposal(struct ledger_call *call, const char *ticket)
+{
+    json_t *matter = read_matter(call, ticket);
+    const json_t *answers = json_object_get(matter, "answers");
+    call->page.outline.line = LT(call, MSG_WALL_DESK_WAITING);
+    for (size_t i = 0; i < json_array_size(answers); i++) {
+        ledger_fact(call, said_in(call, json_array_get(answers, i), 0),
+                    said_in(call, json_array_get(answers, i), 1));
+    }
+    add_matter(call, "proposal.matter", MSG_WALL_DESK_MATTER,
+               arena_strdup(call->arena, row_text(matter, "owner_name")), ticket);
+    if (!is_checked(matter)) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_REASON_POSTING_UNCHECKED), NULL);
+    } else if (ledger_may(call, RIGHT_EDIT, "")) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                               .id = "proposal.post",
+                                               .icon = "board",
+                                               .label = LT(call, MSG_WALL_DESK_POST),
+                                               .go = LP(call, "%s/words", call->page.path)});
+    }
+    json_decref(matter);
+}
+
+/* ---- a posting ---- */
+
+static void add_steps(struct ledger_call *call, const struct wall *wall,
+                      const struct posting *posting)
+{
+    ledger_heading(call, LT(call, MSG_WALL_STEPS));
+    for (size_t i = 0; i < wall->steps_len; i++) {
+        struct posting_step step = posting_step(posting, wall, i);
+        bool is_claim = wall->manner == WALL_CLAIM && i == WALL_STEP_CLAIM;
+        bool is_open = i > 0 && !posting->is_removed &&
+                       (!is_claim || (step.at != 0 && posting->ended_at == 0));
+        add_edit(call, is_open,
+                 (struct outline_part){.id = LP(call, "step.%zu", i + 1),
+                                       .label = words_in(call, wall->steps[i].name),
+                                       .line = is_claim && posting->claim_until != 0
+                                                   ? LF(call, MSG_WALL_DESK_CLAIM_UNTIL,
+                                                        day_words(call, posting->claim_until))
+                                                   : words_in(call, step.words),
+                                       .tag = step.at != 0 ? day_words(call, step.at)
+                                                           : LT(call, MSG_WALL_NOT_YET),
+                                       .tone = step.at != 0 ? OUTLINE_GOOD : OUTLINE_INFO},
+                 LP(call, WALL_OF_STEP "%s", step.id));
+    }
+}
+
+/* The same on paper, for the meeting. */
+static void add_opinions(struct ledger_call *call, const struct wall *wall,
+                         const struct posting *posting)
+{
+    ledger_heading(call, LT(call, MSG_WALL_DESK_OPINIONS));
+    if (!is_hub(call->store)) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_WALL_DESK_OPINIONS_OFFLINE), NULL);
+        return;
+    }
+    call->page.paper.title = words_in(call, posting->words);
+    call->page.paper.foot = LT(call, MSG_WALL_DESK_PAPER_FOOT);
+    for (size_t i = 0; i < wall->opinions_len; i++) {
+        const char *name = words_in(call, wall->opinions[i].name);
+        const char *times =
+            LF(call, MSG_WALL_DESK_TIMES,
+               LN(call,
+                  db_int(call->store->db, 0,
+                         "SELECT count(*) FROM posting_touch WHERE posting = ?1 AND opinion = ?2",
+                         "ss", posting->id, wall->opinions[i].id)));
+        ledger_fact(call, name, times);
+        (void)ledger_print(call, name, times);
+    }
+    struct query *query = db_query(
+        call->store->db,
+        "SELECT r.ticket, r.filed_at FROM posting_answer a JOIN request r ON r.ticket = a.ticket"
+        " WHERE a.posting = ?1 AND r.state <> 'withdrawn' ORDER BY r.op DESC LIMIT ?2",
+        "si", posting->id, (int64_t)ANSWERS_LISTED);
+    int64_t n = 0;
+    while (query_next(query)) {
+        add_matter(call, LP(call, "opinion.%d", (int)++n), MSG_WALL_DESK_OPINION_OWN,
+                   day_words(call, query_int(query, 1)), query_text(query, 0));
+    }
+    query_end(query);
+    (void)ledger_print(call, LT(call, MSG_WALL_DESK_OPINION_OWN),
+                       LF(call, MSG_WALL_DESK_TIMES, LN(call, n)));
+}
+
+static void show_posting(struct ledger_call *call, const struct wall *wall,
+                         const struct posting *posting)
+{
+    const struct photo *photo = catalogue_find_photo(call->catalogue, posting->photo);
+    bool is_open = !posting->is_removed;
+    ledger_title(call, words_in(call, posting->words), call->page.outline.title);
+    tell_unsent(call);
+    if (posting->is_removed) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_WALL_DESK_REMOVED),
+                    day_words(call, posting->ended_at));
+    }
+    if (wall->manner == WALL_SUPPORT) {
+        ledger_fact(call, LT(call, MSG_WALL_SUPPORT_COUNT),
+                    LF(call, MSG_WALL_PEOPLE, LN(call, posting->supporters)));
+    }
+    if (posting->source[0] != '\0') {
+        add_matter(call, "posting.source", MSG_WALL_DESK_SOURCE, NULL, posting->source);
+    }
+    add_steps(call, wall, posting);
+    if (wall->manner == WALL_OPINION) {
+        add_opinions(call, wall, posting);
+    }
+    ledger_heading(call, LT(call, MSG_WALL_DESK_CHANGE));
+    add_edit(call, is_open,
+             (struct outline_part){
+                 .id = "posting.words", .icon = "pencil", .label = LT(call, MSG_WALL_DESK_WORDS)},
+             "words");
+    if (wall->funds.len > 0) {
+        add_edit(call, is_open,
+                 (struct outline_part){.id = "posting.fund",
+                                       .icon = "briefcase",
+                                       .label = LT(call, MSG_WALL_FUND),
+                                       .line = text_is_empty(posting->fund)
+                                                   ? LT(call, MSG_WALL_FUND_NONE)
+                                                   : words_in(call, posting->fund)},
+                 "fund");
+    }
+    /* A photo would show who it is. */
+    if (wall->never_len == 0) {
+        add_edit(call, is_open,
+                 (struct outline_part){.id = "posting.photo",
+                                       .icon = "camera",
+                                       .label = LT(call, MSG_WALL_DESK_PHOTO),
+                                       .line = photo != NULL ? words_in(call, photo->name)
+                                                             : LT(call, MSG_WALL_DESK_NO_PHOTO)},
+                 "photo");
+    }
+
+    if (is_open && ledger_may(call, RIGHT_EDIT, "")) {
+        add_edit(call, true,
+                 (struct outline_part){.id = "posting.remove",
+                                       .icon = "trash",
+                                       .label = LT(call, MSG_WALL_DESK_REMOVE)},
+                 "remove");
+    }
+}
+
+/* ---- a wall ---- */
+
+static void add_posting(struct ledger_call *call, const struct wall *wall,
+                        const struct posting *posting, size_t n)
+{
+    size_t reached = posting_reached(posting, wall);
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_ROW,
+                         .id = LP(call, "posting.%zu", n),
+                         .label = words_in(call, posting->words),
+                         .line = day_words(call, posting_step(posting, wall, reached).at),
+                         .tag = posting->is_removed ? LT(call, MSG_WALL_DESK_REMOVED)
+                                                    : words_in(call, wall->steps[reached].name),
+                         .tone = posting->is_removed || reached == 0 ? OUTLINE_INFO
+                                 : posting->ended_at != 0            ? OUTLINE_GOOD
+                                                                     : OUTLINE_CAUTION,
+                         .go = LP(call, "%s/%s", call->page.path, posting->id)});
+}
+
+static void show_wall(struct ledger_call *call, const struct wall *wall)
+{
+    enum { WAITING_MOST = 60 }; /* the others move up */
+    tell_unsent(call);
+    struct query *query =
+        db_query(call->store->db, "SELECT r.ticket" WAITING_SQL " ORDER BY r.due_at, r.op LIMIT ?3",
+                 "ssi", wall->request, call->station, (int64_t)WAITING_MOST);
+    for (int64_t n = 1; query_next(query); n++) {
+        if (n == 1) {
+            ledger_heading(call, LT(call, MSG_WALL_DESK_WAITING));
+        }
+        add_waiting(call, arena_strdup(call->arena, query_text(query, 0)), n);
+    }
+    query_end(query);
+    size_t n = 0;
+    const struct posting *list =
+        posting_list(call->store, wall->id, POSTING_FOR_STAFF, call->now, call->arena, &n);
+    for (size_t i = 0; i < n; i++) {
+        if (i == 0 || (list[i].ended_at != 0) != (list[i - 1].ended_at != 0)) {
+            ledger_heading(
+                call, LT(call, list[i].ended_at != 0 ? MSG_WALL_DESK_ENDED : MSG_WALL_DESK_POSTED));
+        }
+        add_posting(call, wall, &list[i], i + 1);
+    }
+    if (n == 0) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_WALL_DESK_NONE), NULL);
+    }
+    if (ledger_may(call, RIGHT_EDIT, "")) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                               .id = "wall.new",
+                                               .icon = "plus",
+                                               .label = LT(call, MSG_WALL_DESK_NEW),
+                                               .go = LP(call, "%s/new/words", call->page.path)});
+    }
+}
+
+static bool show(struct ledger_call *call)
+{
+    const struct wall *wall = catalogue_find_wall(call->catalogue, call->args[ARG_WALL]);
+    const struct page *page = page_of(call, wall);
+    const char *about = call->args[ARG_ABOUT];
+    bool is_entry = call->args[ARG_WHAT][0] != '\0';
+    struct posting posting;
+    if (page == NULL || (is_entry && !ledger_may(call, RIGHT_EDIT, "")) ||
+        str_equal(strrchr(call->page.path, '/'), "/")) {
+        return false;
+    }
+    ledger_title(call, words_in(call, page->name), NULL);
+    if (about[0] == '\0') {
+        call->page.up = "";
+        show_wall(call, wall);
+        return true;
+    }
+    if (str_equal(about, "new")) {
+        return is_entry && wall_show_entry(call, wall, NULL, "");
+    }
+    const char *ticket = str_starts(about, WALL_OF_TICKET) ? about + strlen(WALL_OF_TICKET) : NULL;
+    if (ticket != NULL ? db_int(call->store->db, 0, "SELECT 1" WAITING_SQL " AND r.ticket = ?3",
+                                "sss", wall->request, call->station, ticket) == 0
+                       : !posting_find(call->store, about, call->arena, &posting) ||
+                             !str_equal(posting.wall, wall->id)) {
+        return false;
+    }
+    if (is_entry) {
+        return ticket != NULL ? wall_show_entry(call, wall, NULL, ticket)
+                              : !posting.is_removed && wall_show_entry(call, wall, &posting, "");
+    }
+    if (ticket != NULL) {
+        show_proposal(call, ticket);
+    } else {
+        show_posting(call, wall, &posting);
+    }
+    return true;
+}
+
+static void offer(struct ledger_call *call)
+{
+    for (size_t i = 0; i < call->catalogue->walls_len; i++) {
+        const struct wall *wall = &call->catalogue->walls[i];
+        const struct page *page = page_of(call, wall);
+        if (page == NULL) {
+            continue;
+        }
+        int64_t posted =
+            db_int(call->store->db, 0,
+                   "SELECT count(*) FROM posting WHERE wall = ?1 AND ended_at = 0", "s", wall->id);
+        int64_t waiting = db_int(call->store->db, 0, "SELECT count(*)" WAITING_SQL, "ss",
+                                 wall->request, call->station);
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = LP(call, "wall.%s", wall->id),
+                                               .icon = arena_strdup(call->arena, page->icon),
+                                               .label = words_in(call, page->name),
+                                               .line = LF(call, MSG_WALL_DESK_COUNTS,
+                                                          LN(call, posted), LN(call, waiting)),
+                                               .go = LP(call, "walls/%s", wall->id)});
+    }
+}
+
+/* What is proposed is a matter on the desk's list already. */
+static void remind(struct ledger_call *call)
+{
+    for (size_t i = 0; i < call->catalogue->walls_len && ledger_may(call, RIGHT_EDIT, ""); i++) {
+        const struct wall *wall = &call->catalogue->walls[i];
+        const struct page *page = wall->manner == WALL_CLAIM ? page_of(call, wall) : NULL;
+        int64_t n =
+            page == NULL
+                ? 0
+                : db_int(
+                      call->store->db, 0,
+                      "SELECT count(*) FROM posting WHERE wall = ?1 AND ended_at = 0 AND claim <> ''",
+                      "s", wall->id);
+        if (n > 0) {
+            ledger_add(call,
+                       (struct outline_part){.kind = OUTLINE_ROW,
+                                             .id = LP(call, "wall.%s", wall->id),
+                                             .icon = arena_strdup(call->arena, page->icon),
+                                             .label = LF(call, MSG_WALL_DESK_TO_DELIVER,
+                                                         words_in(call, page->name), LN(call, n)),
+                                             .go = LP(call, "walls/%s", wall->id)});
+        }
+    }
+}
+
+const struct ledger wall_ledger = {"walls", offer, remind, show};

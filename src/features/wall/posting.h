@@ -1,0 +1,82 @@
+/* A posting is what stands on a wall (core/content/catalogue/wall.h): public words that staff
+ * chose, and dated steps. The hub decides everything; terminals have their station's as it tells
+ * them.
+ *
+ * WORDS below are "zh" and, of a ready phrase, "en". Staff need RIGHT_EDIT at the wall's station.
+ *   post            by wall WORDS [source]       source: the request that proposed it, which
+ * somebody has taken; it is due in POSTING_DUE_DAYS at the earliest, and is told each step
+ *   posting_change  by posting what WORDS|photo  what: words, fund, photo; the last two may be
+ * empty posting_step    by posting step [WORDS] [at] again: corrects it. The last step ends the
+ * posting and closes source and claim by posting step undo:1       … opens them again; of a claim:
+ * calls it off posting_remove  by posting WORDS             refuses source and claim posting_lapse
+ * posting                      by time posting_back    posting [opinion]            a visitor's A
+ * `file` with "posting" answers it. A claim holds until that request is due, withdrawn or refused;
+ * once it is done no time runs. Where the source of what is to be claimed is closed at the desk,
+ * the posting ends with it. */
+#ifndef FEATURES_WALL_POSTING_H
+#define FEATURES_WALL_POSTING_H
+
+#include "base/arena.h"
+#include "core/content/catalogue/wall.h"
+#include "core/domain/op.h"
+#include "core/store/mechanism.h"
+#include "core/store/store.h"
+
+enum {
+    POSTING_ID_SIZE = 2 * OP_ID_SIZE + 1,
+    POSTING_WORDS_MAX = 40, /* characters of Chinese */
+    POSTING_TEXT_SIZE = 256,
+    POSTING_DUE_DAYS = 60,
+    POSTING_LATE_DAYS = 31,   /* a step may be dated so much earlier */
+    POSTING_SHOWN_DAYS = 180, /* after it has ended */
+    POSTING_TOUCHES_MAX = 20, /* of one posting at one terminal in 24 hours */
+    POSTINGS_LISTED = 240,    /* more than fit a page of staff, which then says so */
+};
+
+struct posting_step {
+    const char *id;
+    instant at;
+    struct text words;
+};
+
+/* Its texts lie in the arena that it was read into; "" where it has none such. */
+struct posting {
+    const char *id, *station, *wall;
+    const char *source, *claim; /* tickets */
+    instant claim_until;        /* 0: no time runs */
+    int64_t supporters;
+    instant posted_at, ended_at; /* the latter 0: it goes on */
+    bool is_removed;
+    struct text words, fund;
+    const char *photo;
+    struct posting_step steps[WALL_STEPS_MAX]; /* those after the first, as they were dated */
+    size_t steps_n;
+};
+
+bool posting_find(struct store *store, const char *id, struct arena *arena, struct posting *out);
+/* The one that goes on of this source. */
+bool posting_of_source(struct store *store, const char *ticket, struct arena *arena,
+                       struct posting *out);
+/* A wall's: what can be claimed or goes on, the newest first; what is claimed; what has ended
+ * lately. POSTINGS_LISTED at most. */
+enum posting_reader { POSTING_FOR_VISITORS, POSTING_FOR_STAFF /* with what was removed */ };
+const struct posting *posting_list(struct store *store, const char *wall,
+                                   enum posting_reader reader, instant now, struct arena *arena,
+                                   size_t *n);
+
+/* The wall's step of this index as it was dated; at 0: it was not. */
+struct posting_step posting_step(const struct posting *posting, const struct wall *wall,
+                                 size_t index);
+/* The index of the furthest that was. */
+size_t posting_reached(const struct posting *posting, const struct wall *wall);
+
+/* ---- for the mechanism ---- */
+
+/* Adds it or dates it anew; at 0 takes it away. */
+void posting_set_step(struct posting *posting, struct posting_step step);
+/* At the hub terminals hear of it. */
+void posting_write(struct store *store, const struct posting *posting);
+
+extern const struct replica_row posting_rows[];
+
+#endif

@@ -1,1 +1,0 @@
-yizhan_library(formats)

@@ -1,0 +1,459 @@
+#include "hub/web/counter.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/crypto/ticket.h"
+#include "core/domain/number.h"
+#include "core/domain/request.h"
+#include "core/i18n/ready.h"
+#include "core/staff/member.h"
+#include "core/store/submit.h"
+#include "hub/web/counter_private.h"
+#include "hub/web/form.h"
+#include "hub/web/html.h"
+#include "service/staff_api/desk.h"
+#include "service/staff_api/times.h"
+
+void counter_init(const struct env *env, const struct hub_keys *keys,
+                  const struct contact_cost *cost, struct counter **out)
+{
+    struct counter *counter = xalloc(sizeof *counter);
+    counter->env = env;
+    counter->keys = keys;
+    counter->cost = cost;
+    pthread_mutex_init(&counter->mutex, NULL);
+    sessions_init(&counter->sessions, env);
+    *out = counter;
+}
+
+void counter_destroy(struct counter *counter)
+{
+    if (counter != NULL) {
+        press_fini(&counter->press);
+        sessions_fini(&counter->sessions);
+        pthread_mutex_destroy(&counter->mutex);
+        free(counter);
+    }
+}
+
+void counter_tidy(struct counter *counter)
+{
+    pthread_mutex_lock(&counter->mutex);
+    sessions_tidy(&counter->sessions);
+    pthread_mutex_unlock(&counter->mutex);
+}
+
+/* ---- who asks ---- */
+
+static bool take_cookie(const char *cookies, const char *name, char out[COOKIE_SIZE])
+{
+    size_t len = strlen(name);
+    for (const char *at = cookies; at != NULL && *at != '\0'; at += strspn(at, "; ")) {
+        size_t whole = strcspn(at, ";");
+        if (strncmp(at, name, len) == 0 && at[len] == '=' &&
+            whole == len + COOKIE_SIZE) { /* the sign, and the value without its NUL */
+            memcpy(out, at + len + 1, COOKIE_SIZE - 1);
+            out[COOKIE_SIZE - 1] = '\0';
+            if (session_cookie_is_good(out)) {
+                return true;
+            }
+        }
+        at += whole;
+    }
+    out[0] = '\0';
+    return false;
+}
+
+/* Whether the member is who signed in: not ended, and with the same badge. */
+static bool is_still(const struct turn *turn)
+{
+    return turn->member.is_active &&
+           memcmp(turn->member.sign_public, turn->session->sign_public, HASH_SIZE) == 0;
+}
+
+static void find_out_who(struct turn *turn)
+{
+    static const enum sign_in_why whys[] = {
+        [SESSION_OVER] = WHY_OVER, [SESSION_RESTARTED] = WHY_RESTARTED};
+    const struct counter_request *request = turn->request;
+    if (!take_cookie(request->cookies, SESSION_COOKIE, turn->cookie) &&
+        !take_cookie(request->cookies, GUEST_COOKIE, turn->cookie)) {
+        session_make_cookie(&turn->counter->sessions, false, turn->cookie);
+        turn->answer->cookie =
+            counter_set_cookie(turn->arena, GUEST_COOKIE, turn->cookie, request->is_secure);
+    }
+    turn->found = session_find(&turn->counter->sessions, turn->cookie, &turn->session);
+    if (turn->found != SESSION_IN) {
+        turn->why = whys[turn->found];
+    } else if (!member_find(turn->store, turn->session->member, &turn->member) || !is_still(turn)) {
+        session_end(turn->session);
+        turn->found = SESSION_OVER;
+        turn->why = WHY_CHANGED;
+    } else if (!request->is_by_itself) {
+        turn->session->seen_ms = turn->counter->env->mono_ms(turn->counter->env->ctx);
+    }
+    turn->lang = turn->found == SESSION_IN ? turn->session->lang : LANG_ZH;
+    if (request->lang != NULL) {
+        turn->lang = str_equal(request->lang, "en") ? LANG_EN : LANG_ZH;
+    }
+    if (turn->found == SESSION_IN) {
+        turn->session->lang = turn->lang;
+    }
+}
+
+/* ---- forms ---- */
+
+bool counter_is_in_content(struct store *store, const char *station)
+{
+    const struct catalogue *catalogue = store_catalogue(store);
+    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+        const struct station *row = &catalogue->stations[i];
+        if (row->has_counter_page && (station[0] == '\0' || str_equal(row->id, station))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Badge and PIN of the form, for counter_unlock; of who has neither, what costs as much. */
+static void take_badge(struct turn *turn)
+{
+    struct counter_job *job = turn->job;
+    char typed[128], hash[BADGE_HASH_SIZE];
+    bool is_badge =
+        counter_take_typed(turn, "badge", typed, sizeof typed) && badge_parse(typed, job->code);
+    bool is_pin = counter_take_typed(turn, "pin", typed, sizeof typed) &&
+                  strlen(typed) == PIN_SIZE - 1 && str_copy(job->pin, sizeof job->pin, typed);
+    if (is_badge) {
+        badge_hash(job->code, hash);
+        job->is_known =
+            is_pin && member_find_badge(turn->store, hash, &job->member) && job->member.is_active;
+        job->has_page =
+            turn->request->is_for_all || counter_is_in_content(turn->store, job->member.station);
+    }
+    if (!is_pin) {
+        str_copy(job->pin, sizeof job->pin, "000000");
+    }
+    keys_wipe(typed, sizeof typed);
+}
+
+static enum counter_next begin_sign_in(struct turn *turn)
+{
+    struct counter_job *job = turn->job;
+    char typed[NUMBER_SHOWN_SIZE], lang[4];
+    if (!form_take(turn->request->form, "ticket", typed, sizeof typed) ||
+        !number_parse(typed, job->ticket)) {
+        job->ticket[0] = '\0';
+    }
+    take_badge(turn);
+    if (form_take(turn->request->form, "lang", lang, sizeof lang) && str_equal(lang, "en")) {
+        job->lang = LANG_EN;
+    }
+    return COUNTER_UNLOCKS;
+}
+
+/* To whom all is to go. */
+static enum counter_next choose_receiver(struct turn *turn)
+{
+    struct member to;
+    char id[CONTENT_ID_SIZE];
+    bool is_in = turn->found == SESSION_IN;
+    if (is_in && form_take(turn->request->form, "to", id, sizeof id) &&
+        member_find(turn->store, id, &to) && !str_equal(id, turn->member.id)) {
+        str_copy(turn->session->receiver, sizeof turn->session->receiver, id);
+    }
+    counter_go_to(turn->arena, turn->answer, "", is_in ? COUNTER_RECEIVES : "");
+    return COUNTER_ANSWERS;
+}
+
+/* That colleague says yes. */
+static enum counter_next begin_hand_over(struct turn *turn)
+{
+    if (turn->found != SESSION_IN || turn->session->receiver[0] == '\0') {
+        counter_go_to(turn->arena, turn->answer, "", turn->found == SESSION_IN ? "/hand_over" : "");
+        return COUNTER_ANSWERS;
+    }
+    take_badge(turn);
+    turn->job->is_known =
+        turn->job->is_known && str_equal(turn->job->member.id, turn->session->receiver);
+    signed_hand_over(turn);
+    return COUNTER_UNLOCKS;
+}
+
+static enum counter_next sign_out(struct turn *turn)
+{
+    if (turn->found == SESSION_IN) {
+        session_end(turn->session);
+    }
+    counter_go_to(turn->arena, turn->answer, "",
+                  turn->lang == LANG_EN ? "?why=out&lang=en" : "?why=out");
+    turn->answer->cookie =
+        counter_set_cookie(turn->arena, SESSION_COOKIE, "", turn->request->is_secure);
+    return COUNTER_ANSWERS;
+}
+
+static enum counter_next search(struct turn *turn)
+{
+    counter_search(turn);
+    return COUNTER_ANSWERS;
+}
+
+/* Why something is opened: a ready reason by its number, or what was typed. */
+static void take_reason(const char *form, struct draft *draft)
+{
+    char why[4];
+    int64_t n = 0;
+    if (form_take(form, "why", why, sizeof why) && str_to_int(why, 1, OPEN_WHY_TO_RING, &n)) {
+        str_copy(draft->note, sizeof draft->note, text_get(LANG_ZH, open_why((int)n)));
+    }
+}
+
+/* Of the ready sentences one is chosen by its number. */
+static void take_ready(const char *form, struct draft *draft)
+{
+    char why[4];
+    int64_t n = 0;
+    int kind = op_kind_parse(draft->move);
+    if (kind >= 0 && ready_is_for((enum op_kind)kind) && form_take(form, "why", why, sizeof why) &&
+        str_to_int(why, 1, READY_WORDS, &n)) {
+        str_copy(draft->note, sizeof draft->note,
+                 text_get(LANG_ZH, ready_words((enum op_kind)kind, (int)n - 1)));
+    }
+}
+
+/* False: it is none of this page's. */
+static bool take_draft(struct turn *turn, struct draft *out, char call[2 * OP_ID_SIZE + 1])
+{
+    const char *form = turn->request->form, *path = turn->request->path;
+    char typed[NUMBER_SHOWN_SIZE], page[8];
+    bool is_call = str_equal(path, "/call"), is_open = str_equal(path, "/open");
+    bool is_whole = form_take(form, "ticket", typed, sizeof typed);
+    bool has_ticket = is_whole && number_parse(typed, turn->job->ticket);
+    if (!has_ticket) {
+        turn->job->ticket[0] = '\0';
+    }
+    if (!is_call) { /* a call is about none: the page only goes on there */
+        str_copy(out->ticket, sizeof out->ticket, turn->job->ticket);
+    }
+    is_whole = is_whole && (is_call || has_ticket) &&
+               form_take(form, "move", out->move, sizeof out->move) &&
+               form_take(form, "to", out->to, sizeof out->to) &&
+               form_take(form, "op", call, 2 * OP_ID_SIZE + 1) &&
+               form_take(form, "note", out->note, sizeof out->note);
+    (is_open ? take_reason : take_ready)(form, out);
+    int kind = is_open ? OP_OPEN : op_kind_parse(out->move);
+    bool is_ours =
+        is_open ||
+        (is_call ? kind == OP_CALL_ANSWER || kind == OP_CALL_CLOSE || kind == OP_QUEUE_CALL
+                 : str_equal(path, "/move") && kind >= 0 &&
+                       (kind == OP_CHECK_IN || kind == OP_COLLECT || kind == OP_TELL ||
+                        request_is_move_of((enum op_kind)kind, MOVER_STAFF)));
+    turn->job->kind = is_ours ? (enum op_kind)kind : OP_OPEN;
+    if (kind == OP_TELL ||
+        (form_take(form, "page", page, sizeof page) && str_equal(page, "tell"))) {
+        turn->job->page = "/tell";
+    }
+    return is_whole && is_ours;
+}
+
+/* A session is called off, or takes place after all. */
+static enum counter_next begin_session(struct turn *turn)
+{
+    turn->job->page = "/sessions";
+    if (turn->found != SESSION_IN) {
+        counter_go_to(turn->arena, turn->answer, "", "");
+        return COUNTER_ANSWERS;
+    }
+    if (!signed_session(turn)) {
+        counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
+        return COUNTER_ANSWERS;
+    }
+    return COUNTER_CHANGES;
+}
+
+static enum counter_next begin_there(struct turn *turn)
+{
+    turn->job->page = "/guests";
+    if (turn->found == SESSION_IN && signed_there(turn)) {
+        return COUNTER_CHANGES;
+    }
+    if (turn->found == SESSION_IN) {
+        turn->session->outcome = OUTCOME_REFUSED;
+        str_copy(turn->session->outcome_word, sizeof turn->session->outcome_word,
+                 reason_word(REASON_NOT_ALLOWED_NOW));
+    }
+    counter_go_to(turn->arena, turn->answer, "", turn->found == SESSION_IN ? "/guests" : "");
+    return COUNTER_ANSWERS;
+}
+
+/* What is done on the page of a slip, for who holds none to do it with. */
+static enum counter_next begin_on_slip(struct turn *turn, bool (*sign)(struct turn *turn))
+{
+    char typed[NUMBER_SHOWN_SIZE];
+    bool has_ticket = form_take(turn->request->form, "ticket", typed, sizeof typed) &&
+                      number_parse(typed, turn->job->ticket);
+    if (has_ticket && turn->found == SESSION_IN && sign(turn)) {
+        return COUNTER_CHANGES;
+    }
+    bool is_in = has_ticket && turn->found == SESSION_IN;
+    counter_go_to(turn->arena, turn->answer, "",
+                  is_in ? arena_printf(turn->arena, "/slip/%s", turn->job->ticket) : "");
+    return COUNTER_ANSWERS;
+}
+
+/* Somebody cannot come, or does not want it any more. */
+static enum counter_next begin_cancel(struct turn *turn)
+{
+    return begin_on_slip(turn, signed_cancel);
+}
+
+/* Somebody comes on another day, or with more or fewer people. */
+static enum counter_next begin_rebook(struct turn *turn)
+{
+    return begin_on_slip(turn, signed_rebook);
+}
+
+/* False: it is longer than any form asks for. A number is typed with spaces and dashes, and spaces
+ * alone are nothing. */
+static bool take_jot(const struct turn *turn, struct draft *out)
+{
+    char words[sizeof out->note];
+    size_t len = 0;
+    bool is_whole = counter_take_typed(turn, "what", words, sizeof words) &&
+                    form_take(turn->request->form, "what", out->note, sizeof out->note) &&
+                    counter_take_typed(turn, "phone", out->to, sizeof out->to);
+    if (words[0] == '\0') {
+        out->note[0] = '\0';
+    }
+    utf8_strip_controls(out->note, false);
+    for (const char *at = out->to; *at != '\0'; at++) {
+        if (*at != ' ' && *at != '-') {
+            out->to[len++] = *at;
+        }
+    }
+    out->to[len] = '\0';
+    keys_wipe(words, sizeof words);
+    return is_whole && str_copy(out->move, sizeof out->move, op_kind_word(OP_FILE));
+}
+
+/* Somebody rang. */
+static enum counter_next begin_jot(struct turn *turn)
+{
+    struct draft typed = {.ticket = ""};
+    struct jot_form asked;
+    if (!take_jot(turn, &typed)) {
+        counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
+        return COUNTER_ANSWERS;
+    }
+    if (turn->found != SESSION_IN) {
+        session_keep_draft(&turn->counter->sessions, turn->cookie, &typed);
+        counter_go_to(turn->arena, turn->answer, "", "");
+    } else if (!jot_find(turn->store, turn->member.id, &asked)) {
+        counter_go_to(turn->arena, turn->answer, "", "");
+    } else if (signed_jot(turn, &asked, &typed)) {
+        return COUNTER_CHANGES;
+    } else {
+        counter_go_to(turn->arena, turn->answer, "", "/jot");
+    }
+    return COUNTER_ANSWERS;
+}
+
+static const struct {
+    const char *path;
+    enum counter_next (*begin)(struct turn *turn);
+} forms[] = {
+    {"/in", begin_sign_in},
+    {"/out", sign_out},
+    {"/find", search},
+    {"/guests", search},
+    {"/lost", search},
+    {"/session", begin_session},
+    {"/jot", begin_jot},
+    {"/there", begin_there},
+    {"/cancel", begin_cancel},
+    {"/rebook", begin_rebook},
+    {"/hand_over", choose_receiver},
+    {"/receive", begin_hand_over},
+    {COUNTER_LEDGER, ledger_take},
+    {COUNTER_STUDIO, editing_take},
+    {COUNTER_STUDIO_TRY, editing_try},
+};
+
+static enum counter_next take(struct turn *turn)
+{
+    char token[COUNTER_TOKEN_SIZE], expected[COUNTER_TOKEN_SIZE], call[2 * OP_ID_SIZE + 1] = "";
+    struct draft draft = {.ticket = ""};
+    counter_make_token(turn, expected);
+    if (!form_take(turn->request->form, "token", token, sizeof token) ||
+        !str_equal(token, expected)) {
+        counter_refuse(turn, 403, MSG_COUNTER_OLD_PAGE);
+        return COUNTER_ANSWERS;
+    }
+    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
+        if (str_equal(turn->request->path, forms[i].path)) {
+            return forms[i].begin(turn);
+        }
+    }
+    if (!take_draft(turn, &draft, call)) {
+        counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
+        return COUNTER_ANSWERS;
+    }
+    /* What came of ringing somebody up is a button's word. */
+    bool is_typed =
+        draft.note[0] != '\0' && turn->job->kind != OP_FOLLOW_UP && turn->job->kind != OP_TELL;
+    if (turn->found != SESSION_IN) {
+        if (is_typed) {
+            session_keep_draft(&turn->counter->sessions, turn->cookie, &draft);
+        }
+        counter_go_to(turn->arena, turn->answer, draft.ticket, "");
+        return COUNTER_ANSWERS;
+    }
+    if (turn->job->kind == OP_OPEN) {
+        signed_question(turn, &draft);
+        return COUNTER_CHANGES;
+    }
+    if (is_typed) {
+        turn->session->draft = draft;
+    }
+    signed_move(turn, &draft, call);
+    return COUNTER_CHANGES;
+}
+
+enum counter_next counter_ask(struct counter *counter, struct store *store, struct arena *arena,
+                              const struct counter_request *request, struct counter_job *job,
+                              struct counter_answer *answer)
+{
+    struct turn turn = {.counter = counter,
+                        .store = store,
+                        .arena = arena,
+                        .request = request,
+                        .job = job,
+                        .answer = answer};
+    enum counter_next next = COUNTER_ANSWERS;
+    pthread_mutex_lock(&counter->mutex);
+    *answer = (struct counter_answer){.status = 0};
+    find_out_who(&turn);
+    job->counter = counter;
+    job->lang = turn.lang;
+    job->is_secure = request->is_secure;
+    str_copy(job->cookie, sizeof job->cookie, turn.cookie);
+    if (request->form != NULL) {
+        next = str_equal(request->path, COUNTER_IMPORT) ? counter_import_take(&turn) : take(&turn);
+    } else if (turn.found == SESSION_IN && (str_equal(request->path, COUNTER_STUDIO) ||
+                                            str_starts(request->path, COUNTER_STUDIO "/"))) {
+        next = editing_show(&turn);
+    } else if (turn.found == SESSION_IN && ledger_is_file(request->path)) {
+        next = ledger_make_file(&turn);
+    } else {
+        counter_show(&turn);
+    }
+    job->next = next;
+    pthread_mutex_unlock(&counter->mutex);
+    return next;
+}

@@ -1,0 +1,134 @@
+/* 值班台: the page at which staff at the counter see and move all matters, from a browser. This
+ * folder knows no sockets: the hub (hub/door.h) brings requests and carries answers.
+ *
+ * A request is answered at once by counter_ask, or it becomes a job: signing in is slow on purpose
+ * and wants a thread that may take its time, a change wants the hub's writer. counter_finish then
+ * gives the answer. What members do here are ops that they sign, as at a terminal, and what they
+ * may see and do is service/staff_api/desk.h's to say.
+ *
+ * The page works without a script; every form has a token that pages of others cannot know. */
+#ifndef HUB_WEB_COUNTER_H
+#define HUB_WEB_COUNTER_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/arena.h"
+#include "base/buf.h"
+#include "base/env.h"
+#include "core/crypto/keys.h"
+#include "core/crypto/member.h"
+#include "core/domain/op.h"
+#include "core/domain/verdict.h"
+#include "core/store/store.h"
+#include "features/requests/jot.h"
+#include "features/stats/reports/order.h"
+#include "hub/web/session.h"
+
+struct counter;
+
+/* Behind the root: where a table is sent, in a form of at most so many bytes. */
+#define COUNTER_IMPORT "/import"
+enum { COUNTER_IMPORT_FORM_MAX = 6 * 1024 * 1024 };
+
+struct counter_request {
+    const char *path;                     /* behind /counter: "", "/matter/NUMBER" */
+    const char *cookies;                  /* the header Cookie, or NULL */
+    const char *form;                     /* what a form sent; NULL: a page is asked for */
+    size_t form_len;                      /* of one that has a file, which may hold any bytes */
+    const char *view, *find, *lang, *why; /* of the query, or NULL */
+    bool is_secure;                       /* by TLS, the hub's own or a proxy's */
+    bool is_by_itself;                    /* the page refreshes itself: no sign of life */
+    bool is_for_all; /* else for members of stations whose content has the page (counter_page) */
+};
+
+/* Texts live in the arena. */
+struct counter_answer {
+    int status;
+    const char *type;
+    const char *body;
+    size_t body_len;
+    const char *location;    /* NULL: none, as is the next */
+    const char *cookie;      /* Set-Cookie */
+    const char *disposition; /* Content-Disposition */
+};
+
+enum counter_next {
+    COUNTER_ANSWERS, /* *answer is the answer */
+    COUNTER_UNLOCKS, /* counter_unlock, which may make it one of the next; then counter_finish */
+    COUNTER_CHANGES, /* counter_change within a transaction of the writer, then counter_finish */
+    COUNTER_WRITES,  /* counter_write, which may take seconds */
+};
+
+/* Zeroed by the caller; counter_finish or counter_drop ends it. */
+struct counter_job {
+    struct counter *counter;
+    enum counter_next next;
+    char cookie[COOKIE_SIZE];
+    char ticket[TICKET_SIZE]; /* where the page goes on, or "" */
+    const char *page;         /* … or a page of its own; NULL: none */
+    enum lang lang;
+    bool is_secure;
+    /* signing in, and whoever takes over (OP_HAND_OVER) */
+    struct member member;
+    bool is_known;
+    bool has_page; /* at the member's station */
+    char code[BADGE_CODE_SIZE], pin[PIN_SIZE];
+    enum status status; /* also of the change */
+    struct member_keys keys;
+    /* a change */
+    enum op_kind kind;
+    struct op_id op;
+    char origin[KIOSK_ID_SIZE]; /* in whose name */
+    struct buf said;            /* a body, or with OP_OPEN a question, signed */
+    struct buf heard;           /* the answer to the question */
+    struct jot jot;             /* OP_FILE, instead of all that */
+    struct verdict verdict;
+    /* of a ledger, with its op in `said` */
+    bool is_deed;
+    uint64_t form;       /* its hash */
+    struct buf personal; /* for its envelope */
+    int32_t erase_days;
+    char then[LEDGER_PATH_SIZE];
+    /* of 导入表格: the file is in `personal`, its plan's digest in `said`, the station in `origin`
+     */
+    bool is_import;
+    /* of 改菜单, with an op in `said` or without */
+    uint64_t sitting; /* its serial; 0: the job is none of these */
+    struct buf draft; /* to be kept; empty: it is as it was */
+    enum status draft_status;
+    char link[SITTING_AT_SIZE + 32]; /* where the page goes on */
+    /* COUNTER_WRITES */
+    struct arena paper_arena;
+    struct document paper;
+    enum paper_format format;
+};
+
+/* keys open what visitors left sealed; env and keys outlive the counter. */
+void counter_init(const struct env *env, const struct hub_keys *keys,
+                  const struct contact_cost *cost, struct counter **out);
+/* Wipes everybody's keys. */
+void counter_destroy(struct counter *counter);
+/* Ends sessions that are over; at least once in a few minutes. From any thread. */
+void counter_tidy(struct counter *counter);
+
+/* store only reads and belongs to the caller during the call. Any thread. */
+enum counter_next counter_ask(struct counter *counter, struct store *store, struct arena *arena,
+                              const struct counter_request *request, struct counter_job *job,
+                              struct counter_answer *answer);
+/* Whether content has the page for this station; "": for any. */
+bool counter_is_in_content(struct store *store, const char *station);
+/* A quarter of a second and 64 MiB; one thread, so that guesses wait for each other. */
+void counter_unlock(struct counter_job *job);
+void counter_change(struct counter_job *job, struct store *store);
+/* is_stored: the writer's transaction was committed. Any thread. */
+void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena,
+                    struct counter_answer *answer);
+/* Instead of the above, when nobody has time for it: says so, and keeps what was typed. */
+void counter_drop(struct counter_job *job, struct arena *arena, struct counter_answer *answer);
+/* Ends a job of COUNTER_WRITES with its file, or, without time, with a word that says so. Needs no
+ * store; one thread. */
+void counter_write(struct counter_job *job, bool has_time, struct arena *arena,
+                   struct counter_answer *answer);
+
+#endif

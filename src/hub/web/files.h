@@ -1,0 +1,18 @@
+/* What the pages load, compiled in by files.py. */
+#ifndef HUB_WEB_FILES_H
+#define HUB_WEB_FILES_H
+
+#include <stddef.h>
+
+extern const struct counter_file {
+    const char *name, *type, *data;
+    size_t len;
+} counter_files[]; /* until name is NULL */
+
+/* Those of the terminal (assets/icons), to stand inside a page; the last one has no name. */
+struct counter_icon {
+    const char *name, *shapes;
+};
+extern const struct counter_icon counter_icons[];
+
+#endif

@@ -1,0 +1,318 @@
+/* What takes time: signing in, and changes. */
+#include <inttypes.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/staff/stead.h"
+#include "core/store/body.h"
+#include "features/publishing/unpublished.h"
+#include "features/residents/import.h"
+#include "hub/web/counter_private.h"
+#include "hub/web/page_studio.h"
+#include "service/staff_api/desk.h"
+
+/* ---- signing in ---- */
+
+/* Who takes over signs first, and who gives signs that, too. False: the one who gives is signed in
+ * no more. */
+static bool sign_both(struct counter_job *job)
+{
+    struct session *session;
+    const char *kind = op_kind_word(job->kind);
+    pthread_mutex_lock(&job->counter->mutex);
+    bool is_in = session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN;
+    if (is_in) {
+        member_sign_receipt(&job->keys, &job->op, job->origin, kind, &job->said);
+        member_sign(&session->keys, &job->op, job->origin, kind, &job->said);
+    }
+    pthread_mutex_unlock(&job->counter->mutex);
+    return is_in;
+}
+
+/* A badge that nobody has costs the same as one with a wrong PIN. */
+void counter_unlock(struct counter_job *job)
+{
+    static const struct member nobody;
+    struct counter *counter = job->counter;
+    pthread_mutex_lock(&counter->mutex);
+    bool is_allowed = job->is_known && attempts_allow(&counter->attempts, job->member.id,
+                                                      counter->env->mono_ms(counter->env->ctx));
+    pthread_mutex_unlock(&counter->mutex);
+    job->status = member_unlock(job->is_known ? &job->member : &nobody, job->code, job->pin,
+                                counter->cost, &job->keys);
+    if (is_allowed) {
+        pthread_mutex_lock(&counter->mutex);
+        if (job->status == OK) {
+            attempts_note_success(&counter->attempts, job->member.id);
+        } else if (job->status == ERR_AUTH) {
+            attempts_note_failure(&counter->attempts, job->member.id,
+                                  counter->env->mono_ms(counter->env->ctx));
+        }
+        pthread_mutex_unlock(&counter->mutex);
+    } else if (job->status == OK) {
+        job->status = ERR_AUTH;
+    }
+    if (job->status == OK && job->kind == OP_HAND_OVER && sign_both(job)) {
+        job->next = COUNTER_CHANGES;
+    }
+}
+
+static void finish_sign_in(struct counter_job *job, struct arena *arena,
+                           struct counter_answer *answer)
+{
+    char cookie[COOKIE_SIZE];
+    struct sessions *sessions = &job->counter->sessions;
+    if (job->status != OK || !job->has_page) {
+        counter_go_to(arena, answer, job->ticket,
+                      arena_printf(arena, "?why=%s%s",
+                                   job->status == OK         ? "station"
+                                   : job->status == ERR_AUTH ? "wrong"
+                                                             : "busy",
+                                   job->lang == LANG_EN ? "&lang=en" : ""));
+        return;
+    }
+    session_make_cookie(sessions, true, cookie);
+    struct session *session =
+        session_begin(sessions, job->cookie, cookie, &job->member, &job->keys);
+    session->lang = job->lang;
+    const char *ticket = session->draft.ticket[0] != '\0' ? session->draft.ticket : job->ticket;
+    bool is_jot = str_equal(session->draft.move, op_kind_word(OP_FILE));
+    counter_go_to(arena, answer, is_jot ? "" : ticket, is_jot ? "/jot" : "");
+    if (session->written.at[0] != '\0' &&
+        member_may(job->member.role, RIGHT_EDIT, &(struct right_matter){.is_of_station = true})) {
+        counter_redirect(
+            answer, arena_printf(arena, COUNTER_ROOT COUNTER_STUDIO "/%s", session->written.at));
+    }
+    answer->cookie = counter_set_cookie(arena, SESSION_COOKIE, cookie, job->is_secure);
+    keys_wipe(cookie, sizeof cookie);
+}
+
+/* ---- changes ---- */
+
+static void open_matter(struct counter_job *job, struct store *store)
+{
+    const struct counter *counter = job->counter;
+    struct desk desk = {.store = store,
+                        .env = counter->env,
+                        .now = counter->env->wall(counter->env->ctx),
+                        .keys = counter->keys};
+    if (!desk_prove(store, COUNTER_ASKS_AS, job->said.data, desk.now, &desk.member)) {
+        buf_puts(&job->heard, "{\"refused\":\"not_proven\"}");
+        return;
+    }
+    json_t *question = json_loads(job->said.data, 0, NULL);
+    desk_answer(&desk, question, &job->heard);
+    json_decref(question);
+}
+
+/* On the page of a slip. */
+static bool is_for_holder(const struct counter_job *job)
+{
+    return job->kind == OP_CANCEL || job->kind == OP_WITHDRAW || job->kind == OP_REBOOK;
+}
+
+/* The draft first: an op that is taken ends it. */
+static void change_content(struct counter_job *job, struct store *store)
+{
+    if (job->draft.len > 0) {
+        job->draft_status = unpublished_keep(store, job->draft.data);
+    }
+    if (job->said.len > 0) {
+        job->status = desk_submit(store, job->counter->env, job->kind, &job->op, job->said.data,
+                                  NULL, &job->verdict);
+    }
+}
+
+/* What was previewed is done, or nothing. `said` brings its digest, and takes back the path that
+ * follows. */
+static void import_table(struct counter_job *job, struct store *store)
+{
+    struct arena arena = {0};
+    struct import_request request = {store,     job->counter->keys, &job->member,     job->origin,
+                                     job->lang, job->personal.data, job->personal.len};
+    struct import_plan plan = import_plan(&request, &arena);
+    bool is_same = job->said.len > 0 && import_is_due(&plan) &&
+                   str_equal(job->said.data, arena_printf(&arena, "%" PRIx64, plan.digest));
+    job->status = is_same ? import_carry_out(&request, &plan) : ERR_CONFLICT;
+    buf_clear(&job->said);
+    buf_puts(&job->said, plan.then);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+void counter_change(struct counter_job *job, struct store *store)
+{
+    if (job->is_deed) {
+        ledger_change(job, store);
+    } else if (job->is_import) {
+        import_table(job, store);
+    } else if (job->sitting != 0) {
+        change_content(job, store);
+    } else if (job->kind == OP_OPEN) {
+        open_matter(job, store);
+    } else if (job->kind == OP_FILE) {
+        job->status = job->status == OK
+                          ? jot_submit(store, job->counter->env, &job->jot, &job->verdict)
+                          : job->status;
+    } else if (job->kind == OP_BOOK || is_for_holder(job)) {
+        job->status = stead_submit(store, job->counter->env, job->kind, &job->op,
+                                   op_makes_ticket(job->kind) ? job->ticket : "", job->said.data,
+                                   NULL, &job->verdict);
+    } else {
+        job->status = desk_submit(store, job->counter->env, job->kind, &job->op, job->said.data,
+                                  NULL, &job->verdict);
+    }
+}
+
+static void tell(struct session *session, enum outcome outcome, const char *word)
+{
+    session->outcome = outcome;
+    str_copy(session->outcome_word, sizeof session->outcome_word, word);
+}
+
+static void finish_opening(struct counter_job *job, struct session *session)
+{
+    json_t *answer = json_loadb(job->heard.data, job->heard.len, 0, NULL);
+    if (json_object_get(answer, "person") != NULL) {
+        session_forget_person(session);
+        session->person = job->heard;
+        job->heard = (struct buf){0};
+        str_copy(session->opened, sizeof session->opened, job->ticket);
+    } else {
+        tell(session, OUTCOME_REFUSED, row_text(answer, "refused"));
+    }
+    json_decref(answer);
+}
+
+/* Of its own, or NULL: that of the matter. What was not noted down is still in its form. */
+static const char *page_after(const struct counter_job *job, bool is_stored, struct arena *arena)
+{
+    bool is_taken = is_stored && job->status == OK && job->verdict.code == VERDICT_ACCEPTED;
+    if (job->kind == OP_HAND_OVER) {
+        return is_taken ? "/hand_over" : COUNTER_RECEIVES;
+    }
+    if (job->kind == OP_FILE) {
+        return is_taken ? NULL : "/jot";
+    }
+    if (is_for_holder(job)) {
+        return arena_printf(arena, "/slip/%s", job->ticket);
+    }
+    return job->kind == OP_CHECK_IN || job->kind == OP_COLLECT || job->kind == OP_QUEUE_CALL
+               ? "/guests"
+               : job->page;
+}
+
+static void finish_change(struct counter_job *job, bool is_stored, struct arena *arena,
+                          struct counter_answer *answer)
+{
+    struct session *session = NULL;
+    const char *page = page_after(job, is_stored, arena);
+    counter_go_to(arena, answer, page != NULL ? "" : job->ticket, page != NULL ? page : "");
+    if (session_find(&job->counter->sessions, job->cookie, &session) != SESSION_IN) {
+        return;
+    }
+    if (job->kind == OP_HAND_OVER && job->status == ERR_AUTH) {
+        tell(session, OUTCOME_REFUSED, "wrong_badge");
+    } else if (!is_stored || job->status != OK) {
+        tell(session, OUTCOME_FAILED, "");
+    } else if (job->kind == OP_OPEN) {
+        finish_opening(job, session);
+    } else if (job->verdict.code == VERDICT_ACCEPTED) {
+        const char *move = op_kind_word(job->kind);
+        tell(session, OUTCOME_DONE, move);
+        bool is_of_it = job->kind == OP_FILE || str_equal(session->draft.ticket, job->ticket);
+        if (is_of_it && str_equal(session->draft.move, move)) {
+            keys_wipe(&session->draft, sizeof session->draft);
+        }
+    } else {
+        /* What is another booking by now, or none, does not stand. */
+        bool stands = job->kind == OP_REBOOK && job->verdict.reason != REASON_NOT_ALLOWED_NOW;
+        tell(session, stands ? OUTCOME_STANDS : OUTCOME_REFUSED, reason_word(job->verdict.reason));
+    }
+}
+
+/* Session or studio may have ended meanwhile. */
+static void finish_editing(struct counter_job *job, bool is_stored, struct arena *arena,
+                           struct counter_answer *answer)
+{
+    struct session *session = NULL;
+    bool is_in = session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN;
+    struct sitting *sitting = is_in ? session->sittings : NULL;
+    while (sitting != NULL && sitting->serial != job->sitting) {
+        sitting = sitting->next;
+    }
+    counter_redirect(answer, arena_strdup(arena, job->link));
+    if (sitting != NULL && job->draft.len > 0 && (!is_stored || job->draft_status != OK)) {
+        studio_lost_draft(sitting->studio, job->lang);
+    }
+    if (sitting != NULL && job->said.len > 0) {
+        sitting->is_answered = true;
+        sitting->status = is_stored ? job->status : ERR_BUSY;
+        sitting->verdict = job->verdict;
+        sitting->op = job->op;
+    }
+}
+
+static void finish_import(struct counter_job *job, bool is_stored, struct arena *arena,
+                          struct counter_answer *answer)
+{
+    struct session *session = NULL;
+    bool is_outdated = job->status == ERR_CONFLICT;
+    if (session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
+        session->deed = (struct ledger_outcome){
+            .is_there = true,
+            .status = is_outdated ? OK
+                      : is_stored ? job->status
+                                  : ERR_BUSY,
+            .verdict = {.code = is_outdated ? VERDICT_REFUSED : VERDICT_ACCEPTED,
+                        .reason = is_outdated ? REASON_RESIDENT_CHANGED : REASON_NONE}};
+        (void)str_copy(session->deed.said, sizeof session->deed.said,
+                       text_get(job->lang, MSG_IMPORT_DONE));
+    }
+    bool has_run = job->status == OK && job->said.len > 0;
+    counter_redirect(answer, ledger_link(arena, has_run && is_stored ? job->said.data : "people"));
+}
+
+/* ---- their end ---- */
+
+static void wipe(struct counter_job *job)
+{
+    struct buf *texts[] = {&job->said, &job->heard, &job->draft, &job->personal};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        if (texts[i]->data != NULL) {
+            keys_wipe(texts[i]->data, texts[i]->len);
+        }
+        buf_fini(texts[i]);
+    }
+    jot_fini(&job->jot);
+    keys_wipe(job, sizeof *job);
+}
+
+void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena,
+                    struct counter_answer *answer)
+{
+    struct counter *counter = job->counter;
+    *answer = (struct counter_answer){.status = 0};
+    pthread_mutex_lock(&counter->mutex);
+    if (job->next == COUNTER_UNLOCKS && job->kind != OP_HAND_OVER) {
+        finish_sign_in(job, arena, answer);
+    } else if (job->is_deed) {
+        ledger_finish(job, is_stored, arena, answer);
+    } else if (job->is_import) {
+        finish_import(job, is_stored, arena, answer);
+    } else if (job->sitting != 0) {
+        finish_editing(job, is_stored, arena, answer);
+    } else {
+        finish_change(job, is_stored, arena, answer);
+    }
+    pthread_mutex_unlock(&counter->mutex);
+    wipe(job);
+}
+
+void counter_drop(struct counter_job *job, struct arena *arena, struct counter_answer *answer)
+{
+    job->status = ERR_BUSY;
+    counter_finish(job, false, arena, answer);
+}

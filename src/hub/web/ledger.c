@@ -1,0 +1,377 @@
+/* The ledgers' pages (core/pages/ledger.h) in a browser. The path stands in each address and form,
+ * so tabs do not lead each other on; what was typed stays in the session. */
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/pages/ledger.h"
+#include "core/staff/envelope.h"
+#include "features/stats/writers/paper.h"
+#include "hub/web/counter_private.h"
+#include "hub/web/form.h"
+#include "hub/web/page_studio.h"
+#include "service/staff_api/desk.h"
+
+struct ledger_page ledger_page_at(struct turn *turn, const char *path)
+{
+    const struct env *env = turn->counter->env;
+    struct ledger_place *place = &turn->session->ledger;
+    (void)str_copy(place->path, sizeof place->path, ledger_path_is_good(path) ? path : "");
+    return ledger_make(&(struct ledger_asker){turn->store, turn->counter->keys, &turn->member,
+                                              env->wall(env->ctx), turn->lang},
+                       place, turn->arena);
+}
+
+/* ---- pages ---- */
+
+static void put_input(struct html *html, const struct studio_view *view,
+                      const struct ledger_input *input)
+{
+    part_begin_form(html, view, input->kind == LEDGER_TEXT ? "write" : "write short");
+    buf_printf(&html->out, "<input name=\"text\" autofocus%s%s",
+               input->is_optional ? "" : " required",
+               input->kind == LEDGER_TEXT ? "" : " inputmode=\"numeric\"");
+    html_wrap(html, " aria-label=\"", view->outline.title, "\"");
+    html_wrap(html, " value=\"", input->text, "\"");
+    html_put(html, "><p class=\"hint\">");
+    if (input->kind == LEDGER_TEXT) {
+        html_msg_with(html, MSG_COUNTER_STUDIO_MOST, text_number(html->arena, input->most));
+    }
+    html_put(html, "</p><button class=\"chip large filled\">");
+    part_put_icon(html, "check");
+    html_msg(html, MSG_PAD_DONE);
+    html_put(html, "</button></form>\n");
+}
+
+static void put_paper(struct html *html, const struct ledger_page *page)
+{
+    const struct ledger_paper *paper = &page->paper;
+    const struct station *station =
+        catalogue_find_station(store_catalogue(html->store), page->station);
+    html_put(html, "<article class=\"paper\">");
+    html_wrap(html, "<p>", station ? text_in(station->name, html->lang) : NULL, "</p>");
+    html_wrap(html, "<h2>", paper->title, "</h2>");
+    html_wrap(html, "<p>", paper->remark, "</p>");
+    for (size_t i = 0; i < paper->n; i++) {
+        html_put(html, "<div>");
+        html_wrap(html, "<b>", paper->lines[i].label, "</b>");
+        html_wrap(html, "<p>", paper->lines[i].text, "</p>");
+        html_put(html, "</div>\n");
+    }
+    html_wrap(html, "<p class=\"foot\">", paper->foot, "</p>");
+    html_wrap(html, "<p>", text_date_year(html->arena, html->lang, html->now), "</p>");
+    html_put(html, "</article>\n");
+}
+
+static void show(struct turn *turn, const struct ledger_page *page, const struct outline_part *note)
+{
+    struct html html;
+    unsigned char nonce[8];
+    char turn_id[2 * sizeof nonce + 1];
+    turn->counter->env->random(turn->counter->env->ctx, nonce, sizeof nonce);
+    hex_encode(nonce, sizeof nonce, turn_id);
+    struct studio_view view = {
+        .root = COUNTER_LEDGER, .outline = page->outline, .path = page->path, .turn = turn_id};
+    counter_begin_page(turn, &html);
+    html_put(&html, "<main class=\"studio ledger\">\n");
+    page_put_top(&html, ledger_link(turn->arena, page->up), page->outline.title,
+                 page->outline.line);
+    if (page->paper.title != NULL) {
+        html_wrap(&html, "<button class=\"chip print\" hidden>",
+                  text_get(turn->lang, MSG_LEDGER_PRINT), "</button>");
+    }
+    html_put(&html, "</div>\n");
+    if (note != NULL) {
+        part_put_note(&html, &view, note);
+    }
+    parts_put(&html, &view, ~0U);
+    if (page->input.kind != LEDGER_NO_INPUT) {
+        put_input(&html, &view, &page->input);
+    }
+    if (page->paper.title != NULL) {
+        put_paper(&html, page);
+    }
+    html_put(&html, "</main>\n");
+    counter_answer_page(turn->answer, 200, html_end(&html));
+}
+
+/* Of reports/MONTHS/KIND[/ID[/…]]. False: it is no paper's path. */
+static bool take_order(const char *path, struct arena *arena, struct paper_order *order)
+{
+    char *months = arena_strdup(arena, path + strlen(REPORTS_WORD "/"));
+    char *paper = strchr(months, '/');
+    if (paper == NULL) {
+        return false;
+    }
+    *paper++ = '\0';
+    char *id = strchr(paper, '/'), *rest = id != NULL ? strchr(id + 1, '/') : NULL;
+    if (rest != NULL) {
+        *rest = '\0';
+    }
+    return months_parse(months, &order->months) && paper_order_parse(paper, order);
+}
+
+/* A paper's page gets the links to its files, in the place of the note that they are made here. */
+static void offer_files(struct turn *turn, struct ledger_page *page)
+{
+    static const enum msg labels[PAPER_FORMATS] = {MSG_PAPER_GET_PDF, MSG_PAPER_GET_XLSX,
+                                                   MSG_PAPER_GET_CSV};
+    struct paper_order order = {0};
+    if (!str_starts(page->path, REPORTS_WORD "/") || !take_order(page->path, turn->arena, &order)) {
+        return;
+    }
+    struct outline_part *parts =
+        arena_array(turn->arena, page->outline.n + PAPER_FORMATS, sizeof *parts);
+    size_t n = 0;
+    for (size_t i = 0; i < page->outline.n; i++) {
+        const struct outline_part *part = &page->outline.parts[i];
+        if (part->id == NULL || !str_equal(part->id, REPORTS_AT_PC)) {
+            parts[n++] = *part;
+            continue;
+        }
+        for (enum paper_format format = 0; format < PAPER_FORMATS; format++) {
+            const char *word = paper_format_word(format);
+            if (paper_kind_has(order.kind, format)) {
+                parts[n++] = (struct outline_part){
+                    .kind = OUTLINE_ROW,
+                    .id = arena_printf(turn->arena, "paper.%s", word),
+                    .icon = format == FORMAT_PDF ? "print" : "list",
+                    .label = text_get(turn->lang, labels[format]),
+                    .go = arena_printf(turn->arena, "%s.%s", page->path, word)};
+            }
+        }
+    }
+    page->outline.parts = parts;
+    page->outline.n = n;
+}
+
+void ledger_show(struct turn *turn)
+{
+    struct ledger_outcome *deed = &turn->session->deed;
+    struct ledger_page page =
+        ledger_page_at(turn, turn->request->path + strlen(COUNTER_LEDGER "/"));
+    struct outline_part news = ledger_news(turn->lang, deed->status, &deed->verdict, deed->said);
+    ledger_place_arrive(&turn->session->ledger, &page);
+    offer_files(turn, &page);
+    show(turn, &page, deed->is_there ? &news : NULL);
+    deed->is_there = false;
+}
+
+/* ---- files: the path of a paper's page (features/stats/reports/order.h), with a format's ending
+ * ---- */
+
+static void show_refusal(struct turn *turn, const char *path, int status, const char *why)
+{
+    struct ledger_page page = ledger_page_at(turn, path);
+    offer_files(turn, &page);
+    show(turn, &page, &(struct outline_part){.tone = OUTLINE_WRONG, .label = why});
+    turn->answer->status = status;
+}
+
+bool ledger_is_file(const char *path)
+{
+    enum paper_format format = FORMAT_PDF;
+    return str_starts(path, COUNTER_LEDGER "/" REPORTS_WORD "/") && paper_format_of(path, &format);
+}
+
+enum counter_next ledger_make_file(struct turn *turn)
+{
+    const struct env *env = turn->counter->env;
+    const char *asked = turn->request->path + strlen(COUNTER_LEDGER "/");
+    const char *path = arena_strndup(turn->arena, asked, (size_t)(strrchr(asked, '.') - asked));
+    struct counter_job *job = turn->job;
+    /* The ledger says who has papers, and of which station. */
+    struct ledger_page all = ledger_page_at(turn, REPORTS_WORD);
+    struct paper_order order = {.store = turn->store,
+                                .keys = turn->counter->keys,
+                                .station = all.station,
+                                .now = env->wall(env->ctx),
+                                .lang = turn->lang};
+    enum status status = ERR_NOT_FOUND;
+    if (str_equal(all.path, REPORTS_WORD) && ledger_path_is_good(path) &&
+        paper_format_of(asked, &order.format) && take_order(path, turn->arena, &order) &&
+        order.months.first <= day_of_instant(order.now)) {
+        job->format = order.format;
+        status = paper_make(&order, &job->paper_arena, &job->paper);
+    }
+    if (status == OK) {
+        return COUNTER_WRITES;
+    }
+    arena_fini(&job->paper_arena);
+    show_refusal(turn, path,
+                 status == ERR_NOT_FOUND ? 404
+                 : status == ERR_LIMIT   ? 422
+                                         : 503,
+                 status == ERR_NOT_FOUND ? text_get(turn->lang, MSG_PAPER_NONE)
+                                         : paper_why_not(&order, status, turn->arena));
+    return COUNTER_ANSWERS;
+}
+
+/* RFC 6266 and 5987: the name in UTF-8, after one for who cannot read that. */
+static const char *disposition_of(const struct counter_job *job, struct arena *arena)
+{
+    struct buf text = {0};
+    buf_printf(&text, "attachment; filename=\"yizhan.%s\"; filename*=UTF-8''",
+               paper_format_word(job->format));
+    for (const char *at = paper_file_name(&job->paper, job->format, arena); *at != '\0'; at++) {
+        unsigned char byte = (unsigned char)*at;
+        if (byte < 0x80 && (isalnum(byte) || byte == '.' || byte == '-')) {
+            buf_putc(&text, *at);
+        } else {
+            buf_printf(&text, "%%%02X", byte);
+        }
+    }
+    const char *kept = arena_strdup(arena, text.data);
+    buf_fini(&text);
+    return kept;
+}
+
+void counter_write(struct counter_job *job, bool has_time, struct arena *arena,
+                   struct counter_answer *answer)
+{
+    struct buf bytes = {0};
+    if (has_time && paper_write(&job->counter->press, &job->paper, job->format, &bytes) == OK) {
+        *answer = (struct counter_answer){
+            .status = 200,
+            .type = paper_type(job->format),
+            .body = memcpy(arena_alloc(arena, bytes.len), bytes.data, bytes.len),
+            .body_len = bytes.len,
+            .disposition = disposition_of(job, arena)};
+    } else {
+        const char *why = text_get(job->lang, has_time ? MSG_PAPER_UNWRITTEN : MSG_PAPER_BUSY);
+        *answer = (struct counter_answer){.status = has_time ? 500 : 503,
+                                          .type = "text/plain; charset=utf-8",
+                                          .body = why,
+                                          .body_len = strlen(why)};
+    }
+    buf_fini(&bytes);
+    arena_fini(&job->paper_arena);
+    keys_wipe(job, sizeof *job);
+}
+
+/* ---- forms ---- */
+
+const char *ledger_deed_mark(struct arena *arena, const struct outline_part *part)
+{
+    const struct ledger_deed *deed = part->deed;
+    uint64_t hash = hash_part(hash_part(HASH_BEGIN, op_kind_word(deed->kind)), deed->body);
+    hash = hash_part(hash, deed->personal != NULL ? deed->personal : "");
+    return arena_printf(arena, "%" PRIx64, hash & 0xffffff); /* too little to tell of anybody */
+}
+
+/* What will not do stays in its field. */
+static void take_written(struct turn *turn, struct ledger_page *page)
+{
+    char *text = form_take_pasted(turn->request->form, "text", false, turn->arena);
+    bool is_number = page->input.kind != LEDGER_TEXT;
+    size_t len = 0;
+    if (is_number) {
+        utf8_tidy_typed(text);
+    }
+    for (const char *at = text; *at != '\0'; at++) {
+        if (!is_number || (*at != ' ' && *at != '-')) {
+            text[len++] = *at;
+        }
+    }
+    text[len] = '\0';
+    const char *wrong = NULL;
+    if (is_number && text[strspn(text, "0123456789")] != '\0') {
+        wrong = text_get(turn->lang, MSG_LEDGER_DIGITS);
+    } else if (utf8_count(text) > (size_t)page->input.most) {
+        wrong = text_fmt(turn->arena, turn->lang, MSG_COUNTER_STUDIO_MOST,
+                         text_number(turn->arena, page->input.most));
+    } else if (!ledger_place_type(&turn->session->ledger, &page->input, text)) {
+        wrong = text_get(turn->lang, MSG_LEDGER_MISSING);
+    }
+    if (wrong == NULL) {
+        counter_redirect(turn->answer, ledger_link(turn->arena, page->input.then));
+        return;
+    }
+    page->input.text = text;
+    show(turn, page, &(struct outline_part){.tone = OUTLINE_WRONG, .label = wrong});
+}
+
+enum counter_next ledger_take(struct turn *turn)
+{
+    char at[LEDGER_PATH_SIZE], id[CONTENT_ID_SIZE], mark[20];
+    struct counter_job *job = turn->job;
+    if (turn->found != SESSION_IN) {
+        counter_go_to(turn->arena, turn->answer, "", "");
+        return COUNTER_ANSWERS;
+    }
+    struct session *session = turn->session;
+    uint64_t form = hash_text(HASH_BEGIN, turn->request->form);
+    if (form == session->deed.form) {
+        session->deed.is_there = true;
+        counter_redirect(turn->answer, ledger_link(turn->arena, session->ledger.path));
+        return COUNTER_ANSWERS;
+    }
+    form_take(turn->request->form, "at", at, sizeof at);
+    form_take(turn->request->form, "part", id, sizeof id);
+    form_take(turn->request->form, "deed", mark, sizeof mark);
+    struct ledger_page page = ledger_page_at(turn, at);
+    const struct outline_part *part = ledger_page_part(&page, id);
+    bool is_same = str_equal(page.path, at);
+    if (is_same && id[0] == '\0' && page.input.kind != LEDGER_NO_INPUT) {
+        take_written(turn, &page);
+        return COUNTER_ANSWERS;
+    }
+    if (!is_same || part == NULL || part->deed == NULL ||
+        !str_equal(mark, ledger_deed_mark(turn->arena, part))) {
+        show(turn, &page,
+             &(struct outline_part){.tone = OUTLINE_CAUTION,
+                                    .label = text_get(turn->lang, MSG_LEDGER_OUTDATED)});
+        return COUNTER_ANSWERS;
+    }
+    const struct ledger_deed *deed = part->deed;
+    job->is_deed = true;
+    job->form = form;
+    job->erase_days = deed->erase_days;
+    buf_puts(&job->personal, deed->personal != NULL ? deed->personal : "");
+    (void)str_copy(job->then, sizeof job->then, deed->then != NULL ? deed->then : at);
+    (void)str_copy(session->deed.said, sizeof session->deed.said, deed->said);
+    signed_whole(turn, deed->kind, deed->body);
+    return COUNTER_CHANGES;
+}
+
+void ledger_change(struct counter_job *job, struct store *store)
+{
+    const struct counter *counter = job->counter;
+    struct envelope envelope;
+    unsigned char *box = NULL;
+    bool has_envelope = job->personal.len > 0;
+    if (has_envelope) {
+        job->status =
+            envelope_seal(store, counter->env, counter->cost, &job->personal, "", &box, &envelope);
+        envelope.erase_days = job->erase_days;
+    }
+    if (job->status == OK) {
+        job->status = desk_submit(store, counter->env, job->kind, &job->op, job->said.data,
+                                  has_envelope ? &envelope : NULL, &job->verdict);
+    }
+    free(box);
+}
+
+void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
+                   struct counter_answer *answer)
+{
+    struct session *session = NULL;
+    if (session_find(&job->counter->sessions, job->cookie, &session) != SESSION_IN) {
+        counter_go_to(arena, answer, "", "");
+        return;
+    }
+    session->deed.is_there = true;
+    session->deed.status = is_stored ? job->status : ERR_BUSY;
+    session->deed.verdict = job->verdict;
+    if (session->deed.status == OK && job->verdict.code == VERDICT_ACCEPTED) {
+        session->deed.form = job->form;
+        ledger_place_follow(&session->ledger, job->then, &job->op);
+    }
+    counter_redirect(answer, ledger_link(arena, session->ledger.path));
+}

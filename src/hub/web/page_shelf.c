@@ -1,0 +1,153 @@
+/* Things: what is out, late or runs out, and the sheets on which hand-outs are signed for. Counting
+ * is done where the things are, at a terminal. */
+#include <jansson.h>
+
+#include "core/content/catalogue/catalogue.h"
+#include "core/i18n/shelf.h"
+#include "core/store/body.h"
+#include "hub/web/html.h"
+#include "service/staff_api/receipts.h"
+#include "service/staff_api/shelf.h"
+
+void page_shelf_line(struct html *html, const json_t *list)
+{
+    struct shelf_sums sums = shelf_take_sums(list);
+    if (json_object_get(list, "shelf") == NULL) {
+        return;
+    }
+    buf_printf(&html->out, "<p class=\"shelf%s\"><a href=\"" COUNTER_ROOT "/shelf#matter\">",
+               sums.wrong + sums.late + sums.short_of > 0 ? " presses" : "");
+    html_msg(html, MSG_SHELF_TITLE);
+    html_put(html, "</a> ");
+    html_text(html, text_shelf_sums(html->arena, html->lang, &sums));
+    html_put(html, "</p>\n");
+}
+
+static void begin(struct html *html, const char *title)
+{
+    html_put(
+        html,
+        "<section class=\"matter guests\" aria-labelledby=\"matter\">\n<h1 id=\"matter\" tabindex=\"-1\">");
+    html_text(html, title);
+    html_put(html, "</h1>\n");
+}
+
+static const char *title_of(const struct html *html, const struct supply *supply)
+{
+    return text_fmt(html->arena, html->lang, MSG_RECEIPTS_OF,
+                    text_in(supply->article.name, html->lang));
+}
+
+/* sheet 0: the last one. */
+static void put_link(struct html *html, const struct supply *supply, int64_t sheet,
+                     const char *words)
+{
+    html_put(html, "<a href=\"" COUNTER_ROOT "/receipts/");
+    html_text(html, supply->article.id);
+    buf_printf(&html->out, "/%d#matter\">", (int)sheet);
+    html_text(html, words);
+    html_put(html, "</a> ");
+}
+
+static void put_row(struct html *html, const struct shelf_row *row)
+{
+    struct shelf_words words = text_shelf_row(html->arena, html->lang, row, html->now);
+    html_put(html, "<li><span><b>");
+    html_text(html, words.title);
+    html_put(html, "</b><span>");
+    html_text(html, words.line);
+    buf_printf(&html->out, "</span></span><span class=\"tag%s\">",
+               row->kind <= SHELF_LATE ? " filed" : "");
+    html_text(html, words.tag);
+    html_put(html, "</span></li>\n");
+}
+
+void page_shelf(struct html *html, const struct session *session, const json_t *answer)
+{
+    (void)session;
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    struct shelf *shelf = arena_alloc(html->arena, sizeof *shelf);
+    shelf_take(answer, shelf);
+    begin(html, text_get(html->lang, MSG_SHELF_TITLE));
+    html_put(html, "<p>");
+    html_msg(html, shelf->rows_n > 0 ? MSG_SHELF_AT_TERMINAL : MSG_SHELF_NONE);
+    html_put(html, "</p><p class=\"again sheets\">");
+    for (size_t i = 0; i < catalogue->supplies_len; i++) {
+        const struct supply *supply = &catalogue->supplies[i];
+        if (supply->is_signed &&
+            catalogue_is_for(row_text(answer, "station"), supply->article.station)) {
+            put_link(html, supply, 0, title_of(html, supply));
+        }
+    }
+    html_put(html, shelf->rows_n > 0 ? "</p>\n<ul class=\"rows\">\n" : "</p>\n");
+    for (int i = 0; i < shelf->rows_n; i++) {
+        put_row(html, &shelf->rows[i]);
+    }
+    html_put(html, shelf->rows_n > 0 ? "</ul>\n" : "");
+    if (shelf->more > 0) {
+        html_put(html, "<p class=\"more\">");
+        html_msg_with(html, MSG_SHELF_MORE, text_number(html->arena, shelf->more));
+        html_put(html, "</p>");
+    }
+    html_put(html, "</section>\n");
+}
+
+static void put_table(struct html *html, const struct receipts *receipts)
+{
+    static const enum msg heads[] = {MSG_RECEIPTS_ROW,       MSG_FIELD_WHEN,
+                                     MSG_SUPPLY_NUMBER,      MSG_RECEIPTS_N,
+                                     MSG_RECEIPTS_FOR_OTHER, MSG_RECEIPTS_SIGNATURE};
+    html_put(html, "<table class=\"receipts\"><tr>");
+    for (size_t i = 0; i < sizeof heads / sizeof heads[0]; i++) {
+        html_put(html, "<th scope=\"col\">");
+        html_msg(html, heads[i]);
+    }
+    for (int i = 0; i < RECEIPTS_A_SHEET; i++) {
+        const struct receipt *line = &receipts->lines[i];
+        struct date date = date_of_day(day_of_instant(line->at));
+        buf_printf(&html->out, "\n<tr><td>%d",
+                   (int)(receipts->sheet - 1) * RECEIPTS_A_SHEET + i + 1);
+        if (i < receipts->lines_n) {
+            buf_printf(&html->out, "<td>%d-%02d-%02d %s<td>%d<td>%d<td>%s<td>", date.year,
+                       date.month, date.day, text_clock(html->arena, line->at), (int)line->number,
+                       (int)line->n, line->is_for_other ? "✓" : "");
+            html_text(html, line->is_twice ? text_get(html->lang, MSG_SHELF_TAG_OVER_QUOTA) : "");
+        } else {
+            html_put(html, "<td><td><td><td><td>");
+        }
+    }
+    html_put(html, "</table>\n");
+}
+
+void page_receipts(struct html *html, const struct session *session, const json_t *answer)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    struct receipts receipts;
+    receipts_take(answer, &receipts);
+    const struct supply *supply = catalogue_find_supply(catalogue, receipts.supply);
+    const struct station *station =
+        supply != NULL ? catalogue_find_station(catalogue, supply->article.station) : NULL;
+    if (station == NULL) {
+        page_nothing_chosen(html, session);
+        return;
+    }
+    begin(html, title_of(html, supply));
+    html_put(html, "<p>");
+    html_text(html, text_in(station->name, html->lang));
+    html_put(html, " · ");
+    html_text(html, text_fmt(html->arena, html->lang, MSG_RECEIPTS_SHEET,
+                             text_number(html->arena, receipts.sheet),
+                             text_number(html->arena, receipts.sheets)));
+    html_put(html, "</p><p class=\"again sheets\"><button type=\"button\" class=\"print\" hidden>");
+    html_msg(html, MSG_RECEIPTS_PRINT);
+    html_put(html, "</button> ");
+    if (receipts.sheet > 1) {
+        put_link(html, supply, receipts.sheet - 1, text_get(html->lang, MSG_RECEIPTS_BEFORE));
+    }
+    if (receipts.sheet < receipts.sheets) {
+        put_link(html, supply, receipts.sheet + 1, text_get(html->lang, MSG_RECEIPTS_AFTER));
+    }
+    html_put(html, "</p>\n");
+    put_table(html, &receipts);
+    html_put(html, "</section>\n");
+}

@@ -1,0 +1,58 @@
+/* A page of the studio (features/studio/studio.h) as HTML: what only leads somewhere is a link,
+ * what does something a form. */
+#ifndef HUB_WEB_PAGE_STUDIO_H
+#define HUB_WEB_PAGE_STUDIO_H
+
+#include "hub/web/html.h"
+#include "hub/web/sitting.h"
+
+/* No page of the studio: it leads to where the last form has led, once that is known. */
+#define STUDIO_AFTER "after"
+
+/* Of a ledger's page only root, outline, path and turn are set. */
+struct studio_view {
+    const char *root; /* COUNTER_LEDGER; NULL: the studio's */
+    struct outline outline;
+    const char *path;
+    const struct studio *studio;
+    const struct studio_page *page;
+    const char *station;
+    bool names_station;            /* the member has a choice */
+    const char *turn;              /* what its forms bear */
+    const struct written *written; /* for this page, and not taken; or NULL */
+    bool is_outdated;
+};
+
+/* page_studio.c */
+void page_studio(struct html *html, const struct studio_view *view);
+/* 返回 and the title; a </div> is to follow. */
+void page_put_top(struct html *html, const char *up, const char *title, const char *line);
+/* For who works at all of them. */
+void page_stations(struct html *html);
+/* In the list: what is unpublished where the member may edit. */
+void page_unpublished(struct html *html, const char *member_id);
+
+/* parts.c: the address of a path; those that lead out of the studio are the counter's own pages. */
+const char *studio_link(struct arena *arena, const char *station, const char *path);
+void part_put_icon(struct html *html, const char *name);
+void part_begin_form(struct html *html, const struct studio_view *view, const char *classes);
+/* Its link or button, with icon and words. */
+void part_put(struct html *html, const struct studio_view *view, const struct outline_part *part,
+              const char *classes);
+void part_put_note(struct html *html, const struct studio_view *view,
+                   const struct outline_part *part);
+/* Those whose kind has its bit in `kinds`, one after the other. */
+void parts_put(struct html *html, const struct studio_view *view, unsigned kinds);
+
+/* … the address of a ledger's path; and, in the list, what the ledgers remind of. */
+const char *ledger_link(struct arena *arena, const char *path);
+/* What the form of a ledger's deed bears. The page is made anew when that comes, and the same id
+ * may be somebody else's row by then. */
+const char *ledger_deed_mark(struct arena *arena, const struct outline_part *part);
+void page_reminders(struct html *html, const struct json_t *list, bool is_urgent);
+
+/* page_tiles.c: the looks STUDIO_ARRANGE and STUDIO_PREVIEW. */
+void page_arrange(struct html *html, const struct studio_view *view);
+void page_preview(struct html *html, const struct studio_view *view);
+
+#endif

@@ -1,0 +1,124 @@
+/* Who stands there without a booking: what lets people in now, and the queues. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/store/body.h"
+#include "features/booking/queue.h"
+#include "hub/web/html.h"
+#include "hub/web/matter.h"
+
+/* How many came, at most as many as there are places for in one party. */
+static void put_party(struct html *html, const json_t *session)
+{
+    int64_t most = row_int(session, "party_most");
+    html_form(html, "/there", "party");
+    html_hidden(html, "session", row_text(session, "session"));
+    /* The same page sent twice is one party, the next one comes to another page. */
+    html_hidden(html, "turn", text_number(html->arena, html->now));
+    html_put(html, "<select name=\"seats\" aria-label=\"");
+    html_msg(html, MSG_COUNTER_THERE_SEATS);
+    html_put(html, "\">");
+    for (int64_t n = 1; n <= most; n++) {
+        buf_printf(&html->out, "<option value=\"%d\">", (int)n);
+        html_msg_with(html, MSG_COUNTER_THERE_N, text_number(html->arena, n));
+        html_put(html, "</option>");
+    }
+    html_put(html, "</select><button>");
+    html_msg(html, MSG_COUNTER_THERE_DO);
+    html_put(html, "</button></form>");
+}
+
+static void put_session(struct html *html, const json_t *session)
+{
+    bool is_full = row_int(session, "party_most") == 0;
+    html_put(html, "<li><span><b>");
+    html_text(html, matter_title(session, html->lang));
+    html_put(html, "</b><span>");
+    html_time(html, row_int(session, "starts_at"));
+    if (!is_full) {
+        html_put(html, " · ");
+        html_msg_with(html, MSG_COUNTER_THERE_LEFT,
+                      text_number(html->arena, row_int(session, "left")));
+    }
+    html_put(html, "</span></span>");
+    if (is_full) {
+        html_put(html, "<span class=\"tag\">");
+        html_msg(html, MSG_STAFF_THERE_FULL);
+        html_put(html, "</span>");
+    } else {
+        put_party(html, session);
+    }
+    html_put(html, "</li>\n");
+}
+
+void page_there(struct html *html, const json_t *answer)
+{
+    const json_t *all = json_object_get(answer, "there");
+    size_t i;
+    json_t *session;
+    html_put(html, "<h2>");
+    html_msg(html, MSG_STAFF_THERE);
+    html_put(html, "</h2>\n");
+    if (json_array_size(all) == 0) {
+        html_put(html, "<p>");
+        html_msg(html, MSG_COUNTER_THERE_NONE);
+        html_put(html, "</p>\n");
+        return;
+    }
+    html_put(html, "<ul class=\"rows there\">\n");
+    json_array_foreach((json_t *)all, i, session)
+    {
+        put_session(html, session);
+    }
+    html_put(html, "</ul>\n");
+}
+
+static void put_call(struct html *html, const struct queue *queue,
+                     const struct queue_number *number, enum msg label)
+{
+    char op[2 * OP_ID_SIZE + 1];
+    if (number->number == 0) {
+        return;
+    }
+    hex_encode(number->op.bytes, sizeof number->op.bytes, op);
+    html_form(html, "/call", "");
+    html_hidden(html, "move", op_kind_word(OP_QUEUE_CALL));
+    html_hidden(html, "op", op);
+    html_hidden(html, "turn", text_number(html->arena, html->now));
+    html_put(html, "<button>");
+    html_msg_with(html, label,
+                  arena_printf(html->arena, "%s%d", queue->letter, (int)number->number));
+    html_put(html, "</button></form>");
+}
+
+void page_queues(struct html *html, const char *station)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    size_t n = 0;
+    for (size_t i = 0; catalogue != NULL && i < catalogue->queues_len; i++) {
+        const struct queue *queue = &catalogue->queues[i];
+        struct queue_state state;
+        if (station[0] != '\0' && !catalogue_is_for(queue->station, station)) {
+            continue;
+        }
+        queue_read(html->store, queue->id, html->now, &state);
+        if (state.waiting == 0 && state.called.number == 0) {
+            continue; /* nobody has taken a number today */
+        }
+        if (n++ == 0) {
+            html_put(html, "<h2>");
+            html_msg(html, MSG_QUEUE_CALL);
+            html_put(html, "</h2>\n<ul class=\"rows there\">\n");
+        }
+        html_put(html, "<li><span><b>");
+        html_text(html, text_in(queue->name, html->lang));
+        html_put(html, "</b><span>");
+        html_msg_with(html, MSG_QUEUE_WAITING, text_number(html->arena, state.waiting));
+        html_put(html, "</span></span>");
+        put_call(html, queue, &state.called, MSG_QUEUE_CALL_AGAIN);
+        put_call(html, queue, &state.next, MSG_QUEUE_CALL_ONE);
+        html_put(html, "</li>\n");
+    }
+    html_put(html, n > 0 ? "</ul>\n" : "");
+}

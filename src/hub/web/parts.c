@@ -1,0 +1,446 @@
+/* The parts of outlines: the studio's pages, and the ledgers'. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/base64.h"
+#include "base/str.h"
+#include "core/pages/labels.h"
+#include "core/pages/page.h"
+#include "core/store/parts.h"
+#include "hub/web/files.h"
+#include "hub/web/page_studio.h"
+
+enum { WEEK_DAYS = 7 };
+
+const char *studio_link(struct arena *arena, const char *station, const char *path)
+{
+    return str_equal(path, STUDIO_TO_DESK)       ? COUNTER_ROOT
+           : str_equal(path, STUDIO_TO_CALL_OFF) ? COUNTER_ROOT "/sessions#matter"
+           : str_equal(path, STUDIO_TO_TELL)
+               ? COUNTER_ROOT "/tell#matter"
+               : arena_printf(arena, COUNTER_ROOT COUNTER_STUDIO "/%s/%s", station, path);
+}
+
+const char *ledger_link(struct arena *arena, const char *path)
+{
+    if (str_starts(path, LEDGER_TO_MATTER)) {
+        return arena_printf(arena, COUNTER_ROOT "/matter/%s#matter",
+                            path + strlen(LEDGER_TO_MATTER));
+    }
+    return str_equal(path, LEDGER_TO_JOT)         ? COUNTER_ROOT "/jot"
+           : str_equal(path, LEDGER_TO_HAND_OVER) ? COUNTER_ROOT "/hand_over"
+           : str_equal(path, LEDGER_TO_DESK)
+               ? COUNTER_ROOT
+               : arena_printf(arena, COUNTER_ROOT COUNTER_LEDGER "/%s", path);
+}
+
+void page_reminders(struct html *html, const json_t *list, bool is_urgent)
+{
+    struct outline all = ledger_page_take(json_object_get(list, "reminders"), html->arena).outline;
+    for (size_t i = 0; i < all.n; i++) {
+        const struct outline_part *part = &all.parts[i];
+        if ((part->tone == OUTLINE_WRONG) == is_urgent && part->go != NULL) {
+            html_wrap(html,
+                      is_urgent && part->state == OUTLINE_CHOSEN
+                          ? "<p class=\"reminder urgent rings\" role=\"alert\"><a href=\""
+                      : is_urgent ? "<p class=\"reminder urgent\" role=\"alert\"><a href=\""
+                                  : "<p class=\"reminder\"><a href=\"",
+                      ledger_link(html->arena, part->go), "\">");
+            html_wrap(html, "<b>", part->label, "</b>");
+            html_wrap(html, " ", part->line, "");
+            html_put(html, "</a></p>\n");
+        }
+    }
+}
+
+void part_put_icon(struct html *html, const char *name)
+{
+    for (const struct counter_icon *icon = counter_icons; name && icon->name != NULL; icon++) {
+        if (str_equal(icon->name, name)) {
+            buf_printf(&html->out,
+                       "<svg class=\"icon\" viewBox=\"0 0 48 48\" aria-hidden=\"true\">%s</svg>",
+                       icon->shapes);
+        }
+    }
+}
+
+void part_begin_form(struct html *html, const struct studio_view *view, const char *classes)
+{
+    html_form(html, view->root != NULL ? view->root : COUNTER_STUDIO, classes);
+    html_hidden(html, "at",
+                view->root != NULL ? view->path
+                                   : arena_printf(html->arena, "%s/%s", view->station, view->path));
+    html_hidden(html, "turn", view->turn);
+}
+
+static const char *part_mark_class(enum outline_mark mark)
+{
+    static const char *const of[] = {[OUTLINE_UNMARKED] = "",
+                                     [OUTLINE_BLUE] = "mark-blue",
+                                     [OUTLINE_YELLOW] = "mark-yellow",
+                                     [OUTLINE_RED] = "mark-red"};
+    return of[mark];
+}
+
+static void put_words(struct html *html, const struct outline_part *part)
+{
+    bool has_line = part->line != NULL && part->line[0] != '\0' && part->kind != OUTLINE_DAY;
+    part_put_icon(html, part->icon);
+    html_put(html, "<span class=\"words\">");
+    html_wrap(html, "<b>", part->label, "</b>");
+    html_wrap(html, " <span>", has_line ? part->line : NULL, "</span>");
+    html_put(html, "</span>");
+    if (part->mark != OUTLINE_UNMARKED) {
+        buf_printf(&html->out, " <span class=\"tag marked %s\">", part_mark_class(part->mark));
+        html_text(html, part->tag != NULL ? part->tag : "");
+        html_put(html, "</span>");
+        return;
+    }
+    html_wrap(html,
+              part->tone == OUTLINE_WRONG     ? " <span class=\"tag bad\">"
+              : part->tone == OUTLINE_CAUTION ? " <span class=\"tag caution\">"
+              : part->tone == OUTLINE_GOOD || part->state == OUTLINE_CHOSEN
+                  ? " <span class=\"tag done\">"
+                  : " <span class=\"tag withdrawn\">",
+              part->tag, "</span>");
+}
+
+void part_put(struct html *html, const struct studio_view *view, const struct outline_part *part,
+              const char *classes)
+{
+    bool is_off = part->state == OUTLINE_DISABLED, is_chosen = part->state == OUTLINE_CHOSEN;
+    const char *end = "</div>";
+    if (is_off) {
+        html_put(html, "<button disabled");
+        end = "</button>";
+    } else if (part->go != NULL) {
+        html_wrap(html, "<a href=\"",
+                  view->root != NULL ? ledger_link(html->arena, part->go)
+                                     : studio_link(html->arena, view->station, part->go),
+                  "\"");
+        html_put(html, is_chosen ? " aria-current=\"true\"" : "");
+        end = "</a>";
+    } else if (part->deed != NULL) {
+        part_begin_form(html, view, "deed");
+        html_hidden(html, "part", part->id);
+        if (view->root != NULL) {
+            html_hidden(html, "deed", ledger_deed_mark(html->arena, part));
+        }
+        html_put(html, is_chosen ? "<button aria-pressed=\"true\"" : "<button");
+        end = "</button></form>";
+    } else {
+        html_put(html, "<div");
+    }
+    html_wrap(html, " data-part=\"", part->id, "\"");
+    html_wrap(html, " aria-label=\"", part->kind == OUTLINE_DAY ? part->line : NULL, "\"");
+    buf_printf(&html->out, " class=\"%s%s\">", classes, part->is_final ? " final" : "");
+    put_words(html, part);
+    html_put(html, end);
+}
+
+/* ---- runs of one kind ---- */
+
+void part_put_note(struct html *html, const struct studio_view *view,
+                   const struct outline_part *part)
+{
+    static const struct {
+        const char *classes, *icon;
+    } tones[] = {[OUTLINE_INFO] = {"", "info"},
+                 [OUTLINE_GOOD] = {" good", "check"},
+                 [OUTLINE_CAUTION] = {" caution", "alert"},
+                 [OUTLINE_WRONG] = {" bad", "alert"}};
+    buf_printf(&html->out, "<div class=\"notice%s\" role=\"%s\">", tones[part->tone].classes,
+               part->tone == OUTLINE_WRONG ? "alert" : "status");
+    put_words(html, &(struct outline_part){
+                        .icon = tones[part->tone].icon, .label = part->label, .line = part->line});
+    if (part->go != NULL) {
+        part_put(html, view,
+                 &(struct outline_part){.id = part->id,
+                                        .icon = "pen",
+                                        .label = text_get(html->lang, MSG_STUDIO_MEND),
+                                        .go = part->go},
+                 "chip");
+    }
+    html_put(html, "</div>\n");
+}
+
+static void put_rows(struct html *html, const struct studio_view *view,
+                     const struct outline_part *parts, size_t n)
+{
+    html_put(html, "<ul class=\"lines\">\n");
+    for (size_t i = 0; i < n; i++) {
+        bool is_button = parts[i].kind == OUTLINE_BUTTON;
+        html_put(html, is_button ? "" : "<li>");
+        part_put(html, view, &parts[i],
+                 is_button                         ? "chip"
+                 : parts[i].kind == OUTLINE_CHOICE ? "line option"
+                                                   : "line");
+        html_put(html, i + 1 < n && parts[i + 1].kind == OUTLINE_BUTTON ? "" : "</li>\n");
+    }
+    html_put(html, "</ul>\n");
+}
+
+static void put_group(struct html *html, const struct studio_view *view,
+                      const struct outline_part *parts, size_t n)
+{
+    enum outline_part_kind kind = parts[0].kind;
+    buf_printf(&html->out, "<div class=\"%s\">",
+               kind == OUTLINE_DAY    ? "days"
+               : kind == OUTLINE_ICON ? "icons"
+               : kind == OUTLINE_TAB  ? "chips tabs"
+                                      : "chips");
+    for (int i = 0; kind == OUTLINE_DAY && i < WEEK_DAYS + parts[0].column; i++) {
+        html_put(html, "<span aria-hidden=\"true\">");
+        html_text(html, i < WEEK_DAYS ? text_get(html->lang, (enum msg)(MSG_DAY_MON + i)) : "");
+        html_put(html, "</span>");
+    }
+    for (size_t i = 0; i < n; i++) {
+        part_put(html, view, &parts[i], "chip");
+    }
+    html_put(html, "</div>\n");
+}
+
+/* Where it is too wide it scrolls by itself, also by keys. */
+static void put_table(struct html *html, const struct studio_view *view,
+                      const struct outline_part *parts, size_t n)
+{
+    const char *name = parts > view->outline.parts && parts[-1].kind == OUTLINE_HEADING
+                           ? parts[-1].label
+                           : view->outline.title;
+    html_put(html, "<div class=\"cells\" tabindex=\"0\"><table");
+    html_wrap(html, " aria-label=\"", name, "\"");
+    html_put(html, "><thead><tr>");
+    for (size_t i = 0, row = 0, column = 0; i < n; i++, column++) {
+        const struct outline_part *cell = &parts[i];
+        if (i > 0 && cell->column == 0) {
+            html_put(html, row++ == 0 ? "</tr></thead>\n<tbody><tr>" : "</tr>\n<tr>");
+            column = 0;
+        }
+        for (; column < (size_t)cell->column; column++) {
+            html_put(html, "<td></td>");
+        }
+        bool is_head = (row == 0 || column == 0) && cell->label != NULL && cell->label[0] != '\0';
+        buf_printf(&html->out, "<%s class=\"%s\">",
+                   !is_head   ? "td"
+                   : row == 0 ? "th scope=\"col\""
+                              : "th scope=\"row\"",
+                   part_mark_class(cell->mark));
+        part_put(html, view, cell, "cell");
+        html_put(html, is_head ? "</th>" : "</td>");
+    }
+    html_put(html, "</tr></table></div>\n");
+}
+
+/* ---- a map ---- */
+
+/* In the units of its drawing, which is shown with about one dot for each. */
+enum { MAP_WIDTH = 800, MAP_EM = 15, MAP_LINE = 19, MAP_PAD = 7, MAP_MARK = 17, MAP_LEAST = 26 };
+
+/* Browsers have their own faces: a little more than any of them needs. */
+static int width_of(const char *text)
+{
+    int tenths = 0;
+    for (const unsigned char *at = (const unsigned char *)text; at != NULL && *at != '\0'; at++) {
+        tenths += *at >= 0xC0 ? 10 : *at < 0x80 ? 6 : 0;
+    }
+    return MAP_EM * tenths / 10;
+}
+
+static struct label label_of(const struct outline_part *pin, bool is_named)
+{
+    int name = is_named || pin->line == NULL ? width_of(pin->label) : 0;
+    int number = width_of(pin->line) + (pin->mark != OUTLINE_UNMARKED ? MAP_MARK : 0);
+    int width = (name > number ? name : number) + 2 * MAP_PAD;
+    return (struct label){.w = width > MAP_LEAST ? width : MAP_LEAST,
+                          .h = MAP_LINE * (name > 0 && pin->line != NULL ? 2 : 1) + MAP_PAD};
+}
+
+/* Around x and y. */
+static void put_mark(struct html *html, enum outline_mark mark, int x, int y)
+{
+    static const char *const shapes[] = {[OUTLINE_UNMARKED] = "m-7 0a7 7 0 1 0 0-.1z",
+                                         [OUTLINE_BLUE] = "m-6 0a6 6 0 1 0 0-.1z",
+                                         [OUTLINE_YELLOW] = "m0-7 7 13h-14z",
+                                         [OUTLINE_RED] = "m-3-7h6l4 4v6l-4 4h-6l-4-4v-6z"};
+    buf_printf(&html->out, "<path d=\"M%d %d%s\"/>", x, y, shapes[mark]);
+}
+
+static void put_label(struct html *html, const struct outline_part *pin, struct label label)
+{
+    int x = label.x + label.w / 2, y = label.y + (MAP_PAD + MAP_LINE) / 2;
+    buf_printf(&html->out, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" rx=\"6\"/>", label.x,
+               label.y, label.w, label.h);
+    if (pin->line == NULL || label.h > 2 * MAP_LINE) {
+        html_wrap(html, arena_printf(html->arena, "<text x=\"%d\" y=\"%d\">", x, y), pin->label,
+                  "</text>");
+        y += MAP_LINE;
+    }
+    if (pin->mark != OUTLINE_UNMARKED) {
+        put_mark(html, pin->mark, x - width_of(pin->line) / 2 - 2, y);
+        x += MAP_MARK / 2;
+    }
+    html_wrap(html, arena_printf(html->arena, "<text class=\"amount\" x=\"%d\" y=\"%d\">", x, y),
+              pin->line, "</text>");
+}
+
+static void put_pin(struct html *html, const struct outline_part *pin, struct label label,
+                    int height)
+{
+    html_wrap(html, "<a href=\"", pin->go != NULL ? ledger_link(html->arena, pin->go) : NULL, "\"");
+    html_put(html, pin->go != NULL ? "" : "<g");
+    html_wrap(html, " data-part=\"", pin->id, "\"");
+    buf_printf(&html->out, " class=\"map-pin shade-%d %s%s\"><title>", pin->shade,
+               part_mark_class(pin->mark), pin->state == OUTLINE_CHOSEN ? " chosen" : "");
+    html_wrap(html, "", pin->label, "");
+    html_wrap(html, " ", pin->line, "");
+    html_wrap(html, " ", pin->tag, "");
+    html_put(html, "</title>");
+    if (label.has_room) {
+        put_label(html, pin, label);
+    } else {
+        put_mark(html, pin->mark, MAP_WIDTH * pin->x / OUTLINE_PERMILLE,
+                 height * pin->y / OUTLINE_PERMILLE);
+    }
+    html_put(html, pin->go != NULL ? "</a>\n" : "</g>\n");
+}
+
+/* Within the page, so that only who may see that gets it. */
+static void put_picture(struct html *html, const char *hash, int height)
+{
+    struct buf bytes = {0};
+    int64_t size = 0;
+    if (hash != NULL && picture_get(html->store, hash, 0, INT32_MAX, &bytes, &size) &&
+        bytes.len > 0) {
+        buf_printf(&html->out, "<image width=\"%d\" height=\"%d\" href=\"data:image/%s;base64,",
+                   MAP_WIDTH, height, (unsigned char)bytes.data[0] == 0xFF ? "jpeg" : "png");
+        base64_put(bytes.data, bytes.len, &html->out);
+        html_put(html, "\"/>\n");
+    }
+    buf_fini(&bytes);
+}
+
+/* Its pins follow it. studio.js makes a path of a click on it. */
+static void put_map(struct html *html, const struct outline_part *map, size_t n)
+{
+    struct labels_picture picture = labels_picture_of(store_catalogue(html->store), map);
+    struct labels_room room = {MAP_WIDTH,
+                               (int)((int64_t)MAP_WIDTH * picture.height / picture.width), 2};
+    struct label *labels = arena_array(html->arena, n, sizeof *labels);
+    for (size_t turn = 0, lacking = 1; turn < 2 && lacking > 0; turn++) {
+        for (size_t i = 0; i < n; i++) {
+            labels[i] = label_of(&map[1 + i], turn == 0);
+        }
+        lacking = labels_place(map + 1, labels, n, room);
+    }
+    buf_printf(&html->out, "<svg role=\"group\" viewBox=\"0 0 %d %d\"", room.w, room.h);
+    html_wrap(html, " aria-label=\"", map->label, "\"");
+    html_wrap(html, " data-part=\"", map->id, "\"");
+    html_wrap(html, " data-go=\"", map->go != NULL ? ledger_link(html->arena, map->go) : NULL,
+              "\"");
+    html_put(html, ">\n");
+    put_picture(html, picture.hash, room.h);
+    for (size_t i = 0; i < 2 * n; i++) {
+        if (labels[i % n].has_room == (i >= n)) { /* dots lie below labels */
+            put_pin(html, &map[1 + i % n], labels[i % n], room.h);
+        }
+    }
+    html_put(html, "</svg>\n");
+}
+
+static void put_figure(struct html *html, const struct outline_part *parts, size_t n)
+{
+    size_t pins = labels_run(parts + 1, n - 1, OUTLINE_PIN);
+    html_put(html, "<div class=\"map\">");
+    put_map(html, parts, pins);
+    html_put(html, "<p class=\"legend\">");
+    for (size_t i = 1 + pins; i < n; i++) {
+        buf_printf(&html->out, "<span class=\"tag shade-%d %s %s\">", parts[i].shade,
+                   parts[i].mark != OUTLINE_UNMARKED ? "marked" : "",
+                   part_mark_class(parts[i].mark));
+        html_wrap(html, "", parts[i].label, "");
+        html_put(html, "</span> ");
+    }
+    html_put(html, "</p></div>\n");
+}
+
+/* ---- all ---- */
+
+/* Tools that change with the choice of a tile stand apart from those that stay. */
+static size_t run_of(const struct studio_view *view, size_t at)
+{
+    const struct outline *page = &view->outline;
+    const struct outline_part *parts = &page->parts[at];
+    enum outline_part_kind kind = parts[0].kind;
+    size_t len = 1;
+    if (kind == OUTLINE_MAP) {
+        len += labels_run(parts + len, page->n - at - len, OUTLINE_PIN);
+        return len + labels_run(parts + len, page->n - at - len, OUTLINE_LEGEND);
+    }
+    while (
+        at + len < page->n && kind != OUTLINE_NOTE && kind != OUTLINE_HEADING &&
+        (parts[len].kind == kind || (kind == OUTLINE_ROW && parts[len].kind == OUTLINE_BUTTON)) &&
+        (kind != OUTLINE_TOOL || view->page == NULL || view->page->look == STUDIO_LIST ||
+         parts[len].column == parts[0].column)) {
+        len++;
+    }
+    return len;
+}
+
+static void put_run(struct html *html, const struct studio_view *view,
+                    const struct outline_part *parts, size_t n)
+{
+    switch (parts[0].kind) {
+    case OUTLINE_NOTE:
+        part_put_note(html, view, parts);
+        break;
+    case OUTLINE_HEADING:
+        html_wrap(html, "<h2>", parts[0].label, "</h2>\n");
+        break;
+    case OUTLINE_FACT:
+        html_put(html, "<dl class=\"facts\">\n");
+        for (size_t i = 0; i < n; i++) {
+            html_wrap(html, "<dt>", parts[i].label, "</dt>");
+            html_wrap(html, "<dd>", parts[i].line, "</dd>\n");
+        }
+        html_put(html, "</dl>\n");
+        break;
+    case OUTLINE_ROW:
+    case OUTLINE_CHOICE:
+    case OUTLINE_TILE:
+        put_rows(html, view, parts, n);
+        break;
+    case OUTLINE_BUTTON:
+    case OUTLINE_TAB:
+    case OUTLINE_TOOL:
+    case OUTLINE_ICON:
+    case OUTLINE_DAY:
+        put_group(html, view, parts, n);
+        break;
+    case OUTLINE_CELL:
+        put_table(html, view, parts, n);
+        break;
+    case OUTLINE_MAP:
+        put_figure(html, parts, n);
+        break;
+    case OUTLINE_PIN:
+    case OUTLINE_LEGEND:
+        break;
+    case OUTLINE_MAIN:
+        html_put(html, "<div class=\"last\">");
+        part_put(html, view, parts, parts[0].is_aside ? "chip large" : "chip large filled");
+        html_put(html, "</div>\n");
+        break;
+    }
+}
+
+void parts_put(struct html *html, const struct studio_view *view, unsigned kinds)
+{
+    const struct outline *page = &view->outline;
+    for (size_t at = 0, len; at < page->n; at += len) {
+        len = run_of(view, at);
+        if ((kinds >> page->parts[at].kind & 1U) != 0) {
+            put_run(html, view, &page->parts[at], len);
+        }
+    }
+}

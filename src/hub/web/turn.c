@@ -1,0 +1,117 @@
+/* What every request on its way may need: its token, the desk's word, and an answer. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "hub/web/counter_private.h"
+#include "hub/web/form.h"
+#include "service/staff_api/desk.h"
+#include "service/staff_api/noted.h"
+
+void counter_redirect(struct counter_answer *answer, const char *location)
+{
+    answer->status = 303;
+    answer->type = "text/plain; charset=utf-8";
+    answer->body = "";
+    answer->location = location;
+}
+
+void counter_go_to(struct arena *arena, struct counter_answer *answer, const char *ticket,
+                   const char *query)
+{
+    const char *path = ticket[0] != '\0' ? arena_printf(arena, "/matter/%s", ticket) : "";
+    /* On a narrow page it is below the list. Signing in has no such part, and a browser that looks
+     * for it does not begin at the badge. */
+    bool has_part = (query[0] == '/' && !str_equal(query, COUNTER_RECEIVES)) ||
+                    (ticket[0] != '\0' && query[0] == '\0');
+    const char *part = has_part ? "#matter" : "";
+    counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s%s%s", path, query, part));
+}
+
+const char *counter_set_cookie(struct arena *arena, const char *name, const char *value,
+                               bool is_secure)
+{
+    return arena_printf(arena, "%s=%s; Path=" COUNTER_ROOT "; HttpOnly; SameSite=Strict%s%s", name,
+                        value, is_secure ? "; Secure" : "", value[0] == '\0' ? "; Max-Age=0" : "");
+}
+
+/* Only who knows the cookie can make it. */
+void counter_make_token(const struct turn *turn, char out[COUNTER_TOKEN_SIZE])
+{
+    unsigned char hash[HASH_SIZE];
+    struct buf text = {0};
+    buf_printf(&text, "yizhan counter form 1 %s", turn->cookie);
+    turn->counter->env->hash(turn->counter->env->ctx, text.data, text.len, hash);
+    hex_encode(hash, (COUNTER_TOKEN_SIZE - 1) / 2, out);
+    keys_wipe(text.data, text.len);
+    buf_fini(&text);
+}
+
+bool counter_take_typed(const struct turn *turn, const char *name, char *out, size_t size)
+{
+    bool is_whole = form_take(turn->request->form, name, out, size);
+    utf8_tidy_typed(out);
+    return is_whole;
+}
+
+void counter_answer_page(struct counter_answer *answer, int status, const char *text)
+{
+    *answer = (struct counter_answer){.status = status,
+                                      .type = "text/html; charset=utf-8",
+                                      .body = text,
+                                      .body_len = strlen(text),
+                                      .cookie = answer->cookie};
+}
+
+void counter_begin_page(const struct turn *turn, struct html *html)
+{
+    *html = (struct html){.arena = turn->arena,
+                          .store = turn->store,
+                          .lang = turn->lang,
+                          .now = turn->counter->env->wall(turn->counter->env->ctx)};
+    counter_make_token(turn, html->token);
+    html_begin(html, turn->found == SESSION_IN ? &turn->member : NULL);
+}
+
+void counter_refuse(struct turn *turn, int status, enum msg msg)
+{
+    struct html html;
+    counter_begin_page(turn, &html);
+    html_put(&html, "<main class=\"sign-in\"><h1>");
+    html_msg(&html, msg);
+    html_put(&html, "</h1><p><a href=\"" COUNTER_ROOT "\">");
+    html_msg(&html, MSG_COUNTER_TO_DESK);
+    html_put(&html, "</a></p></main>\n");
+    counter_answer_page(turn->answer, status, html_end(&html));
+}
+
+json_t *counter_ask_desk(const struct turn *turn, const char *what, const char *ticket,
+                         const char *find)
+{
+    struct desk desk = {.store = turn->store,
+                        .env = turn->counter->env,
+                        .now = turn->counter->env->wall(turn->counter->env->ctx),
+                        .keys = turn->counter->keys,
+                        .member = turn->member};
+    struct buf text = {0};
+    json_t *question =
+        json_pack("{s:s, s:s, s:s, s:s, s:s}", "what", what, "ticket", ticket, "text", find, "lang",
+                  turn->lang == LANG_EN ? "en" : "zh", "station", turn->session->ledger.station);
+    desk_answer(&desk, question, &text);
+    json_t *answer = json_loadb(text.data, text.len, 0, NULL);
+    if (str_equal(what, "list")) {
+        struct buf noted = {0};
+        noted_put(&desk, &noted);
+        json_t *words = json_loadb(noted.data, noted.len, 0, NULL);
+        noted_entitle(words, answer);
+        json_decref(words);
+        keys_wipe(noted.data, noted.len);
+        buf_fini(&noted);
+    }
+    json_decref(question);
+    keys_wipe(text.data, text.len);
+    buf_fini(&text);
+    return answer;
+}

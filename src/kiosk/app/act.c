@@ -1,0 +1,106 @@
+/* What a touched area means. The dialog over a screen is asked first, then the keyboard, then the
+ * screen; what nobody took is the same everywhere. */
+#include "kiosk/app/scan.h"
+#include "kiosk/app/speak.h"
+#include "kiosk/app/visit.h"
+
+static void go(struct app *app, enum screen_id screen, const char *ref)
+{
+    if (screen == SCREEN_FORM && visit_has_kept(app, ref)) {
+        visit_resume_form(app);
+    } else {
+        app_go(app, screen, ref);
+    }
+}
+
+static void act_common(struct app *app, const struct action *action, struct effects *effects)
+{
+    struct location *location = app_location_mutable(app);
+    switch ((enum action_kind)action->kind) {
+    case ACT_BACK:
+        app_back(app);
+        staff_follow(app, effects); /* what they did meanwhile shows in their lists */
+        break;
+    case ACT_GO_ON:
+        visit_resume_form(app);
+        break;
+    case ACT_HOME:
+        if (!visit_asks_first(app, LEAVES_FORM)) {
+            visit_keep_form(app);
+            staff_home(app, effects); /* theirs is the list of matters */
+        }
+        break;
+    case ACT_END:
+        if (!visit_asks_first(app, LEAVES_VISIT)) {
+            app_wipe(app, SCREEN_HOME, effects);
+        }
+        break;
+    case ACT_LANG:
+        app->visit.lang = app->visit.lang == LANG_ZH ? LANG_EN : LANG_ZH;
+        break;
+    case ACT_LARGE:
+        app->visit.type_scale = app->visit.type_scale == SCALE_NORMAL ? SCALE_LARGE : SCALE_NORMAL;
+        location->page = 0;
+        app_restyle(app);
+        break;
+    case ACT_THEME:
+        app->visit.theme = app->visit.theme == THEME_LIGHT ? THEME_CONTRAST : THEME_LIGHT;
+        app_restyle(app);
+        break;
+    case ACT_REACH:
+        app->visit.reach = app->visit.reach == REACH_NORMAL ? REACH_LOW : REACH_NORMAL;
+        location->page = 0;
+        break;
+    case ACT_CALL:
+        call_tap(app, effects);
+        break;
+    case ACT_HELPER_END:
+        staff_help_end(app);
+        break;
+    case ACT_PAGE:
+        location->page = (int)action->arg;
+        break;
+    case ACT_GO:
+        go(app, (enum screen_id)action->arg, action->ref);
+        break;
+    case ACT_CONTINUE:
+        app->visit.idle = (struct idle){.state = IDLE_NO, .since_ms = app->setup.at_ms};
+        break;
+    default:
+        break;
+    }
+}
+
+static bool act_on_voice(struct app *app, const struct action *action, struct effects *effects)
+{
+    switch ((enum action_kind)action->kind) {
+    case ACT_SPEAK:
+        speak_toggle(app, effects);
+        return true;
+    case ACT_SPEAK_AGAIN:
+        speak_page(app, effects);
+        return true;
+    case ACT_VOLUME:
+        speak_volume(app, (int)action->arg, effects);
+        return true;
+    default:
+        return false;
+    }
+}
+
+void app_act(struct app *app, const struct action *action, struct effects *effects)
+{
+    const struct screen *screen = app_screen(app);
+    app->is_stale = true;
+    if (act_on_voice(app, action, effects)) {
+        return;
+    }
+    speak_prompt(app);
+    if (scan_act(app, action) || typing_act(app, action, effects)) {
+        return;
+    }
+    if (screen->act && screen->act(app, action, effects)) {
+        return;
+    }
+    act_common(app, action, effects);
+}

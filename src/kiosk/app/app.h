@@ -1,0 +1,600 @@
+/* The terminal as a state: events change it, a view of it is a display list. No SDL, no threads, no
+ * files but the database it reads. The shell feeds events, carries out effects, asks for the frame
+ * when the queue is empty and paints it. One owner, main thread.
+ *
+ * Reading the database happens when a screen is entered and when data change (`load` of a screen);
+ * views only look at what is in struct app. */
+#ifndef KIOSK_APP_APP_H
+#define KIOSK_APP_APP_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/arena.h"
+#include "base/buf.h"
+#include "base/lang.h"
+#include "core/crypto/card.h"
+#include "core/domain/rider.h"
+#include "core/fleet/enrol_code.h"
+#include "core/store/query.h"
+#include "features/booking/queue.h"
+#include "features/emergency/alarm.h"
+#include "features/emergency/response.h"
+#include "features/lending/thing.h"
+#include "features/riders/amenity.h"
+#include "features/riders/concern.h"
+#include "features/riders/sighting.h"
+#include "kiosk/accessibility/narrate.h"
+#include "kiosk/app/call.h"
+#include "kiosk/app/event.h"
+#include "kiosk/app/finder.h"
+#include "kiosk/app/glance.h"
+#include "kiosk/app/lookup.h"
+#include "kiosk/app/note.h"
+#include "kiosk/app/staff.h"
+#include "kiosk/app/typing.h"
+#include "lib/printer/printer.h"
+#include "lib/printer/slip.h"
+#include "lib/ui/draw.h"
+#include "lib/ui/style.h"
+#include "lib/ui/text.h"
+#include "service/intent/draft.h"
+#include "service/intent/memo.h"
+#include "service/staff_api/agenda.h"
+
+/* Every screen: its id, and its name in the sources. */
+#define SCREEN_LIST(X)                                                                             \
+    X(HOME, home)                                                                                  \
+    X(SERVICES, services)                                                                          \
+    X(SERVICE, service)                                                                            \
+    X(PAGE, page)                                                                                  \
+    X(POLICY, policy)                                                                              \
+    X(OUTLOOK, outlook)                                                                            \
+    X(STEWARD, steward)                                                                            \
+    X(PLAN, plan)                                                                                  \
+    X(NOTICES, notices)                                                                            \
+    X(SHARE, share)                                                                                \
+    X(ACTIVITIES, activities)                                                                      \
+    X(SERIES, series)                                                                              \
+    X(SESSION, session)                                                                            \
+    X(COURSE, course)                                                                              \
+    X(LIMIT, limit)                                                                                \
+    X(QUEUES, queues)                                                                              \
+    X(NUMBER, number)                                                                              \
+    X(ROOMS, rooms)                                                                                \
+    X(ROOM, room)                                                                                  \
+    X(REQUESTS, requests)                                                                          \
+    X(REQUEST, request)                                                                            \
+    X(FORM, form)                                                                                  \
+    X(CONTACT, contact)                                                                            \
+    X(NAME, name)                                                                                  \
+    X(NOTIFY, notify)                                                                              \
+    X(REVIEW, review)                                                                              \
+    X(RESULT, result)                                                                              \
+    X(TICKETS, tickets)                                                                            \
+    X(TICKET_NUMBER, ticket_number)                                                                \
+    X(TICKET_PHONE, ticket_phone)                                                                  \
+    X(TICKET_LIST, ticket_list)                                                                    \
+    X(TICKET, ticket)                                                                              \
+    X(REBOOK, rebook)                                                                              \
+    X(DATES, dates)                                                                                \
+    X(NAMED, named)                                                                                \
+    X(CALL, call)                                                                                  \
+    X(CARD, card)                                                                                  \
+    X(CARD_MADE, card_made)                                                                        \
+    X(PRESENT, present)                                                                            \
+    X(AMENITY, amenity)                                                                            \
+    X(SIGHTING, sighting)                                                                          \
+    X(SPOT, spot)                                                                                  \
+    X(SIGHTING_SEND, sighting_send)                                                                \
+    X(JOINED, joined)                                                                              \
+    X(CONCERNS, concerns)                                                                          \
+    X(SEARCH, search)                                                                              \
+    X(NOTE, note)                                                                                  \
+    X(LENDING, lending)                                                                            \
+    X(THING, thing)                                                                                \
+    X(LENT, lent)                                                                                  \
+    X(SUPPLIES, supplies)                                                                          \
+    X(SUPPLY, supply)                                                                              \
+    X(SUPPLY_PHONE, supply_phone)                                                                  \
+    X(GIVEN, given)                                                                                \
+    X(RECEIPTS, receipts)                                                                          \
+    X(SHELF, shelf)                                                                                \
+    X(STOCK, stock)                                                                                \
+    X(SIGN_IN, sign_in)                                                                            \
+    X(DESK, desk)                                                                                  \
+    X(MATTER, matter)                                                                              \
+    X(GUESTS, guests)                                                                              \
+    X(CALLING, calling)                                                                            \
+    X(TELL, tell)                                                                                  \
+    X(HAND_OVER, hand_over)                                                                        \
+    X(SESSION_OFF, session_off)                                                                    \
+    X(STUDIO, studio)                                                                              \
+    X(LEDGER, ledger)                                                                              \
+    X(SOS, sos)                                                                                    \
+    X(RESPONSE, response)                                                                          \
+    X(WALL, wall)                                                                                  \
+    X(POSTING, posting)                                                                            \
+    X(OFFERS, offers)                                                                              \
+    X(OFFERS_OF, offers_of)                                                                        \
+    X(JOBS, jobs)                                                                                  \
+    X(JOB, job)                                                                                    \
+    X(TEAMS, teams)                                                                                \
+    X(TEAM, team)                                                                                  \
+    X(BROADCASTS, broadcasts)                                                                      \
+    X(BROADCAST, broadcast)                                                                        \
+    X(PREVIEW, preview)                                                                            \
+    X(ATTRACT, attract)                                                                            \
+    X(ENROLL, enroll)                                                                              \
+    X(MACHINE, machine)                                                                            \
+    X(FINGERS, fingers)                                                                            \
+    X(PAUSE, pause)
+#define SCREEN_ID(id, name) SCREEN_##id,
+enum screen_id { SCREEN_LIST(SCREEN_ID) SCREEN_COUNT };
+#undef SCREEN_ID
+
+/* One step of the way here. */
+struct location {
+    enum screen_id screen;
+    char ref[CONTENT_ID_SIZE]; /* item, session, category … */
+    char filter[CONTENT_ID_SIZE];
+    int arg;       /* day offset, field index … */
+    int page;      /* which pageful of a long screen */
+    uint64_t ring; /* hash of the id that was pressed here last by a key */
+};
+enum { TRAIL_MAX = 24 };
+struct trail {
+    struct location locations[TRAIL_MAX];
+    int n; /* at least 1; the last one is shown */
+};
+
+/* Where the content of an upright screen stands: LOW brings it down into the hand's reach. */
+enum reach { REACH_NORMAL, REACH_LOW };
+
+/* One finger, or what may be one (touch.h). */
+enum point_state {
+    POINT_UP,
+    POINT_TAP,   /* may become a tap */
+    POINT_PALM,  /* came together with others */
+    POINT_BLIND, /* came before what stands there could be seen (glance.h) */
+    POINT_RESTS, /* has been there for too long */
+};
+struct touch_point {
+    enum point_state state;
+    enum pointer pointer;
+    int64_t finger;
+    int64_t down_ms, late_ms;
+    int from_x, from_y;
+    bool has_target, has_ref;
+    bool can_tell, was_told; /* held, it has what it is on said */
+    bool drags;              /* it has taken a tile away from its place */
+    uint64_t target;         /* glance_target */
+    struct action action;    /* its ref is below */
+    char ref[CONTENT_ID_SIZE];
+    char id[CONTENT_ID_SIZE];
+};
+
+/* What is down, and the touchable thing that looks pressed. */
+enum { SWIPE_PX = 140 }; /* of a panel 1080 wide: further than this up or down turns the page */
+enum { TOUCH_POINTS_MAX = 10 };
+struct touch {
+    bool is_down; /* something looks pressed */
+    int shown;    /* by which point */
+    struct action action;
+    char ref[CONTENT_ID_SIZE];
+    char id[CONTENT_ID_SIZE];
+    uint64_t tapped; /* the thing that was tapped last (glance_target) */
+    struct touch_point points[TOUCH_POINTS_MAX];
+    struct drag {
+        char tile[CONTENT_ID_SIZE], onto[CONTENT_ID_SIZE]; /* their ids; "": none */
+        int x, y;
+    } drag;
+};
+
+/* Keys held back because they may be a scan (keys.h). */
+enum { BURST_MAX = 400, BURST_GAP_MS = 35, BURST_HOLD_MS = 50, BURST_LEAST = 6 };
+enum { BURST_SLOW_MS = 100 }; /* gap and hold where nobody can be typing */
+struct burst {
+    uint32_t keys[BURST_MAX];
+    int len;
+    int64_t last_ms;   /* of the last key, held or not */
+    bool is_slow;      /* its characters are for no input, or came slowly: it is given time */
+    int64_t widest_ms; /* between two of its keys */
+    bool is_too_long;  /* part of it was given away: it is no scan any more */
+    bool was_scan;     /* what comes right behind a scan belongs to it */
+};
+
+/* What a scan led to that is said in a dialog (scan.h). */
+enum scan_news {
+    SCAN_NOTHING,
+    SCAN_UNKNOWN, /* ref: what came, shortened */
+    SCAN_THING,   /* ref: the amenity; what is lent has a page of its own */
+    SCAN_STRANGE_THING,
+    SCAN_NO_RIDERS,
+    SCAN_ASK_RIDER, /* leave what is being filled in? */
+    SCAN_CARD_REPLACED,
+    SCAN_CARD_EXPIRED,
+    SCAN_HUB, /* an enrolment code: it is followed */
+    SCAN_HUB_NEEDLESS,
+    SCAN_OTHER_HUB,
+};
+struct scan {
+    enum scan_news news;
+    char ref[CONTENT_ID_SIZE];
+    char code[ENROL_CODE_SIZE]; /* for EFFECT_ENROL */
+};
+
+/* A rider by the card that was scanned, or made, in this visit (scan.h). Nobody's name is known. */
+struct rider {
+    enum card_standing standing; /* UNKNOWN with has_card: not known at this terminal yet */
+    bool has_card;               /* and it counts, as far as is known here */
+    char card[CARD_ID_SIZE];
+    unsigned char who[HASH_SIZE]; /* card_presence */
+    char phone[PHONE_SIZE];       /* as typed so far, for a new card or a hand-out */
+    int64_t ask_id; /* what became of their last request: asked; 0: no answer awaited */
+    char question[CARD_ID_SIZE + 32];
+    char last[CONTENT_ID_SIZE]; /* … of this kind; "": there is none, or nobody could be asked */
+    char last_state[LOOKUP_WORD_SIZE];
+    struct lookup_title last_title;
+    int64_t accepted; /* of what they reported on the way */
+};
+
+/* What a switch means when it is let go, by how long it was held. */
+enum switch_hold { HOLD_STEPS, HOLD_TAKES, HOLD_GOES_BACK, HOLD_RESTS };
+
+/* The place of whoever goes by keys or switches (ring.h). */
+struct ring {
+    bool is_shown;
+    enum stops_by by;
+    bool moves_by_digits;
+    uint64_t where; /* the page it was set on */
+    struct box box; /* where it stood */
+    char id[CONTENT_ID_SIZE];
+    bool is_on_frame;
+    bool has_come_itself; /* at came_ms; nobody has moved it since */
+    int64_t came_ms;
+    uint64_t lead;       /* the bottom bar's button that could be pressed then, hashed; 0: none */
+    uint64_t left_where; /* the page under a dialog, and its place there; 0: there is no dialog */
+    char left_id[CONTENT_ID_SIZE];
+    char sought[8]; /* digits of a building or room, typed until sought_ms */
+    int64_t sought_ms;
+    bool is_in_row;         /* a switch has taken the row */
+    bool is_down, is_first; /* … is held; and only showed the ring */
+    int64_t down_ms, up_ms; /* up_ms: it has opened, which may be a bounce; 0: it has not */
+    enum switch_hold told;  /* of the one that is held */
+};
+
+/* ANSWER: a few words; NEWS: a page or a change; ASKED: what somebody asked to hear. */
+enum saying { SAYING_ANSWER, SAYING_NEWS, SAYING_ASKED };
+
+/* Speech (speak.h). is_speaking of struct app is true from EFFECT_SPEAK to its end. */
+struct speaking {
+    bool is_asked, is_guiding; /* it is on: by 读出; by keys or headphones */
+    bool is_muted;             /* keys do not turn it on */
+    bool has_headphones;
+    int plugs;             /* how often they were plugged in */
+    bool was_cautioned;    /* that others hear what they choose */
+    bool was_used;         /* in this visit */
+    unsigned greeted;      /* the ways to step that were explained, as bits */
+    int pace;              /* PACE_LEAST … PACE_MOST */
+    int64_t help_until_ms; /* digits mean what the help says; 0: they do not */
+    /* ---- what was handed to the voice last ---- */
+    struct narration said;
+    struct narration aside; /* about the voice or a switch: `said` stays, to be repeated */
+    bool is_aside;
+    int64_t heard_ms; /* of the voice last */
+    enum saying what;
+    int64_t id;
+    int first_line, line; /* it began there; it is there now */
+    bool is_paused;
+    bool is_unasked; /* it keeps no visit alive */
+    /* ---- what they know, and what is yet to be said ---- */
+    uint64_t page;
+    struct known known;
+    bool is_prompted, has_news, has_ring_news, is_back;
+};
+
+enum idle_state { IDLE_NO, IDLE_WARNING };
+/* Who fills in a form or reads large type has longer (visit_idle_ms). */
+enum { IDLE_AFTER_S = 60, IDLE_AFTER_LONG_S = 120, IDLE_AFTER_CALL_S = 300, IDLE_WARNING_S = 30 };
+enum { IDLE_DONE_S = 10 }; /* a check-in's page ends the visit by itself, without a question */
+struct idle {
+    enum idle_state state;
+    int64_t since_ms; /* of the last touch, or of the warning */
+    /* The warning asks who touched 结束 or 首页 in the middle of a form whether they mean it. */
+    enum leaves { LEAVES_NOT, LEAVES_VISIT, LEAVES_FORM } leaves;
+};
+
+/* The intent under way and what became of it. */
+enum submission_state { SUBMISSION_NONE, SUBMISSION_SENT, SUBMISSION_ANSWERED };
+struct submission {
+    enum submission_state state;
+    int64_t sent_ms;
+    struct intent intent;
+    struct intent_answer answer;
+    enum intent_link link; /* when it was answered */
+    bool has_phone;        /* somebody can be called about it */
+    instant starts_at;     /* of a booking: by what is in force, which the visit may not know yet */
+    instant ends_at, turn_at; /* … the latter 0: it has no time of its own */
+    bool is_recalled;         /* made of a ticket that was looked up, for its slip alone */
+    int64_t job;              /* of its slip; 0: none */
+    enum printer_job_state job_state;
+    enum slip_mark { SLIP_FIRST, SLIP_REPRINT } mark;
+    bool is_slip_old; /* it says what is not so any more */
+    bool is_changed;  /* a booking is another one since; its new slip may still wait for a token */
+    bool wants_token;
+    /* The answer that told what has to be done at once (draft_warning); "": none. */
+    char warned_field[CONTENT_ID_SIZE], warned_option[CONTENT_ID_SIZE];
+};
+
+/* What staff are about to say to visitors (screen `pause`). */
+struct pausing {
+    struct pause wanted;
+    bool has_failed; /* it could not be kept: the terminal is as it was */
+};
+
+/* 紧急求助 in this visit. */
+struct sos {
+    int64_t sending; /* the id of the intent under way (lasting.sos); 0: none is */
+    bool has_failed;
+    char id[ALARM_ID_SIZE]; /* that this visitor raised; "": none */
+};
+
+/* A form that was left by 首页, and the way to where it stood; home offers it (visit_keep_form). */
+struct kept_form {
+    struct draft draft; /* DRAFT_NONE: there is none */
+    struct trail trail;
+    instant at;
+};
+
+enum { LEFT_OUT_DAYS = 384 }; /* more than anything opens ahead */
+
+/* Who stands there and all they leave behind. Plain bytes but for the note's, so that the end of a
+ * visit is one wipe (visit_begin); what must outlast it stands in struct lasting. */
+struct visit {
+    enum lang lang;
+    enum visitor visitor;
+    enum type_scale type_scale;
+    enum theme theme;
+    enum reach reach;
+    int volume;                         /* VOLUME_LEAST … VOLUME_MOST */
+    char helper[CONTENT_ID_SIZE];       /* staff member who helps, "" none */
+    char helper_name[MEMBER_NAME_SIZE]; /* of a member; others have theirs in content */
+    bool shows_more;                    /* home in large type: the tiles behind “more” */
+    struct trail trail;
+    char focus[CONTENT_ID_SIZE]; /* the form field that keys go to */
+    struct idle idle;
+    struct touch touch;
+    struct burst burst;
+    struct ring ring;
+    bool has_keys, has_two_switches; /* they were used in this visit */
+    struct scan scan;
+    struct rider rider;
+    struct speaking speaking;
+    enum badge_notice badge;
+    struct draft draft;
+    uint64_t left_out[LEFT_OUT_DAYS / 64]; /* of several dates at once: bit DAY % LEFT_OUT_DAYS */
+    struct memo memo;
+    struct kept_form kept;
+    struct typing typing;
+    struct note note;
+    struct finder finder;
+    struct lookup lookup;
+    struct call call;
+    struct submission submission;
+    int64_t page_job; /* the slip of what a page shows (app_print_page); 0: none */
+    enum printer_job_state page_job_state;
+    bool prints_page;         /* it was printed last, not what was submitted */
+    struct staff_state staff; /* signed in */
+    struct pausing pausing;
+    struct sos sos;
+    uint64_t backed[64]; /* postings that were touched, by the beginning of their ids; a ring */
+    size_t backed_n;
+};
+
+/* What is lent, for the screens of lending. */
+enum { LENDING_ELSEWHERE = 3 };
+struct lending {
+    const struct stock_row *stock;                 /* in the order of catalogue_article */
+    struct stock_row elsewhere[LENDING_ELSEWHERE]; /* other stations that have it */
+    size_t elsewhere_n;
+    struct stock_row other; /* what was scanned, and this station does not lend */
+    bool is_out;            /* what was scanned counts as lent: */
+    struct loan_row loan;
+};
+
+/* The station's boards (features/riders/board.h), as far as the screen shows them. */
+struct boards {
+    const struct amenity_news *amenities; /* by the catalogue's; NULL: not read */
+    const struct sighting *sightings;
+    size_t sightings_n;
+    struct concerns concerns;
+};
+
+/* What every screen tells (kiosk/screens/emergency/alarm.c). */
+struct alert {
+    const struct response *response; /* that is on; else NULL */
+    const struct alarm *ringing;     /* the newest that nobody has yet; else NULL */
+    const struct alarm *own;         /* screen `sos`: what was raised here, if it still matters */
+    bool is_told;                    /* … others can know of it */
+    char taker[MEMBER_NAME_SIZE];
+};
+
+/* What the present screen shows of the database; made by its load. */
+struct model {
+    struct arena arena;
+    struct agenda agenda;
+    struct session_info session;
+    bool has_session;
+    const struct queue_state *queues; /* by the catalogue's; NULL: not read */
+    int32_t ahead;                    /* of the number that was taken (queue_ahead) */
+    struct queue_number called;       /* a moment ago; every screen tells it */
+    struct lending lending;
+    struct boards boards;
+    const char *unpublished[LANG_COUNT]; /* studio_reminder */
+    int64_t open_matters;                /* what nobody has closed, as far as this terminal knows */
+    struct alert alert;
+    int64_t charges; /* of who is signed in, for the hand-over (core/staff/owner.h) */
+    const struct posting *postings;
+    size_t postings_n;
+    const struct photo *photo;  /* of what is shown, if its picture is here */
+    const struct offer *offers; /* features/matching/offer.h */
+    size_t offers_len;
+    const struct recap
+        *lately; /* set by each screen that shows it (kiosk/screens/booking/sessions.h) */
+    size_t lately_n;
+    const struct portrait
+        *portrait; /* of the grid that is shown (features/stats/snapshots/portrait.h) */
+};
+
+/* What can be guessed: phones that were looked for, short numbers that led nowhere. */
+enum tries { TRIES_PHONE, TRIES_SHORT, TRIES_KINDS };
+enum { PASSING_SIZE = 768, AWAITED_MAX = 8 };
+
+/* What goes on over the visits: numbers that are given once, and limits that nobody ends by
+ * leaving. */
+struct lasting {
+    int64_t number;                             /* given last (app_number) */
+    int64_t tries_ms[TRIES_KINDS][LOOKUPS_MAX]; /* when they were made */
+    int64_t wrong_badges_ms[BADGE_TRIES_MAX];   /* in the order they came */
+    struct intent call_off;     /* of a call that did not get through; id 0: none is under way */
+    struct intent sos;          /* the last one; it outlives who leaves at once */
+    int64_t rings_ms;           /* when an alarm is said next; 0: none rings */
+    int64_t touched_ms;         /* by anybody, last */
+    bool has_lost_sound;        /* can_speak is false until somebody new asks */
+    int64_t speech_id;          /* of what was handed to the voice last, */
+    const char *speech;         /* … which is this; NULL: nothing was */
+    char passing[PASSING_SIZE]; /* what is said outside a visit */
+    /* Numbers of queues whose holders listen rather than look. */
+    struct awaited {
+        struct op_id op;
+        enum lang lang;
+        instant told_at; /* the call that was said */
+    } awaited[AWAITED_MAX];
+    size_t awaited_n; /* ever; the oldest makes room */
+};
+
+/* What a code that was scanned to try the scanner is. */
+enum scanned {
+    SCANNED_NOTHING,
+    SCANNED_TICKET,
+    SCANNED_CARD,
+    SCANNED_THING,
+    SCANNED_BADGE,
+    SCANNED_STRANGE
+};
+
+enum trial { TRIAL_NONE, TRIAL_UNDER_WAY, TRIAL_OVER };
+
+/* Where fingers were on the field of screen `fingers`: cells that light up. */
+enum { FINGER_CELLS = 12, DISPUTES_MAX = 8 };
+struct fingers {
+    bool is_marked[FINGER_CELLS][FINGER_CELLS]; /* row, column */
+    int marked;
+    bool is_down;
+    int64_t finger; /* the one whose last point this is */
+    int x, y;
+};
+
+/* What is found of the machine itself while staff look at that, and what they try
+ * (src/kiosk/screens/maintenance). */
+struct machine {
+    bool is_open;
+    char kiosk[META_VALUE_MAX]; /* its id; "": it is not enrolled */
+    int64_t look_at_ms;         /* when the disk is looked at again */
+    struct disk_news disk;
+    int64_t waits_s; /* the oldest op without an answer: link.pending says how many there are */
+    struct dispute disputes[DISPUTES_MAX];
+    size_t disputes_n;
+    bool has_offset;
+    int64_t offset_s; /* the hub's clock less this machine's */
+    int64_t slip;     /* the test slip's job; 0: none */
+    int slip_state;   /* enum printer_job_state */
+    bool is_printing; /* it is on its way */
+    enum scanned scanned;
+    char came[CONTENT_ID_SIZE]; /* what was scanned, shortened */
+    struct fingers fingers;
+    enum trial sound, microphone;
+    int64_t recording; /* id of the note that is recorded to be heard again */
+};
+
+/* The day's sheet at the counter (kiosk/screens/staff/sheet.h). */
+struct sheet {
+    day_number done;  /* it came out on this day, or is on its way to the printer */
+    int64_t since_ms; /* since then it is due; 0: it is not */
+    int64_t look_ms;  /* when to look again */
+    int64_t ask_id;   /* of the question that awaits its answer until until_ms; 0: none */
+    int64_t until_ms;
+    int tries;
+};
+
+struct editing;
+struct screens;
+
+struct app_setup {
+    const struct screens *screens; /* what is drawn (screen.h) */
+    const char *station;
+    enum lang lang;
+    const struct catalogue *catalogue; /* NULL until there is one */
+    struct store *store;               /* the main thread's, for reading; may be NULL */
+    struct search *search;             /* the main thread's; NULL: nothing can be looked for */
+    const struct text_measure *measure;
+    int width_px, height_px;
+    bool is_alone;         /* hub and kiosk in one */
+    bool can_speak;        /* there is a voice and, as far as can be told, a loudspeaker */
+    bool has_two_switches; /* both are built in: holding the first never acts */
+    bool can_record;       /* the station has a microphone, and as far as can be told it works */
+    int64_t at_ms;
+    instant now;
+    bool has_lost_time; /* now is well behind, until the hub is heard: it is not shown */
+};
+
+struct app {
+    struct app_setup setup; /* catalogue, size and times are kept up to date here */
+    struct style style;
+    struct visit visit;
+    struct model model;
+    struct lasting lasting;
+    struct glance glance; /* goes on over the visits: whoever ends one may tap twice */
+    struct link_news link;
+    int64_t offline_since_ms;
+    struct pause pause;
+    struct machine machine;
+    int printer; /* enum printer_state */
+    struct desk_news desk;
+    struct sheet sheet;
+    struct editing *editing; /* of who is signed in; NULL: they have not begun
+                                (kiosk/screens/pages/editing.h) */
+    int64_t draft_id;        /* of the EFFECT_DRAFT that is not answered yet; else 0 */
+    bool is_speaking;        /* the terminal is; nobody is warned meanwhile */
+
+    /* The frame: drawn again only after a change. */
+    bool is_stale;
+    int64_t frame_no; /* how often what is shown has changed */
+    int frame_index;
+    bool has_entered; /* a frame since the last wiping showed what somebody entered */
+    struct arena frame_arenas[2];
+    struct draw_list frames[2];
+};
+
+void app_init(struct app *app, const struct app_setup *setup);
+void app_destroy(struct app *app);
+
+/* Everything that happens goes through here. effects is cleared first. */
+void app_update(struct app *app, const struct event *event, struct effects *effects);
+/* The frame for the present state, drawn when it is stale; holds until the next but one. */
+const struct draw_list *app_frame(struct app *app);
+/* Overwrites what was on the screens of a visit; the next app_frame begins anew. */
+void app_wipe_frames(struct app *app);
+/* Makes a list that the screens' view gave for this very state the frame. It lies in arena, which
+ * becomes the app's; arena gets another one for it, with nothing in it. */
+void app_take_frame(struct app *app, struct arena *arena, const struct draw_list *list);
+
+/* When EVENT_TIME is wanted, monotonic; INT64_MAX: never. */
+int64_t app_deadline_ms(const struct app *app);
+/* Nothing unhandled, no verdict awaited, no job in progress (inspection contract). */
+bool app_is_settled(const struct app *app);
+/* The name of the screen shown, for inspection: "home", "session", "idle" … */
+const char *app_screen_name(const struct app *app);
+
+#endif

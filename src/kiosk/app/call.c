@@ -1,0 +1,187 @@
+#include "kiosk/app/call.h"
+#include "features/help_calls/call.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/call.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/app/staff.h"
+#include "kiosk/app/visit.h"
+
+/* ---- what stands ---- */
+
+void call_load(struct app *app)
+{
+    char kiosk[META_VALUE_MAX];
+    struct store *store = app->setup.store;
+    app->visit.call.has_last = store && store_meta_get(store, "kiosk", kiosk, sizeof kiosk) &&
+                               call_last(store, kiosk, &app->visit.call.last);
+    staff_read_name(app, app->visit.call.has_last ? app->visit.call.last.by : "",
+                    app->visit.call.by_name);
+    app->visit.call.is_unanswered =
+        call_state_of(app) == CALL_TOLD &&
+        app->setup.now - app->visit.call.last.called_at >= CALL_PATIENCE_S;
+}
+
+static bool is_recent(const struct app *app)
+{
+    return app->visit.call.has_last &&
+           app->setup.now - app->visit.call.last.called_at < CALL_AGAIN_S;
+}
+
+enum call_state call_state_of(const struct app *app)
+{
+    const struct call *call = &app->visit.call;
+    if (call->is_sending) {
+        return CALL_SENDING;
+    }
+    if (call->has_failed || app->link.is_refused) {
+        return CALL_UNTOLD;
+    }
+    if (!is_recent(app)) {
+        return CALL_NONE;
+    }
+    if (call->last.closed_at != 0) {
+        return CALL_OVER;
+    }
+    if (call->last.answered_at != 0) {
+        return CALL_COMING;
+    }
+    /* Its slip came out at the counter. */
+    if (op_id_equal(&app->desk.heard, &call->last.id)) {
+        return CALL_TOLD;
+    }
+    /* A terminal that is its own hub has no desk that would hear of it. */
+    return call->last.is_heard && app->link.state != LINK_NONE ? CALL_TOLD : CALL_UNTOLD;
+}
+
+int64_t call_deadline_ms(const struct app *app)
+{
+    const struct call *call = &app->visit.call;
+    bool waits = app_location(app)->screen == SCREEN_CALL && call_state_of(app) == CALL_TOLD &&
+                 !call->is_unanswered;
+    return waits
+               ? app->setup.at_ms + (call->last.called_at + CALL_PATIENCE_S - app->setup.now) * 1000
+               : INT64_MAX;
+}
+
+void call_time(struct app *app)
+{
+    if (call_deadline_ms(app) <= app->setup.at_ms) {
+        app->visit.call.is_unanswered = app->is_stale = true;
+    }
+}
+
+bool call_is_offered(const struct app *app)
+{
+    return app->setup.store && app_is_in_use(app);
+}
+
+/* ---- calling ---- */
+
+static void send(struct app *app, struct effects *effects)
+{
+    struct call *call = &app->visit.call;
+    call->intent.id = app_number(app);
+    call->is_sending = true;
+    call->has_failed = false;
+    app_submit(app, &call->intent, effects);
+}
+
+void call_desk(struct app *app, const char *screen, struct effects *effects)
+{
+    enum call_state state = call_state_of(app);
+    bool stands = state == CALL_SENDING || state == CALL_TOLD || state == CALL_COMING ||
+                  (state == CALL_UNTOLD && !app->visit.call.has_failed) || app->link.is_refused;
+    if (stands) {
+        return;
+    }
+    app->visit.call.intent = (struct intent){.kind = OP_CALL};
+    (void)str_copy(app->visit.call.intent.call.screen, sizeof app->visit.call.intent.call.screen,
+                   screen);
+    send(app, effects);
+}
+
+void call_tap(struct app *app, struct effects *effects)
+{
+    const char *screen = app_screen(app)->name;
+    if (app_location(app)->screen != SCREEN_CALL) {
+        char focus[CONTENT_ID_SIZE];
+        memcpy(focus, app->visit.focus, sizeof focus);
+        app_go(app, SCREEN_CALL, "");
+        memcpy(app->visit.call.focus, focus, sizeof focus);
+    }
+    call_desk(app, screen, effects);
+}
+
+void call_take_back(struct app *app, struct effects *effects)
+{
+    if (!app->visit.call.has_last || app->visit.call.is_sending) {
+        return;
+    }
+    app->visit.call.intent =
+        (struct intent){.kind = OP_CALL_OFF, .call.op = app->visit.call.last.id};
+    send(app, effects);
+}
+
+void call_again(struct app *app, struct effects *effects)
+{
+    if (call_state_of(app) == CALL_TOLD) {
+        call_take_back(app, effects);
+        app->visit.call.is_again = true;
+    }
+}
+
+void call_end(struct app *app, struct effects *effects)
+{
+    struct intent *off = &app->lasting.call_off;
+    struct call_row untold;
+    if (app->visit.call.is_sending || off->id != 0 || !app->setup.store ||
+        !call_untold(app->setup.store, app->link.state == LINK_NONE, &untold)) {
+        return;
+    }
+    *off = (struct intent){.id = app_number(app),
+                           .kind = OP_CALL_OFF,
+                           .link = app_intent_link(app),
+                           .call.op = untold.id};
+    /* Nothing hurries the link: the call must not get there first. */
+    effects_add(effects, &(struct effect){.kind = EFFECT_SUBMIT, .intent = off});
+}
+
+void call_answered(struct app *app, const struct event *event, struct effects *effects)
+{
+    struct call *call = &app->visit.call;
+    if (event->answer->id == app->lasting.call_off.id) {
+        app->lasting.call_off.id = 0;
+        return;
+    }
+    if (!call->is_sending || event->answer->id != call->intent.id) {
+        call_end(app, effects); /* they left before it was known whether it got through */
+        return;
+    }
+    call->is_sending = false;
+    call->has_failed = event->answer->status != OK;
+    if (app_location(app)->screen == SCREEN_CALL) {
+        app_load(app);
+    }
+    if (call->is_again) {
+        call->is_again = false;
+        call_load(app);
+        call_desk(app, app_screen(app)->name, effects);
+    }
+}
+
+void call_leave(struct app *app)
+{
+    app_back(app);
+    memcpy(app->visit.focus, app->visit.call.focus, sizeof app->visit.focus);
+}
+
+void call_put_form_aside(struct app *app)
+{
+    if (app->visit.draft.kind != DRAFT_NONE) {
+        visit_keep_form(app);
+        app_home(app);
+    }
+}

@@ -1,0 +1,574 @@
+#include "kiosk/app/lookup.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/domain/booking.h"
+#include "core/domain/request.h"
+#include "core/store/query.h"
+#include "features/riders/sighting.h"
+#include "kiosk/app/screen.h"
+#include "service/staff_api/token.h"
+
+struct text lookup_programme(const struct catalogue *catalogue, enum ticket_kind kind,
+                             const char *programme, const struct lookup_title *title)
+{
+    struct text here = catalogue_programme(catalogue, kind == TICKET_REQUEST, programme);
+    return text_is_empty(here) ? (struct text){title->zh, title->en} : here;
+}
+
+bool lookup_has_event(const struct lookup_ticket *ticket, enum op_kind kind)
+{
+    for (int i = 0; i < ticket->events_n; i++) {
+        if (str_equal(ticket->events[i].kind, op_kind_word(kind))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- a ticket from what this node or the hub has ---- */
+
+static void take_events(const struct ticket_view *view, struct lookup_ticket *ticket)
+{
+    ticket->events_n = 0;
+    for (size_t i = 0; i < view->events_len && ticket->events_n < LOOKUP_EVENTS_MAX; i++) {
+        struct lookup_event *event = &ticket->events[ticket->events_n++];
+        event->at = view->events[i].at;
+        str_copy(event->kind, sizeof event->kind, view->events[i].kind);
+        str_copy(event->note, sizeof event->note, view->events[i].note);
+    }
+}
+
+static void take_view(const struct ticket_view *view, instant now, struct lookup_ticket *ticket)
+{
+    const char *state =
+        view->is_request ? view->state : booking_told_word(view->state, view->ends_at, now);
+    ticket->kind = view->is_request ? TICKET_REQUEST : TICKET_BOOKING;
+    str_copy(ticket->programme, sizeof ticket->programme, view->programme);
+    str_copy(ticket->session, sizeof ticket->session, view->session);
+    str_copy(ticket->urgency, sizeof ticket->urgency, view->urgency);
+    str_copy(ticket->state, sizeof ticket->state, state);
+    ticket->created_at = view->created_at;
+    ticket->starts_at = view->starts_at;
+    ticket->ends_at = view->ends_at;
+    ticket->was_at = view->was_at;
+    ticket->due_at = view->due_at;
+    ticket->closed_at = view->closed_at;
+    ticket->agreed_at = view->agreed_at;
+    ticket->agreed_until = view->agreed_until;
+    str_copy(ticket->door_word, sizeof ticket->door_word,
+             ticket->token[0] != '\0' ? view->door_word : "");
+    ticket->seats = view->seats;
+    ticket->rating = view->rating;
+    ticket->rank = view->rank;
+    ticket->turn_at = view->turn_at;
+    ticket->guests = view->guests;
+    ticket->adults = view->adults;
+    ticket->children = view->children;
+    str_copy(ticket->purpose, sizeof ticket->purpose, view->purpose);
+    ticket->is_offered = view->is_offered;
+    ticket->answer_by = view->answer_by;
+    take_events(view, ticket);
+}
+
+static bool take_json(const char *json, const char *number, instant now,
+                      struct lookup_ticket *ticket)
+{
+    struct arena arena = {0};
+    struct ticket_view view;
+    bool is_read = ticket_view_parse(json, &arena, &view) == OK && str_equal(view.ticket, number);
+    if (is_read) {
+        take_view(&view, now, ticket);
+    }
+    arena_fini(&arena);
+    return is_read;
+}
+
+/* Whoever cancelled or withdrew is not expected, and expects nothing, while the hub has yet to hear
+ * of it. */
+static void tell_taken_back(struct lookup_ticket *ticket)
+{
+    if (ticket->is_taken_back) {
+        bool is_request = ticket->kind == TICKET_REQUEST;
+        str_copy(ticket->state, sizeof ticket->state,
+                 is_request ? request_state_word(REQUEST_WITHDRAWN)
+                            : booking_state_word(BOOKING_CANCELLED));
+    }
+}
+
+/* What staff have done at this very terminal is so for who holds the slip, too. */
+static void tell_done_here(const char *kind, struct lookup_ticket *ticket)
+{
+    static const struct {
+        enum op_kind kind;
+        enum request_state state;
+    } all[] = {{OP_TAKE, REQUEST_TAKEN},
+               {OP_WORK, REQUEST_WORKING},
+               {OP_DONE, REQUEST_DONE},
+               {OP_REFUSE, REQUEST_REFUSED},
+               {OP_REDO, REQUEST_FILED}};
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if (str_equal(kind, op_kind_word(all[i].kind))) {
+            str_copy(ticket->state, sizeof ticket->state, request_state_word(all[i].state));
+        }
+    }
+    if (str_equal(kind, op_kind_word(OP_CHECK_IN))) {
+        str_copy(ticket->state, sizeof ticket->state, booking_state_word(BOOKING_CHECKED_IN));
+    }
+}
+
+/* Staff called its session off at this terminal, and the hub has yet to hear of it. */
+static void tell_called_off(const struct app *app, struct lookup_ticket *ticket)
+{
+    struct session_plan plan;
+    int state = ticket->kind == TICKET_BOOKING ? booking_state_parse(ticket->state) : -1;
+    bool is_open =
+        state == BOOKING_BOOKED || state == BOOKING_WAITING || state == BOOKING_PROVISIONAL;
+    if (is_open && app->setup.catalogue &&
+        catalogue_find_session(app->setup.catalogue, ticket->session, &plan) && plan.is_withdrawn &&
+        plan.ends_at > app->setup.now) {
+        str_copy(ticket->state, sizeof ticket->state, "called_off");
+    }
+}
+
+/* What nobody has received carries no time limit. */
+static void read_waiting(struct app *app, struct lookup_ticket *ticket)
+{
+    char kind[OP_KIND_SIZE];
+    bool is_told = query_ticket_is_told(app->setup.store, ticket->number);
+    query_pending_move(app->setup.store, ticket->number, kind);
+    bool is_reopened =
+        str_equal(kind, op_kind_word(OP_REOPEN)) || str_equal(kind, op_kind_word(OP_REDO));
+    bool is_withdrawn = str_equal(kind, op_kind_word(OP_WITHDRAW));
+    tell_done_here(kind, ticket);
+    ticket->is_pending = kind[0] != '\0';
+    ticket->is_joined =
+        sighting_is_shown_joined(app->setup.store, app->setup.station, ticket->number);
+    ticket->is_taken_back = is_withdrawn || str_equal(kind, op_kind_word(OP_CANCEL));
+    ticket->is_untold = ticket->kind == TICKET_REQUEST && (is_told ? is_reopened : !is_withdrawn);
+    ticket->due_at = is_told && !is_reopened ? ticket->due_at : 0;
+}
+
+static bool read_here(struct app *app, struct lookup_ticket *ticket)
+{
+    struct buf json = {0};
+    bool is_here = app->setup.store &&
+                   query_ticket_json(app->setup.store, ticket->number, &json, NULL) &&
+                   take_json(json.data, ticket->number, app->setup.now, ticket);
+    buf_fini(&json);
+    if (is_here) {
+        ticket->is_latest = app->link.state == LINK_NONE;
+    }
+    if (app->setup.store) { /* what was done here with another terminal's ticket waits as well */
+        ticket->is_changeable = store_hub_takes(app->setup.store, op_kind_word(OP_REBOOK));
+        read_waiting(app, ticket);
+        tell_taken_back(ticket);
+        tell_called_off(app, ticket);
+    }
+    return is_here;
+}
+
+static void read_shown(struct app *app, struct lookup_ticket *ticket)
+{
+    struct buf json = {0};
+    if (app->setup.store &&
+        query_asked_json(app->setup.store, app->setup.catalogue, ticket->number, &json)) {
+        str_copy(ticket->shown, sizeof ticket->shown, json.data);
+    }
+    buf_fini(&json);
+}
+
+bool lookup_own(struct app *app, const char *number, struct lookup_ticket *out)
+{
+    memset(out, 0, sizeof *out);
+    str_copy(out->number, sizeof out->number, number);
+    return read_here(app, out);
+}
+
+static enum token_proof check_token(struct app *app, const char *number, const char *token,
+                                    struct ticket *out)
+{
+    return app->setup.store ? token_check(app->setup.store, number, token, out)
+                            : ticket_verify(number, token, NULL, out);
+}
+
+/* ---- asking ---- */
+
+static struct clerk *clerk_of(struct app *app)
+{
+    return &app->visit.staff.clerk;
+}
+
+/* What stands in lookup->question. */
+static void send_question(struct app *app, enum lookup_by by, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    lookup->is_asking = true;
+    lookup->is_late = false;
+    lookup->ask_id = app_number(app);
+    lookup->by = by;
+    effects_add(effects, &(struct effect){.kind = by == LOOKUP_BY_PHONE || by == LOOKUP_BY_LIMIT
+                                                      ? EFFECT_ASK_PHONE
+                                                      : EFFECT_ASK,
+                                          .arg = lookup->ask_id,
+                                          .text = lookup->question});
+}
+
+/* ---- by slip and number ---- */
+
+static void ask_hub(struct app *app, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    if (app->link.state != LINK_ONLINE) {
+        return;
+    }
+    (void)snprintf(lookup->question, sizeof lookup->question,
+                   "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\"}", lookup->ticket.number,
+                   lookup->ticket.token);
+    send_question(app, LOOKUP_BY_TICKET, effects);
+}
+
+static void open_ticket(struct app *app, const char *number, const char *token,
+                        struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    struct lookup_ticket *ticket = &lookup->ticket;
+    lookup->is_asking = false; /* what was asked before is about another one */
+    memset(ticket, 0, sizeof *ticket);
+    memset(lookup->number, 0, sizeof lookup->number);
+    lookup->rating = 0;
+    lookup->sure = SURE_NO;
+    str_copy(ticket->number, sizeof ticket->number, number);
+    str_copy(ticket->token, sizeof ticket->token, token);
+    struct ticket said;
+    enum token_proof check = PROOF_KEY_UNKNOWN;
+    if (token[0] != '\0') {
+        check = check_token(app, number, token, &said);
+        if (check == PROOF_FORGED) {
+            lookup->state = LOOKUP_FORGED;
+            return;
+        }
+        ticket->kind = said.kind;
+        ticket->created_at = said.issued_at;
+        ticket->printed = said.verdict;
+    }
+    if (check == PROOF_GENUINE) {
+        read_shown(app, ticket);
+    }
+    if (read_here(app, ticket)) {
+        lookup->state = LOOKUP_FOUND;
+    } else if (check == PROOF_GENUINE) {
+        lookup->state = LOOKUP_PROVEN_ONLY;
+    } else {
+        lookup->state = token[0] != '\0' ? LOOKUP_UNVERIFIED : LOOKUP_UNKNOWN;
+    }
+    lookup_take_dates(app, NULL);
+    ask_hub(app, effects);
+}
+
+void lookup_number(struct app *app, const char *number, const char *token, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    str_copy(lookup->slip, sizeof lookup->slip, number);
+    str_copy(lookup->slip_token, sizeof lookup->slip_token, token);
+    lookup->dates_n = 0;
+    lookup->shown = SHOWN_NOT_NOW;
+    open_ticket(app, lookup->slip, lookup->slip_token, effects);
+}
+
+/* The token proves the slip, and the slip has told the numbers of its other dates. */
+void lookup_date(struct app *app, const char *number, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    char copy[TICKET_SIZE]; /* it may stand in what is read anew */
+    struct lookup_title title = lookup->ticket.title;
+    str_copy(copy, sizeof copy, number);
+    open_ticket(app, copy, str_equal(copy, lookup->slip) ? lookup->slip_token : "", effects);
+    lookup->ticket.title = title;
+    app->is_stale = true;
+}
+
+void lookup_limit(struct app *app, const char *session, const char *phone, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    lookup->advice.is_news = false;
+    if (app->link.state != LINK_OFFLINE && app_can_book_more(app)) {
+        lookup->advice = (struct lookup_advice){.reason = REASON_NONE};
+        str_copy(lookup->advice.session, sizeof lookup->advice.session, session);
+        str_copy(lookup->question, sizeof lookup->question, phone);
+        send_question(app, LOOKUP_BY_LIMIT, effects);
+    }
+}
+
+void lookup_elsewhere(struct app *app, const char *session, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    if (app->link.state == LINK_ONLINE && app_can_book_more(app)) {
+        lookup->advice = (struct lookup_advice){.reason = REASON_NONE};
+        str_copy(lookup->advice.session, sizeof lookup->advice.session, session);
+        (void)snprintf(lookup->question, sizeof lookup->question,
+                       "{\"ask\":\"elsewhere\",\"session\":\"%s\"}", session);
+        send_question(app, LOOKUP_BY_SESSION, effects);
+    }
+}
+
+void lookup_scan(struct app *app, const char *number, const char *token, struct effects *effects)
+{
+    enum screen_phase phase = app_screen(app)->phase;
+    if (phase == SCREEN_LOCKED || app->visit.submission.state == SUBMISSION_SENT) {
+        return;
+    }
+    /* A result is over once its visitor asks for a ticket: what is done with that would stand there
+     * as theirs. */
+    app_forget(app, SCREEN_RESULT);
+    if (phase == SCREEN_BEFORE_VISIT || app->visit.trail.n == 1) {
+        app_home(app);
+    }
+    app_forget(app, SCREEN_DATES);
+    app_forget(app, SCREEN_NAMED);
+    lookup_number(app, number, token, effects);
+    app->visit.lookup.shown = SHOWN_SLIP;
+    if (app_location(app)->screen != SCREEN_TICKET) {
+        app_go(app, SCREEN_TICKET, number);
+    }
+    app->is_stale = true;
+}
+
+void lookup_refresh(struct app *app, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    if (app_location(app)->screen != SCREEN_TICKET && app_location(app)->screen != SCREEN_NAMED) {
+        return;
+    }
+    lookup_take_dates(app, NULL);
+    if (read_here(app, &lookup->ticket)) {
+        lookup->state = LOOKUP_FOUND;
+    } else if (app->link.state != LINK_ONLINE) {
+        lookup->ticket.is_latest = false;
+    }
+    ask_hub(app, effects);
+    app->is_stale = true;
+}
+
+void lookup_follow(struct app *app, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    bool is_known = lookup->state == LOOKUP_FOUND || lookup->state == LOOKUP_PROVEN_ONLY;
+    if (app_location(app)->screen != SCREEN_TICKET || !is_known) {
+        return;
+    }
+    /* One question at a time: the later one would end that of staff. */
+    if (lookup->is_asking || clerk_of(app)->asked != CLERK_ASKED_NOTHING) {
+        lookup->is_late = true;
+    } else if (app->link.state != LINK_ONLINE || lookup->ticket.is_untold ||
+               lookup->ticket.is_pending) {
+        lookup_refresh(app, effects);
+    } else {
+        /* The hub may have told more than is known here: that stands until it answers. */
+        ask_hub(app, effects);
+    }
+}
+
+/* ---- by staff who are signed in ---- */
+
+void lookup_by_staff(struct app *app, const char *number, const char *token,
+                     struct effects *effects)
+{
+    char copy[TICKET_SIZE]; /* it may stand in what is wiped now */
+    str_copy(copy, sizeof copy, number);
+    app->visit.staff.has_moved = false;
+    keys_wipe(&clerk_of(app)->guest, sizeof clerk_of(app)->guest);
+    app->visit.staff.who[0] = '\0';
+    app_forget(app, SCREEN_TICKET);
+    lookup_number(app, copy, token, effects);
+    app_go(app, SCREEN_TICKET, copy);
+    lookup_follow_staff(app, effects);
+}
+
+/* By what the slip says, or by what is known here; a request where neither tells. */
+static bool is_booking(struct app *app, const char *number, const char *token)
+{
+    struct ticket said;
+    struct lookup_ticket own;
+    if (token[0] != '\0') {
+        return token_check(app->setup.store, number, token, &said) == PROOF_FORGED ||
+               said.kind == TICKET_BOOKING;
+    }
+    return lookup_own(app, number, &own) && own.kind == TICKET_BOOKING;
+}
+
+void lookup_scan_by_staff(struct app *app, const char *number, const char *token,
+                          struct effects *effects)
+{
+    struct staff_state *staff = &app->visit.staff;
+    if (!app->setup.store || is_booking(app, number, token)) {
+        lookup_by_staff(app, number, token, effects);
+        app->visit.lookup.shown = SHOWN_SLIP;
+        return;
+    }
+    str_copy(staff->scan.number, sizeof staff->scan.number, number);
+    str_copy(staff->scan.token, sizeof staff->scan.token, token);
+    staff_show(app, number, effects);
+}
+
+/* There is no such matter here: a booking by its bare number, or a request from elsewhere while
+ * there is no network. Its ticket's page says what is known. */
+static bool is_no_matter(struct app *app)
+{
+    const struct clerk *clerk = clerk_of(app);
+    return app_location(app)->screen == SCREEN_MATTER && !clerk->has_one &&
+           !app->visit.staff.has_moved && clerk->news == CLERK_NO_NEWS &&
+           app->visit.staff.scan.number[0] != '\0' &&
+           str_equal(app->visit.staff.scan.number, app_location(app)->ref);
+}
+
+static void print_now(struct app *app, struct effects *effects)
+{
+    struct clerk *clerk = clerk_of(app);
+    struct lookup_ticket *ticket = &app->visit.lookup.ticket;
+    if (str_equal(clerk->slip.ticket, ticket->number)) {
+        str_copy(ticket->token, sizeof ticket->token, clerk->slip.token);
+        read_shown(app, ticket);
+        submission_renew_slip(app, effects);
+    }
+    keys_wipe(&clerk->slip, sizeof clerk->slip);
+}
+
+void lookup_follow_staff(struct app *app, struct effects *effects)
+{
+    struct clerk *clerk = clerk_of(app);
+    if (!clerk_is_in(clerk) || clerk->asked != CLERK_ASKED_NOTHING) {
+        return;
+    }
+    if (is_no_matter(app)) {
+        struct staff_state *staff = &app->visit.staff;
+        char token[TOKEN_TEXT_SIZE];
+        str_copy(token, sizeof token, staff->scan.token);
+        app_forget(app, SCREEN_MATTER);
+        lookup_by_staff(app, staff->scan.number, token, effects);
+        keys_wipe(&staff->scan, sizeof staff->scan);
+        return;
+    }
+    const struct lookup *lookup = &app->visit.lookup;
+    if (app_location(app)->screen != SCREEN_TICKET || lookup->state == LOOKUP_FORGED) {
+        return;
+    }
+    if (clerk->slip.ticket[0] != '\0') {
+        print_now(app, effects);
+    }
+    if (lookup->is_late && !lookup->is_asking) {
+        app->visit.lookup.is_late = false;
+        lookup_follow(app, effects);
+    }
+    /* One question at a time: the hub is asked about the ticket first. */
+    if (!lookup->is_asking && app->visit.submission.wants_token) {
+        app->visit.submission.wants_token = false;
+        staff_ask(app, CLERK_ASKED_SLIP, lookup->ticket.number, "", effects);
+        return;
+    }
+    char *who = app->visit.staff.who;
+    if (!lookup->is_asking && !str_equal(who, lookup->ticket.number)) {
+        str_copy(who, TICKET_SIZE, lookup->ticket.number);
+        staff_ask(app, CLERK_ASKED_GUEST, lookup->ticket.number, "", effects);
+    }
+}
+
+/* ---- by phone ---- */
+
+/* How long until another look-up by phone is allowed; 0: now. */
+void lookup_phone(struct app *app, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    if (app->link.state != LINK_ONLINE || lookup_wait_ms(app, TRIES_PHONE) > 0) {
+        return;
+    }
+    lookup_count_try(app, TRIES_PHONE);
+    lookup->found_n = 0;
+    lookup->state = LOOKUP_NONE;
+    str_copy(lookup->question, sizeof lookup->question, lookup->phone);
+    send_question(app, LOOKUP_BY_PHONE, effects);
+}
+
+static void take_found(struct lookup *lookup, const json_t *tickets, bool is_called_off)
+{
+    size_t i;
+    json_t *row;
+    json_array_foreach(tickets, i, row)
+    {
+        if (lookup->found_n == LOOKUP_FOUND_MAX) {
+            return;
+        }
+        struct lookup_found *found = &lookup->found[lookup->found_n++];
+        const char *kind = json_string_value(json_object_get(row, "kind"));
+        const char *programme = json_string_value(json_object_get(row, "programme"));
+        found->kind = str_equal(kind ? kind : "", "request") ? TICKET_REQUEST : TICKET_BOOKING;
+        str_copy(found->programme, sizeof found->programme, programme ? programme : "");
+        lookup_take_title(json_object_get(row, "title"), &found->title);
+        found->at = json_integer_value(json_object_get(row, "at"));
+        found->was_at = json_integer_value(json_object_get(row, "was_at"));
+        found->is_called_off = is_called_off;
+    }
+}
+
+/* ---- answers ---- */
+
+static void ticket_answered(struct lookup *lookup, instant now, const json_t *answer)
+{
+    json_t *ticket = json_object_get(answer, "ticket");
+    if (json_is_true(json_object_get(answer, "forged"))) {
+        lookup->state = LOOKUP_FORGED;
+    } else if (json_is_object(ticket)) {
+        char *json = json_dumps(ticket, JSON_COMPACT);
+        if (json && take_json(json, lookup->ticket.number, now, &lookup->ticket)) {
+            tell_taken_back(&lookup->ticket);
+            lookup->state = LOOKUP_FOUND;
+            lookup->ticket.is_latest = true;
+            lookup_take_title(json_object_get(answer, "title"), &lookup->ticket.title);
+        }
+        free(json);
+        json = json_dumps(json_object_get(answer, "shown"), JSON_COMPACT);
+        if (json) {
+            str_copy(lookup->ticket.shown, sizeof lookup->ticket.shown, json);
+        }
+        free(json);
+    } else if (json_is_null(ticket) && lookup->state == LOOKUP_PROVEN_ONLY) {
+        lookup->ticket.is_latest = true;
+    }
+}
+
+void lookup_answered(struct app *app, const struct event *event, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    if (!lookup->is_asking || event->ask_id != lookup->ask_id) {
+        return; /* whoever asked has left, or has asked something else since */
+    }
+    lookup->is_asking = false;
+    app->is_stale = true;
+    json_t *answer = json_loads(event->text, JSON_REJECT_DUPLICATES, NULL);
+    if (lookup->by == LOOKUP_BY_PHONE) {
+        json_t *tickets = json_object_get(answer, "tickets");
+        lookup->state = json_is_array(tickets) ? LOOKUP_FOUND : LOOKUP_FAILED;
+        take_found(lookup, json_object_get(answer, "called_off"), true);
+        take_found(lookup, tickets, false);
+        memset(lookup->phone, 0, sizeof lookup->phone);
+        if (lookup->state == LOOKUP_FOUND && app_location(app)->screen == SCREEN_TICKET_PHONE) {
+            app_go(app, SCREEN_TICKET_LIST, "");
+        }
+    } else if (lookup->by != LOOKUP_BY_TICKET) {
+        lookup_take_advice(lookup, answer);
+    } else if (json_is_object(answer)) {
+        lookup_take_dates(app, json_object_get(answer, "dates"));
+        ticket_answered(lookup, app->setup.now, answer);
+    } else {
+        lookup->ticket.is_latest = false; /* nobody has answered */
+    }
+    json_decref(answer);
+    if (lookup->is_late) {
+        lookup_follow(app, effects);
+    }
+}

@@ -1,0 +1,146 @@
+/* Looking up tickets: by slip or number here and at the hub, by phone number at the hub only. The
+ * answers are shown and forgotten. */
+#ifndef KIOSK_APP_LOOKUP_H
+#define KIOSK_APP_LOOKUP_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/instant.h"
+#include "core/crypto/ticket.h"
+#include "core/domain/booking.h"
+#include "core/domain/phone.h"
+#include "core/domain/request.h"
+#include "core/domain/verdict.h"
+#include "core/store/body.h"
+#include "core/store/query.h"
+#include "service/intent/intent.h"
+
+enum {
+    LOOKUPS_MAX = 5,
+    LOOKUPS_WINDOW_MS = 10 * 60 * 1000,
+    LOOKUP_EVENTS_MAX = 24,
+    LOOKUP_FOUND_MAX = 8,
+    LOOKUP_NOTE_SIZE = NOTE_MAX + 1,
+    LOOKUP_WORD_SIZE = 24,
+    LOOKUP_TITLE_SIZE = 96,
+};
+
+enum lookup_state {
+    LOOKUP_NONE,
+    LOOKUP_FOUND,
+    LOOKUP_PROVEN_ONLY, /* the slip is genuine; nothing more is known here */
+    LOOKUP_UNKNOWN,
+    LOOKUP_FORGED,
+    LOOKUP_UNVERIFIED, /* the key that signed it is not known here yet */
+    LOOKUP_FAILED,     /* the hub gave no answer */
+};
+
+struct lookup_event {
+    instant at;
+    char kind[LOOKUP_WORD_SIZE];
+    char note[LOOKUP_NOTE_SIZE];
+};
+
+/* What the hub calls a programme of another station. */
+struct lookup_title {
+    char zh[LOOKUP_TITLE_SIZE], en[LOOKUP_TITLE_SIZE];
+};
+
+/* A ticket as far as this terminal may show it; never anything personal. */
+struct lookup_ticket {
+    char number[TICKET_SIZE];
+    char token[TOKEN_TEXT_SIZE]; /* "": the number alone has to do */
+    enum ticket_kind kind;
+    char programme[CONTENT_ID_SIZE]; /* series, room or request kind */
+    struct lookup_title title;
+    char session[CONTENT_ID_SIZE];
+    char urgency[CONTENT_ID_SIZE]; /* of a request: what its due time promises */
+    char state[LOOKUP_WORD_SIZE];  /* as it is told: for a booking booking_told_word */
+    instant created_at, starts_at, ends_at, due_at, closed_at;
+    instant was_at;                  /* when it was to start, before it was moved; else 0 */
+    instant agreed_at, agreed_until; /* of a request: when somebody comes; else 0 */
+    char door_word[DOOR_WORD_SIZE];  /* … and what they say, for who holds the slip */
+    instant turn_at;                 /* their own time within the session; else 0 */
+    int32_t seats, rating, rank;
+    int32_t guests, adults, children; /* as in struct ticket_view */
+    char purpose[CONTENT_ID_SIZE];
+    bool is_offered;   /* they have a place off the waiting list, and say whether they come */
+    instant answer_by; /* … before then; 0: nobody has told them */
+    enum verdict_code printed;    /* by the token: the verdict when the slip was made */
+    bool is_pending;              /* a move made here is not answered by the hub yet */
+    bool is_taken_back;           /* that move cancels or withdraws it */
+    bool is_changeable;           /* the hub knows how a booking is changed */
+    bool is_joined;               /* a report with which others were counted in */
+    bool is_untold;               /* a request, or its reopening, that the hub cannot know of yet */
+    bool is_latest;               /* the hub said so just now, or that it knows no more either */
+    char shown[INTENT_SHOWN_MAX]; /* a request's open answers, for who holds the slip; or "" */
+    struct lookup_event events[LOOKUP_EVENTS_MAX];
+    int events_n;
+};
+
+/* What a phone number shows: kind and date. */
+struct lookup_found {
+    enum ticket_kind kind;
+    char programme[CONTENT_ID_SIZE];
+    struct lookup_title title;
+    instant at;
+    instant was_at; /* when it was to start, before it was moved; else 0 */
+    bool is_called_off;
+};
+
+/* What the hub says of a session before it is booked (features/booking/advice.h). */
+struct lookup_advice {
+    char session[CONTENT_ID_SIZE];
+    bool is_news; /* something speaks against it, and the visitor has not been told: */
+    enum reason reason;
+    int32_t limit;
+    instant elsewhere_at; /* 0: nothing is known of another station */
+    struct lookup_title station, address;
+    char phone[24];
+};
+
+struct lookup {
+    enum lookup_state state;
+    bool is_asking; /* the hub was asked and has not answered */
+    bool is_late;   /* something changed since it was asked: its answer may be of before */
+    int64_t ask_id; /* of the question asked last: what answers another one is not for it */
+    enum lookup_by { LOOKUP_BY_TICKET, LOOKUP_BY_PHONE, LOOKUP_BY_LIMIT, LOOKUP_BY_SESSION } by;
+    char question[TICKET_SIZE + TOKEN_TEXT_SIZE + 64];
+    char number[TICKET_SIZE]; /* as typed so far */
+    bool is_short_unknown;    /* the short one that was typed last led nowhere */
+    char phone[PHONE_SIZE];   /* as typed so far */
+    struct lookup_ticket ticket;
+    /* What was scanned or typed; `ticket` is that, or another of its dates. */
+    char slip[TICKET_SIZE], slip_token[TOKEN_TEXT_SIZE];
+    struct slip_date dates[BOOKING_DATES_MAX];
+    int dates_n;
+    /* It was shown a moment ago, and what that means is still to be done
+     * (kiosk/screens/booking/arrive.c). */
+    enum lookup_shown { SHOWN_NOT_NOW, SHOWN_SLIP, SHOWN_DATE } shown;
+    struct lookup_advice advice;
+    struct lookup_found found[LOOKUP_FOUND_MAX];
+    int found_n;
+    int rating; /* chosen, 1 … 5 */
+    enum lookup_sure { SURE_NO, SURE_CANCEL, SURE_WITHDRAW, SURE_REOPEN } sure;
+    int reason; /* SURE_REOPEN: chosen, from 1 */
+};
+
+bool lookup_has_event(const struct lookup_ticket *ticket, enum op_kind kind);
+
+/* lookup_booking.c, for lookup.c */
+struct app;
+struct json_t;
+void lookup_take_title(const struct json_t *object, struct lookup_title *title);
+/* The slip's dates by the hub's answer; NULL: by what is known here. None leaves those there are.
+ */
+void lookup_take_dates(struct app *app, const struct json_t *dates);
+void lookup_take_advice(struct lookup *lookup, const struct json_t *answer);
+
+struct catalogue;
+struct text;
+/* By the content here, else as the hub told; lives as long as both. */
+struct text lookup_programme(const struct catalogue *catalogue, enum ticket_kind kind,
+                             const char *programme, const struct lookup_title *title);
+
+#endif

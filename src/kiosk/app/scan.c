@@ -1,0 +1,457 @@
+#include "kiosk/app/scan.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/crypto/badge.h"
+#include "core/crypto/ticket.h"
+#include "core/domain/code.h"
+#include "features/riders/card.h"
+#include "kiosk/app/visit.h"
+#include "service/staff_api/rider.h"
+#include "service/sync/client.h"
+
+static void tell(struct app *app, enum scan_news news, const char *ref)
+{
+    app->visit.scan.news = news;
+    str_copy(app->visit.scan.ref, sizeof app->visit.scan.ref, ref);
+    app->is_stale = true;
+}
+
+static bool has_draft(const struct app *app)
+{
+    return app->visit.draft.kind != DRAFT_NONE && app_location(app)->screen != SCREEN_RESULT;
+}
+
+static void go_to_riders(struct app *app)
+{
+    app->visit.visitor = VISITOR_RIDER;
+    staff_leave(app); /* whoever stands here now is somebody else */
+    app_home(app);
+    app_restyle(app);
+}
+
+/* ---- riders ---- */
+
+/* Whose card it is: nobody knows, but what is theirs. */
+static void know_rider(struct app *app, const struct code *code)
+{
+    struct rider *rider = &app->visit.rider;
+    memset(rider, 0, sizeof *rider);
+    card_id(code, rider->card);
+    rider->standing =
+        app->setup.store ? card_find(app->setup.store, rider->card, app->setup.now) : CARD_UNKNOWN;
+    rider->has_card = rider->standing == CARD_IN_FORCE || rider->standing == CARD_UNKNOWN;
+    if (rider->has_card) {
+        card_presence(code, rider->who);
+    }
+}
+
+static void take_last(struct rider *rider, const char *text)
+{
+    json_t *answer = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
+    const json_t *title = json_object_get(answer, "title");
+    const char *words[] = {json_string_value(json_object_get(answer, "programme")),
+                           json_string_value(json_object_get(answer, "state")),
+                           json_string_value(json_object_get(title, "zh")),
+                           json_string_value(json_object_get(title, "en"))};
+    if (words[0] && words[1]) {
+        rider->accepted = row_int(answer, "accepted");
+        (void)str_copy(rider->last, sizeof rider->last, words[0]);
+        (void)str_copy(rider->last_state, sizeof rider->last_state, words[1]);
+        (void)str_copy(rider->last_title.zh, LOOKUP_TITLE_SIZE, words[2] ? words[2] : "");
+        (void)str_copy(rider->last_title.en, LOOKUP_TITLE_SIZE, words[3] ? words[3] : "");
+    }
+    json_decref(answer);
+}
+
+/* What became of the last thing they asked for: by the card alone, so no more than a ticket's page
+ * would say. */
+static void ask_last(struct app *app, struct effects *effects)
+{
+    struct rider *rider = &app->visit.rider;
+    struct buf out = {0};
+    if (!rider->has_card) {
+        return;
+    }
+    if (app->link.state == LINK_NONE && app->setup.store) {
+        rider_put_last(app->setup.store, rider->card, &out);
+        take_last(rider, out.data);
+        buf_fini(&out);
+    } else if (app->link.state == LINK_ONLINE) {
+        rider->ask_id = app_number(app);
+        (void)snprintf(rider->question, sizeof rider->question,
+                       "{\"ask\":\"card\",\"card\":\"%s\"}", rider->card);
+        effects_add(
+            effects,
+            &(struct effect){.kind = EFFECT_ASK, .arg = rider->ask_id, .text = rider->question});
+    }
+}
+
+bool rider_answered(struct app *app, const struct event *event)
+{
+    struct rider *rider = &app->visit.rider;
+    if (rider->ask_id == 0 || event->ask_id != rider->ask_id) {
+        return false;
+    }
+    rider->ask_id = 0;
+    take_last(rider, event->text);
+    app->is_stale = true;
+    return true;
+}
+
+static const struct station *station_of(const struct app *app)
+{
+    return app->setup.catalogue ? catalogue_find_station(app->setup.catalogue, app->setup.station)
+                                : NULL;
+}
+
+bool rider_is_offered(const struct app *app)
+{
+    const struct station *station = station_of(app);
+    return station && station->check_in.hours > 0 && app_can_send(app, OP_PRESENT);
+}
+
+void rider_make_card(struct app *app, struct effects *effects)
+{
+    struct intent intent = {.kind = OP_CARD};
+    (void)str_copy(intent.person.phone, sizeof intent.person.phone, app->visit.rider.phone);
+    (void)snprintf(intent.person.json, sizeof intent.person.json, "{\"phone\":\"%s\"}",
+                   app->visit.rider.phone);
+    app_send(app, &intent, effects);
+    memset(&intent.person, 0, sizeof intent.person);
+}
+
+void rider_check_in(struct app *app, struct effects *effects)
+{
+    const struct station *station = station_of(app);
+    struct intent intent = {.kind = OP_PRESENT, .present.has_card = app->visit.rider.has_card};
+    if (station) {
+        (void)str_copy(intent.present.grid, sizeof intent.present.grid, station->check_in.grid);
+    }
+    memcpy(intent.present.who, app->visit.rider.who, sizeof intent.present.who);
+    app_send(app, &intent, effects);
+    if (app_location(app)->screen != SCREEN_CALL) { /* its hub takes nothing from it */
+        app_go_final(app, SCREEN_PRESENT);
+        ask_last(app, effects);
+    }
+}
+
+void rider_submitted(struct app *app, const struct event *event, struct effects *effects)
+{
+    const struct submission *submission = &app->visit.submission;
+    struct code code;
+    if (submission->intent.kind != OP_CARD || submission->state != SUBMISSION_ANSWERED ||
+        submission->intent.id != event->answer->id) {
+        return;
+    }
+    if (submission_gives_slip(submission) && code_parse(submission->answer.qr, &code)) {
+        know_rider(app, &code);
+        app->visit.rider.standing = CARD_IN_FORCE;
+        memset(&code, 0, sizeof code);
+        app_go_final(app, SCREEN_CARD_MADE);
+        submission_print(app, SLIP_FIRST, effects);
+    } else {
+        app_go(app, SCREEN_CARD_MADE, ""); /* the number stays, so that back leads to it */
+    }
+}
+
+void rider_sign(const struct app *app, int32_t erase_days, struct intent_person *person)
+{
+    if (!app->visit.rider.has_card) {
+        return;
+    }
+    (void)str_copy(person->card, sizeof person->card, app->visit.rider.card);
+    if (person->json[0] == '\0') {
+        (void)str_copy(person->json, sizeof person->json, "{}");
+    }
+    person->erase_days = erase_days;
+}
+
+static void take_card(struct app *app, const struct code *code)
+{
+    know_rider(app, code);
+    app->is_stale = true;
+    if (app_location(app)->screen == SCREEN_SUPPLY_PHONE) {
+        int is_for_other = app_location(app)->arg;
+        app_back(app); /* instead of the number */
+        app_location_mutable(app)->arg = is_for_other;
+    }
+    if (!app_screen(app)->takes_card) {
+        if (!visit_has_menu(app, VISITOR_RIDER) || has_draft(app)) {
+            tell(app, visit_has_menu(app, VISITOR_RIDER) ? SCAN_ASK_RIDER : SCAN_NO_RIDERS, "");
+            return;
+        }
+        go_to_riders(app);
+    }
+    if (app->visit.rider.standing == CARD_REPLACED) {
+        tell(app, SCAN_CARD_REPLACED, "");
+    } else if (app->visit.rider.standing == CARD_EXPIRED) {
+        tell(app, SCAN_CARD_EXPIRED, "");
+    }
+}
+
+/* ---- things ---- */
+
+static bool begins_with(const char *body, const char *group)
+{
+    size_t len = 0;
+    while (group[len] != '\0' && (group[len] == body[len] || group[len] - 'a' + 'A' == body[len])) {
+        len++;
+    }
+    return len > 0 && group[len] == '\0';
+}
+
+/* The amenity whose group the thing's code begins with; of several the longest group. */
+static const struct amenity *amenity_of(const struct app *app, const char *body)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct amenity *found = NULL;
+    for (size_t i = 0; i < catalogue->amenities_len; i++) {
+        const struct amenity *amenity = &catalogue->amenities[i];
+        if (begins_with(body, amenity->things) &&
+            catalogue_is_for(amenity->station, app->setup.station) &&
+            (!found || strlen(amenity->things) > strlen(found->things))) {
+            found = amenity;
+        }
+    }
+    return found;
+}
+
+void amenities_load(struct app *app)
+{
+    if (app->setup.store) {
+        app->model.boards.amenities =
+            amenity_read(app->setup.store, app->setup.catalogue, app->setup.station, app->setup.now,
+                         &app->model.arena);
+    }
+}
+
+const struct page *page_of_amenities(const struct app *app)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    for (size_t i = 0; i < catalogue->pages_len; i++) {
+        if (catalogue->pages[i].lists == PAGE_LIST_AMENITIES &&
+            catalogue_is_for(catalogue->pages[i].station, app->setup.station)) {
+            return &catalogue->pages[i];
+        }
+    }
+    return NULL;
+}
+
+/* What is lent here, or at another station and may be brought back here: its page says what can be
+ * done. */
+static bool take_lent(struct app *app, const char *body)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct lendable *found = NULL;
+    struct stock_row other;
+    for (size_t i = 0; i < catalogue->lendables_len; i++) {
+        const struct lendable *lendable = &catalogue->lendables[i];
+        if (catalogue_is_for(lendable->article.station, app->setup.station) &&
+            begins_with(body, lendable->article.group) &&
+            (!found || strlen(lendable->article.group) > strlen(found->article.group))) {
+            found = lendable;
+        }
+    }
+    if (!found && (!app->setup.store || !stock_find(app->setup.store, body, &other))) {
+        return false;
+    }
+    app_forget(app, SCREEN_THING);
+    app_go(app, SCREEN_THING, found ? found->article.id : "");
+    str_copy(app_location_mutable(app)->filter, CONTENT_ID_SIZE, body);
+    app_load(app);
+    return true;
+}
+
+static void take_thing(struct app *app, const char *body)
+{
+    if (take_lent(app, body)) {
+        return;
+    }
+    const struct amenity *amenity = amenity_of(app, body);
+    if (!amenity) {
+        tell(app, SCAN_STRANGE_THING, "");
+        return;
+    }
+    const struct page *page = page_of_amenities(app);
+    const char *shown = app_location(app)->ref;
+    bool is_there = page && app_location(app)->screen == SCREEN_PAGE && str_equal(shown, page->id);
+    if (page && !is_there) {
+        app_go(app, SCREEN_PAGE, page->id);
+    }
+    tell(app, SCAN_THING, amenity->id);
+}
+
+/* Nobody is led away from an intent that is on its way, nor from a terminal that is not set up. */
+static bool is_free(const struct app *app)
+{
+    return app_screen(app)->phase != SCREEN_LOCKED &&
+           app->visit.submission.state != SUBMISSION_SENT && app->setup.catalogue != NULL;
+}
+
+static void arrive(struct app *app)
+{
+    app->visit.scan = (struct scan){.news = SCAN_NOTHING};
+    if (app_screen(app)->phase == SCREEN_BEFORE_VISIT) {
+        app_home(app);
+    }
+}
+
+/* A terminal that does not hear its hub may be shown the way to it, but never to another one. */
+static void take_enrolment(struct app *app, const char *text, const struct enrol_code *code,
+                           struct effects *effects)
+{
+    bool has_hub = !app->setup.is_alone && app->setup.store;
+    enum scan_news news = has_hub && app->link.state != LINK_ONLINE ? SCAN_HUB : SCAN_HUB_NEEDLESS;
+    if (has_hub && !enrol_code_is_for(code, app->setup.store)) {
+        news = SCAN_OTHER_HUB;
+    }
+    if (news == SCAN_HUB && !app->link.has_content) {
+        app_home(app); /* the first page tells how it goes, and leads on by itself */
+    }
+    if (is_free(app) || (app_is_retired(app) && app->setup.catalogue)) {
+        arrive(app);
+        tell(app, news, "");
+    }
+    if (news != SCAN_HUB) {
+        return;
+    }
+    if (!app->link.has_content &&
+        !app->link.is_refused) { /* its first page says at once that it tries */
+        app->link.has_token = app->is_stale = true;
+        app->link.problem = SYNC_OK;
+    }
+    (void)str_copy(app->visit.scan.code, sizeof app->visit.scan.code, text);
+    effects_add(effects, &(struct effect){.kind = EFFECT_ENROL, .text = app->visit.scan.code});
+}
+
+static bool is_letter(char c)
+{
+    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
+}
+
+/* Some scanners say first what kind of code they saw, as in “]Q3”: ISO/IEC 15424. */
+static const char *after_kind(const char *text)
+{
+    bool has_kind = text[0] == ']' && is_letter(text[1]) &&
+                    (is_letter(text[2]) || (text[2] >= '0' && text[2] <= '9'));
+    return has_kind ? text + 3 : text;
+}
+
+bool scan_is_whole(const char *text)
+{
+    char number[TICKET_SIZE], token[TOKEN_TEXT_SIZE], badge[BADGE_CODE_SIZE];
+    struct code code;
+    struct enrol_code enrolment;
+    text = after_kind(text);
+    return enrol_code_parse(text, &enrolment) || badge_parse(text, badge) ||
+           ticket_parse_scan(text, number, token) || code_parse(text, &code);
+}
+
+/* Its beginning and its end, where scanners put what they add, and how long it was. The middle is
+ * nobody's business: it may be the number of somebody's identity card. */
+static void shorten(const char *text, char out[CONTENT_ID_SIZE])
+{
+    enum { FIRST = 6, LAST = 3, ALL = 10 };
+    char plain[BURST_MAX + 1];
+    size_t n = 0;
+    for (const char *at = text; *at != '\0' && n < BURST_MAX; at++) {
+        if ((*at & 0xC0) != 0x80) {
+            plain[n++] = *at >= ' ' && *at <= '~' ? *at : '?';
+        }
+    }
+    plain[n] = '\0';
+    if (n <= ALL) {
+        (void)str_copy(out, CONTENT_ID_SIZE, plain);
+    } else {
+        (void)snprintf(out, CONTENT_ID_SIZE, "%.*s...%s (%zu)", FIRST, plain, plain + n - LAST, n);
+    }
+    memset(plain, 0, sizeof plain);
+}
+
+/* Somebody tries the scanner: what came is told, and leads nowhere. */
+static void try_out(struct app *app, const char *text)
+{
+    char number[TICKET_SIZE], token[TOKEN_TEXT_SIZE];
+    struct code code;
+    struct machine *machine = &app->machine;
+    machine->scanned = badge_is_meant(text)                     ? SCANNED_BADGE
+                       : ticket_parse_scan(text, number, token) ? SCANNED_TICKET
+                       : !code_parse(text, &code)               ? SCANNED_STRANGE
+                       : code.kind == CODE_CARD                 ? SCANNED_CARD
+                                                                : SCANNED_THING;
+    shorten(text, machine->came);
+    app->is_stale = true;
+}
+
+bool scan_take(struct app *app, const char *text, struct effects *effects)
+{
+    char number[TICKET_SIZE], token[TOKEN_TEXT_SIZE];
+    struct code code;
+    struct enrol_code enrolment;
+    text = after_kind(text);
+    if (enrol_code_parse(text, &enrolment)) {
+        take_enrolment(app, text, &enrolment, effects);
+        return true;
+    }
+    if (app_location(app)->screen == SCREEN_MACHINE) {
+        try_out(app, text);
+        return true;
+    }
+    if (staff_scan(app, text)) {
+        return true;
+    }
+    bool is_ticket = ticket_parse_scan(text, number, token);
+    if (!is_ticket && !code_parse(text, &code)) {
+        return false;
+    }
+    if (!is_free(app)) {
+        return true;
+    }
+    arrive(app);
+    if (is_ticket && clerk_is_in(&app->visit.staff.clerk)) {
+        lookup_scan_by_staff(app, number, token, effects);
+    } else if (is_ticket) {
+        lookup_scan(app, number, token, effects);
+    } else if (code.kind == CODE_CARD) {
+        take_card(app, &code);
+    } else {
+        take_thing(app, code.body);
+    }
+    return true;
+}
+
+bool scan_take_unknown(struct app *app, const char *text)
+{
+    char came[CONTENT_ID_SIZE];
+    if (app_location(app)->screen == SCREEN_ENROLL && !app->link.is_enrolled &&
+        !app->link.has_token) { /* else the scanner would seem dead */
+        app->link.has_token = app->is_stale = true;
+        app->link.problem = SYNC_TOKEN_BAD;
+        return true;
+    }
+    if (!is_free(app)) {
+        return false;
+    }
+    shorten(text, came);
+    arrive(app);
+    tell(app, SCAN_UNKNOWN, came);
+    return true;
+}
+
+bool scan_act(struct app *app, const struct action *action)
+{
+    if (action->kind != ACT_SCAN_CLOSE && action->kind != ACT_SCAN_LEAVE) {
+        return false;
+    }
+    app->visit.scan = (struct scan){.news = SCAN_NOTHING};
+    app->is_stale = true;
+    if (action->kind == ACT_SCAN_LEAVE) {
+        go_to_riders(app);
+    }
+    return true;
+}

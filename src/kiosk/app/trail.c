@@ -1,0 +1,209 @@
+#include "kiosk/app/screen.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "service/sync/client.h"
+
+static void load_alert(struct app *app)
+{
+    enum { OPEN_MAX = 16 };
+    struct alert *alert = &app->model.alert;
+    *alert = (struct alert){.response = NULL};
+    if (app->setup.store == NULL || !app_is_in_use(app)) {
+        return;
+    }
+    struct alarm *open = arena_array(&app->model.arena, OPEN_MAX, sizeof *open);
+    size_t n = alarm_list(app->setup.store, app->setup.station, 0, open, OPEN_MAX);
+    while (n-- > 0) {
+        alert->ringing = open[n].taken_at == 0 ? &open[n] : alert->ringing;
+    }
+    alert->response = response_find_on(app->setup.store, app->setup.catalogue, app->setup.station);
+}
+
+void app_load(struct app *app)
+{
+    const struct screen *screen = app_screen(app);
+    arena_reset(&app->model.arena);
+    app->model.agenda = (struct agenda){0};
+    app->model.has_session = false;
+    app->model.queues = NULL;
+    app->model.called.number = 0;
+    if (app->setup.store && app->setup.catalogue && app->setup.catalogue->queues_len > 0) {
+        (void)queue_just_called(app->setup.store, app->setup.station, app->setup.now,
+                                &app->model.called);
+    }
+    load_alert(app);
+    app->model.lending = (struct lending){0};
+    app->model.boards = (struct boards){0};
+    memset(app->model.unpublished, 0, sizeof app->model.unpublished);
+    if (screen->load && (app_is_in_use(app) || screen->phase == SCREEN_OF_STAFF)) {
+        screen->load(app);
+    }
+    app->is_stale = true;
+}
+
+static void arrive(struct app *app)
+{
+    app->visit.focus[0] = '\0';
+    typing_leave(app);
+    app_load(app);
+}
+
+bool app_is_step_of_form(enum screen_id screen)
+{
+    return screen == SCREEN_FORM || screen == SCREEN_NOTE || screen == SCREEN_CONTACT ||
+           screen == SCREEN_NAME || screen == SCREEN_NOTIFY || screen == SCREEN_REVIEW ||
+           screen == SCREEN_SPOT || screen == SCREEN_SIGHTING_SEND || screen == SCREEN_SUPPLY_PHONE;
+}
+
+void app_go(struct app *app, enum screen_id screen, const char *ref)
+{
+    struct trail *trail = &app->visit.trail;
+    if (app->link.is_refused && app_is_step_of_form(screen)) {
+        app->visit.call.focus[0] = '\0';
+        screen = SCREEN_CALL;
+        ref = "";
+    }
+    for (int id = 0; screen == SCREEN_PAGE && ref != NULL && id < SCREEN_COUNT; id++) {
+        const struct screen *other = app->setup.screens->all[id];
+        if (other->stands_for != NULL && other->stands_for(app, ref)) {
+            screen = (enum screen_id)id;
+        }
+    }
+    if (trail->n == TRAIL_MAX) {
+        /* A way this long is a circle: its second step is forgotten, home stays the first. */
+        memmove(&trail->locations[1], &trail->locations[2],
+                (TRAIL_MAX - 2) * sizeof trail->locations[0]);
+        trail->n--;
+    }
+    struct location *location = &trail->locations[trail->n++];
+    *location = (struct location){.screen = screen};
+    str_copy(location->ref, sizeof location->ref, ref ? ref : "");
+    arrive(app);
+}
+
+void app_go_final(struct app *app, enum screen_id screen)
+{
+    app->visit.trail.n = 1;
+    app->visit.trail.locations[0] = (struct location){.screen = SCREEN_HOME};
+    app_go(app, screen, "");
+}
+
+void app_forget(struct app *app, enum screen_id screen)
+{
+    struct trail *trail = &app->visit.trail;
+    int kept = 0;
+    for (int i = 0; i < trail->n; i++) {
+        if (i == 0 || trail->locations[i].screen != screen) {
+            trail->locations[kept++] = trail->locations[i];
+        }
+    }
+    trail->n = kept;
+}
+
+void app_return(struct app *app, int at)
+{
+    assert(at > 0 && at < app->visit.trail.n);
+    app->visit.trail.n = at + 1;
+    arrive(app);
+}
+
+/* Who is at home has left what they entered, but for a form that is kept (visit.h); an untouched
+ * home is not wiped by time. */
+static void forget_entered(struct app *app)
+{
+    struct trail *trail = &app->visit.trail; /* the way through a card tells what was answered */
+    memset(&trail->locations[1], 0, (TRAIL_MAX - 1) * sizeof trail->locations[0]);
+    draft_wipe(&app->visit.draft);
+    finder_wipe(app);
+    memset(app->visit.lookup.number, 0, sizeof app->visit.lookup.number);
+    app->visit.lookup.is_short_unknown = false;
+    memset(app->visit.lookup.phone, 0, sizeof app->visit.lookup.phone);
+    memset(app->visit.rider.phone, 0, sizeof app->visit.rider.phone);
+    if (!app->has_entered) {
+        return;
+    }
+    app_wipe_frames(app);
+    arena_wipe(&app->model.arena);
+}
+
+void app_drop_kept(struct app *app)
+{
+    memset(&app->visit.kept, 0, sizeof app->visit.kept);
+}
+
+void app_back(struct app *app)
+{
+    if (app->visit.trail.n > 1) {
+        app->visit.trail.n--;
+    }
+    if (app->visit.trail.n == 1) {
+        forget_entered(app);
+    }
+    arrive(app);
+}
+
+bool app_is_on_trail(const struct app *app, enum screen_id screen)
+{
+    for (int i = 0; i < app->visit.trail.n; i++) {
+        if (app->visit.trail.locations[i].screen == screen) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void app_home(struct app *app)
+{
+    app->visit.trail.n = 1;
+    app->visit.trail.locations[0] =
+        (struct location){.screen = app_is_in_use(app) ? SCREEN_HOME : SCREEN_ENROLL};
+    app->visit.shows_more = false;
+    forget_entered(app);
+    arrive(app);
+}
+
+bool app_is_retired(const struct app *app)
+{
+    return app->link.is_refused && app->link.problem == SYNC_RETIRED;
+}
+
+bool app_is_in_use(const struct app *app)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    return !app->pause.is_on && !app_is_retired(app) && app->link.is_enrolled &&
+           app->link.has_content && catalogue &&
+           catalogue_find_station(catalogue, app->setup.station);
+}
+
+bool app_follow_use(struct app *app)
+{
+    struct trail *trail = &app->visit.trail;
+    bool was_in_use = trail->locations[0].screen != SCREEN_ENROLL;
+    if (app_is_in_use(app) == was_in_use) {
+        return false;
+    }
+    int kept = 1;
+    for (int i = 1; i < trail->n; i++) {
+        if (app->setup.screens->all[trail->locations[i].screen]->phase == SCREEN_OF_STAFF) {
+            trail->locations[kept++] = trail->locations[i];
+        }
+    }
+    if (app_screen(app)->phase != SCREEN_OF_STAFF) {
+        app_home(app);
+        return true;
+    }
+    trail->n = kept;
+    trail->locations[0] = (struct location){.screen = was_in_use ? SCREEN_ENROLL : SCREEN_HOME};
+    app_load(app);
+    return true;
+}
+
+void app_let_in(struct app *app)
+{
+    if (app_screen(app)->phase == SCREEN_LOCKED && app->link.is_enrolled) {
+        app_go(app, SCREEN_MACHINE, "");
+    }
+}

@@ -1,0 +1,33 @@
+/* What was answered, in words, and sent with them. */
+#ifndef KIOSK_LAYOUT_ANSWERS_H
+#define KIOSK_LAYOUT_ANSWERS_H
+
+#include "kiosk/layout/canvas.h"
+
+/* In the canvas's language; "" when nothing was answered. */
+const char *answer_words(const struct canvas *canvas, const struct request_kind *kind,
+                         size_t field);
+const char *place_words(const struct canvas *canvas, const struct draft_place *place);
+/* The two roads alone, for a key among crossings. */
+const char *crossing_words(const struct canvas *canvas, const struct road *road,
+                           const struct landmark *landmark);
+/* "138 **** 6021". */
+const char *phone_masked(struct arena *arena, const char *phone);
+const char *notify_words(const struct canvas *canvas, enum notify_way way);
+/* Surname and form of address, or the full name. */
+const char *name_words(const struct canvas *canvas);
+const char *name_words_of(const struct canvas *canvas, const struct draft_contact *contact);
+
+/* What the draft's series or request kind asks of the visitor; never NULL for a draft begun. */
+const struct contact_policy *draft_policy(const struct app *app);
+
+/* The due time of what is sent now, with its date; NULL: none can be promised, for want of a line
+ * or of the time. */
+const char *urgency_due_words(const struct canvas *canvas, const struct urgency *urgency);
+/* What happens by when, by the answers so far; without a line, that nobody will have heard. */
+struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind);
+/* WITH_CARD: nobody was asked who they are, and it counts for the rider's card, if there is one. */
+enum answers_sent { SENT_AS_IT_IS, SENT_WITH_CARD };
+void answers_send(struct app *app, enum answers_sent how, struct effects *effects);
+
+#endif

@@ -1,0 +1,28 @@
+/* A booking in words, the same before it is sent, when it is answered, and on paper. */
+#ifndef KIOSK_LAYOUT_BOOKED_H
+#define KIOSK_LAYOUT_BOOKED_H
+
+#include "kiosk/layout/canvas.h"
+
+/* The draft's session with all its hours into the model, and its further dates; the session's mark
+ * is the best that one of them would get now. */
+void booked_load(struct app *app);
+/* That what the visitor saw is gone, in whole or in part; false: it is not. */
+bool booked_loss(const struct canvas *canvas, struct banner *out);
+
+/* Dates by what becomes of them: “有位子”, “12月30日、1月6日”. Returns how many lines. */
+enum { BOOKED_LINES_MAX = VERDICT_PARKED };
+size_t booked_draft_dates(const struct canvas *canvas, struct fact out[BOOKED_LINES_MAX]);
+size_t booked_answer_dates(const struct canvas *canvas, struct fact out[BOOKED_LINES_MAX]);
+/* “8 位，过生日”; NULL: neither was asked. */
+const char *booked_use(const struct canvas *canvas, const struct series *room, int32_t guests,
+                       const char *purpose);
+/* By when who has booked must be there, and how they say so; NULL: nobody checks. The day aside
+ * with `at` 0. */
+const char *booked_arrival(const struct canvas *canvas, const struct series *series, instant at);
+
+/* When it is next, “明天 8:30”; NULL: not within months. */
+const char *series_next_words(const struct canvas *canvas, const char *series);
+const char *service_next_words(const struct canvas *canvas, const struct service *service);
+
+#endif

@@ -1,0 +1,115 @@
+/* What lies over a screen: the question after a while without a touch or before a form is given up,
+ * and what a scan led to. */
+#include "base/str.h"
+#include "kiosk/layout/chrome.h"
+
+void dialog_idle(const struct app *app, const struct canvas *canvas)
+{
+    int64_t left_ms = IDLE_WARNING_S * 1000 - (app->setup.at_ms - app->visit.idle.since_ms);
+    if (left_ms < 0) {
+        left_ms = 0;
+    }
+    struct page_dialog dialog = {
+        .ring_permille = (int)(left_ms / IDLE_WARNING_S),
+        .ring_icon = "user",
+        .title = T(canvas, MSG_IDLE_TITLE),
+        .line = T(canvas, MSG_IDLE_HINT),
+        .go_on = {.tap = {.id = "idle.continue", .action = {.kind = ACT_CONTINUE}},
+                  .label = T(canvas, MSG_IDLE_CONTINUE),
+                  .kind = BUTTON_FILLED},
+        .end = {.tap = {.id = "idle.end", .action = {.kind = ACT_END}},
+                .label = T(canvas, MSG_IDLE_END)},
+        .is_who = true,
+    };
+    if (app->visit.idle.leaves != LEAVES_NOT) {
+        bool is_home = app->visit.idle.leaves == LEAVES_FORM;
+        dialog.ring_icon = "pencil";
+        dialog.title = T(canvas, MSG_LEAVE_TITLE);
+        dialog.line = T(canvas, MSG_LEAVE_HINT);
+        dialog.go_on.label = T(canvas, MSG_LEAVE_CONTINUE);
+        dialog.end.label = T(canvas, is_home ? MSG_LEAVE_HOME : MSG_LEAVE_END);
+        dialog.end.tap.action.kind = is_home ? ACT_HOME : ACT_END;
+    }
+    page_dialog(&canvas->ui, &dialog);
+}
+
+static const struct amenity *amenity_told(const struct app *app)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    for (size_t i = 0; i < catalogue->amenities_len; i++) {
+        if (str_equal(catalogue->amenities[i].id, app->visit.scan.ref) &&
+            catalogue_is_for(catalogue->amenities[i].station, app->setup.station)) {
+            return &catalogue->amenities[i];
+        }
+    }
+    return NULL;
+}
+
+static void put_words(const struct app *app, const struct canvas *canvas,
+                      struct page_dialog *dialog)
+{
+    const struct amenity *amenity = amenity_told(app);
+    enum scan_news news = app->visit.scan.news;
+    /* Content may have changed meanwhile. */
+    switch (news == SCAN_THING && !amenity ? SCAN_STRANGE_THING : news) {
+    case SCAN_THING:
+        dialog->title = canvas_text(canvas, amenity->name);
+        dialog->line = canvas_text(canvas, amenity->line);
+        break;
+    case SCAN_STRANGE_THING:
+        dialog->title = T(canvas, MSG_SCAN_STRANGE_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_STRANGE_LINE);
+        break;
+    case SCAN_NO_RIDERS:
+        dialog->title = T(canvas, MSG_SCAN_NO_RIDERS_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_NO_RIDERS_LINE);
+        break;
+    case SCAN_CARD_REPLACED:
+        dialog->title = T(canvas, MSG_SCAN_REPLACED_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_REPLACED_LINE);
+        break;
+    case SCAN_CARD_EXPIRED:
+        dialog->title = T(canvas, MSG_SCAN_EXPIRED_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_EXPIRED_LINE);
+        break;
+    case SCAN_HUB:
+        dialog->title = T(canvas, MSG_SCAN_HUB_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_HUB_LINE);
+        break;
+    case SCAN_HUB_NEEDLESS:
+        dialog->title = T(canvas, MSG_SCAN_NO_NEED_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_NO_NEED_LINE);
+        break;
+    case SCAN_OTHER_HUB:
+        dialog->title = T(canvas, MSG_SCAN_OTHER_HUB_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_OTHER_HUB_LINE);
+        break;
+    case SCAN_ASK_RIDER:
+        dialog->title = T(canvas, MSG_SCAN_LEAVE_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_LEAVE_LINE);
+        dialog->go_on.label = T(canvas, MSG_SCAN_STAY);
+        dialog->end =
+            (struct button){.tap = {.id = "scan.leave", .action = {.kind = ACT_SCAN_LEAVE}},
+                            .label = T(canvas, MSG_SCAN_LEAVE)};
+        break;
+    default:
+        dialog->title = T(canvas, MSG_SCAN_UNKNOWN_TITLE);
+        dialog->line = TF(canvas, MSG_SCAN_UNKNOWN_LINE, app->visit.scan.ref);
+        break;
+    }
+}
+
+void dialog_scan(const struct app *app, const struct canvas *canvas)
+{
+    if (app->visit.scan.news == SCAN_NOTHING || !app->setup.catalogue) {
+        return;
+    }
+    struct page_dialog dialog = {
+        .ring_permille = -1,
+        .go_on = {.tap = {.id = "scan.close", .action = {.kind = ACT_SCAN_CLOSE}},
+                  .label = T(canvas, MSG_SCAN_CLOSE),
+                  .kind = BUTTON_FILLED},
+    };
+    put_words(app, canvas, &dialog);
+    page_dialog(&canvas->ui, &dialog);
+}

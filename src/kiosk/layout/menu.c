@@ -1,0 +1,79 @@
+#include "kiosk/layout/menu.h"
+
+#include "base/str.h"
+#include "kiosk/layout/booked.h"
+
+/* One without a line of its own says when it is next. */
+static const char *line_of(const struct canvas *canvas, const struct menu_item *item)
+{
+    const struct service *service =
+        item->target == MENU_SERVICE
+            ? catalogue_find_service(canvas->app->setup.catalogue, item->ref)
+            : NULL;
+    return !text_is_empty(item->line)    ? canvas_text(canvas, item->line)
+           : item->target == MENU_SERIES ? series_next_words(canvas, item->ref)
+           : service != NULL             ? service_next_words(canvas, service)
+                                         : NULL;
+}
+
+struct tile menu_tile_of(const struct canvas *canvas, const struct menu_item *item)
+{
+    struct accent *accent = NULL;
+    if (item->has_colour) {
+        accent = arena_alloc(canvas->arena, sizeof *accent);
+        *accent = style_accent(&canvas->app->style, visitor_audience(item->colour));
+    }
+    return (struct tile){.title = canvas_text(canvas, item->name),
+                         .line = line_of(canvas, item),
+                         .icon = item->icon,
+                         .kind = item->size == MENU_SIZE_LARGE ? TILE_FILLED : TILE_PLAIN,
+                         .accent = accent};
+}
+
+/* A wide window has room for four; three, where they leave fewer gaps in the last row; a few, which
+ * would become towers, lie one below the other. */
+int menu_columns(const struct style *style, int n)
+{
+    enum { FEW = 3 };
+    if (n <= FEW && style->orientation == PORTRAIT) {
+        return 1;
+    }
+    bool is_four = style->orientation == LANDSCAPE && (4 - n % 4) % 4 < (3 - n % 3) % 3;
+    return is_four ? 4 : 3;
+}
+
+struct box menu_box(const struct style *style, struct box box, size_t large, size_t n, size_t i)
+{
+    int gap = style->gap_px, plain = (int)(n - large), at = (int)i - (int)large;
+    int columns = menu_columns(style, plain), rows = (plain + columns - 1) / columns;
+    if (large > 0) {
+        /* The large ones get a little more than their share of the height, unless the others would
+         * then be too low for a finger. */
+        int share = (box.h - rows * gap) * 23 / (23 + rows * 20);
+        int most = box.h - rows * (gap + style->touch_px);
+        share = share > most && most >= style->touch_px ? most : share;
+        struct box top = rows > 0 ? box_cut_top(&box, share) : box;
+        box_cut_top(&box, gap);
+        if (i < large) {
+            return box_column(top, (int)i, (int)large, gap);
+        }
+    }
+    return box_column(box_row(box, at / columns, rows, gap), at % columns, columns, gap);
+}
+
+const char *menu_title(const struct canvas *canvas, enum menu_target target, const char *ref,
+                       const char *otherwise)
+{
+    const struct app *app = canvas->app;
+    const struct menu *menu =
+        catalogue_menu_of_day(app->setup.catalogue, app->setup.station, app->visit.visitor,
+                              day_of_instant(app->setup.now));
+    for (size_t i = 0; menu && app->visit.trail.n == 2 && i < menu->items_len; i++) {
+        const struct menu_item *item = &menu->items[i];
+        if (item->target == target && str_equal(item->ref, ref) &&
+            menu_item_is_shown(item, app->setup.now)) {
+            return canvas_text(canvas, item->name);
+        }
+    }
+    return otherwise;
+}

@@ -1,0 +1,17 @@
+/* A menu's tiles as home shows them, and the studio does. */
+#ifndef KIOSK_LAYOUT_MENU_H
+#define KIOSK_LAYOUT_MENU_H
+
+#include "kiosk/layout/canvas.h"
+
+/* Without its tap. */
+struct tile menu_tile_of(const struct canvas *canvas, const struct menu_item *item);
+/* In how many columns n tiles stand that are not large. */
+int menu_columns(const struct style *style, int n);
+/* Where in box the i-th of n tiles stands, the first of which are large. */
+struct box menu_box(const struct style *style, struct box box, size_t large, size_t n, size_t i);
+/* The title of a page that home has led to at once: what its tile says, else `otherwise`. */
+const char *menu_title(const struct canvas *canvas, enum menu_target target, const char *ref,
+                       const char *otherwise);
+
+#endif

@@ -1,0 +1,86 @@
+/* A page that asks for a mobile number, by which shares and cards are counted, and nothing else. */
+#include <string.h>
+
+#include "kiosk/layout/chrome.h"
+#include "kiosk/layout/writing.h"
+
+static int digits_left(const struct app *app)
+{
+    return DRAFT_PHONE_DIGITS - (int)strlen(app->visit.rider.phone);
+}
+
+/* The number, and the one sentence that whoever goes on agrees to; returns how high they are. */
+static int put_field(const struct canvas *canvas, struct box box, const struct phone_page *page)
+{
+    const struct app *app = canvas->app;
+    int top = box.y;
+    bool is_tight = app->style.orientation == LANDSCAPE && app->style.type_scale == SCALE_LARGE;
+    chrome_title(canvas, &box, T(canvas, page->title), is_tight ? NULL : T(canvas, page->hint));
+    bool is_wrong = digits_left(app) == 0 && !phone_is_mobile(app->visit.rider.phone);
+    struct input input = {
+        .tap = {.id = "field.phone", .action = {ACT_FOCUS, 0, "phone"}},
+        .name = T(canvas, MSG_CONTACT_MOBILE),
+        .text = text_groups(canvas->arena, app->visit.rider.phone, ' '),
+        .hint = T(canvas, MSG_CONTACT_MOBILE_EMPTY),
+        .is_bold = true,
+        .focus = FIELD_CURSOR,
+        .error = is_wrong ? T(canvas, MSG_CONTACT_MOBILE_BAD) : NULL,
+    };
+    struct box natural = {box.x, box.y, box.w, 0};
+    natural.y += input_field(&canvas->ui, natural, &input) + app->style.gap_px;
+    natural.y +=
+        widget_banner(&canvas->ui, natural,
+                      &(struct banner){TONE_BLUE, "shield", T(canvas, page->consent), NULL}) +
+        app->style.gap_px;
+    return natural.y - top;
+}
+
+void chrome_phone_page(struct canvas *canvas, const struct phone_page *page)
+{
+    const struct app *app = canvas->app;
+    const struct style *style = &app->style;
+    bool is_whole = phone_is_mobile(app->visit.rider.phone);
+    bool is_busy = app->visit.submission.state == SUBMISSION_SENT;
+    canvas->has_keys = true;
+    struct box rest = chrome_begin(canvas);
+    struct button go = {
+        .tap = {.id = "submit",
+                .action = {.kind = ACT_SUBMIT},
+                .state = is_busy    ? TAP_BUSY
+                         : is_whole ? TAP_NORMAL
+                                    : TAP_DISABLED},
+        .label = digits_left(app) > 0
+                     ? TF(canvas, MSG_CONTACT_PHONE_LEFT_BUTTON, TN(canvas, digits_left(app)))
+                     : T(canvas, page->go),
+        .kind = BUTTON_FILLED,
+    };
+    chrome_bottom(canvas, &rest, &go, 1);
+    struct box box = box_inset(rest, style->margin_px, style->gap_px);
+    struct canvas measuring = *canvas;
+    measuring.ui = widget_dry(&canvas->ui);
+    struct box pad = chrome_pad(canvas, &box, put_field(&measuring, box, page), 0);
+    put_field(canvas, box, page);
+    struct keys keys = chrome_keys(canvas);
+    input_digit_pad(&canvas->ui, pad, &keys);
+}
+
+bool chrome_phone_key(struct app *app, uint32_t key)
+{
+    if (app->visit.submission.state == SUBMISSION_SENT) {
+        return false;
+    }
+    if (key != EVENT_KEY_ENTER) {
+        digits_type(app->visit.rider.phone, DRAFT_PHONE_DIGITS, key);
+    }
+    return key == EVENT_KEY_ENTER && phone_is_mobile(app->visit.rider.phone);
+}
+
+bool chrome_phone_act(struct app *app, const struct action *action, struct effects *effects)
+{
+    bool is_ours = action->kind == ACT_KEY || action->kind == ACT_SUBMIT;
+    if (is_ours) {
+        app_screen(app)->key(app, action->kind == ACT_KEY ? (uint32_t)action->arg : EVENT_KEY_ENTER,
+                             effects);
+    }
+    return is_ours;
+}

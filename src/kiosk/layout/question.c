@@ -1,0 +1,67 @@
+/* A question that is not parted from its answers. */
+#include "kiosk/layout/chrome.h"
+
+/* Of a panel 1080 wide. */
+enum { ANSWERS_GAP_PX = 16 };
+
+static void put_question(struct column *column, const char *title, const struct choice *choices,
+                         size_t n, int columns)
+{
+    column_section(column, title, NULL);
+    column_gap(column, style_px(&column->canvas->app->style, ANSWERS_GAP_PX));
+    column_choices(column, choices, n, columns);
+}
+
+void column_question(struct column *column, const char *title, const struct choice *choices,
+                     size_t n, int columns)
+{
+    struct column here = column_trial(column), next = column_trial(column);
+    put_question(&here, title, choices, n, columns);
+    column_break(&next);
+    put_question(&next, title, choices, n, columns);
+    /* All answers stand in another column than the question. */
+    bool is_parted =
+        here.chunk != column->chunk &&
+        here.y - here.box.y >= column_height(&here, input_choices, choices, n, columns);
+    /* A page is not left half empty for that. With wide gaps it may take more room: then they are
+     * given up. */
+    bool is_cheap = column_left(column) > 0 || column_room(column) < column->box.h / 2;
+    /* The column beside holds it whole. */
+    bool is_split =
+        column_left(column) > 0 && here.chunk != column->chunk && next.chunk == column->chunk + 1;
+    if (is_split ||
+        (is_parted && is_cheap && (here.chunk == next.chunk || column->air == AIR_WIDE))) {
+        column_break(column);
+    }
+    put_question(column, title, choices, n, columns);
+}
+
+void column_titled_rows(struct column *column, const char *title, const struct row *rows, size_t n)
+{
+    struct column here = column_trial(column);
+    column_section(&here, title, NULL);
+    column_rows(&here, rows, n > 0 ? 1 : 0);
+    if (here.chunk != column->chunk) {
+        column_break(column);
+    }
+    column_section(column, title, NULL);
+    column_rows(column, rows, n);
+}
+
+void column_words_asked(struct column *column, const char *title, const struct word_key *words,
+                        size_t n, int columns)
+{
+    int gap = style_px(&column->canvas->app->style, ANSWERS_GAP_PX);
+    /* Beside each other all keys stay with their question; else its first row does. */
+    size_t held = column_left(column) > 0 || n < (size_t)columns ? n : (size_t)columns;
+    struct column here = column_trial(column);
+    column_section(&here, title, NULL);
+    column_gap(&here, gap);
+    column_words(&here, words, held, columns);
+    if (here.chunk != column->chunk) {
+        column_break(column);
+    }
+    column_section(column, title, NULL);
+    column_gap(column, gap);
+    column_words(column, words, n, columns);
+}

@@ -1,0 +1,80 @@
+/* Rows and facts in a column. */
+#include "kiosk/layout/chrome.h"
+
+/* Of a panel 1080 wide: the least height of a fact where there is much room. */
+enum { WIDE_FACT_PX = 116, WIDE_LARGE_FACT_PX = 132 };
+
+/* A list of things on cards: as many on each page as fit. */
+struct series_of {
+    const struct row *rows; /* or */
+    const struct fact *facts;
+    enum facts_kind kind;
+    size_t n;
+    int least_px; /* of each */
+};
+
+static int put_some(const struct ui *ui, struct box box, const struct series_of *all, size_t first,
+                    size_t n)
+{
+    /* At their natural heights: a box higher than that would be shared out evenly. */
+    box.h = (int)n * all->least_px;
+    return all->rows ? widget_rows(ui, box, ROWS_CARD, all->rows + first, n)
+                     : widget_facts(ui, box, all->kind, all->facts + first, n);
+}
+
+/* How many fit into the room, at least one, and how high they are. A row's height is its own, but
+ * the facts of a card share a column of labels. */
+static size_t count_fitting(const struct column *column, const struct ui *ui,
+                            const struct series_of *all, size_t first, int room, int *height)
+{
+    size_t n = 1;
+    *height = put_some(ui, column_natural(column), all, first, 1);
+    for (; first + n < all->n; n++) {
+        int more = all->rows ? *height + put_some(ui, column_natural(column), all, first + n, 1)
+                             : put_some(ui, column_natural(column), all, first, n + 1);
+        if (more > room) {
+            break;
+        }
+        *height = more;
+    }
+    return n;
+}
+
+static void column_series(struct column *column, const struct series_of *all)
+{
+    column_space(column);
+    struct ui ui = column_measuring(column);
+    for (size_t done = 0; done < all->n;) {
+        int room = column->box.y + column->box.h - column->y;
+        int height = 0;
+        size_t n = count_fitting(column, &ui, all, done, room, &height);
+        if (height > room && column->y > column->box.y) {
+            column_break(column);
+            continue;
+        }
+        put_some(&column->ui, column_take(column, height), all, done, n);
+        done += n;
+        if (done < all->n) {
+            column_break(column);
+        }
+    }
+}
+
+void column_rows(struct column *column, const struct row *rows, size_t n)
+{
+    column_series(column, &(struct series_of){.rows = rows, .n = n});
+}
+
+void column_facts(struct column *column, enum facts_kind kind, const struct fact *facts, size_t n)
+{
+    const struct style *style = &column->canvas->app->style;
+    bool is_large = style->type_scale == SCALE_LARGE;
+    int least = style_px(style, is_large ? WIDE_LARGE_FACT_PX : WIDE_FACT_PX);
+    if (n > 0) {
+        column_series(column, &(struct series_of){.facts = facts,
+                                                  .kind = kind,
+                                                  .n = n,
+                                                  .least_px = column->air == AIR_WIDE ? least : 0});
+        column_note_matter(column);
+    }
+}

@@ -1,0 +1,277 @@
+/* Words that several screens say about the same things. */
+#include "kiosk/layout/canvas.h"
+
+#include "base/str.h"
+
+const char *canvas_text(const struct canvas *canvas, struct text text)
+{
+    return text_in(text, canvas->lang);
+}
+
+const char *programme_words(const struct canvas *canvas, struct text title)
+{
+    return text_is_empty(title) ? T(canvas, MSG_TICKET_UNLISTED) : canvas_text(canvas, title);
+}
+
+enum { FEW_LEFT = 3 };
+
+const char *session_words(const struct canvas *canvas, const struct session_info *info)
+{
+    instant now = canvas->app->setup.now;
+    if (info->user != NULL) {
+        return TF(canvas, MSG_ROOMS_USED, canvas_text(canvas, info->user->shown));
+    }
+    switch (info->mark) {
+    case SESSION_FREE_ENTRY:
+        return T(canvas, MSG_SESSION_FREE_ENTRY);
+    case SESSION_OPEN:
+        /* Not of how many: the others need not be taken, some are lent to terminals. */
+        return TF(canvas, info->facts.is_drawn_on_hub ? MSG_SESSION_LEFT : MSG_SESSION_LEFT_HERE,
+                  TN(canvas, info->left));
+    case SESSION_WAITING:
+        return info->facts.waiting_parties > 0
+                   ? TF(canvas, MSG_SESSION_WAITING, TN(canvas, info->facts.waiting_parties))
+                   : T(canvas, MSG_SESSION_FULL_WAIT);
+    case SESSION_NOTED:
+        return T(canvas, MSG_SESSION_NOTED);
+    case SESSION_FULL:
+        return T(canvas, MSG_SESSION_FULL);
+    case SESSION_NOT_YET:
+        return TF(canvas, MSG_SESSION_NOT_OPEN,
+                  text_moment(canvas->arena, canvas->lang, info->facts.opens_at, now));
+    case SESSION_CLOSED:
+        return T(canvas, now >= info->starts_at ? MSG_SESSION_RUNNING : MSG_SESSION_CLOSED);
+    case SESSION_OVER:
+        return T(canvas, MSG_SESSION_OVER);
+    case SESSION_WITHDRAWN:
+        return T(canvas, MSG_SESSION_WITHDRAWN);
+    }
+    return "";
+}
+
+/* No longer without a network than with one: the header says that, and a row that grew would push
+ * away what somebody aims at. */
+struct tag session_tag(const struct canvas *canvas, const struct session_info *info)
+{
+    switch (info->mark) {
+    case SESSION_FREE_ENTRY:
+        return (struct tag){.label = T(canvas, MSG_SESSION_FREE_SHORT), .tone = TONE_GREY};
+    case SESSION_OPEN:
+        /* As many at least: without the hub it is what this terminal may give. */
+        if (!info->facts.is_drawn_on_hub) {
+            return (struct tag){.label = TF(canvas, MSG_SESSION_LEFT, TN(canvas, info->left)),
+                                .tone = TONE_GOOD};
+        }
+        if (info->left <= FEW_LEFT) {
+            return (struct tag){.label = TF(canvas, MSG_SESSION_FEW, TN(canvas, info->left)),
+                                .tone = TONE_YELLOW};
+        }
+        return (struct tag){.label = TF(canvas, MSG_SESSION_LEFT, TN(canvas, info->left)),
+                            .tone = TONE_GOOD};
+    case SESSION_WAITING:
+        return (struct tag){.label = T(canvas, MSG_SESSION_FULL_WAIT), .tone = TONE_YELLOW};
+    case SESSION_NOTED:
+        return (struct tag){.label = T(canvas, MSG_SESSION_NOTED_TAG), .tone = TONE_GREY};
+    case SESSION_WITHDRAWN:
+        return (struct tag){.label = T(canvas, MSG_SESSION_WITHDRAWN), .tone = TONE_RED};
+    default:
+        return (struct tag){.label = session_words(canvas, info), .tone = TONE_GREY};
+    }
+}
+
+const char *queue_number_words(const struct canvas *canvas, const struct queue_number *number)
+{
+    const struct queue *queue = catalogue_find_queue(canvas->app->setup.catalogue, number->queue);
+    return arena_printf(canvas->arena, "%s%d", queue ? queue->letter : "", (int)number->number);
+}
+
+const char *queue_call_words(const struct canvas *canvas)
+{
+    const struct queue_number *called = &canvas->app->model.called;
+    const struct queue *queue =
+        called->number > 0 ? catalogue_find_queue(canvas->app->setup.catalogue, called->queue)
+                           : NULL;
+    return queue ? TF(canvas, MSG_QUEUE_COME, queue_number_words(canvas, called),
+                      canvas_text(canvas, queue->name))
+                 : NULL;
+}
+
+static bool notice_is_due(const struct app *app, const struct notice *notice)
+{
+    day_number today = day_of_instant(app->setup.now);
+    return catalogue_is_for(notice->station, app->setup.station) && notice->from <= today &&
+           today <= notice->until;
+}
+
+/* What nobody knew of yesterday comes first, news last. */
+static int notice_turn(const struct notice *notice, day_number today)
+{
+    return notice->is_sudden ? 0 : notice->from == today ? 1 : notice->kind == NOTICE_NEWS ? 3 : 2;
+}
+
+const struct notice *notice_shown(const struct app *app, size_t i)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    for (int turn = 0; turn < 4; turn++) {
+        for (size_t k = 0; catalogue && k < catalogue->notices_len; k++) {
+            const struct notice *notice = &catalogue->notices[k];
+            if (notice_turn(notice, day_of_instant(app->setup.now)) == turn &&
+                notice_is_due(app, notice) && i-- == 0) {
+                return notice;
+            }
+        }
+    }
+    return NULL;
+}
+
+const char *notice_title(const struct canvas *canvas, const struct notice *notice)
+{
+    struct session_plan plan;
+    if (notice->is_sudden &&
+        catalogue_find_session(canvas->app->setup.catalogue, notice->sessions[0], &plan)) {
+        return TF(canvas, MSG_NOTICES_SUDDEN, canvas_text(canvas, plan.series->shown),
+                  text_moment(canvas->arena, canvas->lang, plan.starts_at, canvas->app->setup.now));
+    }
+    return canvas_text(canvas, notice->title);
+}
+
+struct banner notice_banner(const struct canvas *canvas, const struct notice *notice)
+{
+    bool is_news = notice->kind == NOTICE_NEWS;
+    return (struct banner){is_news ? TONE_BLUE : TONE_YELLOW, is_news ? "bell" : "alert",
+                           notice_title(canvas, notice),
+                           canvas_text(canvas, notice->is_sudden ? notice->title : notice->body)};
+}
+
+const char *button_words(const struct canvas *canvas, const char *full, const char *brief)
+{
+    const struct style *style = &canvas->app->style;
+    struct text_block text = {.utf8 = full, .type = TYPE_BUTTON, .face = FACE_BOLD};
+    /* What back and home leave, less icon and padding; it may take two lines but in large type. */
+    int room = style_px(style, style->orientation == LANDSCAPE ? 900 : 400);
+    if (style->type_scale == SCALE_NORMAL) {
+        room = room * 2 - style_px(style, 80);
+    }
+    return widget_text_width(&canvas->ui, &text) <= room ? full : brief;
+}
+
+struct desk_phone desk_phone(const struct app *app)
+{
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    if (!station) {
+        return (struct desk_phone){.number = ""};
+    }
+    /* A clock that is wrong names the wrong person. */
+    const struct duty *duty =
+        app->setup.has_lost_time
+            ? NULL
+            : catalogue_find_duty(app->setup.catalogue, station->id, app->setup.now);
+    if (duty) {
+        return (struct desk_phone){.number = duty->phone, .duty = duty};
+    }
+    int32_t second = second_of_instant(app->setup.now);
+    bool is_night = station->night_phone[0] != '\0' &&
+                    (second < station->desk.opens_s || second >= station->desk.closes_s);
+    return (struct desk_phone){.number = is_night ? station->night_phone : station->phone,
+                               .is_night = is_night};
+}
+
+const char *desk_phone_words(const struct canvas *canvas, const struct desk_phone *phone,
+                             enum msg otherwise)
+{
+    return phone->duty ? TF(canvas, MSG_CALL_ON_DUTY, canvas_text(canvas, phone->duty->name))
+                       : T(canvas, phone->is_night ? MSG_CALL_NIGHT_PHONE : otherwise);
+}
+
+struct banner warning_banner(const struct canvas *canvas, const struct draft_warning *warning)
+{
+    return (struct banner){TONE_RED, "alert", canvas_text(canvas, warning->option->warning), NULL};
+}
+
+const char *due_words(const struct canvas *canvas, const char *request, const char *urgency)
+{
+    struct text promise = catalogue_promise(canvas->app->setup.catalogue, request, urgency);
+    return text_is_empty(promise) ? T(canvas, MSG_RESULT_DUE) : canvas_text(canvas, promise);
+}
+
+struct readout untold_figure(const struct canvas *canvas)
+{
+    return (struct readout){.icon = "phone",
+                            .label = T(canvas, MSG_RESULT_UNTOLD),
+                            .value = desk_phone(canvas->app).number,
+                            .type = TYPE_TITLE};
+}
+
+size_t facts_of(const struct canvas *canvas, const struct facts *facts, struct fact out[FACTS_MAX])
+{
+    const struct {
+        const char *icon;
+        enum msg label;
+        struct text text;
+    } all[] = {
+        {"users", MSG_FIELD_WHO, facts->whom},
+        {"calendar", MSG_FIELD_WHEN, facts->when},
+        {"pin", MSG_FIELD_WHERE, facts->where},
+        {"info", MSG_FIELD_COST, facts->cost},
+        {"hand", MSG_FIELD_BY, facts->who},
+        {"bag", MSG_FIELD_BRING, facts->bring},
+        {"info", MSG_FIELD_NOT_DONE, facts->not_done},
+    };
+    size_t n = 0;
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if (text_is_empty(all[i].text)) {
+            continue;
+        }
+        out[n++] = (struct fact){.icon = all[i].icon,
+                                 .label = T(canvas, all[i].label),
+                                 .value = canvas_text(canvas, all[i].text)};
+    }
+    return n;
+}
+
+struct button print_page_button(const struct canvas *canvas, const char *id, enum msg label)
+{
+    const struct visit *visit = &canvas->app->visit;
+    if (visit->page_job != 0) {
+        label = visit->page_job_state == PRINTER_JOB_CONFIRMED ||
+                        visit->page_job_state == PRINTER_JOB_UNCONFIRMED
+                    ? MSG_PLAN_PRINTED
+                : visit->page_job_state == PRINTER_JOB_FAILED ||
+                        visit->page_job_state == PRINTER_JOB_WAITING
+                    ? MSG_PLAN_NOT_PRINTED
+                    : MSG_PLAN_PRINTING;
+    }
+    return (struct button){
+        .tap = {.id = id,
+                .action = {.kind = ACT_REPRINT},
+                .state = label == MSG_PLAN_PRINTING ? TAP_BUSY : TAP_NORMAL},
+        .label = T(canvas, label),
+        .icon = "print",
+        .kind = BUTTON_FILLED,
+    };
+}
+
+const char *plan_name(const struct canvas *canvas, const struct plan_point *point)
+{
+    return text_is_empty(point->name) && point->number > 0
+               ? TF(canvas, MSG_PLACE_BUILDING_NAME, TN(canvas, point->number))
+               : canvas_text(canvas, point->name);
+}
+
+const char *slip_place_words(struct arena *arena, enum lang lang, struct text place)
+{
+    const char *own = text_in(place, lang), *local = text_in(place, LANG_ZH);
+    return str_equal(own, local) ? own : arena_printf(arena, "%s\n%s", own, local);
+}
+
+const char *slip_printed_at(const struct canvas *canvas)
+{
+    instant now = canvas->app->setup.now;
+    if (canvas->app->setup.has_lost_time) {
+        return NULL;
+    }
+    return TF(canvas, MSG_SLIP_PRINTED_AT,
+              arena_printf(canvas->arena, "%s %s", text_day(canvas->arena, canvas->lang, now),
+                           text_clock(canvas->arena, now)));
+}

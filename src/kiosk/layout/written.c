@@ -1,0 +1,83 @@
+#include "kiosk/layout/written.h"
+
+#include "core/content/catalogue/staffing.h"
+
+static const struct station *station_of(const struct app *app)
+{
+    return app->setup.catalogue ? catalogue_find_station(app->setup.catalogue, app->setup.station)
+                                : NULL;
+}
+
+enum desk_state written_find_desk(const struct app *app)
+{
+    const struct station *station = station_of(app);
+    if (!station || app->setup.has_lost_time) {
+        return DESK_UNKNOWN;
+    }
+    return staffing_find(app->setup.catalogue, station, app->setup.now).is_there ? DESK_STAFFED
+                                                                                 : DESK_EMPTY;
+}
+
+struct banner written_tell_desk(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    const struct station *station = station_of(app);
+    instant now = app->setup.now;
+    if (written_find_desk(app) == DESK_UNKNOWN) {
+        return (struct banner){TONE_BLUE, "clock",
+                               station ? canvas_text(canvas, station->hours) : NULL, NULL};
+    }
+    struct staffing staffing = staffing_find(app->setup.catalogue, station, now);
+    instant at = staffing.changes_at;
+    const char *moment = at == 0 ? NULL
+                         : day_of_instant(at) == day_of_instant(now) && staffing.is_there
+                             ? text_clock(canvas->arena, at)
+                             : text_moment(canvas->arena, canvas->lang, at, now);
+    if (staffing.is_there) {
+        return (struct banner){TONE_GOOD, "user",
+                               moment ? TF(canvas, MSG_CALL_STAFFED_UNTIL, moment)
+                                      : T(canvas, MSG_CALL_STAFFED),
+                               NULL};
+    }
+    return (struct banner){TONE_YELLOW, "clock", T(canvas, MSG_CALL_EMPTY),
+                           moment ? TF(canvas, MSG_CALL_EMPTY_UNTIL, moment) : NULL};
+}
+
+void written_put_desk(const struct canvas *canvas, struct column *column)
+{
+    struct banner banner = written_tell_desk(canvas);
+    if (banner.title) {
+        column_banner(column, &banner);
+    }
+}
+
+void written_put_number(const struct canvas *canvas, struct column *column)
+{
+    const struct station *station = station_of(canvas->app);
+    if (station && station->text_phone[0] != '\0') {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "sms",
+                                       TF(canvas, MSG_CALL_TEXT_PHONE, station->text_phone), NULL});
+    }
+}
+
+void written_put_message(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct request_kind *kind =
+        staffing_find_message(app->setup.catalogue, app->setup.station);
+    if (!kind || app->link.is_refused || clerk_is_in(&app->visit.staff.clerk)) {
+        return;
+    }
+    /* What is confidential is not kept for later (kiosk/app/visit.h). */
+    bool drops = draft_is_confidential(&app->visit.draft, app->setup.catalogue);
+    column_rows(
+        column,
+        &(struct row){.tap = {.id = "desk.write", .action = {ACT_GO, SCREEN_FORM, kind->id}},
+                      .icon = kind->icon,
+                      .title = canvas_text(canvas, kind->shown),
+                      .line =
+                          drops ? T(canvas, MSG_CALL_WRITE_DROPS) : canvas_text(canvas, kind->line),
+                      .end = ROW_CHEVRON},
+        1);
+}

@@ -1,0 +1,212 @@
+#include "kiosk/options.h"
+
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/options.h"
+#include "base/str.h"
+#include "core/crypto/enrolment.h"
+#include "core/fleet/address.h"
+#include "kiosk/screens/maintenance/pause_file.h"
+
+enum { SIDE_MIN_PX = 480, SIDE_MAX_PX = 7680 };
+
+enum value {
+    VALUE_DATA,
+    VALUE_CONTENT,
+    VALUE_STATION,
+    VALUE_HUB,
+    VALUE_ENROLL,
+    VALUE_SIZE,
+    VALUE_PRINTER,
+    VALUE_INSPECT,
+    VALUE_LANG,
+    VALUE_JACK,
+    VALUE_SWITCHES,
+    VALUE_RESUME,
+    VALUES_LEN
+};
+
+static const struct program_option options[VALUES_LEN] = {
+    [VALUE_DATA] = {"--data", "DIR", "where this terminal keeps what it knows; made if missing",
+                    OPTION_REQUIRED},
+    [VALUE_CONTENT] = {"--content", "DIR", "kiosk-config", OPTION_REQUIRED},
+    [VALUE_STATION] = {"--station", "ID",
+                       "the station it stands in, such as demo; not with --hub scan",
+                       OPTION_OPTIONAL},
+    [VALUE_HUB] = {"--hub", "URL",
+                   "https://HOST:PORT, on the hub's machine http://127.0.0.1:PORT, or scan: as the "
+                   "code of yizhanctl enroll --qr says; without it hub and kiosk in one",
+                   OPTION_OPTIONAL},
+    [VALUE_ENROLL] = {"--enroll", "TOKEN",
+                      "what yizhanctl enroll printed; needed once, or when refused",
+                      OPTION_OPTIONAL},
+    [VALUE_SIZE] = {"--size", "WxH", "a window of this size; without it full screen",
+                    OPTION_OPTIONAL},
+    [VALUE_PRINTER] = {"--printer", "URI",
+                       "file:PATH, tcp://HOST:9100, dev:/dev/usb/lp0 or none:", OPTION_OPTIONAL},
+    [VALUE_INSPECT] = {"--inspect", "SOCKET", "a Unix socket that tells what is on the screen",
+                       OPTION_OPTIONAL},
+    [VALUE_LANG] = {"--lang", "zh|en", "the language a visit begins in; zh unless given",
+                    OPTION_OPTIONAL},
+    [VALUE_JACK] = {"--jack", "DEVICE",
+                    "the input device that tells of headphones; without it all that do",
+                    OPTION_OPTIONAL},
+    [VALUE_SWITCHES] = {"--switches", "1|2", "with 2, holding the first never acts; 1 unless given",
+                        OPTION_OPTIONAL},
+    [VALUE_RESUME] = {"--resume", NULL,
+                      "with --data DIR alone: puts a terminal that staff took out of use into use "
+                      "again, also while it runs",
+                      OPTION_ALONE},
+};
+
+static const struct program program = {
+    .name = "yizhan-kiosk",
+    .purpose = "The touch terminal of a community station.",
+    .options = options,
+    .options_len = VALUES_LEN,
+};
+
+static bool size_parse(const char *text, int *width_px, int *height_px)
+{
+    char copy[32];
+    int64_t w = 0, h = 0;
+    if (!str_copy(copy, sizeof copy, text)) {
+        return false;
+    }
+    char *x = strchr(copy, 'x');
+    if (!x) {
+        return false;
+    }
+    *x = '\0';
+    if (!str_to_int(copy, SIDE_MIN_PX, SIDE_MAX_PX, &w) ||
+        !str_to_int(x + 1, SIDE_MIN_PX, SIDE_MAX_PX, &h)) {
+        return false;
+    }
+    *width_px = (int)w;
+    *height_px = (int)h;
+    return true;
+}
+
+static bool is_directory(const char *path)
+{
+    struct stat info;
+    return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
+}
+
+static bool printer_is_known(const char *uri)
+{
+    static const char *const schemes[] = {"file:", "tcp://", "dev:"};
+    for (size_t i = 0; i < sizeof schemes / sizeof schemes[0]; i++) {
+        if (str_starts(uri, schemes[i]) && uri[strlen(schemes[i])] != '\0') {
+            return true;
+        }
+    }
+    return str_equal(uri, "none:");
+}
+
+/* Whose terminal it is. 0, or the exit status after a sentence was printed. */
+static int check_hub(struct kiosk_options *out)
+{
+    bool is_scanned = out->hub && str_equal(out->hub, "scan");
+    if (is_scanned && (out->station || out->enroll)) {
+        return options_complain(&program, "--hub scan: expected neither --station nor --enroll "
+                                          "with it; the code says both");
+    }
+    if (is_scanned) {
+        out->hub = out->station = "";
+        return 0;
+    }
+    if (!out->station) {
+        return options_complain(&program, "--station is missing; expected --station ID (%s)",
+                                options[VALUE_STATION].help);
+    }
+    if (!station_id_is_valid(out->station)) {
+        return options_complain(&program,
+                                "--station “%s”: expected at most 10 of a-z 0-9 -, such as demo",
+                                out->station);
+    }
+    if (out->hub && !address_is_valid(out->hub)) {
+        return options_complain(&program, "--hub “%s”: " ADDRESS_EXPECTED, out->hub);
+    }
+    if (out->enroll && !out->hub) {
+        return options_complain(&program, "--enroll: expected a --hub to enroll with");
+    }
+    return 0;
+}
+
+/* 0, or the exit status after a sentence was printed. */
+static int check(const char *const *values, struct kiosk_options *out)
+{
+    const char *lang = values[VALUE_LANG], *switches = values[VALUE_SWITCHES];
+    if (!is_directory(out->content)) {
+        return options_complain(&program, "--content “%s”: expected a directory with kiosk-config",
+                                out->content);
+    }
+    int exit_status = check_hub(out);
+    if (exit_status != 0) {
+        return exit_status;
+    }
+    if (values[VALUE_SIZE] && !size_parse(values[VALUE_SIZE], &out->width_px, &out->height_px)) {
+        return options_complain(&program,
+                                "--size “%s”: expected WIDTHxHEIGHT, each %d to %d, such as "
+                                "1080x1920",
+                                values[VALUE_SIZE], SIDE_MIN_PX, SIDE_MAX_PX);
+    }
+    if (!printer_is_known(out->printer)) {
+        return options_complain(&program,
+                                "--printer “%s”: expected file:PATH, tcp://HOST:PORT, dev:PATH or "
+                                "none:",
+                                out->printer);
+    }
+    if (lang && !str_equal(lang, "zh") && !str_equal(lang, "en")) {
+        return options_complain(&program, "--lang “%s”: expected zh or en", lang);
+    }
+    if (switches && !str_equal(switches, "1") && !str_equal(switches, "2")) {
+        return options_complain(&program, "--switches “%s”: expected 1 or 2", switches);
+    }
+    out->has_two_switches = switches && str_equal(switches, "2");
+    out->lang = lang && str_equal(lang, "en") ? LANG_EN : LANG_ZH;
+    return 0;
+}
+
+enum kiosk_options_result kiosk_options_parse(int argc, char **argv, struct kiosk_options *out,
+                                              int *exit_status)
+{
+    const char *values[VALUES_LEN] = {0};
+    const char *arguments[1] = {0};
+    switch (options_parse(&program, argc, argv, values, arguments)) {
+    case OPTIONS_DONE:
+        *exit_status = EXIT_SUCCESS;
+        return KIOSK_OPTIONS_EXIT;
+    case OPTIONS_WRONG:
+        *exit_status = EXIT_USAGE;
+        return KIOSK_OPTIONS_EXIT;
+    case OPTIONS_OK:
+        break;
+    }
+    if (values[VALUE_RESUME]) {
+        *exit_status = values[VALUE_DATA]
+                           ? pause_file_end(values[VALUE_DATA])
+                           : options_complain(&program, "--resume: expected --data DIR with it");
+        return KIOSK_OPTIONS_EXIT;
+    }
+    struct kiosk_options taken = {
+        .data = values[VALUE_DATA],
+        .content = values[VALUE_CONTENT],
+        .station = values[VALUE_STATION],
+        .hub = values[VALUE_HUB],
+        .enroll = values[VALUE_ENROLL],
+        .printer = values[VALUE_PRINTER] ? values[VALUE_PRINTER] : "none:",
+        .inspect = values[VALUE_INSPECT],
+        .jack = values[VALUE_JACK],
+    };
+    *exit_status = check(values, &taken);
+    if (*exit_status != 0) {
+        return KIOSK_OPTIONS_EXIT;
+    }
+    *out = taken;
+    return KIOSK_OPTIONS_RUN;
+}

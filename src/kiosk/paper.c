@@ -1,0 +1,63 @@
+#include "kiosk/paper.h"
+
+#include "core/crypto/keys.h"
+#include "kiosk/screens/screens.h"
+#include "lib/printer/slip.h"
+#include "lib/printer/test_page.h"
+
+/* What content says of the station's printers; where it has lost the station, what most are. */
+static struct printer_facts facts_of(const struct app *app)
+{
+    static const struct printer_facts usual = {.paper_mm = 58, .dots = 384, .speed = 100};
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct station *station =
+        catalogue ? catalogue_find_station(catalogue, app->setup.station) : NULL;
+    return station ? station->printer : usual;
+}
+
+enum status paper_put(const struct slip_data *data, const struct printer_facts *facts,
+                      struct render *render, struct printer *printer, int64_t job)
+{
+    struct arena arena = {0};
+    struct draw_list list = {0};
+    struct buf bytes = {0};
+    struct escpos_end end = {.feeds = facts->cutter != CUTTER_THERE,
+                             .cuts = facts->cutter != CUTTER_MISSING,
+                             .beeps = facts->has_buzzer};
+    slip_layout_wide(data, facts->dots, render_measure(render), &arena, &list);
+    int w = list.window.w, h = list.window.h;
+    uint32_t *pixels = arena_array(&arena, (size_t)w * (size_t)h, sizeof *pixels);
+    render_paint_once(render, &list, pixels, w, h, w);
+    slip_put_job(&bytes, &arena, pixels, w, w, h, &end);
+    enum status status =
+        printer_submit(printer, job, bytes.data, bytes.len, slip_print_ms(h, facts->speed));
+    keys_wipe(bytes.data, bytes.len);
+    buf_fini(&bytes);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return status;
+}
+
+enum status paper_print(const struct app *app, struct render *render, struct printer *printer,
+                        int64_t job)
+{
+    struct arena arena = {0};
+    struct slip_data data;
+    struct printer_facts facts = facts_of(app);
+    enum status status = submission_slip(app, &arena, &data)
+                             ? paper_put(&data, &facts, render, printer, job)
+                             : ERR_NOT_FOUND;
+    arena_fini(&arena);
+    return status;
+}
+
+enum status paper_print_test(const struct app *app, struct printer *printer, int64_t job)
+{
+    struct arena arena = {0};
+    struct buf bytes = {0};
+    test_page_put(&bytes, &arena, facts_of(app).dots);
+    enum status status = printer_submit(printer, job, bytes.data, bytes.len, test_page_print_ms());
+    buf_fini(&bytes);
+    arena_fini(&arena);
+    return status;
+}

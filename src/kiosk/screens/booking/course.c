@@ -1,0 +1,291 @@
+/* Many dates in one act: 每周三都来, or every time, as far ahead as can be booked. The location's
+ * ref is the first session of a weekday, or the series for all of them. */
+#include <string.h>
+
+#include "base/str.h"
+#include "kiosk/screens/booking/sessions.h"
+#include "kiosk/screens/forms/flow.h"
+
+enum { WEEK = 7, PARTIES_MAX = 8, WORD_BITS = 64 };
+
+/* ---- which dates ---- */
+
+/* A date that is full or falls out is among them, so that nobody takes it to be booked. */
+static bool is_among(const struct session_info *info, const struct session_info *first)
+{
+    bool is_ahead =
+        session_is_bookable(info) || info->mark == SESSION_FULL || info->mark == SESSION_WITHDRAWN;
+    return is_ahead && (first == NULL || (info->starts_at >= first->starts_at &&
+                                          (info->day - first->day) % WEEK == 0));
+}
+
+/* Of first's weekday from it on; NULL: of all. Returns how many. */
+static size_t dates_of(const struct app *app, const struct session_info *first,
+                       const struct session_info *out[BOOKING_DATES_MAX])
+{
+    size_t n = 0;
+    for (size_t i = 0; i < app->model.agenda.n && n < BOOKING_DATES_MAX; i++) {
+        const struct session_info *info = &app->model.agenda.items[i];
+        if (is_among(info, first) && info->facts.opens_at <= app->setup.now) {
+            out[n++] = info;
+        }
+    }
+    return n;
+}
+
+/* 0: it is not offered. Who is given a turn comes for one matter. */
+static size_t count_of(const struct app *app, const struct session_info *first)
+{
+    const struct session_info *dates[BOOKING_DATES_MAX];
+    size_t n = dates_of(app, first, dates), bookable = 0;
+    for (size_t i = 0; i < n; i++) {
+        bookable += session_is_bookable(dates[i]);
+    }
+    bool is_weekly = n > 1 && dates[1]->day - dates[0]->day <= 3 * WEEK;
+    return bookable > 1 && is_weekly && !dates[0]->series->is_room &&
+                   dates[0]->series->bookable.turn_s == 0
+               ? bookable
+               : 0;
+}
+
+static const char *every_words(const struct canvas *canvas, const struct session_info *first)
+{
+    return first == NULL
+               ? T(canvas, MSG_COURSE_ALL)
+               : TF(canvas, MSG_COURSE_WEEKLY, text_weekday(canvas->lang, first->starts_at));
+}
+
+void course_put_chips(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct session_info *dates[BOOKING_DATES_MAX], *firsts[WEEK] = {NULL};
+    struct chip chips[WEEK + 1];
+    size_t all = app_can_book_more(app) ? dates_of(app, NULL, dates) : 0, n = 0;
+    for (size_t i = all; i > 0; i--) {
+        firsts[weekday_of_day(dates[i - 1]->day)] = dates[i - 1];
+    }
+    for (int day = 0; day < WEEK; day++) {
+        if (firsts[day] != NULL && count_of(app, firsts[day]) > 0) {
+            chips[n++] =
+                (struct chip){.tap = {.id = arena_printf(canvas->arena, "course.%d", day + 1),
+                                      .action = {ACT_GO, SCREEN_COURSE, firsts[day]->id}},
+                              .label = every_words(canvas, firsts[day])};
+        }
+    }
+    if (n != 1 && all > 0 && count_of(app, NULL) > 0) {
+        chips[n++] = (struct chip){
+            .tap = {.id = "course.all", .action = {ACT_GO, SCREEN_COURSE, dates[0]->series->id}},
+            .label = every_words(canvas, NULL)};
+    }
+    if (n > 0) {
+        column_section(column, T(canvas, MSG_COURSE_MANY), NULL);
+        column_chips(column, chips, n);
+    }
+}
+
+void course_put_row(const struct canvas *canvas, struct column *column,
+                    const struct session_info *first)
+{
+    size_t n = app_can_book_more(canvas->app) ? count_of(canvas->app, first) : 0;
+    size_t all = n > 0 ? count_of(canvas->app, NULL) : 0;
+    /* Nobody comes on Mondays only to what runs day after day for a few weeks. */
+    bool is_whole = all > n && first->series->bookable.recurrence.until != 0 &&
+                    first->series->bookable.recurrence.until - first->day < BOOKING_DATES_MAX;
+    n = is_whole ? all : n;
+    struct row row = {
+        .tap = {.id = "session.course",
+                .action = {ACT_GO, SCREEN_COURSE, is_whole ? first->series->id : first->id}},
+        .icon = "redo",
+        .title = every_words(canvas, is_whole ? NULL : first),
+        .line = TF(canvas, MSG_COURSE_TIMES, TN(canvas, (int64_t)n)),
+        .end = ROW_CHEVRON};
+    if (n > 0) {
+        column_rows(column, &row, 1);
+    }
+}
+
+/* ---- the screen ---- */
+
+static void load(struct app *app)
+{
+    struct agenda_source source = app_agenda_source(app);
+    const char *ref = app_location(app)->ref;
+    if (app_location(app)->arg == 0) { /* just opened */
+        app_location_mutable(app)->arg = 1;
+        memset(app->visit.left_out, 0, sizeof app->visit.left_out);
+    }
+    app->model.has_session = agenda_find(&source, ref, &app->model.session);
+    app->model.agenda =
+        agenda_next(&source, app->model.has_session ? app->model.session.series->id : ref,
+                    COURSE_LOADED, &app->model.arena);
+}
+
+static const struct session_info *first_of(const struct app *app)
+{
+    return app->model.has_session ? &app->model.session : NULL;
+}
+
+/* By its day, so that it stays the same when a date closes meanwhile. */
+static int bit_of(const struct session_info *info)
+{
+    return (int)(info->day % LEFT_OUT_DAYS);
+}
+
+static bool is_chosen(const struct app *app, const struct session_info *info)
+{
+    return session_is_bookable(info) &&
+           (app->visit.left_out[bit_of(info) / WORD_BITS] >> bit_of(info) % WORD_BITS & 1) == 0;
+}
+
+static void put_dates(const struct canvas *canvas, struct column *column,
+                      const struct session_info *const *dates, size_t n)
+{
+    struct chip chips[BOOKING_DATES_MAX];
+    for (size_t i = 0; i < n; i++) {
+        const struct session_info *info = dates[i];
+        const char *parts[] = {first_of(canvas->app)
+                                   ? text_date(canvas->arena, canvas->lang, info->starts_at)
+                                   : text_day(canvas->arena, canvas->lang, info->starts_at),
+                               session_tag(canvas, info).label};
+        bool is_plain = info->mark == SESSION_NOTED ||
+                        (info->mark == SESSION_OPEN && info->left >= info->facts.party_max);
+        chips[i] =
+            (struct chip){.tap = {.id = arena_printf(canvas->arena, "date.%s", info->id),
+                                  .action = {ACT_DAY, bit_of(info), NULL},
+                                  .state = is_chosen(canvas->app, info) ? TAP_CHOSEN
+                                           : session_is_bookable(info)  ? TAP_NORMAL
+                                                                        : TAP_DISABLED},
+                          .label = text_join(canvas->arena, canvas->lang, parts, is_plain ? 1 : 2)};
+    }
+    column_section(column, T(canvas, MSG_COURSE_DATES), NULL);
+    column_chips(column, chips, n);
+}
+
+static bool is_drafted(const struct draft *draft, const struct series *series)
+{
+    struct session_ref ref;
+    return draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref) &&
+           str_equal(ref.bookable, series->id);
+}
+
+/* As they have said on the page before. */
+static int32_t seats_so_far(const struct app *app, const struct series *series)
+{
+    return is_drafted(&app->visit.draft, series) ? app->visit.draft.seats : 1;
+}
+
+static void put_parties(const struct canvas *canvas, struct column *column,
+                        const struct series *series)
+{
+    struct word_key keys[PARTIES_MAX];
+    size_t n = 0;
+    for (int32_t seats = 1; seats <= series->bookable.party_max && n < PARTIES_MAX; seats++) {
+        keys[n++] = (struct word_key){
+            .tap = {.id = arena_printf(canvas->arena, "party.%d", (int)seats),
+                    .action = {ACT_NEXT, seats, NULL},
+                    .state = seats == seats_so_far(canvas->app, series) ? TAP_CHOSEN : TAP_NORMAL},
+            .label = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, seats))};
+    }
+    column_words_asked(column,
+                       T(canvas, series->is_collected ? MSG_COURSE_CHILDREN : MSG_SESSION_PARTY),
+                       keys, n, n > 4 ? 3 : (int)n);
+}
+
+static size_t count_chosen(const struct app *app, const struct session_info *const *dates, size_t n)
+{
+    size_t chosen = 0;
+    for (size_t i = 0; i < n; i++) {
+        chosen += is_chosen(app, dates[i]);
+    }
+    return chosen;
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct session_info *dates[BOOKING_DATES_MAX];
+    size_t n = dates_of(canvas->app, first_of(canvas->app), dates);
+    const struct series *series = dates[0]->series;
+    size_t chosen = count_chosen(canvas->app, dates, n);
+    const char *parts[] = {every_words(canvas, first_of(canvas->app)),
+                           text_span(canvas->arena, dates[0]->starts_at, dates[0]->ends_at),
+                           TF(canvas, MSG_DATES_COUNT, TN(canvas, (int64_t)chosen))};
+    column_title(column, canvas_text(canvas, series->shown),
+                 text_join(canvas->arena, canvas->lang, parts, 3));
+    if (canvas->app->link.state == LINK_OFFLINE) {
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_SESSION_NOTED), NULL});
+    }
+    put_dates(canvas, column, dates, n);
+    if (chosen > 0 && series->bookable.party_max > 1) {
+        put_parties(canvas, column, series);
+    }
+    struct fact facts[FACTS_MAX];
+    struct facts known = series->facts;
+    known.when = (struct text){"", ""};
+    column_facts_if_room(column, FACTS_BESIDE, facts, facts_of(canvas, &known, facts));
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    const struct session_info *dates[BOOKING_DATES_MAX];
+    struct box rest = chrome_begin(canvas);
+    size_t n = dates_of(app, first_of(app), dates);
+    if (n == 0) {
+        chrome_gone(canvas, rest);
+        return;
+    }
+    int32_t seats = seats_so_far(app, dates[0]->series);
+    struct button book = {.tap = {.id = "course.next", .action = {ACT_NEXT, seats, NULL}},
+                          .label = TF(canvas, MSG_SESSION_BOOK_SEATS, TN(canvas, seats)),
+                          .line = T(canvas, MSG_SESSION_LATER),
+                          .icon = "check",
+                          .kind = BUTTON_FILLED};
+    chrome_bottom(canvas, &rest, &book, count_chosen(app, dates, n) > 0 ? 1 : 0);
+    chrome_column(canvas, rest, "list.course", canvas_text(canvas, dates[0]->series->shown), body);
+}
+
+/* Who comes back to change it need not say again who they are. */
+static void fill_draft(struct app *app, const struct session_info *const *dates, size_t n,
+                       int32_t seats)
+{
+    struct draft *draft = &app->visit.draft;
+    struct session_ref ref;
+    if (!is_drafted(draft, dates[0]->series)) {
+        draft_begin(draft, DRAFT_BOOKING, "");
+    }
+    draft->ref[0] = '\0';
+    draft->seats = seats;
+    draft->was_open = true;
+    draft->has_shrunk = false;
+    draft->extras.dates_n = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (!is_chosen(app, dates[i]) || !session_id_parse(dates[i]->id, &ref)) {
+            continue;
+        }
+        draft->was_open =
+            draft->was_open && session_mark_for(dates[i], seats, app->setup.now) == SESSION_OPEN;
+        if (draft->ref[0] == '\0') {
+            str_copy(draft->ref, sizeof draft->ref, dates[i]->id);
+        } else {
+            draft->extras.dates[draft->extras.dates_n++] =
+                (struct further_date){ref.day, dates[i]->starts_at};
+        }
+    }
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    const struct session_info *dates[BOOKING_DATES_MAX];
+    size_t n = dates_of(app, first_of(app), dates);
+    (void)effects;
+    if (action->kind == ACT_DAY) {
+        app->visit.left_out[action->arg / WORD_BITS] ^= UINT64_C(1) << action->arg % WORD_BITS;
+    } else if (action->kind == ACT_NEXT && n > 0 && count_chosen(app, dates, n) > 0) {
+        fill_draft(app, dates, n, (int32_t)action->arg);
+        flow_next(app, FLOW_FORM);
+    }
+    return action->kind == ACT_DAY || action->kind == ACT_NEXT;
+}
+
+const struct screen screen_course = {
+    .name = "course", .is_entering = true, .load = load, .view = view, .act = act};

@@ -1,0 +1,100 @@
+/* What one phone number may book, said when it has been typed and not after the last page. */
+#include "base/hash.h"
+#include "kiosk/screens/booking/sessions.h"
+
+static bool is_filling_in(const struct app *app)
+{
+    enum screen_id screen = app_location(app)->screen;
+    return app->visit.draft.kind == DRAFT_BOOKING &&
+           app->visit.submission.state != SUBMISSION_SENT &&
+           app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN &&
+           (screen == SCREEN_CONTACT || screen == SCREEN_NAME || screen == SCREEN_REVIEW);
+}
+
+void limit_follow(struct app *app, struct effects *effects)
+{
+    struct draft *draft = &app->visit.draft;
+    struct lookup *lookup = &app->visit.lookup;
+    if (!is_filling_in(app)) {
+        return;
+    }
+    uint64_t asked = hash_part(hash_part(HASH_BEGIN, draft->contact.phone), draft->ref);
+    if (draft->advised != asked) {
+        draft->advised = asked;
+        draft->extras.is_sharer = false; /* that was said of another number */
+        lookup_limit(app, draft->ref, draft->contact.phone, effects);
+    } else if (lookup->advice.is_news) {
+        lookup->advice.is_news = false;
+        app_go(app, SCREEN_LIMIT, "");
+    }
+}
+
+static struct row way(const struct canvas *canvas, const char *id, struct action action,
+                      const char *icon, enum msg title, enum msg line)
+{
+    return (struct row){.tap = {.id = id, .action = action},
+                        .icon = icon,
+                        .title = T(canvas, title),
+                        .line = line == MSG_COUNT ? NULL : T(canvas, line),
+                        .end = ROW_CHEVRON};
+}
+
+void limit_put_ways(const struct canvas *canvas, struct column *column, enum reason reason,
+                    int32_t limit)
+{
+    struct row rows[2];
+    size_t n = 0;
+    if (reason != REASON_ALREADY_BOOKED && reason != REASON_TOO_MANY_BOOKINGS) {
+        return;
+    }
+    if (reason == REASON_ALREADY_BOOKED && limit == 1 && app_can_book_more(canvas->app) &&
+        canvas->app->visit.draft.kind == DRAFT_BOOKING) {
+        rows[n++] = way(canvas, "limit.sharer", (struct action){.kind = ACT_SHARE}, "users",
+                        MSG_LIMIT_SHARER, MSG_LIMIT_SHARER_LINE);
+    }
+    rows[n++] = way(canvas, "limit.tickets", (struct action){ACT_GO, SCREEN_TICKETS, ""}, "ticket",
+                    MSG_LIMIT_TICKETS, MSG_LIMIT_TICKETS_LINE);
+    column_rows(column, rows, n);
+}
+
+bool limit_act(struct app *app, const struct action *action)
+{
+    if (action->kind == ACT_SHARE) {
+        app->visit.draft.extras.is_sharer = true;
+        app_back(app);
+    }
+    return action->kind == ACT_SHARE;
+}
+
+static const char *title_of(const struct canvas *canvas)
+{
+    const struct lookup_advice *advice = &canvas->app->visit.lookup.advice;
+    return advice->reason == REASON_ALREADY_BOOKED
+               ? T(canvas, MSG_LIMIT_ALREADY)
+               : TF(canvas, MSG_LIMIT_TOO_MANY, TN(canvas, advice->limit));
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_advice *advice = &canvas->app->visit.lookup.advice;
+    column_title(column, title_of(canvas),
+                 T(canvas, advice->reason == REASON_ALREADY_BOOKED ? MSG_LIMIT_ALREADY_LINE
+                                                                   : MSG_LIMIT_TOO_MANY_LINE));
+    limit_put_ways(canvas, column, advice->reason, advice->limit);
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    (void)app;
+    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_column(canvas, rest, "list.limit", title_of(canvas), body);
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    (void)effects;
+    return limit_act(app, action);
+}
+
+const struct screen screen_limit = {.name = "limit", .view = view, .act = act};

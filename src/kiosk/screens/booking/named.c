@@ -1,0 +1,164 @@
+/* 谁来接: who has booked for children names them, and who else may collect them
+ * (features/booking/collect.h). A name stands here only while it is being written: afterwards the
+ * page says how many there are. */
+#include "base/str.h"
+#include "kiosk/layout/answers.h"
+#include "kiosk/screens/booking/sessions.h"
+#include "service/intent/compose.h"
+
+static const struct lookup_ticket *ticket_of(const struct app *app)
+{
+    return &app->visit.lookup.ticket;
+}
+
+static const char *adults_words(const struct canvas *canvas)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas->app);
+    return !ticket->is_latest    ? NULL
+           : ticket->adults == 0 ? T(canvas, MSG_NAMED_HOLDER)
+                                 : TF(canvas, MSG_NAMED_ADULTS, TN(canvas, ticket->adults));
+}
+
+void named_put_row(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct lookup_ticket *ticket = ticket_of(app);
+    const struct series *series = catalogue_find_series(app->setup.catalogue, ticket->programme);
+    bool is_ahead = ticket->ends_at > app->setup.now &&
+                    (app->visit.lookup.dates_n > 1 ||
+                     str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) ||
+                     str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN)));
+    struct row row = {.tap = {.id = "ticket.named", .action = {ACT_GO, SCREEN_NAMED, ""}},
+                      .icon = "child",
+                      .title = T(canvas, MSG_NAMED_TITLE),
+                      .line = adults_words(canvas),
+                      .end = ROW_CHEVRON};
+    if (ticket->kind == TICKET_BOOKING && series != NULL && series->is_collected && is_ahead &&
+        app_can_send(app, OP_ENTRUST)) {
+        column_rows(column, &row, 1);
+    }
+}
+
+/* Name and phone number were given: it only has to be sent. */
+static bool is_ready(const struct app *app)
+{
+    return app->visit.draft.kind == DRAFT_NAMING &&
+           draft_contact_is_complete(&app->visit.draft.contact, draft_policy(app));
+}
+
+static void put_outcome(const struct canvas *canvas, struct column *column)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    const struct verdict *verdict = &submission->answer.verdict;
+    if (submission->intent.kind != OP_ENTRUST || submission->state != SUBMISSION_ANSWERED ||
+        app_location(canvas->app)->arg == 0) {
+        return;
+    }
+    bool is_done = submission->answer.status == OK && verdict->code == VERDICT_ACCEPTED;
+    const char *words = is_done ? T(canvas, MSG_NAMED_DONE)
+                        : submission->answer.status != OK
+                            ? T(canvas, MSG_RESULT_FAILED)
+                            : text_word(canvas->lang, "reason", reason_word(verdict->reason));
+    column_banner(column, &(struct banner){is_done ? TONE_GOOD : TONE_YELLOW,
+                                           is_done ? "check" : "info", words, NULL});
+}
+
+static struct row way(const struct canvas *canvas, const char *who, const char *icon,
+                      enum msg title, const char *line)
+{
+    return (struct row){
+        .tap = {.id = arena_printf(canvas->arena, "named.%s", who), .action = {ACT_CHOOSE, 0, who}},
+        .icon = icon,
+        .title = T(canvas, title),
+        .line = line,
+        .end = ROW_CHEVRON};
+}
+
+static void put_ways(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas->app);
+    const struct row rows[] = {
+        way(canvas, NAMED_ADULT, "users", MSG_NAMED_ADD_ADULT, T(canvas, MSG_NAMED_ADULT_LINE)),
+        way(canvas, NAMED_CHILD, "child", MSG_NAMED_ADD_CHILD,
+            ticket->children > 0 ? TF(canvas, MSG_NAMED_CHILDREN, TN(canvas, ticket->children))
+                                 : T(canvas, MSG_NAMED_CHILD_LINE)),
+        way(canvas, NAMED_NOBODY, "trash", MSG_NAMED_CLEAR, NULL)};
+    column_rows(column, rows, ticket->adults + ticket->children > 0 ? 3 : 2);
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const char *who = app->visit.draft.ref;
+    column_title(column, T(canvas, MSG_NAMED_TITLE), adults_words(canvas));
+    if (is_ready(app)) {
+        bool is_clearing = str_equal(who, NAMED_NOBODY);
+        column_figure(column,
+                      &(struct readout){
+                          .icon = is_clearing ? "trash" : "user",
+                          .label = T(canvas, is_clearing                   ? MSG_NAMED_CLEAR
+                                             : str_equal(who, NAMED_CHILD) ? MSG_NAMED_IS_CHILD
+                                                                           : MSG_NAMED_IS_ADULT),
+                          .value = is_clearing ? T(canvas, MSG_NAMED_HOLDER) : name_words(canvas),
+                          .type = TYPE_TITLE,
+                          .secrecy = SECRECY_VALUE});
+        return;
+    }
+    put_outcome(canvas, column);
+    if (app->link.state == LINK_OFFLINE) {
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_NAMED_OFFLINE), NULL});
+    } else {
+        put_ways(canvas, column);
+    }
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    struct button send = {
+        .tap = {.id = "submit", .action = {.kind = ACT_SUBMIT}, .is_submit = true},
+        .label = T(canvas, MSG_NAMED_SEND),
+        .icon = "check",
+        .kind = BUTTON_FILLED};
+    chrome_column_submit(canvas, rest, "list.named", T(canvas, MSG_NAMED_TITLE), body, &send,
+                         is_ready(app) ? 1 : 0);
+}
+
+static void send(struct app *app, struct effects *effects)
+{
+    struct intent intent;
+    if (intent_compose(&app->visit.draft, app->setup.catalogue, 0, NULL, &intent)) {
+        str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket_of(app)->number);
+        app_send(app, &intent, effects);
+    }
+    keys_wipe(&intent, sizeof intent);
+    /* The name stays until the page is left: the number may have been the wrong one. */
+    keys_wipe(app->visit.draft.contact.phone, sizeof app->visit.draft.contact.phone);
+    app->visit.draft.contact.choice = PHONE_CHOICE_OPEN;
+    app_location_mutable(app)->arg = 1;
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    if (app->visit.submission.state == SUBMISSION_SENT) {
+        return action->kind != ACT_END;
+    }
+    if (action->kind == ACT_CHOOSE) {
+        bool is_again = app->visit.draft.kind == DRAFT_NAMING && app_location(app)->arg != 0 &&
+                        str_equal(app->visit.draft.ref, action->ref) &&
+                        app->visit.submission.answer.verdict.reason == REASON_OTHER_PHONE;
+        app_location_mutable(app)->arg = 0;
+        if (!is_again) {
+            draft_begin(&app->visit.draft, DRAFT_NAMING, action->ref);
+        }
+        app_go(app, SCREEN_CONTACT, action->ref);
+    } else if (action->kind == ACT_SUBMIT && is_ready(app)) {
+        send(app, effects);
+    } else if (action->kind == ACT_BACK && app->visit.draft.kind == DRAFT_NAMING) {
+        draft_wipe(&app->visit.draft);
+    }
+    return action->kind == ACT_CHOOSE || action->kind == ACT_SUBMIT;
+}
+
+const struct screen screen_named = {.name = "named", .is_entering = true, .view = view, .act = act};

@@ -1,0 +1,106 @@
+/* One need, several ways: “来驿站，还是上门？”, each with when it can be had. */
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "kiosk/layout/answers.h"
+#include "kiosk/screens/booking/sessions.h"
+
+enum { DATES = 2, LOOKED_AT = 4 };
+
+static int by_start(const void *a, const void *b)
+{
+    instant x = ((const struct session_info *)a)->starts_at;
+    instant y = ((const struct session_info *)b)->starts_at;
+    return (x > y) - (x < y);
+}
+
+void need_load(struct app *app, const struct service *need)
+{
+    struct agenda_source source = app_agenda_source(app);
+    struct agenda *all = &app->model.agenda;
+    size_t series = 0;
+    for (size_t i = 0; i < need->ways_len; i++) {
+        series += need->ways[i].series_len;
+    }
+    all->items = arena_array(&app->model.arena, series * LOOKED_AT + 1, sizeof *all->items);
+    for (size_t i = 0; i < need->ways_len; i++) {
+        for (size_t k = 0; k < need->ways[i].series_len; k++) {
+            struct agenda next =
+                agenda_next(&source, need->ways[i].series[k], LOOKED_AT, &app->model.arena);
+            for (size_t d = 0; d < next.n; d++) {
+                all->items[all->n++] = next.items[d];
+            }
+        }
+    }
+    qsort(all->items, all->n, sizeof *all->items, by_start);
+}
+
+static bool is_of(const struct service_way *way, const struct session_info *info)
+{
+    for (size_t i = 0; i < way->series_len; i++) {
+        if (str_equal(way->series[i], info->series->id)) {
+            return info->mark != SESSION_WITHDRAWN && info->mark != SESSION_CLOSED;
+        }
+    }
+    return false;
+}
+
+static size_t date_rows(const struct canvas *canvas, const struct service_way *way,
+                        struct row *rows)
+{
+    const struct agenda *all = &canvas->app->model.agenda;
+    size_t n = 0;
+    for (size_t i = 0; i < all->n && n < DATES; i++) {
+        const struct session_info *info = &all->items[i];
+        if (is_of(way, info)) {
+            rows[n++] =
+                (struct row){.tap = {.id = arena_printf(canvas->arena, "session.%s", info->id),
+                                     .action = {ACT_GO, SCREEN_SESSION, info->id}},
+                             .title = text_moment(canvas->arena, canvas->lang, info->starts_at,
+                                                  canvas->app->setup.now),
+                             .line = session_words(canvas, info),
+                             .end = ROW_CHEVRON};
+        }
+    }
+    return n;
+}
+
+/* Its time is the ordinary one of what is asked for, counted from now. */
+static size_t service_row(const struct canvas *canvas, const struct service_way *way,
+                          struct row *row)
+{
+    const struct app *app = canvas->app;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct service *service = catalogue_find_service(catalogue, way->service);
+    if (service == NULL) {
+        return 0;
+    }
+    const struct request_kind *kind = service->action == SERVICE_ACTION_REQUEST
+                                          ? catalogue_find_request(catalogue, service->action_ref)
+                                          : NULL;
+    const char *due =
+        kind != NULL ? urgency_due_words(canvas, &kind->urgencies[kind->urgencies_len - 1]) : NULL;
+    *row = (struct row){.tap = {.id = arena_printf(canvas->arena, "item.%s", service->id),
+                                .action = {ACT_GO, SCREEN_SERVICE, service->id}},
+                        .title = due != NULL ? due : canvas_text(canvas, service->line),
+                        .line = canvas_text(canvas, service->facts.whom),
+                        .end = ROW_CHEVRON};
+    return 1;
+}
+
+void need_put(const struct canvas *canvas, struct column *column, const struct service *need)
+{
+    for (size_t i = 0; i < need->ways_len; i++) {
+        const struct service_way *way = &need->ways[i];
+        struct row rows[DATES];
+        size_t n =
+            way->series_len > 0 ? date_rows(canvas, way, rows) : service_row(canvas, way, rows);
+        column_section(column, canvas_text(canvas, way->name), NULL);
+        if (n > 0) {
+            column_rows(column, rows, n);
+        } else {
+            column_banner(column,
+                          &(struct banner){TONE_BLUE, "info", T(canvas, MSG_NEED_NO_DATES), NULL});
+        }
+    }
+}

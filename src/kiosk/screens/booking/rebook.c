@@ -1,0 +1,258 @@
+/* 改时间, 改人数: what else the holder of a booking can have, by the rule that decides it. One
+ * touch on what it says changes it; until then, and where it does not come to that, the booking
+ * stands. */
+#include "kiosk/screens/booking/sessions.h"
+
+#include "base/str.h"
+#include "service/staff_api/held.h"
+
+/* What the screen asks, in its location's ref. */
+#define ASKS_DATE "date"
+#define ASKS_PARTY "party"
+
+static const struct lookup_ticket *ticket_of(const struct app *app)
+{
+    return &app->visit.lookup.ticket;
+}
+
+static bool asks_party(const struct app *app)
+{
+    return str_equal(app_location(app)->ref, ASKS_PARTY);
+}
+
+static struct held held_of(const struct app *app)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    return (struct held){.programme = ticket->programme,
+                         .session = ticket->session,
+                         .state = ticket->state,
+                         .starts_at = ticket->starts_at,
+                         .ends_at = ticket->ends_at,
+                         .seats = ticket->seats,
+                         .has_clock = !app->setup.has_lost_time};
+}
+
+static bool is_free(const struct app *app, const struct session_info *info, int32_t seats)
+{
+    struct held held = held_of(app);
+    return held_judge(&held, info, seats, app->setup.now).code == VERDICT_ACCEPTED;
+}
+
+/* A room that is booked as a whole counts as one place: nobody asked how many come. */
+const char *rebook_words(const struct canvas *canvas)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas->app);
+    const struct series *series =
+        catalogue_find_bookable(canvas->app->setup.catalogue, ticket->programme);
+    const char *parts[] = {text_moment(canvas->arena, canvas->lang,
+                                       ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at,
+                                       canvas->app->setup.now),
+                           TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, ticket->seats))};
+    bool is_whole = series && series->bookable.capacity == 1;
+    return text_join(canvas->arena, canvas->lang, parts, is_whole ? 1 : 2);
+}
+
+/* ---- the ways here, on the ticket's page ---- */
+
+static bool may_change(const struct app *app)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    return app->visit.lookup.state == LOOKUP_FOUND && ticket->kind == TICKET_BOOKING &&
+           ticket->is_changeable && !ticket->is_pending && app->link.state != LINK_OFFLINE &&
+           !app->link.is_refused && app->visit.submission.state != SUBMISSION_SENT;
+}
+
+static int put_both(const struct ui *ui, struct box box, const struct button *ways)
+{
+    int gap = ui->style->key_gap_px;
+    (void)widget_button(ui, box_column(box, 0, 2, gap), &ways[0]);
+    return widget_button(ui, box_column(box, 1, 2, gap), &ways[1]);
+}
+
+void rebook_put_ways(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct held held = held_of(app);
+    struct button ways[2];
+    int n = 0;
+    if (!may_change(app) || !held_has_dates(&held, app->setup.catalogue, app->setup.now)) {
+        return;
+    }
+    ways[n++] =
+        (struct button){.tap = {.id = "ticket.date", .action = {ACT_GO, SCREEN_REBOOK, ASKS_DATE}},
+                        .label = T(canvas, MSG_REBOOK_DATE),
+                        .icon = "calendar",
+                        .size = BUTTON_INLINE};
+    if (held_has_parties(&held, app->setup.catalogue, app->setup.now)) {
+        ways[n++] = (struct button){
+            .tap = {.id = "ticket.party", .action = {ACT_GO, SCREEN_REBOOK, ASKS_PARTY}},
+            .label = T(canvas, MSG_REBOOK_PARTY),
+            .icon = "users",
+            .size = BUTTON_INLINE};
+    }
+    /* Beside each other where their words have room. */
+    int half_px = (column->box.w - app->style.key_gap_px) / 2;
+    column_space(column);
+    if (n == 2 && widget_button_width(&column->ui, &ways[0]) <= half_px &&
+        widget_button_width(&column->ui, &ways[1]) <= half_px) {
+        column_put(column, put_both, ways);
+        return;
+    }
+    for (int i = 0; i < n; i++) {
+        if (i > 0) {
+            column_gap(column, app->style.key_gap_px);
+        }
+        column_put(column, widget_button, &ways[i]);
+    }
+}
+
+/* ---- the screen ---- */
+
+static void load(struct app *app)
+{
+    struct agenda_source source = app_agenda_source(app);
+    const struct lookup_ticket *ticket = ticket_of(app);
+    app->model.has_session = agenda_find(&source, ticket->session, &app->model.session);
+    app->model.agenda = agenda_next(&source, ticket->programme, HELD_DATES_MAX, &app->model.arena);
+}
+
+static struct button *change_button(const struct canvas *canvas, const char *id,
+                                    const struct session_info *info, int32_t seats,
+                                    const char *label)
+{
+    struct button *button = arena_alloc(canvas->arena, sizeof *button);
+    *button = (struct button){
+        .tap = {.id = id, .action = {ACT_CHOOSE, seats, info->id}, .is_submit = true},
+        .label = label,
+        .kind = BUTTON_FILLED,
+        .size = BUTTON_INLINE};
+    return button;
+}
+
+static bool is_on_slip(const struct app *app, const struct session_info *info)
+{
+    const struct lookup *lookup = &app->visit.lookup;
+    for (int i = 0; i < lookup->dates_n; i++) {
+        if (lookup->dates[i].starts_at == info->starts_at &&
+            !str_equal(lookup->dates[i].ticket, lookup->ticket.number) &&
+            !str_equal(lookup->dates[i].state, booking_state_word(BOOKING_CANCELLED))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void put_dates(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct agenda *agenda = &app->model.agenda;
+    const struct held held = held_of(app);
+    struct row *rows = arena_array(canvas->arena, HELD_DATES_MAX, sizeof *rows);
+    size_t n = 0, free_n = 0;
+    for (size_t i = 0; i < agenda->n && n < HELD_DATES_MAX; i++) {
+        const struct session_info *info = &agenda->items[i];
+        bool can_have = is_free(app, info, held.seats);
+        if (!held_lists(&held, info, can_have) || is_on_slip(app, info)) {
+            continue;
+        }
+        rows[n] = (struct row){
+            .lead = text_weekday(canvas->lang, info->starts_at),
+            .title = arena_printf(canvas->arena, "%s %s",
+                                  text_date(canvas->arena, canvas->lang, info->starts_at),
+                                  text_span(canvas->arena, info->starts_at, info->ends_at)),
+            .line = session_is_bookable(info) && !can_have ? T(canvas, MSG_REBOOK_NO_ROOM)
+                                                           : session_words(canvas, info)};
+        if (can_have) {
+            free_n++;
+            rows[n].button =
+                change_button(canvas, arena_printf(canvas->arena, "date.%s", info->id), info,
+                              ticket_of(app)->seats, T(canvas, MSG_REBOOK_TO_DATE));
+        }
+        n++;
+    }
+    if (free_n == 0) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_REBOOK_NONE),
+                                               T(canvas, MSG_REBOOK_STANDS)});
+    }
+    if (n > 0) {
+        column_rows(column, rows, n);
+    }
+    if (free_n > 0 && !str_equal(ticket_of(app)->state, "called_off")) {
+        column_banner_if_room(
+            column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_REBOOK_GIVES), NULL});
+    }
+}
+
+static void put_parties(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct session_info *info = &app->model.session;
+    const struct held held = held_of(app);
+    int32_t most = held_party_most(&held, info->series);
+    struct row *rows = arena_array(canvas->arena, (size_t)most, sizeof *rows);
+    size_t n = 0;
+    for (int32_t seats = 1; seats <= most; seats++) {
+        const char *label = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, seats));
+        struct row *row = &rows[n++];
+        *row = (struct row){.icon = "users", .title = label};
+        if (seats == ticket_of(app)->seats) {
+            row->tag = (struct tag){
+                .label = T(canvas, MSG_REBOOK_AS_NOW), .icon = "check", .tone = TONE_GOOD};
+        } else if (is_free(app, info, seats)) {
+            row->button =
+                change_button(canvas, arena_printf(canvas->arena, "party.%d", (int)seats), info,
+                              seats, TF(canvas, MSG_REBOOK_TO_PARTY, TN(canvas, seats)));
+        } else {
+            row->tag = (struct tag){.label = T(canvas, MSG_REBOOK_NO_ROOM), .tone = TONE_GREY};
+        }
+    }
+    column_rows(column, rows, n);
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    column_title(column,
+                 T(canvas, asks_party(app) ? MSG_REBOOK_WHICH_PARTY : MSG_REBOOK_WHICH_DATE),
+                 TF(canvas, MSG_REBOOK_NOW, rebook_words(canvas)));
+    column_content(column);
+    if (app->visit.lookup.dates_n > 1) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_DATES_ONLY_THIS), NULL});
+    }
+    if (app->link.state == LINK_OFFLINE) {
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REBOOK_OFFLINE),
+                                       T(canvas, MSG_REBOOK_STANDS)});
+    } else if (!asks_party(app)) {
+        put_dates(canvas, column);
+    } else if (app->model.has_session) {
+        put_parties(canvas, column);
+    }
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    (void)app;
+    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_column(canvas, rest, "list.rebook", T(canvas, MSG_REBOOK_DATE), body);
+}
+
+/* The ticket's page says what came of it. */
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    struct intent intent = {.kind = OP_REBOOK, .move.seats = (int32_t)action->arg};
+    if (action->kind != ACT_CHOOSE || app->visit.submission.state == SUBMISSION_SENT) {
+        return false;
+    }
+    str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket->number);
+    str_copy(intent.move.token, sizeof intent.move.token, ticket->token);
+    str_copy(intent.move.session, sizeof intent.move.session, action->ref);
+    app_back(app);
+    app_send(app, &intent, effects);
+    return true;
+}
+
+const struct screen screen_rebook = {.name = "rebook", .load = load, .view = view, .act = act};

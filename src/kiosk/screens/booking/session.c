@@ -1,0 +1,439 @@
+#include "kiosk/layout/booked.h"
+#include "kiosk/screens/forms/flow.h"
+
+#include "base/str.h"
+#include "kiosk/screens/booking/sessions.h"
+#include "kiosk/screens/riders/riders.h"
+
+/* One session: what, when, where, how many places are left, and for how many to book. */
+
+enum { SEATS_DRAWN_MAX = 40, SEATS_A_ROW = 10 };
+
+/* A room's day, else what comes after it. */
+static void load_others(struct app *app, const struct session_info *info)
+{
+    struct agenda_source source = app_agenda_source(app);
+    struct agenda_range day = {
+        .of = AGENDA_ROOMS, .from = info->day, .days = 1, .series = info->series->id};
+    app->model.agenda = info->series->is_room ? agenda_load(&source, &day, &app->model.arena)
+                                              : agenda_next(&source, info->series->id,
+                                                            COURSE_LOADED, &app->model.arena);
+}
+
+static void load(struct app *app)
+{
+    struct agenda_source source = app_agenda_source(app);
+    struct draft *draft = &app->visit.draft;
+    const struct session_info *info = &app->model.session;
+    const char *id = app_location(app)->ref;
+    app->model.has_session = agenda_find(&source, id, &app->model.session);
+    if (draft->kind != DRAFT_BOOKING || !str_equal(draft->ref, id)) {
+        draft_begin(draft, DRAFT_BOOKING, id);
+    }
+    draft->extras.dates_n = 0;
+    if (!app->model.has_session) {
+        return;
+    }
+    /* Others may have booked meanwhile, or the network is gone. */
+    if (info->party_most > 0 && draft->seats > info->party_most) {
+        draft->seats = info->party_most;
+        draft->has_shrunk = true;
+    }
+    draft->was_open = draft->was_open || info->mark == SESSION_OPEN;
+    load_others(app, info);
+    hours_load(app);
+    queues_load(app);
+    lately_load(app, RECAP_OF_SERIES, info->series->id);
+}
+
+static bool has_no_place(const struct session_info *info)
+{
+    return info->mark != SESSION_OPEN && info->mark != SESSION_NOTED &&
+           info->mark != SESSION_FREE_ENTRY && info->mark != SESSION_NOT_YET;
+}
+
+static void follow(struct app *app, struct effects *effects)
+{
+    const struct session_info *info = &app->model.session;
+    if (app->model.has_session && !info->series->is_room && has_no_place(info) &&
+        !str_equal(app->visit.lookup.advice.session, info->id)) {
+        lookup_elsewhere(app, info->id, effects);
+    }
+}
+
+static const char *eyebrow(const struct canvas *canvas, const struct session_info *info)
+{
+    instant now = canvas->app->setup.now;
+    int32_t more = canvas->app->visit.draft.extras.slots - 1;
+    const char *day = text_day_near(canvas->arena, canvas->lang, info->starts_at, now);
+    const char *span =
+        text_span(canvas->arena, info->starts_at,
+                  info->ends_at + (more > 0 ? more : 0) * (instant)info->series->bookable.slot_s);
+    const char *when = arena_printf(canvas->arena, "%s %s", day, span);
+    int64_t minutes = (info->starts_at - now) / MINUTE_S;
+    if (minutes <= 0 || minutes > 90) {
+        return when;
+    }
+    const char *parts[] = {when, TF(canvas, MSG_SESSION_SOON, TN(canvas, minutes))};
+    return text_join(canvas->arena, canvas->lang, parts, 2);
+}
+
+/* ---- places ---- */
+
+static void draw_seat(const struct ui *ui, struct box box, bool is_yours)
+{
+    const struct style *style = ui->style;
+    int radius = style->radius_tag_px;
+    if (is_yours) {
+        draw_frame(ui->list, box, radius, style->accent.fill, 0, 0, EDGE_SOLID);
+        draw_icon(ui->list, box_inset(box, box.w / 5, box.h / 5), "user", style->accent.on_fill, 0);
+    } else {
+        draw_frame(ui->list, box, radius, style->surface, style->accent.deep, style->edge_px,
+                   EDGE_SOLID);
+    }
+}
+
+/* Those that can be had. The others are taken, or lent to terminals: nobody here can tell. */
+static int put_seats(const struct ui *ui, struct box box, int32_t left, int32_t party)
+{
+    const struct style *style = ui->style;
+    int gap = style_px(style, 12);
+    int rows = ((int)left + SEATS_A_ROW - 1) / SEATS_A_ROW;
+    int size = (box.w - (SEATS_A_ROW - 1) * gap) / SEATS_A_ROW;
+    if (size > style_px(style, 76)) {
+        size = style_px(style, 76);
+    }
+    int step = (box.w - size) / (SEATS_A_ROW - 1);
+    for (int i = 0; ui->list && i < left; i++) {
+        struct box seat = {box.x + i % SEATS_A_ROW * step, box.y + i / SEATS_A_ROW * (size + gap),
+                           size, size};
+        draw_seat(ui, seat, i < party);
+    }
+    return rows * size + (rows - 1) * gap;
+}
+
+struct legend_item {
+    enum msg label;
+    colour fill, border;
+};
+
+static int put_legend(const struct canvas *canvas, const struct ui *ui, struct box box)
+{
+    const struct style *style = ui->style;
+    const struct legend_item items[] = {
+        {MSG_SESSION_YOURS, style->accent.fill, 0},
+        {MSG_SESSION_OPEN, style->surface, style->accent.deep},
+    };
+    int height = style->type[TYPE_TAG].line_px;
+    int mark = style_px(style, 22), x = box.x;
+    for (size_t i = 0; i < sizeof items / sizeof items[0]; i++) {
+        struct text_block text = {.utf8 = T(canvas, items[i].label),
+                                  .type = TYPE_TAG,
+                                  .role = ROLE_TEXT,
+                                  .back = style->surface};
+        struct box at = {x, box.y + (height - mark) / 2, mark, mark};
+        if (ui->list) {
+            draw_frame(ui->list, at, style_px(style, 5), items[i].fill, items[i].border,
+                       items[i].border ? style->hair_px * 2 : 0, EDGE_SOLID);
+        }
+        x += mark + style_px(style, 12);
+        int width = widget_text_width(ui, &text) + 1;
+        widget_text(ui, (struct box){x, box.y, width, 0}, &text);
+        x += width + style_px(style, 32);
+    }
+    return height;
+}
+
+/* Nothing of how many there are in all: who subtracts would take those for booked that are lent to
+ * terminals. */
+static int put_places(const struct ui *ui, struct box box, const struct canvas *canvas)
+{
+    const struct session_info *info = &canvas->app->model.session;
+    const struct style *style = ui->style;
+    int pad = style_px(style, 28);
+    size_t card = widget_card_begin(ui, box, CARD_FLAT);
+    struct box in = {box.x + pad, box.y + pad, box.w - 2 * pad, 0};
+    enum msg words = info->facts.is_drawn_on_hub ? MSG_SESSION_SEATS : MSG_SESSION_SEATS_HERE;
+    struct text_block title = {.utf8 = TF(canvas, words, TN(canvas, info->left)),
+                               .type = TYPE_LEAD,
+                               .face = FACE_BOLD,
+                               .role = ROLE_TEXT,
+                               .back = style->surface};
+    in.y += widget_text(ui, in, &title);
+    /* In large type the numbers say it; a low window has no room for figures. */
+    bool is_low = style->orientation == LANDSCAPE && style->type_scale == SCALE_LARGE;
+    if (info->left > 0 && info->left <= SEATS_DRAWN_MAX && !is_low) {
+        in.y += style_px(style, 20);
+        in.y += put_seats(ui, in, info->left, canvas->app->visit.draft.seats);
+        in.y += style_px(style, 20);
+        in.y += put_legend(canvas, ui, in);
+    }
+    in.y += pad;
+    widget_card_end(ui, card, in.y);
+    return in.y - box.y;
+}
+
+static void column_places(const struct canvas *canvas, struct column *column)
+{
+    const struct session_info *info = &canvas->app->model.session;
+    column_space(column);
+    column_put(column, put_places, canvas);
+    if (!info->facts.is_drawn_on_hub) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "wifioff",
+                                               T(canvas, MSG_SESSION_SEATS_HERE_HINT), NULL});
+    }
+}
+
+static void column_party(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    int32_t limit = app->model.session.party_most, seats = app->visit.draft.seats;
+    const char *hints[] = {T(canvas, MSG_SESSION_PARTY_HINT),
+                           TF(canvas, MSG_SESSION_PARTY_MAX, TN(canvas, limit))};
+    struct stepper stepper = {
+        .less = {.id = "party.less",
+                 .action = {.kind = ACT_FEWER},
+                 .state = seats > 1 ? TAP_NORMAL : TAP_DISABLED},
+        .more = {.id = "party.more",
+                 .action = {.kind = ACT_ADD},
+                 .state = seats < limit ? TAP_NORMAL : TAP_DISABLED},
+        .less_name = T(canvas, MSG_SESSION_PARTY_FEWER),
+        .more_name = T(canvas, MSG_SESSION_PARTY_MORE),
+        .label = T(canvas, column_is_narrow(column) ? MSG_SESSION_PARTY_SHORT : MSG_SESSION_PARTY),
+        .line =
+            column_is_narrow(column) ? hints[1] : text_join(canvas->arena, canvas->lang, hints, 2),
+        .number = TN(canvas, seats),
+        .id = "field.party",
+    };
+    column_space(column);
+    column_put(column, input_stepper, &stepper);
+}
+
+/* The question stands on the first page in large type, too; the picture of the places may follow.
+ */
+static void column_seats(const struct canvas *canvas, struct column *column)
+{
+    const struct session_info *info = &canvas->app->model.session;
+    bool is_noted = info->mark == SESSION_NOTED;
+    column->is_changing = true;
+    /* First, so that they stay where they are when the network goes while somebody counts. */
+    if (!session_is_whole(info)) {
+        column_party(canvas, column);
+    }
+    if (!has_no_place(info)) {
+        course_put_row(canvas, column, info);
+    }
+    if (is_noted) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_SESSION_NOTED),
+                                               T(canvas, MSG_SESSION_NOTED_HINT)});
+    } else if (info->mark == SESSION_WAITING) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "users", session_words(canvas, info),
+                                               TF(canvas, MSG_SESSION_RANK,
+                                                  TN(canvas, info->facts.waiting_parties + 1))});
+    } else if (!session_is_whole(info)) {
+        column_places(canvas, column);
+    }
+    if (info->series->is_room) {
+        hours_put(canvas, column);
+    }
+    concerns_put_row(canvas, column, info->series->answers);
+}
+
+static void column_hints(const struct canvas *canvas, struct column *column)
+{
+    if (canvas->app->model.session.series->bookable.turn_s > 0) {
+        column_banner_if_room(
+            column, &(struct banner){TONE_BLUE, "clock", T(canvas, MSG_SESSION_TURN), NULL});
+    }
+    column_banner_if_room(column,
+                          &(struct banner){TONE_BLUE, "info", T(canvas, MSG_REVIEW_STEP_CANCEL),
+                                           T(canvas, MSG_SESSION_CANCEL_HINT)});
+}
+
+/* ---- what else can be had ---- */
+
+static struct row other_row(const struct canvas *canvas, const struct session_info *info,
+                            enum msg title)
+{
+    return (struct row){.tap = {.id = arena_printf(canvas->arena, "session.%s", info->id),
+                                .action = {ACT_GO, SCREEN_SESSION, info->id}},
+                        .icon = "calendar",
+                        .title = TF(canvas, title,
+                                    text_moment(canvas->arena, canvas->lang, info->starts_at,
+                                                canvas->app->setup.now)),
+                        .line = session_words(canvas, info),
+                        .end = ROW_CHEVRON};
+}
+
+/* The next with a place, else the next that will be open; the same a week later; another station's.
+ */
+static void column_others(const struct canvas *canvas, struct column *column)
+{
+    enum { WEEK = 7 };
+    const struct app *app = canvas->app;
+    const struct session_info *own = &app->model.session;
+    const struct lookup_advice *advice = &app->visit.lookup.advice;
+    struct row rows[3];
+    size_t n = 0;
+    for (size_t i = 0; i < app->model.agenda.n && n < 2; i++) {
+        const struct session_info *info = &app->model.agenda.items[i];
+        if (info->starts_at <= own->starts_at || has_no_place(info)) {
+            continue;
+        }
+        if (n == 0 || info->day == own->day + WEEK) {
+            enum msg title =
+                info->day == own->day + WEEK ? MSG_SESSION_NEXT_WEEK : MSG_SESSION_NEXT;
+            rows[n++] = other_row(canvas, info, title);
+        }
+    }
+    if (advice->elsewhere_at != 0 && str_equal(advice->session, own->id)) {
+        rows[n++] = (struct row){
+            .icon = "map",
+            .title =
+                TF(canvas, MSG_SESSION_ELSEWHERE,
+                   canvas_text(canvas, (struct text){advice->station.zh, advice->station.en}),
+                   text_moment(canvas->arena, canvas->lang, advice->elsewhere_at, app->setup.now)),
+            .line = canvas_text(canvas, (struct text){advice->address.zh, advice->address.en}),
+            .line2 = advice->phone};
+    }
+    if (n > 0) {
+        column_rows(column, rows, n);
+    }
+}
+
+/* ---- the page ---- */
+
+static void column_moved(const struct canvas *canvas, struct column *column)
+{
+    const struct session_info *info = &canvas->app->model.session;
+    if (info->was_at != 0 && info->mark != SESSION_WITHDRAWN) {
+        struct text why = catalogue_session_why(canvas->app->setup.catalogue, info->id);
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "alert",
+                                       TF(canvas, MSG_TICKET_MOVED,
+                                          text_moment(canvas->arena, canvas->lang, info->was_at,
+                                                      canvas->app->setup.now)),
+                                       canvas_text(canvas, why)});
+    }
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct session_info *info = &canvas->app->model.session;
+    struct fact facts[FACTS_MAX];
+    struct facts known = info->series->facts;
+    if (info->was_at != 0) {
+        known.when = (struct text){"", ""}; /* its series' usual time, which is not this one's */
+    }
+    size_t n = facts_of(canvas, &known, facts);
+    const struct notice *notice =
+        catalogue_find_session_notice(canvas->app->setup.catalogue, info->id);
+    struct banner banner;
+    bool is_lost = booked_loss(canvas, &banner);
+    if (is_lost) {
+        column_banner(column, &banner);
+    }
+    column_moved(canvas, column);
+    /* What a room is like stood on the page before; who gets no place wants to know what else. */
+    bool are_facts_first =
+        !info->series->is_room && !has_no_place(info) && info->mark != SESSION_FREE_ENTRY;
+    if (are_facts_first) {
+        column_facts(column, FACTS_BESIDE, facts, n);
+    }
+    if (session_is_bookable(info)) {
+        column_seats(canvas, column);
+    } else if (!is_lost || info->mark != SESSION_FULL) {
+        enum tone tone = info->mark == SESSION_FREE_ENTRY ? TONE_GOOD : TONE_YELLOW;
+        banner = notice ? notice_banner(canvas, notice)
+                        : (struct banner){tone, "info", session_words(canvas, info), NULL};
+        column_banner(column, &banner);
+    }
+    if (has_no_place(info)) {
+        column_others(canvas, column);
+    }
+    if (info->series->is_room) {
+        column_facts_if_room(column, FACTS_BESIDE, facts, n);
+    } else if (!are_facts_first) {
+        column_facts(column, FACTS_BESIDE, facts, n);
+    }
+    queues_put_during(canvas, column, info->series->id);
+    series_put_ways(canvas, column, info->series->id,
+                    info->mark == SESSION_WITHDRAWN ? NULL : info->id);
+    lately_put(canvas, column, 1);
+    if (session_is_bookable(info)) {
+        column_hints(canvas, column);
+    }
+}
+
+static const char *book_label(const struct canvas *canvas, const struct session_info *info)
+{
+    bool can_wait = info->mark == SESSION_WAITING, can_note = info->mark == SESSION_NOTED;
+    if (session_is_whole(info)) {
+        return T(canvas, can_wait   ? MSG_SESSION_WAIT
+                         : can_note ? MSG_SESSION_NOTE
+                                    : MSG_SESSION_BOOK);
+    }
+    enum msg label = can_wait   ? MSG_SESSION_WAIT_SEATS
+                     : can_note ? MSG_SESSION_NOTE_SEATS
+                                : MSG_SESSION_BOOK_SEATS;
+    return TF(canvas, label, TN(canvas, canvas->app->visit.draft.seats));
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    const struct session_info *info = &app->model.session;
+    struct box rest = chrome_begin(canvas);
+    if (!app->model.has_session) {
+        draw_name(canvas->ui.list, T(canvas, MSG_REASON_UNKNOWN_SESSION));
+        chrome_bottom(canvas, &rest, NULL, 0);
+        widget_banner(
+            &canvas->ui, box_inset(rest, app->style.margin_px, app->style.margin_px),
+            &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_REASON_UNKNOWN_SESSION), NULL});
+        return;
+    }
+    struct button book = {
+        .tap = {.id = "session.book", .action = {.kind = ACT_NEXT}},
+        .label = book_label(canvas, info),
+        /* Who is afraid to do wrong knows that this sends nothing. */
+        .line = T(canvas, MSG_SESSION_LATER),
+        .icon = "check",
+        .kind = BUTTON_FILLED,
+    };
+    if (hours_missing(canvas)) {
+        book = (struct button){
+            .tap = {.id = "session.book", .action = {.kind = ACT_NEXT}, .state = TAP_DISABLED},
+            .label = hours_missing(canvas),
+            .kind = BUTTON_FILLED};
+    }
+    chrome_bottom(canvas, &rest, &book, session_is_bookable(info) ? 1 : 0);
+    chrome_hero(canvas, &rest,
+                &(struct page_hero){.eyebrow = eyebrow(canvas, info),
+                                    .title = canvas_text(canvas, info->series->shown)});
+    chrome_column(canvas, rest, "list.session", canvas_text(canvas, info->series->shown), body);
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    switch ((enum action_kind)action->kind) {
+    case ACT_FEWER:
+        if (app->visit.draft.seats > 1) {
+            app->visit.draft.seats--;
+        }
+        return true;
+    case ACT_ADD:
+        if (app->model.has_session && app->visit.draft.seats < app->model.session.party_most) {
+            app->visit.draft.seats++;
+        }
+        return true;
+    case ACT_NEXT: /* they have read what is so by now */
+        app->visit.draft.was_open = app->model.session.mark == SESSION_OPEN;
+        app->visit.draft.has_shrunk = false;
+        flow_next(app, FLOW_FORM);
+        return true;
+    default:
+        return hours_act(app, action) || queue_act(app, action, effects);
+    }
+}
+
+const struct screen screen_session = {
+    .name = "session", .load = load, .view = view, .act = act, .follow = follow};

@@ -1,0 +1,72 @@
+/* What the pages of sessions add to each other's, and to those of services, tickets and results. */
+#ifndef KIOSK_SCREENS_BOOKING_SESSIONS_H
+#define KIOSK_SCREENS_BOOKING_SESSIONS_H
+
+#include "features/teams/recap.h"
+#include "kiosk/layout/chrome.h"
+
+/* ---- hours.c: a room, on its session's page. Needs the day's slots in model.agenda. ---- */
+/* Keeps the draft within what is free. */
+void hours_load(struct app *app);
+void hours_put(const struct canvas *canvas, struct column *column);
+/* What is still to be answered; NULL: nothing. */
+const char *hours_missing(const struct canvas *canvas);
+bool hours_act(struct app *app, const struct action *action);
+
+/* ---- course.c: ways to several dates at once, of the series in model.agenda ---- */
+enum { COURSE_LOADED = 2 * BOOKING_DATES_MAX }; /* so many of its next sessions are needed there */
+/* From its own page; from that of the session `first`. */
+void course_put_chips(const struct canvas *canvas, struct column *column);
+void course_put_row(const struct canvas *canvas, struct column *column,
+                    const struct session_info *first);
+
+/* ---- limit.c: what one phone number may book ---- */
+/* Asks the hub as soon as the number is whole, and shows what speaks against it. */
+void limit_follow(struct app *app, struct effects *effects);
+/* After every update: says a number that is called, if it was taken here with speech on. */
+void queue_follow(struct app *app, struct effects *effects);
+/* What can be done about such a refusal; nothing for any other. */
+void limit_put_ways(const struct canvas *canvas, struct column *column, enum reason reason,
+                    int32_t limit);
+bool limit_act(struct app *app, const struct action *action);
+
+/* ---- need.c: a service with several ways ---- */
+void need_load(struct app *app, const struct service *need);
+void need_put(const struct canvas *canvas, struct column *column, const struct service *need);
+
+/* ---- a booking's ticket ---- */
+/* When and how many: “明天 9:00，2 位” (rebook.c). */
+const char *rebook_words(const struct canvas *canvas);
+/* The ways to change it, as far as there are any now. */
+void rebook_put_ways(const struct canvas *canvas, struct column *column);
+/* A slip that was just shown opens on its next date, and checks in if that is now (arrive.c). */
+void arrive_follow(struct app *app, struct effects *effects);
+/* That they have come, or have come too late; false: the last move was no check-in. */
+bool arrive_put(const struct canvas *canvas, struct column *column);
+/* The ways to the slip's other dates (dates.c), and to who may collect its children (named.c). */
+/* What a cancellation a moment ago means for the slip's other dates, or NULL. */
+const char *dates_rest_words(const struct canvas *canvas);
+void dates_put_row(const struct canvas *canvas, struct column *column);
+void named_put_row(const struct canvas *canvas, struct column *column);
+
+/* ---- told.c ---- */
+/* What came of the last events, where anything is noted; a screen that puts it has loaded it. */
+enum { LATELY_SHOWN = 3 };
+void lately_load(struct app *app, enum recap_of of, const char *id);
+void lately_put(const struct canvas *canvas, struct column *column, size_t most);
+/* The way to the occasion's page; nothing where it is NULL or has none. */
+void occasion_put_row(const struct canvas *canvas, struct column *column,
+                      const struct occasion *occasion);
+/* The same of an activity, and the way to its broadcast; session NULL: to all of its dates. */
+void series_put_ways(const struct canvas *canvas, struct column *column, const char *series,
+                     const char *session);
+
+/* ---- queue.c ---- */
+void queues_load(struct app *app);
+/* Those that give numbers at this activity, with their buttons. */
+void queues_put_during(const struct canvas *canvas, struct column *column, const char *series);
+/* Takes ACT_QUEUE. */
+bool queue_act(struct app *app, const struct action *action, struct effects *effects);
+void queue_slip_fill(const struct app *app, struct arena *arena, struct slip_data *out);
+
+#endif

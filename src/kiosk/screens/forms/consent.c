@@ -1,0 +1,133 @@
+/* What a visitor agrees to, on a card. */
+#include "kiosk/screens/forms/flow.h"
+
+enum { CONSENT_LINES = 4, CONSENT_PAD = 24, CONSENT_GAP = 12 };
+
+/* Whether a slip that says who it is from will come out at the counter. */
+static bool is_named_at_counter(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    struct session_plan plan;
+    struct session_ref ref;
+    const struct station *station = catalogue_find_station(catalogue, app->setup.station);
+    if (!station || station->desk_printer_uri[0] == '\0') {
+        return false;
+    }
+    if (draft->kind == DRAFT_REQUEST) {
+        const struct request_kind *kind = catalogue_find_request(catalogue, draft->ref);
+        return kind && !kind->is_confidential;
+    }
+    const struct series *series = session_id_parse(draft->ref, &ref)
+                                      ? catalogue_find_bookable(catalogue, ref.bookable)
+                                      : NULL;
+    return series && !series->is_confidential &&
+           catalogue_find_session(catalogue, draft->ref, &plan) &&
+           day_of_instant(plan.starts_at) == day_of_instant(app->setup.now);
+}
+
+/* Who sees it, how long, what is never printed; n of them. */
+static size_t consent_lines(const struct canvas *canvas, int32_t erase_days,
+                            struct text_block out[CONSENT_LINES])
+{
+    const struct style *style = &canvas->app->style;
+    const char *lines[] = {
+        T(canvas, MSG_CONTACT_PRIVACY_WHO),
+        TF(canvas, MSG_CONTACT_PRIVACY_LONG, TN(canvas, erase_days)),
+        T(canvas,
+          is_named_at_counter(canvas->app) ? MSG_CONTACT_PRIVACY_ORDER : MSG_CONTACT_PRIVACY_SLIP),
+    };
+    size_t n = 0;
+    bool is_wide = style->orientation == LANDSCAPE, is_large = style->type_scale == SCALE_LARGE;
+    bool is_tight = (is_wide || (canvas->has_keys && chrome_is_low(canvas))) && is_large;
+    if (!is_tight) {
+        out[n++] = (struct text_block){.utf8 = T(canvas, MSG_CONTACT_PRIVACY),
+                                       .type = TYPE_LEAD,
+                                       .face = FACE_BOLD,
+                                       .role = ROLE_TEXT,
+                                       .back = style->surface};
+    }
+    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+        out[n++] = (struct text_block){
+            .utf8 = lines[i],
+            .type = (is_wide || is_large) && canvas->has_keys ? TYPE_SMALL : TYPE_BODY,
+            .role = ROLE_TEXT,
+            .ink = style->ink2,
+            .back = style->surface};
+    }
+    return n;
+}
+
+/* A card of these lines and, below, the tick. */
+struct consent {
+    const struct text_block *lines;
+    size_t n;
+    bool has_tick;
+};
+
+static int consent_card(const struct ui *ui, struct box box, const struct canvas *canvas,
+                        const struct consent *consent)
+{
+    int pad = style_px(ui->style, CONSENT_PAD);
+    box.h = 0;
+    size_t card = widget_card_begin(ui, box, CARD_FLAT);
+    struct box in = {box.x + pad, box.y + pad, box.w - 2 * pad, 0}, said = in;
+    /* Large words need the whole width. */
+    bool has_shield = consent->n > 0 && consent->lines[0].face == FACE_BOLD &&
+                      ui->style->type_scale == SCALE_NORMAL;
+    struct box shield = box_cut_left(&said, has_shield ? style_px(ui->style, 72) : 0);
+    shield.w = shield.h = has_shield ? style_px(ui->style, 52) : 0;
+    draw_icon(ui->list, shield, "shield", ui->style->accent.deep, ui->style->accent.mid);
+    for (size_t i = 0; i < consent->n; i++) {
+        said.y += widget_text(ui, said, &consent->lines[i]);
+    }
+    in.y = said.y;
+    if (consent->has_tick && consent->n > 0) {
+        in.y += style_px(ui->style, CONSENT_GAP);
+    }
+    bool has_agreed = canvas->app->visit.draft.contact.has_agreed;
+    struct choice tick = {.tap = {.id = "field.agree",
+                                  .action = {.kind = ACT_AGREE},
+                                  .state = has_agreed ? TAP_CHOSEN : TAP_NORMAL},
+                          .kind = CHOICE_CHECK,
+                          .label = T(canvas, MSG_CONTACT_AGREE)};
+    if (consent->has_tick) {
+        in.y += input_tick(ui, in, &tick);
+    }
+    in.y += pad;
+    widget_card_end(ui, card, in.y);
+    return in.y - box.y;
+}
+
+int consent_put_part(const struct ui *ui, struct box box, const struct canvas *canvas,
+                     int32_t erase_days, enum consent_part part)
+{
+    struct text_block lines[CONSENT_LINES];
+    size_t n = part == CONSENT_WORDS ? consent_lines(canvas, erase_days, lines) : 0;
+    return consent_card(ui, box, canvas, &(struct consent){lines, n, part == CONSENT_TICK});
+}
+
+void consent_put(const struct canvas *canvas, struct column *column, int32_t erase_days,
+                 enum consent_tick tick)
+{
+    struct text_block lines[CONSENT_LINES];
+    size_t n = consent_lines(canvas, erase_days, lines);
+    bool has_tick = tick == CONSENT_TICKED;
+    for (size_t i = 0; i < n || has_tick;) {
+        /* All that is left on one card, or as many lines as a page holds. */
+        struct consent part = {lines + i, n - i, has_tick};
+        int height = column_height(column, consent_card, canvas, &part);
+        while (height > column->box.h && (part.has_tick ? part.n > 0 : part.n > 1)) {
+            if (part.has_tick) {
+                part.has_tick = false;
+            } else {
+                part.n--;
+            }
+            height = column_height(column, consent_card, canvas, &part);
+        }
+        consent_card(&column->ui, column_take(column, height), canvas, &part);
+        column_space(column);
+        i += part.n;
+        has_tick = has_tick && !part.has_tick;
+    }
+}

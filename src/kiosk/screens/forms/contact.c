@@ -1,0 +1,485 @@
+#include "kiosk/layout/answers.h"
+#include "kiosk/layout/chrome.h"
+#include "kiosk/layout/writing.h"
+#include "kiosk/screens/forms/flow.h"
+
+#include <string.h>
+
+#include "base/str.h"
+
+/* How to reach the visitor: a surname and a form of address, a phone number or none. The consent
+ * stands before anything is kept. */
+
+enum { AGREES_AND_GOES_ON = 1 }; /* ACT_AGREE's arg */
+
+static struct input phone_input(const struct canvas *canvas)
+{
+    const struct draft_contact *contact = &canvas->app->visit.draft.contact;
+    bool is_none = contact->choice == PHONE_CHOICE_NONE, is_wrong = phone_is_wrong(contact->phone);
+    bool is_large = canvas->app->style.type_scale == SCALE_LARGE;
+    return (struct input){
+        .tap = {.id = "field.phone",
+                .action = {ACT_FOCUS, 0, "phone"},
+                /* No room for a sentence below; the button says what to do. */
+                .state = is_wrong && is_large ? TAP_ERROR : TAP_NORMAL},
+        .name =
+            T(canvas, contact->way == NOTIFY_FAMILY ? MSG_NOTIFY_FAMILY_PHONE : MSG_CONTACT_PHONE),
+        .text = text_phone(canvas->arena, contact->phone),
+        .hint = T(canvas, is_none ? MSG_CONTACT_NONE_CHOSEN : MSG_CONTACT_PHONE_EMPTY),
+        .is_bold = true,
+        .focus = is_none ? FIELD_REST : FIELD_CURSOR,
+        .error = is_wrong && !is_large ? T(canvas, MSG_CONTACT_PHONE_BAD) : NULL,
+    };
+}
+
+static int put_field(const struct ui *ui, struct box box, const struct input *input)
+{
+    int y = input_label(ui, box, input->name, NULL);
+    return y + input_field(ui, (struct box){box.x, box.y + y, box.w, 0}, input);
+}
+
+static int put_fields(const struct ui *ui, struct box box, const struct canvas *canvas)
+{
+    const struct contact_policy *policy = draft_policy(canvas->app);
+    struct input phone = phone_input(canvas);
+    bool is_naming = canvas->app->visit.draft.kind == DRAFT_NAMING;
+    bool is_child = str_equal(canvas->app->visit.draft.ref, NAMED_CHILD);
+    if (is_naming) {
+        phone.name = T(canvas, MSG_NAMED_PHONE);
+        phone.hint = T(canvas, MSG_NAMED_PHONE_HINT);
+    }
+    struct input name = {
+        .tap = {.id = "field.name", .action = {ACT_GO, SCREEN_NAME, ""}},
+        .name = T(canvas, !is_naming ? MSG_CONTACT_NAME
+                          : is_child ? MSG_NAMED_NAME_CHILD
+                                     : MSG_NAMED_NAME),
+        .text = name_words(canvas),
+        .hint = T(canvas, is_naming ? MSG_NAMED_NAME_HINT : MSG_CONTACT_NAME_EMPTY),
+        .icon = "user",
+    };
+    if (policy->name == NAME_NONE || policy->phone == PHONE_NONE) {
+        return put_field(ui, box, policy->name == NAME_NONE ? &phone : &name);
+    }
+    /* A foreign number needs more than half of the width. */
+    bool is_long = phone_most(canvas->app->visit.draft.contact.phone) > PHONE_DIGITS + 1;
+    name.icon = is_long ? NULL : name.icon;
+    struct box left = box_column(box, 0, is_long ? 3 : 2, ui->style->gap_px);
+    box_cut_left(&box, left.w + ui->style->gap_px);
+    int name_px = put_field(ui, left, &name), phone_px = put_field(ui, box, &phone);
+    return name_px > phone_px ? name_px : phone_px;
+}
+
+/* Answers that are sealed need the consent, too, even of who leaves no name. */
+static bool is_complete(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    const struct request_kind *kind = draft->kind == DRAFT_REQUEST
+                                          ? catalogue_find_request(app->setup.catalogue, draft->ref)
+                                          : NULL;
+    return draft_contact_is_complete(&draft->contact, draft_policy(app)) &&
+           (draft->contact.has_agreed || !kind || !draft_has_sealed(draft, kind));
+}
+
+static void go_on(struct app *app)
+{
+    if (is_complete(app)) {
+        flow_next(app, FLOW_CONTACT);
+    }
+}
+
+/* What the one filled button says: what is missing, or where it leads. */
+static const char *next_label(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    const struct contact_policy *policy = draft_policy(app);
+    const struct draft_contact *contact = &app->visit.draft.contact;
+    if (is_complete(app)) {
+        return TF(canvas, MSG_NAV_NEXT_STEP, T(canvas, MSG_FORM_STEP_CHECK));
+    }
+    if (!draft_name_is_complete(contact, policy)) {
+        return T(canvas, MSG_CONTACT_NAME_FIRST);
+    }
+    if (policy->phone != PHONE_NONE && contact->choice != PHONE_CHOICE_NONE &&
+        !draft_phone_is_whole(contact->phone)) {
+        if (contact->phone[0] == '\0') {
+            return T(canvas, MSG_CONTACT_PHONE_FIRST);
+        }
+        int64_t lacks = (int64_t)phone_lacks(contact->phone);
+        return lacks > 0 ? TF(canvas, MSG_CONTACT_PHONE_LEFT_BUTTON, TN(canvas, lacks))
+                         : T(canvas, phone_is_wrong(contact->phone) ? MSG_CONTACT_PHONE_CHECK
+                                                                    : MSG_CONTACT_PHONE_MORE);
+    }
+    return T(canvas,
+             draft_cannot_be_texted(contact) ? MSG_NOTIFY_TEXT_MOBILE : MSG_CONTACT_AGREE_FIRST);
+}
+
+static bool has_ways(const struct app *app)
+{
+    return draft_policy(app)->phone == PHONE_OPTIONAL || notify_is_offered(app);
+}
+
+/* The ways that are not a phone of one's own; is_narrow: their words are brief. */
+static int find_ways(const struct canvas *canvas, bool is_narrow, struct button buttons[2])
+{
+    const struct app *app = canvas->app;
+    const struct draft_contact *contact = &app->visit.draft.contact;
+    bool is_own = contact->way == NOTIFY_OWN;
+    int n = 0;
+    if (notify_is_offered(app)) {
+        buttons[n++] = (struct button){.tap = {.id = "contact.notify",
+                                               .action = {ACT_GO, SCREEN_NOTIFY, ""},
+                                               .state = is_own ? TAP_NORMAL : TAP_CHOSEN},
+                                       .label = is_own ? T(canvas, MSG_NOTIFY_OTHER)
+                                                       : notify_words(canvas, contact->way)};
+    }
+    if (draft_policy(app)->phone == PHONE_OPTIONAL) {
+        buttons[n] = (struct button){
+            .tap = {.id = "contact.none",
+                    .action = {.kind = ACT_PHONE_NONE},
+                    .state =
+                        is_own && contact->choice == PHONE_CHOICE_NONE ? TAP_CHOSEN : TAP_NORMAL},
+            .label = T(canvas, n > 0 || is_narrow ? MSG_CONTACT_NONE_CHOSEN : MSG_CONTACT_NONE)};
+        n++;
+    }
+    return n;
+}
+
+static int put_ways(const struct ui *ui, struct box box, const struct canvas *canvas)
+{
+    struct button buttons[2];
+    int n = find_ways(canvas, false, buttons);
+    box.h = ui->style->inline_button_px;
+    for (int i = 0; i < n; i++) {
+        widget_button(ui, box_column(box, i, n, ui->style->gap_px), &buttons[i]);
+    }
+    return box.h;
+}
+
+bool contact_find_memo(const struct app *app, struct draft_contact *out)
+{
+    const struct draft_contact *contact = &app->visit.draft.contact;
+    struct contact_policy terms = *draft_policy(app);
+    bool is_naming = app->visit.draft.kind == DRAFT_NAMING; /* the name is somebody else's */
+    terms.name = is_naming ? NAME_NONE : terms.name;
+    return contact->name[0] == '\0' && contact->phone[0] == '\0' && contact->way == NOTIFY_OWN &&
+           memo_contact(&app->visit.memo, &terms, out) && notify_allows(app, out->way);
+}
+
+const char *contact_memo_words(const struct canvas *canvas, const struct draft_contact *contact)
+{
+    const char *parts[3];
+    size_t n = 0;
+    if (contact->name[0] != '\0') {
+        parts[n++] = name_words_of(canvas, contact);
+    }
+    if (contact->way != NOTIFY_OWN) {
+        parts[n++] = notify_words(canvas, contact->way);
+    }
+    if (contact->phone[0] != '\0') {
+        parts[n++] = phone_masked(canvas->arena, contact->phone);
+    }
+    return text_join(canvas->arena, canvas->lang, parts, n);
+}
+
+void contact_take_memo(struct app *app)
+{
+    struct draft *draft = &app->visit.draft;
+    struct draft_contact contact;
+    if (!contact_find_memo(app, &contact)) {
+        return;
+    }
+    contact.has_agreed = contact.has_agreed || draft->contact.has_agreed;
+    draft->contact = contact;
+    if (contact.way == NOTIFY_NEIGHBOUR) {
+        notify_move(app, &app->visit.memo.door);
+    }
+    draft_renew_address(draft, app->setup.catalogue);
+}
+
+static enum msg title_of(const struct app *app)
+{
+    if (app->visit.draft.kind == DRAFT_NAMING) {
+        const char *who = app->visit.draft.ref;
+        return str_equal(who, NAMED_ADULT)   ? MSG_NAMED_ADD_ADULT
+               : str_equal(who, NAMED_CHILD) ? MSG_NAMED_ADD_CHILD
+                                             : MSG_NAMED_CLEAR;
+    }
+    return app->visit.draft.kind == DRAFT_BOOKING ? MSG_CONTACT_TITLE_BOOKING : MSG_CONTACT_TITLE;
+}
+
+/* Noted down by a member for who rang or came. */
+static bool is_noted(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    const struct request_kind *kind = draft->kind == DRAFT_REQUEST
+                                          ? catalogue_find_request(app->setup.catalogue, draft->ref)
+                                          : NULL;
+    return kind != NULL && kind->visitors == 0;
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct style *style = &canvas->app->style;
+    /* Where there is little room the step's name has to do. */
+    bool has_room = style->orientation == PORTRAIT && style->type_scale == SCALE_NORMAL;
+    if (has_room) {
+        column_title(column, T(canvas, title_of(canvas->app)), NULL);
+        column_space(column);
+    }
+    column_put(column, put_fields, canvas);
+    column_space(column);
+    const struct contact_policy *policy = draft_policy(canvas->app);
+    bool is_asked = policy->phone != PHONE_NONE || policy->name != NAME_NONE;
+    if (is_noted(canvas->app)) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STAFF_ASK_ALOUD), NULL});
+        is_asked = false;
+    }
+    consent_put(canvas, column, policy->erase_days, is_asked ? CONSENT_TICKED : CONSENT_READ);
+    /* In a wide window that stands under the pad. */
+    if (has_ways(canvas->app) && style->orientation == PORTRAIT) {
+        column_put(column, put_ways, canvas);
+        column_space(column);
+    }
+}
+
+/* How high all of it is, with the gap below. */
+static int body_height(const struct canvas *canvas, struct box box)
+{
+    struct column column = {.canvas = canvas,
+                            .ui = canvas->ui,
+                            .box = box,
+                            .y = box.y,
+                            .left_px = box.x,
+                            .columns = 1,
+                            .is_measuring = true};
+    column.ui.list = NULL;
+    column.box.h = canvas->app->setup.height_px;
+    body(canvas, &column);
+    return column.y - box.y;
+}
+
+/* The digits, and in a wide window, where they stand beside the questions, the other ways
+ * below them; takes their part of *rest. */
+static void put_digits(const struct canvas *canvas, struct box *rest)
+{
+    const struct style *style = &canvas->app->style;
+    struct box box = box_inset(*rest, style->margin_px, style->gap_px);
+    int whole = box.h;
+    bool has_none = style->orientation == LANDSCAPE && has_ways(canvas->app);
+    int none_px = has_none ? style->inline_button_px + style->gap_px : 0;
+    int between = style->orientation == PORTRAIT ? style->gap_px : 0;
+    struct box pad = chrome_pad(canvas, &box, body_height(canvas, box) + between, none_px);
+    struct keys keys = phone_keys(canvas, canvas->app->visit.draft.contact.phone);
+    struct box foot = box_cut_bottom(&pad, none_px);
+    if (has_none) {
+        put_ways(&canvas->ui, box_cut_bottom(&foot, style->inline_button_px), canvas);
+    }
+    input_digit_pad(&canvas->ui, pad, &keys);
+    rest->h -= whole - box.h + between;
+    rest->w = box.w + 2 * style->margin_px;
+}
+
+/* On small wide glass the keys need all of the height. */
+static bool has_room_for_steps(const struct canvas *canvas, struct box rest)
+{
+    const struct style *style = &canvas->app->style;
+    int below_px = has_ways(canvas->app) ? style->inline_button_px + style->gap_px : 0;
+    return style->orientation == PORTRAIT || !canvas->has_keys ||
+           rest.h - style->steps_px - 2 * style->gap_px - below_px >=
+               input_digit_pad_least(&canvas->ui);
+}
+
+/* All but the column, for which it returns the room. */
+static struct box put_frame(const struct canvas *canvas, struct box rest, const struct button *next)
+{
+    chrome_bottom(canvas, &rest, next, 1);
+    if (has_room_for_steps(canvas, rest)) {
+        box_cut_top(&rest, flow_steps(canvas, rest, FLOW_CONTACT, NULL));
+    }
+    if (draft_policy(canvas->app)->phone != PHONE_NONE) {
+        put_digits(canvas, &rest);
+    }
+    return rest;
+}
+
+/* Above low digits: the consent, and as much of title and steps as it leaves room for. */
+static void put_reading(const struct canvas *canvas, struct box rest)
+{
+    const struct style *style = &canvas->app->style;
+    int32_t days = draft_policy(canvas->app)->erase_days;
+    const char *title = T(canvas, title_of(canvas->app));
+    struct ui dry = widget_dry(&canvas->ui);
+    struct box room = chrome_reading_room(canvas), card = box_inset(room, style->margin_px, 0);
+    card.h = consent_put_part(&dry, card, canvas, days, CONSENT_WORDS) + style->gap_px;
+    if (card.h + style->steps_px <= room.h && canvas->app->visit.draft.kind != DRAFT_NAMING) {
+        flow_steps(canvas, rest, FLOW_CONTACT, NULL);
+        box_cut_bottom(&room, style->steps_px);
+    }
+    card.y = box_cut_bottom(&room, card.h).y;
+    if (page_hero(&dry, room, &(struct page_hero){.title = title}) <= room.h) {
+        chrome_title(canvas, &rest, title, NULL);
+    }
+    consent_put_part(&canvas->ui, card, canvas, days, CONSENT_WORDS);
+}
+
+/* Within reach there is no height for one thing below the other: tick and ways stand beside the
+ * digits. */
+static void put_low(const struct canvas *canvas, struct box rest)
+{
+    const struct app *app = canvas->app;
+    const struct style *style = &app->style;
+    put_reading(canvas, rest);
+    struct box box = box_inset(rest, style->margin_px, style->gap_px);
+    box_cut_top(&box, put_fields(&canvas->ui, (struct box){box.x, box.y, box.w, 0}, canvas) +
+                          style->gap_px);
+    struct keys keys = phone_keys(canvas, app->visit.draft.contact.phone);
+    input_digit_pad(&canvas->ui, box_column(box, 1, 2, style->gap_px), &keys);
+    box = box_column(box, 0, 2, style->gap_px);
+    struct button ways[2];
+    for (int i = find_ways(canvas, true, ways); i-- > 0;) {
+        widget_button(&canvas->ui, box_cut_bottom(&box, style->button_px), &ways[i]);
+        box_cut_bottom(&box, style->key_gap_px);
+    }
+    box.h = 0;
+    if (is_noted(app)) {
+        widget_banner(&canvas->ui, box,
+                      &(struct banner){TONE_BLUE, NULL, NULL, T(canvas, MSG_STAFF_ASK_ALOUD)});
+    } else {
+        consent_put_part(&canvas->ui, box, canvas, 0, CONSENT_TICK);
+    }
+}
+
+static bool has_low_keys(const struct canvas *canvas)
+{
+    return canvas->has_keys && chrome_is_low(canvas);
+}
+
+static bool lacks_consent_alone(const struct app *app)
+{
+    struct draft_contact agreed = app->visit.draft.contact;
+    agreed.has_agreed = true;
+    return !is_complete(app) && draft_contact_is_complete(&agreed, draft_policy(app));
+}
+
+/* Nobody agrees to what stands on another page. */
+static bool is_on_one_page(const struct canvas *canvas, struct box rest, const struct button *next)
+{
+    const struct style *style = &canvas->app->style;
+    if (has_low_keys(canvas)) {
+        return true;
+    }
+    struct canvas dry = *canvas;
+    dry.ui = widget_dry(&canvas->ui);
+    struct box box = box_inset(put_frame(&dry, rest, next), style->margin_px, style->gap_px);
+    return body_height(canvas, box) - style->gap_px <= box.h;
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    canvas->has_keys = draft_policy(app)->phone != PHONE_NONE;
+    struct box rest = chrome_begin(canvas);
+    bool is_ready = is_complete(app);
+    struct button next = {
+        .tap = {.id = "contact.next",
+                .action = {.kind = ACT_NEXT},
+                .state = is_ready ? TAP_NORMAL : TAP_DISABLED},
+        .label = next_label(canvas),
+        .kind = BUTTON_FILLED,
+    };
+    /* In the place of a button that could only say what is missing: nothing else moves. */
+    struct draft_contact memo;
+    if (!is_ready && contact_find_memo(app, &memo)) {
+        const char *words = contact_memo_words(canvas, &memo);
+        const char *brief = T(canvas, MSG_MEMO_AS_BEFORE);
+        if (memo.name[0] != '\0') {
+            brief = button_words(canvas, TF(canvas, MSG_MEMO_STILL, name_words_of(canvas, &memo)),
+                                 brief);
+        }
+        next.tap = (struct tap){.id = "contact.memo",
+                                .action = {.kind = ACT_MEMO},
+                                .secrecy = SECRECY_ALL,
+                                .about = T(canvas, MSG_MEMO_AS_BEFORE)};
+        next.label = button_words(canvas, TF(canvas, MSG_MEMO_STILL, words), brief);
+    } else if (lacks_consent_alone(app) && is_on_one_page(canvas, rest, &next)) {
+        next.tap =
+            (struct tap){.id = "contact.agree", .action = {ACT_AGREE, AGREES_AND_GOES_ON, NULL}};
+        next.label = T(canvas, MSG_CONTACT_AGREE_NEXT);
+    }
+    if (has_low_keys(canvas)) {
+        draw_name(canvas->ui.list, T(canvas, title_of(app)));
+        chrome_bottom(canvas, &rest, &next, 1);
+        put_low(canvas, rest);
+        return;
+    }
+    rest = put_frame(canvas, rest, &next);
+    chrome_column(canvas, rest, "list.contact", T(canvas, title_of(app)), body);
+}
+
+static void key(struct app *app, uint32_t code, struct effects *effects)
+{
+    (void)effects;
+    struct draft_contact *contact = &app->visit.draft.contact;
+    if (draft_policy(app)->phone == PHONE_NONE) {
+        return;
+    }
+    phone_type(contact->phone, code);
+    if (contact->way == NOTIFY_NEIGHBOUR) {
+        notify_choose(app, NOTIFY_OWN);
+    }
+    contact->choice = draft_phone_is_whole(contact->phone) ? PHONE_CHOICE_GIVEN : PHONE_CHOICE_OPEN;
+}
+
+/* Leaving no phone is an equal choice: one tap leads on, unless a kind asks for a full name. */
+void contact_leave_none(struct app *app)
+{
+    struct draft_contact *contact = &app->visit.draft.contact;
+    notify_choose(app, NOTIFY_OWN);
+    contact->choice = PHONE_CHOICE_NONE;
+    memset(contact->phone, 0, sizeof contact->phone);
+    if (draft_policy(app)->name != NAME_FULL) {
+        memset(contact->name, 0, sizeof contact->name);
+        draft_set_address(&app->visit.draft, app->setup.catalogue, -1);
+    }
+    go_on(app);
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    struct draft_contact *contact = &app->visit.draft.contact;
+    switch ((enum action_kind)action->kind) {
+    case ACT_KEY:
+        key(app, (uint32_t)action->arg, effects);
+        return true;
+    case ACT_FOCUS:
+        if (contact->choice == PHONE_CHOICE_NONE) {
+            notify_choose(app, NOTIFY_OWN);
+        }
+        return true;
+    case ACT_PHONE_NONE:
+        contact_leave_none(app);
+        return true;
+    case ACT_MEMO:
+        contact_take_memo(app);
+        go_on(app);
+        return true;
+    case ACT_AGREE:
+        contact->has_agreed = !contact->has_agreed;
+        if (action->arg == AGREES_AND_GOES_ON) {
+            go_on(app);
+        }
+        return true;
+    case ACT_NEXT:
+        go_on(app);
+        return true;
+    default:
+        return false;
+    }
+}
+
+const struct screen screen_contact = {.name = "contact",
+                                      .is_entering = true,
+                                      .digits_max = DRAFT_PHONE_DIGITS,
+                                      .view = view,
+                                      .act = act,
+                                      .key = key};

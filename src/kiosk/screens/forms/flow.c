@@ -1,0 +1,87 @@
+#include "kiosk/screens/forms/flow.h"
+
+#include "kiosk/layout/answers.h"
+
+/* location.arg: the form's page, and whether the review opened it. */
+enum { EDIT_BIT = 0x100, PAGE_MASK = 0xff };
+
+bool flow_is_edit(const struct location *location)
+{
+    return (location->arg & EDIT_BIT) != 0;
+}
+
+int flow_page(const struct location *location)
+{
+    return location->arg & PAGE_MASK;
+}
+
+int flow_steps(const struct canvas *canvas, struct box box, enum flow_step current,
+               const char *count)
+{
+    const struct app *app = canvas->app;
+    const char *names[3];
+    size_t n = 0, at = 0;
+    enum draft_kind kind = app->visit.draft.kind;
+    if (kind == DRAFT_NAMING) {
+        return 0; /* it is one page */
+    }
+    const enum msg first = kind == DRAFT_REQUEST ? MSG_FORM_STEP_TELL
+                           : kind == DRAFT_LOAN  ? MSG_LEND_STEP
+                                                 : MSG_FORM_STEP_SEATS;
+    names[n++] =
+        count ? arena_printf(canvas->arena, "%s %s", T(canvas, first), count) : T(canvas, first);
+    if (contact_is_asked(draft_policy(app))) {
+        if (current == FLOW_CONTACT) {
+            at = n;
+        }
+        names[n++] = T(canvas, MSG_FORM_STEP_CONTACT);
+    }
+    if (current == FLOW_REVIEW) {
+        at = n;
+    }
+    names[n++] = T(canvas, MSG_FORM_STEP_CHECK);
+    if (chrome_is_low(canvas)) { /* they are only read */
+        box.y -= app->style.steps_px;
+        page_steps(&canvas->ui, box, names, n, at);
+        return 0;
+    }
+    return page_steps(&canvas->ui, box, names, n, at);
+}
+
+static void to_review(struct app *app)
+{
+    if (!app_is_on_trail(app, SCREEN_REVIEW)) {
+        app_go(app, SCREEN_REVIEW, app->visit.draft.ref);
+        return;
+    }
+    while (app_location(app)->screen != SCREEN_REVIEW) {
+        app_back(app);
+    }
+}
+
+void flow_next(struct app *app, enum flow_step from)
+{
+    if (app->visit.draft.kind == DRAFT_LOAN || app->visit.draft.kind == DRAFT_NAMING) {
+        app_back(app); /* the page before says what there is to check */
+        return;
+    }
+    if (flow_is_edit(app_location(app)) || from == FLOW_CONTACT) {
+        to_review(app);
+        return;
+    }
+    const struct draft *draft = &app->visit.draft;
+    bool is_given =
+        draft->has_contact && draft_contact_is_complete(&draft->contact, draft_policy(app));
+    if (contact_is_asked(draft_policy(app)) && !is_given) {
+        app_go(app, SCREEN_CONTACT, app->visit.draft.ref);
+    } else {
+        to_review(app);
+    }
+}
+
+void flow_edit(struct app *app, enum flow_step step, int page)
+{
+    app_go(app, step == FLOW_FORM ? SCREEN_FORM : SCREEN_CONTACT, app->visit.draft.ref);
+    app_location_mutable(app)->arg = EDIT_BIT | (page & PAGE_MASK);
+    app_load(app);
+}

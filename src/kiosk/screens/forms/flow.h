@@ -1,0 +1,51 @@
+/* The steps from an empty form to “send”: answers, contact, review. Each knows only which comes
+ * next; what does not apply is left out. */
+#ifndef KIOSK_SCREENS_FORMS_FLOW_H
+#define KIOSK_SCREENS_FORMS_FLOW_H
+
+#include "kiosk/layout/chrome.h"
+
+enum flow_step { FLOW_FORM, FLOW_CONTACT, FLOW_REVIEW };
+
+/* The step header, the one line of progress; returns its height. count: how far the questions are,
+ * or NULL. */
+int flow_steps(const struct canvas *canvas, struct box box, enum flow_step current,
+               const char *count);
+/* Leaves a step that is complete: to the next that applies, or back to the review it was opened
+ * from. */
+void flow_next(struct app *app, enum flow_step from);
+/* Opens a step from the review: its “next” leads back there. */
+void flow_edit(struct app *app, enum flow_step step, int page);
+/* Whether this place was opened by flow_edit, and which page of the form it shows. */
+bool flow_is_edit(const struct location *location);
+int flow_page(const struct location *location);
+
+/* ---- pieces several steps draw or do ---- */
+/* Who sees it, how long, what is never printed, and what says yes to that: on a card, or on one a
+ * page where it is higher than a page. */
+enum consent_tick { CONSENT_READ, CONSENT_TICKED };
+void consent_put(const struct canvas *canvas, struct column *column, int32_t erase_days,
+                 enum consent_tick tick);
+/* Its words, or its tick, on a card of their own; returns the height. */
+enum consent_part { CONSENT_WORDS, CONSENT_TICK };
+int consent_put_part(const struct ui *ui, struct box box, const struct canvas *canvas,
+                     int32_t erase_days, enum consent_part part);
+/* What was said of name and phone before in this visit, as long as nothing else is begun; false:
+ * nothing that this form asks for. In words, and taken into the draft. */
+bool contact_find_memo(const struct app *app, struct draft_contact *out);
+const char *contact_memo_words(const struct canvas *canvas, const struct draft_contact *contact);
+void contact_take_memo(struct app *app);
+/* No phone: they look themselves. Leads on from the contact step where nothing else is missing. */
+void contact_leave_none(struct app *app);
+
+/* ---- how word gets to them (notify.c) ---- */
+/* Whether there is a choice: of bookings and requests that take a phone number. */
+bool notify_is_offered(const struct app *app);
+/* Nobody else is told of what is confidential. */
+bool notify_allows(const struct app *app, enum notify_way way);
+/* Of a way with a phone. */
+void notify_choose(struct app *app, enum notify_way way);
+/* Where they live has been said anew; whoever takes word to them goes there. */
+void notify_move(struct app *app, const struct draft_place *home);
+
+#endif

@@ -1,0 +1,461 @@
+#include "kiosk/screens/forms/form.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "kiosk/layout/answers.h"
+#include "kiosk/layout/writing.h"
+#include "kiosk/screens/forms/flow.h"
+#include "kiosk/screens/riders/riders.h"
+
+/* Any request's form, from content: a question a page. What is answered by one touch leads on. */
+
+/* Of a panel 1080 wide: what a question takes above a keyboard, and with its form's name. */
+enum { QUESTION_PX = 390, QUESTION_LARGE_PX = 480, ROOMY_PX = 540 };
+/* The same: in less width a title takes the page from its field. */
+enum { TITLE_WIDTH_PX = 400 };
+
+/* NULL: content has it no more, or it has no questions. */
+static const struct request_kind *kind_of(const struct app *app)
+{
+    const struct request_kind *kind =
+        catalogue_find_request(app->setup.catalogue, app_location(app)->ref);
+    return kind && kind->fields_len > 0 ? kind : NULL;
+}
+
+static bool is_between(struct form_page page)
+{
+    return page.kind == PAGE_CONSENT || page.kind == PAGE_ALIKE;
+}
+
+static bool types(const struct app *app)
+{
+    const struct request_kind *kind = kind_of(app);
+    if (!kind || form_page_shown(app, kind).kind != PAGE_QUESTION) {
+        return false;
+    }
+    size_t field = form_page_shown(app, kind).field;
+    const struct draft_answer *answer = &app->visit.draft.answers[field];
+    return (kind->fields[field].kind == FIELD_TEXT || answer->place.is_in_words) &&
+           answer->note_s == 0;
+}
+
+static void load(struct app *app)
+{
+    const struct request_kind *kind = kind_of(app);
+    struct draft *draft = &app->visit.draft;
+    if (!kind) {
+        return;
+    }
+    if (draft->kind != DRAFT_REQUEST || !str_equal(draft->ref, kind->id)) {
+        draft_begin_request(draft, kind);
+    }
+    if (flow_page(app_location(app)) == 0 || draft->resume > 0) {
+        form_open(app, kind);
+    }
+    if (kind->is_joinable) {
+        sighting_load(app);
+    }
+    if (types(app)) {
+        str_copy(app->visit.focus, sizeof app->visit.focus,
+                 kind->fields[form_page_shown(app, kind).field].id);
+    }
+}
+
+/* ---- page ---- */
+
+static void put_title(const struct canvas *canvas, struct column *column,
+                      const struct request_kind *kind, const struct field *field)
+{
+    const char *name = canvas_text(canvas, kind->shown);
+    const char *hint = form_field_hint(canvas, field);
+    if (field->kind == FIELD_NUMBER) { /* its stepper asks */
+        column_title(column, name, NULL);
+    } else {
+        column_title(column, canvas_text(canvas, field->label),
+                     hint ? arena_printf(canvas->arena, "%s · %s", name, hint) : name);
+    }
+    column_gap(column, style_px(&canvas->app->style, 16));
+}
+
+/* The list of things with details that led here at once; -1: the page before is none. */
+static int list_before(const struct app *app, const struct request_kind *kind, size_t field)
+{
+    while (field-- > 0) {
+        const struct field *before = &kind->fields[field];
+        if (!draft_applies(&app->visit.draft, kind, field)) {
+            continue;
+        }
+        bool is_list = before->kind == FIELD_CHOICES && before->options_len > 0 &&
+                       before->options[0].details_len > 0 &&
+                       draft_is_answered(&app->visit.draft, kind, field);
+        return is_list && !flow_is_edit(app_location(app)) ? (int)field : -1;
+    }
+    return -1;
+}
+
+static void put_list(const struct canvas *canvas, struct column *column,
+                     const struct request_kind *kind, size_t list)
+{
+    const struct field *field = &kind->fields[list];
+    const struct button more = {.tap = {.id = "form.more", .action = {.kind = ACT_BACK}},
+                                .label = T(canvas, MSG_FORM_ONE_MORE),
+                                .icon = "plus",
+                                .size = BUTTON_INLINE};
+    struct fact fact = {.icon = "check",
+                        .label = canvas_text(canvas, field->label),
+                        .value = answer_words(canvas, kind, list),
+                        .button = &more,
+                        .secrecy = field->class == FIELD_CLASS_OPEN ? SECRECY_NONE : SECRECY_VALUE};
+    column_facts(column, FACTS_STACKED, &fact, 1);
+}
+
+/* What anybody may read of the answers so far, and what is promised by them. */
+static void put_way(const struct canvas *canvas, struct column *column,
+                    const struct request_kind *kind, size_t at)
+{
+    const struct draft *draft = &canvas->app->visit.draft;
+    struct fact facts[DRAFT_ANSWERS_MAX + 1];
+    const struct urgency *urgency = draft_urgency(draft, kind);
+    int list = list_before(canvas->app, kind, at);
+    size_t n = 0;
+    if (list >= 0) {
+        put_list(canvas, column, kind, (size_t)list);
+    }
+    for (size_t i = 0; i < form_fields_len(kind); i++) {
+        const struct field *field = &kind->fields[i];
+        bool is_before = i < at || (i > at && draft->answers[i].is_settled);
+        bool is_free = field->kind == FIELD_TEXT ||
+                       (field->kind == FIELD_PLACE && !place_is_public(&draft->answers[i].place));
+        if (is_before && (int)i != list && field->class == FIELD_CLASS_OPEN &&
+            !draft_is_sealed(draft, kind, i) && draft_is_answered(draft, kind, i)) {
+            facts[n++] = (struct fact){.icon = "check",
+                                       .label = canvas_text(canvas, field->label),
+                                       .value = answer_words(canvas, kind, i),
+                                       .secrecy = is_free ? SECRECY_VALUE : SECRECY_NONE};
+        }
+    }
+    const char *due = urgency_due_words(canvas, urgency);
+    if (due && n > 0 && urgency != &kind->urgencies[kind->urgencies_len - 1]) {
+        facts[n++] = (struct fact){
+            .icon = "clock", .label = canvas_text(canvas, urgency->promise), .value = due};
+    }
+    if (n > 0) {
+        column_facts_if_room(column, FACTS_BESIDE, facts, n);
+    }
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct request_kind *kind = kind_of(app);
+    struct form_page page = form_page_shown(app, kind);
+    if (is_between(page)) {
+        form_between_put(canvas, column, kind);
+        return;
+    }
+    const struct field *field = &kind->fields[page.field];
+    if (page.kind == PAGE_DETAILS) {
+        const struct option *option = form_option_shown(app, field);
+        column_title(column, canvas_text(canvas, option->name), T(canvas, MSG_FORM_WHICH_DETAIL));
+        column_content(column);
+        column_space(column);
+        form_details_put(canvas, column, field, option);
+        return;
+    }
+    /* Beside a pad there is room for the question alone. */
+    bool is_roomy = column->box.h >= style_px(&app->style, ROOMY_PX) &&
+                    column->box.w >= style_px(&app->style, TITLE_WIDTH_PX);
+    bool has_title = !canvas->has_keys || chrome_is_low(canvas) || is_roomy;
+    if (has_title) {
+        put_title(canvas, column, kind, field);
+    }
+    form_field_put(canvas, column, kind, page.field, has_title ? FORM_BARE : FORM_HEADED);
+    /* Below the answers: none of them moves away from the next finger. */
+    struct draft_warning warning;
+    if (draft_warning(&app->visit.draft, kind, page.field, 1, &warning)) {
+        struct banner banner = warning_banner(canvas, &warning);
+        column_banner(column, &banner);
+    }
+    if (app->link.state == LINK_OFFLINE && kind->urgencies_len > 1 && !canvas->has_keys) {
+        struct banner untold = answers_promise(canvas, kind);
+        column_banner_if_room(column, &untold);
+    }
+    if (!canvas->has_keys) {
+        put_way(canvas, column, kind, page.field);
+    }
+}
+
+/* Words that are still letters count: they are taken on the way out. */
+static bool is_missing(const struct app *app, const struct request_kind *kind, size_t field)
+{
+    return draft_is_missing(&app->visit.draft, kind, field) && typing_composed(app)[0] == '\0';
+}
+
+static struct button next_button(const struct canvas *canvas, const struct request_kind *kind,
+                                 size_t index)
+{
+    const struct field *field = &kind->fields[index];
+    bool is_ready = !is_missing(canvas->app, kind, index);
+    enum msg missing = canvas->has_keys             ? MSG_FORM_REQUIRED_TEXT
+                       : field->kind == FIELD_PLACE ? MSG_FORM_REQUIRED_PLACE
+                                                    : MSG_FORM_REQUIRED;
+    return (struct button){
+        .tap = {.id = "form.next",
+                .action = {.kind = ACT_NEXT},
+                .state = is_ready ? TAP_NORMAL : TAP_DISABLED},
+        .label = T(canvas, is_ready ? MSG_NAV_CONTINUE : missing),
+        .kind = BUTTON_FILLED,
+    };
+}
+
+/* “2/4”; NULL: there is nothing to count. */
+static const char *count_words(const struct canvas *canvas, const struct request_kind *kind,
+                               struct form_page page)
+{
+    size_t at, total;
+    form_progress(&canvas->app->visit.draft, kind, page.field, &at, &total);
+    return total > 1
+               ? TF(canvas, MSG_FORM_STEP, TN(canvas, (int64_t)at), TN(canvas, (int64_t)total))
+               : NULL;
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    const struct request_kind *kind = kind_of(app);
+    canvas->has_keys = types(app);
+    canvas->is_asking = true;
+    struct box rest = chrome_begin(canvas);
+    if (!kind) {
+        chrome_gone(canvas, rest);
+        return;
+    }
+    struct form_page page = form_page_shown(app, kind);
+    struct button buttons[FORM_BUTTONS_MAX];
+    size_t n = is_between(page) ? form_between_buttons(canvas, kind, buttons) : 0;
+    if (page.kind == PAGE_QUESTION) {
+        buttons[n++] = next_button(canvas, kind, page.field);
+    }
+    chrome_bottom(canvas, &rest, buttons, n);
+    /* Small wide glass has no height for both. */
+    if (!canvas->has_keys || writing_has_room(canvas, rest.h - app->style.steps_px)) {
+        box_cut_top(&rest, flow_steps(canvas, rest, FLOW_FORM, count_words(canvas, kind, page)));
+    }
+    if (canvas->has_keys) {
+        const struct field *field = &kind->fields[page.field];
+        bool is_large = app->visit.type_scale == SCALE_LARGE;
+        struct button say = form_text_say(canvas, field);
+        writing_put(canvas, &rest,
+                    style_px(&app->style, is_large ? QUESTION_LARGE_PX : QUESTION_PX), TYPING_DONE,
+                    note_is_offered(app, field) ? &say : NULL);
+    }
+    chrome_column(canvas, rest, "list.form", canvas_text(canvas, kind->shown), body);
+}
+
+/* ---- acting ---- */
+
+static int count_bits(uint64_t bits)
+{
+    int n = 0;
+    for (; bits; bits &= bits - 1) {
+        n++;
+    }
+    return n;
+}
+
+/* A phrase goes to the end of what stands there, in the words that were tapped. */
+static void add_phrase(struct draft_answer *answer, const struct field *field, const char *phrase)
+{
+    size_t most = (size_t)form_text_most(field), len = strlen(phrase);
+    size_t count = utf8_count(answer->text), more = utf8_count(phrase) + (count > 0);
+    size_t at = strlen(answer->text);
+    if (count + more > most || at + len + 2 > sizeof answer->text) {
+        return;
+    }
+    if (count > 0) {
+        answer->text[at++] = ' ';
+    }
+    memcpy(answer->text + at, phrase, len + 1);
+}
+
+static void step_number(struct draft_answer *answer, const struct field *field, int32_t by)
+{
+    /* One that need not be answered has nothing below its least. */
+    bool is_first = !answer->has_number && !field->is_required;
+    if (!field->is_required && answer->has_number && answer->number + by < field->min) {
+        answer->has_number = false;
+        return;
+    }
+    int32_t number = is_first ? field->min : form_number_now(field, answer) + by;
+    if (number < field->min || number > form_number_most(field)) {
+        return;
+    }
+    answer->number = number;
+    answer->has_number = true;
+}
+
+static void go_on(struct app *app, const struct request_kind *kind, size_t index)
+{
+    const struct field *field = &kind->fields[index];
+    struct draft_answer *answer = &app->visit.draft.answers[index];
+    if (draft_is_missing(&app->visit.draft, kind, index)) {
+        return;
+    }
+    /* A number that is needed and left as it stands is answered by its least. */
+    if (field->kind == FIELD_NUMBER && field->is_required && !answer->has_number) {
+        step_number(answer, field, 0);
+    }
+    /* A place that need not be said, and was not, leaves nothing behind. */
+    if (field->kind == FIELD_PLACE && !draft_is_answered(&app->visit.draft, kind, index)) {
+        memset(answer, 0, sizeof *answer);
+    } else if (field->kind == FIELD_PLACE && field->place == PLACE_DOOR) {
+        notify_move(app, &answer->place);
+    }
+    form_go_on(app, kind);
+}
+
+/* What has to be done at once is read first. */
+static void go_on_unless_warned(struct app *app, const struct request_kind *kind, size_t index)
+{
+    struct draft_warning warning;
+    if (!draft_warning(&app->visit.draft, kind, index, 1, &warning)) {
+        go_on(app, kind, index);
+    }
+}
+
+static void choose(struct app *app, const struct request_kind *kind, size_t index, size_t which)
+{
+    const struct field *field = &kind->fields[index];
+    struct draft_answer *answer = &app->visit.draft.answers[index];
+    uint64_t bit = UINT64_C(1) << (which % DRAFT_OPTIONS_MAX);
+    bool is_many = field->kind != FIELD_CHOICE;
+    if (field->kind == FIELD_HALFDAYS) {
+        answer->chosen ^= bit;
+        return;
+    }
+    if (which >= field->options_len) {
+        return;
+    }
+    if (field->kind == FIELD_TEXT) {
+        add_phrase(answer, field, text_in(field->options[which].name, app->visit.lang));
+    } else if (is_many && (answer->chosen & bit)) {
+        answer->chosen &= ~bit;
+    } else if (is_many && field->max > 0 && count_bits(answer->chosen) >= field->max) {
+        return;
+    } else if (field->options[which].details_len > 0) {
+        form_go(app, (struct form_page){PAGE_DETAILS, index}, field->options[which].id);
+    } else if (is_many) {
+        answer->chosen |= bit;
+    } else {
+        answer->chosen = bit;
+        go_on_unless_warned(app, kind, index);
+    }
+}
+
+/* Most want one thing, and go on; who has come back for another one stays with the list. */
+static void choose_detail(struct app *app, const struct request_kind *kind, size_t index,
+                          int64_t which)
+{
+    const struct field *field = &kind->fields[index];
+    struct draft_answer *answer = &app->visit.draft.answers[index];
+    size_t option = (size_t)(form_option_shown(app, field) - field->options);
+    answer->chosen = (field->kind == FIELD_CHOICES ? answer->chosen : 0) | UINT64_C(1) << option;
+    answer->details[option] = (uint8_t)(which + 1);
+    app_back(app);
+    if (app_location(app)->screen == SCREEN_FORM && count_bits(answer->chosen) == 1) {
+        go_on_unless_warned(app, kind, index);
+    }
+}
+
+static bool act_on_place(struct app *app, const struct request_kind *kind, size_t index,
+                         const struct action *action)
+{
+    const struct field *field = &kind->fields[index];
+    struct draft_place *place = &app->visit.draft.answers[index].place;
+    if (!place_act(app, field, place, action)) {
+        return false;
+    }
+    if (place_is_complete(place, field->place)) {
+        go_on(app, kind, index);
+    } else {
+        app_load(app);
+    }
+    return true;
+}
+
+static bool act_on_field(struct app *app, const struct request_kind *kind, size_t index,
+                         const struct action *action)
+{
+    const struct field *field = &kind->fields[index];
+    struct draft_answer *answer = &app->visit.draft.answers[index];
+    switch ((enum action_kind)action->kind) {
+    case ACT_NEXT:
+        go_on(app, kind, index);
+        return true;
+    case ACT_KEY:
+        if (action->arg == KEY_DONE) {
+            go_on(app, kind, index);
+        }
+        return true;
+    case ACT_CHOOSE:
+        choose(app, kind, index, (size_t)action->arg);
+        return true;
+    case ACT_FEWER:
+    case ACT_ADD:
+        step_number(answer, field, action->kind == ACT_ADD ? 1 : -1);
+        return true;
+    case ACT_DAY:
+        answer->day = (day_number)action->arg;
+        go_on(app, kind, index);
+        return true;
+    case ACT_NOTE:
+        return note_open(app, kind, index, (enum note_tap)action->arg);
+    default:
+        return field->kind == FIELD_PLACE && act_on_place(app, kind, index, action);
+    }
+}
+
+static void key(struct app *app, uint32_t code, struct effects *effects)
+{
+    (void)effects;
+    if (!types(app)) {
+        return;
+    }
+    const struct request_kind *kind = kind_of(app);
+    size_t index = form_page_shown(app, kind).field;
+    struct draft_answer *answer = &app->visit.draft.answers[index];
+    if (kind->fields[index].kind == FIELD_PLACE) {
+        place_key(&answer->place, code);
+    } else {
+        text_type(answer->text, DRAFT_TEXT_SIZE, (size_t)form_text_most(&kind->fields[index]),
+                  code);
+    }
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    const struct request_kind *kind = kind_of(app);
+    if (!kind) {
+        return false;
+    }
+    struct form_page page = form_page_shown(app, kind);
+    if (is_between(page)) {
+        return form_between_act(app, kind, action, effects);
+    }
+    if (page.kind == PAGE_QUESTION) {
+        return act_on_field(app, kind, page.field, action);
+    }
+    if (action->kind == ACT_CHOOSE) {
+        choose_detail(app, kind, page.field, action->arg);
+    }
+    return action->kind == ACT_CHOOSE;
+}
+
+const struct screen screen_form = {.name = "form",
+                                   .is_entering = true,
+                                   .load = load,
+                                   .view = view,
+                                   .act = act,
+                                   .key = key,
+                                   .types = types};

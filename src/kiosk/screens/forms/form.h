@@ -1,0 +1,72 @@
+/* The parts of the generic form: which field stands on which page, and choosing a place. */
+#ifndef KIOSK_SCREENS_FORMS_FORM_H
+#define KIOSK_SCREENS_FORMS_FORM_H
+
+#include "kiosk/layout/chrome.h"
+
+/* ---- pages (form_pages.c) ---- */
+/* DETAILS: of one option of the question. The last two stand between questions: their field is the
+ * one that the form goes on with, or the number of fields behind the last. */
+enum form_page_kind { PAGE_QUESTION, PAGE_DETAILS, PAGE_CONSENT, PAGE_ALIKE };
+struct form_page {
+    enum form_page_kind kind;
+    size_t field;
+};
+/* As many as a draft holds. */
+size_t form_fields_len(const struct request_kind *kind);
+/* As it stands in a location and is given to flow_edit; never 0, which is a form just opened. */
+int form_page_arg(struct form_page page);
+/* The kind has at least one field. */
+struct form_page form_page_shown(const struct app *app, const struct request_kind *kind);
+/* Whose details are shown; NULL: none's. */
+const struct option *form_option_shown(const struct app *app, const struct field *field);
+/* Which question this is, from 1, of how many. */
+void form_progress(const struct draft *draft, const struct request_kind *kind, size_t field,
+                   size_t *at, size_t *total);
+/* Makes the location the page to begin or resume with; what the page before has settled is not
+ * asked. */
+void form_open(struct app *app, const struct request_kind *kind);
+/* option: whose details, else "". */
+void form_go(struct app *app, struct form_page page, const char *option);
+/* Leaves a page that has what it needs. */
+void form_go_on(struct app *app, const struct request_kind *kind);
+
+/* ---- between questions (form_between.c) ---- */
+enum { FORM_BUTTONS_MAX = 2 };
+void form_between_put(const struct canvas *canvas, struct column *column,
+                      const struct request_kind *kind);
+size_t form_between_buttons(const struct canvas *canvas, const struct request_kind *kind,
+                            struct button out[FORM_BUTTONS_MAX]);
+bool form_between_act(struct app *app, const struct request_kind *kind, const struct action *action,
+                      struct effects *effects);
+
+/* ---- questions ---- */
+void form_details_put(const struct canvas *canvas, struct column *column, const struct field *field,
+                      const struct option *option);
+/* One question with its heading above it, or without, where the page's title asks it. */
+enum form_heading { FORM_HEADED, FORM_BARE };
+void form_field_put(const struct canvas *canvas, struct column *column,
+                    const struct request_kind *kind, size_t index, enum form_heading heading);
+/* What stands beside a question's heading; NULL: nothing. */
+const char *form_field_hint(const struct canvas *canvas, const struct field *field);
+/* A number as it stands; it starts at its least. */
+int32_t form_number_now(const struct field *field, const struct draft_answer *answer);
+int32_t form_number_most(const struct field *field);
+
+/* The taps from estate to room, or from road to landmark; or, where it is in no list, the field for
+ * its words, which get their keys by place_key. */
+void place_put(const struct canvas *canvas, struct column *column, const struct field *field,
+               const struct draft_place *place);
+void place_key(struct draft_place *place, uint32_t code);
+/* false: not an action of a place. */
+bool place_act(struct app *app, const struct field *field, struct draft_place *place,
+               const struct action *action);
+
+/* A text in free words: the field, and phrases to tap; form_text_most is how many characters. */
+void form_text_put(const struct canvas *canvas, struct column *column, const struct field *field,
+                   const struct draft_answer *answer);
+int32_t form_text_most(const struct field *field);
+/* The way to say it, for fields of which note_is_offered. */
+struct button form_text_say(const struct canvas *canvas, const struct field *field);
+
+#endif

@@ -1,0 +1,167 @@
+/* The pages of a form that ask none of its questions: the consent, and whether to join what
+ * somebody has reported already. */
+#include "kiosk/layout/answers.h"
+#include "kiosk/screens/forms/flow.h"
+#include "kiosk/screens/forms/form.h"
+#include "kiosk/screens/riders/riders.h"
+
+/* ---- consent ---- */
+
+/* Whether the form can be sent without any personal answer. What is said already is not thrown
+ * away by a button that only says “not this”. */
+static bool can_decline(const struct draft *draft, const struct request_kind *kind)
+{
+    for (size_t i = 0; i < form_fields_len(kind); i++) {
+        if (draft_is_sealed(draft, kind, i) && kind->fields[i].is_required &&
+            draft_applies(draft, kind, i)) {
+            return false;
+        }
+    }
+    return !draft_has_sealed(draft, kind);
+}
+
+/* The questions that it is about, by their labels. */
+static const char *sealed_words(const struct canvas *canvas, const struct request_kind *kind)
+{
+    const struct draft *draft = &canvas->app->visit.draft;
+    const char *parts[DRAFT_ANSWERS_MAX];
+    size_t n = 0;
+    for (size_t i = 0; i < form_fields_len(kind); i++) {
+        if (draft_is_sealed(draft, kind, i) && draft_applies(draft, kind, i)) {
+            parts[n++] = canvas_text(canvas, kind->fields[i].label);
+        }
+    }
+    return text_join(canvas->arena, canvas->lang, parts, n);
+}
+
+/* Whether the door that was said before is the next answer, and all that the consent is for. */
+static bool has_door(const struct app *app, const struct request_kind *kind)
+{
+    return memo_door_field(&app->visit.memo, kind) == (int)form_page_shown(app, kind).field;
+}
+
+static void put_consent(const struct canvas *canvas, struct column *column,
+                        const struct request_kind *kind)
+{
+    const struct app *app = canvas->app;
+    struct draft_contact memo;
+    bool is_behind = draft_has_sealed(&app->visit.draft, kind);
+    column_title(column, T(canvas, is_behind ? MSG_FORM_PERSONAL_SAID : MSG_FORM_PERSONAL),
+                 sealed_words(canvas, kind));
+    column_content(column);
+    column_space(column);
+    consent_put(canvas, column, kind->contact.erase_days, CONSENT_READ);
+    struct row row = {.tap = {.action = {.kind = ACT_MEMO},
+                              .secrecy = SECRECY_ALL,
+                              .about = T(canvas, MSG_MEMO_AS_BEFORE)},
+                      .line = T(canvas, MSG_MEMO_AGREES),
+                      .end = ROW_CHEVRON};
+    if (has_door(app, kind)) {
+        row.tap.id = "place.memo";
+        row.icon = "home";
+        row.title = TF(canvas, MSG_MEMO_STILL, place_words(canvas, &app->visit.memo.door));
+        column_rows(column, &row, 1);
+    } else if (contact_find_memo(app, &memo)) {
+        row.tap.id = "contact.memo";
+        row.icon = "user";
+        row.title = TF(canvas, MSG_MEMO_STILL, contact_memo_words(canvas, &memo));
+        column_rows(column, &row, 1);
+    }
+}
+
+/* One touch says yes, and what would be asked next. */
+static void take_memo(struct app *app, const struct request_kind *kind)
+{
+    struct draft *draft = &app->visit.draft;
+    size_t field = form_page_shown(app, kind).field;
+    if (has_door(app, kind)) {
+        draft->answers[field].place = app->visit.memo.door;
+        form_go(app, (struct form_page){PAGE_QUESTION, field}, "");
+    } else {
+        contact_take_memo(app);
+        draft->has_contact = true;
+    }
+}
+
+/* ---- alike ---- */
+
+static void put_alike(const struct canvas *canvas, struct column *column,
+                      const struct request_kind *kind)
+{
+    struct draft_sighting seen;
+    bool is_seen = draft_sighting(&canvas->app->visit.draft, kind, &seen);
+    /* It may be settled since a moment. */
+    bool is_open = sighting_alike(canvas->app, 0) != NULL;
+    column_title(column, T(canvas, is_open ? MSG_SIGHTING_ALIKE : MSG_SIGHTING_NONE_OPEN),
+                 canvas_text(canvas, is_seen ? seen.what->name : kind->shown));
+    column_content(column);
+    if (is_open) {
+        sighting_put_alike(canvas, column);
+        column_banner(column, &(struct banner){TONE_BLUE, "users", T(canvas, MSG_SIGHTING_COUNTS),
+                                               T(canvas, MSG_SIGHTING_COUNTS_HINT)});
+    }
+}
+
+/* ---- both ---- */
+
+void form_between_put(const struct canvas *canvas, struct column *column,
+                      const struct request_kind *kind)
+{
+    if (form_page_shown(canvas->app, kind).kind == PAGE_CONSENT) {
+        put_consent(canvas, column, kind);
+    } else {
+        put_alike(canvas, column, kind);
+    }
+}
+
+size_t form_between_buttons(const struct canvas *canvas, const struct request_kind *kind,
+                            struct button out[FORM_BUTTONS_MAX])
+{
+    const struct app *app = canvas->app;
+    const struct sighting *alike = sighting_alike(app, 0);
+    size_t n = 0;
+    out[0] = (struct button){.tap = {.id = "form.next", .action = {.kind = ACT_NEXT}}};
+    if (form_page_shown(app, kind).kind == PAGE_ALIKE) {
+        out[n++].label = T(canvas, alike ? MSG_SIGHTING_NOT_THIS : MSG_NAV_CONTINUE);
+        if (alike && !sighting_alike(app, 1)) {
+            out[n++] = (struct button){.tap = {.id = "submit",
+                                               .action = {ACT_MOVE, OP_JOIN, alike->ticket},
+                                               .is_submit = true},
+                                       .label = T(canvas, MSG_SIGHTING_ME_TOO),
+                                       .kind = BUTTON_FILLED};
+        }
+        return n;
+    }
+    if (can_decline(&app->visit.draft, kind)) {
+        out[n++].label = T(canvas, MSG_FORM_SKIP_PERSONAL);
+    }
+    out[n] = (struct button){.tap = {.id = "field.agree", .action = {.kind = ACT_AGREE}},
+                             .label = T(canvas, n > 0 ? MSG_FORM_AGREE_BRIEF : MSG_FORM_AGREE),
+                             .kind = BUTTON_FILLED};
+    return n + 1;
+}
+
+bool form_between_act(struct app *app, const struct request_kind *kind, const struct action *action,
+                      struct effects *effects)
+{
+    struct draft *draft = &app->visit.draft;
+    bool is_consent = form_page_shown(app, kind).kind == PAGE_CONSENT;
+    if (!is_consent && action->kind == ACT_MOVE) {
+        sighting_join(app, action->ref, effects);
+        return true;
+    }
+    if (is_consent && (action->kind == ACT_AGREE || action->kind == ACT_MEMO)) {
+        draft->contact.has_agreed = true;
+        draft->has_declined = false;
+        if (action->kind == ACT_MEMO) {
+            take_memo(app, kind);
+        }
+    } else if (is_consent && action->kind == ACT_NEXT && can_decline(draft, kind)) {
+        draft->contact.has_agreed = false;
+        draft->has_declined = true;
+    } else if (is_consent || action->kind != ACT_NEXT) {
+        return false;
+    }
+    form_go_on(app, kind);
+    return true;
+}

@@ -1,0 +1,400 @@
+#include "kiosk/layout/answers.h"
+#include "kiosk/layout/booked.h"
+#include "kiosk/layout/chrome.h"
+#include "kiosk/screens/forms/flow.h"
+#include "kiosk/screens/forms/form.h"
+
+#include "base/str.h"
+
+/* Everything once more before it is sent; each line can be changed. Only here is anything sent. */
+
+static const struct request_kind *kind_of(const struct app *app)
+{
+    return app->visit.draft.kind == DRAFT_REQUEST
+               ? catalogue_find_request(app->setup.catalogue, app->visit.draft.ref)
+               : NULL;
+}
+
+static void load(struct app *app)
+{
+    if (app->visit.draft.kind == DRAFT_BOOKING) {
+        booked_load(app);
+    }
+}
+
+/* What a booking would come to now; a request is always taken. */
+static enum session_mark mark_of(const struct app *app)
+{
+    if (app->visit.draft.kind != DRAFT_BOOKING) {
+        return SESSION_OPEN;
+    }
+    return app->model.has_session ? app->model.session.mark : SESSION_WITHDRAWN;
+}
+
+static bool can_submit(const struct app *app)
+{
+    if (app->visit.submission.state == SUBMISSION_SENT) {
+        return true;
+    }
+    return app->visit.draft.kind == DRAFT_BOOKING
+               ? app->model.has_session && session_is_bookable(&app->model.session)
+               : kind_of(app) != NULL;
+}
+
+struct lines {
+    struct fact facts[DRAFT_ANSWERS_MAX + 6];
+    struct button buttons[DRAFT_ANSWERS_MAX + 6];
+    bool is_advice[DRAFT_ANSWERS_MAX + 6]; /* good to know, and nothing that is agreed to */
+    size_t n;
+};
+
+/* arg: a page of the form, or below 0 the contact step. */
+enum { EDIT_CONTACT = -1, EDIT_NONE = -2, EDIT_SESSION = -3 };
+
+static void add_line(const struct canvas *canvas, struct lines *lines, const char *icon,
+                     const char *label, const char *value, int edit)
+{
+    struct fact *fact = &lines->facts[lines->n];
+    *fact = (struct fact){.icon = icon, .label = label, .value = value};
+    if (edit != EDIT_NONE) {
+        lines->buttons[lines->n] = (struct button){
+            .tap = {.id = arena_printf(canvas->arena, "edit.%d", (int)lines->n),
+                    .action = {ACT_EDIT, edit, NULL}},
+            .label = T(canvas, MSG_NAV_CHANGE),
+            .icon = "pencil",
+            .size = BUTTON_INLINE,
+        };
+        fact->button = &lines->buttons[lines->n];
+    }
+    lines->n++;
+}
+
+/* The line added last says something about the visitor. */
+static void keep_last_secret(struct lines *lines)
+{
+    lines->facts[lines->n - 1].secrecy = SECRECY_VALUE;
+}
+
+static const char *field_icon(const struct field *field)
+{
+    switch (field->kind) {
+    case FIELD_PLACE:
+        return "pin";
+    case FIELD_DATE:
+    case FIELD_HALFDAYS:
+        return "calendar";
+    case FIELD_TEXT:
+        return "pen";
+    default:
+        return "list";
+    }
+}
+
+static void add_request(const struct canvas *canvas, struct lines *lines,
+                        const struct request_kind *kind)
+{
+    const struct draft_posting *posting = &canvas->app->visit.draft.posting;
+    if (posting->id[0] != '\0') {
+        add_line(canvas, lines, "board", T(canvas, MSG_WALL_ABOUT), posting->shown, EDIT_NONE);
+    }
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        const char *words = answer_words(canvas, kind, i);
+        if (words[0] == '\0') {
+            continue;
+        }
+        add_line(canvas, lines, field_icon(&kind->fields[i]),
+                 canvas_text(canvas, kind->fields[i].label), words,
+                 form_page_arg((struct form_page){PAGE_QUESTION, i}));
+        if (kind->fields[i].class != FIELD_CLASS_OPEN || kind->fields[i].kind == FIELD_TEXT ||
+            (kind->fields[i].kind == FIELD_PLACE &&
+             !place_is_public(&canvas->app->visit.draft.answers[i].place))) {
+            keep_last_secret(lines);
+        }
+    }
+    const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
+    const char *due = urgency_due_words(canvas, urgency);
+    if (due) {
+        add_line(canvas, lines, "clock", canvas_text(canvas, urgency->promise), due, EDIT_NONE);
+    }
+}
+
+static void add_booking(const struct canvas *canvas, struct lines *lines)
+{
+    const struct app *app = canvas->app;
+    const struct session_info *info = &app->model.session;
+    if (!app->model.has_session) {
+        return;
+    }
+    const struct booking_extras *extras = &app->visit.draft.extras;
+    const char *span = text_span(canvas->arena, info->starts_at, info->ends_at);
+    const char *day = text_day(canvas->arena, canvas->lang, info->starts_at);
+    const char *use = booked_use(canvas, info->series, extras->guests, extras->purpose);
+    add_line(canvas, lines, "clock", T(canvas, MSG_FIELD_WHEN),
+             extras->dates_n > 0 ? span : arena_printf(canvas->arena, "%s %s", day, span),
+             EDIT_NONE);
+    lines->n += booked_draft_dates(canvas, &lines->facts[lines->n]);
+    if (use != NULL) {
+        add_line(canvas, lines, "users", T(canvas, MSG_HOURS_USE), use, EDIT_SESSION);
+    }
+    add_line(canvas, lines, "pin", T(canvas, MSG_FIELD_WHERE),
+             canvas_text(canvas, info->series->facts.where), EDIT_NONE);
+    lines->is_advice[lines->n - 1] = true;
+    if (!session_is_whole(info)) {
+        add_line(canvas, lines, "users", T(canvas, MSG_SESSION_PARTY),
+                 TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, app->visit.draft.seats)),
+                 EDIT_SESSION);
+    }
+    if (!text_is_empty(info->series->facts.bring)) {
+        add_line(canvas, lines, "bag", T(canvas, MSG_FIELD_BRING),
+                 canvas_text(canvas, info->series->facts.bring), EDIT_NONE);
+        lines->is_advice[lines->n - 1] = true;
+    }
+    add_line(canvas, lines, "info", T(canvas, MSG_FIELD_COST),
+             canvas_text(canvas, info->series->facts.cost), EDIT_NONE);
+}
+
+/* phone: as it is to stand there. */
+static const char *contact_words(const struct canvas *canvas, const char *phone)
+{
+    const struct draft_contact *contact = &canvas->app->visit.draft.contact;
+    const char *parts[3];
+    size_t n = 0;
+    if (contact->name[0] != '\0') {
+        parts[n++] = name_words(canvas);
+    }
+    if (contact->way != NOTIFY_OWN) {
+        parts[n++] = notify_words(canvas, contact->way);
+    }
+    if (contact->choice == PHONE_CHOICE_GIVEN) {
+        parts[n++] = phone;
+    } else if (contact->way == NOTIFY_NEIGHBOUR) {
+        parts[n++] = place_words(canvas, &canvas->app->visit.draft.home);
+    } else if (contact->choice == PHONE_CHOICE_NONE) {
+        parts[n++] = T(canvas, MSG_CONTACT_NONE_CHOSEN);
+    }
+    return text_join(canvas->arena, canvas->lang, parts, n);
+}
+
+static void add_contact(const struct canvas *canvas, struct lines *lines)
+{
+    const struct draft_contact *contact = &canvas->app->visit.draft.contact;
+    bool is_given = contact->choice == PHONE_CHOICE_GIVEN;
+    add_line(canvas, lines, "phone", T(canvas, MSG_REVIEW_CALL),
+             contact_words(canvas, is_given ? phone_masked(canvas->arena, contact->phone) : ""),
+             EDIT_CONTACT);
+    if (contact->name[0] != '\0' || is_given || contact->way != NOTIFY_OWN) {
+        keep_last_secret(lines);
+    }
+    if (is_given && canvas->app->visit.speaking.has_headphones) {
+        lines->facts[lines->n - 1].spoken =
+            contact_words(canvas, text_phone(canvas->arena, contact->phone));
+    }
+}
+
+static void put_after(const struct canvas *canvas, struct column *column,
+                      const struct request_kind *kind)
+{
+    const struct app *app = canvas->app;
+    bool is_called = app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN ||
+                     app->visit.draft.contact.way == NOTIFY_NEIGHBOUR;
+    enum msg queue = is_called ? MSG_REVIEW_STEP_QUEUE : MSG_CONTACT_NONE_HINT;
+    enum msg next = mark_of(app) == SESSION_WAITING ? queue
+                    : mark_of(app) == SESSION_NOTED ? MSG_RESULT_PROVISIONAL_HINT
+                                                    : MSG_REVIEW_STEP_COME;
+    const char *lines[4];
+    size_t n = 0;
+    if (kind) {
+        if (app->link.state == LINK_OFFLINE) {
+            lines[n++] = TF(canvas, MSG_REVIEW_STEP_UNTOLD, desk_phone(app).number);
+        }
+        if (is_called && app->visit.draft.contact.way == NOTIFY_OWN) {
+            lines[n++] = T(canvas, MSG_REVIEW_STEP_CALL);
+        } else if (app->visit.draft.contact.way == NOTIFY_TEXT) {
+            lines[n++] = T(canvas, MSG_REVIEW_STEP_TEXT);
+        }
+        lines[n++] = T(canvas, MSG_REVIEW_STEP_SCAN);
+        lines[n++] = T(canvas, MSG_REVIEW_STEP_CONFIRM);
+    } else {
+        const struct series *series = app->model.has_session ? app->model.session.series : NULL;
+        const char *arrival =
+            series && mark_of(app) == SESSION_OPEN ? booked_arrival(canvas, series, 0) : NULL;
+        if (series && series->bookable.turn_s > 0) {
+            lines[n++] = T(canvas, MSG_SESSION_TURN);
+        }
+        lines[n++] = arrival ? arrival : T(canvas, next);
+        lines[n++] = T(canvas, MSG_REVIEW_STEP_CANCEL);
+    }
+    column_points(column, &(struct points){T(canvas, MSG_REVIEW_AFTER), lines, n, 0});
+}
+
+static bool can_change(const struct lines *lines)
+{
+    for (size_t i = 0; i < lines->n; i++) {
+        if (lines->facts[i].button) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool fits_page(const struct column *column, enum facts_kind kind, const struct fact *facts,
+                      size_t n)
+{
+    struct column trial = column_trial(column);
+    column_facts(&trial, kind, facts, n);
+    return column_page(&trial) == 0;
+}
+
+/* All on the first page; else what is submitted comes first, and closer together if need be. */
+static void put_lines(struct column *column, struct lines *lines)
+{
+    if (column->air == AIR_WIDE || fits_page(column, FACTS_STACKED, lines->facts, lines->n)) {
+        column_facts(column, FACTS_STACKED, lines->facts, lines->n);
+        return;
+    }
+    struct lines *advice = arena_alloc(column->canvas->arena, sizeof *advice);
+    size_t n = 0;
+    for (size_t i = 0; i < lines->n; i++) {
+        if (lines->is_advice[i]) {
+            advice->facts[advice->n++] = lines->facts[i];
+        } else {
+            lines->facts[n++] = lines->facts[i];
+        }
+    }
+    bool is_roomy = fits_page(column, FACTS_STACKED, lines->facts, n);
+    for (size_t i = 0; !is_roomy && i < lines->n; i++) {
+        lines->buttons[i].icon = NULL;
+    }
+    enum facts_kind kind = is_roomy ? FACTS_STACKED : FACTS_TIGHT;
+    column_facts(column, kind, lines->facts, n);
+    column->is_informing = true;
+    column_facts(column, kind, advice->facts, advice->n);
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct request_kind *kind = kind_of(app);
+    /* New content does not have it any more: there is nothing to look at. */
+    if (!kind && app->visit.draft.kind == DRAFT_REQUEST) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "info",
+                                               T(canvas, MSG_REASON_UNKNOWN_KIND), NULL});
+        return;
+    }
+    struct lines *lines = arena_alloc(canvas->arena, sizeof *lines);
+    const char *what = kind ? canvas_text(canvas, kind->shown)
+                       : app->model.has_session
+                           ? canvas_text(canvas, app->model.session.series->shown)
+                           : "";
+    add_line(canvas, lines, kind ? kind->icon : "ticket", T(canvas, MSG_REVIEW_WHAT), what,
+             EDIT_NONE);
+    if (kind) {
+        add_request(canvas, lines, kind);
+    } else {
+        add_booking(canvas, lines);
+    }
+    if (contact_is_asked(draft_policy(app))) {
+        add_contact(canvas, lines);
+    }
+    column_title(column, T(canvas, MSG_REVIEW_TITLE),
+                 T(canvas, can_change(lines) ? MSG_REVIEW_HINT : MSG_REVIEW_NOT_YET));
+    column_content(column);
+    struct draft_warning warning;
+    if (kind && draft_warning(&app->visit.draft, kind, 0, kind->fields_len, &warning)) {
+        struct banner banner = warning_banner(canvas, &warning);
+        column_banner(column, &banner);
+    }
+    struct banner loss;
+    if (!kind && app->model.has_session && app->visit.submission.state != SUBMISSION_SENT &&
+        booked_loss(canvas, &loss)) {
+        column_banner(column, &loss);
+    } else if (!can_submit(app) ||
+               mark_of(app) == SESSION_WAITING) { /* as it may be since a moment */
+        const char *why = app->model.has_session ? session_words(canvas, &app->model.session)
+                                                 : T(canvas, MSG_REASON_UNKNOWN_SESSION);
+        column_banner(column, &(struct banner){TONE_YELLOW, "info", why, NULL});
+    }
+    put_lines(column, lines);
+    put_after(canvas, column, kind);
+    if (app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN) {
+        column_banner(column, &(struct banner){TONE_BLUE, "shield", T(canvas, MSG_REVIEW_SEALED),
+                                               TF(canvas, MSG_REVIEW_SEALED_HINT,
+                                                  TN(canvas, draft_policy(app)->erase_days))});
+    }
+}
+
+static const char *submit_label(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    if (app->visit.submission.state == SUBMISSION_SENT) {
+        return T(canvas, MSG_RESULT_SENDING);
+    }
+    if (app->visit.draft.kind == DRAFT_REQUEST) {
+        return T(canvas, MSG_REVIEW_SUBMIT);
+    }
+    if (mark_of(app) == SESSION_WAITING) {
+        return T(canvas, MSG_REVIEW_SUBMIT_WAIT);
+    }
+    if (app->model.has_session && session_is_whole(&app->model.session)) {
+        return T(canvas, mark_of(app) == SESSION_NOTED ? MSG_SESSION_NOTE : MSG_SESSION_BOOK);
+    }
+    if (app->visit.draft.extras.dates_n > 0 && mark_of(app) == SESSION_OPEN) {
+        return TF(canvas, MSG_COURSE_SUBMIT, TN(canvas, app->visit.draft.extras.dates_n + 1));
+    }
+    return TF(canvas,
+              mark_of(app) == SESSION_NOTED ? MSG_SESSION_NOTE_SEATS : MSG_REVIEW_SUBMIT_BOOK,
+              TN(canvas, app->visit.draft.seats));
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    struct button submit = {
+        .tap = {.id = "submit",
+                .action = {.kind = ACT_SUBMIT},
+                .state = app->visit.submission.state == SUBMISSION_SENT ? TAP_BUSY : TAP_NORMAL,
+                .is_submit = true},
+        .label = submit_label(canvas),
+        .icon = "send",
+        .kind = BUTTON_FILLED,
+    };
+    struct button others = {
+        .tap = {.id = "review.others", .action = {ACT_EDIT, EDIT_SESSION, NULL}},
+        .label = T(canvas, MSG_TICKET_OTHERS),
+        .icon = "calendar",
+        .kind = BUTTON_FILLED};
+    box_cut_top(&rest, flow_steps(canvas, rest, FLOW_REVIEW, NULL));
+    chrome_column_submit(canvas, rest, "list.review", T(canvas, MSG_REVIEW_TITLE), body,
+                         can_submit(app) ? &submit : &others,
+                         can_submit(app) || app->model.has_session ? 1 : 0);
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    /* While an intent is on its way nothing may change under it; one may leave, though. */
+    if (app->visit.submission.state == SUBMISSION_SENT) {
+        return action->kind != ACT_END;
+    }
+    switch ((enum action_kind)action->kind) {
+    case ACT_EDIT:
+        if (action->arg == EDIT_CONTACT) {
+            flow_edit(app, FLOW_CONTACT, 0);
+        } else if (action->arg == EDIT_SESSION) {
+            while (app->visit.trail.n > 1 && app_location(app)->screen != SCREEN_SESSION &&
+                   app_location(app)->screen != SCREEN_COURSE) {
+                app_back(app);
+            }
+        } else {
+            flow_edit(app, FLOW_FORM, (int)action->arg);
+        }
+        return true;
+    case ACT_SUBMIT:
+        answers_send(app, SENT_AS_IT_IS, effects);
+        return true;
+    default:
+        return false;
+    }
+}
+
+const struct screen screen_review = {
+    .name = "review", .is_entering = true, .load = load, .view = view, .act = act};

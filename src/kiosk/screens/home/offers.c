@@ -1,0 +1,54 @@
+#include "kiosk/screens/home/offers.h"
+
+#include "kiosk/app/visit.h"
+#include "kiosk/screens/home/today.h"
+
+enum { OFFERS_MAX = 2 };
+
+static int find_offers(const struct canvas *canvas, struct button out[OFFERS_MAX])
+{
+    const struct app *app = canvas->app;
+    struct text kept = visit_kept_title(app);
+    int n = 0;
+    if (!text_is_empty(kept)) {
+        out[n++] = (struct button){.tap = {.id = "home.resume", .action = {.kind = ACT_GO_ON}},
+                                   .label = TF(canvas, MSG_HOME_RESUME, canvas_text(canvas, kept)),
+                                   .icon = "redo",
+                                   .kind = BUTTON_FILLED};
+    }
+    if (app->visit.visitor == VISITOR_ELDER && app->visit.type_scale == SCALE_NORMAL) {
+        out[n++] = (struct button){.tap = {.id = "home.large", .action = {.kind = ACT_LARGE}},
+                                   .label = T(canvas, MSG_HOME_LARGE),
+                                   .icon = "size"};
+    }
+    /* Others have it in the bottom bar, and in large type beside the way to the other tiles. */
+    if (app->visit.visitor == VISITOR_RIDER && app->visit.type_scale == SCALE_NORMAL &&
+        today_button(canvas, &out[n])) {
+        n++;
+    }
+    return n;
+}
+
+int offers_height_px(const struct canvas *canvas)
+{
+    const struct style *style = &canvas->app->style;
+    struct button offers[OFFERS_MAX];
+    return find_offers(canvas, offers) > 0 ? style->inline_button_px + style->gap_px : 0;
+}
+
+void offers_view(const struct canvas *canvas, struct box *box)
+{
+    const struct style *style = &canvas->app->style;
+    struct button offers[OFFERS_MAX];
+    int n = find_offers(canvas, offers);
+    struct box line = box_cut_top(box, offers_height_px(canvas));
+    line.h = style->inline_button_px;
+    for (int i = 0; i < n; i++) {
+        struct box at = box_column(line, i, n, style->gap_px);
+        if (offers[i].tap.action.kind == ACT_GO_ON &&
+            widget_button_width(&canvas->ui, &offers[i]) > at.w) {
+            offers[i].label = T(canvas, MSG_HOME_RESUME_BRIEF);
+        }
+        widget_button(&canvas->ui, at, &offers[i]);
+    }
+}

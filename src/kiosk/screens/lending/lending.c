@@ -1,0 +1,144 @@
+/* What this station lends, and how many of each are here. */
+#include "kiosk/screens/lending/lending.h"
+
+#include "base/str.h"
+
+void lending_load(struct app *app)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    size_t n = catalogue->lendables_len + catalogue->supplies_len;
+    struct stock_row *stock = arena_array(&app->model.arena, n, sizeof *stock);
+    for (size_t i = 0; i < n; i++) {
+        const struct article *article = catalogue_article(catalogue, i);
+        stock[i].left = article->count;
+        if (app->setup.store) {
+            stock_read(app->setup.store, article->station, article->group, article->count,
+                       &stock[i]);
+        }
+    }
+    app->model.lending.stock = stock;
+}
+
+void lending_load_elsewhere(struct app *app, const struct article *article, int32_t least)
+{
+    struct lending *lending = &app->model.lending;
+    if (app->setup.store) {
+        lending->elsewhere_n = stock_elsewhere(app->setup.store, app->setup.station, article->group,
+                                               least, lending->elsewhere, LENDING_ELSEWHERE);
+    }
+}
+
+const struct stock_row *thing_stock(const struct app *app, const struct article *article)
+{
+    static const struct stock_row nothing;
+    const struct stock_row *stock = app->model.lending.stock;
+    for (size_t i = 0; stock && catalogue_article(app->setup.catalogue, i); i++) {
+        if (catalogue_article(app->setup.catalogue, i) == article) {
+            return &stock[i];
+        }
+    }
+    return &nothing;
+}
+
+const char *thing_amount(const struct canvas *canvas, const struct article *article, int32_t n)
+{
+    const char *unit = article->unit[0] != '\0' ? article->unit : T(canvas, MSG_LEND_UNIT);
+    return canvas->lang == LANG_ZH ? arena_printf(canvas->arena, "%d %s", (int)n, unit)
+                                   : TN(canvas, n);
+}
+
+static void put_elsewhere(const struct canvas *canvas, struct column *column,
+                          const struct article *article)
+{
+    const struct lending *lending = &canvas->app->model.lending;
+    struct row *rows = arena_array(canvas->arena, LENDING_ELSEWHERE, sizeof *rows);
+    for (size_t i = 0; i < lending->elsewhere_n; i++) {
+        const struct stock_row *row = &lending->elsewhere[i];
+        rows[i] = (struct row){
+            .icon = "pin",
+            .title = canvas_text(canvas, (struct text){row->place_zh, row->place_en}),
+            .tag = {.label = TF(canvas, MSG_LEND_LEFT, thing_amount(canvas, article, row->left)),
+                    .tone = TONE_GOOD}};
+    }
+    if (lending->elsewhere_n > 0) {
+        column_section(column, T(canvas, MSG_LEND_ELSEWHERE), NULL);
+        column_rows(column, rows, lending->elsewhere_n);
+    }
+}
+
+void thing_put_none(const struct canvas *canvas, struct column *column,
+                    const struct article *article)
+{
+    const char *instead = canvas_text(canvas, article->instead);
+    column_banner(column, &(struct banner){
+                              TONE_YELLOW, "info",
+                              T(canvas, catalogue_supply_of(canvas->app->setup.catalogue, article)
+                                            ? MSG_SUPPLY_NONE_HERE
+                                            : MSG_LEND_NONE_HERE),
+                              instead[0] != '\0' ? instead : NULL});
+    put_elsewhere(canvas, column, article);
+}
+
+const char *thing_due(const struct canvas *canvas, instant due_at)
+{
+    enum { LAST_S = DAY_S - MINUTE_S }; /* as loan_due has it for days */
+    instant now = canvas->app->setup.now;
+    bool is_day = (due_at + STATION_OFFSET_S) % DAY_S == LAST_S;
+    return is_day
+               ? TF(canvas, MSG_LEND_ON_DAY,
+                    text_day_near(canvas->arena, canvas->lang, due_at, now))
+               : TF(canvas, MSG_LEND_BEFORE, text_moment(canvas->arena, canvas->lang, due_at, now));
+}
+
+const char *thing_term(const struct canvas *canvas, const struct lendable *lendable)
+{
+    return lendable->term.days > 0 ? TF(canvas, MSG_LEND_DAYS, TN(canvas, lendable->term.days))
+                                   : TF(canvas, MSG_LEND_HOURS, TN(canvas, lendable->term.hours));
+}
+
+/* ---- the list ---- */
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    struct row *rows = arena_array(canvas->arena, catalogue->lendables_len, sizeof *rows);
+    size_t n = 0;
+    for (size_t i = 0; i < catalogue->lendables_len; i++) {
+        const struct lendable *lendable = &catalogue->lendables[i];
+        int32_t left = thing_stock(app, &lendable->article)->left;
+        if (!catalogue_is_for(lendable->article.station, app->setup.station)) {
+            continue;
+        }
+        rows[n++] = (struct row){
+            .tap = {.id = arena_printf(canvas->arena, "item.%s", lendable->article.id),
+                    .action = {ACT_GO, SCREEN_THING, lendable->article.id}},
+            .icon = lendable->article.icon,
+            .title = canvas_text(canvas, lendable->article.name),
+            .line = canvas_text(canvas, lendable->article.line),
+            .tag = {.label = left > 0 ? TF(canvas, MSG_LEND_LEFT,
+                                           thing_amount(canvas, &lendable->article, left))
+                                      : T(canvas, MSG_LEND_NONE),
+                    .tone = left > 0 ? TONE_GOOD : TONE_GREY},
+            .end = ROW_CHEVRON,
+        };
+    }
+    column_title(column, T(canvas, MSG_LEND_TITLE), T(canvas, MSG_LEND_LINE));
+    column_content(column);
+    if (n > 0) {
+        column_rows(column, rows, n);
+    } else {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_LEND_NOTHING), NULL});
+    }
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    (void)app;
+    struct box rest = chrome_begin(canvas);
+    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_column(canvas, rest, "list.lending", T(canvas, MSG_LEND_TITLE), body);
+}
+
+const struct screen screen_lending = {.name = "lending", .load = lending_load, .view = view};

@@ -1,0 +1,91 @@
+/* What became of it: until when the thing may be kept, or thanks. */
+#include "kiosk/screens/lending/lending.h"
+
+#include "base/str.h"
+
+struct outcome {
+    enum msg title, line;
+    bool is_good;
+};
+
+static struct outcome outcome_of(const struct submission *submission)
+{
+    const struct intent_answer *answer = &submission->answer;
+    bool is_refused =
+        answer->verdict.code == VERDICT_REFUSED || answer->verdict.code == VERDICT_PARKED;
+    if (answer->status != OK || is_refused) {
+        return (struct outcome){MSG_RESULT_FAILED, MSG_RESULT_FAILED_HINT, false};
+    }
+    if (submission->intent.kind == OP_LEND) {
+        return (struct outcome){MSG_LEND_DONE, MSG_COUNT, true};
+    }
+    return str_equal(submission->intent.thing.how, "broken")
+               ? (struct outcome){MSG_LEND_IS_BROKEN, MSG_LEND_IS_BROKEN_LINE, true}
+           : str_equal(submission->intent.thing.how, "lost")
+               ? (struct outcome){MSG_LEND_IS_LOST, MSG_LEND_IS_LOST_LINE, true}
+               : (struct outcome){MSG_LEND_RETURNED, MSG_LEND_RETURNED_LINE, true};
+}
+
+static const struct lendable *lendable_of(const struct app *app)
+{
+    return catalogue_find_lendable(app->setup.catalogue, app->visit.submission.intent.thing.item);
+}
+
+static void put_due(const struct canvas *canvas, struct column *column)
+{
+    const struct verdict *verdict = &canvas->app->visit.submission.answer.verdict;
+    const struct lendable *lendable = lendable_of(canvas->app);
+    /* Without a clock nobody can name the hour. */
+    bool is_timed = verdict->code == VERDICT_ACCEPTED && verdict->due_at != 0;
+    if (is_timed || lendable) {
+        column_figure(column,
+                      &(struct readout){.icon = "clock",
+                                        .label = T(canvas, MSG_LEND_UNTIL),
+                                        .value = is_timed ? thing_due(canvas, verdict->due_at)
+                                                          : thing_term(canvas, lendable),
+                                        .type = TYPE_TITLE});
+    }
+    if (verdict->reason == REASON_OVERDUE || verdict->reason == REASON_PAUSED) {
+        const char *when = text_day(canvas->arena, canvas->lang, verdict->until);
+        column_banner(column, &(struct banner){TONE_YELLOW, "info",
+                                               verdict->reason == REASON_PAUSED
+                                                   ? TF(canvas, MSG_REASON_PAUSED, when)
+                                                   : TF(canvas, MSG_REASON_OVERDUE, when),
+                                               NULL});
+    }
+    const struct station *station =
+        catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
+    const char *lines[] = {T(canvas, MSG_LEND_POINT_ANYWHERE), T(canvas, MSG_LEND_POINT_BROKEN),
+                           station ? canvas_text(canvas, station->return_box) : ""};
+    column_points(column,
+                  &(struct points){T(canvas, MSG_LEND_AFTER), lines, lines[2][0] ? 3 : 2, 0});
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    if (submission->intent.kind == OP_LEND && outcome_of(submission).is_good) {
+        put_due(canvas, column);
+    }
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    struct outcome outcome = outcome_of(&app->visit.submission);
+    const struct lendable *lendable = lendable_of(app);
+    struct button more = {.tap = {.id = "lend.more", .action = {ACT_GO, SCREEN_LENDING, ""}},
+                          .label = T(canvas, MSG_LEND_MORE),
+                          .icon = "list"};
+    chrome_bottom(canvas, &rest, &more, 1);
+    chrome_hero(canvas, &rest,
+                &(struct page_hero){.title = T(canvas, outcome.title),
+                                    .line = outcome.line != MSG_COUNT ? T(canvas, outcome.line)
+                                            : lendable ? canvas_text(canvas, lendable->article.name)
+                                                       : NULL,
+                                    .icon = outcome.is_good ? "check" : "close",
+                                    .icon_kind = HERO_SEAL});
+    chrome_column(canvas, rest, "list.lent", T(canvas, outcome.title), body);
+}
+
+const struct screen screen_lent = {.name = "lent", .view = view};

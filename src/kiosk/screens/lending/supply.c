@@ -1,0 +1,258 @@
+/* 领物资: what is handed out these days, one of it, and, only where there is a quota, for whom. */
+#include <string.h>
+
+#include "base/str.h"
+#include "kiosk/app/scan.h"
+#include "kiosk/screens/lending/lending.h"
+
+/* A terminal that has lost the time sends nobody away for the season. */
+static bool is_offered(const struct app *app, const struct supply *supply)
+{
+    return catalogue_is_for(supply->article.station, app->setup.station) &&
+           (app->setup.has_lost_time ||
+            supply_is_in_season(&supply->terms, day_of_instant(app->setup.now)));
+}
+
+bool supplies_are_offered(const struct app *app)
+{
+    for (size_t i = 0; i < app->setup.catalogue->supplies_len; i++) {
+        if (is_offered(app, &app->setup.catalogue->supplies[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *supply_quota(const struct canvas *canvas, const struct supply *supply)
+{
+    static const enum msg of[PERIOD_COUNT] = {[PERIOD_DAY] = MSG_SUPPLY_A_DAY,
+                                              [PERIOD_WEEK] = MSG_SUPPLY_A_WEEK,
+                                              [PERIOD_SEASON] = MSG_SUPPLY_A_SEASON};
+    const struct supply_terms *terms = &supply->terms;
+    return terms->times == 0
+               ? T(canvas, MSG_SUPPLY_NO_QUOTA)
+               : TF(canvas, of[terms->per],
+                    thing_amount(canvas, &supply->article, terms->times * terms->each));
+}
+
+static bool is_in_stock(const struct app *app, const struct supply *supply)
+{
+    return thing_stock(app, &supply->article)->left >= supply->terms.each;
+}
+
+static const char *stock_words(const struct canvas *canvas, const struct supply *supply)
+{
+    int32_t left = thing_stock(canvas->app, &supply->article)->left;
+    return is_in_stock(canvas->app, supply)
+               ? TF(canvas, MSG_LEND_LEFT, thing_amount(canvas, &supply->article, left))
+               : T(canvas, MSG_SUPPLY_NONE);
+}
+
+/* ---- the list ---- */
+
+static void body_list(const struct canvas *canvas, struct column *column)
+{
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    struct row *rows = arena_array(canvas->arena, catalogue->supplies_len, sizeof *rows);
+    size_t n = 0;
+    for (size_t i = 0; i < catalogue->supplies_len; i++) {
+        const struct supply *supply = &catalogue->supplies[i];
+        if (is_offered(canvas->app, supply)) {
+            rows[n++] = (struct row){
+                .tap = {.id = arena_printf(canvas->arena, "item.%s", supply->article.id),
+                        .action = {ACT_GO, SCREEN_SUPPLY, supply->article.id}},
+                .icon = supply->article.icon,
+                .title = canvas_text(canvas, supply->article.name),
+                .line = supply_quota(canvas, supply),
+                .tag = {.label = stock_words(canvas, supply),
+                        .tone = is_in_stock(canvas->app, supply) ? TONE_GOOD : TONE_GREY},
+                .end = ROW_CHEVRON};
+        }
+    }
+    column_title(column, T(canvas, MSG_SUPPLY_TITLE), T(canvas, MSG_SUPPLY_LINE));
+    column_content(column);
+    if (n > 0) {
+        column_rows(column, rows, n);
+    } else {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_SUPPLY_NOTHING), NULL});
+    }
+}
+
+static void view_list(const struct app *app, struct canvas *canvas)
+{
+    (void)app;
+    struct box rest = chrome_begin(canvas);
+    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_column(canvas, rest, "list.supplies", T(canvas, MSG_SUPPLY_TITLE), body_list);
+}
+
+const struct screen screen_supplies = {
+    .name = "supplies", .takes_card = true, .load = lending_load, .view = view_list};
+
+/* ---- one of them; arg: 1, the card is a relative's ---- */
+
+static const struct supply *supply_of(const struct app *app)
+{
+    return catalogue_find_supply(app->setup.catalogue, app_location(app)->ref);
+}
+
+static void load(struct app *app)
+{
+    const struct supply *supply = supply_of(app);
+    memset(app->visit.rider.phone, 0, sizeof app->visit.rider.phone);
+    lending_load(app);
+    if (supply && !is_in_stock(app, supply)) {
+        lending_load_elsewhere(app, &supply->article, supply->terms.each);
+    }
+}
+
+/* One that nobody has heard of would be a share more for who has had theirs. */
+static bool knows_card(const struct app *app)
+{
+    return app->visit.rider.standing == CARD_IN_FORCE;
+}
+
+static void put_who(const struct canvas *canvas, struct column *column)
+{
+    bool has_card = knows_card(canvas->app);
+    struct row other = {.tap = {.id = "supply.other", .action = {.kind = ACT_NEXT}},
+                        .icon = "users",
+                        .title = T(canvas, MSG_SUPPLY_FOR_OTHER),
+                        .line = T(canvas, MSG_SUPPLY_FOR_OTHER_LINE),
+                        .end = ROW_CHEVRON};
+    column_rows(column, &other, 1);
+    column_banner(
+        column, &(struct banner){has_card ? TONE_GOOD : TONE_BLUE, has_card ? "check" : "scan",
+                                 T(canvas, has_card ? MSG_SUPPLY_BY_CARD : MSG_SUPPLY_WHO), NULL});
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct supply *supply = supply_of(canvas->app);
+    const struct fact facts[] = {
+        {.icon = "pin",
+         .label = T(canvas, MSG_LEND_WHERE),
+         .value = canvas_text(canvas, supply->article.line)},
+        {.icon = "gift",
+         .label = T(canvas, MSG_SUPPLY_HOW_MANY),
+         .value = supply_quota(canvas, supply)},
+        {.icon = "user",
+         .label = T(canvas, MSG_SUPPLY_WHOM),
+         .value = canvas_text(canvas, supply->whom)},
+    };
+    if (!is_offered(canvas->app, supply)) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "calendar", T(canvas, MSG_SUPPLY_NOT_NOW), NULL});
+    } else if (!is_in_stock(canvas->app, supply)) {
+        thing_put_none(canvas, column, &supply->article);
+    } else {
+        column_facts(column, FACTS_BESIDE, facts, text_is_empty(supply->whom) ? 2 : 3);
+        if (supply->terms.times > 0) {
+            put_who(canvas, column);
+        }
+    }
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    const struct supply *supply = supply_of(app);
+    if (!supply) {
+        chrome_gone(canvas, rest);
+        return;
+    }
+    const char *name = canvas_text(canvas, supply->article.name);
+    struct button take = {
+        .tap = {.id = "submit",
+                .action = {.kind = ACT_SUBMIT},
+                .state = app->visit.submission.state == SUBMISSION_SENT ? TAP_BUSY : TAP_NORMAL,
+                .is_submit = true},
+        .label =
+            TF(canvas, MSG_SUPPLY_TAKE, thing_amount(canvas, &supply->article, supply->terms.each)),
+        .icon = "check",
+        .kind = BUTTON_FILLED};
+    chrome_hero(
+        canvas, &rest,
+        &(struct page_hero){.title = name,
+                            .line = is_offered(app, supply) ? stock_words(canvas, supply) : NULL,
+                            .icon = supply->article.icon});
+    chrome_column_submit(canvas, rest, "list.supply", name, body, &take,
+                         is_offered(app, supply) && is_in_stock(app, supply) ? 1 : 0);
+}
+
+/* Of a phone number only the key is kept, and that, like a card's, until the period is over. */
+static void send(struct app *app, const struct supply *supply, bool is_for_other,
+                 struct effects *effects)
+{
+    struct intent intent = {.kind = OP_HAND_OUT,
+                            .hand_out = {.n = supply->terms.each,
+                                         .is_for_other = is_for_other,
+                                         .has_slip = supply->is_signed}};
+    str_copy(intent.hand_out.item, sizeof intent.hand_out.item, supply->article.id);
+    str_copy(intent.hand_out.group, sizeof intent.hand_out.group, supply->article.group);
+    if (supply->terms.times > 0) {
+        day_number today = day_of_instant(app->setup.now);
+        intent.person.erase_days =
+            (int32_t)(supply_period(&supply->terms, supply->terms.per, today).last - today + 1);
+        str_copy(intent.person.json, sizeof intent.person.json, "{}");
+        str_copy(intent.person.phone, sizeof intent.person.phone, app->visit.rider.phone);
+        rider_sign(app, intent.person.erase_days, &intent.person);
+    }
+    app_send(app, &intent, effects);
+    keys_wipe(&intent.person, sizeof intent.person);
+    memset(app->visit.rider.phone, 0, sizeof app->visit.rider.phone);
+    if (supply->is_signed) { /* they walk off to the desk, and the number stays on the glass */
+        memset(&app->visit.rider, 0, sizeof app->visit.rider);
+    }
+    if (!app->link.is_refused) {
+        app_go_final(app, SCREEN_GIVEN);
+    }
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    const struct supply *supply = supply_of(app);
+    if (!supply || (action->kind != ACT_SUBMIT && action->kind != ACT_NEXT)) {
+        return false;
+    }
+    if (action->kind == ACT_SUBMIT && (supply->terms.times == 0 || knows_card(app))) {
+        send(app, supply, app_location(app)->arg != 0, effects);
+    } else {
+        app_go(app, SCREEN_SUPPLY_PHONE, supply->article.id);
+        app_location_mutable(app)->arg = action->kind == ACT_NEXT;
+    }
+    return true;
+}
+
+const struct screen screen_supply = {
+    .name = "supply", .takes_card = true, .load = load, .view = view, .act = act};
+
+/* ---- by a phone number; arg: 1, that of somebody else ---- */
+
+static void view_phone(const struct app *app, struct canvas *canvas)
+{
+    bool is_for_other = app_location(app)->arg != 0;
+    if (!supply_of(app)) {
+        chrome_gone(canvas, chrome_begin(canvas));
+        return;
+    }
+    chrome_phone_page(canvas, &(struct phone_page){
+                                  is_for_other ? MSG_SUPPLY_THEIR_PHONE : MSG_SUPPLY_PHONE,
+                                  is_for_other ? MSG_SUPPLY_FOR_OTHER_LINE : MSG_SUPPLY_PHONE_HINT,
+                                  MSG_SUPPLY_CONSENT, MSG_SUPPLY_GO});
+}
+
+static void key_phone(struct app *app, uint32_t key, struct effects *effects)
+{
+    if (chrome_phone_key(app, key) && supply_of(app)) {
+        send(app, supply_of(app), app_location(app)->arg != 0, effects);
+    }
+}
+
+const struct screen screen_supply_phone = {.name = "supply_phone",
+                                           .is_entering = true,
+                                           .digits_max = DRAFT_PHONE_DIGITS,
+                                           .view = view_phone,
+                                           .act = chrome_phone_act,
+                                           .key = key_phone};

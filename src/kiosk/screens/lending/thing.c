@@ -1,0 +1,239 @@
+/* One thing to borrow: how many are here, until when it may be kept, and what can be said of it.
+ * Taking an umbrella is one touch; what has a code of its own is scanned first. */
+#include "kiosk/screens/lending/lending.h"
+
+#include <string.h>
+
+#include "base/str.h"
+
+bool thing_shown(const struct canvas *canvas, struct thing *out)
+{
+    const struct app *app = canvas->app;
+    const struct location *location = app_location(app);
+    const struct lendable *lendable = catalogue_find_lendable(app->setup.catalogue, location->ref);
+    const struct stock_row *other = &app->model.lending.other;
+    *out = (struct thing){.lendable = lendable, .code = location->filter};
+    if (lendable) {
+        out->group = lendable->article.group;
+        out->icon = lendable->article.icon;
+        out->name = canvas_text(canvas, lendable->article.name);
+        return true;
+    }
+    out->group = other->group;
+    out->icon = "swap";
+    out->name = canvas_text(canvas, (struct text){other->zh, other->en});
+    return other->group[0] != '\0' && location->filter[0] != '\0';
+}
+
+static void load(struct app *app)
+{
+    struct lending *lending = &app->model.lending;
+    struct store *store = app->setup.store;
+    const struct location *location = app_location(app);
+    const struct lendable *lendable = catalogue_find_lendable(app->setup.catalogue, location->ref);
+    lending_load(app);
+    if (!store) {
+        return;
+    }
+    if (!lendable) {
+        (void)stock_find(store, location->filter, &lending->other);
+    } else if (thing_stock(app, &lendable->article)->left <= 0) {
+        lending_load_elsewhere(app, &lendable->article, 1);
+    }
+    lending->is_out =
+        location->filter[0] != '\0' && loan_of_thing(store, location->filter, &lending->loan);
+}
+
+/* ---- what there is ---- */
+
+static void put_facts(const struct canvas *canvas, struct column *column,
+                      const struct lendable *lendable)
+{
+    const struct app *app = canvas->app;
+    const char *until = app->setup.has_lost_time
+                            ? thing_term(canvas, lendable)
+                            : thing_due(canvas, loan_due(&lendable->term, app->setup.now));
+    const struct fact facts[] = {
+        {.icon = "pin",
+         .label = T(canvas, MSG_LEND_WHERE),
+         .value = canvas_text(canvas, lendable->article.line)},
+        {.icon = "clock", .label = T(canvas, MSG_LEND_UNTIL), .value = until},
+        {.icon = "home",
+         .label = T(canvas, MSG_LEND_BACK_TO),
+         .value = T(canvas, MSG_LEND_ANYWHERE)},
+    };
+    size_t first = app_location(app)->filter[0] != '\0' ? 1 : 0; /* they have it in their hand */
+    column_facts(column, FACTS_BESIDE, facts + first, sizeof facts / sizeof facts[0] - first);
+}
+
+/* ---- what can be said of it ---- */
+
+static struct row say_row(const struct canvas *canvas, const char *how, const char *icon,
+                          enum msg title, enum msg line)
+{
+    bool is_busy = canvas->app->visit.submission.state == SUBMISSION_SENT;
+    return (struct row){.tap = {.id = arena_printf(canvas->arena, "thing.%s", how),
+                                .action = {ACT_MOVE, OP_RETURN, how},
+                                .state = is_busy ? TAP_BUSY : TAP_NORMAL},
+                        .icon = icon,
+                        .title = T(canvas, title),
+                        .line = T(canvas, line),
+                        .end = ROW_CHEVRON};
+}
+
+/* What counts as lent and is scanned is mostly brought back. */
+static bool is_coming_back(const struct app *app, const struct thing *thing)
+{
+    return thing->code[0] != '\0' && (!thing->lendable || app->model.lending.is_out);
+}
+
+static struct row take_row(const struct canvas *canvas)
+{
+    struct row row = say_row(canvas, "take", "hand", MSG_LEND_TAKE, MSG_LEND_TAKE_LINE);
+    row.tap.action = (struct action){.kind = ACT_SUBMIT};
+    return row;
+}
+
+static void put_says(const struct canvas *canvas, struct column *column, const struct thing *thing)
+{
+    struct row *rows = arena_array(canvas->arena, 3, sizeof *rows);
+    size_t n = 0;
+    bool is_scanned = thing->code[0] != '\0', is_back = is_coming_back(canvas->app, thing);
+    /* What has a code is taken and brought back by it. */
+    bool needs_code = thing->lendable && thing->lendable->lent == LENT_SCANNED && !is_scanned;
+    if (needs_code) {
+        column_banner(column, &(struct banner){TONE_BLUE, "scan", T(canvas, MSG_LEND_SCAN),
+                                               T(canvas, MSG_LEND_SCAN_LINE)});
+    } else if (!is_back) {
+        rows[n++] = say_row(canvas, "back", "undo", MSG_LEND_RETURN, MSG_LEND_RETURN_LINE);
+    } else if (thing->lendable) {
+        rows[n++] = take_row(canvas);
+    }
+    if (!needs_code) {
+        rows[n++] = say_row(canvas, "broken", "wrench", MSG_LEND_BROKEN, MSG_LEND_BROKEN_LINE);
+    }
+    if (!is_scanned) {
+        rows[n++] = say_row(canvas, "lost", "search", MSG_LEND_LOST, MSG_LEND_LOST_LINE);
+    }
+    if (column_left(column) > 0) {
+        column_break(column); /* they stand together */
+    }
+    column_section(column, T(canvas, is_back ? MSG_LEND_ELSE : MSG_LEND_OR), NULL);
+    column_rows(column, rows, n);
+}
+
+static void put_phone(const struct canvas *canvas, struct column *column,
+                      const struct lendable *lendable)
+{
+    const struct draft *draft = &canvas->app->visit.draft;
+    bool is_given = draft->kind == DRAFT_LOAN && draft->contact.choice == PHONE_CHOICE_GIVEN;
+    if (contact_is_asked(&lendable->contact)) {
+        column_banner(
+            column,
+            &(struct banner){is_given ? TONE_GOOD : TONE_BLUE, is_given ? "check" : "phone",
+                             T(canvas, is_given ? MSG_LEND_PHONE_GIVEN : MSG_LEND_PHONE), NULL});
+    }
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct lending *lending = &canvas->app->model.lending;
+    struct thing thing;
+    if (!thing_shown(canvas, &thing)) {
+        return;
+    }
+    bool is_scanned = thing.code[0] != '\0';
+    if (is_scanned && thing.lendable &&
+        strstr(thing_stock(canvas->app, &thing.lendable->article)->broken_things,
+               arena_printf(canvas->arena, " %s ", thing.code))) {
+        column_banner(
+            column, &(struct banner){TONE_YELLOW, "wrench", T(canvas, MSG_LEND_WAS_BROKEN), NULL});
+    }
+    if (lending->is_out) {
+        column_banner(column, &(struct banner){TONE_BLUE, "clock",
+                                               TF(canvas, MSG_LEND_IS_OUT,
+                                                  thing_due(canvas, lending->loan.due_at)),
+                                               NULL});
+    }
+    if (thing.lendable && !is_scanned &&
+        thing_stock(canvas->app, &thing.lendable->article)->left <= 0) {
+        thing_put_none(canvas, column, &thing.lendable->article);
+    } else if (thing.lendable && !lending->is_out) {
+        put_facts(canvas, column, thing.lendable);
+        if (is_scanned) {
+            put_phone(canvas, column, thing.lendable);
+        }
+    } else if (!thing.lendable) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_LEND_FOREIGN), NULL});
+    }
+    put_says(canvas, column, &thing);
+}
+
+/* What is in somebody's hand can be taken, whatever the numbers say. */
+static bool can_take(const struct app *app, const struct thing *thing)
+{
+    return thing->lendable &&
+           (thing->code[0] != '\0' || (thing->lendable->lent == LENT_COUNTED &&
+                                       thing_stock(app, &thing->lendable->article)->left > 0));
+}
+
+static const char *line_of(const struct canvas *canvas, const struct thing *thing)
+{
+    int32_t left = thing->lendable ? thing_stock(canvas->app, &thing->lendable->article)->left : 0;
+    return !thing->lendable || thing->code[0] != '\0' ? thing->code
+           : left > 0
+               ? TF(canvas, MSG_LEND_LEFT, thing_amount(canvas, &thing->lendable->article, left))
+               : T(canvas, MSG_LEND_NONE);
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    struct thing thing;
+    if (!thing_shown(canvas, &thing)) {
+        chrome_gone(canvas, rest);
+        return;
+    }
+    bool is_back = is_coming_back(app, &thing);
+    bool is_counted = thing.code[0] == '\0' && thing.lendable;
+    struct button go = {
+        .tap = {.id = is_back ? "thing.back" : "submit",
+                .action = is_back ? (struct action){ACT_MOVE, OP_RETURN, "back"}
+                                  : (struct action){.kind = ACT_SUBMIT},
+                .state = app->visit.submission.state == SUBMISSION_SENT ? TAP_BUSY : TAP_NORMAL,
+                .is_submit = true},
+        .label = is_back      ? T(canvas, MSG_LEND_RETURN)
+                 : is_counted ? TF(canvas, MSG_LEND_TAKE_ONE,
+                                   thing_amount(canvas, &thing.lendable->article, 1))
+                              : T(canvas, MSG_LEND_TAKE),
+        .icon = is_back ? "undo" : "check",
+        .kind = BUTTON_FILLED,
+    };
+    chrome_hero(canvas, &rest,
+                &(struct page_hero){
+                    .title = thing.name, .line = line_of(canvas, &thing), .icon = thing.icon});
+    chrome_column_submit(canvas, rest, "list.thing", thing.name, body, &go,
+                         is_back || can_take(app, &thing) ? 1 : 0);
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    struct arena arena = {0};
+    struct canvas canvas = {.app = app, .arena = &arena, .lang = app->visit.lang};
+    struct thing thing;
+    bool is_ours = action->kind == ACT_SUBMIT || action->kind == ACT_MOVE;
+    /* While one is on its way nothing may change under it. */
+    bool is_free = app->visit.submission.state != SUBMISSION_SENT;
+    if (is_ours && is_free && thing_shown(&canvas, &thing)) {
+        if (action->kind == ACT_MOVE) {
+            lending_say(app, &thing, action->ref, effects);
+        } else if (can_take(app, &thing)) {
+            lending_take(app, &thing, effects);
+        }
+    }
+    arena_fini(&arena);
+    return is_ours;
+}
+
+const struct screen screen_thing = {.name = "thing", .load = load, .view = view, .act = act};

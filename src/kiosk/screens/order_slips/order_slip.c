@@ -1,0 +1,376 @@
+/* The order slip: what staff at the counter need to know of something that was just done here, in
+ * Chinese whatever the visitor reads. What is confidential has its number and times only: whoever
+ * passes the counter can read the rest. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/domain/request.h"
+#include "core/store/query.h"
+#include "kiosk/app/staff.h"
+#include "kiosk/layout/answers.h"
+#include "kiosk/layout/booked.h"
+#include "kiosk/screens/screens.h"
+
+static struct canvas canvas_for(const struct app *app, struct order *order)
+{
+    return (struct canvas){.app = app, .arena = &order->arena, .lang = LANG_ZH};
+}
+
+static const char *moment_words(const struct canvas *canvas, instant at)
+{
+    return arena_printf(canvas->arena, "%s %s", text_day(canvas->arena, canvas->lang, at),
+                        text_clock(canvas->arena, at));
+}
+
+static const struct station *station_of(const struct app *app)
+{
+    return catalogue_find_station(app->setup.catalogue, app->setup.station);
+}
+
+bool order_slip_is_possible(const struct app *app)
+{
+    const struct station *station = station_of(app);
+    return station && station->desk_printer_uri[0] != '\0';
+}
+
+/* ---- what the visitor has entered ---- */
+
+static void put_person(const struct canvas *canvas, struct slip_data *out)
+{
+    const struct draft_contact *contact = &canvas->app->visit.draft.contact;
+    const char *name = name_words(canvas);
+    char *dialled = arena_alloc(canvas->arena, PHONE_SIZE);
+    bool has_phone = contact->choice == PHONE_CHOICE_GIVEN && phone_dial(contact->phone, dialled);
+    if (!contact_is_asked(draft_policy(canvas->app))) {
+        return;
+    }
+    out->who = (struct slip_field){T(canvas, MSG_ORDER_WHO),
+                                   name[0] != '\0' ? name : T(canvas, MSG_ORDER_UNNAMED)};
+    out->phone = (struct slip_field){T(canvas, MSG_SLIP_PHONE),
+                                     has_phone ? text_phone(canvas->arena, dialled)
+                                               : T(canvas, MSG_CONTACT_NONE_CHOSEN)};
+    if (contact->way == NOTIFY_FAMILY) {
+        out->phone.label = T(canvas, MSG_NOTIFY_STAFF_FAMILY);
+    } else if (contact->way == NOTIFY_TEXT) {
+        out->phone.label = T(canvas, MSG_NOTIFY_STAFF_TEXT);
+    } else if (contact->way == NOTIFY_NEIGHBOUR) {
+        out->phone = (struct slip_field){T(canvas, MSG_NOTIFY_NEIGHBOUR), contact->home};
+    }
+}
+
+static void begin_request(const struct canvas *canvas, const char *id, struct order *order)
+{
+    const struct draft *draft = &canvas->app->visit.draft;
+    const struct request_kind *kind = catalogue_find_request(canvas->app->setup.catalogue, id);
+    struct slip_data *out = &order->slip;
+    size_t n = 0;
+    order->is_bare = !kind || kind->is_confidential;
+    if (order->is_bare) {
+        return;
+    }
+    out->title = canvas_text(canvas, kind->shown);
+    put_person(canvas, out);
+    /* An hour of the day that was asked for stands among the answers. */
+    if (kind->urgencies_len > 1 && draft_urgency(draft, kind)->term.unit != TERM_SAME_DAY) {
+        out->asked[n++] = (struct slip_field){
+            T(canvas, MSG_FORM_URGENCY), canvas_text(canvas, draft_urgency(draft, kind)->name)};
+    }
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        bool is_spoken = kind->fields[i].kind == FIELD_TEXT && draft->answers[i].note_s > 0 &&
+                         draft_applies(draft, kind, i);
+        out->asked[n++] = (struct slip_field){canvas_text(canvas, kind->fields[i].label),
+                                              is_spoken ? T(canvas, MSG_ORDER_VOICE)
+                                                        : answer_words(canvas, kind, i)};
+    }
+}
+
+static void begin_booking(const struct canvas *canvas, const struct intent *intent,
+                          struct order *order)
+{
+    struct agenda_source source = app_agenda_source(canvas->app);
+    struct session_info info;
+    struct slip_data *out = &order->slip;
+    order->is_bare =
+        !agenda_find(&source, intent->book.session, &info) || info.series->is_confidential;
+    if (order->is_bare) {
+        return;
+    }
+    out->title = canvas_text(canvas, info.series->shown);
+    out->where = (struct slip_field){T(canvas, MSG_FIELD_WHERE),
+                                     canvas_text(canvas, info.series->facts.where)};
+    put_person(canvas, out);
+    if (intent->book.seats > 1) {
+        out->asked[0] =
+            (struct slip_field){T(canvas, MSG_ORDER_PARTY), TN(canvas, intent->book.seats)};
+    }
+    const struct booking_extras *extras = &intent->book.extras;
+    out->asked[1] = (struct slip_field){
+        T(canvas, MSG_HOURS_USE), booked_use(canvas, info.series, extras->guests, extras->purpose)};
+    if (extras->slots > 1 &&
+        agenda_find_slots(&source, intent->book.session, extras->slots, &info)) {
+        out->asked[2] = (struct slip_field){T(canvas, MSG_FIELD_WHEN),
+                                            text_span(canvas->arena, info.starts_at, info.ends_at)};
+    }
+}
+
+/* What it is now; the time that stands on the day's sheet, too. */
+static void begin_rebook(const struct canvas *canvas, const struct intent *intent,
+                         struct order *order)
+{
+    const struct lookup_ticket *was = &canvas->app->visit.lookup.ticket;
+    struct slip_data *out = &order->slip;
+    struct session_plan plan;
+    size_t n = 0;
+    if (!catalogue_find_session(canvas->app->setup.catalogue, intent->move.session, &plan)) {
+        return;
+    }
+    order->is_bare = plan.series->is_confidential;
+    out->when =
+        (struct slip_field){T(canvas, MSG_SLIP_STARTS), moment_words(canvas, plan.starts_at)};
+    if (str_equal(was->number, intent->move.ticket) && was->starts_at != plan.starts_at) {
+        out->asked[n++] =
+            (struct slip_field){T(canvas, MSG_TICKET_WAS), moment_words(canvas, was->starts_at)};
+    }
+    if (plan.series->bookable.capacity > 1) {
+        out->asked[n] =
+            (struct slip_field){T(canvas, MSG_ORDER_PARTY), TN(canvas, intent->move.seats)};
+    }
+}
+
+static const char *heading(enum op_kind kind)
+{
+    switch (kind) {
+    case OP_REBOOK:
+        return text_get(LANG_ZH, MSG_ORDER_REBOOKED);
+    case OP_BOOK:
+        return text_get(LANG_ZH, MSG_ORDER_BOOKED);
+    case OP_CANCEL:
+        return text_get(LANG_ZH, MSG_ORDER_CANCELLED);
+    case OP_WITHDRAW:
+        return text_get(LANG_ZH, MSG_ORDER_WITHDRAWN);
+    case OP_REOPEN:
+        return text_get(LANG_ZH, MSG_ORDER_REOPENED);
+    case OP_CALL:
+        return text_get(LANG_ZH, MSG_ORDER_CALLED);
+    default:
+        return text_get(LANG_ZH, MSG_ORDER_FILED);
+    }
+}
+
+/* Whose badge content knows, or who signs in with one. */
+static const char *helper_words(const struct canvas *canvas, const char *id)
+{
+    const struct staff *staff = catalogue_find_staff(canvas->app->setup.catalogue, id);
+    char *name = arena_alloc(canvas->arena, MEMBER_NAME_SIZE);
+    staff_read_name(canvas->app, id, name);
+    return staff ? canvas_text(canvas, staff->name) : name;
+}
+
+void order_slip_begin(const struct app *app, const struct intent *intent, struct order *order)
+{
+    struct canvas canvas = canvas_for(app, order);
+    if (intent->kind == OP_FILE && str_starts(intent->file.spot, AMENITY_SPOT)) { /* by no form */
+        const struct amenity *amenity =
+            catalogue_find_amenity(app->setup.catalogue, intent->file.spot + strlen(AMENITY_SPOT));
+        order->slip.asked[0] =
+            (struct slip_field){T(&canvas, MSG_AMENITY_WHICH), amenity ? amenity->name.zh : NULL};
+    } else if (intent->kind == OP_FILE) {
+        begin_request(&canvas, intent->file.request, order);
+    } else if (intent->kind == OP_BOOK) {
+        begin_booking(&canvas, intent, order);
+    } else if (intent->kind == OP_REBOOK) {
+        begin_rebook(&canvas, intent, order);
+    }
+    if (intent->helper[0] != '\0' && !order->is_bare) {
+        order->slip.helper =
+            (struct slip_field){T(&canvas, MSG_SLIP_HELPER), helper_words(&canvas, intent->helper)};
+    }
+    /* Other content may be in force when it is printed. */
+    slip_data_keep(&order->slip, &order->arena);
+}
+
+/* ---- what became of it ---- */
+
+static bool is_confidential(const struct catalogue *catalogue, const struct lookup_ticket *ticket)
+{
+    const struct request_kind *kind = catalogue_find_request(catalogue, ticket->programme);
+    const struct series *series = catalogue_find_bookable(catalogue, ticket->programme);
+    if (ticket->kind == TICKET_REQUEST) {
+        return !kind || kind->is_confidential;
+    }
+    return !series || series->is_confidential;
+}
+
+static void put_ticket(const struct canvas *canvas, const struct lookup_ticket *ticket,
+                       struct order *order)
+{
+    struct slip_data *out = &order->slip;
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    bool is_new = order->event == OP_FILE || order->event == OP_REOPEN;
+    char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
+    number_show(ticket->number, number);
+    out->number = (struct slip_field){T(canvas, MSG_RESULT_NUMBER), number};
+    order->is_bare = order->is_bare || is_confidential(catalogue, ticket);
+    if (order->is_bare) {
+        /* New content may have made it so since it was sent: what was written down then goes. */
+        *out =
+            (struct slip_data){.title = T(canvas, MSG_ORDER_CONFIDENTIAL), .number = out->number};
+    } else if (!out->title) {
+        out->title = canvas_text(
+            canvas, lookup_programme(catalogue, ticket->kind, ticket->programme, &ticket->title));
+    }
+    if (out->when.text) {
+        return; /* this terminal need not have heard of a change that it asked for */
+    }
+    if (ticket->starts_at != 0) {
+        out->when = (struct slip_field){
+            T(canvas, MSG_SLIP_STARTS),
+            moment_words(canvas, ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at)};
+    } else if (is_new && ticket->due_at != 0) {
+        out->when =
+            (struct slip_field){due_words(canvas, ticket->programme, ticket->urgency),
+                                TF(canvas, MSG_DAY_BEFORE, moment_words(canvas, ticket->due_at))};
+    }
+}
+
+static void put_call(const struct canvas *canvas, const char *kiosk, struct slip_data *out)
+{
+    const struct duty *duty = desk_phone(canvas->app).duty;
+    out->title = TF(canvas, MSG_ORDER_CALLED_TITLE, kiosk);
+    if (duty) {
+        out->who =
+            (struct slip_field){T(canvas, MSG_ORDER_ON_DUTY), canvas_text(canvas, duty->name)};
+    }
+    if (!canvas->app->setup.has_lost_time) {
+        out->when = (struct slip_field){T(canvas, MSG_ORDER_CALLED_AT),
+                                        text_clock(canvas->arena, canvas->app->setup.now)};
+    }
+}
+
+/* What the slip's code says, as far as this terminal can prove the ticket. */
+static const char *read_code(const struct app *app, const struct kiosk_keys *keys,
+                             const struct lookup_ticket *ticket, struct arena *arena)
+{
+    char kiosk[META_VALUE_MAX], token[TOKEN_TEXT_SIZE];
+    char *qr = arena_alloc(arena, QR_TEXT_MAX + 1);
+    struct store *store = app->setup.store;
+    struct kiosk_row maker;
+    struct ticket said = {
+        .kind = ticket->kind, .issued_at = ticket->created_at, .verdict = VERDICT_ACCEPTED};
+    if (ticket->token[0] != '\0') {
+        intent_qr_text(store, ticket->number, ticket->token, qr);
+    } else if (query_ticket_key(store, ticket->number, &maker) &&
+               store_meta_get(store, "kiosk", kiosk, sizeof kiosk) && str_equal(maker.id, kiosk)) {
+        (void)str_copy(said.number, sizeof said.number, ticket->number);
+        intent_sign(store, keys, &said, token, qr);
+    }
+    return qr;
+}
+
+/* One made elsewhere is known here only as the hub told the visitor, if they still look at it. */
+static void read_ticket(struct app *app, const char *number, struct lookup_ticket *out)
+{
+    const struct lookup_ticket *shown = &app->visit.lookup.ticket;
+    if (!lookup_own(app, number, out) && str_equal(shown->number, number)) {
+        *out = *shown;
+    }
+}
+
+static void put_remark(const struct canvas *canvas, const struct intent_answer *answer,
+                       struct order *order)
+{
+    const struct verdict *verdict = answer ? &answer->verdict : NULL;
+    if (order->is_bare) {
+        return;
+    }
+    if (!verdict) {
+        order->slip.remark = T(canvas, MSG_ORDER_LEFT);
+    } else if (verdict->code == VERDICT_WAITING) {
+        order->slip.remark = TF(canvas, MSG_SLIP_WAITING, TN(canvas, verdict->rank));
+    } else if (verdict->code == VERDICT_PROVISIONAL &&
+               (order->event == OP_BOOK || order->event == OP_REBOOK)) {
+        order->slip.remark = T(canvas, MSG_ORDER_PROVISIONAL);
+    }
+}
+
+/* What to do with the paper, for whoever has never held one. */
+static void put_how(const struct canvas *canvas, struct order *order)
+{
+    struct slip_data *out = &order->slip;
+    bool has_code = out->qr != NULL && out->qr[0] != '\0';
+    if (order->event == OP_FILE || order->event == OP_REOPEN) {
+        out->uses_title = T(canvas, order->is_bare ? MSG_ORDER_HOW_CONFIDENTIAL
+                                    : has_code     ? MSG_ORDER_HOW
+                                                   : MSG_ORDER_HOW_LIST);
+    }
+}
+
+bool order_slip_finish(struct app *app, const struct kiosk_keys *keys,
+                       const struct intent_answer *answer, struct order *order)
+{
+    struct canvas canvas = canvas_for(app, order);
+    struct slip_data *out = &order->slip;
+    struct lookup_ticket ticket = {0};
+    char kiosk[META_VALUE_MAX] = "";
+    (void)store_meta_get(app->setup.store, "kiosk", kiosk, sizeof kiosk);
+    if (order->event == OP_CALL) {
+        put_call(&canvas, kiosk, out);
+    } else {
+        read_ticket(app, order->ref, &ticket);
+        /* A booking's word for it is the same. */
+        if (str_equal(ticket.state, request_state_word(REQUEST_REFUSED)) ||
+            (answer && answer->verdict.code == VERDICT_REFUSED)) {
+            return false;
+        }
+        /* Here somebody knows of it, also while the hub does not. */
+        ticket.due_at = answer && ticket.due_at == 0 ? answer->verdict.due_at : ticket.due_at;
+        put_ticket(&canvas, &ticket, order);
+        out->qr = order->is_bare                    ? NULL
+                  : answer && answer->qr[0] != '\0' ? answer->qr
+                                                    : read_code(app, keys, &ticket, canvas.arena);
+    }
+    out->station = heading((enum op_kind)order->event);
+    put_remark(&canvas, answer, order);
+    /* One that was left says when it was made, as far as that is known. */
+    instant at = answer && !app->setup.has_lost_time ? app->setup.now : ticket.created_at;
+    out->printed_at = at == 0 ? TF(&canvas, MSG_ORDER_TERMINAL, kiosk)
+                              : TF(&canvas, MSG_ORDER_FROM, moment_words(&canvas, at), kiosk);
+    put_how(&canvas, order);
+    out->destroy = T(&canvas, MSG_ORDER_DESTROY);
+    slip_data_keep(out, &order->arena);
+    order->intent = 0;
+    return true;
+}
+
+static const char *grid_words(const struct canvas *canvas, const char *id)
+{
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    for (size_t i = 0; i < catalogue->grids_len; i++) {
+        if (str_equal(catalogue->grids[i].id, id)) {
+            return canvas_text(canvas, catalogue->grids[i].name);
+        }
+    }
+    return NULL;
+}
+
+void order_slip_elsewhere(struct app *app, const struct lookup_ticket *ticket, const char *grid,
+                          const char *from, struct order *order)
+{
+    struct canvas canvas = canvas_for(app, order);
+    struct slip_data *out = &order->slip;
+    put_ticket(&canvas, ticket, order);
+    if (!order->is_bare) {
+        out->where = (struct slip_field){T(&canvas, MSG_FIELD_WHERE), grid_words(&canvas, grid)};
+        out->remark = T(&canvas, MSG_ORDER_ELSEWHERE);
+    }
+    if (!order->is_bare && ticket->seats > 1) {
+        out->asked[0] =
+            (struct slip_field){T(&canvas, MSG_ORDER_PARTY), TN(&canvas, ticket->seats)};
+    }
+    out->station = heading((enum op_kind)order->event);
+    out->printed_at = TF(&canvas, MSG_ORDER_FROM, moment_words(&canvas, ticket->created_at), from);
+    put_how(&canvas, order);
+    slip_data_keep(out, &order->arena);
+    order->intent = 0;
+}

@@ -1,0 +1,202 @@
+/* One amenity: where it is, what is free, and one touch for whoever finds it otherwise. */
+#include <stdio.h>
+
+#include "base/str.h"
+#include "kiosk/app/scan.h"
+#include "kiosk/screens/riders/riders.h"
+
+static const struct amenity_news *news_of(const struct app *app, const struct amenity *amenity)
+{
+    static const struct amenity_news nothing;
+    const struct amenity_news *all = app->model.boards.amenities;
+    return all ? &all[amenity - app->setup.catalogue->amenities] : &nothing;
+}
+
+struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenity,
+                       enum amenity_words words)
+{
+    const struct amenity_state *state = &news_of(canvas->app, amenity)->state;
+    if (state->is_out || (state->is_broken && amenity->use.places <= 1)) {
+        return (struct tag){.label = T(canvas, MSG_AMENITY_BROKEN), .tone = TONE_RED};
+    }
+    if (state->is_full) {
+        return (struct tag){.label = T(canvas, MSG_AMENITY_FULL), .tone = TONE_YELLOW};
+    }
+    enum msg free = words == AMENITY_BRIEF ? MSG_AMENITY_FREE_BRIEF : MSG_AMENITY_FREE;
+    return (struct tag){.label = state->free > 0 ? TF(canvas, free, TN(canvas, state->free)) : NULL,
+                        .tone = TONE_GOOD};
+}
+
+const char *amenities_line(const struct canvas *canvas)
+{
+    enum { MOST = 3 };
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    const char *parts[MOST];
+    size_t n = 0;
+    for (size_t i = 0; catalogue && i < catalogue->amenities_len && n < MOST; i++) {
+        const struct amenity *amenity = &catalogue->amenities[i];
+        const char *state = amenity_tag(canvas, amenity, AMENITY_BRIEF).label;
+        if (state) {
+            parts[n++] = TF(canvas, MSG_AMENITY_IS, canvas_text(canvas, amenity->name), state);
+        }
+    }
+    return text_join(canvas->arena, canvas->lang, parts, n);
+}
+
+/* ---- its page; the location's arg counts what was said on it ---- */
+
+static const struct amenity *amenity_of(const struct app *app)
+{
+    return catalogue_find_amenity(app->setup.catalogue, app_location(app)->ref);
+}
+
+static void put_news(const struct canvas *canvas, struct column *column,
+                     const struct amenity *amenity)
+{
+    const struct app *app = canvas->app;
+    const struct amenity_news *news = news_of(app, amenity);
+    const struct intent_answer *answer = &app->visit.submission.answer;
+    bool has_said =
+        app_location(app)->arg > 0 && app->visit.submission.state == SUBMISSION_ANSWERED;
+    if (has_said && (answer->status != OK || answer->verdict.code == VERDICT_REFUSED)) {
+        column_banner(column, &(struct banner){TONE_RED, "alert", T(canvas, MSG_AMENITY_FAILED),
+                                               T(canvas, MSG_RESULT_FAILED_HINT)});
+    } else if (has_said) {
+        column_banner(column,
+                      &(struct banner){TONE_GOOD, "check", T(canvas, MSG_AMENITY_THANKS), NULL});
+    }
+    if (news->state.is_out) {
+        const char *last = text_day_near(canvas->arena, canvas->lang,
+                                         instant_of_day(amenity->broken_until, 0), app->setup.now);
+        column_banner(column, &(struct banner){TONE_BLUE, "wrench",
+                                               TF(canvas, MSG_AMENITY_OUT_UNTIL, last), NULL});
+    } else if (news->is_untold) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_RESULT_UNTOLD),
+                                               desk_phone(app).number});
+    } else if (news->state.is_broken) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "wrench",
+                                       T(canvas, amenity->use.places > 1 ? MSG_AMENITY_ONE_FILED
+                                                                         : MSG_AMENITY_FILED),
+                                       NULL});
+    }
+}
+
+static struct row say_row(const struct canvas *canvas, const char *how, const char *icon)
+{
+    bool is_busy = canvas->app->visit.submission.state == SUBMISSION_SENT;
+    return (struct row){.tap = {.id = arena_printf(canvas->arena, "say.%s", how),
+                                .action = {ACT_MOVE, OP_CONDITION, how},
+                                .state = is_busy ? TAP_BUSY : TAP_NORMAL,
+                                .is_submit = true},
+                        .icon = icon,
+                        .title = text_word(canvas->lang, "amenity_say", how),
+                        .end = ROW_CHEVRON};
+}
+
+static void put_says(const struct canvas *canvas, struct column *column,
+                     const struct amenity *amenity)
+{
+    const struct app *app = canvas->app;
+    const struct amenity_state *state = &news_of(app, amenity)->state;
+    struct row rows[2];
+    size_t n = 0;
+    if (amenity->use.places > 0) {
+        rows[n++] =
+            state->is_full ? say_row(canvas, "free", "check") : say_row(canvas, "full", "users");
+    }
+    if (state->is_broken) {
+        rows[n++] = say_row(canvas, "mended", "check");
+    } else if (catalogue_find_repair(app->setup.catalogue, app->setup.station)) {
+        rows[n++] = say_row(canvas, "broken", "wrench");
+    }
+    if (n > 0 && !state->is_out && app_can_send(app, OP_CONDITION)) {
+        column_section(column, T(canvas, MSG_AMENITY_SAY), NULL);
+        column_rows(column, rows, n);
+    }
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct amenity *amenity = amenity_of(canvas->app);
+    const char *state = amenity_tag(canvas, amenity, AMENITY_WHOLE).label;
+    column_figure(column, &(struct readout){.label = T(canvas, MSG_AMENITY_NOW),
+                                            .value = state ? state : T(canvas, MSG_AMENITY_WORKS),
+                                            .type = TYPE_TITLE});
+    put_says(canvas, column, amenity);
+    put_news(canvas, column, amenity); /* below: nothing moves under the finger */
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    const struct amenity *amenity = amenity_of(app);
+    if (!amenity) {
+        chrome_gone(canvas, rest);
+        return;
+    }
+    const struct ground_plan *plan = catalogue_find_plan(app->setup.catalogue, app->setup.station);
+    const char *name = canvas_text(canvas, amenity->name);
+    struct button where = {
+        .tap = {.id = "amenity.plan", .action = {ACT_GO, SCREEN_PLAN, amenity->id}},
+        .label = T(canvas, MSG_LEND_WHERE),
+        .icon = "map"};
+    chrome_bottom(canvas, &rest, &where, plan && plan_find_point(plan, amenity->id) ? 1 : 0);
+    chrome_hero(canvas, &rest,
+                &(struct page_hero){.title = name,
+                                    .line = canvas_text(canvas, amenity->line),
+                                    .icon = amenity->icon});
+    chrome_column(canvas, rest, "list.amenity", name, body);
+}
+
+/* A matter that is still open is joined, where the hub can tell that it is. */
+static void fill_broken(const struct app *app, const struct amenity *amenity,
+                        const struct request_kind *kind, struct intent *intent)
+{
+    const char *ticket = news_of(app, amenity)->ticket;
+    if (ticket[0] != '\0' && app->link.state != LINK_OFFLINE) {
+        intent->kind = OP_JOIN;
+        str_copy(intent->join.ticket, sizeof intent->join.ticket, ticket);
+        snprintf(intent->join.spot, sizeof intent->join.spot, AMENITY_SPOT "%s", amenity->id);
+        return;
+    }
+    struct buf shown = {0};
+    buf_puts(&shown, "{\"amenity\":[");
+    buf_put_json(&shown, text_get(LANG_ZH, MSG_AMENITY_WHICH));
+    buf_putc(&shown, ',');
+    buf_put_json(&shown, amenity->name.zh);
+    buf_puts(&shown, "]}");
+    intent->kind = OP_FILE;
+    intent->revision = app->setup.catalogue->revision;
+    str_copy(intent->file.request, sizeof intent->file.request, kind->id);
+    str_copy(intent->file.grid, sizeof intent->file.grid, kind->grid);
+    str_copy(intent->file.urgency, sizeof intent->file.urgency,
+             request_pick_urgency(kind, NULL, 0)->id);
+    str_copy(intent->file.shown, sizeof intent->file.shown, shown.data);
+    snprintf(intent->file.spot, sizeof intent->file.spot, AMENITY_SPOT "%s", amenity->id);
+    buf_fini(&shown);
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    const struct amenity *amenity = amenity_of(app);
+    const struct request_kind *repair =
+        catalogue_find_repair(app->setup.catalogue, app->setup.station);
+    if (action->kind != ACT_MOVE || !amenity) {
+        return false;
+    }
+    struct intent intent = {.kind = OP_CONDITION, .file = {.spot = ""}};
+    if (str_equal(action->ref, "broken") && repair) {
+        fill_broken(app, amenity, repair, &intent);
+    } else {
+        str_copy(intent.condition.amenity, sizeof intent.condition.amenity, amenity->id);
+        str_copy(intent.condition.how, sizeof intent.condition.how, action->ref);
+    }
+    /* Another page to a finger (kiosk/app/glance.h): the same spot says the opposite now. */
+    app_location_mutable(app)->arg++;
+    app_send(app, &intent, effects);
+    return true;
+}
+
+const struct screen screen_amenity = {
+    .name = "amenity", .load = amenities_load, .view = view, .act = act};

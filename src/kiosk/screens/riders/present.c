@@ -1,0 +1,204 @@
+#include "kiosk/screens/riders/riders.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "kiosk/app/scan.h"
+#include "kiosk/layout/chrome.h"
+
+/* 签到: one touch, and what there is for riders today. The page ends the visit by itself. */
+
+/* ---- on home ---- */
+
+size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t n, size_t max)
+{
+    const struct app *app = canvas->app;
+    if (app->visit.visitor != VISITOR_RIDER || !rider_is_offered(app) || n + 2 > max) {
+        return n;
+    }
+    for (size_t i = 0; i < n; i++) {
+        buttons[i].kind = BUTTON_OUTLINE;
+        buttons[i].icon = NULL; /* the words need the width */
+    }
+    const struct rider *rider = &app->visit.rider;
+    if (!rider->has_card || rider->standing != CARD_IN_FORCE) {
+        buttons[n++] =
+            (struct button){.tap = {.id = "rider.card", .action = {ACT_GO, SCREEN_CARD, ""}},
+                            .label = T(canvas, MSG_CARD_NAME),
+                            .line = T(canvas, MSG_CARD_LINE)};
+    }
+    buttons[n++] = (struct button){.tap = {.id = "rider.present", .action = {.kind = ACT_PRESENT}},
+                                   .label = T(canvas, MSG_PRESENT_GO),
+                                   .line = T(canvas, MSG_PRESENT_LINE),
+                                   .kind = BUTTON_FILLED};
+    return n;
+}
+
+const char *rider_greeting(const struct canvas *canvas)
+{
+    const struct rider *rider = &canvas->app->visit.rider;
+    if (!rider->has_card) {
+        return NULL;
+    }
+    return T(canvas, rider->standing == CARD_IN_FORCE ? MSG_CARD_KNOWN : MSG_CARD_UNHEARD);
+}
+
+/* ---- the page ---- */
+
+enum { ROWS_MAX = 8 };
+
+/* What became of the last thing they asked for. */
+static size_t last_row(const struct canvas *canvas, struct row *row)
+{
+    const struct rider *rider = &canvas->app->visit.rider;
+    struct text title = lookup_programme(canvas->app->setup.catalogue, TICKET_REQUEST, rider->last,
+                                         &rider->last_title);
+    if (rider->last[0] == '\0' || text_is_empty(title)) {
+        return 0;
+    }
+    *row = (struct row){.icon = "ticket",
+                        .title = TF(canvas, MSG_PRESENT_LAST, canvas_text(canvas, title)),
+                        .line = text_word(canvas->lang, "request_state", rider->last_state)};
+    return 1;
+}
+
+static size_t warning_rows(const struct canvas *canvas, struct row *rows, size_t max)
+{
+    const struct notice *notice;
+    size_t n = 0;
+    for (size_t i = 0; n < max && (notice = notice_shown(canvas->app, i)) != NULL; i++) {
+        if (notice->is_warning) {
+            rows[n++] = (struct row){.icon = "alert",
+                                     .title = notice_title(canvas, notice),
+                                     .line = canvas_text(canvas, notice->body)};
+        }
+    }
+    return n;
+}
+
+static size_t gift_rows(const struct canvas *canvas, struct row *rows, size_t max)
+{
+    const struct app *app = canvas->app;
+    const struct gift *gift;
+    size_t n = 0;
+    while (n < max && (gift = catalogue_gift(app->setup.catalogue, app->setup.station,
+                                             day_of_instant(app->setup.now), n)) != NULL) {
+        rows[n++] = (struct row){.icon = gift->icon,
+                                 .title = canvas_text(canvas, gift->name),
+                                 .line = canvas_text(canvas, gift->line)};
+    }
+    return n;
+}
+
+/* True whatever the hub says later: that somebody was here is noted. */
+static enum msg outcome(const struct app *app)
+{
+    const struct submission *submission = &app->visit.submission;
+    if (submission->state != SUBMISSION_ANSWERED) {
+        return MSG_PRESENT_SENDING;
+    }
+    if (submission->answer.status != OK) {
+        return MSG_PRESENT_FAILED;
+    }
+    return submission->answer.verdict.reason == REASON_ALREADY_HERE ? MSG_PRESENT_AGAIN
+                                                                    : MSG_PRESENT_DONE;
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    struct row *rows = arena_array(canvas->arena, ROWS_MAX, sizeof *rows);
+    size_t n = warning_rows(canvas, rows, 2);
+    n += gift_rows(canvas, rows + n, ROWS_MAX - 2 - n);
+    n += last_row(canvas, rows + n);
+    if (canvas->app->visit.rider.accepted > 0) {
+        rows[n++] = (struct row){.icon = "star",
+                                 .title = T(canvas, MSG_PRESENT_THANKS),
+                                 .line = TF(canvas, MSG_PRESENT_ACCEPTED,
+                                            TN(canvas, canvas->app->visit.rider.accepted))};
+    }
+    if (n > 0) {
+        column_rows(column, rows, n);
+    }
+}
+
+/* Whoever wants a slip asks for it; then what becomes of it stands there. */
+static bool can_print(const struct app *app)
+{
+    return submission_gives_slip(&app->visit.submission) && app->visit.submission.job == 0 &&
+           app->printer != PRINTER_NONE;
+}
+
+static enum msg line_of(const struct app *app)
+{
+    const struct submission *submission = &app->visit.submission;
+    if (submission->state != SUBMISSION_ANSWERED || submission->job == 0) {
+        return MSG_PRESENT_CLOSES;
+    }
+    switch (submission->job_state) {
+    case PRINTER_JOB_QUEUED:
+    case PRINTER_JOB_SENDING:
+        return MSG_PRINT_PRINTING;
+    case PRINTER_JOB_CONFIRMED:
+        return MSG_PRINT_PRINTED;
+    case PRINTER_JOB_UNCONFIRMED:
+        return MSG_PRINT_UNKNOWN;
+    default:
+        return MSG_CARD_NO_PAPER;
+    }
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    struct button buttons[2];
+    size_t n = 0;
+    if (can_print(app)) {
+        buttons[n++] =
+            (struct button){.tap = {.id = "present.print", .action = {.kind = ACT_REPRINT}},
+                            .label = T(canvas, MSG_PRESENT_PRINT)};
+    }
+    buttons[n++] = (struct button){.tap = {.id = "present.done", .action = {.kind = ACT_END}},
+                                   .label = T(canvas, MSG_NAV_DONE),
+                                   .kind = BUTTON_FILLED};
+    enum msg title = outcome(app);
+    struct page_hero hero = {.title = T(canvas, title),
+                             .line = T(canvas, line_of(app)),
+                             .icon = title == MSG_PRESENT_FAILED    ? "info"
+                                     : title == MSG_PRESENT_SENDING ? "clock"
+                                                                    : "check"};
+    chrome_bottom(canvas, &rest, buttons, n);
+    chrome_hero(canvas, &rest, &hero);
+    chrome_column(canvas, rest, "list.present", T(canvas, title), body);
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    if (action->kind == ACT_REPRINT) {
+        submission_print(app, SLIP_FIRST, effects);
+        return true;
+    }
+    return false;
+}
+
+const struct screen screen_present = {.name = "present", .view = view, .act = act};
+
+/* ---- on paper ---- */
+
+void present_slip_fill(const struct app *app, struct arena *arena, struct slip_data *out)
+{
+    const struct canvas canvas = {.app = app, .arena = arena, .lang = app->visit.lang};
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    struct row rows[SLIP_USES_MAX];
+    size_t n = warning_rows(&canvas, rows, 2);
+    n += gift_rows(&canvas, rows + n, SLIP_USES_MAX - n);
+    memset(out, 0, sizeof *out);
+    out->station = station ? canvas_text(&canvas, station->name) : app->setup.station;
+    out->title = T(&canvas, MSG_PRESENT_TODAY);
+    for (size_t i = 0; i < n; i++) {
+        const char *parts[] = {rows[i].title, rows[i].line};
+        bool has_line = rows[i].line && rows[i].line[0] != '\0';
+        out->uses[i] = text_join(arena, canvas.lang, parts, has_line ? 2 : 1);
+    }
+    out->printed_at = slip_printed_at(&canvas);
+}

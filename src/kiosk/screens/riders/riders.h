@@ -1,0 +1,40 @@
+/* Riders' pages: what other screens show of them. */
+#ifndef KIOSK_SCREENS_RIDERS_RIDERS_H
+#define KIOSK_SCREENS_RIDERS_RIDERS_H
+
+#include "kiosk/layout/chrome.h"
+#include "lib/printer/slip.h"
+
+/* On riders' home, in the bar at the foot, within reach of a hand that holds a phone: their card
+ * and the check-in, which comes last. Appends to buttons, at most `max` in all; returns how many
+ * there are then. */
+size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t n, size_t max);
+/* What home says to whoever scanned a card; NULL: nothing. */
+const char *rider_greeting(const struct canvas *canvas);
+
+/* How an amenity is, after amenities_load, in a few words, without a label where
+ * there is nothing to say. BRIEF: for a cell. */
+enum amenity_words { AMENITY_WHOLE, AMENITY_BRIEF };
+struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenity,
+                       enum amenity_words words);
+/* For the street outside: what is free, full or broken; "": nothing is known. */
+const char *amenities_line(const struct canvas *canvas);
+
+/* Whether something of this category ("": any) is reported on the way here, and at some place. */
+bool sighting_is_offered(const struct app *app, const char *category);
+/* What is open around the station, for the three below. */
+void sighting_load(struct app *app);
+/* The n-th that is open, alike and near to what the draft reports; NULL: no more. */
+const struct sighting *sighting_alike(const struct app *app, size_t n);
+/* Those as rows; their action is ACT_MOVE with the ticket, for sighting_join. */
+void sighting_put_alike(const struct canvas *canvas, struct column *column);
+void sighting_join(struct app *app, const char *ticket, struct effects *effects);
+/* The way to what became of this kind of request; nothing where it is not counted in public. */
+void concerns_put_row(const struct canvas *canvas, struct column *column, const char *request);
+
+/* The card that was just made, to be cut out. */
+void card_slip_fill(const struct app *app, struct arena *arena, struct slip_data *out);
+/* What there is today, for who wants it on paper. */
+void present_slip_fill(const struct app *app, struct arena *arena, struct slip_data *out);
+
+#endif

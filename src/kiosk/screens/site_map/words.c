@@ -1,0 +1,87 @@
+#include "kiosk/screens/site_map/plan.h"
+
+#include <string.h>
+
+#include "base/utf8.h"
+
+static const struct {
+    enum msg word;
+    const char *icon;
+} kinds[POINT_KIND_COUNT] = {
+    [POINT_HERE] = {MSG_PLAN_HERE, "pin"},
+    [POINT_DOOR] = {MSG_PLAN_DOOR, "room"},
+    [POINT_GATE] = {MSG_PLAN_GATE, "gate"},
+    [POINT_BUILDING] = {MSG_PLAN_BUILDING, "building"},
+    [POINT_PARKING] = {MSG_PLAN_PARKING, "parking"},
+    [POINT_BATTERY] = {MSG_PLAN_BATTERY, "swap"},
+    [POINT_TOILET] = {MSG_PLAN_TOILET, "wc"},
+    [POINT_WATER] = {MSG_PLAN_WATER, "cup"},
+    [POINT_CHARGE] = {MSG_PLAN_CHARGE, "bolt"},
+    [POINT_REPAIR] = {MSG_PLAN_REPAIR, "wrench"},
+    [POINT_OTHER] = {MSG_PLAN_OTHER, "star"},
+};
+
+enum msg plan_kind_word(enum point_kind kind)
+{
+    return kinds[kind].word;
+}
+
+const char *plan_kind_icon(enum point_kind kind)
+{
+    return kinds[kind].icon;
+}
+
+const char *plan_gate_words(const struct canvas *canvas, const struct ground_plan *plan,
+                            const struct plan_point *point)
+{
+    const struct plan_point *gate = plan_find_point(plan, point->gate);
+    return gate ? TF(canvas, MSG_PLAN_BY_GATE, plan_name(canvas, gate)) : "";
+}
+
+bool plan_is_broken(const struct app *app, const struct plan_point *point)
+{
+    const struct amenity *amenity = catalogue_find_amenity(app->setup.catalogue, point->id);
+    const struct amenity_news *all = app->model.boards.amenities;
+    return amenity && all && amenity->use.places <= 1 &&
+           all[amenity - app->setup.catalogue->amenities].state.is_broken;
+}
+
+const char *plan_hours(const struct canvas *canvas, const struct plan_point *point)
+{
+    instant now = canvas->app->setup.now;
+    if (plan_is_broken(canvas->app, point)) {
+        return T(canvas, MSG_AMENITY_BROKEN);
+    }
+    if (point->opens_s == point->closes_s || canvas->app->setup.has_lost_time) {
+        return NULL;
+    }
+    bool is_open = point_is_open(point, second_of_instant(now));
+    instant turn = instant_of_day(day_of_instant(now), is_open ? point->closes_s : point->opens_s);
+    return TF(canvas, is_open ? MSG_PLAN_OPEN : MSG_PLAN_SHUT,
+              is_open && point->closes_s == DAY_S ? "24:00" : text_clock(canvas->arena, turn));
+}
+
+const char *plan_code(const struct canvas *canvas, const struct plan_look *look)
+{
+    const struct plan_point *point = look->point;
+    if (point->code[0] != '\0' && strlen(point->code) <= SLIP_QR_MAX) {
+        return point->code;
+    }
+    const char *parts[] = {plan_gate_words(canvas, look->plan, point),
+                           canvas_text(canvas, point->line)};
+    const char *way = "";
+    for (size_t i = 0; i < 2; i++) {
+        if (parts[i][0] != '\0') {
+            way = arena_printf(canvas->arena, "%s%s%s", way,
+                               way[0] != '\0' ? T(canvas, MSG_PLAN_THEN) : "", parts[i]);
+        }
+    }
+    const char *name = arena_printf(canvas->arena, "%s %s", canvas_text(canvas, look->plan->name),
+                                    plan_name(canvas, point));
+    char *words =
+        arena_strdup(canvas->arena, way[0] != '\0' ? TF(canvas, MSG_PLAN_CODE, name, way) : name);
+    while (strlen(words) > SLIP_QR_MAX) {
+        utf8_drop_last(words);
+    }
+    return words;
+}

@@ -1,0 +1,568 @@
+/* Who comes today, to be let in with one touch, whoever has lost a slip, and who has to be told of
+ * a change. */
+#include "kiosk/screens/staff/work.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/booking.h"
+#include "kiosk/layout/writing.h"
+
+enum { PHONE_END = 4, SURNAMES_MAX = 200, SESSIONS_MAX = 24 };
+
+/* What the page shows, in its location's arg. */
+enum part { PART_LIST, PART_DIGITS, PART_SURNAMES, PART_THERE };
+
+static enum part part_of(const struct app *app)
+{
+    return (enum part)app_location(app)->arg;
+}
+
+/* ---- who comes today ---- */
+
+static void put_more(const struct canvas *canvas, struct column *column, int64_t more,
+                     enum msg words)
+{
+    if (more > 0) {
+        column_banner(
+            column, &(struct banner){TONE_BLUE, "info", TF(canvas, words, TN(canvas, more)), NULL});
+    }
+}
+
+static const char *title_of(const struct canvas *canvas, const struct clerk_guest *guest)
+{
+    return programme_words(canvas, (struct text){guest->zh, guest->en});
+}
+
+static struct row row_of(const struct canvas *canvas, const struct clerk_guest *guest,
+                         const char *id)
+{
+    return (struct row){.tap = {.id = id,
+                                .action = {ACT_GO, SCREEN_TICKET, guest->ticket},
+                                .secrecy = SECRECY_ALL}, /* never said aloud in the hall */
+                        .title = work_guest_name(canvas, guest),
+                        .end = ROW_CHEVRON};
+}
+
+static void put_guests(const struct canvas *canvas, struct column *column)
+{
+    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
+    struct row *rows = arena_array(canvas->arena, CLERK_GUESTS_MAX, sizeof *rows);
+    for (int i = 0; i < clerk->guests_n; i++) {
+        const struct clerk_guest *guest = &clerk->guests[i];
+        const char *why = work_why_not_in(canvas, guest);
+        rows[i] = row_of(canvas, guest, arena_printf(canvas->arena, "ticket.%d", i + 1));
+        rows[i].line = arena_printf(
+            canvas->arena, "%s %s · %s",
+            text_clock(canvas->arena, guest->turn_at != 0 ? guest->turn_at : guest->starts_at),
+            title_of(canvas, guest),
+            TF(canvas, MSG_SESSION_PARTY_COUNT,
+               TN(canvas, guest->guests > 0 ? guest->guests : guest->seats)));
+        rows[i].line2 =
+            guest->children[0] != '\0'
+                ? guest->children
+                : canvas_text(canvas, (struct text){guest->purpose_zh, guest->purpose_en});
+        if (guest->is_collected &&
+            str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN))) {
+            rows[i].tag = guest->is_out ? (struct tag){.label = T(canvas, MSG_EVENT_COLLECT),
+                                                       .icon = "exit",
+                                                       .tone = TONE_GREY}
+                                        : (struct tag){.label = T(canvas, MSG_NAMED_IN),
+                                                       .icon = "child",
+                                                       .tone = TONE_YELLOW};
+        } else if (str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN))) {
+            rows[i].tag = (struct tag){
+                .label = T(canvas, MSG_STAFF_HERE), .icon = "check", .tone = TONE_GOOD};
+        } else if (why) {
+            rows[i].tag = (struct tag){.label = why, .icon = "clock", .tone = TONE_GREY};
+        } else {
+            struct button *button = arena_alloc(canvas->arena, sizeof *button);
+            *button = (struct button){.tap = {.id = arena_printf(canvas->arena, "guest.%d", i + 1),
+                                              .action = {ACT_ARRIVED, i, NULL}},
+                                      .label = T(canvas, MSG_STAFF_ARRIVED),
+                                      .size = BUTTON_INLINE};
+            rows[i].button = button;
+        }
+    }
+    column_rows(column, rows, (size_t)clerk->guests_n);
+    put_more(canvas, column, clerk->guests_more, MSG_STAFF_GUESTS_MORE);
+}
+
+/* What else of theirs there is: other days, and what they asked for. */
+static void put_others(const struct canvas *canvas, struct column *column)
+{
+    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
+    struct row *rows = arena_array(canvas->arena, CLERK_OTHERS_MAX, sizeof *rows);
+    if (clerk->others_n == 0) {
+        return;
+    }
+    for (int i = 0; i < clerk->others_n; i++) {
+        const struct clerk_guest *other = &clerk->others[i];
+        rows[i] = row_of(canvas, other, arena_printf(canvas->arena, "other.%d", i + 1));
+        rows[i].icon = other->is_request ? "doc" : "calendar";
+        rows[i].line = rows[i].title;
+        rows[i].title = title_of(canvas, other);
+        rows[i].line2 =
+            text_moment(canvas->arena, canvas->lang, other->starts_at, canvas->app->setup.now);
+    }
+    column_section(column, T(canvas, MSG_STAFF_OTHERS), NULL);
+    column_rows(column, rows, (size_t)clerk->others_n);
+    put_more(canvas, column, clerk->others_more, MSG_STAFF_OTHERS_MORE);
+}
+
+/* “尾号 1111”, “姓王” */
+static const char *looked_for(const struct canvas *canvas)
+{
+    const char *text = canvas->app->visit.staff.looked_for;
+    bool is_number = text[0] >= '0' && text[0] <= '9';
+    return text[0] == '\0' ? NULL
+                           : TF(canvas, is_number ? MSG_STAFF_PHONE_END : MSG_STAFF_CALLED, text);
+}
+
+static void body_guests(const struct canvas *canvas, struct column *column)
+{
+    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
+    bool is_found = clerk->guests_n > 0 || clerk->others_n > 0;
+    column_title(column, T(canvas, looked_for(canvas) ? MSG_STAFF_FOUND : MSG_STAFF_GUESTS),
+                 looked_for(canvas));
+    work_put_news(canvas, column);
+    column_content(column);
+    if (clerk->guests_n > 0) {
+        put_guests(canvas, column);
+    }
+    put_others(canvas, column);
+    if (!is_found && !clerk->has_guests && clerk->asked != CLERK_ASKED_NOTHING) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "search", T(canvas, MSG_STAFF_ASKING), NULL});
+    } else if (!is_found && clerk->has_guests) {
+        bool is_all = looked_for(canvas) == NULL;
+        column_banner(
+            column,
+            &(struct banner){TONE_BLUE, "info",
+                             T(canvas, is_all ? MSG_STAFF_NO_GUESTS : MSG_STAFF_NOT_FOUND), NULL});
+    }
+}
+
+/* ---- finding somebody ---- */
+
+static int put_field(const struct canvas *canvas, struct box box)
+{
+    int top = box.y;
+    chrome_title(canvas, &box, T(canvas, MSG_STAFF_FIND), T(canvas, MSG_STAFF_FIND_HINT));
+    struct input input = {.tap = {.id = "field.digits", .action = {ACT_FOCUS, 0, "digits"}},
+                          .name = T(canvas, MSG_STAFF_FIND),
+                          .text = canvas->app->visit.staff.looked_for,
+                          .hint = T(canvas, MSG_STAFF_FIND_EMPTY),
+                          .is_bold = true,
+                          .focus = FIELD_CURSOR};
+    struct box natural = {box.x, box.y, box.w, 0};
+    natural.y += input_field(&canvas->ui, natural, &input) + canvas->app->style.gap_px;
+    return natural.y - top;
+}
+
+static void view_digits(const struct app *app, struct canvas *canvas, struct box rest)
+{
+    struct box box = box_inset(rest, app->style.margin_px, app->style.gap_px);
+    struct canvas measuring = *canvas;
+    measuring.ui = widget_dry(&canvas->ui);
+    struct box pad = chrome_pad(canvas, &box, put_field(&measuring, box), 0);
+    put_field(canvas, box);
+    struct keys keys = chrome_keys(canvas);
+    input_digit_pad(&canvas->ui, pad, &keys);
+}
+
+static void body_surnames(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    struct word_key *words = arena_array(canvas->arena, SURNAMES_MAX, sizeof *words);
+    bool is_large = app->visit.type_scale == SCALE_LARGE;
+    size_t n = 0;
+    column_title(column, T(canvas, MSG_STAFF_FIND_NAME), NULL);
+    column_content(column);
+    column_gap(column, style_px(&app->style, 24));
+    for (size_t i = 0; i < catalogue->surnames_len && n < SURNAMES_MAX; i++) {
+        const char *surname = catalogue->surnames[i];
+        words[n++] = (struct word_key){.tap = {.id = arena_printf(canvas->arena, "key.%s", surname),
+                                               .action = {ACT_NAME, 0, surname},
+                                               .secrecy = SECRECY_ALL},
+                                       .label = surname};
+    }
+    int columns = column->box.w / style_px(&app->style, is_large ? 150 : 120);
+    column_words(column, words, n, columns > 12 ? 12 : columns);
+}
+
+/* ---- who came without a booking ---- */
+
+/* What somebody gets who stands there, by the rule that decides it. */
+static struct verdict judge_there(const struct canvas *canvas, const struct session_info *info)
+{
+    struct booking_facts facts = info->facts;
+    facts.by_staff = facts.is_there = true;
+    return booking_judge(&facts, 1, canvas->app->setup.now);
+}
+
+static void body_there(const struct canvas *canvas, struct column *column)
+{
+    const struct agenda *agenda = &canvas->app->model.agenda;
+    bool is_moving = canvas->app->visit.staff.is_moving;
+    struct row *rows = arena_array(canvas->arena, SESSIONS_MAX, sizeof *rows);
+    size_t n = 0;
+    column_title(column, T(canvas, MSG_STAFF_THERE), T(canvas, MSG_STAFF_THERE_HINT));
+    column_content(column);
+    for (size_t i = 0; i < agenda->n && n < SESSIONS_MAX; i++) {
+        const struct session_info *info = &agenda->items[i];
+        struct verdict verdict = judge_there(canvas, info);
+        bool is_full = verdict.code == VERDICT_REFUSED;
+        if (info->mark == SESSION_FREE_ENTRY || (is_full && verdict.reason != REASON_FULL)) {
+            continue; /* nobody is let in there now, or everybody */
+        }
+        struct button *button = arena_alloc(canvas->arena, sizeof *button);
+        *button = (struct button){.tap = {.id = arena_printf(canvas->arena, "there.%zu", n + 1),
+                                          .action = {ACT_CHOOSE, 0, info->id},
+                                          .state = is_moving ? TAP_BUSY : TAP_NORMAL},
+                                  .label = T(canvas, MSG_STAFF_THERE_ONE),
+                                  .size = BUTTON_INLINE};
+        rows[n] =
+            (struct row){.title = canvas_text(canvas, info->series->shown),
+                         .line = text_clock(canvas->arena, info->starts_at),
+                         .line2 = is_full ? NULL
+                                  : verdict.code == VERDICT_ACCEPTED
+                                      ? TF(canvas, MSG_SESSION_LEFT, TN(canvas, verdict.left + 1))
+                                      : T(canvas, MSG_STAFF_THERE_NOTED),
+                         .button = is_full ? NULL : button};
+        if (is_full) {
+            rows[n].tag = (struct tag){.label = T(canvas, MSG_STAFF_THERE_FULL), .tone = TONE_GREY};
+        }
+        n++;
+    }
+    if (n > 0) {
+        column_rows(column, rows, n);
+    } else {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STAFF_THERE_NONE), NULL});
+    }
+}
+
+static void load_guests(struct app *app)
+{
+    struct agenda_source source = app_agenda_source(app);
+    struct agenda_range range = {.of = AGENDA_ACTIVITIES,
+                                 .from = day_of_instant(app->setup.now),
+                                 .days = 1,
+                                 .category = "",
+                                 .series = ""};
+    app->model.agenda = agenda_load(&source, &range, &app->model.arena);
+}
+
+/* ---- the page ---- */
+
+static size_t buttons_of(const struct canvas *canvas, struct button out[2])
+{
+    const struct app *app = canvas->app;
+    bool is_list = part_of(app) == PART_LIST; /* where two share the room */
+    const struct button digits = {.tap = {.id = "guests.find", .action = {.kind = ACT_LOOK_UP}},
+                                  .label =
+                                      T(canvas, is_list ? MSG_STAFF_FIND_SHORT : MSG_STAFF_FIND),
+                                  .icon = "search"};
+    const struct button there = {.tap = {.id = "guests.there", .action = {.kind = ACT_ADD}},
+                                 .label = T(canvas, MSG_STAFF_THERE_SHORT),
+                                 .icon = "plus"};
+    size_t n = 0;
+    switch (part_of(app)) {
+    case PART_LIST:
+        if (app->link.state != LINK_OFFLINE) { /* there is nobody to ask */
+            out[n++] = digits;
+        }
+        out[n++] = there;
+        break;
+    case PART_DIGITS:
+        out[n++] = (struct button){.tap = {.id = "guests.name", .action = {.kind = ACT_WRITE}},
+                                   .label = T(canvas, MSG_STAFF_FIND_NAME),
+                                   .icon = "user"};
+        break;
+    case PART_SURNAMES:
+        out[n++] = digits;
+        break;
+    case PART_THERE:
+        break;
+    }
+    return n;
+}
+
+static void view_guests(const struct app *app, struct canvas *canvas)
+{
+    static const struct {
+        const char *id;
+        enum msg name;
+        column_body *body;
+    } columns[] = {[PART_LIST] = {"list.guests", MSG_STAFF_GUESTS, body_guests},
+                   [PART_SURNAMES] = {"list.names", MSG_STAFF_FIND_NAME, body_surnames},
+                   [PART_THERE] = {"list.there", MSG_STAFF_THERE, body_there}};
+    enum part part = part_of(app);
+    struct button buttons[2];
+    canvas->has_keys = part == PART_DIGITS;
+    struct box rest = chrome_begin(canvas);
+    size_t n = buttons_of(canvas, buttons);
+    chrome_bottom(canvas, &rest, buttons, n);
+    if (part == PART_DIGITS) {
+        view_digits(app, canvas, rest);
+    } else {
+        chrome_column(canvas, rest, columns[part].id, T(canvas, columns[part].name),
+                      columns[part].body);
+    }
+}
+
+static void turn_to(struct app *app, enum part part)
+{
+    app_location_mutable(app)->arg = (int)part;
+    app_location_mutable(app)->page = 0;
+}
+
+/* Those that were found before are nobody who is meant now. */
+static void look_for(struct app *app, const char *text, struct effects *effects)
+{
+    struct staff_state *staff = &app->visit.staff;
+    char copy[sizeof staff->looked_for]; /* it may be the very same text */
+    str_copy(copy, sizeof copy, text);
+    str_copy(staff->looked_for, sizeof staff->looked_for, copy);
+    staff->clerk.has_guests = false;
+    staff->clerk.guests_n = staff->clerk.others_n = 0;
+    turn_to(app, PART_LIST);
+    staff_ask(app, CLERK_ASKED_GUESTS, "", copy, effects);
+}
+
+void work_find(struct app *app, struct effects *effects)
+{
+    struct staff_state *staff = &app->visit.staff;
+    staff->has_moved = false;
+    staff->looked_for[0] = '\0';
+    app_go(app, SCREEN_GUESTS, "");
+    if (app->link.state == LINK_OFFLINE) {
+        look_for(app, "", effects); /* nobody can be found by name: here is all there is */
+    } else {
+        turn_to(app, PART_DIGITS);
+    }
+}
+
+static void key_guests(struct app *app, uint32_t code, struct effects *effects)
+{
+    char *digits = app->visit.staff.looked_for;
+    if (part_of(app) != PART_DIGITS) {
+        return;
+    }
+    digits_type(digits, PHONE_END, code);
+    if (strlen(digits) == PHONE_END) {
+        look_for(app, digits, effects);
+    }
+}
+
+/* One place in the session, and they are in. */
+static void let_in(struct app *app, const char *session, struct effects *effects)
+{
+    struct intent intent = {.kind = OP_BOOK, .book = {.seats = 1, .is_there = true}};
+    struct session_plan plan;
+    str_copy(intent.book.session, sizeof intent.book.session, session);
+    if (catalogue_find_session(app->setup.catalogue, session, &plan)) {
+        intent.book.starts_at = plan.starts_at;
+        staff_submit(app, &intent, effects);
+    }
+}
+
+static bool act_guests(struct app *app, const struct action *action, struct effects *effects)
+{
+    struct staff_state *staff = &app->visit.staff;
+    switch ((enum action_kind)action->kind) {
+    case ACT_KEY:
+        key_guests(app, (uint32_t)action->arg, effects);
+        return true;
+    case ACT_LOOK_UP:
+    case ACT_WRITE:
+    case ACT_ADD:
+        staff->looked_for[0] = '\0';
+        staff->has_moved = false;
+        turn_to(app, action->kind == ACT_LOOK_UP ? PART_DIGITS
+                     : action->kind == ACT_WRITE ? PART_SURNAMES
+                                                 : PART_THERE);
+        app_load(app); /* places as they are now */
+        return true;
+    case ACT_NAME:
+        look_for(app, action->ref, effects);
+        return true;
+    case ACT_CHOOSE:
+        let_in(app, action->ref, effects);
+        turn_to(app, PART_LIST);
+        return true;
+    case ACT_ARRIVED:
+        staff_do(app, OP_CHECK_IN, staff->clerk.guests[action->arg % CLERK_GUESTS_MAX].ticket, "",
+                 effects);
+        return true;
+    case ACT_GO:
+        lookup_by_staff(app, action->ref, "", effects);
+        return true;
+    case ACT_BACK:
+        if (part_of(app) != PART_LIST) {
+            look_for(app, "", effects);
+            return true;
+        }
+        return false;
+    default:
+        return false;
+    }
+}
+
+const struct screen screen_guests = {.name = "guests",
+                                     .digits_max = PHONE_END,
+                                     .load = load_guests,
+                                     .view = view_guests,
+                                     .act = act_guests,
+                                     .key = key_guests};
+
+/* ---- whom to tell ---- */
+
+static const struct clerk_concerned *chosen(const struct app *app)
+{
+    const struct clerk *clerk = &app->visit.staff.clerk;
+    for (int i = 0; i < clerk->concerned_n; i++) {
+        if (str_equal(clerk->concerned[i].ticket, app_location(app)->ref)) {
+            return &clerk->concerned[i];
+        }
+    }
+    return NULL;
+}
+
+/* “原定 9:00，改到 14:00” */
+static const char *news_of(const struct canvas *canvas, const struct clerk_concerned *who)
+{
+    instant now = canvas->app->setup.now;
+    const char *was = text_moment(canvas->arena, canvas->lang, who->was_at, now);
+    const char *is = text_moment(canvas->arena, canvas->lang, who->starts_at, now);
+    return who->is_called_off ? TF(canvas, MSG_STAFF_CALLED_OFF, was)
+           : who->was_at == 0
+               ? arena_printf(canvas->arena, "%s · %s", TF(canvas, MSG_STAFF_PROMOTED, is),
+                              TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, who->seats)))
+               : TF(canvas, MSG_STAFF_MOVED, was, is);
+}
+
+static const char *tried(const struct canvas *canvas, const struct clerk_concerned *who)
+{
+    const char *word = text_word(canvas->lang, "staff_told", who->result);
+    const char *offer = work_offer_told(canvas, who);
+    return offer ? offer
+           : who->result[0] != '\0' && word
+               ? arena_printf(canvas->arena, "%s %s",
+                              text_moment(canvas->arena, canvas->lang, who->tried_at,
+                                          canvas->app->setup.now),
+                              word)
+           : who->has_phone ? NULL
+                            : T(canvas, MSG_STAFF_NO_PHONE);
+}
+
+static void put_one(const struct canvas *canvas, struct column *column,
+                    const struct clerk_concerned *who)
+{
+    const struct clerk_person *person = &canvas->app->visit.staff.clerk.person;
+    column_title(column, programme_words(canvas, (struct text){who->zh, who->en}),
+                 news_of(canvas, who));
+    work_put_news(canvas, column);
+    if (person->is_open) {
+        work_put_person(canvas, column);
+    } else {
+        struct row *row = arena_alloc(canvas->arena, sizeof *row);
+        *row = (struct row){.tap = {.id = "person.0", .action = {ACT_OPEN, 0, NULL}},
+                            .icon = "phone",
+                            .title = T(canvas, MSG_STAFF_OPEN),
+                            .end = ROW_CHEVRON};
+        column_rows(column, row, 1);
+    }
+    work_put_offer(canvas, column, who);
+}
+
+static void body_tell(const struct canvas *canvas, struct column *column)
+{
+    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
+    const struct clerk_concerned *one = chosen(canvas->app);
+    if (one) {
+        put_one(canvas, column, one);
+        return;
+    }
+    column_title(column, T(canvas, MSG_STAFF_TELL),
+                 clerk->concerned_n > 0 ? T(canvas, MSG_STAFF_TELL_HINT) : NULL);
+    work_put_news(canvas, column);
+    column_content(column);
+    struct row *rows = arena_array(canvas->arena, CLERK_CONCERNED_MAX, sizeof *rows);
+    for (int i = 0; i < clerk->concerned_n; i++) {
+        const struct clerk_concerned *who = &clerk->concerned[i];
+        rows[i] = (struct row){.tap = {.id = arena_printf(canvas->arena, "concerned.%d", i + 1),
+                                       .action = {ACT_GO, SCREEN_TELL, who->ticket}},
+                               .title = programme_words(canvas, (struct text){who->zh, who->en}),
+                               .line = news_of(canvas, who),
+                               .line2 = tried(canvas, who),
+                               .end = ROW_CHEVRON};
+    }
+    if (clerk->concerned_n > 0) {
+        column_rows(column, rows, (size_t)clerk->concerned_n);
+        put_more(canvas, column, clerk->concerned_more, MSG_STAFF_TELL_MORE);
+    } else if (clerk->asked != CLERK_ASKED_NOTHING) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "search", T(canvas, MSG_STAFF_ASKING), NULL});
+    } else if (clerk->news != CLERK_NO_NEWS || canvas->app->link.state == LINK_OFFLINE) {
+        /* Only the hub knows whom others have told. */
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STAFF_TELL_UNKNOWN), NULL});
+    } else {
+        column_banner(column,
+                      &(struct banner){TONE_GOOD, "check", T(canvas, MSG_STAFF_ALL_TOLD), NULL});
+    }
+}
+
+static void view_tell(const struct app *app, struct canvas *canvas)
+{
+    static const char *const words[] = {"later", "unreached", "told"};
+    struct button buttons[3];
+    size_t n = 0;
+    struct box rest = chrome_begin(canvas);
+    /* Of who was told of an offer only the answer is missing. */
+    bool is_to_tell = chosen(app) && chosen(app)->answer_by == 0;
+    bool is_offer = chosen(app) && chosen(app)->answer_hours != 0;
+    for (size_t i = 0; is_to_tell && i < sizeof words / sizeof words[0]; i++) {
+        buttons[n++] = (struct button){
+            .tap = {.id = arena_printf(canvas->arena, "tell.%s", words[i]),
+                    .action = {ACT_TOLD, 0, words[i]},
+                    .state = app->visit.staff.is_moving ? TAP_BUSY : TAP_NORMAL},
+            .label = is_offer && i == 2 ? T(canvas, MSG_STAFF_OFFER_THINKS)
+                                        : text_word(canvas->lang, "staff_told", words[i]),
+            .kind = i == 2 && !is_offer ? BUTTON_FILLED : BUTTON_OUTLINE};
+    }
+    chrome_bottom(canvas, &rest, buttons, n);
+    chrome_column(canvas, rest, "list.tell", T(canvas, MSG_STAFF_TELL), body_tell);
+}
+
+static bool act_tell(struct app *app, const struct action *action, struct effects *effects)
+{
+    struct staff_state *staff = &app->visit.staff;
+    const struct clerk_concerned *one = chosen(app);
+    switch ((enum action_kind)action->kind) {
+    case ACT_GO:
+        keys_wipe(&staff->clerk.person, sizeof staff->clerk.person);
+        staff->has_moved = false;
+        app_go(app, SCREEN_TELL, action->ref);
+        return true;
+    case ACT_OPEN:
+        if (one) {
+            staff_open(app, one->ticket, "", effects);
+        }
+        return true;
+    case ACT_TOLD:
+        if (one) {
+            staff_do(app, OP_TELL, one->ticket, action->ref, effects);
+            keys_wipe(&staff->clerk.person, sizeof staff->clerk.person);
+            app_back(app);
+        }
+        return true;
+    default:
+        return false;
+    }
+}
+
+const struct screen screen_tell = {.name = "tell", .view = view_tell, .act = act_tell};

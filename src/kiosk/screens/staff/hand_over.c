@@ -1,0 +1,124 @@
+/* 交接班: whoever leaves gives what they have taken to somebody else, all at once; that one says
+ * yes with badge and PIN (sign_in.c). */
+#include "kiosk/screens/staff/work.h"
+
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "core/staff/owner.h"
+
+void work_load_colleagues(struct app *app)
+{
+    struct clerk *clerk = &app->visit.staff.clerk;
+    struct member *members = xalloc(CLERK_COLLEAGUES_MAX * sizeof *members);
+    size_t n = app->setup.store ? member_list(app->setup.store, app->setup.station, members,
+                                              CLERK_COLLEAGUES_MAX)
+                                : 0;
+    clerk->colleagues_n = 0;
+    for (size_t i = 0; i < n && i < CLERK_COLLEAGUES_MAX; i++) {
+        if (members[i].is_active && !str_equal(members[i].id, clerk->member.id)) {
+            struct clerk_colleague *to = &clerk->colleagues[clerk->colleagues_n++];
+            str_copy(to->id, sizeof to->id, members[i].id);
+            str_copy(to->name, sizeof to->name, members[i].name);
+        }
+    }
+    free(members);
+}
+
+static void load(struct app *app)
+{
+    const char *member = app->visit.staff.clerk.member.id;
+    work_load_colleagues(app);
+    app->model.charges = app->setup.store ? owner_count_charges(app->setup.store, member) : 0;
+}
+
+static int own_matters(const struct app *app)
+{
+    const struct clerk *clerk = &app->visit.staff.clerk;
+    int n = 0;
+    for (int i = 0; i < clerk->matters_n; i++) {
+        n += clerk->matters[i].is_own && !clerk->matters[i].is_to_ring;
+    }
+    return n;
+}
+
+static const char *what_goes(const struct canvas *canvas)
+{
+    int n = own_matters(canvas->app);
+    int64_t charges = canvas->app->model.charges;
+    if (n + charges == 0) {
+        return T(canvas, MSG_STAFF_HAND_OVER_NONE);
+    }
+    return arena_printf(canvas->arena, "%s%s%s",
+                        n > 0 ? TF(canvas, MSG_STAFF_HAND_OVER_N, TN(canvas, n)) : "",
+                        n > 0 && charges > 0 ? " " : "",
+                        charges > 0 ? TF(canvas, MSG_CARE_HAND_OVER_N, TN(canvas, charges)) : "");
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct clerk *clerk = &app->visit.staff.clerk;
+    struct choice *choices = arena_array(canvas->arena, CLERK_COLLEAGUES_MAX, sizeof *choices);
+    column_title(column, T(canvas, MSG_STAFF_HAND_OVER), what_goes(canvas));
+    work_put_news(canvas, column);
+    if (own_matters(app) + app->model.charges == 0) {
+        return;
+    }
+    for (int i = 0; i < clerk->colleagues_n; i++) {
+        choices[i] = (struct choice){
+            .tap = {.id = arena_printf(canvas->arena, "colleague.%d", i + 1),
+                    .action = {ACT_WORDS, i + 1, NULL},
+                    .state = app->visit.staff.words == i + 1 ? TAP_CHOSEN : TAP_NORMAL},
+            .kind = CHOICE_RADIO,
+            .label = clerk->colleagues[i].name};
+    }
+    if (clerk->colleagues_n > 0) {
+        column_question(column, T(canvas, MSG_STAFF_TO_WHOM), choices, (size_t)clerk->colleagues_n,
+                        2);
+    } else {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STAFF_ALONE), NULL});
+    }
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    const struct staff_state *staff = &app->visit.staff;
+    bool can_go = staff->words > 0 && own_matters(app) + app->model.charges > 0;
+    struct button go = {.tap = {.id = "submit",
+                                .action = {.kind = ACT_SUBMIT},
+                                .state = staff->is_moving ? TAP_BUSY
+                                         : can_go         ? TAP_NORMAL
+                                                          : TAP_DISABLED,
+                                .is_submit = true},
+                        .label = T(canvas, MSG_STAFF_HAND_OVER),
+                        .icon = "swap",
+                        .kind = BUTTON_FILLED};
+    struct box rest = chrome_begin(canvas);
+    chrome_column_submit(canvas, rest, "list.colleagues", T(canvas, MSG_STAFF_HAND_OVER), body, &go,
+                         1);
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    (void)effects;
+    struct staff_state *staff = &app->visit.staff;
+    switch ((enum action_kind)action->kind) {
+    case ACT_WORDS:
+        staff->words = (int)action->arg;
+        staff->has_moved = false;
+        return true;
+    case ACT_SUBMIT:
+        if (staff->words > 0 && staff->words <= staff->clerk.colleagues_n) {
+            staff_hand_over(app);
+        }
+        return true;
+    default:
+        return false;
+    }
+}
+
+const struct screen screen_hand_over = {
+    .name = "hand_over", .load = load, .view = view, .act = act};

@@ -1,0 +1,586 @@
+#include "kiosk/layout/chrome.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/crypto/ticket.h"
+#include "core/domain/number.h"
+#include "kiosk/app/call.h"
+#include "kiosk/layout/booked.h"
+#include "kiosk/screens/booking/sessions.h"
+#include "kiosk/screens/screens.h"
+#include "kiosk/screens/tickets/refusal.h"
+#include "kiosk/screens/tickets/result_keys.h"
+#include "kiosk/screens/tickets/slip_news.h"
+
+/* What became of an intent: what was promised, by when, the number and QR, and what the printer did
+ * or did not do. Says only what is true. */
+
+struct outcome {
+    enum msg title;
+    enum msg line; /* MSG_COUNT: none */
+    const char *icon;
+    bool is_good;
+};
+
+/* All of its dates have their places. */
+static bool is_whole(const struct intent_answer *answer)
+{
+    int32_t i = 0;
+    while (i < answer->dates_n && answer->dates[i].code == VERDICT_ACCEPTED) {
+        i++;
+    }
+    return i == answer->dates_n;
+}
+
+static struct outcome outcome_of(const struct submission *submission)
+{
+    const struct intent_answer *answer = &submission->answer;
+    bool is_booking = submission->intent.kind == OP_BOOK;
+    if (answer->status != OK) {
+        return (struct outcome){MSG_RESULT_FAILED, MSG_RESULT_FAILED_HINT, "close", false};
+    }
+    switch (answer->verdict.code) {
+    case VERDICT_ACCEPTED:
+        if (is_booking) {
+            return (struct outcome){is_whole(answer) ? MSG_RESULT_BOOKED : MSG_RESULT_BOOKED_SOME,
+                                    MSG_COUNT, "check", true};
+        }
+        if (!answer->hub_answered) {
+            return (struct outcome){MSG_RESULT_STORED, MSG_COUNT, "clock", true};
+        }
+        return (struct outcome){MSG_RESULT_FILED, MSG_COUNT, "check", true};
+    case VERDICT_WAITING:
+        return (struct outcome){
+            MSG_RESULT_WAITING,
+            submission->has_phone ? MSG_RESULT_WAITING_HINT : MSG_CONTACT_NONE_HINT, "clock", true};
+    case VERDICT_PROVISIONAL:
+        return (struct outcome){is_booking ? MSG_RESULT_PROVISIONAL : MSG_RESULT_PROVISIONAL_FILED,
+                                MSG_RESULT_PROVISIONAL_HINT, "clock", true};
+    default:
+        /* One that was stored first, and sent, has left its number. Of what was entered nothing is
+         * said: sealed, it goes to the hub like any other. */
+        return (struct outcome){MSG_RESULT_REFUSED,
+                                is_booking && answer->qr[0] == '\0' ? MSG_RESULT_REFUSED_HINT
+                                                                    : MSG_COUNT,
+                                "close", false};
+    }
+}
+
+const char *submission_title(const struct app *app, enum lang lang)
+{
+    const struct intent *intent = &app->visit.submission.intent;
+    const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
+    if (app->visit.submission.is_recalled) { /* it may be another station's */
+        struct text told =
+            lookup_programme(app->setup.catalogue, ticket->kind, ticket->programme, &ticket->title);
+        return text_is_empty(told) ? text_get(lang, MSG_TICKET_UNLISTED) : text_in(told, lang);
+    }
+    bool is_request = intent->kind == OP_FILE;
+    if (!is_request && intent->kind != OP_BOOK) {
+        return "";
+    }
+    const char *id = is_request ? intent->file.request : intent->book.session;
+    struct session_ref ref;
+    if (!is_request && !session_id_parse(id, &ref)) {
+        return id;
+    }
+    struct text title =
+        catalogue_programme(app->setup.catalogue, is_request, is_request ? id : ref.bookable);
+    return text_is_empty(title) ? id : text_in(title, lang);
+}
+
+static const char *title_and_party(const struct canvas *canvas)
+{
+    const struct intent *intent = &canvas->app->visit.submission.intent;
+    const char *parts[2] = {submission_title(canvas->app, canvas->lang)};
+    bool is_party = intent->kind == OP_BOOK && intent->book.seats > 1;
+    if (is_party) {
+        parts[1] = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, intent->book.seats));
+    }
+    return text_join(canvas->arena, canvas->lang, parts, is_party ? 2 : 1);
+}
+
+/* Another time than they read before they sent it. */
+static void put_moved(const struct canvas *canvas, struct column *column)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    instant was_at = submission->intent.book.starts_at;
+    if (was_at != 0 && was_at != submission->starts_at) {
+        const char *was = text_moment(canvas->arena, canvas->lang, was_at, canvas->app->setup.now);
+        column_banner(column, &(struct banner){TONE_YELLOW, "alert",
+                                               TF(canvas, MSG_TICKET_MOVED, was), NULL});
+    }
+}
+
+static void put_when(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    if (submission_is_untold(&app->visit.submission)) {
+        struct readout untold = untold_figure(canvas);
+        untold.type = TYPE_DISPLAY;
+        column_figure(column, &untold);
+        return;
+    }
+    const struct intent_answer *answer = &app->visit.submission.answer;
+    instant at = answer->verdict.due_at;
+    const struct intent *intent = &app->visit.submission.intent;
+    bool is_booking = intent->kind == OP_BOOK;
+    if (answer->dates_n > 0) {
+        struct fact dates[BOOKED_LINES_MAX];
+        column_facts(column, FACTS_STACKED, dates, booked_answer_dates(canvas, dates));
+        return;
+    }
+    if (is_booking) {
+        instant turn_at = app->visit.submission.turn_at;
+        at = turn_at != 0 ? turn_at : app->visit.submission.starts_at;
+        put_moved(canvas, column);
+    }
+    if (at == 0) {
+        return;
+    }
+    const char *moment = text_moment(canvas->arena, canvas->lang, at, app->setup.now);
+    bool is_named = outcome_of(&app->visit.submission).line == MSG_COUNT;
+    const char *label = is_named ? T(canvas, app->visit.submission.turn_at != 0 ? MSG_BOOKED_TURN
+                                                                                : MSG_RESULT_STARTS)
+                                 : title_and_party(canvas);
+    if (is_booking && intent->book.extras.slots > 1) {
+        moment = arena_printf(canvas->arena, "%s %s",
+                              text_day_near(canvas->arena, canvas->lang, at, app->setup.now),
+                              text_span(canvas->arena, at, app->visit.submission.ends_at));
+        label = is_named ? T(canvas, MSG_FIELD_WHEN) : label;
+    } else if (!is_booking) {
+        moment = TF(canvas, MSG_DAY_BEFORE, moment);
+        label = due_words(canvas, intent->file.request, intent->file.urgency);
+    }
+    column_figure(column, &(struct readout){
+                              .icon = is_booking ? "calendar" : "clock",
+                              .label = label,
+                              .side = text_left(canvas->arena, canvas->lang, at, app->setup.now),
+                              .value = moment,
+                              .type = TYPE_DISPLAY});
+}
+
+/* A page with room for more than what has to be said. */
+static bool has_air(const struct canvas *canvas, const struct column *column)
+{
+    return column->air == AIR_WIDE && canvas->app->style.type_scale == SCALE_NORMAL;
+}
+
+static bool has_little_height(const struct app *app)
+{
+    return app->style.orientation == LANDSCAPE || app->style.type_scale == SCALE_LARGE;
+}
+
+/* What is kept, when it is sent, and how one hears of a change. */
+static void put_points(const struct canvas *canvas, struct column *column)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    enum msg scan = ticket_qr_has_page(submission->answer.qr) ? MSG_RESULT_STORED_SCAN
+                                                              : MSG_RESULT_STORED_SCAN_HERE;
+    const char *lines[] = {
+        T(canvas, MSG_RESULT_STORED_SAFE),
+        T(canvas, MSG_RESULT_STORED_HINT),
+        T(canvas, submission->has_phone ? MSG_RESULT_STORED_CALL : scan),
+    };
+    column_points(column, &(struct points){.lines = lines, .n = sizeof lines / sizeof lines[0]});
+}
+
+static bool tells_offline(const struct submission *submission)
+{
+    return submission->link != INTENT_LINK_ALONE && !submission->answer.hub_answered;
+}
+
+static void put_offline(const struct canvas *canvas, struct column *column)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    if (!tells_offline(submission)) {
+        return;
+    }
+    if (has_air(canvas, column)) {
+        put_points(canvas, column);
+        return;
+    }
+    struct banner banner = {TONE_YELLOW, "wifioff", T(canvas, MSG_RESULT_STORED_SAFE),
+                            T(canvas, MSG_RESULT_STORED_HINT)};
+    /* The title may have said it already. */
+    bool is_said = outcome_of(submission).title == MSG_RESULT_STORED;
+    if (is_said && has_little_height(canvas->app)) {
+        column_banner_if_room(column, &banner);
+    } else {
+        column_banner(column, &banner);
+    }
+}
+
+static struct qr_panel number_panel(const struct canvas *canvas, bool is_tight)
+{
+    const struct intent_answer *answer = &canvas->app->visit.submission.answer;
+    char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
+    number_show(answer->ticket, number);
+    /* Code and number come first; what they are good for also stands on the slip. */
+    return (struct qr_panel){
+        .payload = answer->qr,
+        .caption = T(canvas, MSG_RESULT_NUMBER),
+        .number = number,
+        .line = is_tight ? NULL
+                         : T(canvas, ticket_qr_has_page(answer->qr) ? MSG_RESULT_SCAN
+                                                                    : MSG_RESULT_SCAN_HERE),
+    };
+}
+
+/* A low window has no room for code and number below what else is to be said: they
+ * stand beside it, on every page. */
+static bool has_number_beside(const struct app *app)
+{
+    return app->style.orientation == LANDSCAPE && outcome_of(&app->visit.submission).is_good &&
+           app->visit.submission.answer.qr[0] != '\0';
+}
+
+static void view_number_beside(const struct canvas *canvas, struct box *rest)
+{
+    const struct style *style = &canvas->app->style;
+    struct box box = box_inset(*rest, style->margin_px, style->gap_px);
+    struct box at = box_column(box, 1, 2, style->margin_px);
+    struct qr_panel panel = number_panel(canvas, style->type_scale == SCALE_LARGE);
+    panel.most_px = at.h;
+    rest->w = at.x - rest->x;
+    at.h = 0;
+    widget_qr_panel(&canvas->ui, at, &panel);
+}
+
+/* Nothing on the page is as important as the number: it may be smaller to stand on it. */
+enum fit { FIT_WHOLE, FIT_SMALLER };
+
+static bool has_number(const struct app *app)
+{
+    return app->visit.submission.answer.qr[0] != '\0' && !has_number_beside(app);
+}
+
+/* fill: as high as what is left of the column. */
+enum fill { FILL_NATURAL, FILL_COLUMN };
+
+static void put_number(const struct canvas *canvas, struct column *column, enum fit fit,
+                       enum fill fill)
+{
+    if (!has_number(canvas->app)) {
+        return;
+    }
+    bool is_large = canvas->app->style.type_scale == SCALE_LARGE;
+    struct qr_panel panel = number_panel(canvas, column_is_narrow(column) || is_large);
+    column_space(column);
+    int height = column_height(column, widget_qr_panel, &panel);
+    if (height > column_room(column) && column_left(column) > 0) {
+        column_break(column);
+    } else if (height > column_room(column) && fit == FIT_SMALLER) {
+        panel.most_px = column_room(column);
+    }
+    struct ui quiet = column_measuring(column);
+    struct box box = column_natural(column);
+    box.h = fill == FILL_COLUMN ? column_room(column) : 0;
+    box = column_take(column, widget_qr_panel(&quiet, box, &panel));
+    widget_qr_panel(&column->ui, box, &panel);
+}
+
+static bool can_reprint(const struct app *app)
+{
+    enum printer_job_state state = app->visit.submission.job_state;
+    return app->visit.submission.job != 0 && app->printer != PRINTER_NONE &&
+           state != PRINTER_JOB_QUEUED && state != PRINTER_JOB_SENDING;
+}
+
+/* In large type or a wide window it stands in the bottom bar, so that number and slip share a page.
+ */
+static struct button reprint_button(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    bool is_large = app->style.type_scale == SCALE_LARGE;
+    /* Paper is what a visitor can put in; nobody is asked for it when something else is amiss. */
+    bool was_out = app->visit.submission.job_state == PRINTER_JOB_WAITING &&
+                   app->printer == PRINTER_OUT && !is_large;
+    return (struct button){
+        .tap = {.id = "print.again", .action = {.kind = ACT_REPRINT}},
+        .label = T(canvas, was_out ? MSG_PRINT_RETRY : MSG_PRINT_AGAIN),
+        .icon = is_large ? NULL : "print",
+        .size = has_little_height(app) ? BUTTON_BIG : BUTTON_INLINE,
+    };
+}
+
+static void put_reprint(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    if (!can_reprint(app) || has_little_height(app)) {
+        return;
+    }
+    struct button again = reprint_button(canvas);
+    column_gap(column, app->style.gap_px);
+    struct box box = column_take(column, app->style.inline_button_px);
+    box.w = widget_button_width(&column->ui, &again);
+    widget_button(&column->ui, box, &again);
+}
+
+/* It is there or on its way, and what it says is so. */
+static bool has_good_slip(const struct app *app)
+{
+    enum printer_job_state state = app->visit.submission.job_state;
+    return (state == PRINTER_JOB_QUEUED || state == PRINTER_JOB_SENDING ||
+            state == PRINTER_JOB_CONFIRMED) &&
+           !slip_is_old(app);
+}
+
+/* The slip as it is printed, with how that goes; false: none is. */
+static bool paper_card(const struct canvas *canvas, struct slip_card *out)
+{
+    const struct app *app = canvas->app;
+    struct slip_data data;
+    if (app->visit.submission.job == 0 || !has_good_slip(app) ||
+        !submission_slip(app, canvas->arena, &data)) {
+        return false;
+    }
+    struct slip_news words = slip_news_of(app);
+    struct button *again = arena_alloc(canvas->arena, sizeof *again);
+    *again = reprint_button(canvas);
+    *out = (struct slip_card){
+        .title = T(canvas, words.title),
+        .line = T(canvas, words.line),
+        .button = can_reprint(app) && !has_little_height(app) ? again : NULL,
+        /* The picture has room for one language. */
+        .station = arena_strndup(canvas->arena, data.station, strcspn(data.station, "\n")),
+        .moment = data.printed_at,
+        .what = data.title,
+        .when = data.when.text,
+        .payload = data.qr,
+        .number = data.number.text};
+    return true;
+}
+
+static void put_paper(struct column *column, const struct slip_card *card)
+{
+    column_space(column);
+    struct ui quiet = column_measuring(column);
+    struct box box = column_natural(column);
+    int room = column_room(column);
+    box.h = room;
+    box = column_take(column, card_slip(&quiet, box, card));
+    box.h = room;
+    card_slip(&column->ui, box, card);
+}
+
+static void put_slip(const struct canvas *canvas, struct column *column)
+{
+    struct slip_card card;
+    if (canvas->app->visit.submission.job == 0) {
+        return;
+    }
+    /* Where a page has room for more than words. */
+    if (has_air(canvas, column) && !column_is_narrow(column) && paper_card(canvas, &card)) {
+        put_paper(column, &card);
+        return;
+    }
+    struct slip_news words = slip_news_of(canvas->app);
+    column_banner(column, &(struct banner){words.tone, "print", T(canvas, words.title),
+                                           T(canvas, words.line)});
+    put_reprint(canvas, column);
+}
+
+static bool is_without_slip(const struct app *app)
+{
+    enum printer_job_state state = app->visit.submission.job_state;
+    return app->visit.submission.job != 0 && app->printer != PRINTER_NONE &&
+           (state == PRINTER_JOB_WAITING || state == PRINTER_JOB_FAILED);
+}
+
+static bool has_trouble(const struct canvas *canvas, const struct column *column)
+{
+    return is_without_slip(canvas->app) && has_air(canvas, column) &&
+           !has_little_height(canvas->app) && !column_is_narrow(column);
+}
+
+/* The number has to do without a slip: that first, a larger code, and what one can do about it. */
+static void put_trouble(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    struct slip_news words = slip_news_of(app);
+    column_banner(column, &(struct banner){words.tone, "print", T(canvas, words.title),
+                                           T(canvas, words.line)});
+    struct button ways[2] = {reprint_button(canvas),
+                             {.tap = {.id = "result.call", .action = {.kind = ACT_CALL}},
+                              .label = T(canvas, MSG_CALL_AGAIN),
+                              .icon = "bell"}};
+    size_t n = call_is_offered(app) ? 2 : 1;
+    ways[0].size = BUTTON_BIG;
+    struct qr_panel panel = number_panel(canvas, false);
+    struct ui quiet = column_measuring(column);
+    column_space(column);
+    struct box box = column_natural(column);
+    int below = app->style.button_px + app->style.gap_px;
+    box.h = column_room(column) - below;
+    box = column_take(column, widget_qr_panel(&quiet, box, &panel));
+    widget_qr_panel(&column->ui, box, &panel);
+    column_gap(column, app->style.gap_px);
+    struct box foot = column_take(column, app->style.button_px);
+    for (size_t i = 0; i < n; i++) {
+        widget_button(&column->ui, box_column(foot, (int)i, (int)n, app->style.gap_px), &ways[i]);
+    }
+}
+
+static void put_waiting(const struct canvas *canvas, struct column *column)
+{
+    const struct verdict *verdict = &canvas->app->visit.submission.answer.verdict;
+    if (verdict->code != VERDICT_WAITING || canvas->app->visit.submission.answer.dates_n > 0) {
+        return;
+    }
+    const char *place = TF(canvas, MSG_RESULT_WAITING_PLACE, TN(canvas, verdict->rank));
+    bool was_open = canvas->app->visit.submission.intent.book.was_open;
+    column_banner(column, &(struct banner){TONE_YELLOW, "users", place,
+                                           was_open ? T(canvas, MSG_BOOKED_LOST) : NULL});
+}
+
+typedef void part_put(const struct canvas *canvas, struct column *column);
+
+/* What else there is to say, and how large the number has to be if that stands before it. */
+struct part {
+    part_put *put;
+    enum fit fit;
+    bool is_after;
+};
+
+static bool keeps_number(const struct canvas *canvas, const struct column *column,
+                         const struct part *part)
+{
+    struct column trial = column_trial(column);
+    part->put(canvas, &trial);
+    put_number(canvas, &trial, part->fit, FILL_NATURAL);
+    return column_page(&trial) == 0;
+}
+
+/* The number is on the first page: what would push it off comes after it. */
+static void put_parts(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    bool is_narrow = column_is_narrow(column);
+    bool is_large = app->style.type_scale == SCALE_LARGE;
+    /* Who gets no slip must know it before they turn the page. */
+    bool is_urgent = is_large && !has_good_slip(app);
+    const struct part parts[] = {
+        {put_waiting, FIT_SMALLER, false},
+        {put_when, FIT_SMALLER, false},
+        {is_narrow || is_large ? put_slip : put_offline, is_urgent ? FIT_SMALLER : FIT_WHOLE,
+         is_large && !is_urgent},
+        {is_narrow || is_large ? put_offline : put_slip, FIT_WHOLE, is_large || !is_narrow},
+    };
+    enum { PARTS = sizeof parts / sizeof parts[0] };
+    bool is_put[PARTS] = {false};
+    for (size_t i = 0; i < PARTS; i++) {
+        is_put[i] =
+            !has_number(app) || (!parts[i].is_after && keeps_number(canvas, column, &parts[i]));
+        if (is_put[i]) {
+            parts[i].put(canvas, column);
+        }
+    }
+    put_number(canvas, column, column->air == AIR_WIDE ? FIT_WHOLE : FIT_SMALLER,
+               is_narrow && is_without_slip(app) ? FILL_COLUMN : FILL_NATURAL);
+    for (size_t i = 0; i < PARTS; i++) {
+        if (!is_put[i]) {
+            parts[i].put(canvas, column);
+        }
+    }
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    struct draft_warning warning;
+    if (submission_warning(canvas->app, &warning)) {
+        struct banner banner = warning_banner(canvas, &warning);
+        column_banner(column, &banner);
+    }
+    if (!outcome_of(submission).is_good) {
+        refusal_put(canvas, column);
+        return;
+    }
+    result_put_keys(canvas, column);
+    if (has_trouble(canvas, column)) {
+        put_waiting(canvas, column);
+        put_when(canvas, column);
+        put_offline(canvas, column);
+        put_trouble(canvas, column);
+    } else {
+        put_parts(canvas, column);
+    }
+}
+
+/* Whoever is signed in goes on with the next matter; the top bar has the way out. */
+static void buttons_of_staff(const struct canvas *canvas, struct box *rest)
+{
+    struct button mains[2];
+    size_t n = 0;
+    if (has_little_height(canvas->app) && can_reprint(canvas->app)) {
+        mains[n++] = reprint_button(canvas);
+    }
+    mains[n++] = (struct button){.tap = {.id = "nav.home", .action = {.kind = ACT_HOME}},
+                                 .label = T(canvas, MSG_STAFF_BACK),
+                                 .kind = BUTTON_FILLED};
+    chrome_bottom_plain(canvas, rest, mains, n);
+}
+
+static void buttons_good(const struct canvas *canvas, struct box *rest)
+{
+    const struct app *app = canvas->app;
+    bool is_noted =
+        app->visit.submission.job != 0 && app->visit.submission.job_state != PRINTER_JOB_CONFIRMED;
+    bool is_large = app->style.type_scale == SCALE_LARGE;
+    struct button mains[3];
+    size_t n = 0;
+    mains[n++] = (struct button){.tap = {.id = "nav.home", .action = {.kind = ACT_HOME}},
+                                 .label = T(canvas, MSG_NAV_AGAIN),
+                                 .icon = is_large ? NULL : "home"};
+    if (has_little_height(app) && can_reprint(app)) {
+        mains[n++] = reprint_button(canvas);
+    }
+    mains[n++] = (struct button){.tap = {.id = "result.done", .action = {.kind = ACT_END}},
+                                 .label = T(canvas, is_noted ? MSG_NAV_NOTED : MSG_NAV_DONE),
+                                 .icon = is_large   ? NULL
+                                         : is_noted ? "check"
+                                                    : "exit",
+                                 .kind = BUTTON_FILLED};
+    chrome_bottom_plain(canvas, rest, mains, n);
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    struct outcome outcome = outcome_of(&app->visit.submission);
+    if (outcome.is_good && clerk_is_in(&app->visit.staff.clerk)) {
+        buttons_of_staff(canvas, &rest);
+    } else if (outcome.is_good) {
+        buttons_good(canvas, &rest);
+    } else {
+        struct button others;
+        chrome_bottom(canvas, &rest, &others, refusal_button(canvas, &others) ? 1 : 0);
+    }
+    const char *what = title_and_party(canvas);
+    const char *line = outcome.line == MSG_COUNT ? what : T(canvas, outcome.line);
+    chrome_hero(canvas, &rest,
+                &(struct page_hero){.title = T(canvas, outcome.title),
+                                    .line = line,
+                                    .icon = outcome.icon,
+                                    .icon_kind = HERO_SEAL});
+    if (has_number_beside(app)) {
+        view_number_beside(canvas, &rest);
+    }
+    chrome_column(canvas, rest, "list.result", T(canvas, outcome.title), body);
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    if (action->kind == ACT_REPRINT) {
+        /* A slip that was never sent is not a second one. */
+        bool was_sent = app->visit.submission.job_state == PRINTER_JOB_CONFIRMED ||
+                        app->visit.submission.job_state == PRINTER_JOB_UNCONFIRMED;
+        submission_print(app, was_sent ? SLIP_REPRINT : app->visit.submission.mark, effects);
+        return true;
+    }
+    return result_keys_act(app, action, effects) || limit_act(app, action);
+}
+
+const struct screen screen_result = {.name = "result", .view = view, .act = act};

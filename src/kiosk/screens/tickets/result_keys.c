@@ -1,0 +1,52 @@
+#include "kiosk/screens/tickets/result_keys.h"
+
+#include "core/domain/number.h"
+#include "kiosk/app/speak.h"
+
+static int put_buttons(const struct ui *ui, struct box box, const struct button *buttons, int n)
+{
+    box.h = ui->style->inline_button_px;
+    for (int i = 0; i < n; i++) {
+        widget_button(ui, box_column(box, i, n, ui->style->gap_px), &buttons[i]);
+    }
+    return box.h;
+}
+
+void result_put_keys(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct intent_answer *answer = &app->visit.submission.answer;
+    if ((!app->visit.has_keys && !speak_is_on(app)) || answer->ticket[0] == '\0' ||
+        clerk_is_in(&app->visit.staff.clerk)) {
+        return;
+    }
+    char *digits = arena_alloc(canvas->arena, NUMBER_SHORT_SHOWN_SIZE);
+    number_show_short(answer->ticket, digits);
+    column_facts(column, FACTS_BESIDE,
+                 &(struct fact){.label = T(canvas, MSG_RESULT_SHORT), .value = digits}, 1);
+    bool has_icons = app->style.type_scale == SCALE_NORMAL;
+    const struct button buttons[] = {
+        {.tap = {.id = "result.again", .action = {.kind = ACT_SPEAK_AGAIN}},
+         .label = T(canvas, MSG_SPEAK_AGAIN),
+         .icon = has_icons ? "speaker" : NULL,
+         .size = BUTTON_INLINE},
+        {.tap = {.id = "result.open", .action = {.kind = ACT_LOOK_UP}},
+         .label = T(canvas, MSG_RESULT_OPEN),
+         .icon = has_icons ? "ticket" : NULL,
+         .size = BUTTON_INLINE}};
+    int first = app->setup.can_speak ? 0 : 1;
+    column_space(column);
+    column_put(column, put_buttons, buttons + first, 2 - first);
+}
+
+bool result_keys_act(struct app *app, const struct action *action, struct effects *effects)
+{
+    const struct intent_answer *answer = &app->visit.submission.answer;
+    if (action->kind != ACT_LOOK_UP) {
+        return false;
+    }
+    lookup_number(app, answer->ticket, answer->token, effects);
+    app_forget(app, SCREEN_RESULT); /* it would not be so any more after what is done there */
+    app_go(app, SCREEN_TICKET, answer->ticket);
+    return true;
+}

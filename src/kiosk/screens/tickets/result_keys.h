@@ -1,0 +1,13 @@
+/* A result for who goes by keys or by ear, and so cannot use a slip: the short number, the page
+ * once more, and the way to the ticket. */
+#ifndef KIOSK_SCREENS_TICKETS_RESULT_KEYS_H
+#define KIOSK_SCREENS_TICKETS_RESULT_KEYS_H
+
+#include "kiosk/layout/chrome.h"
+
+/* Nothing for others. */
+void result_put_keys(const struct canvas *canvas, struct column *column);
+/* False: not its action. */
+bool result_keys_act(struct app *app, const struct action *action, struct effects *effects);
+
+#endif

@@ -1,0 +1,257 @@
+/* The slip for the intent just answered: which words stand where. lib/printer lays them out. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/crypto/ticket.h"
+#include "core/domain/booking.h"
+#include "core/domain/number.h"
+#include "kiosk/layout/booked.h"
+#include "kiosk/screens/booking/sessions.h"
+#include "kiosk/screens/lending/lending.h"
+#include "kiosk/screens/riders/riders.h"
+#include "kiosk/screens/screens.h"
+#include "kiosk/screens/tickets/ticket_asked.h"
+
+static const char *words(enum lang lang, struct text text)
+{
+    return text_in(text, lang);
+}
+
+static instant first_date(const struct intent_answer *answer)
+{
+    for (int i = 0; i < answer->dates_n; i++) {
+        if (answer->dates[i].code != VERDICT_REFUSED) {
+            return answer->dates[i].starts_at;
+        }
+    }
+    return answer->dates[0].starts_at;
+}
+
+/* From when to when; of several dates the first, of a turn its beginning. */
+static struct slip_field when_booked(const struct canvas *canvas)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    const char *day = text_day(canvas->arena, canvas->lang, submission->starts_at);
+    const char *span = text_span(canvas->arena, submission->starts_at, submission->ends_at);
+    if (submission->answer.dates_n > 0) {
+        const char *first = text_day(canvas->arena, canvas->lang, first_date(&submission->answer));
+        return (struct slip_field){
+            TF(canvas, MSG_DATES_FIRST, TN(canvas, submission->answer.dates_n)),
+            arena_printf(canvas->arena, "%s\n%s", first, span)};
+    }
+    bool has_turn = submission->turn_at != 0;
+    return (struct slip_field){
+        T(canvas, has_turn ? MSG_BOOKED_TURN : MSG_SLIP_STARTS),
+        arena_printf(canvas->arena, "%s\n%s", day,
+                     has_turn ? text_clock(canvas->arena, submission->turn_at) : span)};
+}
+
+/* Of another station's activity only what its ticket says is known. */
+static void fill_booking(const struct canvas *canvas, const struct intent *intent,
+                         struct slip_data *out)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    struct session_ref ref;
+    struct fact dates[BOOKED_LINES_MAX];
+    const struct series *series =
+        session_id_parse(intent->book.session, &ref)
+            ? catalogue_find_bookable(canvas->app->setup.catalogue, ref.bookable)
+            : NULL;
+    size_t n = booked_answer_dates(canvas, dates);
+    for (size_t i = 0; i < n; i++) {
+        out->asked[i] = (struct slip_field){dates[i].label, dates[i].value};
+    }
+    out->when = when_booked(canvas);
+    if (series != NULL ? series->bookable.capacity > 1 : intent->book.seats > 1) {
+        out->title = arena_printf(canvas->arena, "%s  %s", out->title,
+                                  TF(canvas, MSG_SLIP_SEATS, TN(canvas, intent->book.seats)));
+    }
+    if (series == NULL) {
+        return;
+    }
+    out->remark = booked_arrival(
+        canvas, series, submission->turn_at != 0 ? submission->turn_at : submission->starts_at);
+    out->asked[n] = (struct slip_field){
+        T(canvas, MSG_HOURS_USE),
+        booked_use(canvas, series, intent->book.extras.guests, intent->book.extras.purpose)};
+    out->uses[0] = series->is_collected ? T(canvas, MSG_SLIP_COLLECTED) : NULL;
+    /* Where it is and who comes would tell what it is. */
+    if (series->is_confidential) {
+        return;
+    }
+    const struct facts *facts = &series->facts;
+    enum lang lang = canvas->lang;
+    out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
+                                     slip_place_words(canvas->arena, lang, facts->where)};
+    out->who = (struct slip_field){text_get(lang, MSG_SLIP_BY), words(lang, facts->who)};
+    out->bring = (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, facts->bring)};
+    out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, facts->cost)};
+}
+
+/* What was ordered, as the visitor read it, as far as everybody may read it. */
+static void fill_answers(const struct canvas *canvas, const struct request_kind *kind,
+                         const struct intent *intent, struct slip_data *out)
+{
+    struct fact facts[DRAFT_ANSWERS_MAX];
+    size_t n = asked_facts(canvas, kind, intent->file.shown, facts);
+    for (size_t i = 0; i < n && i < SLIP_ASKED_MAX; i++) {
+        out->asked[i] = (struct slip_field){facts[i].label, facts[i].value};
+    }
+}
+
+static void fill_request(const struct app *app, const struct intent *intent,
+                         const struct intent_answer *answer, struct arena *arena,
+                         struct slip_data *out)
+{
+    enum lang lang = app->visit.lang;
+    const struct request_kind *kind =
+        catalogue_find_request(app->setup.catalogue, intent->file.request);
+    if (!kind) {
+        return;
+    }
+    if (submission_is_untold(&app->visit.submission)) {
+        out->when = (struct slip_field){text_get(lang, MSG_RESULT_UNTOLD), desk_phone(app).number};
+    } else if (answer->verdict.due_at != 0) {
+        const char *due =
+            arena_printf(arena, "%s %s", text_day(arena, lang, answer->verdict.due_at),
+                         text_clock(arena, answer->verdict.due_at));
+        struct text promise =
+            catalogue_promise(app->setup.catalogue, kind->id, intent->file.urgency);
+        out->when = (struct slip_field){text_is_empty(promise) ? text_get(lang, MSG_RESULT_DUE)
+                                                               : words(lang, promise),
+                                        text_fmt(arena, lang, MSG_DAY_BEFORE, due)};
+    }
+    if (request_is_discreet(app->setup.catalogue, kind)) {
+        return;
+    }
+    fill_answers(&(struct canvas){.app = app, .arena = arena, .lang = lang}, kind, intent, out);
+    struct draft_warning warning;
+    if (submission_warning(app, &warning) && warning.field->class == FIELD_CLASS_OPEN) {
+        out->warning = words(lang, warning.option->warning);
+    }
+    out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
+                                     slip_place_words(arena, lang, kind->facts.where)};
+    out->who = (struct slip_field){text_get(lang, MSG_SLIP_BY), words(lang, kind->facts.who)};
+    out->bring =
+        (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, kind->facts.bring)};
+    out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, kind->facts.cost)};
+}
+
+/* The slip of a place off the waiting list that is printed anew before they have said that they
+ * come. */
+static bool is_unanswered(const struct app *app)
+{
+    const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
+    return app->visit.submission.mark == SLIP_REPRINT && ticket->is_offered &&
+           !ticket->is_pending && str_equal(ticket->number, app->visit.submission.answer.ticket) &&
+           str_equal(ticket->state, booking_state_word(BOOKING_BOOKED));
+}
+
+static const char *remark(const struct app *app, struct arena *arena, enum lang lang)
+{
+    const struct intent_answer *answer = &app->visit.submission.answer;
+    if (is_unanswered(app)) {
+        return text_word(lang, "booking_state", "offered");
+    }
+    switch (answer->verdict.code) {
+    case VERDICT_WAITING:
+        return answer->dates_n > 0 ? text_word(lang, "booking_state", "waiting")
+                                   : text_fmt(arena, lang, MSG_SLIP_WAITING,
+                                              text_number(arena, answer->verdict.rank));
+    case VERDICT_PROVISIONAL:
+        return text_get(lang, ticket_qr_has_page(answer->qr) ? MSG_SLIP_PROVISIONAL
+                                                             : MSG_SLIP_PROVISIONAL_HERE);
+    default:
+        return NULL;
+    }
+}
+
+static enum msg footer_of(const struct submission *submission)
+{
+    return submission->answer.qr[0] == '\0'     ? MSG_SLIP_FOOTER_NUMBER
+           : submission->intent.kind != OP_BOOK ? MSG_SLIP_FOOTER
+           : submission->answer.dates_n > 0     ? MSG_SLIP_FOOTER_DATES
+                                                : MSG_SLIP_FOOTER_BOOKING;
+}
+
+static void fill_ticket(const struct app *app, struct arena *arena, struct slip_data *out)
+{
+    const struct submission *submission = &app->visit.submission;
+    enum lang lang = app->visit.lang;
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    memset(out, 0, sizeof *out);
+    out->station = station ? slip_place_words(arena, lang, station->name) : app->setup.station;
+    out->title = submission_title(app, lang);
+    if (submission->intent.kind == OP_BOOK) {
+        fill_booking(&(struct canvas){.app = app, .arena = arena, .lang = lang},
+                     &submission->intent, out);
+    } else {
+        fill_request(app, &submission->intent, &submission->answer, arena, out);
+    }
+    const struct staff *helper =
+        catalogue_find_staff(app->setup.catalogue, submission->intent.helper);
+    if (submission->intent.helper[0] != '\0') {
+        out->helper =
+            (struct slip_field){text_get(lang, MSG_SLIP_HELPER),
+                                helper ? words(lang, helper->name) : app->visit.helper_name};
+    }
+    const char *standing = remark(app, arena, lang);
+    out->remark = standing ? standing : out->remark;
+    if (submission->mark == SLIP_REPRINT) {
+        out->reprint = text_get(lang, MSG_SLIP_REPRINT);
+    }
+    if (submission->link == INTENT_LINK_OFFLINE && !submission->answer.hub_answered) {
+        out->offline = text_get(lang, MSG_SLIP_OFFLINE);
+    }
+    /* Of two numbers nobody knows which one to ring: the one above is who answers now. This one is
+     * read on other days, so it is the station's own, whoever is on duty. */
+    if (station && !submission_is_untold(submission)) {
+        const char *numbers = station->text_phone[0] == '\0'
+                                  ? station->phone
+                                  : text_fmt(arena, lang, MSG_SLIP_PHONE_AND_TEXT, station->phone,
+                                             station->text_phone);
+        out->phone = (struct slip_field){text_get(lang, MSG_SLIP_PHONE), numbers};
+    }
+    char *number = arena_alloc(arena, NUMBER_SHOWN_SIZE);
+    number_show(submission->answer.ticket, number);
+    out->number = (struct slip_field){text_get(lang, MSG_RESULT_NUMBER), number};
+    out->qr = submission->answer.qr;
+    size_t n = out->uses[0] != NULL;
+    out->uses[n++] = text_get(lang, footer_of(submission));
+    char digits[NUMBER_SHORT_SHOWN_SIZE];
+    number_show_short(submission->answer.ticket, digits);
+    /* One that is printed again may be another station's. */
+    out->uses[n] = submission->is_recalled ? NULL : text_fmt(arena, lang, MSG_SLIP_SHORT, digits);
+    out->printed_at = slip_printed_at(&(struct canvas){.app = app, .arena = arena, .lang = lang});
+}
+
+bool submission_slip(const struct app *app, struct arena *arena, struct slip_data *out)
+{
+    const struct screen *screen = app_screen(app);
+    if (app->visit.prints_page && screen->prints != NULL && screen->prints(app, arena, out)) {
+        return true;
+    }
+    if (!submission_gives_slip(&app->visit.submission) || !app->setup.catalogue) {
+        return false;
+    }
+    switch (app->visit.submission.intent.kind) {
+    case OP_CARD:
+        card_slip_fill(app, arena, out);
+        break;
+    case OP_PRESENT:
+        present_slip_fill(app, arena, out);
+        break;
+    case OP_QUEUE:
+        queue_slip_fill(app, arena, out);
+        break;
+    case OP_HAND_OUT:
+        given_slip_fill(app, arena, out);
+        break;
+    default:
+        fill_ticket(app, arena, out);
+        break;
+    }
+    return true;
+}

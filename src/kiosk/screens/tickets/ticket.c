@@ -1,0 +1,572 @@
+#include "kiosk/layout/chrome.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/booking.h"
+#include "core/domain/number.h"
+#include "core/domain/request.h"
+#include "kiosk/screens/booking/sessions.h"
+#include "kiosk/screens/staff/work.h"
+#include "kiosk/screens/tickets/ticket_asked.h"
+#include "kiosk/screens/tickets/ticket_slip.h"
+#include "kiosk/screens/tickets/ticket_steps.h"
+
+/* One ticket: its state, what happened to it, and what its holder may do now. Nothing personal. */
+
+enum { RATING_MOST = 5 };
+
+static const struct lookup_ticket *ticket_of(const struct app *app)
+{
+    return &app->visit.lookup.ticket;
+}
+
+static struct text title_of(const struct app *app)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    return lookup_programme(app->setup.catalogue, ticket->kind, ticket->programme, &ticket->title);
+}
+
+/* ---- what may be done ---- */
+
+/* What the last move came to is known, and it was about this ticket. */
+static bool has_moved(const struct app *app)
+{
+    const struct submission *submission = &app->visit.submission;
+    return submission->state == SUBMISSION_ANSWERED && submission->intent.kind != OP_ENTRUST &&
+           str_equal(intent_ticket(&submission->intent), ticket_of(app)->number);
+}
+
+/* A genuine slip of which no more is known: the terminal that made it has yet to send it, or there
+ * is no network here. What takes it back waits at the hub, or here until the hub has it. */
+static bool is_unseen(const struct app *app)
+{
+    bool is_asked = ticket_of(app)->is_latest && app->link.state == LINK_ONLINE;
+    return app->visit.lookup.state == LOOKUP_PROVEN_ONLY && !app->link.is_refused &&
+           (is_asked || app->link.state == LINK_OFFLINE);
+}
+
+static bool may_take_back_ahead(const struct app *app)
+{
+    const struct intent_answer *answer = &app->visit.submission.answer;
+    return !ticket_of(app)->is_pending &&
+           (!has_moved(app) || answer->status != OK || answer->verdict.code == VERDICT_REFUSED);
+}
+
+static struct booking_move_facts facts_of_booking(const struct lookup_ticket *ticket, int state)
+{
+    return (struct booking_move_facts){.is_known = true,
+                                       .is_proven = true,
+                                       .has_clock = true,
+                                       .state = (enum booking_state)state,
+                                       .starts_at = ticket->starts_at,
+                                       .ends_at = ticket->ends_at,
+                                       .is_offered = ticket->is_offered,
+                                       .answer_by = ticket->answer_by};
+}
+
+/* The rules say; while a move waits for the hub's answer nobody knows what comes after it. */
+static bool may_cancel(const struct app *app)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    int state = booking_state_parse(ticket->state);
+    if (is_unseen(app)) {
+        return ticket->kind == TICKET_BOOKING && may_take_back_ahead(app);
+    }
+    if (ticket->kind != TICKET_BOOKING || ticket->is_pending || state < 0) {
+        return false;
+    }
+    struct booking_move_facts facts = facts_of_booking(ticket, state);
+    const struct series *series = catalogue_find_series(app->setup.catalogue, ticket->programme);
+    return booking_may_leave(facts.state, series != NULL && series->is_collected, facts.starts_at,
+                             app->setup.now) ||
+           booking_judge_cancel(&facts, app->setup.now).code == VERDICT_ACCEPTED;
+}
+
+/* Somebody has moved up from the waiting list and is asked whether they come. */
+static bool may_accept(const struct app *app)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    int state = booking_state_parse(ticket->state);
+    if (app->visit.lookup.state != LOOKUP_FOUND || ticket->is_pending || state < 0) {
+        return false;
+    }
+    struct booking_move_facts facts = facts_of_booking(ticket, state);
+    return booking_judge_accept(&facts, app->setup.now).code == VERDICT_ACCEPTED;
+}
+
+static bool may_move(const struct app *app, enum op_kind kind)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    int state = request_state_parse(ticket->state);
+    if (kind == OP_WITHDRAW && ticket->is_joined) {
+        return false;
+    }
+    if (is_unseen(app)) {
+        return ticket->kind == TICKET_REQUEST && kind == OP_WITHDRAW && may_take_back_ahead(app);
+    }
+    return ticket->kind == TICKET_REQUEST && !ticket->is_pending && state >= 0 &&
+           request_allows((enum request_state)state, ticket->rating > 0, kind, MOVER_VISITOR);
+}
+
+static bool is_awaited(const struct lookup_ticket *ticket)
+{
+    return ticket->kind == TICKET_BOOKING &&
+           str_equal(ticket->state, booking_state_word(BOOKING_BOOKED));
+}
+
+/* What is to be confirmed, unless it has become impossible since it was asked. */
+static enum lookup_sure sure_of(const struct app *app)
+{
+    enum lookup_sure sure = app->visit.lookup.sure;
+    bool is_possible = sure == SURE_CANCEL
+                           ? may_cancel(app)
+                           : may_move(app, sure == SURE_REOPEN ? OP_REOPEN : OP_WITHDRAW);
+    return is_possible ? sure : SURE_NO;
+}
+
+/* ---- view ---- */
+
+/* Its hub refuses this terminal: no network mends that, but the desk knows more. */
+static void put_refused(const struct canvas *canvas, struct column *column)
+{
+    column_banner(column, &(struct banner){TONE_YELLOW, "phone", T(canvas, MSG_REFUSED_LINE),
+                                           desk_phone(canvas->app).number});
+}
+
+static void put_caveats(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct lookup_ticket *ticket = ticket_of(app);
+    if (app->link.is_refused) {
+        put_refused(canvas, column);
+    } else if (ticket->is_pending || ticket->is_untold) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "clock",
+                                               T(canvas, MSG_TICKET_PENDING_SYNC), NULL});
+    } else if (!ticket->is_latest && !app->visit.lookup.is_asking) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "wifioff",
+                                               T(canvas, MSG_TICKET_LATEST_NEEDS_LINK), NULL});
+    }
+}
+
+/* Refused, as somebody was quicker, elsewhere. */
+static bool is_as_wanted(const struct lookup_ticket *ticket, enum op_kind kind)
+{
+    return (kind == OP_CANCEL && str_equal(ticket->state, booking_state_word(BOOKING_CANCELLED))) ||
+           (kind == OP_WITHDRAW &&
+            str_equal(ticket->state, request_state_word(REQUEST_WITHDRAWN))) ||
+           (kind == OP_ACCEPT && is_awaited(ticket) && !ticket->is_offered);
+}
+
+/* What the last move came to. */
+static void put_move(const struct canvas *canvas, struct column *column)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    if (!has_moved(canvas->app)) {
+        return;
+    }
+    if (submission->answer.status != OK) {
+        column_banner(column, &(struct banner){TONE_RED, "alert", T(canvas, MSG_RESULT_FAILED),
+                                               T(canvas, MSG_RESULT_FAILED_HINT)});
+        return;
+    }
+    bool is_rebook = submission->intent.kind == OP_REBOOK;
+    /* Of a ticket that nobody knows yet it is not said that it is done. */
+    bool is_open = submission->answer.verdict.code == VERDICT_PROVISIONAL &&
+                   canvas->app->visit.lookup.state != LOOKUP_FOUND;
+    if (is_open && canvas->app->link.state == LINK_OFFLINE) {
+        return; /* that it waits here is said below */
+    }
+    if (is_open || (submission->answer.verdict.code == VERDICT_REFUSED &&
+                    !is_as_wanted(ticket_of(canvas->app), submission->intent.kind))) {
+        const char *reason =
+            text_word(canvas->lang, "reason", reason_word(submission->answer.verdict.reason));
+        column_banner(column, &(struct banner){TONE_YELLOW, "info", reason,
+                                               is_rebook ? T(canvas, MSG_REBOOK_STANDS) : NULL});
+        return;
+    }
+    if (is_rebook && submission->answer.verdict.code == VERDICT_PROVISIONAL) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "clock", T(canvas, MSG_REBOOK_OPEN),
+                                               T(canvas, MSG_REBOOK_OPEN_HINT)});
+        return;
+    }
+    if (submission->intent.kind == OP_ACCEPT && ticket_of(canvas->app)->is_pending) {
+        return; /* the offer itself says that it is noted */
+    }
+    static const struct {
+        enum op_kind kind;
+        enum msg words;
+    } said[] = {{OP_CANCEL, MSG_TICKET_CANCELLED},
+                {OP_ACCEPT, MSG_OFFER_ACCEPTED},
+                {OP_WITHDRAW, MSG_TICKET_WITHDRAWN},
+                {OP_CONFIRM, MSG_TICKET_CONFIRMED},
+                {OP_RATE, MSG_TICKET_RATED}};
+    for (size_t i = 0; i < sizeof said / sizeof said[0]; i++) {
+        if (submission->intent.kind == said[i].kind) {
+            column_banner(column, &(struct banner){TONE_GOOD, "check", T(canvas, said[i].words),
+                                                   dates_rest_words(canvas)});
+        }
+    }
+    if (submission->intent.kind == OP_REOPEN && submission->answer.hub_answered &&
+        submission->answer.verdict.due_at != 0) {
+        column_banner(column, &(struct banner){TONE_GOOD, "check",
+                                               TF(canvas, MSG_TICKET_REOPENED,
+                                                  text_moment(canvas->arena, canvas->lang,
+                                                              submission->answer.verdict.due_at,
+                                                              canvas->app->setup.now)),
+                                               NULL});
+    }
+}
+
+/* It was changed a moment ago, and is this now. */
+static void put_changed(const struct canvas *canvas, struct column *column)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    if (submission->is_changed &&
+        str_equal(submission->answer.ticket, ticket_of(canvas->app)->number)) {
+        column_banner(column, &(struct banner){TONE_GOOD, "check", T(canvas, MSG_REBOOK_DONE),
+                                               rebook_words(canvas)});
+    }
+}
+
+static void put_rating(const struct canvas *canvas, struct column *column)
+{
+    if (!may_move(canvas->app, OP_RATE)) {
+        return;
+    }
+    struct choice *choices = arena_array(canvas->arena, RATING_MOST, sizeof *choices);
+    for (int i = 0; i < RATING_MOST; i++) {
+        bool is_chosen = canvas->app->visit.lookup.rating == i + 1;
+        choices[i] = (struct choice){
+            .tap = {.id = arena_printf(canvas->arena, "rating.%d", i + 1),
+                    .action = {ACT_RATE, i + 1, NULL},
+                    .state = is_chosen ? TAP_CHOSEN : TAP_NORMAL},
+            .kind = CHOICE_RADIO,
+            .label = T(canvas, (enum msg)(MSG_RATING_1 + i)),
+        };
+    }
+    column_section(column, T(canvas, MSG_TICKET_RATE), NULL);
+    column_gap(column, style_px(&canvas->app->style, 16));
+    bool is_large = canvas->app->visit.type_scale == SCALE_LARGE;
+    column_choices(column, choices, RATING_MOST, is_large ? 2 : 3);
+}
+
+/* What is asked stands first: the answers are in the bottom bar. */
+static void put_sure(const struct canvas *canvas, struct column *column)
+{
+    enum lookup_sure sure = sure_of(canvas->app);
+    bool is_cancel = sure == SURE_CANCEL;
+    if (sure != SURE_NO) {
+        column_banner(column,
+                      &(struct banner){
+                          TONE_YELLOW, "info",
+                          T(canvas, !is_cancel ? MSG_TICKET_SURE_WITHDRAW
+                                    : canvas->app->visit.lookup.dates_n > 1 ? MSG_DATES_SURE_ONE
+                                                                            : MSG_TICKET_SURE),
+                          is_cancel ? T(canvas, is_unseen(canvas->app) ? MSG_DATES_NEXT_ONLY
+                                                                       : MSG_TICKET_CANCEL_CONFIRM)
+                                    : NULL});
+    }
+}
+
+static void body_found(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct lookup_ticket *ticket = ticket_of(app);
+    char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
+    number_show(app->visit.lookup.dates_n > 0 ? app->visit.lookup.slip : ticket->number, number);
+    struct tag tag = ticket_tag(canvas);
+    bool is_staff = clerk_is_in(&app->visit.staff.clerk);
+    column_title_tag(column, programme_words(canvas, title_of(app)),
+                     is_staff ? number : TF(canvas, MSG_TICKET_NUMBER, number), &tag);
+    column->is_informing = true; /* the title says what a move is about */
+    if (sure_of(app) == SURE_REOPEN) {
+        reopen_put_question(canvas, column);
+        return;
+    }
+    put_sure(canvas, column);
+    work_put_guest(canvas, column, ticket_slip_is_by_staff(app));
+    if (sure_of(app) == SURE_NO && !arrive_put(canvas, column)) {
+        put_move(canvas, column);
+    }
+    put_changed(canvas, column);
+    if (sure_of(app) == SURE_NO) {
+        ticket_slip_put_news(canvas, column);
+    }
+    ticket_put_promise(canvas, column);
+    if (sure_of(app) == SURE_NO) {
+        dates_put_row(canvas, column);
+        named_put_row(canvas, column);
+        rebook_put_ways(canvas, column);
+    }
+    put_caveats(canvas, column);
+    if (!has_moved(app)) {
+        asked_put_joined(canvas, column);
+    }
+    ticket_put_steps(canvas, column);
+    put_rating(canvas, column);
+    if (sure_of(app) == SURE_NO) {
+        ticket_slip_put_again(canvas, column);
+    }
+    asked_put(canvas, column);
+    ticket_put_facts(canvas, column);
+}
+
+static struct banner trouble_of(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    if (app->visit.lookup.is_asking && !ticket_of(app)->is_latest) {
+        return (struct banner){TONE_BLUE, "search", T(canvas, MSG_TICKETS_LOOKING), NULL};
+    }
+    switch (app->visit.lookup.state) {
+    case LOOKUP_FORGED:
+        return (struct banner){TONE_RED, "alert", T(canvas, MSG_TICKETS_FORGED),
+                               T(canvas, MSG_TICKETS_FORGED_HINT)};
+    case LOOKUP_UNVERIFIED:
+        return (struct banner){TONE_YELLOW, "info", T(canvas, MSG_TICKETS_UNVERIFIED),
+                               T(canvas, MSG_TICKETS_UNVERIFIED_HINT)};
+    case LOOKUP_PROVEN_ONLY:
+        if (ticket_of(app)->is_taken_back && app->link.state == LINK_OFFLINE) {
+            /* It may be over by now, for all that is known here: then there is nothing to cancel.
+             */
+            bool is_request = ticket_of(app)->kind == TICKET_REQUEST;
+            return (struct banner){
+                TONE_BLUE, "clock",
+                T(canvas, is_request ? MSG_TICKET_WITHDRAW_NOTED : MSG_TICKET_CANCEL_NOTED),
+                T(canvas, MSG_TICKET_PENDING_SYNC)};
+        }
+        if (ticket_of(app)->is_latest) {
+            return (struct banner){TONE_GOOD, "check", T(canvas, MSG_PAGE_ON_ITS_WAY),
+                                   T(canvas, MSG_PAGE_ON_ITS_WAY_HINT)};
+        }
+        return (struct banner){TONE_YELLOW, "info", T(canvas, MSG_TICKET_PROVEN_ONLY),
+                               TF(canvas,
+                                  ticket_of(app)->kind == TICKET_BOOKING
+                                      ? MSG_TICKET_PROVEN_BOOKING
+                                      : MSG_TICKET_PROVEN_REQUEST,
+                                  desk_phone(app).number)};
+    default:
+        return (struct banner){TONE_YELLOW, "info", T(canvas, MSG_TICKETS_NUMBER_UNKNOWN),
+                               T(canvas, MSG_TICKETS_NUMBER_UNKNOWN_HINT)};
+    }
+}
+
+static void body_other(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct lookup_ticket *ticket = ticket_of(app);
+    char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
+    number_show(ticket->number, number);
+    column_title(column, T(canvas, MSG_TICKETS_TITLE), number);
+    column->is_informing = true;
+    put_sure(canvas, column);
+    work_put_guest(canvas, column, false);
+    put_move(canvas, column);
+    struct banner banner = trouble_of(canvas);
+    bool is_refused = app->link.is_refused && app->visit.lookup.state != LOOKUP_FORGED;
+    if (is_refused) {
+        banner.line = NULL;
+    }
+    column_banner(column, &banner);
+    if (is_refused) {
+        put_refused(canvas, column);
+    }
+    if (app->visit.lookup.state != LOOKUP_PROVEN_ONLY) {
+        return;
+    }
+    /* What the slip itself says; its token proves it. That a request was taken in says nothing of
+     * how far it is. */
+    struct fact *facts = arena_array(canvas->arena, 2, sizeof *facts);
+    size_t n = 0;
+    if (ticket->kind == TICKET_BOOKING && !ticket->is_taken_back) {
+        facts[n++] = (struct fact){
+            .icon = "ticket",
+            .label = T(canvas, MSG_TICKET_STATE),
+            .value = text_word(canvas->lang, "verdict", verdict_code_word(ticket->printed))};
+    }
+    facts[n++] = (struct fact){
+        .icon = "clock",
+        .label = T(canvas, MSG_TICKET_ISSUED_AT),
+        .value = arena_printf(canvas->arena, "%s %s",
+                              text_day(canvas->arena, canvas->lang, ticket->created_at),
+                              text_clock(canvas->arena, ticket->created_at))};
+    column_facts(column, FACTS_BESIDE, facts, n);
+}
+
+static struct button move_button(const struct canvas *canvas, const char *id, enum action_kind kind,
+                                 const char *label, const char *icon, enum button_kind look)
+{
+    bool is_busy = canvas->app->visit.submission.state == SUBMISSION_SENT;
+    bool is_submit = kind != ACT_ASK_CANCEL && kind != ACT_ASK_WITHDRAW && kind != ACT_ASK_REOPEN &&
+                     kind != ACT_KEEP;
+    return (struct button){
+        .tap = {.id = id,
+                .action = {.kind = (int)kind},
+                .state = is_busy ? TAP_BUSY : TAP_NORMAL,
+                .is_submit = is_submit},
+        .label = label,
+        .icon = icon,
+        .kind = look,
+    };
+}
+
+static size_t sure_buttons(const struct canvas *canvas, struct button *out)
+{
+    bool is_cancel = sure_of(canvas->app) == SURE_CANCEL;
+    out[0] = move_button(canvas, "ticket.keep", ACT_KEEP, T(canvas, MSG_TICKET_KEEP), NULL,
+                         BUTTON_OUTLINE);
+    out[1] = move_button(canvas, "submit", is_cancel ? ACT_CANCEL : ACT_WITHDRAW,
+                         T(canvas, !is_cancel                              ? MSG_TICKET_DO_WITHDRAW
+                                   : canvas->app->visit.lookup.dates_n > 1 ? MSG_DATES_DO_LEAVE
+                                                                           : MSG_TICKET_YES_CANCEL),
+                         "check", BUTTON_FILLED);
+    return 2;
+}
+
+static size_t reopen_buttons(const struct canvas *canvas, struct button *out)
+{
+    out[0] = move_button(canvas, "ticket.keep", ACT_KEEP, T(canvas, MSG_REOPEN_NOT), NULL,
+                         BUTTON_OUTLINE);
+    out[1] =
+        move_button(canvas, "submit", ACT_REOPEN, T(canvas, MSG_REOPEN_DO), "redo", BUTTON_FILLED);
+    out[1].tap.state = reopen_note(canvas->app) != NULL ? out[1].tap.state : TAP_DISABLED;
+    return 2;
+}
+
+static size_t buttons_of(const struct canvas *canvas, struct button *out)
+{
+    const struct app *app = canvas->app;
+    size_t n = 0;
+    if (app->visit.lookup.state != LOOKUP_FOUND && !is_unseen(app)) {
+        return 0;
+    }
+    if (sure_of(app) != SURE_NO) {
+        return sure_of(app) == SURE_REOPEN ? reopen_buttons(canvas, out)
+                                           : sure_buttons(canvas, out);
+    }
+    const struct series *series =
+        catalogue_find_series(app->setup.catalogue, ticket_of(app)->programme);
+    bool is_lost = str_equal(ticket_of(app)->state, "called_off") ||
+                   str_equal(ticket_of(app)->state, "lapsed");
+    if (is_lost && series) {
+        out[n++] = ticket_others_button(canvas, series);
+    }
+    if (may_accept(app)) {
+        out[n++] = move_button(canvas, "offer.no", ACT_CANCEL, T(canvas, MSG_OFFER_NO), "close",
+                               BUTTON_OUTLINE);
+        out[n++] = move_button(canvas, "offer.yes", ACT_ACCEPT, T(canvas, MSG_OFFER_YES), "check",
+                               BUTTON_FILLED);
+    } else if (may_cancel(app)) {
+        struct button beside;
+        bool is_narrow =
+            clerk_is_in(&app->visit.staff.clerk) || ticket_slip_button(canvas, &beside) > 0;
+        out[n++] = move_button(canvas, "ticket.cancel", ACT_ASK_CANCEL,
+                               T(canvas, app->visit.lookup.dates_n > 1 ? MSG_DATES_LEAVE_THIS
+                                         : is_narrow                   ? MSG_TICKET_DO_CANCEL
+                                                                       : MSG_TICKET_CANCEL),
+                               "close", BUTTON_OUTLINE);
+    }
+    if (may_move(app, OP_WITHDRAW)) {
+        out[n++] = move_button(canvas, "ticket.withdraw", ACT_ASK_WITHDRAW,
+                               T(canvas, MSG_TICKET_WITHDRAW), "undo", BUTTON_OUTLINE);
+    }
+    if (may_move(app, OP_REOPEN)) {
+        out[n++] = move_button(canvas, "ticket.reopen", ACT_ASK_REOPEN,
+                               T(canvas, MSG_TICKET_REOPEN), "redo", BUTTON_OUTLINE);
+    }
+    /* What is done most often stands at the right, where the filled button always is. */
+    n += work_ticket_button(canvas, out + n);
+    n += ticket_slip_button(canvas, out + n);
+    int rating = app->visit.lookup.rating;
+    const char *stars = rating > 0 ? T(canvas, (enum msg)(MSG_RATING_1 + rating - 1)) : NULL;
+    if (may_move(app, OP_CONFIRM)) {
+        out[n++] = move_button(canvas, "ticket.confirm", ACT_CONFIRM,
+                               T(canvas, stars ? MSG_TICKET_CONFIRM_RATED : MSG_TICKET_CONFIRM),
+                               "check", BUTTON_FILLED);
+    } else if (may_move(app, OP_RATE) && stars) {
+        out[n++] = move_button(canvas, "ticket.rate", ACT_SUBMIT,
+                               TF(canvas, MSG_TICKET_RATE_SEND, stars), "star", BUTTON_FILLED);
+    }
+    return n;
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    struct button buttons[5];
+    size_t n = buttons_of(canvas, buttons);
+    bool is_found = app->visit.lookup.state == LOOKUP_FOUND;
+    chrome_column_submit(canvas, rest, "list.ticket", T(canvas, MSG_TICKETS_TITLE),
+                         is_found ? body_found : body_other, buttons, n);
+}
+
+/* ---- acting ---- */
+
+static void move(struct app *app, enum op_kind kind, int32_t rating, struct effects *effects)
+{
+    struct intent intent = {.kind = kind, .move.rating = rating};
+    str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket_of(app)->number);
+    str_copy(intent.move.token, sizeof intent.move.token, ticket_of(app)->token);
+    intent.move.is_of_slip = kind == OP_CANCEL && is_unseen(app);
+    if (kind == OP_REOPEN && reopen_note(app) != NULL) {
+        str_copy(intent.move.why, sizeof intent.move.why, reopen_note(app));
+    }
+    app_send(app, &intent, effects);
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    if (app->visit.submission.state == SUBMISSION_SENT) {
+        return action->kind != ACT_END;
+    }
+    if (work_ticket_act(app, action, effects)) {
+        return true;
+    }
+    switch ((enum action_kind)action->kind) {
+    case ACT_ASK_CANCEL:
+        app->visit.lookup.sure = SURE_CANCEL;
+        return true;
+    case ACT_ASK_WITHDRAW:
+        app->visit.lookup.sure = SURE_WITHDRAW;
+        return true;
+    case ACT_ASK_REOPEN:
+        app->visit.lookup.sure = SURE_REOPEN;
+        app->visit.lookup.reason = app_location_mutable(app)->page = 0;
+        return true;
+    case ACT_CHOOSE:
+        app->visit.lookup.reason = (int)action->arg;
+        return true;
+    case ACT_KEEP:
+        app->visit.lookup.sure = SURE_NO;
+        return true;
+    case ACT_CANCEL:
+        move(app, OP_CANCEL, 0, effects);
+        return true;
+    case ACT_ACCEPT:
+        move(app, OP_ACCEPT, 0, effects);
+        return true;
+    case ACT_WITHDRAW:
+        move(app, OP_WITHDRAW, 0, effects);
+        return true;
+    case ACT_CONFIRM:
+        move(app, OP_CONFIRM, app->visit.lookup.rating, effects);
+        return true;
+    case ACT_REOPEN:
+        move(app, OP_REOPEN, 0, effects);
+        return true;
+    case ACT_REPRINT:
+        submission_renew_slip(app, effects);
+        return true;
+    case ACT_RATE:
+        app->visit.lookup.rating = (int)action->arg;
+        return true;
+    case ACT_SUBMIT:
+        move(app, OP_RATE, app->visit.lookup.rating, effects);
+        return true;
+    default:
+        return false;
+    }
+}
+
+const struct screen screen_ticket = {
+    .name = "ticket", .view = view, .act = act, .follow = arrive_follow};

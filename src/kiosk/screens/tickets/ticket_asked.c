@@ -1,0 +1,70 @@
+#include "kiosk/screens/tickets/ticket_asked.h"
+
+#include <jansson.h>
+
+#include "core/content/catalogue/discreet.h"
+#include "core/domain/request.h"
+
+/* It was answered, so if it is not among the open answers it was in no list, and is sealed. */
+static bool is_needed_place(const struct field *field)
+{
+    return field->kind == FIELD_PLACE && field->is_required &&
+           field->condition.kind == CONDITION_NONE;
+}
+
+size_t asked_facts(const struct canvas *canvas, const struct request_kind *kind, const char *shown,
+                   struct fact out[DRAFT_ANSWERS_MAX])
+{
+    bool is_discreet = request_is_discreet(canvas->app->setup.catalogue, kind);
+    json_t *all = is_discreet ? NULL : json_loads(shown, 0, NULL);
+    size_t n = 0;
+    const char *posting =
+        json_string_value(json_array_get(json_object_get(all, INTENT_SHOWN_POSTING), 1));
+    if (posting) {
+        out[n++] = (struct fact){.icon = "board",
+                                 .label = T(canvas, MSG_WALL_ABOUT),
+                                 .value = arena_strdup(canvas->arena, posting)};
+    }
+    for (size_t i = 0; all && i < kind->fields_len && n < DRAFT_ANSWERS_MAX; i++) {
+        const struct field *field = &kind->fields[i];
+        const json_t *pair = json_object_get(all, field->id);
+        const char *question = json_string_value(json_array_get(pair, 0));
+        const char *answer = json_string_value(json_array_get(pair, 1));
+        if (!pair && is_needed_place(field)) {
+            question = canvas_text(canvas, field->label);
+            answer = T(canvas, MSG_PLACE_AS_GIVEN);
+        }
+        if (field->class == FIELD_CLASS_OPEN && question && answer) {
+            bool is_place = field->kind == FIELD_PLACE;
+            out[n++] = (struct fact){.icon = is_place ? "pin" : "check",
+                                     .label = arena_strdup(canvas->arena, question),
+                                     .value = arena_strdup(canvas->arena, answer),
+                                     .secrecy = is_place ? SECRECY_VALUE : SECRECY_NONE};
+        }
+    }
+    json_decref(all);
+    return n;
+}
+
+void asked_put(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_ticket *ticket = &canvas->app->visit.lookup.ticket;
+    const struct request_kind *kind =
+        catalogue_find_request(canvas->app->setup.catalogue, ticket->programme);
+    struct fact facts[DRAFT_ANSWERS_MAX];
+    size_t n = kind ? asked_facts(canvas, kind, ticket->shown, facts) : 0;
+    if (n > 0) {
+        column_facts(column, FACTS_BESIDE, facts, n);
+    }
+}
+
+void asked_put_joined(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_ticket *ticket = &canvas->app->visit.lookup.ticket;
+    int state = request_state_parse(ticket->state);
+    if (ticket->is_joined && state >= 0 &&
+        request_allows((enum request_state)state, false, OP_WITHDRAW, MOVER_VISITOR)) {
+        column_banner(
+            column, &(struct banner){TONE_BLUE, "users", T(canvas, MSG_REASON_OTHERS_WAIT), NULL});
+    }
+}

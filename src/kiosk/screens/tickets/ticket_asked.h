@@ -1,0 +1,16 @@
+/* What a request was about, on its slip and on its page. */
+#ifndef KIOSK_SCREENS_TICKETS_TICKET_ASKED_H
+#define KIOSK_SCREENS_TICKETS_TICKET_ASKED_H
+
+#include "kiosk/layout/chrome.h"
+
+/* The answers that everybody may read; shown: as in the op (query_asked_json), or "". Returns how
+ * many. */
+size_t asked_facts(const struct canvas *canvas, const struct request_kind *kind, const char *shown,
+                   struct fact out[DRAFT_ANSWERS_MAX]);
+/* Those of the ticket that is looked at. */
+void asked_put(const struct canvas *canvas, struct column *column);
+/* Why it is not withdrawn, where others have joined it. */
+void asked_put_joined(const struct canvas *canvas, struct column *column);
+
+#endif

@@ -1,0 +1,101 @@
+#include "kiosk/screens/tickets/ticket_slip.h"
+
+#include "base/str.h"
+#include "kiosk/screens/tickets/slip_news.h"
+#include "kiosk/screens/tickets/ticket_steps.h"
+
+static const struct lookup_ticket *ticket_of(const struct app *app)
+{
+    return &app->visit.lookup.ticket;
+}
+
+/* A slip of this ticket was printed here, or is about to be. */
+static bool has_slip(const struct app *app)
+{
+    const struct submission *submission = &app->visit.submission;
+    return submission->job != 0 && (str_equal(submission->answer.ticket, ticket_of(app)->number) ||
+                                    str_equal(submission->answer.ticket, app->visit.lookup.slip));
+}
+
+/* Who has checked in needs it still, for the other dates and to collect children. */
+static bool is_of_use(const struct app *app)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    return ticket_is_open(ticket) ||
+           (str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN)) &&
+            ticket->ends_at > app->setup.now && app->visit.lookup.dates_n > 1);
+}
+
+static bool is_possible(const struct app *app)
+{
+    return app->visit.lookup.state == LOOKUP_FOUND && is_of_use(app) &&
+           app->printer != PRINTER_NONE;
+}
+
+bool ticket_slip_is_by_staff(const struct app *app)
+{
+    return clerk_is_in(&app->visit.staff.clerk) && is_possible(app);
+}
+
+/* Theirs bears another time or number of people, or says that they wait for a place; and that is
+ * known for certain. */
+static bool is_outdated(const struct app *app)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    bool is_old = ticket->was_at != 0 || ticket->printed == VERDICT_WAITING ||
+                  lookup_has_event(ticket, OP_REBOOK);
+    /* Nobody needs it twice. */
+    bool is_out = has_slip(app) && !slip_is_old(app) &&
+                  app->visit.submission.job_state == PRINTER_JOB_CONFIRMED;
+    return ticket->kind == TICKET_BOOKING &&
+           str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) && !ticket->is_offered &&
+           is_old && !is_out && ticket->token[0] != '\0' && ticket->is_latest &&
+           ticket->starts_at > app->setup.now;
+}
+
+static struct button button_of(const struct canvas *canvas, enum msg label)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    bool is_busy = submission->state == SUBMISSION_SENT ||
+                   (has_slip(canvas->app) && (submission->job_state == PRINTER_JOB_QUEUED ||
+                                              submission->job_state == PRINTER_JOB_SENDING));
+    return (struct button){.tap = {.id = "print.again",
+                                   .action = {.kind = ACT_REPRINT},
+                                   .state = is_busy ? TAP_BUSY : TAP_NORMAL,
+                                   .is_submit = true},
+                           .label = T(canvas, label),
+                           .icon = "print"};
+}
+
+size_t ticket_slip_button(const struct canvas *canvas, struct button *out)
+{
+    const struct app *app = canvas->app;
+    if (clerk_is_in(&app->visit.staff.clerk) || !is_possible(app) || !is_outdated(app)) {
+        return 0;
+    }
+    *out = button_of(canvas, MSG_TICKET_NEW_SLIP);
+    out->kind = BUTTON_FILLED;
+    return 1;
+}
+
+void ticket_slip_put_again(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    struct button again = button_of(canvas, MSG_PRINT_AGAIN);
+    again.size = BUTTON_INLINE;
+    if (!clerk_is_in(&app->visit.staff.clerk) && is_possible(app) && !is_outdated(app)) {
+        column_space(column);
+        column_put(column, widget_button, &again);
+    }
+}
+
+void ticket_slip_put_news(const struct canvas *canvas, struct column *column)
+{
+    /* Nobody need take the slip of what is over, nor the one that they have just scanned. */
+    const struct submission *submission = &canvas->app->visit.submission;
+    bool is_taken = !submission->is_recalled && submission->job_state == PRINTER_JOB_CONFIRMED;
+    if (has_slip(canvas->app) && !is_taken && is_of_use(canvas->app)) {
+        struct slip_news news = slip_news_of(canvas->app);
+        column_banner(column, &(struct banner){news.tone, "print", T(canvas, news.title), NULL});
+    }
+}

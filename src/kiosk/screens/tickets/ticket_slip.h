@@ -1,0 +1,18 @@
+/* 再打一张: another slip of the ticket that is looked at, as it stands now. Its code is the old
+ * one's; who has typed the number gets the number alone, and who has neither gets one from staff.
+ */
+#ifndef KIOSK_SCREENS_TICKETS_TICKET_SLIP_H
+#define KIOSK_SCREENS_TICKETS_TICKET_SLIP_H
+
+#include "kiosk/layout/chrome.h"
+
+/* Whether staff who are signed in can print one: they have seen who it is. */
+bool ticket_slip_is_by_staff(const struct app *app);
+/* What became of it. */
+void ticket_slip_put_news(const struct canvas *canvas, struct column *column);
+/* The way to it: in the bottom bar where the old one says what is not so (returns 0 or 1), else on
+ * the page. */
+size_t ticket_slip_button(const struct canvas *canvas, struct button *out);
+void ticket_slip_put_again(const struct canvas *canvas, struct column *column);
+
+#endif

@@ -1,0 +1,580 @@
+#include "kiosk/screens/tickets/ticket_steps.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/domain/booking.h"
+#include "core/domain/request.h"
+#include "core/i18n/door.h"
+#include "kiosk/layout/answers.h"
+#include "kiosk/layout/booked.h"
+
+enum { STEPS_AHEAD_MAX = 3 };
+
+static const struct lookup_ticket *ticket_of(const struct canvas *canvas)
+{
+    return &canvas->app->visit.lookup.ticket;
+}
+
+static bool is_one_of(const struct lookup_ticket *ticket, const char *const *words)
+{
+    for (; *words; words++) {
+        if (str_equal(ticket->state, *words)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Somebody still has something to do. */
+bool ticket_is_open(const struct lookup_ticket *ticket)
+{
+    static const char *const requests[] = {"filed", "taken",       "working",
+                                           "done",  "provisional", NULL};
+    static const char *const bookings[] = {"booked", "waiting", "provisional", NULL};
+    return is_one_of(ticket, ticket->kind == TICKET_REQUEST ? requests : bookings);
+}
+
+static bool is_settled(const struct lookup_ticket *ticket)
+{
+    static const char *const settled[] = {"done", "confirmed", NULL};
+    return ticket->kind == TICKET_REQUEST && is_one_of(ticket, settled);
+}
+
+static bool is_called_off(const struct lookup_ticket *ticket)
+{
+    return str_equal(ticket->state, "called_off");
+}
+
+/* Somebody has yet to say whether they come. */
+static bool is_offered(const struct lookup_ticket *ticket)
+{
+    return ticket->is_offered && str_equal(ticket->state, booking_state_word(BOOKING_BOOKED));
+}
+
+static const char *state_words(const struct canvas *canvas)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    const char *group = ticket->kind == TICKET_REQUEST ? "request_state" : "booking_state";
+    const char *state = !is_offered(ticket)  ? ticket->state
+                        : ticket->is_pending ? "provisional"
+                                             : "offered";
+    const char *words = lookup_has_event(ticket, OP_COLLECT)
+                            ? T(canvas, MSG_NAMED_OUT)
+                            : text_word(canvas->lang, group, state);
+    return words ? words : ticket->state;
+}
+
+static const char *moment_words(const struct canvas *canvas, instant at)
+{
+    return text_moment(canvas->arena, canvas->lang, at, canvas->app->setup.now);
+}
+
+/* ---- its state ---- */
+
+/* When its term began: at filing, or when it was opened again. */
+static instant began_at(const struct lookup_ticket *ticket)
+{
+    instant at = ticket->created_at;
+    for (int i = 0; i < ticket->events_n; i++) {
+        if (str_equal(ticket->events[i].kind, "reopen")) {
+            at = ticket->events[i].at;
+        }
+    }
+    return at;
+}
+
+/* NULL: content has it no more. */
+static const struct urgency *urgency_of(const struct canvas *canvas)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    const struct request_kind *kind =
+        catalogue_find_request(canvas->app->setup.catalogue, ticket->programme);
+    return kind ? request_find_urgency(kind, ticket->urgency) : NULL;
+}
+
+/* When somebody came, where that is what was promised; else 0. What was put off or agreed since is
+ * a promise of its own. */
+static instant arrived_at(const struct canvas *canvas)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    const struct urgency *urgency = urgency_of(canvas);
+    bool is_promised = urgency && urgency->is_arrival;
+    instant at = 0;
+    for (int i = 0; i < ticket->events_n; i++) {
+        const char *kind = ticket->events[i].kind;
+        if (str_equal(kind, "reopen")) {
+            is_promised = urgency && urgency->is_arrival;
+            at = 0;
+        }
+        is_promised = is_promised && !str_equal(kind, "delay") && !str_equal(kind, "agree");
+        at = at == 0 && str_equal(kind, "work") ? ticket->events[i].at : at;
+    }
+    return is_promised ? at : 0;
+}
+
+static enum request_mark mark_of(const struct canvas *canvas)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    int state = request_state_parse(ticket->state);
+    if (ticket->kind != TICKET_REQUEST || state < 0) {
+        return MARK_NONE;
+    }
+    return request_mark((enum request_state)state, began_at(ticket),
+                        arrived_at(canvas) != 0 ? 0 : ticket->due_at, canvas->app->setup.now);
+}
+
+static struct tag tag_without_mark(const struct canvas *canvas)
+{
+    static const char *const good[] = {"done", "confirmed", "booked", "checked_in", NULL};
+    static const char *const open[] = {"waiting", "provisional", NULL};
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    const char *words = state_words(canvas);
+    if (is_called_off(ticket)) {
+        return (struct tag){.label = words, .icon = "alert", .tone = TONE_RED};
+    }
+    if (is_one_of(ticket, good) && !is_offered(ticket)) {
+        return (struct tag){.label = words, .icon = "check", .tone = TONE_GOOD};
+    }
+    if (is_one_of(ticket, open) || is_offered(ticket)) {
+        return (struct tag){.label = words, .icon = "clock", .tone = TONE_YELLOW};
+    }
+    bool is_over = str_equal(ticket->state, "over");
+    return (struct tag){.label = words, .icon = is_over ? "calendar" : "close", .tone = TONE_GREY};
+}
+
+struct tag ticket_tag(const struct canvas *canvas)
+{
+    const char *words = state_words(canvas);
+    switch (mark_of(canvas)) {
+    case MARK_RED:
+        return (struct tag){.label = words, .icon = "mark-red", .tone = TONE_RED};
+    case MARK_YELLOW:
+        return (struct tag){.label = words, .icon = "mark-yellow", .tone = TONE_YELLOW};
+    case MARK_BLUE:
+        return (struct tag){.label = words, .icon = "mark-blue", .tone = TONE_BLUE};
+    case MARK_NONE:
+        break;
+    }
+    return tag_without_mark(canvas);
+}
+
+/* What the mark says, for the step that is open. */
+static const char *mark_words(const struct canvas *canvas)
+{
+    switch (mark_of(canvas)) {
+    case MARK_RED:
+        return T(canvas, MSG_TICKET_OVERDUE);
+    case MARK_YELLOW:
+        return T(canvas, MSG_MARK_YELLOW);
+    case MARK_BLUE:
+        return ticket_of(canvas)->due_at != 0 && arrived_at(canvas) == 0 ? T(canvas, MSG_MARK_BLUE)
+                                                                         : NULL;
+    case MARK_NONE:
+        break;
+    }
+    return NULL;
+}
+
+/* ---- what it promises ---- */
+
+static const char *time_left(const struct canvas *canvas, instant at)
+{
+    instant now = canvas->app->setup.now;
+    if (at <= now) {
+        return ticket_of(canvas)->kind == TICKET_REQUEST ? T(canvas, MSG_MARK_RED) : NULL;
+    }
+    return text_left(canvas->arena, canvas->lang, at, now);
+}
+
+/* What was promised holds no more once it was put off. */
+static const char *due_label(const struct canvas *canvas, const struct lookup_ticket *ticket)
+{
+    for (int i = 0; i < ticket->events_n; i++) {
+        if (str_equal(ticket->events[i].kind, "delay")) {
+            return T(canvas, MSG_RESULT_DUE);
+        }
+    }
+    return due_words(canvas, ticket->programme, ticket->urgency);
+}
+
+static void put_request_due(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    if (ticket->is_untold) {
+        struct readout untold = untold_figure(canvas);
+        column_figure(column, &untold);
+        return;
+    }
+    /* What was agreed has taken the place of what was promised. */
+    if (ticket->due_at == 0 || ticket->due_at == ticket->agreed_until) {
+        return;
+    }
+    instant came_at = arrived_at(canvas);
+    if (came_at != 0) {
+        bool is_late = came_at > ticket->due_at;
+        column_banner(
+            column,
+            &(struct banner){is_late ? TONE_YELLOW : TONE_GOOD, "clock",
+                             T(canvas, is_late ? MSG_TICKET_CAME_LATE : MSG_TICKET_CAME_IN_TIME),
+                             TF(canvas, MSG_TICKET_CAME_LINE, moment_words(canvas, ticket->due_at),
+                                moment_words(canvas, came_at))});
+        return;
+    }
+    if (!is_settled(ticket)) {
+        if (ticket_is_open(ticket)) {
+            column_figure(column,
+                          &(struct readout){.icon = "clock",
+                                            .label = due_label(canvas, ticket),
+                                            .side = time_left(canvas, ticket->due_at),
+                                            .value = TF(canvas, MSG_DAY_BEFORE,
+                                                        moment_words(canvas, ticket->due_at)),
+                                            .type = TYPE_TITLE});
+        }
+        return;
+    }
+    /* When it was done, as its history says; a state without that says nothing on time. */
+    instant done_at = 0;
+    for (int i = 0; i < ticket->events_n; i++) {
+        if (str_equal(ticket->events[i].kind, "done")) {
+            done_at = ticket->events[i].at;
+        }
+    }
+    bool is_late = done_at > ticket->due_at;
+    if (done_at != 0) {
+        column_banner(
+            column,
+            &(struct banner){is_late ? TONE_YELLOW : TONE_GOOD, "clock",
+                             T(canvas, is_late ? MSG_TICKET_DONE_LATE : MSG_TICKET_DONE_IN_TIME),
+                             TF(canvas, MSG_TICKET_DONE_LINE, moment_words(canvas, ticket->due_at),
+                                moment_words(canvas, done_at))});
+    }
+}
+
+/* That it is not as the slip says, and why, as far as content tells. */
+static void put_change(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    const struct notice *notice = catalogue_find_session_notice(catalogue, ticket->session);
+    struct text said = catalogue_session_why(catalogue, ticket->session);
+    if (is_called_off(ticket)) { /* why it was moved before is no reason */
+        said = notice ? notice->title : (struct text){"", ""};
+    }
+    const char *why = text_is_empty(said) ? NULL : canvas_text(canvas, said);
+    if (is_called_off(ticket)) {
+        column_banner(column, &(struct banner){TONE_RED, "alert", T(canvas, MSG_TICKET_CALLED_OFF),
+                                               why ? why : T(canvas, MSG_TICKET_CALLED_OFF_HINT)});
+    } else if (ticket->was_at != 0 && ticket_is_open(ticket) &&
+               !canvas->app->visit.submission.is_changed) { /* whoever just did that knows */
+        column_banner(column,
+                      &(struct banner){
+                          TONE_YELLOW, "alert",
+                          TF(canvas, MSG_TICKET_MOVED, moment_words(canvas, ticket->was_at)), why});
+    }
+}
+
+/* Whether they come; or that they have said so, which the hub has yet to hear. */
+static void put_offer(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    if (!is_offered(ticket)) {
+        return;
+    }
+    if (ticket->is_pending) {
+        column_banner(column, &(struct banner){TONE_BLUE, "clock", T(canvas, MSG_OFFER_NOTED),
+                                               TF(canvas, MSG_OFFER_NOTED_HINT,
+                                                  desk_phone(canvas->app).number)});
+        return;
+    }
+    const char *by = moment_words(canvas, ticket->answer_by);
+    bool is_late = ticket->answer_by <= canvas->app->setup.now;
+    column_banner(column, &(struct banner){TONE_YELLOW, "calendar", T(canvas, MSG_OFFER_TITLE),
+                                           ticket->answer_by == 0 ? T(canvas, MSG_OFFER_SAY)
+                                           : is_late              ? TF(canvas, MSG_OFFER_LATE, by)
+                                                                  : TF(canvas, MSG_OFFER_BY, by)});
+}
+
+static void put_booking_start(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    if (ticket->starts_at == 0) {
+        return;
+    }
+    put_offer(canvas, column);
+    put_change(canvas, column);
+    bool is_off = is_called_off(ticket) || str_equal(ticket->state, "lapsed") ||
+                  str_equal(ticket->state, booking_state_word(BOOKING_CANCELLED));
+    bool has_turn = ticket->turn_at != 0 && !is_off;
+    bool is_ahead = ticket_is_open(ticket) && ticket->starts_at > canvas->app->setup.now;
+    column_figure(
+        column,
+        &(struct readout){
+            .icon = "calendar",
+            .label = T(canvas, is_off     ? MSG_TICKET_WAS
+                               : has_turn ? MSG_BOOKED_TURN
+                                          : MSG_FIELD_WHEN),
+            .side =
+                is_ahead ? time_left(canvas, has_turn ? ticket->turn_at : ticket->starts_at) : NULL,
+            .value = has_turn ? moment_words(canvas, ticket->turn_at)
+                              : arena_printf(
+                                    canvas->arena, "%s %s",
+                                    text_day_near(canvas->arena, canvas->lang, ticket->starts_at,
+                                                  canvas->app->setup.now),
+                                    text_span(canvas->arena, ticket->starts_at, ticket->ends_at)),
+            .type = TYPE_TITLE});
+    const struct series *room =
+        catalogue_find_room(canvas->app->setup.catalogue, ticket->programme);
+    struct fact use = {.icon = "users",
+                       .label = T(canvas, MSG_HOURS_USE),
+                       .value =
+                           room ? booked_use(canvas, room, ticket->guests, ticket->purpose) : NULL};
+    column_facts(column, FACTS_BESIDE, &use, use.value != NULL && !is_off);
+}
+
+/* Who comes says the word: whoever has only the number, which stands on other papers, too, is not
+ * told it. */
+static void put_agreed(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    const char *day =
+        text_day_near(canvas->arena, canvas->lang, ticket->agreed_at, canvas->app->setup.now);
+    if (ticket->agreed_at == 0 || !ticket_is_open(ticket) || is_settled(ticket)) {
+        return;
+    }
+    column_figure(
+        column, &(struct readout){.icon = "calendar",
+                                  .label = T(canvas, MSG_TICKET_AGREED),
+                                  .value = arena_printf(canvas->arena, "%s %s", day,
+                                                        text_span(canvas->arena, ticket->agreed_at,
+                                                                  ticket->agreed_until)),
+                                  .type = TYPE_TITLE});
+    if (ticket->door_word[0] == '\0') {
+        column_banner(
+            column, &(struct banner){TONE_BLUE, "key", T(canvas, MSG_TICKET_DOOR_WORD_SCAN), NULL});
+        return;
+    }
+    column_figure(column, &(struct readout){
+                              .icon = "key",
+                              .label = T(canvas, MSG_TICKET_DOOR_WORD),
+                              .value = door_word_in(canvas->arena, canvas->lang, ticket->door_word),
+                              .type = TYPE_TITLE,
+                              .secrecy = SECRECY_VALUE});
+    column_banner(column, &(struct banner){TONE_YELLOW, "shield",
+                                           T(canvas, MSG_TICKET_DOOR_WORD_HINT), NULL});
+}
+
+void ticket_put_promise(const struct canvas *canvas, struct column *column)
+{
+    if (ticket_of(canvas)->kind == TICKET_REQUEST) {
+        put_agreed(canvas, column);
+        put_request_due(canvas, column);
+    } else {
+        put_booking_start(canvas, column);
+    }
+}
+
+/* ---- what it is about ---- */
+
+/* Empty where it is not known here, or confidential. */
+static struct facts facts_known(const struct canvas *canvas)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    const struct request_kind *kind = ticket->kind == TICKET_REQUEST
+                                          ? catalogue_find_request(catalogue, ticket->programme)
+                                          : NULL;
+    const struct series *series = ticket->kind == TICKET_REQUEST
+                                      ? NULL
+                                      : catalogue_find_bookable(catalogue, ticket->programme);
+    if (kind && !request_is_discreet(catalogue, kind)) {
+        return kind->facts;
+    }
+    if (series && !series->is_confidential) {
+        return series->facts;
+    }
+    return (struct facts){0};
+}
+
+void ticket_put_facts(const struct canvas *canvas, struct column *column)
+{
+    struct facts known = facts_known(canvas);
+    /* It is theirs already, and its own time stands above. */
+    known.whom = known.when = (struct text){"", ""};
+    struct fact facts[FACTS_MAX];
+    size_t n = facts_of(canvas, &known, facts);
+    if (n > 0 && ticket_is_open(ticket_of(canvas))) {
+        column_facts_if_room(column, FACTS_BESIDE, facts, n);
+    }
+}
+
+/* ---- what happened, and what comes ---- */
+
+static const char *event_words(const struct canvas *canvas, const char *kind)
+{
+    const char *words = text_word(canvas->lang, "event", kind);
+    return words ? words : kind;
+}
+
+/* Of a session that was moved its history keeps when it was to be; of a party that is larger or
+ * smaller now, how many they were. */
+static const char *event_note(const struct canvas *canvas, const struct lookup_event *event)
+{
+    instant was_at;
+    bool is_rebook = str_equal(event->kind, op_kind_word(OP_REBOOK));
+    return (is_rebook || str_equal(event->kind, "moved")) && minute_read(event->note, &was_at)
+               ? TF(canvas, MSG_TICKET_WAS_AT, moment_words(canvas, was_at))
+           : is_rebook ? TF(canvas, MSG_REBOOK_PARTY_WAS, event->note)
+                       : text_said(canvas->lang, event->note);
+}
+
+/* Today's moments by the clock, others by the day. */
+static struct moment moment_at(const struct canvas *canvas, instant at, const char *title,
+                               const char *note)
+{
+    bool is_today = day_of_instant(at) == day_of_instant(canvas->app->setup.now);
+    const char *clock = text_clock(canvas->arena, at);
+    const char *line = note[0] ? note : NULL;
+    if (!is_today) {
+        line = line ? arena_printf(canvas->arena, "%s  %s", clock, line) : clock;
+    }
+    return (struct moment){
+        .when = is_today ? clock : text_date(canvas->arena, canvas->lang, at),
+        .title = title,
+        .line = line,
+        .state = MOMENT_DONE,
+    };
+}
+
+static int32_t seats_at_first(const struct lookup_ticket *ticket)
+{
+    int64_t seats = 0;
+    for (int i = 0; i < ticket->events_n; i++) {
+        if (str_equal(ticket->events[i].kind, op_kind_word(OP_REBOOK)) &&
+            str_to_int(ticket->events[i].note, 1, INT32_MAX, &seats)) {
+            return (int32_t)seats;
+        }
+    }
+    return ticket->seats;
+}
+
+static size_t put_past(const struct canvas *canvas, struct moment *out)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    bool is_request = ticket->kind == TICKET_REQUEST;
+    const char *made = is_request ? "file" : "book";
+    /* One is said of nobody: a room that is booked as a whole counts as one place, too. */
+    int32_t party = seats_at_first(ticket);
+    const char *seats =
+        is_request || party < 2 ? "" : TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, party));
+    size_t n = 0;
+    out[n++] = moment_at(canvas, ticket->created_at, event_words(canvas, made), seats);
+    for (int i = 0; i < ticket->events_n; i++) {
+        const struct lookup_event *event = &ticket->events[i];
+        if (!str_equal(event->kind, made)) {
+            out[n++] = moment_at(canvas, event->at, event_words(canvas, event->kind),
+                                 event_note(canvas, event));
+        }
+    }
+    return n;
+}
+
+static struct moment moment_next(const char *title)
+{
+    return (struct moment){.when = "", .title = title, .state = MOMENT_NEXT};
+}
+
+static size_t request_ahead(const struct canvas *canvas, struct moment *out)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    if (str_equal(ticket->state, "done")) {
+        return 0;
+    }
+    size_t n = 0;
+    out[n++] = moment_next(T(canvas, MSG_TICKET_STEP_DONE));
+    out[n++] = moment_next(T(canvas, MSG_TICKET_STEP_CONFIRM));
+    return n;
+}
+
+static size_t booking_ahead(const struct canvas *canvas, struct moment *out)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    size_t n = 0;
+    if (ticket->starts_at <= canvas->app->setup.now) {
+        return 0;
+    }
+    if (str_equal(ticket->state, "waiting")) {
+        out[n++] = moment_next(event_words(canvas, "promoted"));
+    }
+    const char *where = canvas_text(canvas, facts_known(canvas).where);
+    out[n] = moment_at(canvas, ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at,
+                       T(canvas, MSG_TICKET_STEP_COME), where);
+    out[n++].state = MOMENT_NEXT;
+    return n;
+}
+
+void ticket_put_steps(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    struct moment *moments =
+        arena_array(canvas->arena, LOOKUP_EVENTS_MAX + 2 + STEPS_AHEAD_MAX, sizeof *moments);
+    size_t n = put_past(canvas, moments);
+    if (ticket_is_open(ticket)) {
+        moments[n] = (struct moment){.when = "",
+                                     .title = state_words(canvas),
+                                     .line = mark_words(canvas),
+                                     .state = MOMENT_OPEN};
+        if (ticket->rank > 0) {
+            moments[n].line = TF(canvas, MSG_RESULT_WAITING_PLACE, TN(canvas, ticket->rank));
+        }
+        n++;
+        n += ticket->kind == TICKET_REQUEST ? request_ahead(canvas, &moments[n])
+                                            : booking_ahead(canvas, &moments[n]);
+    }
+    column_history(column, T(canvas, MSG_TICKET_HISTORY), moments, n);
+}
+
+struct button ticket_others_button(const struct canvas *canvas, const struct series *series)
+{
+    return (struct button){
+        .tap = {.id = "ticket.others", .action = {ACT_GO, SCREEN_SERIES, series->id}},
+        .label = T(canvas, MSG_TICKET_OTHERS),
+        .icon = "calendar",
+        .kind = BUTTON_FILLED};
+}
+
+/* ---- done again ---- */
+
+/* Sentences that name nobody, so that they may stand among the steps, where staff read them. */
+enum { REASONS = 5 };
+
+const char *reopen_note(const struct app *app)
+{
+    int reason = app->visit.lookup.reason;
+    return reason > 0 && reason <= REASONS
+               ? text_get(LANG_ZH, (enum msg)(MSG_REOPEN_WHY_1 + reason - 1))
+               : NULL;
+}
+
+void reopen_put_question(const struct canvas *canvas, struct column *column)
+{
+    struct choice choices[REASONS];
+    for (int i = 0; i < REASONS; i++) {
+        choices[i] = (struct choice){
+            .tap = {.id = arena_printf(canvas->arena, "why.%d", i + 1),
+                    .action = {ACT_CHOOSE, i + 1, NULL},
+                    .state = canvas->app->visit.lookup.reason == i + 1 ? TAP_CHOSEN : TAP_NORMAL},
+            .kind = CHOICE_RADIO,
+            .label = T(canvas, (enum msg)(MSG_REOPEN_WHY_1 + i))};
+    }
+    choices[REASONS - 1].line = TF(canvas, MSG_REOPEN_TELL, desk_phone(canvas->app).number);
+    const struct urgency *urgency = urgency_of(canvas);
+    const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
+    struct banner anew = {TONE_BLUE, "clock", T(canvas, MSG_REOPEN_ANEW), NULL};
+    if (canvas->app->link.state == LINK_OFFLINE) {
+        anew.title = T(canvas, MSG_FORM_UNTOLD);
+    } else if (due) {
+        anew.title = TF(canvas, MSG_REOPEN_DUE, due);
+    }
+    column_banner(column, &anew);
+    column_question(column, T(canvas, MSG_REOPEN_ASK), choices, REASONS, 1);
+}

@@ -1,0 +1,425 @@
+#include "kiosk/layout/chrome.h"
+#include "kiosk/layout/writing.h"
+#include "kiosk/screens/forms/flow.h"
+
+#include <string.h>
+
+#include "base/base32.h"
+#include "base/str.h"
+#include "core/domain/number.h"
+
+/* Finding one's ticket: by its slip, its number, or, with a network, the phone number. */
+
+enum { NUMBER_DIGITS = TICKET_SIZE - 1 };
+
+#define NUMBER_PATTERN "XXX-XXXX-XXX"
+
+/* The code on the sample is of the pattern: nobody's ticket. */
+static struct slip_sample sample_of(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    return (struct slip_sample){.station = station ? canvas_text(canvas, station->name) : NULL,
+                                .what = T(canvas, MSG_TICKETS_SAMPLE),
+                                .number = NUMBER_PATTERN,
+                                .payload = NUMBER_PATTERN,
+                                .at_number = T(canvas, MSG_TICKETS_SAMPLE_NUMBER),
+                                .at_code = T(canvas, MSG_TICKETS_SAMPLE_CODE),
+                                .foot = T(canvas, MSG_TICKETS_SAMPLE_FOOT)};
+}
+
+/* Below the ways there are, where a page has room for it. */
+static void put_sample(const struct canvas *canvas, struct column *column)
+{
+    struct slip_sample sample = sample_of(canvas);
+    int height = column_height(column, card_slip_sample, &sample);
+    bool is_upright = canvas->app->style.orientation == PORTRAIT;
+    bool has_room =
+        column->air == AIR_WIDE || height + canvas->app->style.gap_px <= column_room(column);
+    if (!is_upright || !has_room) {
+        return;
+    }
+    column_space(column);
+    card_slip_sample(&column->ui, column_take(column, height), &sample);
+}
+
+/* In a wide window it stands beside them. */
+static void view_sample_beside(const struct canvas *canvas, struct box *rest)
+{
+    const struct style *style = &canvas->app->style;
+    if (style->orientation == PORTRAIT || style->type_scale == SCALE_LARGE) {
+        return;
+    }
+    struct box box = box_inset(*rest, style->margin_px, style->gap_px);
+    struct box at = box_column(box, 1, 2, style->margin_px);
+    struct slip_sample sample = sample_of(canvas);
+    struct ui quiet = widget_dry(&canvas->ui);
+    if (card_slip_sample(&quiet, at, &sample) > at.h) {
+        return;
+    }
+    rest->w = at.x - rest->x;
+    card_slip_sample(&canvas->ui, at, &sample);
+}
+
+/* Why the hub cannot be asked by phone number. */
+static const char *no_phone_words(const struct canvas *canvas)
+{
+    return T(canvas, canvas->app->link.is_refused ? MSG_REFUSED_PHONE : MSG_TICKETS_PHONE_OFFLINE);
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    bool is_online = app->link.state == LINK_ONLINE;
+    struct row *rows = arena_array(canvas->arena, 3, sizeof *rows);
+    rows[0] = (struct row){.icon = "scan",
+                           .title = T(canvas, MSG_TICKETS_SCAN),
+                           .line = T(canvas, MSG_TICKETS_SCAN_HINT)};
+    rows[1] =
+        (struct row){.tap = {.id = "tickets.number", .action = {ACT_GO, SCREEN_TICKET_NUMBER, ""}},
+                     .icon = "keyboard",
+                     .title = T(canvas, MSG_TICKETS_NUMBER),
+                     .line = T(canvas, MSG_TICKETS_NUMBER_HINT),
+                     .end = ROW_CHEVRON};
+    rows[2] =
+        (struct row){.tap = {.id = "tickets.phone",
+                             .action = {ACT_GO, SCREEN_TICKET_PHONE, ""},
+                             .state = is_online ? TAP_NORMAL : TAP_DISABLED},
+                     .icon = "phone",
+                     .title = T(canvas, MSG_TICKETS_PHONE),
+                     .line = is_online ? T(canvas, MSG_TICKETS_PHONE_HINT) : no_phone_words(canvas),
+                     .end = ROW_CHEVRON};
+    column_title(column, T(canvas, MSG_TICKETS_TITLE), T(canvas, MSG_TICKETS_HOW));
+    /* Alone there is no hub that could be asked. */
+    column_rows(column, rows, app->link.state == LINK_NONE ? 2 : 3);
+    put_sample(canvas, column);
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    (void)app;
+    struct box rest = chrome_begin(canvas);
+    chrome_bottom(canvas, &rest, NULL, 0);
+    view_sample_beside(canvas, &rest);
+    chrome_column(canvas, rest, "list.tickets", T(canvas, MSG_TICKETS_TITLE), body);
+}
+
+const struct screen screen_tickets = {.name = "tickets", .view = view};
+
+/* ---- by number ---- */
+
+static bool number_is_good(const struct app *app, char number[TICKET_SIZE])
+{
+    return strlen(app->visit.lookup.number) == NUMBER_DIGITS &&
+           number_parse(app->visit.lookup.number, number);
+}
+
+static bool is_short(const struct app *app)
+{
+    uint32_t number;
+    return number_parse_short(app->visit.lookup.number, &number);
+}
+
+static const char *number_trouble(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    char number[TICKET_SIZE];
+    int64_t wait_ms = lookup_wait_ms(app, TRIES_SHORT);
+    if (app->visit.lookup.is_short_unknown && app->visit.lookup.number[0] == '\0') {
+        return wait_ms > 0 ? TF(canvas, MSG_TICKETS_SHORT_LIMIT,
+                                TN(canvas, (wait_ms + MINUTE_S * 1000 - 1) / (MINUTE_S * 1000)))
+                           : T(canvas, MSG_TICKETS_SHORT_UNKNOWN);
+    }
+    bool is_whole = strlen(app->visit.lookup.number) == NUMBER_DIGITS;
+    return is_whole && !number_is_good(app, number) ? T(canvas, MSG_TICKETS_NUMBER_BAD) : NULL;
+}
+
+/* What to look for on the slip, where there is room between field and keys. */
+static void put_where_number_is(const struct canvas *canvas, struct box box)
+{
+    struct readout figure = {.icon = "ticket",
+                             .label = T(canvas, MSG_TICKETS_NUMBER_WHERE),
+                             .value = NUMBER_PATTERN,
+                             .type = TYPE_TITLE};
+    struct ui dry = widget_dry(&canvas->ui);
+    if (card_readout(&dry, (struct box){box.x, box.y, box.w, 0}, &figure) <= box.h) {
+        card_readout(&canvas->ui, (struct box){box.x, box.y, box.w, 0}, &figure);
+    }
+}
+
+static void view_number(const struct app *app, struct canvas *canvas)
+{
+    const struct style *style = &app->style;
+    char number[TICKET_SIZE];
+    const char *typed = app->visit.lookup.number;
+    /* Most numbers begin with digits, too: whoever has a keypad means the short one. */
+    bool may_be_short = app->visit.has_keys && strlen(typed) <= NUMBER_SHORT_DIGITS &&
+                        strspn(typed, "0123456789") == strlen(typed);
+    int left = (may_be_short ? NUMBER_SHORT_DIGITS : NUMBER_DIGITS) - (int)strlen(typed);
+    bool is_good = number_is_good(app, number) || is_short(app);
+    canvas->has_keys = true;
+    struct box rest = chrome_begin(canvas);
+    struct button go = {
+        .tap = {.id = "tickets.go",
+                .action = {.kind = ACT_LOOK_UP},
+                .state = is_good ? TAP_NORMAL : TAP_DISABLED},
+        .label = left > 0 && !is_good ? TF(canvas, MSG_TICKETS_DIGITS_LEFT, TN(canvas, left))
+                                      : T(canvas, MSG_TICKETS_GO),
+        .icon = "search",
+        .kind = BUTTON_FILLED,
+    };
+    chrome_bottom(canvas, &rest, &go, 1);
+    chrome_keyboard(canvas, &rest, KEYS_UPPER, is_good);
+    struct box box = box_inset(rest, style->margin_px, style->gap_px);
+    chrome_title(canvas, &box, T(canvas, MSG_TICKETS_NUMBER), T(canvas, MSG_TICKETS_NUMBER_HINT));
+    struct input input = {
+        .tap = {.id = "field.number", .action = {ACT_FOCUS, 0, "number"}},
+        .name = T(canvas, MSG_TICKETS_NUMBER),
+        .text = text_groups(canvas->arena, canvas->app->visit.lookup.number, '-'),
+        .hint = NUMBER_PATTERN,
+        .is_bold = true,
+        .focus = FIELD_CURSOR,
+        .error = number_trouble(canvas),
+    };
+    int used = input_field(&canvas->ui, (struct box){box.x, box.y, box.w, 0}, &input);
+    box_cut_top(&box, used + style->gap_px);
+    if (!app->visit.has_keys) {
+        put_where_number_is(canvas, box);
+    }
+}
+
+static void look_up(struct app *app, struct effects *effects)
+{
+    char number[TICKET_SIZE];
+    uint32_t short_number;
+    if (number_parse_short(app->visit.lookup.number, &short_number)) {
+        app->visit.lookup.is_short_unknown = !lookup_find_short(app, short_number, number);
+        memset(app->visit.lookup.number, 0, sizeof app->visit.lookup.number);
+        if (app->visit.lookup.is_short_unknown) {
+            return;
+        }
+    } else if (!number_is_good(app, number)) {
+        return;
+    }
+    lookup_number(app, number, "", effects);
+    app->visit.lookup.shown = SHOWN_SLIP;
+    app_go(app, SCREEN_TICKET, number);
+}
+
+static void key_number(struct app *app, uint32_t code, struct effects *effects)
+{
+    char *typed = app->visit.lookup.number;
+    size_t n = strlen(typed);
+    if (code == EVENT_KEY_ENTER || code == KEY_DONE) {
+        look_up(app, effects);
+    } else if (code == EVENT_KEY_DELETE && n > 0) {
+        typed[n - 1] = '\0';
+    } else if (code == KEY_CLEAR) {
+        typed[0] = '\0';
+    } else if (code < 0x80 && base32_value((char)code) >= 0 && n < NUMBER_DIGITS) {
+        typed[n] = base32_digit((unsigned)base32_value((char)code));
+        typed[n + 1] = '\0';
+        app->visit.lookup.is_short_unknown = false;
+    }
+}
+
+static bool act_number(struct app *app, const struct action *action, struct effects *effects)
+{
+    switch ((enum action_kind)action->kind) {
+    case ACT_KEY:
+        key_number(app, (uint32_t)action->arg, effects);
+        return true;
+    case ACT_LOOK_UP:
+        look_up(app, effects);
+        return true;
+    default:
+        return false;
+    }
+}
+
+const struct screen screen_ticket_number = {.name = "ticket_number",
+                                            .is_entering = true,
+                                            .view = view_number,
+                                            .act = act_number,
+                                            .key = key_number};
+
+/* ---- by phone ---- */
+
+/* A question about a ticket that was looked at before is no reason to wait. */
+static bool asks_by_phone(const struct app *app)
+{
+    return app->visit.lookup.is_asking && app->visit.lookup.by == LOOKUP_BY_PHONE;
+}
+
+static const char *phone_go_label(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    int left = (int)phone_lacks(app->visit.lookup.phone);
+    if (asks_by_phone(app)) {
+        return T(canvas, MSG_TICKETS_LOOKING);
+    }
+    if (app->link.state != LINK_ONLINE) {
+        return no_phone_words(canvas);
+    }
+    return left > 0 ? TF(canvas, MSG_TICKETS_DIGITS_LEFT, TN(canvas, left))
+                    : T(canvas, MSG_TICKETS_PHONE_GO);
+}
+
+static const char *phone_trouble(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    int64_t wait_ms = lookup_wait_ms(app, TRIES_PHONE);
+    if (wait_ms > 0) {
+        return TF(canvas, MSG_TICKETS_PHONE_LIMIT,
+                  TN(canvas, (wait_ms + MINUTE_S * 1000 - 1) / (MINUTE_S * 1000)));
+    }
+    return app->visit.lookup.state == LOOKUP_FAILED ? T(canvas, MSG_TICKETS_PHONE_FAILED) : NULL;
+}
+
+/* Title, field and what is wrong; returns how high they are. */
+static int put_phone_field(const struct canvas *canvas, struct box box)
+{
+    const struct app *app = canvas->app;
+    int top = box.y;
+    chrome_title(canvas, &box, T(canvas, MSG_TICKETS_PHONE), T(canvas, MSG_TICKETS_PHONE_HINT));
+    bool is_wrong = phone_is_wrong(app->visit.lookup.phone);
+    struct input input = {
+        .tap = {.id = "field.phone", .action = {ACT_FOCUS, 0, "phone"}},
+        .name = T(canvas, MSG_CONTACT_PHONE),
+        .text = text_phone(canvas->arena, canvas->app->visit.lookup.phone),
+        .hint = T(canvas, MSG_CONTACT_PHONE_EMPTY),
+        .is_bold = true,
+        .focus = FIELD_CURSOR,
+        .error = is_wrong ? T(canvas, MSG_CONTACT_PHONE_BAD) : NULL,
+    };
+    struct box natural = {box.x, box.y, box.w, 0};
+    natural.y += input_field(&canvas->ui, natural, &input) + app->style.gap_px;
+    const char *trouble = phone_trouble(canvas);
+    if (trouble) {
+        natural.y += widget_banner(&canvas->ui, natural,
+                                   &(struct banner){TONE_YELLOW, "info", trouble, NULL}) +
+                     app->style.gap_px;
+    }
+    return natural.y - top;
+}
+
+static void view_phone(const struct app *app, struct canvas *canvas)
+{
+    const struct style *style = &app->style;
+    bool is_whole = draft_phone_is_whole(app->visit.lookup.phone);
+    bool can_ask =
+        is_whole && lookup_wait_ms(app, TRIES_PHONE) == 0 && app->link.state == LINK_ONLINE;
+    canvas->has_keys = true;
+    struct box rest = chrome_begin(canvas);
+    struct button go = {
+        .tap = {.id = "tickets.go",
+                .action = {.kind = ACT_LOOK_UP},
+                .state = asks_by_phone(app) ? TAP_BUSY
+                         : can_ask          ? TAP_NORMAL
+                                            : TAP_DISABLED},
+        .label = phone_go_label(canvas),
+        .icon = "search",
+        .kind = BUTTON_FILLED,
+    };
+    chrome_bottom(canvas, &rest, &go, 1);
+    struct box box = box_inset(rest, style->margin_px, style->gap_px);
+    struct canvas measuring = *canvas;
+    measuring.ui = widget_dry(&canvas->ui);
+    struct box pad = chrome_pad(canvas, &box, put_phone_field(&measuring, box), 0);
+    put_phone_field(canvas, box);
+    struct keys keys = phone_keys(canvas, app->visit.lookup.phone);
+    input_digit_pad(&canvas->ui, pad, &keys);
+}
+
+static void key_phone(struct app *app, uint32_t code, struct effects *effects)
+{
+    if (code == EVENT_KEY_ENTER && draft_phone_is_whole(app->visit.lookup.phone)) {
+        lookup_phone(app, effects);
+    } else {
+        phone_type(app->visit.lookup.phone, code);
+    }
+}
+
+static bool act_phone(struct app *app, const struct action *action, struct effects *effects)
+{
+    if (asks_by_phone(app) && (action->kind == ACT_KEY || action->kind == ACT_LOOK_UP)) {
+        return true;
+    }
+    switch ((enum action_kind)action->kind) {
+    case ACT_KEY:
+        key_phone(app, (uint32_t)action->arg, effects);
+        return true;
+    case ACT_LOOK_UP:
+        if (draft_phone_is_whole(app->visit.lookup.phone)) {
+            lookup_phone(app, effects);
+        }
+        return true;
+    default:
+        return false;
+    }
+}
+
+const struct screen screen_ticket_phone = {.name = "ticket_phone",
+                                           .is_entering = true,
+                                           .digits_max = DRAFT_PHONE_DIGITS,
+                                           .view = view_phone,
+                                           .act = act_phone,
+                                           .key = key_phone};
+
+/* ---- what a phone number has open: kind and date, no more ---- */
+
+static void body_list(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup *lookup = &canvas->app->visit.lookup;
+    struct row *rows = arena_array(canvas->arena, LOOKUP_FOUND_MAX, sizeof *rows);
+    for (int i = 0; i < lookup->found_n; i++) {
+        const struct lookup_found *found = &lookup->found[i];
+        bool is_request = found->kind == TICKET_REQUEST;
+        struct text title = lookup_programme(canvas->app->setup.catalogue, found->kind,
+                                             found->programme, &found->title);
+        rows[i] = (struct row){
+            .icon = is_request ? "doc" : "calendar",
+            .title = programme_words(canvas, title),
+            .line = text_day(canvas->arena, canvas->lang, found->at),
+        };
+        if (found->is_called_off) {
+            rows[i].tag = (struct tag){.label = T(canvas, MSG_BOOKING_STATE_CALLED_OFF),
+                                       .icon = "alert",
+                                       .tone = TONE_RED};
+        } else if (found->was_at != 0) {
+            rows[i].tag = (struct tag){
+                .label = T(canvas, MSG_EVENT_MOVED), .icon = "alert", .tone = TONE_YELLOW};
+        }
+    }
+    column_title(column, T(canvas, MSG_TICKETS_PHONE_FOUND), T(canvas, MSG_TICKET_NEEDS_SLIP));
+    if (lookup->found_n == 0) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_TICKETS_PHONE_NONE), NULL});
+    } else {
+        column_rows(column, rows, (size_t)lookup->found_n);
+        column_banner(column, &(struct banner){TONE_BLUE, "print", T(canvas, MSG_TICKETS_LOST),
+                                               T(canvas, MSG_TICKETS_LOST_LINE)});
+    }
+}
+
+static void view_list(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    struct button way = {
+        .tap = {.id = "tickets.number", .action = {ACT_GO, SCREEN_TICKET_NUMBER, ""}},
+        .label = T(canvas, MSG_TICKETS_NUMBER),
+        .icon = "keyboard",
+        .kind = BUTTON_FILLED,
+    };
+    if (app->visit.lookup.found_n > 0 && call_is_offered(app)) {
+        way = (struct button){.tap = {.id = "tickets.call", .action = {.kind = ACT_CALL}},
+                              .label = T(canvas, MSG_TICKETS_LOST_CALL),
+                              .icon = "bell",
+                              .kind = BUTTON_FILLED};
+    }
+    chrome_bottom(canvas, &rest, &way, 1);
+    chrome_column(canvas, rest, "list.found", T(canvas, MSG_TICKETS_PHONE_FOUND), body_list);
+}
+
+const struct screen screen_ticket_list = {.name = "ticket_list", .view = view_list};

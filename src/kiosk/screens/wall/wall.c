@@ -1,0 +1,120 @@
+/* A wall, instead of its page. */
+#include "kiosk/screens/wall/wall.h"
+
+static const struct wall *wall_of(const struct app *app)
+{
+    return catalogue_wall_of_page(app->setup.catalogue, app->setup.station, app_location(app)->ref);
+}
+
+static bool stands_for(const struct app *app, const char *page)
+{
+    return catalogue_wall_of_page(app->setup.catalogue, app->setup.station, page) != NULL;
+}
+
+void wall_load_meeting(struct app *app, const struct wall *wall)
+{
+    if (wall->series[0] != '\0') {
+        struct agenda_source source = app_agenda_source(app);
+        app->model.agenda = agenda_next(&source, wall->series, 1, &app->model.arena);
+    }
+}
+
+void wall_put_meeting(const struct canvas *canvas, struct column *column)
+{
+    const struct agenda *agenda = &canvas->app->model.agenda;
+    if (agenda->n > 0) {
+        const struct session_info *next = &agenda->items[0];
+        const char *when =
+            text_moment(canvas->arena, canvas->lang, next->starts_at, canvas->app->setup.now);
+        column_rows(column,
+                    &(struct row){
+                        .tap = {.id = "wall.meeting", .action = {ACT_GO, SCREEN_SESSION, next->id}},
+                        .icon = next->series->icon,
+                        .title = canvas_text(canvas, next->series->name),
+                        .line = TF(canvas, MSG_WALL_MEETING, when),
+                        .end = ROW_CHEVRON},
+                    1);
+    }
+}
+
+static void load(struct app *app)
+{
+    const struct wall *wall = wall_of(app);
+    app->model.postings_n = 0;
+    if (wall && app->setup.store) {
+        app->model.postings =
+            posting_list(app->setup.store, wall->id, POSTING_FOR_VISITORS, app->setup.now,
+                         &app->model.arena, &app->model.postings_n);
+        wall_load_meeting(app, wall);
+    }
+}
+
+static struct row row_of(const struct canvas *canvas, const struct wall *wall, size_t i)
+{
+    const struct posting *posting = &canvas->app->model.postings[i];
+    size_t reached = posting_reached(posting, wall);
+    const char *step = canvas_text(canvas, wall->steps[reached].name);
+    const char *parts[] = {
+        TF(canvas, MSG_WALL_STEP_ON,
+           text_date(canvas->arena, canvas->lang, posting_step(posting, wall, reached).at), step),
+        TF(canvas, MSG_WALL_SUPPORTERS, TN(canvas, posting->supporters))};
+    bool is_free = wall->manner == WALL_CLAIM && reached == 0;
+    return (struct row){
+        .tap = {.id = arena_printf(canvas->arena, "posting.%zu", i + 1),
+                .action = {ACT_GO, SCREEN_POSTING, posting->id}},
+        .title = canvas_text(canvas, posting->words),
+        .line = text_join(canvas->arena, canvas->lang, parts, posting->supporters > 0 ? 2 : 1),
+        .tag = {.label = is_free ? T(canvas, MSG_WALL_FREE) : NULL, .tone = TONE_GOOD},
+        .end = ROW_CHEVRON};
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct page *page = catalogue_find_page(app->setup.catalogue, app_location(app)->ref);
+    size_t n = app->model.postings_n, going = 0;
+    struct row *rows = arena_array(canvas->arena, n, sizeof *rows);
+    for (size_t i = 0; i < n; i++) {
+        rows[i] = row_of(canvas, wall_of(app), i);
+        rows[i].icon = app->model.postings[i].ended_at == 0 ? page->icon : "check";
+        going += app->model.postings[i].ended_at == 0;
+    }
+    column_title(column, canvas_text(canvas, page->name), canvas_text(canvas, page->line));
+    column_content(column);
+    if (app->link.state == LINK_OFFLINE) {
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_WALL_OFFLINE), NULL});
+    }
+    if (going > 0) {
+        column_rows(column, rows, going);
+    } else if (n == 0) {
+        column_banner(column, &(struct banner){TONE_BLUE, page->icon, T(canvas, MSG_WALL_NONE),
+                                               T(canvas, MSG_WALL_NONE_LINE)});
+    }
+    wall_put_meeting(canvas, column);
+    if (going < n) {
+        column_titled_rows(column, T(canvas, MSG_WALL_ENDED), rows + going, n - going);
+    }
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    const struct wall *wall = wall_of(app);
+    const struct page *page = wall ? catalogue_find_page(app->setup.catalogue, wall->page) : NULL;
+    if (!page) {
+        chrome_gone(canvas, rest);
+        return;
+    }
+    struct button propose = {
+        .tap = {.id = "wall.propose", .action = {ACT_GO, SCREEN_REQUEST, wall->request}},
+        .label =
+            button_words(canvas, T(canvas, MSG_WALL_PROPOSE), T(canvas, MSG_WALL_PROPOSE_BRIEF)),
+        .icon = "plus",
+        .kind = BUTTON_FILLED};
+    chrome_bottom(canvas, &rest, &propose, 1);
+    chrome_column(canvas, rest, "list.wall", canvas_text(canvas, page->name), body);
+}
+
+const struct screen screen_wall = {
+    .name = "wall", .stands_for = stands_for, .load = load, .view = view};

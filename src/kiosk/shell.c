@@ -1,0 +1,244 @@
+#include "kiosk/shell.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/buf.h"
+#include "base/service.h"
+#include "core/store/replica.h"
+#include "kiosk/app/visit.h"
+#include "kiosk/screens/inspect.h"
+#include "kiosk/state.h"
+
+#define LOG_MODULE "kiosk"
+#include "base/log.h"
+
+enum { WHY_SIZE = 768 };
+/* By more than this the two clocks differ only when one was set. */
+enum { CLOCK_SET_S = 2 };
+
+int64_t shell_now_ms(const struct shell *shell)
+{
+    return shell->env.mono_ms(shell->env.ctx);
+}
+
+instant shell_now(struct shell *shell)
+{
+    instant wall = shell->env.wall(shell->env.ctx);
+    int64_t zero = wall - shell_now_ms(shell) / 1000;
+    if (zero - shell->clock_zero_s > CLOCK_SET_S || shell->clock_zero_s - zero > CLOCK_SET_S) {
+        shell->offset_s = 0;
+        if (shell->link) {
+            link_kick(shell->link); /* which asks the hub */
+        }
+    }
+    shell->clock_zero_s = zero;
+    return wall + shell->offset_s;
+}
+
+void shell_take_offset(struct shell *shell)
+{
+    int64_t measured = 0;
+    shell->has_lost_time = !shell->data.is_alone && replica_lost_time(shell->data.reader);
+    /* None while an op was made by a clock that nobody can trust: it is measured again at once. */
+    if (!replica_offset(shell->data.reader, &measured)) {
+        shell->measured_s = INT64_MIN; /* the next one counts, whatever it is */
+    } else if (measured != shell->measured_s) {
+        (void)shell_now(shell);
+        shell->measured_s = shell->offset_s = measured;
+    }
+}
+
+static void handle(struct shell *shell, const SDL_Event *sdl)
+{
+    struct event events[WINDOW_EVENTS_MAX];
+    if (sdl->type == SDL_QUIT) {
+        shell->is_ending = true;
+        return;
+    }
+    if (sdl->type == ENDING_EVENT_LATER) {
+        LOG_INFO("ending as soon as nobody stands here");
+        shell->ending.is_waiting = true;
+        return;
+    }
+    if (sdl->type == shell->post.type) {
+        shell_take_news(shell, &sdl->user);
+        return;
+    }
+    if (sdl->type == SDL_WINDOWEVENT && sdl->window.event == SDL_WINDOWEVENT_EXPOSED) {
+        render_expose(shell->render);
+        shell->shown_frame = -1;
+    }
+    int n = window_events(&shell->window, sdl, events);
+    for (int i = 0; i < n; i++) {
+        shell_update(shell, &events[i]);
+    }
+}
+
+void shell_show(struct shell *shell)
+{
+    (void)foresight_fulfil(shell->foresight, &shell->app);
+    const struct draw_list *list = app_frame(&shell->app);
+    if (shell->has_entered && !shell->app.has_entered) {
+        render_forget_entered(shell->render);
+    }
+    shell->has_entered = shell->app.has_entered;
+    if (shell->app.frame_no == shell->shown_frame) {
+        return;
+    }
+    if (render_show(shell->render, shell->window.sdl, list) == OK) {
+        shell->shown_frame = shell->app.frame_no;
+    }
+}
+
+/* Whoever asks has seen to it that fingers and keys were there before the question: the first `n`
+ * were asked before the window system was looked at last, and only they know that all of it is
+ * handled. */
+static void answer_inspections(struct shell *shell, int n)
+{
+    int kept = 0;
+    int64_t now = shell_now_ms(shell);
+    bool is_settled = app_is_settled(&shell->app);
+    for (int i = 0; i < shell->waits_n; i++) {
+        struct inspect_wait wait = shell->waits[i];
+        if (i >= n || (!is_settled && now < wait.until_ms)) {
+            shell->waits[kept++] = wait;
+            continue;
+        }
+        struct buf out = {0};
+        inspect_put_tree(&shell->app, app_frame(&shell->app), shell->app.frame_no, &out);
+        inspect_answer(shell->inspect, wait.client, out.data, out.len);
+        buf_fini(&out);
+    }
+    shell->has_new_wait = shell->waits_n > n;
+    shell->waits_n = kept;
+}
+
+static int timeout_ms(const struct shell *shell, int64_t latest_ms)
+{
+    int64_t until = app_deadline_ms(&shell->app);
+    until = latest_ms < until ? latest_ms : until;
+    if (shell->waits_ms != 0 && shell->waits_ms + CONTENT_WAITS_MS < until) {
+        until = shell->waits_ms + CONTENT_WAITS_MS;
+    }
+    for (int i = 0; i < shell->waits_n; i++) {
+        until = shell->waits[i].until_ms < until ? shell->waits[i].until_ms : until;
+    }
+    int64_t desk = desk_deadline_ms(shell);
+    until = desk < until ? desk : until;
+    if (shell->has_new_wait) {
+        return 0;
+    }
+    if (until == INT64_MAX) {
+        return -1;
+    }
+    int64_t left = until - shell_now_ms(shell);
+    return left < 0 ? 0 : left > INT_MAX ? INT_MAX : (int)left;
+}
+
+/* With the press shown and nothing else to do, the next screen is painted for the release. */
+static void foresee(struct shell *shell)
+{
+    if (!shell->app.visit.touch.is_down) {
+        shell->has_foreseen = false;
+        return;
+    }
+    SDL_PumpEvents();
+    if (shell->has_foreseen || SDL_HasEvents(SDL_FIRSTEVENT, SDL_LASTEVENT)) {
+        return;
+    }
+    shell->has_foreseen = true;
+    const struct draw_list *list = foresight_list(shell->foresight, &shell->app);
+    if (list && render_prepare(shell->render, shell->window.sdl, list) != OK) {
+        LOG_WARN("the next screen could not be painted beforehand");
+    }
+}
+
+static void turn(struct shell *shell, int64_t latest_ms)
+{
+    SDL_Event sdl;
+    int64_t deadline = app_deadline_ms(&shell->app);
+    int64_t from_ms = shell_now_ms(shell);
+    int has_event = SDL_WaitEventTimeout(&sdl, timeout_ms(shell, latest_ms));
+    /* Whoever had to wait found nothing there: what came then is new. */
+    if (shell_now_ms(shell) > from_ms + 1) {
+        shell->window.empty_ms = shell_now_ms(shell);
+    }
+    if (has_event) {
+        handle(shell, &sdl);
+    }
+    /* Whatever came until then is handled before anybody says that nothing came. */
+    int64_t looked_ms = shell_now_ms(shell);
+    int waits_n = shell->waits_n;
+    SDL_PumpEvents();
+    while (window_take(&sdl)) {
+        handle(shell, &sdl);
+    }
+    shell->window.empty_ms = shell_now_ms(shell);
+    if (looked_ms >= deadline) {
+        /* Another process (yizhanctl) may have changed what a terminal alone looks at; and with
+         * a new day a publication may begin or end. */
+        if (shell->data.is_alone || day_of_instant(shell_now(shell)) != shell->day) {
+            shell->day = day_of_instant(shell_now(shell));
+            shell_look_at_data(shell);
+        }
+        shell_update(shell, &(struct event){.kind = EVENT_TIME, .at_ms = looked_ms});
+    }
+    if (has_event || looked_ms >= deadline) {
+        shell_look_at_pause(shell);
+    }
+    shell_look_at_content(shell);
+    struct event news;
+    if (desk_has_news(shell, &news)) {
+        shell_update(shell, &news);
+    }
+    shell_show(shell);
+    answer_inspections(shell, waits_n);
+    desk_turn(shell);
+    shell_tell_vitals(shell);
+    foresee(shell);
+}
+
+/* With a span of over two minutes the watchdog is fed by the turn that the clock takes anyway. */
+static void loop(struct shell *shell)
+{
+    struct watchdog watchdog;
+    watchdog_init(&watchdog, shell_now_ms(shell));
+    service_tell_ready();
+    while (!shell->is_ending) {
+        int64_t now = shell_now_ms(shell);
+        if (ending_is_due(&shell->ending, &shell->app, now)) {
+            return;
+        }
+        watchdog_feed(&watchdog, now);
+        int64_t feed = watchdog_deadline_ms(&watchdog);
+        int64_t end = ending_deadline_ms(&shell->ending, now);
+        turn(shell, feed < end ? feed : end);
+    }
+}
+
+int shell_run(const struct kiosk_options *options)
+{
+    char why[WHY_SIZE] = "it failed";
+    struct shell *shell = xalloc(sizeof *shell);
+    memset(shell, 0, sizeof *shell);
+    shell->options = options;
+    shell->data = (struct kiosk_data){.lock = -1, .hub_data = {.lock = -1}};
+    shell->shown_frame = -1;
+    pthread_mutex_init(&shell->audio, NULL);
+    text_init();
+    foresight_create(&shell->foresight);
+    enum status status = shell_start(shell, why, sizeof why);
+    if (status == OK) {
+        loop(shell);
+    } else {
+        fprintf(stderr, "yizhan-kiosk: %s\n", why);
+    }
+    shell_end(shell);
+    pthread_mutex_destroy(&shell->audio);
+    free(shell);
+    return status == OK ? EXIT_SUCCESS : EXIT_FAILURE;
+}

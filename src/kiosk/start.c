@@ -1,0 +1,375 @@
+#include "kiosk/state.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/file.h"
+#include "base/str.h"
+#include "base/version.h"
+#include "core/crypto/enrolment.h"
+#include "core/crypto/env_real.h"
+#include "core/store/parts.h"
+#include "kiosk/screens/maintenance/pause_file.h"
+#include "kiosk/screens/screens.h"
+#include "lib/image/picture.h"
+#include "service/sync/client.h"
+
+#define LOG_MODULE "kiosk"
+#include "base/log.h"
+
+enum { WHY_SIZE = 768 };
+
+static bool read_picture(void *ctx, const char *hash, struct buf *out)
+{
+    struct shell *shell = ctx;
+    int64_t size = 0;
+    return shell->data.reader != NULL &&
+           picture_get(shell->data.reader, hash, 0, PICTURE_PACKED_MAX, out, &size);
+}
+
+static enum status start_render(struct shell *shell, char *why, size_t why_size)
+{
+    char faces[PATH_MAX], icons[PATH_MAX];
+    file_beside_program("faces", YIZHAN_FACES_DIR, faces);
+    file_beside_program("icons.bin", YIZHAN_ICONS_DIR, icons);
+    struct render_options options = {.faces_path = faces, .icons_path = icons};
+    enum status status = render_create(&options, &shell->render);
+    if (status != OK) {
+        snprintf(why, why_size, "fonts (%.300s) cannot be read", faces);
+        return status;
+    }
+    shell->pictures = (struct render_pictures){shell, read_picture};
+    render_set_pictures(shell->render, &shell->pictures);
+    return OK;
+}
+
+/* Of a token that can be read. */
+static bool is_token_for(const char *text, const char *station)
+{
+    struct enrol_token token;
+    return text && enrol_token_parse(text, &token) && str_equal(token.station, station);
+}
+
+/* A hub knows a terminal by the station of its token, and judges by that what is done there. One
+ * that its hub refuses may be enrolled again for another. */
+static enum status choose_station(struct shell *shell, char *why, size_t why_size)
+{
+    const struct kiosk_options *options = shell->options;
+    struct enrol_token token;
+    bool is_enrolled =
+        !shell->data.is_alone &&
+        store_meta_get(shell->data.reader, "station", shell->station, sizeof shell->station);
+    (void)str_copy(shell->enrolled_for, sizeof shell->enrolled_for, shell->station);
+    if (is_enrolled && sync_refusal(shell->data.reader) != SYNC_OK &&
+        is_token_for(options->enroll, options->station)) {
+        is_enrolled = false;
+    }
+    if (is_enrolled && options->station[0] != '\0' &&
+        !str_equal(shell->station, options->station)) {
+        fprintf(
+            stderr,
+            "yizhan-kiosk: this terminal belongs to station %s; --station %s is ignored. To move "
+            "it: yizhanctl retire, then a code for the new station\n",
+            shell->station, options->station);
+    }
+    if (is_enrolled) {
+        return OK;
+    }
+    if (options->enroll && enrol_token_parse(options->enroll, &token) &&
+        !str_equal(token.station, options->station)) {
+        snprintf(why, why_size, "--enroll: the code is for --station %s, not %s", token.station,
+                 options->station);
+        return ERR_PARSE;
+    }
+    (void)str_copy(shell->station, sizeof shell->station, options->station);
+    return OK;
+}
+
+static enum status start_app(struct shell *shell, char *why, size_t why_size)
+{
+    enum status status = choose_station(shell, why, why_size);
+    if (status != OK) {
+        return status;
+    }
+    const struct catalogue *catalogue = kiosk_data_catalogue(&shell->data, &shell->is_in_force);
+    const char *station = shell->station;
+    shell->revision = catalogue ? catalogue->revision : -1;
+    shell->edition = catalogue ? catalogue->edition : 0;
+    /* What a hub has taken away may come back; else somebody has mistyped it. */
+    bool may_come = !shell->data.is_alone && shell->is_in_force;
+    if (catalogue && !may_come && !catalogue_find_station(catalogue, station)) {
+        snprintf(why, why_size, "--station %s: the content has no such station", station);
+        return ERR_NOT_FOUND;
+    }
+    search_create(shell->data.search, &shell->search);
+    shell_take_offset(shell);
+    struct app_setup setup = {
+        .screens = &all_screens,
+        .station = station,
+        .lang = shell->options->lang,
+        .catalogue = catalogue,
+        .store = shell->data.reader,
+        .search = shell->search,
+        .measure = render_measure(shell->render),
+        .width_px = shell->window.width_px,
+        .height_px = shell->window.height_px,
+        .is_alone = shell->data.is_alone,
+        .can_speak = speak_is_possible(),
+        .has_two_switches = shell->options->has_two_switches,
+        .at_ms = shell_now_ms(shell),
+        .now = shell_now(shell),
+        .has_lost_time = shell->has_lost_time,
+    };
+    app_init(&shell->app, &setup);
+    pause_file_read(shell->options->data, &shell->app.pause);
+    shell->app.printer = (int)printer_first_state(shell->printer);
+    char kiosk[META_VALUE_MAX];
+    struct enrol_code code;
+    enum sync_problem refusal = sync_refusal(shell->data.reader);
+    struct link_news news = {
+        .state = shell->data.is_alone ? LINK_NONE : LINK_OFFLINE,
+        .problem = (int)refusal,
+        .is_refused = refusal != SYNC_OK,
+        .has_token = shell->options->enroll != NULL || enrol_code_read(shell->options->data, &code),
+        .is_enrolled = store_meta_get(shell->data.reader, "kiosk", kiosk, sizeof kiosk),
+        .has_content = shell->is_in_force,
+    };
+    if (news.is_enrolled && shell->options->enroll) {
+        fprintf(stderr,
+                "yizhan-kiosk: this terminal is enrolled as %s; --enroll counts only when its hub "
+                "refuses it\n",
+                kiosk);
+    }
+    shell_update(shell, &(struct event){.kind = EVENT_LINK, .link = news});
+    return OK;
+}
+
+/* Whoever called the desk before the program ended has left. */
+static void end_call(struct op_maker *maker, bool is_alone)
+{
+    struct call_row untold;
+    if (!call_untold(maker->store, is_alone, &untold)) {
+        return;
+    }
+    struct intent off = {.kind = OP_CALL_OFF, .call.op = untold.id};
+    struct intent_answer answer;
+    intent_submit(maker, &off, &answer);
+    if (answer.status != OK) {
+        LOG_ERR("a call to the desk was not taken back: %s", status_text(answer.status));
+    }
+}
+
+/* What the main thread knows of them. */
+static struct vitals vitals_of(const struct shell *shell)
+{
+    struct vitals vitals = {0};
+    enum printer_state at_desk = shell->desk.printer ? shell->desk.state : PRINTER_NONE;
+    (void)str_copy(vitals.version, sizeof vitals.version, version_text);
+    (void)str_copy(vitals.printer, sizeof vitals.printer,
+                   printer_state_name((enum printer_state)shell->app.printer));
+    (void)str_copy(vitals.desk_printer, sizeof vitals.desk_printer, printer_state_name(at_desk));
+    return vitals;
+}
+
+static enum status start_threads(struct shell *shell, char *why, size_t why_size)
+{
+    struct op_maker maker = {
+        .store = shell->data.writer,
+        .env = &shell->env,
+        .keys = &shell->data.keys,
+        .cost = &contact_cost_real,
+        .hub_keys = shell->data.is_alone ? &shell->data.hub_data.keys : NULL,
+    };
+    /* Before the link could send it. */
+    end_call(&maker, shell->data.is_alone);
+    struct worker_calls worker = {&shell->post, post_answered,  post_contact,
+                                  post_asked,   post_signed_in, post_changed};
+    enum status status = worker_start(&maker, &worker, &shell->worker);
+    if (status == OK && shell->is_in_force) {
+        worker_note_shown(shell->worker, shell->revision);
+    }
+    if (status == OK && !shell->data.is_alone) {
+        const char *token = shell->options->enroll;
+        bool is_of_use = !shell->app.link.is_enrolled || is_token_for(token, shell->station);
+        struct link_setup setup = {
+            .url = shell->options->hub,
+            .dir = shell->options->data,
+            .token = is_of_use ? token : NULL,
+            .store = shell->data.linked,
+            .keys = &shell->data.keys,
+            .env = &shell->env,
+        };
+        struct link_calls link = {&shell->post, post_link, post_merged, post_asked};
+        setup.vitals = shell->vitals = vitals_of(shell);
+        status = link_start(&setup, &link, &shell->link);
+    }
+    if (status != OK) {
+        snprintf(why, why_size, "the terminal's threads cannot be started: %s",
+                 status_text(status));
+    }
+    struct index_setup index = {kiosk_data_store(&shell->data, &shell->env), shell->data.search,
+                                shell->station};
+    index_create(&index, &(struct index_calls){&shell->post, post_indexed}, &shell->index);
+    index_want(shell->index);
+    return status;
+}
+
+void shell_follow_station(struct shell *shell)
+{
+    char station[META_VALUE_MAX];
+    if (shell->data.is_alone ||
+        !store_meta_get(shell->data.reader, "station", station, sizeof station) ||
+        str_equal(station, shell->enrolled_for)) {
+        return;
+    }
+    (void)str_copy(shell->enrolled_for, sizeof shell->enrolled_for, station);
+    if (!str_equal(station, shell->station)) {
+        (void)str_copy(shell->station, sizeof shell->station, station);
+        shell->revision = -1; /* all that was made of the content is another station's */
+    }
+}
+
+void shell_tell_vitals(struct shell *shell)
+{
+    struct vitals vitals = vitals_of(shell);
+    if (shell->link && vitals_differ(&vitals, &shell->vitals)) {
+        shell->vitals = vitals;
+        link_set_vitals(shell->link, &vitals);
+    }
+}
+
+/* The data directory is opened while the window and the fonts are: each takes as long. */
+struct home_opening {
+    struct shell *shell;
+    pthread_t thread;
+    enum status status;
+    char why[WHY_SIZE];
+};
+
+static void *open_home(void *arg)
+{
+    struct home_opening *opening = arg;
+    struct shell *shell = opening->shell;
+    opening->status = kiosk_data_open(shell->options, &shell->env, &shell->data, opening->why,
+                                      sizeof opening->why);
+    return NULL;
+}
+
+static enum status start_screen(struct shell *shell, char *why, size_t why_size)
+{
+    const struct kiosk_options *options = shell->options;
+    enum status status = window_open(options->width_px, options->height_px, &shell->env,
+                                     &shell->window, why, why_size);
+    if (status != OK) {
+        return status;
+    }
+    shell->post.type = SDL_RegisterEvents(1);
+    ending_post(&shell->ending);
+    return start_render(shell, why, why_size);
+}
+
+static enum status start_screen_and_home(struct shell *shell, char *why, size_t why_size)
+{
+    struct home_opening opening = {.shell = shell, .why = ""};
+    window_prepare();
+    if (pthread_create(&opening.thread, NULL, open_home, &opening) != 0) {
+        snprintf(why, why_size, "the terminal's threads cannot be started");
+        return ERR_IO;
+    }
+    enum status status = start_screen(shell, why, why_size);
+    pthread_join(opening.thread, NULL);
+    if (opening.status != OK) {
+        snprintf(why, why_size, "%s", opening.why);
+    }
+    return opening.status != OK ? opening.status : status;
+}
+
+/* What is not needed to show the first screen comes after it. */
+static enum status start_rest(struct shell *shell, char *why, size_t why_size)
+{
+    enum status status =
+        kiosk_data_settle(shell->options, &shell->env, &shell->data, why, why_size);
+    if (status == OK) {
+        status = start_threads(shell, why, why_size);
+    }
+    if (status == OK && shell->data.is_alone) {
+        fprintf(stderr, "yizhan-kiosk: running alone; names are protected by this machine only\n");
+    }
+    if (status == OK) {
+        desk_follow_content(shell);
+    }
+    if (status == OK && shell->app.setup.can_speak) {
+        shell->jack = jack_start(shell->options->jack, post_headphones, &shell->post);
+    }
+    /* The socket appears only now that the first screen is complete. */
+    if (status == OK && shell->options->inspect) {
+        status = inspect_start(shell->options->inspect, post_inspect, &shell->post, why, why_size,
+                               &shell->inspect);
+    }
+    return status;
+}
+
+enum status shell_start(struct shell *shell, char *why, size_t why_size)
+{
+    enum status status = ending_start(&shell->ending);
+    if (status != OK) {
+        snprintf(why, why_size, "the terminal's threads cannot be started");
+        return status;
+    }
+    status = env_real_init(&shell->env);
+    if (status != OK) {
+        snprintf(why, why_size, "the crypto library cannot be initialised");
+        return status;
+    }
+    status = start_screen_and_home(shell, why, why_size);
+    if (status == OK) {
+        status = printer_start(shell->options->printer, post_printer, &shell->post, why,
+                               &shell->printer);
+    }
+    if (status == OK) {
+        status = start_app(shell, why, why_size);
+    }
+    if (status != OK) {
+        return status;
+    }
+    shell_show(shell);
+    shell_prepare_speech(shell);
+    return start_rest(shell, why, why_size);
+}
+
+void shell_end(struct shell *shell)
+{
+    inspect_stop(shell->inspect);
+    link_stop(shell->link);
+    worker_stop(shell->worker);
+    printer_stop(shell->printer);
+    desk_stop(shell);
+    microphone_end(shell->microphone);
+    jack_end(shell->jack);
+    entry_thread_stop(shell->entry);
+    speak_thread_stop(shell->speak);
+    inspect_join(shell->inspect);
+    link_join(shell->link);
+    worker_join(shell->worker);
+    printer_join(shell->printer);
+    desk_join(shell);
+    entry_thread_join(shell->entry);
+    speak_thread_join(shell->speak);
+    index_destroy(shell->index);
+    ending_stop(&shell->ending);
+    if (shell->window.sdl) {
+        SDL_Event sdl;
+        while (window_take(&sdl)) {
+            if (sdl.type == shell->post.type) {
+                free(sdl.user.data1);
+            }
+        }
+    }
+    app_destroy(&shell->app);
+    search_destroy(shell->search);
+    foresight_destroy(shell->foresight);
+    render_destroy(shell->render);
+    window_close(&shell->window);
+    kiosk_data_close(&shell->data);
+}

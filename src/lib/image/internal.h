@@ -1,0 +1,23 @@
+/* What the files of picture share; nobody else includes this. */
+#ifndef LIB_IMAGE_INTERNAL_H
+#define LIB_IMAGE_INTERNAL_H
+
+#include "lib/image/picture.h"
+
+/* Rows of blue, green, red, and, with step 4, a byte that does not count. */
+struct samples {
+    uint8_t *bytes;
+    int width_px, height_px, step;
+};
+
+/* The caller frees samples->bytes, also after a failure. *turn: how the camera was held, 1 to 8 as
+ * in Exif. least_px: the longer side may be made smaller, not under this. */
+enum status picture_decode_jpeg(const void *bytes, size_t len, int least_px, struct samples *out,
+                                int *turn) MUST_CHECK;
+enum status picture_decode_png(const void *bytes, size_t len, struct samples *out) MUST_CHECK;
+/* Appends. quality: 1 to 100. */
+void picture_encode_jpeg(const struct picture *picture, int quality, struct buf *out);
+
+void samples_scale(const struct samples *samples, int width_px, int height_px, struct picture *out);
+
+#endif

@@ -1,0 +1,94 @@
+/* What goes to the terminals, and what goes on paper. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/hash.h"
+#include "lib/image/internal.h"
+
+void picture_pack(const struct picture *picture, struct buf *out)
+{
+    enum { BEST = 85, LEAST = 25, STEP = 15 };
+    struct buf png = {0}, jpeg = {0};
+    picture_encode_png(picture, &png);
+    /* A drawing keeps its sharp edges, unless that is dear. */
+    for (int quality = BEST; png.len > PICTURE_PACKED_MAX / 2 && quality >= LEAST;
+         quality -= STEP) {
+        buf_clear(&jpeg);
+        picture_encode_jpeg(picture, quality, &jpeg);
+        if (jpeg.len <= PICTURE_PACKED_MAX) {
+            break;
+        }
+    }
+    bool is_photo =
+        png.len == 0 || png.len > PICTURE_PACKED_MAX || (jpeg.len > 0 && jpeg.len < png.len / 2);
+    buf_append(out, is_photo ? jpeg.data : png.data, is_photo ? jpeg.len : png.len);
+    buf_fini(&png);
+    buf_fini(&jpeg);
+}
+
+/* Behind the picture's end, where no reader looks; the hash of all before it follows. */
+#define MARK "\npacked by yizhan "
+enum { MARK_LEN = sizeof MARK - 1, TRAILER_LEN = MARK_LEN + HASH_NAME_SIZE - 1 };
+
+void picture_save_packed(const void *packed, size_t len, struct buf *out)
+{
+    char hash[HASH_NAME_SIZE];
+    hash_name(packed, len, hash);
+    buf_append(out, packed, len);
+    buf_printf(out, MARK "%s", hash);
+}
+
+void picture_pack_file(const void *file, size_t len, const struct picture *picture, struct buf *out)
+{
+    const char *bytes = file;
+    if (len > TRAILER_LEN && memcmp(bytes + len - TRAILER_LEN, MARK, MARK_LEN) == 0) {
+        char hash[HASH_NAME_SIZE];
+        size_t packed_len = len - TRAILER_LEN;
+        hash_name(bytes, packed_len, hash);
+        if (memcmp(bytes + packed_len + MARK_LEN, hash, HASH_NAME_SIZE - 1) == 0) {
+            buf_append(out, bytes, packed_len);
+            return;
+        }
+    }
+    picture_pack(picture, out);
+}
+
+static unsigned light_of(uint32_t dot)
+{
+    return (299 * (dot >> 16 & 0xFF) + 587 * (dot >> 8 & 0xFF) + 114 * (dot & 0xFF)) / 1000;
+}
+
+void picture_ink(struct picture *picture)
+{
+    enum { DARK = 64 }; /* is black whatever is around it */
+    int w = picture->width_px, h = picture->height_px;
+    int reach = (w > h ? w : h) / 32 + 1;
+    size_t row = (size_t)w + 1;
+    /* Sums of all above and to the left: the light of any rectangle costs four look-ups. */
+    uint32_t *sums = xalloc(row * ((size_t)h + 1) * sizeof *sums);
+    for (int y = 0; y < h; y++) {
+        uint32_t line = 0;
+        for (int x = 0; x < w; x++) {
+            line += light_of(picture->dots[(size_t)y * (size_t)w + (size_t)x]);
+            size_t at = ((size_t)y + 1) * row + (size_t)x + 1;
+            sums[at] = sums[at - row] + line;
+        }
+    }
+    for (int y = 0; y < h; y++) {
+        size_t top = (size_t)(y > reach ? y - reach : 0) * row;
+        size_t foot = (size_t)(y + reach < h ? y + reach : h) * row;
+        for (int x = 0; x < w; x++) {
+            size_t left = (size_t)(x > reach ? x - reach : 0);
+            size_t right = (size_t)(x + reach < w ? x + reach : w);
+            uint32_t *dot = &picture->dots[(size_t)y * (size_t)w + (size_t)x];
+            uint64_t n = (foot - top) / row * (right - left);
+            uint64_t around =
+                sums[foot + right] - sums[foot + left] - sums[top + right] + sums[top + left];
+            unsigned light = light_of(*dot);
+            bool is_dark = light < DARK || (uint64_t)light * n * 100 < around * 86;
+            *dot = is_dark ? 0xFF000000 : 0xFFFFFFFF;
+        }
+    }
+    free(sums);
+}

@@ -1,0 +1,71 @@
+# Chinese text entry. The models come from Debian packages and from assets/strokes.
+pkg_get_variable(pinyin_data libpinyin pkgdatadir)
+set(pinyin_data ${pinyin_data}/data)
+set(strokes_file ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/strokes.bin)
+set(pinyin_empty ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/pinyin-empty)
+# The tones that libpinyin's data lacks.
+set(unihan /usr/share/unicode/Unihan_Readings.txt.bz2)
+set(generated ${PROJECT_BINARY_DIR}/generated/lib/ime)
+file(MAKE_DIRECTORY ${generated})
+add_custom_command(OUTPUT ${generated}/tones.c
+  COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/tones.py ${unihan} ${generated}/tones.c
+  DEPENDS tones.py ${unihan}
+  VERBATIM)
+
+# Words that are not offered: Chinese stands in no C file.
+set(unoffered ${PROJECT_SOURCE_DIR}/assets/entry/unoffered.txt)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${unoffered})
+file(STRINGS ${unoffered} words ENCODING UTF-8 REGEX "^[^#]")
+set(never "")
+set(still "")
+foreach(word ${words})
+  if(word MATCHES "^\\+(.*)")
+    string(APPEND still "\"${CMAKE_MATCH_1}\", ")
+  else()
+    string(APPEND never "\"${word}\", ")
+  endif()
+endforeach()
+file(CONFIGURE OUTPUT ${generated}/unoffered.h
+  CONTENT "#define UNOFFERED_WORDS @never@\n#define OFFERED_WORDS @still@\n" @ONLY)
+
+yizhan_library(ime EXCEPT "^(compose|empty|strokes_pack).c$" SOURCES ${generated}/tones.c
+  LINKS base PkgConfig::PINYIN PkgConfig::ZINNIA m)
+# Comparing gains from vector code that -O2 leaves out, and needs no more of a minimum than this;
+# in a debug build, too, for a question compares with thousands of characters.
+set_source_files_properties(cloud.c grid.c PROPERTIES COMPILE_OPTIONS
+  "-O3;-fno-math-errno;-ffinite-math-only;-fno-signed-zeros")
+target_compile_definitions(ime PRIVATE
+  YIZHAN_PINYIN_DIR="${pinyin_data}"
+  YIZHAN_ZINNIA_FILE="/usr/share/tegaki/models/zinnia/handwriting-zh_CN.model"
+  YIZHAN_BUILT_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+
+add_executable(entry_empty empty.c)
+target_link_libraries(entry_empty PRIVATE flags PkgConfig::PINYIN)
+set_target_properties(entry_empty PROPERTIES
+  RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
+# Making it has the leak that it spares everybody else.
+add_custom_command(OUTPUT ${pinyin_empty}/user.conf
+  COMMAND ${CMAKE_COMMAND} -E rm -rf ${pinyin_empty}
+  COMMAND ${CMAKE_COMMAND} -E make_directory ${pinyin_empty}
+  COMMAND ${CMAKE_COMMAND} -E env ASAN_OPTIONS=detect_leaks=0
+    $<TARGET_FILE:entry_empty> ${pinyin_data} ${pinyin_empty}
+  DEPENDS entry_empty
+  COMMENT "Making an empty user dictionary" VERBATIM)
+
+# What the grid and the closer look compare ink with.
+set(medians ${PROJECT_SOURCE_DIR}/assets/strokes/medians.bin)
+set(composed ${PROJECT_SOURCE_DIR}/assets/strokes/composed.txt)
+set(also ${PROJECT_SOURCE_DIR}/assets/strokes/also.txt)
+add_executable(strokes_pack strokes_pack.c compose.c grid.c shape.c strokes_read.c)
+target_include_directories(strokes_pack PRIVATE ${PROJECT_SOURCE_DIR}/src)
+target_link_libraries(strokes_pack PRIVATE flags base m)
+set_target_properties(strokes_pack PROPERTIES
+  RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
+add_custom_command(OUTPUT ${strokes_file}
+  COMMAND ${CMAKE_COMMAND} -E make_directory ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
+  COMMAND strokes_pack ${medians} ${composed} ${also} ${strokes_file}
+  DEPENDS strokes_pack ${medians} ${composed} ${also}
+  COMMENT "Packing the strokes" VERBATIM)
+
+add_custom_target(entry_data ALL DEPENDS ${pinyin_empty}/user.conf ${strokes_file})
+add_dependencies(ime entry_data)

@@ -1,0 +1,11 @@
+# What is said and with what voice, and what a visitor says. The synthesiser and the encoder are
+# opened by name on first use, so a terminal that is silent never loads them; only their headers are
+# needed to build.
+pkg_get_variable(ESPEAK_LIBDIR espeak-ng libdir)
+pkg_get_variable(OPUSENC_LIBDIR libopusenc libdir)
+yizhan_library(speech LINKS base)
+target_include_directories(speech SYSTEM PRIVATE ${ESPEAK_INCLUDE_DIRS} ${OPUSENC_INCLUDE_DIRS})
+target_compile_definitions(speech PRIVATE
+  YIZHAN_ESPEAK_LIBRARY="${ESPEAK_LIBDIR}/libespeak-ng.so.1"
+  YIZHAN_OPUS_LIBRARY="${OPUSENC_LIBDIR}/libopusenc.so.0"
+  YIZHAN_ESPEAK_DATA="${ESPEAK_LIBDIR}/espeak-ng-data")

@@ -1,0 +1,286 @@
+/* What is tapped to go on: buttons and tiles. */
+#include "lib/ui/words.h"
+
+static struct group button_group(const struct button *button)
+{
+    bool is_big = button->size == BUTTON_BIG, is_huge = button->size == BUTTON_HUGE;
+    return (struct group){.icon = button->icon,
+                          .label = button->label,
+                          .line = button->line,
+                          .line_px = is_huge ? 34 : 28,
+                          .label_px = is_huge  ? 64
+                                      : is_big ? 40
+                                               : 34,
+                          .icon_px = is_huge  ? 96
+                                     : is_big ? 46
+                                              : 36,
+                          .is_icon_last = button->kind == BUTTON_LINK,
+                          .gap_px = is_huge                  ? 36
+                                    : part_has(button->line) ? 20
+                                    : is_big                 ? 16
+                                                             : 12,
+                          .face = FACE_BOLD,
+                          .type = TYPE_BUTTON};
+}
+
+static struct look button_look(const struct ui *ui, const struct button *button)
+{
+    const struct accent *accent = button->accent ? button->accent : &ui->style->accent;
+    const struct tap *tap = &button->tap;
+    struct accent alarm = style_accent(ui->style, AUDIENCE_ALARM);
+    if (button->kind == BUTTON_ALARM) {
+        return part_look_filled(ui, tap, &alarm);
+    }
+    bool is_filled = button->kind == BUTTON_FILLED || tap->state == TAP_CHOSEN;
+    if (is_filled && tap->state != TAP_ERROR) {
+        return part_look_filled(ui, tap, accent);
+    }
+    struct look look = part_look(ui, tap, accent->deep, ui->style->edge_px);
+    if (tap->state != TAP_DISABLED) {
+        look.ink = tap->state == TAP_ERROR ? ui->style->red.ink : accent->deep;
+    }
+    look.icon_fill = tap->state == TAP_DISABLED || tap->state == TAP_ERROR ? 0 : accent->mid;
+    if (part_is_pressed(ui, tap)) {
+        look.fill = accent->tint;
+        look.border = accent->deep;
+    } else if (button->kind == BUTTON_LINK) {
+        look.fill = look.border = 0;
+    } else if (button->kind == BUTTON_ON_FIELD && tap->state == TAP_NORMAL) {
+        look.fill = accent->dark;
+        look.border = look.ink = accent->on_head;
+        look.icon_fill = 0;
+    }
+    return look;
+}
+
+int widget_button_width(const struct ui *ui, const struct button *button)
+{
+    struct group group = button_group(button);
+    int padding = button->kind == BUTTON_LINK ? 8 : button->size != BUTTON_INLINE ? 32 : 28;
+    return words_group_width(ui, &group) + 2 * part_px(ui, padding);
+}
+
+int widget_button(const struct ui *ui, struct box box, const struct button *button)
+{
+    bool is_big = button->size != BUTTON_INLINE;
+    if (box.h <= 0) {
+        box.h = is_big ? ui->style->button_px : ui->style->inline_button_px;
+    }
+    struct look look = button_look(ui, button);
+    int radius = is_big ? ui->style->radius_card_px : ui->style->radius_field_px;
+    part_surface(ui, box, radius, &button->tap, &look);
+    struct group group = button_group(button);
+    /* The words need it before the padding does. */
+    int pad = (box.w - words_group_width(ui, &group)) / 2, most = part_px(ui, 20);
+    pad = pad > most ? most : pad < part_px(ui, 8) ? part_px(ui, 8) : pad;
+    struct box inner = box_inset(box, pad, 0);
+    if (button->tap.state == TAP_BUSY) {
+        part_dots(ui, inner, &look);
+    } else {
+        words_group(ui, inner, &group, &look);
+    }
+    struct tap tap = button->tap;
+    tap.trait = button->kind == BUTTON_FILLED ? TRAIT_FILLED : TRAIT_NONE;
+    part_tap_node(ui, box, ROLE_BUTTON, &tap, button->label, button->line);
+    return box.h;
+}
+
+/* The measures and colours of one tile. */
+struct tile_form {
+    struct look look;
+    struct pair texts;
+    colour badge_ground, badge_line, badge_fill;
+    int pad_x, pad_y, badge_px;
+};
+
+/* A title's size as normal type counts it: of main tiles, and of the others; in large type, where
+ * the same number means more, the most and the least of main tiles. */
+enum { MAIN_PX = 52, PLAIN_PX = 42, MAIN_LARGE_PX = 48, PLAIN_LARGE_PX = 40 };
+
+static struct tile_form tile_form(const struct ui *ui, const struct tile *tile)
+{
+    const struct style *st = ui->style;
+    const struct accent *accent = tile->accent ? tile->accent : &st->accent;
+    struct tap tap = tile->tap;
+    tap.state = tile->is_resting ? TAP_DISABLED : tap.state;
+    bool is_off = tap.state == TAP_DISABLED, is_filled = tile->kind == TILE_FILLED && !is_off;
+    bool is_large = tile->kind == TILE_FILLED && !part_is_large(ui);
+    struct tile_form form = {.pad_x = part_px(ui, is_large ? 28 : 24),
+                             .pad_y = part_px(ui, part_is_large(ui) ? 16
+                                                  : is_large        ? 24
+                                                                    : 20),
+                             .badge_px = part_px(ui, is_large ? 96 : 80)};
+    form.look = is_filled ? part_look_filled(ui, &tap, accent)
+                          : part_look(ui, &tap, st->tile_line, st->line_px);
+    if (tile->accent && !is_filled && tap.state == TAP_NORMAL && !part_is_pressed(ui, &tap)) {
+        form.look.fill = accent->tint;
+        form.look.border = accent->deep;
+    }
+    bool is_error = tile->tap.state == TAP_ERROR;
+    form.badge_ground = tile->accent ? st->surface : accent->tint;
+    form.badge_line = is_off ? st->off_ink : is_error ? st->red.ink : accent->deep;
+    form.badge_fill = is_off ? 0 : accent->mid;
+    colour second = is_off ? st->off_ink : st->ink2;
+    if (is_filled) {
+        form.badge_ground = accent->dark;
+        form.badge_line = st->theme == THEME_CONTRAST ? accent->deep : accent->on_head;
+        form.badge_fill = 0;
+        second = st->theme == THEME_CONTRAST ? form.look.ink : accent->head_soft;
+    }
+    form.texts.first = (struct text_block){.utf8 = tile->title,
+                                           .type = TYPE_TILE,
+                                           .px = is_large            ? MAIN_PX
+                                                 : part_is_large(ui) ? PLAIN_LARGE_PX
+                                                                     : PLAIN_PX,
+                                           .face = FACE_BOLD,
+                                           .line_height = LINES_TITLE,
+                                           .is_part = true,
+                                           .ink = form.look.ink,
+                                           .back = form.look.fill};
+    form.texts.second = (struct text_block){.utf8 = tile->line,
+                                            .type = TYPE_SMALL,
+                                            .px = is_large ? 30 : 28,
+                                            .is_part = true,
+                                            .ink = second,
+                                            .back = form.look.fill};
+    return form;
+}
+
+/* Three times as wide as high a tile is like a row, with an arrow at its end, if that leaves its
+ * words on their lines. */
+enum { ROW_LIKE = 3, ARROW_PX = 40 };
+
+static bool is_row_like(const struct ui *ui, struct box box, const struct tile_form *form)
+{
+    int taken = 2 * form->pad_x + form->badge_px + part_px(ui, 2 * 20 + ARROW_PX);
+    int first = widget_text_width(ui, &form->texts.first);
+    int second = widget_text_width(ui, &form->texts.second);
+    return box.w > ROW_LIKE * box.h && first <= box.w - taken && second <= box.w - taken;
+}
+
+/* Whether the words keep their size and their place beside the badge. */
+static bool has_room_beside(const struct ui *ui, struct box inner, const struct tile_form *form,
+                            int badge_px)
+{
+    int width = inner.w - badge_px;
+    return width > part_px(ui, 180) && words_keep_size(ui, width, &form->texts.first);
+}
+
+/* The badge beside the texts, if it has room there. */
+static void tile_content_low(const struct ui *ui, struct box box, const struct tile *tile,
+                             const struct tile_form *form)
+{
+    struct box inner = box_inset(box, form->pad_x, form->pad_y);
+    int badge = form->badge_px < inner.h ? form->badge_px : inner.h, gap = part_px(ui, 20);
+    if (part_has(tile->icon) && has_room_beside(ui, inner, form, badge + gap)) {
+        struct box at = box_cut_left(&inner, badge);
+        box_cut_left(&inner, gap);
+        at.y += (at.h - badge) / 2;
+        at.h = badge;
+        part_badge(ui, at, tile->icon, form->badge_ground, form->badge_line, form->badge_fill);
+    }
+    if (is_row_like(ui, box, form)) {
+        int arrow = part_px(ui, ARROW_PX);
+        part_icon(ui, box_cut_right(&inner, arrow), arrow, "next", form->texts.second.ink, 0);
+    }
+    struct pair words = form->texts;
+    /* What is said in smaller words stays away where there is no height for it. */
+    if (words_pair_height(ui, inner.w, &words) > box.h - 2 * part_px(ui, 6)) {
+        words.second.utf8 = NULL;
+    }
+    words_pair(ui, inner, &words);
+}
+
+enum { BADGE_LEAST_PX = 52 };
+
+/* How large the badge can be above the texts, both in *inner. Who does not read knows a tile by it:
+ * so rather less room above and below than none. */
+static int badge_above_px(const struct ui *ui, struct box box, const struct tile_form *form,
+                          struct box *inner)
+{
+    *inner = box_inset(box, form->pad_x, form->pad_y);
+    int left = inner->h - words_pair_height(ui, inner->w, &form->texts) - part_px(ui, 4);
+    int lacks = part_px(ui, BADGE_LEAST_PX) - left;
+    if (lacks > 0 && lacks <= form->pad_y &&
+        !has_room_beside(ui, *inner, form, form->badge_px + part_px(ui, 20))) {
+        *inner = box_inset(box, form->pad_x, form->pad_y - (lacks + 1) / 2);
+        left += lacks;
+    }
+    return form->badge_px < left ? form->badge_px : left;
+}
+
+/* Badge above the texts where there is height for it, smaller if need be; else, and in a tile like
+ * a row, beside them; where there is no room for it at all the words stand alone. */
+static void tile_content(const struct ui *ui, struct box box, const struct tile *tile,
+                         const struct tile_form *form)
+{
+    struct box inner;
+    int badge = badge_above_px(ui, box, form, &inner);
+    int texts = words_pair_height(ui, inner.w, &form->texts);
+    if (part_has(tile->icon) &&
+        (badge < part_px(ui, BADGE_LEAST_PX) || is_row_like(ui, box, form))) {
+        tile_content_low(ui, box, tile, form);
+        return;
+    }
+    if (part_has(tile->icon)) {
+        part_badge(ui, (struct box){inner.x, inner.y, badge, badge}, tile->icon, form->badge_ground,
+                   form->badge_line, form->badge_fill);
+    }
+    words_pair(ui, box_cut_bottom(&inner, texts), &form->texts);
+}
+
+/* What the badge leaves of the width when it stands beside the texts. */
+static int tile_text_px(const struct ui *ui, int width_px, const struct tile_form *form)
+{
+    return width_px - 2 * form->pad_x - form->badge_px - part_px(ui, 20);
+}
+
+int widget_tile_least_px(const struct ui *ui, int width_px, const struct tile *tile)
+{
+    struct tile_form form = tile_form(ui, tile);
+    return words_pair_height(ui, tile_text_px(ui, width_px, &form), &form.texts) +
+           2 * part_px(ui, 6);
+}
+
+/* In large type a main tile's title grows as far as it leaves the badge and the line their room. */
+static void grow_title(const struct ui *ui, struct box box, struct tile_form *form)
+{
+    struct tile_form grown = *form;
+    for (int px = MAIN_LARGE_PX; px > form->texts.first.px; px -= 2) {
+        struct box inner;
+        grown.texts.first.px = px;
+        bool is_above = badge_above_px(ui, box, &grown, &inner) >= part_px(ui, BADGE_LEAST_PX);
+        int width = is_above ? inner.w : tile_text_px(ui, box.w, &grown);
+        if (words_keep_size(ui, width, &grown.texts.first) &&
+            words_pair_height(ui, width, &grown.texts) + 2 * part_px(ui, 6) <= box.h) {
+            *form = grown;
+            return;
+        }
+    }
+}
+
+int widget_tile(const struct ui *ui, struct box box, const struct tile *tile)
+{
+    struct tile_form form = tile_form(ui, tile);
+    struct box inner;
+    if (box.h > 0 && box.h < widget_tile_least_px(ui, box.w, tile) &&
+        badge_above_px(ui, box, &form, &inner) < part_px(ui, BADGE_LEAST_PX)) {
+        form.texts.second.utf8 = NULL;
+    }
+    if (box.h <= 0) {
+        box.h = 2 * form.pad_y + form.badge_px + part_px(ui, 16) +
+                words_pair_height(ui, box.w - 2 * form.pad_x, &form.texts);
+        if (box.h < part_px(ui, 200)) {
+            box.h = part_px(ui, 200);
+        }
+    }
+    if (tile->kind == TILE_FILLED && part_is_large(ui)) {
+        grow_title(ui, box, &form);
+    }
+    part_surface(ui, box, ui->style->radius_card_px, &tile->tap, &form.look);
+    tile_content(ui, box, tile, &form);
+    struct tap tap = tile->tap;
+    tap.trait = TRAIT_TILE;
+    part_tap_node(ui, box, ROLE_BUTTON, &tap, tile->title, tile->line);
+    return box.h;
+}

@@ -1,2 +1,0 @@
-yizhan_library(matching LINKS desk ledger mechanisms members store catalogue db trust lang domain base
-  PkgConfig::JANSSON)

@@ -1,1 +1,0 @@
-yizhan_library(members LINKS store catalogue db domain base PkgConfig::JANSSON)

@@ -1,1 +1,0 @@
-yizhan_library(office LINKS reports map census supplement figures alarm people care wall matching teams roster mechanisms store domain base)

@@ -1,0 +1,1 @@
+yizhan_library(service LINKS features)

@@ -1,0 +1,147 @@
+#include "service/engine/data.h"
+#include "service/registry/features.h"
+
+#include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+
+#include "base/arena.h"
+#include "base/lock.h"
+#include "core/content/load/content.h"
+#include "core/domain/calendar.h"
+#include "core/store/revision.h"
+#include "service/sync/identity.h"
+
+#define LOG_MODULE "hub"
+#include "base/log.h"
+
+static enum status take_lock(const char *db_path, int *out, char *why, size_t why_size)
+{
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "%s.lock", db_path);
+    enum status status = lock_take(path, out);
+    if (status == ERR_BUSY) {
+        snprintf(why, why_size, "another hub runs on %s, or it is being restored", db_path);
+    } else if (status != OK) {
+        snprintf(why, why_size, "%s cannot be written; expected a folder this user may write to",
+                 path);
+    }
+    return status;
+}
+
+/* Within a transaction, so that a yizhanctl at the same moment does not make other keys. */
+static enum status open_keys(struct store *store, const char *key_path, const struct env *env,
+                             struct hub_keys *out, char *why, size_t why_size)
+{
+    enum status status = store_begin(store);
+    if (status != OK) {
+        snprintf(why, why_size, "the database cannot be written: %s", status_text(status));
+        return status;
+    }
+    status = identity_open(store, key_path, env, out, why, why_size);
+    if (status != OK) {
+        store_rollback(store);
+        return status;
+    }
+    status = store_commit(store);
+    if (status != OK) {
+        snprintf(why, why_size, "the database cannot be written: %s", status_text(status));
+    }
+    return status;
+}
+
+enum status hub_data_open(const char *db_path, const char *key_path, const struct env *env,
+                          struct hub_data *out, char *why, size_t why_size)
+{
+    char beside[PATH_MAX];
+    struct hub_data data = {.lock = -1};
+    struct store_options options = {.mechanisms = mechanisms,
+                                    .path = db_path,
+                                    .role = STORE_HUB,
+                                    .access = STORE_READ_WRITE,
+                                    .env = env,
+                                    .is_locked = true};
+    snprintf(beside, sizeof beside, "%s.key", db_path);
+    enum status status = take_lock(db_path, &data.lock, why, why_size);
+    if (status == OK) {
+        status = store_open(&options, &data.store, why, why_size);
+    }
+    if (status == OK) {
+        status = open_keys(data.store, key_path != NULL ? key_path : beside, env, &data.keys, why,
+                           why_size);
+    }
+    if (status == OK) {
+        options.access = STORE_READ_ONLY;
+        status = store_open(&options, &data.reader, why, why_size);
+    }
+    if (status != OK) {
+        hub_data_close(&data);
+        return status;
+    }
+    *out = data;
+    return OK;
+}
+
+void hub_data_close(struct hub_data *data)
+{
+    keys_wipe(&data->keys, sizeof data->keys);
+    store_close(data->reader);
+    store_close(data->store);
+    lock_release(data->lock);
+    *data = (struct hub_data){.lock = -1};
+}
+
+static void print_errors(struct arena *arena, const struct content_report *report)
+{
+    for (size_t i = 0; i < report->notes_len; i++) {
+        if (report->notes[i].severity == CONTENT_ERROR) {
+            fprintf(stderr, "%s\n", content_note_line(arena, &report->notes[i]));
+        }
+    }
+}
+
+bool hub_data_is_empty(struct hub_data *data)
+{
+    int64_t revision = 0;
+    return revision_compare(data->store, NULL, 0, &revision) == REVISION_NONE;
+}
+
+enum status hub_data_content(struct hub_data *data, const char *content_dir, const char *db_path,
+                             const struct env *env, char *why, size_t why_size)
+{
+    struct arena arena = {0};
+    struct content_report report = {0};
+    const struct content_row *rows = NULL;
+    size_t rows_len = 0;
+    int64_t revision = 0;
+    day_number today = day_of_instant(env->wall(env->ctx));
+    bool is_empty = revision_compare(data->store, NULL, 0, &revision) == REVISION_NONE;
+    enum status status = content_read(content_dir, today, &arena, &report, &rows, &rows_len);
+    if (status != OK && is_empty) {
+        print_errors(&arena, &report);
+        snprintf(why, why_size,
+                 "the content in %s cannot be loaded, see above; expected a directory that "
+                 "yizhanctl check finds good",
+                 content_dir);
+    } else if (status != OK) {
+        LOG_WARN("the content in %s has %zu mistakes; revision %" PRId64
+                 " stays in force, yizhanctl check names them",
+                 content_dir, report.errors, revision);
+        status = OK;
+    } else if (is_empty) {
+        status = revision_publish(data->store, rows, rows_len, NULL, &revision);
+        if (status == OK) {
+            LOG_INFO("%s is revision %" PRId64 " now", content_dir, revision);
+        } else {
+            snprintf(why, why_size, "the content in %s cannot be stored: %s", content_dir,
+                     status_text(status));
+        }
+    } else if (revision_compare(data->store, rows, rows_len, &revision) == REVISION_OTHER) {
+        LOG_WARN(
+            "%s differs from revision %" PRId64
+            " in force; to apply it: yizhanctl load %s --db %s; to take over what staff have published on a screen: yizhanctl export",
+            content_dir, revision, content_dir, db_path);
+    }
+    arena_fini(&arena);
+    return status;
+}

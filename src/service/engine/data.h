@@ -1,0 +1,34 @@
+/* What a hub has on disk, opened in order: the lock that keeps a second hub and a restore away, the
+ * database, its key file, the content. Each failure is one sentence for the operator. */
+#ifndef SERVICE_ENGINE_DATA_H
+#define SERVICE_ENGINE_DATA_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/env.h"
+#include "base/status.h"
+#include "core/crypto/keys.h"
+#include "core/store/store.h"
+
+struct hub_data {
+    int lock; /* PATH.lock; -1: not taken */
+    struct store *store;
+    struct store *reader; /* for pages, read only */
+    struct hub_keys keys;
+};
+
+/* key_path NULL: PATH.key. env outlives the data. */
+enum status hub_data_open(const char *db_path, const char *key_path, const struct env *env,
+                          struct hub_data *out, char *why, size_t why_size) MUST_CHECK;
+/* Wipes the keys; the last to close the database leaves no log behind. */
+void hub_data_close(struct hub_data *data);
+
+/* True while nothing was ever loaded. */
+bool hub_data_is_empty(struct hub_data *data);
+/* With an empty database the directory becomes the first revision; its mistakes are printed on
+ * stderr and make this fail. Later a difference is only reported: yizhanctl load applies it. */
+enum status hub_data_content(struct hub_data *data, const char *content_dir, const char *db_path,
+                             const struct env *env, char *why, size_t why_size) MUST_CHECK;
+
+#endif

@@ -1,0 +1,314 @@
+#include "service/intent/compose.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/crypto/keys.h"
+
+/* Begins a member of the object that is being written. */
+static void put_member(const char *name, struct buf *out)
+{
+    buf_printf(out, "%s\"%s\":", out->data[out->len - 1] == '{' ? "" : ",", name);
+}
+
+static void put_word(const char *name, const char *word, struct buf *out)
+{
+    if (word[0] != '\0') {
+        put_member(name, out);
+        buf_put_json(out, word);
+    }
+}
+
+static void put_count(const char *name, int32_t count, struct buf *out)
+{
+    if (count != 0) {
+        put_member(name, out);
+        buf_printf(out, "%" PRId32, count);
+    }
+}
+
+/* The parts that were said. */
+static void put_place_json(const struct draft_place *place, int32_t note_s, struct buf *out)
+{
+    buf_putc(out, '{');
+    put_word("road", place->road, out);
+    put_word("landmark", place->landmark, out);
+    put_word("side", place->side, out);
+    put_word("point", place->point, out);
+    put_word("estate", place->estate, out);
+    put_count("building", place->building, out);
+    put_count("unit", place->unit, out);
+    put_word("room", place->room, out);
+    put_word("words", place->words, out);
+    put_count("note_s", note_s, out);
+    buf_putc(out, '}');
+}
+
+/* OPTION, or OPTION.DETAIL; ids need no escapes. */
+static void put_option_json(const struct field *field, const struct draft_answer *answer,
+                            size_t option, struct buf *out)
+{
+    const struct option *detail = draft_detail(answer, field, option);
+    buf_printf(out, "\"%s%s%s\"", field->options[option].id, detail ? "." : "",
+               detail ? detail->id : "");
+}
+
+static void put_day_json(day_number day, const char *suffix, struct buf *out)
+{
+    struct date date = date_of_day(day);
+    buf_printf(out, "\"%04d-%02d-%02d%s\"", date.year, date.month, date.day, suffix);
+}
+
+static void put_chosen_json(const struct field *field, const struct draft_answer *answer,
+                            day_number today, struct buf *out)
+{
+    bool is_first = true;
+    buf_putc(out, '[');
+    for (int bit = 0; bit < 64; bit++) {
+        if (!(answer->chosen & (UINT64_C(1) << bit))) {
+            continue;
+        }
+        if (!is_first) {
+            buf_putc(out, ',');
+        }
+        is_first = false;
+        if (field->kind == FIELD_HALFDAYS) {
+            put_day_json(today + bit / 2, bit % 2 ? ".pm" : ".am", out);
+        } else {
+            put_option_json(field, answer, (size_t)bit, out);
+        }
+    }
+    buf_putc(out, ']');
+}
+
+static void put_choice_json(const struct field *field, const struct draft_answer *answer,
+                            struct buf *out)
+{
+    for (size_t i = 0; i < field->options_len && i < 64; i++) {
+        if (answer->chosen & (UINT64_C(1) << i)) {
+            put_option_json(field, answer, i, out);
+            return;
+        }
+    }
+    buf_puts(out, "null");
+}
+
+static void put_answer_json(const struct field *field, const struct draft_answer *answer,
+                            day_number today, struct buf *out)
+{
+    switch (field->kind) {
+    case FIELD_CHOICE:
+        put_choice_json(field, answer, out);
+        break;
+    case FIELD_CHOICES:
+    case FIELD_HALFDAYS:
+        put_chosen_json(field, answer, today, out);
+        break;
+    case FIELD_TEXT:
+        if (answer->note_s > 0) {
+            buf_printf(out, "{\"note_s\":%" PRId32 "}", answer->note_s);
+        } else {
+            buf_put_json(out, answer->text);
+        }
+        break;
+    case FIELD_NUMBER:
+        buf_printf(out, "%" PRId32, answer->number);
+        break;
+    case FIELD_DATE:
+        put_day_json(answer->day, "", out);
+        break;
+    case FIELD_PLACE:
+        put_place_json(&answer->place, answer->note_s, out);
+        break;
+    default:
+        buf_puts(out, "null");
+        break;
+    }
+}
+
+enum answers_part { ANSWERS_OPEN, ANSWERS_PERSONAL };
+
+/* Appends the answers that are (or are not) sealed as one JSON object. */
+static void put_answers(const struct draft *draft, const struct request_kind *kind,
+                        enum answers_part part, day_number today, struct buf *out)
+{
+    bool is_first = true;
+    buf_putc(out, '{');
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        const struct field *field = &kind->fields[i];
+        if (draft_is_sealed(draft, kind, i) != (part == ANSWERS_PERSONAL) ||
+            !draft_is_answered(draft, kind, i)) {
+            continue;
+        }
+        if (!is_first) {
+            buf_putc(out, ',');
+        }
+        is_first = false;
+        buf_put_json(out, field->id);
+        buf_putc(out, ':');
+        put_answer_json(field, &draft->answers[i], today, out);
+    }
+    buf_putc(out, '}');
+}
+
+static bool has_sealed(const struct draft *draft, const struct request_kind *kind)
+{
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        if (draft_is_sealed(draft, kind, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Who to call, and the personal answers: what is sealed. "" when there is nothing of the kind. */
+static void put_personal(const struct draft *draft, const struct request_kind *kind,
+                         const struct catalogue *catalogue, day_number today, const char *phone,
+                         struct buf *out)
+{
+    const struct draft_contact *contact = &draft->contact;
+    bool has_phone = contact->choice == PHONE_CHOICE_GIVEN;
+    bool has_fields = kind && has_sealed(draft, kind);
+    if (!has_phone && contact->name[0] == '\0' && !has_fields && contact->way != NOTIFY_NEIGHBOUR) {
+        return;
+    }
+    buf_puts(out, "{\"name\":");
+    buf_put_json(out, contact->name);
+    if (contact->address >= 0 && (size_t)contact->address < catalogue->addresses_len) {
+        buf_puts(out, ",\"address\":");
+        buf_put_json(out, catalogue->addresses[contact->address].zh);
+    }
+    buf_puts(out, ",\"phone\":");
+    buf_put_json(out, phone);
+    if (contact->way != NOTIFY_OWN) {
+        static const char *const words[] = {
+            [NOTIFY_FAMILY] = "family", [NOTIFY_NEIGHBOUR] = "neighbour", [NOTIFY_TEXT] = "text"};
+        put_word("notify", words[contact->way], out);
+        put_word("home", contact->home, out);
+    }
+    if (has_fields) {
+        buf_puts(out, ",\"fields\":");
+        put_answers(draft, kind, ANSWERS_PERSONAL, today, out);
+    }
+    buf_putc(out, '}');
+}
+
+static bool fill_request(const struct draft *draft, const struct request_kind *kind,
+                         const struct catalogue *catalogue, day_number today, struct intent *out)
+{
+    out->kind = OP_FILE;
+    str_copy(out->file.request, sizeof out->file.request, kind->id);
+    str_copy(out->file.grid, sizeof out->file.grid, draft_grid(draft, kind, catalogue));
+    str_copy(out->file.urgency, sizeof out->file.urgency, draft_urgency(draft, kind)->id);
+    str_copy(out->file.posting, sizeof out->file.posting, draft->posting.id);
+    struct draft_sighting sighting;
+    if (draft_sighting(draft, kind, &sighting)) {
+        place_to_spot(sighting.place, out->file.spot);
+        str_copy(out->file.what, sizeof out->file.what, sighting.what->id);
+    }
+    struct buf fields = {0};
+    put_answers(draft, kind, ANSWERS_OPEN, today, &fields);
+    bool fits = str_copy(out->file.fields, sizeof out->file.fields, fields.data);
+    buf_fini(&fields);
+    return fits;
+}
+
+/* ---- what the visitor read ---- */
+
+static void put_shown(const struct draft *draft, const struct request_kind *kind,
+                      enum answers_part part, const struct draft_words *words, struct buf *out)
+{
+    buf_putc(out, '{');
+    if (part == ANSWERS_OPEN && draft->posting.id[0] != '\0') {
+        buf_puts(out, "\"" INTENT_SHOWN_POSTING "\":[");
+        buf_put_json(out, draft->posting.wall);
+        buf_putc(out, ',');
+        buf_put_json(out, draft->posting.words);
+        buf_putc(out, ']');
+    }
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        if (draft_is_sealed(draft, kind, i) != (part == ANSWERS_PERSONAL) ||
+            !draft_is_answered(draft, kind, i)) {
+            continue;
+        }
+        buf_puts(out, out->data[out->len - 1] == '{' ? "" : ",");
+        buf_put_json(out, kind->fields[i].id);
+        buf_puts(out, ":[");
+        buf_put_json(out, words[i].question);
+        /* Their own words are the answer already. */
+        if (kind->fields[i].kind != FIELD_TEXT) {
+            buf_putc(out, ',');
+            buf_put_json(out, words[i].answer);
+        }
+        buf_putc(out, ']');
+    }
+    buf_putc(out, '}');
+}
+
+bool intent_show(const struct draft *draft, const struct request_kind *kind,
+                 const struct draft_words words[DRAFT_ANSWERS_MAX], struct intent *intent)
+{
+    struct buf open = {0}, sealed = {0};
+    put_shown(draft, kind, ANSWERS_OPEN, words, &open);
+    bool fits = str_copy(intent->file.shown, sizeof intent->file.shown, open.data);
+    if (intent->person.json[0] != '\0' && has_sealed(draft, kind)) {
+        buf_append(&sealed, intent->person.json, strlen(intent->person.json) - 1);
+        buf_puts(&sealed, ",\"shown\":");
+        put_shown(draft, kind, ANSWERS_PERSONAL, words, &sealed);
+        buf_putc(&sealed, '}');
+        fits = fits && str_copy(intent->person.json, sizeof intent->person.json, sealed.data);
+        keys_wipe(sealed.data, sealed.len);
+    }
+    buf_fini(&open);
+    buf_fini(&sealed);
+    return fits;
+}
+
+bool intent_compose(const struct draft *draft, const struct catalogue *catalogue, day_number today,
+                    const struct buf *note, struct intent *out)
+{
+    const struct request_kind *kind =
+        draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
+    memset(out, 0, sizeof *out);
+    if (draft->kind == DRAFT_REQUEST && !kind) {
+        return false;
+    }
+    out->revision = catalogue->revision;
+    bool fits = true;
+    if (kind) {
+        fits = fill_request(draft, kind, catalogue, today, out);
+    } else if (draft->kind == DRAFT_NAMING) {
+        out->kind = OP_ENTRUST;
+        fits = str_copy(out->move.who, sizeof out->move.who, draft->ref);
+    } else {
+        out->kind = OP_BOOK;
+        out->book.extras = draft->extras;
+        out->book.was_open = draft->was_open;
+        str_copy(out->book.session, sizeof out->book.session, draft->ref);
+        out->book.seats = draft->seats;
+        struct session_plan plan;
+        if (catalogue_find_session(catalogue, draft->ref, &plan)) {
+            out->book.starts_at = plan.starts_at;
+        }
+    }
+    struct buf personal = {0};
+    if (draft->contact.choice == PHONE_CHOICE_GIVEN) {
+        (void)phone_dial(draft->contact.phone, out->person.phone);
+    }
+    put_personal(draft, kind, catalogue, today, out->person.phone, &personal);
+    if (personal.len > 0) {
+        fits = fits && str_copy(out->person.json, sizeof out->person.json, personal.data);
+        if (draft_sends_note(draft, kind)) {
+            out->person.note = note->data;
+            out->person.note_len = note->len;
+        }
+    }
+    if (personal.data) {
+        memset(personal.data, 0, personal.len);
+    }
+    buf_fini(&personal);
+
+    out->person.erase_days = draft_asks(draft, catalogue)->erase_days;
+    return fits;
+}

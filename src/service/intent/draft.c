@@ -1,0 +1,362 @@
+#include "service/intent/draft.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "features/booking/collect.h"
+
+void draft_begin(struct draft *draft, enum draft_kind kind, const char *ref)
+{
+    draft_wipe(draft);
+    draft->kind = kind;
+    str_copy(draft->ref, sizeof draft->ref, ref);
+    draft->seats = 1;
+}
+
+void draft_begin_request(struct draft *draft, const struct request_kind *kind)
+{
+    draft_begin(draft, DRAFT_REQUEST, kind->id);
+    /* Whoever rang is asked aloud by the member who notes it down. */
+    draft->contact.has_agreed = kind->visitors == 0;
+    draft_note_questions(draft, kind);
+}
+
+void draft_wipe(struct draft *draft)
+{
+    memset(draft, 0, sizeof *draft);
+    draft->contact.address = -1;
+}
+
+static bool is_home_complete(const struct draft_place *place, enum place_scope scope)
+{
+    if (place->estate[0] == '\0' || place->building == 0) {
+        return false;
+    }
+    return scope != PLACE_DOOR || place->is_house || place->room[0] != '\0';
+}
+
+bool place_is_complete(const struct draft_place *place, enum place_scope scope)
+{
+    if (place->is_in_words) {
+        return place->words[strspn(place->words, " ")] != '\0';
+    }
+    if (place->way == PLACE_WAY_STREET) {
+        return place->road[0] != '\0' && place->landmark[0] != '\0';
+    }
+    if (place->way == PLACE_WAY_PLAN) {
+        return place->point[0] != '\0';
+    }
+    return place->way == PLACE_WAY_HOME && is_home_complete(place, scope);
+}
+
+void draft_settle(struct draft *draft, const struct request_kind *kind, const char *answer)
+{
+    size_t field, option;
+    for (size_t i = 0; i < DRAFT_ANSWERS_MAX; i++) {
+        if (draft->answers[i].is_settled) {
+            memset(&draft->answers[i], 0, sizeof draft->answers[i]);
+        }
+    }
+    if (request_find_answer(kind, answer, &field, &option) && field < DRAFT_ANSWERS_MAX &&
+        option < DRAFT_OPTIONS_MAX) {
+        const struct option *chosen = &kind->fields[field].options[option];
+        /* Where more is to be said of it, it is asked as ever. */
+        if (chosen->details_len == 0 && text_is_empty(chosen->warning)) {
+            draft->answers[field] =
+                (struct draft_answer){.chosen = UINT64_C(1) << option, .is_settled = true};
+        }
+    }
+}
+
+bool draft_applies(const struct draft *draft, const struct request_kind *kind, size_t field)
+{
+    const struct field_condition *condition = &kind->fields[field].condition;
+    if (condition->kind == CONDITION_NONE || condition->option >= DRAFT_OPTIONS_MAX) {
+        return true;
+    }
+    bool is_chosen = draft_applies(draft, kind, condition->field) &&
+                     (draft->answers[condition->field].chosen >> condition->option & 1) != 0;
+    return is_chosen == (condition->kind == CONDITION_IF);
+}
+
+bool draft_is_missing(const struct draft *draft, const struct request_kind *kind, size_t field)
+{
+    return kind->fields[field].is_required && kind->fields[field].kind != FIELD_NUMBER &&
+           draft_applies(draft, kind, field) && !draft_is_answered(draft, kind, field);
+}
+
+bool draft_has_sealed(const struct draft *draft, const struct request_kind *kind)
+{
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        if (draft_is_sealed(draft, kind, i) && draft_is_answered(draft, kind, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct option *draft_detail(const struct draft_answer *answer, const struct field *field,
+                                  size_t option)
+{
+    size_t detail = answer->chosen >> option & 1 ? answer->details[option] : 0;
+    const struct option *of = &field->options[option];
+    return detail > 0 && detail <= of->details_len ? &of->details[detail - 1] : NULL;
+}
+
+bool draft_is_answered(const struct draft *draft, const struct request_kind *kind, size_t index)
+{
+    const struct field *field = &kind->fields[index];
+    const struct draft_answer *answer = &draft->answers[index];
+    if (!draft_applies(draft, kind, index)) {
+        return false;
+    }
+    switch (field->kind) {
+    case FIELD_CHOICE:
+    case FIELD_CHOICES:
+    case FIELD_HALFDAYS:
+        return answer->chosen != 0;
+    case FIELD_TEXT:
+        return answer->text[0] != '\0' || answer->note_s > 0;
+    case FIELD_NUMBER:
+        return answer->has_number;
+    case FIELD_DATE:
+        return answer->day != 0;
+    case FIELD_PLACE:
+        return answer->note_s > 0 || place_is_complete(&answer->place, field->place);
+    default:
+        return true;
+    }
+}
+
+bool draft_has_begun(const struct draft_answer *answer)
+{
+    return answer->chosen != 0 || answer->has_number || answer->day != 0 ||
+           answer->text[0] != '\0' || answer->note_s > 0 || answer->place.way != PLACE_WAY_NONE ||
+           answer->place.is_in_words;
+}
+
+bool draft_is_sealed(const struct draft *draft, const struct request_kind *kind, size_t field)
+{
+    return kind->fields[field].class == FIELD_CLASS_PERSONAL ||
+           draft->asked[field].class == FIELD_CLASS_PERSONAL ||
+           draft->answers[field].place.is_in_words;
+}
+
+bool draft_is_personal(const struct draft *draft, const struct catalogue *catalogue)
+{
+    const struct request_kind *kind =
+        draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
+    for (size_t i = 0; kind && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        const struct field *field = &kind->fields[i];
+        bool is_open = field->class == FIELD_CLASS_OPEN && !draft_is_sealed(draft, kind, i) &&
+                       field->kind != FIELD_TEXT && field->kind != FIELD_PLACE &&
+                       !kind->is_confidential;
+        if (!is_open && draft_has_begun(&draft->answers[i])) {
+            return true;
+        }
+    }
+    return draft->kind != DRAFT_NONE &&
+           (draft->contact.name[0] != '\0' || draft->home.way != PLACE_WAY_NONE ||
+            draft->contact.home[0] != '\0' || draft_phone_is_whole(draft->contact.phone));
+}
+
+bool draft_has_note(const struct draft *draft)
+{
+    for (size_t i = 0; i < DRAFT_ANSWERS_MAX; i++) {
+        if (draft->answers[i].note_s > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool draft_sends_note(const struct draft *draft, const struct request_kind *kind)
+{
+    for (size_t i = 0; kind && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        if (draft->answers[i].note_s > 0 && draft_applies(draft, kind, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static const char *place_grid(const struct draft_place *place, const struct catalogue *catalogue)
+{
+    if (place->way == PLACE_WAY_HOME) {
+        const struct estate *estate = catalogue_find_estate(catalogue, place->estate);
+        return estate ? estate->grid : "";
+    }
+    if (place_point(place, catalogue)) {
+        return catalogue_find_plan(catalogue, place->station)->grid;
+    }
+    const struct road *road = catalogue_find_road(catalogue, place->road);
+    const struct landmark *landmark = road ? road_find_landmark(road, place->landmark) : NULL;
+    return landmark ? landmark->grid : "";
+}
+
+const char *draft_grid(const struct draft *draft, const struct request_kind *kind,
+                       const struct catalogue *catalogue)
+{
+    if (kind->grid[0] != '\0') {
+        return kind->grid;
+    }
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        if (kind->fields[i].kind == FIELD_PLACE && draft_is_answered(draft, kind, i)) {
+            return place_grid(&draft->answers[i].place, catalogue);
+        }
+    }
+    return "";
+}
+
+/* The options of one question that are chosen; returns how many. */
+static size_t chosen_options(const struct draft *draft, const struct request_kind *kind, size_t i,
+                             const struct option *out[DRAFT_OPTIONS_MAX])
+{
+    const struct field *field = &kind->fields[i];
+    size_t n = 0;
+    if ((field->kind != FIELD_CHOICE && field->kind != FIELD_CHOICES) ||
+        !draft_applies(draft, kind, i)) {
+        return 0;
+    }
+    for (size_t o = 0; o < field->options_len && o < DRAFT_OPTIONS_MAX; o++) {
+        if (draft->answers[i].chosen & (UINT64_C(1) << o)) {
+            out[n++] = &field->options[o];
+        }
+    }
+    return n;
+}
+
+bool draft_sighting(const struct draft *draft, const struct request_kind *kind,
+                    struct draft_sighting *out)
+{
+    const struct field *what = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
+    const struct field *where = request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN);
+    if (!kind->is_joinable || !what || !where) {
+        return false;
+    }
+    const struct option *chosen[DRAFT_OPTIONS_MAX];
+    size_t i = (size_t)(what - kind->fields), k = (size_t)(where - kind->fields);
+    if (draft_is_sealed(draft, kind, i) || draft_is_sealed(draft, kind, k) ||
+        !draft_is_answered(draft, kind, k) || chosen_options(draft, kind, i, chosen) == 0) {
+        return false;
+    }
+    *out = (struct draft_sighting){chosen[0], &draft->answers[k].place};
+    return true;
+}
+
+void draft_set_place(struct draft *draft, const struct catalogue *catalogue,
+                     const struct draft_place *place)
+{
+    const struct request_kind *kind = catalogue_find_request(catalogue, draft->ref);
+    const struct field *where =
+        kind ? request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN) : NULL;
+    if (where) {
+        draft->answers[where - kind->fields] = (struct draft_answer){.place = *place};
+    }
+}
+
+const struct urgency *draft_urgency(const struct draft *draft, const struct request_kind *kind)
+{
+    const struct option *chosen[DRAFT_ANSWERS_MAX * DRAFT_OPTIONS_MAX];
+    size_t n = 0;
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        n += chosen_options(draft, kind, i, &chosen[n]);
+    }
+    return request_pick_urgency(kind, chosen, n);
+}
+
+bool draft_warning(const struct draft *draft, const struct request_kind *kind, size_t first,
+                   size_t fields, struct draft_warning *out)
+{
+    const struct option *chosen[DRAFT_OPTIONS_MAX];
+    for (size_t i = first; i < first + fields && i < DRAFT_ANSWERS_MAX; i++) {
+        size_t n = chosen_options(draft, kind, i, chosen);
+        for (size_t o = 0; o < n; o++) {
+            if (!text_is_empty(chosen[o]->warning)) {
+                *out = (struct draft_warning){&kind->fields[i], chosen[o]};
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+bool draft_phone_is_whole(const char *phone)
+{
+    return phone_is_whole(phone);
+}
+
+bool contact_is_asked(const struct contact_policy *policy)
+{
+    return policy->phone != PHONE_NONE || policy->name != NAME_NONE;
+}
+
+bool draft_name_is_complete(const struct draft_contact *contact,
+                            const struct contact_policy *policy)
+{
+    /* Whoever is not to be called need not be called anything, either. */
+    if (policy->name == NAME_SURNAME && contact->choice == PHONE_CHOICE_NONE &&
+        contact->way != NOTIFY_NEIGHBOUR) {
+        return true;
+    }
+    return policy->name == NAME_NONE || contact->name[0] != '\0';
+}
+
+bool draft_cannot_be_texted(const struct draft_contact *contact)
+{
+    char dialled[PHONE_SIZE];
+    /* Of a foreign number nobody can tell. */
+    return contact->way == NOTIFY_TEXT && phone_dial(contact->phone, dialled) &&
+           !phone_is_mobile(dialled) && !str_starts(dialled, "00");
+}
+
+bool draft_contact_is_complete(const struct draft_contact *contact,
+                               const struct contact_policy *policy)
+{
+    if (!contact_is_asked(policy)) {
+        return true;
+    }
+    bool gives_none = policy->phone == PHONE_OPTIONAL && contact->choice == PHONE_CHOICE_NONE;
+    bool has_phone =
+        policy->phone == PHONE_NONE || gives_none || draft_phone_is_whole(contact->phone);
+    bool keeps_something =
+        !gives_none || contact->name[0] != '\0' || contact->way == NOTIFY_NEIGHBOUR;
+    return has_phone && !draft_cannot_be_texted(contact) &&
+           draft_name_is_complete(contact, policy) && (contact->has_agreed || !keeps_something);
+}
+
+bool draft_is_confidential(const struct draft *draft, const struct catalogue *catalogue)
+{
+    const struct request_kind *kind =
+        draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
+    struct session_ref ref;
+    const struct series *series = draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref)
+                                      ? catalogue_find_bookable(catalogue, ref.bookable)
+                                      : NULL;
+    return (kind != NULL && kind->is_confidential) || (series != NULL && series->is_confidential);
+}
+
+const struct contact_policy *draft_asks(const struct draft *draft,
+                                        const struct catalogue *catalogue)
+{
+    static const struct contact_policy nothing = {.phone = PHONE_NONE, .name = NAME_NONE};
+    if (draft->kind == DRAFT_REQUEST) {
+        const struct request_kind *kind = catalogue_find_request(catalogue, draft->ref);
+        return kind ? &kind->contact : &nothing;
+    }
+    if (draft->kind == DRAFT_NAMING) {
+        static const struct contact_policy named = {PHONE_REQUIRED, NAME_FULL, NAMED_KEPT_DAYS};
+        static const struct contact_policy nobody = {PHONE_REQUIRED, NAME_NONE, 1};
+        return str_equal(draft->ref, NAMED_NOBODY) ? &nobody : &named;
+    }
+    if (draft->kind == DRAFT_LOAN) {
+        const struct lendable *lendable = catalogue_find_lendable(catalogue, draft->ref);
+        return lendable ? &lendable->contact : &nothing;
+    }
+    struct session_ref ref;
+    if (!session_id_parse(draft->ref, &ref)) {
+        return &nothing;
+    }
+    const struct series *series = catalogue_find_bookable(catalogue, ref.bookable);
+    return series ? &series->contact : &nothing;
+}

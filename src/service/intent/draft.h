@@ -1,0 +1,219 @@
+/* What a visitor has entered and not sent yet. Plain bytes in one place, so that ending a visit is
+ * one wipe. Nothing here is ever stored. */
+#ifndef SERVICE_INTENT_DRAFT_H
+#define SERVICE_INTENT_DRAFT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/content/catalogue/catalogue.h"
+#include "core/domain/calendar.h"
+#include "core/domain/op.h"
+#include "core/domain/phone.h"
+#include "features/riders/sighting.h"
+
+enum {
+    DRAFT_ANSWERS_MAX = 16,
+    DRAFT_TEXT_SIZE = 256,
+    DRAFT_NAME_SIZE = 64,
+    DRAFT_PHONE_DIGITS = PHONE_DIGITS,
+    DRAFT_ROOM_SIZE = 8,
+    DRAFT_PLACE_POINTS = 40,
+    DRAFT_HALFDAYS_MAX = 64,
+    DRAFT_OPTIONS_MAX = 64,
+};
+
+enum draft_kind { DRAFT_NONE, DRAFT_BOOKING, DRAFT_REQUEST, DRAFT_LOAN, DRAFT_NAMING };
+
+enum place_way { PLACE_WAY_NONE, PLACE_WAY_HOME, PLACE_WAY_STREET, PLACE_WAY_PLAN };
+
+/* A place as it was tapped, from the large to the small. */
+struct draft_place {
+    enum place_way way;
+    char estate[CONTENT_ID_SIZE];
+    int32_t building, unit; /* 0: not chosen yet */
+    char room[DRAFT_ROOM_SIZE];
+    bool is_house;     /* the building has one door */
+    bool is_crossings; /* STREET: it is looked for among the crossings of all roads */
+    char road[CONTENT_ID_SIZE];
+    char landmark[CONTENT_ID_SIZE];
+    char station[KIOSK_ID_SIZE], point[CONTENT_ID_SIZE]; /* on that station's plan */
+    char side[8]; /* of the road: east, west, north, south, middle; "": not said */
+    /* It is in no list: these words, or the answer's note, say what the taps above do not. Words
+     * may hold anything, so such an answer is sealed whatever its class. */
+    bool is_in_words;
+    char words[4 * DRAFT_PLACE_POINTS + 1];
+};
+
+/* Whether it says as much as the scope asks for; a spoken note aside. */
+bool place_is_complete(const struct draft_place *place, enum place_scope scope);
+
+/* Of the plan; NULL: the place is on none. */
+const struct plan_point *place_point(const struct draft_place *place,
+                                     const struct catalogue *catalogue);
+/* As the spot of a sighting, and back; false: the spot is none of these. */
+void place_to_spot(const struct draft_place *place, char out[SPOT_SIZE]);
+bool place_from_spot(const char *spot, struct draft_place *out);
+/* The same, or so near that one thing may be reported at both: the next landmark along a road, the
+ * next building, an eighth of the plan away. */
+bool place_is_near(const struct draft_place *a, const struct draft_place *b,
+                   const struct catalogue *catalogue);
+/* A spot on a road, tapped: it says nothing of where anybody lives, and may be said aloud. */
+bool place_is_public(const struct draft_place *place);
+
+/* The answer to one field; which member counts is the field's kind. */
+struct draft_answer {
+    uint64_t chosen; /* CHOICE, CHOICES: bit i is option i; HALFDAYS: bit 2 * day + afternoon */
+    uint8_t details[DRAFT_OPTIONS_MAX]; /* of each chosen option: which one, from 1; 0: none */
+    bool is_settled;                    /* by the way to the form: it is not asked */
+    bool has_number;
+    int32_t number; /* NUMBER */
+    day_number day; /* DATE; 0: none */
+    char text[DRAFT_TEXT_SIZE];
+    int32_t note_s; /* instead of words, a spoken note that long; 0: none (note.h) */
+    struct draft_place place;
+};
+
+/* A question as the visitor was asked it; ids are hashed. Content may change meanwhile, and nothing
+ * of the old one holds then. */
+struct draft_question {
+    uint64_t id;            /* 0: there is none */
+    uint64_t terms;         /* what an answer to it must not outlive */
+    enum field_class class; /* the strictest that it had since the form was opened */
+    uint64_t options[DRAFT_OPTIONS_MAX];
+};
+
+enum phone_choice { PHONE_CHOICE_OPEN, PHONE_CHOICE_GIVEN, PHONE_CHOICE_NONE };
+
+/* How word gets to them. OWN: by their phone, or, where they leave none, they look themselves.
+ * FAMILY: the phone is a relative's. NEIGHBOUR: the head of their building tells them; no phone.
+ * TEXT: their own phone, but they cannot hear. All but OWN are sealed as "notify": "family", "text"
+ * or "neighbour", that one with "home". */
+enum notify_way { NOTIFY_OWN, NOTIFY_FAMILY, NOTIFY_NEIGHBOUR, NOTIFY_TEXT };
+enum { DRAFT_HOME_SIZE = 320 };
+
+struct draft_contact {
+    char phone[PHONE_SIZE]; /* as typed */
+    enum notify_way way;
+    char home[DRAFT_HOME_SIZE]; /* NEIGHBOUR: where they live, in words for staff */
+    char name[DRAFT_NAME_SIZE]; /* surname or, where a kind asks for it, the full name */
+    int address;                /* index of the form of address, -1: none (draft_set_address) */
+    uint64_t addressed;         /* its words, hashed */
+    enum phone_choice choice;
+    bool has_agreed;
+};
+
+/* The posting on a wall that a request answers (features/wall/posting.h); its words are public. */
+struct draft_posting {
+    char id[2 * OP_ID_SIZE + 1];                        /* "": none */
+    char wall[DRAFT_NAME_SIZE], words[DRAFT_TEXT_SIZE]; /* for staff, in Chinese */
+    char shown[DRAFT_TEXT_SIZE];                        /* as the visitor read it */
+};
+
+struct draft {
+    enum draft_kind kind;
+    char ref[CONTENT_ID_SIZE]; /* session, request kind, thing to borrow, or whom they name */
+    /* ---- REQUEST: the form that the answers are to ---- */
+    uint64_t questions; /* draft_questions */
+    struct draft_question asked[DRAFT_ANSWERS_MAX];
+    int32_t erase_days; /* as they were told */
+    int resume;         /* 1 + the field that the form goes on with; 0: where it stands */
+    bool has_declined;  /* to answer what is personal, which is not asked then */
+    bool has_contact;   /* taken from the memo with the consent: its step is left out */
+    struct draft_posting posting;
+    /* ---- BOOKING ---- */
+    int32_t seats;
+    struct booking_extras extras;
+    bool was_open;    /* the visitor has read that there is room for them */
+    bool has_shrunk;  /* places or hours that they had chosen are gone */
+    uint64_t advised; /* phone number and session that the hub was asked about, hashed */
+    /* ---- */
+    struct draft_answer answers[DRAFT_ANSWERS_MAX];
+    struct draft_contact contact;
+    struct draft_place home; /* as it is tapped, until it stands in contact.home */
+};
+
+void draft_begin(struct draft *draft, enum draft_kind kind, const char *ref);
+void draft_begin_request(struct draft *draft, const struct request_kind *kind);
+void draft_wipe(struct draft *draft);
+/* Tells forms apart that ask something else, or in another order. */
+uint64_t draft_questions(const struct request_kind *kind);
+/* Notes in the draft what is asked. */
+void draft_note_questions(struct draft *draft, const struct request_kind *kind);
+/* The form asks otherwise by now: answers go along by the ids of questions and options, and what
+ * does not fit is forgotten. Returns the first field that has to be asked, -1: none. */
+int draft_renew(struct draft *draft, const struct request_kind *kind,
+                const struct catalogue *catalogue);
+/* Half-days are counted from today, which is another day now, so many later: they stay the days
+ * that were chosen. Returns a field that has none left, -1: none. */
+int draft_turn_day(struct draft *draft, const struct request_kind *kind, int32_t days);
+/* Sr, Mrs …: chosen from the catalogue's list, and found again in another one's. */
+void draft_set_address(struct draft *draft, const struct catalogue *catalogue, int index);
+void draft_renew_address(struct draft *draft, const struct catalogue *catalogue);
+
+/* Answers FIELD.OPTION, so that it is not asked; what was settled before is forgotten. */
+void draft_settle(struct draft *draft, const struct request_kind *kind, const char *answer);
+/* Whether the question counts, by the answers before it. One that does not has no answer. */
+bool draft_applies(const struct draft *draft, const struct request_kind *kind, size_t field);
+/* It is required, counts and has no answer. A number stands at its least: it is never missing. */
+bool draft_is_missing(const struct draft *draft, const struct request_kind *kind, size_t field);
+/* Whether an answer is there that is sealed, and so needs a consent. */
+bool draft_has_sealed(const struct draft *draft, const struct request_kind *kind);
+/* NULL: none is chosen of this option. */
+const struct option *draft_detail(const struct draft_answer *answer, const struct field *field,
+                                  size_t option);
+/* Whether anything was answered, if only in part. */
+bool draft_has_begun(const struct draft_answer *answer);
+/* Whether the answer is sealed: it is personal, or was when it was asked, or is a place in words.
+ */
+bool draft_is_sealed(const struct draft *draft, const struct request_kind *kind, size_t field);
+/* Whether the field has what it needs. */
+bool draft_is_answered(const struct draft *draft, const struct request_kind *kind, size_t field);
+/* Whether something is entered that says who or where the visitor is, or what they would not tell
+ * everybody: a name, a whole phone number, a place, words of their own. */
+bool draft_is_personal(const struct draft *draft, const struct catalogue *catalogue);
+/* Whether a spoken note is held, be it for a question that counts no more. */
+bool draft_has_note(const struct draft *draft);
+/* Whether one of the answers that are sent is a spoken note; kind may be NULL. */
+bool draft_sends_note(const struct draft *draft, const struct request_kind *kind);
+/* What was seen where, of a kind that can be joined; false: it is another, or one of both
+ * is not answered. */
+struct draft_sighting {
+    const struct option *what;
+    const struct draft_place *place;
+};
+bool draft_sighting(const struct draft *draft, const struct request_kind *kind,
+                    struct draft_sighting *out);
+/* Answers where it was seen; nothing if the kind asks that no more. */
+void draft_set_place(struct draft *draft, const struct catalogue *catalogue,
+                     const struct draft_place *place);
+/* The grid the request belongs to: the kind's, else the place's, else "". */
+const char *draft_grid(const struct draft *draft, const struct request_kind *kind,
+                       const struct catalogue *catalogue);
+const struct urgency *draft_urgency(const struct draft *draft, const struct request_kind *kind);
+/* The first chosen option among so many questions from `first` on that tells what has to be done at
+ * once; false: none. */
+struct draft_warning {
+    const struct field *field;
+    const struct option *option;
+};
+bool draft_warning(const struct draft *draft, const struct request_kind *kind, size_t first,
+                   size_t fields, struct draft_warning *out);
+/* Whether it is for a request or series that is confidential. */
+bool draft_is_confidential(const struct draft *draft, const struct catalogue *catalogue);
+/* What the draft's series or request kind asks of the visitor; never NULL. */
+const struct contact_policy *draft_asks(const struct draft *draft,
+                                        const struct catalogue *catalogue);
+/* Of any kind (core/domain/phone.h). */
+bool draft_phone_is_whole(const char *phone);
+/* Whether there is a contact step at all. */
+bool contact_is_asked(const struct contact_policy *policy);
+bool draft_name_is_complete(const struct draft_contact *contact,
+                            const struct contact_policy *policy);
+/* Whether the contact step has what the policy asks for, the consent included. */
+/* They ask for a text message and have typed a landline. */
+bool draft_cannot_be_texted(const struct draft_contact *contact);
+bool draft_contact_is_complete(const struct draft_contact *contact,
+                               const struct contact_policy *policy);
+
+#endif

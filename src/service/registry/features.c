@@ -1,0 +1,62 @@
+#include "service/registry/features.h"
+
+#include <stddef.h>
+
+/* A line for each: mechanism_NAME in its own file. */
+#define MECHANISM_LIST(X)                                                                          \
+    X(booking)                                                                                     \
+    X(absence)                                                                                     \
+    X(extent)                                                                                      \
+    X(collect)                                                                                     \
+    X(queue)                                                                                       \
+    X(rebook)                                                                                      \
+    X(promotion)                                                                                   \
+    X(offer)                                                                                       \
+    X(request)                                                                                     \
+    X(thing)                                                                                       \
+    X(stock)                                                                                       \
+    X(call)                                                                                        \
+    X(desk_slip)                                                                                   \
+    X(desk_order)                                                                                  \
+    X(pool)                                                                                        \
+    X(publish)                                                                                     \
+    X(publication)                                                                                 \
+    X(publication_replica)                                                                         \
+    X(shown)                                                                                       \
+    X(unpublished)                                                                                 \
+    X(change)                                                                                      \
+    X(session_off)                                                                                 \
+    X(guest)                                                                                       \
+    X(fleet)                                                                                       \
+    X(member)                                                                                      \
+    X(card)                                                                                        \
+    X(presence)                                                                                    \
+    X(hand_out)                                                                                    \
+    X(amenity)                                                                                     \
+    X(sighting)                                                                                    \
+    X(concern)                                                                                     \
+    X(boards)                                                                                      \
+    X(alarm)                                                                                       \
+    X(response)                                                                                    \
+    X(people)                                                                                      \
+    X(care)                                                                                        \
+    X(wall)                                                                                        \
+    X(resource)                                                                                    \
+    X(need)                                                                                        \
+    X(recap)                                                                                       \
+    X(volunteer)                                                                                   \
+    X(roster)                                                                                      \
+    X(figures)                                                                                     \
+    X(map)                                                                                         \
+    X(reports)                                                                                     \
+    X(supplement)                                                                                  \
+    X(census)                                                                                      \
+    X(ticket)                                                                                      \
+    X(shared)                                                                                      \
+    X(tidy)
+
+#define DECLARE(name) extern const struct mechanism mechanism_##name;
+MECHANISM_LIST(DECLARE)
+
+#define ENTRY(name) &mechanism_##name,
+const struct mechanism *const mechanisms[] = {MECHANISM_LIST(ENTRY) NULL};

@@ -1,0 +1,296 @@
+#include "service/staff_api/desk.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/crypto/personal.h"
+#include "core/domain/call.h"
+#include "core/fleet/trouble.h"
+#include "core/pages/ledger.h"
+#include "core/staff/member.h"
+#include "core/store/body.h"
+#include "core/store/mechanism.h"
+#include "core/store/query.h"
+#include "core/store/submit.h"
+#include "features/help_calls/call.h"
+#include "features/requests/matter.h"
+#include "service/staff_api/copy.h"
+#include "service/staff_api/day.h"
+#include "service/staff_api/guests.h"
+#include "service/staff_api/hand_over.h"
+#include "service/staff_api/held.h"
+#include "service/staff_api/noted.h"
+#include "service/staff_api/receipts.h"
+#include "service/staff_api/sessions.h"
+#include "service/staff_api/shelf.h"
+#include "service/staff_api/there.h"
+
+enum { CALLS_MAX = 50 };
+
+/* In the place where an op has its kind and id. */
+static const char question_kind[] = "ask";
+static const struct op_id no_id;
+
+void desk_sign(const struct member_keys *keys, const char *kiosk, struct buf *question)
+{
+    member_sign(keys, &no_id, kiosk, question_kind, question);
+}
+
+/* With the key of today, or one that a new badge has replaced. */
+static bool is_by(struct store *store, const struct member *member, const struct op *op,
+                  instant made_at,
+                  bool (*bears)(const unsigned char sign_public[KEY_SIZE], const struct op *op))
+{
+    unsigned char key[HASH_SIZE];
+    bool is_good = bears(member->sign_public, op);
+    for (size_t i = 0; !is_good && member_former_key(store, member->id, made_at, i, key); i++) {
+        is_good = bears(key, op);
+    }
+    return is_good;
+}
+
+/* Older terminals hand over without asking whoever takes it. */
+static bool is_received(struct store *store, const json_t *body, const struct op *op,
+                        instant made_at)
+{
+    struct member to;
+    return json_object_get(body, "to_sign") == NULL ||
+           (member_find(store, row_text(body, "to"), &to) &&
+            is_by(store, &to, op, made_at, member_has_received));
+}
+
+bool desk_prove_op(struct store *store, const struct op *op, instant made_at, struct member *out)
+{
+    int kind = op_kind_parse(op->kind);
+    if (kind < 0 || !op_is_of_staff(store, (enum op_kind)kind)) {
+        return false;
+    }
+    json_t *json = json_loads(op->body, 0, NULL);
+    bool is_good = member_find(store, row_text(json, "by"), out) &&
+                   is_by(store, out, op, made_at, member_has_signed) &&
+                   is_received(store, json, op, made_at);
+    json_decref(json);
+    return is_good;
+}
+
+bool desk_prove(struct store *store, const char *kiosk, const char *question, instant now,
+                struct member *out)
+{
+    struct op asked = {.body = question};
+    json_t *json = json_loads(question, 0, NULL);
+    int64_t at = row_int(json, "at");
+    bool is_known = member_find(store, row_text(json, "by"), out) && out->is_active;
+    json_decref(json);
+    return is_known && at >= now - QUESTION_AGE_S && at <= now + QUESTION_AGE_S &&
+           str_copy(asked.kind, sizeof asked.kind, question_kind) &&
+           str_copy(asked.kiosk, sizeof asked.kiosk, kiosk) &&
+           member_has_signed(out->sign_public, &asked);
+}
+
+enum status desk_submit(struct store *store, const struct env *env, enum op_kind kind,
+                        const struct op_id *id, const char *body, const struct envelope *envelope,
+                        struct verdict *out)
+{
+    struct member member;
+    struct op op = {.id = *id, .body = body};
+    bool is_final = false;
+    if (query_op_verdict(store, id, out, &is_final)) {
+        return OK;
+    }
+    if (!str_copy(op.kind, sizeof op.kind, op_kind_word(kind)) ||
+        !submit_origin(store, kind, op.kiosk) || !desk_prove_op(store, &op, DESK_NOW, &member)) {
+        *out = (struct verdict){.code = VERDICT_REFUSED, .reason = REASON_NOT_PROVEN, .left = -1};
+        return OK;
+    }
+    struct apply_context context = {
+        .arrived_at = env->wall(env->ctx), .by_staff = true, .member = member.id};
+    return store_submit_as(store, kind, body, id, envelope, &context, out);
+}
+
+static void put_calls(const struct desk *desk, struct buf *out)
+{
+    struct call_row *calls = xalloc(CALLS_MAX * sizeof *calls);
+    size_t n = call_open(desk->store, desk->member.station, calls, CALLS_MAX);
+    buf_puts(out, ",\"calls\":[");
+    const char *separator = "";
+    for (size_t i = 0; i < n; i++) {
+        if (calls[i].answered_at == 0 && desk->now - calls[i].called_at > CALL_LATE_S) {
+            continue; /* whoever called left */
+        }
+        buf_puts(out, separator);
+        separator = ",";
+        buf_puts(out, "{\"op\":");
+        buf_put_json_hex(out, calls[i].id.bytes, sizeof calls[i].id.bytes);
+        put_text(out, "kiosk", calls[i].kiosk);
+        put_text(out, "screen", calls[i].screen);
+        put_int(out, "called_at", calls[i].called_at);
+        put_int(out, "answered_at", calls[i].answered_at);
+        put_text(out, "by", calls[i].by);
+        buf_putc(out, '}');
+    }
+    buf_putc(out, ']');
+    free(calls);
+}
+
+/* ---- what is sealed ---- */
+
+static void put_refused(struct buf *out, enum reason reason)
+{
+    buf_printf(out, "{\"refused\":\"%s\"}", reason_word(reason));
+}
+
+/* The person's own words, as they were sealed at the terminal. */
+static bool put_person(const struct desk *desk, const char *ticket, struct buf *out)
+{
+    struct arena arena = {0};
+    const unsigned char *box = NULL;
+    size_t box_len = 0, len = 0;
+    char *person = NULL;
+    bool is_there = query_envelope(desk->store, ticket, &arena, &box, &box_len) &&
+                    personal_open(desk->keys, &arena, box, box_len, &person, &len) == OK;
+    if (is_there) {
+        buf_puts(out, "{\"person\":");
+        buf_append(out, person, len);
+        json_t *said = json_loadb(person, len, 0, NULL);
+        matter_put_answers(desk->store, ticket, said, out);
+        json_decref(said);
+        buf_putc(out, '}');
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return is_there;
+}
+
+static void open_matter(const struct desk *desk, const char *ticket, const char *note,
+                        struct buf *out)
+{
+    struct buf body = {0};
+    struct verdict verdict;
+    struct apply_context context = {
+        .arrived_at = desk->env->wall(desk->env->ctx), .by_staff = true, .member = desk->member.id};
+    if (desk->keys == NULL) {
+        put_refused(out, REASON_AWAITING_HUB);
+        return;
+    }
+    buf_puts(&body, "{\"ticket\":");
+    buf_put_json(&body, ticket);
+    put_text(&body, "by", desk->member.id);
+    put_text(&body, "note", note);
+    buf_putc(&body, '}');
+    enum status status =
+        store_submit(desk->store, OP_OPEN, body.data, NULL, &context, NULL, &verdict);
+    buf_fini(&body);
+    if (status != OK || verdict.code != VERDICT_ACCEPTED) {
+        put_refused(out, status != OK ? REASON_AWAITING_HUB : verdict.reason);
+    } else if (!put_person(desk, ticket, out)) {
+        buf_puts(out, "{\"person\":{},\"answers\":[]}"); /* none was left, or it is erased */
+    }
+}
+
+/* The op that puts this on record was judged before (staff_open); whoever asks without one gets no
+ * more. */
+static void put_copy(const struct desk *desk, const char *ticket, struct buf *out)
+{
+    struct right_matter matter;
+    if (member_matter(desk->store, &desk->member, ticket, &matter) &&
+        !member_may(desk->member.role, RIGHT_OPEN_REQUEST, &matter)) {
+        put_refused(out, REASON_NO_RIGHT);
+        return;
+    }
+    buf_puts(out, "{\"copy\":{\"ticket\":");
+    buf_put_json(out, ticket);
+    bool is_there = copy_put(desk->store, ticket, desk->member.id, out);
+    buf_puts(out, is_there ? "}}" : "},\"refused\":\"awaiting_hub\"}");
+}
+
+bool desk_is_personal(const char *what)
+{
+    return str_equal(what, "open") || str_equal(what, "guests") || str_equal(what, "day") ||
+           str_equal(what, "guest") || str_equal(what, "slip") || str_equal(what, "ledger");
+}
+
+static bool may_see(const struct desk *desk, const char *ticket)
+{
+    struct right_matter matter;
+    return member_matter(desk->store, &desk->member, ticket, &matter) &&
+           member_may(desk->member.role, RIGHT_LIST, &matter);
+}
+
+void desk_answer(const struct desk *desk, const json_t *question, struct buf *out)
+{
+    const char *what = row_text(question, "what");
+    const char *ticket = row_text(question, "ticket");
+    struct ledger_asker asker = {desk->store, desk->keys, &desk->member, desk->now,
+                                 str_equal(row_text(question, "lang"), "en") ? LANG_EN : LANG_ZH};
+    assert(desk->now != 0);
+    if (str_equal(what, "list")) {
+        buf_puts(out, "{\"matters\":");
+        matter_put_open(desk->store, &desk->member, out);
+        put_calls(desk, out);
+        put_int(out, "to_tell", (int64_t)guests_count_concerned(desk));
+        shelf_put_sums(desk, out);
+        troubles_put(desk->store, desk->member.station, desk->now, out);
+        ledger_put_reminders(&asker, row_text(question, "station"), out);
+        buf_putc(out, '}');
+    } else if (str_equal(what, "matter")) {
+        buf_puts(out, "{\"matter\":");
+        if (!may_see(desk, ticket) || !matter_put(desk->store, &desk->member, ticket, out)) {
+            buf_puts(out, "null");
+        }
+        buf_putc(out, '}');
+    } else if (str_equal(what, "guests")) {
+        guests_put_today(desk, row_text(question, "text"), out);
+    } else if (str_equal(what, "day")) {
+        day_put(desk, desk->now, out);
+    } else if (str_equal(what, "guest")) {
+        guests_put_one(desk, ticket, out);
+    } else if (str_equal(what, "slip")) {
+        guests_put_slip(desk, ticket, out);
+    } else if (str_equal(what, "held")) {
+        held_put(desk, ticket, out);
+    } else if (str_equal(what, "concerned")) {
+        guests_put_concerned(desk, out);
+    } else if (str_equal(what, "sessions")) {
+        sessions_put(desk, out);
+    } else if (str_equal(what, "there")) {
+        there_put(desk, out);
+    } else if (str_equal(what, "hand_over")) {
+        hand_over_put(desk, row_text(question, "text"), out);
+    } else if (str_equal(what, "shelf")) {
+        shelf_put(desk, out);
+    } else if (str_equal(what, "receipts")) {
+        receipts_put(desk, row_text(question, "text"), out);
+    } else if (str_equal(what, "ledger")) {
+        ledger_answer(&asker, question, out);
+    } else if (str_equal(what, "copy")) {
+        put_copy(desk, ticket, out);
+    } else if (str_equal(what, "open")) {
+        open_matter(desk, ticket, row_text(question, "note"), out);
+    } else {
+        put_refused(out, REASON_UNKNOWN_OP);
+    }
+}
+
+void desk_answer_own(struct desk *desk, const char *question, instant now, struct buf *out)
+{
+    char kiosk[META_VALUE_MAX];
+    json_t *json = json_loads(question, 0, NULL);
+    bool is_there = store_meta_get(desk->store, "kiosk", kiosk, sizeof kiosk);
+    desk->now = now;
+    if (is_there && str_equal(row_text(json, "ask"), "day")) {
+        day_put_for_kiosk(desk->store, desk->env, kiosk, now, out);
+    } else if (is_there && desk_prove(desk->store, kiosk, question, now, &desk->member)) {
+        desk_answer(desk, json, out);
+        if (desk->keys != NULL && str_equal(row_text(json, "what"), "list")) {
+            struct buf noted = {0};
+            noted_put(desk, &noted);
+            noted_join(out, &noted);
+            keys_wipe(noted.data, noted.len);
+            buf_fini(&noted);
+        }
+    }
+    json_decref(json);
+}

@@ -1,0 +1,305 @@
+#include "service/staff_api/guests.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/crypto/personal.h"
+#include "core/domain/number.h"
+#include "core/staff/member.h"
+#include "core/store/body.h"
+#include "core/store/query.h"
+#include "features/booking/collect.h"
+#include "features/booking/guest.h"
+#include "service/staff_api/token.h"
+
+/* As many as a station of several thousand people has booked for the weeks to come. */
+enum { LOOKED_AT_MAX = 4000, SHOWN_MAX = 200, OTHERS_SHOWN_MAX = 20, PHONE_END = 4 };
+
+static void put_title(const struct desk *desk, const char *programme, bool is_request,
+                      struct buf *out)
+{
+    buf_puts(out, ",\"title\":");
+    query_title_json(desk->store, programme, is_request, out);
+}
+
+static bool may(const struct desk *desk, enum right right, const char *ticket)
+{
+    struct right_matter matter;
+    return member_matter(desk->store, &desk->member, ticket, &matter) &&
+           member_may(desk->member.role, right, &matter);
+}
+
+static bool may_open(const struct desk *desk, const struct guest_row *row)
+{
+    return may(desk, row->is_request ? RIGHT_OPEN_REQUEST : RIGHT_OPEN_BOOKING, row->ticket);
+}
+
+bool guests_may_give_slip(const struct desk *desk, const struct guest_row *row)
+{
+    struct right_matter matter;
+    return member_matter(desk->store, &desk->member, row->ticket, &matter) &&
+           member_may(desk->member.role, RIGHT_LIST, &matter) &&
+           (!matter.is_confidential || may_open(desk, row));
+}
+
+/* ---- who it is ---- */
+
+struct guest {
+    const struct guest_row *row;
+    json_t *person; /* NULL: nothing was left, or it cannot be read here */
+    bool is_known;  /* whether anything would be told */
+};
+
+static void open_guest(const struct desk *desk, const struct guest_row *row, struct guest *out)
+{
+    struct arena arena = {0};
+    char *plain = NULL;
+    size_t len = 0;
+    *out = (struct guest){.row = row, .is_known = desk->keys != NULL && may_open(desk, row)};
+    if (row->box != NULL && desk->keys != NULL && guests_may_give_slip(desk, row) &&
+        personal_open(desk->keys, &arena, row->box, row->box_len, &plain, &len) == OK) {
+        out->person = json_loadb(plain, len, 0, NULL);
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+static bool is_digits(const char *text)
+{
+    return text[0] != '\0' && text[strspn(text, "0123456789")] == '\0';
+}
+
+/* By the phone number's end whoever says it is found; by name only where that may be read. */
+static bool fits(const struct guest *guest, const char *text)
+{
+    const char *name = row_text(guest->person, "name"), *phone = row_text(guest->person, "phone");
+    size_t len = strlen(text), phone_len = strlen(phone);
+    char number[TICKET_SIZE];
+    if (number_parse(text, number)) { /* off a slip */
+        return str_equal(number, guest->row->ticket);
+    }
+    if (is_digits(text)) {
+        return len >= PHONE_END && phone_len >= len && str_equal(phone + phone_len - len, text);
+    }
+    return len == 0 || (guest->is_known && str_starts(name, text));
+}
+
+/* The children and who may collect them. */
+static void put_named(const struct desk *desk, const char *ticket, struct buf *out)
+{
+    struct arena arena = {0};
+    struct named_row named[NAMED_MAX];
+    size_t n = collect_named(desk->store, ticket, &arena, named), len = 0;
+    const char *separator = "";
+    buf_puts(out, ",\"named\":[");
+    for (size_t i = 0; i < n; i++) {
+        char *plain = NULL;
+        if (named[i].box == NULL ||
+            personal_open(desk->keys, &arena, named[i].box, named[i].box_len, &plain, &len) != OK) {
+            continue;
+        }
+        json_t *person = json_loadb(plain, len, 0, NULL);
+        buf_printf(out, "%s{\"op\":", separator);
+        buf_put_json_hex(out, named[i].op.bytes, sizeof named[i].op.bytes);
+        put_text(out, "name", row_text(person, "name"));
+        put_int(out, "is_child", named[i].is_child);
+        buf_putc(out, '}');
+        json_decref(person);
+        separator = ",";
+    }
+    buf_putc(out, ']');
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+/* What only some bookings have. */
+static void put_extras(const struct desk *desk, const struct guest *guest, struct buf *out)
+{
+    const struct guest_row *row = guest->row;
+    const struct series *series =
+        row->is_request ? NULL
+                        : catalogue_find_bookable(store_catalogue(desk->store), row->programme);
+    struct text purpose = series_purpose(series, row->purpose);
+    put_int(out, "turn_at", row->turn_at);
+    put_int(out, "guests", row->guests);
+    put_text(out, "purpose_zh", text_in(purpose, LANG_ZH));
+    put_text(out, "purpose_en", text_in(purpose, LANG_EN));
+    if (series != NULL && series->is_collected) {
+        put_int(out, "is_collected", 1);
+        put_int(out, "is_out", collect_is_over(desk->store, row->ticket));
+        if (guest->is_known) {
+            put_named(desk, row->ticket, out);
+        }
+    }
+}
+
+/* Name and the end of the number: enough to greet somebody, not to ring them. All but the closing
+ * brace. */
+static void put_guest(const struct desk *desk, const struct guest *guest, struct buf *out)
+{
+    const struct guest_row *row = guest->row;
+    const json_t *person = guest->is_known ? guest->person : NULL;
+    const char *phone = row_text(person, "phone");
+    size_t phone_len = strlen(phone);
+    char name[128] = "";
+    buf_puts(out, "{\"ticket\":");
+    buf_put_json(out, row->ticket);
+    put_title(desk, row->programme, row->is_request, out);
+    put_int(out, "is_request", row->is_request);
+    put_int(out, "starts_at", row->starts_at);
+    put_int(out, "ends_at", row->ends_at);
+    put_int(out, "seats", row->seats);
+    put_int(out, "has_room", row->has_room);
+    put_int(out, "is_known", guest->is_known);
+    put_text(out, "state", row->state);
+    put_extras(desk, guest, out);
+    if (str_copy(name, sizeof name, row_text(person, "name"))) {
+        size_t len = strlen(name);
+        (void)str_copy(name + len, sizeof name - len, row_text(person, "address"));
+    }
+    put_text(out, "name", name);
+    put_text(out, "phone_end", phone_len > PHONE_END ? phone + phone_len - PHONE_END : "");
+    keys_wipe(name, sizeof name);
+}
+
+/* Those who are meant, at most `max`; returns how many more there are. */
+static size_t put_guests(const struct desk *desk, const struct guest_row *rows, size_t n,
+                         const char *text, size_t max, struct buf *out)
+{
+    size_t found = 0;
+    buf_putc(out, '[');
+    for (size_t i = 0; i < n; i++) {
+        struct guest guest;
+        if (!rows[i].is_request && !may(desk, RIGHT_CHECK_IN, rows[i].ticket)) {
+            continue; /* nobody is offered what would be refused */
+        }
+        open_guest(desk, &rows[i], &guest);
+        if (fits(&guest, text) && found++ < max) {
+            buf_puts(out, found > 1 ? "," : "");
+            put_guest(desk, &guest, out);
+            buf_putc(out, '}');
+        }
+        json_decref(guest.person);
+    }
+    buf_putc(out, ']');
+    return found > max ? found - max : 0;
+}
+
+/* ---- questions ---- */
+
+void guests_put_today(const struct desk *desk, const char *text, struct buf *out)
+{
+    struct arena arena = {0};
+    struct guest_row *rows = xalloc(LOOKED_AT_MAX * sizeof *rows);
+    instant now = desk->now;
+    const char *station = desk->member.station;
+    if (desk->keys == NULL && text[0] != '\0') {
+        buf_printf(out, "{\"refused\":\"%s\"}", reason_word(REASON_AWAITING_HUB));
+        free(rows);
+        return;
+    }
+    buf_puts(out, "{\"guests\":");
+    size_t n = guest_today(desk->store, station, now, &arena, rows, LOOKED_AT_MAX);
+    size_t more = put_guests(desk, rows, n, text, SHOWN_MAX, out);
+    put_int(out, "more", (int64_t)more);
+    buf_puts(out, ",\"others\":");
+    /* Without a name to look for they are of use only where there are no names. */
+    bool has_others = text[0] != '\0' || desk->keys == NULL;
+    n = has_others ? guest_others(desk->store, station, now, &arena, rows, LOOKED_AT_MAX) : 0;
+    more = put_guests(desk, rows, n, text, OTHERS_SHOWN_MAX, out);
+    put_int(out, "others_more", (int64_t)more);
+    buf_putc(out, '}');
+    free(rows);
+    arena_fini(&arena);
+}
+
+void guests_put_one(const struct desk *desk, const char *ticket, struct buf *out)
+{
+    struct arena arena = {0};
+    struct guest_row row;
+    struct guest guest;
+    buf_puts(out, "{\"guest\":");
+    if (guest_find(desk->store, ticket, &arena, &row) && guests_may_give_slip(desk, &row)) {
+        open_guest(desk, &row, &guest);
+        put_guest(desk, &guest, out);
+        buf_putc(out, '}');
+        json_decref(guest.person);
+    } else {
+        buf_puts(out, "null");
+    }
+    buf_putc(out, '}');
+    arena_fini(&arena);
+}
+
+/* As a slip would say it that is printed now. */
+static enum verdict_code verdict_of(const struct guest_row *row)
+{
+    return str_equal(row->state, "provisional") ? VERDICT_PROVISIONAL
+           : str_equal(row->state, "waiting")   ? VERDICT_WAITING
+                                                : VERDICT_ACCEPTED;
+}
+
+void guests_put_slip(const struct desk *desk, const char *ticket, struct buf *out)
+{
+    struct arena arena = {0};
+    struct guest_row row;
+    char token[TOKEN_TEXT_SIZE];
+    struct ticket said = {.issued_at = desk->now};
+    enum reason reason = REASON_UNKNOWN_TICKET;
+    if (guest_find(desk->store, ticket, &arena, &row)) {
+        said.kind = row.is_request ? TICKET_REQUEST : TICKET_BOOKING;
+        said.verdict = verdict_of(&row);
+        (void)str_copy(said.number, sizeof said.number, row.ticket);
+        reason = !guests_may_give_slip(desk, &row) ? REASON_NO_RIGHT
+                 : !token_make(desk, &said, token) ? REASON_AWAITING_HUB
+                                                   : REASON_NONE;
+    }
+    arena_fini(&arena);
+    if (reason != REASON_NONE) {
+        buf_printf(out, "{\"refused\":\"%s\"}", reason_word(reason));
+        return;
+    }
+    buf_puts(out, "{\"slip\":{\"ticket\":");
+    buf_put_json(out, said.number);
+    put_text(out, "token", token);
+    buf_puts(out, "}}");
+}
+
+size_t guests_count_concerned(const struct desk *desk)
+{
+    struct concerned_row *rows = xalloc(LOOKED_AT_MAX * sizeof *rows);
+    size_t n = guest_concerned(desk->store, desk->member.station, desk->now, rows, LOOKED_AT_MAX);
+    free(rows);
+    return n;
+}
+
+void guests_put_concerned(const struct desk *desk, struct buf *out)
+{
+    struct concerned_row *rows = xalloc(LOOKED_AT_MAX * sizeof *rows);
+    size_t n = guest_concerned(desk->store, desk->member.station, desk->now, rows, LOOKED_AT_MAX);
+    size_t shown = n < SHOWN_MAX ? n : SHOWN_MAX;
+    buf_puts(out, "{\"concerned\":[");
+    for (size_t i = 0; i < shown; i++) {
+        buf_puts(out, i > 0 ? ",{\"ticket\":" : "{\"ticket\":");
+        buf_put_json(out, rows[i].ticket);
+        put_title(desk, rows[i].programme, false, out);
+        put_int(out, "was_at", rows[i].was_at);
+        put_int(out, "starts_at", rows[i].starts_at);
+        put_int(out, "is_called_off", rows[i].is_called_off);
+        put_int(out, "seats", rows[i].seats);
+        put_int(out, "has_phone", rows[i].has_phone);
+        put_text(out, "result", rows[i].result);
+        put_int(out, "tried_at", rows[i].tried_at);
+        put_int(out, "answer_hours", rows[i].answer_hours);
+        put_int(out, "answer_by", rows[i].answer_by);
+        buf_putc(out, '}');
+    }
+    buf_putc(out, ']');
+    put_int(out, "more", (int64_t)(n - shown));
+    buf_putc(out, '}');
+    free(rows);
+}

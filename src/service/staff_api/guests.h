@@ -1,0 +1,31 @@
+/* The questions “guests”, “guest”, “slip” and “concerned” of service/staff_api/desk.h. */
+#ifndef SERVICE_STAFF_API_GUESTS_H
+#define SERVICE_STAFF_API_GUESTS_H
+
+#include "base/buf.h"
+#include "service/staff_api/desk.h"
+
+struct guest_row;
+
+/* Who comes today and is called so, or has a phone number that ends so; everybody for "". Appends
+ *   {"guests":[GUEST…],"more":N,"others":[GUEST…],"others_more":N}
+ * with, as GUEST, {ticket title is_request starts_at ends_at seats has_room is_known state name
+ * phone_end}. is_known 0: whether somebody left a name cannot be read here, or not by this member.
+ * others: what else of theirs there is, for who has lost a slip; for "" only where names cannot be
+ * read, so that one looks through them. more: how many are left out. */
+void guests_put_today(const struct desk *desk, const char *text, struct buf *out);
+/* {"guest":GUEST or null} */
+void guests_put_one(const struct desk *desk, const char *ticket, struct buf *out);
+/* Whoever has lost a slip says what it was for: of what is not confidential any member gives
+ * another one, and changes or cancels it for them. */
+bool guests_may_give_slip(const struct desk *desk, const struct guest_row *row);
+/* A new slip's token: {"slip":{ticket token}} or {"refused":REASON} */
+void guests_put_slip(const struct desk *desk, const char *ticket, struct buf *out);
+/* {"concerned":[{ticket title was_at starts_at is_called_off seats has_phone result tried_at
+ *                answer_hours answer_by}…],
+ *  "more":N} */
+void guests_put_concerned(const struct desk *desk, struct buf *out);
+/* As many as these are, those that are left out too. */
+size_t guests_count_concerned(const struct desk *desk);
+
+#endif

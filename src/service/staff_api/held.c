@@ -1,0 +1,161 @@
+#include "service/staff_api/held.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/domain/booking.h"
+#include "core/domain/rebook.h"
+#include "core/store/body.h"
+#include "core/store/query.h"
+#include "features/booking/guest.h"
+#include "service/staff_api/guests.h"
+
+static bool is_called_off(const struct held *held)
+{
+    return str_equal(held->state, "called_off");
+}
+
+/* Of a session that was called off another date is wanted. */
+static struct booking_move_facts facts_of(const struct held *held)
+{
+    const char *state = is_called_off(held) ? booking_state_word(BOOKING_BOOKED) : held->state;
+    return booking_guest_facts(state, false, held->starts_at, held->ends_at);
+}
+
+bool held_has_dates(const struct held *held, const struct catalogue *catalogue, instant now)
+{
+    struct booking_move_facts facts = facts_of(held);
+    const struct series *series =
+        catalogue != NULL ? catalogue_find_bookable(catalogue, held->programme) : NULL;
+    bool has_slots = series != NULL && series->is_room &&
+                     held->ends_at - held->starts_at > series->bookable.slot_s;
+    return series != NULL && !has_slots &&
+           booking_judge_cancel(&facts, now).code == VERDICT_ACCEPTED;
+}
+
+bool held_has_parties(const struct held *held, const struct catalogue *catalogue, instant now)
+{
+    if (!held_has_dates(held, catalogue, now) || is_called_off(held)) {
+        return false;
+    }
+    const struct bookable *bookable =
+        &catalogue_find_bookable(catalogue, held->programme)->bookable;
+    return bookable->party_max > 1 && bookable->capacity > 1;
+}
+
+struct verdict held_judge(const struct held *held, const struct session_info *info, int32_t seats,
+                          instant now)
+{
+    struct rebook_facts facts = {.held = facts_of(held),
+                                 .held_seats = held->seats,
+                                 .is_same_session = str_equal(held->session, info->id),
+                                 .is_same_series = str_equal(held->programme, info->series->id),
+                                 .to = info->facts};
+    facts.held.has_clock = held->has_clock;
+    return rebook_judge(&facts, seats, now);
+}
+
+bool held_lists(const struct held *held, const struct session_info *info, bool is_free)
+{
+    return !str_equal(info->id, held->session) &&
+           (is_free ||
+            (!info->series->is_room && (session_is_bookable(info) || info->mark == SESSION_FULL ||
+                                        info->mark == SESSION_WITHDRAWN)));
+}
+
+int32_t held_party_most(const struct held *held, const struct series *series)
+{
+    int32_t most = series->bookable.party_max;
+    return most > held->seats ? most : held->seats;
+}
+
+/* ---- the question ---- */
+
+static void put_dates(const struct held *held, const struct agenda_source *source, struct buf *out)
+{
+    struct arena arena = {0};
+    struct agenda agenda = agenda_next(source, held->programme, HELD_DATES_MAX, &arena);
+    const char *separator = "";
+    for (size_t i = 0; i < agenda.n; i++) {
+        const struct session_info *info = &agenda.items[i];
+        bool is_free = held_judge(held, info, held->seats, source->now).code == VERDICT_ACCEPTED;
+        if (!held_lists(held, info, is_free)) {
+            continue;
+        }
+        buf_puts(out, separator);
+        separator = ",";
+        buf_puts(out, "{\"session\":");
+        buf_put_json(out, info->id);
+        put_int(out, "starts_at", info->starts_at);
+        put_int(out, "ends_at", info->ends_at);
+        put_int(out, "is_free", is_free);
+        put_int(out, "is_withdrawn", info->mark == SESSION_WITHDRAWN);
+        buf_putc(out, '}');
+    }
+    arena_fini(&arena);
+}
+
+static void put_parties(const struct held *held, const struct agenda_source *source,
+                        struct buf *out)
+{
+    struct session_info info;
+    if (!agenda_find(source, held->session, &info)) {
+        return;
+    }
+    int32_t most = held_party_most(held, info.series);
+    for (int32_t seats = 1; seats <= most; seats++) {
+        bool is_free = held_judge(held, &info, seats, source->now).code == VERDICT_ACCEPTED;
+        buf_printf(out, "%s{\"seats\":%d,\"is_free\":%d}", seats > 1 ? "," : "", (int)seats,
+                   is_free);
+    }
+}
+
+static void put_held(const struct desk *desk, const struct ticket_view *view, struct buf *out)
+{
+    const struct agenda_source source = {.catalogue = store_catalogue(desk->store),
+                                         .station = desk->member.station,
+                                         .store = desk->store,
+                                         .now = desk->now};
+    const struct held held = {.programme = view->programme,
+                              .session = view->session,
+                              .state = view->state,
+                              .starts_at = view->starts_at,
+                              .ends_at = view->ends_at,
+                              .seats = view->seats,
+                              .has_clock = true};
+    buf_puts(out, "{\"session\":");
+    buf_put_json(out, held.session);
+    put_int(out, "seats", held.seats);
+    bool is_changeable = held_has_dates(&held, source.catalogue, desk->now);
+    put_int(out, "is_changeable", is_changeable);
+    put_int(out, "is_called_off", is_called_off(&held));
+    buf_puts(out, ",\"dates\":[");
+    if (is_changeable) {
+        put_dates(&held, &source, out);
+    }
+    buf_puts(out, "],\"parties\":[");
+    if (held_has_parties(&held, source.catalogue, desk->now)) {
+        put_parties(&held, &source, out);
+    }
+    buf_puts(out, "]}");
+}
+
+void held_put(const struct desk *desk, const char *ticket, struct buf *out)
+{
+    struct arena arena = {0};
+    struct guest_row row;
+    struct ticket_view view;
+    struct buf json = {0};
+    bool may = guest_find(desk->store, ticket, &arena, &row) && !row.is_request &&
+               guests_may_give_slip(desk, &row) &&
+               query_ticket_json(desk->store, ticket, &json, NULL) &&
+               ticket_view_parse(json.data, &arena, &view) == OK;
+    buf_puts(out, "{\"held\":");
+    if (may) {
+        put_held(desk, &view, out);
+    } else {
+        buf_puts(out, "null");
+    }
+    buf_putc(out, '}');
+    buf_fini(&json);
+    arena_fini(&arena);
+}

@@ -1,0 +1,46 @@
+/* A booking whose holder wants another date of its series, or comes with more or fewer people
+ * (改时间, 改人数): what they can have, by the rule that will judge the op. Asked by the ticket's
+ * page of a terminal and by the counter's. */
+#ifndef SERVICE_STAFF_API_HELD_H
+#define SERVICE_STAFF_API_HELD_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/buf.h"
+#include "core/domain/verdict.h"
+#include "service/staff_api/agenda.h"
+#include "service/staff_api/desk.h"
+
+/* Dates that are looked at; those of a room are its hours. */
+enum { HELD_DATES_MAX = 24 };
+
+struct held {
+    const char *programme, *session;
+    const char *state; /* as struct ticket_view has it */
+    instant starts_at, ends_at;
+    int32_t seats;
+    bool has_clock;
+};
+
+/* Whether its time, or the number of people, can be changed at all now. */
+bool held_has_dates(const struct held *held, const struct catalogue *catalogue, instant now);
+bool held_has_parties(const struct held *held, const struct catalogue *catalogue, instant now);
+/* ACCEPTED: they can have this many seats of that session, which may be the one they have. */
+struct verdict held_judge(const struct held *held, const struct session_info *info, int32_t seats,
+                          instant now);
+/* Whether the session is shown among the other dates. What is full is shown as well: else its day
+ * would seem forgotten. Not what cannot be booked yet, nor, of a room's many hours, what is taken.
+ */
+bool held_lists(const struct held *held, const struct session_info *info, bool is_free);
+/* As many as may be asked for: those who come now may be more than content allows today. */
+int32_t held_party_most(const struct held *held, const struct series *series);
+
+/* The question “held” of service/staff_api/desk.h, for who may give the ticket's slip to its
+ * holder:
+ * {"held":{session seats is_changeable is_called_off
+ *          dates:[{session starts_at ends_at is_free is_withdrawn}…] parties:[{seats is_free}…]}
+ *         or null} */
+void held_put(const struct desk *desk, const char *ticket, struct buf *out);
+
+#endif

@@ -1,0 +1,109 @@
+#include "service/staff_api/noted.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/crypto/personal.h"
+#include "core/staff/member.h"
+#include "core/store/body.h"
+#include "core/store/query.h"
+#include "lib/sqlite/db.h"
+
+/* As many as a desk has open, and as much as stands on a line. */
+enum { NOTED_MAX = 100, WORDS_POINTS = 24 };
+
+static bool may_read(const struct desk *desk, const char *ticket, const char *body)
+{
+    struct right_matter matter;
+    json_t *filed = json_loads(body, 0, NULL);
+    bool is_theirs = str_equal(row_text(filed, "helper"), desk->member.id);
+    json_decref(filed);
+    return member_matter(desk->store, &desk->member, ticket, &matter) &&
+           (member_may(desk->member.role, RIGHT_OPEN_REQUEST, &matter) ||
+            (is_theirs && !matter.is_confidential));
+}
+
+static const char *first_words(struct arena *arena, const char *text)
+{
+    size_t len = strlen(text), at = 0, bytes = 0;
+    for (int i = 0; i < WORDS_POINTS && at < len; i++) {
+        (void)utf8_next(text + at, len - at, &bytes);
+        at += bytes;
+    }
+    return at == len ? text : arena_printf(arena, "%.*s…", (int)at, text);
+}
+
+static void put_words(const struct desk *desk, const char *ticket, const char *separator,
+                      struct buf *out)
+{
+    struct arena arena = {0};
+    const unsigned char *box = NULL;
+    char *plain = NULL;
+    size_t box_len = 0, len = 0;
+    if (query_envelope(desk->store, ticket, &arena, &box, &box_len) &&
+        personal_open(desk->keys, &arena, box, box_len, &plain, &len) == OK) {
+        json_t *person = json_loadb(plain, len, 0, NULL);
+        void *first = json_object_iter(json_object_get(person, "fields"));
+        const char *words = json_string_value(json_object_iter_value(first));
+        if (words != NULL && words[0] != '\0') {
+            buf_puts(out, separator);
+            buf_put_json(out, ticket);
+            buf_putc(out, ':');
+            buf_put_json(out, first_words(&arena, words));
+        }
+        json_decref(person);
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+void noted_put(const struct desk *desk, struct buf *out)
+{
+    const struct catalogue *catalogue = store_catalogue(desk->store);
+    size_t start = out->len + 1;
+    buf_putc(out, '{');
+    for (size_t i = 0; desk->keys != NULL && catalogue != NULL && i < catalogue->requests_len;
+         i++) {
+        if (catalogue->requests[i].visitors != 0) {
+            continue;
+        }
+        struct query *query =
+            db_query(store_db(desk->store),
+                     "SELECT r.ticket, o.body FROM request r JOIN op o ON o.n = r.op"
+                     " WHERE r.kind = ?1 AND r.closed_at IS NULL ORDER BY r.due_at LIMIT ?2",
+                     "si", catalogue->requests[i].id, (int64_t)NOTED_MAX);
+        while (query_next(query)) {
+            if (may_read(desk, query_text(query, 0), query_text(query, 1))) {
+                put_words(desk, query_text(query, 0), out->len > start ? "," : "", out);
+            }
+        }
+        query_end(query);
+    }
+    buf_putc(out, '}');
+}
+
+void noted_join(struct buf *list, const struct buf *noted)
+{
+    list->len--; /* its closing brace */
+    buf_puts(list, ",\"noted\":");
+    buf_append(list, noted->data, noted->len);
+    buf_putc(list, '}');
+}
+
+void noted_entitle(const json_t *noted, json_t *list)
+{
+    size_t i;
+    json_t *matter;
+    json_array_foreach(json_object_get(list, "matters"), i, matter)
+    {
+        json_t *words = json_object_get(noted, row_text(matter, "ticket"));
+        if (json_is_string(words)) {
+            json_object_set_new(matter, "title", json_pack("{s:O, s:O}", "zh", words, "en", words));
+            json_object_set_new(matter, "is_said", json_integer(1));
+        }
+    }
+}

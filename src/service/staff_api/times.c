@@ -1,0 +1,24 @@
+#include "service/staff_api/times.h"
+
+#include <assert.h>
+
+static const struct {
+    int from_h, until_h;
+} hours[COMING_TIMES] = {
+    {9, 12}, {14, 17}, /* halves */
+    {8, 9},  {9, 10},  {10, 11}, {11, 12}, {14, 15}, {15, 16}, {16, 17}, {17, 18},
+};
+
+struct coming times_coming(day_number day, int n)
+{
+    assert(n >= 0 && n < COMING_TIMES);
+    return (struct coming){instant_of_day(day, hours[n].from_h * HOUR_S),
+                           instant_of_day(day, hours[n].until_h * HOUR_S)};
+}
+
+const int times_delays[DELAYS] = {1, 3, 7};
+
+instant times_delayed(instant due_at, int days, instant now)
+{
+    return (due_at > now ? due_at : now) + days * (instant)DAY_S;
+}

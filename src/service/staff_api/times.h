@@ -1,0 +1,22 @@
+/* The times that staff choose from, at the terminal and at the counter alike. */
+#ifndef SERVICE_STAFF_API_TIMES_H
+#define SERVICE_STAFF_API_TIMES_H
+
+#include "base/instant.h"
+#include "core/domain/calendar.h"
+
+/* Whoever was rung up says “Thursday, in the morning”, or an hour. */
+enum { COMING_DAYS = 7, COMING_TIMES = 10 };
+struct coming {
+    instant from, until;
+};
+/* The n-th of a day's: its two halves, then its hours. */
+struct coming times_coming(day_number day, int n);
+
+/* By how many days a matter is put off. */
+enum { DELAYS = 3 };
+extern const int times_delays[DELAYS];
+/* From when it was due, or from now when that is over. */
+instant times_delayed(instant due_at, int days, instant now);
+
+#endif

@@ -1,1 +1,0 @@
-yizhan_library(store LINKS formats catalogue db domain base PkgConfig::JANSSON)

@@ -1,1 +1,0 @@
-yizhan_library(typed LINKS lang domain base PkgConfig::YAML)

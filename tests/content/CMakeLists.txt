@@ -1,5 +1,0 @@
-foreach(subject demo mistakes icons catalogue)
-  yizhan_test(test_content_${subject} SOURCES test_${subject}.c LINKS content store)
-endforeach()
-yizhan_test(test_content_export SOURCES test_export.c LINKS export content)
-yizhan_test(test_content_spellings SOURCES test_spellings.c LINKS export content)

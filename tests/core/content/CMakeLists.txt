@@ -1,0 +1,8 @@
+foreach(subject demo mistakes icons catalogue)
+  yizhan_test(test_content_${subject} SOURCES test_${subject}.c LINKS core)
+endforeach()
+yizhan_test(test_content_export SOURCES test_export.c LINKS core)
+yizhan_test(test_content_spellings SOURCES test_spellings.c LINKS core)
+foreach(subject sayings search_text)
+  yizhan_test(test_${subject} SOURCES test_${subject}.c LINKS core)
+endforeach()

@@ -1,0 +1,154 @@
+#include "support/check.h"
+
+#include "base/utf8.h"
+#include "core/domain/calendar.h"
+#include "core/domain/verdict.h"
+#include "core/i18n/door.h"
+#include "core/i18n/text.h"
+
+static instant at(int32_t year, int32_t month, int32_t day, int32_t hour, int32_t minute)
+{
+    struct date date = {year, month, day};
+    return instant_of_day(day_of_date(date), hour * HOUR_S + minute * MINUTE_S);
+}
+
+static void test_every_message_is_there(void)
+{
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        for (int msg = 0; msg < MSG_COUNT; msg++) {
+            const char *text = text_get((enum lang)lang, (enum msg)msg);
+            CHECK(text[0] != '\0');
+            CHECK(utf8_is_valid(text, strlen(text)));
+        }
+    }
+}
+
+static void test_every_reason_has_words(void)
+{
+    for (int reason = 0; reason < REASON_COUNT; reason++) {
+        for (int lang = 0; lang < LANG_COUNT; lang++) {
+            const char *word = reason_word((enum reason)reason);
+            if (text_word((enum lang)lang, "reason", word) == NULL) {
+                CHECK_STR(word, "a reason with a message");
+            }
+        }
+    }
+    CHECK(text_word(LANG_ZH, "reason", "no_such_reason") == NULL);
+    CHECK(text_word(LANG_ZH, "reaso", "full") == NULL);
+}
+
+static void test_holes_are_filled(struct arena *arena)
+{
+    CHECK_STR(text_fmt(arena, LANG_ZH, MSG_SESSION_LEFT, "6"), "还有 6 位");
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_CONTACT_ADDRESS, "Wang", "Ms"), "Ms Wang");
+    /* What is filled in is not looked at again. */
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_EVENT_REASON, "{1}"), "Reason: {1}");
+    /* A day has its capital where a sentence begins. */
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_STAFF_DUE, "Today 16:32"), "Due today 16:32");
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_STAFF_MOVED, "Tomorrow 9:00", "Today 9:00"),
+              "Was tomorrow 9:00, now today 9:00");
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_STAFF_CALLED_OFF, "Tomorrow 9:00"),
+              "Tomorrow 9:00 is called off");
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_EVENT_REASON, "Today is full"), "Reason: Today is full");
+}
+
+static void test_times(struct arena *arena)
+{
+    instant now = at(2026, 11, 24, 14, 32);
+    CHECK_STR(text_day(arena, LANG_ZH, now), "11月24日 周二");
+    CHECK_STR(text_day(arena, LANG_EN, now), "Tue 24\u00a0Nov");
+    CHECK_STR(text_moment(arena, LANG_ZH, at(2026, 11, 24, 9, 0), now), "今天 9:00");
+    CHECK_STR(text_moment(arena, LANG_ZH, at(2026, 11, 25, 0, 0), now), "明天 0:00");
+    CHECK_STR(text_moment(arena, LANG_ZH, at(2026, 12, 7, 9, 5), now), "12月7日 周一 9:05");
+    CHECK_STR(text_span(arena, now, now + HOUR_S), "14:32–15:32");
+    CHECK_STR(text_left(arena, LANG_EN, now, now), "");
+    CHECK_STR(text_left(arena, LANG_EN, now + 2 * HOUR_S - 1, now), "in 120 min");
+    /* Seconds after a promise of four hours they are not three. */
+    CHECK_STR(text_left(arena, LANG_EN, now + 4 * HOUR_S - 9, now), "in 4 hours");
+    CHECK_STR(text_left(arena, LANG_EN, now + 4 * HOUR_S - 40 * MINUTE_S, now), "in 3 hours");
+    CHECK_STR(text_left(arena, LANG_EN, now + 2 * DAY_S - 1, now), "in 48 hours");
+    CHECK_STR(text_left(arena, LANG_EN, now + 2 * DAY_S, now), "in 2 days");
+}
+
+/* Days are counted as people count them: by midnights, not by 24 hours. */
+static void test_days_left(struct arena *arena)
+{
+    instant thursday = at(2026, 11, 26, 18, 0);
+    CHECK_STR(text_left(arena, LANG_ZH, at(2026, 11, 29, 9, 0), thursday), "还有 3 天");
+    CHECK_STR(text_left(arena, LANG_ZH, at(2026, 11, 29, 23, 59), thursday), "还有 3 天");
+    CHECK_STR(text_left(arena, LANG_ZH, at(2026, 11, 30, 0, 0), thursday), "还有 4 天");
+    CHECK_STR(text_left(arena, LANG_ZH, at(2026, 12, 6, 9, 0), thursday), "还有 10 天");
+}
+
+/* Tomorrow is the next day, also where a month, a year or a short February ends. */
+static void test_tomorrow(struct arena *arena)
+{
+    static const struct date lasts[] = {{2026, 11, 30}, {2026, 12, 31}, {2027, 2, 28},
+                                        {2028, 2, 29},  {2027, 1, 31},  {2028, 2, 28}};
+    for (size_t i = 0; i < sizeof lasts / sizeof lasts[0]; i++) {
+        instant evening = at(lasts[i].year, lasts[i].month, lasts[i].day, 23, 59);
+        CHECK_STR(text_day_near(arena, LANG_ZH, evening, evening), "今天");
+        CHECK_STR(text_day_near(arena, LANG_ZH, evening + MINUTE_S, evening), "明天");
+        CHECK_STR(text_day_near(arena, LANG_ZH, evening + DAY_S, evening), "明天");
+        CHECK(strcmp(text_day_near(arena, LANG_ZH, evening + DAY_S + MINUTE_S, evening), "明天"));
+    }
+    /* The same number of another month is not today. */
+    CHECK_STR(text_day_near(arena, LANG_ZH, at(2026, 12, 24, 9, 0), at(2026, 11, 24, 9, 0)),
+              "12月24日 周四");
+}
+
+static void test_groups(struct arena *arena)
+{
+    CHECK_STR(text_groups(arena, "138", ' '), "138");
+    CHECK_STR(text_groups(arena, "1380013", ' '), "138 0013");
+    CHECK_STR(text_groups(arena, "13800138000", ' '), "138 0013 8000");
+    CHECK_STR(text_groups(arena, "0A1B2C3D4E", '-'), "0A1-B2C3-D4E");
+}
+
+/* Two different words out of the list, each with how it sounds; what an older list had stays. */
+static void test_door_words(struct arena *arena)
+{
+    char word[32], last[32] = "";
+    int changes = 0;
+    for (uint32_t random = 0; random < 2000; random += 7) {
+        door_word_make(random, word, sizeof word);
+        size_t len = strcspn(word, " ");
+        CHECK(word[len] == ' ' && strchr(word + len + 1, ' ') == NULL);
+        CHECK_INT(strlen(word), 2 * len + 1);
+        CHECK(memcmp(word, word + len + 1, len) != 0);
+        CHECK_STR(door_word_in(arena, LANG_ZH, word), word);
+        for (const char *at = door_word_in(arena, LANG_EN, word); *at != '\0'; at++) {
+            CHECK((unsigned char)*at < 0xE3); /* Latin letters with their tones */
+        }
+        changes += strcmp(word, last) != 0;
+        memcpy(last, word, sizeof last);
+    }
+    CHECK(changes > 250);
+    CHECK_STR(door_word_in(arena, LANG_EN, "苹果 月亮"), "píngguǒ yuèliang");
+    CHECK_STR(door_word_in(arena, LANG_EN, "苹果 宇宙"), "píngguǒ 宇宙");
+    CHECK_STR(door_word_in(arena, LANG_EN, ""), "");
+}
+
+static void test_ready_words(void)
+{
+    CHECK_STR(text_said(LANG_EN, "已经办好了。"), text_get(LANG_EN, MSG_STAFF_WORDS_DONE_1));
+    CHECK_STR(text_said(LANG_ZH, "已经办好了。"), "已经办好了。");
+    CHECK_STR(text_said(LANG_EN, "换了灯泡"), "换了灯泡");
+    CHECK_STR(text_said(LANG_EN, ""), "");
+}
+
+int main(void)
+{
+    struct arena arena = {0};
+    test_door_words(&arena);
+    test_ready_words();
+    test_every_message_is_there();
+    test_every_reason_has_words();
+    test_holes_are_filled(&arena);
+    test_times(&arena);
+    test_days_left(&arena);
+    test_tomorrow(&arena);
+    test_groups(&arena);
+    arena_fini(&arena);
+    return check_done();
+}

@@ -1,0 +1,15 @@
+foreach(subject clocks disputes feed files growth journal ops stations time)
+  yizhan_test(test_${subject} SOURCES test_${subject}.c LINKS store_fixture)
+endforeach()
+
+add_executable(make_store make_store.c)
+target_link_libraries(make_store PRIVATE flags store_fixture)
+
+set(folders core/content/catalogue core/fleet core/migrations core/pages core/store)
+foreach(feature booking care emergency help_calls lending matching order_slips publishing requests
+    residents riders roster teams wall)
+  list(APPEND folders features/${feature})
+endforeach()
+list(TRANSFORM folders PREPEND ${PROJECT_SOURCE_DIR}/src/)
+add_test(NAME test_sql COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_sql.py
+  $<TARGET_FILE:make_store> ${folders})

@@ -1,0 +1,250 @@
+/* What a booking may be beside one session: several dates on a slip, hours of a room, a turn, and a
+ * phone number that two people share. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/store/body.h"
+#include "core/store/query.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+#include "support/world.h"
+
+#define DAILY "\"station\":\"demo\",\"repeat\":{\"every\":\"day\"},"
+static const char content[] =
+    "[\"room\",\"hall\",{\"id\":\"hall\"," DAILY "\"starts\":\"13:00\",\"ends\":\"20:00\","
+    "\"slot_minutes\":60,\"slots_max\":3,\"capacity\":1,\"waiting_max\":2}],"
+    "[\"series\",\"choir\",{\"id\":\"choir\"," DAILY "\"starts\":\"18:30\",\"ends\":\"19:00\","
+    "\"capacity\":4,\"room\":\"hall\"}],"
+    "[\"series\",\"hair\",{\"id\":\"hair\"," DAILY "\"starts\":\"08:30\",\"ends\":\"09:30\","
+    "\"capacity\":6,\"party_max\":3,\"waiting_max\":2,\"turn_minutes\":20,"
+    "\"no_show_minutes\":10}]";
+static const char hair[] = "hair.2026-11-25";
+
+static void publish(struct world *world, const char *rows)
+{
+    char all[1500];
+    snprintf(all, sizeof all, ",%s", rows);
+    fixture_publish_changed(world->hub.store, store_catalogue(world->hub.store)->revision + 1, NULL,
+                            NULL, all);
+    world_hub_time(world);
+    world_settle(world);
+}
+
+static void start(struct world *world)
+{
+    world_start(world, 1);
+    publish(world, content);
+}
+
+static struct verdict book(struct world *world, const char *session, int seats, int phone,
+                           const char *more, char *ticket)
+{
+    struct verdict verdict;
+    link_book_with(&world->kiosks[0], session, seats, "hub", phone, more, ticket);
+    world_settle(world);
+    struct query *query =
+        db_query(store_db(world->hub.store),
+                 "SELECT data FROM op WHERE kind = 'book' AND ticket = ?1", "s", ticket);
+    CHECK(query_next(query));
+    CHECK_INT(verdict_from_json(query_text(query, 0), &verdict), OK);
+    query_end(query);
+    return verdict;
+}
+
+static void move(struct world *world, enum op_kind kind, const char *ticket, const char *more)
+{
+    world_do(world->kiosks[0].store, &world->kiosks[0].env, kind, ticket, more, PROOF_GENUINE);
+    world_settle(world);
+}
+
+static int32_t left(struct world *world, const char *session)
+{
+    return query_session_counts(world->kiosks[0].store, session, 1).left;
+}
+
+static void pass(struct world *world, instant until)
+{
+    world->clock.wall = until;
+    world_hub_time(world);
+    world_settle(world);
+}
+
+static void test_hours_are_all_or_none(void)
+{
+    struct world world;
+    char party[TICKET_SIZE], other[TICKET_SIZE], waits[TICKET_SIZE];
+    start(&world);
+    CHECK_INT(book(&world, "hall.2026-11-25.1400", 1, 1, ",\"slots\":3", party).code,
+              VERDICT_ACCEPTED);
+    CHECK_INT(left(&world, "hall.2026-11-25.1600"), 0);
+    CHECK_INT(left(&world, "hall.2026-11-25.1700"), 1);
+    CHECK_INT(world_int(world.kiosks[0].store, "SELECT ends_at - starts_at FROM booking"),
+              3 * HOUR_S);
+    CHECK_INT(book(&world, "hall.2026-11-25.1300", 1, 2, ",\"slots\":2", other).reason,
+              REASON_FULL);
+    CHECK_INT(left(&world, "hall.2026-11-25.1300"), 1);
+    CHECK_INT(book(&world, "hall.2026-11-26.1300", 1, 2, ",\"slots\":4", other).reason,
+              REASON_TOO_LONG);
+    CHECK_INT(book(&world, "hall.2026-11-26.1900", 1, 2, ",\"slots\":2", other).reason,
+              REASON_UNKNOWN_SESSION);
+    CHECK_INT(book(&world, "hall.2026-11-25.1600", 1, 3, "", waits).code, VERDICT_WAITING);
+    move(&world, OP_REBOOK, party, ",\"session\":\"hall.2026-11-26.1400\",\"seats\":1");
+    CHECK_INT(left(&world, "hall.2026-11-25.1500"), 0);
+    move(&world, OP_CANCEL, party, "");
+    pass(&world, world.clock.wall + 1);
+    CHECK_INT(left(&world, "hall.2026-11-25.1500"), 1);
+    CHECK_STR(world_state(world.hub.store, waits), "booked");
+    world_stop(&world);
+}
+
+static void test_an_event_needs_the_room(void)
+{
+    struct world world;
+    char party[TICKET_SIZE], other[TICKET_SIZE];
+    start(&world);
+    CHECK_INT(book(&world, "hall.2026-11-25.1800", 1, 1, "", other).reason, REASON_UNKNOWN_SESSION);
+    CHECK_INT(book(&world, "hall.2026-11-25.1700", 1, 1, ",\"slots\":2", other).reason,
+              REASON_UNKNOWN_SESSION);
+    CHECK_INT(book(&world, "hall.2026-11-25.1900", 1, 1, "", other).code, VERDICT_ACCEPTED);
+    /* The event is moved into somebody's last hour, and back. */
+    book(&world, "hall.2026-11-25.1400", 1, 2, ",\"slots\":3", party);
+    char moved[sizeof content + 200];
+    snprintf(moved, sizeof moved,
+             "%s,[\"change\",\"c\",{\"id\":\"c\",\"station\":\"demo\","
+             "\"session\":\"choir.2026-11-25\",\"starts\":\"16:30\",\"ends\":\"17:00\"}]",
+             content);
+    publish(&world, moved);
+    CHECK_STR(world_state(world.hub.store, party), "cancelled");
+    CHECK_INT(left(&world, "hall.2026-11-25.1400"), 1);
+    book(&world, "hall.2026-11-25.1500", 1, 3, "", other);
+    publish(&world, content);
+    CHECK_STR(world_state(world.hub.store, party), "cancelled");
+    CHECK_STR(world_state(world.hub.store, other), "booked");
+    world_stop(&world);
+}
+
+/* Minutes after the start, as the terminal has it. */
+static int64_t turn_of(struct world *world, const char *ticket)
+{
+    return db_int(store_db(world->kiosks[0].store), -9,
+                  "SELECT turn_s / 60 FROM booking WHERE ticket = ?1", "s", ticket);
+}
+
+static void test_turns(void)
+{
+    struct world world;
+    char t[5][TICKET_SIZE];
+    start(&world);
+    instant starts_at = book(&world, hair, 1, 1, "", t[0]).turn_at;
+    CHECK_INT(second_of_instant(starts_at), 8 * HOUR_S + 30 * MINUTE_S);
+    book(&world, hair, 3, 2, "", t[1]); /* one beside the first, two after them */
+    book(&world, hair, 1, 3, "", t[2]);
+    book(&world, hair, 1, 4, "", t[3]);
+    CHECK_INT(book(&world, hair, 1, 5, "", t[4]).turn_at, 0);
+    CHECK_INT(turn_of(&world, t[1]), 0);
+    CHECK_INT(turn_of(&world, t[2]), 40);
+    CHECK_INT(turn_of(&world, t[3]), 40);
+    move(&world, OP_CANCEL, t[2], "");
+    CHECK_INT(turn_of(&world, t[4]), 40);
+    move(&world, OP_REBOOK, t[1], ",\"session\":\"hair.2026-11-25\",\"seats\":1");
+    move(&world, OP_REBOOK, t[3], ",\"session\":\"hair.2026-11-26\",\"seats\":1");
+    CHECK_INT(turn_of(&world, t[3]), 40); /* the time of day suited them */
+    /* Nobody is absent before their own time. */
+    pass(&world, starts_at);
+    move(&world, OP_CHECK_IN, t[0], "");
+    pass(&world, starts_at + 11 * MINUTE_S);
+    CHECK_STR(world_state(world.hub.store, t[1]), "missed");
+    CHECK_STR(world_state(world.hub.store, t[4]), "booked");
+    pass(&world, starts_at + 51 * MINUTE_S);
+    CHECK_STR(world_state(world.hub.store, t[4]), "missed");
+    world_stop(&world);
+}
+
+static void test_other_lengths(void)
+{
+    struct world world;
+    char party[TICKET_SIZE], early[TICKET_SIZE], late[TICKET_SIZE];
+    start(&world);
+    book(&world, "hall.2026-11-25.1400", 1, 1, ",\"slots\":3", party);
+    book(&world, hair, 3, 2, "", early);
+    book(&world, hair, 1, 3, "", late);
+    CHECK_INT(turn_of(&world, late), 20);
+    publish(&world,
+            "[\"room\",\"hall\",{\"id\":\"hall\"," DAILY "\"starts\":\"13:00\",\"ends\":\"20:00\","
+            "\"slot_minutes\":30,\"capacity\":1}],"
+            "[\"series\",\"hair\",{\"id\":\"hair\"," DAILY
+            "\"starts\":\"08:30\",\"ends\":\"08:50\","
+            "\"capacity\":6,\"party_max\":3,\"turn_minutes\":20}]");
+    CHECK_STR(world_state(world.hub.store, party), "cancelled");
+    CHECK_INT(world_int(world.hub.store, "SELECT max(turn_s) FROM booking"), 0);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM staff_item WHERE kind = 'changed'"),
+              2);
+    world_stop(&world);
+}
+
+static void test_nobody_is_absent_without_a_check_in(void)
+{
+    struct world world;
+    char came[TICKET_SIZE], left_again[TICKET_SIZE], other[TICKET_SIZE];
+    start(&world);
+    book(&world, "choir.2026-11-25", 1, 1, "", came);
+    book(&world, "choir.2026-11-25", 1, 2, "", other);
+    book(&world, "choir.2026-11-25", 1, 3, "", left_again);
+    instant starts_at = world_int(world.hub.store, "SELECT min(starts_at) FROM booking");
+    pass(&world, starts_at - 20 * MINUTE_S);
+    move(&world, OP_CHECK_IN, came, "");
+    move(&world, OP_CHECK_IN, left_again, "");
+    move(&world, OP_CANCEL, left_again, "");
+    CHECK_STR(world_state(world.hub.store, left_again), "cancelled");
+    pass(&world, starts_at + MINUTE_S);
+    move(&world, OP_CANCEL, came, "");
+    pass(&world, starts_at + DAY_S);
+    CHECK_STR(world_state(world.hub.store, came), "checked_in");
+    CHECK_STR(world_state(world.hub.store, other), "booked");
+    world_stop(&world);
+}
+
+static void test_limits_count_slips(void)
+{
+    struct world world;
+    struct buf dates = {0};
+    char lead[TICKET_SIZE], ticket[TICKET_SIZE], more[40], session[40];
+    start(&world);
+    book(&world, "choir.2026-11-25", 1, 1, "", lead);
+    snprintf(more, sizeof more, ",\"lead\":\"%s\"", lead);
+    for (int day = 26; day <= 30; day++) {
+        snprintf(session, sizeof session, "choir.2026-11-%d", day);
+        CHECK_INT(book(&world, session, 1, 1, more, ticket).code, VERDICT_ACCEPTED);
+    }
+    query_dates_json(world.hub.store, ticket, &dates);
+    CHECK_INT(db_int(store_db(world.hub.store), 0, "SELECT json_array_length(?1)", "s", dates.data),
+              6);
+    CHECK(strstr(dates.data, lead) != NULL);
+    buf_fini(&dates);
+    CHECK_INT(book(&world, hair, 1, 1, "", ticket).code, VERDICT_ACCEPTED);
+    CHECK_INT(book(&world, "hair.2026-11-26", 1, 1, "", ticket).code, VERDICT_ACCEPTED);
+    CHECK_INT(book(&world, "hair.2026-11-27", 1, 1, "", ticket).reason, REASON_TOO_MANY_BOOKINGS);
+    /* Husband and wife have one phone. */
+    CHECK_INT(book(&world, hair, 1, 1, "", ticket).reason, REASON_ALREADY_BOOKED);
+    CHECK_INT(book(&world, hair, 1, 1, ",\"sharer\":1", ticket).code, VERDICT_ACCEPTED);
+    move(&world, OP_REBOOK, ticket, ",\"session\":\"hair.2026-11-25\",\"seats\":2");
+    CHECK_INT(world_int(world.hub.store, "SELECT seats FROM booking WHERE is_sharer = 1"), 2);
+    CHECK_INT(book(&world, hair, 1, 1, ",\"sharer\":1", ticket).code, VERDICT_ACCEPTED);
+    CHECK_INT(book(&world, hair, 1, 1, ",\"sharer\":1", ticket).reason, REASON_ALREADY_BOOKED);
+    CHECK_INT(book(&world, "hair.2026-11-28", 1, 1, ",\"sharer\":1", ticket).reason,
+              REASON_TOO_MANY_BOOKINGS);
+    world_stop(&world);
+}
+
+int main(void)
+{
+    test_hours_are_all_or_none();
+    test_an_event_needs_the_room();
+    test_turns();
+    test_other_lengths();
+    test_nobody_is_absent_without_a_check_in();
+    test_limits_count_slips();
+    return check_done();
+}

@@ -1,0 +1,1 @@
+yizhan_test(test_care SOURCES test_care.c LINKS store_fixture)

@@ -1,0 +1,1 @@
+yizhan_test(test_alarm SOURCES test_alarm.c LINKS store_fixture)

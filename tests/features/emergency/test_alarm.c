@@ -1,0 +1,266 @@
+/* Alarms and the response between terminals, a neighbour and the hub: who hears what, and when. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/emergency/alarm.h"
+#include "features/emergency/response.h"
+#include "support/check.h"
+#include "support/hire.h"
+
+static const char content[] =
+    "[\"emergency\",\"e\",{\"id\":\"e\",\"station\":\"demo\",\"neighbours\":[\"next\"],"
+    "\"responses\":[{\"id\":\"storm\"}]}]";
+static const char whistle[] = "{\"by\":\"wang\",\"station\":\"demo\",\"kind\":\"water\","
+                              "\"minutes\":30,\"what_zh\":\"w\",\"where_zh\":\"p\"}";
+
+struct done {
+    struct verdict verdict;
+    char id[ALARM_ID_SIZE];
+};
+
+/* clerk NULL: a visitor. */
+static struct done make(struct test_kiosk *kiosk, const struct clerk *clerk, enum op_kind kind,
+                        const char *body)
+{
+    struct op_maker maker = maker_of(kiosk);
+    struct intent *intent = xalloc(sizeof *intent);
+    struct intent_answer answer;
+    struct done done;
+    intent->kind = kind;
+    intent->is_whole = true;
+    intent->is_signed = clerk != NULL;
+    str_copy(intent->whole.body, sizeof intent->whole.body, body);
+    if (clerk != NULL) {
+        intent->signer = clerk->keys;
+        str_copy(intent->whole.by, sizeof intent->whole.by, clerk->member.id);
+    }
+    intent_submit(&maker, intent, &answer);
+    CHECK_INT(answer.status, OK);
+    free(intent);
+    done.verdict = answer.verdict;
+    hex_encode(answer.op.bytes, sizeof answer.op.bytes, done.id);
+    return done;
+}
+
+static enum reason move(struct test_kiosk *kiosk, const struct clerk *clerk, enum op_kind kind,
+                        const char *id, const char *result)
+{
+    char body[200];
+    snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"%s\",\"result\":\"%s\"}", id,
+             clerk != NULL ? clerk->member.id : "nobody", result);
+    return make(kiosk, clerk, kind, body).verdict.reason;
+}
+
+static struct alarm known(struct store *store, const char *id)
+{
+    struct alarm alarm;
+    (void)alarm_find(store, id, &alarm);
+    return alarm;
+}
+
+static size_t ringing(struct store *store, const char *station)
+{
+    struct alarm open[4];
+    return alarm_list(store, station, 0, open, 4);
+}
+
+static void start_elsewhere(struct world *world, const char *station, struct test_kiosk *out)
+{
+    char token[96];
+    link_token_of(&world->hub, station, token);
+    link_kiosk_start(out, world->folder, station, &world->clock, token);
+    CHECK(link_settle(out, &world->hub));
+}
+
+static void test_neighbours_hear_and_help(void)
+{
+    struct world world;
+    struct clerk wang, zhao;
+    struct test_kiosk next = {0}, far = {0};
+    world_start_with(&world, 2, content);
+    hire(&world, "wang", MEMBER_GREETER, "demo", &wang);
+    hire(&world, "zhao", MEMBER_OFFICER, "next", &zhao);
+    start_elsewhere(&world, "next", &next);
+    start_elsewhere(&world, "far", &far);
+    struct done done = make(&world.kiosks[0], &wang, OP_WHISTLE, whistle);
+    struct alarm own = known(world.kiosks[0].store, done.id);
+    CHECK_INT(own.due_at, TEST_NOW + 30 * MINUTE_S);
+    CHECK(!alarm_is_told(world.kiosks[0].store, &own));
+
+    world_settle(&world);
+    CHECK(link_settle(&next, &world.hub) && link_settle(&far, &world.hub));
+    CHECK(alarm_is_told(world.kiosks[0].store, &own));
+    CHECK_INT(ringing(world.kiosks[1].store, "demo"), 1);
+    CHECK_STR(known(next.store, done.id).where[LANG_ZH], "p");
+    CHECK_INT(ringing(far.store, "far"), 0);
+    CHECK_INT(ringing(world.hub.store, "far"), 0);
+
+    /* Two go at once, neither knowing of the other: the earlier one has it everywhere. */
+    world.clock.wall += 10;
+    CHECK_INT(move(&next, &zhao, OP_ALARM_TAKE, done.id, ""), REASON_NONE);
+    world.clock.wall += 10;
+    CHECK_INT(move(&world.kiosks[1], &wang, OP_ALARM_TAKE, done.id, ""), REASON_NONE);
+    world_settle(&world);
+    CHECK(link_settle(&next, &world.hub));
+    world_settle(&world);
+    CHECK_STR(known(world.hub.store, done.id).taken_by, "zhao");
+    CHECK_STR(known(world.kiosks[1].store, done.id).taken_by, "zhao");
+    CHECK_INT(move(&world.kiosks[0], &wang, OP_ALARM_TAKE, done.id, ""), REASON_TAKEN);
+    CHECK_INT(move(&world.kiosks[0], &wang, OP_ALARM_CLOSE, done.id, "what"), REASON_BAD_BODY);
+    CHECK_INT(move(&world.kiosks[0], NULL, OP_SOS_OFF, done.id, ""), REASON_NO_RIGHT);
+    CHECK_INT(move(&world.kiosks[0], &wang, OP_ALARM_CLOSE, done.id, ALARM_FALSE), REASON_NONE);
+    world_settle(&world);
+    CHECK(link_settle(&next, &world.hub));
+    CHECK_STR(known(next.store, done.id).result, ALARM_FALSE);
+    CHECK_INT(ringing(next.store, "next"), 0);
+    CHECK_INT(
+        world_int(world.hub.store,
+                  "SELECT count(*) FROM report_alarm WHERE result = 'false' AND arrived_at IS NULL"
+                  " AND taken_at = '2026-11-24T09:00:10+08:00'"),
+        1);
+    link_kiosk_stop(&next);
+    link_kiosk_stop(&far);
+    world_stop(&world);
+}
+
+/* Behind more than a request holds, it rings elsewhere after the first one. */
+static void test_it_goes_first(void)
+{
+    struct world world;
+    char ticket[TICKET_SIZE];
+    world_start_with(&world, 2, content);
+    for (int i = 0; i < 250; i++) {
+        world_file(&world.kiosks[0], ticket);
+    }
+    struct done done = make(&world.kiosks[0], NULL, OP_SOS, "{}");
+    CHECK_INT(done.verdict.code, VERDICT_ACCEPTED);
+    world_restart_kiosk(&world, 0);
+    for (int i = 0; i < 9 && world_int(world.hub.store, "SELECT count(*) FROM request") == 0; i++) {
+        link_exchange(&world.kiosks[0], &world.hub, false);
+    }
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM op WHERE kind = 'sos'"), 0);
+    CHECK(link_settle(&world.kiosks[1], &world.hub));
+    CHECK_STR(known(world.kiosks[1].store, done.id).kiosk, "demo-1");
+    CHECK_INT(move(&world.kiosks[1], NULL, OP_SOS_OFF, done.id, ""), REASON_NO_RIGHT);
+    world_settle(&world);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM alarm"), 1);
+    CHECK_INT(move(&world.kiosks[0], NULL, OP_SOS_OFF, done.id, ""), REASON_NONE);
+    world_settle(&world);
+    CHECK_INT(ringing(world.kiosks[1].store, "demo"), 0);
+    world_stop(&world);
+}
+
+static enum reason say(struct test_kiosk *kiosk, const struct clerk *clerk, enum op_kind kind,
+                       const char *ref, const char *word)
+{
+    char body[200];
+    snprintf(body, sizeof body,
+             "{\"by\":\"%s\",\"station\":\"demo\",\"ref\":\"%s\",\"word\":\"%s\"}",
+             clerk->member.id, ref, word);
+    return make(kiosk, clerk, kind, body).verdict.reason;
+}
+
+static bool is_on(struct store *store)
+{
+    return response_find_on(store, store_catalogue(store), "demo") != NULL;
+}
+
+static void test_the_latest_word_counts(void)
+{
+    struct world world;
+    struct clerk wang, li;
+    world_start_with(&world, 2, content);
+    hire(&world, "wang", MEMBER_GREETER, "demo", &wang);
+    hire(&world, "li", MEMBER_OFFICER, "demo", &li);
+    CHECK_INT(say(&world.kiosks[0], &wang, OP_RESPOND, "", "storm"), REASON_NO_RIGHT);
+    CHECK_INT(say(&world.kiosks[0], &wang, OP_REACH, "ab", "moved"), REASON_NO_RIGHT);
+    CHECK_INT(say(&world.kiosks[0], &li, OP_REACH, "a/b", "moved"), REASON_BAD_BODY);
+    CHECK_INT(say(&world.kiosks[0], &wang, OP_INSPECT, "pump", "fine"), REASON_BAD_BODY);
+    CHECK_INT(say(&world.kiosks[0], &li, OP_RESPOND, "", "storm"), REASON_NONE);
+    CHECK(is_on(world.kiosks[0].store) && !is_on(world.kiosks[1].store));
+    world_settle(&world);
+    CHECK(is_on(world.kiosks[1].store));
+
+    world.clock.wall += 60;
+    CHECK_INT(say(&world.kiosks[1], &li, OP_REACH, "ab", "unreached"), REASON_NONE);
+    world.clock.wall += 60;
+    CHECK_INT(say(&world.kiosks[0], &li, OP_REACH, "ab", "moved"), REASON_NONE);
+    CHECK_INT(say(&world.kiosks[0], &li, OP_RESPOND, "", ""), REASON_NONE);
+    world_settle(&world);
+    CHECK_STR(response_read(world.kiosks[1].store, "demo", OP_REACH, "ab").word, "moved");
+    CHECK_STR(response_read(world.hub.store, "demo", OP_REACH, "ab").word, "moved");
+    CHECK(!is_on(world.kiosks[1].store));
+    world_stop(&world);
+}
+
+/* Terminals whose clocks leapt are believed in all but the time. */
+static void test_wrong_clocks(void)
+{
+    static const instant leaps[] = {400 * DAY_S, -3 * DAY_S, DAY_S - TEST_NOW};
+    for (size_t i = 0; i < sizeof leaps / sizeof leaps[0]; i++) {
+        struct world world;
+        struct clerk li;
+        world_start_with(&world, 2, content);
+        hire(&world, "li", MEMBER_OFFICER, "demo", &li);
+        CHECK_INT(say(&world.kiosks[1], &li, OP_RESPOND, "", ""), REASON_NONE);
+        world_settle(&world);
+        world.clock.wall += leaps[i];
+        (void)say(&world.kiosks[0], &li, OP_RESPOND, "", "storm");
+        struct done sos = make(&world.kiosks[0], NULL, OP_SOS, "{}");
+        CHECK(is_on(world.kiosks[0].store));
+        world.clock.wall = TEST_NOW + 60;
+        world_settle(&world);
+        CHECK(is_on(world.kiosks[1].store));
+        CHECK(i == 1 || known(world.kiosks[1].store, sos.id).raised_at == TEST_NOW + 60);
+        world.clock.wall += 60;
+        CHECK_INT(say(&world.kiosks[1], &li, OP_RESPOND, "", ""), REASON_NONE);
+        world_settle(&world);
+        CHECK(!is_on(world.hub.store) && !is_on(world.kiosks[0].store));
+        world_stop(&world);
+    }
+}
+
+/* Ended where the clock stands at 1970, it is not taken for one of long ago. */
+static void test_ended_without_clock(void)
+{
+    struct world world;
+    struct clerk li;
+    world_start_with(&world, 2, content);
+    hire(&world, "li", MEMBER_OFFICER, "demo", &li);
+    struct done sos = make(&world.kiosks[1], NULL, OP_SOS, "{}");
+    world_settle(&world);
+    world.clock.wall = DAY_S;
+    CHECK_INT(move(&world.kiosks[0], &li, OP_ALARM_CLOSE, sos.id, ALARM_SETTLED), REASON_NONE);
+    world.clock.wall = TEST_NOW + 60;
+    world_settle(&world);
+    CHECK_INT(known(world.kiosks[0].store, sos.id).closed_at, TEST_NOW + 60);
+    world_stop(&world);
+}
+
+/* A visit goes on with the content that it began with, and screens ask what rings meanwhile. */
+static void test_asking_leaves_the_content(void)
+{
+    struct world world;
+    world_start_with(&world, 1, content);
+    struct store *store = world.kiosks[0].store;
+    (void)make(&world.kiosks[0], NULL, OP_SOS, "{}");
+    int64_t revision = store_catalogue(store)->revision;
+    db_run(store->db, "UPDATE setting SET value = value + 1 WHERE key = 'revision'", "");
+    CHECK_INT(ringing(store, "demo"), 1);
+    CHECK_INT(store_catalogue_locked(store)->revision, revision);
+    CHECK_INT(store_catalogue(store)->revision, revision + 1);
+    world_stop(&world);
+}
+
+int main(void)
+{
+    test_neighbours_hear_and_help();
+    test_it_goes_first();
+    test_the_latest_word_counts();
+    test_wrong_clocks();
+    test_ended_without_clock();
+    test_asking_leaves_the_content();
+    return check_done();
+}

@@ -1,0 +1,1 @@
+yizhan_test(test_matching SOURCES test_matching.c LINKS store_fixture)

@@ -1,0 +1,304 @@
+/* Offers, jobs and orders between two terminals and their hub. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "core/store/query.h"
+#include "features/matching/need.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+#include "support/hire.h"
+
+#define REQUEST(id, more)                                                                          \
+    "['request','" id "',{'id':'" id "','station':'demo','name':'" id "','fields':[]," more        \
+    "'urgencies':[{'id':'urgent','name':'U','within':{'unit':'hours','n':2}}]}],"
+static const char content[] = REQUEST("give", "") REQUEST(
+    "secret",
+    "'confidential':true,'shown':'N',") "['help','fix',{'id':'fix','station':'demo','name':'F','needs':[{'request':'hazard'},"
+                                        "{'request':'secret'}],'offered':[{'request':'give'}]}],"
+                                        "['partner','firm',{'id':'firm','station':'demo','name':'Firm','offers':["
+                                        "{'id':'van','name':'Van','kind_of':'fix'}]}],"
+                                        "['matching','m',{'id':'m','station':'demo','page':'p','days':100,"
+                                        "'forms':[{'request':'give'}],'jobs':{'page':'j','days':14}}]";
+#define SKILL "'station':'demo','sort':'skill','what':'Locks','kinds':'fix'"
+#define JOB "'station':'demo','sort':'job','what':'Cook','employer':'E','place':'P','pay':'150'"
+#define PERSON "{\"name\":\"Zhao\",\"phone\":\"13900002222\"}"
+
+struct stage {
+    struct world world;
+    struct arena arena;
+    struct clerk li, wang, greeter;
+    struct op_id op; /* made last */
+    const char *id;  /* … in hexadecimal */
+};
+
+static char *quoted(struct stage *s, const char *text)
+{
+    char *json = arena_strdup(&s->arena, text);
+    for (char *at = json; (at = strchr(at, '\'')) != NULL;) {
+        *at = '"';
+    }
+    return json;
+}
+
+static void start(struct stage *s)
+{
+    *s = (struct stage){0};
+    world_start_with(&s->world, 2, quoted(s, content));
+    hire(&s->world, "li", MEMBER_OFFICER, "demo", &s->li);
+    hire(&s->world, "wang", MEMBER_OFFICER, "demo", &s->wang);
+    hire(&s->world, "greeter", MEMBER_GREETER, "demo", &s->greeter);
+}
+
+static void stop(struct stage *s)
+{
+    world_stop(&s->world); /* rebuild equals live */
+    arena_fini(&s->arena);
+}
+
+/* At a terminal, which does not send it yet. */
+static struct verdict make(struct stage *s, int kiosk, const struct clerk *by, enum op_kind kind,
+                           const char *members, const char *person)
+{
+    static struct intent intent;
+    struct op_maker maker = maker_of(&s->world.kiosks[kiosk]);
+    struct intent_answer answer;
+    char hex[2 * OP_ID_SIZE + 1];
+    intent = (struct intent){.kind = kind, .is_whole = true, .is_signed = true, .signer = by->keys};
+    str_copy(intent.whole.by, sizeof intent.whole.by, by->member.id);
+    snprintf(intent.whole.body, sizeof intent.whole.body, "{%s,\"by\":\"%s\"}", quoted(s, members),
+             by->member.id);
+    str_copy(intent.person.json, sizeof intent.person.json, person);
+    intent.person.erase_days = OFFER_ERASE_DAYS;
+    intent_submit(&maker, &intent, &answer);
+    CHECK_INT(answer.status, OK);
+    hex_encode(answer.op.bytes, OP_ID_SIZE, hex);
+    s->op = answer.op;
+    s->id = arena_strdup(&s->arena, hex);
+    return answer.verdict;
+}
+
+/* What the hub has against the last op, once it has heard all. */
+static enum reason settle(struct stage *s)
+{
+    struct verdict verdict = {0};
+    bool is_final = false;
+    world_settle(&s->world);
+    CHECK(query_op_verdict(s->world.hub.store, &s->op, &verdict, &is_final));
+    return verdict.reason;
+}
+
+static enum reason act(struct stage *s, const struct clerk *by, enum op_kind kind,
+                       const char *members)
+{
+    make(s, 1, by, kind, members, "");
+    return settle(s);
+}
+
+#define TEXT(...) arena_printf(&s->arena, __VA_ARGS__)
+
+static bool stands(struct stage *s, struct store *store, const char *id)
+{
+    const struct offer *offer = offer_by_id(store, store_catalogue(store), id, &s->arena);
+    return offer != NULL && offer_stands(offer, s->world.clock.wall);
+}
+
+static const char *taker(struct stage *s, struct store *store, const char *ticket)
+{
+    return need_taker(&(struct need_reader){store, store_catalogue(store), "demo", &s->arena},
+                      ticket);
+}
+
+/* Whether the hub's page for this member has the text. */
+static bool shows(struct stage *s, const struct clerk *by, const char *path, const char *text)
+{
+    static struct ledger_place place;
+    struct buf json = {0};
+    str_copy(place.path, sizeof place.path, path);
+    struct ledger_page page =
+        ledger_make(&(struct ledger_asker){s->world.hub.store, &s->world.hub.keys, &by->member,
+                                           s->world.clock.wall, LANG_EN},
+                    &place, &s->arena);
+    CHECK(ledger_page_put(&page, &json));
+    bool has = strstr(json.data, text) != NULL;
+    buf_fini(&json);
+    return has;
+}
+
+static void pass_days(struct stage *s, int days)
+{
+    for (int i = 0; i < days; i++) {
+        s->world.clock.wall += DAY_S;
+        world_hub_time(&s->world);
+    }
+    world_settle(&s->world);
+}
+
+static int64_t envelopes(struct stage *s)
+{
+    return world_int(s->world.hub.store, "SELECT count(*) FROM envelope WHERE box IS NOT NULL");
+}
+
+static void test_what_is_refused(struct stage *s)
+{
+    static const char *const bad[] = {
+        "'station':'demo','sort':'gift','what':'W','kinds':'fix'",
+        "'station':'demo','sort':'skill','what':'W'",
+        "'station':'demo','sort':'skill','what':'W','kinds':'.'",
+        "'station':'demo','sort':'skill','what':'W','kinds':'fix.none'",
+        "'station':'demo','sort':'skill','what':7,'kinds':'fix'",
+        "'station':'demo','sort':'job','what':'W','employer':'E'",
+        SKILL ",'grids':'nowhere'",
+        SKILL ",'times':'night'",
+        SKILL ",'partner':'nobody'",
+        SKILL ",'pay':'1'",
+        JOB ",'partner':'firm'",
+    };
+    struct clerk other;
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        CHECK_INT(act(s, &s->li, OP_OFFER_ENTER, bad[i]), REASON_BAD_BODY);
+    }
+    CHECK_INT(act(s, &s->li, OP_OFFER_ENTER, SKILL ",'what_en':'Ring 139 0000 2222'"),
+              REASON_OFFER_PHONE);
+    CHECK_INT(act(s, &s->greeter, OP_OFFER_ENTER, SKILL), REASON_NO_RIGHT);
+    CHECK_INT(act(s, &s->li, OP_OFFER_END, TEXT("'op':'%s'", s->id)), REASON_OFFER_GONE);
+    CHECK_INT(world_int(s->world.hub.store, "SELECT count(*) FROM offer"), 0);
+
+    /* The terminal has not heard that he only greets now. */
+    hire(&s->world, "zhou", MEMBER_OFFICER, "demo", &other);
+    hire_alone(&s->world, "zhou", MEMBER_GREETER, "demo", &(struct clerk){0});
+    make(s, 0, &other, OP_OFFER_ENTER, SKILL, "");
+    CHECK(stands(s, s->world.kiosks[0].store, s->id));
+    CHECK_INT(settle(s), REASON_NO_RIGHT);
+    CHECK(!stands(s, s->world.kiosks[0].store, s->id));
+}
+
+/* It is shown at once without a line, lapses by itself, and whom to ring goes some time after. */
+static void test_a_job(struct stage *s)
+{
+    struct store *here = s->world.kiosks[0].store, *there = s->world.kiosks[1].store;
+    make(s, 0, &s->li, OP_OFFER_ENTER, JOB, PERSON);
+    const char *id = s->id, *about = TEXT("'op':'%s'", id);
+    CHECK(stands(s, here, id) && !stands(s, there, id));
+    CHECK_INT(settle(s), REASON_NONE);
+    CHECK(stands(s, there, id));
+    CHECK_INT(world_int(s->world.hub.store, "SELECT count(*) FROM feed WHERE body LIKE '%Zhao%'"),
+              0);
+
+    CHECK_INT(act(s, &s->greeter, OP_OFFER_LOOK, about), REASON_NO_RIGHT);
+    CHECK(!shows(s, &s->li, TEXT("matching/offer/%s/look/%s", id, id), "Zhao"));
+    CHECK_INT(act(s, &s->li, OP_OFFER_LOOK, about), REASON_NONE);
+    const char *look = TEXT("matching/offer/%s/look/%s", id, s->id);
+    CHECK(shows(s, &s->li, look, "Zhao") && !shows(s, &s->wang, look, "Zhao"));
+
+    pass_days(s, 11);
+    CHECK(!shows(s, &s->li, look, "Zhao") && !shows(s, &s->li, "matching/confirm", "Cook"));
+    pass_days(s, 3);
+    CHECK(stands(s, there, id) && shows(s, &s->li, "matching/confirm", "Cook"));
+    pass_days(s, 1);
+    CHECK(!stands(s, there, id));
+    CHECK_INT(act(s, &s->wang, OP_OFFER_RENEW, about), REASON_NONE);
+    CHECK(stands(s, here, id));
+    pass_days(s, 14 + OFFER_ERASE_DAYS);
+    CHECK_INT(envelopes(s), 1);
+    CHECK_INT(act(s, &s->li, OP_OFFER_RENEW, about), REASON_OFFER_GONE);
+    pass_days(s, 1);
+    CHECK_INT(envelopes(s), 0);
+}
+
+/* One ends it while the other, without a line, corrects it. */
+static void test_ended_meanwhile(struct stage *s)
+{
+    struct store *there = s->world.kiosks[1].store;
+    CHECK_INT(act(s, &s->li, OP_OFFER_ENTER, SKILL), REASON_NONE);
+    const char *id = s->id;
+    make(s, 0, &s->li, OP_OFFER_END, TEXT("'op':'%s'", id), "");
+    CHECK(link_settle(&s->world.kiosks[0], &s->world.hub));
+    make(s, 1, &s->wang, OP_OFFER_ENTER, TEXT(SKILL ",'times':'evening','op':'%s'", id), "");
+    CHECK_INT(world_int(there, "SELECT count(*) FROM offer WHERE times = 'evening'"), 1);
+    CHECK_INT(settle(s), REASON_OFFER_GONE);
+    CHECK_INT(world_int(there, "SELECT count(*) FROM offer WHERE times = '' AND is_ended = 1"), 1);
+}
+
+/* Two accept it at once; its envelope outlives the request for as long as the offer stands. */
+static void test_handed_in(struct stage *s)
+{
+    char ticket[TICKET_SIZE], need[TICKET_SIZE];
+    file_as(&s->world, "give", "", "", ticket);
+    CHECK(shows(s, &s->li, "matching/incoming", "handed.1"));
+    make(s, 0, &s->li, OP_OFFER_ENTER, TEXT(SKILL ",'ticket':'%s'", ticket), "");
+    const char *id = s->id;
+    make(s, 1, &s->wang, OP_OFFER_ENTER, TEXT(SKILL ",'ticket':'%s'", ticket), "");
+    CHECK_INT(settle(s), REASON_NOT_ALLOWED_NOW);
+    CHECK_INT(world_int(s->world.kiosks[1].store, "SELECT count(*) FROM offer"), 1);
+    CHECK_STR(world_state(s->world.kiosks[0].store, ticket), "done");
+    CHECK(!shows(s, &s->li, "matching/incoming", "handed.1"));
+    CHECK_INT(world_int(s->world.hub.store, "SELECT (e.erase_at - o.until) / 86400 FROM offer o"
+                                            " JOIN envelope e ON e.op = o.contact"),
+              30);
+    pass_days(s, 60);
+    CHECK_INT(envelopes(s), 1);
+    CHECK_INT(act(s, &s->li, OP_OFFER_END, TEXT("'op':'%s'", id)), REASON_NONE);
+    pass_days(s, 31);
+    CHECK_INT(envelopes(s), 0);
+
+    file(&s->world, need);
+    CHECK_INT(act(s, &s->li, OP_OFFER_ENTER, TEXT(SKILL ",'ticket':'%s'", need)), REASON_BAD_BODY);
+    file_as(&s->world, "give", "", "", ticket);
+    work(&s->world, &s->wang, OP_TAKE, ticket, "");
+    CHECK_INT(act(s, &s->li, OP_OFFER_ENTER, TEXT(SKILL ",'ticket':'%s'", ticket)), REASON_TAKEN);
+}
+
+static void test_orders(struct stage *s)
+{
+    struct store *here = s->world.kiosks[0].store, *hub = s->world.hub.store;
+    char ticket[TICKET_SIZE], secret[TICKET_SIZE];
+    file(&s->world, ticket);
+    const char *recall = TEXT("'ticket':'%s'", ticket),
+               *order = TEXT("%s,'offer':'firm.van'", recall);
+    CHECK_INT(act(s, &s->li, OP_NEED_ORDER, order), REASON_NO_RIGHT);
+    work(&s->world, &s->li, OP_TAKE, ticket, "");
+    CHECK_INT(act(s, &s->wang, OP_NEED_ORDER, order), REASON_NO_RIGHT);
+    CHECK_INT(act(s, &s->li, OP_NEED_RECALL, recall), REASON_NOT_ALLOWED_NOW);
+    CHECK_INT(act(s, &s->li, OP_NEED_ORDER, TEXT("%s,'offer':'firm.x'", recall)),
+              REASON_OFFER_GONE);
+
+    make(s, 0, &s->li, OP_NEED_ORDER, order, "");
+    CHECK_STR(taker(s, here, ticket), "Firm");
+    CHECK_STR(taker(s, hub, ticket), "");
+    CHECK_INT(act(s, &s->li, OP_NEED_ORDER, order), REASON_NEED_ORDERED);
+    CHECK_STR(taker(s, here, ticket), "Firm");
+    CHECK(shows(s, &s->greeter, "matching/partner/firm", "doing.1"));
+    CHECK_INT(act(s, &s->li, OP_NEED_RECALL, recall), REASON_NONE);
+    CHECK_STR(taker(s, here, ticket), "");
+    CHECK(!shows(s, &s->greeter, "matching/partner/firm", "doing.1"));
+    CHECK_INT(act(s, &s->li, OP_NEED_ORDER, order), REASON_NONE);
+    CHECK(!shows(s, &s->li, "matching/delivery", "need.1"));
+    pass_days(s, 1);
+    CHECK(shows(s, &s->li, "matching/delivery", "Overdue"));
+    work(&s->world, &s->li, OP_DONE, ticket, "Carried");
+    CHECK_INT(act(s, &s->li, OP_NEED_RECALL, recall), REASON_NOT_ALLOWED_NOW);
+    CHECK(shows(s, &s->li, "matching/partner/firm", "did.1"));
+    CHECK(shows(s, &s->li, "matching/delivery/settled", "Carried"));
+
+    file_as(&s->world, "secret", "", "", secret);
+    work(&s->world, &s->li, OP_TAKE, secret, "");
+    CHECK(!shows(s, &s->li, "matching", "need.1"));
+    CHECK(!shows(s, &s->li, TEXT("matching/need/%s", secret), "secret"));
+    CHECK_INT(act(s, &s->li, OP_NEED_ORDER, TEXT("'ticket':'%s','offer':'firm.van'", secret)),
+              REASON_NOT_ALLOWED_NOW);
+}
+
+int main(void)
+{
+    void (*const tests[])(struct stage *) = {test_what_is_refused, test_a_job, test_ended_meanwhile,
+                                             test_handed_in, test_orders};
+    static struct stage stage;
+    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        start(&stage);
+        tests[i](&stage);
+        stop(&stage);
+    }
+    return check_done();
+}

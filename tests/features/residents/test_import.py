@@ -1,0 +1,168 @@
+"""Tables come into the register of a running hub, by yizhanctl and at the counter's PC."""
+
+import io
+import pathlib
+import re
+import sys
+import urllib.error
+import urllib.request
+import zipfile
+
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path.append(str(HERE.parents[1] / "hub/web"))
+
+from pages import Clerk, Form  # noqa: E402
+
+import ending  # noqa: E402  pages knows where these are
+from stage import ROOT, StageTest  # noqa: E402
+
+HEADER = "姓名,住址,电话,出生日期,身份证号\n"
+
+
+def sample(name):
+    return (HERE / "samples" / name).read_bytes()
+
+
+def sheet(rows):
+    """=5 is a number, == a formula without its result; a row that begins with ~ is hidden."""
+    return '<x:w xmlns:x="x">' + "".join(f'<x:row hidden="{int(row[:1] == "~")}">' + "".join(
+        "<x:c><x:f>A1</x:f><x:v/></x:c>" if cell == "==" else
+        f"<x:c><x:v>{cell[1:]}</x:v></x:c>" if cell[:1] == "=" else
+        f'<x:c t="inlineStr"><x:is><x:t>{cell}</x:t><x:rPh><x:t>ka</x:t></x:rPh></x:is></x:c>'
+        for cell in row.lstrip("~").split(",")) + "</x:row>" for row in rows.splitlines()) + "</x:w>"
+
+
+def xlsx(*sheets, before=""):
+    """As small writers make one: inline strings, prefixes, no places."""
+    packed = io.BytesIO()
+    numbers = range(len(sheets))
+    with zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as file:
+        file.writestr("xl/workbook.xml", '<workbook xmlns:r="r">' + "".join(
+            f'<sheet name="S{n}" r:id="a{n}"/>' for n in numbers) + "</workbook>")
+        file.writestr("xl/_rels/workbook.xml.rels", "<R>" + "".join(
+            f'<Relationship Id="a{n}" Target="/xl/s{n}.xml"/>' for n in numbers) + "</R>")
+        for n, rows in enumerate(sheets):
+            file.writestr(f"xl/s{n}.xml", before + sheet(rows))
+    return packed.getvalue()
+
+
+class ImportTest(StageTest):
+    def begin(self):
+        self.hub = self.stage.start_hub(content=str(pathlib.Path(ROOT, "kiosk-config")), counter=True)
+
+    def take(self, table, *options, status=0):
+        path = pathlib.Path(self.stage.folder, "table")
+        path.write_bytes(table if isinstance(table, bytes) else table.encode())
+        done = self.hub.ctl("import", str(path), "--station", "demo", "--lang", "zh", *options, check=False)
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        return done.stdout
+
+    def count(self, what="*"):
+        return self.hub.rows(f"SELECT count({what}) AS n FROM resident")[0]["n"]
+
+    def test_samples(self):
+        self.begin()
+        said = self.take(sample("mistakes.xlsx"), status=1)
+        self.assertEqual(re.findall(r"居民 ([A-Z]\d+)", said), ["H6", "I8", "C9", "C10", "J12", "I20"])
+        said = self.take(sample("register.xlsx"), "--dry-run")
+        self.assertIn("新增 20，有改动 2，没变 0", said)
+        self.assertIn("许平  学府苑 5栋 2单元501 · 电话 13800000119 · 出生日期 1954-07-23 · 性别 女", said)
+        self.assertEqual(self.count(), 0)
+        self.take(sample("register.xlsx"), "--yes")
+        self.assertEqual((self.count(), self.count("DISTINCT household")), (20, 10))
+        for name in ("register.xlsx", "register-1904.xlsx", "register-gb18030.csv"):
+            self.assertRegex(self.take(sample(name)), "新增 0，有改动 0，没变 2[02]")
+        said = self.take(HEADER + "王秀英,学府苑4-1-201,,1936.1.5\n王秀英,纺机新村9栋,\n")
+        self.assertIn("住址 纺机新村 1栋 1单元101 → 学府苑 4栋 1单元201\n", said)
+        self.assertEqual((self.count(), self.count("DISTINCT household")), (21, 11))
+        for path in pathlib.Path(self.stage.folder).glob("hub*.db*"):
+            for secret in ("王秀英", "13800000101", "9901011936"):
+                self.assertNotIn(secret.encode(), path.read_bytes())
+
+    def test_cells(self):
+        self.begin()
+        for table, expected in (
+                (xlsx(HEADER + "甲,纺机新村1-1-101,=1.380000001E10,=15000.5"), "13800000010 · 出生日期 1941-01-24"),
+                (HEADER + "甲,纺机新村十二栋二单元5楼1号,1.3800000001E+10,1941年3月", "12栋 2单元501 · 电话 13800000001 · 出生日期 1941-03\n"),
+                (xlsx(HEADER + "~甲,纺机新村1栋\n~,\n乙,纺机新村1栋"), "有 1 行是隐藏"),
+                (xlsx(HEADER + "甲,纺机新村1栋,==,=="), "有 2 个公式"),
+                ("姓名,小区,楼栋,单元,房号\n甲,纺机新村,3.0,2.0,301.0", "3栋 2单元301\n"),
+                (HEADER.replace(",", "\t").encode("utf-16") + "甲\t梧桐里一区 3 2 301".encode("utf-16-le"), "一区 3栋 2单元301"),
+                ("纺机新村独居老人名单\n姓名;楼号;联系人;电话\n甲;3;乙;028-87654321", "3栋 · 困难类别 独居老人 · 紧急联系人 乙 · 联系人电话 02887654321")):
+            self.assertIn(expected, self.take(table, "--dry-run"))
+        for table, expected in (
+                (xlsx(HEADER + "甲,纺机新村1栋,=13800000000"), "C2  写的是“13800000000”，应为完整的号码"),
+                (xlsx(HEADER + "甲,纺机新村1栋,,=1941"), "D2"), (xlsx(HEADER + "甲,纺机新村1栋,,=1941.1"), "D2"),
+                (xlsx(HEADER + "甲,纺机新村1栋,,,=9.90101193601050E+17"), "E2  应为完整的号码"),
+                (HEADER + "甲,纺机新村1栋,,,990101193601050001", "E2  应为身份证号"),
+                (HEADER + "甲,纺机新村1栋,,3/4/1941", "D2"), (HEADER + "甲,别处1栋", "本站的小区"),
+                (HEADER + "甲,纺机新村1栋\n甲,纺机新村1栋", "第 2 行"), (HEADER + ",纺机新村1栋", "A2  是空的"),
+                ("姓名,小区,楼栋,房号\n甲,纺机新村,1,46054", "D2"), ("姓名,楼栋,房号\n甲,学府苑1栋,1 001", "C2"),
+                ("姓名,住址,联系人\n甲,学府苑1栋,同上", "C2"),
+                ("姓名,楼栋,单元,房号\n甲,学府苑1栋,2,1-101", "D2"), ("", "没有可以导入的行"),
+                (b"\xd0\xcf\x11\xe0" + bytes(600), "另存为"), ("<html><table>", "另存为"),
+                (sample("register.xlsx")[:3000], "已损坏"), (HEADER + '"甲,纺机新村1栋', "已损坏"),
+                (xlsx(HEADER, before='<!DOCTYPE w [<!ENTITY a "b">]>'), "已损坏"), (xlsx(" " * 51_000_000), "太大"),
+                (xlsx(HEADER + (",".join(["长" * 330] * 5) + "\n") * 6000), "后面的行没有再看"),
+                (HEADER + "甲,纺机新村1栋\n" * 6001, "太大")):
+            self.assertIn(expected, self.take(table, status=1))
+        self.assertEqual(self.count(), 0)
+
+    def test_namesakes(self):
+        self.begin()
+        both = HEADER + "李芳,纺机新村2-1-101,13800000001\n李芳,纺机新村2-2-301,13800000002\n"
+        alone = "独居老人名单\n" + HEADER + "李芳,纺机新村2栋,"
+        self.assertIn("同名", self.take(xlsx(alone, both), status=1))
+        said = self.take(xlsx(alone + "13800000002", both), "--yes")
+        self.assertIn("2单元301 · 电话 13800000002 · 困难类别 独居老人", said)
+        self.assertEqual(self.count(), 2)
+        self.assertIn("同名", self.take(alone, status=1))
+        self.assertIn("没变 1", self.take(alone + "13800000002"))
+        old, young = "张伟,纺机新村1栋,,1941-03-08\n", "张伟,纺机新村1栋,,1970-01-02\n"
+        for rows, expected in ((old, "新增 1，有改动 0"), (young, "新增 1，有改动 0"),
+                               (young + old, "没变 2"), ("张伟,纺机新村1-1-101,,1970年1月", "新增 0，有改动 1"),
+                               ("张伟,纺机新村1-1-101,,1971-01-02", "1970-01-02 → 1971-01-02")):
+            self.assertIn(expected, self.take(HEADER + rows, "--yes"))
+
+    def send(self, form, **fields):
+        body = b"".join(b'--part\r\nContent-Disposition: form-data; name="%s"\r\n\r\n%s\r\n'
+                        % (name.encode(), value if isinstance(value, bytes) else value.encode())
+                        for name, value in {"token": form.token, **fields}.items()) + b"--part--\r\n"
+        request = urllib.request.Request(form.address + "/counter/import", body,
+                                         {"Content-Type": "multipart/form-data; boundary=part"})
+        with form.opener.open(request) as answer:
+            return answer.read().decode()
+
+    def sign_in(self, name, role):
+        form = Form(self.hub.url)
+        form.sign_in(Clerk(self.hub, name, role))
+        return form
+
+    def preview(self, form, table):
+        return re.search(r'name="plan" value="(\w+)"', self.send(form, table=table))[1]
+
+    def test_counter(self):
+        self.begin()
+        head, greeter = self.sign_in("wang", "head"), self.sign_in("li", "greeter")
+        self.assertIn('type="file"', head.ask("/counter/ledger/people/import")[1])
+        self.assertNotIn('type="file"', greeter.ask("/counter/ledger/people/import")[1])
+        self.assertNotIn("王秀英", self.send(greeter, table=sample("register.xlsx")))
+        with self.assertRaisesRegex(urllib.error.HTTPError, "403"):
+            self.send(head, token="old", table=sample("register.xlsx"))
+        page = self.send(head, table=sample("mistakes.xlsx"))
+        self.assertIn("居民 H6", page)
+        self.assertNotIn('name="plan"', page)
+        plan = self.preview(head, sample("register.xlsx"))
+        self.take(HEADER + "王秀英,纺机新村1-1-101")
+        self.assertIn("刚才有人改过", self.send(head, plan=plan))
+        self.assertEqual(self.count(), 1)
+        plan = self.preview(head, sample("register.xlsx"))
+        self.assertIn("已导入", self.send(head, plan=plan))
+        self.send(head, plan=plan)
+        self.assertEqual(self.count(), 20)
+        self.assertIn("王秀英，赵建国", head.ask("/counter/ledger/people/at/fangji/1")[1])
+        self.assertIn("7 层，没有电梯，42 户", head.ask("/counter/ledger/people/at/fangji/1")[1])
+
+
+if __name__ == "__main__":
+    ending.main()

@@ -1,0 +1,258 @@
+/* Hand-outs, amenities, sightings and concerns between terminals and the hub. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "core/domain/number.h"
+#include "core/store/body.h"
+#include "core/store/query.h"
+#include "features/lending/hand_out.h"
+#include "features/lending/thing.h"
+#include "features/requests/matter.h"
+#include "features/riders/amenity.h"
+#include "features/riders/concern.h"
+#include "features/riders/sighting.h"
+#include "service/staff_api/desk.h"
+#include "service/staff_api/receipts.h"
+#include "service/staff_api/shelf.h"
+#include "support/check.h"
+#include "support/world.h"
+
+static const char content[] =
+    "[\"supply\",\"gloves\",{\"id\":\"gloves\",\"station\":\"demo\",\"group\":\"glove\","
+    "\"name\":\"G\",\"count\":3,\"quota\":{\"times\":1,\"per\":\"day\"}}],[\"lendable\","
+    "\"chairs\",{\"id\":\"chairs\",\"station\":\"demo\",\"group\":\"chair\",\"name\":\"C\","
+    "\"count\":4,\"lent\":\"scanned\",\"days\":3,\"pause_after_days\":7,\"pause_days\":7}],"
+    "[\"amenity\",\"seats\",{\"id\":\"seats\",\"station\":\"demo\",\"name\":\"S\","
+    "\"places\":8}],[\"request\",\"voice\",{\"id\":\"voice\",\"station\":\"demo\","
+    "\"name\":\"V\",\"in_public\":{\"answer_hours\":12},\"urgencies\":[{\"id\":\"usual\","
+    "\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":168}}]}]";
+
+#define ASKED "{\"item\":\"gloves\",\"group\":\"glove\",\"n\":1}"
+#define GIVEN "{\"item\":\"gloves\",\"group\":\"glove\",\"n\":1,\"is_given\":1}"
+#define HAZARD ",\"request\":\"hazard\",\"urgency\":\"urgent\""
+#define BY ",\"by\":\"li\",\"note\":\"seen to\""
+
+/* who: the contact key is this byte throughout, so that 'a' … 'f' are cards; 0: nobody. */
+static struct op_id say(struct world *world, int kiosk, enum op_kind kind, const char *body,
+                        int who)
+{
+    struct op_id id = {{0}};
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = world->clock.wall};
+    struct envelope envelope = {.key_id = "0011223344556677",
+                                .box = (const unsigned char *)"sealed",
+                                .box_len = 6,
+                                .has_contact = true,
+                                .erase_days = 1};
+    memset(envelope.contact, who, sizeof envelope.contact);
+    CHECK_INT(store_submit(world->kiosks[kiosk].store, kind, body, who != 0 ? &envelope : NULL,
+                           &context, &id, &verdict),
+              OK);
+    return id;
+}
+
+/* Why the hub refused it, once it has heard. */
+static const char *heard(struct world *world, struct op_id id)
+{
+    struct verdict verdict = {0};
+    bool is_final = false;
+    world_settle(world);
+    CHECK(query_op_verdict(world->hub.store, &id, &verdict, &is_final));
+    return reason_word(verdict.reason);
+}
+
+/* kiosk -1: staff at the hub. */
+static void about(struct world *world, int kiosk, enum op_kind kind, uint32_t number,
+                  const char *more)
+{
+    char ticket[TICKET_SIZE];
+    number_make(1, number, ticket);
+    struct store *store = kiosk < 0 ? world->hub.store : world->kiosks[kiosk].store;
+    CHECK(world_do(store, &world->kiosks[0].env, kind, ticket, more, PROOF_NONE).code !=
+          VERDICT_REFUSED);
+}
+
+static void expect_shelf(struct world *world, const char *kinds)
+{
+    struct desk desk = {
+        .store = world->hub.store, .now = world->clock.wall, .member.station = "demo"};
+    struct shelf *shelf = xalloc(sizeof *shelf);
+    struct buf text = {0};
+    world_settle(world);
+    shelf_put(&desk, &text);
+    json_t *answer = json_loads(text.data, 0, NULL);
+    shelf_take(answer, shelf);
+    buf_clear(&text);
+    for (int i = 0; i < shelf->rows_n; i++) {
+        buf_printf(&text, "%s%s", i > 0 ? " " : "", shelf_kind_word(shelf->rows[i].kind));
+    }
+    CHECK_STR(text.data, kinds);
+    json_decref(answer);
+    buf_fini(&text);
+    free(shelf);
+}
+
+/* Card, phone number and the next card are one person. */
+static void test_quota(struct world *world)
+{
+    heard(world, say(world, 0, OP_CARD, "{\"card\":\"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\"}", 7));
+    CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, ASKED, 'a')), "none");
+    CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 7)), "quota");
+    heard(world, say(world, 1, OP_CARD, "{\"card\":\"bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb\"}", 7));
+    CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 'b')), "quota");
+    world->clock.wall += DAY_S;
+    world_hub_time(world);
+    CHECK_INT(world_int(world->hub.store,
+                        "SELECT count(e.contact) FROM hand_out h JOIN envelope e ON e.op = h.op"),
+              0);
+    CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 7)), "none");
+    CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 'b')), "quota");
+    expect_shelf(world, "short");
+}
+
+/* Whoever was left waiting keeps their share. */
+static void test_asked_too_late(struct world *world)
+{
+    struct op_id id = say(world, 0, OP_HAND_OUT, ASKED, 7);
+    world->clock.wall += 2 * HAND_OUT_WAITS_S;
+    CHECK_STR(heard(world, id), "too_late");
+    CHECK_INT(stock_left(world->kiosks[0].store, "demo", "glove", 3), 3);
+    CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, ASKED, 7)), "none");
+}
+
+static void test_given_without_a_line(struct world *world)
+{
+    say(world, 0, OP_HAND_OUT, GIVEN, 7);
+    struct op_id again = say(world, 0, OP_HAND_OUT, GIVEN, 7);
+    say(world, 1, OP_HAND_OUT, GIVEN, 7);
+    say(world, 1, OP_HAND_OUT, GIVEN, 8);
+    say(world, 1, OP_HAND_OUT, GIVEN, 9);
+    struct op_id none = say(world, 1, OP_HAND_OUT, GIVEN, 10);
+    world->clock.wall += HOUR_S;
+    CHECK_STR(heard(world, again), "quota");
+    CHECK_STR(heard(world, none), "out_of_stock");
+    expect_shelf(world, "over_stock over_quota count");
+    struct buf text = {0};
+    receipts_put(&(struct desk){.store = world->hub.store, .now = world->clock.wall}, "gloves",
+                 &text);
+    CHECK(strstr(text.data, "\"is_twice\":1") != NULL);
+    buf_fini(&text);
+    about(world, -1, OP_COUNT, 0,
+          ",\"group\":\"glove\",\"n\":50,\"station\":\"demo\",\"by\":\"li\"");
+    expect_shelf(world, "");
+}
+
+static void test_loans(struct world *world)
+{
+    about(world, 0, OP_LEND, 1, ",\"group\":\"chair\",\"thing\":\"CHAIR001\"");
+    expect_shelf(world, "soon");
+    world->clock.wall += 5 * DAY_S;
+    expect_shelf(world, "late");
+    about(world, 1, OP_LEND, 2, ",\"group\":\"chair\",\"thing\":\"CHAIR001\"");
+    expect_shelf(world, "lent_twice soon");
+}
+
+static struct amenity_state seats(struct world *world, int kiosk)
+{
+    struct arena arena = {0};
+    struct store *store = world->kiosks[kiosk].store;
+    struct amenity_state state =
+        amenity_read(store, store_catalogue(store), "demo", world->clock.wall, &arena)->state;
+    arena_fini(&arena);
+    return state;
+}
+
+static void test_amenity(struct world *world)
+{
+    say(world, 0, OP_PRESENT, "{\"what\":\"rider\"}", 0);
+    CHECK_INT(seats(world, 0).free, 7);
+    CHECK_INT(seats(world, 1).free, 8);
+    world_settle(world);
+    CHECK_INT(seats(world, 0).free, 7);
+    CHECK_INT(seats(world, 1).free, 7);
+    /* What was said later counts, whichever is heard first. */
+    say(world, 1, OP_CONDITION, "{\"amenity\":\"seats\",\"how\":\"full\"}", 0);
+    about(world, 1, OP_FILE, 1, HAZARD ",\"spot\":\"amenity/seats\"");
+    CHECK(seats(world, 1).is_full && seats(world, 1).is_broken);
+    world->clock.wall += MINUTE_S;
+    say(world, 0, OP_CONDITION, "{\"amenity\":\"seats\",\"how\":\"free\"}", 0);
+    heard(world, say(world, 0, OP_CONDITION, "{\"amenity\":\"seats\",\"how\":\"mended\"}", 0));
+    CHECK(!seats(world, 1).is_full && !seats(world, 1).is_broken);
+    about(world, 0, OP_JOIN, 1, "");
+    world_settle(world);
+    CHECK(seats(world, 1).is_broken);
+    about(world, -1, OP_TAKE, 1, BY);
+    about(world, -1, OP_DONE, 1, BY);
+    world_settle(world);
+    CHECK(!seats(world, 1).is_broken);
+}
+
+static void test_sighting(struct world *world)
+{
+    struct arena arena = {0};
+    const struct sighting *all = NULL;
+    about(world, 0, OP_FILE, 1, HAZARD ",\"spot\":\"road/a/b\",\"what\":\"hole\"");
+    world_settle(world);
+    about(world, 1, OP_JOIN, 1, "");
+    world_settle(world);
+    CHECK(sighting_read(world->kiosks[1].store, "demo", &arena, &all) == 1 && all->n == 2);
+    about(world, -1, OP_REFUSE, 1, BY);
+    about(world, 1, OP_JOIN, 1, "");
+    world_settle(world);
+    CHECK(sighting_read(world->kiosks[1].store, "demo", &arena, &all) == 0);
+    CHECK_INT(world_int(world->hub.store, "SELECT count(*) FROM sighting"), 2);
+    arena_fini(&arena);
+}
+
+static instant first_due(struct world *world)
+{
+    struct buf text = {0};
+    matter_put_open(world->hub.store, &(struct member){.id = "li", .station = "demo"}, &text);
+    json_t *list = json_loads(text.data, 0, NULL);
+    instant due_at = row_int(json_array_get(list, 0), "due_at");
+    json_decref(list);
+    buf_fini(&text);
+    return due_at;
+}
+
+static void test_concerns(struct world *world)
+{
+    struct arena arena = {0};
+    struct concerns all;
+    instant began = world->clock.wall;
+    about(world, 0, OP_FILE, 1, ",\"request\":\"voice\",\"urgency\":\"usual\"");
+    about(world, 0, OP_FILE, 2, ",\"request\":\"voice\",\"urgency\":\"usual\"");
+    world_settle(world);
+    about(world, -1, OP_TAKE, 1, BY);
+    CHECK_INT(first_due(world), began + 12 * HOUR_S);
+    world->clock.wall += 13 * HOUR_S;
+    about(world, -1, OP_TAKE, 2, BY);
+    about(world, -1, OP_DONE, 1, BY);
+    CHECK_INT(first_due(world), began + 7 * DAY_S);
+    world_settle(world);
+    concern_read(world->kiosks[1].store, "demo", "voice", world->clock.wall, &arena, &all);
+    CHECK(all.answered.kept == 1 && all.answered.missed == 1);
+    CHECK(all.settled.kept == 1 && all.settled.missed == 0);
+    CHECK_STR(all.last[0].words, "");
+    CHECK_STR(all.last[1].words, "seen to");
+    concern_read(world->kiosks[1].store, "demo", "voice", began + 8 * DAY_S, &arena, &all);
+    CHECK_INT(all.settled.missed, 1);
+    arena_fini(&arena);
+}
+
+int main(void)
+{
+    void (*const tests[])(struct world *) = {
+        test_quota,    test_asked_too_late, test_given_without_a_line, test_loans, test_amenity,
+        test_sighting, test_concerns};
+    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        struct world world;
+        world_start_with(&world, 2, content);
+        tests[i](&world);
+        world_stop(&world);
+    }
+    return check_done();
+}

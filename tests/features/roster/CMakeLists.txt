@@ -1,0 +1,1 @@
+yizhan_test(test_roster SOURCES test_roster.c LINKS store_fixture)

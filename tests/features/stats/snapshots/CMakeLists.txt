@@ -1,0 +1,2 @@
+yizhan_test(test_disclosure SOURCES test_disclosure.c LINKS features)
+yizhan_test(test_census SOURCES test_census.c LINKS store_fixture)

@@ -1,0 +1,12 @@
+add_library(studio_fixture STATIC editor.c)
+target_link_libraries(studio_fixture PRIVATE flags PUBLIC store_fixture)
+
+foreach(test publish together wrong)
+  yizhan_test(test_studio_${test} SOURCES test_${test}.c LINKS studio_fixture)
+endforeach()
+foreach(test power reads)
+  yizhan_test(test_studio_${test}
+    SOURCES test_${test}.c ../../system/sim/rng.c ../../system/sim/vfs.c ../../system/sim/vfs_disk.c ../../system/sim/vfs_lock.c
+    LINKS studio_fixture)
+endforeach()
+target_sources(test_studio_together PRIVATE ../../system/sim/rng.c)

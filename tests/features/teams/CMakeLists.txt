@@ -1,0 +1,8 @@
+yizhan_test(test_teams SOURCES test_teams.c LINKS store_fixture)
+
+# In a real browser.
+add_test(NAME counter_certificate
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_certificate.py
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/tests/hub/web)
+set_tests_properties(counter_certificate PROPERTIES LABELS long COST 30 ENVIRONMENT
+  "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/hub/web")

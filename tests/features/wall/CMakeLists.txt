@@ -1,0 +1,1 @@
+yizhan_test(test_wall SOURCES test_wall.c LINKS store_fixture)

@@ -1,0 +1,18 @@
+add_executable(counter-visitor visitor.c ../kiosk.c ../client.c)
+target_include_directories(counter-visitor PRIVATE ${PROJECT_SOURCE_DIR}/src
+  ${PROJECT_SOURCE_DIR}/tests ${PROJECT_SOURCE_DIR}/tests/hub)
+target_link_libraries(counter-visitor PRIVATE flags service)
+
+yizhan_test(test_counter SOURCES test_counter.c browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_jot SOURCES test_jot.c browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_stead SOURCES test_stead.c browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_studio SOURCES test_studio.c browser.c LINKS store_fixture hub)
+
+# In a real browser.
+foreach(name IN ITEMS page day hall ledger rebook sheet shelf studio trouble)
+  add_test(NAME counter_${name}
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
+    WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+  set_tests_properties(counter_${name} PROPERTIES LABELS long COST 30
+    ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endforeach()

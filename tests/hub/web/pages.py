@@ -1,0 +1,208 @@
+"""What tests of the counter's page need: clerks, and a real browser that trusts the hub's certificate,
+as the counter's PC does.
+
+With YIZHAN_SHOTS=DIR each page leaves its pictures there, as wide as clerks' screens are.
+"""
+
+import contextlib
+import http.cookiejar
+import json
+import os
+import pathlib
+import re
+import ssl
+import subprocess
+import sys
+import time
+import urllib.error
+import urllib.parse
+import urllib.request
+
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path += [str(TESTS / "system/e2e"), str(TESTS / "system/launcher")]
+
+from chromium import Chromium  # noqa: E402
+from stage import BIN, PATIENCE_S, ROOT, StageTest, wait_until  # noqa: E402
+
+SIZES = ((1366, 768), (1920, 1080))
+AXE = pathlib.Path(ROOT, "build", "axe", "node_modules", "axe-core", "axe.min.js")
+
+
+class Browser(Chromium):
+    clicks = 0
+
+    def wait(self, expression):
+        """Until this holds on a page that has loaded."""
+        def holds():
+            # The page may change under the question.
+            with contextlib.suppress(RuntimeError):
+                return self.value("document.readyState === 'complete' && !!(%s)" % expression)
+        try:
+            wait_until(holds, expression)
+        except TimeoutError as error:
+            raise TimeoutError("%s\n%s" % (error, self.text())) from None
+
+    def wait_for(self, selector):
+        self.wait("document.querySelector(%s)" % json.dumps(selector))
+
+    def text(self):
+        return self.value("document.body.innerText")
+
+    def click(self, selector):
+        self.wait_for(selector)
+        # Where it is, a mouse has to find it: what is covered or out of sight is not clicked.
+        # The page may change under the question.
+        x, y = wait_until(lambda: self.value("""(() => {
+            const node = document.querySelector(%s);
+            node?.scrollIntoView({block: "center"});
+            const box = node?.getBoundingClientRect();
+            return box && [box.left + box.width / 2, box.top + box.height / 2]; })()"""
+                                             % json.dumps(selector)), selector)
+        self.clicks += 1
+        for kind in ("mouseMoved", "mousePressed", "mouseReleased"):
+            self.mouse(kind, x, y)
+
+    def follow(self, link):
+        """Clicks it and waits for its page: what is clicked next may stand on this one, too."""
+        self.wait_for(link)
+        self.value("window.isLeft = true")
+        self.click(link)
+        self.wait("!window.isLeft")
+
+    def type(self, text):
+        self.ask("Input.insertText", text=text)
+
+    def press(self, key, virtual, text=""):
+        self.key(key, key, text, virtual)
+
+    def run(self, script):
+        answer = self.ask("Runtime.evaluate", expression=script, awaitPromise=True,
+                          returnByValue=True)
+        if "exceptionDetails" in answer:
+            raise AssertionError(answer["exceptionDetails"])
+        return answer["result"].get("value")
+
+
+class Form:
+    """A client without a script, and without a browser's care."""
+
+    def __init__(self, address, authority=None):
+        self.address = address
+        context = ssl.create_default_context(cafile=authority) if authority else None
+        handlers = [urllib.request.HTTPCookieProcessor(http.cookiejar.CookieJar())]
+        if context:
+            handlers.append(urllib.request.HTTPSHandler(context=context))
+        self.opener = urllib.request.build_opener(*handlers)
+        self.token = ""
+
+    def ask(self, path, fields=None, **headers):
+        """(status, page); fields make it a form that is sent with the last page's token."""
+        data = None
+        if fields is not None:
+            data = urllib.parse.urlencode({"token": self.token, **fields}).encode()
+        request = urllib.request.Request(self.address + path, data, headers)
+        try:
+            with self.opener.open(request, timeout=PATIENCE_S) as answer:
+                status, page = answer.status, answer.read().decode()
+        except urllib.error.HTTPError as error:
+            status, page = error.code, error.read().decode()
+        self.token = (re.findall(r'name="token" value="(\w+)"', page) or [self.token])[0]
+        return status, page
+
+    def sign_in(self, clerk):
+        self.ask("/counter")
+        return self.ask("/counter/in", {"badge": clerk.badge, "pin": clerk.pin})
+
+
+class Clerk:
+    def __init__(self, hub, name, role):
+        said = hub.ctl("staff", "add", "--id", name, "--name", name, "--role", role,
+                       "--station", "demo")
+        self.badge = re.search(r"YZB-\S+", said)[0]
+        self.pin = re.search(r"^\s+(\d{6})$", said, re.MULTILINE)[1]
+
+
+class PageTest(StageTest):
+    def begin(self, words="灯不亮", count=3, counter=True, **options):
+        self.hub = self.stage.start_hub(counter=counter, **options)
+        self.li = Clerk(self.hub, "li", "greeter")
+        self.head = Clerk(self.hub, "wang", "head")
+        os.makedirs(os.path.join(self.stage.folder, "visitor"))
+        self.slips = self.file(self.hub.enrol(), count, words)
+
+    def file(self, token, count, words, *recording):
+        """Visitors file that many requests: their slips by number, the earliest due first."""
+        said = subprocess.run(
+            [os.path.join(BIN, "counter-visitor"), os.path.join(self.stage.folder, "visitor"),
+             str(self.hub.port), token, str(count), words, *recording], capture_output=True, text=True,
+            timeout=PATIENCE_S, check=False)
+        self.assertEqual(said.returncode, 0, said.stderr)
+        return dict(line.split() for line in said.stdout.splitlines())
+
+    @property
+    def page(self):
+        return "https://" + self.hub.counter
+
+    def open_browser(self):
+        """One that has installed the file which yizhanctl names."""
+        url, authority = re.findall(r"^    (\S+)$", self.hub.ctl("counter"), re.MULTILINE)
+        self.assertEqual(url, self.page)
+        home = os.path.join(self.stage.folder, "home")
+        certificates = "sql:" + os.path.join(home, ".pki", "nssdb")
+        if not os.path.exists(home):
+            os.makedirs(os.path.join(home, ".pki", "nssdb"))
+            for words in (["-N", "--empty-password"],
+                          ["-A", "-t", "C,,", "-n", "counter", "-i", authority]):
+                subprocess.run(["certutil", "-d", certificates, *words], check=True)
+        browser = Browser(SIZES[0], os.path.join(self.stage.folder, "chromium.log"), home)
+        self.addCleanup(browser.close)
+        browser.open(url)
+        return browser
+
+    def sign_in(self, browser, clerk):
+        """As a scanner and a hand do it."""
+        browser.wait_for("#badge")
+        browser.click("#badge")
+        browser.type(clerk.badge)
+        browser.press("Enter", 13, "\r")
+        browser.wait("document.activeElement.id === 'pin'")
+        browser.type(clerk.pin)
+        browser.press("Enter", 13, "\r")
+        browser.wait_for("main.desk")
+
+    def show(self, browser, name):
+        folder = os.environ.get("YIZHAN_SHOTS")
+        if folder:
+            os.makedirs(folder, exist_ok=True)
+            for width, height in reversed(SIZES):
+                browser.ask("Emulation.setDeviceMetricsOverride", width=width, height=height,
+                            deviceScaleFactor=1, mobile=False)
+                time.sleep(0.2)
+                browser.screenshot(os.path.join(folder, "counter-%s-%d.png" % (name, width)))
+
+    def check_page(self, browser, name):
+        """Its picture, and that axe-core finds nothing wrong with it."""
+        self.assertTrue(AXE.exists(), "./yizhan test --all fetches axe-core")
+        self.show(browser, name)
+        browser.run(AXE.read_text(encoding="utf-8") + ";0")
+        found = browser.run("axe.run().then(r => r.violations.map(v => [v.id, v.help, "
+                            "v.nodes.map(n => n.html)]))")
+        self.assertEqual(found, [], name)
+
+    def book_for_today(self, content):
+        """A visitor does, at a terminal, and leaves a phone number where content wants one."""
+        kiosk = self.stage.start_kiosk(content=content)
+        kiosk.tap("menu.book")
+        kiosk.tap(kiosk.tree().ids("session.small.")[0])
+        kiosk.tap("session.book")
+        if kiosk.tree().screen == "contact":
+            kiosk.type("13812345678")
+            kiosk.tap("field.agree")
+            kiosk.tap("contact.next")
+        kiosk.tap("submit")
+        kiosk.wait_handed_over()
+        return kiosk
+
+    def state(self, ticket):
+        row, = self.hub.report("request", ticket=ticket)
+        return row["state"]

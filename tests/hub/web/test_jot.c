@@ -1,0 +1,151 @@
+/* What somebody wants who rings is noted down on the counter's page. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/file.h"
+#include "base/str.h"
+#include "hub/web/browser.h"
+#include "hub/web/html.h"
+#include "support/check.h"
+
+/* ---- somebody rings ---- */
+
+static bool is_in_files(struct counter_world *home, const char *text)
+{
+    static const char *const names[] = {"hub.db", "hub.db-wal"};
+    size_t len = 0, text_len = strlen(text), read = 0;
+    bool is_there = false;
+    for (size_t i = 0; i < 2; i++) {
+        struct arena arena = {0};
+        char path[600], *data = NULL;
+        (void)snprintf(path, sizeof path, "%s/%s", home->world.folder, names[i]);
+        if (file_read(&arena, path, 64 << 20, &data, &len) == OK) {
+            read += len;
+            for (size_t at = 0; at + text_len <= len && !is_there; at++) {
+                is_there = memcmp(data + at, text, text_len) == 0;
+            }
+        }
+        arena_fini(&arena);
+    }
+    CHECK(read > 0);
+    return is_there;
+}
+
+static int64_t jots(struct counter_world *home)
+{
+    return world_int(home->world.hub.store, "SELECT count(*) FROM request WHERE kind = 'jot'");
+}
+
+static void begin(struct counter_world *home, struct browser *li)
+{
+    static const char form[] =
+        ",[\"request\",\"jot\",{\"id\":\"jot\",\"name\":\"JOT\",\"for_staff\":true,"
+        "\"urgencies\":[{\"id\":\"usual\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":2}}],"
+        "\"fields\":[{\"id\":\"what\",\"kind\":\"text\",\"max\":40,\"required\":true,\"label\":\"Q\"}],"
+        "\"contact\":{\"phone\":\"optional\",\"name\":\"none\"}}]";
+    start(home);
+    *li = (struct browser){.home = home};
+    sign_in(li, home->badge, pin);
+    look(li, "");
+    CHECK(strstr(li->html, "/counter/jot") == NULL); /* content has no such form */
+    look(li, "/jot");
+    CHECK_INT(li->status, 303);
+    fixture_publish_changed(home->world.hub.store, 2, NULL, NULL, form);
+    look(li, "/jot");
+    CHECK(says(li, "<a class=\"tool\" href=\"/counter/jot\">JOT</a>"));
+    CHECK(says(li, "请先问一声对方"));
+}
+
+static void end(struct counter_world *home, struct browser *li)
+{
+    world_settle(&home->world);
+    CHECK(world_holds(&home->world));
+    close_browser(li);
+    stop(home);
+}
+
+/* One matter however often the form is sent, with nothing personal in clear. */
+static void test_noted(void)
+{
+    static const char words[] = "turn=1&what=%3Cb%3Elamp%3C/b%3E%EF%BC%8C2&phone=138+0013-8000";
+    static struct counter_world home;
+    struct browser li;
+    char first[sizeof li.location], fields[64];
+    begin(&home, &li);
+    post(&li, "/jot", words);
+    str_copy(first, sizeof first, li.location);
+    post(&li, "/jot", words);
+    CHECK_STR(li.location, first);
+    CHECK_INT(jots(&home), 1);
+    follow(&li);
+    CHECK(says(&li, "记下了") && says(&li, "<h1 id=\"title\">JOT</h1>"));
+    /* In the list it goes by what she wrote; the rest is sealed, until it is taken and opened. */
+    CHECK(says(&li, "<b>&lt;b&gt;lamp&lt;/b&gt;，2</b>"));
+    CHECK(strstr(li.html, "138") == NULL);
+    CHECK(!is_in_files(&home, "lamp") && !is_in_files(&home, "13800138000"));
+    CHECK(is_in_files(&home, "\"helper\":\"li\""));
+
+    (void)snprintf(home.ticket, sizeof home.ticket, "%.10s", first + strlen("/counter/matter/"));
+    move(&li, "take", "&turn=0");
+    (void)snprintf(fields, sizeof fields, "ticket=%s", home.ticket);
+    post(&li, "/open", fields);
+    follow(&li);
+    CHECK(says(&li, "&lt;b&gt;lamp&lt;/b&gt;，2") && says(&li, "138"));
+    CHECK(says(&li, "工作人员记下") && strstr(li.html, "居民提交") == NULL);
+    CHECK(strstr(li.html, "<b>lamp") == NULL);
+    /* The same words of another page are another call. */
+    look(&li, "/jot");
+    CHECK(strstr(li.html, "value=\"&lt;b&gt;lamp") == NULL);
+    post(&li, "/jot", "turn=2&what=%3Cb%3Elamp%3C/b%3E%EF%BC%8C2&phone=");
+    CHECK_INT(jots(&home), 2);
+    end(&home, &li);
+}
+
+/* What is not right is said, and what was typed stays. */
+static void test_not_noted(void)
+{
+    static struct counter_world home;
+    struct browser li;
+    begin(&home, &li);
+    post(&li, "/jot", "turn=1&what=%3Cb%3Elamp&phone=12345");
+    follow(&li);
+    CHECK(says(&li, "电话号码不对") && says(&li, "value=\"&lt;b&gt;lamp\""));
+    CHECK(says(&li, "value=\"12345\""));
+    post(&li, "/jot", "turn=1&what=+%E3%80%80&phone=");
+    follow(&li);
+    CHECK(says(&li, "请用一句话写明"));
+
+    pass(&home, 31 * MINUTE_MS);
+    post(&li, "/jot", "turn=3&what=late&phone=13800138000");
+    follow(&li);
+    CHECK(says(&li, "您刚才写的字还在"));
+    sign_in(&li, home.badge, pin);
+    CHECK_STR(li.location, "/counter/jot#matter");
+    follow(&li);
+    CHECK(says(&li, "value=\"late\"") && says(&li, "value=\"13800138000\""));
+    CHECK_INT(jots(&home), 0);
+    end(&home, &li);
+}
+
+/* ---- somebody cannot be rung ---- */
+
+static void test_text_only(void)
+{
+    static struct session session;
+    struct arena arena = {0};
+    struct html html = {.arena = &arena, .lang = LANG_ZH};
+    buf_puts(&session.person, "{\"person\":{\"phone\":\"13800138000\",\"notify\":\"text\"}}");
+    page_person(&html, &session);
+    CHECK(strstr(html.out.data, "8000</b><br><b>听不见：发短信，别打电话</b>") != NULL);
+    buf_fini(&html.out);
+    buf_fini(&session.person);
+    arena_fini(&arena);
+}
+
+int main(void)
+{
+    test_text_only();
+    test_noted();
+    test_not_noted();
+    return check_done();
+}

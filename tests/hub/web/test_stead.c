@@ -1,0 +1,425 @@
+/* What staff at the counter's page do for who stands there: a place without a booking, another
+ * slip, cancelling. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "hub/web/browser.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+
+static const char today[] = "small.2026-11-24";
+
+static int64_t places(struct counter_world *home)
+{
+    return world_int(home->world.hub.store,
+                     "SELECT coalesce(sum(seats), 0) FROM booking WHERE state = 'checked_in'");
+}
+
+static void come(struct browser *li, const char *session, int seats, int turn)
+{
+    char fields[128];
+    look(li, "/guests");
+    (void)snprintf(fields, sizeof fields, "session=%s&seats=%d&turn=%d", session, seats, turn);
+    post(li, "/there", fields);
+    CHECK_STR(li->location, "/counter/guests#matter");
+    follow(li);
+}
+
+/* Two who have not booked, once however often the form is sent; then nobody more than fits in. */
+static void test_there(void)
+{
+    static struct counter_world home;
+    struct browser li = {.home = &home};
+    start(&home);
+    look(&li, "");
+    post(&li, "/there", "session=small.2026-11-24&seats=1&turn=1");
+    CHECK_INT(places(&home), 0);
+    sign_in(&li, home.badge, pin);
+    look(&li, "/guests");
+    CHECK(says(&li, "没预约，现场来的") && says(&li, "<button>给位子</button>"));
+    for (int i = 0; i < 2; i++) {
+        come(&li, today, 2, 1);
+        CHECK(says(&li, "有位子，已登记到场"));
+        CHECK_INT(places(&home), 2);
+    }
+    CHECK(world_int(home.world.hub.store, "SELECT count(*) FROM op WHERE kind = 'book' AND"
+                                          " body LIKE '%\"helper\":\"li\"%'") == 1);
+    come(&li, today, 500, 2);
+    CHECK(says(&li, "notice bad"));
+    come(&li, today, 0, 3);
+    CHECK(says(&li, "notice bad"));
+    come(&li, small, 1, 4); /* tomorrow's */
+    CHECK(says(&li, "notice bad"));
+    come(&li, "%3Cb%3E", 1, 5);
+    CHECK(says(&li, "notice bad"));
+    CHECK_INT(places(&home), 2);
+    for (int turn = 10; strstr(li.html, "给位子") != NULL && turn < 40; turn++) {
+        come(&li, today, 1, turn);
+    }
+    CHECK(says(&li, "没有空位了"));
+    world_settle(&home.world);
+    CHECK(world_holds(&home.world));
+    close_browser(&li);
+    stop(&home);
+}
+
+/* Another slip, and cancelling for who holds none. */
+static void test_slip(void)
+{
+    static struct counter_world home;
+    struct browser li = {.home = &home}, stranger = {.home = &home};
+    char fields[64], path[32], booked[TICKET_SIZE];
+    const char *filed = home.ticket;
+    start(&home);
+    (void)link_book(&home.world.kiosks[0], today, 1, "hub", 3, booked);
+    world_settle(&home.world);
+    (void)snprintf(path, sizeof path, "/slip/%s", booked);
+    (void)snprintf(fields, sizeof fields, "turn=1&ticket=%s", booked);
+    look(&stranger, path);
+    CHECK_INT(stranger.status, 303);
+    look(&stranger, "");
+    post(&stranger, "/cancel", fields);
+    CHECK_STR(world_state(home.world.hub.store, booked), "booked");
+    sign_in(&li, home.badge, pin);
+    look(&li, path);
+    CHECK(says(&li, "<svg class=\"code\"") && says(&li, "取消这次预约"));
+    str_copy(li.token, sizeof li.token, stranger.token);
+    post(&li, "/cancel", fields);
+    CHECK_INT(li.status, 403);
+    for (int i = 0; i < 2; i++) {
+        look(&li, path);
+        post(&li, "/cancel", fields);
+        follow(&li);
+        CHECK(says(&li, "取消了，位子会给别人") && strstr(li.html, "class=\"code\"") == NULL);
+    }
+    CHECK_STR(world_state(home.world.hub.store, booked), "cancelled");
+    CHECK_INT(world_int(home.world.hub.store, "SELECT count(*) FROM op WHERE kind = 'cancel'"), 1);
+    /* Once it is cancelled it is nobody's to cancel. */
+    (void)snprintf(fields, sizeof fields, "turn=2&ticket=%s", booked);
+    post(&li, "/cancel", fields);
+    follow(&li);
+    CHECK(says(&li, "notice bad"));
+    (void)snprintf(fields, sizeof fields, "turn=1&ticket=%s", filed);
+    post(&li, "/cancel", fields);
+    follow(&li);
+    CHECK(says(&li, "撤回了"));
+    CHECK_STR(world_state(home.world.hub.store, filed), "withdrawn");
+    look(&li, "/slip/0000000000");
+    CHECK(says(&li, "的小票不能在这里补"));
+    post(&li, "/cancel", "ticket=0000000000");
+    CHECK_INT(li.status, 303);
+    look(&li, "/lost");
+    post(&li, "/lost", "find=%3Cscript%3E%22");
+    CHECK_STR(li.location, "/counter/lost/found#matter");
+    follow(&li);
+    CHECK(strstr(li.html, "<script>") == NULL && says(&li, "value=\"&lt;script&gt;&quot;\""));
+    world_settle(&home.world);
+    CHECK(world_holds(&home.world));
+    close_browser(&li);
+    close_browser(&stranger);
+    stop(&home);
+}
+
+static void expect_slip(struct browser *clerk, const char *ticket, const char *words)
+{
+    char path[32];
+    (void)snprintf(path, sizeof path, "/slip/%s", ticket);
+    look(clerk, path);
+    CHECK(says(clerk, "<svg class=\"code\""));
+    check_str(__FILE__, __LINE__, ticket, says(clerk, words) ? words : "", words);
+}
+
+/* Nobody takes the slip of a waiting list for a place, or the place for theirs before they answer.
+ */
+static void test_waiting_slip(void)
+{
+    static struct counter_world home;
+    struct browser li = {.home = &home};
+    struct test_hub *hub = &home.world.hub;
+    char first[TICKET_SIZE], waits[TICKET_SIZE];
+    start(&home);
+    fixture_publish_changed(hub->store, 2, NULL,
+                            "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\","
+                            "\"ends\":\"11:00\",\"answer_hours\":4",
+                            "");
+    world_settle(&home.world);
+    (void)link_book(&home.world.kiosks[0], small, 2, "hub", 3, first);
+    (void)link_book(&home.world.kiosks[0], small, 2, "hub", 4, waits);
+    world_settle(&home.world);
+    sign_in(&li, home.badge, pin);
+    expect_slip(&li, waits, "候补第 1 位");
+    expect_slip(&li, first, "11月25日");
+    CHECK(strstr(li.html, "standing") == NULL);
+    (void)world_do(hub->store, &hub->env, OP_CANCEL, first, "", PROOF_NONE);
+    expect_slip(&li, waits, "等您回话");
+    (void)world_do(hub->store, &hub->env, OP_TELL, waits, ",\"by\":\"li\",\"note\":\"told\"",
+                   PROOF_NONE);
+    expect_slip(&li, waits, "最晚回话 11月24日");
+    (void)world_do(hub->store, &hub->env, OP_ACCEPT, waits, "", PROOF_GENUINE);
+    expect_slip(&li, waits, "11月25日");
+    CHECK(strstr(li.html, "standing") == NULL);
+    world_settle(&home.world);
+    CHECK(world_holds(&home.world));
+    close_browser(&li);
+    stop(&home);
+}
+
+static void change(struct browser *li, const char *ticket, const char *wanted, int turn)
+{
+    char fields[160], path[32];
+    (void)snprintf(path, sizeof path, "/slip/%s", ticket);
+    look(li, path);
+    (void)snprintf(fields, sizeof fields, "turn=%d&ticket=%s&%s", turn, ticket, wanted);
+    post(li, "/rebook", fields);
+    CHECK_INT(li->status, 303);
+    follow(li);
+}
+
+/* "SESSION SEATS STATE" */
+static const char *booking(struct counter_world *home, const char *ticket)
+{
+    static char text[64];
+    struct query *query = db_query(store_db(home->world.hub.store),
+                                   "SELECT session || ' ' || seats || ' ' || state FROM booking"
+                                   " WHERE ticket = ?1",
+                                   "s", ticket);
+    text[0] = '\0';
+    if (query_next(query)) {
+        str_copy(text, sizeof text, query_text(query, 0));
+        query_end(query);
+    }
+    return text;
+}
+
+/* Another date, and another number of people; what cannot be had changes nothing and says so. */
+static void test_rebook(void)
+{
+    static struct counter_world home;
+    static const char stands[] = "原来的预约不变。";
+    struct browser li = {.home = &home}, stranger = {.home = &home};
+    char ticket[TICKET_SIZE], other[TICKET_SIZE], fields[64];
+    start(&home);
+    (void)link_book(&home.world.kiosks[0], small, 1, "hub", 3, ticket);
+    (void)link_book(&home.world.kiosks[0], "small.2026-11-27", 2, "hub", 4, other);
+    world_settle(&home.world);
+    look(&stranger, "");
+    (void)snprintf(fields, sizeof fields, "turn=1&ticket=%s&seats=2", ticket);
+    post(&stranger, "/rebook", fields);
+    CHECK_STR(booking(&home, ticket), "small.2026-11-25 1 booked");
+    sign_in(&li, home.badge, pin);
+    for (int i = 0; i < 2; i++) {
+        change(&li, ticket, "session=small.2026-11-26", 1);
+        CHECK(says(&li, "data-move=\"rebook\">改好了") && says(&li, "<svg class=\"code\""));
+        CHECK(says(&li, "value=\"small.2026-11-25\"") && says(&li, "位子不够"));
+        CHECK(strstr(li.html, "value=\"small.2026-11-26\"") == NULL);
+        CHECK_STR(booking(&home, ticket), "small.2026-11-26 1 booked");
+    }
+    CHECK_INT(world_int(home.world.hub.store, "SELECT count(*) FROM op WHERE kind = 'rebook'"), 1);
+    change(&li, ticket, "seats=2", 2);
+    CHECK(says(&li, "改好了"));
+    /* It filled up while the page was open. */
+    change(&li, ticket, "session=small.2026-11-27", 3);
+    CHECK(says(&li, "这一场满了。原来的预约不变。") && strstr(li.html, "改好了") == NULL);
+    static const char *const bad[] = {"seats=500", "session=large.2026-11-26", "session=%3Cb%3E"};
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        change(&li, ticket, bad[i], 4);
+        CHECK(says(&li, stands));
+    }
+    change(&li, ticket, "seats=-1", 5); /* nothing is wanted */
+    CHECK(strstr(li.html, "class=\"notice") == NULL);
+    CHECK_STR(booking(&home, ticket), "small.2026-11-26 2 booked");
+    /* Once it is cancelled nothing stands. */
+    (void)snprintf(fields, sizeof fields, "turn=6&ticket=%s", ticket);
+    post(&li, "/cancel", fields);
+    change(&li, ticket, "seats=1", 7);
+    CHECK(says(&li, "刚刚有了变化") && strstr(li.html, stands) == NULL);
+    CHECK(strstr(li.html, "/rebook") == NULL);
+    (void)snprintf(fields, sizeof fields, "turn=8&seats=1&ticket=%s", home.ticket);
+    post(&li, "/rebook", fields); /* a request */
+    CHECK_INT(world_int(home.world.hub.store, "SELECT count(*) FROM op WHERE kind = 'rebook'"), 7);
+    world_settle(&home.world);
+    CHECK(world_holds(&home.world));
+    close_browser(&li);
+    close_browser(&stranger);
+    stop(&home);
+}
+
+/* Whose session was called off gets another date on the same page, and a slip again. */
+static void test_another_date_for_what_is_off(void)
+{
+    static struct counter_world home;
+    struct browser head = {.home = &home};
+    char ticket[TICKET_SIZE], badge[BADGE_CODE_SIZE], path[32];
+    start(&home);
+    hire(&home, "head", MEMBER_HEAD, badge);
+    (void)link_book(&home.world.kiosks[0], small, 1, "hub", 3, ticket);
+    world_settle(&home.world);
+    sign_in(&head, badge, pin);
+    look(&head, "");
+    post(&head, "/session", "session=small.2026-11-25&move=session_off&why=1&turn=1");
+    world_settle(&home.world);
+    (void)snprintf(path, sizeof path, "/slip/%s", ticket);
+    look(&head, path);
+    CHECK(strstr(head.html, "class=\"code\"") == NULL && says(&head, "改到这天"));
+    CHECK(strstr(head.html, "改人数") == NULL && strstr(head.html, "原来的位子") == NULL);
+    change(&head, ticket, "session=small.2026-11-26", 2);
+    CHECK(says(&head, "class=\"code\""));
+    CHECK_STR(booking(&home, ticket), "small.2026-11-26 1 booked");
+    close_browser(&head);
+    stop(&home);
+}
+
+static void receive(struct browser *li, const char *badge, const char *typed_pin, int turn)
+{
+    char fields[128];
+    (void)snprintf(fields, sizeof fields, "badge=%s&pin=%s&turn=%d", badge, typed_pin, turn);
+    post(li, "/receive", fields);
+}
+
+/* All of li's goes to wang, who says so with badge and PIN, and nobody else does. */
+static void test_hand_over(void)
+{
+    static struct counter_world home;
+    struct browser li = {.home = &home};
+    char wang[BADGE_CODE_SIZE], zhao[BADGE_CODE_SIZE];
+    start(&home);
+    struct store *hub = home.world.hub.store;
+    hire(&home, "wang", MEMBER_GREETER, wang);
+    hire(&home, "zhao", MEMBER_GREETER, zhao);
+    look(&li, "");
+    receive(&li, wang, pin, 1);
+    CHECK_STR(li.location, "/counter");
+    sign_in(&li, home.badge, pin);
+    look(&li, "/hand_over");
+    CHECK(says(&li, "您没有要交接的事"));
+    look(&li, "");
+    move(&li, "take", "&turn=0");
+    look(&li, "/hand_over");
+    CHECK(says(&li, "您接了 1 件还没办完的事") && strstr(li.html, "id=\"badge\"") == NULL);
+    receive(&li, wang, pin, 1); /* nobody is chosen */
+    look(&li, "/hand_over");
+    post(&li, "/hand_over", "to=li"); /* it is theirs already */
+    follow(&li);
+    CHECK(strstr(li.html, "id=\"badge\"") == NULL);
+    post(&li, "/hand_over", "to=wang");
+    CHECK_STR(li.location, "/counter/hand_over/to");
+    follow(&li);
+    CHECK(says(&li, "请wang扫工牌"));
+    receive(&li, wang, "999999", 1);
+    follow(&li);
+    CHECK(says(&li, "没有交接"));
+    receive(&li, zhao, pin, 1);
+    follow(&li);
+    CHECK(says(&li, "没有交接"));
+    CHECK_INT(world_int(hub, "SELECT count(*) FROM request WHERE owner = 'li'"), 1);
+    for (int i = 0; i < 2; i++) {
+        post(&li, "/hand_over", "to=wang");
+        follow(&li);
+        receive(&li, wang, pin, 1);
+        follow(&li);
+        CHECK(says(&li, "都交接好了"));
+    }
+    CHECK_INT(world_int(hub, "SELECT count(*) FROM request WHERE owner = 'wang'"), 1);
+    CHECK_INT(world_int(hub, "SELECT count(*) FROM op WHERE kind = 'hand_over'"), 1);
+    world_settle(&home.world);
+    CHECK(world_holds(&home.world));
+    close_browser(&li);
+    stop(&home);
+}
+
+/* What that colleague must not read is named, with why, before anybody is asked for a badge. */
+static void test_kept(void)
+{
+    static const char secret[] =
+        ",[\"request\",\"secret\",{\"id\":\"secret\",\"name\":\"N\",\"confidential\":true,"
+        "\"shown\":\"S\",\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\","
+        "\"within\":{\"unit\":\"hours\",\"n\":2}}],\"fields\":[],"
+        "\"contact\":{\"phone\":\"optional\",\"name\":\"surname\"}}]";
+    static struct counter_world home;
+    struct browser head = {.home = &home}, li = {.home = &home};
+    char badge[BADGE_CODE_SIZE], wang[BADGE_CODE_SIZE], link[64];
+    start(&home);
+    fixture_publish_changed(home.world.hub.store, 2, NULL, NULL, secret);
+    world_settle(&home.world);
+    hire(&home, "head", MEMBER_HEAD, badge);
+    hire(&home, "wang", MEMBER_GREETER, wang);
+    struct test_kiosk *kiosk = &home.world.kiosks[0];
+    number_make(1, 12345, home.ticket);
+    CHECK_INT(world_do(kiosk->store, &kiosk->env, OP_FILE, home.ticket,
+                       ",\"request\":\"secret\",\"grid\":\"\",\"urgency\":\"urgent\"", PROOF_NONE)
+                  .code,
+              VERDICT_ACCEPTED);
+    world_settle(&home.world);
+    sign_in(&head, badge, pin);
+    look(&head, "");
+    move(&head, "take", "&turn=0");
+    look(&head, "/hand_over");
+    post(&head, "/hand_over", "to=wang");
+    follow(&head);
+    (void)snprintf(link, sizeof link, "/counter/matter/%s#matter\"><span><b>N</b>", home.ticket);
+    CHECK(says(&head, "有 1 件不能交给wang") && says(&head, link));
+    CHECK(says(&head, "保密的事，这位同事不能看"));
+    CHECK(strstr(head.html, "id=\"badge\"") == NULL);
+    receive(&head, wang, pin, 1); /* from a page of before */
+    follow(&head);
+    CHECK(says(&head, "notice bad"));
+    CHECK_INT(world_int(home.world.hub.store, "SELECT count(*) FROM request WHERE owner = 'head'"),
+              1);
+    /* Nor does who greets give its slip to anybody, or cancel it. */
+    sign_in(&li, home.badge, pin);
+    (void)snprintf(link, sizeof link, "/slip/%s", home.ticket);
+    look(&li, link);
+    CHECK(says(&li, "的小票不能在这里补") && strstr(li.html, "class=\"code\"") == NULL);
+    (void)snprintf(link, sizeof link, "turn=1&ticket=%s", home.ticket);
+    post(&li, "/cancel", link);
+    CHECK_STR(world_state(home.world.hub.store, home.ticket), "taken");
+    close_browser(&li);
+    close_browser(&head);
+    stop(&home);
+}
+
+/* Who greets sees neither who comes to a talk in confidence, nor gives or takes a place there. */
+static void test_confidential_booking(void)
+{
+    static const char talks[] =
+        "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\",\"ends\":\"11:00\","
+        "\"confidential\":true,\"shown\":\"S\"";
+    static struct counter_world home;
+    struct browser li = {.home = &home};
+    char booked[TICKET_SIZE], fields[64];
+    start(&home);
+    (void)link_book(&home.world.kiosks[0], today, 1, "hub", 3, booked);
+    world_settle(&home.world);
+    fixture_publish_changed(home.world.hub.store, 2, NULL, talks, "");
+    sign_in(&li, home.badge, pin);
+    (void)snprintf(fields, sizeof fields, "/slip/%s", booked);
+    look(&li, fields);
+    CHECK(says(&li, "的小票不能在这里补"));
+    (void)snprintf(fields, sizeof fields, "turn=1&ticket=%s", booked);
+    post(&li, "/cancel", fields);
+    CHECK_STR(world_state(home.world.hub.store, booked), "booked");
+    (void)snprintf(fields, sizeof fields, "turn=2&seats=2&ticket=%s", booked);
+    post(&li, "/rebook", fields);
+    CHECK_STR(booking(&home, booked), "small.2026-11-24 1 booked");
+    come(&li, today, 1, 1);
+    CHECK(says(&li, "notice bad") && says(&li, "large.2026-11-24"));
+    CHECK(strstr(li.html, today) == NULL);
+    CHECK_INT(places(&home), 0);
+    close_browser(&li);
+    stop(&home);
+}
+
+int main(void)
+{
+    test_confidential_booking();
+    test_hand_over();
+    test_kept();
+    test_another_date_for_what_is_off();
+    test_rebook();
+    test_slip();
+    test_waiting_slip();
+    test_there();
+    return check_done();
+}

@@ -1,0 +1,46 @@
+# The terminal without a window: scripts played on real screens and a real store.
+add_library(screens_world STATIC dump.c player.c player_keys.c player_people.c world.c world_hands.c world_picture.c world_staff.c)
+target_include_directories(screens_world PUBLIC ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(screens_world PRIVATE flags PkgConfig::JANSSON PUBLIC kiosk)
+
+add_executable(run_screens run_screens.c)
+target_link_libraries(run_screens PRIVATE flags screens_world)
+
+# run_screens --update CONTENT SCRIPT … writes what is shown now as what is expected.
+file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.script)
+list(FILTER scripts EXCLUDE REGEX "/tour.script$")
+foreach(script ${scripts})
+  get_filename_component(name ${script} NAME_WE)
+  add_test(NAME screens_${name}
+    COMMAND run_screens ${CMAKE_CURRENT_SOURCE_DIR}/content ${script})
+endforeach()
+
+# Every screen as text, in both languages and both sizes, of a station that changes only with the tour.
+foreach(look zh-normal zh-large en-normal en-large)
+  add_test(NAME screens_tour_${look} COMMAND run_screens --look ${look}
+    ${PROJECT_SOURCE_DIR}/tests/support/station ${CMAKE_CURRENT_SOURCE_DIR}/tour.script)
+endforeach()
+# The gallery plays the tour on the demo content.
+add_test(NAME screens_tour_demo COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
+  ${CMAKE_CURRENT_SOURCE_DIR}/tour.script)
+
+# About what only that station has.
+file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/station/*.script)
+foreach(script ${scripts})
+  get_filename_component(name ${script} NAME_WE)
+  add_test(NAME screens_station_${name}
+    COMMAND run_screens ${PROJECT_SOURCE_DIR}/tests/support/station ${script})
+endforeach()
+
+# Errands by keys and switches take no more presses with the demo content, whose words may change.
+file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/station/by-*.script)
+add_test(NAME screens_errands_by_keys COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config ${scripts})
+
+# A picture of every screen, for people to look at.
+add_executable(yizhan-gallery gallery.c)
+target_link_libraries(yizhan-gallery PRIVATE flags screens_world)
+target_compile_definitions(yizhan-gallery PRIVATE
+  YIZHAN_CONTENT_DIR="${PROJECT_SOURCE_DIR}/kiosk-config"
+  YIZHAN_TOUR="${CMAKE_CURRENT_SOURCE_DIR}/tour.script"
+  YIZHAN_FACES="${PROJECT_SOURCE_DIR}/fonts/faces"
+  YIZHAN_ICONS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin")

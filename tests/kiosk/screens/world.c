@@ -1,0 +1,489 @@
+#include "kiosk/screens/world.h"
+#include "features/order_slips/desk_slip.h"
+#include "service/registry/features.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/load/content.h"
+#include "core/crypto/env_real.h"
+#include "core/store/fleet.h"
+#include "core/store/revision.h"
+#include "features/booking/advice.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/precompute/index.h"
+#include "kiosk/screens/screens.h"
+#include "lib/sqlite/db.h"
+
+static void must(enum status status, const char *what)
+{
+    if (status == OK) {
+        return;
+    }
+    fprintf(stderr, "%s: %s\n", what, status_text(status));
+    exit(2);
+}
+
+static instant wall(void *ctx)
+{
+    return ((struct world *)ctx)->now;
+}
+
+static int64_t mono(void *ctx)
+{
+    return ((struct world *)ctx)->mono_ms;
+}
+
+/* The same in every run, so that numbers and codes can be expected. */
+static void randomness(void *ctx, void *out, size_t len)
+{
+    struct world *world = ctx;
+    for (size_t i = 0; i < len; i++) {
+        world->random = world->random * UINT64_C(6364136223846793005) + 1442695040888963407u;
+        ((unsigned char *)out)[i] = (unsigned char)(world->random >> 56);
+    }
+}
+
+static int width_em(void *ctx, struct font font, const char *utf8, size_t len)
+{
+    (void)ctx;
+    int halves = 0;
+    for (size_t at = 0; at < len;) {
+        size_t bytes = 0;
+        halves += utf8_next(utf8 + at, len - at, &bytes) >= 0x2E80 ? 2 : 1;
+        at += bytes;
+    }
+    return halves * font.px / 2;
+}
+
+const struct text_measure world_measure = {.ctx = NULL, .width_px = width_em};
+
+static void open_store(struct world *world, enum store_access access, struct store **out)
+{
+    char path[FOLDER_SIZE + 16], why[256] = "";
+    (void)snprintf(path, sizeof path, "%s/yizhan.db", world->dir);
+    struct store_options options = {.mechanisms = mechanisms,
+                                    .path = path,
+                                    .role = STORE_HUB,
+                                    .access = access,
+                                    .env = &world->env};
+    enum status status = store_open(&options, out, why, sizeof why);
+    if (status != OK) {
+        fprintf(stderr, "%s\n", why);
+    }
+    must(status, "opening the store");
+}
+
+/* An object of content as an editor changed it. */
+struct edit {
+    const char *kind, *id, *members;
+};
+
+static const struct content_row *apply_edit(struct arena *arena, const struct content_row *rows,
+                                            size_t *n, const struct edit *edit)
+{
+    struct content_row *edited = arena_array(arena, *n + 1, sizeof *edited);
+    size_t at = *n;
+    memcpy(edited, rows, *n * sizeof *edited);
+    for (size_t i = 0; i < *n; i++) {
+        at = str_equal(rows[i].kind, edit->kind) && str_equal(rows[i].id, edit->id) ? i : at;
+    }
+    if (str_equal(edit->members, "null") && at < *n) {
+        edited[at] = edited[--*n];
+        return edited;
+    }
+    json_t *object = json_loads(at < *n ? rows[at].json : "{}", 0, NULL);
+    json_t *members = json_loads(edit->members, 0, NULL);
+    must(members != NULL ? OK : ERR_PARSE, edit->members);
+    json_object_update(object, members);
+    json_object_set_new(object, "id", json_string(edit->id));
+    char *body = json_dumps(object, JSON_COMPACT);
+    edited[at] = (struct content_row){edit->kind, edit->id, arena_strdup(arena, body)};
+    *n += at == *n ? 1 : 0;
+    free(body);
+    json_decref(members);
+    json_decref(object);
+    return edited;
+}
+
+static void publish(struct world *world, const char *dir, const struct edit *edit)
+{
+    struct arena arena = {0};
+    struct content_report report = {0};
+    const struct content_row *rows = NULL;
+    size_t n = 0;
+    int64_t revision = 0;
+    enum status status = content_read(dir, day_of_instant(world->now), &arena, &report, &rows, &n);
+    for (size_t i = 0; status != OK && i < report.notes_len; i++) {
+        fprintf(stderr, "%s\n", content_note_line(&arena, &report.notes[i]));
+    }
+    must(status, "reading the content");
+    if (edit != NULL) {
+        rows = apply_edit(&arena, rows, &n, edit);
+    }
+    must(revision_publish(world->store, rows, n, NULL, &revision), "publishing the content");
+    arena_fini(&arena);
+}
+
+static void enroll(struct world *world)
+{
+    char kiosk[KIOSK_ID_SIZE], why[256] = "";
+    must(hub_open(world->store, &world->hub_keys, &world->env, "HTTPS://YIZHAN.EXAMPLE",
+                  &world->hub, why, sizeof why),
+         "opening the hub");
+    must(fleet_enroll_key(world->store, "demo", world->kiosk_keys.sign_public, world->now, kiosk),
+         "enrolling");
+    must(store_meta_set(world->store, "kiosk", kiosk), "enrolling");
+}
+
+/* The index is made at once, where a terminal leaves that to a thread. */
+static void open_search(struct world *world)
+{
+    char path[FOLDER_SIZE + 16], why[256] = "";
+    enum index_outcome outcome;
+    (void)snprintf(path, sizeof path, "%s/search.db", world->dir);
+    must(index_make(path, store_catalogue(world->reader), "demo", &outcome, why, sizeof why),
+         "making the search index");
+    search_create(path, &world->search);
+}
+
+void world_open(struct world *world, const char *content_dir, const struct text_measure *measure,
+                int width_px, int height_px)
+{
+    memset(world, 0, sizeof *world);
+    world->now = WORLD_NOW;
+    world->mono_ms = 1000;
+    struct env real;
+    must(env_real_init(&real), "the crypto library");
+    world->env = (struct env){.ctx = world,
+                              .wall = wall,
+                              .mono_ms = mono,
+                              .random = randomness,
+                              .hash = env_hash_blake2b};
+    folder_make(world->dir);
+    hub_keys_make(&world->env, &world->hub_keys);
+    kiosk_keys_make(&world->env, &world->kiosk_keys);
+    open_store(world, STORE_READ_WRITE, &world->store);
+    publish(world, content_dir, NULL);
+    enroll(world);
+    open_store(world, STORE_READ_ONLY, &world->reader);
+    world->maker = (struct op_maker){.store = world->store,
+                                     .env = &world->env,
+                                     .keys = &world->kiosk_keys,
+                                     .cost = &contact_cost_least};
+    world->prints = PRINTER_JOB_CONFIRMED;
+    world->disk = (struct disk_news){DISK_READ, INT64_C(52) << 30, INT64_C(18) << 20};
+    open_search(world);
+    struct app_setup setup = {
+        .screens = &all_screens,
+        .station = "demo",
+        .lang = LANG_ZH,
+        .catalogue = store_catalogue(world->reader),
+        .store = world->reader,
+        .search = world->search,
+        .measure = measure,
+        .width_px = width_px,
+        .height_px = height_px,
+        .is_alone = true,
+        .can_speak = true,
+        .at_ms = world->mono_ms,
+        .now = world->now,
+    };
+    app_init(&world->app, &setup);
+    world->app.printer = PRINTER_OK;
+    world->app.link.has_content = true;
+}
+
+void world_set_screens(struct world *world, int32_t tenths)
+{
+    struct app *app = &world->app;
+    const size_t most = sizeof world->stations / sizeof world->stations[0];
+    world->catalogue = *app->setup.catalogue;
+    for (size_t i = 0; i < world->catalogue.stations_len && i < most; i++) {
+        world->stations[i] = app->setup.catalogue->stations[i];
+        world->stations[i].screen_tenths = tenths;
+    }
+    world->catalogue.stations = world->stations;
+    app->setup.catalogue = &world->catalogue;
+    app_restyle(app);
+}
+
+void world_close(struct world *world)
+{
+    static const char *const files[] = {"yizhan.db", "yizhan.db-wal", "yizhan.db-shm",
+                                        "search.db", "search.db-wal", "search.db-shm"};
+    app_destroy(&world->app);
+    orders_clear(&world->orders);
+    entry_destroy(world->entry);
+    buf_fini(&world->heard);
+    buf_fini(&world->all_heard);
+    search_destroy(world->search);
+    hub_close(world->hub);
+    store_close(world->reader);
+    store_close(world->store);
+    for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
+        char path[FOLDER_SIZE + 16];
+        (void)snprintf(path, sizeof path, "%s/%s", world->dir, files[i]);
+        unlink(path);
+    }
+    rmdir(world->dir);
+}
+
+static void publish_and_tell(struct world *world, const char *content_dir, const struct edit *edit)
+{
+    publish(world, content_dir, edit);
+    const struct catalogue *catalogue = store_catalogue(world->reader);
+    world_event(world, (struct event){.kind = EVENT_CONTENT, .catalogue = catalogue});
+}
+
+void world_publish(struct world *world, const char *content_dir)
+{
+    publish_and_tell(world, content_dir, NULL);
+}
+
+void world_publish_changed(struct world *world, const char *content_dir, const char *kind,
+                           const char *id, const char *members)
+{
+    publish_and_tell(world, content_dir, &(struct edit){kind, id, members});
+}
+
+void world_publish_behind(struct world *world, const char *content_dir, const char *kind,
+                          const char *id, const char *members)
+{
+    publish(world, content_dir, &(struct edit){kind, id, members});
+    world_event(world, (struct event){.kind = EVENT_DATA});
+}
+
+bool world_dispute(struct world *world, const char *ticket, const char *reason)
+{
+    struct db *db = store_db(world->store);
+    db_run(db,
+           "INSERT INTO staff_item(at, kind, ref, detail)"
+           " SELECT ?2, 'dispute', lower(hex(id)), code || ' none' FROM op"
+           " WHERE ticket = ?1 AND kind IN('book','file')",
+           "si", ticket, world->now);
+    bool is_there = db_changes(db) == 1;
+    db_run(db,
+           "UPDATE op SET code = 'refused', reason = ?2 WHERE ticket = ?1"
+           " AND kind IN('book','file')",
+           "ss", ticket, reason);
+    world_event(world, (struct event){.kind = EVENT_DATA});
+    return is_there;
+}
+
+/* ---- effects ---- */
+
+/* Of what has to come out at the counter the last one is kept to be looked at. */
+static void order(struct world *world, const struct intent_answer *answer, struct order *order)
+{
+    struct desk_slip slip = desk_slip_of(answer->kind, answer->ticket, &answer->op);
+    str_copy(order->ref, sizeof order->ref, slip.ticket);
+    if (!desk_slip_waits(world->maker.store, &slip) ||
+        !order_slip_finish(&world->app, world->maker.keys, answer, order)) {
+        orders_drop(&world->orders, order);
+        return;
+    }
+    while (world->orders.first != order) {
+        orders_drop(&world->orders, world->orders.first);
+    }
+}
+
+static void submit(struct world *world, const struct intent *intent)
+{
+    struct intent_answer answer;
+    struct order *slip = orders_add(&world->orders, intent->id);
+    slip->event = (int)intent->kind;
+    order_slip_begin(&world->app, intent, slip);
+    intent_submit(&world->maker, intent, &answer);
+    while (!intent_check(&world->maker, &answer)) {
+        world->mono_ms += 50;
+    }
+    /* The database is a hub's, so that every answer in it is the hub's; without a network the
+     * terminal does not hear it. */
+    if (intent->link == INTENT_LINK_OFFLINE) {
+        answer.hub_answered = false;
+    }
+    /* What it made due is done with it: whoever has booked follows a session that is called off. */
+    instant next_at;
+    if (world->store != NULL) {
+        must(store_run_due(world->store, world->now, &next_at), "doing what is due");
+    }
+    order(world, &answer, slip);
+    world_event(world, (struct event){.kind = EVENT_SUBMITTED, .answer = &answer});
+}
+
+/* The real engines, without their thread. */
+static void look_up(struct world *world, const struct entry_query *asked)
+{
+    struct entry_query query = *asked;
+    struct entry_news news = {.serial = query.serial};
+    if (!world->entry) {
+        entry_create(NULL, &world->entry);
+    }
+    if (query.ask == ENTRY_ASK_CLOSE) {
+        entry_close_models(world->entry);
+        return;
+    }
+    entry_set_fuzzy(world->entry, query.fuzzy);
+    news.status = query.ask == ENTRY_ASK_INK
+                      ? entry_ink(world->entry, &query.ink, &news.answer)
+                      : entry_pinyin(world->entry, query.letters, &news.answer);
+    world_event(world, (struct event){.kind = EVENT_ENTRY, .entry = &news});
+}
+
+static void tell_of_note(struct world *world, int64_t id, enum note_news_kind kind, int seconds)
+{
+    static const char ogg[] = "OggS as it were";
+    struct note_news news = {id, kind, seconds, ogg, sizeof ogg};
+    world_event(world, (struct event){.kind = EVENT_NOTE, .note = &news});
+}
+
+/* Somebody speaks, and is half through when one looks. */
+static void listen(struct world *world, enum note_command command, int64_t id)
+{
+    if (command == NOTE_RECORD) {
+        tell_of_note(world, id, NOTE_RECORDING, 0);
+        tell_of_note(world, id, NOTE_RECORDING, (world->note_s + 1) / 2);
+    } else if (command == NOTE_STOP) {
+        tell_of_note(world, id, NOTE_READY, world->note_s);
+    }
+}
+
+static void print_day(struct world *world, const char *day)
+{
+    orders_clear(&world->orders);
+    if (!day_slip_fill(&world->app, day, orders_add(&world->orders, 0))) {
+        orders_clear(&world->orders);
+    }
+}
+
+static void answer(struct world *world, const struct effect *effect)
+{
+    struct event event = {.kind = EVENT_ANSWERED, .ask_id = effect->arg, .text = world->asked};
+    const struct lookup *lookup = &world->app.visit.lookup;
+    unsigned char contact[HASH_SIZE];
+    struct buf advice = {0};
+    if (lookup->by == LOOKUP_BY_SESSION) {
+        advice_put_elsewhere(world->app.setup.store, lookup->advice.session, world->now, &advice);
+    } else if (lookup->by == LOOKUP_BY_LIMIT &&
+               intent_contact(&world->maker, effect->text, contact) == OK) {
+        lookup_put_answer(&world->app, contact, &advice);
+    }
+    event.text = advice.data ? advice.data : event.text;
+    if (event.text) {
+        world_event(world, event);
+    }
+    buf_fini(&advice);
+}
+
+/* Here answers come at once, and what they made it say may have overtaken this. */
+static void hear(struct world *world, const struct effect *effect)
+{
+    if (effect->arg == world->app.lasting.speech_id) {
+        world->speech = effect->arg;
+        buf_clear(&world->heard);
+        buf_puts(&world->heard, effect->text);
+        buf_puts(&world->all_heard, effect->text);
+    }
+}
+
+static void carry_out(struct world *world, const struct effect *effect)
+{
+    switch (effect->kind) {
+    case EFFECT_SUBMIT: {
+        struct intent intent = *effect->intent;
+        submit(world, &intent);
+        break;
+    }
+    case EFFECT_DISK:
+        world_event(world, (struct event){.kind = EVENT_DISK, .disk = world->disk});
+        break;
+    case EFFECT_PAUSE: {
+        struct pause pause = *effect->pause;
+        world_event(world, (struct event){.kind = EVENT_PAUSE,
+                                          .pause = world->is_disk_full ? NULL : &pause});
+        break;
+    }
+    case EFFECT_PRINT:
+    case EFFECT_PRINT_TEST:
+        world->slips += effect->kind == EFFECT_PRINT;
+        world_event(world, (struct event){.kind = EVENT_PRINT_JOB,
+                                          .printer = world->app.printer,
+                                          .job = effect->arg,
+                                          .job_state = (int)world->prints});
+        break;
+    case EFFECT_ENTRY:
+        look_up(world, effect->entry);
+        break;
+    case EFFECT_ASK:
+    case EFFECT_ASK_PHONE:
+        answer(world, effect);
+        break;
+    case EFFECT_PRINT_DAY:
+        print_day(world, effect->text);
+        break;
+    case EFFECT_DRAFT:
+        world_keep_draft(world, effect->arg, effect->text);
+        break;
+    case EFFECT_SIGN_IN:
+        world_sign_in(world, effect->try);
+        break;
+    case EFFECT_ASK_DESK:
+        world_answer_desk(world, effect->arg, effect->text);
+        break;
+    case EFFECT_SPEAK:
+        hear(world, effect);
+        break;
+    case EFFECT_HUSH:
+        buf_clear(&world->heard);
+        break;
+    case EFFECT_NOTE:
+        if (world->note_s > 0) {
+            listen(world, effect->note, effect->arg);
+        }
+        break;
+    default:
+        break;
+    }
+}
+
+void world_event(struct world *world, struct event event)
+{
+    event.at_ms = world->mono_ms;
+    event.now = world->now;
+    app_update(&world->app, &event, &world->effects);
+    struct effects effects = world->effects;
+    for (int i = 0; i < effects.n; i++) {
+        carry_out(world, &effects.items[i]);
+    }
+    if (event.kind == EVENT_TOUCH_UP || event.kind == EVENT_TIME) {
+        world_follow_content(world);
+    }
+}
+
+void world_end_speech(struct world *world)
+{
+    buf_clear(&world->heard);
+    world_event(
+        world,
+        (struct event){.kind = EVENT_SPEECH, .speech = SPEECH_OVER, .speech_id = world->speech});
+}
+
+void world_wait(struct world *world, int64_t ms)
+{
+    int64_t until = world->mono_ms + ms;
+    while (world->mono_ms < until) {
+        int64_t next = app_deadline_ms(&world->app);
+        next = next > until ? until : next;
+        int64_t step = next > world->mono_ms ? next - world->mono_ms : 1;
+        world->now += (world->mono_ms + step) / 1000 - world->mono_ms / 1000;
+        world->mono_ms += step;
+        world_event(world, (struct event){.kind = EVENT_TIME});
+    }
+}

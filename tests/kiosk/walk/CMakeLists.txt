@@ -1,0 +1,39 @@
+# Walks through the whole terminal without a window, with the real fonts, and looks at every screen:
+# WIDTH:HEIGHT:TENTHS_OF_INCH:language:type:theme:reach. Every panel is walked with every language,
+# type and theme; reach mode and the 32 inches in those that differ most; an old panel of 4:3 in one.
+add_executable(walk walk.c walk_look.c walk_light.c walk_flows.c walk_forms.c walk_lend.c walk_reach.c walk_riders.c
+  walk_ring.c walk_staff.c walk_studio.c walk_visit.c)
+target_link_libraries(walk PRIVATE flags screens_world m)
+set(walks
+    tall_low:1080:1920:320:zh:normal:contrast:low low_en:1080:1920:215:en:normal:light:low
+    low_large:1080:1920:215:zh:large:light:low tall_low_large_en:1080:1920:320:en:large:contrast:low
+    wide_en:1920:1080:320:en:normal:contrast:high wide_large_en:1920:1080:320:en:large:light:high
+    square_zh:1024:768:170:zh:normal:light:high)
+foreach(panel portrait:1080:1920:215 landscape:1920:1080:215 small:1366:768:156)
+  string(REPLACE ":" ";" parts "${panel}")
+  list(GET parts 0 name)
+  foreach(lang zh en)
+    foreach(type normal large)
+      foreach(theme light contrast)
+        string(REGEX REPLACE "^${name}:" "" size "${panel}")
+        list(APPEND walks "${name}_${lang}_${type}_${theme}:${size}:${lang}:${type}:${theme}:high")
+      endforeach()
+    endforeach()
+  endforeach()
+endforeach()
+# These have both ways to stand, both languages, sizes, themes and reaches between them; the others
+# are long tests, and without sanitizers.
+set(short_walks portrait_zh_normal_light landscape_en_large_contrast low_large small_zh_normal_contrast)
+foreach(walk ${walks})
+  string(REPLACE ":" ";" parts "${walk}")
+  list(POP_FRONT parts name)
+  set(program ${YIZHAN_OPTIMISED}/walk)
+  if(name IN_LIST short_walks)
+    set(program walk)
+  endif()
+  add_test(NAME walk_${name}
+    COMMAND ${program} ${PROJECT_SOURCE_DIR} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin ${parts})
+  if(NOT name IN_LIST short_walks)
+    set_tests_properties(walk_${name} PROPERTIES LABELS long)
+  endif()
+endforeach()

@@ -1,0 +1,76 @@
+/* A walker through the whole terminal: it taps what can be tapped, and looks at every screen with
+ * the real fonts. What it finds is told with the way that leads there. */
+#ifndef KIOSK_WALK_WALK_H
+#define KIOSK_WALK_WALK_H
+
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
+#include "lib/render/render.h"
+
+enum { SEEN_MAX = 4096 };
+
+/* How the terminal is walked through. */
+struct walk_way {
+    int64_t width_px, height_px, tenths; /* the screen's diagonal in tenths of an inch */
+    enum lang lang;
+    enum type_scale type_scale;
+    enum theme theme;
+    enum reach reach;
+};
+
+struct walk {
+    struct walk_way how;
+    struct world *world;
+    struct render *render;
+    const char *pictures; /* NULL: none are written */
+    uint64_t seen[SEEN_MAX];
+    size_t n_seen;
+    int looks, problems;
+    const char *written[2]; /* what the walk has put into content, in Chinese alone; or NULL */
+    bool lacks_english;     /* staff may have written content without it, which is allowed */
+    char way[256];          /* what was done last */
+};
+
+/* Looks at the screen shown and counts what is wrong with it: targets too small, too close, cut or
+ * over each other, things without a name, texts cut, wider than their place, over each other or
+ * over the edge of a button, ways out that are missing, and what walk_light finds. */
+void walk_look(struct walk *walk);
+/* What is needed and lies too high in reach mode, a submit button on a page before what it
+ * submits, answers on a page without their question. */
+void walk_reach(struct walk *walk);
+/* Both of these. */
+void walk_see(struct walk *walk);
+/* Sees, and calls somebody from here and comes back. */
+void walk_visit(struct walk *walk);
+/* Text of less than 7:1 to what it stands on, icons and borders of less than 3:1, and texts that
+ * stand on another colour than they say. */
+void walk_light(struct walk *walk, const struct draw_list *list);
+/* By ear and by keys: pages without a title, things that sound alike or that the ring does not come
+ * to, and whatever is said of the visitor. */
+void walk_ring(struct walk *walk);
+/* The same by real keys, on a screen that is new; frames handed out before do not hold any more. */
+void walk_ring_round(struct walk *walk);
+void walk_tell(struct walk *walk, const char *what, const char *name, struct box box);
+/* A new visitor, looked at in the same way. */
+void walk_start(struct walk *walk);
+/* False the second time. */
+bool walk_is_new(struct walk *walk, const char *what);
+/* Taps and settles; false: there is no such thing to be tapped. */
+bool walk_tap(struct walk *walk, const char *what);
+/* The same on whichever page it is; a problem where it is on none. */
+void walk_find(struct walk *walk, const char *id);
+/* All pageful of the screen shown. */
+void walk_look_through(struct walk *walk);
+
+/* Every form from the first question to its ticket, bookings, printers, links, idle. */
+/* From a form's or a session's first step to what became of it. */
+void walk_go_through(struct walk *walk, bool leaves_phone);
+void walk_flows(struct walk *walk);
+/* What is lent: taken, brought back, none left. */
+void walk_lend(struct walk *walk);
+void walk_staff(struct walk *walk);
+/* For who walk_staff has hired. */
+void walk_studio(struct walk *walk);
+void walk_riders(struct walk *walk);
+
+#endif

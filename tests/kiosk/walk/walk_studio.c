@@ -1,0 +1,124 @@
+/* The studio: each kind of its pages, with a draft that grows, is published and taken back. */
+#include "kiosk/walk/walk.h"
+
+#include <string.h>
+
+#include "base/str.h"
+
+/* An id is found and touched, "+TEXT" typed, "." is Enter; behind "!" the page is looked at. */
+static const char *const steps[] = {"!#staff.studio",
+                                    "#for.rider",
+                                    "!#tile.plan",
+                                    "#tile.plan",
+                                    "#for.resident",
+                                    "#tile.report",
+                                    "#later",
+                                    "!#rename",
+                                    "!+和大家的各种建议",
+                                    "!#write.other",
+                                    "#write.other",
+                                    "#key.clear",
+                                    "+报修",
+                                    "!.",
+                                    "!#more",
+                                    "!#key.icon",
+                                    "#icon.wrench",
+                                    "!#key.colour",
+                                    "#word.yellow",
+                                    "!#key.target",
+                                    "#nav.back",
+                                    "!#key.opens",
+                                    "!+2500",
+                                    "#nav.back",
+                                    "!#carry",
+                                    "#nav.back",
+                                    "#nav.back",
+                                    "#tile.report",
+                                    "#tile.rooms",
+                                    "!#hide",
+                                    "#monday",
+                                    "!#tile.rooms",
+                                    "!#add",
+                                    "!#group.request",
+                                    "#nav.back",
+                                    "!#preview",
+                                    "#nav.back",
+                                    "!#daily",
+                                    "!#list.notice",
+                                    "!#new",
+                                    "+周五停水半天",
+                                    "!.",
+                                    "!#week",
+                                    "!#key.body",
+                                    "#nav.back",
+                                    "#nav.back",
+                                    "#nav.back",
+                                    "!#list.change",
+                                    "!#new",
+                                    "!#item.fair-25",
+                                    "#nav.back",
+                                    "#nav.back",
+                                    "#nav.back",
+                                    "!#list.amenity",
+                                    "#nav.back",
+                                    "#list.series",
+                                    "!#item.fair-25",
+                                    "#day.2026-11-28",
+                                    "#nav.back",
+                                    "#nav.back",
+                                    "!#station",
+                                    "!#key.hours",
+                                    "#nav.back",
+                                    "#key.desk.closes",
+                                    "+700",
+                                    "!.",
+                                    "!#review",
+                                    "#undo",
+                                    "!#where",
+                                    "#nav.back",
+                                    "!#last",
+                                    "#week",
+                                    "!#publish",
+                                    "!#back",
+                                    "!#back",
+                                    "#nav.back",
+                                    "!#records",
+                                    "#nav.back",
+                                    "!#seasons",
+                                    "!#ready.1",
+                                    "!#for.elder",
+                                    "#make",
+                                    "!#review",
+                                    "!#nav.home"};
+
+static void take(struct walk *walk, const char *step)
+{
+    struct world *world = walk->world;
+    if (step[0] == '+') {
+        world_type(world, step + 1, 120);
+        world_wait(world, 200);
+    } else if (step[0] == '.') {
+        world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+        world_wait(world, 200); /* it may be the first key of a scan */
+    } else {
+        walk_find(walk, step);
+    }
+    /* What is published brings the content's own glass along. */
+    if (world->app.setup.catalogue != &world->catalogue) {
+        world_set_screens(world, (int32_t)walk->how.tenths);
+    }
+}
+
+void walk_studio(struct walk *walk)
+{
+    walk->written[0] = "反映";
+    walk->written[1] = "周五停水";
+    walk_tap(walk, "#nav.home");
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        take(walk, steps[i] + (steps[i][0] == '!'));
+        if (steps[i][0] == '!') {
+            walk_look_through(walk);
+        }
+    }
+    walk->written[0] = walk->written[1] = NULL;
+}

@@ -1,0 +1,292 @@
+/* Pictures as people bring them: from telephones, scanners and printers' programs, and broken ones.
+ */
+#include "support/check.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jpeglib.h>
+#include <zlib.h>
+
+#include "base/arena.h"
+#include "lib/image/internal.h"
+
+static const uint32_t red = 0xFFD02010, green = 0xFF20A040, blue = 0xFF2040C0, grey = 0xFFB0B0B0;
+
+/* Red, green / blue, grey, as quarters. */
+static struct picture quarters(int w, int h)
+{
+    struct picture picture = {w, h, xalloc((size_t)w * (size_t)h * sizeof(uint32_t))};
+    for (int y = 0; y < h; y++) {
+        for (int x = 0; x < w; x++) {
+            picture.dots[y * w + x] =
+                y < h / 2 ? (x < w / 2 ? red : green) : (x < w / 2 ? blue : grey);
+        }
+    }
+    return picture;
+}
+
+static bool is_near(uint32_t a, uint32_t b)
+{
+    for (int shift = 0; shift < 24; shift += 8) {
+        int off = (int)(a >> shift & 0xFF) - (int)(b >> shift & 0xFF);
+        if (off > 12 || off < -12) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The middles of the quarters: top left, top right, bottom left, bottom right. */
+static void check_quarters(const struct picture *picture, int w, int h, const uint32_t expected[4])
+{
+    CHECK_INT(picture->width_px, w);
+    CHECK_INT(picture->height_px, h);
+    for (int i = 0; i < 4 && picture->dots != NULL; i++) {
+        int x = w * (i % 2 * 2 + 1) / 4, y = h * (i / 2 * 2 + 1) / 4;
+        uint32_t dot = picture->dots[y * picture->width_px + x];
+        if (!is_near(dot, expected[i])) {
+            check_fail("quarter %d is %08x, not %08x", i, dot, expected[i]);
+        }
+    }
+}
+
+static enum status read_buf(const struct buf *bytes, size_t len, struct picture *out)
+{
+    return picture_read(bytes->data, len, 200, out);
+}
+
+/* Whatever a disk or a mail program made of them: an answer, and nothing out of its bounds. */
+static void test_spoilt(void)
+{
+    struct picture whole = quarters(90, 60), out;
+    struct buf kinds[2] = {{0}, {0}};
+    uint32_t random = 7;
+    size_t read = 0;
+    picture_encode_png(&whole, &kinds[0]);
+    picture_encode_jpeg(&whole, 90, &kinds[1]);
+    for (int i = 0; i < 2000; i++) {
+        struct buf *kind = &kinds[i % 2], spoilt = {0};
+        buf_append(&spoilt, kind->data, kind->len);
+        for (int k = 0; k < 1 + i % 5; k++) {
+            random = random * 1664525 + 1013904223;
+            spoilt.data[(random >> 8) % spoilt.len] = (char)(random >> 3);
+        }
+        read += read_buf(&spoilt, spoilt.len, &out) == OK;
+        CHECK(out.width_px <= 200 && out.height_px <= 200);
+        picture_fini(&out);
+        buf_fini(&spoilt);
+    }
+    CHECK(read > 0 && read < 2000);
+    buf_fini(&kinds[0]);
+    buf_fini(&kinds[1]);
+    picture_fini(&whole);
+}
+
+static void test_both_kinds(void)
+{
+    const uint32_t upright[] = {red, green, blue, grey};
+    struct picture whole = quarters(400, 300), out;
+    struct buf png = {0}, jpeg = {0};
+    picture_encode_png(&whole, &png);
+    picture_encode_jpeg(&whole, 90, &jpeg);
+    CHECK_INT(read_buf(&png, png.len, &out), OK);
+    check_quarters(&out, 200, 150, upright);
+    picture_fini(&out);
+    CHECK_INT(read_buf(&jpeg, jpeg.len, &out), OK);
+    check_quarters(&out, 200, 150, upright);
+    picture_fini(&out);
+    /* Whatever is cut off, nothing is made up. */
+    for (size_t part = 0; part < 8; part++) {
+        CHECK_INT(read_buf(&png, png.len * part / 8, &out), ERR_PARSE);
+        CHECK(out.dots == NULL || out.width_px == 0);
+        picture_fini(&out);
+        CHECK_INT(read_buf(&jpeg, jpeg.len * part / 8, &out), ERR_PARSE);
+        picture_fini(&out);
+    }
+    CHECK_INT(picture_read("GIF89a and more", 15, 200, &out), ERR_PARSE);
+    CHECK_INT(picture_read("%PDF-1.4 and more", 17, 200, &out), ERR_PARSE);
+    png.data[png.len / 2] ^= 0x55;
+    CHECK_INT(read_buf(&png, png.len, &out), ERR_PARSE);
+    picture_fini(&out);
+    buf_fini(&png);
+    buf_fini(&jpeg);
+    picture_fini(&whole);
+}
+
+/* The same picture as a telephone saves it that was held in each of eight ways, with a place in it.
+ */
+static void test_turned(void)
+{
+    static const uint32_t expected[8][4] = {
+        {0xFFD02010, 0xFF20A040, 0xFF2040C0, 0xFFB0B0B0},
+        {0xFF20A040, 0xFFD02010, 0xFFB0B0B0, 0xFF2040C0},
+        {0xFFB0B0B0, 0xFF2040C0, 0xFF20A040, 0xFFD02010},
+        {0xFF2040C0, 0xFFB0B0B0, 0xFFD02010, 0xFF20A040},
+        {0xFFD02010, 0xFF2040C0, 0xFF20A040, 0xFFB0B0B0},
+        {0xFF2040C0, 0xFFD02010, 0xFFB0B0B0, 0xFF20A040},
+        {0xFFB0B0B0, 0xFF20A040, 0xFF2040C0, 0xFFD02010},
+        {0xFF20A040, 0xFFB0B0B0, 0xFFD02010, 0xFF2040C0},
+    };
+    struct picture whole = quarters(160, 80), out;
+    struct buf jpeg = {0}, photo = {0}, packed = {0};
+    picture_encode_jpeg(&whole, 90, &jpeg);
+    for (char turn = 1; turn <= 8; turn++) {
+        const char exif[] = {(char)0xFF, (char)0xE1, 0,   46,  'E', 'x', 'i', 'f', 0,   0,
+                             'M',        'M',        0,   42,  0,   0,   0,   8,   0,   1,
+                             0x01,       0x12,       0,   3,   0,   0,   0,   1,   0,   turn,
+                             0,          0,          0,   0,   0,   0,   'G', 'P', 'S', ' ',
+                             '3',        '4',        '.', '7', '5', 'N', 0,   0};
+        buf_clear(&photo);
+        buf_append(&photo, jpeg.data, 2);
+        buf_append(&photo, exif, sizeof exif);
+        buf_append(&photo, jpeg.data + 2, jpeg.len - 2);
+        CHECK_INT(read_buf(&photo, photo.len, &out), OK);
+        check_quarters(&out, turn < 5 ? 160 : 80, turn < 5 ? 80 : 160, expected[turn - 1]);
+        buf_clear(&packed);
+        picture_pack(&out, &packed);
+        for (size_t i = 0; i + 3 < packed.len; i++) {
+            CHECK(memcmp(packed.data + i, "GPS ", 4) != 0 &&
+                  memcmp(packed.data + i, "Exif", 4) != 0);
+        }
+        picture_fini(&out);
+    }
+    buf_fini(&jpeg);
+    buf_fini(&photo);
+    buf_fini(&packed);
+    picture_fini(&whole);
+}
+
+/* As programs for printers save it: four inks, their opposites. */
+static void test_inks(void)
+{
+    enum { W = 64, H = 32 };
+    struct jpeg_compress_struct jpeg;
+    struct jpeg_error_mgr error;
+    unsigned char *bytes = NULL, row[W * 4];
+    unsigned long len = 0;
+    struct picture out;
+    jpeg.err = jpeg_std_error(&error);
+    jpeg_create_compress(&jpeg);
+    jpeg_mem_dest(&jpeg, &bytes, &len);
+    jpeg.image_width = W;
+    jpeg.image_height = H;
+    jpeg.input_components = 4;
+    jpeg.in_color_space = JCS_CMYK;
+    jpeg_set_defaults(&jpeg);
+    jpeg_start_compress(&jpeg, TRUE);
+    for (int x = 0; x < W; x++) {
+        const unsigned char inks[] = {200, 100, 50, 255}; /* no black */
+        memcpy(row + 4 * x, inks, 4);
+    }
+    for (int y = 0; y < H; y++) {
+        JSAMPROW rows[] = {row};
+        jpeg_write_scanlines(&jpeg, rows, 1);
+    }
+    jpeg_finish_compress(&jpeg);
+    jpeg_destroy_compress(&jpeg);
+    CHECK_INT(picture_read(bytes, len, 200, &out), OK);
+    const uint32_t all[] = {0xFFC86432, 0xFFC86432, 0xFFC86432, 0xFFC86432};
+    check_quarters(&out, W, H, all);
+    picture_fini(&out);
+    free(bytes);
+}
+
+static void put_u32(unsigned char *to, uint32_t value)
+{
+    for (int i = 0; i < 4; i++) {
+        to[i] = (unsigned char)(value >> (24 - 8 * i));
+    }
+}
+
+/* A few bytes that promise more dots than any machine holds. */
+static void test_giant(void)
+{
+    struct picture whole = quarters(64, 64), out;
+    struct buf png = {0}, jpeg = {0};
+    picture_encode_png(&whole, &png);
+    unsigned char *header = (unsigned char *)png.data + 12;
+    put_u32(header + 4, 60000);
+    put_u32(header + 8, 60000);
+    put_u32(header + 17, (uint32_t)crc32(0, header, 17));
+    CHECK_INT(read_buf(&png, png.len, &out), ERR_LIMIT);
+    picture_encode_jpeg(&whole, 90, &jpeg);
+    for (size_t i = 0; i + 9 < jpeg.len; i++) {
+        unsigned char *at = (unsigned char *)jpeg.data + i;
+        if (at[0] == 0xFF && at[1] == 0xC0) {
+            at[5] = at[7] = 0xF0;
+            break;
+        }
+    }
+    CHECK_INT(read_buf(&jpeg, jpeg.len, &out), ERR_LIMIT);
+    buf_fini(&png);
+    buf_fini(&jpeg);
+    picture_fini(&whole);
+}
+
+/* A photo of 12 megapixels goes over a slow line in the end. */
+static void test_photo(void)
+{
+    struct picture photo = quarters(4000, 3000), out;
+    struct buf jpeg = {0}, packed = {0};
+    uint32_t noise = 1;
+    for (int i = 0; i < 4000 * 3000; i++) {
+        noise = noise * 1664525 + 1013904223;
+        photo.dots[i] ^= noise >> 8 & 0x1F1F1F;
+    }
+    picture_encode_jpeg(&photo, 95, &jpeg);
+    CHECK_INT(picture_read(jpeg.data, jpeg.len, PICTURE_SIDE_PX, &out), OK);
+    CHECK_INT(out.width_px, PICTURE_SIDE_PX);
+    picture_pack(&out, &packed);
+    CHECK(packed.len > 0 && packed.len <= PICTURE_PACKED_MAX);
+    picture_fini(&out);
+    CHECK_INT(picture_read(packed.data, packed.len, PICTURE_SIDE_PX, &out), OK);
+    CHECK_INT(out.height_px, PICTURE_SIDE_PX * 3 / 4);
+    picture_fini(&out);
+    picture_fini(&photo);
+    buf_fini(&jpeg);
+    buf_fini(&packed);
+}
+
+/* On paper a thin dark line on any light ground stays, and the ground goes. */
+static void test_ink(void)
+{
+    struct picture picture = quarters(320, 320);
+    for (int y = 0; y < 320; y++) {
+        for (int x = 0; x < 320; x++) {
+            picture.dots[y * 320 + x] = x / 2 == 40 ? 0xFF506070 : 0xFFCCD5DC;
+        }
+    }
+    picture_ink(&picture);
+    CHECK_INT(picture.dots[100 * 320 + 80], 0xFF000000);
+    CHECK_INT(picture.dots[100 * 320 + 200], 0xFFFFFFFF);
+    picture_fini(&picture);
+}
+
+/* One dot of 0x4040 with no word on its gamma, as scanners save them. */
+static void test_sixteen_bits(void)
+{
+    static const unsigned char png[] = {
+        0x89, 0x50, 0x4E, 0x47, 0x0D, 0x0A, 0x1A, 0x0A, 0x00, 0x00, 0x00, 0x0D, 0x49, 0x48,
+        0x44, 0x52, 0x00, 0x00, 0x00, 0x01, 0x00, 0x00, 0x00, 0x01, 0x10, 0x00, 0x00, 0x00,
+        0x00, 0x6A, 0xEE, 0x47, 0x16, 0x00, 0x00, 0x00, 0x0B, 0x49, 0x44, 0x41, 0x54, 0x78,
+        0x9C, 0x63, 0x70, 0x70, 0x00, 0x00, 0x00, 0xC3, 0x00, 0x81, 0xDF, 0xDF, 0x82, 0xE6,
+        0x00, 0x00, 0x00, 0x00, 0x49, 0x45, 0x4E, 0x44, 0xAE, 0x42, 0x60, 0x82};
+    struct picture picture;
+    CHECK(picture_read(png, sizeof png, 1, &picture) == OK && is_near(picture.dots[0], 0xFF404040));
+    picture_fini(&picture);
+}
+
+int main(void)
+{
+    test_both_kinds();
+    test_spoilt();
+    test_turned();
+    test_inks();
+    test_giant();
+    test_photo();
+    test_sixteen_bits();
+    test_ink();
+    return check_done();
+}

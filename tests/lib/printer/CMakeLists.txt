@@ -1,0 +1,14 @@
+yizhan_test(test_raster SOURCES test_raster.c LINKS printer)
+yizhan_test(test_printer_machine SOURCES test_printer_machine.c LINKS printer)
+yizhan_test(test_printer_any SOURCES test_printer_any.c LINKS printer)
+yizhan_test(test_printer_uri SOURCES test_printer_uri.c LINKS printer)
+yizhan_test(test_orders SOURCES test_orders.c LINKS printer)
+yizhan_test(test_printer SOURCES test_printer.c emulator.c LINKS printer)
+target_link_options(test_printer PRIVATE -Wl,--wrap=printer_port_now_ms)
+yizhan_test(test_slip_layout SOURCES test_slip_layout.c LINKS printer)
+
+# Needs zbarimg (package zbar-tools), which is not ours on purpose.
+yizhan_test(test_slip_print SOURCES test_slip_print.c LINKS printer render)
+target_compile_definitions(test_slip_print PRIVATE
+  ICONS_PATH="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin"
+  SLIP_PICTURES="${CMAKE_CURRENT_BINARY_DIR}")

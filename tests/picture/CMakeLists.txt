@@ -1,1 +1,0 @@
-yizhan_test(test_picture SOURCES test_picture.c LINKS picture PkgConfig::ZLIB)

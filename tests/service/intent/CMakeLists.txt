@@ -1,0 +1,1 @@
+yizhan_test(test_memo SOURCES test_memo.c LINKS service)

@@ -1,0 +1,3 @@
+foreach(subject line link pictures refused sessions)
+  yizhan_test(test_${subject} SOURCES test_${subject}.c LINKS store_fixture)
+endforeach()

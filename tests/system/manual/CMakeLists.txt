@@ -1,0 +1,5 @@
+# The manual, held against the programs that it speaks of.
+add_test(NAME manual_editors
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_editors.py)
+set_tests_properties(manual_editors PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")

@@ -1,0 +1,15 @@
+# Whatever can be done to a terminal, by a seed, with checks after each step: some seconds here,
+# 60 s among the long tests, as long as one likes by `./yizhan monkey`.
+add_executable(yizhan-monkey acts.c checks.c main.c staff.c
+  ${PROJECT_SOURCE_DIR}/tests/kiosk/walk/walk_look.c ${PROJECT_SOURCE_DIR}/tests/kiosk/walk/walk_ring.c
+  ${PROJECT_SOURCE_DIR}/tests/kiosk/walk/walk_light.c ${PROJECT_SOURCE_DIR}/tests/system/sim/rng.c)
+target_link_libraries(yizhan-monkey PRIVATE flags screens_world)
+target_compile_definitions(yizhan-monkey PRIVATE
+  YIZHAN_ROOT="${PROJECT_SOURCE_DIR}"
+  YIZHAN_FACES="${PROJECT_SOURCE_DIR}/fonts/faces"
+  YIZHAN_ICONS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin")
+add_test(NAME monkey COMMAND yizhan-monkey --seconds 8 --seed 20261122)
+add_test(NAME monkey_long COMMAND yizhan-monkey --seconds 60 --seed 20261123)
+set_tests_properties(monkey_long PROPERTIES LABELS long)
+set_tests_properties(monkey monkey_long PROPERTIES ENVIRONMENT
+  "LSAN_OPTIONS=print_suppressions=0:suppressions=${PROJECT_SOURCE_DIR}/tests/support/lsan.supp")

@@ -1,0 +1,17 @@
+# The offices' programmes on the demo content, one script each; kiosk-config/README.md lists them.
+file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.script)
+set(play ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/play.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+foreach(script ${scripts})
+  get_filename_component(name ${script} NAME_WE)
+  add_test(NAME programme.${name} COMMAND ${play} ${script})
+endforeach()
+# Those that go through ledgers, whose ways the walks do not know.
+foreach(script ${scripts})
+  file(STRINGS ${script} ledgers REGEX "staff.ledgers")
+  if(ledgers)
+    list(APPEND walked ${script})
+  endif()
+endforeach()
+add_test(NAME programme_walked COMMAND ${play} --walk=${YIZHAN_OPTIMISED}/walk ${walked})
+set_tests_properties(programme_walked PROPERTIES LABELS long)
+add_test(NAME programme_renamed COMMAND ${play} --renamed ${scripts})

@@ -1,0 +1,11 @@
+# Months of a station's life; also for the benchmarks.
+add_library(life STATIC life.c story.c story_matters.c story_people.c story_supplements.c story_visitors.c tour.c)
+target_include_directories(life PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(life PRIVATE flags service PUBLIC store_fixture)
+
+add_executable(yizhan-life main.c)
+target_link_libraries(yizhan-life PRIVATE flags life)
+add_test(NAME programme.recount COMMAND ${Python3_EXECUTABLE} -B
+  ${CMAKE_CURRENT_SOURCE_DIR}/test_recount.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
+yizhan_test(test_steps SOURCES test_steps.c LINKS life)

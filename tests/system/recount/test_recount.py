@@ -1,0 +1,233 @@
+"""test_recount.py BIN [SEED]: each printed figure against a second count (books.py).
+
+The demo station lives through fourteen months (life.h). Then `yizhanctl report` writes its papers,
+and every number in them and in the ledger's tables must be what the books say, with its colour and
+its sign of a supplement. With a SEED: another life, and every paper of all months in all formats."""
+
+import concurrent.futures
+import contextlib
+import datetime
+import itertools
+import json
+import os
+import pathlib
+import re
+import shutil
+import sqlite3
+import struct
+import subprocess
+import sys
+import tempfile
+import time
+
+import printed
+from books import DAY, Books, midnight, month_after
+from printed import Cell
+
+HERE = pathlib.Path(__file__).resolve().parent
+ROOT = HERE.parents[2]
+STATION = "demo"
+NOW = midnight(datetime.date(2027, 3, 23)) + 9 * 3600  # where yizhan-life ends
+MONTHS = [f"{month_after(datetime.date(2025, 12, 1), n):%Y-%m}" for n in range(16)]
+PERIODS = MONTHS + ["2025-q4", "2026-q1", "2026-q2", "2026-q3", "2026-q4", "2027-q1", "2025", "2026", "2027"]
+SOME_PERIODS = ["2027-03", "2027-q1", "2026"]
+FORMATS = ("csv", "xlsx", "pdf")
+EVERYTHING = "overview/everything"
+WRONG_TOLD = 60
+
+
+def days_of(period):
+    year, _, part = period.partition("-")
+    month, months = (1, 12) if not part else (3 * int(part[1]) - 2, 3) if part[0] == "q" else (int(part), 1)
+    first = datetime.date(int(year), month, 1)
+    return first, month_after(first, months) - DAY
+
+
+def days_of_span(span, first, last):
+    back = {"period": 0, "before": last.month - first.month + 1, "year-before": 12}.get(span)
+    if span == "year-so-far":
+        return first.replace(month=1), last
+    return month_after(first, -back), month_after(last, 1 - back) - DAY
+
+
+def zh(name):
+    return name if isinstance(name, str) else name["zh"]
+
+
+def make_content(folder):
+    """The demo's, with more figures, and an overview that has every one."""
+    demo = shutil.copytree(ROOT / "kiosk-config", folder / "content") / STATION
+    shutil.copy(HERE / "more-figures.yaml", demo)
+    ids = [id for name in ("figures.yaml", "more-figures.yaml")
+           for id in re.findall(r"^  - \{id: ([a-z0-9-]+),", (demo / name).read_text(), re.M)]
+    tables = [f"{{id: t{i}, name: 表, figures: [{', '.join(ids[i:i + 12])}]}}" for i in range(0, len(ids), 12)]
+    (demo / "everything.yaml").write_text(
+        f"overviews:\n  - {{id: everything, name: 全部, icon: list, tables: [{', '.join(tables)}]}}\n")
+    return demo.parent
+
+
+class Recount:
+    def __init__(self, programs, folder, seed):
+        self.programs, self.folder = programs, folder
+        subprocess.run([programs / "yizhan-life", folder, make_content(folder), seed], check=True)
+        with contextlib.closing(sqlite3.connect(folder / "hub.db")) as db:
+            states = dict(db.execute("SELECT ticket, state FROM report_booking"))
+        with open(folder / "diary.jsonl", encoding="utf-8") as diary:
+            self.books = Books(diary, STATION, NOW, states)
+        self.grids = self.books.own("grid")
+        self.wrong, self.checked, self.above_zero = [], 0, set()
+
+    # ---- what must stand there ----
+
+    def cell(self, figure, days, grid, has_colour=True):
+        amount = self.books.amount(figure, *days, grid)
+        return Cell(*amount, self.books.colour(figure, *days, grid) if has_colour else "")
+
+    def plan(self, paper, period):
+        """Its figures as (id, name), and its columns as (days, grid)."""
+        kind, id = paper.split("/")
+        days, figures = days_of(period), self.books.content["figure"]
+        each_grid = [grid["id"] for grid in self.grids]
+        if kind == "overview":
+            overview = self.books.content["overview"][id]
+            return ([(one, zh(figures[one]["name"])) for table in overview["tables"] for one in table["figures"]],
+                    [(days, grid) for grid in each_grid + [None] * (not overview.get("contest"))])
+        report = self.books.content["report"][id]
+        return ([(row["figure"], zh(row.get("name", figures[row["figure"]]["name"])))
+                 for row in report["rows"] if "figure" in row],
+                [(days_of_span(column.get("span", "period"), *days), grid) for column in report["columns"]
+                 for grid in (each_grid if column.get("each_grid") else [column.get("grid")])])
+
+    def compare(self, where, got, expected):
+        self.checked += 1
+        if got != expected:
+            self.wrong.append(f"{where}: {got}, but counted again {expected}")
+
+    def compare_figure(self, where, got, figure, days, grid, has_colour=True):
+        self.compare(f"{where}: {figure} in {grid} of {days[0]} to {days[1]}", got,
+                     self.cell(figure, days, grid, has_colour))
+        if got.n:
+            self.above_zero.add(figure)
+
+    # ---- papers ----
+
+    def write(self, paper, period, format):
+        path = self.folder / f"{paper.replace('/', '.')}.{period}.{format}"
+        clocks = path.with_name(path.name + ".clocks")  # tests/support/clocks.c
+        clocks.write_bytes(struct.pack("=qq", int((NOW - time.time()) * 1e9), 0))
+        env = dict(os.environ, LD_PRELOAD=self.programs / "soak-clocks.so", YIZHAN_CLOCKS=clocks,
+                   ASAN_OPTIONS="verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""))
+        subprocess.run([self.programs / "yizhanctl", "report", paper, path, "--db", self.folder / "hub.db",
+                        "--station", STATION, "--months", period], check=True, env=env)
+        return path
+
+    def check_list(self, path, paper, figures, columns):
+        rows = printed.read_csv(path)
+        day = datetime.date.fromisoformat
+        asked = [(row["指标代码"], (day(row["起始日"]), day(row["截止日"])), row["网格代码"] or None) for row in rows]
+        self.compare(f"{path.name}: its rows", sorted(asked, key=str),
+                     sorted(((id, *column) for id, _ in figures for column in columns), key=str))
+        for row, one in zip(rows, asked):
+            got = Cell(printed.number(row["数值"]), bool(row["补录"]), printed.COLOURS.get(row["红黄蓝"], ""))
+            self.compare_figure(path.name, got, *one, paper.startswith("overview/"))
+
+    def check_table(self, path, paper, figures, columns):
+        is_across = self.books.content["report"].get(paper.removeprefix("form/"), {}).get("across")
+        table = [[(id, *column) for column in columns] for id, _ in figures]
+        names = [name for _, name in figures]
+        if is_across:
+            table = list(zip(*table))
+            names = [zh(self.books.content["grid"][grid]["name"]) if grid else "合计" for _, grid in columns]
+        rows = list(printed.read_pdf(path, len(table[0])) if path.suffix == ".pdf" else printed.read_xlsx(path))
+        self.compare(f"{path.name}: cells in its rows", [len(cells) for _, cells in rows], list(map(len, table)))
+        for (label, cells), name, asked in zip(rows, names, table):
+            is_named = name.replace(" ", "") in label.replace(" ", "")
+            self.compare(f"{path.name}: “{label}” names {name}", is_named, True)
+            for got, one in zip(cells, asked):
+                self.compare_figure(path.name, got, *one, paper.startswith("overview/"))
+
+    def check_events(self, path, period):
+        """活动台账: a line for each event, with who came and the volunteers' hours."""
+        def order(one):
+            return *one[:2], -1 if one[2] is None else one[2]
+        expected = sorted(self.books.events(*days_of(period)), key=order)
+        if path.suffix == ".csv":
+            got = [(row["日期"], int(row["参加人数"]), printed.number(row["志愿时长（小时）"]))
+                   for row in printed.read_csv(path)]
+        elif path.suffix == ".pdf":
+            lines = (re.fullmatch(r"\s*\d+\s+(\d{4}-\d\d-\d\d)\s.*\s(\d+)(?:[ *]+(\d+\.\d)|\s*\*)[ *]*", line)
+                     for line in printed.pdf_lines(path))
+            got = [(line[1], int(line[2]), printed.number(line[3] or "")) for line in lines if line]
+        else:
+            rows = printed.xlsx_rows(path)
+            heads = next(row for row in rows if "参加人数" in row)
+            day, came, hours = (next(i for i, head in enumerate(heads) if head.startswith(word))
+                                for word in ("日期", "参加人数", "志愿时长"))
+            got = [(row[day], row[came].n, row[hours].n if row[hours] else None) for row in rows
+                   if len(row) > hours and re.fullmatch(r"\d{4}-\d\d-\d\d", str(row[day]))]
+        self.compare(path.name, sorted(got, key=order), expected)
+
+    def orders(self, wants_all):
+        """Each figure in all periods; each paper in all formats, of a month, a quarter and a year."""
+        papers = [f"{word}/{row['id']}" for kind, word in (("report", "form"), ("overview", "overview"))
+                  for row in self.books.own(kind)] + ["events"]
+        if wants_all:
+            return list(itertools.product(papers, PERIODS, FORMATS))
+        papers.remove(EVERYTHING)
+        return [(EVERYTHING, period, "csv") for period in PERIODS] + [
+            (paper, SOME_PERIODS[(i + k) % 3], format)
+            for i, paper in enumerate(papers) for k, format in enumerate(FORMATS)]
+
+    def check_papers(self, wants_all):
+        orders = self.orders(wants_all)
+        with concurrent.futures.ThreadPoolExecutor(2) as pool:
+            for (paper, period, format), path in zip(orders, pool.map(lambda one: self.write(*one), orders)):
+                if paper == "events":
+                    self.check_events(path, period)
+                else:
+                    check = self.check_list if format == "csv" else self.check_table
+                    check(path, paper, *self.plan(paper, period))
+        return len(orders)
+
+    # ---- the ledger ----
+
+    def check_shown(self):
+        grids = {zh(grid["name"]): grid["id"] for grid in self.grids} | {"全社区": None, "未分网格": ""}
+        pages = (self.folder / "shown.jsonl").read_text().splitlines()
+        for page in map(json.loads, pages):
+            _, period, _, overview, table = page["path"].split("/")
+            heads = {part["column"]: part["label"] for part in reversed(page["parts"]) if "column" in part}
+            cells = [part for part in page["parts"] if part.get("id", "").startswith("cell.")]
+            figures = next(one["figures"] for one in self.books.content["overview"][overview]["tables"]
+                           if one["id"] == table)
+            self.compare(f"{page['path']}: its cells", [cell["id"] for cell in cells],
+                         [f"cell.{id}.{column}" for id in figures for column in sorted(heads)])
+            for cell in cells:
+                got = Cell(printed.number(cell["label"]), "补录" in cell.get("line", ""),
+                           printed.COLOURS.get(cell.get("tag"), ""))
+                self.compare_figure(page["path"], got, cell["id"].split(".")[1], days_of(period),
+                                    grids[heads[cell["column"]]])
+        return len(pages)
+
+    def check_all_counted(self):
+        """Nothing agrees only because it never happened."""
+        header = (ROOT / "src/core/domain/content.h").read_text()
+        measures = re.findall(r'"([a-z-]+)"', re.search(r"#define MEASURE_LIST.*?\n\n", header, re.S)[0])
+        figures = self.books.own("figure")
+        counted = {figure["counts"] for figure in figures if "share_of" not in figure}
+        self.compare("measures without a figure", set(measures) - counted, set())
+        self.compare("figures that are never above 0", {one["id"] for one in figures} - self.above_zero, set())
+
+
+def main(programs, seed=None):
+    with tempfile.TemporaryDirectory() as folder:
+        recount = Recount(pathlib.Path(programs).resolve(), pathlib.Path(folder), seed or "1")
+        papers, pages = recount.check_papers(seed is not None), recount.check_shown()
+        recount.check_all_counted()
+    print(*recount.wrong[:WRONG_TOLD], sep="\n")
+    print(f"{recount.checked} numbers and labels in {papers} papers and {pages} pages, {len(recount.wrong)} wrong")
+    return 1 if recount.wrong else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))

@@ -1,0 +1,134 @@
+/* No statement behind the pages and papers of figures reads what has piled up. SQLite counts the
+ * steps of each, in a station's third month and a year later, when there is five times as much. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "features/stats/reports/order.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+#include "system/recount/tour.h"
+
+/* What is kept by the year, and one month beside another, differ by so much without any scan. */
+enum { SCANNED_MORE = 4, STEPS_MORE = 150 };
+/* Visits and hours are found through the station's care files and volunteers, which grow as a
+ * register does, not as the log. */
+enum { STEPS_A_PERSON = 25 };
+
+/* {SQL: [runs, steps, steps of scans and of indices made for one run]} since the store was opened.
+ */
+static json_t *read_counters(struct db *db)
+{
+    json_t *all = json_object();
+    struct query *query = db_query(db,
+                                   "SELECT sql, sum(run), sum(nstep), sum(nscan + naidx)"
+                                   " FROM sqlite_stmt WHERE run > 0 AND busy = 0 GROUP BY sql",
+                                   "");
+    while (query_next(query)) {
+        json_object_set_new(all, query_text(query, 0),
+                            json_pack("[I, I, I]", (json_int_t)query_int(query, 1),
+                                      (json_int_t)query_int(query, 2),
+                                      (json_int_t)query_int(query, 3)));
+    }
+    return all;
+}
+
+static void make_paper(struct life *life, const char *months, const char *paper)
+{
+    struct arena arena = {0};
+    struct document document;
+    struct paper_order order = {.store = life_hub(life)->store,
+                                .keys = &life_hub(life)->keys,
+                                .station = LIFE_STATION,
+                                .now = life_now(life)};
+    CHECK(months_parse(months, &order.months) && paper_order_parse(paper, &order));
+    CHECK_INT(paper_make(&order, &arena, &document), OK);
+    arena_fini(&arena);
+}
+
+static json_t *count_steps(struct life *life, const char *months)
+{
+    struct arena arena = {0};
+    life_restart(life);
+    for (const char *const *kind = tour_kinds; *kind != NULL; kind++) {
+        struct tour tour = tour_list(life, *kind, months, &arena);
+        size_t opened = 0;
+        for (size_t i = 0; i < tour.n; i++) {
+            opened += tour_open(life, tour.paths[i], NULL);
+        }
+        if (opened == 0) {
+            check_fail("there is no page %s", *kind);
+        }
+    }
+    make_paper(life, months, "overview/nine-tables");
+    make_paper(life, months, "events");
+    arena_fini(&arena);
+    return read_counters(store_db(life_hub(life)->store));
+}
+
+static int64_t a_run(const json_t *counters, size_t which)
+{
+    return json_integer_value(json_array_get(counters, which)) /
+           json_integer_value(json_array_get(counters, 0));
+}
+
+static int64_t allow_more(struct db *db, const char *sql)
+{
+    const char *people =
+        strstr(sql, "FROM care_file ")   ? "SELECT count(*) FROM care_file WHERE station = ?1"
+        : strstr(sql, "FROM volunteer ") ? "SELECT count(*) FROM volunteer WHERE station = ?1"
+                                         : NULL;
+    return STEPS_MORE +
+           (people != NULL ? STEPS_A_PERSON * db_int(db, 0, people, "s", LIFE_STATION) : 0);
+}
+
+/* Takes both over. */
+static void compare(struct life *life, json_t *early, json_t *late, double times)
+{
+    const char *sql;
+    json_t *now;
+    size_t compared = 0;
+    json_object_foreach(late, sql, now)
+    {
+        const json_t *then = json_object_get(early, sql);
+        int64_t steps = then != NULL ? a_run(then, 1) : 0,
+                scanned = then != NULL ? a_run(then, 2) : 0;
+        int64_t more = allow_more(store_db(life_hub(life)->store), sql);
+        compared += then != NULL;
+        if ((double)a_run(now, 1) > times * (double)steps + (double)more ||
+            a_run(now, 2) > scanned + SCANNED_MORE) {
+            check_fail("%lld steps, %lld of them scanning, have become %lld and %lld: %s",
+                       (long long)steps, (long long)scanned, (long long)a_run(now, 1),
+                       (long long)a_run(now, 2), sql);
+        }
+    }
+    CHECK(compared > 15);
+    json_decref(early);
+    json_decref(late);
+}
+
+static instant evening_of(int year)
+{
+    return instant_of_day(day_of_date((struct date){year, 12, 31}), 20 * HOUR_S);
+}
+
+int main(void)
+{
+    char folder[FOLDER_SIZE];
+    folder_make(folder);
+    struct life *life = life_begin(&(struct life_plan){.folder = folder,
+                                                       .content = "kiosk-config",
+                                                       .seed = 1,
+                                                       .first = {2026, 10, 1},
+                                                       .own = {.residents = 100, .pace = 8},
+                                                       .other = {.residents = 10, .pace = 1}});
+    life_live(life, evening_of(2026));
+    json_t *past = count_steps(life, "2026-11"), *present = count_steps(life, "2026-12");
+    life_live(life, evening_of(2027));
+    compare(life, past, count_steps(life, "2026-11"), 1.5);
+    compare(life, present, count_steps(life, "2027-12"), 3);
+    life_end(life);
+    fixture_remove(folder);
+    return check_done();
+}

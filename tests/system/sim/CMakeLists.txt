@@ -1,0 +1,42 @@
+# The simulator: worlds of one hub and several kiosks in one process.
+#
+# It links the programs' own libraries, and before them those sources that have a place for a planted
+# bug, built once more with it: the linker then leaves out the libraries' own. test_sim_plants
+# notices one that is missing here.
+set(planted features/booking/pool.c service/engine/step.c core/store/apply.c core/store/feed.c core/store/outbox.c core/store/store.c
+  core/store/ticket.c service/sync/server_ops.c)
+list(TRANSFORM planted PREPEND ${PROJECT_SOURCE_DIR}/src/)
+add_library(sim_planted OBJECT EXCLUDE_FROM_ALL ${planted})
+target_compile_definitions(sim_planted PUBLIC YIZHAN_PLANTS)
+target_link_libraries(sim_planted PRIVATE flags PUBLIC service)
+
+add_library(sim_machine STATIC EXCLUDE_FROM_ALL
+  net.c node_env.c queue.c rng.c vfs.c vfs_disk.c vfs_lock.c)
+target_include_directories(sim_machine PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
+target_compile_options(sim_machine PRIVATE -O2)
+target_link_libraries(sim_machine PRIVATE flags PUBLIC core)
+
+add_library(sim_world STATIC EXCLUDE_FROM_ALL
+  actors.c actors_community.c actors_staff.c actors_things.c actors_told.c checker.c checker_agree.c
+  checker_community.c checker_things.c history.c hub_node.c kiosk_node.c model.c programme.c riders.c run.c trace.c troubles.c)
+target_link_libraries(sim_world PRIVATE flags PUBLIC sim_machine sim_planted)
+
+add_executable(yizhan-sim main.c)
+target_link_libraries(yizhan-sim PRIVATE flags sim_planted sim_world)
+
+add_executable(test_sim_plants EXCLUDE_FROM_ALL test_plants.c)
+target_include_directories(test_sim_plants PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(test_sim_plants PRIVATE flags sim_planted sim_world)
+add_test(NAME test_sim_plants COMMAND ${YIZHAN_OPTIMISED}/test_sim_plants)
+# Some histories; among the long tests a hundred, in parts that ctest runs side by side.
+add_test(NAME sim_histories COMMAND yizhan-sim --histories 6 --seed 5000 --jobs 1)
+foreach(part 1 2 3 4)
+  add_test(NAME sim_histories_${part}
+    COMMAND ${YIZHAN_OPTIMISED}/yizhan-sim --histories 25 --seed ${part}000 --jobs 1)
+  set_tests_properties(sim_histories_${part} PROPERTIES LABELS long)
+endforeach()
+
+yizhan_test(test_sim_vfs SOURCES test_vfs.c LINKS sim_machine)
+add_test(NAME test_sim_vfs_long COMMAND test_sim_vfs 300)
+yizhan_test(test_sim_restored SOURCES test_restored.c LINKS sim_machine core)
+set_tests_properties(test_sim_plants test_sim_restored test_sim_vfs_long PROPERTIES LABELS long)

@@ -1,0 +1,245 @@
+/* Who raises alarms, claims wishes, visits people and hands them over. Each acts on what the
+ * terminal before them knows, which may be long out of date. */
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/domain/calendar.h"
+#include "lib/sqlite/db.h"
+
+#include "actors.h"
+#include "community.h"
+#include "hub_node.h"
+
+enum { WISHES_WANTED = 2, FILES_WANTED = 3, MEMBERS_SIZE = 256 };
+
+struct scene {
+    struct world *world;
+    struct kiosk_node *kiosk; /* NULL: the counter's PC, which is the hub */
+    struct rng *rng;
+    const struct colleague *by;
+    char found[2][CONTENT_ID_SIZE]; /* by pick */
+};
+
+static bool is_there(const struct scene *scene)
+{
+    return scene->kiosk != NULL ? scene->kiosk->is_up : scene->world->hub.is_up;
+}
+
+/* One of the rows, of two columns, by chance; returns how many there are. */
+static int pick(struct scene *scene, const char *sql)
+{
+    int n = 0;
+    if (!is_there(scene)) {
+        return 0;
+    }
+    struct db *db = store_db(scene->kiosk != NULL ? scene->kiosk->app : scene->world->hub.ctl);
+    struct query *query = db_query(db, sql, "");
+    while (query_next(query)) {
+        if (rng_range(scene->rng, 0, n++) == 0) {
+            str_copy(scene->found[0], CONTENT_ID_SIZE, query_text(query, 0));
+            str_copy(scene->found[1], CONTENT_ID_SIZE, query_text(query, 1));
+        }
+    }
+    db_clear(db);
+    return n;
+}
+
+static const struct colleague *anybody(struct scene *scene)
+{
+    return &scene->world->staff[rng_range(scene->rng, 0, STAFF - 1)];
+}
+
+static const struct colleague *colleague_called(struct scene *scene, const char *id)
+{
+    for (int i = 0; i < STAFF; i++) {
+        if (str_equal(scene->world->staff[i].member.id, id)) {
+            return &scene->world->staff[i];
+        }
+    }
+    return &scene->world->staff[0];
+}
+
+/* An op of scene->by. What is sealed is entered at terminals only. */
+static void work(struct scene *scene, struct saying saying)
+{
+    char members[MEMBERS_SIZE + 2 * CONTENT_ID_SIZE];
+    const char *by = scene->by->member.id;
+    if (is_there(scene) && scene->kiosk != NULL) {
+        snprintf(members, sizeof members, "\"by\":\"%s\",%s", by, saying.members);
+        saying.members = members;
+        saying.signer = scene->by;
+        actors_say_as(scene->world, scene->kiosk, scene->rng, &saying);
+    } else if (is_there(scene)) {
+        snprintf(members, sizeof members, "{\"by\":\"%s\",%s}", by, saying.members);
+        actors_say_at_hub(scene->world, saying.kind, "", members);
+    }
+}
+
+/* ---- alarms ---- */
+
+static void raise_alarm(struct scene *scene)
+{
+    if (scene->kiosk != NULL && rng_chance(scene->rng, 600)) {
+        actors_say(scene->world, scene->kiosk, scene->rng, OP_SOS, "", false, false);
+    } else {
+        work(scene, (struct saying){.kind = OP_WHISTLE,
+                                    .members = "\"station\":\"demo\",\"kind\":\"fire\","
+                                               "\"minutes\":30,\"what_zh\":\"火\""});
+    }
+}
+
+static void act_on_alarms(struct scene *scene)
+{
+    char members[MEMBERS_SIZE];
+    int64_t dice = rng_range(scene->rng, 0, 99);
+    int open = pick(scene, "SELECT id, kind FROM alarm WHERE closed_at = 0 AND raised_at <> 0");
+    if (!is_there(scene)) {
+        return;
+    }
+    if (open == 0 || dice < 35) {
+        raise_alarm(scene);
+        return;
+    }
+    snprintf(members, sizeof members, "\"op\":\"%s\",\"result\":\"settled\"", scene->found[0]);
+    if (dice < 45 && scene->kiosk != NULL) {
+        actors_say(scene->world, scene->kiosk, scene->rng, OP_SOS_OFF, members, false, false);
+    } else {
+        work(scene, (struct saying){.kind = dice < 65   ? OP_ALARM_TAKE
+                                            : dice < 75 ? OP_ALARM_ARRIVE
+                                                        : OP_ALARM_CLOSE,
+                                    .members = members});
+    }
+}
+
+/* ---- wishes ---- */
+
+static void post(struct scene *scene)
+{
+    char members[MEMBERS_SIZE];
+    bool has_source = pick(scene, "SELECT ticket, '' FROM request WHERE kind = 'shopping'"
+                                  " AND state IN('taken', 'working')") > 0 &&
+                      rng_chance(scene->rng, 600);
+    snprintf(members, sizeof members, "\"wall\":\"wishes\",\"zh\":\"台灯\",\"source\":\"%s\"",
+             has_source ? scene->found[0] : "");
+    work(scene, (struct saying){.kind = OP_POST, .members = members});
+}
+
+/* Often somebody at another terminal wants the same in the same moment. Claims are requests, with
+ * which the other actors do what they do with any. */
+static void claim(struct scene *scene)
+{
+    struct world *world = scene->world;
+    char members[MEMBERS_SIZE];
+    snprintf(members, sizeof members,
+             "\"request\":\"claim\",\"urgency\":\"usual\",\"fields\":{},\"posting\":\"%s\"",
+             scene->found[0]);
+    actors_say(world, scene->kiosk, scene->rng, OP_FILE, members, false, true);
+    struct kiosk_node *rival = &world->kiosks[rng_range(scene->rng, 0, world->kiosks_len - 2)];
+    if (rival->is_up && rng_chance(scene->rng, 500)) {
+        actors_say(world, rival, scene->rng, OP_FILE, members, false, true);
+    }
+}
+
+static void act_on_wishes(struct scene *scene)
+{
+    char members[MEMBERS_SIZE];
+    int open = pick(scene, "SELECT id, claim FROM posting WHERE ended_at = 0");
+    int64_t dice = rng_range(scene->rng, 0, 99);
+    bool is_free = scene->found[1][0] == '\0';
+    if (open == 0 || (open < WISHES_WANTED && dice < 40)) {
+        post(scene);
+    } else if (scene->kiosk != NULL && (is_free || dice < 10)) {
+        claim(scene);
+    } else if (dice >= 50) {
+        /* It is delivered; the claim is called off; it is taken off the wall. */
+        snprintf(members, sizeof members, "\"posting\":\"%s\",%s", scene->found[0],
+                 dice < 70   ? "\"step\":\"delivered\""
+                 : dice < 95 ? "\"step\":\"claimed\",\"undo\":1"
+                             : "\"zh\":\"不要了\"");
+        work(scene, (struct saying){.kind = dice < 95 ? OP_POSTING_STEP : OP_POSTING_REMOVE,
+                                    .members = members});
+    }
+}
+
+/* ---- care ---- */
+
+static void open_file(struct scene *scene)
+{
+    static const char without[] = "SELECT id, '' FROM resident WHERE id NOT IN"
+                                  " (SELECT person FROM care_file WHERE closed_at = 0)";
+    char members[MEMBERS_SIZE];
+    scene->by = &scene->world->staff[rng_range(scene->rng, 0, 1)];
+    if (pick(scene, without) == 0 && scene->kiosk != NULL) {
+        work(scene,
+             (struct saying){.kind = OP_RESIDENT,
+                             .members = "\"station\":\"demo\",\"estate\":\"mill\",\"building\":1",
+                             .is_named = true});
+    }
+    if (pick(scene, without) > 0) {
+        snprintf(members, sizeof members, "\"person\":\"%s\"", scene->found[0]);
+        work(scene, (struct saying){.kind = OP_CARE_OPEN, .members = members});
+    }
+}
+
+static void visit(struct scene *scene)
+{
+    static const char *const results[] = {"seen", "seen", "no_answer", "phoned", "hospital"};
+    char members[MEMBERS_SIZE];
+    day_number today = day_of_instant(WORLD_START_S + scene->world->now_ms / 1000);
+    snprintf(members, sizeof members,
+             "\"person\":\"%s\",\"way\":\"visit\",\"result\":\"%s\",\"day\":%d", scene->found[0],
+             results[rng_range(scene->rng, 0, 4)], today - (int)rng_range(scene->rng, 0, 1));
+    work(scene, (struct saying){.kind = OP_CARE_ENTER,
+                                .members = members,
+                                .is_named = rng_chance(scene->rng, 500)});
+}
+
+static void act_on_files(struct scene *scene)
+{
+    char members[MEMBERS_SIZE];
+    int open = pick(scene, "SELECT person, steward FROM care_file WHERE closed_at = 0");
+    int64_t dice = rng_range(scene->rng, 0, 99);
+    const struct colleague *to = anybody(scene);
+    if (open == 0 || (open < FILES_WANTED && rng_chance(scene->rng, 300))) {
+        open_file(scene);
+        return;
+    }
+    scene->by = rng_chance(scene->rng, 900) ? colleague_called(scene, scene->found[1]) : scene->by;
+    if (dice < 55) {
+        visit(scene);
+    } else if (dice < 80) {
+        snprintf(members, sizeof members, "\"to\":\"%s\"", to->member.id);
+        work(scene, (struct saying){.kind = OP_HAND_OVER, .members = members, .receiver = to});
+    } else if (dice < 92) {
+        snprintf(members, sizeof members, "\"person\":\"%s\",\"to\":\"%s\"", scene->found[0],
+                 to->member.id);
+        work(scene, (struct saying){.kind = dice < 88 ? OP_CARE_STEWARD : OP_CARE_CLOSE,
+                                    .members = members});
+    } else if (pick(scene, "SELECT person, id FROM care_entry WHERE undone = ''") > 0) {
+        snprintf(members, sizeof members, "\"person\":\"%s\",\"op\":\"%s\"", scene->found[0],
+                 scene->found[1]);
+        work(scene, (struct saying){.kind = OP_CARE_UNDO, .members = members});
+    }
+}
+
+void community_act(struct world *world)
+{
+    static void (*const subjects[])(struct scene * scene) = {act_on_alarms, act_on_wishes,
+                                                             act_on_files};
+    struct rng rng = rng_fork(&world->rng, 6000000 + (uint64_t)world->now_ms);
+    struct scene scene = {.world = world, .rng = &rng};
+    size_t subject = (size_t)(world->options.seed % (sizeof subjects / sizeof subjects[0]));
+    /* Wall and files are the first station's; the last terminal stands at its neighbour. */
+    int last = world->kiosks_len - (subjects[subject] == act_on_alarms ? 1 : 2);
+    scene.kiosk = rng_chance(&rng, 850) ? &world->kiosks[rng_range(&rng, 0, last)] : NULL;
+    scene.by = anybody(&scene);
+    if (is_there(&scene)) {
+        subjects[subject](&scene);
+        hub_stands(world);
+    }
+    if (!world->is_calm) {
+        queue_push(&world->queue,
+                   (struct event){.at_ms = world->now_ms + rng_range(&rng, 500, 120000),
+                                  .kind = EVENT_COMMUNITY});
+    }
+}

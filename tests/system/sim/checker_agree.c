@@ -1,0 +1,279 @@
+#include "checker_agree.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/domain/booking.h"
+#include "core/domain/number.h"
+#include "core/store/query.h"
+#include "lib/sqlite/db.h"
+
+#include "trace.h"
+
+/* One thing both sides know, as lines of text in the same order; ?1 is the kiosk. */
+struct subject {
+    const char *what;
+    const char *hub, *kiosk;
+    bool
+        is_own; /* a kiosk that was set back lacks some of it, and keeps its pools more carefully */
+};
+
+#define HERE "(SELECT h.station FROM kiosk h WHERE h.id = ?1)"
+/* Rows of the kiosk's station, which has no others. */
+#define OF_STATION(what, select, station)                                                          \
+    {                                                                                              \
+        what, select " WHERE " station " = " HERE " ORDER BY 1",                                   \
+            select " WHERE ?1 <> '' ORDER BY 1", false                                             \
+    }
+
+/* The first station's ring at the other one, too. */
+#define RINGS_HERE "raised_at <> 0 AND station IN('demo', " HERE ")"
+#define ALARM_STATES                                                                               \
+    "SELECT id || ' ' || station || ' ' || kind || ' ' || (taken_at <> 0) || (closed_at <> 0) FROM alarm"
+
+static const struct subject subjects[] = {
+    {"content",
+     "SELECT kind || '/' || id || ' ' || body FROM content WHERE iif(kind = 'station', id,"
+     " coalesce(body ->> 'station', '')) IN('', (SELECT h.station FROM kiosk h WHERE h.id = ?1))"
+     " ORDER BY 1",
+     "SELECT kind || '/' || id || ' ' || body FROM content WHERE ?1 <> '' ORDER BY 1", false},
+    {"settings", "SELECT key || ' ' || value FROM setting WHERE ?1 <> '' ORDER BY 1",
+     "SELECT key || ' ' || value FROM setting WHERE ?1 <> '' ORDER BY 1", false},
+    {"kiosks",
+     "SELECT id || ' ' || station || ' ' || number || ' ' || hex(key) || ' ' || state FROM kiosk"
+     " WHERE ?1 <> '' ORDER BY 1",
+     "SELECT id || ' ' || station || ' ' || number || ' ' || hex(key) || ' ' || state FROM kiosk"
+     " WHERE ?1 <> '' ORDER BY 1",
+     false},
+    {"sessions",
+     "SELECT s.id || ' ' || s.starts_at || ' ' || s.capacity || ' ' || waiting_seats || ' ' ||"
+     " waiting_parties || ' ' || (p.granted - p.returned - p.drawn) FROM session s"
+     " JOIN pool p ON p.session = s.id AND p.owner = 'hub' WHERE ?1 <> '' ORDER BY 1",
+     "SELECT s.id || ' ' || s.starts_at || ' ' || s.capacity || ' ' || waiting_seats || ' ' ||"
+     " waiting_parties || ' ' || (p.granted - p.returned - p.drawn) FROM session s"
+     " JOIN pool p ON p.session = s.id AND p.owner = 'hub' WHERE ?1 <> '' ORDER BY 1",
+     false},
+    /* The last of each kiosk: what went before stays at a terminal until the next one is told. */
+    {"calls",
+     "SELECT hex(id) || ' ' || kiosk || ' ' || called_at || ' ' || coalesce(answered_at, '-') ||"
+     " ' ' || answered_by || ' ' || coalesce(closed_at, '-') FROM call c WHERE id ="
+     " (SELECT id FROM call o WHERE o.kiosk = c.kiosk ORDER BY called_at DESC, id LIMIT 1)"
+     " AND (SELECT k.station FROM kiosk k WHERE k.id = c.kiosk) ="
+     " (SELECT h.station FROM kiosk h WHERE h.id = ?1)"
+     " ORDER BY 1",
+     "SELECT hex(id) || ' ' || kiosk || ' ' || called_at || ' ' || coalesce(answered_at, '-') ||"
+     " ' ' || answered_by || ' ' || coalesce(closed_at, '-') FROM call c WHERE ?1 <> '' AND id ="
+     " (SELECT id FROM call o WHERE o.kiosk = c.kiosk ORDER BY called_at DESC, id LIMIT 1)"
+     " ORDER BY 1",
+     false},
+    {"cards",
+     "SELECT id || ' ' || made_at || ' ' || coalesce(ended_at, '-') FROM card WHERE ?1 <> ''"
+     " ORDER BY 1",
+     "SELECT id || ' ' || made_at || ' ' || coalesce(ended_at, '-') FROM card WHERE ?1 <> ''"
+     " ORDER BY 1",
+     false},
+    {"alarms", ALARM_STATES " WHERE " RINGS_HERE " ORDER BY 1",
+     ALARM_STATES " WHERE raised_at <> 0 AND ?1 <> '' ORDER BY 1", false},
+    OF_STATION(
+        "wishes",
+        "SELECT id || ' ' || claim || ' ' || claim_until || ' ' || ended_at || ' ' || said FROM posting",
+        "station"),
+    OF_STATION("residents", "SELECT id || ' ' || number || ' ' || state FROM resident", "station"),
+    OF_STATION("care files", "SELECT person || ' ' || steward || ' ' || closed_at FROM care_file",
+               "station"),
+    OF_STATION("care visits",
+               "SELECT id || ' ' || day || ' ' || result || ' ' || undone FROM care_entry e",
+               "(SELECT f.station FROM care_file f WHERE f.person = e.person)"),
+    {"its pools",
+     "SELECT session || ' ' || granted || ' ' || returned || ' ' || drawn || ' ' || recall"
+     " FROM pool WHERE owner = ?1 ORDER BY 1",
+     "SELECT session || ' ' || granted || ' ' || returned || ' ' || drawn || ' ' || recall"
+     " FROM pool WHERE owner = ?1 ORDER BY 1",
+     true},
+    {"its ops",
+     "SELECT hex(id) || ' ' || seq || ' ' || kind || ' ' || body || ' ' || code || ' ' || reason"
+     " FROM op WHERE kiosk = ?1 ORDER BY 1",
+     "SELECT hex(id) || ' ' || seq || ' ' || kind || ' ' || body || ' ' || code || ' ' || reason"
+     " FROM op WHERE kiosk = ?1 ORDER BY 1",
+     true},
+    {"its bookings",
+     "SELECT ticket || ' ' || session || ' ' || seats || ' ' || state FROM booking"
+     " WHERE kiosk = ?1 ORDER BY 1",
+     "SELECT ticket || ' ' || session || ' ' || seats || ' ' || state FROM booking"
+     " WHERE kiosk = ?1 AND state <> 'refused' ORDER BY 1",
+     true},
+    {"its requests",
+     "SELECT ticket || ' ' || state || ' ' || due_at || ' ' || coalesce(closed_at, 0) || ' ' ||"
+     " coalesce(rating, 0) FROM request WHERE kiosk = ?1 ORDER BY 1",
+     "SELECT ticket || ' ' || state || ' ' || due_at || ' ' || coalesce(closed_at, 0) || ' ' ||"
+     " coalesce(rating, 0) FROM request WHERE kiosk = ?1"
+     " AND op NOT IN (SELECT n FROM op WHERE code = 'refused') ORDER BY 1",
+     true},
+    {"its loans",
+     "SELECT ticket || ' ' || item || ' ' || lent_at || ' ' || due_at || ' ' ||"
+     " coalesce(returned_at, 0) || ' ' || is_lost || ' ' || is_forgiven FROM loan"
+     " WHERE kiosk = ?1 ORDER BY 1",
+     "SELECT ticket || ' ' || item || ' ' || lent_at || ' ' || due_at || ' ' ||"
+     " coalesce(returned_at, 0) || ' ' || is_lost || ' ' || is_forgiven FROM loan"
+     " WHERE kiosk = ?1 ORDER BY 1",
+     true},
+    {"its timelines",
+     "SELECT ticket || ' ' || turn || ' ' || kind || ' ' || note FROM ticket_event WHERE ticket IN"
+     " (SELECT ticket FROM booking WHERE kiosk = ?1 UNION SELECT ticket FROM request"
+     "  WHERE kiosk = ?1) AND kind <> 'hand_over' ORDER BY 1",
+     "SELECT ticket || ' ' || turn || ' ' || kind || ' ' || note FROM ticket_event WHERE ticket IN"
+     " (SELECT ticket FROM booking WHERE kiosk = ?1 UNION SELECT ticket FROM request"
+     "  WHERE kiosk = ?1) ORDER BY 1",
+     true},
+};
+
+static void compare(struct world *world, const struct kiosk_node *kiosk, const char *kiosk_id,
+                    const struct subject *subject)
+{
+    struct db *hub_db = store_db(world->hub.ctl), *kiosk_db = store_db(kiosk->app);
+    struct query *hub = db_query(hub_db, subject->hub, "s", kiosk_id);
+    struct query *own = db_query(kiosk_db, subject->kiosk, "s", kiosk_id);
+    for (;;) {
+        bool has_hub = query_next(hub), has_own = query_next(own);
+        if (!has_hub && !has_own) {
+            break;
+        }
+        const char *theirs = has_hub ? query_text(hub, 0) : "(nothing)";
+        const char *ours = has_own ? query_text(own, 0) : "(nothing)";
+        if (strcmp(theirs, ours) == 0) {
+            continue;
+        }
+        violation(world, kiosk->label, "disagrees on %s: hub %.90s, kiosk %.90s", subject->what,
+                  theirs, ours);
+        break;
+    }
+    query_end(hub);
+    query_end(own);
+    if (db_status(hub_db) != OK || db_status(kiosk_db) != OK) {
+        violation(world, kiosk->label, "%s: cannot be read", subject->what);
+    }
+    db_clear(hub_db);
+    db_clear(kiosk_db);
+}
+
+static void check_contact_keys(struct world *world, const struct kiosk_node *kiosk)
+{
+    struct db *db = store_db(kiosk->app);
+    int64_t kept = db_int(db, 0,
+                          "SELECT count(*) FROM envelope e JOIN op o ON o.n = e.op"
+                          " WHERE o.acked = 1 AND e.contact IS NOT NULL",
+                          "");
+    if (kept != 0) {
+        violation(world, kiosk->label, "keeps %lld contact keys that the hub has", (long long)kept);
+    }
+}
+
+/* ---- what a screen shows as free ---- */
+
+/* What the hub would say to a party now; nothing comes of it. */
+static enum verdict_code try_to_book(struct world *world, const char *session, int32_t seats)
+{
+    struct hub_node *hub = &world->hub;
+    const struct env *env = &hub->env.env;
+    struct apply_context context = {.arrived_at = env->wall(env->ctx), .by_staff = true};
+    struct verdict verdict = {.code = VERDICT_PARKED};
+    char number[TICKET_SIZE], body[256];
+    number_make(NUMBER_ENROLMENTS - 1, 1, number);
+    snprintf(body, sizeof body,
+             "{\"ticket\":\"%s\",\"session\":\"%s\",\"seats\":%d,\"pool\":\"hub\"}", number,
+             session, (int)seats);
+    if (store_begin(hub->ctl) != OK) {
+        return VERDICT_PARKED;
+    }
+    enum status status = store_submit(hub->ctl, OP_BOOK, body, NULL, &context, NULL, &verdict);
+    store_rollback(hub->ctl);
+    return status == OK ? verdict.code : VERDICT_PARKED;
+}
+
+/* A party as large as a terminal lets choose gets its places, and none larger would. */
+static void check_offer(struct world *world, const struct kiosk_node *kiosk, const char *session)
+{
+    const struct env *env = &world->hub.env.env;
+    struct session_plan plan;
+    if (!catalogue_find_session(store_catalogue(kiosk->app), session, &plan)) {
+        return; /* it has no day any more, and is not shown */
+    }
+    const struct bookable *bookable = &plan.series->bookable;
+    struct booking_facts facts = {.has_clock = true, .owns_pool = true, .is_drawn_on_hub = true};
+    struct session_counts counts = query_session_counts(kiosk->app, session, bookable->capacity);
+    booking_facts_of_session(bookable, plan.starts_at, plan.ends_at, &facts);
+    facts.is_withdrawn = plan.is_withdrawn;
+    facts.pool_left = counts.left;
+    facts.waiting_parties = counts.waiting_parties;
+    facts.waiting_seats = counts.waiting_seats;
+    struct booking_offer offer = booking_offer(&facts, env->wall(env->ctx));
+    if (offer.left == 0) {
+        return;
+    }
+    int32_t most = offer.party_most;
+    if (try_to_book(world, session, most) != VERDICT_ACCEPTED) {
+        violation(world, kiosk->label, "shows %d free in %s, and a party of %d gets none",
+                  (int)offer.left, session, (int)most);
+    }
+    if (most < bookable->party_max && try_to_book(world, session, most + 1) == VERDICT_ACCEPTED) {
+        violation(world, kiosk->label, "lets choose %d in %s, where more get places", (int)most,
+                  session);
+    }
+}
+
+static void check_offers(struct world *world, const struct kiosk_node *kiosk)
+{
+    const struct env *env = &world->hub.env.env;
+    struct query *query = db_query(store_db(kiosk->app),
+                                   "SELECT id FROM session WHERE starts_at > ?1"
+                                   " ORDER BY starts_at LIMIT 60",
+                                   "i", env->wall(env->ctx));
+    while (query_next(query)) {
+        char session[CONTENT_ID_SIZE];
+        (void)str_copy(session, sizeof session, query_text(query, 0));
+        check_offer(world, kiosk, session);
+    }
+    query_end(query);
+}
+
+static void check_envelopes(struct world *world, const struct kiosk_node *kiosk, const char *id)
+{
+    int64_t coming = db_int(store_db(world->hub.ctl), -1,
+                            "SELECT count(*) FROM stage WHERE key GLOB ?1 || '/*'", "s", id);
+    if (coming != 0) {
+        violation(world, kiosk->label, "has %lld envelopes that the hub lacks", (long long)coming);
+    }
+}
+
+void checker_agree(struct world *world)
+{
+    for (int i = 0; i < world->kiosks_len; i++) {
+        struct kiosk_node *kiosk = &world->kiosks[i];
+        char id[META_VALUE_MAX];
+        if (kiosk->is_retired) {
+            continue;
+        }
+        if (!kiosk->is_up) {
+            violation(world, kiosk->label, "does not come up");
+            continue;
+        }
+        if (!store_meta_get(kiosk->app, "kiosk", id, sizeof id)) {
+            violation(world, kiosk->label, "was never enrolled");
+            continue;
+        }
+        int64_t unsent = query_outbox_len(kiosk->app);
+        if (unsent != 0) {
+            violation(world, kiosk->label, "has %lld ops without an answer", (long long)unsent);
+        }
+        for (size_t s = 0; s < sizeof subjects / sizeof subjects[0]; s++) {
+            if (!kiosk->was_set_back || !subjects[s].is_own) {
+                compare(world, kiosk, id, &subjects[s]);
+            }
+        }
+        check_contact_keys(world, kiosk);
+        check_offers(world, kiosk);
+        check_envelopes(world, kiosk, id);
+    }
+}

@@ -1,0 +1,155 @@
+/* The tables of alarms, wishes and care files, held against the ops that the hub accepted. That no
+ * op is lost, and that terminals agree, is checked as of all others. */
+#include "base/str.h"
+#include "lib/sqlite/db.h"
+
+#include "checker.h"
+#include "community.h"
+#include "trace.h"
+
+#define ACCEPTED(kinds) " FROM op o WHERE o.code = 'accepted' AND o.kind IN(" kinds ")"
+#define ID "lower(hex(o.id))"
+
+static void check_alarms(struct world *world, struct db *db)
+{
+    expect_no_rows(world, db,
+                   "SELECT " ID ", code || ' ' || reason FROM op o WHERE kind = 'sos'"
+                   " AND code <> 'accepted' AND reason <> 'retired'",
+                   "a call for help was turned away");
+    expect_no_rows(world, db,
+                   "SELECT " ID ", o.kind" ACCEPTED(
+                       "'sos', 'whistle'") " AND NOT EXISTS"
+                                           " (SELECT 1 FROM alarm a WHERE a.id = " ID
+                                           " AND a.raised_at <> 0)",
+                   "an alarm is lost");
+    expect_no_rows(world, db,
+                   "SELECT id, 'closed at ' || closed_at FROM alarm WHERE (closed_at <> 0) <>"
+                   " (id IN (SELECT o.body ->> 'op'" ACCEPTED("'sos_off', 'alarm_close'") "))",
+                   "an alarm is not as staff left it");
+    expect_no_rows(world, db,
+                   "SELECT id, 'taken by ' || taken_by FROM alarm WHERE (taken_at <> 0) <>"
+                   " (id IN (SELECT o.body ->> 'op'" ACCEPTED("'alarm_take', 'alarm_arrive'") "))",
+                   "an alarm rings or is silent for no reason");
+}
+
+/* Each with the turn in which it was given up, if it was; but for those of which a restored hub has
+ * told staff. One that the desk has closed as done stays so when staff call it off. */
+#define CLAIMS                                                                                         \
+    "WITH claim AS (SELECT o.ticket, o.turn, o.body ->> 'posting' AS posting, coalesce("               \
+    "  (SELECT min(e.turn) FROM ticket_event e WHERE e.ticket = o.ticket"                              \
+    "   AND e.kind IN('refuse', 'withdraw')),"                                                         \
+    "  (SELECT min(u.turn) FROM op u JOIN request r ON r.op = o.n AND r.state IN('done', 'confirmed')" \
+    "   WHERE u.kind = 'posting_step' AND u.code = 'accepted' AND u.turn > o.turn"                     \
+    "   AND u.body ->> 'undo' = 1 AND u.body ->> 'posting' = o.body ->> 'posting')) AS until"          \
+    " FROM op o WHERE o.code = 'accepted' AND o.kind = 'file' AND o.body ->> 'posting' <> ''"          \
+    "  AND o.ticket NOT IN (SELECT ref FROM staff_item WHERE kind = 'excess')) "
+
+static void check_claims(struct world *world, struct db *db)
+{
+    expect_no_rows(world, db,
+                   CLAIMS "SELECT a.ticket, 'and ' || b.ticket FROM claim a JOIN claim b"
+                          " ON b.posting = a.posting AND b.turn > a.turn"
+                          " WHERE a.until IS NULL OR a.until > b.turn",
+                   "a wish was claimed twice");
+    expect_no_rows(
+        world, db,
+        CLAIMS "SELECT ticket, 'of ' || posting FROM claim c WHERE until IS NULL AND NOT"
+               " EXISTS (SELECT 1 FROM posting p WHERE p.id = c.posting AND p.claim = c.ticket)",
+        "a claim is lost");
+    expect_no_rows(
+        world, db,
+        "SELECT p.id, 'by ' || p.claim FROM posting p JOIN request r ON r.ticket = p.claim"
+        " WHERE p.ended_at = 0 AND (r.state IN('refused', 'withdrawn') OR (r.closed_at IS NULL"
+        " AND (p.claim_until <> r.due_at OR NOT EXISTS (SELECT 1 FROM due d"
+        "  WHERE d.kind = 'posting' AND d.key = p.id AND d.at = r.due_at))))",
+        "a wish is held for ever");
+    if (!world->has_old_copies) {
+        expect_no_rows(
+            world, db,
+            "SELECT ref, detail FROM staff_item WHERE kind = 'excess' AND detail = 'file'"
+            " AND ref IN (SELECT ticket FROM op WHERE body ->> 'posting' <> '')",
+            "a wish was promised twice");
+    }
+}
+
+/* Staff have heard that a restored hub could do nothing with it. */
+#define IS_UNTOLD " AND " ID " NOT IN (SELECT ref FROM staff_item WHERE kind = 'excess')"
+
+static void check_visits(struct world *world, struct db *db)
+{
+    expect_no_rows(world, db,
+                   "SELECT " ID ", o.kiosk" ACCEPTED("'care_enter'") IS_UNTOLD
+                   " AND NOT EXISTS (SELECT 1 FROM care_entry e WHERE e.id = " ID
+                   " AND (e.person, e.result, e.day) ="
+                   " (o.body ->> 'person', o.body ->> 'result', o.body ->> 'day'))",
+                   "a visit is lost");
+    expect_no_rows(world, db,
+                   "SELECT id, person FROM care_entry"
+                   " WHERE id NOT IN (SELECT " ID ACCEPTED("'care_enter'") ")",
+                   "a visit that nobody made");
+    expect_no_rows(world, db,
+                   "SELECT id, 'undone: ' || undone FROM care_entry WHERE (undone <> '') <>"
+                   " (id IN (SELECT o.body ->> 'op'" ACCEPTED("'care_undo'") IS_UNTOLD "))",
+                   "a visit is not as staff left it");
+    expect_no_rows(world, db,
+                   "SELECT " ID ", o.kiosk" ACCEPTED("'care_open'") IS_UNTOLD
+                   " AND o.body ->> 'person' NOT IN (SELECT person FROM care_file)",
+                   "a care file is lost");
+}
+
+/* Who opened it; then whoever it was given to, alone or with all of its steward's. */
+static void read_implied(struct db *db, const char *person, char steward[CONTENT_ID_SIZE])
+{
+    struct query *query =
+        db_query(db,
+                 "SELECT o.kind, o.body ->> 'by', o.body ->> 'to'" ACCEPTED(
+                     "'care_open', 'care_steward', 'hand_over'") IS_UNTOLD
+                 " AND (o.kind = 'hand_over' OR o.body ->> 'person' = ?1) ORDER BY o.turn",
+                 "s", person);
+    steward[0] = '\0';
+    while (query_next(query)) {
+        const char *kind = query_text(query, 0), *by = query_text(query, 1);
+        if (str_equal(kind, "care_open")) {
+            str_copy(steward, CONTENT_ID_SIZE, by);
+        } else if (str_equal(kind, "care_steward") || str_equal(by, steward)) {
+            str_copy(steward, CONTENT_ID_SIZE, query_text(query, 2));
+        }
+    }
+}
+
+static void check_stewards(struct world *world, struct db *db)
+{
+    char implied[CONTENT_ID_SIZE];
+    struct query *query =
+        db_query(db, "SELECT person, steward FROM care_file WHERE closed_at = 0", "");
+    while (query_next(query)) {
+        read_implied(db, query_text(query, 0), implied);
+        if (implied[0] == '\0' || !str_equal(implied, query_text(query, 1))) {
+            violation(world, "H", "the file of %s is with \"%s\", and was given to \"%s\"",
+                      query_text(query, 0), query_text(query, 1), implied);
+        }
+    }
+    expect_no_rows(
+        world, db,
+        "SELECT r.ticket, r.owner FROM request r WHERE r.closed_at IS NULL AND EXISTS"
+        " (SELECT 1" ACCEPTED(
+            "'hand_over'") " AND o.body ->> 'by' = r.owner"
+                           "  AND o.body ->> 'to' <> r.owner AND o.turn >"
+                           "  (SELECT max(e.turn) FROM ticket_event e WHERE e.ticket = r.ticket))",
+        "a matter stayed with who handed over");
+}
+
+void community_check(struct world *world, int64_t tally[TALLY_COUNT])
+{
+#define TALLY_SQL(name, words, which) "SELECT count(*) FROM op WHERE " which,
+    static const char *const counts[] = {TALLY_LIST(TALLY_SQL)};
+#undef TALLY_SQL
+    struct db *db = store_db(world->hub.ctl);
+    check_alarms(world, db);
+    check_claims(world, db);
+    check_visits(world, db);
+    check_stewards(world, db);
+    for (size_t i = 0; i < TALLY_COUNT; i++) {
+        tally[i] = db_int(db, 0, counts[i], "");
+    }
+}

@@ -1,0 +1,88 @@
+#include "riders.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/rider.h"
+#include "lib/sqlite/db.h"
+
+#include "trace.h"
+
+void riders_say_card(struct rng *rng, struct buf *body)
+{
+    unsigned char id[16];
+    char hex[2 * sizeof id + 1];
+    for (size_t i = 0; i < sizeof id; i++) {
+        id[i] = (unsigned char)rng_range(rng, 0, 255);
+    }
+    hex_encode(id, sizeof id, hex);
+    buf_printf(body, "{\"card\":\"%s\"}", hex);
+}
+
+void riders_say_present(int visitor, struct buf *body, struct envelope *envelope)
+{
+    buf_puts(body, "{\"what\":\"rider\",\"grid\":\"g3\"}");
+    memset(envelope->contact, 0, sizeof envelope->contact);
+    memcpy(envelope->contact, &visitor, sizeof visitor);
+    envelope->has_contact = true;
+    envelope->erase_days = PRESENCE_DAYS;
+}
+
+void riders_scan(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
+{
+    struct db *db = store_db(kiosk->app);
+    char *dead = kiosk->dead_card;
+    /* An older copy of its data knows less. */
+    if (dead[0] != '\0' && !kiosk->was_set_back &&
+        db_int(db, 0, "SELECT 1 FROM card WHERE id = ?1 AND ended_at IS NULL", "s", dead) != 0) {
+        violation(world, kiosk->label, "card %s is in force again", dead);
+    }
+    struct query *query =
+        db_query(db, "SELECT id FROM card WHERE ended_at IS NOT NULL ORDER BY id LIMIT 1 OFFSET ?1",
+                 "i", rng_range(rng, 0, 9));
+    if (query_next(query)) {
+        (void)str_copy(dead, sizeof kiosk->dead_card, query_text(query, 0));
+        query_end(query);
+    }
+    db_clear(db);
+}
+
+/* Every row is a violation. */
+static void expect_none(struct world *world, struct db *db, const char *sql, const char *what)
+{
+    struct query *query = db_query(db, sql, "");
+    while (query_next(query)) {
+        violation(world, "H", "%s: %s %s", what, query_text(query, 0), query_text(query, 1));
+    }
+    db_clear(db);
+}
+
+void riders_check(struct world *world, struct db *db)
+{
+    expect_none(world, db,
+                "SELECT hex(e.contact), count(*) FROM card c JOIN envelope e ON e.op = c.op"
+                " WHERE c.ended_at IS NULL AND e.contact IS NOT NULL GROUP BY e.contact"
+                " HAVING count(*) > 1",
+                "a phone number has two cards");
+    expect_none(world, db,
+                "SELECT c.id, 'by nobody' FROM card c WHERE c.ended_at IS NOT NULL AND NOT EXISTS"
+                " (SELECT 1 FROM op o WHERE o.kind = 'card' AND o.code = 'accepted'"
+                "  AND o.data ->> 'next' = c.id)",
+                "a card ended");
+    expect_none(world, db,
+                "SELECT o.data ->> 'next', 'goes on' FROM op o JOIN card c"
+                " ON c.id = o.data ->> 'next' WHERE o.kind = 'card' AND o.code = 'accepted'"
+                " AND c.ended_at IS NULL",
+                "a card that was replaced");
+    /* Whoever was counted stays so when nobody can tell any more who it was. */
+    expect_none(world, db,
+                "SELECT counted, told FROM (SELECT (SELECT count(*) FROM report_presence"
+                " WHERE kind <> 'visit') AS counted,"
+                " (SELECT count(*) FROM op WHERE kind = 'present' AND code = 'accepted') AS told)"
+                " WHERE counted <> told",
+                "check-ins are miscounted");
+    expect_none(world, db,
+                "SELECT p.op, 'still says who' FROM presence p JOIN envelope e ON e.op = p.op"
+                " WHERE e.contact IS NOT NULL AND e.erase_at IS NULL",
+                "a check-in");
+}

@@ -1,0 +1,22 @@
+/* How often histories really had what the checks of community.h are about. Header only. */
+#ifndef SYSTEM_SIM_TALLY_H
+#define SYSTEM_SIM_TALLY_H
+
+/* X(NAME, in words, which of the hub's ops) */
+#define TALLY_LIST(X)                                                                              \
+    X(ALARMS, "alarms", "kind IN('sos', 'whistle') AND code = 'accepted'")                         \
+    X(ALARMS_LATE, "of them without a line",                                                       \
+      "kind IN('sos', 'whistle') AND arrived_at > judged_at + 30")                                 \
+    X(ALARMS_ENDED, "alarms ended", "kind IN('sos_off', 'alarm_close') AND code = 'accepted'")     \
+    X(CLAIMS, "claims", "kind = 'file' AND body ->> 'posting' <> '' AND code = 'accepted'")        \
+    X(CLAIMS_SECOND, "claims that came second", "reason = 'posting_claimed'")                      \
+    X(CLAIMS_LAPSED, "claims that lapsed", "kind = 'posting_lapse' AND code = 'accepted'")         \
+    X(VISITS, "care visits", "kind = 'care_enter' AND code = 'accepted'")                          \
+    X(HAND_OVERS, "hand-overs that moved files",                                                   \
+      "kind = 'hand_over' AND turn IN (SELECT turn FROM care_event)")
+
+#define TALLY_ENUM(name, words, which) TALLY_##name,
+enum tally { TALLY_LIST(TALLY_ENUM) TALLY_COUNT };
+#undef TALLY_ENUM
+
+#endif

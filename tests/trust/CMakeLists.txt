@@ -1,4 +1,0 @@
-foreach(subject badge keys member session ticket personal enrolment env_real)
-  yizhan_test(test_${subject} SOURCES test_${subject}.c
-    LINKS trust PkgConfig::SODIUM PkgConfig::QRENCODE)
-endforeach()
