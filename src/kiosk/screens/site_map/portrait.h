@@ -1,6 +1,6 @@
-/* A grid's public figures (census/portrait.h) on its page. */
-#ifndef PLAN_PORTRAIT_H
-#define PLAN_PORTRAIT_H
+/* A grid's public figures (features/stats/snapshots/portrait.h) on its page. */
+#ifndef KIOSK_SCREENS_SITE_MAP_PORTRAIT_H
+#define KIOSK_SCREENS_SITE_MAP_PORTRAIT_H
 
 #include "features/stats/snapshots/portrait.h"
 #include "kiosk/layout/chrome.h"
