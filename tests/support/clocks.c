@@ -4,6 +4,7 @@
  * is corrected does not.
  *
  * Who waits for a time is woken when that time has come by these clocks: waits are cut into slices.
+ * A third number that is not 0 leaves waits whole, so that an idle program stays asleep.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -12,6 +13,7 @@
 #include <poll.h>
 #include <pthread.h>
 #include <stdatomic.h>
+#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
@@ -31,6 +33,7 @@ static const time_t wall_from_s = 1000000000;
 struct offsets {
     _Atomic int64_t wall_ns;
     _Atomic int64_t rising_ns;
+    _Atomic int64_t keeps_waits_whole;
 };
 
 static const struct offsets *offsets(void)
@@ -116,6 +119,11 @@ static int64_t now_ms(void)
         *(void **)&next = dlsym(RTLD_NEXT, #name);                                                 \
     }
 
+static bool keeps_waits_whole(void)
+{
+    return atomic_load(&offsets()->keeps_waits_whole) != 0;
+}
+
 /* How long to wait at once; 0 when the time has come. */
 static int slice_ms(int64_t until)
 {
@@ -128,7 +136,7 @@ int poll(struct pollfd *files, nfds_t count, int most_ms)
     NEXT(poll);
     int64_t until = now_ms() + most_ms;
     int result = 0;
-    if (most_ms <= 0) {
+    if (most_ms <= 0 || keeps_waits_whole()) {
         return next(files, count, most_ms);
     }
     for (int slice; result == 0 && (slice = slice_ms(until)) > 0;) {
@@ -142,7 +150,7 @@ int epoll_wait(int fd, struct epoll_event *events, int room, int most_ms)
     NEXT(epoll_wait);
     int64_t until = now_ms() + most_ms;
     int result = 0;
-    if (most_ms <= 0) {
+    if (most_ms <= 0 || keeps_waits_whole()) {
         return next(fd, events, room, most_ms);
     }
     for (int slice; result == 0 && (slice = slice_ms(until)) > 0;) {
@@ -178,6 +186,11 @@ int pthread_cond_timedwait(pthread_cond_t *restrict condition, pthread_mutex_t *
 {
     NEXT(pthread_cond_timedwait);
     clockid_t clock = until->tv_sec >= wall_from_s ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+    if (keeps_waits_whole()) {
+        struct timespec real = *until;
+        add_ns(&real, -offset_ns(clock));
+        return next(condition, mutex, &real);
+    }
     unsigned signals = atomic_load(signals_of(condition));
     int result = ETIMEDOUT;
     while (result == ETIMEDOUT) {

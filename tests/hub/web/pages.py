@@ -25,6 +25,7 @@ from chromium import Chromium  # noqa: E402
 from stage import BIN, PATIENCE_S, ROOT, StageTest, wait_until  # noqa: E402
 
 SIZES = ((1366, 768), (1920, 1080))
+X509_V_FLAG_NO_CHECK_TIME = 0x200000  # OpenSSL has it, but the ssl module has no name for it
 AXE = pathlib.Path(ROOT, "build", "axe", "node_modules", "axe-core", "axe.min.js")
 
 
@@ -91,6 +92,8 @@ class Form:
         context = ssl.create_default_context(cafile=authority) if authority else None
         handlers = [urllib.request.HTTPCookieProcessor(http.cookiejar.CookieJar())]
         if context:
+            # This process has the real clock. The dates are checked by Chromium, on the stage's.
+            context.verify_flags |= X509_V_FLAG_NO_CHECK_TIME
             handlers.append(urllib.request.HTTPSHandler(context=context))
         self.opener = urllib.request.build_opener(*handlers)
         self.token = ""

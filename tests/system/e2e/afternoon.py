@@ -5,7 +5,7 @@ import datetime
 import os
 import shutil
 
-from clocks import BEIJING, Clocks
+from clocks import BEIJING
 from members import MemberTest
 from stage import ROOT
 
@@ -13,11 +13,12 @@ SLACK = 2  # touches above its aim that an errand may take
 
 
 class AfternoonTest(MemberTest):
+    wakes = True
+
     def begin(self, moment, **files):
         """files: more content, by the name of its station."""
-        self.clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
+        self.clocks = self.stage.clocks
         self.clocks.pass_s(0, self.seconds_until(moment))
-        self.stage.env = self.clocks.env
         self.content = shutil.copytree(os.path.join(ROOT, "kiosk-config"),
                                        os.path.join(self.stage.folder, "content"))
         for station, text in files.items():
@@ -28,8 +29,8 @@ class AfternoonTest(MemberTest):
         self.touches = 0
 
     def seconds_until(self, moment):
-        then = datetime.datetime.fromisoformat(moment).replace(tzinfo=BEIJING)
-        return (then - self.clocks.now()).total_seconds()
+        return self.clocks.seconds_until(
+            datetime.datetime.fromisoformat(moment).replace(tzinfo=BEIJING))
 
     def later(self, moment):
         """Whoever comes then finds the terminal at home."""

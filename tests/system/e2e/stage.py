@@ -8,6 +8,9 @@ Everything that is started dies with the test, even if the test itself is killed
             kiosk = self.stage.start_kiosk()
             self.assertEqual(kiosk.tap("menu.book").screen, "activities")
 
+Whatever a StageTest starts lives by self.stage.clocks, which begin at clocks.MORNING and then run.
+A test that needs the time asks self.stage.clocks.now(), never the machine.
+
 A failing test tells the ends of the logs; with YIZHAN_SHOTS=DIR it leaves pictures there, too.
 """
 
@@ -29,12 +32,12 @@ import urllib.error
 import urllib.request
 
 import escpos
+from clocks import MORNING, Clocks
+from idle import switches, wait_quiet
 from inspection import Inspection, Tree
+from paths import BIN, CONTENT, ROOT
 from x11 import Hand, screenshot
 
-ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", "..", ".."))
-BIN = os.environ.get("YIZHAN_BIN", os.path.join(ROOT, "build", "test", "bin"))
-CONTENT = os.path.join(ROOT, "tests", "support", "station")
 # How long whatever has to come may take: sanitized programs on a busy machine. Tests wait for states
 # and never say how long something takes.
 PATIENCE_S = 180
@@ -57,7 +60,7 @@ def spawn(arguments, log, env=None, **options):
             "LC_ALL": "C.UTF-8", "UBSAN_OPTIONS": "print_stacktrace=1",
             "LSAN_OPTIONS": "print_suppressions=0:suppressions="
                             + os.path.join(ROOT, "tests", "support", "lsan.supp")}
-    for name in ("ASAN_OPTIONS", "TMPDIR"):
+    for name in ("ASAN_OPTIONS", "TMPDIR", "LD_PRELOAD", "YIZHAN_CLOCKS"):
         if name in os.environ:
             base[name] = os.environ[name]
     with open(log, "ab") as file:
@@ -76,44 +79,6 @@ def wait_until(holds, what):
         if time.monotonic() > end:
             raise TimeoutError("waited %g s for %s" % (PATIENCE_S, what))
         time.sleep(0.02)
-
-
-def switches(pid):
-    """By thread: how often it went to sleep, and how often another took its place."""
-    found = {}
-    tasks = "/proc/%d/task" % pid
-    for thread in os.listdir(tasks):
-        # One that ends between the list and the look is gone, as if it had not been listed.
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
-            with open(os.path.join(tasks, thread, "status"), encoding="utf-8") as file:
-                lines = dict(line.split(":", 1) for line in file)
-            found[thread] = (int(lines["voluntary_ctxt_switches"]),
-                             int(lines["nonvoluntary_ctxt_switches"]))
-    return found
-
-
-def cpu_ticks(pid):
-    with open("/proc/%d/stat" % pid, encoding="utf-8") as file:
-        user, system = file.read().rpartition(")")[2].split()[11:13]
-    return int(user) + int(system)
-
-
-def wait_quiet(pid, span_s, limit_s):
-    """Waits for a span in which no thread of the program runs; one that polls never reaches it.
-
-    What it still has to do may take as long as the machine likes, up to limit_s.
-    """
-    start = since = time.monotonic()
-    before, stirs = (switches(pid), cpu_ticks(pid)), []
-    while time.monotonic() < since + span_s:
-        time.sleep(0.1)
-        after = (switches(pid), cpu_ticks(pid))
-        if after != before:
-            before, since = after, time.monotonic()
-            stirs.append("%.1f s" % (since - start))
-        if time.monotonic() > start + limit_s:
-            raise TimeoutError("no %g s of quiet within %g s; it stirred last at %s" %
-                               (span_s, limit_s, ", ".join(stirs[-10:])))
 
 
 _held = []  # sockets that keep a port's name for this process
@@ -214,7 +179,7 @@ class Hub:
 
     def get(self, path):
         """(status, text); status 0 when nobody answers."""
-        whoever = ssl.create_default_context()
+        whoever = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         whoever.check_hostname, whoever.verify_mode = False, ssl.CERT_NONE
         try:
             with urllib.request.urlopen(self.url + path, timeout=PATIENCE_S,
@@ -491,14 +456,21 @@ SMALL_SERIES = """series:
 
 
 class Stage:
-    def __init__(self):
+    """begins, wakes: as for Clocks. Without `begins` the programs have the machine's own clock."""
+
+    def __init__(self, begins=None, wakes=False):
         self.folder = tempfile.mkdtemp(prefix="yz-")
+        self.clocks = Clocks(os.path.join(self.folder, "stage.clocks"), begins, wakes) \
+            if begins else None
         self.programs = BIN
         self.env = {}  # for every program of ours, beside what spawn gives
         self.hubs = []
         self.kiosks = []
 
     def __enter__(self):
+        # Through the environment the clocks also reach browsers, scripts and openssl.
+        self._outer_env = dict(os.environ)
+        os.environ.update(self.clocks.env if self.clocks else {})
         return self
 
     def __exit__(self, *_):
@@ -507,7 +479,13 @@ class Stage:
                 part.close() if isinstance(part, Kiosk) else part.stop()
             except (OSError, subprocess.SubprocessError) as error:
                 print("ending a program:", error)
+        os.environ.clear()
+        os.environ.update(self._outer_env)
         shutil.rmtree(self.folder, ignore_errors=True)
+
+    def other_clocks(self, name, wakes=False):
+        """Clocks for one machine alone. They show the stage's time until the test changes them."""
+        return Clocks(os.path.join(self.folder, name + ".clocks"), self.clocks.now(), wakes)
 
     def tell(self, name):
         """What helps to see why the test of this name failed."""
@@ -567,8 +545,7 @@ class Stage:
         path = os.path.join(folder, "demo", "small.yaml")
         with open(path, encoding="utf-8") as file:
             series = file.read()
-        now = datetime.datetime.now(datetime.timezone(datetime.timedelta(hours=8)))
-        starts = min(now + datetime.timedelta(minutes=20), now.replace(hour=23, minute=58))
+        starts = self.clocks.now() + datetime.timedelta(minutes=20)
         for old, new in (("starts: 21:00", starts.strftime("starts: %H:%M")),
                          ("ends: 22:00", "ends: 23:59"), ("closes_minutes: 30", "closes_minutes: 0")):
             series = series.replace(old, new)
@@ -591,8 +568,11 @@ class Stage:
 class StageTest(unittest.TestCase):
     """A test with a stage of its own."""
 
+    begins = MORNING
+    wakes = False  # True in a test that lets time pass while its programs sleep
+
     def run(self, result=None):
-        with Stage() as self.stage:
+        with Stage(self.begins, self.wakes) as self.stage:
             bad = len(result.failures) + len(result.errors)
             super().run(result)
             if len(result.failures) + len(result.errors) > bad:

@@ -1,24 +1,13 @@
 """叫人帮我: from a finger on the terminal to the desk and back, and what is said when the desk cannot
 hear."""
 
-import datetime
-import os
-
 import ending
-from clocks import BEIJING, Clocks
 from stage import StageTest
 
 TOLD, COMING, UNTOLD = "已告诉咨询台", "马上来", "通知不到咨询台"
 
 
 class CallTest(StageTest):
-    def setUp(self):
-        """On a Tuesday morning: with nobody on duty the page says that instead."""
-        clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
-        then = datetime.datetime(2026, 11, 24, 10, tzinfo=BEIJING)
-        clocks.pass_s(0, error_s=(then - clocks.now()).total_seconds())
-        self.stage.env.update(clocks.env)
-
     def scan(self, kiosk, code, words):
         return kiosk.scan_until(code, lambda tree: words in tree.text())
 

@@ -169,7 +169,7 @@ class LinkTest(StageTest):
     def test_a_wrong_clock(self):
         """What is shown goes by the hub's clock, as far as it was measured."""
         def day(more):
-            at = datetime.datetime.now(datetime.timezone(datetime.timedelta(hours=8)))
+            at = self.stage.clocks.now()
             return "%d月%d日" % ((at + datetime.timedelta(days=more)).timetuple()[1:3])
         hub = self.stage.start_hub()
         kiosk = self.stage.start_kiosk()

@@ -1,10 +1,7 @@
 """A class is full and two wait. Who moves up is asked whether they come: the first is told, says
 nothing, and loses the place to the second, who answers at the terminal."""
 
-import os
-
 import ending
-from clocks import Clocks
 from forms import PHONE
 from members import MemberTest
 from stage import wait_until
@@ -13,7 +10,7 @@ from stage import wait_until
 class OfferTest(MemberTest):
     def setUp(self):
         super().setUp()
-        self.clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
+        self.clocks = self.stage.other_clocks("hub", wakes=True)
         self.stage.env = self.clocks.env
         content = self.stage.content_with_small_series(
             waiting_max=3, contact="{phone: optional, name: none}", answer_hours=4)

@@ -1,7 +1,6 @@
 """What is filed, booked for today or cancelled, and who calls for help, comes out at the counter."""
 
 import contextlib
-import datetime
 import os
 import re
 import sqlite3
@@ -14,13 +13,6 @@ from sealed import find_in_clear
 from stage import wait_until
 
 BUZZER = b"\x1bB"
-# Late in the day at the station, so that today's can be booked whenever the test runs.
-TODAY = (("starts: 21:00", "starts: 23:58"), ("ends: 22:00", "ends: 23:59"),
-         ("closes_minutes: 30", "closes_minutes: 0"))
-
-
-def station_time():
-    return datetime.datetime.now(datetime.timezone(datetime.timedelta(hours=8)))
 
 
 def memory_of(pid):
@@ -40,14 +32,6 @@ class OrdersTest(FormTest):
     def begin(self, more="buzzer: true", hub=True):
         content = self.stage.content_with_small_series(
             contact="{phone: none, name: none}", capacity=8)
-        path = os.path.join(content, "demo", "small.yaml")
-        with open(path, encoding="utf-8") as file:
-            series = file.read()
-        for old, new in TODAY:
-            self.assertIn(old, series)
-            series = series.replace(old, new)
-        with open(path, "w", encoding="utf-8") as file:
-            file.write(series)
         self.counter = self.enterContext(Printer())
         self.add_printer(os.path.join(content, "demo", "station.yaml"), more)
         self.stage.ctl("check", content)
@@ -61,9 +45,8 @@ class OrdersTest(FormTest):
             station = file.read()
         usual = "desk: {opens: 08:30, closes: 17:30}"
         self.assertIn(usual, station)
-        hours = "18:00, closes: 18:30" if station_time().hour < 12 else "06:00, closes: 06:30"
         with open(path, "w", encoding="utf-8") as file:
-            file.write(station.replace(usual, "desk: {opens: %s}" % hours)
+            file.write(station.replace(usual, "desk: {opens: 18:00, closes: 18:30}")
                        + "  desk_printer: {uri: '%s', cutter: true, %s}\n" % (self.counter.uri, more))
 
     def order(self, n, what):
@@ -228,7 +211,4 @@ class OrdersTest(FormTest):
 
 
 if __name__ == "__main__":
-    now = station_time()
-    if now.hour == 23 and now.minute > 50:
-        time.sleep(60 * (60 - now.minute))
     ending.main()

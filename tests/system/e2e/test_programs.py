@@ -1,6 +1,7 @@
 """Hub and yizhanctl as staff use them: what they say to bad input, and that nothing is lost."""
 
 import contextlib
+import datetime
 import os
 import pathlib
 import re
@@ -14,7 +15,7 @@ import time
 
 import ending
 import stage
-from clocks import Clocks
+from clocks import BEIJING
 from stage import BIN, CONTENT, StageTest
 
 TOKEN = re.compile(r"[a-z0-9-]{1,10}\.[0-9A-HJKMNP-TV-Z]{26}\.[0-9A-HJKMNP-TV-Z]{52}")
@@ -271,9 +272,7 @@ class ProgramsTest(StageTest):
         words = "the clock of this machine stands before 2026"
         self.assertNotIn(words, pathlib.Path(hub.log).read_text(encoding="utf-8"))
         hub.stop()
-        clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
-        clocks.pass_s(0, 1767196000 - time.time())  # the last hour of 2025 in Beijing
-        self.stage.env = clocks.env
+        self.stage.clocks.set(datetime.datetime(2025, 12, 31, 23, 46, tzinfo=BEIJING))
         hub.start()
         self.assertIn(words, pathlib.Path(hub.log).read_text(encoding="utf-8"))
 
@@ -283,9 +282,7 @@ class ProgramsTest(StageTest):
         stage.wait_until(lambda: hub.rows("SELECT 1 FROM meta WHERE key = 'proved'"),
                          "a clock that is believed")
         hub.stop()
-        clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
-        clocks.pass_s(0, 400.5 * 86400)
-        self.stage.env = clocks.env
+        self.stage.clocks.pass_s(0, 400.5 * 86400)
         hub.start()
         stage.wait_until(lambda: "by its clock this hub did nothing for 400 days" in
                          pathlib.Path(hub.log).read_text(encoding="utf-8"),

@@ -13,7 +13,7 @@ import subprocess
 import unittest
 
 import stage
-from clocks import BEIJING, Clocks
+from clocks import BEIJING
 from forms import FormTest
 from stage import BIN, wait_until
 from test_export import HILL, files_of, png
@@ -55,16 +55,13 @@ class Asked:
 
 
 class PublishTest(FormTest):
+    begins = NOON
+
     def setUp(self):
-        self.clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
-        self.set_clocks(NOON)
-        self.stage.env.update(self.clocks.env, LC_ALL="C.UTF-8")
+        self.stage.env.update(LC_ALL="C.UTF-8")
         self.files = self.stage.content_with_small_series(capacity=9)
         self.hub = stage.Hub(self.stage, content=self.files)
         self.stage.hubs.append(self.hub)
-
-    def set_clocks(self, to):
-        self.clocks.pass_s(0, (to - self.clocks.now()).total_seconds())
 
     def edit(self, name, old, new):
         path = pathlib.Path(self.files, name)
@@ -237,7 +234,7 @@ class PublishTest(FormTest):
         self.assertIn("already has", self.load())
 
         for day, is_on in ((4, False), (5, True), (7, True), (8, False)):
-            self.set_clocks(NOON.replace(year=2027, month=1, day=day))
+            self.stage.clocks.set(NOON.replace(year=2027, month=1, day=day))
             self.hub.start()
             wait_until(lambda: (self.content() != before) == is_on, "%d January" % day)
             self.hub.stop()
@@ -273,7 +270,7 @@ class PublishTest(FormTest):
         self.load("--until", "2027-01-31")
         before = self.content()
         picture, = self.hub.rows("SELECT * FROM picture")
-        self.set_clocks(NOON.replace(hour=13))
+        self.stage.clocks.set(NOON.replace(hour=13))
         self.add_hill()
         shutil.copy(os.path.join(self.files, "hill/plan.png"), os.path.join(self.files, "demo"))
         os.remove(os.path.join(self.files, "demo", "small.yaml"))
@@ -302,7 +299,7 @@ class PublishTest(FormTest):
         folders = [shutil.copytree(self.files, os.path.join(self.stage.folder, "loaded"))]
         for old, new, dates in (("0101", "0201", True), ("0201", "0301", True),
                                 ("0301", "0401", False)):
-            self.clocks.pass_s(60)
+            self.stage.clocks.pass_s(60)
             self.edit("demo/station.yaml", "phone: 000-" + old, "phone: 000-" + new)
             self.load("--replace", *(["--until", "2027-01-31"] if dates else []))
             folders.append(os.path.join(self.stage.folder, new))

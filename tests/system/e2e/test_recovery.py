@@ -8,7 +8,6 @@ import resource
 import shutil
 import sqlite3
 import subprocess
-import time
 
 import ending
 import stage
@@ -114,7 +113,8 @@ class RecoveryTest(StageTest):
         booked, = old.wait_report("booking")
         renewed = json.loads(old.get("/v1/tls")[1])["n"]
         old.stop()
-        stage.wait_until(lambda: time.time() > renewed + 1, "a later second than the key's")
+        stage.wait_until(lambda: self.stage.clocks.now().timestamp() > renewed + 1,
+                         "a later second than the key's")
 
         new = self.new_machine(content=content, tls=old.tls, counter=old.counter)
         typed = code.lower().replace("-", " ").replace("0", "o").replace("1", "l") + "\n"

@@ -10,7 +10,6 @@ import types
 
 import ending
 import stage
-from clocks import Clocks
 from escpos import read_codes
 from stage import StageTest
 
@@ -223,7 +222,7 @@ class RouteTest(StageTest):
 
     def test_a_clock_at_1970(self):
         hub = self.stage.start_hub(tls=True)
-        clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
+        clocks = self.stage.other_clocks("kiosk")
         clocks.pass_s(0, error_s=1000 - clocks.now().timestamp())
         self.enrol(self.newcomer(env=clocks.env), self.code_of(hub))
         stage.wait_until(lambda: "needs a person: its clock is wrong" in hub.ctl("status"), "its vitals")

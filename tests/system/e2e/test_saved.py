@@ -193,7 +193,7 @@ class SavedTest(unittest.TestCase):
             message, = self.errors()
             self.assertIn(f"8 ids of c/{copy}/ are those of c/hill/", message)
             shutil.rmtree(self.content / copy)
-        self.content = shutil.copytree(OFFICE.parents[2] / "kiosk-config", self.folder / "d")
+        self.content = shutil.copytree(Path(stage.ROOT) / "kiosk-config", self.folder / "d")
         shutil.copytree(self.content / "demo", self.content / "new")
         self.edit(self.content / "new/station.yaml", "id: demo", "id: new")
         message, = self.errors("d")
@@ -224,9 +224,9 @@ class SavedTest(unittest.TestCase):
 
     def test_what_will_surprise(self):
         self.edit(self.hill / "services.yaml", "量血压", "量血压\U0001fae8")
-        shutil.copy(OFFICE.parents[2] / "kiosk-config/categories.yaml", self.content / "more.yaml")
+        shutil.copy(Path(stage.ROOT) / "kiosk-config/categories.yaml", self.content / "more.yaml")
         self.edit(self.content / "more.yaml", "id: learn", "id: learn-2")
-        shutil.copy(OFFICE.parents[2] / "kiosk-config/requests.yaml", self.content)
+        shutil.copy(Path(stage.ROOT) / "kiosk-config/requests.yaml", self.content)
         for said in (self.ctl("check", "c"), self.load()):
             self.assertIn("services.yaml:6:16: warning: no font has “\U0001fae8”", said)
             self.assertRegex(said, "station.yaml:3:3: warning: these requests ask where.*fire")

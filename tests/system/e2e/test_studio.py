@@ -8,7 +8,6 @@ import ending
 from members import MemberTest
 from stage import CONTENT, wait_until
 
-CHINA = datetime.timezone(datetime.timedelta(hours=8))
 
 
 def tiles(tree):
@@ -57,7 +56,7 @@ class StudioTest(MemberTest):
         self.assertEqual(refused.stderr.count("undoes at demo, by 李姐"), 4, refused.stderr)
         self.hub.ctl("export", self.files)
         self.assertIn("already has", self.hub.ctl("load", self.files))
-        today = datetime.datetime.now(CHINA).date()
+        today = self.stage.clocks.now().date()
         with open(os.path.join(self.files, "demo", "house.yaml"), encoding="utf-8") as file:
             self.assertIn("from: %s" % (today + datetime.timedelta(7 - today.weekday())), file.read())
 

@@ -12,12 +12,10 @@ import ssl
 import stat
 import subprocess
 import threading
-import time
 import types
 
 import ending
 import stage
-from clocks import Clocks
 from stage import StageTest, wait_until
 
 AUTHORITIES = "/etc/ssl/certs/ca-certificates.crt"  # of this machine, as Debian keeps them
@@ -252,8 +250,9 @@ class TlsTest(StageTest):
         hub = self.stage.start_hub()
         certificate = make_certificate(self.stage.folder, "proxy")
         with Front(certificate, hub=hub) as front:
-            for name, error_s in (("late", 3 * 86400), ("early", 1000 - time.time())):
-                clocks = Clocks(os.path.join(self.stage.folder, name))
+            now_s = self.stage.clocks.now().timestamp()
+            for name, error_s in (("late", 3 * 86400), ("early", 1000 - now_s)):
+                clocks = self.stage.other_clocks(name)
                 clocks.pass_s(0, error_s=error_s)
                 kiosk = self.newcomer(hub, "https://localhost:%d" % front.port, env=clocks.env,
                                       inside=self.trusting(certificate))

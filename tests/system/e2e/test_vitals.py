@@ -4,7 +4,6 @@ import os
 import re
 
 import ending
-from clocks import Clocks
 from members import MemberTest
 from printer import Printer
 from stage import wait_until
@@ -50,8 +49,7 @@ class VitalsTest(MemberTest):
         self.assertNotIn("没纸了", self.staff_read(other, badge))
 
     def test_a_terminal_falls_silent(self):
-        clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
-        self.stage.env.update(clocks.env)
+        clocks = self.stage.clocks
         self.hub = self.stage.start_hub()
         kiosk = self.stage.start_kiosk()
         self.wait_status(lambda said: "version" in said, "its vitals")
@@ -68,8 +66,7 @@ class VitalsTest(MemberTest):
         self.assertNotIn("silent", self.hub.ctl("status"))
 
     def test_the_last_backup_is_told(self):
-        clocks = Clocks(os.path.join(self.stage.folder, "clocks"))
-        self.stage.env.update(clocks.env)
+        clocks = self.stage.clocks
         self.hub = self.stage.start_hub()
         refused = self.hub.ctl("backup", os.path.join(self.stage.folder, "no/copy.db"), check=False)
         self.assertIn("expected a folder that is there", refused.stderr)

@@ -21,7 +21,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(os.path.dirname(HERE), "e2e"))
 
 import stage  # noqa: E402  pylint: disable=wrong-import-position
-from clocks import Clocks  # noqa: E402  pylint: disable=wrong-import-position
+from clocks import MORNING  # noqa: E402  pylint: disable=wrong-import-position
 from line import Line  # noqa: E402  pylint: disable=wrong-import-position
 from notes import add_microphone, microphone  # noqa: E402  pylint: disable=wrong-import-position
 from printer import STATES, Printer  # noqa: E402  pylint: disable=wrong-import-position
@@ -43,8 +43,7 @@ class Terminal:
 
     def __init__(self, soak, number):
         self.soak = soak
-        self.clocks = Clocks(os.path.join(soak.stage.folder, "terminal%d.clocks" % number))
-        self.clocks.pass_s(soak.clocks.rising_s)
+        self.clocks = soak.stage.other_clocks("terminal%d" % number, wakes=True)
         self.printer = Printer()
         self.printer.plug_in()
         self.line = Line(soak.hub, rate=GOOD_RATE)
@@ -79,8 +78,7 @@ class Soak:
     def __init__(self, on, seed):
         self.stage = on
         self.chance = random.Random(seed)
-        self.clocks = Clocks(os.path.join(on.folder, "hub.clocks"))
-        on.env = self.clocks.env
+        self.clocks = on.clocks
         self.content = on.content_with_small_series(capacity=60)
         add_microphone(self.content)
         self.hears = {**microphone(on.folder), "SDL_DISKAUDIODELAY": "2"}
@@ -337,7 +335,7 @@ def main():
     options.add_argument("--every", type=int, default=1, help="days from one visit to the next")
     options.add_argument("--seed", type=int, default=20261218)
     asked = options.parse_args()
-    with stage.Stage() as on:
+    with stage.Stage(MORNING, wakes=True) as on:
         soak = Soak(on, asked.seed)
         try:
             soak.live(asked.days, asked.every)

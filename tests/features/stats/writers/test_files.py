@@ -21,6 +21,7 @@ import openpyxl
 from pages import Clerk, Form
 
 import ending  # pages knows where these are
+from clocks import MORNING
 from stage import BIN, ROOT, Stage
 
 RESIDENT = "欧阳素芬"
@@ -87,7 +88,7 @@ def note_event(db, event, came, words="", teams="", title=""):
 class FilesTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.stage = cls.enterClassContext(Stage())
+        cls.stage = cls.enterClassContext(Stage(MORNING))
         cls.folder = pathlib.Path(cls.stage.folder)
         content = shutil.copytree(pathlib.Path(ROOT, "kiosk-config"), cls.folder / "content")
         (content / "demo" / "tried.yaml").write_text(CONTENT, encoding="utf-8")
