@@ -1,0 +1,103 @@
+"""The Markdown files: links lead somewhere, named source paths exist, no manual page is hidden."""
+import re
+from urllib.parse import unquote
+
+from tree import blank, check
+
+MANUAL = "assets/manual"
+FENCED = re.compile(r"^```.*?^```", re.MULTILINE | re.DOTALL)
+CODE = re.compile(r"`[^`\n]*`")
+LINK = re.compile(r"\]\(([^)\s]+)[^)]*\)")
+HEADING = re.compile(r"^#+ +(.*)$", re.MULTILINE)
+SOURCE_PATH = re.compile(
+    r"(?<![\w./-])(?:src|tests|assets|fonts|kiosk-config|\.ci)/[\w./*-]*[\w*]", re.ASCII)
+
+
+def pages(tree):
+    return tree.files("*.md", *(f"{folder}/**/*.md" for folder in
+                                ("src", "tests", "assets", "fonts", "kiosk-config")))
+
+
+def place(tree, page, text, offset):
+    line = text.count("\n", 0, offset) + 1
+    return f"{tree.path(page)}:{line}"
+
+
+def without_blocks(page):
+    return FENCED.sub(lambda m: blank(m[0]), page.read_text(encoding="utf-8"))
+
+
+def anchors(page):
+    """The anchors that a repository's web view gives the headings; repeated ones are numbered."""
+    names = [re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
+             for heading in HEADING.findall(without_blocks(page))]
+    return {f"{name}-{names[:i].count(name)}" if name in names[:i] else name
+            for i, name in enumerate(names)}
+
+
+def relative_links(tree, page):
+    """Yields the place, the target file and the anchor of each link or picture without a scheme."""
+    text = CODE.sub(lambda m: blank(m[0]), without_blocks(page))
+    for link in LINK.finditer(text):
+        if not re.match(r"[a-z]+:", link[1]):
+            path, _, anchor = unquote(link[1]).partition("#")
+            target = (page.parent / path if path else page).resolve()
+            yield place(tree, page, text, link.start()), target, anchor
+
+
+@check("links",
+       bad=[{"README.md": "[a](gone.md)\n"},
+            {"README.md": "![a](assets/gone.png)\n"},
+            {"README.md": "# One\n[a](#two)\n"},
+            {"README.md": "# One\n[a](#one-1)\n"},
+            {"README.md": "[a](src/README.md#two)\n", "src/README.md": "```\n# Two\n```\n"},
+            {"README.md": "", f"{MANUAL}/a.md": "[a](../../README.md)\n"}],
+       good=[{"README.md": f"[a]({MANUAL}/a.md#the-map-一张图) [b](https://x.invalid/) `[c](d)`\n",
+              f"{MANUAL}/a.md": "# The `map`, 一张图\n## B\n## B\n[b](#b-1) [c](editors/c.md)\n",
+              f"{MANUAL}/editors/c.md": "[a](../a.md)\n"}])
+def links(tree):
+    """The packages install the manual without the rest of the tree, so its links stay inside it."""
+    manual = (tree.root / MANUAL).resolve()
+    problems = []
+    for page in pages(tree):
+        for where, target, anchor in relative_links(tree, page):
+            if not target.exists():
+                problems.append(f"{where}: the link's target {target.name} does not exist")
+            elif manual in page.resolve().parents and manual not in target.parents:
+                problems.append(f"{where}: {target.name} is not installed with the manual; "
+                                "name its path instead of linking to it")
+            elif anchor and (target.suffix != ".md" or anchor not in anchors(target)):
+                problems.append(f"{where}: {target.name} has no heading for #{anchor}")
+    return problems
+
+
+@check("named_paths",
+       bad=[{f"{MANUAL}/a.md": "See `src/gone.c`.\n"},
+            {"README.md": "    tests/gone.py --help\n"},
+            {"README.md": "`src/NAME/b.c`\n", "src/a/a.c": ""}],
+       good=[{"README.md": "`src/NAME/a.c`, `src/a/*.c`, src/a. Not /etc/kiosk-config/b.\n",
+              "src/a/a.c": "", f"{MANUAL}/editors/a.md": "`kiosk-config/new.yaml`\n"}])
+def named_paths(tree):
+    """NAME in a path matches any name. The editors' pages name files that the reader creates."""
+    problems = []
+    for page in pages(tree):
+        if not tree.path(page).startswith(f"{MANUAL}/editors/"):
+            text = page.read_text(encoding="utf-8")
+            problems += [f"{place(tree, page, text, path.start())}: {path[0]} does not exist"
+                         for path in SOURCE_PATH.finditer(text)
+                         if not any(tree.root.glob(path[0].replace("NAME", "*")))]
+    return problems
+
+
+@check("manual_index",
+       bad=[{"README.md": "", f"{MANUAL}/a.md": ""},
+            {"README.md": "", f"{MANUAL}/editors/README.md": ""}],
+       good=[{"README.md": f"[a]({MANUAL}/a.md) [b]({MANUAL}/editors/README.md)\n",
+              f"{MANUAL}/a.md": "", f"{MANUAL}/editors/README.md": "",
+              f"{MANUAL}/editors/b.md": ""}])
+def manual_index(tree):
+    """A subfolder of the manual is listed by its own index."""
+    listed = {target for _, target, _ in relative_links(tree, tree.root / "README.md")}
+    return [f"README.md has no link to {tree.path(page)}"
+            for page in tree.files(f"{MANUAL}/*.md", f"{MANUAL}/*/README.md")
+            if page.resolve() not in listed]
