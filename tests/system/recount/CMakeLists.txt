@@ -1,7 +1,12 @@
+# Applies ops to a hub in the order of their times; also for the demo's sample history.
+add_library(life_engine STATIC sender.c timeline.c)
+target_include_directories(life_engine PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(life_engine PRIVATE flags PUBLIC service)
+
 # Months of a station's life; also for the benchmarks.
 add_library(life STATIC life.c story.c story_matters.c story_people.c story_supplements.c story_visitors.c tour.c)
 target_include_directories(life PUBLIC ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(life PRIVATE flags service PUBLIC store_fixture)
+target_link_libraries(life PRIVATE flags service PUBLIC store_fixture life_engine)
 
 add_executable(yizhan-life main.c)
 target_link_libraries(yizhan-life PRIVATE flags life)

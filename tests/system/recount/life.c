@@ -11,7 +11,6 @@
 #include "core/crypto/member.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
-#include "core/store/fleet.h"
 #include "core/store/revision.h"
 #include "lib/sqlite/db.h"
 #include "system/recount/story.h"
@@ -104,13 +103,10 @@ static void open_scene(struct life *life, struct scene *scene)
     hire(life, scene);
     for (size_t i = 0; i < STORY_KIOSKS; i++) {
         unsigned char key[HASH_SIZE];
-        struct kiosk_row row;
         life->hub.env.random(&life->clock, key, sizeof key);
-        enum status status = fleet_enroll_key(life->hub.store, scene->station, key,
-                                              life->clock.wall, scene->kiosks[i].id);
-        bool is_there = status == OK && query_kiosk(life->hub.store, scene->kiosks[i].id, &row);
-        assert(is_there);
-        scene->kiosks[i].number = (uint32_t)row.number;
+        enum status status =
+            sender_enrol(&scene->kiosks[i], life->hub.store, scene->station, key, life->clock.wall);
+        assert(status == OK);
     }
     struct story first = {.scene = scene};
     enum status status = store_begin(life->hub.store);
@@ -138,6 +134,7 @@ struct life *life_begin(const struct life_plan *plan)
                           .clock = {.wall = instant_of_day(first, 0), .random = plan->seed},
                           .scenes = {{.station = LIFE_STATION, .size = plan->own},
                                      {.station = LIFE_OTHER_STATION, .size = plan->other}},
+                          .stories = {.item_size = sizeof(struct story)},
                           .planned = first - 1,
                           .random = plan->seed};
     start_hub(life);
@@ -172,7 +169,7 @@ void life_end(struct life *life)
     link_hub_stop(&life->hub);
     free(life->scenes[0].people);
     free(life->scenes[1].people);
-    free(life->stories);
+    timeline_fini(&life->stories);
     free(life->stranger_box);
     arena_fini(&life->arena);
     free(life);
@@ -182,31 +179,7 @@ void life_end(struct life *life)
 
 void story_add(struct life *life, const struct story *story)
 {
-    if (life->stories_n == life->stories_room) {
-        life->stories_room = 2 * life->stories_room + 64;
-        life->stories = realloc(life->stories, life->stories_room * sizeof *life->stories);
-        assert(life->stories != NULL);
-    }
-    size_t i = life->stories_n++;
-    for (; i > 0 && life->stories[(i - 1) / 2].at > story->at; i = (i - 1) / 2) {
-        life->stories[i] = life->stories[(i - 1) / 2];
-    }
-    life->stories[i] = *story;
-}
-
-static struct story take_first(struct life *life)
-{
-    struct story *all = life->stories, first = all[0], last = all[--life->stories_n];
-    size_t i = 0;
-    for (size_t below = 1; below < life->stories_n; i = below, below = 2 * i + 1) {
-        below += below + 1 < life->stories_n && all[below + 1].at < all[below].at;
-        if (all[below].at >= last.at) {
-            break;
-        }
-        all[i] = all[below];
-    }
-    all[i] = last;
-    return first;
+    timeline_add(&life->stories, story);
 }
 
 /* How many begin on a day at a pace of ten thousand. A station has only so many events, volunteers
@@ -265,12 +238,12 @@ static void catch_up(struct life *life)
 static void live_until(struct life *life, instant end)
 {
     enum { STEPS_A_COMMIT = 1000 };
-    while (life->stories_n > 0 && life->stories[0].at < end) {
+    while (timeline_has_before(&life->stories, end)) {
         enum status status = store_begin(life->hub.store);
         assert(status == OK);
-        for (int n = 0; n < STEPS_A_COMMIT && life->stories_n > 0 && life->stories[0].at < end;
-             n++) {
-            struct story story = take_first(life);
+        for (int n = 0; n < STEPS_A_COMMIT && timeline_has_before(&life->stories, end); n++) {
+            struct story story;
+            timeline_take(&life->stories, &story);
             life->clock.wall = story.at;
             story.at = story.step(life, &story);
             if (story.at != 0) {

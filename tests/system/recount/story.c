@@ -49,7 +49,7 @@ const struct estate *story_building(struct life *life, const struct story *story
 
 void story_take_ticket(struct life *life, struct story *story)
 {
-    struct scene_kiosk *kiosk = &story->scene->kiosks[story_roll(life, STORY_KIOSKS)];
+    struct sender *kiosk = &story->scene->kiosks[story_roll(life, STORY_KIOSKS)];
     number_make(kiosk->number, ++kiosk->tickets, story->id);
 }
 
@@ -78,26 +78,11 @@ static bool seal(struct life *life, const struct act *act, unsigned char **box,
     return act->sealed != NULL || act->has_contact;
 }
 
-/* As sync hands it to the store. */
-static enum status send(struct life *life, struct scene_kiosk *kiosk, struct op *op,
+static enum status send(struct life *life, struct sender *kiosk, struct op *op,
                         const struct envelope *envelope, struct verdict *out)
 {
-    const struct env *env = &life->hub.env;
-    struct apply_context context = {.arrived_at = life->clock.wall, .proof = PROOF_GENUINE};
-    env->random(env->ctx, op->id.bytes, sizeof op->id.bytes);
-    str_copy(op->kiosk, sizeof op->kiosk, kiosk->id);
-    op->incarnation = 1;
-    op->seq = ++kiosk->seq;
-    op->wall = life->clock.wall;
-    op->has_offset = true;
     op->revision = life->catalogue->revision;
-    op->has_envelope = envelope != NULL;
-    if (envelope != NULL) {
-        envelope_hash(env, envelope, op->envelope_hash);
-    }
-    op_chain(env, kiosk->chain, op, op->chain);
-    memcpy(kiosk->chain, op->chain, sizeof kiosk->chain);
-    return store_apply(life->hub.store, op, envelope, &context, out);
+    return sender_send(kiosk, life->hub.store, &life->hub.env, op, envelope, out);
 }
 
 static struct verdict make(struct life *life, struct scene *scene, const struct act *act,

@@ -6,6 +6,8 @@
 #include "base/arena.h"
 #include "core/content/catalogue/catalogue.h"
 #include "system/recount/life.h"
+#include "system/recount/sender.h"
+#include "system/recount/timeline.h"
 
 enum { STORY_ID_SIZE = 2 * OP_ID_SIZE + 1, STORY_KIOSKS = 2, STORY_VOLUNTEERS = 8 };
 
@@ -21,12 +23,7 @@ struct scene {
     const char *station;
     struct life_size size;
     struct member head;
-    struct scene_kiosk {
-        char id[KIOSK_ID_SIZE];
-        uint32_t number, tickets;
-        int64_t seq;
-        unsigned char chain[HASH_SIZE];
-    } kiosks[STORY_KIOSKS];
+    struct sender kiosks[STORY_KIOSKS];
     struct inhabitant *people;
     size_t people_n, people_room;
     char volunteers[STORY_VOLUNTEERS][STORY_ID_SIZE]; /* the latest; "": none yet */
@@ -55,8 +52,7 @@ struct life {
     struct arena arena;
     const struct catalogue *catalogue; /* its own, which stays */
     struct scene scenes[2];
-    struct story *stories; /* a heap, the earliest first */
-    size_t stories_n, stories_room;
+    struct timeline stories;
     day_number planned; /* the last day whose stories are begun */
     instant hub_due;
     uint64_t random;

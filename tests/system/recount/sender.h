@@ -1,0 +1,25 @@
+/* An enrolled kiosk that exists only as the sender of ops: it has no database and no connection,
+ * and hands each op to the hub's store as sync would. */
+#ifndef SYSTEM_RECOUNT_SENDER_H
+#define SYSTEM_RECOUNT_SENDER_H
+
+#include <stdint.h>
+
+#include "core/store/store.h"
+
+struct sender {
+    char id[KIOSK_ID_SIZE];
+    uint32_t number, tickets;
+    int64_t seq;
+    unsigned char chain[HASH_SIZE];
+};
+
+enum status sender_enrol(struct sender *sender, struct store *hub, const char *station,
+                         const unsigned char key[HASH_SIZE], instant now) MUST_CHECK;
+/* The caller sets the op's kind, body and revision. Any receipt that the op needs counts as
+ * genuine. envelope may be NULL. */
+enum status sender_send(struct sender *sender, struct store *hub, const struct env *env,
+                        struct op *op, const struct envelope *envelope,
+                        struct verdict *out) MUST_CHECK;
+
+#endif
