@@ -1,0 +1,97 @@
+/* Turns what somebody does into an op at the hub. */
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/staff/envelope.h"
+#include "system/demo/history/history.h"
+
+void act_new_ticket(struct history *history, char out[TICKET_SIZE])
+{
+    /* An odd factor spreads the serial numbers, as a real kiosk's are, and never repeats one. */
+    uint32_t serial = (++history->kiosk.tickets * UINT32_C(2654435761)) & ((UINT32_C(1) << 30) - 1);
+    number_make(history->kiosk.number, serial, out);
+}
+
+const char *act_contact(struct history *history, const char *name, const char *phone)
+{
+    return arena_printf(&history->arena, "{\"name\":\"%s\",\"phone\":\"%s\"}", name, phone);
+}
+
+/* No kiosk accepts the invented phone numbers, so their slow contact keys would never be matched.
+ * Random keys take their place. */
+static enum status seal(struct history *history, const struct act *act, unsigned char **box,
+                        struct envelope *out)
+{
+    struct buf plain = {0};
+    buf_puts(&plain, act->sealed);
+    enum status status =
+        envelope_seal(history->data.store, &history->env, NULL, &plain, "", box, out);
+    buf_fini(&plain);
+    out->erase_days = act->erase_days;
+    out->has_contact = act->by == NULL;
+    if (act->contact != NULL) {
+        memcpy(out->contact, act->contact, sizeof out->contact);
+    } else if (out->has_contact) {
+        history->env.random(history->env.ctx, out->contact, sizeof out->contact);
+    }
+    return status;
+}
+
+static enum status send(struct history *history, const struct act *act, struct op *op,
+                        const struct envelope *envelope, struct verdict *out)
+{
+    struct store *store = history->data.store;
+    if (act->by == NULL) {
+        return sender_send(&history->kiosk, store, &history->env, op, envelope, out);
+    }
+    struct apply_context context = {
+        .arrived_at = history->now, .by_staff = true, .member = act->by->id};
+    return store_submit(store, act->kind, op->body, envelope, &context, &op->id, out);
+}
+
+struct outcome act_submit(struct history *history, struct act act, const char *body)
+{
+    struct outcome outcome = {0};
+    struct envelope envelope;
+    unsigned char *box = NULL;
+    struct op op = {.body = body, .revision = history->catalogue->revision};
+    str_copy(op.kind, sizeof op.kind, op_kind_word(act.kind));
+    enum status status = act.sealed != NULL ? seal(history, &act, &box, &envelope) : OK;
+    if (status == OK) {
+        status = send(history, &act, &op, act.sealed != NULL ? &envelope : NULL, &outcome.verdict);
+    }
+    free(box);
+    if (status != OK) {
+        history_warn("the op %s could not be stored: %s", op.kind, status_text(status));
+        history->has_failed = true;
+        return outcome;
+    }
+    hex_encode(op.id.bytes, sizeof op.id.bytes, outcome.id);
+    outcome.is_done =
+        outcome.verdict.code == VERDICT_ACCEPTED || outcome.verdict.code == VERDICT_WAITING;
+    if (!outcome.is_done && (!act.may_be_refused || outcome.verdict.reason == REASON_BAD_BODY)) {
+        history_warn("left out %s %s, which the hub refused: %s", op.kind, body,
+                     reason_word(outcome.verdict.reason));
+    }
+    return outcome;
+}
+
+struct outcome act_format(struct history *history, struct act act, const char *format, ...)
+{
+    struct arena arena = {0};
+    va_list args;
+    va_start(args, format);
+    char *members = arena_vprintf(&arena, format, args);
+    va_end(args);
+    for (char *at = strchr(members, '\''); at != NULL; at = strchr(at, '\'')) {
+        *at = '"';
+    }
+    const char *body = act.by != NULL
+                           ? arena_printf(&arena, "{%s,\"by\":\"%s\"}", members, act.by->id)
+                           : arena_printf(&arena, "{%s}", members);
+    struct outcome outcome = act_submit(history, act, body);
+    arena_fini(&arena);
+    return outcome;
+}

@@ -1,0 +1,159 @@
+/* Care files of older residents who live alone, with visits, calls and curtain checks. */
+#include "core/content/catalogue/care.h"
+#include "features/care/standing.h"
+#include "system/demo/history/history.h"
+
+enum { FIRST_FILES = 12, CARED_FOR_FROM_AGE = 70 };
+
+static const char *const remarks[] = {"精神不错，聊了半个钟头。",
+                                      "量了血压，和上次差不多。",
+                                      "女儿周末来过，冰箱里菜够吃。",
+                                      "帮着把手机字调大了。",
+                                      "刚从菜市场回来，腿脚还利索。",
+                                      "看了燃气灶和插座，都没问题。",
+                                      "想去听戏，告诉了下一场的时间。",
+                                      "帮着把药按早晚分好了。",
+                                      "",
+                                      "",
+                                      ""};
+
+/* What the officer ticked on the form. The first option of each note says that all is well. */
+static const char *visit_notes(struct history *history, const struct care_plan *plan)
+{
+    struct buf zh = {0}, en = {0}, out = {0};
+    for (size_t i = 0; i < plan->notes_len; i++) {
+        const struct care_note *note = &plan->notes[i];
+        struct text answer =
+            note->options[chance_percent(history, 90) ? 0
+                                                      : chance_index(history, note->options_len)]
+                .name;
+        buf_printf(&zh, "%s%s：%s", i > 0 ? " · " : "", note->name.zh, answer.zh);
+        buf_printf(&en, "%s%s: %s", i > 0 ? " · " : "", text_in(note->name, LANG_EN),
+                   text_in(answer, LANG_EN));
+    }
+    buf_puts(&out, "{\"notes\":{\"zh\":");
+    buf_put_json(&out, zh.len > 0 ? zh.data : "");
+    buf_puts(&out, ",\"en\":");
+    buf_put_json(&out, en.len > 0 ? en.data : "");
+    buf_printf(&out, "},\"words\":\"%s\"}", CHANCE_PICK(history, remarks));
+    const char *kept = arena_strdup(&history->arena, out.data);
+    buf_fini(&zh);
+    buf_fini(&en);
+    buf_fini(&out);
+    return kept;
+}
+
+static const struct care_plan *plan_of(const struct history *history)
+{
+    return catalogue_find_care(history->catalogue, HISTORY_STATION);
+}
+
+static enum care_result result_of(struct history *history, const struct care_kind *kind)
+{
+    if (kind->way == CARE_BY_CURTAIN) {
+        return CARE_OPEN;
+    }
+    if (kind->way == CARE_BY_CALL) {
+        return CARE_PHONED;
+    }
+    bool is_recent = history->now > history->end - 3 * (instant)DAY_S;
+    return !is_recent && chance_percent(history, 4) ? CARE_NO_ANSWER : CARE_SEEN;
+}
+
+static void look_in(struct history *history, struct event *event)
+{
+    const struct resident *one = event->subject;
+    const struct care_kind *kind = event->detail;
+    enum care_result result = result_of(history, kind);
+    struct act act = {.kind = OP_CARE_ENTER,
+                      .by = &history->staff[MEMBER_OFFICER],
+                      .erase_days = plan_of(history)->erase_days};
+    if (kind->is_noted && result == CARE_SEEN) {
+        act.sealed = visit_notes(history, plan_of(history));
+    }
+    act_format(history, act, "'person':'%s','way':'%s','result':'%s','day':%d", one->id,
+               care_way_word(kind->way), care_result_word(result), history_today(history));
+    int days = result == CARE_NO_ANSWER ? 1 : kind->every_days;
+    /* What would fall on a day off is done before it, if there is a working day in between. */
+    for (int earlier = days; earlier > 0 && earlier > days - 4; earlier--) {
+        if (history_is_working_day(history, history_today(history) + earlier)) {
+            days = earlier;
+            break;
+        }
+    }
+    instant at = kind->until_s > 0 ? chance_today(history, 8, 9) : chance_today(history, 9, 17);
+    history_schedule(history, event, look_in, at + days * (instant)DAY_S);
+}
+
+static void assess(struct history *history, const struct care_plan *plan,
+                   const struct resident *one)
+{
+    enum { FRAIL_FROM_AGE = 85 };
+    if (plan->abilities_len < 3 || plan->needs_len < 2) {
+        return;
+    }
+    const struct care_ability *ability = &plan->abilities[one->age >= FRAIL_FROM_AGE ? 2 : 1];
+    size_t need = chance_index(history, plan->needs_len - 1);
+    struct act act = {.kind = OP_CARE_ASSESS,
+                      .by = &history->staff[MEMBER_OFFICER],
+                      .erase_days = plan->erase_days};
+    act.sealed = arena_printf(&history->arena, "{\"ability\":\"%s\",\"needs\":[\"%s\",\"%s\"]}",
+                              ability->id, plan->needs[need].id, plan->needs[need + 1].id);
+    act_format(history, act, "'person':'%s','carried':%s", one->id,
+               ability->is_carried ? "true" : "false");
+}
+
+static void begin_kind(struct history *history, struct event *event, const struct care_kind *kind)
+{
+    const struct resident *one = event->subject;
+    event->detail = kind;
+    ACT_STAFF(history, MEMBER_OFFICER, OP_CARE_BEGIN, "'person':'%s','care':'%s'%s", one->id,
+              kind->id, kind->needs_consent ? ",'consent':'self'" : "");
+    history_schedule(history, event, look_in, history->now + MINUTE_S);
+}
+
+/* Everybody is visited. Every third person has one of the other kinds of care as well. */
+static void open_file(struct history *history, struct event *event)
+{
+    const struct care_plan *plan = plan_of(history);
+    const struct resident *one = event->subject;
+    size_t visits = 0, n = (size_t)event->n;
+    while (visits < plan->kinds_len && plan->kinds[visits].way == CARE_BY_VISIT) {
+        visits++;
+    }
+    ACT_STAFF(history, MEMBER_OFFICER, OP_CARE_OPEN, "'person':'%s'", one->id);
+    assess(history, plan, one);
+    ACT_STAFF(history, MEMBER_OFFICER, OP_CARE_SIGN, "'person':'%s'", one->id);
+    if (visits > 0) {
+        begin_kind(history, event, &plan->kinds[n % 4 == 3 ? visits - 1 : 0]);
+    }
+    if (n % 3 == 0 && visits < plan->kinds_len) {
+        begin_kind(history, event, &plan->kinds[visits + n / 3 % (plan->kinds_len - visits)]);
+    }
+}
+
+static void plan_file(struct history *history)
+{
+    struct event event = {0};
+    struct resident *chosen = NULL;
+    for (size_t i = 0; i < history->residents_n; i++) {
+        event.n += history->residents[i].has_care_file;
+    }
+    for (size_t tries = 0; chosen == NULL && tries < history->residents_n; tries++) {
+        struct resident *one = residents_pick(history, CARED_FOR_FROM_AGE, 120);
+        chosen = one != NULL && one->lives_alone && !one->has_care_file ? one : NULL;
+    }
+    if (chosen != NULL) {
+        chosen->has_care_file = true;
+        event.subject = chosen;
+        history_schedule(history, &event, open_file, chance_today(history, 9, 10));
+    }
+}
+
+void care_plan_day(struct history *history)
+{
+    day_number age = history_today(history) - day_of_instant(history->start);
+    if (plan_of(history) != NULL && (age < FIRST_FILES || age % 13 == 0)) {
+        plan_file(history);
+    }
+}

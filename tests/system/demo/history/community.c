@@ -1,0 +1,128 @@
+/* What happens only now and then: offers and jobs, alarms, and amounts that staff enter by hand. */
+#include "base/str.h"
+#include "core/content/catalogue/figures.h"
+#include "system/demo/history/history.h"
+
+/* Each happens so many days before the end, with these members in its body. */
+struct dated {
+    int days_ago;
+    const char *members;
+};
+
+static const struct dated offers[] = {
+    {115,
+     "'sort':'skill','what':'退休电工，能修灯和插座','what_en':'Retired electrician','kinds':'mending'"},
+    {96,
+     "'sort':'resource','what':'一辆三轮车，可以帮忙拉东西','what_en':'A cargo tricycle','kinds':'carrying'"},
+    {71,
+     "'sort':'skill','what':'会理发，周末有空','what_en':'Haircuts at weekends','kinds':'grooming'"},
+    {44,
+     "'sort':'skill','what':'退休教师，能辅导作业','what_en':'Help with homework','kinds':'childcare'"},
+    {19,
+     "'sort':'resource','what':'人字梯和电钻','what_en':'A stepladder and a drill','kinds':'equipment'"},
+    {100,
+     "'sort':'job','what':'保洁员','what_en':'Cleaner','employer':'学府苑物业','place':'学府苑','pay':'每月 3200 元'"},
+    {65,
+     "'sort':'job','what':'收银员','what_en':'Cashier','employer':'商街超市','place':'梧桐商街','pay':'每月 3600 元'"},
+    {37,
+     "'sort':'job','what':'面点师','what_en':'Pastry cook','employer':'巷口早点铺','place':'剧团巷','pay':'每月 5000 元'"},
+    {8,
+     "'sort':'job','what':'理货员','what_en':'Shelf stacker','employer':'商街超市','place':'梧桐商街','pay':'每月 3800 元'"},
+    {5,
+     "'sort':'job','what':'养老护理员','what_en':'Care worker','employer':'安和养老服务中心','place':'梧桐路','pay':'每月 4500 元'"},
+    {2,
+     "'sort':'job','what':'快递分拣员','what_en':'Parcel sorter','employer':'迅达快递','place':'望河路','pay':'每小时 22 元'"},
+};
+
+/* Without members, a visitor presses the emergency button. */
+static const struct dated alarms[] = {
+    {103, NULL},
+    {69,
+     "'kind':'water','minutes':30,'what_zh':'水管爆了','what_en':'Burst pipe','where_zh':'梧桐路公交站','where_en':'Wutong Road bus stop'"},
+    {41, NULL},
+    {17, NULL},
+};
+
+/* The middle of each estate on the picture of the whole community, in thousandths. */
+static const struct {
+    const char *estate;
+    int x, y;
+} pins[] = {{"wutong-1", 132, 152}, {"wutong-yard", 132, 362}, {"fangji", 361, 282},
+            {"wutong-2", 647, 148}, {"theatre", 879, 125},     {"lane-houses", 807, 362},
+            {"arcade", 318, 581},   {"wanghe", 158, 790},      {"xuefu", 654, 630},
+            {"rainbow", 882, 790}};
+
+static void enter_offer(struct history *history, struct event *event)
+{
+    struct identity person = chance_adult(history);
+    struct act act = {.kind = OP_OFFER_ENTER,
+                      .by = &history->staff[MEMBER_HEAD],
+                      .sealed = act_contact(history, person.name, person.phone),
+                      .erase_days = 30};
+    act_format(history, act, "'station':'" HISTORY_STATION "',%s", (const char *)event->detail);
+}
+
+static void answer_alarm(struct history *history, struct event *event)
+{
+    ACT_STAFF(history, MEMBER_OFFICER, OP_ALARM_ARRIVE, "'op':'%s'", event->id);
+}
+
+static void close_alarm(struct history *history, struct event *event)
+{
+    ACT_STAFF(history, MEMBER_OFFICER, OP_ALARM_CLOSE, "'op':'%s','result':'settled'", event->id);
+}
+
+static void raise_alarm(struct history *history, struct event *event)
+{
+    struct outcome outcome = event->detail == NULL ? ACT_VISITOR(history, OP_SOS, "'screen':'home'")
+                                                   : ACT_STAFF(history, MEMBER_HEAD, OP_WHISTLE,
+                                                               "'station':'" HISTORY_STATION "',%s",
+                                                               (const char *)event->detail);
+    if (outcome.is_done) {
+        str_copy(event->id, sizeof event->id, outcome.id);
+        history_schedule(history, event, answer_alarm,
+                         history->now + chance_between(history, 90, 300));
+        history_schedule(history, event, close_alarm,
+                         history->now + chance_between(history, 1200, 3000));
+    }
+}
+
+static void enter_amounts(struct history *history, struct event *event)
+{
+    (void)event;
+    char day[DATE_TEXT_SIZE];
+    date_write(history_today(history), day);
+    for (size_t i = 0; i < history->catalogue->figures_len; i++) {
+        const struct figure *figure = &history->catalogue->figures[i];
+        if (history_is_here(figure->station) && figure->measure == MEASURE_ENTERED) {
+            ACT_STAFF(history, MEMBER_HEAD, OP_SUPPLEMENT,
+                      "'station':'" HISTORY_STATION "','figure':'%s','grid':'','first':'%s',"
+                      "'last':'%s','n':%d,'words':'广场宣传，按领用单登记'",
+                      figure->id, day, day, 10 * chance_between(history, 6, 15));
+        }
+    }
+}
+
+static void plan_dated(struct history *history, const struct dated *all, size_t n, event_step *step)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (history_today(history) + all[i].days_ago == day_of_instant(history->end)) {
+            history_schedule(history, &(struct event){.detail = all[i].members}, step,
+                             chance_today(history, 9, 16));
+        }
+    }
+}
+
+void community_plan_day(struct history *history)
+{
+    for (size_t i = 0; history->now == history->start && i < LENGTH(pins); i++) {
+        ACT_STAFF(history, MEMBER_HEAD, OP_MAP_PIN,
+                  "'station':'" HISTORY_STATION "','map':'whole-map','thing':'%s','x':%d,'y':%d",
+                  pins[i].estate, pins[i].x, pins[i].y);
+    }
+    plan_dated(history, offers, LENGTH(offers), enter_offer);
+    plan_dated(history, alarms, LENGTH(alarms), raise_alarm);
+    if (weekday_of_day(history_today(history)) == THURSDAY) {
+        history_schedule(history, NULL, enter_amounts, chance_today(history, 15, 17));
+    }
+}

@@ -1,0 +1,273 @@
+/* Opens the hub, hires the staff and lets the days pass. */
+#include "system/demo/history/history.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "core/crypto/env_real.h"
+#include "core/crypto/member.h"
+#include "core/staff/member.h"
+#include "lib/sqlite/db.h"
+#include "service/engine/step.h"
+
+enum { WHY_SIZE = 512 };
+
+void history_warn(const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    fputs("yizhan-demo-history: ", stderr);
+    vfprintf(stderr, format, args);
+    fputc('\n', stderr);
+    va_end(args);
+}
+
+static bool succeeded(struct history *history, enum status status, const char *what)
+{
+    if (status != OK && !history->has_failed) {
+        history_warn("%s failed: %s", what, status_text(status));
+        history->has_failed = true;
+    }
+    return status == OK;
+}
+
+day_number history_today(const struct history *history)
+{
+    return day_of_instant(history->now);
+}
+
+bool history_is_working_day(const struct history *history, day_number day)
+{
+    return calendar_is_working_day(&history->catalogue->calendar, day);
+}
+
+bool history_is_here(const char *station)
+{
+    return catalogue_is_for(station, HISTORY_STATION);
+}
+
+void history_schedule(struct history *history, const struct event *event, event_step *step,
+                      instant at)
+{
+    struct event copy = event != NULL ? *event : (struct event){0};
+    copy.step = step;
+    copy.at = at > history->now ? at : history->now;
+    timeline_add(&history->events, &copy);
+}
+
+/* ---- the hub ---- */
+
+static instant read_wall(void *ctx)
+{
+    const struct history *history = ctx;
+    return history->now;
+}
+
+static int64_t read_mono_ms(void *ctx)
+{
+    return read_wall(ctx) * 1000;
+}
+
+static instant months_before(instant at, int months)
+{
+    day_number day = day_of_instant(at);
+    day -= date_of_day(day).day - 1;
+    for (int i = 0; i < months; i++) {
+        day -= date_of_day(day - 1).day;
+    }
+    return instant_of_day(day, 0);
+}
+
+/* The clock is the history's own. Randomness stays the system's, because keys are made of it. */
+static bool set_clock(struct history *history, bool is_empty)
+{
+    if (!succeeded(history, env_real_init(&history->env), "starting the crypto library")) {
+        return false;
+    }
+    history->end = history->env.wall(history->env.ctx);
+    history->start = is_empty ? history->end : months_before(history->end, HISTORY_MONTHS);
+    history->now = history->start;
+    history->dice = (uint64_t)day_of_instant(history->start);
+    history->env.ctx = history;
+    history->env.wall = read_wall;
+    history->env.mono_ms = read_mono_ms;
+    history->env.boot = NULL;
+    return true;
+}
+
+static enum status read_catalogue(struct history *history, char why[WHY_SIZE])
+{
+    struct content_row *rows;
+    struct store *store = history->data.store;
+    struct catalogue *catalogue = arena_alloc(&history->arena, sizeof *catalogue);
+    size_t n = store_content(store, "", &history->arena, &rows);
+    enum status status = catalogue_load(rows, n, store_catalogue(store)->revision, &history->arena,
+                                        catalogue, why, WHY_SIZE);
+    if (status != OK) {
+        return status;
+    }
+    history->catalogue = catalogue;
+    history->station = catalogue_find_station(catalogue, HISTORY_STATION);
+    if (history->station == NULL) {
+        str_copy(why, WHY_SIZE, "the content has no station " HISTORY_STATION);
+        return ERR_NOT_FOUND;
+    }
+    return OK;
+}
+
+static bool open_hub(struct history *history, const char *db_path, const char *content_dir)
+{
+    char why[WHY_SIZE] = "";
+    struct hub_data *data = &history->data;
+    enum status status = hub_data_open(db_path, NULL, &history->env, data, why, sizeof why);
+    if (status == OK) {
+        /* An unfinished database is thrown away, so only the last write has to reach the disk. */
+        db_script(store_db(data->store), "PRAGMA synchronous=OFF; PRAGMA cache_size=-100000");
+        status = hub_open(data->store, &data->keys, &history->env, public_url_none, &history->hub,
+                          why, sizeof why);
+    }
+    if (status == OK) {
+        status = hub_data_content(data, content_dir, db_path, &history->env, why, sizeof why);
+    }
+    if (status == OK) {
+        status = read_catalogue(history, why);
+    }
+    if (status != OK) {
+        history_warn("%s", why);
+        history->has_failed = true;
+    }
+    return status == OK;
+}
+
+static void submit_as_operator(struct history *history, enum op_kind kind, const char *body)
+{
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = history->now, .by_staff = true};
+    enum status status =
+        store_submit(history->data.store, kind, body, NULL, &context, NULL, &verdict);
+    if (status == OK && verdict.code != VERDICT_ACCEPTED) {
+        status = ERR_CONFLICT;
+    }
+    succeeded(history, status, op_kind_word(kind));
+}
+
+/* The officer looks after every grid, so that whatever a visitor files can be handled by her. */
+static void hire(struct history *history, enum member_role role)
+{
+    static const char *const names[MEMBER_COUNT] = {
+        [MEMBER_GREETER] = "王师傅", [MEMBER_OFFICER] = "刘姐", [MEMBER_HEAD] = "陈姐"};
+    char badge[BADGE_CODE_SIZE], pin[PIN_SIZE];
+    struct buf grids = {0}, body = {0};
+    struct member *member = &history->staff[role];
+    *member = (struct member){.role = role, .is_active = true, .station = HISTORY_STATION};
+    snprintf(member->id, sizeof member->id, "demo-%s", member_role_word(role));
+    str_copy(member->name, sizeof member->name, names[role]);
+    for (size_t i = 0; role == MEMBER_OFFICER && i < history->catalogue->grids_len; i++) {
+        const struct grid *grid = &history->catalogue->grids[i];
+        if (history_is_here(grid->station)) {
+            buf_printf(&grids, "%s%s", grids.len > 0 ? " " : "", grid->id);
+            str_copy(member->grids, sizeof member->grids, grids.data);
+        }
+    }
+    badge_make(&history->env, badge);
+    pin_make(&history->env, pin);
+    if (succeeded(history, member_lock(&history->env, badge, pin, &member_cost_real, member),
+                  "making a staff member's keys")) {
+        member_put_body(member, &body);
+        submit_as_operator(history, OP_MEMBER, body.data);
+        handout_add_staff(history, member, badge, pin);
+    }
+    buf_fini(&body);
+    buf_fini(&grids);
+}
+
+/* ---- time ---- */
+
+/* The hub does what has become due: it marks absences, erases envelopes and takes the census. */
+static void catch_up(struct history *history)
+{
+    instant due_at = 0;
+    do {
+        struct arena arena = {0};
+        bool has_changed;
+        hub_step(history->hub, &arena, NULL, 0, NULL, &has_changed, &due_at);
+        arena_fini(&arena);
+    } while (due_at != 0 && due_at <= history->now);
+}
+
+static void live_until(struct history *history, instant end)
+{
+    if (!succeeded(history, store_begin(history->data.store), "writing the database")) {
+        return;
+    }
+    while (!history->has_failed && timeline_has_before(&history->events, end)) {
+        struct event event;
+        timeline_take(&history->events, &event);
+        history->now = event.at;
+        event.step(history, &event);
+    }
+    history->now = end;
+    if (succeeded(history, store_commit(history->data.store), "writing the database")) {
+        catch_up(history);
+    }
+}
+
+static void plan_day(struct history *history, struct event *event)
+{
+    residents_plan_day(history);
+    care_plan_day(history);
+    roster_plan_day(history);
+    requests_plan_day(history);
+    activities_plan_day(history);
+    riders_plan_day(history);
+    walls_plan_day(history);
+    community_plan_day(history);
+    history_schedule(history, event, plan_day, history->now + DAY_S);
+}
+
+static void live(struct history *history)
+{
+    kiosk_keys_make(&history->env, &history->kiosk_keys);
+    if (!succeeded(history,
+                   sender_enrol(&history->kiosk, history->data.store, HISTORY_STATION,
+                                history->kiosk_keys.sign_public, history->now),
+                   "enrolling a kiosk")) {
+        return;
+    }
+    riders_hand_out(history);
+    history_schedule(history, NULL, plan_day, history->now);
+    while (!history->has_failed && history->now < history->end) {
+        instant midnight = history->now + DAY_S;
+        live_until(history, midnight < history->end ? midnight : history->end);
+    }
+    /* Staff would be warned about a kiosk that has gone silent. Its receipts stay valid. */
+    submit_as_operator(history, OP_RETIRE,
+                       arena_printf(&history->arena, "{\"kiosk\":\"%s\"}", history->kiosk.id));
+}
+
+json_t *history_make(const char *db_path, const char *content_dir, bool is_empty)
+{
+    struct history *history = xalloc(sizeof *history);
+    history->data.lock = -1;
+    history->events.item_size = sizeof(struct event);
+    handout_begin(history);
+    if (set_clock(history, is_empty) && open_hub(history, db_path, content_dir)) {
+        for (int role = 0; role < MEMBER_COUNT; role++) {
+            hire(history, (enum member_role)role);
+        }
+        live(history);
+        db_script(store_db(history->data.store),
+                  "PRAGMA synchronous=FULL; PRAGMA wal_checkpoint(TRUNCATE)");
+        succeeded(history, db_status(store_db(history->data.store)), "writing the database");
+    }
+    json_t *handout = history->has_failed ? NULL : json_incref(history->handout);
+    json_decref(history->handout);
+    hub_close(history->hub);
+    hub_data_close(&history->data);
+    timeline_fini(&history->events);
+    arena_fini(&history->arena);
+    xfree_wiped(history, sizeof *history);
+    return handout;
+}

@@ -1,0 +1,202 @@
+#include "system/demo/history/request_form.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/matching.h"
+#include "core/i18n/text.h"
+#include "service/intent/body.h"
+#include "service/intent/compose.h"
+
+struct form {
+    struct history *history;
+    const struct request_kind *kind;
+    const struct request_case *one;
+    const struct resident *visitor;
+    struct draft draft;
+    struct draft_words words[DRAFT_ANSWERS_MAX];
+    struct intent intent;
+};
+
+/* Each of these fills in an answer and returns it in the words that the visitor read. */
+
+static const char *choose(struct form *form, const struct field *field, struct draft_answer *answer)
+{
+    struct arena *arena = &form->history->arena;
+    const char *words = "";
+    for (size_t i = 0; i < field->options_len && i < DRAFT_OPTIONS_MAX; i++) {
+        if (id_set_has(form->one->answers,
+                       arena_printf(arena, "%s.%s", field->id, field->options[i].id))) {
+            answer->chosen |= UINT64_C(1) << i;
+        }
+    }
+    if (answer->chosen == 0 && field->is_required) {
+        answer->chosen = 1;
+    }
+    for (size_t i = 0; i < field->options_len && i < DRAFT_OPTIONS_MAX; i++) {
+        const struct option *option = &field->options[i];
+        if ((answer->chosen >> i & 1) != 0) {
+            answer->details[i] = option->details_len > 0;
+            words =
+                arena_printf(arena, "%s%s%s", words, words[0] != '\0' ? "、" : "", option->name.zh);
+        }
+        if (answer->details[i] != 0) {
+            words = arena_printf(arena, "%s（%s）", words, option->details[0].name.zh);
+        }
+    }
+    return words;
+}
+
+static const char *name_spot(struct form *form, struct draft_place *place)
+{
+    struct history *history = form->history;
+    const struct catalogue *catalogue = history->catalogue;
+    size_t first = chance_index(history, catalogue->roads_len);
+    for (size_t i = 0; i < catalogue->roads_len; i++) {
+        const struct road *road = &catalogue->roads[(first + i) % catalogue->roads_len];
+        if (history_is_here(road->station) && road->landmarks_len > 0) {
+            const struct landmark *landmark =
+                &road->landmarks[chance_index(history, road->landmarks_len)];
+            place->way = PLACE_WAY_STREET;
+            str_copy(place->road, sizeof place->road, road->id);
+            str_copy(place->landmark, sizeof place->landmark, landmark->id);
+            return arena_printf(&history->arena, "%s，%s附近", road->name.zh, landmark->name.zh);
+        }
+    }
+    return "";
+}
+
+static const char *name_home(struct form *form, enum place_scope scope, struct draft_place *place)
+{
+    struct arena *arena = &form->history->arena;
+    const struct home *home = &form->visitor->home;
+    const char *words = arena_printf(arena, "%s %d 号楼", home->estate->name.zh, home->building);
+    place->way = PLACE_WAY_HOME;
+    place->building = home->building;
+    place->is_house = home->room == 0;
+    str_copy(place->estate, sizeof place->estate, home->estate->id);
+    if (scope == PLACE_DOOR && home->unit > 0) {
+        place->unit = home->unit;
+        words = arena_printf(arena, "%s %d 单元", words, home->unit);
+    }
+    if (scope == PLACE_DOOR && home->room > 0) {
+        str_copy(place->room, sizeof place->room, arena_printf(arena, "%d", home->room));
+        words = arena_printf(arena, "%s %d 室", words, home->room);
+    }
+    return words;
+}
+
+static const char *choose_half_day(struct form *form, struct draft_answer *answer)
+{
+    struct history *history = form->history;
+    day_number today = history_today(history);
+    day_number day = calendar_add_working_days(&history->catalogue->calendar, today, 1);
+    bool is_afternoon = chance_percent(history, 50);
+    struct date date = date_of_day(day);
+    answer->chosen = UINT64_C(1) << (2 * (day - today) + is_afternoon) % DRAFT_HALFDAYS_MAX;
+    return arena_printf(&history->arena, "%d 月 %d 日%s", date.month, date.day,
+                        is_afternoon ? "下午" : "上午");
+}
+
+static const char *answer_field(struct form *form, const struct field *field,
+                                struct draft_answer *answer)
+{
+    /* The case has no place in its words, so an optional one stays empty. */
+    bool is_skipped = !field->is_required;
+    switch (field->kind) {
+    case FIELD_CHOICE:
+    case FIELD_CHOICES:
+        return choose(form, field, answer);
+    case FIELD_TEXT:
+        str_copy(answer->text, sizeof answer->text, form->one->words);
+        return answer->text;
+    case FIELD_HALFDAYS:
+        return choose_half_day(form, answer);
+    case FIELD_PLACE:
+        if (is_skipped) {
+            return "";
+        }
+        return field->place == PLACE_SPOT && !str_equal(form->kind->id, "fire-risk")
+                   ? name_spot(form, &answer->place)
+                   : name_home(form, field->place, &answer->place);
+    case FIELD_NUMBER:
+        answer->has_number = !is_skipped;
+        answer->number =
+            chance_between(form->history, field->min, field->min + (field->max - field->min) / 4);
+        return arena_printf(&form->history->arena, "%d", answer->number);
+    default:
+        return "";
+    }
+}
+
+/* A kiosk accepts no invented phone number, so it is put into the sealed part afterwards. */
+static const char *with_phone(struct form *form)
+{
+    json_t *sealed = json_loads(form->intent.person.json, 0, NULL);
+    if (sealed == NULL) {
+        return NULL;
+    }
+    json_object_set_new(sealed, "phone", json_string(form->visitor->person.phone));
+    char *text = json_dumps(sealed, JSON_COMPACT);
+    const char *kept = arena_strdup(&form->history->arena, text);
+    free(text);
+    json_decref(sealed);
+    return kept;
+}
+
+static bool fill_in(struct form *form)
+{
+    const struct request_kind *kind = form->kind;
+    const struct catalogue *catalogue = form->history->catalogue;
+    const struct identity *person = &form->visitor->person;
+    draft_begin_request(&form->draft, kind);
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        form->words[i] = (struct draft_words){kind->fields[i].label.zh, ""};
+        if (draft_applies(&form->draft, kind, i)) {
+            form->words[i].answer = answer_field(form, &kind->fields[i], &form->draft.answers[i]);
+        }
+        if (draft_is_missing(&form->draft, kind, i)) {
+            return false;
+        }
+    }
+    str_copy(form->draft.contact.name, sizeof form->draft.contact.name, person->surname);
+    draft_set_address(&form->draft, catalogue,
+                      catalogue->addresses_len > 1 ? person->is_woman : -1);
+    return intent_compose(&form->draft, catalogue, history_today(form->history), NULL,
+                          &form->intent) &&
+           intent_show(&form->draft, kind, form->words, &form->intent);
+}
+
+static bool send(struct form *form, struct event *event)
+{
+    struct buf body = {0};
+    act_new_ticket(form->history, event->id);
+    intent_put_body(&form->intent, event->id, "hub", &body);
+    struct act act = {
+        .kind = OP_FILE, .sealed = with_phone(form), .erase_days = form->intent.person.erase_days};
+    struct outcome outcome = act_submit(form->history, act, body.data);
+    buf_fini(&body);
+    event->due_at = outcome.verdict.due_at;
+    event->by = form->intent.file.grid[0] != '\0' && !form->kind->is_confidential ? MEMBER_OFFICER
+                                                                                  : MEMBER_HEAD;
+    return outcome.is_done;
+}
+
+bool request_form_send(struct history *history, const struct request_kind *kind,
+                       const struct request_case *one, struct event *event)
+{
+    bool is_for_oneself_at_home = strstr(one->answers, "for-whom.me") != NULL;
+    struct form *form = xalloc(sizeof *form);
+    form->history = history;
+    form->kind = kind;
+    form->one = one;
+    form->visitor = residents_pick(history, is_for_oneself_at_home ? 65 : 25, 120);
+    bool is_filled = form->visitor != NULL && fill_in(form);
+    if (!is_filled) {
+        history_warn("left out a request %s, because its form could not be filled in", kind->id);
+    }
+    bool is_sent = is_filled && send(form, event);
+    free(form);
+    return is_sent;
+}

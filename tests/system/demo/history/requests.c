@@ -1,0 +1,147 @@
+/* Requests from filing to rating. Over the months more come in, and fewer are settled late. */
+#include "core/content/catalogue/matching.h"
+#include "system/demo/history/request_form.h"
+
+static const struct request_kind *kind_of(const struct event *event)
+{
+    return event->subject;
+}
+
+static const struct request_case *case_of(const struct event *event)
+{
+    return event->detail;
+}
+
+static void rate(struct history *history, struct event *event)
+{
+    int rating = chance_percent(history, chance_trend(history, 12, 2)) ? 3
+                 : chance_percent(history, 25)                         ? 4
+                                                                       : 5;
+    ACT_VISITOR(history, OP_CONFIRM, "'ticket':'%s','rating':%d", event->id, rating);
+}
+
+static void follow_up(struct history *history, struct event *event)
+{
+    ACT_STAFF(history, event->by, OP_FOLLOW_UP, "'ticket':'%s','note':'satisfied'", event->id);
+}
+
+static void close_request(struct history *history, struct event *event)
+{
+    ACT_STAFF(history, event->by, OP_DONE, "'ticket':'%s','note':'%s'", event->id,
+              case_of(event)->result);
+}
+
+static void settle(struct history *history, struct event *event)
+{
+    instant call_at = history->now + kind_of(event)->follow_up_days * (instant)DAY_S;
+    close_request(history, event);
+    if (kind_of(event)->follow_up_days > 0) {
+        history_schedule(history, event, follow_up,
+                         chance_at_work(history, call_at, call_at + DAY_S));
+    } else if (chance_percent(history, 75)) {
+        history_schedule(
+            history, event, rate,
+            chance_at_work(history, history->now + HOUR_S, history->now + 3 * (instant)DAY_S));
+    }
+}
+
+static void start_work(struct history *history, struct event *event)
+{
+    const char *offer = case_of(event)->offer;
+    ACT_STAFF(history, event->by, OP_TAKE, "'ticket':'%s'", event->id);
+    if (offer != NULL) {
+        ACT_STAFF(history, event->by, OP_NEED_ORDER, "'ticket':'%s','offer':'%s'", event->id,
+                  offer);
+    }
+}
+
+/* Nothing runs late in the last days, so the demo does not open with overdue requests. */
+static void take(struct history *history, struct event *event)
+{
+    instant left = event->due_at - history->now;
+    bool is_late = event->due_at < history->end - 3 * (instant)DAY_S &&
+                   chance_percent(history, chance_trend(history, 14, 1));
+    start_work(history, event);
+    history_schedule(
+        history, event, settle,
+        is_late ? chance_at_work(history, event->due_at + 1, event->due_at + DAY_S)
+                : chance_at_work(history, history->now + left / 5, event->due_at - left / 8));
+}
+
+static bool file(struct history *history, struct event *event)
+{
+    event->subject = catalogue_find_request(history->catalogue, case_of(event)->request);
+    if (event->subject == NULL) {
+        history_warn("left out a request %s, which the content does not have",
+                     case_of(event)->request);
+    }
+    return event->subject != NULL &&
+           request_form_send(history, kind_of(event), case_of(event), event);
+}
+
+static void file_usual(struct history *history, struct event *event)
+{
+    if (file(history, event)) {
+        instant soon = (event->due_at - history->now) / 6;
+        soon = soon < 2 * (instant)HOUR_S ? soon : 2 * (instant)HOUR_S;
+        history_schedule(history, event, take,
+                         chance_at_work(history, history->now + soon / 8, history->now + soon));
+    }
+}
+
+/* ---- the requests that every demo opens with, whatever the day and hour ---- */
+
+static void file_new(struct history *history, struct event *event)
+{
+    file(history, event);
+}
+
+static void file_in_progress(struct history *history, struct event *event)
+{
+    if (file(history, event)) {
+        handout_add_receipt(history, kind_of(event)->name, event->id, TICKET_REQUEST);
+        history_schedule(history, event, start_work, history->now + 20 * (instant)MINUTE_S);
+    }
+}
+
+static void file_to_rate(struct history *history, struct event *event)
+{
+    if (file(history, event)) {
+        handout_add_receipt(history, kind_of(event)->name, event->id, TICKET_REQUEST);
+        history_schedule(history, event, start_work, history->now + 25 * (instant)MINUTE_S);
+        history_schedule(history, event, close_request, history->now + 5 * (instant)HOUR_S);
+    }
+}
+
+static void plan_opening_requests(struct history *history)
+{
+    enum { HALL_OPENS_S = 9 * HOUR_S, HALL_CLOSES_S = 20 * HOUR_S };
+    instant yesterday = instant_of_day(day_of_instant(history->end) - 1, 0);
+    instant latest = history->end - 12 * (instant)MINUTE_S;
+    int32_t second = second_of_instant(latest);
+    if (second < HALL_OPENS_S || second > HALL_CLOSES_S) {
+        latest = instant_of_day(day_of_instant(latest) - (second < HALL_OPENS_S),
+                                HALL_CLOSES_S - 18 * MINUTE_S);
+    }
+    history_schedule(history, &(struct event){.detail = &request_case_to_rate}, file_to_rate,
+                     yesterday + HALL_OPENS_S + 40 * (instant)MINUTE_S);
+    history_schedule(history, &(struct event){.detail = &request_case_in_progress},
+                     file_in_progress, yesterday + HALL_OPENS_S + 95 * (instant)MINUTE_S);
+    history_schedule(history, &(struct event){.detail = &request_case_new}, file_new, latest);
+}
+
+void requests_plan_day(struct history *history)
+{
+    if (history->now == history->start) {
+        plan_opening_requests(history);
+    }
+    int rate = chance_trend(history, 260, 420);
+    if (!history_is_working_day(history, history_today(history))) {
+        rate /= 3;
+    }
+    /* In turn, so that no two open requests are the same. */
+    for (int n = chance_count(history, rate); n > 0; n--) {
+        struct event event = {.detail = &request_cases[history->requests_n++ % request_cases_len]};
+        history_schedule(history, &event, file_usual, chance_today(history, 9, 16));
+    }
+}
