@@ -6,12 +6,15 @@
 #include "core/i18n/text.h"
 #include "core/store/revision.h"
 #include "ctl/glyphs.h"
+#include "service/registry/features.h"
 
 enum status checked_read(struct ctl *ctl, const char *dir, enum lang lang, FILE *to,
                          struct arena *arena, struct checked *out)
 {
-    struct content_source source = {
-        .dir = dir, .today = day_of_instant(ctl->env.wall(ctl->env.ctx)), .lang = lang};
+    struct content_source source = {.features = mechanisms,
+                                    .dir = dir,
+                                    .today = day_of_instant(ctl->env.wall(ctl->env.ctx)),
+                                    .lang = lang};
     *out = (struct checked){0};
     enum status status = ctl->store != NULL ? revision_read(ctl->store, arena, &source.in_force,
                                                             &source.in_force_len)

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/parse/value.h"
 #include "ctl/publishing.h"
+#include "service/registry/features.h"
 
 /* ---- days ---- */
 
@@ -170,7 +171,7 @@ int dated_load(struct publishing *publishing, const char *dir, const struct cont
 {
     json_t *in_force = telling_read_copy(publishing), *read = copy_of_rows(rows, n);
     json_t *before = copy_within(in_force, read), *after = copy_within(read, read);
-    struct differences differences = differences_between(before, after);
+    struct differences differences = differences_between(mechanisms, before, after);
     int wrong;
     json_object_update_missing(after, before);
     if (json_array_size(differences.others) > 0) {

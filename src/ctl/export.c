@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "ctl/publishing.h"
+#include "service/registry/features.h"
 
 static int write_changes(struct publishing *publishing, const char *dir,
                          const struct export_result *result)
@@ -63,7 +64,8 @@ static void strike_edits(struct differences left, json_t *copy, const char *text
 {
     json_t *read = json_loads(text, 0, NULL);
     json_t *edits = is_back ? edits_inverse(read) : json_incref(read);
-    for (size_t i = 0, n = edits_are_daily(edits) ? json_array_size(edits) : 0; i < n; i++) {
+    for (size_t i = 0, n = edits_are_daily(mechanisms, edits) ? json_array_size(edits) : 0; i < n;
+         i++) {
         struct edit edit = edit_at(edits, i);
         (void)edit_apply(copy, &edit);
     }
@@ -107,7 +109,7 @@ static const char *tell_unloaded(struct publishing *publishing, const json_t *fi
     enum { LOADS_MOST = 50, LINES_MOST = 20 };
     json_t *in_force = telling_read_copy(publishing);
     json_t *was = copy_within(in_force, files), *now = copy_within(files, in_force);
-    struct differences all = differences_between(was, now);
+    struct differences all = differences_between(mechanisms, was, now);
     struct differences fewest = {json_incref(all.daily), json_incref(all.others)};
     struct arena arena = {0};
     struct revision_load load;
@@ -149,8 +151,8 @@ static int check_unloaded(struct publishing *publishing, const char *dir,
     if (!overwrites || publishing->replaces) {
         return EXIT_SUCCESS;
     }
-    if (content_read(dir, day_of_instant(publishing->now), &publishing->arena, &report, &rows,
-                     &n) != OK) {
+    if (content_read(mechanisms, dir, day_of_instant(publishing->now), &publishing->arena, &report,
+                     &rows, &n) != OK) {
         return publishing_fail(publishing, SAY(publishing, MSG_EXPORT_MISTAKES, dir));
     }
     json_t *files = copy_of_rows(rows, n);
@@ -177,8 +179,8 @@ static int export_to(struct publishing *publishing, const char *dir)
     if (n == 0) {
         return ctl_fail(program, "no content is in force; expected a database that was loaded");
     }
-    if (export_prepare(dir, rows, n, day_of_instant(publishing->now), &publishing->arena,
-                       &result) != OK) {
+    if (export_prepare(mechanisms, dir, rows, n, day_of_instant(publishing->now),
+                       &publishing->arena, &result) != OK) {
         for (size_t i = 0; i < result.problems.len; i++) {
             fprintf(stderr, "%s\n", result.problems.list[i]);
         }

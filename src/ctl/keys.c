@@ -4,15 +4,16 @@
 
 #include "core/content/load/keys.h"
 #include "ctl/ctl.h"
+#include "service/registry/features.h"
 
 /* list: NULL, or that of the object whose entries are meant. */
 static void print_keys(enum content_kind kind, const char *list, enum lang lang)
 {
     struct arena arena = {0};
     struct content_key keys[CONTENT_KEYS_MAX];
-    size_t n = content_keys(kind, list, keys);
+    size_t n = content_keys(mechanisms, kind, list, keys);
     if (n > 0) {
-        printf("%s%s%s:\n", content_section(kind), list != NULL ? "." : "",
+        printf("%s%s%s:\n", content_section(mechanisms, kind), list != NULL ? "." : "",
                list != NULL ? list : "");
     }
     for (size_t i = 0; i < n; i++) {

@@ -8,6 +8,7 @@
 #include "core/i18n/text.h"
 #include "ctl/ctl.h"
 #include "ctl/sealed.h"
+#include "features/stats/indicators/content.h"
 #include "features/stats/writers/paper.h"
 
 enum { DB, STATION, MONTHS, KEY, LANG, LEN };
@@ -43,14 +44,14 @@ static void print_paper(enum paper_kind kind, const char *id, const char *name)
 static void print_papers(const struct paper_order *order, struct arena *arena)
 {
     const struct catalogue *catalogue = store_catalogue(order->store);
-    for (size_t i = 0; i < catalogue->reports_len; i++) {
-        const struct report *report = &catalogue->reports[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
+        const struct report *report = &catalogue_reports(catalogue)[i];
         if (catalogue_is_for(report->station, order->station)) {
             print_paper(PAPER_FORM, report->id, text_in(report->name, order->lang));
         }
     }
-    for (size_t i = 0; i < catalogue->overviews_len; i++) {
-        const struct overview *overview = &catalogue->overviews[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_OVERVIEW); i++) {
+        const struct overview *overview = &catalogue_overviews(catalogue)[i];
         if (catalogue_is_for(overview->station, order->station)) {
             print_paper(PAPER_OVERVIEW, overview->id, text_in(overview->name, order->lang));
         }
@@ -62,8 +63,8 @@ static void print_papers(const struct paper_order *order, struct arena *arena)
             print_paper(PAPER_EVENT, lists[k].all[i].id, lists[k].all[i].name);
         }
     }
-    for (size_t i = 0; i < catalogue->figures_len; i++) {
-        const struct figure *figure = &catalogue->figures[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_FIGURE); i++) {
+        const struct figure *figure = &catalogue_figures(catalogue)[i];
         if (catalogue_is_for(figure->station, order->station) && paper_has_rows(order, figure)) {
             print_paper(PAPER_ROWS, figure->id, text_in(figure->name, order->lang));
         }

@@ -5,6 +5,7 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "ctl/publishing.h"
+#include "service/registry/features.h"
 
 json_t *telling_read_copy(struct publishing *publishing)
 {
@@ -18,7 +19,7 @@ json_t *telling_read_copy(struct publishing *publishing)
 
 struct wording telling_wording(struct publishing *publishing, const json_t *copy)
 {
-    return (struct wording){copy, publishing->lang, day_of_instant(publishing->now),
+    return (struct wording){mechanisms, copy, publishing->lang, day_of_instant(publishing->now),
                             &publishing->arena};
 }
 
@@ -108,7 +109,7 @@ const char *telling_publication(struct publishing *publishing, const json_t *cop
 {
     json_t *edits = json_loads(publication->edits, 0, NULL);
     /* Those of a later release may be none that this one can read. */
-    struct differences differences = {.daily = edits_are_daily(edits) ? edits : NULL};
+    struct differences differences = {.daily = edits_are_daily(mechanisms, edits) ? edits : NULL};
     const char *lines = telling_some(publishing, copy, differences, most);
     json_decref(edits);
     return lines;
@@ -142,7 +143,7 @@ const char *telling_differences(struct publishing *publishing, const json_t *bef
         buf_printf(&telling.lines, "  %s\n", SAY_PLAIN(publishing, MSG_LOAD_FIRST));
     } else {
         json_t *was = copy_within(before, after), *now = copy_within(after, before);
-        struct differences differences = differences_between(was, now);
+        struct differences differences = differences_between(mechanisms, was, now);
         put_changes(&telling, differences);
         differences_fini(&differences);
         json_decref(was);

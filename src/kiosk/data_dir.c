@@ -90,9 +90,11 @@ static void take_content(const char *dir, const struct env *env, struct kiosk_da
     size_t n = 0;
     char why[256] = "";
     day_number today = day_of_instant(env->wall(env->ctx));
-    enum status status = content_read(dir, today, &data->content_arena, &report, &rows, &n);
+    enum status status =
+        content_read(mechanisms, dir, today, &data->content_arena, &report, &rows, &n);
     if (status == OK) {
-        status = catalogue_load(rows, n, 0, &data->content_arena, &data->content, why, sizeof why);
+        status = catalogue_load(mechanisms, rows, n, 0, &data->content_arena, &data->content, why,
+                                sizeof why);
     }
     data->has_content = status == OK;
     data->content.plans_len = 0; /* their pictures come from the hub */

@@ -1,9 +1,9 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/call.h"
 #include "core/i18n/text.h"
 #include "features/help_calls/call.h"
+#include "features/help_calls/rules.h"
 #include "features/order_slips/desk_order.h"
 #include "features/order_slips/desk_slip.h"
 #include "kiosk/paper.h"

@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/load/content.h"
+#include "service/registry/features.h"
 
 static const char base[] =
     "station: {id: s, name: S, area: A, address: B, hours: H, phone: 000-1,\n"
@@ -30,8 +31,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
     const struct content_row *rows = NULL;
     size_t n = 0;
     day_number today = day_of_date((struct date){2026, 11, 22});
-    enum status status =
-        content_read_files(files + first, last - first, today, &arena, &report, &rows, &n);
+    enum status status = content_read_files(mechanisms, files + first, last - first, today, &arena,
+                                            &report, &rows, &n);
     assert((status == OK) == (report.errors == 0));
     for (size_t i = 0; i < report.notes_len; i++) {
         const char *line = content_note_line(&arena, &report.notes[i]);
@@ -42,7 +43,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
     if (status == OK) {
         struct catalogue catalogue;
         char why[200] = "";
-        status = catalogue_load(rows, n, 1, &arena, &catalogue, why, sizeof why);
+        status = catalogue_load(mechanisms, rows, n, 1, &arena, &catalogue, why, sizeof why);
         assert(status == OK);
     }
     arena_fini(&arena);

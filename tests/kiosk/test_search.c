@@ -7,6 +7,7 @@
 #include "base/file.h"
 #include "core/content/load/content.h"
 #include "kiosk/precompute/index.h"
+#include "service/registry/features.h"
 #include "support/check.h"
 #include "support/folder.h"
 
@@ -27,9 +28,10 @@ static bool open_fixture(struct fixture *fixture)
     *fixture = (struct fixture){0};
     folder_make(fixture->dir);
     day_number today = day_of_date((struct date){2026, 11, 24});
-    bool is_open =
-        content_read("tests/support/station", today, &fixture->arena, &report, &rows, &n) == OK &&
-        catalogue_load(rows, n, 1, &fixture->arena, &fixture->catalogue, why, sizeof why) == OK;
+    bool is_open = content_read(mechanisms, "tests/support/station", today, &fixture->arena,
+                                &report, &rows, &n) == OK &&
+                   catalogue_load(mechanisms, rows, n, 1, &fixture->arena, &fixture->catalogue, why,
+                                  sizeof why) == OK;
     (void)snprintf(fixture->path, sizeof fixture->path, "%s/search.db", fixture->dir);
     CHECK(is_open);
     return is_open;

@@ -1,5 +1,5 @@
 /* The vocabulary of content: the kinds of rows a revision is made of and the words that may stand
- * in them. Shared by the checker of YAML files (content/) and the reader of rows
+ * in them. Shared by the checker of YAML files (core/content/load) and the reader of rows
  * (core/content/catalogue/catalogue.h), so that both know the same words. Header only. */
 #ifndef CORE_DOMAIN_CONTENT_H
 #define CORE_DOMAIN_CONTENT_H
@@ -53,7 +53,7 @@ enum { CONTENT_NAME_MAX = 32 };
     X(HARDSHIP, "hardship")   /* a class of need in the register */                                \
     X(CARE, "care")           /* a station's kinds of care, needs and abilities */                 \
     X(WALL, "wall")           /* where what was asked for stands in public */                      \
-    X(PHOTO, "photo")         /* a picture that staff may put on one */                            \
+    X(PHOTO, "photo")         /* a picture for a page, a map or a posting */                       \
     X(HELP, "help")           /* a kind of help, by which needs and offers find each other */      \
     X(PARTNER, "partner")     /* 合伙单位, with its standing offers */                         \
     X(MATCHING, "matching")   /* a station's pages, forms and terms for offers and jobs */         \
@@ -187,17 +187,6 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
     X(SURNAME, "surname") /* a surname and a form of address */                                    \
     X(FULL, "full")
 
-/* How things of a group are lent. */
-#define LENT_LIST(X)                                                                               \
-    X(COUNTED, "counted") /* one is as good as another, and nobody is named */                     \
-    X(SCANNED, "scanned") /* each has a code of its own (core/domain/code.h) */
-
-/* What a quota counts in (core/domain/supply.h). */
-#define PERIOD_LIST(X)                                                                             \
-    X(DAY, "day")                                                                                  \
-    X(WEEK, "week")                                                                                \
-    X(SEASON, "season")
-
 #define NOTICE_KIND_LIST(X)                                                                        \
     X(NEWS, "news")                                                                                \
     X(CHANGE, "change") /* another place or time */                                                \
@@ -241,144 +230,5 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
     X(WORKING_DAYS, "working-days")                                                                \
     X(DESK_HOURS, "desk-hours")                                                                    \
     X(SAME_DAY, "same-day") /* until `hour`; filed after `cutoff`, the next day */
-
-/* How a kind of care is done. */
-#define CARE_WAY_LIST(X)                                                                           \
-    X(VISIT, "visit")                                                                              \
-    X(PATROL, "patrol")                                                                            \
-    X(CURTAIN, "curtain")                                                                          \
-    X(CALL, "call")
-
-/* When somebody can help, or needs help. */
-#define OFFER_TIME_LIST(X) X(WEEKDAY, "weekday") X(EVENING, "evening") X(WEEKEND, "weekend")
-
-/* What somebody in a post looks after. */
-#define POST_LEVEL_LIST(X)                                                                         \
-    X(COMMUNITY, "community") X(GRID, "grid") X(BUILDING, "building") X(UNIT, "unit")
-
-/* Who gives a course. */
-#define COURSE_LEVEL_LIST(X) X(STREET, "street") X(COMMUNITY, "community") X(GRID, "grid")
-
-#define ROUTINE_EVERY_LIST(X)                                                                      \
-    X(DAY, "day") X(WEEK, "week") X(MONTH, "month") X(QUARTER, "quarter") X(YEAR, "year")
-
-enum {
-    CARE_KINDS_MAX = 8,
-    CARE_NOTES_MAX = 6,
-    CARE_OPTIONS_MAX = 5,
-    CARE_NEEDS_MAX = 24,
-    CARE_EVERY_DAYS_MAX = 92,
-};
-
-/* ---- figures ---- */
-
-/* What a figure can count; features/stats/indicators/measure.c says how. A stock is what is so on a
- * day, a flow what happened in a period. */
-#define MEASURE_LIST(X)                                                                            \
-    X(RESIDENTS, "residents")                                                                      \
-    X(IN_NEED, "in-need")                                                                          \
-    X(HOUSEHOLDS, "households")                                                                    \
-    X(LIVING_ALONE, "living-alone")                                                                \
-    X(BUILDINGS, "buildings")                                                                      \
-    X(WITHOUT_LIFT, "without-lift")                                                                \
-    X(CARE_FILES, "care-files")                                                                    \
-    X(CARE_LATE, "care-late")                                                                      \
-    X(OPEN, "open")                                                                                \
-    X(OVERDUE, "overdue")                                                                          \
-    X(UNANSWERED, "unanswered")                                                                    \
-    X(OFFERS, "offers")                                                                            \
-    X(JOBS, "jobs")                                                                                \
-    X(PARTNERS, "partners")                                                                        \
-    X(SERVICES, "services")                                                                        \
-    X(SPECIAL_SERVICES, "special-services")                                                        \
-    X(POSTS, "posts")                                                                              \
-    X(VOLUNTEERS, "volunteers")                                                                    \
-    X(FILED, "filed") /* the first flow */                                                         \
-    X(SETTLED, "settled")                                                                          \
-    X(SETTLED_IN_TIME, "settled-in-time")                                                          \
-    X(RATED, "rated")                                                                              \
-    X(SATISFIED, "satisfied")                                                                      \
-    X(ORDERED, "ordered")                                                                          \
-    X(VISITS, "visits")                                                                            \
-    X(CALLS, "calls")                                                                              \
-    X(BOOKED, "booked")                                                                            \
-    X(ARRIVED, "arrived")                                                                          \
-    X(EVENTS, "events")                                                                            \
-    X(ATTENDANCE, "attendance")                                                                    \
-    X(VOLUNTEER_HOURS, "volunteer-hours")                                                          \
-    X(CHECK_INS, "check-ins")                                                                      \
-    X(LOANS, "loans")                                                                              \
-    X(HAND_OUTS, "hand-outs")                                                                      \
-    X(ALARMS, "alarms")                                                                            \
-    X(ALARMS_IN_TIME, "alarms-in-time")                                                            \
-    X(POSTED, "posted")                                                                            \
-    X(FULFILLED, "fulfilled")                                                                      \
-    X(ENTERED, "entered") /* nothing but what staff enter */
-
-#define MEASURE_ENUM(name, word) MEASURE_##name,
-enum measure { MEASURE_LIST(MEASURE_ENUM) MEASURE_COUNT };
-#undef MEASURE_ENUM
-
-static inline bool measure_is_stock(enum measure measure)
-{
-    return measure < MEASURE_FILED;
-}
-
-/* The kinds of content that its rows are of, and by which a figure chooses among them. */
-static inline uint64_t measure_kinds(enum measure measure)
-{
-    switch (measure) {
-    case MEASURE_RESIDENTS:
-    case MEASURE_IN_NEED:
-    case MEASURE_HOUSEHOLDS:
-    case MEASURE_LIVING_ALONE:
-        return KIND(HARDSHIP);
-    case MEASURE_OPEN:
-    case MEASURE_OVERDUE:
-    case MEASURE_UNANSWERED:
-    case MEASURE_FILED:
-    case MEASURE_SETTLED:
-    case MEASURE_SETTLED_IN_TIME:
-    case MEASURE_RATED:
-    case MEASURE_SATISFIED:
-    case MEASURE_ORDERED:
-        return KIND(REQUEST) | KIND(JOT) | KIND(CATEGORY);
-    case MEASURE_BOOKED:
-    case MEASURE_ARRIVED:
-    case MEASURE_EVENTS:
-    case MEASURE_ATTENDANCE:
-    case MEASURE_VOLUNTEER_HOURS:
-        return KIND(SERIES) | KIND(ROOM) | KIND(OCCASION) | KIND(CATEGORY);
-    case MEASURE_SERVICES:
-    case MEASURE_SPECIAL_SERVICES:
-        return KIND(SERVICE) | KIND(CATEGORY);
-    case MEASURE_OFFERS:
-    case MEASURE_PARTNERS:
-        return KIND(PARTNER);
-    case MEASURE_LOANS:
-        return KIND(LENDABLE);
-    case MEASURE_HAND_OUTS:
-        return KIND(SUPPLY);
-    case MEASURE_POSTED:
-    case MEASURE_FULFILLED:
-        return KIND(WALL);
-    default:
-        return 0;
-    }
-}
-
-/* Of which days a column of a report tells, beside the period that is asked for. */
-#define REPORT_SPAN_LIST(X)                                                                        \
-    X(PERIOD, "period")                                                                            \
-    X(BEFORE, "before")           /* 上月, 上季度 */                                          \
-    X(YEAR_SO_FAR, "year-so-far") /* 本年累计 */                                               \
-    X(YEAR_BEFORE, "year-before") /* 上年同期 */
-
-enum {
-    TABLE_FIGURES_MAX = 12,
-    OVERVIEW_TABLES_MAX = 12,
-    REPORT_COLUMNS_MAX = 14,
-    REPORT_ROWS_MAX = 120
-};
 
 #endif

@@ -19,8 +19,9 @@
  *   delay     ticket by note number   (another due time, an instant, agreed or with a reason)
  *   agree     ticket by number until word   (from when to when somebody comes, as agreed by phone,
  *                                         and what they say at the door:
- * features/requests/agreed.h) follow_up ticket by note        (rung up after it was done:
- * satisfied, unreached) redo      ticket by note        (… and not satisfied: what was said)
+ *                                       features/requests/agreed.h)
+ *   follow_up ticket by note        (rung up after it was done: satisfied, unreached)
+ *   redo      ticket by note        (… and not satisfied: what was said)
  *   hand_over by to                   (all that the one has taken is the other's)
  *   call      screen                (a visitor calls the desk to this kiosk)
  *   call_off  op                    (… and takes it back)
@@ -31,7 +32,8 @@
  *   publish   revision objects[[kind,id,object]…]     (hub only)
  *   edit      station by edits[…] [stations[…]] [starts_at] [ends_at]
  *                                   (staff publish: core/content/diff/edit.h,
- * features/publishing/publication.h) edit_back op station by         (… and take that back)
+ *                                   features/publishing/publication.h)
+ *   edit_back op station by         (… and take that back)
  *   edit_begin edit_end  op         (made by time: its first day has come, its last is over)
  *   shown     number                (a kiosk shows this revision)
  *   drafted   member station [number]   (1: has a draft at this kiosk; else none any more)
@@ -56,9 +58,11 @@
  *   present   what [grid]           (somebody is there: rider. Whose card it is stands in the
  *                                         envelope for a day)
  *   lend      ticket item group [thing]   (features/lending/thing.h; thing: the code of one that
- * has one) return    group [thing] [n] [how](broken, lost) count     group n by [station]    (staff
- * counted: so many are here from now on) move      group n to by [station] (staff took so many to
- * another station) forgive   ticket by               (kept too long, and nothing follows from it)
+ *                                       has one)
+ *   return    group [thing] [n] [how](broken, lost)
+ *   count     group n by [station]    (staff counted: so many are here from now on)
+ *   move      group n to by [station] (staff took so many to another station)
+ *   forgive   ticket by               (kept too long, and nothing follows from it)
  *   hand_out  item group n [for_other] [is_given](1: no hub was asked; features/lending/hand_out.h)
  *   condition amenity how           (full, free, mended: features/riders/amenity.h)
  *   change    session [starts_at ends_at]             (made by time: content in force has it then,

@@ -89,7 +89,8 @@ struct verdict {
     enum verdict_code code;
     enum reason reason;
     instant judged_at;
-    int32_t rank;    /* WAITING: 1 is next; QUOTA: core/domain/supply.h; queue: the number */
+    int32_t
+        rank; /* WAITING: 1 is next; QUOTA: features/lending/rules_supply.h; queue: the number */
     int32_t limit;   /* the number a refusal speaks of */
     int32_t left;    /* places left for others afterwards, when it matters; else -1 */
     instant until;   /* NOT_OPEN, CLOSED: when; else 0 */

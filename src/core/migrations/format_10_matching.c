@@ -6,7 +6,7 @@ const char format_10_matching[] =
     "  id TEXT PRIMARY KEY," /* the op's, hexadecimal */
     "  station TEXT NOT NULL,"
     "  sort TEXT NOT NULL,"  /* resource, skill, job */
-    "  kinds TEXT NOT NULL," /* sets (core/content/catalogue/matching.h) */
+    "  kinds TEXT NOT NULL," /* sets (features/matching/content.h) */
     "  grids TEXT NOT NULL,"
     "  times TEXT NOT NULL,"
     "  partner TEXT NOT NULL," /* '': a private person's, or a job */

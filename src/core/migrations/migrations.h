@@ -22,4 +22,7 @@ extern const char format_10_alarm[], format_10_people[], format_10_care[], forma
 /* … and of format 11. */
 extern const char format_11_figures[], format_11_census[], format_11_supplement[], format_11_map[];
 
+/* The SQL that makes the report views again; it is run after every migration. */
+extern const char report_views[];
+
 #endif

@@ -1,9 +1,5 @@
 #include "core/pages/labels.h"
 
-#include "base/str.h"
-#include "core/content/catalogue/figures.h"
-#include "core/content/catalogue/wall.h"
-
 static int within(int value, int most)
 {
     return value > most ? most : value < 0 ? 0 : value;
@@ -53,27 +49,4 @@ size_t labels_run(const struct outline_part *parts, size_t n, enum outline_part_
         len++;
     }
     return len;
-}
-
-struct labels_picture labels_picture_of(const struct catalogue *catalogue,
-                                        const struct outline_part *part)
-{
-    struct labels_picture picture = {0};
-    for (size_t i = 0; catalogue != NULL && part->icon != NULL && i < catalogue->maps_len; i++) {
-        const struct map *map = &catalogue->maps[i];
-        if (!str_equal(map->id, part->icon)) {
-            continue;
-        }
-        const struct photo *photo = catalogue_find_photo(catalogue, map->photo);
-        if (photo != NULL) {
-            picture = (struct labels_picture){photo->picture, photo->width, photo->height};
-        }
-        for (size_t k = 0; k < catalogue->plans_len; k++) {
-            const struct ground_plan *plan = &catalogue->plans[k];
-            if (str_equal(plan->id, map->plan)) {
-                picture = (struct labels_picture){plan->picture, plan->width, plan->height};
-            }
-        }
-    }
-    return picture.width > 0 && picture.height > 0 ? picture : (struct labels_picture){NULL, 4, 3};
 }

@@ -1,9 +1,8 @@
-/* Where the labels of a map's pins stand so that none covers another, and which picture is below
- * them: the same at a terminal and in a browser. Pure. */
+/* Where the labels of a map's pins stand so that none covers another: the same at a terminal and in
+ * a browser. Pure. */
 #ifndef CORE_PAGES_LABELS_H
 #define CORE_PAGES_LABELS_H
 
-#include "core/content/catalogue/catalogue.h"
 #include "core/pages/outline.h"
 
 /* In the dots of whoever draws. The caller gives w and h. */
@@ -20,12 +19,5 @@ size_t labels_place(const struct outline_part *pins, struct label *labels, size_
                     struct labels_room room);
 /* How many parts of this kind follow each other from the first on. */
 size_t labels_run(const struct outline_part *parts, size_t n, enum outline_part_kind kind);
-
-struct labels_picture {
-    const char *hash;  /* NULL: content has no such map, or that has no picture */
-    int width, height; /* above 0 in any case */
-};
-struct labels_picture labels_picture_of(const struct catalogue *catalogue,
-                                        const struct outline_part *map);
 
 #endif

@@ -90,7 +90,7 @@ static size_t colon_of_key(const struct mender *m, size_t at, char key[KEY_SIZE]
     }
     key[n] = '\0';
     at = skip(m, at, BLANK);
-    return n > 0 && is_sign(m, at, ":") && m->reader->is_key(key) ? at : 0;
+    return n > 0 && is_sign(m, at, ":") && m->reader->is_key(m->reader->ctx, key) ? at : 0;
 }
 
 static bool is_key(const struct mender *m, size_t at)

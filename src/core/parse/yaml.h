@@ -51,7 +51,7 @@ struct yaml_reader {
     void (*mistake)(void *ctx, struct place at, const char *text);
     enum lang lang;
     /* Whether files of this kind have such a key anywhere. NULL: no sign is mended. */
-    bool (*is_key)(const char *word);
+    bool (*is_key)(void *ctx, const char *word);
 };
 
 /* The root, or NULL when the bytes are not in the subset (the reader was told why) or hold nothing

@@ -6,17 +6,10 @@
 #define CORE_STORE_MECHANISM_H
 
 #include "base/buf.h"
-#include "core/domain/op.h"
+#include "core/domain/mechanism.h"
 
-struct application;
-struct arena;
-struct content_row;
 struct json_t;
-struct ledger;
 struct member;
-struct sheet_kind;
-struct store;
-struct verdict;
 
 enum op_flags {
     BY_HUB = 0,   /* made by the hub, by time or by staff; a kiosk's is refused */
@@ -120,36 +113,6 @@ struct charge_row {
     bool (*may_pass)(struct store *store, const char *from, const struct member *to);
     /* Hub, in an effect: they are the other's, or, with "", nobody's. */
     void (*pass)(struct application *application, const char *from, const char *to);
-};
-
-struct mechanism {
-    const struct op_row *ops;
-    const struct replica_row *rows;
-    const struct derived_row *derived;
-    const struct due_kind *due;
-    const struct ticket_row *ticket;
-    const struct charge_row *charges;
-    const struct ledger *ledger; /* its pages for staff (core/pages/ledger.h) */
-    const struct sheet_kind *const
-        *sheets; /* that can be imported (features/residents/sheet.h), until NULL */
-    /* Kiosk: the hub's verdict on one of its ops came; what hangs on that op follows. */
-    void (*follow)(struct store *store, int64_t op, const struct verdict *verdict);
-    /* Kiosk: one of its own ops was just made, with this verdict of its own; in the same
-     * transaction. */
-    void (*made)(struct store *store, const struct op *op, enum op_kind kind,
-                 const struct verdict *verdict);
-    /* An op of anybody's was judged and would have an effect: this may set a worse verdict, as
-     * where a request names something of this mechanism. Writes nothing. */
-    void (*vet)(struct application *application);
-    /* Hub: an op of anybody's has just had its effect, and this adds its own; also when tables are
-     * rebuilt. */
-    void (*attend)(struct application *application);
-    /* Hub: an op of anybody's has just had its effect; not when tables are rebuilt. */
-    void (*heard)(struct application *application);
-    /* Kiosk: content as it counts here although the hub has not said so yet; new rows go into the
-     * arena. `amendments` changes whenever time alone makes that another. */
-    void (*amend)(struct store *store, struct arena *arena, struct content_row **rows, size_t *n);
-    int64_t (*amendments)(struct store *store);
 };
 
 const struct op_row *op_row_of(const struct store *store, enum op_kind kind);

@@ -7,7 +7,6 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
-#include "core/domain/call.h"
 #include "core/store/internal.h"
 
 struct session_counts query_session_counts(struct store *store, const char *session,
@@ -124,8 +123,9 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
                                .door_word = arena_strdup(arena, member_text(object, "door_word")),
                                .rating = (int32_t)member_int(object, "rating")};
     enum status status = ERR_PARSE;
-    /* What was lent has a ticket for the record, and no page of its own. */
-    if (json_is_object(object) && !str_equal(kind, "loan") &&
+    /* Other tickets exist for the record only, and have no page of their own. */
+    bool has_page = str_equal(kind, "booking") || str_equal(kind, "request");
+    if (json_is_object(object) && has_page &&
         str_copy(view.ticket, sizeof view.ticket, member_text(object, "ticket")) &&
         str_copy(view.programme, sizeof view.programme, member_text(object, "programme")) &&
         str_copy(view.state, sizeof view.state, member_text(object, "state")) &&
@@ -285,14 +285,6 @@ bool query_ticket_is_told(struct store *store, const char *ticket)
     return db_int(store->db, 1,
                   "SELECT o.acked FROM ticket t JOIN op o ON o.n = t.op WHERE t.number = ?1", "s",
                   ticket) != 0;
-}
-
-int64_t query_open_matters(struct store *store, instant now)
-{
-    return db_int(store->db, 0,
-                  "SELECT (SELECT count(*) FROM request WHERE closed_at IS NULL)"
-                  " + (SELECT count(*) FROM call WHERE closed_at IS NULL AND called_at > ?1)",
-                  "i", now - CALL_LATE_S);
 }
 
 int64_t query_outbox_len(struct store *store)

@@ -106,8 +106,6 @@ bool query_op_verdict(struct store *store, const struct op_id *id, struct verdic
 void query_pending_move(struct store *store, const char *ticket, char kind[OP_KIND_SIZE]);
 /* Whether the hub has answered the op that made a ticket of this node; true for any other. */
 bool query_ticket_is_told(struct store *store, const char *ticket);
-/* Requests that nobody has closed, and who called the desk a moment ago and still waits. */
-int64_t query_open_matters(struct store *store, instant now);
 /* Ops the hub has not answered yet; 0 on a hub. */
 int64_t query_outbox_len(struct store *store);
 /* How long the oldest of them has been waiting, by this machine's clock; 0: there is none. */

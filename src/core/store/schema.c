@@ -41,7 +41,7 @@ void schema_migrate(struct db *db)
     for (; version < schema_version_latest(); version++) {
         migrate_one(db, version);
     }
-    views_create(db);
+    db_script(db, report_views);
     /* A terminal passed over the rows of tables it did not know, and the hub sends no row twice: it
      * takes everything anew. */
     db_script(db, "DELETE FROM meta WHERE key IN('cursor_run','cursor_seq')");

@@ -17,7 +17,4 @@ enum status schema_check(struct db *db, char *why, size_t why_size) MUST_CHECK;
  * stick in db. */
 void schema_migrate(struct db *db);
 
-/* views_sqlite.c: drops and creates the report views, whose dates are SQLite's own. */
-void views_create(struct db *db);
-
 #endif

@@ -451,7 +451,8 @@ static size_t drop_unreadable(struct store *store, struct content_row *rows, siz
         struct arena arena = {0};
         struct catalogue alone;
         char why[256] = "";
-        if (catalogue_load(&rows[i], 1, 0, &arena, &alone, why, sizeof why) == OK) {
+        if (catalogue_load(store->mechanisms, &rows[i], 1, 0, &arena, &alone, why, sizeof why) ==
+            OK) {
             rows[kept++] = rows[i];
         } else {
             LOG_ERR("%s: left out of the content: %s", store->path, why);
@@ -500,12 +501,12 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     size_t n = store_content(store, "", &store->catalogue_arena, &rows);
     struct catalogue *catalogue = arena_alloc(&store->catalogue_arena, sizeof *catalogue);
     char why[256] = "";
-    enum status status =
-        catalogue_load(rows, n, revision, &store->catalogue_arena, catalogue, why, sizeof why);
+    enum status status = catalogue_load(store->mechanisms, rows, n, revision,
+                                        &store->catalogue_arena, catalogue, why, sizeof why);
     if (status != OK) {
         n = drop_unreadable(store, rows, n);
-        status =
-            catalogue_load(rows, n, revision, &store->catalogue_arena, catalogue, why, sizeof why);
+        status = catalogue_load(store->mechanisms, rows, n, revision, &store->catalogue_arena,
+                                catalogue, why, sizeof why);
     }
     /* What is in the table was checked before it was published; anything else is a bug. */
     assert(status == OK);
@@ -514,6 +515,11 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     catalogue->edition = store_failures(store) == failures ? edition : STORE_EDITION_TORN;
     store->catalogue = catalogue;
     return catalogue;
+}
+
+const struct mechanism *const *store_mechanisms(const struct store *store)
+{
+    return store->mechanisms;
 }
 
 const struct catalogue *store_catalogue(struct store *store)

@@ -152,6 +152,8 @@ enum status store_ops_tell(struct store *store) MUST_CHECK;
  */
 struct catalogue;
 const struct catalogue *store_catalogue(struct store *store);
+/* Returns the registry that the store was opened with. */
+const struct mechanism *const *store_mechanisms(const struct store *store);
 /* The rows that it is made of, in the arena: a station's and those for all, or with "" every one.
  */
 struct content_row;

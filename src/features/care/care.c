@@ -1,5 +1,6 @@
 #include "features/care/care.h"
 
+#include "features/care/content.h"
 #include "features/care/entry.h"
 #include "features/care/pages.h"
 
@@ -38,7 +39,9 @@ static const struct derived_row derived[] = {
     {"care_event", "person, turn, at, kind, member, ref, consent"},
     {0},
 };
-const struct mechanism mechanism_care = {.ops = ops,
+const struct mechanism mechanism_care = {.schema = &care_schema,
+                                         .catalogue = &care_catalogue,
+                                         .ops = ops,
                                          .rows = rows,
                                          .derived = derived,
                                          .charges = &care_charges,

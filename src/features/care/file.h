@@ -13,10 +13,10 @@
 #ifndef FEATURES_CARE_FILE_H
 #define FEATURES_CARE_FILE_H
 
-#include "core/content/catalogue/care.h"
 #include "core/domain/calendar.h"
 #include "core/domain/member.h"
 #include "core/store/mechanism.h"
+#include "features/care/content.h"
 #include "features/residents/people.h"
 
 enum { CARE_CONSENT_SIZE = 12, CARE_CONSENTS = 4 };

@@ -7,11 +7,11 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/alarm.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "core/store/replica.h"
+#include "features/emergency/content.h"
 #include "features/emergency/pages.h"
 #include "features/emergency/response.h"
 
@@ -449,5 +449,9 @@ static const struct replica_row rows[] = {
     {0},
 };
 static const struct derived_row derived[] = {{"alarm", COLUMNS}, {0}};
-const struct mechanism mechanism_alarm = {
-    .ops = ops, .rows = rows, .derived = derived, .ledger = &alarm_ledger};
+const struct mechanism mechanism_alarm = {.schema = &emergency_schema,
+                                          .catalogue = &emergency_catalogue,
+                                          .ops = ops,
+                                          .rows = rows,
+                                          .derived = derived,
+                                          .ledger = &alarm_ledger};

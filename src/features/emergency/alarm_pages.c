@@ -8,7 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/alarm.h"
+#include "features/emergency/content.h"
 #include "features/emergency/pages.h"
 
 enum { OPEN_MAX = 30, REMINDED_MAX = 4, PAST_MAX = 40, PAST_DAYS = 31 };

@@ -10,9 +10,9 @@
 #ifndef FEATURES_EMERGENCY_RESPONSE_H
 #define FEATURES_EMERGENCY_RESPONSE_H
 
-#include "core/content/catalogue/alarm.h"
 #include "core/domain/member.h"
 #include "core/store/store.h"
+#include "features/emergency/content.h"
 
 struct application;
 

@@ -5,12 +5,19 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/call.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
+#include "features/help_calls/rules.h"
 
 /* ---- facts ---- */
+
+int64_t call_count_waiting(struct store *store, instant now)
+{
+    return db_int(store->db, 0,
+                  "SELECT count(*) FROM call WHERE closed_at IS NULL AND called_at > ?1", "i",
+                  now - CALL_LATE_S);
+}
 
 static void gather_open(struct application *a, struct call_facts *facts)
 {

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "features/lending/content.h"
 #include "features/lending/thing.h"
 #include "features/riders/card.h"
 
@@ -133,8 +134,8 @@ static void heard(struct application *a)
         return;
     }
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
-    for (size_t i = 0; i < catalogue->supplies_len; i++) {
-        const struct supply *supply = &catalogue->supplies[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
+        const struct supply *supply = &catalogue_supplies(catalogue)[i];
         day_number first =
             supply_period(&supply->terms, supply->terms.per, day_of_instant(a->judged_at)).first;
         db_run(a->store->db,

@@ -1,8 +1,8 @@
-/* Hand-outs from stock (core/domain/supply.h).
+/* Hand-outs from stock (features/lending/rules_supply.h).
  *
  * With a line the hub decides, so the last pair of gloves goes to one of two who ask at once.
  * Without one the terminal gives by what it knows, and that is final: where it turns out to be one
- * too many, of the stock or for that person, staff are told (service/staff_api/shelf.h). A quota
+ * too many, of the stock or for that person, staff are told (features/lending/shelf.h). A quota
  * counts by group, over all stations. */
 #ifndef FEATURES_LENDING_HAND_OUT_H
 #define FEATURES_LENDING_HAND_OUT_H

@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "features/lending/content.h"
 #include "features/lending/thing.h"
 
 enum { KEY_SIZE_MAX = KIOSK_ID_SIZE + GROUP_SIZE };
@@ -288,8 +289,8 @@ static bool find_by_content(struct store *store, const char *code, struct stock_
 {
     const struct catalogue *catalogue = store_catalogue(store);
     const struct lendable *found = NULL;
-    for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        const struct lendable *lendable = &catalogue->lendables[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
+        const struct lendable *lendable = &catalogue_lendables(catalogue)[i];
         if (begins_with(code, lendable->article.group) &&
             (found == NULL || strlen(lendable->article.group) > strlen(found->article.group))) {
             found = lendable;

@@ -10,6 +10,7 @@
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
+#include "features/lending/content.h"
 
 /* ---- what an op says ---- */
 
@@ -563,5 +564,9 @@ static const struct derived_row derived[] = {
 static const struct ticket_row ticket = {
     "loan", put_loan, merge_loan, reset_loan, forget_loans, loan_is_over,
 };
-const struct mechanism mechanism_thing = {
-    .ops = ops, .derived = derived, .ticket = &ticket, .follow = follow_verdict};
+const struct mechanism mechanism_thing = {.schema = &lending_schema,
+                                          .catalogue = &lending_catalogue,
+                                          .ops = ops,
+                                          .derived = derived,
+                                          .ticket = &ticket,
+                                          .follow = follow_verdict};

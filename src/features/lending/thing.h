@@ -13,8 +13,9 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "core/domain/thing.h"
 #include "core/domain/verdict.h"
+#include "features/lending/content.h"
+#include "features/lending/rules.h"
 
 struct application;
 struct lendable;

@@ -2,8 +2,10 @@
 #include "features/matching/need.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/discreet.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/matching/content.h"
 #include "features/matching/pages.h"
 
 static enum reason judge_order(struct application *a, struct arena *arena)
@@ -81,5 +83,21 @@ static const struct derived_row derived[] = {
     {"need_order", "ticket, offer, partner, ordered_at"},
     {0},
 };
+/* Who does it in the owner's stead, and whether somebody could be looked for. */
+static void put_taker(struct store *store, const char *ticket, const struct request_kind *kind,
+                      struct buf *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct query *query = db_query(store->db,
+                                   "SELECT note FROM ticket_event WHERE ticket = ?1 AND kind"
+                                   " IN('need_order','need_recall') ORDER BY turn DESC LIMIT 1",
+                                   "s", ticket);
+    put_text(out, "taker", query_next(query) ? query_text(query, 0) : "");
+    query_end(query);
+    put_int(out, "is_need",
+            kind != NULL && catalogue_has_needs(catalogue, kind->id) &&
+                !request_is_discreet(catalogue, kind));
+}
+
 const struct mechanism mechanism_need = {
-    .ops = ops, .derived = derived, .ledger = &matching_ledger};
+    .describe_request = put_taker, .ops = ops, .derived = derived, .ledger = &matching_ledger};

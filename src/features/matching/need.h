@@ -3,7 +3,8 @@
  * owner stays answerable, and closes it as any other.
  *
  *   need_order   by ticket offer    (features/matching/offer.h); of one that is taken and has no
- * taker need_recall  by ticket          takes that back
+ *                                   taker
+ *   need_recall  by ticket          takes that back
  *
  * Both need RIGHT_SETTLE, and stand in the ticket's history with the taker's public name. A
  * terminal alone knows the needs that were filed at it. Any thread that has a store. */

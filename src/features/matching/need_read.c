@@ -10,6 +10,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/standing.h"
 #include "core/store/internal.h"
+#include "features/matching/content.h"
 
 /* One answer of a filed form, which may have several to a question. */
 struct answer {
@@ -59,8 +60,8 @@ static bool add_kinds(const struct need_reader *reader, bool is_offering,
                       const struct answer *answer, struct need *need)
 {
     bool has_any = false;
-    for (size_t i = 0; i < reader->catalogue->helps_len; i++) {
-        const struct help *help = &reader->catalogue->helps[i];
+    for (size_t i = 0; i < catalogue_len(reader->catalogue, CONTENT_HELP); i++) {
+        const struct help *help = &catalogue_helps(reader->catalogue)[i];
         size_t n = is_offering ? help->offered_len : help->needs_len;
         for (size_t k = 0; str_equal(help->station, reader->station) && k < n; k++) {
             const struct help_form *form = is_offering ? &help->offered[k] : &help->needs[k];

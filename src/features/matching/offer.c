@@ -11,6 +11,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/matching/content.h"
 
 enum { ID_SIZE = 2 * OP_ID_SIZE + 1, WORDS_SIZE = 4 * OFFER_WORDS_MOST + 1, PHONE_LEAST = 7 };
 
@@ -370,5 +371,9 @@ static const struct derived_row derived[] = {
               " pay, ticket, contact, checked_at, until, is_ended"},
     {0},
 };
-const struct mechanism mechanism_resource = {
-    .ops = ops, .rows = rows, .derived = derived, .follow = follow_verdict};
+const struct mechanism mechanism_resource = {.schema = &matching_schema,
+                                             .catalogue = &matching_catalogue,
+                                             .ops = ops,
+                                             .rows = rows,
+                                             .derived = derived,
+                                             .follow = follow_verdict};

@@ -17,8 +17,8 @@
 #define FEATURES_MATCHING_OFFER_H
 
 #include "core/content/catalogue/catalogue.h"
-#include "core/content/catalogue/matching.h"
 #include "core/store/store.h"
+#include "features/matching/content.h"
 
 enum offer_sort { OFFER_RESOURCE, OFFER_SKILL, OFFER_JOB, OFFER_SORT_COUNT };
 const char *offer_sort_word(enum offer_sort sort);
@@ -33,7 +33,7 @@ enum {
     OFFER_LAPSED_S = 14 * DAY_S,
 };
 
-/* Texts are never NULL; kinds, grids and times are sets (core/content/catalogue/matching.h). */
+/* Texts are never NULL; kinds, grids and times are sets (features/matching/content.h). */
 struct offer {
     const char *id; /* of the op that entered it, hexadecimal; PARTNER.OFFER of content's */
     const char *station;

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
+#include "features/matching/content.h"
 
 static const char *const sorts[OFFER_SORT_COUNT] = {"resource", "skill", "job"};
 
@@ -67,13 +68,13 @@ const struct offer *offer_list_at(struct store *store, const struct catalogue *c
     size_t most =
         (size_t)db_int(store->db, 0, "SELECT count(*) FROM offer WHERE station = ?1 AND until > ?2",
                        "si", station, since);
-    for (size_t i = 0; i < catalogue->partners_len; i++) {
-        most += catalogue->partners[i].offers_len;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_PARTNER); i++) {
+        most += catalogue_partners(catalogue)[i].offers_len;
     }
     struct offer *all = arena_array(arena, most, sizeof *all);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->partners_len; i++) {
-        const struct partner *partner = &catalogue->partners[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_PARTNER); i++) {
+        const struct partner *partner = &catalogue_partners(catalogue)[i];
         for (size_t k = 0; str_equal(partner->station, station) && k < partner->offers_len; k++) {
             all[n++] = offer_of_content(partner, &partner->offers[k]);
         }

@@ -1,5 +1,6 @@
 /* The lists: needs, resources, skills and partners under one filter; what was handed in; jobs. */
 #include "base/str.h"
+#include "features/matching/content.h"
 #include "features/matching/pages.h"
 
 enum { KIND, GRID, TIME, FILTERS };
@@ -146,8 +147,8 @@ static size_t add_partners(struct ledger_call *call, const struct view *view)
     struct offers offers = matching_offers(call, call->now);
     bool is_all = !view->filters[KIND][0] && !view->filters[GRID][0] && !view->filters[TIME][0];
     size_t n = 0;
-    for (size_t i = 0; i < call->catalogue->partners_len; i++) {
-        const struct partner *partner = &call->catalogue->partners[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_PARTNER); i++) {
+        const struct partner *partner = &catalogue_partners(call->catalogue)[i];
         const char **names = arena_array(call->arena, offers.len, sizeof *names);
         size_t len = 0;
         for (const struct offer *offer = offers.all; offer < offers.all + offers.len; offer++) {

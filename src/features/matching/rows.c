@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
+#include "features/matching/content.h"
 #include "features/matching/pages.h"
 
 const char *matching_arg(const struct ledger_call *call, int i)
@@ -46,10 +47,10 @@ struct matching_choice matching_choice(struct ledger_call *call, const char *of,
     if (str_equal(of, "time") && i < sizeof times / sizeof times[0]) {
         return (struct matching_choice){times[i], text_word(call->lang, "offer_time", times[i])};
     }
-    for (size_t k = 0; str_equal(of, "kind") && k < all->helps_len; k++) {
-        if (str_equal(all->helps[k].station, call->station) && i-- == 0) {
-            return (struct matching_choice){all->helps[k].id,
-                                            text_in(all->helps[k].name, call->lang)};
+    for (size_t k = 0; str_equal(of, "kind") && k < catalogue_len(all, CONTENT_HELP); k++) {
+        if (str_equal(catalogue_helps(all)[k].station, call->station) && i-- == 0) {
+            return (struct matching_choice){catalogue_helps(all)[k].id,
+                                            text_in(catalogue_helps(all)[k].name, call->lang)};
         }
     }
     for (size_t k = 0; str_equal(of, "grid") && k < all->grids_len; k++) {
@@ -58,10 +59,10 @@ struct matching_choice matching_choice(struct ledger_call *call, const char *of,
                                             text_in(all->grids[k].name, call->lang)};
         }
     }
-    for (size_t k = 0; str_equal(of, "partner") && k < all->partners_len; k++) {
-        if (str_equal(all->partners[k].station, call->station) && i-- == 0) {
-            return (struct matching_choice){all->partners[k].id,
-                                            text_in(all->partners[k].name, call->lang)};
+    for (size_t k = 0; str_equal(of, "partner") && k < catalogue_len(all, CONTENT_PARTNER); k++) {
+        if (str_equal(catalogue_partners(all)[k].station, call->station) && i-- == 0) {
+            return (struct matching_choice){catalogue_partners(all)[k].id,
+                                            text_in(catalogue_partners(all)[k].name, call->lang)};
         }
     }
     return (struct matching_choice){NULL, NULL};
@@ -143,9 +144,9 @@ const char *matching_taker(struct ledger_call *call, const struct need *need)
 {
     struct need_reader reader = matching_reader(call);
     const char *name = need_taker(&reader, need->ticket);
-    for (size_t i = 0; i < call->catalogue->partners_len; i++) {
-        if (str_equal(call->catalogue->partners[i].name.zh, name)) {
-            return text_in(call->catalogue->partners[i].name, call->lang);
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_PARTNER); i++) {
+        if (str_equal(catalogue_partners(call->catalogue)[i].name.zh, name)) {
+            return text_in(catalogue_partners(call->catalogue)[i].name, call->lang);
         }
     }
     return text_said(call->lang, name);

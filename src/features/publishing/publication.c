@@ -67,7 +67,7 @@ static bool is_in_form(const struct application *a)
     for (size_t i = 0; i < json_array_size(stations); i++) {
         is = is && json_is_string(json_array_get(stations, i));
     }
-    return is && edits_are_daily(member_of(a, "edits")) && starts_at >= 0 &&
+    return is && edits_are_daily(a->store->mechanisms, member_of(a, "edits")) && starts_at >= 0 &&
            (ends_at == 0 || ends_at > starts_at);
 }
 
@@ -103,7 +103,8 @@ static enum reason judge_edits(struct application *a, const struct member *membe
     json_t *unfit = edits_apply(copy, edits);
     enum reason reason =
         json_array_size(unfit) > 0 ? REASON_EDITED_MEANWHILE
-        : edits_check(copy, edits, day_of_instant(now_of(a)), LANG_EN, &arena).errors > 0
+        : edits_check(a->store->mechanisms, copy, edits, day_of_instant(now_of(a)), LANG_EN, &arena)
+                    .errors > 0
             ? REASON_UNSOUND
             : REASON_NONE;
     json_decref(unfit);
@@ -134,7 +135,7 @@ static void edit_judge(struct application *a)
 static json_t *write_copy(struct application *a, const json_t *before, const json_t *after)
 {
     struct arena arena = {0};
-    json_t *done = edits_between(before, after);
+    json_t *done = edits_between(a->store->mechanisms, before, after);
     for (size_t i = 0; i < json_array_size(done); i++) {
         struct thing thing = edit_at(done, i).thing;
         const json_t *object = copy_object(after, thing.kind, thing.id);
@@ -189,14 +190,14 @@ static json_t *hand_down(struct store *store, const struct publication_row *endi
 static void begin_row(struct application *a, struct publication_row *row, const json_t *before)
 {
     int left_out = 0;
-    json_t *after =
-        edits_apply_sound(before, row->edits, EDITS_PREVAIL, day_of_instant(now_of(a)), &left_out);
+    json_t *after = edits_apply_sound(a->store->mechanisms, before, row->edits, EDITS_PREVAIL,
+                                      day_of_instant(now_of(a)), &left_out);
     json_t *done = write_copy(a, before, after);
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct content_key key;
         struct edit edit = edit_at(row->edits, i);
-        if (thing_find_key(&edit.thing, &key) && copy_holder(before, &edit.thing) != NULL &&
-            edit_is_in(before, &edit)) {
+        if (thing_find_key(a->store->mechanisms, &edit.thing, &key) &&
+            copy_holder(before, &edit.thing) != NULL && edit_is_in(before, &edit)) {
             edit_append(done, &(struct edit){edit.thing, edit.now, edit.now});
         }
     }
@@ -215,8 +216,8 @@ static void begin_row(struct application *a, struct publication_row *row, const 
 static void end_row(struct application *a, struct publication_row *row, const json_t *before)
 {
     json_t *own = hand_down(a->store, row), *inverse = edits_inverse(own);
-    json_t *after =
-        edits_apply_sound(before, inverse, EDITS_YIELD, day_of_instant(now_of(a)), &row->left_out);
+    json_t *after = edits_apply_sound(a->store->mechanisms, before, inverse, EDITS_YIELD,
+                                      day_of_instant(now_of(a)), &row->left_out);
     row->left_out += (int)(json_array_size(row->edits) - json_array_size(own));
     json_decref(write_copy(a, before, after));
     json_decref(after);
@@ -309,11 +310,11 @@ static void plan_other(struct application *a, struct publication_row row, const 
     json_t *before = copy_of_station(a->store, row.station);
     json_t *edits =
         is_named ? edits_for_station(row.edits, from, before, row.station) : json_array();
-    json_t *after =
-        edits_apply_sound(before, edits, EDITS_PREVAIL, day_of_instant(now_of(a)), &row.left_out);
+    json_t *after = edits_apply_sound(a->store->mechanisms, before, edits, EDITS_PREVAIL,
+                                      day_of_instant(now_of(a)), &row.left_out);
     bool is_shared = touches_all(from, row.edits);
     bool is_in_vain = row.left_out > 0 || json_array_size(edits) == 0;
-    row.edits = edits_between(before, after);
+    row.edits = edits_between(a->store->mechanisms, before, after);
     if (json_array_size(row.edits) == 0 && is_in_vain && !is_shared) {
         row.state = PUBLICATION_UNFIT;
     }

@@ -204,19 +204,21 @@ static int64_t amendments(struct store *store)
                   "i", hub_time(store));
 }
 
-static json_t *amend_by(json_t *copy, const struct publication_row *row, day_number today)
+static json_t *amend_by(const struct mechanism *const *features, json_t *copy,
+                        const struct publication_row *row, day_number today)
 {
     bool is_behind = row->state == PUBLICATION_IN_FORCE;
     int left_out = 0;
     json_t *faces = json_array();
-    for (size_t i = 0; edits_are_daily(row->edits) && i < json_array_size(row->edits); i++) {
+    for (size_t i = 0; edits_are_daily(features, row->edits) && i < json_array_size(row->edits);
+         i++) {
         struct edit edit = edit_at(row->edits, i);
         if (edit_is_face(&edit)) {
             edit_append(faces, is_behind ? &(struct edit){edit.thing, edit.now, edit.was} : &edit);
         }
     }
-    json_t *after =
-        edits_apply_sound(copy, faces, is_behind ? EDITS_YIELD : EDITS_PREVAIL, today, &left_out);
+    json_t *after = edits_apply_sound(features, copy, faces,
+                                      is_behind ? EDITS_YIELD : EDITS_PREVAIL, today, &left_out);
     json_decref(faces);
     json_decref(copy);
     return after;
@@ -237,7 +239,7 @@ static void amend(struct store *store, struct arena *arena, struct content_row *
     if (rows.n > 0) {
         json_t *copy = copy_of_rows(*content, *n);
         for (size_t i = 0; i < rows.n; i++) {
-            copy = amend_by(copy, &rows.all[i], day_of_instant(now));
+            copy = amend_by(store->mechanisms, copy, &rows.all[i], day_of_instant(now));
         }
         *content = copy_to_rows(copy, arena, n);
         json_decref(copy);

@@ -28,8 +28,8 @@ static bool is_object_row(const json_t *row)
 
 /* The rows must load as a catalogue, or screens and rules would stand on sand. It holds as long as
  * arena and objects do. */
-static bool rows_load(const json_t *objects, int64_t revision, struct arena *arena,
-                      struct catalogue *out)
+static bool rows_load(const struct mechanism *const *features, const json_t *objects,
+                      int64_t revision, struct arena *arena, struct catalogue *out)
 {
     char why[256];
     size_t n = json_array_size(objects);
@@ -45,7 +45,8 @@ static bool rows_load(const json_t *objects, int64_t revision, struct arena *are
             free(json);
         }
     }
-    return is_good && catalogue_load(rows, n, revision, arena, out, why, sizeof why) == OK;
+    return is_good &&
+           catalogue_load(features, rows, n, revision, arena, out, why, sizeof why) == OK;
 }
 
 /* The op's body begins with its revision (revision_publish). What staff publish changes no kind of
@@ -84,7 +85,8 @@ bool publish_term(struct store *store, int64_t revision, const char *request, co
     json_t *body = read_revision(store, revision);
     const json_t *objects = json_object_get(body, "objects");
     const struct request_kind *kind =
-        json_is_array(objects) && rows_load(objects, revision, &arena, &catalogue)
+        json_is_array(objects) &&
+                rows_load(store->mechanisms, objects, revision, &arena, &catalogue)
             ? catalogue_find_request(&catalogue, request)
             : NULL;
     const struct urgency *found = kind ? request_find_urgency(kind, urgency) : NULL;
@@ -101,7 +103,8 @@ static void publish_judge(struct application *a)
     const json_t *objects = json_object_get(a->body.json, "objects");
     struct arena arena = {0};
     struct catalogue catalogue;
-    if (json_is_array(objects) && rows_load(objects, a->body.revision, &arena, &catalogue)) {
+    if (json_is_array(objects) &&
+        rows_load(a->store->mechanisms, objects, a->body.revision, &arena, &catalogue)) {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
     } else {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);

@@ -6,15 +6,16 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
-#include "core/content/catalogue/matching.h"
 #include "core/domain/request.h"
 #include "core/staff/member.h"
 #include "core/staff/standing.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
+#include "features/help_calls/call.h"
 #include "features/requests/agreed.h"
 #include "features/riders/amenity.h"
 #include "features/riders/card.h"
+#include "features/riders/content.h"
 
 /* What is counted in public is due for its answer first (features/riders/concern.h). */
 #define MATTER_COLUMNS                                                                                \
@@ -323,22 +324,6 @@ static void put_events(struct store *store, const char *ticket, bool is_told_all
     buf_putc(out, ']');
 }
 
-/* Who does it in the owner's stead, and whether somebody could be looked for. */
-static void put_taker(struct store *store, const char *ticket, const struct request_kind *kind,
-                      struct buf *out)
-{
-    const struct catalogue *catalogue = store_catalogue_locked(store);
-    struct query *query = db_query(store->db,
-                                   "SELECT note FROM ticket_event WHERE ticket = ?1 AND kind"
-                                   " IN('need_order','need_recall') ORDER BY turn DESC LIMIT 1",
-                                   "s", ticket);
-    put_text(out, "taker", query_next(query) ? query_text(query, 0) : "");
-    query_end(query);
-    put_int(out, "is_need",
-            kind != NULL && catalogue_has_needs(catalogue, kind->id) &&
-                !request_is_discreet(catalogue, kind));
-}
-
 /* What the rule would accept now, so that nothing is offered to be refused. */
 static void put_moves(struct store *store, const struct member *member, const char *ticket,
                       const struct request_standing *standing, struct buf *out)
@@ -394,9 +379,19 @@ bool matter_put(struct store *store, const struct member *member, const char *ti
     } else {
         buf_puts(out, ",\"answers\":[]");
     }
-    put_taker(store, ticket, of, out);
+    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
+        if ((*one)->describe_request != NULL) {
+            (*one)->describe_request(store, ticket, of, out);
+        }
+    }
     put_events(store, ticket, is_told_all, out);
     put_moves(store, member, ticket, &standing, out);
     buf_putc(out, '}');
     return true;
+}
+
+int64_t query_open_matters(struct store *store, instant now)
+{
+    return db_int(store->db, 0, "SELECT count(*) FROM request WHERE closed_at IS NULL", "") +
+           call_count_waiting(store, now);
 }

@@ -26,10 +26,11 @@ void matter_put_open(struct store *store, const struct member *member, struct bu
  *   events [{at kind note}…]
  *   is_to_ring                     as above, 0 or 1
  *   taker is_need                  who does it, or ""; one may be looked for
- * (features/matching/need.h) may_open                       whom to call; of what is not is_own,
- * with a reason moves ["take"…]                what this member may do with it now Answers and
- * notes of what is confidential are there for those who may open it. false: there is no such
- * request. */
+ *                                  (features/matching/need.h)
+ *   may_open                       whom to call; of what is not is_own, with a reason
+ *   moves ["take"…]                what this member may do with it now
+ * Answers and notes of what is confidential are there for those who may open it. false: there is no
+ * such request. */
 bool matter_put(struct store *store, const struct member *member, const char *ticket,
                 struct buf *out);
 /* The member "title" as above, with a comma before it; kind: the request's. Appends. */
@@ -39,5 +40,8 @@ void matter_put_title(struct store *store, const struct member *member, const ch
  * both have `fields` and, but for the first release's, `shown`. Appends. */
 void matter_put_answers(struct store *store, const char *ticket, const struct json_t *said,
                         struct buf *out);
+
+/* Requests that nobody has closed, and who called the desk a moment ago and still waits. */
+int64_t query_open_matters(struct store *store, instant now);
 
 #endif

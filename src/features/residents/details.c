@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "features/residents/content.h"
 
 #define FIELD(member, label)                                                                       \
     {                                                                                              \
@@ -56,12 +57,12 @@ const char *detail_words(const struct person_details *details, enum detail detai
     if (detail == DETAIL_SEX) {
         return text_get(lang, str_equal(value, "f") ? MSG_PEOPLE_FEMALE : MSG_PEOPLE_MALE);
     }
-    const char **names =
-        (const char **)arena_array(arena, catalogue->hardships_len + 1, sizeof *names);
+    const char **names = (const char **)arena_array(
+        arena, catalogue_len(catalogue, CONTENT_HARDSHIP) + 1, sizeof *names);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->hardships_len; i++) {
-        names[n] = text_in(catalogue->hardships[i].name, lang);
-        n += classes_have(value, catalogue->hardships[i].id);
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_HARDSHIP); i++) {
+        names[n] = text_in(catalogue_hardships(catalogue)[i].name, lang);
+        n += classes_have(value, catalogue_hardships(catalogue)[i].id);
     }
     return text_join(arena, lang, names, n);
 }

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
@@ -319,8 +320,8 @@ static void choose_classes(struct form *form)
 {
     struct ledger_call *call = form->call;
     const char *classes = form->details.classes;
-    for (size_t i = 0; i < call->catalogue->hardships_len; i++) {
-        const struct hardship *one = &call->catalogue->hardships[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_HARDSHIP); i++) {
+        const struct hardship *one = &catalogue_hardships(call->catalogue)[i];
         if (catalogue_is_for(one->station, call->station)) {
             bool has = classes_have(classes, one->id);
             struct outline_part row = class_row(call, one, has);

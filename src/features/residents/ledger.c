@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/import.h"
 #include "features/residents/pages.h"
@@ -23,8 +24,8 @@ static const char *building_path(struct ledger_call *call, const struct person *
 
 static bool has_classes(const struct ledger_call *call)
 {
-    for (size_t i = 0; i < call->catalogue->hardships_len; i++) {
-        if (catalogue_is_for(call->catalogue->hardships[i].station, call->station)) {
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_HARDSHIP); i++) {
+        if (catalogue_is_for(catalogue_hardships(call->catalogue)[i].station, call->station)) {
             return true;
         }
     }
@@ -295,8 +296,8 @@ static bool show_needs(struct ledger_call *call)
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_PEOPLE_NEEDS_OFFLINE), NULL);
         return true;
     }
-    for (size_t i = 0; i < call->catalogue->hardships_len; i++) {
-        const struct hardship *one = &call->catalogue->hardships[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_HARDSHIP); i++) {
+        const struct hardship *one = &catalogue_hardships(call->catalogue)[i];
         const char *name = text_in(one->name, call->lang),
                    *path = LP(call, "people/needs/%s", one->id);
         struct entries some = of_class(call, all, one->id);

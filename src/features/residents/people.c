@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/pages.h"
 #include "features/residents/sheet.h"
@@ -336,7 +337,9 @@ static const struct derived_row derived[] = {
     {0},
 };
 static const struct sheet_kind *const sheets[] = {&sheet_of_people, &sheet_of_buildings, NULL};
-const struct mechanism mechanism_people = {.ops = ops,
+const struct mechanism mechanism_people = {.schema = &residents_schema,
+                                           .catalogue = &residents_catalogue,
+                                           .ops = ops,
                                            .sheets = sheets,
                                            .rows = rows,
                                            .derived = derived,

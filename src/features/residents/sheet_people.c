@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
+#include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/sheet.h"
 
@@ -72,8 +73,8 @@ static const char *find_class(const struct sheet_row *row, const char *word)
     const char *names[24], *id = NULL;
     struct arena scratch = {0};
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->hardships_len && id == NULL; i++) {
-        const struct hardship *one = &catalogue->hardships[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_HARDSHIP) && id == NULL; i++) {
+        const struct hardship *one = &catalogue_hardships(catalogue)[i];
         if (catalogue_is_for(one->station, import->request->station)) {
             id = is_called(one, word, &scratch) ? one->id : NULL;
             names[n] = text_in(one->name, import->lang);
@@ -93,8 +94,9 @@ static const char *take_classes(const struct sheet_row *row)
 {
     struct import *import = row->import;
     const char *classes = "";
-    for (size_t i = 0; row->at[CLASSES] < 0 && i < import->catalogue->hardships_len; i++) {
-        const struct hardship *one = &import->catalogue->hardships[i];
+    for (size_t i = 0;
+         row->at[CLASSES] < 0 && i < catalogue_len(import->catalogue, CONTENT_HARDSHIP); i++) {
+        const struct hardship *one = &catalogue_hardships(import->catalogue)[i];
         if (catalogue_is_for(one->station, import->request->station) &&
             strstr(row->title, text_in(one->name, LANG_ZH)) != NULL) {
             if (classes[0] != '\0') {
@@ -166,8 +168,8 @@ static void add_details(struct import *import, struct person_details *to,
             detail_set(to, detail, detail_get(more, detail));
         }
     }
-    for (size_t i = 0; i < import->catalogue->hardships_len; i++) {
-        const char *id = import->catalogue->hardships[i].id;
+    for (size_t i = 0; i < catalogue_len(import->catalogue, CONTENT_HARDSHIP); i++) {
+        const char *id = catalogue_hardships(import->catalogue)[i].id;
         classes = classes_have(more->classes, id) ? classes_with(classes, id, true, import->arena)
                                                   : classes;
     }

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "features/riders/content.h"
 
 enum { HOW_SIZE = 8, CHECK_INS_MAX = 200 };
 
@@ -145,8 +146,8 @@ static void take_board(struct reading *reading, const json_t *board)
     for (size_t i = json_array_size(check_ins); i > 0; i--) {
         add_check_in(reading, json_integer_value(json_array_get(check_ins, i - 1)));
     }
-    for (size_t i = 0; i < reading->catalogue->amenities_len; i++) {
-        const char *id = reading->catalogue->amenities[i].id;
+    for (size_t i = 0; i < catalogue_len(reading->catalogue, CONTENT_AMENITY); i++) {
+        const char *id = catalogue_amenities(reading->catalogue)[i].id;
         const json_t *filed = json_object_get(json_object_get(board, "filed"), id);
         reading->facts[i].full_at = row_int(json_object_get(board, "full"), id);
         reading->facts[i].is_broken = row_int(filed, "is_broken") != 0;
@@ -161,7 +162,7 @@ static void take_word(struct reading *reading, const char *id, const char *how, 
     if (amenity == NULL) {
         return;
     }
-    size_t i = (size_t)(amenity - reading->catalogue->amenities);
+    size_t i = (size_t)(amenity - catalogue_amenities(reading->catalogue));
     if (how[0] == '\0' || str_equal(how, "mended")) {
         reading->facts[i].is_broken = reading->news[i].is_untold = how[0] == '\0';
     } else {
@@ -192,7 +193,7 @@ static void take_unsent(struct reading *reading, struct store *store)
 const struct amenity_news *amenity_read(struct store *store, const struct catalogue *catalogue,
                                         const char *station, instant now, struct arena *arena)
 {
-    size_t n = catalogue->amenities_len;
+    size_t n = catalogue_len(catalogue, CONTENT_AMENITY);
     struct reading reading = {.catalogue = catalogue,
                               .facts = arena_array(arena, n, sizeof *reading.facts),
                               .news = arena_array(arena, n, sizeof *reading.news)};
@@ -205,7 +206,7 @@ const struct amenity_news *amenity_read(struct store *store, const struct catalo
         facts->check_ins = reading.check_ins;
         facts->check_ins_len =
             reading.check_ins_n < CHECK_INS_MAX ? reading.check_ins_n : CHECK_INS_MAX;
-        const struct amenity *amenity = &catalogue->amenities[i];
+        const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
         if (catalogue_is_for(amenity->station, station)) {
             reading.news[i].state = day_of_instant(now) <= amenity->broken_until
                                         ? (struct amenity_state){.is_broken = true, .is_out = true}
@@ -221,4 +222,8 @@ static const struct op_row ops[] = {
 };
 static const struct derived_row derived[] = {{"amenity_word", "station, amenity, how, at, op"},
                                              {0}};
-const struct mechanism mechanism_amenity = {.ops = ops, .derived = derived, .heard = heard};
+const struct mechanism mechanism_amenity = {.schema = &riders_schema,
+                                            .catalogue = &riders_catalogue,
+                                            .ops = ops,
+                                            .derived = derived,
+                                            .heard = heard};

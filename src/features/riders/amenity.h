@@ -1,11 +1,13 @@
-/* How a station's amenities are (core/domain/amenity.h). Anybody says “full”, “free” or “mended”,
- * by an op of its own. “Broken” is a request like any other, whose spot is the amenity: it counts
- * until staff have settled it or somebody says “mended”, which staff read in its history. */
+/* How a station's amenities are (features/riders/rules_amenity.h). Anybody says “full”, “free” or
+ * “mended”, by an op of its own. “Broken” is a request like any other, whose spot is the amenity:
+ * it counts until staff have settled it or somebody says “mended”, which staff read in its history.
+ */
 #ifndef FEATURES_RIDERS_AMENITY_H
 #define FEATURES_RIDERS_AMENITY_H
 
 #include "core/content/catalogue/catalogue.h"
 #include "features/riders/board.h"
+#include "features/riders/content.h"
 
 /* A request's spot is this and the amenity's id. */
 #define AMENITY_SPOT "amenity/"

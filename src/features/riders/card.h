@@ -1,4 +1,4 @@
-/* Riders' cards (core/domain/rider.h). Every terminal has the ids of all, so that one is known
+/* Riders' cards (features/riders/rules.h). Every terminal has the ids of all, so that one is known
  * wherever it is scanned; of two that were made for one phone number the later one is in force,
  * which the hub finds out by the contact keys in their envelopes and says in the verdict. */
 #ifndef FEATURES_RIDERS_CARD_H
@@ -6,8 +6,8 @@
 
 #include <stdint.h>
 
-#include "core/domain/rider.h"
 #include "core/store/store.h"
+#include "features/riders/rules.h"
 
 /* How it stands as far as this node knows. id: of core/crypto/card.h. */
 enum card_standing card_find(struct store *store, const char *id, instant now);

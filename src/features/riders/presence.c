@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/rider.h"
 #include "core/store/internal.h"
+#include "features/riders/rules.h"
 
 enum { WHAT_SIZE = 24 };
 

@@ -8,9 +8,9 @@
 #ifndef FEATURES_ROSTER_PAGES_H
 #define FEATURES_ROSTER_PAGES_H
 
-#include "core/content/catalogue/roster.h"
 #include "core/pages/ledger.h"
 #include "features/roster/card.h"
+#include "features/roster/content.h"
 
 extern const struct ledger roster_ledger;
 

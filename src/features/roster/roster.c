@@ -2,11 +2,11 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/roster.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "features/roster/card.h"
+#include "features/roster/content.h"
 #include "features/roster/pages.h"
 
 /* ---- bodies ---- */
@@ -322,7 +322,9 @@ static const struct derived_row derived[] = {
     {"roster_card", "id, pending, station, notes, sealed, ended_at"},
     {0},
 };
-const struct mechanism mechanism_roster = {.ops = ops,
+const struct mechanism mechanism_roster = {.schema = &roster_schema,
+                                           .catalogue = &roster_catalogue,
+                                           .ops = ops,
                                            .rows = roster_card_rows,
                                            .derived = derived,
                                            .ledger = &roster_ledger,

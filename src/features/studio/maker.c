@@ -164,8 +164,9 @@ static void travel(struct doing *doing, const struct studio_deed *deed)
     studio_travel(studio, deed->number);
     /* It may have been done on another page. Both ways it is told as it was done. */
     json_t *later = deed->number < 0 ? before : studio->copy;
-    json_t *done = edits_between(deed->number < 0 ? studio->copy : before, later);
-    struct wording wording = {later, doing->lang, studio_today(studio), doing->arena};
+    json_t *done = edits_between(studio->features, deed->number < 0 ? studio->copy : before, later);
+    struct wording wording = {studio->features, later, doing->lang, studio_today(studio),
+                              doing->arena};
     if (json_array_size(done) > 0) {
         struct edit edit = edit_at(done, json_array_size(done) - 1);
         edit = edit_is_silent(&edit) ? edit_at(done, 0) : edit;
@@ -303,7 +304,7 @@ void doing_go_on(struct doing *doing, const struct thing *holder, const char *ot
     struct content_key keys[CONTENT_KEYS_MAX];
     struct thing thing = *holder;
     doing->next = otherwise;
-    for (size_t i = thing_keys(holder, keys); i-- > 0;) {
+    for (size_t i = thing_keys(doing->studio->features, holder, keys); i-- > 0;) {
         thing.key = keys[i].name;
         json_t *value = copy_get(doing->studio->copy, &thing);
         if (keys[i].is_required && value == NULL) {

@@ -72,7 +72,8 @@ void records_put_planned(struct maker *maker, const struct thing *object)
         const char *day =
             words_of_day(&maker->wording, day_of_instant(is_coming ? publication->starts_at
                                                                    : publication->ends_at - 1));
-        for (size_t i = 0; edits_are_daily(edits) && i < json_array_size(edits); i++) {
+        for (size_t i = 0; edits_are_daily(studio->features, edits) && i < json_array_size(edits);
+             i++) {
             struct edit edit = edit_at(edits, i);
             if (str_equal(edit.thing.kind, object->kind) && str_equal(edit.thing.id, object->id) &&
                 str_equal(edit.thing.item, object->item) && edit.thing.key[0] != '\0') {
@@ -258,10 +259,11 @@ static void put_record(struct maker *maker, const struct record *record, const j
 }
 
 /* The caller's; those of a later release that this one cannot read are none. */
-static json_t *edits_of(const struct publication *publication)
+static json_t *edits_of(const struct mechanism *const *features,
+                        const struct publication *publication)
 {
     json_t *edits = json_loads(publication->edits, 0, NULL);
-    if (!edits_are_daily(edits)) {
+    if (!edits_are_daily(features, edits)) {
         json_decref(edits);
         return json_array();
     }
@@ -286,7 +288,7 @@ bool studio_make_record(struct maker *maker)
         maker->page.up = STUDIO_REVIEW; /* the hub has refused it */
         return false;
     }
-    json_t *edits = edits_of(&record->publication);
+    json_t *edits = edits_of(maker->studio->features, &record->publication);
     put_record(maker, record, edits);
     json_decref(edits);
     return true;
@@ -299,7 +301,7 @@ bool studio_make_back(struct maker *maker)
     if (record == NULL || !can_go_back(&record->publication)) {
         return false;
     }
-    json_t *edits = edits_of(&record->publication);
+    json_t *edits = edits_of(maker->studio->features, &record->publication);
     maker->page.title = T(maker, MSG_STUDIO_TAKE_BACK);
     maker->page.line = words_of_who(maker, &record->publication);
     maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_STUDIO_BACK_GUESTS),
@@ -312,7 +314,7 @@ bool studio_make_back(struct maker *maker)
 static void put_line(struct maker *maker, const struct record *record, bool is_latest)
 {
     const struct publication *publication = &record->publication;
-    json_t *edits = edits_of(publication);
+    json_t *edits = edits_of(maker->studio->features, publication);
     struct edit first = edit_at(edits, 0);
     for (size_t i = 1; i < json_array_size(edits) && !edits_tell_of(edits, &first); i++) {
         first = edit_at(edits, i);

@@ -56,7 +56,7 @@ static void prevail(struct doing *doing, const struct studio_deed *deed)
     json_t *after = json_copy(studio->copy), *others = json_copy(studio->clashes);
     (void)edit_apply(after, &edit);
     without(others, &deed->thing);
-    json_t *draft = edits_between(studio->base, after);
+    json_t *draft = edits_between(studio->features, studio->base, after);
     json_array_extend(draft, others);
     studio_step_to(studio, draft);
     json_decref(others);

@@ -208,7 +208,7 @@ void seasons_put_edits(struct maker *maker, const struct edit *season)
     json_object_del(plain, "greeting");
     json_object_set(plain, "greeting", json_object_get(usual, "greeting"));
     (void)copy_set(before, &season->thing, plain);
-    json_t *edits = edits_between(before, copy);
+    json_t *edits = edits_between(maker->studio->features, before, copy);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         if (edits_tell_of(edits, &edit)) {

@@ -33,8 +33,8 @@ static bool load_catalogue(struct studio *studio, const json_t *copy)
     char why[128];
     size_t n = 0;
     const struct content_row *rows = copy_to_rows(copy, &studio->derived, &n);
-    return catalogue_load(rows, n, studio->revision, &studio->derived, &studio->catalogue, why,
-                          sizeof why) == OK;
+    return catalogue_load(studio->features, rows, n, studio->revision, &studio->derived,
+                          &studio->catalogue, why, sizeof why) == OK;
 }
 
 /* Half a step, such as an end before its start, makes none: then it goes without that. */
@@ -45,8 +45,8 @@ static void derive(struct studio *studio)
         bool is_clean = lang > 0 && studio->problems[0].n == 0;
         studio->problems[lang] =
             is_clean ? studio->problems[0]
-                     : edits_check(studio->copy, studio->edits, studio_today(studio),
-                                   (enum lang)lang, &studio->derived);
+                     : edits_check(studio->features, studio->copy, studio->edits,
+                                   studio_today(studio), (enum lang)lang, &studio->derived);
     }
     if (load_catalogue(studio, studio->copy)) {
         return;
@@ -81,7 +81,7 @@ static json_t *open_clashes(const json_t *unfit, const json_t *edits)
 static void load(struct studio *studio, const json_t *draft)
 {
     json_t *copy = json_copy(studio->base), *unfit = edits_apply(copy, draft);
-    json_t *edits = edits_between(studio->base, copy);
+    json_t *edits = edits_between(studio->features, studio->base, copy);
     replace(&studio->clashes, open_clashes(unfit, edits));
     replace(&studio->edits, edits);
     replace(&studio->copy, copy);
@@ -139,14 +139,14 @@ static const char *new_error(const struct studio *studio, const struct content_p
 bool studio_step(struct studio *studio, json_t *after, enum step_manner manner, enum lang lang)
 {
     struct arena arena = {0};
-    json_t *edits = edits_between(studio->base, after);
+    json_t *edits = edits_between(studio->features, studio->base, after);
     size_t bytes = json_dumpb(edits, NULL, 0, JSON_COMPACT);
     const char *wrong = NULL;
     if (bytes > EDITS_BYTES_MAX && bytes > json_dumpb(studio->edits, NULL, 0, JSON_COMPACT)) {
         wrong = text_get(lang, MSG_STUDIO_TOO_MUCH);
     } else if (manner == STEP_STRICT) {
         struct content_problems problems =
-            edits_check(after, edits, studio_today(studio), lang, &arena);
+            edits_check(studio->features, after, edits, studio_today(studio), lang, &arena);
         wrong = new_error(studio, &problems, lang);
     }
     if (wrong != NULL) {
@@ -162,10 +162,10 @@ bool studio_step(struct studio *studio, json_t *after, enum step_manner manner, 
 }
 
 /* Appends them, if they are edits that this release can read. */
-static void add_edits(json_t *to, const char *text)
+static void add_edits(const struct mechanism *const *features, json_t *to, const char *text)
 {
     json_t *edits = json_loads(text, 0, NULL);
-    if (edits_are_daily(edits)) {
+    if (edits_are_daily(features, edits)) {
         json_array_extend(to, edits);
     }
     json_decref(edits);
@@ -218,7 +218,7 @@ static void forget_steps(struct studio *studio)
 void studio_take(struct studio *studio, const char *edits, const char *id)
 {
     json_t *taken = json_array();
-    add_edits(taken, edits);
+    add_edits(studio->features, taken, edits);
     take_edits(studio, taken);
     for (size_t i = 0; id != NULL && i < studio->drafts_n; i++) {
         if (str_equal(studio->drafts[i].id, id)) {
@@ -319,7 +319,7 @@ static void read_drafts(struct studio *studio, struct store *store)
         bool takes = !was_taken && draft->was_refused && studio->body.len == 0 &&
                      str_equal(draft->member, studio->member.id);
         if (takes) {
-            add_edits(refused, draft->edits);
+            add_edits(studio->features, refused, draft->edits);
             take_plan(studio, draft->plan);
             has_taken = true;
         }
@@ -379,7 +379,8 @@ void studio_open(const struct studio_world *world, const struct member *member, 
                  struct studio **out)
 {
     struct studio *studio = xalloc(sizeof *studio);
-    *studio = (struct studio){.member = *member,
+    *studio = (struct studio){.features = store_mechanisms(world->store),
+                              .member = *member,
                               .edits = json_array(),
                               .clashes = json_array(),
                               .history = json_pack("[[]]"),
@@ -391,7 +392,7 @@ void studio_open(const struct studio_world *world, const struct member *member, 
     for (size_t i = 0; i < studio->drafts_n; i++) {
         if (str_equal(studio->drafts[i].id, member->id)) {
             json_t *draft = studio_draft(studio);
-            add_edits(draft, studio->drafts[i].edits);
+            add_edits(studio->features, draft, studio->drafts[i].edits);
             take_plan(studio, studio->drafts[i].plan);
             studio_step_to(studio, draft);
             studio->is_unkept = true;

@@ -14,6 +14,7 @@ struct record {
 };
 
 struct studio {
+    const struct mechanism *const *features;
     struct member member;
     char station[KIOSK_ID_SIZE];
     instant now;

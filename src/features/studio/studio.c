@@ -42,7 +42,7 @@ static struct maker make(const struct studio *studio, const char *path, enum lan
             .place = place_of_path(path, arena),
             .lang = lang,
             .arena = arena,
-            .wording = {studio->copy, lang, studio_today(studio), arena},
+            .wording = {studio->features, studio->copy, lang, studio_today(studio), arena},
             .page = {.up = last, .catalogue = &studio->catalogue, .at = studio->now}};
         maker.page.path = path_make(arena, maker.place.page, &maker.place.thing, maker.place.more);
         if (strlen(maker.page.path) < STUDIO_PATH_SIZE && make_page(&maker)) {

@@ -18,7 +18,7 @@ static void put_link(struct maker *maker, const char *id, const char *icon, cons
 static void toggle(struct doing *doing, const struct studio_deed *deed)
 {
     struct content_key key = {0};
-    (void)thing_find_key(&deed->thing, &key);
+    (void)thing_find_key(doing->studio->features, &deed->thing, &key);
     (void)doing_set(doing, &deed->thing,
                     deed->number != 0 ? json_true()
                     : key.is_required ? json_false()
@@ -27,8 +27,8 @@ static void toggle(struct doing *doing, const struct studio_deed *deed)
 
 static void delete_it(struct doing *doing, const struct studio_deed *deed)
 {
-    struct wording wording = {doing->studio->copy, doing->lang, studio_today(doing->studio),
-                              doing->arena};
+    struct wording wording = {doing->studio->features, doing->studio->copy, doing->lang,
+                              studio_today(doing->studio), doing->arena};
     const char *name = words_of_holder(&wording, &deed->thing);
     if (doing_set(doing, &deed->thing, NULL)) {
         doing->next = doing->page->up;
@@ -141,7 +141,7 @@ bool studio_make_thing(struct maker *maker)
     struct content_key keys[CONTENT_KEYS_MAX];
     struct thing thing = thing_of_holder(&maker->place.thing), object = thing_of_object(&thing);
     enum content_kind kind = thing_kind(&thing);
-    size_t n = thing_keys(&thing, keys);
+    size_t n = thing_keys(maker->studio->features, &thing, keys);
     bool is_item = thing.item[0] != '\0';
     maker->page.up = up_of(maker, &thing);
     if (n == 0 || !maker_may(maker, &thing)) {

@@ -388,11 +388,12 @@ static const char *add_tile(json_t *after, const struct thing *menu, json_t *til
 }
 
 /* What is too long goes; a name is cut instead. True: one was. */
-static bool fit_text(json_t *tile, const struct thing *thing, struct arena *arena)
+static bool fit_text(const struct mechanism *const *features, json_t *tile,
+                     const struct thing *thing, struct arena *arena)
 {
     struct content_key key;
     const json_t *text = json_object_get(tile, thing->key);
-    if (text == NULL || !thing_find_key(thing, &key)) {
+    if (text == NULL || !thing_find_key(features, thing, &key)) {
         return false;
     }
     char *zh = arena_strdup(arena, json_text_only(text, LANG_ZH));
@@ -416,9 +417,9 @@ static void add(struct doing *doing, const struct studio_deed *deed)
     json_t *after = json_copy(doing->studio->copy), *target = json_loads(deed->word, 0, NULL);
     json_t *tile = offer_find(after, target);
     struct thing thing = {deed->thing.kind, deed->thing.id, "new", "line"};
-    (void)fit_text(tile, &thing, doing->arena);
+    (void)fit_text(doing->studio->features, tile, &thing, doing->arena);
     thing.key = "name";
-    bool is_cut = fit_text(tile, &thing, doing->arena);
+    bool is_cut = fit_text(doing->studio->features, tile, &thing, doing->arena);
     thing.item = add_tile(after, &deed->thing, tile, doing->arena);
     struct thing holder = thing_of_holder(&thing);
     doing->next = doing->page->up;

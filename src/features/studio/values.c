@@ -24,8 +24,8 @@ static void set(struct doing *doing, const json_t *value)
 /* The first of the things in whose words it stands; NULL: there is none. */
 static const char *find_mention(const struct doing *doing, const char *words)
 {
-    struct wording wording = {doing->studio->copy, doing->lang, studio_today(doing->studio),
-                              doing->arena};
+    struct wording wording = {doing->studio->features, doing->studio->copy, doing->lang,
+                              studio_today(doing->studio), doing->arena};
     const char *name, *found = NULL;
     json_t *object;
     json_object_foreach(doing->studio->copy, name, object)
@@ -262,7 +262,7 @@ static bool make_key(struct maker *maker)
     const struct thing *thing = &maker->place.thing;
     struct thing holder = thing_of_holder(thing);
     const struct content_key *key = &maker->key;
-    if (!thing_find_key(thing, &maker->key) || !maker_may(maker, thing) ||
+    if (!thing_find_key(maker->studio->features, thing, &maker->key) || !maker_may(maker, thing) ||
         key->type == VALUE_FLAG || key->item_type == VALUE_OBJECT) {
         return false;
     }
@@ -350,7 +350,8 @@ bool studio_make_new(struct maker *maker)
     maker->page.up = kind == CONTENT_SEASON
                          ? "seasons"
                          : path_make(maker->arena, is_holiday ? "thing" : "list", place, "");
-    if (maker->page.title == NULL || !thing_find_key(&first, &maker->key) ||
+    if (maker->page.title == NULL ||
+        !thing_find_key(maker->studio->features, &first, &maker->key) ||
         (is_holiday && !maker_may(maker, place))) {
         return false;
     }

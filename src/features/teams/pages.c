@@ -2,12 +2,13 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "features/teams/content.h"
 #include "features/teams/recap.h"
 
 bool teams_are_kept(const struct ledger_call *call)
 {
-    for (size_t i = 0; i < call->catalogue->occasions_len; i++) {
-        if (catalogue_is_for(call->catalogue->occasions[i].station, call->station)) {
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_OCCASION); i++) {
+        if (catalogue_is_for(catalogue_occasions(call->catalogue)[i].station, call->station)) {
             return ledger_may(call, RIGHT_EDIT, "");
         }
     }
@@ -90,8 +91,8 @@ int32_t teams_minutes_offered(size_t n)
 
 void teams_put_occasions(struct ledger_call *call, const char *path)
 {
-    for (size_t i = 0; i < call->catalogue->occasions_len; i++) {
-        const struct occasion *occasion = &call->catalogue->occasions[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_OCCASION); i++) {
+        const struct occasion *occasion = &catalogue_occasions(call->catalogue)[i];
         if (occasion->series.len == 0 && catalogue_is_for(occasion->station, call->station)) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = LP(call, "occasion.%s", occasion->id),

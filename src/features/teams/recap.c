@@ -6,6 +6,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/teams/content.h"
 
 /* ---- what content says ---- */
 
@@ -126,8 +127,8 @@ size_t recap_lately(struct store *store, const struct catalogue *catalogue, enum
                                                " ORDER BY t.day DESC",
                                  "s", id));
     }
-    for (size_t i = 0; of == RECAP_OF_PAGE && i < catalogue->occasions_len; i++) {
-        const struct occasion *occasion = &catalogue->occasions[i];
+    for (size_t i = 0; of == RECAP_OF_PAGE && i < catalogue_len(catalogue, CONTENT_OCCASION); i++) {
+        const struct occasion *occasion = &catalogue_occasions(catalogue)[i];
         if (!str_equal(occasion->page, id)) {
             continue;
         }

@@ -1,5 +1,5 @@
 /* 活动记录: what came of an event. An event is a session of an activity, under that one's id, or
- * one of an occasion that stands in no calendar (core/content/catalogue/teams.h), under
+ * one of an occasion that stands in no calendar (features/teams/content.h), under
  * OCCASION.DATE.HHMM, where HHMM only tells those of one day apart. Nothing of it is personal.
  *
  *   recap       {"event", "station", "date": "YYYY-MM-DD", "version", "came", "minutes",
@@ -18,8 +18,8 @@
 #define FEATURES_TEAMS_RECAP_H
 
 #include "base/arena.h"
-#include "core/content/catalogue/teams.h"
 #include "core/store/store.h"
+#include "features/teams/content.h"
 
 enum {
     RECAP_CAME_MAX = 99999,

@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "features/teams/content.h"
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"
 
@@ -90,7 +91,7 @@ static void put_sayings(struct ledger_call *call, const struct form *form)
 
 static bool has_team(struct ledger_call *call, const struct form *form, size_t i)
 {
-    return catalogue_is_for(call->catalogue->teams[i].station, call->station) &&
+    return catalogue_is_for(catalogue_teams(call->catalogue)[i].station, call->station) &&
            strstr(LP(call, "-%s", form->teams + 1), LP(call, "-%zu-", i)) != NULL;
 }
 
@@ -100,8 +101,8 @@ static const char *teams_offered(struct ledger_call *call, const struct form *fo
     const char *noted = LP(call, " %s ", form->was.teams), *teams = "t";
     const struct series *series = form->subject.series;
     size_t n = 0;
-    for (size_t i = 0; i < call->catalogue->teams_len; i++) {
-        const struct team *team = &call->catalogue->teams[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_TEAM); i++) {
+        const struct team *team = &catalogue_teams(call->catalogue)[i];
         if (form->was.minutes > 0 ? strstr(noted, LP(call, " %s ", team->id)) != NULL
                                   : series != NULL && (series_list_has(team->learn, series->id) ||
                                                        series_list_has(team->meet, series->id))) {
@@ -116,7 +117,8 @@ static size_t list_teams(struct ledger_call *call, const struct form *form,
                          size_t out[RECAP_TEAMS_MAX])
 {
     size_t n = 0;
-    for (size_t i = 0; i < call->catalogue->teams_len && n < RECAP_TEAMS_MAX; i++) {
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_TEAM) && n < RECAP_TEAMS_MAX;
+         i++) {
         if (has_team(call, form, i)) {
             out[n++] = i;
         }
@@ -128,8 +130,8 @@ static void show_teams(struct ledger_call *call, const struct form *form)
 {
     size_t chosen[RECAP_TEAMS_MAX], n = list_teams(call, form, chosen);
     ledger_title(call, LT(call, MSG_RECAP_TEAMS_ASK), NULL);
-    for (size_t i = 0; i < call->catalogue->teams_len; i++) {
-        const struct team *team = &call->catalogue->teams[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_TEAM); i++) {
+        const struct team *team = &catalogue_teams(call->catalogue)[i];
         bool is_chosen = has_team(call, form, i);
         struct form next = *form;
         next.teams = is_chosen ? "t" : LP(call, "t%zu-", i);
@@ -194,7 +196,7 @@ static void put_deeds(struct ledger_call *call, const struct form *form)
     size_t chosen[RECAP_TEAMS_MAX], n = list_teams(call, form, chosen);
     json_t *body = body_of(call, form), *teams = json_array();
     for (size_t i = 0; i < n; i++) {
-        json_array_append_new(teams, json_string(call->catalogue->teams[chosen[i]].id));
+        json_array_append_new(teams, json_string(catalogue_teams(call->catalogue)[chosen[i]].id));
     }
     json_object_set_new(body, "came", json_integer(form->came));
     json_object_set_new(body, "minutes", json_integer(form->minutes));
@@ -225,7 +227,7 @@ static void show_form(struct ledger_call *call, const struct form *form)
     const char *names[RECAP_TEAMS_MAX];
     const char *came[] = {LF(call, MSG_RECAP_PEOPLE, LN(call, form->came)), form->came_from};
     for (size_t i = 0; i < n; i++) {
-        names[i] = text_in(call->catalogue->teams[chosen[i]].name, call->lang);
+        names[i] = text_in(catalogue_teams(call->catalogue)[chosen[i]].name, call->lang);
     }
     ledger_title(call, teams_event_name(call, form->event), teams_day(call, form->day));
     call->page.up = form->was.minutes > 0 ? LP(call, "events/one/%s", form->event) : "events";
@@ -233,7 +235,7 @@ static void show_form(struct ledger_call *call, const struct form *form)
                form->came < 0 ? LT(call, MSG_RECAP_CAME_UNKNOWN)
                               : text_join(call->arena, call->lang, came, came[1] != NULL ? 2 : 1));
     put_answer(call, form, "minutes", MSG_RECAP_HOW_LONG, teams_hours(call, form->minutes));
-    if (call->catalogue->teams_len > 0) {
+    if (catalogue_len(call->catalogue, CONTENT_TEAM) > 0) {
         put_answer(call, form, "teams", MSG_RECAP_TEAMS,
                    n > 0 ? text_join(call->arena, call->lang, names, n)
                          : LT(call, MSG_RECAP_NO_TEAM));

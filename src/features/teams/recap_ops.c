@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/store/internal.h"
+#include "features/teams/content.h"
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"
 #include "features/teams/volunteer.h"
@@ -336,5 +337,10 @@ static const struct derived_row derived[] = {
     {"recap_team", "event, team, day"},
     {0},
 };
-const struct mechanism mechanism_recap = {
-    .ops = ops, .rows = rows, .derived = derived, .ledger = &recap_ledger, .follow = follow};
+const struct mechanism mechanism_recap = {.schema = &teams_schema,
+                                          .catalogue = &teams_catalogue,
+                                          .ops = ops,
+                                          .rows = rows,
+                                          .derived = derived,
+                                          .ledger = &recap_ledger,
+                                          .follow = follow};

@@ -6,6 +6,7 @@
 #include "core/domain/request.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
+#include "features/wall/content.h"
 
 #define DUE_S (POSTING_DUE_DAYS * (instant)DAY_S)
 
@@ -158,9 +159,9 @@ static const struct wall *wall_of(struct application *a, const struct posting *p
 
 static bool is_claimed_by(const struct catalogue *catalogue, const char *request)
 {
-    for (size_t i = 0; i < catalogue->walls_len; i++) {
-        if (catalogue->walls[i].manner == WALL_CLAIM &&
-            str_equal(catalogue->walls[i].answers, request)) {
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_WALL); i++) {
+        if (catalogue_walls(catalogue)[i].manner == WALL_CLAIM &&
+            str_equal(catalogue_walls(catalogue)[i].answers, request)) {
             return true;
         }
     }

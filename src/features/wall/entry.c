@@ -5,7 +5,6 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/figures.h"
 #include "features/wall/pages.h"
 
 enum { DAYS_OFFERED = 4 };
@@ -226,21 +225,6 @@ static void add_photo(struct ledger_call *call, const struct entry *entry, const
                                        LT(call, MSG_WALL_DESK_SAVED))});
 }
 
-static bool has_other_use(const struct catalogue *catalogue, const struct photo *photo)
-{
-    for (size_t i = 0; i < catalogue->maps_len; i++) {
-        if (str_equal(catalogue->maps[i].photo, photo->id)) {
-            return true;
-        }
-    }
-    for (size_t i = 0; i < catalogue->pages_len; i++) {
-        if (str_equal(catalogue->pages[i].photo, photo->id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void show_photos(struct ledger_call *call, const struct entry *entry)
 {
     ledger_title(call, words_in(call, entry->posting->words), NULL);
@@ -248,7 +232,7 @@ static void show_photos(struct ledger_call *call, const struct entry *entry)
     add_photo(call, entry, "", LT(call, MSG_WALL_DESK_NO_PHOTO));
     for (size_t i = 0; i < call->catalogue->photos_len; i++) {
         const struct photo *photo = &call->catalogue->photos[i];
-        if (str_equal(photo->station, call->station) && !has_other_use(call->catalogue, photo)) {
+        if (str_equal(photo->station, call->station) && !photo->is_used) {
             add_photo(call, entry, photo->id, words_in(call, photo->name));
         }
     }

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/requests/matter.h"
+#include "features/wall/content.h"
 
 enum { ANSWERS_LISTED = 60 };
 
@@ -353,8 +354,8 @@ static bool show(struct ledger_call *call)
 
 static void offer(struct ledger_call *call)
 {
-    for (size_t i = 0; i < call->catalogue->walls_len; i++) {
-        const struct wall *wall = &call->catalogue->walls[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_WALL); i++) {
+        const struct wall *wall = &catalogue_walls(call->catalogue)[i];
         const struct page *page = page_of(call, wall);
         if (page == NULL) {
             continue;
@@ -377,8 +378,10 @@ static void offer(struct ledger_call *call)
 /* What is proposed is a matter on the desk's list already. */
 static void remind(struct ledger_call *call)
 {
-    for (size_t i = 0; i < call->catalogue->walls_len && ledger_may(call, RIGHT_EDIT, ""); i++) {
-        const struct wall *wall = &call->catalogue->walls[i];
+    for (size_t i = 0;
+         i < catalogue_len(call->catalogue, CONTENT_WALL) && ledger_may(call, RIGHT_EDIT, "");
+         i++) {
+        const struct wall *wall = &catalogue_walls(call->catalogue)[i];
         const struct page *page = wall->manner == WALL_CLAIM ? page_of(call, wall) : NULL;
         int64_t n =
             page == NULL

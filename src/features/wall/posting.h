@@ -1,4 +1,4 @@
-/* A posting is what stands on a wall (core/content/catalogue/wall.h): public words that staff
+/* A posting is what stands on a wall (features/wall/content.h): public words that staff
  * chose, and dated steps. The hub decides everything; terminals have their station's as it tells
  * them.
  *
@@ -17,10 +17,10 @@
 #define FEATURES_WALL_POSTING_H
 
 #include "base/arena.h"
-#include "core/content/catalogue/wall.h"
 #include "core/domain/op.h"
 #include "core/store/mechanism.h"
 #include "core/store/store.h"
+#include "features/wall/content.h"
 
 enum {
     POSTING_ID_SIZE = 2 * OP_ID_SIZE + 1,

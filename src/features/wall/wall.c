@@ -10,6 +10,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/wall/content.h"
 #include "features/wall/course.h"
 #include "features/wall/pages.h"
 
@@ -279,7 +280,9 @@ static const struct derived_row derived[] = {
     {0},
 };
 static const struct due_kind due[] = {{"posting", run_lapse}, {0}};
-const struct mechanism mechanism_wall = {.ops = ops,
+const struct mechanism mechanism_wall = {.schema = &wall_schema,
+                                         .catalogue = &wall_catalogue,
+                                         .ops = ops,
                                          .rows = posting_rows,
                                          .derived = derived,
                                          .due = due,

@@ -3,11 +3,12 @@
 #include <jansson.h>
 
 #include "core/content/catalogue/catalogue.h"
-#include "core/i18n/shelf.h"
 #include "core/store/body.h"
+#include "features/lending/content.h"
+#include "features/lending/receipts.h"
+#include "features/lending/shelf.h"
+#include "features/lending/shelf_text.h"
 #include "hub/web/html.h"
-#include "service/staff_api/receipts.h"
-#include "service/staff_api/shelf.h"
 
 void page_shelf_line(struct html *html, const json_t *list)
 {
@@ -72,8 +73,8 @@ void page_shelf(struct html *html, const struct session *session, const json_t *
     html_put(html, "<p>");
     html_msg(html, shelf->rows_n > 0 ? MSG_SHELF_AT_TERMINAL : MSG_SHELF_NONE);
     html_put(html, "</p><p class=\"again sheets\">");
-    for (size_t i = 0; i < catalogue->supplies_len; i++) {
-        const struct supply *supply = &catalogue->supplies[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
+        const struct supply *supply = &catalogue_supplies(catalogue)[i];
         if (supply->is_signed &&
             catalogue_is_for(row_text(answer, "station"), supply->article.station)) {
             put_link(html, supply, 0, title_of(html, supply));

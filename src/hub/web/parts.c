@@ -8,6 +8,7 @@
 #include "core/pages/labels.h"
 #include "core/pages/page.h"
 #include "core/store/parts.h"
+#include "features/stats/map/picture.h"
 #include "hub/web/files.h"
 #include "hub/web/page_studio.h"
 
@@ -323,7 +324,7 @@ static void put_picture(struct html *html, const char *hash, int height)
 /* Its pins follow it. studio.js makes a path of a click on it. */
 static void put_map(struct html *html, const struct outline_part *map, size_t n)
 {
-    struct labels_picture picture = labels_picture_of(store_catalogue(html->store), map);
+    struct map_picture picture = map_picture_of(store_catalogue(html->store), map);
     struct labels_room room = {MAP_WIDTH,
                                (int)((int64_t)MAP_WIDTH * picture.height / picture.width), 2};
     struct label *labels = arena_array(html->arena, n, sizeof *labels);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/call.h"
+#include "features/help_calls/rules.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/app/staff.h"
 #include "kiosk/app/visit.h"

@@ -9,7 +9,9 @@
 #include "core/crypto/badge.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/code.h"
+#include "features/lending/content.h"
 #include "features/riders/card.h"
+#include "features/riders/content.h"
 #include "kiosk/app/visit.h"
 #include "service/staff_api/rider.h"
 #include "service/sync/client.h"
@@ -210,8 +212,8 @@ static const struct amenity *amenity_of(const struct app *app, const char *body)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
     const struct amenity *found = NULL;
-    for (size_t i = 0; i < catalogue->amenities_len; i++) {
-        const struct amenity *amenity = &catalogue->amenities[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_AMENITY); i++) {
+        const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
         if (begins_with(body, amenity->things) &&
             catalogue_is_for(amenity->station, app->setup.station) &&
             (!found || strlen(amenity->things) > strlen(found->things))) {
@@ -249,8 +251,8 @@ static bool take_lent(struct app *app, const char *body)
     const struct catalogue *catalogue = app->setup.catalogue;
     const struct lendable *found = NULL;
     struct stock_row other;
-    for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        const struct lendable *lendable = &catalogue->lendables[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
+        const struct lendable *lendable = &catalogue_lendables(catalogue)[i];
         if (catalogue_is_for(lendable->article.station, app->setup.station) &&
             begins_with(body, lendable->article.group) &&
             (!found || strlen(lendable->article.group) > strlen(found->article.group))) {

@@ -2,11 +2,13 @@
  * kept: after a ticket “back” leads to it, before a card takes somebody home they are asked.
  *
  *   a ticket        its page
- *   a rider's card  home as riders see it, which knows them from then on (core/domain/code.h:
- * YZC-…). Without a network a terminal may not know it yet; all goes on as with it a thing what is
- * lent: its page, where it is taken or given back; else the page of what stands ready, where
- * content names its group (YZT-…) anything else   a sentence that says what can be scanned, and to
- * staff what came and how the scanner should be set; where there is an input it is text
+ *   a rider's card  home as riders see it, which knows them from then on
+ *                   (core/domain/code.h: YZC-…).
+ *                   Without a network a terminal may not know it yet; all goes on as with it
+ *   a thing         what is lent: its page, where it is taken or given back; else the page of what
+ *                   stands ready, where content names its group (YZT-…)
+ *   anything else   a sentence that says what can be scanned, and to staff what came and how the
+ *                   scanner should be set; where there is an input it is text
  *
  * Sentences stand in a dialog over the screen until they are closed. Main thread. */
 #ifndef KIOSK_APP_SCAN_H

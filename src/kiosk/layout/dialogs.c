@@ -1,6 +1,7 @@
 /* What lies over a screen: the question after a while without a touch or before a form is given up,
  * and what a scan led to. */
 #include "base/str.h"
+#include "features/riders/content.h"
 #include "kiosk/layout/chrome.h"
 
 void dialog_idle(const struct app *app, const struct canvas *canvas)
@@ -36,10 +37,10 @@ void dialog_idle(const struct app *app, const struct canvas *canvas)
 static const struct amenity *amenity_told(const struct app *app)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
-    for (size_t i = 0; i < catalogue->amenities_len; i++) {
-        if (str_equal(catalogue->amenities[i].id, app->visit.scan.ref) &&
-            catalogue_is_for(catalogue->amenities[i].station, app->setup.station)) {
-            return &catalogue->amenities[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_AMENITY); i++) {
+        if (str_equal(catalogue_amenities(catalogue)[i].id, app->visit.scan.ref) &&
+            catalogue_is_for(catalogue_amenities(catalogue)[i].station, app->setup.station)) {
+            return &catalogue_amenities(catalogue)[i];
         }
     }
     return NULL;

@@ -1,8 +1,8 @@
 /* A picture of the content in a column. */
 #include "kiosk/layout/chrome.h"
 
-#include "core/content/catalogue/wall.h"
 #include "core/store/parts.h"
+#include "features/wall/content.h"
 
 enum { PHOTO_MOST_PX = 440 }; /* high, of a panel 1080 wide */
 

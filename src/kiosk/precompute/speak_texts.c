@@ -5,6 +5,8 @@
 
 #include "base/hash.h"
 #include "core/i18n/text.h"
+#include "features/lending/content.h"
+#include "features/riders/content.h"
 
 /* Rises when the same text is prepared in another way. */
 enum { PREPARED_FORM = 1, FIRST_CAP = 1024 };
@@ -129,12 +131,12 @@ static void add_pages(struct speak_texts *out, const struct catalogue *catalogue
             add(out, all[k]);
         }
     }
-    for (size_t i = 0; i < catalogue->amenities_len; i++) {
-        add(out, catalogue->amenities[i].name);
-        add(out, catalogue->amenities[i].line);
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_AMENITY); i++) {
+        add(out, catalogue_amenities(catalogue)[i].name);
+        add(out, catalogue_amenities(catalogue)[i].line);
     }
-    for (size_t i = 0; i < catalogue->supplies_len; i++) {
-        add(out, catalogue->supplies[i].whom);
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
+        add(out, catalogue_supplies(catalogue)[i].whom);
     }
     const struct article *article;
     for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {

@@ -116,7 +116,8 @@ enum status hub_data_content(struct hub_data *data, const char *content_dir, con
     int64_t revision = 0;
     day_number today = day_of_instant(env->wall(env->ctx));
     bool is_empty = revision_compare(data->store, NULL, 0, &revision) == REVISION_NONE;
-    enum status status = content_read(content_dir, today, &arena, &report, &rows, &rows_len);
+    enum status status =
+        content_read(mechanisms, content_dir, today, &arena, &report, &rows, &rows_len);
     if (status != OK && is_empty) {
         print_errors(&arena, &report);
         snprintf(why, why_size,

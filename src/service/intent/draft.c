@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "features/booking/collect.h"
+#include "features/lending/content.h"
 
 void draft_begin(struct draft *draft, enum draft_kind kind, const char *ref)
 {

@@ -1,4 +1,4 @@
-/* What the code can do; a store is opened with it. */
+/* The registry of features. A store is opened with it, and content is read with it. */
 #ifndef SERVICE_REGISTRY_FEATURES_H
 #define SERVICE_REGISTRY_FEATURES_H
 

@@ -12,8 +12,8 @@
 #include "core/pages/clerk.h"
 #include "core/store/body.h"
 #include "features/booking/collect.h"
-#include "service/staff_api/receipts.h"
-#include "service/staff_api/shelf.h"
+#include "features/lending/receipts.h"
+#include "features/lending/shelf.h"
 #include "service/staff_api/sign_in.h"
 
 enum {

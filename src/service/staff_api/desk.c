@@ -7,7 +7,6 @@
 
 #include "base/str.h"
 #include "core/crypto/personal.h"
-#include "core/domain/call.h"
 #include "core/fleet/trouble.h"
 #include "core/pages/ledger.h"
 #include "core/staff/member.h"
@@ -16,6 +15,9 @@
 #include "core/store/query.h"
 #include "core/store/submit.h"
 #include "features/help_calls/call.h"
+#include "features/help_calls/rules.h"
+#include "features/lending/receipts.h"
+#include "features/lending/shelf.h"
 #include "features/requests/matter.h"
 #include "service/staff_api/copy.h"
 #include "service/staff_api/day.h"
@@ -23,9 +25,7 @@
 #include "service/staff_api/hand_over.h"
 #include "service/staff_api/held.h"
 #include "service/staff_api/noted.h"
-#include "service/staff_api/receipts.h"
 #include "service/staff_api/sessions.h"
-#include "service/staff_api/shelf.h"
 #include "service/staff_api/there.h"
 
 enum { CALLS_MAX = 50 };
@@ -231,7 +231,7 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
         matter_put_open(desk->store, &desk->member, out);
         put_calls(desk, out);
         put_int(out, "to_tell", (int64_t)guests_count_concerned(desk));
-        shelf_put_sums(desk, out);
+        shelf_put_sums(&asker, out);
         troubles_put(desk->store, desk->member.station, desk->now, out);
         ledger_put_reminders(&asker, row_text(question, "station"), out);
         buf_putc(out, '}');
@@ -260,9 +260,9 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
     } else if (str_equal(what, "hand_over")) {
         hand_over_put(desk, row_text(question, "text"), out);
     } else if (str_equal(what, "shelf")) {
-        shelf_put(desk, out);
+        shelf_put(&asker, out);
     } else if (str_equal(what, "receipts")) {
-        receipts_put(desk, row_text(question, "text"), out);
+        receipts_put(&asker, row_text(question, "text"), out);
     } else if (str_equal(what, "ledger")) {
         ledger_answer(&asker, question, out);
     } else if (str_equal(what, "copy")) {

@@ -5,23 +5,28 @@
  * member's signature (core/crypto/member.h), which counts for QUESTION_AGE_S by the hub's clock.
  *
  *   what     with           answer
- *   list                    {"matters":[…],"calls":[…],"reminders":…}  features/requests/matter.h
+ *   list                    {"matters":[…],"calls":[…],"reminders":…}
+ *                           features/requests/matter.h
  *   matter   ticket         {"matter":{…} or null}
- *   guests   [text]          who comes today (service/staff_api/guests.h); goes sealed, like open,
- * as do guest    ticket          … one of them, or whoever a request is from slip     ticket what a
- * new slip's code says, for who has lost theirs held     ticket         what else the holder of a
- * booking can have (service/staff_api/held.h) day                     what stands on the day's
- * sheet, with names (service/staff_api/day.h); goes sealed concerned                whom nobody has
- * told yet of a change sessions                 what may have to be called off
- * (service/staff_api/sessions.h) there                   what lets people in now who have not
- * booked (service/staff_api/there.h) hand_over [text]        what is the member's, and cannot go to
- * the colleague `text` (service/staff_api/hand_over.h) shelf                   what is out, late or
- * runs out (service/staff_api/shelf.h) receipts text           a sheet to sign for hand-outs on
- * (service/staff_api/receipts.h) ledger   path station typed   one page of a ledger
- * (core/pages/ledger.h); goes sealed copy     ticket          {"copy":{"box","key"}} or
- * {"refused":REASON}; the terminal that took it only, for when there is no network open     ticket
- * [note]  {"person":{…},"answers":[…]} or {"refused":REASON}; note: why, of what is not one's own.
- * It is an op, so each opening is on record.
+ *   guests   [text]          who comes today (service/staff_api/guests.h); goes sealed, like
+ *                            open, as do
+ *   guest    ticket          … one of them, or whoever a request is from
+ *   slip     ticket          what a new slip's code says, for who has lost theirs
+ *   held     ticket         what else the holder of a booking can have (service/staff_api/held.h)
+ *   day                     what stands on the day's sheet, with names
+ *                           (service/staff_api/day.h); goes sealed
+ *   concerned                whom nobody has told yet of a change
+ *   sessions                 what may have to be called off (service/staff_api/sessions.h)
+ *   there                   what lets people in now who have not booked (service/staff_api/there.h)
+ *   hand_over [text]        what is the member's, and cannot go to the colleague `text`
+ *                           (service/staff_api/hand_over.h)
+ *   shelf                   what is out, late or runs out (features/lending/shelf.h)
+ *   receipts text           a sheet to sign for hand-outs on (features/lending/receipts.h)
+ *   ledger   path station typed   one page of a ledger (core/pages/ledger.h); goes sealed
+ *   copy     ticket          {"copy":{"box","key"}} or {"refused":REASON}; the terminal that took
+ *                           it only, for when there is no network
+ *   open     ticket [note]  {"person":{…},"answers":[…]} or {"refused":REASON}; note: why, of what
+ *                           is not one's own. It is an op, so each opening is on record.
  *
  * What staff do are ops that they sign; a terminal makes its own (service/intent/intent.h), who
  * works at the hub itself hands them to desk_submit. */

@@ -4,12 +4,13 @@
 #include <string.h>
 
 #include "core/content/catalogue/catalogue.h"
+#include "service/registry/features.h"
 
 static enum status load(struct arena *arena, const struct content_row *rows, size_t n,
                         struct catalogue *out, char why[200])
 {
     why[0] = '\0';
-    return catalogue_load(rows, n, 3, arena, out, why, 200);
+    return catalogue_load(mechanisms, rows, n, 3, arena, out, why, 200);
 }
 
 static void test_nothing(void)

@@ -11,6 +11,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/staffing.h"
 #include "core/content/load/content.h"
+#include "service/registry/features.h"
 
 static const char dir[] = "kiosk-config";
 
@@ -31,14 +32,14 @@ static bool demo_load(struct demo *demo)
 {
     *demo = (struct demo){0};
     char why[200] = "";
-    enum status status = content_read(dir, day(2026, 11, 22), &demo->arena, &demo->report,
-                                      &demo->rows, &demo->rows_len);
+    enum status status = content_read(mechanisms, dir, day(2026, 11, 22), &demo->arena,
+                                      &demo->report, &demo->rows, &demo->rows_len);
     for (size_t i = 0; i < demo->report.notes_len; i++) {
         fprintf(stderr, "%s\n", content_note_line(&demo->arena, &demo->report.notes[i]));
     }
     if (status == OK) {
-        status = catalogue_load(demo->rows, demo->rows_len, 7, &demo->arena, &demo->catalogue, why,
-                                sizeof why);
+        status = catalogue_load(mechanisms, demo->rows, demo->rows_len, 7, &demo->arena,
+                                &demo->catalogue, why, sizeof why);
     }
     CHECK_STR(why, "");
     CHECK_INT(status, OK);
@@ -89,7 +90,7 @@ static void test_report(const struct demo *demo)
         "yet; expected them here once they are");
     struct arena arena = {0};
     struct content_report early;
-    CHECK_INT(content_check("kiosk-config/", day(2026, 10, 1), &arena, &early), OK);
+    CHECK_INT(content_check(mechanisms, "kiosk-config/", day(2026, 10, 1), &arena, &early), OK);
     CHECK_INT(early.warnings, 4);
     arena_fini(&arena);
 }
@@ -345,7 +346,7 @@ static void test_rows(const struct demo *demo)
     struct content_report report;
     const struct content_row *rows;
     size_t n;
-    CHECK_INT(content_read(dir, day(2026, 6, 1), &arena, &report, &rows, &n), OK);
+    CHECK_INT(content_read(mechanisms, dir, day(2026, 6, 1), &arena, &report, &rows, &n), OK);
     CHECK_INT(n, demo->rows_len);
     for (size_t i = 0; i < n && n == demo->rows_len; i++) {
         CHECK_STR(rows[i].kind, demo->rows[i].kind);
@@ -402,7 +403,7 @@ static void test_bad_pictures(void)
         if (cases[i].bytes) {
             CHECK_INT(file_replace(picture, cases[i].bytes, strlen(cases[i].bytes), 0600), OK);
         }
-        CHECK_INT(content_check(folder, 0, &arena, &report), ERR_PARSE);
+        CHECK_INT(content_check(mechanisms, folder, 0, &arena, &report), ERR_PARSE);
         size_t said = 0;
         for (size_t k = 0; k < report.notes_len; k++) {
             const char *line = content_note_line(&arena, &report.notes[k]);
@@ -430,11 +431,11 @@ static void test_folders(void)
     const struct content_row *rows = NULL;
     size_t n = 5;
     const char *missing = arena_printf(&arena, "%s/none", folder);
-    CHECK_INT(content_read(missing, 0, &arena, &report, &rows, &n), ERR_NOT_FOUND);
+    CHECK_INT(content_read(mechanisms, missing, 0, &arena, &report, &rows, &n), ERR_NOT_FOUND);
     CHECK_INT(report.errors, 1);
     CHECK(rows == NULL && n == 5);
 
-    CHECK_INT(content_read(folder, 0, &arena, &report, &rows, &n), ERR_PARSE);
+    CHECK_INT(content_read(mechanisms, folder, 0, &arena, &report, &rows, &n), ERR_PARSE);
     CHECK_INT(report.errors, 1);
     CHECK(rows == NULL);
 
@@ -444,7 +445,7 @@ static void test_folders(void)
     CHECK(mkdir(station, 0700) == 0);
     CHECK_INT(file_replace(file, "grids: no\n", 10, 0600), OK);
     CHECK(symlink("nothing", link) == 0);
-    CHECK_INT(content_read(folder, 0, &arena, &report, &rows, &n), ERR_NOT_FOUND);
+    CHECK_INT(content_read(mechanisms, folder, 0, &arena, &report, &rows, &n), ERR_NOT_FOUND);
     CHECK(rows == NULL);
     CHECK_INT(report.errors, 2);
     CHECK_STR(content_note_line(&arena, &report.notes[0]),
@@ -454,7 +455,7 @@ static void test_folders(void)
                            link));
     unlink(link);
 
-    CHECK_INT(content_read(file, 0, &arena, &report, &rows, &n), ERR_NOT_FOUND);
+    CHECK_INT(content_read(mechanisms, file, 0, &arena, &report, &rows, &n), ERR_NOT_FOUND);
     CHECK_STR(content_note_line(&arena, &report.notes[0]),
               arena_printf(
                   &arena,

@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "core/content/export/export.h"
 #include "core/content/load/check.h"
+#include "service/registry/features.h"
 
 #define LEN(array) (sizeof(array) / sizeof(array)[0])
 enum { FILES_MAX = 128, TODAY = 20779 };
@@ -64,7 +65,8 @@ static struct rows rows_of(struct arena *arena, const struct folder *folder)
     struct content_report report;
     const struct content_row *rows = NULL;
     size_t n = 0;
-    if (content_read_files(folder->files, folder->len, TODAY, arena, &report, &rows, &n) != OK) {
+    if (content_read_files(mechanisms, folder->files, folder->len, TODAY, arena, &report, &rows,
+                           &n) != OK) {
         for (size_t i = 0; i < report.notes_len; i++) {
             if (report.notes[i].severity == CONTENT_ERROR) {
                 check_fail("%s", content_note_line(arena, &report.notes[i]));
@@ -82,8 +84,8 @@ static struct rows rows_of(struct arena *arena, const struct folder *folder)
 static size_t export_into(struct arena *arena, struct folder *folder, struct rows rows)
 {
     struct export_result result;
-    CHECK_INT(export_prepare_files(folder->files, folder->len, rows.list, rows.len, TODAY, arena,
-                                   &result),
+    CHECK_INT(export_prepare_files(mechanisms, folder->files, folder->len, rows.list, rows.len,
+                                   TODAY, arena, &result),
               OK);
     for (size_t i = 0; i < result.problems.len; i++) {
         check_fail("%s", result.problems.list[i]);
@@ -303,8 +305,8 @@ static void check_refused(struct arena *arena, const struct folder *folder, stru
                           const char *words)
 {
     struct export_result result;
-    CHECK_INT(export_prepare_files(folder->files, folder->len, rows.list, rows.len, TODAY, arena,
-                                   &result),
+    CHECK_INT(export_prepare_files(mechanisms, folder->files, folder->len, rows.list, rows.len,
+                                   TODAY, arena, &result),
               ERR_PARSE);
     CHECK_INT(result.changes_len, 0);
     const char *said = result.problems.len > 0 ? result.problems.list[result.problems.len - 1] : "";

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/content/load/content.h"
+#include "service/registry/features.h"
 
 static const char top[] =
     "categories:\n"
@@ -55,8 +56,8 @@ static void test_icons(void)
         struct content_report report;
         const struct content_row *rows = NULL;
         size_t n = 0;
-        CHECK_INT(content_read_files(files, 3, day_of_date((struct date){2026, 6, 1}), &arena,
-                                     &report, &rows, &n),
+        CHECK_INT(content_read_files(mechanisms, files, 3, day_of_date((struct date){2026, 6, 1}),
+                                     &arena, &report, &rows, &n),
                   OK);
         CHECK_INT(report.notes_len, all[i].expected[0] != '\0');
         CHECK_STR(report.notes_len > 0 ? content_note_line(&arena, &report.notes[0]) : "",

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/content/load/content.h"
+#include "service/registry/features.h"
 
 /* What a snippet may lean on: one station with its menu, some categories, a grid. */
 static const char top[] =
@@ -441,7 +442,7 @@ static void test_table(void)
         const struct content_row *rows = NULL;
         size_t rows_len = 77;
         enum status status =
-            content_read_files(files, 3, today(), &arena, &report, &rows, &rows_len);
+            content_read_files(mechanisms, files, 3, today(), &arena, &report, &rows, &rows_len);
         CHECK_STR(joined(&arena, &report), cases[i].expected);
         bool is_error = report.errors > 0;
         CHECK_INT(status, is_error ? ERR_PARSE : OK);
@@ -512,13 +513,14 @@ static void test_top(void)
         struct content_report report;
         const struct content_row *rows = NULL;
         size_t rows_len = 0;
-        (void)!content_read_files(files, 3, today(), &arena, &report, &rows, &rows_len);
+        (void)!content_read_files(mechanisms, files, 3, today(), &arena, &report, &rows, &rows_len);
         CHECK_STR(joined(&arena, &report), tops[i].expected);
     }
     struct content_report report;
     const struct content_row *rows = NULL;
     size_t rows_len = 0;
-    CHECK_INT(content_read_files(NULL, 0, today(), &arena, &report, &rows, &rows_len), ERR_PARSE);
+    CHECK_INT(content_read_files(mechanisms, NULL, 0, today(), &arena, &report, &rows, &rows_len),
+              ERR_PARSE);
     CHECK_STR(joined(&arena, &report),
               ".:1:1: warning: no announced calendar; expected \"calendar\" of this year\n"
               ".:1:1: no station at all; expected a folder with a station.yaml");
@@ -541,7 +543,8 @@ static void test_unread_hides(void)
     struct content_report report;
     const struct content_row *rows = NULL;
     size_t rows_len = 0;
-    CHECK_INT(content_read_files(files, 4, today(), &arena, &report, &rows, &rows_len), ERR_PARSE);
+    CHECK_INT(content_read_files(mechanisms, files, 4, today(), &arena, &report, &rows, &rows_len),
+              ERR_PARSE);
     CHECK_INT(report.errors, 1);
     CHECK_STR(report.notes[0].file, "s/p.yaml");
     arena_fini(&arena);
@@ -564,7 +567,8 @@ static void test_canonical(void)
         struct content_report report;
         const struct content_row *rows = NULL;
         size_t n = 0;
-        CHECK_INT(content_read_files(files, 3, today(), &arena, &report, &rows, &n), OK);
+        CHECK_INT(content_read_files(mechanisms, files, 3, today(), &arena, &report, &rows, &n),
+                  OK);
         const char *json = NULL;
         for (size_t k = 0; k < n; k++) {
             json = strcmp(rows[k].kind, "amenity") == 0 ? rows[k].json : json;

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/content/export/export.h"
 #include "core/content/load/content.h"
+#include "service/registry/features.h"
 
 #define ARROW " ⇒ "
 #define TODAY day_of_date((struct date){2026, 10, 1})
@@ -77,8 +78,11 @@ static struct office office_with(struct arena *arena, const char *right, const c
 static struct reading read_office(struct arena *arena, const struct office *office, enum lang lang)
 {
     struct reading reading = {0};
-    struct content_source source = {
-        .files = office->files, .files_len = FILES, .today = TODAY, .lang = lang};
+    struct content_source source = {.features = mechanisms,
+                                    .files = office->files,
+                                    .files_len = FILES,
+                                    .today = TODAY,
+                                    .lang = lang};
     if (content_read_source(&source, arena, &reading.report, &reading.rows, &reading.rows_len) ==
         OK) {
         reading.all = "";
@@ -108,8 +112,8 @@ static bool is_same(const struct reading *a, const struct reading *b)
 static bool is_exported(struct arena *arena, const struct office *into, const struct reading *what)
 {
     struct export_result result;
-    return export_prepare_files(into->files, FILES, what->rows, what->rows_len, TODAY, arena,
-                                &result) == OK;
+    return export_prepare_files(mechanisms, into->files, FILES, what->rows, what->rows_len, TODAY,
+                                arena, &result) == OK;
 }
 
 static bool is_told(struct arena *arena, const struct office *office, const char *expected)

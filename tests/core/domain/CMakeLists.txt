@@ -1,4 +1,4 @@
-foreach(subject amenity booking calendar call code member number op phone rebook recurrence request rider session
-    session_off supply term thing)
+foreach(subject booking calendar code member number op phone rebook recurrence request session
+    session_off term)
   yizhan_test(test_domain_${subject} SOURCES test_${subject}.c LINKS core)
 endforeach()

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/call.h"
 #include "features/help_calls/call.h"
+#include "features/help_calls/rules.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"

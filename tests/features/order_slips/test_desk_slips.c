@@ -6,6 +6,7 @@
 #include "core/domain/calendar.h"
 #include "core/store/query.h"
 #include "features/order_slips/desk_slip.h"
+#include "features/requests/matter.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"

@@ -6,17 +6,17 @@
 #include <jansson.h>
 
 #include "core/domain/number.h"
+#include "core/pages/ledger.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
 #include "features/lending/hand_out.h"
+#include "features/lending/receipts.h"
+#include "features/lending/shelf.h"
 #include "features/lending/thing.h"
 #include "features/requests/matter.h"
 #include "features/riders/amenity.h"
 #include "features/riders/concern.h"
 #include "features/riders/sighting.h"
-#include "service/staff_api/desk.h"
-#include "service/staff_api/receipts.h"
-#include "service/staff_api/shelf.h"
 #include "support/check.h"
 #include "support/world.h"
 
@@ -77,12 +77,13 @@ static void about(struct world *world, int kiosk, enum op_kind kind, uint32_t nu
 
 static void expect_shelf(struct world *world, const char *kinds)
 {
-    struct desk desk = {
-        .store = world->hub.store, .now = world->clock.wall, .member.station = "demo"};
+    struct ledger_asker asker = {.store = world->hub.store,
+                                 .now = world->clock.wall,
+                                 .member = &(struct member){.station = "demo"}};
     struct shelf *shelf = xalloc(sizeof *shelf);
     struct buf text = {0};
     world_settle(world);
-    shelf_put(&desk, &text);
+    shelf_put(&asker, &text);
     json_t *answer = json_loads(text.data, 0, NULL);
     shelf_take(answer, shelf);
     buf_clear(&text);
@@ -136,8 +137,10 @@ static void test_given_without_a_line(struct world *world)
     CHECK_STR(heard(world, none), "out_of_stock");
     expect_shelf(world, "over_stock over_quota count");
     struct buf text = {0};
-    receipts_put(&(struct desk){.store = world->hub.store, .now = world->clock.wall}, "gloves",
-                 &text);
+    receipts_put(&(struct ledger_asker){.member = &(struct member){.station = ""},
+                                        .store = world->hub.store,
+                                        .now = world->clock.wall},
+                 "gloves", &text);
     CHECK(strstr(text.data, "\"is_twice\":1") != NULL);
     buf_fini(&text);
     about(world, -1, OP_COUNT, 0,

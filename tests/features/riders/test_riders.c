@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "core/crypto/card.h"
-#include "core/domain/rider.h"
 #include "features/riders/card.h"
+#include "features/riders/rules.h"
 #include "lib/sqlite/db.h"
 #include "service/staff_api/rider.h"
 #include "support/check.h"

@@ -13,6 +13,7 @@
 #include "core/store/submit.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/unpublished.h"
+#include "service/registry/features.h"
 #include "service/staff_api/desk.h"
 #include "support/check.h"
 
@@ -42,8 +43,9 @@ static void load(struct world *world, const struct content_file *files, size_t f
     int64_t revision = 0;
     day_number today = day_of_instant(world->clock.wall);
     enum status status =
-        files != NULL ? content_read_files(files, files_len, today, &arena, &report, &rows, &n)
-                      : content_read("tests/support/station", today, &arena, &report, &rows, &n);
+        files != NULL
+            ? content_read_files(mechanisms, files, files_len, today, &arena, &report, &rows, &n)
+            : content_read(mechanisms, "tests/support/station", today, &arena, &report, &rows, &n);
     assert(status == OK);
     status = revision_publish(world->hub.store, rows, n, NULL, &revision);
     assert(status == OK);

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 #include "features/studio/editor.h"
+#include "service/registry/features.h"
 #include "support/check.h"
 #include "system/sim/vfs.h"
 
@@ -75,7 +76,7 @@ static void publish(struct scene *scene)
 static bool has(struct scene *scene, int at, const json_t *content)
 {
     json_t *there = station_content(&scene->world, at, "demo");
-    json_t *differences = edits_between(content, there);
+    json_t *differences = edits_between(mechanisms, content, there);
     bool does =
         json_array_size(differences) == 0 && json_object_size(there) == json_object_size(content);
     json_decref(differences);

@@ -10,6 +10,7 @@
 #include "core/store/revision.h"
 #include "features/booking/guest.h"
 #include "features/studio/editor.h"
+#include "service/registry/features.h"
 #include "support/check.h"
 
 #define USUAL "book services report request rooms policy community about tickets"
@@ -428,9 +429,10 @@ static void test_files_say_the_same(void)
     CHECK_INT(revision_read(hub, &arena, &rows, &n), OK);
     day_number today = day_of_instant(scene.world.clock.wall);
     /* It refuses what would not read back as these rows. */
-    CHECK_INT(export_prepare("tests/support/station", rows, n, today, &arena, &result), OK);
+    CHECK_INT(export_prepare(mechanisms, "tests/support/station", rows, n, today, &arena, &result),
+              OK);
     CHECK(result.changes_len > 0);
-    CHECK_INT(export_prepare("tests/no-station", rows, n, today, &arena, &result), OK);
+    CHECK_INT(export_prepare(mechanisms, "tests/no-station", rows, n, today, &arena, &result), OK);
     arena_fini(&arena);
     end(&scene);
 }

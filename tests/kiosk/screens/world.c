@@ -119,7 +119,8 @@ static void publish(struct world *world, const char *dir, const struct edit *edi
     const struct content_row *rows = NULL;
     size_t n = 0;
     int64_t revision = 0;
-    enum status status = content_read(dir, day_of_instant(world->now), &arena, &report, &rows, &n);
+    enum status status =
+        content_read(mechanisms, dir, day_of_instant(world->now), &arena, &report, &rows, &n);
     for (size_t i = 0; status != OK && i < report.notes_len; i++) {
         fprintf(stderr, "%s\n", content_note_line(&arena, &report.notes[i]));
     }

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/domain/code.h"
+#include "features/lending/content.h"
 
 static void scan(struct walk *walk, const char *group)
 {
@@ -67,8 +68,8 @@ static void count_none(struct walk *walk, const struct lendable *lendable)
 void walk_lend(struct walk *walk)
 {
     struct app *app = &walk->world->app;
-    for (size_t i = 0; i < app->setup.catalogue->lendables_len; i++) {
-        const struct lendable *lendable = &app->setup.catalogue->lendables[i];
+    for (size_t i = 0; i < catalogue_len(app->setup.catalogue, CONTENT_LENDABLE); i++) {
+        const struct lendable *lendable = &catalogue_lendables(app->setup.catalogue)[i];
         if (!catalogue_is_for(lendable->article.station, app->setup.station)) {
             continue;
         }

@@ -13,6 +13,7 @@
 #include "core/staff/member.h"
 #include "core/store/revision.h"
 #include "lib/sqlite/db.h"
+#include "service/registry/features.h"
 #include "system/recount/story.h"
 
 /* ---- content ---- */
@@ -56,8 +57,8 @@ static void publish(struct life *life)
     size_t read_n, n = 0;
     int64_t revision = 0;
     char why[256];
-    enum status status = content_read(life->plan.content, day_of_instant(TEST_NOW), &life->arena,
-                                      &report, &read, &read_n);
+    enum status status = content_read(mechanisms, life->plan.content, day_of_instant(TEST_NOW),
+                                      &life->arena, &report, &read, &read_n);
     assert(status == OK);
     struct content_row *rows = arena_array(&life->arena, 2 * read_n, sizeof *rows);
     for (size_t i = 0; i < read_n; i++) {
@@ -68,7 +69,8 @@ static void publish(struct life *life)
     status = revision_publish(life->hub.store, rows, n, NULL, &revision);
     assert(status == OK);
     struct catalogue *catalogue = arena_alloc(&life->arena, sizeof *catalogue);
-    status = catalogue_load(rows, n, revision, &life->arena, catalogue, why, sizeof why);
+    status =
+        catalogue_load(mechanisms, rows, n, revision, &life->arena, catalogue, why, sizeof why);
     assert(status == OK);
     life->catalogue = catalogue;
     for (size_t i = 0; life->plan.diary != NULL && i < n; i++) {

@@ -73,6 +73,13 @@ instant story_within(struct life *life, int hours);
     do {                                                                                           \
         (one) = STORY_ANY((life), (life)->catalogue->list);                                        \
     } while (!catalogue_is_for((one)->station, (story)->scene->station))
+/* The same for a kind that a feature owns; `list` is its accessor. */
+#define STORY_ANY_OF(life, list, kind)                                                             \
+    (&list((life)->catalogue)[story_roll((life), catalogue_len((life)->catalogue, kind))])
+#define STORY_PICK_OF(life, story, one, list, kind)                                                \
+    do {                                                                                           \
+        (one) = STORY_ANY_OF((life), list, kind);                                                  \
+    } while (!catalogue_is_for((one)->station, (story)->scene->station))
 /* The station's, or now and then "". */
 const char *story_grid(struct life *life, const struct story *story);
 const struct estate *story_building(struct life *life, const struct story *story, int *building);

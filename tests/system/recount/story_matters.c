@@ -1,7 +1,7 @@
 /* Requests, walls, offers and alarms. */
 #include "base/str.h"
-#include "core/content/catalogue/matching.h"
-#include "core/content/catalogue/wall.h"
+#include "features/matching/content.h"
+#include "features/wall/content.h"
 #include "system/recount/story.h"
 
 /* ---- requests ---- */
@@ -53,7 +53,7 @@ static instant attend(struct life *life, struct story *story)
 static void order(struct life *life, struct story *story)
 {
     const struct partner *partner;
-    STORY_PICK(life, story, partner, partners);
+    STORY_PICK_OF(life, story, partner, catalogue_partners, CONTENT_PARTNER);
     STORY_DO(life, story, OP_NEED_ORDER, "'ticket':'%s','offer':'%s'", story->id,
              STORY_ANY(life, partner->offers)->id);
     if (story_chance(life, 25)) {
@@ -101,7 +101,7 @@ static instant judge(struct life *life, struct story *story)
 static const struct request_kind *pick_need(struct life *life)
 {
     for (;;) {
-        const struct help *help = STORY_ANY(life, life->catalogue->helps);
+        const struct help *help = STORY_ANY_OF(life, catalogue_helps, CONTENT_HELP);
         const struct help_form *form = STORY_ANY(life, help->needs);
         if (form->answers_len == 0) {
             return catalogue_find_request(life->catalogue, form->request);
@@ -134,8 +134,8 @@ static void file(struct life *life, struct story *story, const struct request_ki
 static bool answers_a_wall(const struct catalogue *catalogue, const struct request_kind *kind)
 {
     bool does = false;
-    for (size_t i = 0; i < catalogue->walls_len; i++) {
-        does = does || str_equal(catalogue->walls[i].answers, kind->id);
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_WALL); i++) {
+        does = does || str_equal(catalogue_walls(catalogue)[i].answers, kind->id);
     }
     return does;
 }
@@ -186,7 +186,7 @@ static instant go_on_posting(struct life *life, struct story *story)
 instant story_posting(struct life *life, struct story *story)
 {
     const struct wall *wall;
-    STORY_PICK(life, story, wall, walls);
+    STORY_PICK_OF(life, story, wall, catalogue_walls, CONTENT_WALL);
     if (story_chance(life, 50)) {
         file(life, story, catalogue_find_request(life->catalogue, wall->request));
         move(life, story, OP_TAKE);
@@ -215,7 +215,7 @@ instant story_offer(struct life *life, struct story *story)
     const struct help *help;
     struct outcome outcome;
     struct act act = {.kind = OP_OFFER_ENTER, .has_contact = true};
-    STORY_PICK(life, story, help, helps);
+    STORY_PICK_OF(life, story, help, catalogue_helps, CONTENT_HELP);
     if (story_chance(life, 50)) {
         outcome = story_act(life, story, act,
                             "'station':'%s','sort':'job','what':'理货员','employer':'商街超市',"

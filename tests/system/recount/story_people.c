@@ -3,8 +3,9 @@
 #include <stdlib.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/roster.h"
 #include "features/care/standing.h"
+#include "features/residents/content.h"
+#include "features/roster/content.h"
 #include "system/recount/story.h"
 
 /* ---- the register ---- */
@@ -35,8 +36,8 @@ static void put_details(struct life *life, const struct story *story, struct buf
     put_born(life, out);
     buf_puts(out, ",\"classes\":\"");
     bool is_in_need = story_chance(life, 30);
-    for (size_t i = 0; is_in_need && i < life->catalogue->hardships_len; i++) {
-        const struct hardship *hardship = &life->catalogue->hardships[i];
+    for (size_t i = 0; is_in_need && i < catalogue_len(life->catalogue, CONTENT_HARDSHIP); i++) {
+        const struct hardship *hardship = &catalogue_hardships(life->catalogue)[i];
         if (catalogue_is_for(hardship->station, story->scene->station) && story_chance(life, 25)) {
             buf_printf(out, "%s%s", space, hardship->id);
             space = " ";

@@ -1,6 +1,6 @@
 /* What passed no terminal: amounts entered by hand, and tables of the time before. */
 #include "base/str.h"
-#include "core/content/catalogue/figures.h"
+#include "features/stats/indicators/content.h"
 #include "features/stats/indicators/count.h"
 #include "features/teams/recap.h"
 #include "system/recount/story.h"
@@ -13,7 +13,7 @@ static const struct figure *pick_figure(struct life *life, const struct story *s
         return NULL;
     }
     do {
-        STORY_PICK(life, story, figure, figures);
+        STORY_PICK_OF(life, story, figure, catalogue_figures, CONTENT_FIGURE);
     } while (figure->share_of[0] != '\0' || measure_is_stock(figure->measure) != is_stock);
     return figure;
 }
@@ -83,8 +83,8 @@ static void import_figures(struct life *life, struct story *story, const char *b
 {
     struct months before = months_move(months_around(day_of_date(life->plan.first), A_MONTH), -1);
     const struct catalogue *catalogue = life->catalogue;
-    for (size_t i = 0; i < catalogue->figures_len; i++) {
-        const struct figure *figure = story->subject = &catalogue->figures[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_FIGURE); i++) {
+        const struct figure *figure = story->subject = &catalogue_figures(catalogue)[i];
         if (catalogue_is_for(figure->station, story->scene->station) &&
             figure->share_of[0] == '\0' && story_chance(life, 60)) {
             import_figure(life, story, months_move(before, -story_roll(life, 2)), batch);

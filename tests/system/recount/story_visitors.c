@@ -1,6 +1,7 @@
 /* Bookings, events with their volunteers, and the rest stop. */
 #include "base/str.h"
-#include "core/content/catalogue/teams.h"
+#include "features/lending/content.h"
+#include "features/teams/content.h"
 #include "system/recount/story.h"
 
 enum { TRIES = 40 };
@@ -108,7 +109,7 @@ instant story_event(struct life *life, struct story *story)
         day = day_of_instant(plan.starts_at);
     } else {
         do {
-            STORY_PICK(life, story, occasion, occasions);
+            STORY_PICK_OF(life, story, occasion, catalogue_occasions, CONTENT_OCCASION);
         } while (occasion->series.len > 0);
         session_id_make(occasion->id, day, (1 + story_roll(life, 600)) * MINUTE_S, story->ref);
     }
@@ -158,7 +159,7 @@ instant story_loan(struct life *life, struct story *story)
 {
     const struct lendable *lendable;
     do {
-        lendable = STORY_ANY(life, life->catalogue->lendables);
+        lendable = STORY_ANY_OF(life, catalogue_lendables, CONTENT_LENDABLE);
     } while (!str_equal(lendable->article.station, story->scene->station) ||
              lendable->lent != LENT_COUNTED);
     story_take_ticket(life, story);
@@ -173,7 +174,7 @@ instant story_hand_out(struct life *life, struct story *story)
 {
     const struct article *article;
     do {
-        article = &STORY_ANY(life, life->catalogue->supplies)->article;
+        article = &STORY_ANY_OF(life, catalogue_supplies, CONTENT_SUPPLY)->article;
     } while (!str_equal(article->station, story->scene->station));
     struct outcome outcome = story_act(
         life, story, (struct act){.kind = OP_HAND_OUT, .has_contact = true},

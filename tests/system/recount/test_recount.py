@@ -211,7 +211,7 @@ class Recount:
 
     def check_all_counted(self):
         """Nothing agrees only because it never happened."""
-        header = (ROOT / "src/core/domain/content.h").read_text()
+        header = (ROOT / "src/features/stats/indicators/measure_list.h").read_text()
         measures = re.findall(r'"([a-z-]+)"', re.search(r"#define MEASURE_LIST.*?\n\n", header, re.S)[0])
         figures = self.books.own("figure")
         counted = {figure["counts"] for figure in figures if "share_of" not in figure}

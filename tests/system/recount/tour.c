@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/figures.h"
+#include "features/stats/indicators/content.h"
 #include "lib/sqlite/db.h"
 
 enum { PATHS_MAX = 400 };
@@ -57,9 +57,9 @@ static void add(struct tour *tour, const char *station, const char *id)
     }
 }
 
-#define ADD_ALL(name, list)                                                                        \
-    for (size_t i = 0; str_equal(word, (name)) && i < catalogue->list##_len; i++) {                \
-        add(&ids, catalogue->list[i].station, catalogue->list[i].id);                              \
+#define ADD_ALL(name, list, len)                                                                   \
+    for (size_t i = 0; str_equal(word, (name)) && i < (len); i++) {                                \
+        add(&ids, (list)[i].station, (list)[i].id);                                                \
     }
 
 /* Ids that are not content's: a few of each. */
@@ -77,13 +77,14 @@ static struct tour list_ids(struct store *store, const char *word, struct arena 
 {
     const struct catalogue *catalogue = store_catalogue(store);
     struct tour ids = {arena_array(arena, PATHS_MAX, sizeof *ids.paths), 0};
-    ADD_ALL("FIGURE", figures)
-    ADD_ALL("OVERVIEW", overviews)
-    ADD_ALL("REPORT", reports)
-    ADD_ALL("GRID", grids)
-    ADD_ALL("MAP", maps)
-    for (size_t i = 0; str_equal(word, "TABLE") && i < catalogue->overviews_len; i++) {
-        const struct overview *overview = &catalogue->overviews[i];
+    ADD_ALL("FIGURE", catalogue_figures(catalogue), catalogue_len(catalogue, CONTENT_FIGURE))
+    ADD_ALL("OVERVIEW", catalogue_overviews(catalogue), catalogue_len(catalogue, CONTENT_OVERVIEW))
+    ADD_ALL("REPORT", catalogue_reports(catalogue), catalogue_len(catalogue, CONTENT_REPORT))
+    ADD_ALL("GRID", catalogue->grids, catalogue->grids_len)
+    ADD_ALL("MAP", catalogue_maps(catalogue), catalogue_len(catalogue, CONTENT_MAP))
+    for (size_t i = 0; str_equal(word, "TABLE") && i < catalogue_len(catalogue, CONTENT_OVERVIEW);
+         i++) {
+        const struct overview *overview = &catalogue_overviews(catalogue)[i];
         for (size_t k = 0; k < overview->tables_len; k++) {
             add(&ids, overview->station,
                 arena_printf(arena, "%s/%s", overview->id, overview->tables[k].id));

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/rider.h"
+#include "features/riders/rules.h"
 #include "lib/sqlite/db.h"
 
 #include "trace.h"

@@ -76,82 +76,6 @@ struct text catalogue_programme(const struct catalogue *catalogue, bool is_reque
     return series != NULL ? series->shown : (struct text){"", ""};
 }
 
-const struct lendable *catalogue_find_lendable(const struct catalogue *catalogue, const char *id)
-{
-    for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        if (strcmp(catalogue->lendables[i].article.id, id) == 0) {
-            return &catalogue->lendables[i];
-        }
-    }
-    return NULL;
-}
-
-const struct lendable *catalogue_find_group(const struct catalogue *catalogue, const char *station,
-                                            const char *group)
-{
-    for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        if (strcmp(catalogue->lendables[i].article.group, group) == 0 &&
-            strcmp(catalogue->lendables[i].article.station, station) == 0) {
-            return &catalogue->lendables[i];
-        }
-    }
-    return NULL;
-}
-
-const struct supply *catalogue_find_supply(const struct catalogue *catalogue, const char *id)
-{
-    for (size_t i = 0; i < catalogue->supplies_len; i++) {
-        if (strcmp(catalogue->supplies[i].article.id, id) == 0) {
-            return &catalogue->supplies[i];
-        }
-    }
-    return NULL;
-}
-
-const struct article *catalogue_article(const struct catalogue *catalogue, size_t n)
-{
-    if (n < catalogue->lendables_len) {
-        return &catalogue->lendables[n].article;
-    }
-    n -= catalogue->lendables_len;
-    return n < catalogue->supplies_len ? &catalogue->supplies[n].article : NULL;
-}
-
-const struct article *catalogue_find_article(const struct catalogue *catalogue, const char *station,
-                                             const char *group)
-{
-    const struct article *article;
-    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
-        if (strcmp(article->group, group) == 0 && strcmp(article->station, station) == 0) {
-            break;
-        }
-    }
-    return article;
-}
-
-const struct supply *catalogue_supply_of(const struct catalogue *catalogue,
-                                         const struct article *article)
-{
-    const struct supply *supply = catalogue_find_supply(catalogue, article->id);
-    return supply != NULL && &supply->article == article ? supply : NULL;
-}
-
-bool catalogue_has_stock(const struct catalogue *catalogue, const char *station)
-{
-    const struct article *article;
-    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
-        if (catalogue_is_for(article->station, station)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-const struct amenity *catalogue_find_amenity(const struct catalogue *catalogue, const char *id)
-{
-    FIND(catalogue->amenities, catalogue->amenities_len, id);
-}
-
 /* The station's own goes before that of all. */
 const struct request_kind *catalogue_find_repair(const struct catalogue *catalogue,
                                                  const char *station)
@@ -176,16 +100,6 @@ const struct field *request_first_field(const struct request_kind *kind, enum fi
         }
     }
     return NULL;
-}
-
-bool catalogue_lends(const struct catalogue *catalogue, const char *station)
-{
-    size_t i = 0;
-    while (i < catalogue->lendables_len &&
-           !catalogue_is_for(catalogue->lendables[i].article.station, station)) {
-        i++;
-    }
-    return i < catalogue->lendables_len;
 }
 
 const struct page *catalogue_find_page(const struct catalogue *catalogue, const char *id)
@@ -274,22 +188,6 @@ const struct urgency *request_pick_urgency(const struct request_kind *kind,
         }
     }
     return &kind->urgencies[most];
-}
-
-const struct gift *catalogue_gift(const struct catalogue *catalogue, const char *station,
-                                  day_number day, size_t n)
-{
-    uint32_t weekday = 1U << (unsigned)weekday_of_day(day);
-    for (size_t i = 0; i < catalogue->gifts_len; i++) {
-        const struct gift *gift = &catalogue->gifts[i];
-        bool is_there = strcmp(gift->station, station) == 0 && day >= gift->from &&
-                        (gift->until == 0 || day <= gift->until) &&
-                        (gift->weekday_mask & weekday) != 0;
-        if (is_there && n-- == 0) {
-            return gift;
-        }
-    }
-    return NULL;
 }
 
 const struct menu *catalogue_find_menu(const struct catalogue *catalogue, const char *station,
@@ -451,6 +349,16 @@ const struct request_kind *catalogue_find_jot(const struct catalogue *catalogue,
         const struct request_kind *kind = &catalogue->requests[i];
         if (kind->visitors == 0 && catalogue_is_for(kind->station, station)) {
             return kind;
+        }
+    }
+    return NULL;
+}
+
+const struct photo *catalogue_find_photo(const struct catalogue *catalogue, const char *id)
+{
+    for (size_t i = 0; catalogue != NULL && i < catalogue->photos_len; i++) {
+        if (str_equal(catalogue->photos[i].id, id)) {
+            return &catalogue->photos[i];
         }
     }
     return NULL;

@@ -19,14 +19,11 @@
 #include "core/content/catalogue/pages.h"
 #include "core/content/catalogue/places.h"
 #include "core/content/catalogue/text.h"
-#include "core/content/catalogue/things.h"
-#include "core/domain/amenity.h"
 #include "core/domain/booking.h"
 #include "core/domain/calendar.h"
 #include "core/domain/content.h"
+#include "core/domain/mechanism.h"
 #include "core/domain/session.h"
-#include "core/domain/supply.h"
-#include "core/domain/thing.h"
 
 #define X(name, word) VISITOR_##name,
 enum visitor { VISITOR_LIST(X) VISITOR_COUNT };
@@ -57,9 +54,6 @@ enum phone_need { PHONE_NEED_LIST(X) PHONE_NEED_COUNT };
 #undef X
 #define X(name, word) NAME_##name,
 enum name_need { NAME_NEED_LIST(X) NAME_NEED_COUNT };
-#undef X
-#define X(name, word) LENT_##name,
-enum lent { LENT_LIST(X) LENT_COUNT };
 #undef X
 #define X(name, word) NOTICE_##name,
 enum notice_kind { NOTICE_KIND_LIST(X) NOTICE_KIND_COUNT };
@@ -264,22 +258,6 @@ struct menu {
     day_number from, until; /* … and its first and last day */
 };
 
-/* 借的东西: one that is lent. */
-struct lendable {
-    struct article article;
-    enum lent lent;
-    struct loan_term term;
-    struct contact_policy contact;
-};
-
-/* One that is handed out, not lent. */
-struct supply {
-    struct article article;
-    struct text whom; /* it is meant for; nobody proves it at a terminal */
-    struct supply_terms terms;
-    bool is_signed; /* for, at the desk: there is a slip, and a line on the sheet (签领表) */
-};
-
 struct notice {
     const char *id, *station;
     enum notice_kind kind;
@@ -367,14 +345,6 @@ struct catalogue {
     size_t roads_len;
     const struct ground_plan *plans; /* one a station */
     size_t plans_len;
-    const struct amenity *amenities;
-    size_t amenities_len;
-    const struct gift *gifts;
-    size_t gifts_len;
-    const struct lendable *lendables;
-    size_t lendables_len;
-    const struct supply *supplies;
-    size_t supplies_len;
     const struct notice *notices;
     size_t notices_len;
     const struct session_change *changes;
@@ -383,35 +353,8 @@ struct catalogue {
     size_t staff_len;
     const struct duty *duties;
     size_t duties_len;
-    const struct emergency *emergencies; /* one a station */
-    size_t emergencies_len;
-    const struct hardship *hardships;
-    size_t hardships_len;
-    const struct care_plan *care_plans;
-    size_t care_plans_len;
-    const struct wall *walls;
-    size_t walls_len;
     const struct photo *photos;
     size_t photos_len;
-    const struct help *helps; /* core/content/catalogue/matching.h */
-    size_t helps_len;
-    const struct partner *partners;
-    size_t partners_len;
-    const struct matching *matchings; /* one a station */
-    size_t matchings_len;
-    const struct team *teams;
-    size_t teams_len;
-    const struct occasion *occasions;
-    size_t occasions_len;
-    const struct broadcast *broadcasts;
-    size_t broadcasts_len;
-    const struct roster *rosters;
-    size_t rosters_len;
-    const struct figure *figures; /* core/content/catalogue/figures.h */
-    const struct overview *overviews;
-    const struct report *reports;
-    const struct map *maps;
-    size_t figures_len, overviews_len, reports_len, maps_len;
     struct calendar calendar; /* all years in one */
     const struct feast *feasts;
     size_t feasts_len;
@@ -429,13 +372,32 @@ struct catalogue {
         struct text text;
     } * texts;
     size_t texts_len;
+    /* The objects of the kinds that features own. Each feature's content.h has typed accessors. */
+    struct catalogue_list {
+        const void *items;
+        size_t len;
+    } lists[CONTENT_KIND_COUNT];
+    const struct mechanism *const *features; /* the registry that it was loaded with */
 };
+
+/* Returns how many objects there are of a kind that a feature owns. */
+static inline size_t catalogue_len(const struct catalogue *catalogue, enum content_kind kind)
+{
+    return catalogue->lists[kind].len;
+}
+
+/* Defines a function `name` that returns the array of those objects. */
+#define CATALOGUE_LIST(name, type, kind)                                                           \
+    static inline const type *name(const struct catalogue *catalogue)                              \
+    {                                                                                              \
+        return catalogue->lists[kind].items;                                                       \
+    }
 
 /* Everything of *out lies in the arena, the rows are not kept. ERR_PARSE: a row is not in the form;
  * why then names it. Unknown kinds and members are passed over: a newer hub may send them. */
-enum status catalogue_load(const struct content_row *rows, size_t n, int64_t revision,
-                           struct arena *arena, struct catalogue *out, char *why,
-                           size_t why_size) MUST_CHECK;
+enum status catalogue_load(const struct mechanism *const *features, const struct content_row *rows,
+                           size_t n, int64_t revision, struct arena *arena, struct catalogue *out,
+                           char *why, size_t why_size) MUST_CHECK;
 
 /* What staff call off at short notice stands beside the content in force, so that loading the same
  * directory again does not lose it. Here it becomes a notice like any other: all that shows or
@@ -485,28 +447,11 @@ struct text catalogue_programme(const struct catalogue *catalogue, bool is_reque
  * confidential. */
 struct text catalogue_promise(const struct catalogue *catalogue, const char *request,
                               const char *urgency);
-const struct lendable *catalogue_find_lendable(const struct catalogue *catalogue, const char *id);
-/* What this station lends of a group; NULL: it has none. */
-const struct lendable *catalogue_find_group(const struct catalogue *catalogue, const char *station,
-                                            const char *group);
-const struct supply *catalogue_find_supply(const struct catalogue *catalogue, const char *id);
-/* The n-th of all that is lent, then of all that is handed out, anywhere; NULL: no more. */
-const struct article *catalogue_article(const struct catalogue *catalogue, size_t n);
-/* Either kind, by what stock is kept under. */
-const struct article *catalogue_find_article(const struct catalogue *catalogue, const char *station,
-                                             const char *group);
-/* NULL: the article is lent. */
-const struct supply *catalogue_supply_of(const struct catalogue *catalogue,
-                                         const struct article *article);
-/* Whether the station keeps stock of anything. */
-bool catalogue_has_stock(const struct catalogue *catalogue, const char *station);
-const struct amenity *catalogue_find_amenity(const struct catalogue *catalogue, const char *id);
 /* What a broken amenity is filed as there; NULL: content has no such kind. */
 const struct request_kind *catalogue_find_repair(const struct catalogue *catalogue,
                                                  const char *station);
-/* Whether it lends anything. */
-bool catalogue_lends(const struct catalogue *catalogue, const char *station);
 const struct page *catalogue_find_page(const struct catalogue *catalogue, const char *id);
+const struct photo *catalogue_find_photo(const struct catalogue *catalogue, const char *id);
 const struct estate *catalogue_find_estate(const struct catalogue *catalogue, const char *id);
 const struct road *catalogue_find_road(const struct catalogue *catalogue, const char *id);
 /* The station's plan; NULL: it has none. */
@@ -527,9 +472,6 @@ const struct duty *catalogue_find_duty(const struct catalogue *catalogue, const 
 /* Whose duty begins on this day, in the order of the rota; returns how many, at most max. */
 size_t catalogue_list_duties(const struct catalogue *catalogue, const char *station, day_number day,
                              const struct duty **out, size_t max);
-/* The n-th of what there is on this day for who checks in there; NULL: no more. */
-const struct gift *catalogue_gift(const struct catalogue *catalogue, const char *station,
-                                  day_number day, size_t n);
 /* The station's menu for this visitor, else its first one, else NULL. */
 const struct menu *catalogue_find_menu(const struct catalogue *catalogue, const char *station,
                                        enum visitor visitor);

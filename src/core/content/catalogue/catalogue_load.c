@@ -3,26 +3,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/content/catalogue/alarm.h"
-#include "core/content/catalogue/care.h"
-#include "core/content/catalogue/catalogue_read.h"
-#include "core/content/catalogue/figures.h"
-#include "core/content/catalogue/matching.h"
-#include "core/content/catalogue/roster.h"
-#include "core/content/catalogue/teams.h"
-#include "core/content/catalogue/wall.h"
+#include "core/content/catalogue/part.h"
 
-/* Where the objects of a kind go. */
+/* Where the objects of one of the core's kinds go. */
 struct list {
-    enum content_kind kind;
-    size_t size; /* of one struct */
-    void (*read)(struct reader *reader, const json_t *row, void *out);
+    struct catalogue_kind of;
     size_t list_at, len_at; /* offsets of the pointer and the length in struct catalogue */
 };
 
 #define LIST(kind, type, read, member)                                                             \
     {                                                                                              \
-        kind, sizeof(type), read, offsetof(struct catalogue, member),                              \
+        {kind, sizeof(type), read}, offsetof(struct catalogue, member),                            \
             offsetof(struct catalogue, member##_len)                                               \
     }
 
@@ -40,32 +31,13 @@ static const struct list lists[] = {
     LIST(CONTENT_ESTATE, struct estate, read_estate, estates),
     LIST(CONTENT_ROAD, struct road, read_road, roads),
     LIST(CONTENT_PLAN, struct ground_plan, read_plan, plans),
-    LIST(CONTENT_AMENITY, struct amenity, read_amenity, amenities),
     LIST(CONTENT_QUEUE, struct queue, read_queue, queues),
-    LIST(CONTENT_GIFT, struct gift, read_gift, gifts),
-    LIST(CONTENT_LENDABLE, struct lendable, read_lendable, lendables),
-    LIST(CONTENT_SUPPLY, struct supply, read_supply, supplies),
     LIST(CONTENT_NOTICE, struct notice, read_notice, notices),
     LIST(CONTENT_CHANGE, struct session_change, read_change, changes),
     LIST(CONTENT_STAFF, struct staff, read_staff, staff),
     LIST(CONTENT_DUTY, struct duty, read_duty, duties),
     LIST(CONTENT_TEXT, struct catalogue_text, read_catalogue_text, texts),
-    LIST(CONTENT_EMERGENCY, struct emergency, read_emergency, emergencies),
-    LIST(CONTENT_HARDSHIP, struct hardship, read_hardship, hardships),
-    LIST(CONTENT_CARE, struct care_plan, read_care_plan, care_plans),
-    LIST(CONTENT_WALL, struct wall, read_wall, walls),
     LIST(CONTENT_PHOTO, struct photo, read_photo, photos),
-    LIST(CONTENT_HELP, struct help, read_help, helps),
-    LIST(CONTENT_PARTNER, struct partner, read_partner, partners),
-    LIST(CONTENT_MATCHING, struct matching, read_matching, matchings),
-    LIST(CONTENT_TEAM, struct team, read_team, teams),
-    LIST(CONTENT_OCCASION, struct occasion, read_occasion, occasions),
-    LIST(CONTENT_BROADCAST, struct broadcast, read_broadcast, broadcasts),
-    LIST(CONTENT_ROSTER, struct roster, read_roster, rosters),
-    LIST(CONTENT_FIGURE, struct figure, read_figure, figures),
-    LIST(CONTENT_OVERVIEW, struct overview, read_overview, overviews),
-    LIST(CONTENT_REPORT, struct report, read_report, reports),
-    LIST(CONTENT_MAP, struct map, read_map, maps),
 };
 
 struct parsed {
@@ -117,19 +89,6 @@ static size_t parse_rows(struct reader *reader, const struct content_row *rows, 
     }
     qsort(parsed, len, sizeof *parsed, compare_parsed);
     return len;
-}
-
-static void read_list(struct reader *reader, const struct list *list, const struct parsed *rows,
-                      size_t n, struct catalogue *out)
-{
-    char *items = arena_array(reader->arena, n, list->size);
-    for (size_t i = 0; i < n; i++) {
-        reader->kind = content_kind_word(list->kind);
-        reader->id = rows[i].id;
-        list->read(reader, rows[i].object, items + i * list->size);
-    }
-    memcpy((char *)out + list->list_at, &items, sizeof items);
-    memcpy((char *)out + list->len_at, &n, sizeof n);
 }
 
 static void read_limits(struct reader *reader, const struct parsed *rows, size_t n,
@@ -224,6 +183,48 @@ static const struct parsed *rows_of(const struct parsed *parsed, size_t len, enu
     return parsed + first;
 }
 
+static struct catalogue_list read_list(struct reader *reader, const struct catalogue_kind *of,
+                                       const struct parsed *parsed, size_t len)
+{
+    size_t n;
+    const struct parsed *rows = rows_of(parsed, len, of->kind, &n);
+    char *items = arena_array(reader->arena, n, of->size);
+    for (size_t i = 0; i < n; i++) {
+        reader->kind = content_kind_word(of->kind);
+        reader->id = rows[i].id;
+        of->read(reader, rows[i].object, items + i * of->size);
+    }
+    return (struct catalogue_list){items, n};
+}
+
+static void read_lists(struct reader *reader, const struct parsed *parsed, size_t len,
+                       struct catalogue *out)
+{
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        struct catalogue_list list = read_list(reader, &lists[i].of, parsed, len);
+        memcpy((char *)out + lists[i].list_at, &list.items, sizeof list.items);
+        memcpy((char *)out + lists[i].len_at, &list.len, sizeof list.len);
+    }
+    for (const struct mechanism *const *one = out->features; *one != NULL; one++) {
+        const struct catalogue_part *part = (*one)->catalogue;
+        for (size_t i = 0; part != NULL && part->kinds[i].read != NULL; i++) {
+            out->lists[part->kinds[i].kind] = read_list(reader, &part->kinds[i], parsed, len);
+        }
+    }
+}
+
+/* The photos were just allocated in the caller's arena, so they may still be changed. */
+static void mark_used_photos(const struct parsed *parsed, size_t len, struct catalogue *catalogue)
+{
+    for (size_t i = 0; i < len; i++) {
+        const char *id = json_string_value(json_object_get(parsed[i].object, "photo"));
+        const struct photo *photo = id != NULL ? catalogue_find_photo(catalogue, id) : NULL;
+        if (photo != NULL) {
+            ((struct photo *)photo)->is_used = true;
+        }
+    }
+}
+
 static void check_ids(struct reader *reader, const struct parsed *parsed, size_t len)
 {
     for (size_t i = 0; i < len; i++) {
@@ -237,19 +238,17 @@ static void check_ids(struct reader *reader, const struct parsed *parsed, size_t
     }
 }
 
-enum status catalogue_load(const struct content_row *rows, size_t n, int64_t revision,
-                           struct arena *arena, struct catalogue *out, char *why, size_t why_size)
+enum status catalogue_load(const struct mechanism *const *features, const struct content_row *rows,
+                           size_t n, int64_t revision, struct arena *arena, struct catalogue *out,
+                           char *why, size_t why_size)
 {
     struct reader reader = {.arena = arena, .why = why, .why_size = why_size};
-    struct catalogue catalogue = {.revision = revision};
+    struct catalogue catalogue = {.revision = revision, .features = features};
     struct parsed *parsed = xalloc(n * sizeof *parsed);
     size_t len = parse_rows(&reader, rows, n, parsed);
     check_ids(&reader, parsed, len);
-    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
-        size_t count;
-        const struct parsed *run = rows_of(parsed, len, lists[i].kind, &count);
-        read_list(&reader, &lists[i], run, count, &catalogue);
-    }
+    read_lists(&reader, parsed, len, &catalogue);
+    mark_used_photos(parsed, len, &catalogue);
     size_t count;
     const struct parsed *run = rows_of(parsed, len, CONTENT_LIMITS, &count);
     read_limits(&reader, run, count, &catalogue);

@@ -276,17 +276,6 @@ void read_page(struct reader *reader, const json_t *row, void *out)
     read_policy_card(reader, json_object_get(row, "card"), &page->card);
 }
 
-void read_hardship(struct reader *reader, const json_t *row, void *out)
-{
-    *(struct hardship *)out =
-        (struct hardship){.id = read_string(reader, row, "id"),
-                          .station = read_string(reader, row, "station"),
-                          .name = read_text(reader, row, "name"),
-                          .line = read_text(reader, row, "line"),
-                          .found_by = read_text(reader, row, "found_by"),
-                          .is_in_public = read_bool(reader, row, "in_public")};
-}
-
 void read_estate(struct reader *reader, const json_t *row, void *out)
 {
     struct estate *estate = out;
@@ -331,101 +320,6 @@ void read_road(struct reader *reader, const json_t *row, void *out)
     }
 }
 
-void read_amenity(struct reader *reader, const json_t *row, void *out)
-{
-    struct amenity *amenity = out;
-    amenity->id = read_string(reader, row, "id");
-    amenity->station = read_string(reader, row, "station");
-    amenity->icon = read_string(reader, row, "icon");
-    amenity->name = read_text(reader, row, "name");
-    amenity->line = read_text(reader, row, "line");
-    amenity->found_by = read_text(reader, row, "found_by");
-    amenity->things = read_string(reader, row, "things");
-    amenity->broken_until = read_day(reader, row, "broken_until");
-    amenity->use = (struct amenity_use){
-        .places = read_int(reader, row, "places", 0, 0, INT16_MAX),
-        .minutes = read_int(reader, row, "minutes", AMENITY_MINUTES_USUAL, 1, AMENITY_MINUTES_MAX),
-        .percent = read_int(reader, row, "percent", 100, 0, 100),
-    };
-}
-
-void read_gift(struct reader *reader, const json_t *row, void *out)
-{
-    struct gift *gift = out;
-    gift->id = read_string(reader, row, "id");
-    gift->station = read_string(reader, row, "station");
-    gift->icon = read_string(reader, row, "icon");
-    gift->name = read_text(reader, row, "name");
-    gift->line = read_text(reader, row, "line");
-    gift->from = read_day(reader, row, "from");
-    gift->until = read_day(reader, row, "until");
-    uint32_t days = read_word_set(reader, row, "weekdays", words_weekday, "a list of mon … sun");
-    gift->weekday_mask = days != 0 ? days : (1U << words_weekday.len) - 1;
-}
-
-static struct article read_article(struct reader *reader, const json_t *row)
-{
-    enum { COUNT_MAX = 100000 };
-    return (struct article){
-        .id = read_string(reader, row, "id"),
-        .station = read_string(reader, row, "station"),
-        .icon = read_string(reader, row, "icon"),
-        .group = read_string(reader, row, "group"),
-        .name = read_text(reader, row, "name"),
-        .line = read_text(reader, row, "line"),
-        .found_by = read_text(reader, row, "found_by"),
-        .instead = read_text(reader, row, "instead"),
-        .unit = read_string(reader, row, "unit"),
-        .count = read_int(reader, row, "count", 0, 0, COUNT_MAX),
-    };
-}
-
-void read_supply(struct reader *reader, const json_t *row, void *out)
-{
-    enum { FEW = 99, MONTHS = 12 };
-    struct supply *supply = out;
-    const json_t *quota = json_object_get(row, "quota");
-    supply->article = read_article(reader, row);
-    supply->whom = read_text(reader, row, "whom");
-    supply->is_signed = read_bool(reader, row, "signed");
-    supply->terms = (struct supply_terms){
-        .from = read_day(reader, row, "from"),
-        .until = read_day(reader, row, "until"),
-        .each = read_int(reader, row, "each", 1, 1, FEW),
-        .times = read_int(reader, quota, "times", 0, 0, FEW),
-        .per = (enum period)read_word(reader, quota, "per", words_period, PERIOD_DAY),
-    };
-    size_t len;
-    const json_t *months = read_array(reader, row, "months", &len);
-    for (size_t i = 0; i < len; i++) {
-        json_int_t month = json_integer_value(json_array_get(months, i));
-        if (month < 1 || month > MONTHS) {
-            read_fail(reader, "months", "a list of 1 … 12");
-            return;
-        }
-        supply->terms.month_mask |= 1U << (month - 1);
-    }
-}
-
-void read_lendable(struct reader *reader, const json_t *row, void *out)
-{
-    enum { HOURS_MAX = 24 * 30, DAYS_MAX = 365 };
-    struct lendable *lendable = out;
-    lendable->article = read_article(reader, row);
-    lendable->lent = (enum lent)read_word(reader, row, "lent", words_lent, LENT_COUNTED);
-    lendable->term = (struct loan_term){
-        .hours = read_int(reader, row, "hours", 0, 0, HOURS_MAX),
-        .days = read_int(reader, row, "days", 0, 0, DAYS_MAX),
-        .pause_after_days = read_int(reader, row, "pause_after_days", 0, 0, DAYS_MAX),
-        .pause_days = read_int(reader, row, "pause_days", 0, 0, DAYS_MAX),
-    };
-    lendable->contact = read_contact(reader, row);
-    if (json_object_get(row, "contact") == NULL) {
-        lendable->contact.phone = PHONE_NONE;
-        lendable->contact.name = NAME_NONE;
-    }
-}
-
 void read_notice(struct reader *reader, const json_t *row, void *out)
 {
     struct notice *notice = out;
@@ -455,4 +349,16 @@ void read_catalogue_text(struct reader *reader, const json_t *row, void *out)
     struct catalogue_text *text = out;
     text->id = read_string(reader, row, "id");
     text->text = read_text(reader, row, "text");
+}
+
+void read_photo(struct reader *reader, const json_t *row, void *out)
+{
+    enum { SIDE_MAX = 1 << 20 };
+    *(struct photo *)out =
+        (struct photo){.id = read_string(reader, row, "id"),
+                       .station = read_string(reader, row, "station"),
+                       .name = read_text(reader, row, "name"),
+                       .picture = read_string(reader, row, "picture"),
+                       .width = read_int(reader, row, "width", 1, 1, SIDE_MAX),
+                       .height = read_int(reader, row, "height", 1, 1, SIDE_MAX)};
 }

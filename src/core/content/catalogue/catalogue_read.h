@@ -1,6 +1,6 @@
-/* How the members of a content row's JSON object are read. Private to the catalogue. The first
- * thing that is not in the form is remembered in the reader; the reads after it answer fallbacks,
- * so that callers check once at the end. Strings are copied into the arena. */
+/* How the members of a content row's JSON object are read. Features use it for their own kinds. The
+ * first thing that is not in the form is remembered in the reader; the reads after it answer
+ * fallbacks, so that callers check once at the end. Strings are copied into the arena. */
 #ifndef CORE_CONTENT_CATALOGUE_CATALOGUE_READ_H
 #define CORE_CONTENT_CATALOGUE_CATALOGUE_READ_H
 
@@ -28,8 +28,8 @@ struct words {
 int words_find(struct words words, const char *word);
 extern const struct words words_visitor, words_category_of, words_menu_target, words_menu_size,
     words_page_list, words_service_action, words_field_kind, words_field_class, words_place_scope,
-    words_phone_need, words_name_need, words_lent, words_period, words_notice_kind,
-    words_content_kind, words_fuzzy_sound, words_weekday, words_point_kind;
+    words_phone_need, words_name_need, words_notice_kind, words_content_kind, words_fuzzy_sound,
+    words_weekday, words_point_kind;
 
 void read_fail(struct reader *reader, const char *key, const char *expected);
 
@@ -73,14 +73,10 @@ void read_queue(struct reader *reader, const json_t *row, void *out);
 void read_request(struct reader *reader, const json_t *row, void *out);
 void read_menu(struct reader *reader, const json_t *row, void *out);
 void read_page(struct reader *reader, const json_t *row, void *out);
+void read_photo(struct reader *reader, const json_t *row, void *out);
 void read_estate(struct reader *reader, const json_t *row, void *out);
-void read_hardship(struct reader *reader, const json_t *row, void *out);
 void read_road(struct reader *reader, const json_t *row, void *out);
 void read_plan(struct reader *reader, const json_t *row, void *out);
-void read_amenity(struct reader *reader, const json_t *row, void *out);
-void read_gift(struct reader *reader, const json_t *row, void *out);
-void read_lendable(struct reader *reader, const json_t *row, void *out);
-void read_supply(struct reader *reader, const json_t *row, void *out);
 void read_notice(struct reader *reader, const json_t *row, void *out);
 void read_change(struct reader *reader, const json_t *row, void *out);
 void read_staff(struct reader *reader, const json_t *row, void *out);

@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "core/content/catalogue/text.h"
 #include "core/domain/calendar.h"
@@ -47,6 +48,14 @@ struct page {
     const struct page_section *sections;
     size_t sections_len;
     struct policy_card card;
+};
+
+struct photo {
+    const char *id, *station;
+    struct text name;
+    const char *picture; /* its hash (core/store/parts.h) */
+    int32_t width, height;
+    bool is_used; /* another object of the content, such as a page, names it as its photo */
 };
 
 #endif

@@ -25,14 +25,6 @@ struct estate {
     size_t buildings_len;
 };
 
-/* A class of need in the register of residents (features/residents/people.h). */
-struct hardship {
-    const char *id, *station;
-    struct text name, line;
-    struct text found_by; /* what else the tables of offices call it, with spaces between */
-    bool is_in_public;    /* how many there are may stand on screens for all */
-};
-
 struct landmark {
     const char *id, *grid;
     struct text name;

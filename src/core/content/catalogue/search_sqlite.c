@@ -14,6 +14,7 @@
 
 #define LOG_MODULE "search"
 #include "base/log.h"
+#include "core/content/catalogue/search_items.h"
 
 /* Rises when what is entered changes. */
 enum { INDEX_FORM = 1, SYNCHRONOUS_NORMAL = 1, LANGS = LANG_COUNT };

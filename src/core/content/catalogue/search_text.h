@@ -31,14 +31,4 @@ enum search_part { SEARCH_ALL_OF_IT, SEARCH_SOME_OF_IT };
 bool search_query_make(struct arena *arena, const char *typed, enum search_part part,
                        struct search_query *out);
 
-/* What can be found, in one language; texts "" where there is none. */
-struct search_item {
-    enum content_kind kind;
-    const char *id;
-    const char *title, *line, *more;
-};
-/* Of this station, in the content's order; in arena. */
-struct search_item *search_items(struct arena *arena, const struct catalogue *catalogue,
-                                 const char *station, enum lang lang, size_t *n);
-
 #endif

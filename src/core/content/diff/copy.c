@@ -91,14 +91,16 @@ static const char *list_of(const struct thing *thing)
     return thing->item[0] == '\0' ? NULL : thing_has_tiles(thing) ? KEY_ORDER : "holidays";
 }
 
-bool thing_find_key(const struct thing *thing, struct content_key *out)
+bool thing_find_key(const struct mechanism *const *features, const struct thing *thing,
+                    struct content_key *out)
 {
-    return content_key_find(thing_kind(thing), list_of(thing), thing->key, out);
+    return content_key_find(features, thing_kind(thing), list_of(thing), thing->key, out);
 }
 
-size_t thing_keys(const struct thing *thing, struct content_key out[CONTENT_KEYS_MAX])
+size_t thing_keys(const struct mechanism *const *features, const struct thing *thing,
+                  struct content_key out[CONTENT_KEYS_MAX])
 {
-    return content_keys(thing_kind(thing), list_of(thing), out);
+    return content_keys(features, thing_kind(thing), list_of(thing), out);
 }
 
 void thing_name(const struct thing *thing, char out[THING_NAME_SIZE])

@@ -26,9 +26,11 @@ struct thing {
 bool thing_equal(const struct thing *a, const struct thing *b);
 bool thing_has_tiles(const struct thing *thing);
 /* What the table says of its key; false: it has none, or none of the daily ones. */
-bool thing_find_key(const struct thing *thing, struct content_key *out);
+bool thing_find_key(const struct mechanism *const *features, const struct thing *thing,
+                    struct content_key *out);
 /* Those of its object, or of its item. */
-size_t thing_keys(const struct thing *thing, struct content_key out[CONTENT_KEYS_MAX]);
+size_t thing_keys(const struct mechanism *const *features, const struct thing *thing,
+                  struct content_key out[CONTENT_KEYS_MAX]);
 /* CONTENT_KIND_COUNT: there is no such kind. */
 enum content_kind thing_kind(const struct thing *thing);
 

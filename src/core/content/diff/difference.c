@@ -96,14 +96,16 @@ static void compare_places(const json_t *before, const json_t *after, const char
 
 /* ---- all ---- */
 
-struct differences differences_between(const json_t *before, const json_t *after)
+struct differences differences_between(const struct mechanism *const *features,
+                                       const json_t *before, const json_t *after)
 {
     struct differences found = {json_array(), json_array()};
-    json_t *edits = edits_between(before, after), *edited = json_copy((json_t *)before), *object;
+    json_t *edits = edits_between(features, before, after), *edited = json_copy((json_t *)before),
+           *object;
     const char *name;
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        edit_append(edit_is_daily(&edit) ? found.daily : found.others, &edit);
+        edit_append(edit_is_daily(features, &edit) ? found.daily : found.others, &edit);
         (void)edit_apply(edited, &edit);
     }
     /* What is still different then, no edit can say. */

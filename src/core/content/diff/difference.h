@@ -14,7 +14,8 @@ struct differences {
     json_t *others; /* in the form of edits: whole objects, their outermost keys, KEY_PLACE */
 };
 /* End with differences_fini. */
-struct differences differences_between(const json_t *before, const json_t *after);
+struct differences differences_between(const struct mechanism *const *features,
+                                       const json_t *before, const json_t *after);
 void differences_fini(struct differences *differences);
 
 /* edit_is_in and edit_station for one of the others. */

@@ -66,7 +66,7 @@ static bool is_named(const json_t *value, const char *id)
     return value == NULL || str_equal(json_word(value, "id"), id);
 }
 
-bool edit_is_daily(const struct edit *edit)
+bool edit_is_daily(const struct mechanism *const *features, const struct edit *edit)
 {
     struct content_key key;
     const struct thing *thing = &edit->thing;
@@ -78,19 +78,19 @@ bool edit_is_daily(const struct edit *edit)
         return json_is_array(edit->was) && json_is_array(edit->now);
     }
     if (thing->key[0] != '\0') {
-        return thing_find_key(thing, &key);
+        return thing_find_key(features, thing, &key);
     }
     const char *id = is_whole(thing) ? thing->id : thing->item;
     return (edit->was == NULL) != (edit->now == NULL) && is_named(edit->was, id) &&
            is_named(edit->now, id) && (!is_whole(thing) || edit_comes_and_goes(thing_kind(thing)));
 }
 
-bool edits_are_daily(const json_t *edits)
+bool edits_are_daily(const struct mechanism *const *features, const json_t *edits)
 {
     bool are = json_is_array(edits);
     for (size_t i = 0; are && i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        are = edit_is_daily(&edit);
+        are = edit_is_daily(features, &edit);
     }
     return are;
 }
@@ -298,30 +298,31 @@ static void compare(const json_t *before, const json_t *after, struct thing thin
 }
 
 /* Of what both have key by key. */
-static void compare_holder(const json_t *before, const json_t *after, struct thing thing,
-                           json_t *edits)
+static void compare_holder(const struct mechanism *const *features, const json_t *before,
+                           const json_t *after, struct thing thing, json_t *edits)
 {
     struct content_key keys[CONTENT_KEYS_MAX];
     if (copy_holder(before, &thing) == NULL || copy_holder(after, &thing) == NULL) {
         compare(before, after, thing, edits);
         return;
     }
-    for (size_t i = 0, n = thing_keys(&thing, keys); i < n; i++) {
+    for (size_t i = 0, n = thing_keys(features, &thing, keys); i < n; i++) {
         thing.key = keys[i].name;
         compare(before, after, thing, edits);
     }
 }
 
 /* Their order comes last: it finds all of them there, also on the way back. */
-static void compare_tiles(const json_t *before, const json_t *after, struct thing order,
-                          json_t *edits)
+static void compare_tiles(const struct mechanism *const *features, const json_t *before,
+                          const json_t *after, struct thing order, json_t *edits)
 {
     json_t *ids[] = {copy_get(before, &order), copy_get(after, &order)};
     for (size_t side = 0; side < 2; side++) {
         for (size_t i = 0; i < json_array_size(ids[side]); i++) {
             const char *id = json_string_value(json_array_get(ids[side], i));
             if (side == 0 || json_place(ids[0], id) < 0) {
-                compare_holder(before, after, (struct thing){order.kind, order.id, id, ""}, edits);
+                compare_holder(features, before, after,
+                               (struct thing){order.kind, order.id, id, ""}, edits);
             }
         }
     }
@@ -330,8 +331,8 @@ static void compare_tiles(const json_t *before, const json_t *after, struct thin
     json_decref(ids[1]);
 }
 
-static void compare_object(const json_t *before, const json_t *after, const char *name,
-                           json_t *edits)
+static void compare_object(const struct mechanism *const *features, const json_t *before,
+                           const json_t *after, const char *name, json_t *edits)
 {
     char kind[THING_NAME_SIZE];
     const json_t *was = json_object_get(before, name), *now = json_object_get(after, name);
@@ -340,25 +341,26 @@ static void compare_object(const json_t *before, const json_t *after, const char
     }
     (void)snprintf(kind, sizeof kind, "%.*s", (int)strcspn(name, "/"), name);
     struct thing thing = {kind, name + strlen(kind) + 1, "", ""};
-    compare_holder(before, after, thing, edits);
+    compare_holder(features, before, after, thing, edits);
     if (was != NULL && now != NULL && thing_has_tiles(&thing)) {
         thing.key = KEY_ORDER;
-        compare_tiles(before, after, thing, edits);
+        compare_tiles(features, before, after, thing, edits);
     }
 }
 
-json_t *edits_between(const json_t *before, const json_t *after)
+json_t *edits_between(const struct mechanism *const *features, const json_t *before,
+                      const json_t *after)
 {
     json_t *edits = json_array(), *object;
     const char *name;
     json_object_foreach((json_t *)before, name, object)
     {
-        compare_object(before, after, name, edits);
+        compare_object(features, before, after, name, edits);
     }
     json_object_foreach((json_t *)after, name, object)
     {
         if (json_object_get(before, name) == NULL) {
-            compare_object(before, after, name, edits);
+            compare_object(features, before, after, name, edits);
         }
     }
     return edits;
@@ -366,8 +368,9 @@ json_t *edits_between(const json_t *before, const json_t *after)
 
 /* ---- checking ---- */
 
-struct content_problems edits_check(const json_t *copy, const json_t *edits, day_number today,
-                                    enum lang lang, struct arena *arena)
+struct content_problems edits_check(const struct mechanism *const *features, const json_t *copy,
+                                    const json_t *edits, day_number today, enum lang lang,
+                                    struct arena *arena)
 {
     struct content_problems problems = {0};
     json_t *touched = json_object();
@@ -378,7 +381,7 @@ struct content_problems edits_check(const json_t *copy, const json_t *edits, day
         json_object_set_new(touched, name, json_true());
     }
     if (json_object_size(touched) > 0) {
-        problems = content_check_copy(copy, touched, today, lang, arena);
+        problems = content_check_copy(features, copy, touched, today, lang, arena);
     }
     json_decref(touched);
     return problems;
@@ -416,8 +419,8 @@ static void drop_blamed(json_t *edits, const struct content_problems *problems, 
     }
 }
 
-json_t *edits_apply_sound(const json_t *copy, const json_t *edits, enum edit_force force,
-                          day_number today, int *left)
+json_t *edits_apply_sound(const struct mechanism *const *features, const json_t *copy,
+                          const json_t *edits, enum edit_force force, day_number today, int *left)
 {
     json_t *trying = json_copy((json_t *)edits);
     *left = 0;
@@ -432,7 +435,8 @@ json_t *edits_apply_sound(const json_t *copy, const json_t *edits, enum edit_for
                 force == EDITS_YIELD && !is_removal && edit_fit(after, &edit) != EDIT_FITS;
             unfit += yields || !edit_apply(after, &edit);
         }
-        struct content_problems problems = edits_check(after, trying, today, LANG_EN, &arena);
+        struct content_problems problems =
+            edits_check(features, after, trying, today, LANG_EN, &arena);
         if (problems.errors > 0) {
             drop_blamed(trying, &problems, left);
         }

@@ -26,8 +26,8 @@ size_t edits_find(const json_t *edits, const struct thing *thing);
 void edit_append(json_t *edits, const struct edit *edit);
 
 /* Whether each is an edit of a thing that staff may edit; all below takes that for granted. */
-bool edits_are_daily(const json_t *edits);
-bool edit_is_daily(const struct edit *edit);
+bool edits_are_daily(const struct mechanism *const *features, const json_t *edits);
+bool edit_is_daily(const struct mechanism *const *features, const struct edit *edit);
 /* Whose it is: a station's id, "" what counts for all. NULL: its object is not in the copy. */
 const char *edit_station(const json_t *copy, const struct edit *edit);
 /* Whether no rule judges by it, so that a terminal may show it before its hub has heard. */
@@ -58,21 +58,23 @@ bool edit_is_in(const json_t *copy, const struct edit *edit);
 bool edit_apply(json_t *copy, const struct edit *edit);
 
 /* What makes the one of the other. */
-json_t *edits_between(const json_t *before, const json_t *after);
+json_t *edits_between(const struct mechanism *const *features, const json_t *before,
+                      const json_t *after);
 json_t *edits_inverse(const json_t *edits);
 /* Applies those that fit; returns the others. */
 json_t *edits_apply(json_t *copy, const json_t *edits);
 /* What is wrong with a copy that has them. */
-struct content_problems edits_check(const json_t *copy, const json_t *edits, day_number today,
-                                    enum lang lang, struct arena *arena);
+struct content_problems edits_check(const struct mechanism *const *features, const json_t *copy,
+                                    const json_t *edits, day_number today, enum lang lang,
+                                    struct arena *arena);
 
 /* For when nobody is there to decide: a copy with as many of them as leave it without an error.
  * *left: how many are not in it. */
 /* Where somebody else has changed the thing. What is to go goes either way: a typo that was mended
  * does not make it stay. */
 enum edit_force { EDITS_YIELD, EDITS_PREVAIL };
-json_t *edits_apply_sound(const json_t *copy, const json_t *edits, enum edit_force force,
-                          day_number today, int *left);
+json_t *edits_apply_sound(const struct mechanism *const *features, const json_t *copy,
+                          const json_t *edits, enum edit_force force, day_number today, int *left);
 /* The same edits for another station, whose content is `to`: tiles by their audience and id;
  * notices, seasons and gifts as copies of their own. `from` has the objects that they name. What
  * can only be one station's, and what counts for all anyway, is not among them. */

@@ -157,7 +157,7 @@ const char *words_of_value(const struct wording *wording, const struct thing *th
     enum { TEXT_MOST = 40 };
     struct content_key key = {.type = VALUE_LIST};
     const char *word = json_is_string(value) ? json_string_value(value) : "";
-    (void)thing_find_key(thing, &key);
+    (void)thing_find_key(wording->features, thing, &key);
     if (key.type == VALUE_FLAG) {
         return text_get(wording->lang, json_is_true(value) ? MSG_EDIT_YES : MSG_EDIT_NO);
     }
@@ -282,7 +282,7 @@ static const char *words_of_key(const struct wording *wording, const struct edit
     struct content_key key;
     struct wording in = *wording;
     const struct thing *thing = &edit->thing;
-    if (!thing_find_key(thing, &key)) {
+    if (!thing_find_key(wording->features, thing, &key)) {
         return words_of_order(wording, edit);
     }
     const char *label = content_key_label(&key, wording->lang);

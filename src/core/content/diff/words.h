@@ -6,6 +6,7 @@
 #include "core/content/diff/edit.h"
 
 struct wording {
+    const struct mechanism *const *features;
     const json_t *copy; /* where names are looked up */
     enum lang lang;
     day_number today;

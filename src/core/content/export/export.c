@@ -30,6 +30,8 @@ struct sheet {
 };
 
 struct job {
+    const struct mechanism *const *features;
+    struct sections sections;
     struct arena *arena;
     const char *dir;
     bool is_folder; /* files beside the YAML can be looked at */
@@ -58,6 +60,12 @@ static const char *member(const json_t *object, const char *key)
     return text != NULL ? text : "";
 }
 
+static bool is_key(void *ctx, const char *word)
+{
+    const struct job *job = ctx;
+    return schema_has_key(&job->sections, word);
+}
+
 /* ---- the rows ---- */
 
 static bool is_kind(const char *word, enum content_kind kind)
@@ -71,7 +79,7 @@ static bool is_kind(const char *word, enum content_kind kind)
 static int compare_entries(const void *a, const void *b)
 {
     const struct entry *left = a, *right = b;
-    int sign = (left->section > right->section) - (left->section < right->section);
+    int sign = (int)left->section->kind - (int)right->section->kind;
     sign = sign != 0 ? sign : strcmp(left->station, right->station);
     sign = sign != 0 ? sign : (left->order > right->order) - (left->order < right->order);
     return sign != 0 ? sign : strcmp(left->id, right->id);
@@ -88,7 +96,8 @@ static struct entries entries_make(struct job *job, const struct content_row *ro
         json_t *json = json_loads(row->json, 0, NULL);
         const char *station =
             is_kind(row->kind, CONTENT_STATION) ? row->id : member(json, "station");
-        struct entry entry = {section_of_name(row->kind), row->kind, row->id, station, 0, json};
+        struct entry entry = {
+            section_of_name(&job->sections, row->kind), row->kind, row->id, station, 0, json};
         if (entry.section == NULL || json == NULL || !id_is_valid(row->id) ||
             (station[0] != '\0' && !id_is_valid(station))) {
             fail(job,
@@ -156,9 +165,9 @@ static void read_sheet(struct job *job, const struct content_file *file)
 {
     struct sheet *sheet = add_sheet(job, *file);
     job->path = file->path;
-    const struct node *root = yaml_read(
-        job->arena, file->text, file->len,
-        &(struct yaml_reader){job, tell_mistake, LANG_EN, schema_has_key}, &sheet->file.text);
+    const struct node *root =
+        yaml_read(job->arena, file->text, file->len,
+                  &(struct yaml_reader){job, tell_mistake, LANG_EN, is_key}, &sheet->file.text);
     if (has_nothing(root)) {
         return;
     }
@@ -168,18 +177,15 @@ static void read_sheet(struct job *job, const struct content_file *file)
     }
     sheet->root = root;
     for (const struct node *child = root->first; child != NULL; child = child->next) {
-        size_t i = 0;
-        while (i < sections_len && !str_equal(sections[i].key, child->key)) {
-            i++;
-        }
-        if (i == sections_len) {
+        const struct section *section = section_of_key(&job->sections, child->key);
+        if (section == NULL) {
             tell_mistake(job, child->key_at,
                          "an unknown key; expected a section such as \"notices\"");
-        } else if (sections[i].form == SECTION_LIST) {
+        } else if (section->form == SECTION_LIST) {
             if (child->kind == NODE_SCALAR && !has_nothing(child)) {
                 tell_mistake(job, child->at, "not a list; expected a list (- …)");
             }
-            (void)add_list(job, sheet, &sections[i]);
+            (void)add_list(job, sheet, section);
         }
     }
 }
@@ -450,7 +456,8 @@ static void prove(struct job *job, const struct content_file *files, size_t n, d
     struct content_report report;
     const struct content_row *rows = NULL;
     size_t rows_len = 0;
-    if (content_read_files(files, n, today, job->arena, &report, &rows, &rows_len) != OK) {
+    if (content_read_files(job->features, files, n, today, job->arena, &report, &rows, &rows_len) !=
+        OK) {
         fail(job, "%s could not be loaded afterwards; in the files as they would be:", job->dir);
         for (size_t i = 0; i < report.notes_len; i++) {
             if (report.notes[i].severity == CONTENT_ERROR) {
@@ -502,23 +509,33 @@ static enum status run(struct job *job, const struct content_file *files, size_t
     return out->problems.len == 0 ? OK : ERR_PARSE;
 }
 
-enum status export_prepare_files(const struct content_file *files, size_t files_len,
+enum status export_prepare_files(const struct mechanism *const *features,
+                                 const struct content_file *files, size_t files_len,
                                  const struct content_row *rows, size_t rows_len, day_number today,
                                  struct arena *arena, struct export_result *out)
 {
-    struct job job = {.arena = arena, .dir = ".", .rows = rows, .rows_len = rows_len, .out = out};
+    struct job job = {.features = features,
+                      .sections = sections_gather(features),
+                      .arena = arena,
+                      .dir = ".",
+                      .rows = rows,
+                      .rows_len = rows_len,
+                      .out = out};
     *out = (struct export_result){0};
     return run(&job, files, files_len, today);
 }
 
-enum status export_prepare(const char *dir, const struct content_row *rows, size_t rows_len,
-                           day_number today, struct arena *arena, struct export_result *out)
+enum status export_prepare(const struct mechanism *const *features, const char *dir,
+                           const struct content_row *rows, size_t rows_len, day_number today,
+                           struct arena *arena, struct export_result *out)
 {
     char *folder = arena_strdup(arena, dir);
     for (size_t len = strlen(folder); len > 1 && folder[len - 1] == '/'; len--) {
         folder[len - 1] = '\0';
     }
-    struct job job = {.arena = arena,
+    struct job job = {.features = features,
+                      .sections = sections_gather(features),
+                      .arena = arena,
                       .dir = folder,
                       .is_folder = true,
                       .rows = rows,

@@ -11,6 +11,7 @@
 #include <stddef.h>
 
 #include "core/content/load/content.h"
+#include "core/domain/mechanism.h"
 
 struct export_names {
     const char **list;
@@ -30,12 +31,13 @@ struct export_result {
  * ERR_PARSE: a file is no YAML or has something else than sections, or the files would not read
  * back as these rows. ERR_IO: something cannot be read. After both, out has problems and no
  * changes. */
-enum status export_prepare(const char *dir, const struct content_row *rows, size_t rows_len,
-                           day_number today, struct arena *arena,
-                           struct export_result *out) MUST_CHECK;
+enum status export_prepare(const struct mechanism *const *features, const char *dir,
+                           const struct content_row *rows, size_t rows_len, day_number today,
+                           struct arena *arena, struct export_result *out) MUST_CHECK;
 /* The same on texts in memory, sorted as content_read reads them, without pictures and recordings.
  * Paths are "./FILE" and "./STATION/FILE". */
-enum status export_prepare_files(const struct content_file *files, size_t files_len,
+enum status export_prepare_files(const struct mechanism *const *features,
+                                 const struct content_file *files, size_t files_len,
                                  const struct content_row *rows, size_t rows_len, day_number today,
                                  struct arena *arena, struct export_result *out) MUST_CHECK;
 

@@ -1,5 +1,5 @@
 /* What the parts of the checker share: the state of one check, the tables a schema is made of, and
- * the functions that walk them. Private to content/. */
+ * the functions that walk them. Features use them for their own content keys. */
 #ifndef CORE_CONTENT_LOAD_CHECK_H
 #define CORE_CONTENT_LOAD_CHECK_H
 
@@ -12,6 +12,7 @@
 #include "base/buf.h"
 #include "core/content/load/content.h"
 #include "core/content/load/keys.h"
+#include "core/domain/mechanism.h"
 #include "core/domain/session.h"
 #include "core/i18n/text.h"
 #include "core/parse/yaml.h"
@@ -45,7 +46,15 @@ struct note {
     struct note *next;
 };
 
+/* The sections of the core and of all features, in the order of enum content_kind. */
+struct sections {
+    const struct section *all[CONTENT_KIND_COUNT];
+    size_t len;
+};
+
 struct checker {
+    const struct mechanism *const *features;
+    struct sections sections;
     struct arena *arena;
     const char *folder;
     const char *file, *station; /* being read */
@@ -140,16 +149,25 @@ struct section {
     enum section_scope scope;
     const struct shape *shape;
 };
-extern const struct section sections[];
-extern const size_t sections_len;
-/* NULL: there is none. */
-const struct section *section_of_kind(enum content_kind kind);
-/* By a kind's word, alone or as in "menu/resident". NULL: no file has such a section. */
-const struct section *section_of_name(const char *name);
+
+/* The content keys of the core, or of one feature (struct mechanism). */
+struct schema {
+    const struct section *sections; /* ends with an empty row */
+    /* Checks what can only be checked after all files were read. May be NULL. */
+    void (*check)(struct checker *checker, const struct object *const *objects, size_t len);
+};
+extern const struct schema core_schema;
+
+struct sections sections_gather(const struct mechanism *const *features);
+/* These return NULL if there is no such section. */
+const struct section *section_of_key(const struct sections *sections, const char *key);
+const struct section *section_of_kind(const struct sections *sections, enum content_kind kind);
+/* By a kind's word, alone or as in "menu/resident". */
+const struct section *section_of_name(const struct sections *sections, const char *name);
 const struct rule *rule_find(const struct shape *shape, const char *key);
 
 /* Whether any shape has such a key, or it is a section's or a language's. */
-bool schema_has_key(const char *word);
+bool schema_has_key(const struct sections *sections, const char *word);
 const char *shape_noun(const struct checker *checker, const struct shape *shape);
 const char *shape_keys(const struct checker *checker, const struct shape *shape);
 
@@ -239,10 +257,7 @@ void check_service(struct checker *checker, const struct node *node);
 void check_station(struct checker *checker, const struct node *node);
 void check_desk(struct checker *checker, const struct node *node);
 void check_desk_printer(struct checker *checker, const struct node *node);
-void check_lendable(struct checker *checker, const struct node *node);
-void check_supply(struct checker *checker, const struct node *node);
 void check_platform(struct checker *checker, const struct node *node);
-void check_groups(struct checker *checker, const struct object *const *objects, size_t len);
 void check_estate(struct checker *checker, const struct node *node);
 void check_run(struct checker *checker, const struct node *node);
 void check_road(struct checker *checker, const struct node *node);
@@ -286,10 +301,5 @@ bool session_is_held(struct checker *checker, const struct node *bookable,
 void check_times(struct checker *checker, const struct node *node);
 /* Ids in the list under key are there once each. */
 void check_unique(struct checker *checker, const struct node *map, const char *key);
-
-/* The answers that kinds of help name are among their requests'. */
-void check_helps(struct checker *checker, const struct object *const *objects, size_t len);
-/* What shares are of, and what visitors are to see. */
-void check_figures(struct checker *checker, const struct object *const *objects, size_t len);
 
 #endif

@@ -13,6 +13,12 @@ static void tell_mistake(void *ctx, struct place at, const char *text)
     check_note(checker, CONTENT_ERROR, at, text);
 }
 
+static bool is_key(void *ctx, const char *word)
+{
+    const struct checker *checker = ctx;
+    return schema_has_key(&checker->sections, word);
+}
+
 static const char *kind_word(enum content_kind kind)
 {
 #define WORD(name, word) word,
@@ -55,7 +61,7 @@ static void read_file(struct checker *checker, const struct content_file *file)
     checker->station = file->station;
     size_t errors = checker->errors;
     const char *text = NULL;
-    const struct yaml_reader reader = {checker, tell_mistake, checker->lang, schema_has_key};
+    const struct yaml_reader reader = {checker, tell_mistake, checker->lang, is_key};
     struct node *root = yaml_read(checker->arena, file->text, file->len, &reader, &text);
     if (root != NULL && !(root->kind == NODE_SCALAR && root->text[0] == '\0')) {
         check_file(checker, root);
@@ -97,7 +103,9 @@ enum status content_read_source(const struct content_source *source, struct aren
                                 struct content_report *report, const struct content_row **rows,
                                 size_t *rows_len)
 {
-    struct checker checker = {.arena = arena,
+    struct checker checker = {.features = source->features,
+                              .sections = sections_gather(source->features),
+                              .arena = arena,
                               .today = source->today,
                               .folder = ".",
                               .station = "",
@@ -125,27 +133,32 @@ enum status content_read_source(const struct content_source *source, struct aren
     return folder.status != OK ? folder.status : status;
 }
 
-enum status content_read_files(const struct content_file *files, size_t files_len, day_number today,
+enum status content_read_files(const struct mechanism *const *features,
+                               const struct content_file *files, size_t files_len, day_number today,
                                struct arena *arena, struct content_report *report,
                                const struct content_row **rows, size_t *rows_len)
 {
-    struct content_source source = {
-        .files = files, .files_len = files_len, .today = today, .lang = LANG_EN};
+    struct content_source source = {.features = features,
+                                    .files = files,
+                                    .files_len = files_len,
+                                    .today = today,
+                                    .lang = LANG_EN};
     return content_read_source(&source, arena, report, rows, rows_len);
 }
 
-enum status content_read(const char *dir, day_number today, struct arena *arena,
-                         struct content_report *report, const struct content_row **rows,
-                         size_t *rows_len)
+enum status content_read(const struct mechanism *const *features, const char *dir, day_number today,
+                         struct arena *arena, struct content_report *report,
+                         const struct content_row **rows, size_t *rows_len)
 {
-    struct content_source source = {.dir = dir, .today = today, .lang = LANG_EN};
+    struct content_source source = {
+        .features = features, .dir = dir, .today = today, .lang = LANG_EN};
     return content_read_source(&source, arena, report, rows, rows_len);
 }
 
-enum status content_check(const char *dir, day_number today, struct arena *arena,
-                          struct content_report *report)
+enum status content_check(const struct mechanism *const *features, const char *dir,
+                          day_number today, struct arena *arena, struct content_report *report)
 {
     const struct content_row *rows;
     size_t rows_len;
-    return content_read(dir, today, arena, report, &rows, &rows_len);
+    return content_read(features, dir, today, arena, report, &rows, &rows_len);
 }

@@ -7,8 +7,8 @@
  * A station's folder may be read alone. Recordings lie in DIR/sounds/, named by sounds.yaml.
  *
  * All mistakes are found in one go, each with its place and with what was expected. A directory
- * with a mistake gives no rows, so it can never replace a good revision. What the schema allows
- * stands in core/content/load/schema.c. */
+ * with a mistake gives no rows, so it can never replace a good revision. The allowed keys are in
+ * core/content/load/schema.c and in each feature's content_schema.c. */
 #ifndef CORE_CONTENT_LOAD_CONTENT_H
 #define CORE_CONTENT_LOAD_CONTENT_H
 
@@ -21,6 +21,7 @@
 #include "base/status.h"
 #include "core/domain/calendar.h"
 #include "core/domain/content.h"
+#include "core/domain/mechanism.h"
 
 enum content_severity {
     CONTENT_ERROR,
@@ -51,11 +52,12 @@ const char *content_note_line(struct arena *arena, const struct content_note *no
  * hold warnings. ERR_PARSE: the report has errors, rows are untouched. ERR_NOT_FOUND, ERR_IO: dir
  * or a file in it cannot be read; the report says which. The report is always filled in. Rows lie
  * in the arena; their ids are sorted within each kind, so equal content gives equal rows. */
-enum status content_read(const char *dir, day_number today, struct arena *arena,
-                         struct content_report *report, const struct content_row **rows,
-                         size_t *rows_len) MUST_CHECK;
+enum status content_read(const struct mechanism *const *features, const char *dir, day_number today,
+                         struct arena *arena, struct content_report *report,
+                         const struct content_row **rows, size_t *rows_len) MUST_CHECK;
 /* The same without the rows. */
-enum status content_check(const char *dir, day_number today, struct arena *arena,
+enum status content_check(const struct mechanism *const *features, const char *dir,
+                          day_number today, struct arena *arena,
                           struct content_report *report) MUST_CHECK;
 
 /* The same on texts in memory. */
@@ -65,7 +67,8 @@ struct content_file {
     const char *text;
     size_t len;
 };
-enum status content_read_files(const struct content_file *files, size_t files_len, day_number today,
+enum status content_read_files(const struct mechanism *const *features,
+                               const struct content_file *files, size_t files_len, day_number today,
                                struct arena *arena, struct content_report *report,
                                const struct content_row **rows, size_t *rows_len) MUST_CHECK;
 
@@ -76,7 +79,8 @@ struct content_fonts {
 
 /* Both of the above, which speak English, with all that may be said besides. */
 struct content_source {
-    const char *dir; /* NULL: the files */
+    const struct mechanism *const *features; /* the registry */
+    const char *dir;                         /* NULL: the files */
     const struct content_file *files;
     size_t files_len;
     day_number today;

@@ -7,9 +7,10 @@
 #include "base/str.h"
 #include "core/content/load/check.h"
 
-const char *content_section(enum content_kind kind)
+const char *content_section(const struct mechanism *const *features, enum content_kind kind)
 {
-    const struct section *section = section_of_kind(kind);
+    const struct sections sections = sections_gather(features);
+    const struct section *section = section_of_kind(&sections, kind);
     return section != NULL ? section->key : NULL;
 }
 
@@ -33,10 +34,11 @@ static struct content_key key_of(const struct shape *shape, const char *name, si
     return key;
 }
 
-size_t content_keys(enum content_kind kind, const char *list,
-                    struct content_key out[CONTENT_KEYS_MAX])
+size_t content_keys(const struct mechanism *const *features, enum content_kind kind,
+                    const char *list, struct content_key out[CONTENT_KEYS_MAX])
 {
-    const struct section *section = section_of_kind(kind);
+    const struct sections sections = sections_gather(features);
+    const struct section *section = section_of_kind(&sections, kind);
     const struct shape *shape = section != NULL ? section->shape : NULL;
     if (shape != NULL && list != NULL) {
         const struct rule *rule = rule_find(shape, list);
@@ -52,11 +54,11 @@ size_t content_keys(enum content_kind kind, const char *list,
     return n;
 }
 
-bool content_key_find(enum content_kind kind, const char *list, const char *name,
-                      struct content_key *out)
+bool content_key_find(const struct mechanism *const *features, enum content_kind kind,
+                      const char *list, const char *name, struct content_key *out)
 {
     struct content_key keys[CONTENT_KEYS_MAX];
-    for (size_t i = 0, n = content_keys(kind, list, keys); i < n; i++) {
+    for (size_t i = 0, n = content_keys(features, kind, list, keys); i < n; i++) {
         if (str_equal(keys[i].name, name)) {
             *out = keys[i];
             return true;

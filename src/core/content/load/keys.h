@@ -1,7 +1,8 @@
-/* The daily keys: those of content that staff edit on a screen. core/content/load/schema.c is the
- * one table that says which they are and how each is checked, and by its type how it is edited;
- * what it is called and what it is for stands in the catalogues under the names of its shape and
- * itself. The command, the terminal and the counter's PC all ask here. Static, so any thread may.
+/* The daily keys: those of content that staff edit on a screen. The schema (schema.c and each
+ * feature's content_schema.c) says which they are and how each is checked, and by its type how it
+ * is edited; what it is called and what it is for stands in the catalogues under the names of its
+ * shape and itself. The command, the terminal and the counter's PC all ask here. Static, so any
+ * thread may.
  */
 #ifndef CORE_CONTENT_LOAD_KEYS_H
 #define CORE_CONTENT_LOAD_KEYS_H
@@ -13,6 +14,7 @@
 #include "base/arena.h"
 #include "base/lang.h"
 #include "core/domain/content.h"
+#include "core/domain/mechanism.h"
 
 struct json_t;
 struct rule;
@@ -51,12 +53,12 @@ struct content_key {
 
 /* Those of a kind of object, or, with `list`, of the entries of its list of that name; in the order
  * in which staff see them. Returns how many. */
-size_t content_keys(enum content_kind kind, const char *list,
-                    struct content_key out[CONTENT_KEYS_MAX]);
-bool content_key_find(enum content_kind kind, const char *list, const char *name,
-                      struct content_key *out);
+size_t content_keys(const struct mechanism *const *features, enum content_kind kind,
+                    const char *list, struct content_key out[CONTENT_KEYS_MAX]);
+bool content_key_find(const struct mechanism *const *features, enum content_kind kind,
+                      const char *list, const char *name, struct content_key *out);
 /* The top-level key of a file under which objects of this kind stand; NULL: there is none. */
-const char *content_section(enum content_kind kind);
+const char *content_section(const struct mechanism *const *features, enum content_kind kind);
 
 /* What it is called, and one sentence on what it is for. */
 const char *content_key_label(const struct content_key *key, enum lang lang);

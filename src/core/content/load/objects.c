@@ -168,7 +168,7 @@ static void check_still_to_come(struct checker *checker, const struct object *ob
 static void add_object(struct checker *checker, struct spots *spots, const char *name,
                        const json_t *json, bool is_touched)
 {
-    const struct section *section = section_of_name(name);
+    const struct section *section = section_of_name(&checker->sections, name);
     if (section == NULL) {
         return;
     }
@@ -212,7 +212,7 @@ void check_add_in_force(struct checker *checker, const struct content_row *rows,
     checker->station = "";
     for (size_t i = 0; i < 2 * n; i++) {
         const struct content_row *row = &rows[i < n ? i : i - n];
-        const struct section *section = section_of_name(row->kind);
+        const struct section *section = section_of_name(&checker->sections, row->kind);
         if (i < n ? section == NULL || section->scope == SCOPE_STATION
                   : section != NULL || !is_named_by(checker, row->id)) {
             continue;
@@ -258,13 +258,16 @@ static struct content_problems problems_of(const struct checker *checker, const 
     return problems;
 }
 
-struct content_problems content_check_copy(const json_t *copy, const json_t *touched,
+struct content_problems content_check_copy(const struct mechanism *const *features,
+                                           const json_t *copy, const json_t *touched,
                                            day_number today, enum lang lang, struct arena *arena)
 {
     struct checker checker = edit_checker(arena, lang, today);
     struct spots spots = {.arena = arena};
     const char *name;
     json_t *object;
+    checker.features = features;
+    checker.sections = sections_gather(features);
     checker.objects_tail = &checker.objects;
     /* What was touched comes last: of two that do not go together it is the one that is named. */
     for (int is_touched = 0; is_touched <= 1; is_touched++) {

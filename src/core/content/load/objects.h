@@ -28,7 +28,8 @@ struct content_problems {
     size_t n, errors;
 };
 /* Looks at the objects whose names are members of `touched`, and at what they can upset. */
-struct content_problems content_check_copy(const struct json_t *copy, const struct json_t *touched,
+struct content_problems content_check_copy(const struct mechanism *const *features,
+                                           const struct json_t *copy, const struct json_t *touched,
                                            day_number today, enum lang lang, struct arena *arena);
 
 #endif

@@ -4,7 +4,6 @@
  * the keys that staff edit on a screen, in the order in which they see them
  * (core/content/load/keys.h). */
 #include "core/content/load/schema_rules.h"
-#include "core/domain/amenity.h"
 
 VOCABULARY(visitor, VISITOR_LIST);
 VOCABULARY(weekday, WEEKDAY_LIST);
@@ -20,8 +19,6 @@ VOCABULARY(field_class, FIELD_CLASS_LIST);
 VOCABULARY(place_scope, PLACE_SCOPE_LIST);
 VOCABULARY(phone_need, PHONE_NEED_LIST);
 VOCABULARY(name_need, NAME_NEED_LIST);
-VOCABULARY(lent, LENT_LIST);
-VOCABULARY(period, PERIOD_LIST);
 VOCABULARY(notice_kind, NOTICE_KIND_LIST);
 VOCABULARY(point_kind, PLAN_POINT_LIST);
 VOCABULARY(term_unit, TERM_UNIT_LIST);
@@ -297,6 +294,13 @@ static const struct rule page_rules[] = {
 };
 SHAPE(page, "a page", NULL);
 
+static const struct rule photo_rules[] = {
+    ID,
+    TEXT("name", REQUIRED, NAME),
+    {.key = "picture", .type = VALUE_STRING, .presence = REQUIRED, .max = 60},
+};
+SHAPE(photo, "a photo", NULL);
+
 static const struct rule building_rules[] = {
     INT("first", REQUIRED, 1, 999), INT("last", OPTIONAL, 1, 999), INT("units", OPTIONAL, 1, 99),
     INT("floors", OPTIONAL, 1, 60), INT("rooms", OPTIONAL, 1, 40),
@@ -356,67 +360,6 @@ static const struct rule plan_rules[] = {
     LIST_OF("points", REQUIRED, &point_item, 1, 200),
 };
 SHAPE(plan, "a plan", check_plan);
-
-static const struct rule amenity_rules[] = {
-    ID,
-    ICON(REQUIRED),
-    TEXT("name", REQUIRED, TILE),
-    TEXT("line", REQUIRED, LINE),
-    FOUND_BY,
-    {.key = "things", .type = VALUE_ID},
-    INT("places", OPTIONAL, 1, 999),
-    INT("minutes", OPTIONAL, 1, AMENITY_MINUTES_MAX),
-    INT("percent", OPTIONAL, 0, 100),
-    DATE("broken_until", OPTIONAL),
-};
-DAILY_SHAPE(amenity, "an amenity", NULL, "broken_until name line");
-
-static const struct rule gift_rules[] = {
-    ID,
-    ICON(REQUIRED),
-    TEXT("name", REQUIRED, NAME),
-    TEXT("line", OPTIONAL, LINE),
-    DATE("from", OPTIONAL),
-    DATE("until", OPTIONAL),
-    LIST_OF("weekdays", OPTIONAL, &weekday_item, 1, 7),
-};
-DAILY_SHAPE(gift, "a gift", check_notice, "name line icon from until");
-
-#define ARTICLE                                                                                    \
-    ID, ICON(REQUIRED), {.key = "group", .type = VALUE_ID, .presence = REQUIRED},                  \
-        TEXT("name", REQUIRED, TILE), TEXT("line", REQUIRED, LINE), FOUND_BY,                      \
-        INT("count", REQUIRED, 0, SEATS), {.key = "unit", .type = VALUE_STRING, .max = 2},         \
-        TEXT("instead", OPTIONAL, LINE)
-
-static const struct rule lendable_rules[] = {
-    ARTICLE,
-    VALUE_OF("lent", REQUIRED, lent),
-    INT("hours", OPTIONAL, 1, 720),
-    INT("days", OPTIONAL, 1, 365),
-    INT("pause_after_days", OPTIONAL, 1, 365),
-    INT("pause_days", OPTIONAL, 1, 365),
-    OBJECT("contact", OPTIONAL, &contact_shape),
-};
-SHAPE(lendable, "a thing to borrow", check_lendable);
-
-static const struct rule quota_rules[] = {
-    INT("times", REQUIRED, 1, 99),
-    VALUE_OF("per", REQUIRED, period),
-};
-SHAPE(quota, "a quota", NULL);
-
-static const struct rule month_item = {.type = VALUE_INT, .min = 1, .max = 12};
-static const struct rule supply_rules[] = {
-    ARTICLE,
-    TEXT("whom", OPTIONAL, LINE),
-    LIST_OF("months", OPTIONAL, &month_item, 1, 12),
-    DATE("from", OPTIONAL),
-    DATE("until", OPTIONAL),
-    INT("each", OPTIONAL, 1, 99),
-    OBJECT("quota", OPTIONAL, &quota_shape),
-    FLAG("signed"),
-};
-SHAPE(supply, "a supply", check_supply);
 
 static const struct rule session_item = {.type = VALUE_NAME};
 static const struct rule notice_rules[] = {
@@ -533,7 +476,7 @@ static const struct rule text_rules[] = {
 };
 SHAPE(text, "a text", NULL);
 
-const struct section sections[] = {
+static const struct section sections[] = {
     {"station", CONTENT_STATION, SECTION_ONE, SCOPE_STATION, &station_shape},
     {"grids", CONTENT_GRID, SECTION_LIST, SCOPE_STATION, &grid_shape},
     {"categories", CONTENT_CATEGORY, SECTION_LIST, SCOPE_ALL, &category_shape},
@@ -548,10 +491,6 @@ const struct section sections[] = {
     {"estates", CONTENT_ESTATE, SECTION_LIST, SCOPE_STATION, &estate_shape},
     {"roads", CONTENT_ROAD, SECTION_LIST, SCOPE_STATION, &road_shape},
     {"plans", CONTENT_PLAN, SECTION_LIST, SCOPE_STATION, &plan_shape},
-    {"amenities", CONTENT_AMENITY, SECTION_LIST, SCOPE_STATION, &amenity_shape},
-    {"gifts", CONTENT_GIFT, SECTION_LIST, SCOPE_STATION, &gift_shape},
-    {"lendables", CONTENT_LENDABLE, SECTION_LIST, SCOPE_STATION, &lendable_shape},
-    {"supplies", CONTENT_SUPPLY, SECTION_LIST, SCOPE_STATION, &supply_shape},
     {"notices", CONTENT_NOTICE, SECTION_LIST, SCOPE_ANY, &notice_shape},
     {"changes", CONTENT_CHANGE, SECTION_LIST, SCOPE_STATION, &change_shape},
     {"calendar", CONTENT_CALENDAR, SECTION_ONE, SCOPE_ALL, &calendar_shape},
@@ -562,21 +501,7 @@ const struct section sections[] = {
     {"duties", CONTENT_DUTY, SECTION_LIST, SCOPE_STATION, &duty_shape},
     {"sounds", CONTENT_SOUNDS, SECTION_ONE, SCOPE_ALL, &sounds_shape},
     {"texts", CONTENT_TEXT, SECTION_LIST, SCOPE_ANY, &text_shape},
-    {"emergency", CONTENT_EMERGENCY, SECTION_ONE, SCOPE_STATION, &emergency_shape},
-    {"hardships", CONTENT_HARDSHIP, SECTION_LIST, SCOPE_ANY, &hardship_shape},
-    {"care", CONTENT_CARE, SECTION_ONE, SCOPE_STATION, &care_shape},
-    {"walls", CONTENT_WALL, SECTION_LIST, SCOPE_STATION, &wall_shape},
     {"photos", CONTENT_PHOTO, SECTION_LIST, SCOPE_STATION, &photo_shape},
-    {"helps", CONTENT_HELP, SECTION_LIST, SCOPE_STATION, &help_shape},
-    {"partners", CONTENT_PARTNER, SECTION_LIST, SCOPE_STATION, &partner_shape},
-    {"matching", CONTENT_MATCHING, SECTION_ONE, SCOPE_STATION, &matching_shape},
-    {"teams", CONTENT_TEAM, SECTION_LIST, SCOPE_STATION, &team_shape},
-    {"occasions", CONTENT_OCCASION, SECTION_LIST, SCOPE_STATION, &occasion_shape},
-    {"broadcasts", CONTENT_BROADCAST, SECTION_LIST, SCOPE_STATION, &broadcast_shape},
-    {"roster", CONTENT_ROSTER, SECTION_ONE, SCOPE_STATION, &roster_shape},
-    {"figures", CONTENT_FIGURE, SECTION_LIST, SCOPE_ANY, &figure_shape},
-    {"overviews", CONTENT_OVERVIEW, SECTION_LIST, SCOPE_ANY, &overview_shape},
-    {"reports", CONTENT_REPORT, SECTION_LIST, SCOPE_ANY, &report_shape},
-    {"maps", CONTENT_MAP, SECTION_LIST, SCOPE_STATION, &map_shape},
+    {0},
 };
-const size_t sections_len = LEN(sections);
+const struct schema core_schema = {.sections = sections};

@@ -1,4 +1,4 @@
-/* The short forms that the tables of schema*.c are written in. */
+/* The short forms that the tables of content keys are written in. */
 #ifndef CORE_CONTENT_LOAD_SCHEMA_RULES_H
 #define CORE_CONTENT_LOAD_SCHEMA_RULES_H
 
@@ -99,18 +99,10 @@ enum {
 #define FOUND_BY TEXT("found_by", OPTIONAL, FACT)
 #define AUDIENCES LIST_OF("audiences", OPTIONAL, &visitor_item, 1, 4)
 
-/* Shapes and items that both files of the schema name. */
+/* Shapes and items that several files name. */
 #define SHARED_SHAPE(name, noun, check, daily)                                                     \
     const struct shape name##_shape = {#name, noun, name##_rules, LEN(name##_rules), check, daily}
 extern const struct rule visitor_item, weekday_item, date_item;
 extern const struct shape contact_shape, series_shape, room_shape, queue_shape;
-extern const struct shape emergency_shape;
-extern const struct shape hardship_shape;
-extern const struct shape care_shape;
-extern const struct shape wall_shape, photo_shape;
-extern const struct shape help_shape, partner_shape, matching_shape;
-extern const struct shape team_shape, occasion_shape, broadcast_shape;
-extern const struct shape roster_shape;
-extern const struct shape figure_shape, overview_shape, report_shape, map_shape;
 
 #endif

@@ -1,4 +1,5 @@
 /* The top of a file: its keys, and the objects of content that stand under them. */
+#include <assert.h>
 #include <string.h>
 
 #include "core/content/load/check.h"
@@ -28,27 +29,53 @@ static void check_entry(struct checker *checker, const struct node *node,
     check_add(checker, section->kind, id, node, json);
 }
 
-static const struct section *section_find(const char *key)
+static void index_sections(const struct schema *schema, const struct section **of_kind)
 {
-    for (size_t i = 0; i < sections_len; i++) {
-        if (strcmp(sections[i].key, key) == 0) {
-            return &sections[i];
+    for (const struct section *section = schema->sections; section->key != NULL; section++) {
+        assert(of_kind[section->kind] == NULL);
+        of_kind[section->kind] = section;
+    }
+}
+
+struct sections sections_gather(const struct mechanism *const *features)
+{
+    const struct section *of_kind[CONTENT_KIND_COUNT] = {0};
+    struct sections sections = {0};
+    index_sections(&core_schema, of_kind);
+    for (; *features != NULL; features++) {
+        if ((*features)->schema != NULL) {
+            index_sections((*features)->schema, of_kind);
+        }
+    }
+    for (int kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
+        if (of_kind[kind] != NULL) {
+            sections.all[sections.len++] = of_kind[kind];
+        }
+    }
+    return sections;
+}
+
+const struct section *section_of_key(const struct sections *sections, const char *key)
+{
+    for (size_t i = 0; i < sections->len; i++) {
+        if (strcmp(sections->all[i]->key, key) == 0) {
+            return sections->all[i];
         }
     }
     return NULL;
 }
 
-const struct section *section_of_kind(enum content_kind kind)
+const struct section *section_of_kind(const struct sections *sections, enum content_kind kind)
 {
-    for (size_t i = 0; i < sections_len; i++) {
-        if (sections[i].kind == kind) {
-            return &sections[i];
+    for (size_t i = 0; i < sections->len; i++) {
+        if (sections->all[i]->kind == kind) {
+            return sections->all[i];
         }
     }
     return NULL;
 }
 
-const struct section *section_of_name(const char *name)
+const struct section *section_of_name(const struct sections *sections, const char *name)
 {
 #define WORD(name, word) word,
     static const char *const words[] = {CONTENT_KIND_LIST(WORD)};
@@ -56,7 +83,8 @@ const struct section *section_of_name(const char *name)
     size_t n = strcspn(name, "/");
     for (int kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
         if (strlen(words[kind]) == n && memcmp(words[kind], name, n) == 0) {
-            return section_of_kind(kind == CONTENT_JOT ? CONTENT_REQUEST : (enum content_kind)kind);
+            return section_of_kind(sections,
+                                   kind == CONTENT_JOT ? CONTENT_REQUEST : (enum content_kind)kind);
         }
     }
     return NULL;
@@ -74,11 +102,12 @@ static bool shape_has_key(const struct shape *shape, const char *word)
     return false;
 }
 
-bool schema_has_key(const char *word)
+bool schema_has_key(const struct sections *sections, const char *word)
 {
     bool is_key = strcmp(word, "zh") == 0 || strcmp(word, "en") == 0;
-    for (size_t i = 0; i < sections_len && !is_key; i++) {
-        is_key = strcmp(sections[i].key, word) == 0 || shape_has_key(sections[i].shape, word);
+    for (size_t i = 0; i < sections->len && !is_key; i++) {
+        is_key = strcmp(sections->all[i]->key, word) == 0 ||
+                 shape_has_key(sections->all[i]->shape, word);
     }
     return is_key;
 }
@@ -105,13 +134,14 @@ static void complain_of_key(struct checker *checker, const struct node *node, co
 {
     struct near near = {.typed = node->key};
     const char *key = check_quote(checker, node->key);
-    for (size_t i = 0; i < sections_len; i++) {
-        near_offer(&near, sections[i].key);
+    for (size_t i = 0; i < checker->sections.len; i++) {
+        near_offer(&near, checker->sections.all[i]->key);
     }
     checker->has_unread = true;
-    if (near.word != NULL && (node->kind == NODE_LIST || !schema_has_key(node->key))) {
+    if (near.word != NULL &&
+        (node->kind == NODE_LIST || !schema_has_key(&checker->sections, node->key))) {
         check_say(checker, node->key_at, MSG_FILE_KEY_NEAR, key, near.word);
-    } else if (schema_has_key(node->key)) {
+    } else if (schema_has_key(&checker->sections, node->key)) {
         check_say(checker, node->key_at, MSG_FILE_NO_INDENT, key);
     } else {
         check_say(checker, node->key_at, MSG_FILE_SECTION, key, keys);
@@ -121,8 +151,8 @@ static void complain_of_key(struct checker *checker, const struct node *node, co
 void check_file(struct checker *checker, struct node *root)
 {
     const char *keys = "";
-    for (size_t i = 0; i < sections_len; i++) {
-        keys = check_join(checker, keys, sections[i].key);
+    for (size_t i = 0; i < checker->sections.len; i++) {
+        keys = check_join(checker, keys, checker->sections.all[i]->key);
     }
     if (root->kind != NODE_MAP) {
         check_say(checker, root->at, MSG_FILE_NO_SECTION, keys);
@@ -131,12 +161,12 @@ void check_file(struct checker *checker, struct node *root)
     }
     /* A line that has lost its indent takes an entry apart; all else would only repeat that. */
     for (const struct node *child = root->first; child != NULL; child = child->next) {
-        if (section_find(child->key) == NULL) {
+        if (section_of_key(&checker->sections, child->key) == NULL) {
             complain_of_key(checker, child, keys);
             return;
         }
     }
     for (struct node *child = root->first; child != NULL; child = child->next) {
-        check_section(checker, child, section_find(child->key));
+        check_section(checker, child, section_of_key(&checker->sections, child->key));
     }
 }

@@ -365,6 +365,15 @@ static void check_calendars(struct checker *checker, const struct index *index)
     }
 }
 
+static void check_features(struct checker *checker, const struct index *index)
+{
+    for (const struct mechanism *const *one = checker->features; *one != NULL; one++) {
+        if ((*one)->schema != NULL && (*one)->schema->check != NULL) {
+            (*one)->schema->check(checker, index->objects, index->len);
+        }
+    }
+}
+
 const struct object **check_whole(struct checker *checker, size_t *len)
 {
     struct index index = index_make(checker);
@@ -377,11 +386,9 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     check_stations(checker, &index);
     check_calendars(checker, &index);
     check_badges(checker, index.objects, index.len);
-    check_groups(checker, index.objects, index.len);
     check_plans(checker, index.objects, index.len);
     check_settled(checker, index.objects, index.len);
-    check_helps(checker, index.objects, index.len);
-    check_figures(checker, index.objects, index.len);
+    check_features(checker, &index);
     check_changes(checker, index.objects, index.len);
     check_seasons(checker, index.objects, index.len);
     check_icons(checker, index.objects, index.len);

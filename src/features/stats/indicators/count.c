@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/teams.h"
 #include "core/store/internal.h"
 #include "features/stats/indicators/measure.h"
+#include "features/teams/content.h"
 
 /* What one figure has in some months, before it is divided by another. */
 struct sum {

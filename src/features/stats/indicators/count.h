@@ -5,9 +5,9 @@
 #ifndef FEATURES_STATS_INDICATORS_COUNT_H
 #define FEATURES_STATS_INDICATORS_COUNT_H
 
-#include "core/content/catalogue/figures.h"
 #include "core/crypto/keys.h"
 #include "core/store/store.h"
+#include "features/stats/indicators/content.h"
 #include "features/stats/indicators/months.h"
 
 /* Counting at one station; it remembers what it has read. That tells of people: wipe the arena. A

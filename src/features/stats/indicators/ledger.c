@@ -2,6 +2,7 @@
  */
 #include "base/str.h"
 #include "core/store/mechanism.h"
+#include "features/stats/indicators/content.h"
 #include "features/stats/indicators/view.h"
 
 enum { ARG_MONTHS, ARG_PAGE, ARG_GRID, ARG_OVERVIEW };
@@ -17,8 +18,8 @@ static void show_first(struct figures_view *view)
     struct count_grids grids = count_grids(view->count);
     view_begin(view, LT(call, MSG_FIGURES_TITLE), "");
     call->page.up = "";
-    for (size_t i = 0; i < call->catalogue->overviews_len; i++) {
-        const struct overview *overview = &call->catalogue->overviews[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_OVERVIEW); i++) {
+        const struct overview *overview = &catalogue_overviews(call->catalogue)[i];
         if (is_here(call, overview)) {
             ledger_add(call,
                        (struct outline_part){.kind = OUTLINE_ROW,
@@ -91,8 +92,8 @@ static void put_attention(struct figures_view *view, const struct grid *grid, co
     size_t n = 0;
     ledger_heading(call, LT(call, MSG_FIGURES_ATTENTION));
     for (int attention = ATTENTION_RED; attention > ATTENTION_NONE; attention--) {
-        for (size_t i = 0; i < call->catalogue->figures_len; i++) {
-            const struct figure *figure = &call->catalogue->figures[i];
+        for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_FIGURE); i++) {
+            const struct figure *figure = &catalogue_figures(call->catalogue)[i];
             if (catalogue_is_for(figure->station, call->station) &&
                 figure->thresholds[attention].kind != THRESHOLD_NONE &&
                 (int)count_amount(view->count, figure, view->months, IN_GRID(grid->id)).attention ==
@@ -140,8 +141,8 @@ static bool show_grid(struct figures_view *view)
                                            .line = text_in(grid->plan, call->lang)});
     put_attention(view, grid, path);
     ledger_heading(call, LT(call, MSG_FIGURES_TITLE));
-    for (size_t i = 0; i < call->catalogue->overviews_len; i++) {
-        const struct overview *overview = &call->catalogue->overviews[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_OVERVIEW); i++) {
+        const struct overview *overview = &catalogue_overviews(call->catalogue)[i];
         if (is_here(call, overview)) {
             ledger_add(call, (struct outline_part){
                                  .kind = OUTLINE_ROW,
@@ -204,4 +205,5 @@ static void offer(struct ledger_call *call)
 }
 
 static const struct ledger figures_ledger = {.word = "figures", .offer = offer, .show = show};
-const struct mechanism mechanism_figures = {.ledger = &figures_ledger};
+const struct mechanism mechanism_figures = {
+    .schema = &indicators_schema, .catalogue = &indicators_catalogue, .ledger = &figures_ledger};

@@ -9,9 +9,17 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/pages/page.h"
 #include "core/store/internal.h"
-#include "features/emergency/alarm.h"
+#include "core/store/measure_sql.h"
+#include "features/booking/measure_sql.h"
+#include "features/care/measure_sql.h"
+#include "features/emergency/measure_sql.h"
+#include "features/lending/measure_sql.h"
+#include "features/matching/content.h"
 #include "features/matching/offer.h"
+#include "features/riders/measure_sql.h"
 #include "features/roster/card.h"
+#include "features/teams/measure_sql.h"
+#include "features/wall/measure_sql.h"
 
 /* ---- gathering ---- */
 
@@ -61,12 +69,6 @@ const struct reading *measure_read(struct count *count, enum measure measure, st
 /* ---- by one statement ----
  * Each is given the station; a flow's also its first second and the one behind its last, a stock's
  * now. It answers with day, amount, grid, subject, ref, words, estate, building and traits. */
-
-#define DAY(at) "(" at " + 28800) / 86400"
-#define WITHIN(at) " AND " at " >= ?2 AND " at " < ?3"
-#define ON_DAYS(day) " AND " day " >= " DAY("?2") " AND " day " < " DAY("?3")
-#define NOWHERE ", '', 0, 0"
-#define KIOSKS " IN(SELECT id FROM kiosk WHERE station = ?1)"
 
 static const char *keep(struct reading *reading, struct query *query, int column)
 {
@@ -157,11 +159,6 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
     " JOIN need_order o ON o.ticket = r.ticket WHERE (SELECT station FROM kiosk WHERE id = r.kiosk) = ?1" WITHIN( \
         "o.ordered_at")
 
-#define CARED(result)                                                                                            \
-    "SELECT e.day, 1, e.grid, '', e.person, '', p.estate, p.building, 0 FROM care_file f"                        \
-    " JOIN resident p ON p.id = f.person JOIN care_entry e ON e.person = f.person WHERE f.station = ?1" ON_DAYS( \
-        "e.day") " AND e.result = '" result "' AND e.undone = ''"
-
 /* An event's id begins with that of its activity or occasion. */
 static void place_event(const struct count *count, struct counted *row)
 {
@@ -178,14 +175,6 @@ static void read_events(struct reading *reading)
 {
     add_rows(reading, reading->count->station, place_event);
 }
-
-#define EVENTS(n)                                                                                  \
-    "SELECT day, " n ", grid, programme, event, title, '', 0, is_imported"                         \
-    " FROM recap WHERE station = ?1" ON_DAYS("day") " AND minutes > 0"
-#define HOURS                                                                                                             \
-    "SELECT h.day, sum(h.minutes), coalesce((SELECT grid FROM recap WHERE event = h.event), ''), '', h.event, ''" NOWHERE \
-    " FROM volunteer v JOIN volunteer_hours h ON h.volunteer = v.id WHERE v.station = ?1" ON_DAYS(                        \
-        "h.day") " AND h.minutes > 0 GROUP BY h.event, h.day"
 
 /* Of a programme that content has no more: where it was booked. */
 static bool was_booked_here(const struct count *count, const char *programme)
@@ -216,34 +205,6 @@ static void read_bookings(struct reading *reading)
     }
 }
 
-#define BOOKINGS(states)                                                                           \
-    "SELECT " DAY("starts_at") ", sum(seats), '', ?1, '', ''" NOWHERE                              \
-                               " FROM booking WHERE programme = ?1" WITHIN(                        \
-                                   "starts_at") " AND state IN(" states ") GROUP BY starts_at"
-
-#define CHECK_INS                                                                                  \
-    "SELECT " DAY("at") ", count(*), grid, '', '', ''" NOWHERE                                     \
-                        " FROM presence WHERE kiosk" KIOSKS WITHIN("at") " GROUP BY 1, 3"
-#define LOANS                                                                                      \
-    "SELECT " DAY("lent_at") ", count(*), '', item, '', ''" NOWHERE                                \
-                             " FROM loan WHERE station = ?1" WITHIN("lent_at") " GROUP BY 1, 4"
-#define HAND_OUTS                                                                                  \
-    "SELECT " DAY("at") ", sum(n), '', item, '', ''" NOWHERE                                       \
-                        " FROM hand_out WHERE station = ?1" WITHIN("at") " GROUP BY 1, 4"
-#define ALARMS                                                                                     \
-    "SELECT " DAY("raised_at") ", 1, '', kind, id, what_zh" NOWHERE                                \
-                               " FROM alarm WHERE station = ?1" WITHIN(                            \
-                                   "raised_at") " AND result <> '" ALARM_FALSE "'"
-#define IN_TIME " AND coalesce(nullif(arrived_at, 0), nullif(closed_at, 0)) <= due_at"
-#define POSTINGS(at)                                                                                  \
-    "SELECT " DAY(                                                                                    \
-        at) ", 1, coalesce(r.grid, ''), p.wall, p.wall || '/' || p.id, ''" NOWHERE                    \
-            " FROM posting p LEFT JOIN request r ON r.ticket = p.source WHERE p.station = ?1" WITHIN( \
-                at) " AND p.is_removed = 0"
-#define NOT_GIVEN_UP " AND coalesce(r.state, '') NOT IN('refused', 'withdrawn')"
-#define VOLUNTEERS                                                                                 \
-    "SELECT 0, 1, '', '', '', ''" NOWHERE " FROM volunteer WHERE station = ?1 AND op <> 0"
-
 /* ---- of content and cards ---- */
 
 static void read_offers(struct reading *reading)
@@ -266,8 +227,8 @@ static void read_offers(struct reading *reading)
 static void read_partners(struct reading *reading)
 {
     const struct count *count = reading->count;
-    for (size_t i = 0; i < count->catalogue->partners_len; i++) {
-        const struct partner *partner = &count->catalogue->partners[i];
+    for (size_t i = 0; i < catalogue_len(count->catalogue, CONTENT_PARTNER); i++) {
+        const struct partner *partner = &catalogue_partners(count->catalogue)[i];
         if (catalogue_is_for(partner->station, count->station)) {
             reading_add(reading,
                         (struct counted){.n = 1, .subject = partner->id, .ref = partner->id});

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "features/residents/people.h"
+#include "features/stats/indicators/content.h"
 #include "features/stats/indicators/measure.h"
 #include "features/stats/indicators/view.h"
 #include "features/wall/posting.h"
@@ -175,8 +176,8 @@ static void offer_tools(const struct figure_page *page)
     struct ledger_call *call = page->view->call;
     const struct figure *figure = page->figure;
     bool has_map = false;
-    for (size_t i = 0; i < call->catalogue->maps_len; i++) {
-        has_map = has_map || str_equal(call->catalogue->maps[i].station, call->station);
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_MAP); i++) {
+        has_map = has_map || str_equal(catalogue_maps(call->catalogue)[i].station, call->station);
     }
     if (has_map && figure_knows_grids(figure)) {
         ledger_add(call, (struct outline_part){

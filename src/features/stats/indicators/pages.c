@@ -1,9 +1,10 @@
 #include "features/stats/indicators/pages.h"
+#include "features/stats/indicators/content.h"
 
 bool figures_may(const struct ledger_call *call)
 {
-    for (size_t i = 0; i < call->catalogue->figures_len; i++) {
-        if (catalogue_is_for(call->catalogue->figures[i].station, call->station)) {
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_FIGURE); i++) {
+        if (catalogue_is_for(catalogue_figures(call->catalogue)[i].station, call->station)) {
             return ledger_may(call, RIGHT_EDIT, "");
         }
     }

@@ -3,12 +3,15 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/matching.h"
-#include "core/content/catalogue/roster.h"
-#include "core/content/catalogue/teams.h"
-#include "core/content/catalogue/wall.h"
 #include "core/i18n/text.h"
+#include "features/lending/content.h"
+#include "features/matching/content.h"
+#include "features/residents/content.h"
+#include "features/roster/content.h"
+#include "features/stats/indicators/content.h"
 #include "features/stats/indicators/measure.h"
+#include "features/teams/content.h"
+#include "features/wall/content.h"
 
 enum { TENTH_MINUTES = 6 };
 
@@ -89,20 +92,22 @@ const char *figure_rules_words(const struct figure *figure, enum lang lang, stru
 /* Empty where none of these kinds has the id. */
 static struct text name_of(const struct catalogue *catalogue, uint64_t kinds, const char *id)
 {
-#define AMONG(kind, list, name)                                                                    \
-    for (size_t i = 0; kinds & KIND(kind) && i < catalogue->list##_len; i++) {                     \
-        if (str_equal(catalogue->list[i].id, id)) {                                                \
-            return catalogue->list[i].name;                                                        \
+#define AMONG(kind, list, len, name)                                                               \
+    for (size_t i = 0; kinds & KIND(kind) && i < (len); i++) {                                     \
+        if (str_equal((list)[i].id, id)) {                                                         \
+            return (list)[i].name;                                                                 \
         }                                                                                          \
     }
-    AMONG(HARDSHIP, hardships, name)
-    AMONG(REQUEST, requests, shown)
-    AMONG(SERIES, series, shown)
-    AMONG(ROOM, rooms, shown)
-    AMONG(OCCASION, occasions, name)
-    AMONG(SERVICE, services, name)
-    AMONG(PARTNER, partners, name)
-    AMONG(CATEGORY, categories, name)
+    AMONG(HARDSHIP, catalogue_hardships(catalogue), catalogue_len(catalogue, CONTENT_HARDSHIP),
+          name)
+    AMONG(REQUEST, catalogue->requests, catalogue->requests_len, shown)
+    AMONG(SERIES, catalogue->series, catalogue->series_len, shown)
+    AMONG(ROOM, catalogue->rooms, catalogue->rooms_len, shown)
+    AMONG(OCCASION, catalogue_occasions(catalogue), catalogue_len(catalogue, CONTENT_OCCASION),
+          name)
+    AMONG(SERVICE, catalogue->services, catalogue->services_len, name)
+    AMONG(PARTNER, catalogue_partners(catalogue), catalogue_len(catalogue, CONTENT_PARTNER), name)
+    AMONG(CATEGORY, catalogue->categories, catalogue->categories_len, name)
 #undef AMONG
     const struct lendable *lendable =
         kinds & KIND(LENDABLE) ? catalogue_find_lendable(catalogue, id) : NULL;
@@ -170,9 +175,10 @@ const char *figure_definition(const struct catalogue *catalogue, const struct fi
         *dash = '_';
     }
     const struct figure *whole = NULL;
-    for (size_t i = 0; i < catalogue->figures_len; i++) {
-        whole =
-            str_equal(catalogue->figures[i].id, figure->share_of) ? &catalogue->figures[i] : whole;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_FIGURE); i++) {
+        whole = str_equal(catalogue_figures(catalogue)[i].id, figure->share_of)
+                    ? &catalogue_figures(catalogue)[i]
+                    : whole;
     }
     const char *sentences[] = {
         text_word(lang, "measure", word),

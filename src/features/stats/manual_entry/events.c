@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/parse/value.h"
+#include "features/teams/content.h"
 #include "features/teams/recap.h"
 
 #define DIGITS "0123456789"
@@ -61,11 +62,12 @@ static void find_programme(struct event_row *out, struct arena *scratch)
     const struct import *import = out->row->import;
     const struct catalogue *catalogue = import->catalogue;
     size_t best = 0;
-    for (size_t i = 0; i < catalogue->series_len + catalogue->occasions_len; i++) {
+    for (size_t i = 0; i < catalogue->series_len + catalogue_len(catalogue, CONTENT_OCCASION);
+         i++) {
         const struct series *series = i < catalogue->series_len ? &catalogue->series[i] : NULL;
-        const struct occasion *occasion = series != NULL
-                                              ? catalogue_occasion_of(catalogue, series->id)
-                                              : &catalogue->occasions[i - catalogue->series_len];
+        const struct occasion *occasion =
+            series != NULL ? catalogue_occasion_of(catalogue, series->id)
+                           : &catalogue_occasions(catalogue)[i - catalogue->series_len];
         struct text name = series != NULL ? series->name : occasion->name;
         size_t how = fit(out->word, name, series != NULL || occasion->series.len == 0, scratch);
         if (how == 0 || how < best || (how == best && series == NULL) ||

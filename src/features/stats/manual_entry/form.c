@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "features/stats/indicators/content.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/manual_entry/pages.h"
 #include "features/teams/pages.h"
@@ -141,8 +142,8 @@ static bool show_figures(struct ledger_call *call)
     ledger_title(call, LT(call, MSG_SUPPLEMENT_WHAT), NULL);
     call->page.up =
         LP(call, "supplement/%s", months_word(months_around(day, A_MONTH), call->arena));
-    for (size_t i = 0, n = 0; i < call->catalogue->figures_len; i++) {
-        const struct figure *figure = &call->catalogue->figures[i];
+    for (size_t i = 0, n = 0; i < catalogue_len(call->catalogue, CONTENT_FIGURE); i++) {
+        const struct figure *figure = &catalogue_figures(call->catalogue)[i];
         if (catalogue_find_figure(call->catalogue, call->station, figure->id) == figure &&
             supplement_is_by_hand(figure)) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/stats/indicators/content.h"
 
 #define DIGITS "0123456789"
 
@@ -52,14 +53,14 @@ static const struct names *names_of(struct import *import)
     if (gathered->names != NULL) {
         return gathered->names;
     }
-    for (size_t i = 0; i < catalogue->figures_len; i++) {
-        const struct figure *figure = &catalogue->figures[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_FIGURE); i++) {
+        const struct figure *figure = &catalogue_figures(catalogue)[i];
         if (catalogue_find_figure(catalogue, station, figure->id) == figure) {
             add_figure(import, &all, figure);
         }
     }
-    for (size_t i = 0; i < catalogue->reports_len; i++) {
-        const struct report *report = &catalogue->reports[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
+        const struct report *report = &catalogue_reports(catalogue)[i];
         for (size_t k = 0; k < report->rows_len * LANG_COUNT; k++) {
             const struct report_row *row = &report->rows[k / LANG_COUNT];
             if (catalogue_is_for(report->station, station)) {

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "features/stats/indicators/content.h"
 #include "features/stats/manual_entry/events.h"
 #include "features/stats/manual_entry/pages.h"
 #include "features/teams/recap.h"
@@ -171,8 +172,10 @@ static bool is_counted(struct import *import, const struct event_row *row,
     const struct catalogue *catalogue = import->catalogue;
     struct arena scratch = {0};
     bool is_told = false;
-    for (const struct figure *figure = catalogue->figures;
-         !is_told && figure < catalogue->figures + catalogue->figures_len; figure++) {
+    for (const struct figure *figure = catalogue_figures(catalogue);
+         !is_told &&
+         figure < catalogue_figures(catalogue) + catalogue_len(catalogue, CONTENT_FIGURE);
+         figure++) {
         struct supplement *all = NULL;
         size_t n =
             change_adds(catalogue, change, figure, "") > 0

@@ -1,6 +1,7 @@
 #include "features/stats/map/pages.h"
 
 #include "base/str.h"
+#include "features/stats/indicators/content.h"
 
 /* ---- what its pages share ---- */
 
@@ -80,11 +81,11 @@ static void add_maps(const struct map_view *view)
 {
     struct ledger_call *call = view->call;
     size_t n = 0;
-    for (size_t i = 0; i < call->catalogue->maps_len; i++) {
-        n += is_here(call, &call->catalogue->maps[i]);
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_MAP); i++) {
+        n += is_here(call, &catalogue_maps(call->catalogue)[i]);
     }
-    for (size_t i = 0; n > 1 && i < call->catalogue->maps_len; i++) {
-        const struct map *map = &call->catalogue->maps[i];
+    for (size_t i = 0; n > 1 && i < catalogue_len(call->catalogue, CONTENT_MAP); i++) {
+        const struct map *map = &catalogue_maps(call->catalogue)[i];
         if (is_here(call, map)) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_TAB,
                                                    .id = LP(call, "maps.%s", map->id),
@@ -136,8 +137,8 @@ static void show_figures(const struct map_view *view)
 {
     struct ledger_call *call = view->call;
     ledger_title(call, LT(call, MSG_MAP_WHICH_FIGURE), map_words(view, view->map->name));
-    for (size_t i = 0; i < call->catalogue->figures_len; i++) {
-        const struct figure *figure = &call->catalogue->figures[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_FIGURE); i++) {
+        const struct figure *figure = &catalogue_figures(call->catalogue)[i];
         if (is_offered(call, figure)) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                                    .id = LP(call, "figure.%s", figure->id),
@@ -154,9 +155,9 @@ static void show_figures(const struct map_view *view)
 /* For "" the station's first. */
 static const struct map *map_of(const struct ledger_call *call, const char *id)
 {
-    for (size_t i = 0; id[0] == '\0' && i < call->catalogue->maps_len; i++) {
-        if (is_here(call, &call->catalogue->maps[i])) {
-            return &call->catalogue->maps[i];
+    for (size_t i = 0; id[0] == '\0' && i < catalogue_len(call->catalogue, CONTENT_MAP); i++) {
+        if (is_here(call, &catalogue_maps(call->catalogue)[i])) {
+            return &catalogue_maps(call->catalogue)[i];
         }
     }
     return catalogue_find_map(call->catalogue, call->station, id);
@@ -164,9 +165,9 @@ static const struct map *map_of(const struct ledger_call *call, const char *id)
 
 static const struct figure *figure_of(const struct ledger_call *call, const char *id)
 {
-    for (size_t i = 0; id[0] == '\0' && i < call->catalogue->figures_len; i++) {
-        if (is_offered(call, &call->catalogue->figures[i])) {
-            return &call->catalogue->figures[i];
+    for (size_t i = 0; id[0] == '\0' && i < catalogue_len(call->catalogue, CONTENT_FIGURE); i++) {
+        if (is_offered(call, &catalogue_figures(call->catalogue)[i])) {
+            return &catalogue_figures(call->catalogue)[i];
         }
     }
     return catalogue_find_figure(call->catalogue, call->station, id);

@@ -1,4 +1,4 @@
-/* What stands where on a map (core/content/catalogue/figures.h): what its plan places, and what
+/* What stands where on a map (features/stats/indicators/content.h): what its plan places, and what
  * staff have tapped onto it with the op map_pin {station, map, thing, x, y}, or taken off again
  * with one that has neither x nor y. Only the hub keeps pins. Nothing of them is personal. On the
  * store's thread.
@@ -6,9 +6,9 @@
 #ifndef FEATURES_STATS_MAP_PIN_H
 #define FEATURES_STATS_MAP_PIN_H
 
-#include "core/content/catalogue/figures.h"
 #include "core/content/catalogue/places.h"
 #include "core/store/store.h"
+#include "features/stats/indicators/content.h"
 
 enum { MAP_PINS_MAX = 300 }; /* that staff put on one map */
 

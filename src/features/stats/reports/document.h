@@ -5,7 +5,7 @@
 #ifndef FEATURES_STATS_REPORTS_DOCUMENT_H
 #define FEATURES_STATS_REPORTS_DOCUMENT_H
 
-#include "core/content/catalogue/figures.h"
+#include "features/stats/indicators/content.h"
 
 struct paper_cell {
     const char *text; /* NULL: nothing */

@@ -11,6 +11,7 @@
 
 #include "base/str.h"
 #include "core/store/mechanism.h"
+#include "features/stats/indicators/content.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/reports/order.h"
 #include "features/teams/recap.h"
@@ -68,8 +69,8 @@ static bool show_all(struct ledger_call *call, const struct paper_order *order)
     ledger_title(call, LT(call, MSG_PAPER_TITLE), months_of(call, order));
     call->page.up = "";
     offer_months(call, order);
-    for (size_t i = 0, n = 0; i < catalogue->reports_len; i++) {
-        const struct report *report = &catalogue->reports[i];
+    for (size_t i = 0, n = 0; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
+        const struct report *report = &catalogue_reports(catalogue)[i];
         if (catalogue_is_for(report->station, call->station)) {
             if (n++ == 0) {
                 ledger_heading(call, LT(call, MSG_PAPER_FORMS));
@@ -93,8 +94,8 @@ static bool show_all(struct ledger_call *call, const struct paper_order *order)
          (struct outline_part){.icon = "list",
                                .label = LT(call, MSG_PAPER_ROWS),
                                .line = LT(call, MSG_PAPER_ROWS_LINE)});
-    for (size_t i = 0, n = 0; i < catalogue->overviews_len; i++) {
-        const struct overview *overview = &catalogue->overviews[i];
+    for (size_t i = 0, n = 0; i < catalogue_len(catalogue, CONTENT_OVERVIEW); i++) {
+        const struct overview *overview = &catalogue_overviews(catalogue)[i];
         if (catalogue_is_for(overview->station, call->station)) {
             if (n++ == 0) {
                 ledger_heading(call, LT(call, MSG_PAPER_OVERVIEWS));
@@ -163,8 +164,8 @@ static bool show_figures(struct ledger_call *call, const struct paper_order *ord
     ledger_note(call, OUTLINE_INFO, LT(call, MSG_PAPER_ROWS_LINE),
                 order->months.last < day_of_instant(call->now) ? LT(call, MSG_PAPER_ROWS_OVER)
                                                                : NULL);
-    for (size_t i = 0; i < call->catalogue->figures_len; i++) {
-        const struct figure *figure = &call->catalogue->figures[i];
+    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_FIGURE); i++) {
+        const struct figure *figure = &catalogue_figures(call->catalogue)[i];
         if (catalogue_is_for(figure->station, call->station) && paper_has_rows(order, figure)) {
             lead(call, order, LP(call, "rows/%s", figure->id),
                  (struct outline_part){.label = text_in(figure->name, call->lang)});

@@ -1,9 +1,9 @@
 /* 明细: the rows behind a figure, with names beside their ids. A file is passed on, so a row has no
  * place finer than a grid, and one that is confidential only its day and amount. */
 #include "core/content/catalogue/discreet.h"
-#include "core/content/catalogue/teams.h"
 #include "core/domain/number.h"
 #include "features/stats/reports/making.h"
+#include "features/teams/content.h"
 
 /* What the rows of a measure are of. */
 enum rows_of { OF_PEOPLE, OF_REQUESTS, OF_BOOKINGS, OF_EVENTS, OF_THINGS };

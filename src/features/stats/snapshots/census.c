@@ -12,6 +12,7 @@
 
 #define LOG_MODULE "census"
 #include "base/log.h"
+#include "features/stats/indicators/content.h"
 
 enum { REST_S = 2, RETRY_S = 10 * MINUTE_S };
 /* In table meta: before this there is nothing to count. 0: nobody has looked yet. */
@@ -138,8 +139,8 @@ static enum outcome take_census(struct turn *turn)
                                       instant_of_day(month.last, DAY_S - 1), turn->arena);
     json_t *figures = json_object();
     bool has_noughts = false;
-    for (size_t i = 0; i < turn->catalogue->figures_len; i++) {
-        const struct figure *figure = &turn->catalogue->figures[i];
+    for (size_t i = 0; i < catalogue_len(turn->catalogue, CONTENT_FIGURE); i++) {
+        const struct figure *figure = &catalogue_figures(turn->catalogue)[i];
         bool is_wanted =
             measure_is_stock(figure->measure) && catalogue_is_for(figure->station, turn->station);
         json_t *amounts =
@@ -248,7 +249,7 @@ static instant wanted_at(struct store *store, const struct census_pace *pace, in
     if (now < EARLIEST_CLOCK || store_meta_int(store, "leapt", 0) != 0) {
         return 0;
     }
-    bool has_figures = store_catalogue(store)->figures_len > 0 ||
+    bool has_figures = catalogue_len(store_catalogue(store), CONTENT_FIGURE) > 0 ||
                        db_int(store->db, 0, "SELECT 1 FROM census_note LIMIT 1", "") != 0;
     return has_figures ? now : 0;
 }

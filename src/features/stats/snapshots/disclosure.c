@@ -5,7 +5,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/places.h"
-#include "core/content/catalogue/teams.h"
+#include "features/residents/content.h"
+#include "features/teams/content.h"
 
 enum { FEW_MOST = PUBLIC_LEAST - 1, LIFE_YEARS = 100 };
 
@@ -60,9 +61,9 @@ static const enum family families[MEASURE_COUNT + 1] = {
 
 static bool is_public_class(const struct catalogue *catalogue, const char *id)
 {
-    for (size_t i = 0; i < catalogue->hardships_len; i++) {
-        if (str_equal(catalogue->hardships[i].id, id)) {
-            return catalogue->hardships[i].is_in_public;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_HARDSHIP); i++) {
+        if (str_equal(catalogue_hardships(catalogue)[i].id, id)) {
+            return catalogue_hardships(catalogue)[i].is_in_public;
         }
     }
     return false;
@@ -110,8 +111,8 @@ static bool counts_confidential_event(const struct catalogue *catalogue, const c
             return true;
         }
     }
-    for (size_t i = 0; i < catalogue->occasions_len; i++) {
-        const struct occasion *occasion = &catalogue->occasions[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_OCCASION); i++) {
+        const struct occasion *occasion = &catalogue_occasions(catalogue)[i];
         if (occasion->is_confidential && catalogue_is_for(occasion->station, station) &&
             counts(figure, occasion->id, "")) {
             return true;

@@ -18,7 +18,7 @@
 #define FEATURES_STATS_SNAPSHOTS_DISCLOSURE_H
 
 #include "base/arena.h"
-#include "core/content/catalogue/figures.h"
+#include "features/stats/indicators/content.h"
 
 enum { PUBLIC_LEAST = 5 };
 /* A cell is a number from PUBLIC_LEAST on, or one of these. */

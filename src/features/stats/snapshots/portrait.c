@@ -8,6 +8,7 @@
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/riders/board.h"
+#include "features/stats/indicators/content.h"
 #include "features/stats/indicators/count.h"
 #include "features/stats/snapshots/disclosure.h"
 
@@ -66,12 +67,12 @@ static struct table_list public_tables(const struct catalogue *catalogue, const 
                                        struct arena *arena)
 {
     size_t most = 0;
-    for (size_t i = 0; i < catalogue->overviews_len; i++) {
-        most += catalogue->overviews[i].tables_len;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_OVERVIEW); i++) {
+        most += catalogue_overviews(catalogue)[i].tables_len;
     }
     struct table_list tables = {arena_array(arena, most, sizeof(void *)), 0};
-    for (size_t i = 0; i < catalogue->overviews_len; i++) {
-        const struct overview *overview = &catalogue->overviews[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_OVERVIEW); i++) {
+        const struct overview *overview = &catalogue_overviews(catalogue)[i];
         bool is_shown = overview->is_public && catalogue_is_for(overview->station, station);
         for (size_t k = 0; is_shown && k < overview->tables_len; k++) {
             tables.all[tables.n++] = &overview->tables[k];
@@ -94,7 +95,8 @@ struct figure_list portrait_figures(const struct catalogue *catalogue, const cha
                                     bool may_be_public, struct arena *arena)
 {
     struct table_list tables = public_tables(catalogue, station, arena);
-    struct figure_list list = {arena_array(arena, catalogue->figures_len, sizeof(void *)), 0};
+    struct figure_list list = {
+        arena_array(arena, catalogue_len(catalogue, CONTENT_FIGURE), sizeof(void *)), 0};
     for (size_t i = 0; i < tables.n; i++) {
         struct id_list ids = tables.all[i]->figures;
         for (size_t k = 0; k < ids.len; k++) {

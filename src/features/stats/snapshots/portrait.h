@@ -10,8 +10,8 @@
 
 #include "base/arena.h"
 #include "base/lang.h"
-#include "core/content/catalogue/figures.h"
 #include "core/store/store.h"
+#include "features/stats/indicators/content.h"
 
 struct count;
 struct json_t;

@@ -3,6 +3,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/lending/content.h"
+#include "features/riders/content.h"
+#include "features/teams/content.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/menu.h"
 #include "kiosk/layout/sentences.h"
@@ -204,8 +207,8 @@ static void body_request(const struct canvas *canvas, struct column *column)
         put_promises(canvas, kind, column);
     }
     concerns_put_row(canvas, column, kind->id);
-    for (size_t i = 0; i < catalogue->occasions_len; i++) {
-        const struct occasion *occasion = &catalogue->occasions[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_OCCASION); i++) {
+        const struct occasion *occasion = &catalogue_occasions(catalogue)[i];
         if (str_equal(occasion->request, kind->id) &&
             catalogue_is_for(occasion->station, canvas->app->setup.station)) {
             occasion_put_row(canvas, column, occasion);
@@ -254,7 +257,8 @@ static void put_amenities(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct catalogue *catalogue = app->setup.catalogue;
-    struct row *rows = arena_array(canvas->arena, catalogue->amenities_len + 2, sizeof *rows);
+    struct row *rows =
+        arena_array(canvas->arena, catalogue_len(catalogue, CONTENT_AMENITY) + 2, sizeof *rows);
     size_t n = 0;
     if (catalogue_lends(catalogue, app->setup.station)) {
         rows[n++] =
@@ -272,8 +276,8 @@ static void put_amenities(const struct canvas *canvas, struct column *column)
                          .line = T(canvas, MSG_SUPPLY_LINE),
                          .end = ROW_CHEVRON};
     }
-    for (size_t i = 0; i < catalogue->amenities_len; i++) {
-        const struct amenity *amenity = &catalogue->amenities[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_AMENITY); i++) {
+        const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
         if (catalogue_is_for(amenity->station, app->setup.station)) {
             rows[n++] =
                 (struct row){.tap = {.id = arena_printf(canvas->arena, "amenity.%s", amenity->id),

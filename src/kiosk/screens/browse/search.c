@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/teams.h"
+#include "features/lending/content.h"
+#include "features/riders/content.h"
+#include "features/teams/content.h"
 
 /* Looking for something: the field, what was found while it is typed, and the keyboard. */
 

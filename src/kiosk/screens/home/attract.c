@@ -1,4 +1,5 @@
 #include "core/store/query.h"
+#include "features/requests/matter.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/emergency/alarm.h"

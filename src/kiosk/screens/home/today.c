@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/domain/calendar.h"
+#include "features/riders/content.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/riders/riders.h"
@@ -193,8 +194,8 @@ static size_t thing_cells(const struct canvas *canvas, struct cell *cells)
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     const struct ground_plan *plan = catalogue_find_plan(catalogue, canvas->app->setup.station);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->amenities_len && n < THINGS_MAX; i++) {
-        const struct amenity *amenity = &catalogue->amenities[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_AMENITY) && n < THINGS_MAX; i++) {
+        const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
         if (!catalogue_is_for(amenity->station, canvas->app->setup.station)) {
             continue;
         }

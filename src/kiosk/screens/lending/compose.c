@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/lending/content.h"
 #include "kiosk/screens/lending/lending.h"
 
 static void fill(struct intent *intent, enum op_kind kind, const struct thing *thing)

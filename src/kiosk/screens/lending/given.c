@@ -1,4 +1,5 @@
 /* What became of a hand-out, on the glass and on paper. Neither names anybody. */
+#include "features/lending/content.h"
 #include "features/lending/hand_out.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/screens/lending/lending.h"

@@ -2,11 +2,13 @@
 #include "kiosk/screens/lending/lending.h"
 
 #include "base/str.h"
+#include "features/lending/content.h"
 
 void lending_load(struct app *app)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
-    size_t n = catalogue->lendables_len + catalogue->supplies_len;
+    size_t n =
+        catalogue_len(catalogue, CONTENT_LENDABLE) + catalogue_len(catalogue, CONTENT_SUPPLY);
     struct stock_row *stock = arena_array(&app->model.arena, n, sizeof *stock);
     for (size_t i = 0; i < n; i++) {
         const struct article *article = catalogue_article(catalogue, i);
@@ -102,10 +104,11 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct catalogue *catalogue = app->setup.catalogue;
-    struct row *rows = arena_array(canvas->arena, catalogue->lendables_len, sizeof *rows);
+    struct row *rows =
+        arena_array(canvas->arena, catalogue_len(catalogue, CONTENT_LENDABLE), sizeof *rows);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        const struct lendable *lendable = &catalogue->lendables[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
+        const struct lendable *lendable = &catalogue_lendables(catalogue)[i];
         int32_t left = thing_stock(app, &lendable->article)->left;
         if (!catalogue_is_for(lendable->article.station, app->setup.station)) {
             continue;

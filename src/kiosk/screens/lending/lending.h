@@ -2,6 +2,7 @@
 #ifndef KIOSK_SCREENS_LENDING_LENDING_H
 #define KIOSK_SCREENS_LENDING_LENDING_H
 
+#include "features/lending/content.h"
 #include "features/lending/thing.h"
 #include "kiosk/layout/chrome.h"
 
@@ -39,7 +40,7 @@ const char *supply_quota(const struct canvas *canvas, const struct supply *suppl
 /* 领取单, for what was just handed out. */
 void given_slip_fill(const struct app *app, struct arena *arena, struct slip_data *out);
 
-/* compose.c: a visitor takes this thing, or says something of it (core/domain/thing.h). */
+/* compose.c: a visitor takes this thing, or says something of it (features/lending/rules.h). */
 void lending_take(struct app *app, const struct thing *thing, struct effects *effects);
 void lending_say(struct app *app, const struct thing *thing, const char *how,
                  struct effects *effects);

@@ -2,6 +2,7 @@
 #include "kiosk/screens/lending/lending.h"
 
 #include "base/str.h"
+#include "features/lending/content.h"
 
 struct outcome {
     enum msg title, line;

@@ -1,6 +1,7 @@
-/* For staff: 签领表, a sheet at a time, to read and to print (service/staff_api/receipts.h). ref:
+/* For staff: 签领表, a sheet at a time, to read and to print (features/lending/receipts.h). ref:
  * SUPPLY[/SHEET]. */
 #include "base/str.h"
+#include "features/lending/content.h"
 #include "kiosk/screens/lending/lending.h"
 #include "kiosk/screens/staff/work.h"
 

@@ -1,6 +1,6 @@
-/* For staff: what is out, late or runs out, and what went wrong (service/staff_api/shelf.h). */
-#include "core/i18n/shelf.h"
+/* For staff: what is out, late or runs out, and what went wrong (features/lending/shelf.h). */
 #include "base/str.h"
+#include "features/lending/shelf_text.h"
 #include "kiosk/screens/lending/lending.h"
 #include "kiosk/screens/staff/work.h"
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/lending/content.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/lending/lending.h"
 #include "kiosk/screens/staff/work.h"
@@ -52,7 +53,8 @@ static void put_stock(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct catalogue *catalogue = app->setup.catalogue;
-    size_t all = catalogue->lendables_len + catalogue->supplies_len;
+    size_t all =
+        catalogue_len(catalogue, CONTENT_LENDABLE) + catalogue_len(catalogue, CONTENT_SUPPLY);
     struct row *rows = arena_array(canvas->arena, all, sizeof *rows);
     size_t n = 0;
     for (size_t i = 0; i < all; i++) {
@@ -80,14 +82,14 @@ static void put_stock(const struct canvas *canvas, struct column *column)
 static void put_receipts(const struct canvas *canvas, struct column *column)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
-    for (size_t i = 0; i < catalogue->supplies_len; i++) {
-        const struct article *article = &catalogue->supplies[i].article;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
+        const struct article *article = &catalogue_supplies(catalogue)[i].article;
         struct row row = {.tap = {.id = arena_printf(canvas->arena, "receipts.%s", article->id),
                                   .action = {ACT_GO, SCREEN_RECEIPTS, article->id}},
                           .icon = "pen",
                           .title = TF(canvas, MSG_RECEIPTS_OF, canvas_text(canvas, article->name)),
                           .end = ROW_CHEVRON};
-        if (catalogue->supplies[i].is_signed &&
+        if (catalogue_supplies(catalogue)[i].is_signed &&
             catalogue_is_for(article->station, canvas->app->setup.station)) {
             column_rows(column, &row, 1);
         }

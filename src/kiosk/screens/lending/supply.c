@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/lending/content.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/screens/lending/lending.h"
 
@@ -15,8 +16,8 @@ static bool is_offered(const struct app *app, const struct supply *supply)
 
 bool supplies_are_offered(const struct app *app)
 {
-    for (size_t i = 0; i < app->setup.catalogue->supplies_len; i++) {
-        if (is_offered(app, &app->setup.catalogue->supplies[i])) {
+    for (size_t i = 0; i < catalogue_len(app->setup.catalogue, CONTENT_SUPPLY); i++) {
+        if (is_offered(app, &catalogue_supplies(app->setup.catalogue)[i])) {
             return true;
         }
     }
@@ -53,10 +54,11 @@ static const char *stock_words(const struct canvas *canvas, const struct supply 
 static void body_list(const struct canvas *canvas, struct column *column)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
-    struct row *rows = arena_array(canvas->arena, catalogue->supplies_len, sizeof *rows);
+    struct row *rows =
+        arena_array(canvas->arena, catalogue_len(catalogue, CONTENT_SUPPLY), sizeof *rows);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->supplies_len; i++) {
-        const struct supply *supply = &catalogue->supplies[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
+        const struct supply *supply = &catalogue_supplies(catalogue)[i];
         if (is_offered(canvas->app, supply)) {
             rows[n++] = (struct row){
                 .tap = {.id = arena_printf(canvas->arena, "item.%s", supply->article.id),

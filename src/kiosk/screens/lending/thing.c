@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/lending/content.h"
 
 bool thing_shown(const struct canvas *canvas, struct thing *out)
 {

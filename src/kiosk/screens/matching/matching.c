@@ -1,6 +1,7 @@
 /* What partners and neighbours offer, by kind of help, and the jobs nearby
  * (features/matching/offer.h). */
 #include "base/str.h"
+#include "features/matching/content.h"
 #include "features/matching/offer.h"
 #include "kiosk/layout/chrome.h"
 
@@ -80,13 +81,14 @@ static void body_kinds(const struct canvas *canvas, struct column *column)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     const struct matching *matching = matching_of(canvas->app);
-    struct row *rows = arena_array(canvas->arena, catalogue->helps_len, sizeof *rows);
+    struct row *rows =
+        arena_array(canvas->arena, catalogue_len(catalogue, CONTENT_HELP), sizeof *rows);
     size_t n = 0;
     column_title(column, page_name(canvas), T(canvas, MSG_OFFERS_LINE));
     column_content(column);
-    for (size_t i = 0; i < catalogue->helps_len; i++) {
-        if (str_equal(catalogue->helps[i].station, matching->station)) {
-            rows[n++] = help_row(canvas, &catalogue->helps[i]);
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_HELP); i++) {
+        if (str_equal(catalogue_helps(catalogue)[i].station, matching->station)) {
+            rows[n++] = help_row(canvas, &catalogue_helps(catalogue)[i]);
         }
     }
     if (n > 0) {

@@ -7,6 +7,7 @@
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/store/query.h"
+#include "features/riders/content.h"
 #include "kiosk/app/staff.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/booked.h"

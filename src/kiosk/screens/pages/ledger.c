@@ -8,6 +8,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/pages/labels.h"
+#include "features/stats/map/picture.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/pages/arrange.h"
 #include "kiosk/screens/staff/work.h"
@@ -330,7 +331,7 @@ static uint64_t look_at_page(struct app *app)
     bool lacks_picture = false;
     for (size_t i = 0; i < page.n; i++) {
         if (page.parts[i].kind == OUTLINE_MAP) {
-            const char *hash = labels_picture_of(app->setup.catalogue, &page.parts[i]).hash;
+            const char *hash = map_picture_of(app->setup.catalogue, &page.parts[i]).hash;
             lacks_picture = hash == NULL || !photo_is_here(app, hash);
             path = page.parts[i].go != NULL ? page.parts[i].go : path;
         }

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/pages/labels.h"
+#include "features/stats/map/picture.h"
 #include "lib/ui/chart.h"
 
 enum { GAP_MM10 = 20 }; /* between two targets */
@@ -94,7 +95,7 @@ static int put_legend(const struct ui *ui, struct box box, const struct canvas *
 struct box map_put(const struct canvas *canvas, const struct ui *ui, struct box box,
                    const struct outline_part *parts, size_t n)
 {
-    struct labels_picture picture = labels_picture_of(canvas->app->setup.catalogue, parts);
+    struct map_picture picture = map_picture_of(canvas->app->setup.catalogue, parts);
     struct ui dry = widget_dry(ui);
     int edge = ui->style->chosen_px, legend = put_legend(&dry, box, canvas, parts, n);
     struct box at = box_inset(box, edge, edge);

@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "features/riders/content.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/screens/riders/riders.h"
 
@@ -9,7 +10,7 @@ static const struct amenity_news *news_of(const struct app *app, const struct am
 {
     static const struct amenity_news nothing;
     const struct amenity_news *all = app->model.boards.amenities;
-    return all ? &all[amenity - app->setup.catalogue->amenities] : &nothing;
+    return all ? &all[amenity - catalogue_amenities(app->setup.catalogue)] : &nothing;
 }
 
 struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenity,
@@ -33,8 +34,9 @@ const char *amenities_line(const struct canvas *canvas)
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     const char *parts[MOST];
     size_t n = 0;
-    for (size_t i = 0; catalogue && i < catalogue->amenities_len && n < MOST; i++) {
-        const struct amenity *amenity = &catalogue->amenities[i];
+    for (size_t i = 0; catalogue && i < catalogue_len(catalogue, CONTENT_AMENITY) && n < MOST;
+         i++) {
+        const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
         const char *state = amenity_tag(canvas, amenity, AMENITY_BRIEF).label;
         if (state) {
             parts[n++] = TF(canvas, MSG_AMENITY_IS, canvas_text(canvas, amenity->name), state);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/riders/content.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/chrome.h"
 

@@ -2,6 +2,7 @@
 #ifndef KIOSK_SCREENS_RIDERS_RIDERS_H
 #define KIOSK_SCREENS_RIDERS_RIDERS_H
 
+#include "features/riders/content.h"
 #include "kiosk/layout/chrome.h"
 #include "lib/printer/slip.h"
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/riders/content.h"
 #include "kiosk/app/scan.h"
 
 /* The plan, one kind of point on it, and below or beside it the answer: the list of them, or how to

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "features/riders/content.h"
 
 static const struct {
     enum msg word;
@@ -43,7 +44,7 @@ bool plan_is_broken(const struct app *app, const struct plan_point *point)
     const struct amenity *amenity = catalogue_find_amenity(app->setup.catalogue, point->id);
     const struct amenity_news *all = app->model.boards.amenities;
     return amenity && all && amenity->use.places <= 1 &&
-           all[amenity - app->setup.catalogue->amenities].state.is_broken;
+           all[amenity - catalogue_amenities(app->setup.catalogue)].state.is_broken;
 }
 
 const char *plan_hours(const struct canvas *canvas, const struct plan_point *point)

@@ -4,7 +4,8 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
-#include "core/i18n/shelf.h"
+#include "features/lending/content.h"
+#include "features/lending/shelf_text.h"
 #include "features/studio/studio.h"
 
 /* Of a panel 1080 wide, in normal type: a picture with five characters below it. */

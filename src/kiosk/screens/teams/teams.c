@@ -1,6 +1,6 @@
 /* The teams of a station, and one of them: 来看, 来学, 请他们演, and what it did lately. */
-#include "core/content/catalogue/teams.h"
 #include "base/str.h"
+#include "features/teams/content.h"
 #include "kiosk/layout/menu.h"
 #include "kiosk/screens/booking/sessions.h"
 
@@ -16,8 +16,8 @@ static bool is_listed(const struct app *app, const struct team *team, const char
 static size_t count(const struct app *app, const char *page, bool do_perform)
 {
     size_t n = 0;
-    for (size_t i = 0; i < app->setup.catalogue->teams_len; i++) {
-        const struct team *team = &app->setup.catalogue->teams[i];
+    for (size_t i = 0; i < catalogue_len(app->setup.catalogue, CONTENT_TEAM); i++) {
+        const struct team *team = &catalogue_teams(app->setup.catalogue)[i];
         n += is_listed(app, team, page) && team->does_perform == do_perform;
     }
     return n;
@@ -49,10 +49,11 @@ static void body_teams(const struct canvas *canvas, struct column *column)
                                           .action = {ACT_FILTER, 0, HELPING},
                                           .state = do_perform ? TAP_NORMAL : TAP_CHOSEN},
                                   .label = T(canvas, MSG_TEAM_HELPING)}};
-    struct row *rows = arena_array(canvas->arena, catalogue->teams_len, sizeof *rows);
+    struct row *rows =
+        arena_array(canvas->arena, catalogue_len(catalogue, CONTENT_TEAM), sizeof *rows);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->teams_len; i++) {
-        const struct team *team = &catalogue->teams[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_TEAM); i++) {
+        const struct team *team = &catalogue_teams(catalogue)[i];
         if (is_listed(app, team, page->id) && team->does_perform == do_perform) {
             rows[n++] = (struct row){.tap = {.id = arena_printf(canvas->arena, "team.%s", team->id),
                                              .action = {ACT_GO, SCREEN_TEAM, team->id}},

@@ -1,2 +1,2 @@
 yizhan_test(test_months SOURCES test_months.c LINKS features)
-yizhan_test(test_figure_files SOURCES test_figure_files.c LINKS core)
+yizhan_test(test_figure_files SOURCES test_figure_files.c LINKS service)

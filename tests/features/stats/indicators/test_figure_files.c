@@ -3,6 +3,7 @@
 #include "support/check.h"
 
 #include "core/content/load/content.h"
+#include "service/registry/features.h"
 
 static const char top[] =
     "calendar: {id: 2026, announced: true, holidays: {name: N, from: 2026-10-01, until: 2026-10-01}}\n";
@@ -66,8 +67,9 @@ int main(void)
         const struct content_row *rows = NULL;
         size_t n = 0, errors = 0;
         bool is_good = cases[i].says[0] == '\0';
-        enum status status = content_read_files(files, 3, day_of_date((struct date){2026, 1, 1}),
-                                                &arena, &report, &rows, &n);
+        enum status status =
+            content_read_files(mechanisms, files, 3, day_of_date((struct date){2026, 1, 1}), &arena,
+                               &report, &rows, &n);
         for (size_t k = 0; k < report.notes_len; k++) {
             const struct content_note *note = &report.notes[k];
             if (note->severity == CONTENT_ERROR && (errors++ > 0 || is_good || note->line != 2 ||

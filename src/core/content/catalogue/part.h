@@ -1,0 +1,27 @@
+/* What a feature adds to the catalogue: how its objects are read, and how the search finds them. */
+#ifndef CORE_CONTENT_CATALOGUE_PART_H
+#define CORE_CONTENT_CATALOGUE_PART_H
+
+#include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/search_items.h"
+
+struct catalogue_kind {
+    enum content_kind kind;
+    size_t size; /* of one struct */
+    void (*read)(struct reader *reader, const json_t *row, void *out);
+};
+
+/* Results that match equally well are listed in this order. */
+enum search_place { SEARCH_BEFORE_PAGES, SEARCH_AFTER_PAGES, SEARCH_LAST };
+
+struct catalogue_part {
+    const struct catalogue_kind *kinds; /* ends with an empty row */
+    /* Calls search_add for each object that visitors can find. May be NULL. */
+    void (*add_to_search)(struct search_list *items);
+    enum search_place search_place;
+    /* Adds the words of what the feature shows on this page to the page's item. May be NULL. */
+    void (*describe_page)(const struct search_list *items, const struct page *page,
+                          struct search_item *item);
+};
+
+#endif

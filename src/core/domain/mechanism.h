@@ -1,0 +1,62 @@
+/* Everything that a feature gives to the core. The registry (service/registry/features.c) lists
+ * these tables, and the core reaches features only through that list. A member that a feature does
+ * not need is NULL. core/store/mechanism.h describes the rows for the store. */
+#ifndef CORE_DOMAIN_MECHANISM_H
+#define CORE_DOMAIN_MECHANISM_H
+
+#include "core/domain/op.h"
+
+struct application;
+struct arena;
+struct buf;
+struct catalogue_part;
+struct charge_row;
+struct content_row;
+struct derived_row;
+struct due_kind;
+struct ledger;
+struct op_row;
+struct replica_row;
+struct request_kind;
+struct schema;
+struct sheet_kind;
+struct store;
+struct ticket_row;
+struct verdict;
+
+struct mechanism {
+    const struct schema *schema;            /* its content keys (core/content/load/check.h) */
+    const struct catalogue_part *catalogue; /* … as structs (core/content/catalogue/part.h) */
+    const struct op_row *ops;
+    const struct replica_row *rows;
+    const struct derived_row *derived;
+    const struct due_kind *due;
+    const struct ticket_row *ticket;
+    const struct charge_row *charges;
+    const struct ledger *ledger; /* its pages for staff (core/pages/ledger.h) */
+    const struct sheet_kind *const
+        *sheets; /* that can be imported (features/residents/sheet.h), until NULL */
+    /* Kiosk: the hub's verdict on one of its ops came; what hangs on that op follows. */
+    void (*follow)(struct store *store, int64_t op, const struct verdict *verdict);
+    /* Kiosk: one of its own ops was just made, with this verdict of its own; in the same
+     * transaction. */
+    void (*made)(struct store *store, const struct op *op, enum op_kind kind,
+                 const struct verdict *verdict);
+    /* An op of anybody's was judged and would have an effect: this may set a worse verdict, as
+     * where a request names something of this mechanism. Writes nothing. */
+    void (*vet)(struct application *application);
+    /* Hub: an op of anybody's has just had its effect, and this adds its own; also when tables are
+     * rebuilt. */
+    void (*attend)(struct application *application);
+    /* Hub: an op of anybody's has just had its effect; not when tables are rebuilt. */
+    void (*heard)(struct application *application);
+    /* Appends JSON members to the answer that staff get about one request. `kind` may be NULL. */
+    void (*describe_request)(struct store *store, const char *ticket,
+                             const struct request_kind *kind, struct buf *out);
+    /* Kiosk: content as it counts here although the hub has not said so yet; new rows go into the
+     * arena. `amendments` changes whenever time alone makes that another. */
+    void (*amend)(struct store *store, struct arena *arena, struct content_row **rows, size_t *n);
+    int64_t (*amendments)(struct store *store);
+};
+
+#endif

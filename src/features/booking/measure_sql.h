@@ -1,0 +1,12 @@
+/* The SQL with which the statistics count the rows of this feature. */
+#ifndef FEATURES_BOOKING_MEASURE_SQL_H
+#define FEATURES_BOOKING_MEASURE_SQL_H
+
+#include "core/store/measure_sql.h"
+
+#define BOOKINGS(states)                                                                           \
+    "SELECT " DAY("starts_at") ", sum(seats), '', ?1, '', ''" NOWHERE                              \
+                               " FROM booking WHERE programme = ?1" WITHIN(                        \
+                                   "starts_at") " AND state IN(" states ") GROUP BY starts_at"
+
+#endif

@@ -1,0 +1,35 @@
+/* 签领表: the hand-outs of one supply in its latest season, by number and without names, for people
+ * to sign beside. Lines are in the order in which the hub heard of them, so a sheet that is full
+ * never changes. */
+#ifndef FEATURES_LENDING_RECEIPTS_H
+#define FEATURES_LENDING_RECEIPTS_H
+
+#include <stdbool.h>
+
+#include "base/buf.h"
+#include "core/domain/verdict.h"
+
+struct ledger_asker;
+struct json_t;
+
+enum { RECEIPTS_A_SHEET = 20 };
+
+struct receipts {
+    char supply[CONTENT_ID_SIZE]; /* "": none was told */
+    int64_t sheet, sheets;        /* from 1 */
+    bool is_partial; /* told by a terminal, which knows only what it gave without a line */
+    struct receipt {
+        instant at;
+        int64_t number, n;
+        bool is_for_other;
+        bool is_twice; /* promised without a line to who had had theirs */
+    } lines[RECEIPTS_A_SHEET];
+    int lines_n;
+};
+
+/* Appends the answer to “receipts”. which: SUPPLY/SHEET; the last sheet where there is none such.
+ */
+void receipts_put(const struct ledger_asker *asker, const char *which, struct buf *out);
+void receipts_take(const struct json_t *answer, struct receipts *out);
+
+#endif

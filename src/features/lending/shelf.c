@@ -1,0 +1,289 @@
+#include "features/lending/shelf.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/pages/ledger.h"
+#include "core/store/body.h"
+#include "features/lending/content.h"
+#include "features/lending/hand_out.h"
+#include "features/lending/thing.h"
+#include "lib/sqlite/db.h"
+
+enum { REACH_S = SHELF_DAYS * DAY_S };
+
+/* SHELF_KINDS: none of them. */
+static enum shelf_kind parse_kind(const char *word)
+{
+    int kind = 0;
+    while (kind < SHELF_KINDS && !str_equal(shelf_kind_word((enum shelf_kind)kind), word)) {
+        kind++;
+    }
+    return (enum shelf_kind)kind;
+}
+
+/* ---- gathering ---- */
+
+/* One article being looked at. */
+struct look {
+    const struct ledger_asker *asker;
+    const struct catalogue *catalogue;
+    const struct article *article;
+    instant counted_at;
+    int64_t counted_op;
+    struct shelf *shelf;
+};
+
+/* Who works for all stations is told which one. */
+static void name_row(const struct look *look, enum lang lang, char out[SHELF_NAME_SIZE])
+{
+    const struct station *station = catalogue_find_station(look->catalogue, look->article->station);
+    struct buf name = {0};
+    buf_puts(&name, text_in(look->article->name, lang));
+    if (look->asker->member->station[0] == '\0' && station != NULL) {
+        buf_printf(&name, " (%s)", text_in(station->name, lang));
+    }
+    (void)str_copy(out, SHELF_NAME_SIZE, name.data);
+    buf_fini(&name);
+}
+
+static bool is_before(const struct shelf_row *a, const struct shelf_row *b)
+{
+    return a->kind != b->kind ? a->kind < b->kind : a->at < b->at;
+}
+
+/* In its place; the last one gives way. */
+static void add_row(const struct look *look, struct shelf_row row, const char *thing)
+{
+    struct shelf *shelf = look->shelf;
+    shelf->sums.out += row.kind >= SHELF_LATE ? row.n : 0;
+    shelf->sums.late += row.kind == SHELF_LATE ? row.n : 0;
+    shelf->sums.soon += row.kind == SHELF_SOON ? row.n : 0;
+    shelf->sums.short_of += row.kind == SHELF_SHORT;
+    shelf->sums.wrong += row.kind < SHELF_SHORT;
+    int at = shelf->rows_n;
+    while (at > 0 && is_before(&row, &shelf->rows[at - 1])) {
+        at--;
+    }
+    shelf->more += shelf->rows_n == SHELF_ROWS_MAX;
+    shelf->rows_n += shelf->rows_n < SHELF_ROWS_MAX;
+    if (at < SHELF_ROWS_MAX) {
+        name_row(look, LANG_ZH, row.zh);
+        name_row(look, LANG_EN, row.en);
+        (void)str_copy(row.thing, sizeof row.thing, thing);
+        (void)str_copy(row.group, sizeof row.group, look->article->group);
+        memmove(shelf->rows + at + 1, shelf->rows + at,
+                (size_t)(shelf->rows_n - at - 1) * sizeof row);
+        shelf->rows[at] = row;
+    }
+}
+
+/* What has no code stands in one row for each kind. */
+static void add_loans(const struct look *look, const struct lendable *lendable)
+{
+    instant now = look->asker->now;
+    struct query *query = db_query(
+        store_db(look->asker->store),
+        "SELECT CASE WHEN due_at < ?3 THEN 'late' WHEN due_at < ?4 THEN 'soon' ELSE 'out' END,"
+        " thing, count(*), min(due_at), min(ticket), min(is_forgiven) FROM loan WHERE station = ?1"
+        " AND grp = ?2 AND returned_at IS NULL AND is_lost = 0 AND (thing <> '' OR due_at > ?5)"
+        " GROUP BY 1, 2",
+        "ssiii", look->article->station, look->article->group, now, now + REACH_S,
+        look->counted_at);
+    while (query_next(query)) {
+        struct shelf_row row = {.kind = parse_kind(query_text(query, 0)),
+                                .n = query_int(query, 2),
+                                .at = query_int(query, 3)};
+        if (row.kind == SHELF_LATE && lendable->lent == LENT_SCANNED &&
+            lendable->term.pause_days > 0 && query_int(query, 5) == 0) {
+            (void)str_copy(row.ticket, sizeof row.ticket, query_text(query, 4));
+        }
+        add_row(look, row, query_text(query, 1));
+    }
+    query_end(query);
+}
+
+static void add_wrongs(const struct look *look)
+{
+    struct query *query = db_query(
+        store_db(look->asker->store),
+        "SELECT act, thing, at FROM thing_act WHERE station = ?1 AND grp = ?2 AND at > ?3"
+        "  AND (at, op) > (?4, ?5) AND act IN('broken','lost')"
+        " UNION ALL SELECT i.kind, CAST(h.number AS TEXT), h.at FROM staff_item i JOIN hand_out h"
+        "  ON h.op = CAST(i.detail AS INTEGER) WHERE i.kind IN(?6, ?7) AND i.ref = ?1 || '/' || ?2"
+        "  AND i.at > ?3 AND h.op > ?5"
+        " UNION ALL SELECT i.kind, i.ref, i.at FROM staff_item i JOIN loan l ON l.ticket = i.detail"
+        "  WHERE i.kind = 'lent_twice' AND i.at > ?3 AND i.at > ?4 AND l.station = ?1"
+        "  AND l.grp = ?2",
+        "ssiiiss", look->article->station, look->article->group, look->asker->now - REACH_S,
+        look->counted_at, look->counted_op, HAND_OUT_OVER_STOCK, HAND_OUT_OVER_QUOTA);
+    while (query_next(query)) {
+        struct shelf_row row = {
+            .kind = parse_kind(query_text(query, 0)), .n = 1, .at = query_int(query, 2)};
+        add_row(look, row, query_text(query, 1));
+    }
+    query_end(query);
+}
+
+/* least: so many are taken at once. comes_back: each is known by its code, and is short only when
+ * none is here. */
+static void add_stock(const struct look *look, int32_t least, bool comes_back)
+{
+    const struct article *article = look->article;
+    struct store *store = look->asker->store;
+    int32_t left = stock_left(store, article->station, article->group, article->count);
+    int64_t went =
+        comes_back ? 0
+                   : db_int(store_db(store), 0,
+                            "SELECT -sum(delta) FROM thing_act WHERE station = ?1 AND grp = ?2"
+                            " AND at > ?3 AND act IN('lent','back','given')",
+                            "ssi", article->station, article->group, look->asker->now - REACH_S);
+    if (left < least || left <= went) {
+        add_row(look, (struct shelf_row){.kind = left < 0 ? SHELF_COUNT : SHELF_SHORT, .n = left},
+                "");
+    }
+}
+
+static void add_article(struct look *look)
+{
+    const struct article *article = look->article;
+    const struct supply *supply = catalogue_supply_of(look->catalogue, article);
+    struct query *query =
+        db_query(store_db(look->asker->store),
+                 "SELECT counted_at, counted_op FROM stock WHERE station = ?1 AND grp = ?2", "ss",
+                 article->station, article->group);
+    if (query_next(query)) {
+        look->counted_at = query_int(query, 0);
+        look->counted_op = query_int(query, 1);
+        query_end(query);
+    }
+    add_wrongs(look);
+    if (supply == NULL) {
+        const struct lendable *lendable = catalogue_find_lendable(look->catalogue, article->id);
+        add_loans(look, lendable);
+        add_stock(look, 1, lendable->lent == LENT_SCANNED);
+    } else if (supply_is_in_season(&supply->terms, day_of_instant(look->asker->now))) {
+        add_stock(look, supply->terms.each, false);
+    }
+}
+
+/* What is out with a code of a group that content has no more. */
+static void add_dropped(const struct ledger_asker *asker, const struct catalogue *catalogue,
+                        struct shelf *shelf)
+{
+    struct query *query =
+        db_query(store_db(asker->store),
+                 "SELECT DISTINCT station, grp FROM loan WHERE returned_at IS NULL AND thing <> ''"
+                 " AND (?1 = '' OR station = ?1)",
+                 "s", asker->member->station);
+    while (query_next(query)) {
+        const char *station = query_text(query, 0), *group = query_text(query, 1);
+        struct lendable was = {
+            .article = {.station = station, .group = group, .name = {group, group}}};
+        if (catalogue_find_group(catalogue, station, group) == NULL) {
+            add_loans(&(struct look){.asker = asker,
+                                     .catalogue = catalogue,
+                                     .article = &was.article,
+                                     .shelf = shelf},
+                      &was);
+        }
+    }
+    query_end(query);
+}
+
+/* The caller frees it. */
+static struct shelf *gather(const struct ledger_asker *asker)
+{
+    struct shelf *shelf = xalloc(sizeof *shelf);
+    const struct catalogue *catalogue = store_catalogue(asker->store);
+    const struct article *article;
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
+        if (catalogue_is_for(asker->member->station, article->station)) {
+            add_article(&(struct look){
+                .asker = asker, .catalogue = catalogue, .article = article, .shelf = shelf});
+        }
+    }
+    add_dropped(asker, catalogue, shelf);
+    return shelf;
+}
+
+/* ---- as answers ---- */
+
+static void put_sums(const struct shelf_sums *sums, struct buf *out)
+{
+    buf_printf(out, ",\"shelf\":{\"out\":%lld", (long long)sums->out);
+    put_int(out, "late", sums->late);
+    put_int(out, "soon", sums->soon);
+    put_int(out, "short", sums->short_of);
+    put_int(out, "wrong", sums->wrong);
+    buf_putc(out, '}');
+}
+
+void shelf_put_sums(const struct ledger_asker *asker, struct buf *out)
+{
+    struct shelf *shelf = gather(asker);
+    if (shelf->rows_n > 0 || asker->member->station[0] == '\0' ||
+        catalogue_has_stock(store_catalogue(asker->store), asker->member->station)) {
+        put_sums(&shelf->sums, out);
+    }
+    free(shelf);
+}
+
+void shelf_put(const struct ledger_asker *asker, struct buf *out)
+{
+    struct shelf *shelf = gather(asker);
+    buf_puts(out, "{\"rows\":[");
+    for (int i = 0; i < shelf->rows_n; i++) {
+        const struct shelf_row *row = &shelf->rows[i];
+        buf_printf(out, "%s{\"kind\":\"%s\"", i > 0 ? "," : "", shelf_kind_word(row->kind));
+        put_text(out, "zh", row->zh);
+        put_text(out, "en", row->en);
+        put_text(out, "group", row->group);
+        put_text(out, "thing", row->thing);
+        put_text(out, "ticket", row->ticket);
+        put_int(out, "n", row->n);
+        put_int(out, "at", row->at);
+        buf_putc(out, '}');
+    }
+    buf_putc(out, ']');
+    put_text(out, "station", asker->member->station);
+    put_int(out, "more", shelf->more);
+    put_sums(&shelf->sums, out);
+    buf_putc(out, '}');
+    free(shelf);
+}
+
+struct shelf_sums shelf_take_sums(const json_t *answer)
+{
+    const json_t *sums = json_object_get(answer, "shelf");
+    return (struct shelf_sums){.out = row_int(sums, "out"),
+                               .late = row_int(sums, "late"),
+                               .soon = row_int(sums, "soon"),
+                               .short_of = row_int(sums, "short"),
+                               .wrong = row_int(sums, "wrong")};
+}
+
+void shelf_take(const json_t *answer, struct shelf *out)
+{
+    const json_t *rows = json_object_get(answer, "rows");
+    out->sums = shelf_take_sums(answer);
+    out->more = row_int(answer, "more");
+    out->rows_n = 0;
+    for (size_t i = 0; i < json_array_size(rows) && out->rows_n < SHELF_ROWS_MAX; i++) {
+        const json_t *from = json_array_get(rows, i);
+        struct shelf_row *row = &out->rows[out->rows_n];
+        *row = (struct shelf_row){.kind = parse_kind(row_text(from, "kind")),
+                                  .n = row_int(from, "n"),
+                                  .at = row_int(from, "at")};
+        (void)str_copy(row->zh, sizeof row->zh, row_text(from, "zh"));
+        (void)str_copy(row->en, sizeof row->en, row_text(from, "en"));
+        (void)str_copy(row->group, sizeof row->group, row_text(from, "group"));
+        (void)str_copy(row->thing, sizeof row->thing, row_text(from, "thing"));
+        (void)str_copy(row->ticket, sizeof row->ticket, row_text(from, "ticket"));
+        out->rows_n += row->kind != SHELF_KINDS;
+    }
+}

@@ -1,0 +1,20 @@
+/* What staff have to know of their station's things, the same at both doors: what is out, late or
+ * runs out, and what went wrong. Nobody's name is in it. A terminal without a line knows what
+ * happened at itself. */
+#ifndef FEATURES_LENDING_SHELF_H
+#define FEATURES_LENDING_SHELF_H
+
+#include "base/buf.h"
+#include "features/lending/shelf_rows.h"
+
+struct ledger_asker;
+struct json_t;
+
+/* Appends the answer to “shelf”; and its sums alone, as a member of the answer to “list”. */
+void shelf_put(const struct ledger_asker *asker, struct buf *out);
+void shelf_put_sums(const struct ledger_asker *asker, struct buf *out);
+/* The answers read; all zero from an older hub. */
+void shelf_take(const struct json_t *answer, struct shelf *out);
+struct shelf_sums shelf_take_sums(const struct json_t *answer);
+
+#endif

@@ -1,0 +1,56 @@
+/* What staff are told of things, as plain data: gathered in features/lending/shelf.h, worded in
+ * features/lending/shelf_text.h. Header only. */
+#ifndef FEATURES_LENDING_SHELF_ROWS_H
+#define FEATURES_LENDING_SHELF_ROWS_H
+
+#include "core/domain/code.h"
+#include "core/domain/verdict.h"
+
+/* The most pressing first. What went wrong, and umbrellas that never came back, are told until
+ * staff have counted that group; the former for SHELF_DAYS at most. */
+#define SHELF_KIND_LIST(X)                                                                         \
+    X(OVER_STOCK, "over_stock") /* handed out without a line, and there was none; thing: number */ \
+    X(OVER_QUOTA, "over_quota") /* … to who had had theirs */                                    \
+    X(LENT_TWICE, "lent_twice") /* while it counted as out; the earlier loan was closed */         \
+    X(BROKEN, "broken")                                                                            \
+    X(LOST, "lost")                                                                                \
+    X(COUNT, "count") /* the stock is under zero */                                                \
+    X(SHORT, "short") /* n are left, and as many went in the last SHELF_DAYS */                    \
+    X(LATE, "late")   /* at: when it was due */                                                    \
+    X(SOON, "soon")   /* due within SHELF_DAYS */                                                  \
+    X(OUT, "out")
+
+#define X(name, word) SHELF_##name,
+enum shelf_kind { SHELF_KIND_LIST(X) SHELF_KINDS };
+#undef X
+static inline const char *shelf_kind_word(enum shelf_kind kind)
+{
+#define X(name, word) word,
+    static const char *const words[] = {SHELF_KIND_LIST(X)};
+#undef X
+    return words[kind];
+}
+
+enum { SHELF_DAYS = 7, SHELF_ROWS_MAX = 100, SHELF_NAME_SIZE = 128 };
+
+struct shelf_row {
+    enum shelf_kind kind;
+    char zh[SHELF_NAME_SIZE], en[SHELF_NAME_SIZE];
+    char group[16];
+    char thing[CODE_BODY_SIZE]; /* its code, or "" */
+    char ticket[TICKET_SIZE];   /* of a late loan that staff can forgive, or "" */
+    int64_t n;
+    instant at; /* 0: none */
+};
+/* In things, but for the last two, which are rows. */
+struct shelf_sums {
+    int64_t out, late, soon, short_of, wrong;
+};
+struct shelf {
+    struct shelf_sums sums;
+    struct shelf_row rows[SHELF_ROWS_MAX];
+    int rows_n;
+    int64_t more; /* left out */
+};
+
+#endif

@@ -1,0 +1,47 @@
+#include "features/lending/shelf_text.h"
+
+const char *text_shelf_sums(struct arena *arena, enum lang lang, const struct shelf_sums *sums)
+{
+    const struct {
+        enum msg msg;
+        int64_t n;
+    } all[] = {{MSG_SHELF_WRONG, sums->wrong},
+               {MSG_SHELF_SHORT, sums->short_of},
+               {MSG_SHELF_OUT, sums->out},
+               {MSG_SHELF_LATE, sums->late},
+               {MSG_SHELF_SOON, sums->soon}};
+    const char *parts[sizeof all / sizeof all[0]];
+    size_t n = 0;
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if (all[i].n > 0) {
+            parts[n++] = text_fmt(arena, lang, all[i].msg, text_number(arena, all[i].n));
+        }
+    }
+    return text_join(arena, lang, parts, n);
+}
+
+struct shelf_words text_shelf_row(struct arena *arena, enum lang lang, const struct shelf_row *row,
+                                  instant now)
+{
+    static const enum msg lines[SHELF_KINDS] = {
+        [SHELF_OVER_STOCK] = MSG_SHELF_LINE_OVER_STOCK,
+        [SHELF_OVER_QUOTA] = MSG_SHELF_LINE_OVER_QUOTA,
+        [SHELF_LENT_TWICE] = MSG_SHELF_LINE_LENT_TWICE,
+        [SHELF_BROKEN] = MSG_SHELF_LINE_SAID,
+        [SHELF_LOST] = MSG_SHELF_LINE_SAID,
+        [SHELF_COUNT] = MSG_SHELF_LINE_COUNT,
+        [SHELF_SHORT] = MSG_SHELF_LINE_SHORT,
+        [SHELF_LATE] = MSG_SHELF_LINE_DUE,
+        [SHELF_SOON] = MSG_SHELF_LINE_DUE,
+        [SHELF_OUT] = MSG_SHELF_LINE_DUE,
+    };
+    const char *name = lang == LANG_EN ? row->en : row->zh, *n = text_number(arena, row->n);
+    return (struct shelf_words){
+        .title = row->thing[0] != '\0'     ? arena_printf(arena, "%s %s", name, row->thing)
+                 : row->kind >= SHELF_LATE ? arena_printf(arena, "%s × %s", name, n)
+                                           : name,
+        .line = text_fmt(arena, lang, lines[row->kind],
+                         row->at != 0 ? text_moment(arena, lang, row->at, now) : n),
+        .tag = text_word(lang, "shelf_tag", shelf_kind_word(row->kind)),
+    };
+}

@@ -1,0 +1,19 @@
+/* The SQL with which the statistics count the rows of this feature. */
+#ifndef FEATURES_TEAMS_MEASURE_SQL_H
+#define FEATURES_TEAMS_MEASURE_SQL_H
+
+#include "core/store/measure_sql.h"
+
+#define EVENTS(n)                                                                                  \
+    "SELECT day, " n ", grid, programme, event, title, '', 0, is_imported"                         \
+    " FROM recap WHERE station = ?1" ON_DAYS("day") " AND minutes > 0"
+
+#define HOURS                                                                                                             \
+    "SELECT h.day, sum(h.minutes), coalesce((SELECT grid FROM recap WHERE event = h.event), ''), '', h.event, ''" NOWHERE \
+    " FROM volunteer v JOIN volunteer_hours h ON h.volunteer = v.id WHERE v.station = ?1" ON_DAYS(                        \
+        "h.day") " AND h.minutes > 0 GROUP BY h.event, h.day"
+
+#define VOLUNTEERS                                                                                 \
+    "SELECT 0, 1, '', '', '', ''" NOWHERE " FROM volunteer WHERE station = ?1 AND op <> 0"
+
+#endif

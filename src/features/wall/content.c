@@ -1,0 +1,152 @@
+#include "features/wall/content.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/catalogue/part.h"
+
+enum { PHONE_DIGITS_LEAST = 7 };
+
+static struct wall_phrases read_phrases(struct reader *reader, const json_t *row, const char *key)
+{
+    size_t len;
+    const json_t *array = read_array(reader, row, key, &len);
+    struct text *list = arena_array(reader->arena, len, sizeof *list);
+    for (size_t i = 0; i < len; i++) {
+        list[i] = read_text_value(reader, json_array_get(array, i), key);
+    }
+    return (struct wall_phrases){list, len};
+}
+
+static void read_steps(struct reader *reader, const json_t *row, struct wall *wall)
+{
+    const json_t *array = read_array(reader, row, "steps", &wall->steps_len);
+    struct wall_step *steps = arena_array(reader->arena, wall->steps_len, sizeof *steps);
+    for (size_t i = 0; i < wall->steps_len; i++) {
+        const json_t *step = json_array_get(array, i);
+        steps[i] =
+            (struct wall_step){read_string(reader, step, "id"), read_text(reader, step, "name"),
+                               read_phrases(reader, step, "phrases")};
+    }
+    wall->steps = steps;
+    if (wall->steps_len < 2 || wall->steps_len > WALL_STEPS_MAX) {
+        read_fail(reader, "steps", "two to six");
+    }
+}
+
+static void read_wall(struct reader *reader, const json_t *row, void *out)
+{
+    static const char *const manners[] = {"claim", "support", "opinion"};
+    struct wall *wall = out;
+    wall->id = read_string(reader, row, "id");
+    wall->station = read_string(reader, row, "station");
+    wall->page = read_string(reader, row, "page");
+    wall->request = read_string(reader, row, "request");
+    wall->answers = read_string(reader, row, "answers");
+    wall->series = read_string(reader, row, "series");
+    wall->manner = (enum wall_manner)read_word(reader, row, "neighbours",
+                                               (struct words){manners, 3}, WALL_SUPPORT);
+    wall->phrases = read_phrases(reader, row, "phrases");
+    wall->funds = read_phrases(reader, row, "funds");
+    wall->never = read_strings(reader, row, "never", &wall->never_len);
+    read_steps(reader, row, wall);
+    const json_t *array = read_array(reader, row, "opinions", &wall->opinions_len);
+    struct option *opinions = arena_array(reader->arena, wall->opinions_len, sizeof *opinions);
+    for (size_t i = 0; i < wall->opinions_len; i++) {
+        opinions[i].id = read_string(reader, json_array_get(array, i), "id");
+        opinions[i].name = read_text(reader, json_array_get(array, i), "name");
+    }
+    wall->opinions = opinions;
+}
+
+const struct wall *catalogue_find_wall(const struct catalogue *catalogue, const char *id)
+{
+    for (size_t i = 0; catalogue != NULL && i < catalogue_len(catalogue, CONTENT_WALL); i++) {
+        if (str_equal(catalogue_walls(catalogue)[i].id, id)) {
+            return &catalogue_walls(catalogue)[i];
+        }
+    }
+    return NULL;
+}
+
+const struct wall *catalogue_wall_of_page(const struct catalogue *catalogue, const char *station,
+                                          const char *page)
+{
+    for (size_t i = 0; catalogue != NULL && i < catalogue_len(catalogue, CONTENT_WALL); i++) {
+        if (str_equal(catalogue_walls(catalogue)[i].page, page) &&
+            str_equal(catalogue_walls(catalogue)[i].station, station)) {
+            return &catalogue_walls(catalogue)[i];
+        }
+    }
+    return NULL;
+}
+
+int wall_find_step(const struct wall *wall, const char *id)
+{
+    for (size_t i = 0; i < wall->steps_len; i++) {
+        if (str_equal(wall->steps[i].id, id)) {
+            return (int)i;
+        }
+    }
+    return -1;
+}
+
+/* ---- public words ---- */
+
+/* Digits in either width, in groups of three or more with spaces or dashes between them: dates and
+ * hours have shorter ones. */
+static bool has_phone(const char *words)
+{
+    enum { WIDE_ZERO = 0xFF10, WIDE_DASH = 0xFF0D, WIDE_SPACE = 0x3000, GROUP_LEAST = 3 };
+    int before = 0, group = 0;
+    for (size_t len = strlen(words), bytes = 0; len > 0; words += bytes, len -= bytes) {
+        uint32_t point = utf8_next(words, len, &bytes);
+        bool parts = point == ' ' || point == '-' || point == WIDE_DASH || point == WIDE_SPACE;
+        if ((point >= '0' && point <= '9') || (point >= WIDE_ZERO && point <= WIDE_ZERO + 9)) {
+            group++;
+        } else {
+            before = parts && (group == 0 || group >= GROUP_LEAST) ? before + group : 0;
+            group = 0;
+        }
+        if (group >= GROUP_LEAST && before + group >= PHONE_DIGITS_LEAST) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool holds(const char *words, const char *word)
+{
+    size_t len = strlen(word);
+    for (; len > 0 && *words != '\0'; words++) {
+        if (strncasecmp(words, word, len) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum wall_leak wall_find_leak(const struct catalogue *catalogue, const struct wall *wall,
+                              const char *words, const char **word)
+{
+    if (has_phone(words)) {
+        return WALL_LEAK_PHONE;
+    }
+    for (size_t i = 0; wall->never_len > 0 && i < wall->never_len + catalogue->estates_len; i++) {
+        const char *one =
+            i < wall->never_len ? wall->never[i] : catalogue->estates[i - wall->never_len].name.zh;
+        if (holds(words, one)) {
+            *word = one;
+            return WALL_LEAK_WORD;
+        }
+    }
+    return WALL_LEAK_NONE;
+}
+
+static const struct catalogue_kind kinds[] = {
+    {CONTENT_WALL, sizeof(struct wall), read_wall},
+    {0},
+};
+const struct catalogue_part wall_catalogue = {.kinds = kinds};
