@@ -16,7 +16,7 @@
 #   fuzzy_sounds  模糊音: sounds that count as one when pinyin is typed, of zh-z ch-c sh-s n-l an-ang
 #             en-eng in-ing; none where it is left out
 #   microphone  话筒: true where the terminal has one: what is personal may be said instead of typed
-#   counter_page  值班台页面: true where staff use the page for the counter's PC (README, “Running it for real”)
+#   counter_page  值班台页面: true where staff use the page for the counter's PC (the manual, install.md)
 #   check_in  骑手签到: {hours: 3, grid: ID}: riders check in here and get a card; a card counts once within
 #             so many hours. grid: whose people they are. What they get for it stands in gifts.yaml
 #   platform  市里的平台: {name, code}: where the city takes pictures from the road. code is the address

@@ -5,7 +5,7 @@
 #include "core/store/journal.h"
 #include "ctl/ctl.h"
 
-enum { OFFERED_DAYS = 45 }; /* service/sync/PROTOCOL.md, “Set back” */
+enum { OFFERED_DAYS = 45 }; /* assets/manual/protocol.md, “After a restore” */
 
 static void put_count(struct buf *out, int64_t n, const char *noun)
 {

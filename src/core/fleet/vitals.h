@@ -1,6 +1,6 @@
 /* How a terminal is, in its own words. They ride on a sync when they have changed, and the hub
  * keeps the last of each terminal: they are no ops, for nothing is derived from them and
- * yesterday's are of no use. service/sync/PROTOCOL.md, “Vitals”. */
+ * yesterday's are of no use. assets/manual/protocol.md, “Health”. */
 #ifndef CORE_FLEET_VITALS_H
 #define CORE_FLEET_VITALS_H
 

@@ -24,7 +24,7 @@ enum outbox_boxes {
 };
 
 /* Appends ops this kiosk has made after `after_seq` of its incarnation, comma-separated, at most
- * `max` of them and max_bytes (a larger one goes alone), in the form of service/sync/PROTOCOL.md;
+ * `max` of them and max_bytes (a larger one goes alone), in the form of assets/manual/protocol.md;
  * kept ops are offered again when the hub asks from an earlier seq. *last_seq: of the last one
  * appended, or after_seq; *remaining: how many unanswered ones come after it. */
 enum status outbox_read(struct store *store, int64_t after_seq, int max, size_t max_bytes,

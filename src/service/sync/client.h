@@ -1,7 +1,7 @@
 /* A kiosk's side of the link: bytes in, bytes out, no sockets, no threads. The kiosk's link thread
  * asks for the next request, carries it, and brings back what came; the simulator does the same in
  * memory. Uses a store of its own (the link thread's connection). The protocol is described in
- * service/sync/PROTOCOL.md. */
+ * assets/manual/protocol.md. */
 #ifndef SERVICE_SYNC_CLIENT_H
 #define SERVICE_SYNC_CLIENT_H
 

@@ -1,6 +1,6 @@
 /* Whose line it is: a hub signs the key that its TLS shows, so that a kiosk needs no authority and
  * no clock to know it. A word with a higher number replaces the one before for good: a key that was
- * lost to somebody and replaced does not come back. service/sync/PROTOCOL.md, “The line”. */
+ * lost to somebody and replaced does not come back. assets/manual/protocol.md, “TLS”. */
 #ifndef SERVICE_SYNC_LINE_H
 #define SERVICE_SYNC_LINE_H
 

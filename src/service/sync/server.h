@@ -1,6 +1,7 @@
 /* The hub's side of the link: one request in, one answer out, within the caller's batch on the
  * store. Sessions live in memory only; a restarted hub asks kiosks to say hello again. No sockets,
- * no threads, no transactions of its own. The protocol is described in service/sync/PROTOCOL.md. */
+ * no threads, no transactions of its own. The protocol is described in assets/manual/protocol.md.
+ */
 #ifndef SERVICE_SYNC_SERVER_H
 #define SERVICE_SYNC_SERVER_H
 
