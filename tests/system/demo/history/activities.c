@@ -1,6 +1,6 @@
 /* Bookings of activities and rooms, the records of events, and the volunteers who helped. */
 #include "base/str.h"
-#include "core/content/catalogue/teams.h"
+#include "features/teams/content.h"
 #include "features/teams/volunteer.h"
 #include "system/demo/history/history.h"
 
@@ -166,9 +166,10 @@ static const char *team_of(struct history *history, const struct series *series,
                            const struct occasion *occasion)
 {
     const struct catalogue *catalogue = history->catalogue;
-    size_t first = chance_index(history, catalogue->teams_len);
-    for (size_t i = 0; i < catalogue->teams_len; i++) {
-        const struct team *team = &catalogue->teams[(first + i) % catalogue->teams_len];
+    size_t first = chance_index(history, catalogue_len(catalogue, CONTENT_TEAM));
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_TEAM); i++) {
+        const struct team *team =
+            &catalogue_teams(catalogue)[(first + i) % catalogue_len(catalogue, CONTENT_TEAM)];
         if (history_is_here(team->station) &&
             (series != NULL ? series_list_has(team->meet, series->id)
                             : str_equal(team->request, occasion->request))) {
@@ -224,8 +225,8 @@ static void plan_records(struct history *history)
                              event.due_at + length_s + 10 * (instant)MINUTE_S);
         }
     }
-    for (size_t i = 0; i < catalogue->occasions_len; i++) {
-        const struct occasion *occasion = &catalogue->occasions[i];
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_OCCASION); i++) {
+        const struct occasion *occasion = &catalogue_occasions(catalogue)[i];
         if (history_is_here(occasion->station) && occasion->series.len == 0 &&
             chance_percent(history, occasion->request[0] != '\0' ? 20 : 7)) {
             event = (struct event){.detail = occasion, .n = 90, .due_at = history->now};

@@ -1,5 +1,5 @@
 /* Care files of older residents who live alone, with visits, calls and curtain checks. */
-#include "core/content/catalogue/care.h"
+#include "features/care/content.h"
 #include "features/care/standing.h"
 #include "system/demo/history/history.h"
 

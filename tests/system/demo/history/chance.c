@@ -1,6 +1,6 @@
 /* The history's dice, and the invented people and times that come from them. The dice are seeded
  * by the history's first day, so the same moment always gives the same history. */
-#include "core/content/catalogue/roster.h"
+#include "features/roster/content.h"
 #include "system/demo/history/history.h"
 
 size_t chance_index(struct history *history, size_t n)

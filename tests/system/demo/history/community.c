@@ -1,6 +1,6 @@
 /* What happens only now and then: offers and jobs, alarms, and amounts that staff enter by hand. */
 #include "base/str.h"
-#include "core/content/catalogue/figures.h"
+#include "features/stats/indicators/content.h"
 #include "system/demo/history/history.h"
 
 /* Each happens so many days before the end, with these members in its body. */
@@ -92,8 +92,8 @@ static void enter_amounts(struct history *history, struct event *event)
     (void)event;
     char day[DATE_TEXT_SIZE];
     date_write(history_today(history), day);
-    for (size_t i = 0; i < history->catalogue->figures_len; i++) {
-        const struct figure *figure = &history->catalogue->figures[i];
+    for (size_t i = 0; i < catalogue_len(history->catalogue, CONTENT_FIGURE); i++) {
+        const struct figure *figure = &catalogue_figures(history->catalogue)[i];
         if (history_is_here(figure->station) && figure->measure == MEASURE_ENTERED) {
             ACT_STAFF(history, MEMBER_HEAD, OP_SUPPLEMENT,
                       "'station':'" HISTORY_STATION "','figure':'%s','grid':'','first':'%s',"

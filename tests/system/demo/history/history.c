@@ -11,6 +11,7 @@
 #include "core/staff/member.h"
 #include "lib/sqlite/db.h"
 #include "service/engine/step.h"
+#include "service/registry/features.h"
 
 enum { WHY_SIZE = 512 };
 
@@ -103,8 +104,8 @@ static enum status read_catalogue(struct history *history, char why[WHY_SIZE])
     struct store *store = history->data.store;
     struct catalogue *catalogue = arena_alloc(&history->arena, sizeof *catalogue);
     size_t n = store_content(store, "", &history->arena, &rows);
-    enum status status = catalogue_load(rows, n, store_catalogue(store)->revision, &history->arena,
-                                        catalogue, why, WHY_SIZE);
+    enum status status = catalogue_load(mechanisms, rows, n, store_catalogue(store)->revision,
+                                        &history->arena, catalogue, why, WHY_SIZE);
     if (status != OK) {
         return status;
     }

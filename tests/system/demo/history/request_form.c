@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/matching.h"
 #include "core/i18n/text.h"
+#include "features/matching/content.h"
 #include "service/intent/body.h"
 #include "service/intent/compose.h"
 

@@ -1,5 +1,5 @@
 /* Requests from filing to rating. Over the months more come in, and fewer are settled late. */
-#include "core/content/catalogue/matching.h"
+#include "features/matching/content.h"
 #include "system/demo/history/request_form.h"
 
 static const struct request_kind *kind_of(const struct event *event)

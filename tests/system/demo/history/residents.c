@@ -1,5 +1,6 @@
 /* The register: buildings and a sample of their households, which staff keep adding to. */
 #include "base/str.h"
+#include "features/residents/content.h"
 #include "features/residents/people.h"
 #include "system/demo/history/history.h"
 
@@ -13,8 +14,8 @@ static int elder_share(const struct estate *estate)
 
 static void add_class(struct history *history, struct buf *out, const char *id)
 {
-    for (size_t i = 0; i < history->catalogue->hardships_len; i++) {
-        if (str_equal(history->catalogue->hardships[i].id, id)) {
+    for (size_t i = 0; i < catalogue_len(history->catalogue, CONTENT_HARDSHIP); i++) {
+        if (str_equal(catalogue_hardships(history->catalogue)[i].id, id)) {
             buf_printf(out, "%s%s", out->data[out->len - 1] == '"' ? "" : " ", id);
         }
     }

@@ -4,7 +4,8 @@
 
 #include "base/str.h"
 #include "core/crypto/card.h"
-#include "core/domain/rider.h"
+#include "features/lending/content.h"
+#include "features/riders/rules.h"
 #include "system/demo/history/history.h"
 
 enum { FIRST_RIDERS = 40, CARD_KEPT_DAYS = 365, HANDOUT_ITEMS = 4 };
@@ -50,9 +51,11 @@ void riders_hand_out(struct history *history)
         issue_card(history, NULL);
         handout_add_card(history, handout_riders[i], &history->riders[i].card);
     }
-    for (size_t i = 0, n = 0; i < catalogue->lendables_len && n < HANDOUT_ITEMS; i++) {
-        const struct article *article = &catalogue->lendables[i].article;
-        if (history_is_here(article->station) && catalogue->lendables[i].lent == LENT_SCANNED) {
+    for (size_t i = 0, n = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE) && n < HANDOUT_ITEMS;
+         i++) {
+        const struct article *article = &catalogue_lendables(catalogue)[i].article;
+        if (history_is_here(article->station) &&
+            catalogue_lendables(catalogue)[i].lent == LENT_SCANNED) {
             struct code code = item_code(article, 1);
             handout_add_item(history, article->name, &code);
             n++;
@@ -176,14 +179,14 @@ void riders_plan_day(struct history *history)
                                                      : chance_today(history, 6, 24));
     }
     bool is_raining = chance_percent(history, 25);
-    for (size_t i = 0; i < catalogue->lendables_len; i++) {
-        if (history_is_here(catalogue->lendables[i].article.station)) {
-            plan_loans(history, &catalogue->lendables[i], is_raining);
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
+        if (history_is_here(catalogue_lendables(catalogue)[i].article.station)) {
+            plan_loans(history, &catalogue_lendables(catalogue)[i], is_raining);
         }
     }
-    for (size_t i = 0; i < catalogue->supplies_len; i++) {
-        if (history_is_here(catalogue->supplies[i].article.station)) {
-            plan_supply(history, &catalogue->supplies[i]);
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
+        if (history_is_here(catalogue_supplies(catalogue)[i].article.station)) {
+            plan_supply(history, &catalogue_supplies(catalogue)[i]);
         }
     }
 }

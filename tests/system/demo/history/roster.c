@@ -1,7 +1,7 @@
 /* The people who hold posts in grids and buildings, their training and their routines. */
-#include "core/content/catalogue/roster.h"
 #include "base/str.h"
 #include "features/roster/card.h"
+#include "features/roster/content.h"
 #include "system/demo/history/history.h"
 
 static const struct roster *roster_of(const struct history *history)

@@ -1,6 +1,6 @@
 /* Wishes, small works and topics on the walls. The latest of each are still under way. */
 #include "base/str.h"
-#include "core/content/catalogue/wall.h"
+#include "features/wall/content.h"
 #include "system/demo/history/history.h"
 
 struct posting_case {
