@@ -41,7 +41,8 @@ MAY_SCAN = [
 ]
 
 # Indexes that hold only the few rows in question.
-PARTIAL = re.compile(r"USING (COVERING )?INDEX (op_outbox|op_waits|request_open|call_open|envelope_erase)\b")
+PARTIAL = re.compile(r"USING (COVERING )?INDEX (op_outbox|op_waits|request_open|call_open|envelope_erase"
+                     r"|loan_of_station)\b")
 
 # What only SQLite understands; it has its place in files named *_sqlite.c.
 OWN_WORDS = re.compile(r"\biif\s*\(|\b(INSERT|UPDATE) OR\b|\bREPLACE INTO\b"
