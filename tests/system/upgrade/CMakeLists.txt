@@ -1,13 +1,20 @@
 # What earlier releases left behind, used by today's programs. Each NAME.tar.xz is one release.
-set(kept ${CMAKE_CURRENT_BINARY_DIR}/6ec1134)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS 6ec1134.tar.xz)
-file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/6ec1134.tar.xz
-  DESTINATION ${CMAKE_CURRENT_BINARY_DIR})
+foreach(release 6ec1134 9652cf89)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${release}.tar.xz)
+  file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/${release}.tar.xz
+    DESTINATION ${CMAKE_CURRENT_BINARY_DIR})
+endforeach()
 
 yizhan_test(test_upgrade SOURCES test_upgrade.c LINKS store_fixture)
-target_compile_definitions(test_upgrade PRIVATE _GNU_SOURCE KEPT="${kept}")
+target_compile_definitions(test_upgrade PRIVATE _GNU_SOURCE KEPT="${CMAKE_CURRENT_BINARY_DIR}")
 
-add_test(NAME kept_programs
-  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_programs.py ${kept})
-set_tests_properties(kept_programs PROPERTIES
-  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+function(kept_test name script release)
+  add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}
+    ${CMAKE_CURRENT_BINARY_DIR}/${release})
+  set_tests_properties(${name} PROPERTIES
+    ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endfunction()
+
+kept_test(kept_programs test_programs.py 6ec1134)
+kept_test(kept_programs_9652cf89 test_programs.py 9652cf89)
+kept_test(kept_features_9652cf89 test_features.py 9652cf89)

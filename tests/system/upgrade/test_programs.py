@@ -2,40 +2,22 @@
 NAME.tar.xz. Whatever the day is: sessions of that time may be over by now."""
 
 import contextlib
-import json
 import os
 import resource
 import shutil
 import sqlite3
 import subprocess
-import sys
+import unittest
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), "e2e"))
+from kept import FACTS, KEPT, KeptTest
 
-import ending  # noqa: E402  pylint: disable=wrong-import-position
-import stage  # noqa: E402  pylint: disable=wrong-import-position
+import ending  # kept knows where these are
+import stage
 
-KEPT = sys.argv.pop(1)
-with open(os.path.join(KEPT, "facts.json"), encoding="utf-8") as facts_file:
-    FACTS = json.load(facts_file)
+KIOSK = FACTS.get("kiosk", "demo-1")  # the one whose folder is kept
 
 
-class KeptTest(stage.StageTest):
-    def bring_hub(self):
-        hub = stage.Hub(self.stage, content=os.path.join(KEPT, "content"))
-        for ending in ("", ".key"):
-            shutil.copy(os.path.join(KEPT, "hub.db" + ending), hub.db + ending)
-        self.stage.hubs.append(hub)
-        return hub
-
-    def check_reports(self, hub):
-        """Columns may have been added since; none is gone and nothing reads differently."""
-        for view, rows in FACTS["reports"].items():
-            now = hub.report(view)
-            self.assertEqual([{key: row[key] for key in old} for old, row in zip(rows, now)], rows)
-            self.assertEqual(len(now), len(rows), view)
-
+class ProgramsTest(KeptTest):
     def envelopes(self, path):
         with contextlib.closing(sqlite3.connect("file:%s?mode=ro" % path, uri=True)) as db:
             return db.execute("SELECT op, key_id, box, contact, erase_days, erase_at FROM envelope"
@@ -45,7 +27,7 @@ class KeptTest(stage.StageTest):
         hub = self.bring_hub()
         before = os.path.join(self.stage.folder, "before.db")
         hub.ctl("backup", before)  # before anything is upgraded
-        self.assertIn("demo-1", hub.ctl("status"))
+        self.assertIn(KIOSK, hub.ctl("status"))
         self.check_reports(hub)
         self.assertEqual(self.envelopes(hub.db), self.envelopes(os.path.join(KEPT, "hub.db")))
         self.assertIn("equal to the live tables", hub.ctl("rebuild"))
@@ -59,16 +41,13 @@ class KeptTest(stage.StageTest):
         self.assertRegex(hub.enrol(), r"^demo\.")
         hub.ctl("restore", before)
         self.check_reports(hub)
-        self.assertIn("retired", hub.ctl("retire", "demo-1"))
+        self.assertIn("retired", hub.ctl("retire", KIOSK))
 
     def test_everybody_goes_on(self):
         hub = self.bring_hub().start()
-        kiosk = stage.Kiosk(self.stage, "kiosk", hub=hub, content=hub.content)
-        self.stage.kiosks.append(kiosk)
-        shutil.copytree(os.path.join(KEPT, "kiosk"), kiosk.data)
-        kiosk.start()
+        kiosk = self.bring_kiosk(hub).start()
         kiosk.wait_handed_over()
-        verdicts = {row["id"]: row["verdict"] for row in hub.report("op", kiosk="demo-1")}
+        verdicts = {row["id"]: row["verdict"] for row in hub.report("op", kiosk=KIOSK)}
         self.assertEqual([verdicts[op] for op in FACTS["pending"]], ["accepted", "accepted"])
         booked, filed = FACTS["unseen"]
         self.assertEqual(len(hub.report("booking", ticket=booked)), 1)
@@ -89,6 +68,13 @@ class KeptTest(stage.StageTest):
     def test_restored(self):
         """What a hub gave out after its copy was made is given to nobody else."""
         hub = self.bring_hub().start()
+
+        def kiosks():
+            return [tuple(row.values()) for row in hub.rows(
+                "SELECT id, number FROM kiosk WHERE station = 'demo' ORDER BY number")]
+
+        before = kiosks()
+        last = hub.rows("SELECT max(number) AS n FROM kiosk")[0]["n"]
         copy = os.path.join(self.stage.folder, "copy.db")
         hub.ctl("backup", copy)
         self.stage.start_kiosk(hub=hub, content=hub.content)
@@ -96,11 +82,10 @@ class KeptTest(stage.StageTest):
         hub.ctl("restore", copy)
         hub.start()
         self.stage.start_kiosk(hub=hub, content=hub.content)
-        expected = [("demo-1", 1), ("demo-2", 2), ("demo-103", 103)]
-        stage.wait_until(  # the one from before the restore comes back by itself
-            lambda: [tuple(row.values()) for row in
-                     hub.rows("SELECT id, number FROM kiosk ORDER BY number")] == expected,
-            str(expected))
+        expected = before + [("demo-%d" % (len(before) + 1), last + 1),
+                             ("demo-%d" % (last + 102), last + 102)]
+        # The one from before the restore comes back by itself.
+        stage.wait_until(lambda: kiosks() == expected, str(expected))
 
     def test_restored_from_files(self):
         """Who copied the files of a hub that ran has its last changes in the log."""
@@ -114,6 +99,7 @@ class KeptTest(stage.StageTest):
         hub.ctl("restore", "--no-journal", copy)  # else they are taken from what is replaced
         self.assertEqual(hub.rows("SELECT secret_hash FROM enrolment"), tokens)
 
+    @unittest.skipUnless(FACTS["commit"] == "6ec1134", "only this upgrade is sure to need room")
     def test_no_room_to_restore(self):
         """The copy itself finds room, what an upgrade adds to it does not."""
         hub = self.bring_hub()

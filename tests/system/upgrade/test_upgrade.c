@@ -1,5 +1,5 @@
 /* A database of an older format, upgraded by a process that is killed at each step; without room;
- * while a hub runs. The kept one is of the first release. */
+ * while a hub runs. The databases are those that the releases left behind. */
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
@@ -79,6 +79,9 @@ int rename(const char *from, const char *to)
 
 /* ---- the place ---- */
 
+static const char first_release[] = "6ec1134";
+static const char second_release[] = "9652cf89";
+
 struct place {
     char folder[FOLDER_SIZE];
     char path[300], copy[320];
@@ -102,7 +105,7 @@ static int64_t number_in(const char *path, const char *sql)
     return number;
 }
 
-static void place_make(struct place *place, enum store_role role)
+static void place_make(struct place *place, const char *release, enum store_role role)
 {
     struct arena arena = {0};
     char *bytes = NULL;
@@ -111,15 +114,19 @@ static void place_make(struct place *place, enum store_role role)
     place->env = fixture_env(&place->clock);
     folder_make(place->folder);
     snprintf(place->path, sizeof place->path, "%s/x.db", place->folder);
-    const char *kept = role == STORE_HUB ? KEPT "/hub.db" : KEPT "/kiosk/kiosk.db";
+    const char *kept = arena_printf(&arena, "%s/%s/%s", KEPT, release,
+                                    role == STORE_HUB ? "hub.db" : "kiosk/kiosk.db");
     CHECK_INT(file_read(&arena, kept, 1 << 24, &bytes, &len), OK);
     CHECK_INT(file_replace(place->path, bytes, len, 0600), OK);
     arena_fini(&arena);
-    if (number_in(place->path, "PRAGMA user_version") == schema_version_latest()) {
-        fixture_set_back(place->path);
-    }
     place->format = (int)number_in(place->path, "PRAGMA user_version");
     snprintf(place->copy, sizeof place->copy, "%s.v%d", place->path, place->format);
+}
+
+/* False: the release has today's format, so opening its database neither copies nor upgrades it. */
+static bool is_older(const struct place *place)
+{
+    return place->format < schema_version_latest();
 }
 
 static enum status place_open(const struct place *place, struct store **out, char why[512])
@@ -143,32 +150,40 @@ static void check_upgraded(const struct place *place, const int64_t before[3])
     CHECK_STR(why, "");
     store_close(store);
     CHECK_INT(number_in(place->path, "PRAGMA user_version"), schema_version_latest());
-    CHECK_INT(number_in(place->copy, "PRAGMA user_version"), place->format);
+    if (is_older(place)) {
+        CHECK_INT(number_in(place->copy, "PRAGMA user_version"), place->format);
+    } else {
+        CHECK(access(place->copy, F_OK) != 0);
+    }
     const char *both[] = {place->path, place->copy};
-    for (size_t i = 0; i < 2; i++) {
+    for (size_t i = 0; i < (is_older(place) ? 2U : 1U); i++) {
         CHECK_INT(number_in(both[i], ops), before[0]);
         CHECK_INT(number_in(both[i], tickets), before[1]);
         CHECK_INT(number_in(both[i], boxes), before[2]);
     }
-    CHECK_INT(number_in(place->path, "SELECT count(*) FROM ticket"),
-              number_in(place->path, "SELECT count(*) FROM op WHERE kind IN('book','file')"));
+    CHECK_INT(
+        number_in(place->path, "SELECT count(*) FROM ticket"),
+        number_in(place->path, "SELECT count(*) FROM op WHERE kind IN('book','file','lend')"));
     snprintf(part, sizeof part, "%s.part", place->copy);
     CHECK(access(part, F_OK) != 0);
 }
 
-static void test_killed(enum store_role role)
+/* Returns at how many steps the process was killed. */
+static int test_killed(const char *release, enum store_role role)
 {
     bool is_done = false;
     int kills = 0;
     for (long n = 1; !is_done; n++) {
         struct place place;
         int status = 0;
-        place_make(&place, role);
+        place_make(&place, release, role);
         int64_t before[3] = {number_in(place.path, ops), number_in(place.path, tickets),
                              number_in(place.path, boxes)};
         CHECK(before[0] > 0 && before[1] > 0 && before[2] > 0);
-        /* As a program before this one left it when it was cut off. */
-        CHECK_INT(file_replace(place.copy, "half", 4, 0600), OK);
+        if (is_older(&place)) {
+            /* As a program before this one left it when it was cut off. */
+            CHECK_INT(file_replace(place.copy, "half", 4, 0600), OK);
+        }
         pid_t child = fork();
         if (child == 0) {
             struct store *store = NULL;
@@ -185,7 +200,7 @@ static void test_killed(enum store_role role)
         check_upgraded(&place, before);
         fixture_remove(place.folder);
     }
-    CHECK(kills > 20);
+    return kills;
 }
 
 /* An envelope whose day comes must not live on in a copy. */
@@ -195,7 +210,7 @@ static void test_copy_has_its_time(void)
     struct store *store = NULL;
     char why[512];
     instant next = 0;
-    place_make(&place, STORE_KIOSK);
+    place_make(&place, first_release, STORE_KIOSK);
     CHECK_INT(place_open(&place, &store, why), OK);
     CHECK_INT(store_run_due(store, TEST_NOW + 30 * DAY_S - 1, &next), OK);
     CHECK_INT(next, TEST_NOW + 30 * DAY_S);
@@ -228,7 +243,7 @@ static void test_no_room(void)
         struct place place;
         struct store *store = NULL;
         char why[512] = "";
-        place_make(&place, (enum store_role)role);
+        place_make(&place, first_release, (enum store_role)role);
         add_ballast(place.path);
         CHECK_INT(setrlimit(RLIMIT_FSIZE, &tight), 0);
         enum status status = place_open(&place, &store, why);
@@ -251,7 +266,7 @@ static void test_hub_runs(void)
     char path[320];
     char why[512] = "";
     int lock = -1;
-    place_make(&place, STORE_HUB);
+    place_make(&place, first_release, STORE_HUB);
     snprintf(path, sizeof path, "%s.lock", place.path);
     CHECK_INT(lock_take(path, &lock), OK);
     CHECK_INT(place_open(&place, &store, why), ERR_BUSY);
@@ -308,8 +323,10 @@ static void test_older_hub(void)
 
 int main(void)
 {
-    test_killed(STORE_HUB);
-    test_killed(STORE_KIOSK);
+    CHECK(test_killed(first_release, STORE_HUB) > 20);
+    CHECK(test_killed(first_release, STORE_KIOSK) > 20);
+    CHECK(test_killed(second_release, STORE_HUB) > 0);
+    CHECK(test_killed(second_release, STORE_KIOSK) > 0);
     test_copy_has_its_time();
     test_no_room();
     test_hub_runs();

@@ -1,0 +1,105 @@
+"""`test_features.py FOLDER`: the data of a release holds every feature, and its badges, cards,
+drafts and encrypted personal data work with today's programs. The first release had none of these
+but the personal data, so this test begins with the second."""
+
+import contextlib
+import os
+import sqlite3
+
+from kept import FACTS, KEPT, KeptTest
+
+import ending  # kept knows where these are
+from pages import Form
+from sealed import find_in_clear
+
+# A hub never writes these tables.
+KIOSK_TABLES = {"board", "desk_copy", "desk_slip"}
+# This table has rows only in the middle of a transfer.
+TRANSFER_TABLE = "stage"
+FILED_ONLINE = FACTS["request_slip"].rsplit("/T/", 1)[1].split(".")[0]
+YEAR_S = 365 * 86400
+
+
+def count_rows(path, kind):
+    """Rows by table or by view. The file is read as the release left it, without an upgrade."""
+    uri = "file:%s?immutable=1" % os.path.join(KEPT, path)
+    with contextlib.closing(sqlite3.connect(uri, uri=True)) as db:
+        names = db.execute("SELECT name FROM sqlite_master WHERE type = ?", (kind,)).fetchall()
+        return {name: db.execute("SELECT count(*) FROM " + name).fetchone()[0] for name, in names}
+
+
+class FeaturesTest(KeptTest):
+    def assert_personal(self, text):
+        for words in FACTS["personal"]:
+            self.assertIn(words, text.replace(" ", ""))
+
+    def test_every_table_has_rows(self):
+        empty = {name for name, n in count_rows("hub.db", "table").items() if n == 0}
+        self.assertEqual(empty, KIOSK_TABLES | {TRANSFER_TABLE})
+        at_kiosk = count_rows("kiosk/kiosk.db", "table")
+        self.assertEqual([name for name in KIOSK_TABLES if at_kiosk[name] == 0], [])
+
+    def test_every_report_is_kept(self):
+        kept = {"report_" + view: len(rows) for view, rows in FACTS["reports"].items()}
+        self.assertEqual(kept, count_rows("hub.db", "view"))
+        self.assertNotIn(0, kept.values())
+        self.assertIn("waiting", [row["state"] for row in FACTS["reports"]["booking"]])
+
+    def test_personal_data_opens_at_the_hub(self):
+        found = find_in_clear(KEPT, *FACTS["personal"])
+        self.assertEqual({os.path.basename(path) for path, _ in found}, {"facts.json"})
+        hub = self.bring_hub().start()
+        clerk = Form(hub.url)
+        for name, is_valid in (("lost_badge", False), ("badge", True)):
+            clerk.ask("/counter")
+            _, page = clerk.ask("/counter/in", dict(zip(("badge", "pin"), FACTS[name])))
+            self.assertEqual('main class="desk"' in page, is_valid, name)
+        clerk.ask("/counter/move", {"ticket": FILED_ONLINE, "move": "take"})
+        self.assert_personal(clerk.ask("/counter/open", {"ticket": FILED_ONLINE})[1])
+
+    def test_kiosk_without_its_hub(self):
+        """The badge signs in and opens the kiosk's own encrypted copy; the card is known."""
+        kiosk = self.bring_kiosk(self.bring_hub()).start()
+        self.assertEqual(self.sign_in(kiosk, *FACTS["badge"]).screen, "desk")
+        kiosk.scan_until(FACTS["request_slip"], lambda tree: tree.has("move.take"))
+        kiosk.tap("move.take")
+        kiosk.wait(lambda tree: tree.has("person.0"), "the request to be taken")
+        kiosk.tap("person.0")
+        name = FACTS["personal"][0]
+        self.assert_personal(kiosk.wait(lambda tree: name in tree.text(), "the name").text())
+        kiosk.end_visit()
+        kiosk.scan_until(FACTS["card"],
+                         lambda tree: tree.has("rider.present") and not tree.has("rider.card"))
+
+    def test_publication_and_draft(self):
+        """The tile that was hidden stays hidden, and the draft can still be published."""
+        kiosk = self.bring_kiosk(self.bring_hub().start()).start()
+        kiosk.wait_handed_over()
+
+        def is_report_first(tree):
+            tiles = tree.ids("menu.")
+            return tiles.index("menu.report") < tiles.index("menu.request")
+
+        home = kiosk.settled()
+        self.assertFalse(home.has("menu.rooms"), str(home))
+        self.assertTrue(is_report_first(home), str(home))
+        self.sign_in(kiosk, *FACTS["badge"])
+        for part in ("staff.studio", "review", "publish"):
+            kiosk.tap(part)
+        kiosk.end_visit()
+        kiosk.wait(lambda tree: tree.has("menu.report") and not is_report_first(tree),
+                   "the tiles in the draft's order")
+
+    def test_years_later(self):
+        """The hub still takes the kiosk's ops, and its tables still follow from its ops."""
+        self.stage.clocks.pass_s(3 * YEAR_S)
+        hub = self.bring_hub().start()
+        self.bring_kiosk(hub).start().wait_handed_over()
+        known = {row["id"] for row in hub.report("op")}
+        self.assertLessEqual(set(FACTS["pending"]), known)
+        hub.stop()
+        self.assertIn("equal to the live tables", hub.ctl("rebuild"))
+
+
+if __name__ == "__main__":
+    ending.main()
