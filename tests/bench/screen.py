@@ -2,8 +2,8 @@
 
     screen.py screen|tap|idle|publish     prints {"text": tables in Markdown, "figures": {...}}
 
-Screen and tap are measured from outside by uibench (UIBENCH=DIR, else ../shared/uibench beside the
-project): start to content, button release to changed pixels, CPU and memory. Tap stands beside the
+Screen and tap are measured from outside by the harness in uibench/, which is built when it is
+needed: start to content, button release to changed pixels, CPU and memory. Tap stands beside the
 floor of a client that puts a whole frame drawn beforehand; screen beside all peers of uibench, in
 the same run. Where to tap is asked of the terminal itself. The terminal starts on data that were
 loaded before, as it does every morning.
@@ -24,15 +24,16 @@ sys.path.insert(0, os.path.join(ROOT, "tests", "system", "e2e"))
 
 from members import MemberTest  # noqa: E402
 from stage import BIN, CONTENT, Stage, wait_until  # noqa: E402  after the path is set
+from uibench import peers  # noqa: E402
 
 SIZE = (1080, 1920)
 TAPS = 200
+CPU_TAPS = 40
 ROUNDS = 3
 IDLE_S = 5
 PUBLICATIONS = 10
 IDLE_TABLE_S = 20
 OURS, FLOOR, FLOORS = "yizhan", "xshm", ("yizhan", "xshm", "xrect")
-PEER_REGION = (48, 620, 200, 60)
 ITEMS_FEWEST = 4  # what a list has at least
 REGION = (120, 24)
 # From home to a text that is written, in the demo content.
@@ -98,71 +99,56 @@ def find_places(data):
 
 # ---- uibench ----
 
-def uibench_folder():
-    return os.environ.get("UIBENCH", os.path.join(os.path.dirname(ROOT), "shared", "uibench"))
+def commas(numbers):
+    return ",".join("%d" % number for number in numbers)
 
 
 class Bench:
-    """uibench, built in a folder of its own, and what it is to measure there."""
+    """uibench and the commands that it is to measure; their files are in the folder `work`."""
 
-    def __init__(self, folder, work):
-        self.folder = folder
+    def __init__(self, work):
         self.work = work
-        self.env = {**os.environ, "UIB_WORK": work}
-        subprocess.run(["make", "-s", "-C", folder, "BIN=" + work], check=True, stdout=sys.stderr)
+        subprocess.run(["cmake", "--build", os.path.dirname(BIN), "--target", "uibench",
+                        "uibench-floor"], check=True, stdout=sys.stderr)
         data = os.path.join(work, "data")
-        places, self.region = find_places(data)
-        self.taps = os.path.join(work, "taps")
-        with open(self.taps, "w", encoding="ascii") as file:
-            file.writelines("%d,%d\n" % place for place in places)
-        self.ours = "%s --data %s --content %s --station demo --printer none:" % (
-            os.path.join(BIN, "yizhan-kiosk"), data, CONTENT)
+        self.places, self.region = find_places(data)
+        self.ours = shlex.join([os.path.join(BIN, "yizhan-kiosk"), "--data", data, "--content",
+                                CONTENT, "--station", "demo", "--printer", "none:"])
+        self.peers = peers.commands(os.path.join(BIN, "uibench-floor"), work)
 
-    def floor(self):
-        return os.path.join(self.work, "xfloor") + " shm"
+    def start(self, name, command, *options):
+        """Ours is tapped where it is asked to be, and peers where peers.py says."""
+        (there, back), region = ((self.places, self.region) if name == OURS
+                                 else (peers.PLACES, peers.REGION))
+        return subprocess.Popen(
+            [os.path.join(BIN, "uibench"), "--size", commas(SIZE), "--region", commas(region),
+             "--places", commas((*there, *back)), *options, command],
+            env={**os.environ, "FRESH": tempfile.mkdtemp(dir=self.work)},
+            stdout=subprocess.PIPE, text=True)
 
-    def options(self, name, command, is_ours):
-        """Ours is tapped where it is asked to be, and peers where uibench says."""
-        taps, region = os.path.join(self.folder, "taps.txt"), PEER_REGION
-        if is_ours:
-            taps, region = self.taps, self.region
-        return [os.path.join(self.folder, "uibench"), "--name", name, "--start", command,
-                "--taps", taps, "--region", "%d,%d,%d,%d" % region, "--size", "%dx%d" % SIZE]
-
-    def run(self, name, command, is_ours, extra=()):
-        result = subprocess.run(
-            [*self.options(name, command, is_ours), "--ntaps", str(TAPS), "--cputaps", "40",
-             "--idle", "0", "--settle", "1500", "--gap", "5", "--quiet", "25",
-             # Harness, X server and program alike before whatever else the machine does.
-             *(["--nice", "-15"] if os.geteuid() == 0 else []), *extra],
-            env=self.env, stdout=subprocess.PIPE, check=False, text=True, timeout=300)
-        if result.returncode != 0:
-            raise SystemExit("uibench failed on " + name)
-        return figures_of(json.loads(result.stdout)["runs"][0])
+    def run(self, name, command):
+        return figures_of(name, self.start(
+            name, command, "--taps", str(TAPS), "--cpu-taps", str(CPU_TAPS), "--settle", "1500",
+            # Harness, X server and program alike before whatever else the machine does.
+            *(["--nice", "-15"] if os.geteuid() == 0 else [])))
 
     def idle(self, commands, seconds):
         """CPU seconds and wake-ups of each, all side by side and untouched."""
         # The clock on our screen turns with the minute; what is measured lies within one.
         if time.time() % 60 > 60 - seconds - 15:
             time.sleep(60 - time.time() % 60)
-        started = [(name, subprocess.Popen(
-            [*self.options(name, command, False), "--taps", "none", "--idle", str(seconds),
-             "--settle", "6000"], env=self.env, stdout=subprocess.PIPE, text=True))
-            for name, command in commands.items()]
-        found = {}
-        for name, process in started:
-            run = json.loads(process.communicate(timeout=120)[0])["runs"][0]["idle"]
-            found[name] = {"cpu_s": run["app_cpu_s"], "wakeups": run["app_wakeups"]}
-        return found
+        started = {name: self.start(name, command, "--idle", str(seconds), "--settle", "6000")
+                   for name, command in commands.items()}
+        runs = {name: figures_of(name, process) for name, process in started.items()}
+        return {name: {"cpu_s": run["idle_cpu_s"], "wakeups": run["idle_wakeups"]}
+                for name, run in runs.items()}
 
 
-def figures_of(run):
-    return {"start_ms": run["start"]["content_ms"], "p50_ms": run["tap"]["from_release_ms"]["p50"],
-            "p95_ms": run["tap"]["from_release_ms"]["p95"],
-            "last_change_p50_ms": run["tap"]["last_change_ms"]["p50"],
-            "missed": run["tap"]["missed"], "pss_start_mb": run["mem"]["pss_start_mb"],
-            "pss_mb": run["mem"]["pss_taps_mb"],
-            "cpu_ms": run["cpu_per_tap"]["app_ms"], "x_cpu_ms": run["cpu_per_tap"]["x_ms"]}
+def figures_of(name, process):
+    said = process.communicate()[0]
+    if process.returncode != 0:
+        raise SystemExit("uibench failed on " + name)
+    return json.loads(said)
 
 
 def medians(runs):
@@ -175,7 +161,7 @@ def rounds_of(bench, commands, count):
     names = list(commands)
     for turn in range(count):
         for name in names[turn % len(names):] + names[:turn % len(names)]:
-            runs[name].append(bench.run(name, commands[name], name == OURS))
+            runs[name].append(bench.run(name, commands[name]))
         say("round %d: start %.0f ms, p50 %.2f ms; floor %.0f and %.2f" % (
             turn + 1, runs[OURS][-1]["start_ms"], runs[OURS][-1]["p50_ms"],
             runs[FLOOR][-1]["start_ms"], runs[FLOOR][-1]["p50_ms"]))
@@ -185,10 +171,6 @@ def rounds_of(bench, commands, count):
 def ratio(runs, key):
     """Ours to the floor, taken within each round: the machine is the same for both there."""
     return [k[key] / f[key] for k, f in zip(runs[OURS], runs[FLOOR])]
-
-
-def without_uibench(head):
-    return head + "uibench is not here (UIBENCH=DIR, else %s): not measured.\n" % uibench_folder()
 
 
 def is_here(command):
@@ -202,13 +184,10 @@ def is_here(command):
 # ---- tap ----
 
 def tap():
-    folder = uibench_folder()
     head = "\n## Tap: home → list → back at %d×%d under Xvfb\n\n" % SIZE
-    if not os.access(os.path.join(folder, "uibench"), os.X_OK):
-        return without_uibench(head), {}
     with tempfile.TemporaryDirectory(prefix="yz-tap-") as work:
-        bench = Bench(folder, work)
-        runs = rounds_of(bench, {OURS: bench.ours, FLOOR: bench.floor()}, ROUNDS)
+        bench = Bench(work)
+        runs = rounds_of(bench, {OURS: bench.ours, FLOOR: bench.peers[FLOOR]}, ROUNDS)
     ratios = ratio(runs, "p50_ms")
     found = {name: medians(of) for name, of in runs.items()}
     text = head + ("%d taps, median of %d rounds, milliseconds from the release of the finger."
@@ -228,11 +207,8 @@ def tap():
 
 def commands_of(bench):
     """Ours and the peers that uibench knows: {name: command}, and those that are not installed."""
-    said = subprocess.run(["bash", "-c", ". ./peers.sh && UIB_MINE= peers"], cwd=bench.folder,
-                          env=bench.env, stdout=subprocess.PIPE, check=True, text=True).stdout
-    peers = dict(line.split("|", 1) for line in said.splitlines())
-    commands = {name: command for name, command in peers.items() if is_here(command)}
-    return {OURS: bench.ours, **commands}, [name for name in peers if name not in commands]
+    commands = {name: command for name, command in bench.peers.items() if is_here(command)}
+    return {OURS: bench.ours, **commands}, [name for name in bench.peers if name not in commands]
 
 
 def screen_table(found, absent):
@@ -271,12 +247,9 @@ def screen_goals(found, ratios):
 
 
 def screen():
-    folder = uibench_folder()
     head = "\n## Screen: ours and the peers at %d×%d under Xvfb\n\n" % SIZE
-    if not os.access(os.path.join(folder, "uibench"), os.X_OK):
-        return without_uibench(head), {}
     with tempfile.TemporaryDirectory(prefix="yz-screen-") as work:
-        bench = Bench(folder, work)
+        bench = Bench(work)
         commands, absent = commands_of(bench)
         runs = rounds_of(bench, commands, ROUNDS)
         idle_of = bench.idle(commands, IDLE_TABLE_S)
