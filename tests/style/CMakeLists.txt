@@ -10,3 +10,7 @@ foreach(check ${checks})
   add_test(NAME style_${check} COMMAND ${Python3_EXECUTABLE} -B
     ${CMAKE_CURRENT_SOURCE_DIR}/style.py ${PROJECT_SOURCE_DIR} ${check})
 endforeach()
+
+# The lint itself is `./yizhan lint`; this shows that it finds what is planted.
+add_test(NAME lint_findings COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lint.py)
+set_tests_properties(lint_findings PROPERTIES LABELS long)

@@ -1,0 +1,98 @@
+"""Runs the linters on the files that were added after a release:  lint.py ROOT BUILD [COMMIT]
+
+C files go to clang-tidy, Python to flake8, Python outside the tests also to mypy, and shell scripts
+to shellcheck. Files that the release already had are exempt, also after they were moved. BUILD is a
+configured build folder, whose compile_commands.json tells clang-tidy how each file is compiled.
+"""
+import os
+import re
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+RELEASE = "9652cf89"
+DEBIAN_PYTHON = "/usr/bin/python3"  # the one that has Debian's flake8 and mypy
+
+
+def git(root, *arguments):
+    done = subprocess.run(["git", "-C", root, *arguments], capture_output=True, encoding="utf-8")
+    if done.returncode != 0:
+        sys.exit(f"lint: git {arguments[0]} failed; the lint needs a clone with its whole history\n"
+                 + done.stderr)
+    return [field.strip("\n") for field in done.stdout.split("\0") if field.strip("\n")]
+
+
+def exempt_files(root, release):
+    """Returns today's paths of the release's files. Moves are followed commit by commit, so a file
+    stays exempt however much it has changed since."""
+    changes = ["-z", "--name-status", "--find-renames", "-l0", "--diff-filter=DR"]
+    paths = set(git(root, "ls-tree", "-z", "-r", "--name-only", release))
+    fields = iter(git(root, "log", *changes, "--reverse", "--format=", release + "..HEAD")
+                  + git(root, "diff", *changes, "HEAD"))
+    for status in fields:
+        old = next(fields)
+        new = {next(fields)} if status.startswith("R") else set()
+        if old in paths:
+            paths = paths - {old} | new
+    return paths
+
+
+def language_of(file):
+    by_suffix = {".c": "c", ".h": "c", ".py": "python", ".sh": "shell"}
+    if file.suffix in by_suffix:
+        return by_suffix[file.suffix]
+    with file.open("rb") as opened:
+        interpreter = re.match(rb"#!.*\b(?:(python3)|(?:ba|da)?sh)\b", opened.readline(200))
+    return None if interpreter is None else "python" if interpreter[1] else "shell"
+
+
+def new_files(root, release):
+    """Returns the new files by language, including those that are not committed yet."""
+    files = {"c": [], "python": [], "shell": [], None: []}
+    listed = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard")
+    for path in sorted(set(listed) - exempt_files(root, release)):
+        if (root / path).is_file():
+            files[language_of(root / path)].append(path)
+    return files
+
+
+def commands(files, build):
+    # A new header is checked by itself, so the findings in included headers are left out.
+    found = [["clang-tidy", "--quiet", "--header-filter=^$", "-p", build, path]
+             + ["--extra-arg=-Wno-unused-function", "--extra-arg=-Wno-empty-translation-unit"]
+             * path.endswith(".h") for path in files["c"]]
+    if files["python"]:
+        found.append([DEBIAN_PYTHON, "-m", "flake8", *files["python"]])
+    if files["shell"]:
+        found.append(["shellcheck", *files["shell"]])
+    # Scripts import the modules beside them, so each folder is checked by itself.
+    typed = [path for path in files["python"] if not path.startswith("tests/")]
+    for folder in sorted({Path(path).parent for path in typed}):
+        found.append([DEBIAN_PYTHON, "-m", "mypy", "--strict", "--follow-imports=silent",
+                      "--cache-dir", build / "mypy" / folder,
+                      *(path for path in typed if Path(path).parent == folder)])
+    return found
+
+
+def main(root, build, release=RELEASE):
+    root, build = Path(root).resolve(), Path(build).resolve()
+    files = new_files(root, release)
+
+    def run(command):
+        return subprocess.run(command, cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              encoding="utf-8", errors="replace")
+
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        failed = [done for done in pool.map(run, commands(files, build)) if done.returncode != 0]
+    for done in failed:
+        print(done.stdout)
+    print(f"lint: {len(files['c'])} C, {len(files['python'])} Python and {len(files['shell'])} "
+          f"shell files are new; {len(failed)} checks failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    if len(sys.argv) not in (3, 4):
+        sys.exit(__doc__)
+    sys.exit(main(*sys.argv[1:]))
