@@ -1,7 +1,11 @@
 cmake_minimum_required(VERSION 3.20)
 project(yizhan VERSION 0.1.0 LANGUAGES C)
 
-option(YIZHAN_TESTS "build the tests" ON)
+if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set(CMAKE_BUILD_TYPE RelWithDebInfo CACHE STRING "the kind of build" FORCE)
+endif()
+
+option(YIZHAN_TESTS "build the tests" OFF)
 option(YIZHAN_SANITIZE "address and undefined behaviour sanitizers" OFF)
 set(YIZHAN_OPTIMISED "${CMAKE_BINARY_DIR}/bin" CACHE PATH
   "where the programs are of those long tests that repeat what short ones did under sanitizers")

@@ -22,7 +22,7 @@ for number, path in enumerate(map(pathlib.Path, names)):
         continue
     data = path.read_bytes()
     parts.append("static const char file_%d[] = {%s};\n"
-                 % (number, ",".join(str(byte if byte < 128 else byte - 256) for byte in data)))
+                 % (number, ",".join("'\\x%02x'" % byte for byte in data)))
     rows.append('    {"%s", "%s", file_%d, sizeof file_%d},\n'
                 % (path.name, TYPES[path.suffix], number, number))
 pathlib.Path(out).write_text(
