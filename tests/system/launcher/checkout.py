@@ -22,7 +22,7 @@ cmake_minimum_required(VERSION 3.20)
 project(standins LANGUAGES NONE)
 # As in the real one: makes ninja talk even when there is nothing to do.
 file(GLOB names CONFIGURE_DEPENDS yizhan*)
-foreach(name yizhan-kiosk yizhan-hub yizhanctl yizhan-sim)
+foreach(name yizhan-kiosk yizhan-hub yizhanctl yizhan-demo-history yizhan-sim)
   add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/bin/${name}
     COMMAND mkdir -p bin && cp --remove-destination ${CMAKE_SOURCE_DIR}/${name} bin/${name}
     DEPENDS ${CMAKE_SOURCE_DIR}/${name})
@@ -37,8 +37,10 @@ class CheckoutTest(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="yz-")))
         shutil.copy(ROOT / "yizhan", self.folder)
-        shutil.copytree(ROOT / "src/kiosk/remote", self.folder / "src/kiosk/remote")
-        (self.folder / "kiosk-config").symlink_to(ROOT / "kiosk-config")
+        for name in ("src/kiosk/remote", "assets/demo"):
+            shutil.copytree(ROOT / name, self.folder / name)
+        for name in ("kiosk-config", "assets/icons"):
+            (self.folder / name).symlink_to(ROOT / name)
         (self.folder / "CMakeLists.txt").write_text(CMAKE)
         for name, text in self.PROGRAMS.items():
             (self.folder / name).write_text(text)

@@ -13,7 +13,7 @@ OPTIONS = """--headless=new --no-sandbox --disable-gpu --disable-quic --no-first
 
 
 class Chromium:
-    """One tab. Positions are pixels of its page. home: whose certificates it trusts."""
+    """One tab at a time. Positions are pixels of its page. home: whose certificates it trusts."""
 
     def __init__(self, size, log, home=None):
         self._folder = tempfile.TemporaryDirectory(prefix="yz-chromium-",
@@ -32,11 +32,24 @@ class Chromium:
         os.close(their_read)
         os.close(their_write)
         self._commands, self._answers = open(our_write, "wb"), open(our_read, "rb")
-        self._last, self._rest, self._session = 0, b"", None
-        tab = next(target for target in self.ask("Target.getTargets")["targetInfos"]
-                   if target["type"] == "page")
-        self._session = self.ask("Target.attachToTarget", targetId=tab["targetId"],
-                                 flatten=True)["sessionId"]
+        self._last, self._rest, self._session, self._sessions = 0, b"", None, {}
+        self.use_tab(self.tabs()[0])
+        self.resize(size)
+
+    def tabs(self):
+        return [target["targetId"] for target in self.ask("Target.getTargets")["targetInfos"]
+                if target["type"] == "page"]
+
+    def use_tab(self, tab):
+        """Later commands go to this one of tabs()."""
+        self._session = None
+        if tab not in self._sessions:
+            self._sessions[tab] = self.ask("Target.attachToTarget", targetId=tab,
+                                           flatten=True)["sessionId"]
+        self._session = self._sessions[tab]
+        self.ask("Page.bringToFront")
+
+    def resize(self, size):
         self.ask("Emulation.setDeviceMetricsOverride", width=size[0], height=size[1],
                  deviceScaleFactor=1, mobile=False)
 

@@ -1,6 +1,6 @@
 """The launcher, with stand-ins for the programs: what it starts, in which order, and how it ends.
 
-Scripts are in the place of hub, kiosk and yizhanctl. They write what happens to `events`.
+Scripts are in the place of hub, kiosk and the tools. They write what happens to `events`.
 """
 
 import contextlib
@@ -58,8 +58,17 @@ exit "${KIOSK_STATUS:-0}"
 CTL = """#!/usr/bin/env bash
 case $1 in
 enroll) echo "enroll $*" >>"$EVENTS"; echo "demo.SECRET.HUBKEY" ;;
-status) [[ ! -e $ENROLLED ]] || echo "kiosk demo-1         active   last contact never, ops 0" ;;
+status)
+    echo "kiosk demo-1         retired  last contact never, ops 900" # of the sample history
+    [[ ! -e $ENROLLED ]] || echo "kiosk demo-2         active   last contact never, ops 0" ;;
 esac
+"""
+
+HISTORY = """#!/usr/bin/env bash
+echo "history $*" >>"$EVENTS"
+touch "$2"
+for ((i = 0; i < ${HISTORY_TENTHS:-0}; i++)); do sleep 0.1; done
+echo '{"staff": [], "rider_cards": [], "items": [], "receipts": []}'
 """
 
 # Another program has the lists at first, and dpkg all the time.
@@ -89,7 +98,8 @@ exit 3
 
 
 class LauncherTest(CheckoutTest):
-    PROGRAMS = {"yizhan-kiosk": KIOSK, "yizhan-hub": HUB, "yizhanctl": CTL, "yizhan-sim": SIM}
+    PROGRAMS = {"yizhan-kiosk": KIOSK, "yizhan-hub": HUB, "yizhanctl": CTL, "yizhan-sim": SIM,
+                "yizhan-demo-history": HISTORY}
 
     def test_words(self):
         status, out, err = self.call("help")
@@ -100,7 +110,8 @@ class LauncherTest(CheckoutTest):
         self.assertEqual((status, out), (1, ""))
         self.assertIn("there is no command 'rnu'", err)
         self.assertEqual(self.call("gallery")[0], 1)
-        self.assertEqual(self.call("run", "--anew")[0], 1)
+        for options in (["--anew"], ["--lang"], ["--lang", "fr"]):
+            self.assertEqual(self.call("run", *options)[0], 1)
         self.assertEqual(self.events(), [])
 
     def test_build_is_quiet_the_second_time(self):
@@ -216,20 +227,52 @@ class LauncherTest(CheckoutTest):
     def test_the_kiosk_comes_after_the_hub_and_ends_it(self):
         status, _, err = self.call("run")
         self.assertEqual(status, 0, err)
-        events = self.events()
+        history, *events = self.events()
+        self.assertEqual(history, "history --db {0}/hub.db --content {0}/content".format(
+            self.run_folder))
         self.assertEqual([event.split()[0:2] for event in events],
                          [["hub", "starts"], ["hub", "answers"], ["enroll", "enroll"],
                           ["kiosk", "starts"], ["hub", "ends"]])
         address = events[1].split()[2]
         self.assertTrue(address.startswith("127.0.0.1:"))
-        for part in ("--station demo", "--hub http://" + address, "--enroll demo.SECRET.HUBKEY",
-                     "--data %s/kiosk" % self.run_folder, "--content %s/kiosk-config" % self.folder,
-                     "--printer file:%s/slips.bin" % self.run_folder):
+        for part in ("--station demo", "--hub http://127.0.0.1:", "--enroll demo.SECRET.HUBKEY",
+                     "--data %s/kiosk" % self.run_folder, "--content %s/content" % self.run_folder,
+                     "--printer file:%s/slips.bin" % self.run_folder, "--lang zh"):
             self.assertIn(part, events[3])
         self.assertNotIn("--size", events[3])
+        self.assertRegex(err, r"http://127\.0\.0\.1:(\d+)/#\S{22}\n.*ssh -L \1:127\.0\.0\.1:\1 ")
+        self.assertEqual(self.run_folder.stat().st_mode & 0o077, 0)
+
+    def test_empty_and_english(self):
+        self.assertEqual(self.call("run", "--lang", "en", "--empty")[0], 0)
+        self.assertTrue(self.events()[0].endswith(" --empty"))
+        self.assertIn("--lang en", self.events()[-2])
+        self.assertIn("--fresh --empty starts an empty one", self.call("run", "--empty")[2])
+        self.assertEqual(sum(event.startswith("history") for event in self.events()), 1)
+
+    def test_a_history_that_was_cut_short_is_made_again(self):
+        process = self.start("run", HISTORY_TENTHS="600")
+        self.wait_for("history")
+        os.killpg(process.pid, signal.SIGINT)
+        self.assertEqual(process.wait(PATIENCE_S), 0)
+        self.assertEqual(self.call("run")[0], 0)
+        self.assertEqual([event.split()[0] for event in self.events()[:3]],
+                         ["history", "history", "hub"])
+
+    def test_asked_to_end_at_its_start_it_leaves_nothing(self):
+        for delay_ms in range(0, 300, 100):
+            self.events_path.unlink(missing_ok=True)
+            process = self.start("run", display="", KIOSK_TENTHS="600")
+            self.wait_for("hub answers")
+            time.sleep(delay_ms / 1000)
+            process.terminate()
+            process.communicate(timeout=PATIENCE_S)  # until no program holds its output open
+            self.assertEqual((process.returncode, self.events()[-1]), (0, "hub ends"))
 
     def test_an_enrolled_kiosk_gets_no_token(self):
         self.call("run")
+        self.call("run")
+        self.assertIn("--enroll", [event for event in self.events() if "kiosk" in event][-1])
         self.enrolled.touch()
         self.call("run")
         self.assertNotIn("--enroll", [event for event in self.events() if "kiosk" in event][-1])
@@ -263,7 +306,7 @@ class LauncherTest(CheckoutTest):
         self.assertEqual(status, 1)
         self.assertIn("the hub has a reason", err)
         self.assertIn("the hub did not start", err)
-        self.assertEqual(self.events(), [])
+        self.assertEqual(self.events()[1:], [])
 
     def test_a_kiosk_that_fails(self):
         status, _, err = self.call("run", KIOSK_STATUS="7")

@@ -1,0 +1,49 @@
+"""TCP ports on 127.0.0.1 for the devices that the demo imitates."""
+
+import contextlib
+import os
+import socket
+import sys
+import threading
+from collections.abc import Callable
+from pathlib import Path
+
+HOST = "127.0.0.1"
+
+
+def listen(preferred_port: int = 0) -> socket.socket:
+    """Listens on the preferred port, or on any free one if that is taken."""
+    try:
+        return socket.create_server((HOST, preferred_port))
+    except OSError:
+        return socket.create_server((HOST, 0))
+
+
+def port_of(listener: socket.socket) -> int:
+    return int(listener.getsockname()[1])
+
+
+def serve_own_user(listener: socket.socket, talk: Callable[[socket.socket], None]) -> None:
+    """Calls talk in a thread for each connection, and turns away other users of this machine."""
+    def serve(connection: socket.socket) -> None:
+        with connection, contextlib.suppress(OSError):  # the other end may go at any time
+            if _peer_user(connection) == os.geteuid():
+                talk(connection)
+
+    def accept() -> None:
+        while True:
+            threading.Thread(target=serve, args=(listener.accept()[0],), daemon=True).start()
+
+    threading.Thread(target=accept, daemon=True).start()
+
+
+def _peer_user(connection: socket.socket) -> int | None:
+    """The owner of the other end, from the kernel's table of TCP sockets."""
+    ends = [f"{int.from_bytes(socket.inet_aton(host), sys.byteorder):08X}:{port:04X}"
+            for host, port in (connection.getpeername(), connection.getsockname())]
+    for line in Path("/proc/net/tcp").read_text().splitlines():
+        fields = line.split()
+        # A socket that is already closed has no inode, and is listed as root's.
+        if fields[1:3] == ends and fields[9] != "0":
+            return int(fields[7])
+    return None

@@ -1,0 +1,56 @@
+// What several panels can do with a code: scan it, open it on a phone, or sign in with it.
+import { el } from "./dom.js";
+
+export async function scan(demo, code, name) {
+  if (await demo.act("scanner", "scan", { code })) {
+    demo.toast(demo.text(`已扫码：${name}`, `Scanned: ${name}`));
+    document.querySelector("#glass")?.scrollIntoView({ block: "nearest" });
+  }
+}
+
+// The path of a receipt's page, or null if the code has none. The host in the code is left out,
+// because an earlier start or an ssh tunnel may have had another port.
+export function phonePath(code) {
+  const ticket = /(?:^|\/T\/)([0-9A-Z]+\.[0-9A-Z]+)$/.exec(code ?? "");
+  return ticket && "/T/" + ticket[1];
+}
+
+export function showPhone(demo, path) {
+  const title = demo.text("用手机扫小票看到的页面", "The receipt's page on a phone");
+  const dialog = el("dialog", { class: "phone", "aria-label": title, onclose: () => dialog.remove(),
+                                onclick: event => event.target === dialog && dialog.close() },
+    el("header", {}, el("h2", {}, title),
+       el("button", { onclick: () => dialog.close() }, demo.text("关闭", "Close"))),
+    el("iframe", { src: path, title }));
+  document.body.append(dialog);
+  dialog.showModal();
+}
+
+export function phoneLink(demo, path, label) {
+  return el("a", { class: "button phone-link", href: path, onclick: event => {
+    event.preventDefault();
+    showPhone(demo, path);
+  } }, label);
+}
+
+// Opens the staff web page in a new tab, after sending its sign-in form with the badge and PIN.
+export async function openStaffPage(demo, person) {
+  const address = "/counter?lang=" + demo.lang;
+  const tab = window.open("", "_blank"); // now, while the browser still allows it
+  if (!tab) {
+    demo.toast(demo.text("浏览器拦住了新标签页，请允许后再试。",
+                         "The browser blocked the new tab. Allow it and try again."));
+    return;
+  }
+  try {
+    const page = new DOMParser().parseFromString(await (await fetch(address)).text(), "text/html");
+    const token = page.querySelector("input[name=token]").value;
+    const body = new URLSearchParams({ token, badge: person.badge, pin: person.pin, lang: demo.lang });
+    const answer = await fetch("/counter/in", { method: "POST", body, redirect: "manual" });
+    if (answer.type !== "opaqueredirect") throw new Error(answer.status);
+  } catch {
+    demo.toast(demo.text(`没能以${person.name}的身份登录，请稍后再试。`,
+                         `Signing in as ${person.name} failed. Try again in a moment.`));
+  }
+  tab.location = new URL(address, location);
+}

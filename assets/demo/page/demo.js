@@ -1,0 +1,118 @@
+// The demo page's frame: it asks the server for the panels' state and draws those that changed.
+//
+// A panel is a module in panels/ that exports
+//   column                  "guide", "screen", "output" or "input"
+//   create(demo)            returns { element, update(state) }; update is optional
+// Changing the language creates every panel again.
+
+const POLL_MS = 500;
+const TOAST_MS = 4000;
+
+const secret = location.hash.slice(1);
+const panels = new Map();
+const pictures = new Map();
+let toastTimer;
+let lastRefresh = Promise.resolve();
+
+function request(path, options = {}) {
+  return fetch("/api/" + path, { ...options, headers: { "Yizhan-Demo-Secret": secret } });
+}
+
+// What a panel may use.
+const demo = {
+  lang: sessionStorage.getItem("demo-lang-" + secret),
+  state: {}, // of every panel, by its name
+  screenAddress: `ws://${location.host}/screen/${secret}`,
+
+  text: (zh, en) => (demo.lang === "en" ? en : zh),
+
+  // Calls Panel.act on the server. Shows a refusal and returns false, or returns true.
+  async act(panel, action, parameters) {
+    try {
+      const answer = await request(`${panel}/${action}`,
+                                   { method: "POST", body: JSON.stringify(parameters) });
+      if (!answer.ok) throw new Error((await answer.json()).error);
+    } catch (error) {
+      demo.toast(demo.text("没有成功：", "That did not work: ") + error.message);
+      return false;
+    }
+    await refresh();
+    return true;
+  },
+
+  // Calls Panel.picture on the server, once, and returns an address for an <img>.
+  async picture(panel, name) {
+    const path = `${panel}/${name}`;
+    if (!pictures.has(path)) {
+      const answer = await request(path);
+      if (!answer.ok) throw new Error(`${path}: ${answer.status}`);
+      pictures.set(path, URL.createObjectURL(await answer.blob()));
+    }
+    return pictures.get(path);
+  },
+
+  toast(message) {
+    const toast = document.getElementById("toast");
+    toast.textContent = message;
+    clearTimeout(toastTimer);
+    toastTimer = setTimeout(() => toast.replaceChildren(), TOAST_MS);
+  },
+
+  setLang(lang) {
+    demo.lang = lang;
+    sessionStorage.setItem("demo-lang-" + secret, lang);
+    createPanels();
+    updatePanels();
+  },
+};
+
+function createPanels() {
+  document.documentElement.lang = demo.text("zh-CN", "en");
+  document.title = demo.text("驿站演示", "Yizhan demo");
+  for (const column of document.querySelectorAll(".column")) column.replaceChildren();
+  for (const [name, panel] of panels) {
+    panel.view = panel.module.create(demo);
+    panel.view.element.id = name;
+    panel.shown = null;
+    document.getElementById(panel.module.column + "-column").append(panel.view.element);
+  }
+}
+
+function updatePanels() {
+  for (const [name, panel] of panels) {
+    const state = JSON.stringify(demo.state[name]);
+    if (state !== panel.shown) panel.view.update?.(demo.state[name]);
+    panel.shown = state;
+  }
+}
+
+async function loadState() {
+  const answer = await request("state").catch(() => null);
+  document.getElementById("gone").hidden = Boolean(answer?.ok);
+  document.querySelector("main").inert = !answer?.ok;
+  if (!answer?.ok) return;
+  const state = await answer.json();
+  demo.state = state.panels;
+  if (panels.size === 0) {
+    demo.lang ??= state.lang;
+    const names = Object.keys(state.panels);
+    const modules = await Promise.all(names.map(name => import(`./panels/${name}.js`)));
+    names.forEach((name, i) => panels.set(name, { module: modules[i] }));
+    createPanels();
+  }
+  updatePanels();
+}
+
+// One request at a time, so that an older answer never replaces a newer one.
+function refresh() {
+  lastRefresh = lastRefresh.then(loadState).catch(reportError);
+  return lastRefresh;
+}
+
+// Another address in the same tab is another start of the station.
+addEventListener("hashchange", () => location.reload());
+
+(async function poll() {
+  await refresh();
+  setTimeout(poll, POLL_MS);
+})();

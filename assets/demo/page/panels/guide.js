@@ -1,0 +1,46 @@
+// The page's head, and five things to try.
+import { el, icon } from "../dom.js";
+
+export const column = "guide";
+
+// Each step is a title and a sentence. Words between asterisks are labels on a screen.
+const STEPS = [
+  { zh: ["预约一场活动", "点*预约活动*，挑一场约上。小票会从打印机出来。"],
+    en: ["Book an activity", "Tap *Events*, pick one and book it. The receipt comes out of the printer."] },
+  { zh: ["反映一个问题", "点*反映问题*，比如*路灯坏了*。柜台会收到一张接单条。"],
+    en: ["Report a problem", "Tap *Report*, then *Street light*. The counter gets an order slip."] },
+  { zh: ["骑手签到", "点一张骑手卡，再在屏幕上点*签到*。"],
+    en: ["Check in as a rider", "Click a rider's card, then tap *Check in* on the kiosk."] },
+  { zh: ["当一回工作人员", "打开值班台网页，把刚才的事接单、办好。再点那张小票看结果。"],
+    en: ["Handle the request as staff",
+         "On the staff web page, take your report and finish it. Then click its receipt."] },
+  { zh: ["改菜单", "在值班台网页点*改菜单*，给一格改名后*发布*。驿站机没人用时就换上。"],
+    en: ["Change the menu",
+         "There, open *Edit menus*, rename a tile and *Publish*. The kiosk follows between visits."] },
+];
+
+function step([title, sentence]) {
+  const parts = sentence.split("*").map((part, i) => (i % 2 ? el("b", {}, part) : part));
+  return el("li", {}, el("h3", {}, title), el("p", {}, parts));
+}
+
+export function create(demo) {
+  const other = demo.text("en", "zh");
+  const switchLang = () => {
+    demo.setLang(other);
+    document.getElementById("lang").focus();
+  };
+  return {
+    element: el("div", {},
+      el("header", { class: "brand" }, icon("home"),
+        el("h1", {}, demo.text("驿站演示", "Yizhan demo"),
+           el("small", {}, demo.text("人和事都是虚构的", "Sample data only"))),
+        el("button", { id: "lang", lang: other, onclick: switchLang }, demo.text("English", "中文"))),
+      el("p", { class: "intro hint" }, demo.text(
+        "居民和骑手用驿站机，工作人员用值班台网页。这里都可以试。",
+        "Residents and riders use the kiosk, and staff use a web page. You can try both here.")),
+      el("section", { class: "card" },
+        el("h2", {}, icon("star"), demo.text("试试这五件事", "Five things to try")),
+        el("ol", { class: "steps" }, STEPS.map(one => step(one[demo.lang]))))),
+  };
+}

@@ -1,0 +1,35 @@
+// The kiosk's screen, or a note that it is on the user's own display.
+import { card, el } from "../dom.js";
+
+export const column = "screen";
+
+const RECONNECT_MS = 2000;
+
+// The connection is kept when the language changes.
+let glass;
+
+async function connect(address) {
+  const { showScreen, treatFingerAsMouse } = await import("/remote/viewer.js");
+  const open = () => showScreen(glass, address)
+    .addEventListener("disconnect", () => setTimeout(open, RECONNECT_MS));
+  treatFingerAsMouse(glass);
+  open();
+}
+
+export function create(demo) {
+  document.body.classList.toggle("own-display", !demo.state.screen.in_page);
+  if (!demo.state.screen.in_page) {
+    return {
+      element: card("home", demo.text("驿站机已全屏打开", "The kiosk is open full screen"),
+        el("p", { class: "hint" }, demo.text(
+          "按 Alt+Tab 在驿站机和这一页之间切换。想把驿站机放进这一页，请用 ",
+          "Alt+Tab switches between the kiosk and this page. To have it inside this page, use "),
+        el("code", {}, "./yizhan run --browser"))),
+    };
+  }
+  if (!glass) {
+    glass = el("div", { id: "glass" });
+    connect(demo.screenAddress);
+  }
+  return { element: el("section", { class: "kiosk", "aria-label": demo.text("驿站机", "Kiosk") }, glass) };
+}

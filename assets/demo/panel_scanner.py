@@ -1,0 +1,36 @@
+"""The barcode scanner: it offers the sample codes and types a code into the kiosk."""
+
+import re
+import subprocess
+import sys
+import threading
+from collections.abc import Mapping
+
+import keystrokes
+from panel import Json, Panel, Refusal
+from station import Samples
+
+CODE = re.compile(r"[ -~]{1,400}")
+
+
+class ScannerPanel(Panel):
+    def __init__(self, samples: Samples, kiosk_pid: int, kiosk_env: Mapping[str, str]) -> None:
+        super().__init__("scanner")
+        self._samples = samples
+        self._kiosk_pid = kiosk_pid
+        self._kiosk_env = kiosk_env
+        self._lock = threading.Lock()  # the keys of two scans must not mix
+
+    def state(self) -> Json:
+        return self._samples
+
+    def act(self, action: str, arguments: Json) -> None:
+        code = arguments.get("code")
+        if action != "scan" or not isinstance(code, str) or not CODE.fullmatch(code):
+            raise Refusal("expected the action 'scan' with a 'code' of printable ASCII")
+        with self._lock:
+            typed = subprocess.run(
+                [sys.executable, "-B", keystrokes.__file__, str(self._kiosk_pid)], input=code,
+                env=self._kiosk_env, capture_output=True, text=True, check=False)
+        if typed.returncode != 0:
+            raise Refusal(typed.stderr.strip())

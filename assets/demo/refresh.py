@@ -1,0 +1,76 @@
+"""Gives the demo today's content at each start, and keeps what the user published in the studio.
+
+`yizhanctl load` cannot do this alone. It refuses a folder that would undo a publication, and with
+--replace it undoes it. So the content in force is exported over the copy generated last time. The
+difference between the two is the user's work, which is merged into today's copy before the load.
+"""
+
+import datetime
+import re
+import shutil
+import tempfile
+from pathlib import Path
+
+import content
+from merge import merge_folders
+from station import STATION_ID, Station
+from supervisor import DemoError, say
+
+BEIJING = datetime.timezone(datetime.timedelta(hours=8))
+
+
+def generate(source: Path, target: Path, desk_printer_port: int) -> None:
+    """Writes today's content, with the settings that the demo page needs."""
+    content.write_current(source, target, datetime.datetime.now(BEIJING).date())
+    file = target / STATION_ID / "station.yaml"
+    text = re.sub(r"^  (counter_page|desk_printer):.*\n(   .*\n)*", "",
+                  file.read_text(encoding="utf-8"), flags=re.MULTILINE)
+    settings = ("  counter_page: true\n"
+                f'  desk_printer: {{uri: "tcp://127.0.0.1:{desk_printer_port}"}}\n')
+    before, id_line, after = text.partition(f"\n  id: {STATION_ID}\n")
+    if not id_line:
+        raise DemoError(f"{source / STATION_ID / file.name} needs the line '  id: {STATION_ID}'")
+    file.write_text(before + id_line + settings + after, encoding="utf-8")
+
+
+def refresh_content(station: Station, source: Path, desk_printer_port: int) -> None:
+    """Leaves today's content in station.content, and loads it if the database exists."""
+    with tempfile.TemporaryDirectory(dir=station.folder) as scratch:
+        today = Path(scratch, "today")
+        generate(source, today, desk_printer_port)
+        if station.database.exists():
+            if _files(today) == _files(station.content):
+                return
+            try:
+                _load(station, source, today, Path(scratch))
+            except DemoError as error:
+                say(f"{error}\nToday's content could not be loaded, so the demo keeps the content "
+                    "it had. `./yizhan run --fresh` starts anew.")
+                if not station.content.exists():
+                    shutil.copytree(source, station.content)
+                return
+        if station.content.exists():
+            station.content.rename(Path(scratch, "earlier"))
+        today.rename(station.content)
+
+
+def _load(station: Station, source: Path, today: Path, scratch: Path) -> None:
+    base = station.content
+    if not base.exists():
+        # An earlier release loaded kiosk-config itself, in a version that is no longer known.
+        try:
+            station.ctl("load", today, "--yes")
+            return
+        except DemoError:
+            base = source  # the user has published something
+    in_force, merged = scratch / "in-force", scratch / "merged"
+    shutil.copytree(base, in_force)
+    station.ctl("export", in_force, "--replace")
+    shutil.copytree(today, merged)
+    merge_folders(base, in_force, merged)
+    station.ctl("load", merged, "--yes")
+
+
+def _files(folder: Path) -> dict[Path, bytes]:
+    return {file.relative_to(folder): file.read_bytes()
+            for file in folder.rglob("*") if file.is_file()}

@@ -1,0 +1,198 @@
+"""Runs the demo station: a hub, a kiosk and the demo page. `./yizhan run` builds and calls this."""
+
+import argparse
+import contextlib
+import fcntl
+import getpass
+import http.client
+import os
+import socket
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2] / "src/kiosk/remote"))
+
+import loopback  # noqa: E402
+from bridge import Bridge  # noqa: E402
+from panel import Panel  # noqa: E402
+from panel_network import NetworkPanel  # noqa: E402
+from panel_printer import PrinterPanel  # noqa: E402
+from panel_scanner import ScannerPanel  # noqa: E402
+from panel_screen import ScreenPanel  # noqa: E402
+from refresh import refresh_content  # noqa: E402
+from screen import VirtualScreen  # noqa: E402
+from server import Site, serve  # noqa: E402
+from station import STATION_ID, Station  # noqa: E402
+from supervisor import DemoError, Process, Stopped, Supervisor, say  # noqa: E402
+
+ROOT = Path(__file__).resolve().parents[2]
+BUILD = ROOT / "build"
+PAGE_PORT = 6080  # another one is used if it is taken
+HUB_START_LIMIT_S = 120
+
+
+class Demo:
+    def __init__(self, options: argparse.Namespace, cleanup: contextlib.ExitStack) -> None:
+        self.options = options
+        self.cleanup = cleanup
+        self.supervisor = Supervisor(cleanup)
+        self.station = Station(BUILD / "run", BUILD / "bin", self.supervisor)
+        self.services: dict[Process, str] = {}  # each with the error to report if it ends
+
+    def run(self) -> None:
+        self._lock()
+        self.station.open(self.options.fresh)
+        desk_printer = self._listen_as_desk_printer()
+        self._prepare_database(loopback.port_of(desk_printer))
+        samples = self.station.samples()
+        page = loopback.listen(PAGE_PORT)
+        hub_port = self._start_hub(public_port=loopback.port_of(page))
+        network = NetworkPanel(hub_port)
+        receipts = self.station.folder / "slips.bin"
+        printer = PrinterPanel(receipts, desk_printer)
+        env, bridge = self._start_screen() if self.options.novnc else (dict(os.environ), None)
+        kiosk = self._start_kiosk(env, network.url, receipts)
+
+        # The page shows the panels of each column in this order.
+        panels = [Panel("guide"), Panel("links"), ScreenPanel(is_in_page=bridge is not None),
+                  printer, network, ScannerPanel(samples, kiosk.pid, env)]
+        site = Site(self._folders(), panels, hub_port, bridge, self.options.lang)
+        serve(page, site)
+        say(f"the demo station runs; Ctrl-C ends it (its hub has port {hub_port}, "
+            "its state is in build/run)")
+        print_address(loopback.port_of(page), site.secret)
+        self._wait_for(kiosk)
+
+    def _lock(self) -> None:
+        lock = self.cleanup.enter_context(open(BUILD / "run.lock", "wb"))
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise DemoError("it is running already; end that one first") from None
+
+    def _listen_as_desk_printer(self) -> socket.socket:
+        """Keeps the port of the last start if it can, because the content names it."""
+        file = self.station.folder / "desk-printer-port"
+        last = file.read_text() if file.exists() else ""
+        listener = loopback.listen(int(last) if last.isdigit() else 0)
+        file.write_text(str(loopback.port_of(listener)))
+        return listener
+
+    def _prepare_database(self, desk_printer_port: int) -> None:
+        refresh_content(self.station, ROOT / "kiosk-config", desk_printer_port)
+        if not self.station.database.exists():
+            say("setting up a new demo station")
+            self.station.create(self.options.empty)
+        elif self.options.empty:
+            say("the station in build/run keeps its data; --fresh --empty starts an empty one")
+
+    def _start_hub(self, public_port: int) -> int:
+        with loopback.listen() as probe:
+            port = loopback.port_of(probe)
+        log = self.station.folder / "hub.log"
+        with open(log, "ab") as output:
+            hub = self.supervisor.start(
+                [self.station.programs / "yizhan-hub", "--db", self.station.database,
+                 "--listen", f"{loopback.HOST}:{port}", "--content", self.station.content,
+                 "--public-url", f"http://{loopback.HOST}:{public_port}"],
+                stdout=output, stderr=output)
+        deadline = time.monotonic() + HUB_START_LIMIT_S
+        while not hub_answers(port):
+            if hub.poll() is not None or time.monotonic() > deadline:
+                last_lines = log.read_text(errors="replace").splitlines()[-5:]
+                raise DemoError("\n".join(
+                    ["the hub did not start; its log, build/run/hub.log, ends with:", *last_lines]))
+            self.supervisor.pause(0.05)
+        self.services[hub] = "the hub ended by itself; see build/run/hub.log"
+        return port
+
+    def _start_screen(self) -> tuple[dict[str, str], Bridge]:
+        """Returns the kiosk's environment and the browser's way to the screen."""
+        # X has a socket of its own in /tmp, whatever TMPDIR says.
+        if not os.access("/tmp", os.W_OK):
+            raise DemoError("the virtual screen needs /tmp, which cannot be written to")
+        screen = VirtualScreen(Path(self.cleanup.enter_context(
+            tempfile.TemporaryDirectory(prefix="yizhan-", dir="/tmp"))))
+        try:
+            bridge = Bridge(screen.vnc_socket)
+        except ImportError:
+            raise DemoError(f"showing the kiosk needs websockify for {sys.executable}") from None
+        read_end, write_end = os.pipe()
+        with open(read_end, encoding="ascii") as answer:
+            with open(write_end, "wb"), open(self.station.folder / "screen.log", "ab") as log:
+                server = self.supervisor.start(screen.command(write_end), stdout=log, stderr=log,
+                                               pass_fds=[write_end])
+            number = answer.readline().strip()
+        if not number:
+            raise DemoError("the virtual screen did not start; its log is build/run/screen.log")
+        self.services[server] = "the virtual screen ended by itself; see build/run/screen.log"
+        return screen.environment(int(number)), bridge
+
+    def _start_kiosk(self, env: dict[str, str], hub_url: str, receipts: Path) -> Process:
+        token = self.station.enrolment_token()
+        return self.supervisor.start(
+            [self.station.programs / "yizhan-kiosk", "--data", self.station.kiosk_data,
+             "--content", self.station.content, "--station", STATION_ID, "--hub", hub_url,
+             "--printer", f"file:{receipts}", "--lang", self.options.lang,
+             *(["--enroll", token] if token else [])], env=env)
+
+    def _folders(self) -> dict[str, Path]:
+        novnc = {"/novnc/": self.options.novnc} if self.options.novnc else {}
+        return {**novnc, "/remote/": ROOT / "src/kiosk/remote", "/icons/": ROOT / "assets/icons",
+                "/": ROOT / "assets/demo/page"}
+
+    def _wait_for(self, kiosk: Process) -> None:
+        while True:
+            status = kiosk.poll()
+            for service, error in self.services.items():
+                if service.poll() is not None:
+                    raise DemoError(error)
+            if status == 0:
+                return
+            if status is not None:
+                raise DemoError(f"the kiosk ended with {status if status > 0 else 128 - status}")
+            self.supervisor.pause()
+
+
+def hub_answers(port: int) -> bool:
+    with contextlib.closing(http.client.HTTPConnection(loopback.HOST, port, timeout=2)) as hub:
+        try:
+            hub.request("GET", "/healthz")
+            return hub.getresponse().status == 200
+        except (OSError, http.client.HTTPException):
+            return False
+
+
+def print_address(port: int, secret: str) -> None:
+    try:
+        user = getpass.getuser()
+    except KeyError:  # a number without a name, as containers have them
+        user = "USER"
+    say(f"open this address in a browser: http://{loopback.HOST}:{port}/#{secret}")
+    say("if your browser is on another computer, first run there: "
+        f"ssh -L {port}:{loopback.HOST}:{port} {user}@{socket.gethostname()}")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--fresh", action="store_true", help="discard the state in build/run")
+    parser.add_argument("--empty", action="store_true", help="give a new station no history")
+    parser.add_argument("--lang", choices=("zh", "en"), default="zh")
+    parser.add_argument("--novnc", type=Path, metavar="DIR",
+                        help="show the kiosk inside the page, with the noVNC in DIR")
+    options = parser.parse_args()
+    try:
+        with contextlib.ExitStack() as cleanup:
+            Demo(options, cleanup).run()
+    except Stopped:
+        pass
+    except DemoError as error:
+        say(str(error))
+        return 1
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

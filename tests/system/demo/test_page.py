@@ -1,0 +1,228 @@
+"""A newcomer does the five things that the demo page suggests, in Chromium and from a fresh state.
+
+Every input goes through the page. The kiosk's inspection socket and the hub's database are only
+read, to find buttons and to check results. With YIZHAN_SHOTS=DIR the test leaves pictures there.
+"""
+
+import base64
+import json
+import pathlib
+import subprocess
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "launcher"))
+
+from checkout import PATIENCE_S  # noqa: E402
+from demo_browser import LAPTOP, DemoBrowserTest  # noqa: E402
+
+import ending  # noqa: E402
+from pages import AXE  # noqa: E402
+
+SIZES = {"laptop": LAPTOP, "large": (2560, 1440), "tablet": (960, 900), "phone": (390, 844)}
+NEW_NAME = "借房间"
+TOO_WIDE = """[...document.querySelectorAll("html, .column, .card, .tray, .groups, button")]
+    .filter(box => box.scrollWidth > box.clientWidth + 1).map(box => box.innerText)"""
+
+
+def ticket_of(code):
+    return code.rsplit("/T/", 1)[1].split(".")[0]
+
+
+class PageTest(DemoBrowserTest):
+    # ---- the page's devices ----
+
+    def read_slip(self, tray, count):
+        """What zbarimg reads in the newest slip with a code, once the tray has so many of them."""
+        images = "document.querySelectorAll('#%s button.paper img')" % tray
+        self.browser.wait("%s.length === %d && %s[0].naturalWidth" % (images, count, images))
+        address = self.browser.value("""(() => {
+            const image = %s[0];
+            const canvas = document.createElement("canvas");
+            [canvas.width, canvas.height] = [image.naturalWidth, image.naturalHeight];
+            canvas.getContext("2d").drawImage(image, 0, 0);
+            return canvas.toDataURL(); })()""" % images)
+        picture = self.folder / "slip.png"
+        picture.write_bytes(base64.b64decode(address.partition(",")[2]))
+        return subprocess.run(["zbarimg", "--quiet", "--raw", "--nodbus", "-Sdisable",
+                               "-Sqrcode.enable", picture], capture_output=True, text=True,
+                              timeout=PATIENCE_S, check=True).stdout.strip()
+
+    def read_phone(self, link):
+        self.browser.click(link)
+        text = "document.querySelector('dialog iframe')?.contentDocument.body?.innerText"
+        self.browser.wait(text)
+        found = self.browser.value(text)
+        self.keep_picture("phone-page")
+        self.browser.click("dialog button")
+        self.browser.wait("!document.querySelector('dialog')")
+        return found
+
+    def open_staff_page(self, link):
+        before = set(self.browser.tabs())
+        self.browser.click(link)
+        tab, = self.wait_until(lambda: set(self.browser.tabs()) - before, "a new tab")
+        self.browser.use_tab(tab)
+        self.browser.resize(LAPTOP)
+        self.browser.wait_for("main.desk")
+        return tab
+
+    def begin_visit(self):
+        """Leads to the home screen, whatever the kiosk has done while the user was elsewhere."""
+        tree = self.wait_kiosk(lambda tree: True, "a settled screen")
+        if tree.screen == "attract":
+            self.click_at(*self.on_page(540, 1700))
+        elif tree.has("idle.end"):
+            self.tap("idle.end")
+        else:
+            self.tap("nav.end")
+        self.wait_screen("home")
+
+    def submit(self):
+        """From the question for a phone number, if there is one, to the receipt's code."""
+        self.wait_kiosk(lambda tree: tree.screen in ("contact", "review"), "the end of the form")
+        if self.tree.screen == "contact":
+            self.tap("contact.none")
+        self.tap("submit")
+        return self.wait_screen("result").of_role("qr")[0].value
+
+    # ---- the five things ----
+
+    def book(self):
+        self.tap("menu.book", "day.6")
+        self.tap(self.wait_kiosk(lambda tree: tree.ids("session.police-hour."), "the activity")
+                 .ids("session.police-hour.")[0], "session.book")
+        code = self.submit()
+        self.assertEqual(self.read_slip("receipts", 1), code)
+        self.assertTrue(code.startswith("HTTP://127.0.0.1:%d/T/" % self.port), code)
+        self.wait_synced()
+        self.assertEqual(self.rows("SELECT state FROM report_booking WHERE ticket = ?",
+                                   ticket_of(code)), [("booked",)])
+        self.keep_picture("booked")
+        self.assertIn("民警在驿站", self.read_phone("#phone-page"))
+
+    def report_without_a_network(self):
+        self.begin_visit()
+        self.browser.click("#network [role=switch]")
+        self.wait_kiosk(lambda tree: tree.link["state"] == "offline", "the cut")
+        self.tap("menu.report", "item.street-light", "item.go", "place.street",
+                 "place.wutong-road", "place.station", "field.what.flickers")
+        code = self.submit()
+        self.assertEqual(self.read_slip("receipts", 2), code)
+        self.browser.click("#orders-tab")
+        self.assertEqual(ticket_of(self.read_slip("orders", 1)), ticket_of(code))
+        self.keep_picture("offline")
+        self.browser.click("#receipts-tab")
+        self.assertEqual(self.request_state(code), None)
+        self.browser.click("#network [role=switch]")
+        self.wait_synced()
+        self.browser.wait_for("#network[data-link=connected]")
+        self.assertEqual(self.request_state(code), "filed")
+        return code
+
+    def request_state(self, code):
+        rows = self.rows("SELECT state FROM report_request WHERE ticket = ?", ticket_of(code))
+        return rows[0][0] if rows else None
+
+    def check_in(self):
+        self.begin_visit()
+        count = "SELECT count(*) FROM report_presence"
+        (before,), = self.rows(count)
+        self.browser.click("#rider-cards .code")
+        self.tap("rider.present")
+        self.wait_screen("present")
+        self.wait_until(lambda: self.rows(count) == [(before + 1,)], "the check-in at the hub")
+
+    def handle_request(self, code):
+        self.keep_picture("staff")
+        self.browser.follow(".rows a[href*='%s']" % ticket_of(code))
+        self.browser.follow("[value=take] ~ .main")
+        self.assertEqual(self.request_state(code), "taken")
+        self.browser.click("#done")
+        self.browser.type("灯泡换好了")
+        self.browser.follow("[value=done] ~ .main")
+        self.assertEqual(self.request_state(code), "done")
+
+    def see_the_result(self):
+        self.assertIn("已经办好", self.read_phone("#receipts .phone-link"))
+        self.begin_visit()
+        self.browser.click("#receipts .paper")
+        self.wait_kiosk(lambda tree: "灯泡换好了" in tree.text(), "what staff have done")
+
+    def change_menu(self):
+        self.browser.follow("header a[href$='/studio']")
+        for part in ("tile.rooms", "rename"):
+            self.browser.follow("[data-part='%s']" % part)
+        self.browser.click("#zh")
+        self.browser.run("document.querySelector('#zh').select()")
+        self.browser.type(NEW_NAME)
+        self.browser.follow(".write button")
+        for part in ("review", "publish"):
+            self.browser.follow("[data-part='%s']" % part)
+
+    def test_the_five_things(self):
+        self.start_demo()
+        self.open_page()
+        demo_tab, = self.browser.tabs()
+        self.book()
+        code = self.report_without_a_network()
+        self.check_in()
+        staff_tab = self.open_staff_page("#staff-page")
+        self.handle_request(code)
+        self.browser.use_tab(demo_tab)
+        self.see_the_result()
+        self.browser.use_tab(staff_tab)
+        self.change_menu()
+        self.browser.use_tab(demo_tab)
+        self.begin_visit()
+        self.wait_kiosk(lambda tree: tree.has(NEW_NAME), "the renamed tile")
+        self.check_looks()
+
+    # ---- the rest of the page ----
+
+    def check_looks(self):
+        """In both languages and at each size, nothing is cut off and axe-core finds no fault."""
+        self.assertTrue(AXE.exists(), "./yizhan test --all fetches axe-core")
+        self.browser.run(AXE.read_text(encoding="utf-8") + ";0")
+        for lang in ("zh-CN", "en"):
+            self.assertEqual(self.browser.value("document.documentElement.lang"), lang)
+            for name, size in SIZES.items():
+                self.browser.resize(size)
+                self.browser.wait("document.querySelector('#glass canvas').offsetWidth"
+                                  " <= document.querySelector('#glass').offsetWidth")
+                self.keep_picture("%s-%s" % (name, lang))
+                self.assertEqual(self.browser.value(TOO_WIDE), [], (name, lang))
+                self.assertEqual(self.browser.run(
+                    "axe.run({preload: false}).then(found => found.violations.map("
+                    "fault => [fault.id, fault.nodes.map(node => node.html)]))"), [], (name, lang))
+            self.browser.click("#lang")
+
+    def test_every_sample_works_in_english(self):
+        self.start_demo("--lang", "en")
+        self.open_page()
+        demo_tab, = self.browser.tabs()
+        self.assertEqual(self.tree.lang, "en")
+        self.assertIn("Five things to try", self.browser.text())
+        for role in ("greeter", "officer", "head"):
+            badge = "#badges [data-role=%s] " % role
+            pin = self.browser.value("document.querySelector(%s).innerText"
+                                     % json.dumps(badge + ".pin"))
+            self.begin_visit()
+            self.browser.click(badge + ".code")
+            self.tap(*("key." + digit for digit in pin))
+            self.wait_screen("desk")
+            self.open_staff_page(badge + ".sign-in")
+            self.assertEqual(self.browser.value("document.documentElement.lang"), "en")
+            self.assertEqual(self.rows("SELECT role FROM member WHERE id = ?", self.browser.value(
+                "document.body.dataset.member")), [(role,)])
+            self.browser.use_tab(demo_tab)
+        for group, screen in (("items", "thing"), ("earlier-receipts", "ticket")):
+            count = self.browser.value("document.querySelectorAll('#%s li').length" % group)
+            self.assertGreater(count, 0)
+            for number in range(1, count + 1):
+                self.begin_visit()
+                self.browser.click("#%s li:nth-child(%d) .code" % (group, number))
+                self.wait_screen(screen)
+
+
+if __name__ == "__main__":
+    ending.main()

@@ -1,0 +1,63 @@
+"""The demo page in a real browser. The kiosk is touched through its picture on that page."""
+
+import os
+import pathlib
+import sys
+
+from running_demo import RunningDemoTest
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
+
+from pages import Browser  # noqa: E402
+
+LAPTOP = (1366, 768)
+
+
+class DemoBrowserTest(RunningDemoTest):
+    def open_browser(self, url):
+        browser = Browser(LAPTOP, self.folder / "chromium.log")
+        self.addCleanup(browser.close)
+        browser.open(url)
+        return browser
+
+    def open_page(self):
+        """Returns when the page shows the kiosk: its canvas has many colours."""
+        self.browser = self.open_browser(self.url)
+        self.browser.wait("""(() => {
+            const canvas = document.querySelector("#glass canvas");
+            if (!canvas || canvas.width !== %d || canvas.height !== %d) return false;
+            const image = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+            return new Set(new Uint32Array(image.data.buffer)).size > 100;
+        })()""" % self.tree.size)
+
+    def at(self, what):
+        """Where a node of the kiosk's screen is on the page."""
+        tree = self.wait_kiosk(lambda tree: tree.has(what), what)
+        return self.on_page(*tree.node(what).centre)
+
+    def on_page(self, x, y):
+        left, top, width = self.browser.value("""(() => {
+            const box = document.querySelector("#glass canvas").getBoundingClientRect();
+            return [box.left, box.top, box.width]; })()""")
+        scale = width / self.tree.size[0]
+        return left + x * scale, top + y * scale
+
+    def click_at(self, x, y):
+        """Returns the kiosk's next screen."""
+        frame = self.tree.frame
+        for kind in ("mouseMoved", "mousePressed", "mouseReleased"):
+            self.browser.mouse(kind, x, y)
+        return self.wait_kiosk(lambda tree: tree.frame > frame, "an answer to the tap")
+
+    def tap(self, *names):
+        for what in names:
+            self.click_at(*self.at(what))
+        return self.tree
+
+    def keep_picture(self, name):
+        """With YIZHAN_SHOTS=DIR, leaves a picture of the page there."""
+        folder = os.environ.get("YIZHAN_SHOTS")
+        if folder:
+            os.makedirs(folder, exist_ok=True)
+            self.browser.run("new Promise(done => setTimeout(done, 1000))")
+            self.browser.screenshot(os.path.join(folder, "demo-%s.png" % name))
