@@ -8,8 +8,13 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <sqlite3.h>
+
+#include "base/file.h"
 #include "core/crypto/env_real.h"
 #include "core/store/schema.h"
+
+enum { EMPTY_DATABASE_MAX = 16 << 20 };
 
 void fixture_remove(const char *folder)
 {
@@ -73,6 +78,29 @@ struct env fixture_env(struct test_clock *clock)
                         .hash = env_hash_blake2b};
 }
 
+/* Running every migration takes longer than most tests. So a process runs them for its first new
+ * database, and each later one begins as a copy of that file. */
+static void make_empty_database(const char *path)
+{
+    static struct arena arena;
+    static char *bytes;
+    static size_t len;
+    if (bytes != NULL) {
+        assert(file_replace(path, bytes, len, 0644) == OK);
+        return;
+    }
+    char why[256] = "";
+    struct db *db = NULL;
+    assert(db_open(&(struct db_options){.path = path}, &db, why, sizeof why) == OK);
+    db_set_batch(db, true);
+    db_script(db, "BEGIN IMMEDIATE");
+    schema_migrate(db);
+    db_script(db, "COMMIT");
+    assert(db_status(db) == OK);
+    db_close(db);
+    assert(file_read(&arena, path, EMPTY_DATABASE_MAX, &bytes, &len) == OK);
+}
+
 struct store *fixture_open(const char *folder, const char *name, enum store_role role,
                            const struct env *env)
 {
@@ -80,6 +108,11 @@ struct store *fixture_open(const char *folder, const char *name, enum store_role
     char why[256] = "";
     struct store *store = NULL;
     snprintf(path, sizeof path, "%s/%s", folder, name);
+    /* A test of power cuts has a simulated disk, to which no file can be copied. */
+    bool is_on_real_disk = strcmp(sqlite3_vfs_find(NULL)->zName, "unix") == 0;
+    if (is_on_real_disk && access(path, F_OK) != 0) {
+        make_empty_database(path);
+    }
     struct store_options options = {
         .mechanisms = mechanisms, .path = path, .role = role, .env = env};
     enum status status = store_open(&options, &store, why, sizeof why);
