@@ -3,3 +3,5 @@ yizhan_test(test_people SOURCES test_people.c LINKS store_fixture)
 # Both doors of a running hub.
 add_test(NAME people_import COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_import.py)
 set_tests_properties(people_import PROPERTIES ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+yizhan_long_tests(people_import)
+yizhan_test_seconds(15 people_import)

@@ -4,5 +4,7 @@ yizhan_test(test_teams SOURCES test_teams.c LINKS store_fixture)
 add_test(NAME counter_certificate
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_certificate.py
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/tests/hub/web)
-set_tests_properties(counter_certificate PROPERTIES LABELS long COST 30 ENVIRONMENT
+set_tests_properties(counter_certificate PROPERTIES ENVIRONMENT
   "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/hub/web")
+yizhan_long_tests(counter_certificate)
+yizhan_test_seconds(30 counter_certificate)

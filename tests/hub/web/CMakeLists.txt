@@ -13,6 +13,9 @@ foreach(name IN ITEMS page day hall ledger rebook sheet shelf studio trouble)
   add_test(NAME counter_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(counter_${name} PROPERTIES LABELS long COST 30
+  set_tests_properties(counter_${name} PROPERTIES
     ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+  yizhan_long_tests(counter_${name})
+  yizhan_test_seconds(30 counter_${name})
 endforeach()
+yizhan_test_seconds(100 counter_page)

@@ -1,15 +1,24 @@
-# The real programs on real input. Each test_*.py is one ctest. They take longest, so they begin.
-# yizhan_e2e_test(NAME): runs test_NAME.py; that of NAME_long is among the long tests.
+# The real programs on real input.
+function(add_e2e_command name file)
+  add_test(NAME e2e_${name}
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${file}.py ${ARGN}
+    WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+  set_tests_properties(e2e_${name} PROPERTIES
+    ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endfunction()
+
+# These three are run by default: one journey for each kind of user.
+add_e2e_command(journey_resident booking BookingTest.test_one_booking)
+add_e2e_command(journey_rider riders RidersTest.test_first_and_second_visit)
+add_e2e_command(journey_staff staff StaffTest.test_with_a_network)
+yizhan_test_seconds(20 e2e_journey_resident e2e_journey_rider e2e_journey_staff)
+
+# yizhan_e2e_test(NAME): a long test that runs all of test_NAME.py. NAME may end in _long.
 function(yizhan_e2e_test name)
   string(REGEX REPLACE "_long$" "" file ${name})
-  add_test(NAME e2e_${name}
-    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${file}.py
-    WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(e2e_${name} PROPERTIES COST 30
-    ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-  if(name MATCHES "_long$")
-    set_tests_properties(e2e_${name} PROPERTIES LABELS long)
-  endif()
+  add_e2e_command(${name} ${file})
+  yizhan_long_tests(e2e_${name})
+  yizhan_test_seconds(30 e2e_${name})
 endfunction()
 
 yizhan_e2e_test(parts)
@@ -55,3 +64,6 @@ yizhan_e2e_test(recordings)
 yizhan_e2e_test(note)
 yizhan_e2e_test(search)
 yizhan_e2e_test(plan)
+
+yizhan_test_seconds(80 e2e_afternoon_bookings e2e_booking e2e_boxes_long e2e_line_long e2e_link
+  e2e_recordings e2e_reststop)

@@ -1,5 +1,5 @@
-# Whatever can be done to a terminal, by a seed, with checks after each step: some seconds here,
-# 60 s among the long tests, as long as one likes by `./yizhan monkey`.
+# Whatever can be done to a terminal, by a seed, with checks after each step: 8 s and 60 s
+# here, as long as one likes by `./yizhan monkey`.
 add_executable(yizhan-monkey acts.c checks.c main.c staff.c
   ${PROJECT_SOURCE_DIR}/tests/kiosk/walk/walk_look.c ${PROJECT_SOURCE_DIR}/tests/kiosk/walk/walk_ring.c
   ${PROJECT_SOURCE_DIR}/tests/kiosk/walk/walk_light.c ${PROJECT_SOURCE_DIR}/tests/system/sim/rng.c)
@@ -10,6 +10,7 @@ target_compile_definitions(yizhan-monkey PRIVATE
   YIZHAN_ICONS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin")
 add_test(NAME monkey COMMAND yizhan-monkey --seconds 8 --seed 20261122)
 add_test(NAME monkey_long COMMAND yizhan-monkey --seconds 60 --seed 20261123)
-set_tests_properties(monkey_long PROPERTIES LABELS long)
+yizhan_long_tests(monkey monkey_long)
+yizhan_test_seconds(60 monkey_long)
 set_tests_properties(monkey monkey_long PROPERTIES ENVIRONMENT
   "LSAN_OPTIONS=print_suppressions=0:suppressions=${PROJECT_SOURCE_DIR}/tests/support/lsan.supp")

@@ -1,9 +1,11 @@
 # The offices' programmes on the demo content, one script each; kiosk-config/README.md lists them.
 file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.script)
-set(play ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/play.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set(play ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/play.py)
+# These run optimised, because programme_renamed plays the same scripts under the sanitizers.
 foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
-  add_test(NAME programme.${name} COMMAND ${play} ${script})
+  add_test(NAME programme.${name} COMMAND ${play} ${YIZHAN_OPTIMISED} ${script})
+  yizhan_long_tests(programme.${name})
 endforeach()
 # Those that go through ledgers, whose ways the walks do not know.
 foreach(script ${scripts})
@@ -12,6 +14,9 @@ foreach(script ${scripts})
     list(APPEND walked ${script})
   endif()
 endforeach()
-add_test(NAME programme_walked COMMAND ${play} --walk=${YIZHAN_OPTIMISED}/walk ${walked})
-set_tests_properties(programme_walked PROPERTIES LABELS long)
-add_test(NAME programme_renamed COMMAND ${play} --renamed ${scripts})
+add_test(NAME programme_walked
+  COMMAND ${play} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --walk=${YIZHAN_OPTIMISED}/walk ${walked})
+add_test(NAME programme_renamed
+  COMMAND ${play} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --renamed ${scripts})
+yizhan_long_tests(programme_walked programme_renamed)
+yizhan_test_seconds(70 programme_walked programme_renamed)

@@ -12,5 +12,7 @@ add_executable(yizhan-life main.c)
 target_link_libraries(yizhan-life PRIVATE flags life)
 add_test(NAME programme.recount COMMAND ${Python3_EXECUTABLE} -B
   ${CMAKE_CURRENT_SOURCE_DIR}/test_recount.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+yizhan_long_tests(programme.recount)
+yizhan_test_seconds(30 programme.recount)
 
 yizhan_test(test_steps SOURCES test_steps.c LINKS life)

@@ -8,3 +8,4 @@ add_test(NAME supplement_tables
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_tables.py)
 set_tests_properties(supplement_tables PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+yizhan_long_tests(supplement_tables)

@@ -2,7 +2,8 @@ set(here ${CMAKE_CURRENT_SOURCE_DIR})
 # Debian's own Python: it has Debian's openpyxl.
 add_test(NAME paper_files COMMAND /usr/bin/python3 -B ${here}/test_files.py)
 add_test(NAME counter_papers COMMAND ${Python3_EXECUTABLE} -B ${here}/test_browser.py)
-set_tests_properties(counter_papers PROPERTIES LABELS long)
+yizhan_long_tests(paper_files counter_papers)
+yizhan_test_seconds(15 paper_files counter_papers)
 set_tests_properties(paper_files counter_papers PROPERTIES ENVIRONMENT
   "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/hub/web")
 add_test(NAME paper_pages COMMAND ${Python3_EXECUTABLE} -B
