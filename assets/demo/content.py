@@ -26,7 +26,8 @@ STATION = "demo"
 MONTHS_BEHIND = 6
 # This file shows that a folder is such a copy, and so may be replaced.
 MARKER = ".sample-data"
-DATE = re.compile(r"\d{4}-\d\d-\d\d")
+SAMPLE_NOTICES = Path(__file__).with_name("sample-notices.yaml")
+DATE = re.compile(r"^[^#\n]*\d{4}-\d\d-\d\d", re.MULTILINE)
 ENGLISH_MONTHS = ("January", "February", "March", "April", "May", "June", "July", "August",
                   "September", "October", "November", "December")
 
@@ -122,7 +123,10 @@ def set_span(file: YamlFile, entry: Value, span: Span) -> None:
 
 def renew_season(file: YamlFile, entry: Value, month: date) -> None:
     if "from" in entry and "until" in entry:
-        set_span(file, entry, next_span(span_of(entry), month, festivals.same_date))
+        span = span_of(entry)
+        is_lunar = all(map(festivals.is_around_spring_festival, span))
+        move = festivals.same_occasion if is_lunar else festivals.same_date
+        set_span(file, entry, next_span(span, month, move))
 
 
 def renew_cancellation(file: YamlFile, notice: Value, month: date) -> None:
@@ -144,13 +148,14 @@ def renew_cancellation(file: YamlFile, notice: Value, month: date) -> None:
 
 
 def renew_series(file: YamlFile, series: Value, month: date) -> None:
-    repeat, hours = series["repeat"], f"{series['starts'].text}–{series['ends'].text}"
+    repeat, starts = series["repeat"], series["starts"].text.removeprefix("0")
+    hours = f"{starts}–{series['ends'].text}"
     if "dates" in repeat:
         days = sorted({festivals.same_occasion(day.day, year)
                        for day in repeat.items("dates") for year in years_around(month)})
         file.replace_list(repeat["dates"], [str(day) for day in days])
         coming = [day for day in days if day >= month][:len(list(repeat.items("dates")))]
-        time = hours if len(coming) == 1 else series["starts"].text
+        time = hours if len(coming) == 1 else starts
         file.replace(series["when"], both(f"{'、'.join(map(in_chinese, coming))} {time}",
                                           f"{', '.join(map(in_english, coming))}, {time}"))
     elif "from" in repeat and "until" in repeat:
@@ -191,6 +196,17 @@ def mark_as_sample(file: YamlFile, station: Value) -> None:
     """The station's name is on the kiosk's screens, on receipts and on the staff web page."""
     name = station["name"]
     file.replace(name, both(f"{name['zh'].text}（演示）", f"{name['en'].text} (demo)"))
+
+
+def write_sample_notices(folder: Path, month: date) -> None:
+    """The first of them says that this is a demo, and whether the holidays are an estimate."""
+    file = YamlFile(Path(shutil.copyfile(SAMPLE_NOTICES, folder / STATION / SAMPLE_NOTICES.name)))
+    year = add_months(month, 1).year
+    if YamlFile(folder / f"calendar-{year}.yaml").root["calendar"]["announced"].text != "true":
+        body = next(file.root.items("notices"))["body"]
+        file.replace(body, both(f"{body['zh'].text}{year} 年的放假日期是估计的。",
+                                f"{body['en'].text} The holidays of {year} are an estimate."))
+    file.save()
 
 
 def renew_file(path: Path, month: date, holidays: list[Span]) -> None:
@@ -240,10 +256,9 @@ def write_current(source: Path, target: Path, today: date) -> None:
     target.mkdir(parents=True)
     (target / MARKER).touch()
     shutil.copytree(source, target, dirs_exist_ok=True, copy_function=shutil.copyfile)
-    shutil.copyfile(Path(__file__).with_name("sample-notices.yaml"),
-                    target / STATION / "sample-notices.yaml")
     month = today.replace(day=1)
     holidays = write_calendars(target, month)
+    write_sample_notices(target, month)
     for path in filter(has_work, sorted(target.glob("*/*.yaml"))):
         renew_file(path, month, holidays)
     unknown = [str(year) for year in years_around(month) if not festivals.is_known(year)]

@@ -91,15 +91,18 @@ def school_terms(year: int) -> list[Span]:
     ]
 
 
+def is_around_spring_festival(day: date) -> bool:
+    return abs((day - spring_festival(day.year)).days) <= 14
+
+
 def same_occasion(day: date, year: int) -> date:
     """The date in another year of a yearly event that once took place on the given day.
 
     An event around the Spring Festival follows the lunar calendar, one on a fixed holiday keeps
     its date, and any other keeps its weekday.
     """
-    from_spring = day - spring_festival(day.year)
-    if -14 <= from_spring.days <= 14:
-        return spring_festival(year) + from_spring
+    if is_around_spring_festival(day):
+        return spring_festival(year) + (day - spring_festival(day.year))
     if (day.month, day.day) in ((1, 1), (5, 1), (10, 1)):
         return day.replace(year=year)
     return nearest_weekday(same_date(day, year), day.weekday())

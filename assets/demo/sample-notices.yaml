@@ -4,9 +4,15 @@ notices:
   - id: sample-data
     kind: news
     title: {zh: 这是演示站，记录都是虚构的, en: This is a demo with sample data}
-    body: {zh: 这里的人名、电话和记录都是编的，请放心试用，不要填真实的个人信息。, en: "All names, phone numbers and records here are invented. Try anything, but do not enter real personal details."}
+    body: {zh: 这里的人名、电话和记录都是编的，请放心试用，不要填真实的个人信息。, en: "All names and records are invented. Do not enter real personal details."}
     from: 2026-01-01
     until: 2026-12-31
+  - id: spring-festival
+    kind: news
+    title: {zh: 春节期间驿站照常开门, en: Open over the Spring Festival}
+    body: {zh: 大厅和小哥休息区照常开，放假那几天有人值班。祝您新春快乐！, en: "The hall and the riders' room stay open, and someone is on duty. Happy New Year!"}
+    from: 2026-02-10
+    until: 2026-02-24
   - id: spring-check-ups
     kind: news
     title: {zh: 65 岁以上老人免费体检, en: Free check-ups from age 65}

@@ -67,7 +67,10 @@ class YamlFile:
         self.text = path.read_text(encoding="utf-8")
         # The programs read content with libyaml, which accepts more than the pure Python parser.
         with path.open(encoding="utf-8") as stream:
-            self.root = Value(yaml.compose(stream, yaml.CSafeLoader))
+            root = yaml.CSafeLoader(stream).get_single_node()
+        if root is None:
+            raise ValueError(f"{path} is empty")
+        self.root = Value(root)
         self.edits: list[tuple[int, int, str]] = []
 
     def source(self, value: Value) -> str:
