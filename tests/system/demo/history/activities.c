@@ -120,7 +120,7 @@ static void plan_series(struct history *history, const struct series *series)
     }
 }
 
-/* A booking for the handout: the first activity that is at least two days away. */
+/* A booking for the handout: the first activity that is at least two days after the end. */
 static void book_for_handout(struct history *history, struct event *event)
 {
     const struct catalogue *catalogue = history->catalogue;

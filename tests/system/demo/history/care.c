@@ -64,6 +64,9 @@ static void look_in(struct history *history, struct event *event)
 {
     const struct resident *one = event->subject;
     const struct care_kind *kind = event->detail;
+    if (kind->way == CARE_BY_VISIT && history_today(history) == day_of_instant(history->end)) {
+        return; /* Today's visits are left to whoever tries the demo. */
+    }
     enum care_result result = result_of(history, kind);
     struct act act = {.kind = OP_CARE_ENTER,
                       .by = &history->staff[MEMBER_OFFICER],

@@ -1,5 +1,7 @@
-/* What happens only now and then: offers and jobs, alarms, and amounts that staff enter by hand. */
+/* What happens only now and then: offers and jobs, alarms, checks of the emergency stock, and
+ * amounts that staff enter by hand. */
 #include "base/str.h"
+#include "features/emergency/content.h"
 #include "features/stats/indicators/content.h"
 #include "system/demo/history/history.h"
 
@@ -87,6 +89,18 @@ static void raise_alarm(struct history *history, struct event *event)
     }
 }
 
+static void inspect_stock(struct history *history, struct event *event)
+{
+    (void)event;
+    const struct emergency *emergency =
+        catalogue_find_emergency(history->catalogue, HISTORY_STATION);
+    for (size_t i = 0; emergency != NULL && i < emergency->stock_len; i++) {
+        ACT_STAFF(history, MEMBER_HEAD, OP_INSPECT,
+                  "'station':'" HISTORY_STATION "','ref':'%s','word':'good'",
+                  emergency->stock[i].id);
+    }
+}
+
 static void enter_amounts(struct history *history, struct event *event)
 {
     (void)event;
@@ -122,6 +136,9 @@ void community_plan_day(struct history *history)
     }
     plan_dated(history, offers, LENGTH(offers), enter_offer);
     plan_dated(history, alarms, LENGTH(alarms), raise_alarm);
+    if (history_today(history) % 14 == 0) {
+        history_schedule(history, NULL, inspect_stock, chance_today(history, 9, 11));
+    }
     if (weekday_of_day(history_today(history)) == THURSDAY) {
         history_schedule(history, NULL, enter_amounts, chance_today(history, 15, 17));
     }

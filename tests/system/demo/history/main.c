@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/log.h"
 #include "base/options.h"
 #include "system/demo/history/history.h"
 
@@ -74,6 +75,7 @@ int main(int argc, char **argv)
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
+    log_set_level(LOG_LEVEL_WARN);
     struct arena arena = {0};
     bool is_made = make(&arena, values);
     arena_fini(&arena);

@@ -3,12 +3,12 @@
 const struct request_case request_case_in_progress = {"elder-fit", "what.rail what.floor owner.own",
                                                       "", "卫生间装了两处扶手，铺了防滑垫。", NULL};
 const struct request_case request_case_to_rate = {"property", "what.light", "",
-                                                  "物业换了声控灯，晚上去看过，亮了。", NULL};
+                                                  "物业换了新的声控灯，试过了，能亮。", NULL};
 const struct request_case request_case_new = {"home-repair", "what.tap", "",
                                               "换了水龙头阀芯，不滴水了。", NULL};
 
 const struct request_case request_cases[] = {
-    {"street-light", "what.out", "", "路灯所换了灯头，当晚已经亮了。", NULL},
+    {"street-light", "what.out", "", "路灯所换了灯头，已经能亮了。", NULL},
     {"errand-shop", "goods.rice goods.oil when.afternoon", "",
      "米和油送到家了，小票和找零当面点清。", NULL},
     {"rider-voice", "about.gate", "学府苑北门不让进，绕一圈要多跑十分钟",
@@ -23,21 +23,22 @@ const struct request_case request_cases[] = {
     {"praise", "kind.praise about.officer", "刘姐冒雨给我妈送药，太感谢了",
      "谢谢您！已经转告刘姐。", NULL},
     {"small-help", "what.carry", "", "两位志愿者帮着搬上楼了。", NULL},
-    {"fire-risk", "what.clutter", "", "和住户一起把楼道清空了。", NULL},
+    {"fire-risk", "what.blocked", "", "车挪走了，通道补画了黄线。", NULL},
     {"rider-voice", "about.charging", "晚高峰换电柜总是没有满电的",
      "运营公司加了一组柜子，多了 12 个仓。", NULL},
     {"home-service", "what.hair for-whom.parent", "", "理发队上门理好了，约了下个月再来。", NULL},
     {"errand-shop", "goods.eggs goods.greens goods.tofu when.afternoon", "",
      "菜买好送到了，按小票收的钱。", NULL},
     {"road", "what.hole passable.yes", "", "市政把坑补平了，可以正常通行。", NULL},
-    {"policy-visit", "policy.health", "", "上门讲了门诊报销，留了一张明白纸。", NULL},
+    {"policy-visit", "policy.health speech.dialect", "", "上门讲了门诊报销，留了一张明白纸。",
+     NULL},
     {"property", "what.rail", "", "扶手重新焊牢，刷了漆。", NULL},
     {"appointment", "about.phone", "", "学会了手机挂号和视频通话。", NULL},
     {"rider-voice", "about.parking", "商街东口没地方停车，取个餐就被贴条",
      "东口划了 8 个骑手临时车位。", NULL},
     {"errand-paper", "for-whom.me matter.pension papers.complete", "",
      "养老认证办好了，明年这时候再办。", NULL},
-    {"mediation", "about.neighbour how.alone", "楼上晚上十点以后动静大", "两家坐下来谈好了。",
+    {"mediation", "about.neighbour how.together", "楼上晚上十点以后动静大", "两家坐下来谈好了。",
      NULL},
     {"looks", "what.parking", "", "车都挪进车棚了，地上补了标线。", NULL},
     {"home-repair", "what.light", "", "换了灯管和开关。", NULL},

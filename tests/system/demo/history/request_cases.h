@@ -6,7 +6,7 @@
 
 struct request_case {
     const char *request; /* its id in the content */
-    const char *answers; /* FIELD.OPTION, separated by spaces; other required ones are chosen */
+    const char *answers; /* FIELD.OPTION, separated by spaces */
     const char *words;   /* the visitor's own, for the form's text field, or "" */
     const char *result;  /* what staff write when they close it */
     const char *offer;   /* PARTNER.OFFER that staff ask to do it, or NULL */

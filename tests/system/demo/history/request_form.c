@@ -4,8 +4,6 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/i18n/text.h"
-#include "features/matching/content.h"
 #include "service/intent/body.h"
 #include "service/intent/compose.h"
 
@@ -21,19 +19,11 @@ struct form {
 
 /* Each of these fills in an answer and returns it in the words that the visitor read. */
 
-static const char *choose(struct form *form, const struct field *field, struct draft_answer *answer)
+static const char *name_chosen(struct form *form, const struct field *field,
+                               struct draft_answer *answer)
 {
     struct arena *arena = &form->history->arena;
     const char *words = "";
-    for (size_t i = 0; i < field->options_len && i < DRAFT_OPTIONS_MAX; i++) {
-        if (id_set_has(form->one->answers,
-                       arena_printf(arena, "%s.%s", field->id, field->options[i].id))) {
-            answer->chosen |= UINT64_C(1) << i;
-        }
-    }
-    if (answer->chosen == 0 && field->is_required) {
-        answer->chosen = 1;
-    }
     for (size_t i = 0; i < field->options_len && i < DRAFT_OPTIONS_MAX; i++) {
         const struct option *option = &field->options[i];
         if ((answer->chosen >> i & 1) != 0) {
@@ -102,12 +92,11 @@ static const char *choose_half_day(struct form *form, struct draft_answer *answe
 static const char *answer_field(struct form *form, const struct field *field,
                                 struct draft_answer *answer)
 {
-    /* The case has no place in its words, so an optional one stays empty. */
     bool is_skipped = !field->is_required;
     switch (field->kind) {
     case FIELD_CHOICE:
     case FIELD_CHOICES:
-        return choose(form, field, answer);
+        return name_chosen(form, field, answer);
     case FIELD_TEXT:
         str_copy(answer->text, sizeof answer->text, form->one->words);
         return answer->text;
@@ -117,9 +106,8 @@ static const char *answer_field(struct form *form, const struct field *field,
         if (is_skipped) {
             return "";
         }
-        return field->place == PLACE_SPOT && !str_equal(form->kind->id, "fire-risk")
-                   ? name_spot(form, &answer->place)
-                   : name_home(form, field->place, &answer->place);
+        return field->place == PLACE_SPOT ? name_spot(form, &answer->place)
+                                          : name_home(form, field->place, &answer->place);
     case FIELD_NUMBER:
         answer->has_number = !is_skipped;
         answer->number =
@@ -145,12 +133,31 @@ static const char *with_phone(struct form *form)
     return kept;
 }
 
+/* Ticks the options that the case names. False: the form does not have one of them. */
+static bool choose_options(struct form *form)
+{
+    for (const char *at = form->one->answers; *at != '\0'; at += strspn(at, " ")) {
+        size_t len = strcspn(at, " "), field, option;
+        if (!request_find_answer(form->kind, arena_strndup(&form->history->arena, at, len), &field,
+                                 &option) ||
+            field >= DRAFT_ANSWERS_MAX || option >= DRAFT_OPTIONS_MAX) {
+            return false;
+        }
+        form->draft.answers[field].chosen |= UINT64_C(1) << option;
+        at += len;
+    }
+    return true;
+}
+
 static bool fill_in(struct form *form)
 {
     const struct request_kind *kind = form->kind;
     const struct catalogue *catalogue = form->history->catalogue;
     const struct identity *person = &form->visitor->person;
     draft_begin_request(&form->draft, kind);
+    if (!choose_options(form)) {
+        return false;
+    }
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         form->words[i] = (struct draft_words){kind->fields[i].label.zh, ""};
         if (draft_applies(&form->draft, kind, i)) {

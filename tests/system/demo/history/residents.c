@@ -123,7 +123,9 @@ static void enter_household(struct history *history, struct home home)
     enter(history, one, head);
     for (int n = is_old ? 0 : chance_between(history, 1, 2); n > 0; n--) {
         one.age = head->age - chance_between(history, 25, 36);
-        one.age = one.age > 0 ? one.age : 0;
+        if (one.age < 0) {
+            continue;
+        }
         one.person =
             chance_person(history, one.age, chance_percent(history, 50), head->person.surname);
         enter(history, one, head);

@@ -172,6 +172,10 @@ void riders_plan_day(struct history *history)
         history_schedule(history, NULL, issue_card, chance_today(history, 10, 21));
     }
     int check_ins = history->station->check_in.hours > 0 ? chance_trend(history, 1000, 2400) : 0;
+    if (days_contain(catalogue->calendar.holidays, catalogue->calendar.holidays_len,
+                     history_today(history))) {
+        check_ins /= 2;
+    }
     for (int n = chance_count(history, check_ins); n > 0; n--) {
         /* Riders rest between the lunch and the dinner rush. */
         history_schedule(history, NULL, check_in,
