@@ -2,3 +2,12 @@
 add_executable(yizhan-demo-history main.c history.c act.c chance.c handout.c activities.c care.c
   community.c requests.c request_cases.c request_form.c residents.c riders.c roster.c walls.c)
 target_link_libraries(yizhan-demo-history PRIVATE flags life_engine)
+
+foreach(name IN ITEMS content program every_month five_dates)
+  add_test(NAME demo_history_${name}
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
+    WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+  set_tests_properties(demo_history_${name} PROPERTIES
+    ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endforeach()
+set_tests_properties(demo_history_every_month demo_history_five_dates PROPERTIES LABELS long COST 60)

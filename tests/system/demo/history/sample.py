@@ -1,0 +1,42 @@
+"""Sets up the demo's content and sample history on an end-to-end stage, by the stage's clock."""
+
+import json
+import os
+import pathlib
+import subprocess
+import sys
+
+TESTS = pathlib.Path(__file__).resolve().parents[3]
+sys.path += [str(TESTS / "system/e2e"), str(TESTS / "hub/web"), str(TESTS.parent / "assets/demo")]
+
+from paths import BIN, ROOT  # noqa: E402
+from stage import Hub  # noqa: E402
+
+SOURCE = os.path.join(ROOT, "kiosk-config")
+# The sanitized program on a busy machine needs minutes for what otherwise takes seconds.
+PATIENCE_S = 900
+
+
+def run(*arguments):
+    return subprocess.run(arguments, capture_output=True, text=True, timeout=PATIENCE_S,
+                          check=False)
+
+
+def write_content(source, target):
+    return run(sys.executable, "-B", os.path.join(ROOT, "assets/demo/content.py"), source, target)
+
+
+def make_history(db, content, *options):
+    return run(os.path.join(BIN, "yizhan-demo-history"), "--db", db, "--content", content, *options)
+
+
+def start_demo_hub(stage, *options):
+    """Returns the running hub and the handout. Anything that had to be left out is a failure."""
+    content = os.path.join(stage.folder, "content")
+    hub = Hub(stage, content=content, counter=True)
+    stage.hubs.append(hub)
+    for result in (write_content(SOURCE, content), make_history(hub.db, content, *options)):
+        if result.returncode != 0 or result.stderr:
+            raise AssertionError("%s: status %d\n%s"
+                                 % (result.args, result.returncode, result.stderr))
+    return hub.start(), json.loads(result.stdout)
