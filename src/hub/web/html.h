@@ -10,13 +10,12 @@
 #include "base/instant.h"
 #include "core/domain/member.h"
 #include "core/i18n/text.h"
+#include "core/pages/html.h"
 #include "core/store/store.h"
 
 struct json_t;
 struct session;
 
-#define COUNTER_ROOT "/counter"
-#define COUNTER_TOKEN_SIZE 33
 /* Behind the root: 改菜单, and where a script asks what that has against a text. */
 #define COUNTER_STUDIO "/studio"
 #define COUNTER_STUDIO_TRY COUNTER_STUDIO ".try"
@@ -37,23 +36,6 @@ static inline enum msg open_why(int why)
     return why == OPEN_WHY_TO_RING ? MSG_STAFF_WHY_TO_RING : (enum msg)(MSG_STAFF_WHY_1 + why - 1);
 }
 
-struct html {
-    struct arena *arena;
-    struct store *store; /* reads */
-    enum lang lang;
-    instant now;
-    char token[COUNTER_TOKEN_SIZE]; /* against forms of other pages */
-    struct buf out;
-};
-
-void html_put(struct html *html, const char *text);
-void html_text(struct html *html, const char *text);
-/* Text between two pieces of markup; none of the three where it is NULL or empty. */
-void html_wrap(struct html *html, const char *before, const char *text, const char *after);
-void html_msg(struct html *html, enum msg msg);
-void html_msg_with(struct html *html, enum msg msg, const char *argument);
-/* A message of a group by its last word; the word itself where there is none. */
-void html_word(struct html *html, const char *group, const char *word);
 /* <input type="hidden"> */
 void html_hidden(struct html *html, const char *name, const char *value);
 /* One of the reasons or results to choose from; 0 is one's own, in the field `note`. */
@@ -106,11 +88,6 @@ void page_hand_over(struct html *html, const struct session *session, const stru
                     const struct json_t *answer);
 /* Whom the member has opened last: name, phone number, and what was sealed of the answers. */
 void page_person(struct html *html, const struct session *session);
-/* What is out, late or runs out: in a line of the list, and as a page, the answer to “shelf”. */
-void page_shelf_line(struct html *html, const struct json_t *list);
-void page_shelf(struct html *html, const struct session *session, const struct json_t *answer);
-/* 签领表, the answer to “receipts”. */
-void page_receipts(struct html *html, const struct session *session, const struct json_t *answer);
 /* Who has to be told of a change, the answer to “concerned”. */
 void page_tell(struct html *html, const struct session *session, const struct json_t *answer);
 /* Who comes today, or who is found by `find`, with a button for who is there. there: what lets

@@ -9,6 +9,7 @@
 #include "core/fleet/trouble.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "features/lending/pages_html.h"
 #include "features/requests/matter.h"
 #include "hub/web/html.h"
 #include "hub/web/matter.h"

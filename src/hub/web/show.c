@@ -10,6 +10,7 @@
 #include "core/domain/number.h"
 #include "core/spreadsheet/spreadsheet.h"
 #include "core/staff/member.h"
+#include "features/lending/pages_html.h"
 #include "features/residents/import.h"
 #include "features/residents/pages.h"
 #include "features/residents/upload.h"
@@ -194,6 +195,19 @@ static void show_beside(struct turn *turn, const char *what, const char *text,
     }
 }
 
+static void put_shelf(struct html *html, const struct session *session, const json_t *answer)
+{
+    (void)session;
+    page_shelf(html, answer);
+}
+
+static void put_receipts(struct html *html, const struct session *session, const json_t *answer)
+{
+    if (!page_receipts(html, answer)) {
+        page_nothing_chosen(html, session);
+    }
+}
+
 static void show_found(struct turn *turn, const char *find, const char *page)
 {
     str_copy(turn->session->guest, sizeof turn->session->guest, find);
@@ -271,11 +285,11 @@ void counter_show(struct turn *turn)
         return;
     }
     if (str_equal(path, "/shelf") && turn->found == SESSION_IN) {
-        show_beside(turn, "shelf", "", page_shelf);
+        show_beside(turn, "shelf", "", put_shelf);
         return;
     }
     if (str_starts(path, receipts) && turn->found == SESSION_IN) {
-        show_beside(turn, "receipts", path + strlen(receipts), page_receipts);
+        show_beside(turn, "receipts", path + strlen(receipts), put_receipts);
         return;
     }
     bool is_matter = str_starts(path, matter) && number_parse(path + strlen(matter), ticket);

@@ -1,5 +1,7 @@
 /* Things: what is out, late or runs out, and the sheets on which hand-outs are signed for. Counting
  * is done where the things are, at a terminal. */
+#include "features/lending/pages_html.h"
+
 #include <jansson.h>
 
 #include "core/content/catalogue/catalogue.h"
@@ -8,7 +10,6 @@
 #include "features/lending/receipts.h"
 #include "features/lending/shelf.h"
 #include "features/lending/shelf_text.h"
-#include "hub/web/html.h"
 
 void page_shelf_line(struct html *html, const json_t *list)
 {
@@ -63,9 +64,8 @@ static void put_row(struct html *html, const struct shelf_row *row)
     html_put(html, "</span></li>\n");
 }
 
-void page_shelf(struct html *html, const struct session *session, const json_t *answer)
+void page_shelf(struct html *html, const json_t *answer)
 {
-    (void)session;
     const struct catalogue *catalogue = store_catalogue(html->store);
     struct shelf *shelf = arena_alloc(html->arena, sizeof *shelf);
     shelf_take(answer, shelf);
@@ -120,7 +120,7 @@ static void put_table(struct html *html, const struct receipts *receipts)
     html_put(html, "</table>\n");
 }
 
-void page_receipts(struct html *html, const struct session *session, const json_t *answer)
+bool page_receipts(struct html *html, const json_t *answer)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     struct receipts receipts;
@@ -129,8 +129,7 @@ void page_receipts(struct html *html, const struct session *session, const json_
     const struct station *station =
         supply != NULL ? catalogue_find_station(catalogue, supply->article.station) : NULL;
     if (station == NULL) {
-        page_nothing_chosen(html, session);
-        return;
+        return false;
     }
     begin(html, title_of(html, supply));
     html_put(html, "<p>");
@@ -151,4 +150,5 @@ void page_receipts(struct html *html, const struct session *session, const json_
     html_put(html, "</p>\n");
     put_table(html, &receipts);
     html_put(html, "</section>\n");
+    return true;
 }
