@@ -27,10 +27,23 @@ static uint32_t mean_of(const struct samples *samples, const struct span *down,
     return dot;
 }
 
+static void copy_dots(const struct samples *samples, uint32_t *dots)
+{
+    size_t n = (size_t)samples->width_px * (size_t)samples->height_px, step = (size_t)samples->step;
+    const uint8_t *from = samples->bytes;
+    for (size_t i = 0; i < n; i++, from += step) {
+        dots[i] = 0xFF000000 | (uint32_t)from[2] << 16 | (uint32_t)from[1] << 8 | from[0];
+    }
+}
+
 void samples_scale(const struct samples *samples, int width_px, int height_px, struct picture *out)
 {
     *out = (struct picture){width_px, height_px, NULL};
     out->dots = xalloc((size_t)width_px * (size_t)height_px * sizeof *out->dots);
+    if (width_px == samples->width_px && height_px == samples->height_px) {
+        copy_dots(samples, out->dots);
+        return;
+    }
     struct span *across = xalloc((size_t)width_px * sizeof *across);
     for (int x = 0; x < width_px; x++) {
         across[x] = span_make(x, width_px, samples->width_px);
