@@ -51,12 +51,22 @@ static enum status send(struct history *history, const struct act *act, struct o
     return store_submit(store, act->kind, op->body, envelope, &context, &op->id, out);
 }
 
+/* Marks an order as printed at the counter when it was made. Otherwise the demo's kiosk would
+ * print an order slip for each one of the last weeks. */
+static const char *mark_as_printed(struct history *history, enum op_kind kind, const char *body)
+{
+    bool is_order = kind == OP_FILE || kind == OP_REOPEN || kind == OP_WITHDRAW ||
+                    kind == OP_BOOK || kind == OP_CANCEL || kind == OP_REBOOK;
+    return is_order ? arena_printf(&history->arena, "{\"on_paper\":1,%s", body + 1) : body;
+}
+
 struct outcome act_submit(struct history *history, struct act act, const char *body)
 {
     struct outcome outcome = {0};
     struct envelope envelope;
     unsigned char *box = NULL;
-    struct op op = {.body = body, .revision = history->catalogue->revision};
+    struct op op = {.body = mark_as_printed(history, act.kind, body),
+                    .revision = history->catalogue->revision};
     str_copy(op.kind, sizeof op.kind, op_kind_word(act.kind));
     enum status status = act.sealed != NULL ? seal(history, &act, &box, &envelope) : OK;
     if (status == OK) {
