@@ -1,12 +1,23 @@
 # It installs what ./yizhan package has made, and measures times: so nothing runs beside it.
+# Its machines' disk images are therefore made beforehand, while other tests run.
+set(images ${CMAKE_CURRENT_BINARY_DIR}/images.tar)
+add_test(NAME fleet_images
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/make_images.py
+    ${PROJECT_SOURCE_DIR}/build/packages ${images})
 add_test(NAME fleet
-  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_fleet.py
-    ${PROJECT_SOURCE_DIR}/build/packages
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_fleet.py ${images}
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-set_tests_properties(fleet PROPERTIES LABELS long RUN_SERIAL ON)
+add_test(NAME fleet_images_removed COMMAND ${CMAKE_COMMAND} -E rm -f ${images})
+set_tests_properties(fleet_images PROPERTIES FIXTURES_SETUP fleet)
+set_tests_properties(fleet PROPERTIES FIXTURES_REQUIRED fleet RUN_SERIAL ON)
+set_tests_properties(fleet_images_removed PROPERTIES FIXTURES_CLEANUP fleet)
 
 add_test(NAME installed
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_installed.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-set_tests_properties(installed PROPERTIES COST 30
+set_tests_properties(installed PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/system/e2e")
+
+yizhan_long_tests(fleet_images fleet fleet_images_removed installed)
+yizhan_test_seconds(100 fleet_images)
+yizhan_test_seconds(30 installed)

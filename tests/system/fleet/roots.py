@@ -19,6 +19,7 @@ CLONE_NEWNET = 0x40000000
 libc = ctypes.CDLL(None, use_errno=True)
 
 _MARK = "YIZHAN_FLEET_FOLDER"
+_TAR = ("tar", "--numeric-owner", "--acls", "--xattrs", "--xattrs-include=*")
 
 
 def run(*command, check=True, env=None, given=None):
@@ -122,11 +123,17 @@ def make_bare(root, packages):
     apt(root, "-o", "Acquire::Languages=none", "update")
 
 
-def make(folder, packages):
-    """(a bare one that has fetched what the hub needs, a terminal's disk image)."""
+def make(folder, packages, archive):
+    """Packs a bare one that has fetched what the hub needs, and a terminal's disk image."""
     bare, image = folder / "bare", folder / "image"
     make_bare(bare, packages)
     apt(bare, "install", "--download-only", "/srv/yizhan-hub.deb")
     run("cp", "-a", bare, image)
     apt(image, "install", "/srv/yizhan-kiosk.deb")
-    return bare, image
+    run(*_TAR, "--create", "--file", archive, "--directory", folder, bare.name, image.name)
+
+
+def unpack(archive, folder):
+    """Returns the two root folders that make has packed."""
+    run(*_TAR, "--extract", "--file", archive, "--directory", folder)
+    return folder / "bare", folder / "image"

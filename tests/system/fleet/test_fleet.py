@@ -1,7 +1,7 @@
 """A hub and two terminals from the packages, through what the manual tells and what happens to
 machines that nobody looks after. One story: each step begins where the one before has ended.
 
-usage: test_fleet.py FOLDER-WITH-THE-PACKAGES
+usage: test_fleet.py ARCHIVE, which make_images.py has made
 """
 
 import os
@@ -26,7 +26,7 @@ from stage import wait_until
 stage.PATIENCE_S = 90
 PLACES = 20
 FOLDER = None
-PACKAGES = {}
+IMAGES = None
 
 
 # ---- what the manual says ----
@@ -140,7 +140,7 @@ class FleetTest(unittest.TestCase):
     # ---- the steps ----
 
     def make_machines(self):
-        bare, image = roots.make(FOLDER, PACKAGES)
+        bare, image = roots.unpack(IMAGES, FOLDER)
         roots.leave_network()
         self.net = boxes.Boxes(["hub", "spare", "east", "west"]).__enter__()  # ends with the process
         self.hub, self.spare = (HubMachine(FOLDER, name, bare, self.net) for name in ("hub", "spare"))
@@ -393,8 +393,5 @@ class FleetTest(unittest.TestCase):
 
 if __name__ == "__main__":
     FOLDER = roots.enter()
-    made = pathlib.Path(sys.argv.pop(1))
-    for package_name in ("yizhan-hub", "yizhan-kiosk"):
-        PACKAGES[package_name] = max(made.glob(package_name + "_*.deb"), default=None) \
-            or sys.exit("%s has no %s; first: ./yizhan package" % (made, package_name))
+    IMAGES = sys.argv.pop(1)
     ending.main()

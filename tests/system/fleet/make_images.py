@@ -1,0 +1,25 @@
+"""Makes the disk images from which test_fleet.py boots its machines.
+
+usage: make_images.py FOLDER-WITH-THE-PACKAGES ARCHIVE
+"""
+
+import pathlib
+import sys
+
+import roots
+
+
+def newest_package(folder, name):
+    found = max(pathlib.Path(folder).glob(name + "_*.deb"), default=None)
+    return found or sys.exit("%s has no %s; first: ./yizhan package" % (folder, name))
+
+
+def main():
+    if len(sys.argv) != 3:
+        sys.exit(__doc__)
+    packages = {name: newest_package(sys.argv[1], name) for name in ("yizhan-hub", "yizhan-kiosk")}
+    roots.make(roots.enter(), packages, sys.argv[2])
+
+
+if __name__ == "__main__":
+    main()
