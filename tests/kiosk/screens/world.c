@@ -112,19 +112,39 @@ static const struct content_row *apply_edit(struct arena *arena, const struct co
     return edited;
 }
 
+/* Reading the demo content takes most of a second, and no test changes a content folder while it
+ * runs. So the rows that were read last are kept for the next world. */
+static const struct content_row *read_content(const char *dir, day_number today, size_t *n)
+{
+    static struct {
+        struct arena arena;
+        const char *dir;
+        day_number today;
+        const struct content_row *rows;
+        size_t n;
+    } last;
+    if (last.dir == NULL || !str_equal(last.dir, dir) || last.today != today) {
+        struct content_report report = {0};
+        arena_fini(&last.arena);
+        last.dir = arena_strdup(&last.arena, dir);
+        last.today = today;
+        enum status status =
+            content_read(mechanisms, dir, today, &last.arena, &report, &last.rows, &last.n);
+        for (size_t i = 0; status != OK && i < report.notes_len; i++) {
+            fprintf(stderr, "%s\n", content_note_line(&last.arena, &report.notes[i]));
+        }
+        must(status, "reading the content");
+    }
+    *n = last.n;
+    return last.rows;
+}
+
 static void publish(struct world *world, const char *dir, const struct edit *edit)
 {
     struct arena arena = {0};
-    struct content_report report = {0};
-    const struct content_row *rows = NULL;
     size_t n = 0;
     int64_t revision = 0;
-    enum status status =
-        content_read(mechanisms, dir, day_of_instant(world->now), &arena, &report, &rows, &n);
-    for (size_t i = 0; status != OK && i < report.notes_len; i++) {
-        fprintf(stderr, "%s\n", content_note_line(&arena, &report.notes[i]));
-    }
-    must(status, "reading the content");
+    const struct content_row *rows = read_content(dir, day_of_instant(world->now), &n);
     if (edit != NULL) {
         rows = apply_edit(&arena, rows, &n, edit);
     }
