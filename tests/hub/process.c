@@ -31,6 +31,7 @@ static pid_t start(const char *const *words, const char *out, const char *err)
     if (to < 0 || errors < 0 || dup2(to, 1) < 0 || dup2(errors, 2) < 0) {
         _exit(126);
     }
+    (void)signal(SIGINT, SIG_DFL); /* a shell ignores it for tests that run in the background */
     execv(argv[0], argv);
     _exit(127);
 }
