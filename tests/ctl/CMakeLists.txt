@@ -2,4 +2,5 @@ yizhan_test(test_ctl SOURCES test_ctl.c ../hub/process.c ../hub/client.c LINKS c
 add_dependencies(test_ctl yizhan-hub yizhanctl)
 target_compile_definitions(test_ctl PRIVATE
   HUB="$<TARGET_FILE:yizhan-hub>" CTL="$<TARGET_FILE:yizhanctl>")
+yizhan_long_tests(test_ctl)
 yizhan_test_seconds(14 test_ctl)

@@ -6,3 +6,5 @@ yizhan_test(test_hub SOURCES test_hub.c kiosk.c process.c client.c LINKS service
 add_dependencies(test_hub yizhan-hub yizhanctl)
 target_compile_definitions(test_hub PRIVATE
   HUB="$<TARGET_FILE:yizhan-hub>" CTL="$<TARGET_FILE:yizhanctl>")
+yizhan_long_tests(test_hub)
+yizhan_test_seconds(20 test_hub)

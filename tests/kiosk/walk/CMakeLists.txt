@@ -24,7 +24,6 @@ endforeach()
 # These have both ways to stand, both languages, sizes, themes and reaches between them; the others
 # run without sanitizers.
 set(sanitized_walks portrait_zh_normal_light landscape_en_large_contrast low_large small_zh_normal_contrast)
-set(default_walk portrait_zh_normal_light)
 foreach(walk ${walks})
   string(REPLACE ":" ";" parts "${walk}")
   list(POP_FRONT parts name)
@@ -37,7 +36,5 @@ foreach(walk ${walks})
   add_test(NAME walk_${name}
     COMMAND ${program} ${PROJECT_SOURCE_DIR} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin ${parts})
   yizhan_test_seconds(${seconds} walk_${name})
-  if(NOT name STREQUAL default_walk)
-    yizhan_long_tests(walk_${name})
-  endif()
+  yizhan_long_tests(walk_${name})
 endforeach()
