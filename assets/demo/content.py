@@ -26,7 +26,8 @@ STATION = "demo"
 MONTHS_BEHIND = 6
 # This file shows that a folder is such a copy, and so may be replaced.
 MARKER = ".sample-data"
-SAMPLE_NOTICES = Path(__file__).with_name("sample-notices.yaml")
+# Files are read in the order of their names, so these notices come before those of notices.yaml.
+SAMPLE_NOTICES = Path(__file__).with_name("demo-notices.yaml")
 DATE = re.compile(r"^[^#\n]*\d{4}-\d\d-\d\d", re.MULTILINE)
 ENGLISH_MONTHS = ("January", "February", "March", "April", "May", "June", "July", "August",
                   "September", "October", "November", "December")

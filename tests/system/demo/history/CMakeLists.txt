@@ -10,4 +10,5 @@ foreach(name IN ITEMS content program every_month five_dates)
   set_tests_properties(demo_history_${name} PROPERTIES
     ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
-set_tests_properties(demo_history_every_month demo_history_five_dates PROPERTIES LABELS long COST 60)
+yizhan_long_tests(demo_history_program demo_history_every_month demo_history_five_dates)
+yizhan_test_seconds(120 demo_history_every_month demo_history_five_dates)

@@ -172,7 +172,7 @@ static const char *team_of(struct history *history, const struct series *series,
             &catalogue_teams(catalogue)[(first + i) % catalogue_len(catalogue, CONTENT_TEAM)];
         if (history_is_here(team->station) &&
             (series != NULL ? series_list_has(team->meet, series->id)
-                            : str_equal(team->request, occasion->request))) {
+                            : occasion != NULL && str_equal(team->request, occasion->request))) {
             return arena_printf(&history->arena, "'%s'", team->id);
         }
     }

@@ -58,7 +58,7 @@ class ContentTest(StageTest):
         self.assertEqual([one["from"][5:] for one in estimate["holidays"]],
                          ["01-01", "02-02", "04-05", "05-01", "06-05", "09-12", "10-01"])
         self.assertIn("2030 年的放假日期是估计的",
-                      self.entry("sample-notices.yaml", "notices", "sample-data")["body"]["zh"])
+                      self.entry("demo-notices.yaml", "notices", "sample-data")["body"]["zh"])
 
     def test_events_follow_the_moon_or_keep_their_weekday(self):
         self.write(date(2030, 12, 1))
