@@ -23,6 +23,7 @@ endforeach()
 # The gallery plays the tour on the demo content.
 add_test(NAME screens_tour_demo COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
   ${CMAKE_CURRENT_SOURCE_DIR}/tour.script)
+yizhan_long_tests(screens_tour_demo)
 yizhan_test_seconds(15 screens_tour_demo)
 
 # About what only that station has.

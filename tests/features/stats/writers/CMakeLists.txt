@@ -8,3 +8,4 @@ set_tests_properties(paper_files counter_papers PROPERTIES ENVIRONMENT
   "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/hub/web")
 add_test(NAME paper_pages COMMAND ${Python3_EXECUTABLE} -B
   ${PROJECT_SOURCE_DIR}/tests/system/programme/play.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${here}/papers.script)
+yizhan_long_tests(paper_pages)
