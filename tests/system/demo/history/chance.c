@@ -85,7 +85,8 @@ struct identity chance_person(struct history *history, int age, bool is_woman, c
                               .is_woman = is_woman};
     const char *first = CHANCE_PICK(history, given[0]), *second = CHANCE_PICK(history, given[1]);
     person.name = arena_printf(&history->arena, "%s%s%s", person.surname, first, second);
-    person.phone = arena_printf(&history->arena, "000%04d", chance_between(history, 1000, 9999));
+    person.phone =
+        arena_printf(&history->arena, "0100000%04d", chance_between(history, 1000, 9999));
     return person;
 }
 

@@ -123,7 +123,7 @@ int chance_count(struct history *history, int per_hundred_days);
 instant chance_today(struct history *history, int from_hour, int to_hour);
 /* A moment of the range in the desk's hours, else by day, else any. */
 instant chance_at_work(struct history *history, instant from, instant until);
-/* The name suits the age. The phone number starts with 000, as no real one does. */
+/* The name suits the age. The phone number is 010 0000…; no real local number starts with 0. */
 struct identity chance_person(struct history *history, int age, bool is_woman, const char *surname);
 struct identity chance_adult(struct history *history);
 struct home chance_home(struct history *history, const struct estate *estate, int building);
