@@ -60,7 +60,7 @@ static void print_help(const struct program *program)
                  option->value == NULL ? "" : option->value);
         printf("  %-24s %s\n", head, option->help);
     }
-    printf("  %-24s %s\n", "--help", "print this and exit");
+    printf("  %-24s %s\n", "--help", "print this help and exit");
     printf("  %-24s %s\n", "--version", "print the version and exit");
 }
 

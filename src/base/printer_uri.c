@@ -35,7 +35,8 @@ static enum status take_baud(struct printer_uri *uri, char why[PRINTER_WHY_SIZE]
     }
     if (!str_to_int(at + strlen(key), 1, INT32_MAX, &baud) || find_speed(baud) == NULL) {
         snprintf(why, PRINTER_WHY_SIZE,
-                 "?baud= is followed by a line's speed: 9600, 19200, 38400, 57600 or 115200");
+                 "?baud= must be followed by the serial port's speed: 9600, 19200, 38400, 57600 "
+                 "or 115200");
         return ERR_PARSE;
     }
     uri->baud = (int32_t)baud;
@@ -89,7 +90,8 @@ static enum status parse_address(const char *address, char why[PRINTER_WHY_SIZE]
     }
     if (!is_good) {
         snprintf(why, PRINTER_WHY_SIZE,
-                 "tcp: is followed by //HOST or //HOST:PORT (1 to 65535), as in tcp://HOST:9100");
+                 "tcp: must be followed by //HOST or //HOST:PORT (1 to 65535), as in "
+                 "tcp://HOST:9100");
         return ERR_PARSE;
     }
     memcpy(uri.name, host, host_len);

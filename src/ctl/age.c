@@ -30,15 +30,15 @@ void age_put_copy(struct store *store, instant now, struct buf *out)
     char when[CTL_TIME_SIZE];
     instant at = journal_last_at(store);
     if (at == 0) {
-        buf_puts(out, "the copy is of a hub at which nothing was done yet\n");
+        buf_puts(out, "the copy contains no changes yet\n");
         return;
     }
     ctl_format_time(at, when);
-    buf_printf(out, "the copy's last change is of %s, ", when);
+    buf_printf(out, "the copy's last change was at %s, ", when);
     if (at > now + MINUTE_S) {
         /* The number of a new TLS key is the clock's. */
-        buf_puts(out, "which this machine's clock has not reached: set it right before the hub "
-                      "starts, or terminals may refuse the hub\n");
+        buf_puts(out, "which is ahead of this machine's clock: correct the clock before starting "
+                      "the hub, or kiosks may refuse the hub\n");
     } else {
         put_span(out, now - at);
         buf_puts(out, " ago\n");
@@ -50,7 +50,7 @@ void age_put_against(struct store *store, const char *path, const char *what, st
     struct journal_lack lack = {0};
     instant at = journal_last_at(store);
     if (journal_count_lack(store, path, &lack) != OK) {
-        buf_printf(out, "%s cannot be read, so nobody can tell which is older\n", what);
+        buf_printf(out, "%s cannot be read, so the copy cannot be compared with it\n", what);
         return;
     }
     int64_t lacking = lack.of_kiosks + lack.of_hub;
@@ -69,7 +69,7 @@ void age_put_against(struct store *store, const char *path, const char *what, st
     if (lacking > 0) {
         buf_puts(out, ", and lacks ");
         put_count(out, lacking, "change");
-        buf_puts(out, " of it");
+        buf_puts(out, " from it");
     }
     buf_putc(out, '\n');
 }
@@ -84,25 +84,24 @@ void age_put_rest(struct store *store, const char *replaced, bool goes_on, insta
     if (replaced != NULL && journal_count_lack(store, replaced, &lack) == OK) {
         bool lacks = lack.of_kiosks + lack.of_hub > 0;
         if (!lacks && goes_on) {
-            buf_puts(out, "nothing is lost of the database that it replaces\n");
+            buf_puts(out, "nothing from the replaced database is lost\n");
             return;
         }
         if (lacks) {
             buf_printf(out,
-                       "still lacking of the database that it replaces: %" PRId64
-                       " made at terminals, %" PRId64 " at the hub\n",
+                       "changes from the replaced database that are still missing: %" PRId64
+                       " made at kiosks, %" PRId64 " at the hub\n",
                        lack.of_kiosks, lack.of_hub);
         }
     }
     buf_printf(out,
-               "terminals offer again by themselves what was done at them %s%s; what was done "
-               "since by yizhanctl or at the counter's PC has to be done again, such as retiring a "
-               "terminal\n",
+               "kiosks automatically resend the changes made on them %s%s; repeat any later "
+               "changes made with yizhanctl or on the staff web page, such as retiring a kiosk\n",
                at != 0 ? "after " : "so far", at != 0 ? when : "");
     if (at != 0 && now - at > (int64_t)OFFERED_DAYS * DAY_S) {
         buf_printf(out,
-                   "they keep it for %d days only, so what lies between is lost: restore a newer "
-                   "copy if there is one\n",
+                   "kiosks keep their changes for only %d days, so older changes that the copy "
+                   "lacks are lost: restore a newer copy if there is one\n",
                    OFFERED_DAYS);
     }
 }

@@ -22,8 +22,10 @@ static void note_backup(const struct hub_place *place, const struct env *env)
                                     .older = STORE_OLDER_STAYS};
     if (store_open(&options, &store, why, sizeof why) != OK ||
         gauges_note_backup(store, env->wall(env->ctx)) != OK) {
-        fprintf(stderr, "%s: warning: %s cannot be written, so status will not tell of this copy\n",
-                place->program->name, place->db);
+        fprintf(
+            stderr,
+            "%s: warning: %s cannot be written, so yizhanctl status will not show this backup\n",
+            place->program->name, place->db);
     }
     store_close(store);
 }
@@ -33,13 +35,14 @@ int ctl_backup(int argc, char **argv)
     enum { DB, KEY, LEN };
     static const struct program_option options[LEN] = {
         [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-        [KEY] = {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
+        [KEY] = {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
     };
     static const struct program program = {
         .name = "yizhanctl backup",
         .purpose =
-            "Writes a copy of the database as it is now, and checks it. The hub's keys go into "
-            "FILE.key.sealed, once yizhanctl recovery has made a code.",
+            "Writes a copy of the database to FILE and verifies it. If a recovery code exists "
+            "(see\n"
+            "yizhanctl recovery), also writes the hub's encrypted keys to FILE.key.sealed.",
         .options = options,
         .options_len = LEN,
         .arguments = "FILE",

@@ -12,13 +12,13 @@
 enum { ID, NAME, LEN };
 
 static const struct program_option options[LEN] = {
-    [ID] = {"--id", "ID", "of the staff member, a-z, 0-9 and -", OPTION_REQUIRED},
-    [NAME] = {"--name", "TEXT", "as shown in public, a surname and a form of address",
+    [ID] = {"--id", "ID", "the staff member's id: a-z, 0-9 and -", OPTION_REQUIRED},
+    [NAME] = {"--name", "TEXT", "the name shown to visitors: a surname and a form of address",
               OPTION_REQUIRED},
 };
 static const struct program program = {
     .name = "yizhanctl badge",
-    .purpose = "Makes a badge: what to print on it, and the line for staff.yaml.",
+    .purpose = "Creates a staff badge. Prints the code for the badge and the line for staff.yaml.",
     .options = options,
     .options_len = LEN,
 };
@@ -58,10 +58,13 @@ int ctl_badge(int argc, char **argv)
                                 values[ID]);
     }
     if (!name_is_plain(values[NAME])) {
-        return options_complain(&program, "--name: expected a name without quotes or controls");
+        return options_complain(&program,
+                                "--name: expected a name without quotes or control characters");
     }
     if (env_real_init(&env) != OK) {
-        return ctl_fail(&program, "this machine gives no random numbers");
+        return ctl_fail(
+            &program,
+            "cannot create a badge: the system's random number generator is not available");
     }
     badge_make(&env, code);
     badge_hash(code, hash);

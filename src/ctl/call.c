@@ -16,12 +16,13 @@ enum { CALLS_MAX = 256 };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-    [STATION] = {"--station", "ID", "only calls of this station", OPTION_OPTIONAL},
-    [BY] = {"--by", "STAFF", "who goes; answer and close need it", OPTION_OPTIONAL},
+    [STATION] = {"--station", "ID", "list only this station's calls", OPTION_OPTIONAL},
+    [BY] = {"--by", "STAFF", "the staff member who responds; required for answer and close",
+            OPTION_OPTIONAL},
 };
 static const struct program program = {
     .name = "yizhanctl call",
-    .purpose = "Lists the calls of visitors to the desk that stand, or answers or closes one.",
+    .purpose = "Lists visitors' open calls for help, or answers or closes the call from one kiosk.",
     .options = options,
     .options_len = LEN,
     .arguments = "[KIOSK answer|close]",
@@ -51,7 +52,7 @@ static int list(struct ctl *ctl, const char *station)
 static int explain(const struct verdict *verdict, const struct call_row *call, const char *kiosk)
 {
     if (verdict->reason == REASON_NOT_ALLOWED_NOW && call->answered_at != 0) {
-        return ctl_fail(&program, "%s: %s is on the way already", kiosk, call->by);
+        return ctl_fail(&program, "%s: %s has already answered this call", kiosk, call->by);
     }
     if (verdict->reason == REASON_BAD_BODY) {
         return ctl_fail(&program, "%s: --by is too long", kiosk);
@@ -69,7 +70,7 @@ static int move(struct ctl *ctl, const char *kiosk, enum op_kind kind, const cha
         return ctl_fail(&program, "there is no kiosk %s", kiosk);
     }
     if (!call_last(ctl->store, kiosk, &call) || call.closed_at != 0) {
-        return ctl_fail(&program, "nobody calls at %s", kiosk);
+        return ctl_fail(&program, "there is no open call from %s", kiosk);
     }
     intent.call.op = call.id;
     if (!ctl_copy_words(intent.call.by, sizeof intent.call.by, by, false)) {
@@ -78,7 +79,7 @@ static int move(struct ctl *ctl, const char *kiosk, enum op_kind kind, const cha
     ctl_warn_of_stranger(ctl, &program, intent.call.by, LANG_EN);
     enum status status = ctl_submit(ctl, &intent, &verdict);
     if (status != OK) {
-        return ctl_fail(&program, "the call of %s cannot be changed: %s", kiosk,
+        return ctl_fail(&program, "the call from %s cannot be changed: %s", kiosk,
                         status_text(status));
     }
     if (verdict.code != VERDICT_ACCEPTED) {

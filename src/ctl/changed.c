@@ -14,12 +14,13 @@ enum { CHANGED_MAX = 10000 };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-    [STATION] = {"--station", "ID", "only what takes place at this station", OPTION_OPTIONAL},
+    [STATION] = {"--station", "ID", "list only bookings at this station", OPTION_OPTIONAL},
 };
 static const struct program program = {
     .name = "yizhanctl changed",
-    .purpose = "Lists who has booked what was moved or called off since, who got a place off the "
-               "waiting list, and who of them can be phoned.",
+    .purpose = "Lists bookings whose session was moved or cancelled, and bookings that got a "
+               "place from the\n"
+               "waiting list. Shows whether each visitor left a phone number.",
     .options = options,
     .options_len = LEN,
 };

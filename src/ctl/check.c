@@ -57,14 +57,16 @@ int ctl_check(int argc, char **argv)
 {
     enum { DB, LANG, LEN };
     static const struct program_option options[LEN] = {
-        [DB] = {"--db", "PATH", "the hub's database, for a station's folder that lies alone",
+        [DB] = {"--db", "PATH",
+                "the hub's database; needed to check one station's folder on its own",
                 OPTION_OPTIONAL},
         [LANG] = CTL_OPTION_LANG,
     };
     static const struct program program = {
         .name = "yizhanctl check",
-        .purpose = "Names every mistake in a content directory, or in one station's folder, with "
-                   "its place and what was expected.",
+        .purpose = "Checks a content directory or one station's folder. Prints each error with "
+                   "its location and\n"
+                   "what was expected.",
         .options = options,
         .options_len = LEN,
         .arguments = "DIR",

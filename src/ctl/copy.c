@@ -161,8 +161,8 @@ static int check_sealed(struct restoring *r, const char *recorded)
     char mine[HUB_KEY_HEX_SIZE] = "";
     if (!str_equal(r->sealed.hub, recorded)) {
         return ctl_fail(r->place.program,
-                        "%s has the keys of the hub %.16s, but the copy is of %.16s: bring the "
-                        "file that was written with the copy",
+                        "%s holds the keys of the hub %.16s, but the copy is from the hub %.16s: "
+                        "use the key file that was written with the copy",
                         r->sealed.path, r->sealed.hub, recorded);
     }
     enum status status = hub_keys_load(r->place.key, &keys);
@@ -175,8 +175,9 @@ static int check_sealed(struct restoring *r, const char *recorded)
     r->is_stranger = here[0] != '\0' && !str_equal(here, recorded);
     if (r->is_stranger && (r->has_kiosks || r->first == 0)) {
         return ctl_fail(r->place.program,
-                        "the hub %.16s has its files here, and the copy is of %.16s: name another "
-                        "--db, or move %s and what begins like it away",
+                        "the files here belong to the hub %.16s, but the copy is from the hub "
+                        "%.16s: choose another --db, or move away %s and all files whose names "
+                        "start with it",
                         here, recorded, r->place.db);
     }
     return EXIT_SUCCESS;
@@ -189,7 +190,7 @@ static int check_keyless(struct restoring *r, enum status status, const char *re
     place_name_file(sealed, r->copy, ".key.sealed");
     if (access(sealed, F_OK) == 0) {
         return ctl_fail(r->place.program,
-                        "%s: %s, and no hub starts without its keys. They are in %s: add "
+                        "%s: %s, and the hub cannot start without its keys. They are in %s: add "
                         "--recovery - and type the recovery code. Nothing was changed",
                         r->place.key, status_text(status), sealed);
     }
@@ -220,7 +221,8 @@ static int check_key(struct restoring *r, struct store *store)
     if (!str_equal(mine, recorded)) {
         return ctl_fail(
             r->place.program,
-            "%s belongs to the hub %.16s, the key file %s is that of %.16s: take a copy of this hub, or bring the copy's keys by --recovery CODE",
+            "%s belongs to the hub %.16s, but the key file %s belongs to the hub %.16s: use a "
+            "copy from this hub, or restore the copy's keys with --recovery CODE",
             r->copy, recorded, r->place.key, mine);
     }
     return EXIT_SUCCESS;
@@ -244,15 +246,19 @@ static int replay(struct restoring *r, struct store *store)
         return EXIT_SUCCESS;
     }
     if (journal_replay(store, r->journal, &replayed, why, sizeof why) != OK) {
-        return ctl_fail(r->place.program, "%s; --no-journal restores the copy as it is", why);
+        return ctl_fail(r->place.program,
+                        "%s; add --no-journal to restore the copy without the journal", why);
     }
-    buf_printf(&r->said, "%zu changes since then are from %s\n", replayed.added, r->journal);
+    buf_printf(&r->said, "%zu later changes were replayed from %s\n", replayed.added, r->journal);
     if (replayed.parked > 0) {
-        buf_printf(&r->said, "%zu of them did not fit and are put before staff\n", replayed.parked);
+        buf_printf(&r->said,
+                   "%zu of them could not be applied and are listed for staff to review\n",
+                   replayed.parked);
     }
     if (replayed.has_gap) {
         buf_puts(&r->said,
-                 "it does not reach back to the copy: what staff did between may be missing\n");
+                 "the journal starts after the copy was made: staff changes in between may be "
+                 "missing\n");
     }
     return EXIT_SUCCESS;
 }
@@ -268,12 +274,13 @@ static int take_notes(struct restoring *r, struct store *store, instant now, boo
         (r->first == 0 || journal_take_notes(store, from, &notes) != OK)) {
         from = r->journal;
         if (access(from, F_OK) == 0 && journal_take_notes(store, from, &notes) != OK) {
-            buf_printf(&r->said, "the addresses in %s cannot be read: look at yizhanctl status\n",
+            buf_printf(&r->said,
+                       "the hub addresses in %s cannot be read: check them with yizhanctl status\n",
                        from);
         }
     }
     if (notes.has_addresses) {
-        buf_puts(&r->said, "the addresses that were named since then stay\n");
+        buf_puts(&r->said, "the hub addresses set after the copy was made are kept\n");
     }
     *goes_on = notes.has_tokens;
     if (!notes.has_tokens && fleet_tokens_end(store, now, &ended) != OK) {
@@ -281,8 +288,8 @@ static int take_notes(struct restoring *r, struct store *store, instant now, boo
     }
     if (ended > 0) {
         buf_puts(&r->said,
-                 "enrolment codes that were unused in the copy count no more, as they may "
-                 "have been used since; yizhanctl enroll makes others\n");
+                 "unused enrolment codes in the copy are no longer valid, because they may have "
+                 "been used since; create new ones with yizhanctl enroll\n");
     }
     return EXIT_SUCCESS;
 }
@@ -294,19 +301,20 @@ static int catch_up(struct restoring *r, struct store *store)
     const char *live = r->first != 0 && !r->is_stranger ? r->place.db : NULL;
     age_put_copy(store, now, &r->said);
     if (live != NULL) {
-        age_put_against(store, live, "the database that it replaces", &r->said);
+        age_put_against(store, live, "the replaced database", &r->said);
     } else {
         buf_puts(
             &r->said,
             r->is_stranger
-                ? "the hub that was here had enrolled no terminal; its keys went aside with it\n"
-            : access(r->place.db, F_OK) == 0 ? "the database that it replaces cannot be read\n"
+                ? "the previous hub here had no enrolled kiosks; its database and keys were set "
+                  "aside\n"
+            : access(r->place.db, F_OK) == 0 ? "the replaced database cannot be read\n"
                                              : "there was no database here\n");
     }
     if (!r->is_stranger && access(r->journal, F_OK) == 0) {
         age_put_against(store, r->journal, "the journal", &r->said);
     } else {
-        buf_puts(&r->said, "there is no journal of what the hub did since\n");
+        buf_puts(&r->said, "there is no journal of the hub's later changes\n");
     }
     bool goes_on = false;
     int exit_status = take_notes(r, store, now, &goes_on);
@@ -433,7 +441,8 @@ static int swap(const struct restoring *r)
         status = file_move(r->fresh, r->place.db);
     }
     if (status != OK) {
-        return ctl_fail(r->place.program, "%s cannot be put in place: %s; the old one is %s",
+        return ctl_fail(r->place.program,
+                        "%s cannot be put in place: %s; the previous database is at %s",
                         r->place.db, status_text(status), r->aside);
     }
     printf("%s is restored from %s\n", r->place.db, r->copy);
@@ -443,7 +452,7 @@ static int swap(const struct restoring *r)
     exit_status = sealed_commit(&r->place, &r->sealed);
     fputs(r->said.data, stdout);
     if (r->is_keyless) {
-        printf("the hub cannot start yet: put its key file at %s, or bring %s.key.sealed and "
+        printf("the hub cannot start yet: put its key file at %s, or fetch %s.key.sealed and "
                "restore again with --recovery -\n",
                r->place.key, r->copy);
     }
@@ -468,12 +477,13 @@ static int restore(struct restoring *r, const char *code)
     }
     enum status status = lock_take(r->lock_path, &r->lock);
     if (status == ERR_BUSY) {
-        return ctl_fail(r->place.program, "a hub runs on %s; stop it first", r->place.db);
+        return ctl_fail(r->place.program, "a hub is running on %s; stop it first", r->place.db);
     }
     if (status != OK) {
         return ctl_fail(
             r->place.program,
-            "%s cannot be written; expected a folder that is there, has room, and that this user may write to",
+            "%s cannot be written; check that its folder exists, has free space and is writable "
+            "by this user",
             r->lock_path);
     }
     place_give_file(&r->place, r->lock, r->lock_path);
@@ -504,8 +514,8 @@ static int check_name(const struct program *program, const char *copy)
     size_t len = strlen(copy), ending_len = sizeof ending - 1;
     if (len > ending_len && str_equal(copy + len - ending_len, ending)) {
         return ctl_fail(program,
-                        "%s has the keys only; name the copy, %.*s, and they are found beside it. "
-                        "Nothing was changed",
+                        "%s holds only the keys; give the database copy, %.*s, instead, and the "
+                        "keys next to it will be found. Nothing was changed",
                         copy, (int)(len - ending_len), copy);
     }
     return EXIT_SUCCESS;
@@ -516,19 +526,21 @@ int ctl_restore(int argc, char **argv)
     enum { DB, KEY, RECOVERY, NO_JOURNAL, LEN };
     static const struct program_option options[LEN] = {
         [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-        [KEY] = {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
+        [KEY] = {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
         [RECOVERY] = {"--recovery", "CODE",
-                      "take the keys from FILE.key.sealed; - reads the code from stdin",
+                      "restore the keys from FILE.key.sealed; - reads the code from stdin",
                       OPTION_OPTIONAL},
-        [NO_JOURNAL] = {"--no-journal", NULL, "leave out what the hub did since the copy was made",
+        [NO_JOURNAL] = {"--no-journal", NULL, "do not replay the changes made after the copy",
                         OPTION_OPTIONAL},
     };
     static const struct program program = {
         .name = "yizhanctl restore",
         .purpose =
-            "Checks a copy, sets the database aside for 30 days and puts the copy in its place, "
-            "with what PATH.journal has since then. The hub must be stopped; kiosks offer again "
-            "what is lacking.",
+            "Verifies the copy FILE, replaces the database with it and replays later changes "
+            "from\n"
+            "PATH.journal. The replaced database is kept for 30 days. Stop the hub first. Kiosks "
+            "then resend\n"
+            "the changes that the hub is missing.",
         .options = options,
         .options_len = LEN,
         .arguments = "FILE",

@@ -12,8 +12,8 @@ static const struct program_option options[LEN] = {
 };
 static const struct program program = {
     .name = "yizhanctl counter",
-    .purpose = "Prints what to install on the PC at the counter, once, and the address of the page "
-               "for staff.",
+    .purpose = "Prints the address of the staff web page and the certificate to install once on "
+               "the counter's PC.",
     .options = options,
     .options_len = LEN,
 };
@@ -23,15 +23,19 @@ static int tell(struct ctl *ctl)
     char url[META_VALUE_MAX], authority[2 * PATH_MAX + 32];
     if (!store_meta_get(ctl->store, "counter_url", url, sizeof url) || url[0] == '\0' ||
         !store_meta_get(ctl->store, "counter_authority", authority, sizeof authority)) {
-        return ctl_fail(&program, "the hub was last started without --counter HOST:PORT, which "
-                                  "serves the page; HOST is its address in the counter's network");
+        return ctl_fail(&program,
+                        "the staff web page is off: restart the hub with --counter HOST:PORT, "
+                        "where HOST is the hub's address on the counter's network");
     }
-    printf("the page for staff:\n    %s\n"
-           "install this file on the counter's PC once, so that its browser trusts the page and\n"
-           "nothing else by it:\n    %s\n"
+    printf("the page for staff:\n"
+           "    %s\n"
+           "install this certificate once on the counter's PC; it makes the browser trust this "
+           "page\n"
+           "and no other site:\n"
+           "    %s\n"
            "Windows: open it, Install Certificate, Local Machine, place it in “Trusted Root\n"
-           "Certification Authorities”; then start the browser again\n"
-           "who may sign in: yizhanctl staff\n",
+           "Certification Authorities”; then restart the browser\n"
+           "to see who can sign in: yizhanctl staff\n",
            url, authority);
     return EXIT_SUCCESS;
 }

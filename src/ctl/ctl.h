@@ -65,7 +65,8 @@ void ctl_close(struct ctl *ctl);
  * 0, or the exit status after a complaint. */
 #define CTL_OPTION_LANG                                                                            \
     {                                                                                              \
-        "--lang", "zh|en", "the language of what is said; else the locale's", OPTION_OPTIONAL      \
+        "--lang", "zh|en", "the language of the output (default: from the locale)",                \
+            OPTION_OPTIONAL                                                                        \
     }
 int ctl_take_lang(const struct program *program, const char *value, enum lang *out);
 

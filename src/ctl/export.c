@@ -16,7 +16,7 @@ static int write_changes(struct publishing *publishing, const char *dir,
         enum status status = export_write(change);
         if (status != OK) {
             return ctl_fail(publishing->program,
-                            "%s cannot be written (%s); export again before %s is loaded",
+                            "%s cannot be written (%s); export again before you load %s",
                             change->path, status_text(status), dir);
         }
         printf("%s\n", SAY(publishing, change->text != NULL ? MSG_EXPORT_WROTE : MSG_EXPORT_REMOVED,
@@ -26,13 +26,13 @@ static int write_changes(struct publishing *publishing, const char *dir,
         printf("%s\n", SAY(publishing, MSG_EXPORT_SAME, dir));
     }
     for (size_t i = 0; i < result->strangers.len; i++) {
-        printf("station %s is not in the database; its folder stays as it was\n",
+        printf("station %s is not in the database; its folder is unchanged\n",
                result->strangers.list[i]);
     }
     for (size_t i = 0; i < result->recordings.len; i++) {
         fprintf(stderr,
-                "%s: warning: this recording is missing, and the database holds none; expected "
-                "it copied here before %s is loaded\n",
+                "%s: warning: this recording is missing and is not in the database; copy it here "
+                "before you load %s\n",
                 result->recordings.list[i], dir);
     }
     return EXIT_SUCCESS;
@@ -177,7 +177,8 @@ static int export_to(struct publishing *publishing, const char *dir)
         return ctl_fail(program, "the content cannot be read: %s", status_text(status));
     }
     if (n == 0) {
-        return ctl_fail(program, "no content is in force; expected a database that was loaded");
+        return ctl_fail(
+            program, "the database has no content to export; load some first with yizhanctl load");
     }
     if (export_prepare(mechanisms, dir, rows, n, day_of_instant(publishing->now),
                        &publishing->arena, &result) != OK) {
@@ -196,12 +197,13 @@ int ctl_export(int argc, char **argv)
     static const struct program_option options[LEN] = {
         {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
         CTL_OPTION_LANG,
-        {"--replace", NULL, "also over what was edited in the files and never loaded",
+        {"--replace", NULL, "also overwrite edits in the files that were never loaded",
          OPTION_OPTIONAL}};
     static const struct program program = {
         .name = "yizhanctl export",
-        .purpose = "Writes the content in force into a content directory. Of files that are there "
-                   "only what differs is changed.",
+        .purpose = "Writes the current content to a content directory. In existing files, only "
+                   "the parts that\n"
+                   "differ are changed.",
         .options = options,
         .options_len = LEN,
         .arguments = "DIR",

@@ -64,14 +64,15 @@ static int prepare_code(struct ctl *ctl, const struct program *program, const ch
     /* Above a code nobody would see a warning. */
     if (is_unknown(ctl, station)) {
         return ctl_fail(program,
-                        "the content in force has no station “%s”; load it first, or look "
-                        "at the spelling",
+                        "the current content has no station “%s”; check the spelling, or load "
+                        "the station first",
                         station);
     }
     addresses_read(ctl->store, &code->addresses);
     if (code->addresses.first[0] == '\0') {
-        return ctl_fail(program, "--qr: the hub has no address to put into the code; name it "
-                                 "first: yizhanctl address --db PATH https://HOST:PORT");
+        return ctl_fail(program,
+                        "--qr: the hub has no address to put into the code; set one first: "
+                        "yizhanctl address --db PATH https://HOST:PORT");
     }
     return EXIT_SUCCESS;
 }
@@ -80,7 +81,7 @@ static int print_code(const struct program *program, const struct enrol_code *co
 {
     char text[ENROL_CODE_SIZE];
     if (!enrol_code_format(code, text)) {
-        return ctl_fail(program, "--qr: the addresses are too long for a code");
+        return ctl_fail(program, "--qr: the hub's addresses are too long for a QR code");
     }
     printf("%s\n", text);
     bool is_printed = code_print(text);
@@ -94,9 +95,10 @@ static void warn_of_no_hub(const struct program *program, const char *db_path)
 {
     fflush(stdout);
     fprintf(stderr,
-            "\n%s: WARNING: NO HUB HAS EVER RUN ON %s\n"
-            "The code above is of use only with a hub that is started on that very file. If yours "
-            "runs already, --db is mistyped: give its path, and make another code.\n",
+            "\n"
+            "%s: WARNING: NO HUB HAS EVER RUN ON %s\n"
+            "The code above works only with a hub that is started on this file. If your hub is "
+            "already running, --db is mistyped: give the right path and create another code.\n",
             program->name, db_path);
 }
 
@@ -122,7 +124,7 @@ static int enroll(const struct program *program, const char *db_path, const char
         goto out;
     }
     if (is_unknown(&ctl, station)) {
-        fprintf(stderr, "%s: warning: the content in force has no station “%s”\n", program->name,
+        fprintf(stderr, "%s: warning: the current content has no station “%s”\n", program->name,
                 station);
     }
     if (make_token(&ctl, station, key_path != NULL ? key_path : beside, code.token, why,
@@ -145,15 +147,17 @@ int ctl_enroll(int argc, char **argv)
 {
     enum { DB, STATION, KEY, QR, LEN };
     static const struct program_option options[LEN] = {
-        [DB] = {"--db", "PATH", "the hub's database; made if there is none", OPTION_REQUIRED},
-        [STATION] = {"--station", "ID", "the station the kiosk will stand in", OPTION_REQUIRED},
-        [KEY] = {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
-        [QR] = {"--qr", NULL, "also as a QR code, with the addresses, for the terminal's scanner",
+        [DB] = {"--db", "PATH", "the hub's database; created if missing", OPTION_REQUIRED},
+        [STATION] = {"--station", "ID", "the station that the kiosk will belong to",
+                     OPTION_REQUIRED},
+        [KEY] = {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
+        [QR] = {"--qr", NULL,
+                "also print a QR code, with the hub's addresses, for the kiosk's scanner",
                 OPTION_OPTIONAL},
     };
     static const struct program program = {
         .name = "yizhanctl enroll",
-        .purpose = "Prints a code with which one kiosk can enrol within 24 hours.",
+        .purpose = "Prints a code that enrols one kiosk. The code is valid for 24 hours.",
         .options = options,
         .options_len = LEN};
     const char *values[LEN] = {NULL};
@@ -188,15 +192,15 @@ static void warn_of_addresses(const struct program *program, const struct addres
         const char *colon = strrchr(urls[i], ':');
         if (colon[1] == '/' || strchr(colon, ']') != NULL) {
             fprintf(stderr,
-                    "%s: warning: %s has no port, so terminals try 443; unless a proxy listens "
-                    "there, name it again with the port of the hub's --tls, such as :8443\n",
+                    "%s: warning: %s has no port, so kiosks will use 443; unless a proxy listens "
+                    "there, set the address again with the hub's --tls port, such as :8443\n",
                     program->name, urls[i]);
         }
     }
     if (before->reserve[0] != '\0' && now->reserve[0] == '\0') {
         fprintf(stderr,
-                "%s: warning: there is no reserve any more, where it was %s; to have one, name "
-                "both addresses\n",
+                "%s: warning: the reserve address %s was removed; to keep a reserve, give both "
+                "addresses\n",
                 program->name, before->reserve);
     }
 }
@@ -214,20 +218,20 @@ static int take_addresses(const struct program *program, const char *const *urls
         }
         if (is_placeholder(urls[i])) {
             return options_complain(program,
-                                    "“%s”: expected a machine's name or address in the place of "
-                                    "the word in capitals",
+                                    "“%s”: replace the word in capitals with the hub's host name "
+                                    "or IP address",
                                     urls[i]);
         }
         if (str_starts(urls[i], "https://0.0.0.0") || str_starts(urls[i], "https://[::]")) {
             return options_complain(program,
-                                    "“%s”: expected the address by which terminals reach "
-                                    "the hub, not the one that it listens on",
+                                    "“%s”: expected the address at which kiosks reach the hub, "
+                                    "not the one that it listens on",
                                     urls[i]);
         }
         (void)str_copy(places[i], ADDRESS_SIZE, urls[i]);
     }
     if (urls[0] != NULL && str_equal(places[0], places[1])) {
-        return options_complain(program, "expected a reserve that is another address");
+        return options_complain(program, "the reserve address must differ from the first address");
     }
     memset(longest.token, 'a', sizeof longest.token - 1);
     if (!enrol_code_format(&longest, text)) {
@@ -277,8 +281,9 @@ int ctl_address(int argc, char **argv)
         {"--db", "PATH", "the hub's database", OPTION_REQUIRED}};
     static const struct program program = {
         .name = "yizhanctl address",
-        .purpose = "Tells all terminals where the hub listens, and where to look when it does not "
-                   "answer there; without addresses, prints them.",
+        .purpose = "Sets the address at which all kiosks reach the hub, and a reserve address to "
+                   "try when the first\n"
+                   "does not answer. Without arguments, prints the current addresses.",
         .options = options,
         .options_len = 1,
         .arguments = "[URL [RESERVE]]",
@@ -301,7 +306,7 @@ static int retire(const struct program *program, struct ctl *ctl, const char *id
         return ctl_fail(program, "there is no kiosk “%s”; yizhanctl status lists them", id);
     }
     if (!kiosk.is_active) {
-        return ctl_fail(program, "%s was retired before", id);
+        return ctl_fail(program, "%s is already retired", id);
     }
     memcpy(intent.retire.kiosk, kiosk.id, sizeof intent.retire.kiosk);
     enum status status = ctl_submit(ctl, &intent, &verdict);
@@ -321,7 +326,8 @@ int ctl_retire(int argc, char **argv)
         {"--db", "PATH", "the hub's database", OPTION_REQUIRED}};
     static const struct program program = {
         .name = "yizhanctl retire",
-        .purpose = "Ends a kiosk: its key counts no more, its places go back to the hub.",
+        .purpose = "Retires a kiosk. The hub no longer accepts its key and takes back its share "
+                   "of bookable places.",
         .options = options,
         .options_len = 1,
         .arguments = "KIOSK",

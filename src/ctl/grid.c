@@ -68,8 +68,9 @@ int ctl_grid(int argc, char **argv)
     static const struct program program = {
         .name = "yizhanctl grid",
         .purpose =
-            "Draws a grid over a picture: x counts from 0 at the left to 100, y from 0 at the "
-            "top, as in plans.yaml.",
+            "Draws a coordinate grid over a picture, for use in plans.yaml: x runs from 0 (left) "
+            "to 100,\n"
+            "and y starts from 0 at the top.",
         .arguments = "PICTURE OUT.png",
         .arguments_min = 2,
         .arguments_max = 2};
@@ -89,8 +90,8 @@ int ctl_grid(int argc, char **argv)
         exit_status =
             ctl_fail(&program, "%s cannot be read: %s", arguments[0], status_text(status));
     } else if (picture_read(bytes, len, SIDE_PX, &read) != OK) {
-        exit_status = ctl_fail(&program, "%s is not a picture that can be used; expected %s",
-                               arguments[0], picture_expects());
+        exit_status = ctl_fail(&program, "%s is not a usable picture; expected %s", arguments[0],
+                               picture_expects());
     } else {
         picture_scale(&read, SIDE_PX, (int)((int64_t)SIDE_PX * read.height_px / read.width_px) + 1,
                       &picture);

@@ -13,16 +13,17 @@ enum { DB, STATION, KEY, LANG, YES, DRY, LEN, LINES_MOST = 200 };
 
 static const struct program_option options[LEN] = {
     {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-    {"--station", "ID", "whose table it is", OPTION_REQUIRED},
-    {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
+    {"--station", "ID", "the station that the table belongs to", OPTION_REQUIRED},
+    {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
     CTL_OPTION_LANG,
-    {"--yes", NULL, "do not ask; only somebody at a terminal is asked", OPTION_OPTIONAL},
-    {"--dry-run", NULL, "only tell what would change", OPTION_OPTIONAL}};
+    {"--yes", NULL, "do not ask for confirmation (asked only in an interactive shell)",
+     OPTION_OPTIONAL},
+    {"--dry-run", NULL, "show what would change, but change nothing", OPTION_OPTIONAL}};
 static const struct program program = {
     .name = "yizhanctl import",
-    .purpose =
-        "Tells what a table of residents, buildings, past events or figures (xlsx, CSV) changes, and "
-        "imports it whole, if no cell is wrong.",
+    .purpose = "Imports a table (xlsx or CSV) of residents, buildings, past events or figures, and "
+               "shows what\n"
+               "changes. If any cell is invalid, nothing is imported.",
     .options = options,
     .options_len = LEN,
     .arguments = "FILE",

@@ -32,7 +32,7 @@ int ctl_keys(int argc, char **argv)
     static const struct program_option options[] = {CTL_OPTION_LANG};
     static const struct program program = {
         .name = "yizhanctl keys",
-        .purpose = "Explains the keys of a content directory that staff also edit on a screen.",
+        .purpose = "Describes the content keys that staff can also edit on screen.",
         .options = options,
         .options_len = 1};
     const char *values[1] = {NULL}, *arguments[1];

@@ -13,16 +13,16 @@ enum { REMOVED = OPTIONS_SHARED, FROM, UNTIL, LEN };
 static const struct program_option options[LEN] = {
     PUBLISHING_OPTIONS,
     {"--remove-station", "ID",
-     "a station that goes, with all that it has; others that DIR does not have stay",
+     "remove this station and all its content; other stations missing from DIR are kept",
      OPTION_OPTIONAL},
-    {"--from", "DATE", "the changes count from that day on: 2027-01-05 or 2027/1/5",
+    {"--from", "DATE", "the first day on which the changes apply: 2027-01-05 or 2027/1/5",
      OPTION_OPTIONAL},
-    {"--until", "DATE", "the last day on which they count", OPTION_OPTIONAL}};
+    {"--until", "DATE", "the last day on which the changes apply", OPTION_OPTIONAL}};
 static const struct program program = {
     .name = "yizhanctl load",
-    .purpose =
-        "Tells what a content directory, or one station's folder, changes and whom that concerns, and makes it the "
-        "revision in force, if it has no mistake.",
+    .purpose = "Shows what a content directory or one station's folder would change and who is "
+               "affected. If it\n"
+               "has no errors, makes it the current revision.",
     .options = options,
     .options_len = LEN,
     .arguments = "DIR",
@@ -116,8 +116,8 @@ static int check_removed(const struct catalogue *catalogue, const struct loading
 {
     const char *removed = loading->source.removed;
     if (removed != NULL && has_station(loading, removed)) {
-        return options_complain(&program, "--remove-station %s: %s has that station", removed,
-                                loading->what);
+        return options_complain(&program, "--remove-station %s: %s still contains that station",
+                                removed, loading->what);
     }
     if (removed != NULL &&
         (catalogue == NULL || catalogue_find_station(catalogue, removed) == NULL)) {
@@ -165,7 +165,8 @@ static int load(struct publishing *publishing, const char *dir, const char *cons
     struct dated_span span;
     bool is_dated = values[FROM] != NULL || values[UNTIL] != NULL;
     if (is_dated && values[REMOVED] != NULL) {
-        return options_complain(&program, "--remove-station cannot wait for --from or --until");
+        return options_complain(&program,
+                                "--remove-station cannot be combined with --from or --until");
     }
     int wrong = dated_take_span(publishing, values[FROM], values[UNTIL], &span);
     bool is_new = !is_dated && access(values[OPTION_DB], F_OK) != 0;

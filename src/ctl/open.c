@@ -31,15 +31,16 @@ int ctl_fail(const struct program *program, const char *format, ...)
 const char *ctl_advise_writing(int error)
 {
     return error == ENOSPC || error == EDQUOT || error == EFBIG
-               ? "make room there and try again"
-               : "expected a folder that is there and that this user may write to";
+               ? "make room on that disk and try again"
+               : "check that the folder exists and that this user may write to it";
 }
 
 int ctl_check_path(const struct program *program, const char *db_path)
 {
     if (strstr(db_path, "://") != NULL) {
-        return options_complain(program, "this build speaks SQLite only; expected --db PATH, the "
-                                         "path of a SQLite file");
+        return options_complain(
+            program,
+            "this build supports only SQLite; expected --db PATH, the path of a SQLite file");
     }
     return EXIT_SUCCESS;
 }
@@ -100,8 +101,8 @@ int ctl_open(struct ctl *ctl, const struct program *program, const char *db_path
         return ctl_fail(program, "%s", why);
     }
     if (is_new) { /* a mistyped path makes one, too */
-        fprintf(stderr, "%s: there was no database at %s, so a new one was made\n", program->name,
-                db_path);
+        fprintf(stderr, "%s: there was no database at %s, so a new one was created\n",
+                program->name, db_path);
     }
     return EXIT_SUCCESS;
 }

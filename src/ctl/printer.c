@@ -15,12 +15,13 @@ enum { PAPER_USUAL_MM = 58, PAPER_WIDE_MM = 80, DOTS_USUAL = 384, DOTS_WIDE = 57
 enum { DOTS_LEAST = 320, DOTS_MOST = 640 };
 
 static const struct program_option options[LEN] = {
-    [PAPER] = {"--paper", "MM", "the roll's width, 58 (the usual) or 80", OPTION_OPTIONAL},
-    [DOTS] = {"--dots", "N", "dots side by side, 384 on 58 mm and 576 on 80 mm", OPTION_OPTIONAL},
+    [PAPER] = {"--paper", "MM", "the paper width in mm: 58 (default) or 80", OPTION_OPTIONAL},
+    [DOTS] = {"--dots", "N", "the print width in dots: 384 for 58 mm paper, 576 for 80 mm",
+              OPTION_OPTIONAL},
 };
 static const struct program program = {
     .name = "yizhanctl printer",
-    .purpose = "Prints a page that shows width, density and cutter, and says what was found.",
+    .purpose = "Prints a test page for width, density and cutter, and reports the printer's state.",
     .options = options,
     .options_len = LEN,
     .arguments = "test URI",
@@ -29,16 +30,17 @@ static const struct program program = {
 };
 
 static const char *const findings[] = {
-    [PRINTER_OK] = "it answers and is ready",
-    [PRINTER_NEAR_END] = "it answers and prints, but its roll is nearly used up",
-    [PRINTER_OUT] = "it has no paper: put a roll in",
-    [PRINTER_COVER] = "its cover is open: close it",
-    [PRINTER_ERROR] = "it reports a fault: look at its lamps, switch it off and on",
-    [PRINTER_GONE] = "nothing is there: look at power, cable and address, and whether a terminal "
-                     "is printing on it just now",
-    [PRINTER_UNKNOWN] = "it says nothing about its state that makes sense: slips come out, but the "
-                        "screen cannot tell people so; on a serial line another speed may help, as "
-                        "in dev:/dev/ttyS0?baud=115200",
+    [PRINTER_OK] = "the printer is ready",
+    [PRINTER_NEAR_END] = "the printer works, but its paper is nearly used up",
+    [PRINTER_OUT] = "the printer has no paper: put in a new roll",
+    [PRINTER_COVER] = "the printer's cover is open: close it",
+    [PRINTER_ERROR] = "the printer reports a fault: check its lights, then switch it off and on",
+    [PRINTER_GONE] = "the printer does not answer: check power, cable and address, and whether a "
+                     "kiosk is using it right now",
+    [PRINTER_UNKNOWN] =
+        "the printer does not report a valid state: slips are printed, but the kiosk "
+        "cannot confirm that on screen; on a serial port, try another speed, as in "
+        "dev:/dev/ttyS0?baud=115200",
 };
 
 /* What the printer's thread has said of the page. */
@@ -88,9 +90,12 @@ static int send_page(const struct program *by, const char *uri, const struct buf
     pthread_cond_init(&trial.heard, NULL);
     enum status status = printer_start(uri, hear, &trial, why, &printer);
     if (status == ERR_PARSE || (status == OK && printer_first_state(printer) == PRINTER_NONE)) {
-        exit_status = options_complain(by, "%s", why[0] ? why : "none: is no printer");
+        exit_status = options_complain(
+            by, "%s",
+            why[0] ? why
+                   : "none: is not a printer; expected file:PATH, tcp://HOST:PORT or dev:PATH");
     } else if (status != OK || try_out(printer, &trial, page) != OK) {
-        exit_status = ctl_fail(by, "%s", why[0] ? why : "the page could not be made");
+        exit_status = ctl_fail(by, "%s", why[0] ? why : "the test page could not be created");
     } else if (trial.last.job == PRINTER_JOB_WAITING ||
                !printer_state_takes_jobs(trial.last.state)) {
         exit_status = ctl_fail(by, "%s: %s", uri, findings[trial.last.state]);
@@ -114,10 +119,13 @@ int ctl_print_page(const struct program *by, const char *uri, const struct buf *
 
 static void tell(const char *uri, const struct printer_notice *notice, bool is_file, int dots)
 {
-    printf("%s: %s\n", uri, is_file ? "it is a file, which takes all" : findings[notice->state]);
-    printf("%s\n", notice->job == PRINTER_JOB_CONFIRMED ? "the page is printed"
-                                                        : "the page is sent: see whether it came");
-    printf("what it shows belongs into station.yaml:\n"
+    printf("%s: %s\n", uri,
+           is_file ? "this is a file, so there is no printer state to report"
+                   : findings[notice->state]);
+    printf("%s\n", notice->job == PRINTER_JOB_CONFIRMED ? "the page was printed"
+                                                        : "the page was sent: check that it came "
+                                                          "out");
+    printf("enter the results from the page in station.yaml:\n"
            "    printer: {paper_mm: %d, dots: %d, cutter: true or false}\n",
            dots > PAPER_USUAL_MM * 8 ? PAPER_WIDE_MM : PAPER_USUAL_MM, dots);
 }

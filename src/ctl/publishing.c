@@ -25,7 +25,7 @@ int publishing_init(struct publishing *publishing, const struct program *program
                        isatty(STDIN_FILENO) != 0 && isatty(STDOUT_FILENO) != 0;
     if (by != NULL && (!utf8_is_valid(by, strlen(by)) ||
                        !ctl_copy_words(name, sizeof name, by, false) || name[0] == '\0')) {
-        return options_complain(program, "--by: expected the id of somebody of staff");
+        return options_complain(program, "--by: expected a staff member's id");
     }
     publishing->by = by != NULL ? arena_strdup(&publishing->arena, name) : NULL;
     if (env_real_init(env) != OK) {

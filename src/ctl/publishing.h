@@ -36,11 +36,12 @@ struct publishing {
 enum { OPTION_DB, OPTION_LANG, OPTION_BY, OPTION_YES, OPTION_DRY, OPTION_REPLACE, OPTIONS_SHARED };
 #define PUBLISHING_OPTIONS                                                                         \
     {"--db", "PATH", "the hub's database", OPTION_REQUIRED}, CTL_OPTION_LANG,                      \
-        {"--by", "STAFF", "who does it, for the list of revisions", OPTION_OPTIONAL},              \
-        {"--yes", NULL, "do not ask; only somebody at a terminal is asked", OPTION_OPTIONAL},      \
-        {"--dry-run", NULL, "only tell what would change", OPTION_OPTIONAL},                       \
+        {"--by", "STAFF", "the staff member to record in the list of revisions", OPTION_OPTIONAL}, \
+        {"--yes", NULL, "do not ask for confirmation (asked only in an interactive shell)",        \
+         OPTION_OPTIONAL},                                                                         \
+        {"--dry-run", NULL, "show what would change, but change nothing", OPTION_OPTIONAL},        \
     {                                                                                              \
-        "--replace", NULL, "also where that undoes what staff have published on a screen",         \
+        "--replace", NULL, "proceed even if this undoes changes that staff published on screen",   \
             OPTION_OPTIONAL                                                                        \
     }
 

@@ -10,8 +10,9 @@ int ctl_rebuild(int argc, char **argv)
         {"--db", "PATH", "the hub's database", OPTION_REQUIRED}};
     static const struct program program = {
         .name = "yizhanctl rebuild",
-        .purpose = "Derives every table from ops and verdicts again, in one transaction, and says "
-                   "whether anything differed.",
+        .purpose = "Rebuilds all derived tables from the ops and verdicts in one transaction, "
+                   "and reports whether\n"
+                   "anything differed.",
         .options = options,
         .options_len = 1};
     const char *values[1] = {NULL};
@@ -29,7 +30,7 @@ int ctl_rebuild(int argc, char **argv)
     }
     enum status status = store_rebuild(ctl.store, &is_same, difference, sizeof difference);
     if (status != OK) {
-        exit_status = ctl_fail(&program, "%s was not rebuilt, it is as before: %s", values[0],
+        exit_status = ctl_fail(&program, "%s was not rebuilt and is unchanged: %s", values[0],
                                status_text(status));
     } else if (!is_same) {
         exit_status =

@@ -13,14 +13,16 @@ enum { DB, ANEW, PRINTER, LEN };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-    [ANEW] = {"--anew", NULL, "replace the code; earlier copies still need the earlier one",
+    [ANEW] = {"--anew", NULL, "replace the code; earlier backups still need the earlier code",
               OPTION_OPTIONAL},
-    [PRINTER] = {"--printer", "URI", "print it on a slip, too", OPTION_OPTIONAL},
+    [PRINTER] = {"--printer", "URI", "also print the code on this printer", OPTION_OPTIONAL},
 };
 static const struct program program = {
     .name = "yizhanctl recovery",
-    .purpose = "Prints a new recovery code, once, for paper. From then on each backup has the "
-               "hub's keys, sealed to it; PATH.recovery keeps only what seals, not what opens.",
+    .purpose = "Creates a recovery code and shows it once; write it down. Later backups include "
+               "the hub's keys,\n"
+               "encrypted so that only this code opens them. PATH.recovery holds only the public "
+               "key.",
     .options = options,
     .options_len = LEN,
 };
@@ -61,13 +63,14 @@ static int make(const struct hub_place *place, const struct env *env, const char
         exit_status = print_slip(uri, code, env->wall(env->ctx));
     }
     if (exit_status == EXIT_SUCCESS && (printf("%s\n", code) < 0 || fflush(stdout) != 0)) {
-        exit_status = ctl_fail(&program, "the code cannot be shown, so none was made: run this "
-                                         "where its output can be read");
+        exit_status = ctl_fail(
+            &program, "the code cannot be shown, so none was created: run this command where "
+                      "you can read its output");
     }
     if (exit_status == EXIT_SUCCESS && file_move(fresh, path) != OK) {
         exit_status = ctl_fail(&program,
-                               "%s cannot be written, so this code does not count: look at the "
-                               "disk and make another",
+                               "%s cannot be written, so this code is not valid: check the disk "
+                               "and create another code",
                                path);
     }
     unlink(fresh);
@@ -95,8 +98,9 @@ int ctl_recovery(int argc, char **argv)
     place_name_file(path, values[DB], ".recovery");
     bool had_one = access(path, F_OK) == 0;
     if (had_one && values[ANEW] == NULL) {
-        return ctl_fail(&program, "this hub has a recovery code, which cannot be shown again; if "
-                                  "its paper is lost, --anew makes another for the copies to come");
+        return ctl_fail(&program,
+                        "this hub already has a recovery code, which cannot be shown again; if "
+                        "it is lost, use --anew to create another for future backups");
     }
     if (env_real_init(&env) != OK) {
         return ctl_fail(&program, "the crypto library cannot be initialised");
@@ -105,9 +109,9 @@ int ctl_recovery(int argc, char **argv)
                        values[PRINTER]);
     if (exit_status == EXIT_SUCCESS) {
         fprintf(stderr,
-                "%s: this code is not shown again: put it on paper, lock that up away from the "
-                "copies, and back up now%s\n",
-                program.name, had_one ? "; earlier copies still need the earlier code" : "");
+                "%s: this code is not shown again: write it down, lock it away separately from "
+                "the backups, and make a backup now%s\n",
+                program.name, had_one ? "; earlier backups still need the earlier code" : "");
     }
     return exit_status;
 }

@@ -15,16 +15,17 @@ enum { DB, STATION, MONTHS, KEY, LANG, LEN };
 
 static const struct program_option options[LEN] = {
     {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-    {"--station", "ID", "whose figures they are", OPTION_REQUIRED},
-    {"--months", "2026-11|2026-q4|2026", "the month, quarter or year; else this month",
+    {"--station", "ID", "the station to report on", OPTION_REQUIRED},
+    {"--months", "2026-11|2026-q4|2026", "the month, quarter or year (default: this month)",
      OPTION_OPTIONAL},
-    {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
-    {"--lang", "zh|en", "the language of the paper; else Chinese", OPTION_OPTIONAL}};
+    {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
+    {"--lang", "zh|en", "the language of the report (default: Chinese)", OPTION_OPTIONAL}};
 static const struct program program = {
     .name = "yizhanctl report",
     .purpose =
-        "Writes a paper into a file that ends in .pdf, .xlsx or .csv; without PAPER and FILE "
-        "it lists the papers that there are.",
+        "Writes the report PAPER to FILE, which must end in .pdf, .xlsx or .csv. Without PAPER "
+        "and FILE,\n"
+        "lists the available reports.",
     .options = options,
     .options_len = LEN,
     .arguments = "[PAPER FILE]",
@@ -95,8 +96,8 @@ static int write_paper(const struct paper_order *order, const char *paper, const
     store_let_go(order->store);
     if (status == ERR_NOT_FOUND) {
         return options_complain(&program,
-                                "%s has no paper “%s” in these months; without PAPER and "
-                                "FILE the command lists them",
+                                "%s has no report “%s” for these months; omit PAPER and FILE to "
+                                "list the available reports",
                                 order->station, paper);
     }
     if (status != OK) {
@@ -117,7 +118,7 @@ static int take_paper(const char *const *arguments, struct paper_order *order)
 {
     if (!paper_order_parse(arguments[0], order)) {
         return options_complain(&program,
-                                "“%s” is no paper; expected form/ID, overview/ID, events, "
+                                "“%s” is not a report; expected form/ID, overview/ID, events, "
                                 "event/ID or rows/FIGURE",
                                 arguments[0]);
     }
@@ -146,7 +147,8 @@ static int take_place(struct ctl *ctl, const char *const *values, struct paper_o
                                 values[MONTHS]);
     }
     if (order->months.first > day_of_instant(order->now)) {
-        return options_complain(&program, "--months %s: that is still to come", values[MONTHS]);
+        return options_complain(&program, "--months %s: that period has not started yet",
+                                values[MONTHS]);
     }
     return EXIT_SUCCESS;
 }

@@ -19,17 +19,20 @@ enum { DB, BY, NOTE, TO, UNTIL, LEN };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-    [BY] = {"--by", "STAFF", "who does it", OPTION_REQUIRED},
-    [NOTE] = {"--note", "TEXT", "words for the visitor; all but take and work need some",
+    [BY] = {"--by", "STAFF", "the staff member who makes the change", OPTION_REQUIRED},
+    [NOTE] = {"--note", "TEXT", "a note for the visitor; required except for take and work",
               OPTION_OPTIONAL},
-    [TO] = {"--to", "DESK", "where a transfer goes", OPTION_OPTIONAL},
-    [UNTIL] = {"--until", "WHEN", "when a delay ends: \"2026-11-25 14:00\" at the station",
+    [TO] = {"--to", "DESK", "the desk to transfer the request to", OPTION_OPTIONAL},
+    [UNTIL] = {"--until", "WHEN",
+               "the end of a delay in the station's local time: \"2026-11-25 14:00\"",
                OPTION_OPTIONAL},
 };
 static const struct program program = {
     .name = "yizhanctl request",
     .purpose =
-        "Moves a request along: take, then work if it takes time, then done; redo opens again what was done.",
+        "Changes the state of a request: first take, then work if it needs time, then done. redo "
+        "reopens\n"
+        "a request that is done.",
     .options = options,
     .options_len = LEN,
     .arguments = "NUMBER " MOVES,
@@ -112,14 +115,14 @@ static const char *missing_steps(const char *state_word, const char *word)
     bool needs_take = !request_allows(REQUEST_FILED, false, kind, MOVER_STAFF) &&
                       request_allows(REQUEST_TAKEN, false, kind, MOVER_STAFF);
     if (state == REQUEST_FILED && needs_take) {
-        return "; take comes first";
+        return "; use take first";
     }
     if (state == REQUEST_DONE && kind != OP_DONE && kind != OP_REDO) {
-        return needs_take ? "; redo and take come first" : "; redo comes first";
+        return needs_take ? "; use redo and take first" : "; use redo first";
     }
     return kind == OP_REDO &&
                    (state == REQUEST_FILED || state == REQUEST_TAKEN || state == REQUEST_WORKING)
-               ? "; it is open, and redo is for what was done"
+               ? "; redo applies only to a request that is done"
                : "";
 }
 
@@ -144,7 +147,7 @@ static int explain(const struct verdict *verdict, const char *shown, const char 
     case REASON_TAKEN:
         return explain_state(shown, word, state);
     case REASON_TOO_LATE:
-        return ctl_fail(&program, "%s: --until is over", shown);
+        return ctl_fail(&program, "%s: --until is in the past", shown);
     case REASON_BAD_BODY:
         if (str_equal(word, op_kind_word(OP_DELAY))) {
             return ctl_fail(&program, "%s: --until is too far ahead", shown);

@@ -180,11 +180,11 @@ int ctl_revisions(int argc, char **argv)
     static const struct program_option options[LEN] = {
         {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
         CTL_OPTION_LANG,
-        {"--last", "N", "how many; 10 if not given", OPTION_OPTIONAL}};
+        {"--last", "N", "how many revisions to list (default: 10)", OPTION_OPTIONAL}};
     static const struct program program = {
         .name = "yizhanctl revisions",
-        .purpose = "Lists what was loaded and published, the newest first; with an ID, all that "
-                   "this one changed.",
+        .purpose = "Lists loads and publications, newest first. With an ID, shows all changes in "
+                   "that revision.",
         .options = options,
         .options_len = LEN,
         .arguments = "[ID]",
@@ -295,8 +295,9 @@ int ctl_back(int argc, char **argv)
     static const struct program_option options[OPTIONS_SHARED] = {PUBLISHING_OPTIONS};
     static const struct program program = {
         .name = "yizhanctl back",
-        .purpose = "Takes back a publication at all its stations, or the last load; yizhanctl "
-                   "revisions lists their IDs.",
+        .purpose = "Undoes a publication at all its stations, or undoes the last load. yizhanctl "
+                   "revisions lists\n"
+                   "the IDs.",
         .options = options,
         .options_len = OPTIONS_SHARED,
         .arguments = "ID",

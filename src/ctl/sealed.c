@@ -55,7 +55,9 @@ void place_give_file(const struct hub_place *place, int fd, const char *path)
     snprintf(folder, sizeof folder, "%.*s.", slash != NULL ? (int)(slash + 1 - db) : 0, db);
     if (geteuid() == 0 && (stat(db, &owner) == 0 || stat(folder, &owner) == 0) &&
         fchown(fd, owner.st_uid, owner.st_gid) != 0) {
-        fprintf(stderr, "%s: warning: %s belongs to root, so another user's hub cannot open it\n",
+        fprintf(stderr,
+                "%s: warning: %s belongs to root, so a hub running as another user "
+                "cannot open it; change its owner with chown\n",
                 place->program->name, path);
     }
 }
@@ -90,12 +92,14 @@ static int gather(const struct hub_place *place, struct ctl *ctl, const char *co
     struct hub_keys keys;
     if (!store_meta_get(ctl->store, "hub_key", recorded, sizeof recorded) || recorded[0] == '\0') {
         return ctl_fail(place->program,
-                        "%s is without keys, for there are none yet: start the hub once", copy);
+                        "%s was saved without keys, because the hub has none yet: "
+                        "start the hub once",
+                        copy);
     }
     enum status status = hub_data_keys(place->key, recorded, &ctl->env, &keys, why, sizeof why);
     keys_wipe(&keys, sizeof keys);
     if (status != OK) {
-        return ctl_fail(place->program, "%s is without the hub's keys: %s", copy, why);
+        return ctl_fail(place->program, "%s was saved without the hub's keys: %s", copy, why);
     }
     buf_reserve(out, SEALED_LOCK * (PART_MAX + 1)); /* growing would leave keys behind */
     for (int i = 0; i < SEALED_LOCK; i++) {
@@ -105,8 +109,8 @@ static int gather(const struct hub_place *place, struct ctl *ctl, const char *co
         status = file_read(arena, path, PART_MAX, &text, &len);
         if (status != OK && (status != ERR_NOT_FOUND || i == SEALED_KEYS)) {
             return ctl_fail(place->program,
-                            "%s is without the hub's keys: %s cannot be read; back up as the "
-                            "hub's user",
+                            "%s was saved without the hub's keys: %s cannot be read; run the "
+                            "backup as the hub's user",
                             copy, path);
         }
         buf_puts(out, status == OK ? text : "");
@@ -127,8 +131,8 @@ static int seal(const struct hub_place *place, struct ctl *ctl, const char *copy
         enum status status = file_replace(path, text.data, text.len, 0600);
         if (status != OK) {
             exit_status = ctl_fail(place->program,
-                                   "%s is without the hub's keys: %s cannot be written: %s; make "
-                                   "room and back up again",
+                                   "%s was saved without the hub's keys: %s cannot be written: "
+                                   "%s; make room and back up again",
                                    copy, path, status_text(status));
         } else {
             printf("%s has the hub's keys, sealed to the recovery code; keep both on another "
@@ -152,13 +156,14 @@ int sealed_write(const struct hub_place *place, struct ctl *ctl, const char *cop
     name_part(place, SEALED_LOCK, path);
     enum status status = file_read(&arena, path, PART_MAX, &text, &len);
     if (status == ERR_NOT_FOUND) {
-        printf("the hub's keys are not with it, and no hub starts on a copy without them: make a "
-               "recovery code by yizhanctl recovery --db %s, or keep %s in a safe place\n",
+        printf("the copy does not include the hub's keys, and a hub cannot start without them: "
+               "create a recovery code with yizhanctl recovery --db %s, or keep %s in a safe "
+               "place\n",
                place->db, place->key);
     } else if (status != OK || !recovery_parse_lock(text, lock)) {
         exit_status = ctl_fail(place->program,
-                               "%s is without the hub's keys: %s is damaged or cannot be read; "
-                               "make another code by yizhanctl recovery --anew",
+                               "%s was saved without the hub's keys: %s is damaged or cannot be "
+                               "read; create a new code with yizhanctl recovery --anew",
                                copy, path);
     } else {
         exit_status = seal(place, ctl, copy, lock, &arena);
@@ -211,8 +216,9 @@ int sealed_open(const struct program *program, const char *copy, const char *cod
     struct recovery recovery;
     place_name_file(out->path, copy, ".key.sealed");
     if (!take_code(code, &recovery)) {
-        return ctl_fail(program, "the recovery code is not copied right: compare it with the "
-                                 "paper, which has eight groups of four characters");
+        return ctl_fail(program,
+                        "the recovery code is mistyped: compare it with the written code, which "
+                        "has eight groups of four characters");
     }
     enum status status = unseal(&recovery, out);
     keys_wipe(&recovery, sizeof recovery);
@@ -221,19 +227,20 @@ int sealed_open(const struct program *program, const char *copy, const char *cod
         return EXIT_SUCCESS;
     case ERR_NOT_FOUND:
         return ctl_fail(program,
-                        "%s is missing: bring it from where the copy was kept; that of another "
-                        "copy of this hub does as well, under this name",
+                        "%s is missing: fetch it from where the copy was kept, or give this name "
+                        "to the .key.sealed file of another backup of this hub",
                         out->path);
     case ERR_AUTH:
         return ctl_fail(program,
-                        "%s is sealed to another recovery code: take the paper that counted for "
+                        "%s is sealed to another recovery code: use the code that was valid for "
                         "this hub when the copy was made",
                         out->path);
     case ERR_IO:
         return ctl_fail(program, "%s cannot be read: restore as its owner, or as root", out->path);
     default:
         return ctl_fail(program,
-                        "%s is damaged: take that of another copy of this hub, under this name",
+                        "%s is damaged: replace it with the .key.sealed file of another backup "
+                        "of this hub",
                         out->path);
     }
 }
@@ -254,7 +261,8 @@ int sealed_stage(const struct hub_place *place, struct sealed *sealed)
     name_staged(place, SEALED_KEYS, path);
     if (hub_keys_load(path, &keys) != OK) {
         return ctl_fail(place->program,
-                        "%s holds no hub's keys: take that of another copy, under this name",
+                        "%s does not contain a hub's keys: replace it with the .key.sealed file "
+                        "of another backup",
                         sealed->path);
     }
     hub_data_record(&keys, sealed->hub);
@@ -305,12 +313,12 @@ int sealed_commit(const struct hub_place *place, const struct sealed *sealed)
         name_part(place, i, to);
         if (sealed->texts[i][0] != '\0' && !is_there(to) && file_move(from, to) != OK) {
             return ctl_fail(place->program,
-                            "%s cannot be put in place: look at the disk and restore again", to);
+                            "%s cannot be put in place: check the disk and restore again", to);
         }
     }
     if (!had_keys) {
-        printf("%s is restored from %s; the hub makes a new TLS key, which terminals take by "
-               "themselves\n",
+        printf("%s is restored from %s; the hub will create a new TLS key, which kiosks accept "
+               "automatically\n",
                place->key, sealed->path);
     }
     return EXIT_SUCCESS;

@@ -16,19 +16,22 @@ enum { MEMBERS_MAX = 1000 };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-    [ID] = {"--id", "ID", "of the member, a-z, 0-9 and -", OPTION_OPTIONAL},
-    [NAME] = {"--name", "TEXT", "as shown to visitors, a surname and a form of address",
+    [ID] = {"--id", "ID", "the staff member's id: a-z, 0-9 and -", OPTION_OPTIONAL},
+    [NAME] = {"--name", "TEXT", "the name shown to visitors: a surname and a form of address",
               OPTION_OPTIONAL},
     [ROLE] = {"--role", "ROLE", "greeter, officer or head", OPTION_OPTIONAL},
-    [STATION] = {"--station", "ID", "where the member works; without it, everywhere",
+    [STATION] = {"--station", "ID",
+                 "the station where the staff member works (default: all stations)",
                  OPTION_OPTIONAL},
-    [GRIDS] = {"--grids", "IDS", "whose requests the member looks after, with spaces between",
+    [GRIDS] = {"--grids", "IDS",
+               "the grids whose requests the staff member handles, separated by spaces",
                OPTION_OPTIONAL},
 };
 static const struct program program = {
     .name = "yizhanctl staff",
-    .purpose = "Lists who of staff can sign in; adds one, renews a lost badge or a forgotten PIN,\n"
-               "or ends it.",
+    .purpose = "Lists staff accounts. add creates an account, renew replaces a lost badge or a "
+               "forgotten PIN,\n"
+               "and end closes an account.",
     .options = options,
     .options_len = LEN,
     .arguments = "list|add|renew|end",
@@ -79,11 +82,11 @@ static int take_words(const char *const *values, struct member *out)
         out->role = (enum member_role)role;
     }
     if (values[STATION] != NULL && !str_copy(out->station, sizeof out->station, values[STATION])) {
-        return options_complain(&program, "“%s” is no station's id", values[STATION]);
+        return options_complain(&program, "“%s” is not a valid station id", values[STATION]);
     }
     if (values[GRIDS] != NULL &&
         !ctl_copy_words(out->grids, sizeof out->grids, values[GRIDS], false)) {
-        return options_complain(&program, "--grids: expected ids of at most %d bytes together",
+        return options_complain(&program, "--grids: expected ids of at most %d bytes in total",
                                 MEMBER_GRIDS_SIZE - 1);
     }
     return EXIT_SUCCESS;
@@ -97,7 +100,7 @@ static int check_places(struct ctl *ctl, const struct member *member)
         return EXIT_SUCCESS;
     }
     if (member->station[0] != '\0' && catalogue_find_station(catalogue, member->station) == NULL) {
-        return ctl_fail(&program, "the content in force has no station “%s”", member->station);
+        return ctl_fail(&program, "the current content has no station “%s”", member->station);
     }
     char grid[CONTENT_ID_SIZE];
     for (const char *at = member->grids; *at != '\0'; at += strspn(at, " ")) {
@@ -108,7 +111,7 @@ static int check_places(struct ctl *ctl, const struct member *member)
             is_there = is_there || str_equal(catalogue->grids[i].id, grid);
         }
         if (!is_there) {
-            return ctl_fail(&program, "the content in force has no grid “%s”", grid);
+            return ctl_fail(&program, "the current content has no grid “%s”", grid);
         }
         at += len;
     }
@@ -136,7 +139,7 @@ static int write_member(struct ctl *ctl, struct member *member)
     pin_make(&ctl->env, pin);
     enum status status = member_lock(&ctl->env, code, pin, &member_cost_real, member);
     if (status != OK) {
-        return ctl_fail(&program, "no keys can be made: %s", status_text(status));
+        return ctl_fail(&program, "the account's keys cannot be created: %s", status_text(status));
     }
     member_put_body(member, &body);
     int exit_status = submit(ctl, OP_MEMBER, body.data);
@@ -162,7 +165,9 @@ static int add(struct ctl *ctl, const char *const *values)
     int exit_status = take_words(values, &member);
     if (exit_status == EXIT_SUCCESS && member_find(ctl->store, values[ID], &known) &&
         known.is_active) {
-        return ctl_fail(&program, "%s is there already, as %s; a lost badge is renewed with renew",
+        return ctl_fail(&program,
+                        "the account %s already exists, for %s; to replace a lost badge, use "
+                        "yizhanctl staff renew",
                         values[ID], known.name);
     }
     (void)str_copy(member.id, sizeof member.id, values[ID]);
@@ -174,13 +179,13 @@ static int renew(struct ctl *ctl, const char *const *values)
 {
     struct member member, before;
     if (!member_find(ctl->store, values[ID], &member)) {
-        return ctl_fail(&program, "there is no member %s", values[ID]);
+        return ctl_fail(&program, "there is no staff account %s", values[ID]);
     }
     before = member;
     if (!member.is_active) {
         return ctl_fail(&program,
-                        "%s was ended and signs in no more; to let %s in again, as a new member: "
-                        "yizhanctl staff add --db %s --id %s --name NAME --role %s",
+                        "the account of %s is closed; to give %s a new account: yizhanctl staff "
+                        "add --db %s --id %s --name NAME --role %s",
                         member.name, member.name, values[DB], values[ID],
                         member_role_word(member.role));
     }
@@ -188,10 +193,10 @@ static int renew(struct ctl *ctl, const char *const *values)
     exit_status = exit_status == EXIT_SUCCESS ? check_places(ctl, &member) : exit_status;
     exit_status = exit_status == EXIT_SUCCESS ? write_member(ctl, &member) : exit_status;
     if (exit_status == EXIT_SUCCESS) {
-        printf("a terminal without a network takes the former badge until its line is back\n");
+        printf("an offline kiosk still accepts the old badge until it reconnects\n");
     }
     if (exit_status == EXIT_SUCCESS && member_leaves_matters(&before, &member)) {
-        printf("others can take what %s had taken and not settled\n", member.name);
+        printf("other staff can now take the open requests that %s had taken\n", member.name);
     }
     return exit_status;
 }
@@ -201,7 +206,7 @@ static int end(struct ctl *ctl, const char *id)
     struct member member;
     struct buf body = {0};
     if (!member_find(ctl->store, id, &member) || !member.is_active) {
-        return ctl_fail(&program, "nobody signs in as %s", id);
+        return ctl_fail(&program, "there is no active staff account %s", id);
     }
     buf_puts(&body, "{\"member\":");
     buf_put_json(&body, id);
@@ -209,7 +214,8 @@ static int end(struct ctl *ctl, const char *id)
     int exit_status = submit(ctl, OP_MEMBER_END, body.data);
     buf_fini(&body);
     if (exit_status == EXIT_SUCCESS) {
-        printf("%s signs in no more; others can take what %s had taken and not settled\n",
+        printf("%s can no longer sign in; other staff can now take the open requests that %s had "
+               "taken\n",
                member.name, member.name);
     }
     return exit_status;
@@ -233,7 +239,8 @@ int ctl_staff(int argc, char **argv)
         return options_complain(&program, "“%s”: expected list, add, renew or end", arguments[0]);
     }
     if (what > 0 && (values[ID] == NULL || !id_is_good(values[ID]))) {
-        return options_complain(&program, "%s needs --id ID, of a-z, 0-9 and -, at most %d",
+        return options_complain(&program,
+                                "%s needs --id ID, made of a-z, 0-9 and -, at most %d characters",
                                 words[what], CONTENT_NAME_MAX);
     }
     int exit_status = ctl_open(&ctl, &program, values[DB], CTL_MUST_EXIST,

@@ -124,8 +124,8 @@ int ctl_status(int argc, char **argv)
     static const struct program_option options[] = {
         {"--db", "PATH", "the hub's database", OPTION_REQUIRED}};
     static const struct program program = {.name = "yizhanctl status",
-                                           .purpose =
-                                               "Prints what stations, content and requests are at.",
+                                           .purpose = "Shows the state of the hub, its content, "
+                                                      "requests and kiosks.",
                                            .options = options,
                                            .options_len = 1};
     const char *values[1] = {NULL};

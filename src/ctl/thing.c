@@ -10,14 +10,14 @@
 enum { GROUP, FIRST, LAST, LEN };
 
 static const struct program_option options[LEN] = {
-    [GROUP] = {"--group", "GROUP", "as in lendables.yaml, small letters and digits",
-               OPTION_REQUIRED},
-    [FIRST] = {"--first", "N", "number of the first one; 1 if left out", OPTION_OPTIONAL},
-    [LAST] = {"--last", "N", "number of the last one", OPTION_REQUIRED},
+    [GROUP] = {"--group", "GROUP",
+               "the group's id in lendables.yaml: lower-case letters and digits", OPTION_REQUIRED},
+    [FIRST] = {"--first", "N", "the number of the first item (default: 1)", OPTION_OPTIONAL},
+    [LAST] = {"--last", "N", "the number of the last item", OPTION_REQUIRED},
 };
 static const struct program program = {
     .name = "yizhanctl thing",
-    .purpose = "Prints the codes to put on things that are lent, as Code 128 or QR code.",
+    .purpose = "Prints the codes to put on loan items as Code 128 or QR code labels.",
     .options = options,
     .options_len = LEN,
 };
@@ -49,14 +49,14 @@ int ctl_thing(int argc, char **argv)
     }
     size_t len = strspn(values[GROUP], "abcdefghijklmnopqrstuvwxyz0123456789");
     if (values[GROUP][len] != '\0' || len < GROUP_LEAST || len > GROUP_MOST) {
-        return options_complain(&program, "“%s”: expected %d to %d small letters and digits",
+        return options_complain(&program, "“%s”: expected %d to %d lower-case letters and digits",
                                 values[GROUP], GROUP_LEAST, GROUP_MOST);
     }
     if (!str_to_int(values[FIRST], 1, NUMBER_MOST, &first) ||
         !str_to_int(values[LAST], first, NUMBER_MOST, &last)) {
         return options_complain(&program,
-                                "--first and --last: expected numbers from 1 to %d, the "
-                                "first one before the last",
+                                "--first and --last: expected numbers from 1 to %d, with --first "
+                                "no greater than --last",
                                 NUMBER_MOST);
     }
     for (int64_t number = first; number <= last; number++) {

@@ -203,7 +203,7 @@ static void hand_over(struct door *door, struct caller *caller)
     }
     thread_unlock(&door->thread);
     if (!is_taken) {
-        LOG_WARN("somebody at the counter's page was turned away: too many at once");
+        LOG_WARN("refused a request to the staff web page: too many requests are waiting");
         end_with(caller, drop);
     }
 }

@@ -46,26 +46,28 @@ enum value {
 };
 
 static const struct program_option options[VALUES_LEN] = {
-    [VALUE_DB] = {"--db", "PATH", "the database, a SQLite file; made if there is none",
-                  OPTION_REQUIRED},
+    [VALUE_DB] = {"--db", "PATH", "the SQLite database file; created if missing", OPTION_REQUIRED},
     [VALUE_LISTEN] = {"--listen", "HOST:PORT",
-                      "plain HTTP, for this machine and its proxy; port 0: any free one",
+                      "plain HTTP address, for this machine and its proxy; port 0 picks a free "
+                      "port",
                       OPTION_REQUIRED},
-    [VALUE_TLS] = {"--tls", "HOST:PORT", "where kiosks elsewhere connect, by https",
+    [VALUE_TLS] = {"--tls", "HOST:PORT", "HTTPS address for kiosks on other machines",
                    OPTION_OPTIONAL},
     [VALUE_COUNTER] = {"--counter", "HOST:PORT",
-                       "the page for staff at the counter, by https; see yizhanctl counter",
+                       "HTTPS address of the staff web page; see yizhanctl counter",
                        OPTION_OPTIONAL},
-    [VALUE_CONTENT] = {"--content", "DIR", "kiosk-config; loaded into an empty database",
+    [VALUE_CONTENT] = {"--content", "DIR",
+                       "the content directory (kiosk-config); loaded if the database is empty",
                        OPTION_REQUIRED},
-    [VALUE_PUBLIC_URL] = {"--public-url", "URL", "what tickets' QR codes begin with",
+    [VALUE_PUBLIC_URL] = {"--public-url", "URL", "the base URL for the QR codes on slips",
                           OPTION_OPTIONAL},
-    [VALUE_KEY] = {"--key", "FILE", "the hub's keys; PATH.key unless given", OPTION_OPTIONAL},
+    [VALUE_KEY] = {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
 };
 
 static const struct program program = {
     .name = "yizhan-hub",
-    .purpose = "The hub of a community's stations: the central database and what kiosks sync with.",
+    .purpose =
+        "Runs the hub: the central database that the kiosks of a community's stations sync with.",
     .options = options,
     .options_len = VALUES_LEN,
 };
@@ -120,8 +122,9 @@ static int settings_take(const char *const *values, struct settings *out)
     *out = (struct settings){
         .db = values[VALUE_DB], .content = values[VALUE_CONTENT], .key = values[VALUE_KEY]};
     if (strstr(out->db, "://") != NULL) {
-        return options_complain(&program, "this build speaks SQLite only; expected --db PATH, the "
-                                          "path of a SQLite file");
+        return options_complain(
+            &program,
+            "this build supports only SQLite; expected --db PATH, the path of a SQLite file");
     }
     if (is_directory(out->db)) {
         return options_complain(&program,
@@ -142,8 +145,9 @@ static int settings_take(const char *const *values, struct settings *out)
         return wrong;
     }
     if (!is_directory(out->content)) {
-        return options_complain(&program, "--content “%s”: expected a directory with kiosk-config",
-                                out->content);
+        return options_complain(
+            &program, "--content “%s”: expected a content directory, such as kiosk-config",
+            out->content);
     }
     if (!public_url_normalise(url != NULL ? url : public_url_none, out->public_url)) {
         return options_complain(&program,
@@ -346,8 +350,8 @@ static int run(const struct settings *settings, const sigset_t *signals)
         goto out;
     }
     if (env.wall(env.ctx) < EARLIEST_CLOCK) {
-        LOG_WARN("the clock of this machine stands before 2026, and bookings are judged by it: set "
-                 "it right");
+        LOG_WARN("this machine's clock shows a date before 2026; correct it, because bookings "
+                 "depend on it");
     }
     status = journal_check_not_alone(settings->db, why, sizeof why);
     if (status == OK) {
@@ -363,10 +367,11 @@ static int run(const struct settings *settings, const sigset_t *signals)
         goto out;
     }
     if (!settings->address.is_loopback) {
-        LOG_WARN("plain HTTP beyond this machine; kiosks elsewhere are served by --tls");
+        LOG_WARN("--listen serves unencrypted HTTP to other machines; use --tls for kiosks on "
+                 "other machines");
     }
     if (str_equal(settings->public_url, public_url_none)) {
-        LOG_WARN("without --public-url the codes on slips open no page on a phone");
+        LOG_WARN("--public-url is not set, so the QR codes on slips open no page on a phone");
     }
     printf("listening on %s\n", http_url(running.http));
     if (running.https != NULL) {

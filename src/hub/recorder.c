@@ -26,9 +26,11 @@ static void write_once(struct recorder *recorder)
     instant now = recorder->env->wall(recorder->env->ctx);
     enum status status = journal_write(recorder->path, recorder->db_path, now, why, sizeof why);
     if (status != OK && !recorder->has_failed) {
-        LOG_ERR("%s; what is done from now on is lost if the database is", why);
+        LOG_ERR(
+            "%s; without the journal, changes made from now on are lost if the database is lost",
+            why);
     } else if (status == OK && recorder->has_failed) {
-        LOG_INFO("%s is written again", recorder->path);
+        LOG_INFO("the journal %s can be written again", recorder->path);
     }
     recorder->has_failed = status != OK;
 }

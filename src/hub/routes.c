@@ -374,7 +374,7 @@ void routes_init(struct shell *shell, struct store *reader, const struct env *en
     pthread_mutex_init(&routes->pages, NULL);
     /* The long count, before anybody waits for it. */
     if (gauges_tally_ops(reader, &routes->tally) != OK) {
-        LOG_WARN("the ops cannot be counted");
+        LOG_WARN("cannot count the ops for the metrics");
     }
     *out = routes;
 }

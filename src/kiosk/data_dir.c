@@ -39,12 +39,13 @@ static enum status check_kind(const char *dir, bool is_alone, char *why, size_t 
     if (is_alone) {
         snprintf(
             why, why_size,
-            "%s belongs to a terminal of a hub; expected --hub, or another --data to run alone",
+            "%s belongs to a kiosk that uses a hub; add --hub, or choose another --data to run "
+            "stand-alone",
             dir);
     } else {
         snprintf(why, why_size,
-                 "%s was made by a terminal that runs alone and is never joined to a hub; expected "
-                 "another --data",
+                 "%s belongs to a stand-alone kiosk, which cannot join a hub; choose another "
+                 "--data",
                  dir);
     }
     return ERR_CONFLICT;
@@ -54,13 +55,13 @@ static enum status open_data(const char *dir, int *lock, char *why, size_t why_s
 {
     char path[PATH_MAX];
     if (mkdir(dir, 0700) != 0 && errno != EEXIST) {
-        snprintf(why, why_size, "--data %s cannot be made: %s", dir, strerror(errno));
+        snprintf(why, why_size, "--data %s cannot be created: %s", dir, strerror(errno));
         return ERR_IO;
     }
     path_in(dir, "lock", path);
     enum status status = lock_take(path, lock);
     if (status == ERR_BUSY) {
-        snprintf(why, why_size, "another yizhan-kiosk runs on --data %s", dir);
+        snprintf(why, why_size, "another yizhan-kiosk is already running on --data %s", dir);
     } else if (status != OK) {
         snprintf(why, why_size, "--data %s cannot be written to", dir);
     }
@@ -99,7 +100,7 @@ static void take_content(const char *dir, const struct env *env, struct kiosk_da
     data->has_content = status == OK;
     data->content.plans_len = 0; /* their pictures come from the hub */
     if (status != OK) {
-        LOG_WARN("--content %s is not used: %zu mistakes; yizhanctl check names them", dir,
+        LOG_WARN("--content %s is ignored: it has %zu errors; yizhanctl check lists them", dir,
                  report.errors);
     }
 }

@@ -308,7 +308,7 @@ void desk_turn(struct shell *shell)
         enum status status = paper_put(&order->slip, &station->desk_printer, shell->render,
                                        desk->printer, order->job);
         if (status != OK) {
-            LOG_ERR("an order slip was not taken: %s", status_text(status));
+            LOG_ERR("cannot send an order slip to the desk printer: %s", status_text(status));
             orders_take_back(&desk->orders, now_ms(shell) + 1000);
         }
         return;

@@ -21,7 +21,7 @@ static void do_print(struct shell *shell, enum paper paper, int64_t job)
     if (status == OK) {
         return;
     }
-    LOG_WARN("slip %lld was not handed to the printer: %s", (long long)job, status_text(status));
+    LOG_WARN("cannot send slip %lld to the printer: %s", (long long)job, status_text(status));
     struct event failed = {.kind = EVENT_PRINT_JOB,
                            .at_ms = shell_now_ms(shell),
                            .now = shell_now(shell),
@@ -156,8 +156,8 @@ static void keep_pause(struct shell *shell, const struct pause *wanted)
     struct pause pause = *wanted;
     enum status status = pause_file_keep(shell->options->data, &pause);
     if (status != OK) {
-        LOG_ERR("that the terminal is %s use cannot be written down: %s",
-                pause.is_on ? "out of" : "in", status_text(status));
+        LOG_ERR("cannot save that the kiosk is %s service: %s", pause.is_on ? "out of" : "in",
+                status_text(status));
     }
     shell_update(shell,
                  &(struct event){.kind = EVENT_PAUSE, .pause = status == OK ? &pause : NULL});

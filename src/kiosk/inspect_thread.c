@@ -192,7 +192,7 @@ static enum status listen_at(struct inspect_thread *self, const char *path, char
     }
     struct stat info;
     if (stat(path, &info) == 0 && !S_ISSOCK(info.st_mode)) {
-        snprintf(why, why_size, "--inspect %s: that is a file, and no socket", path);
+        snprintf(why, why_size, "--inspect %s: the path exists and is not a socket", path);
         return ERR_IO;
     }
     unlink(address.sun_path);
@@ -247,7 +247,7 @@ enum status inspect_start(const char *path, inspect_line_fn *on_line, void *ctx,
     pthread_mutex_init(&self->mutex, NULL);
     enum status status = listen_at(self, path, why, why_size);
     if (status == OK && pthread_create(&self->thread, NULL, run, self) != 0) {
-        snprintf(why, why_size, "no thread for --inspect");
+        snprintf(why, why_size, "the thread for --inspect cannot be started");
         status = ERR_IO;
     }
     if (status != OK) {

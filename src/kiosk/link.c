@@ -430,9 +430,9 @@ static enum outcome exchange(struct link *self, const struct sync_request *reque
     } else {
         sync_client_failed(self->client, is_given_up);
         try.result = self->result;
-        try.why = self->is_answer_too_long ? "its answer is too long"
+        try.why = self->is_answer_too_long ? "the response is too long"
                   : self->why[0] != '\0'   ? self->why
-                                           : "no answer came in time";
+                                           : "the request timed out";
     }
     if (!is_given_up) {
         self->stranger = link_route_end(&self->route, &self->line, &try);

@@ -29,11 +29,11 @@ enum status link_curl_open(struct link_curl *out)
         library_open(library_name, functions, sizeof functions / sizeof functions[0], &curl, why,
                      sizeof why, &curl.library);
     if (status != OK) {
-        LOG_ERR("load the network library: %s", why);
+        LOG_ERR("cannot load the network library: %s", why);
         return status;
     }
     if (curl.global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK) {
-        LOG_ERR("the network library does not start");
+        LOG_ERR("the network library (libcurl) cannot be initialised");
         library_close(curl.library);
         return ERR_IO;
     }

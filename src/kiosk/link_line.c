@@ -85,15 +85,16 @@ bool link_line_hear(struct link_line *line, struct store *store, const char *bod
 void link_line_end(struct link_line *line, enum sync_problem problem)
 {
     if (problem == SYNC_OTHER_HUB && line->problem != problem) {
-        LOG_WARN("another hub answers at %s; nothing is sent to it. Look at the address, or at the "
-                 "key file that the hub was started with",
+        LOG_WARN("a different hub answers at %s, so nothing is sent to it. Check the address, "
+                 "and the key file that the hub was started with",
                  line->url);
     }
     if (problem == SYNC_UNPROVED && line->problem != problem) {
         LOG_WARN(
-            "whoever answers at %s does not prove to be the hub, so nothing "
-            "is sent: neither the hub's own key nor a certificate that this machine trusts "
-            "today, by its clock%s%s. Look at this machine's date, at the certificate's, and whether the network wants a login",
+            "the server at %s cannot prove that it is the hub, so nothing is sent: it has "
+            "neither the hub's own key nor a certificate that this machine currently trusts%s%s. "
+            "Check this machine's date, the certificate's validity, and whether the network "
+            "requires a login",
             line->url, line->why[0] != '\0' ? ": " : "", line->why);
     }
     line->problem = problem;

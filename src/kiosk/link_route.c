@@ -27,11 +27,11 @@ void link_route_follow(struct link_route *route, const struct link_setup *setup,
 {
     enum status status = enrol_code_keep(setup->dir, code);
     if (status != OK) {
-        LOG_ERR("the enrolment code cannot be written to %s (%s): make room there, or it has to be "
-                "scanned again after the next start",
+        LOG_ERR("the enrolment code cannot be saved in %s (%s): make room there, or scan the "
+                "code again after the next start",
                 setup->dir, status_text(status));
     }
-    LOG_INFO("an enrolment code names the hub at %s", code->addresses.first);
+    LOG_INFO("using the hub address %s from an enrolment code", code->addresses.first);
     *route = (struct link_route){.code = *code, .token = route->code.token};
     gather(route, setup);
     route_turn_to(&route->route, code->addresses.first);
@@ -58,12 +58,12 @@ static const char *wrong_port(const struct link_line *line, const struct link_tr
     }
     if (line->is_tls) {
         return try->result == CURLE_SSL_CONNECT_ERROR
-                   ? "; is this the port of the hub's --listen? https:// wants the one of --tls"
+                   ? "; is this the hub's --listen port? https:// needs the --tls port"
                    : NULL;
     }
     bool is_no_http = try->result == CURLE_GOT_NOTHING || try->result == CURLE_RECV_ERROR ||
                       try->result == CURLE_UNSUPPORTED_PROTOCOL;
-    return is_no_http ? "; is this the port of the hub's --tls? It wants https://" : NULL;
+    return is_no_http ? "; is this the hub's --tls port? That port needs https://" : NULL;
 }
 
 /* Once for each address and reason; the library's words differ each time, by the milliseconds in

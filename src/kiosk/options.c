@@ -30,41 +30,43 @@ enum value {
 };
 
 static const struct program_option options[VALUES_LEN] = {
-    [VALUE_DATA] = {"--data", "DIR", "where this terminal keeps what it knows; made if missing",
+    [VALUE_DATA] = {"--data", "DIR", "the directory for this kiosk's data; created if missing",
                     OPTION_REQUIRED},
-    [VALUE_CONTENT] = {"--content", "DIR", "kiosk-config", OPTION_REQUIRED},
-    [VALUE_STATION] = {"--station", "ID",
-                       "the station it stands in, such as demo; not with --hub scan",
+    [VALUE_CONTENT] = {"--content", "DIR", "the content directory (kiosk-config)", OPTION_REQUIRED},
+    [VALUE_STATION] = {"--station", "ID", "the kiosk's station, such as demo; omit with --hub scan",
                        OPTION_OPTIONAL},
     [VALUE_HUB] = {"--hub", "URL",
-                   "https://HOST:PORT, on the hub's machine http://127.0.0.1:PORT, or scan: as the "
-                   "code of yizhanctl enroll --qr says; without it hub and kiosk in one",
+                   "https://HOST:PORT; http://127.0.0.1:PORT on the hub's machine; or scan, to "
+                   "read it from the code of yizhanctl enroll --qr (default: run stand-alone)",
                    OPTION_OPTIONAL},
     [VALUE_ENROLL] = {"--enroll", "TOKEN",
-                      "what yizhanctl enroll printed; needed once, or when refused",
+                      "the code from yizhanctl enroll; needed once, and again if the hub refuses "
+                      "the kiosk",
                       OPTION_OPTIONAL},
-    [VALUE_SIZE] = {"--size", "WxH", "a window of this size; without it full screen",
+    [VALUE_SIZE] = {"--size", "WxH", "run in a window of this size (default: full screen)",
                     OPTION_OPTIONAL},
     [VALUE_PRINTER] = {"--printer", "URI",
                        "file:PATH, tcp://HOST:9100, dev:/dev/usb/lp0 or none:", OPTION_OPTIONAL},
-    [VALUE_INSPECT] = {"--inspect", "SOCKET", "a Unix socket that tells what is on the screen",
+    [VALUE_INSPECT] = {"--inspect", "SOCKET", "a Unix socket that reports what is on the screen",
                        OPTION_OPTIONAL},
-    [VALUE_LANG] = {"--lang", "zh|en", "the language a visit begins in; zh unless given",
+    [VALUE_LANG] = {"--lang", "zh|en", "the language that each visit starts in (default: zh)",
                     OPTION_OPTIONAL},
     [VALUE_JACK] = {"--jack", "DEVICE",
-                    "the input device that tells of headphones; without it all that do",
+                    "the input device that detects headphones (default: all such devices)",
                     OPTION_OPTIONAL},
-    [VALUE_SWITCHES] = {"--switches", "1|2", "with 2, holding the first never acts; 1 unless given",
+    [VALUE_SWITCHES] = {"--switches", "1|2",
+                        "the number of accessibility switches; with 2, the first only moves the "
+                        "focus (default: 1)",
                         OPTION_OPTIONAL},
     [VALUE_RESUME] = {"--resume", NULL,
-                      "with --data DIR alone: puts a terminal that staff took out of use into use "
-                      "again, also while it runs",
+                      "put a kiosk that staff took out of service back into service, even while "
+                      "it runs; use with --data DIR only",
                       OPTION_ALONE},
 };
 
 static const struct program program = {
     .name = "yizhan-kiosk",
-    .purpose = "The touch terminal of a community station.",
+    .purpose = "Runs the touch kiosk of a community service station.",
     .options = options,
     .options_len = VALUES_LEN,
 };
@@ -112,8 +114,9 @@ static int check_hub(struct kiosk_options *out)
 {
     bool is_scanned = out->hub && str_equal(out->hub, "scan");
     if (is_scanned && (out->station || out->enroll)) {
-        return options_complain(&program, "--hub scan: expected neither --station nor --enroll "
-                                          "with it; the code says both");
+        return options_complain(
+            &program, "--hub scan cannot be combined with --station or --enroll; the scanned "
+                      "code contains both");
     }
     if (is_scanned) {
         out->hub = out->station = "";
@@ -132,7 +135,7 @@ static int check_hub(struct kiosk_options *out)
         return options_complain(&program, "--hub “%s”: " ADDRESS_EXPECTED, out->hub);
     }
     if (out->enroll && !out->hub) {
-        return options_complain(&program, "--enroll: expected a --hub to enroll with");
+        return options_complain(&program, "--enroll needs --hub");
     }
     return 0;
 }
@@ -142,8 +145,9 @@ static int check(const char *const *values, struct kiosk_options *out)
 {
     const char *lang = values[VALUE_LANG], *switches = values[VALUE_SWITCHES];
     if (!is_directory(out->content)) {
-        return options_complain(&program, "--content “%s”: expected a directory with kiosk-config",
-                                out->content);
+        return options_complain(
+            &program, "--content “%s”: expected a content directory, such as kiosk-config",
+            out->content);
     }
     int exit_status = check_hub(out);
     if (exit_status != 0) {
@@ -188,9 +192,8 @@ enum kiosk_options_result kiosk_options_parse(int argc, char **argv, struct kios
         break;
     }
     if (values[VALUE_RESUME]) {
-        *exit_status = values[VALUE_DATA]
-                           ? pause_file_end(values[VALUE_DATA])
-                           : options_complain(&program, "--resume: expected --data DIR with it");
+        *exit_status = values[VALUE_DATA] ? pause_file_end(values[VALUE_DATA])
+                                          : options_complain(&program, "--resume needs --data DIR");
         return KIOSK_OPTIONS_EXIT;
     }
     struct kiosk_options taken = {

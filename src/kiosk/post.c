@@ -18,7 +18,7 @@ static void post(struct post *to, enum news news, void *data)
     event.user.code = (Sint32)news;
     event.user.data1 = data;
     if (SDL_PushEvent(&event) != 1) {
-        LOG_WARN("an event was not taken by the window system's queue");
+        LOG_WARN("dropped an event: SDL's event queue did not accept it");
         free(data);
     }
 }

@@ -60,7 +60,7 @@ static void handle(struct shell *shell, const SDL_Event *sdl)
         return;
     }
     if (sdl->type == ENDING_EVENT_LATER) {
-        LOG_INFO("ending as soon as nobody stands here");
+        LOG_INFO("the kiosk will exit as soon as it is not in use");
         shell->ending.is_waiting = true;
         return;
     }
@@ -153,7 +153,7 @@ static void foresee(struct shell *shell)
     shell->has_foreseen = true;
     const struct draw_list *list = foresight_list(shell->foresight, &shell->app);
     if (list && render_prepare(shell->render, shell->window.sdl, list) != OK) {
-        LOG_WARN("the next screen could not be painted beforehand");
+        LOG_WARN("cannot prerender the next screen");
     }
 }
 
@@ -222,7 +222,7 @@ static void loop(struct shell *shell)
 
 int shell_run(const struct kiosk_options *options)
 {
-    char why[WHY_SIZE] = "it failed";
+    char why[WHY_SIZE] = "unknown error";
     struct shell *shell = xalloc(sizeof *shell);
     memset(shell, 0, sizeof *shell);
     shell->options = options;

@@ -36,7 +36,7 @@ static enum status start_render(struct shell *shell, char *why, size_t why_size)
     struct render_options options = {.faces_path = faces, .icons_path = icons};
     enum status status = render_create(&options, &shell->render);
     if (status != OK) {
-        snprintf(why, why_size, "fonts (%.300s) cannot be read", faces);
+        snprintf(why, why_size, "the fonts listed in %.300s cannot be loaded", faces);
         return status;
     }
     shell->pictures = (struct render_pictures){shell, read_picture};
@@ -67,11 +67,10 @@ static enum status choose_station(struct shell *shell, char *why, size_t why_siz
     }
     if (is_enrolled && options->station[0] != '\0' &&
         !str_equal(shell->station, options->station)) {
-        fprintf(
-            stderr,
-            "yizhan-kiosk: this terminal belongs to station %s; --station %s is ignored. To move "
-            "it: yizhanctl retire, then a code for the new station\n",
-            shell->station, options->station);
+        fprintf(stderr,
+                "yizhan-kiosk: this kiosk belongs to station %s; --station %s is ignored. To move "
+                "it, run yizhanctl retire, then enrol it with a code for the new station\n",
+                shell->station, options->station);
     }
     if (is_enrolled) {
         return OK;
@@ -137,8 +136,8 @@ static enum status start_app(struct shell *shell, char *why, size_t why_size)
     };
     if (news.is_enrolled && shell->options->enroll) {
         fprintf(stderr,
-                "yizhan-kiosk: this terminal is enrolled as %s; --enroll counts only when its hub "
-                "refuses it\n",
+                "yizhan-kiosk: this kiosk is already enrolled as %s; --enroll is used only if "
+                "its hub refuses it\n",
                 kiosk);
     }
     shell_update(shell, &(struct event){.kind = EVENT_LINK, .link = news});
@@ -156,7 +155,7 @@ static void end_call(struct op_maker *maker, bool is_alone)
     struct intent_answer answer;
     intent_submit(maker, &off, &answer);
     if (answer.status != OK) {
-        LOG_ERR("a call to the desk was not taken back: %s", status_text(answer.status));
+        LOG_ERR("cannot cancel a call for help: %s", status_text(answer.status));
     }
 }
 
@@ -205,8 +204,7 @@ static enum status start_threads(struct shell *shell, char *why, size_t why_size
         status = link_start(&setup, &link, &shell->link);
     }
     if (status != OK) {
-        snprintf(why, why_size, "the terminal's threads cannot be started: %s",
-                 status_text(status));
+        snprintf(why, why_size, "the kiosk's threads cannot be started: %s", status_text(status));
     }
     struct index_setup index = {kiosk_data_store(&shell->data, &shell->env), shell->data.search,
                                 shell->station};
@@ -274,7 +272,7 @@ static enum status start_screen_and_home(struct shell *shell, char *why, size_t 
     struct home_opening opening = {.shell = shell, .why = ""};
     window_prepare();
     if (pthread_create(&opening.thread, NULL, open_home, &opening) != 0) {
-        snprintf(why, why_size, "the terminal's threads cannot be started");
+        snprintf(why, why_size, "the kiosk's threads cannot be started");
         return ERR_IO;
     }
     enum status status = start_screen(shell, why, why_size);
@@ -294,7 +292,8 @@ static enum status start_rest(struct shell *shell, char *why, size_t why_size)
         status = start_threads(shell, why, why_size);
     }
     if (status == OK && shell->data.is_alone) {
-        fprintf(stderr, "yizhan-kiosk: running alone; names are protected by this machine only\n");
+        fprintf(stderr, "yizhan-kiosk: running stand-alone; personal data is protected by this "
+                        "machine only\n");
     }
     if (status == OK) {
         desk_follow_content(shell);
@@ -314,7 +313,7 @@ enum status shell_start(struct shell *shell, char *why, size_t why_size)
 {
     enum status status = ending_start(&shell->ending);
     if (status != OK) {
-        snprintf(why, why_size, "the terminal's threads cannot be started");
+        snprintf(why, why_size, "the kiosk's threads cannot be started");
         return status;
     }
     status = env_real_init(&shell->env);

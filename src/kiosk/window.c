@@ -66,7 +66,7 @@ enum status window_open(int width_px, int height_px, const struct env *env, stru
     *out = (struct window){.env = env};
     set_hints();
     if (SDL_Init(SDL_INIT_VIDEO) != 0) {
-        SDL_snprintf(why, why_size, "no display can be opened: %s", SDL_GetError());
+        SDL_snprintf(why, why_size, "cannot open the display: %s", SDL_GetError());
         return ERR_IO;
     }
     choose_surface();
@@ -74,7 +74,7 @@ enum status window_open(int width_px, int height_px, const struct env *env, stru
     SDL_SetEventFilter(x11_hear, &out->ear);
     out->sdl = open_over(width_px, height_px);
     if (!out->sdl) {
-        SDL_snprintf(why, why_size, "no window can be opened: %s", SDL_GetError());
+        SDL_snprintf(why, why_size, "cannot open a window: %s", SDL_GetError());
         SDL_Quit();
         return ERR_IO;
     }

@@ -211,7 +211,8 @@ static void settle_slips(struct worker *self)
     for (int i = 0; i < n; i++) {
         enum status status = desk_slip_settle(self->maker.store, &slips[i].slip, slips[i].at);
         if (status != OK) {
-            LOG_ERR("order slip %s was not noted: %s", slips[i].slip.ticket, status_text(status));
+            LOG_ERR("cannot save the print state of order slip %s: %s", slips[i].slip.ticket,
+                    status_text(status));
         }
     }
     thread_lock(&self->thread);
@@ -241,7 +242,8 @@ static void follow_studio(struct worker *self)
     enum status status = shown != 0 ? publication_answer(store, shown) : OK;
     status = status == OK ? unpublished_tell(store) : status;
     if (status != OK) {
-        LOG_WARN("the hub is not told what this terminal shows: %s", status_text(status));
+        LOG_WARN("cannot report this kiosk's publications and drafts to the hub: %s",
+                 status_text(status));
     }
     if (store_data_version(store) != before) {
         self->calls.changed(self->calls.ctx);

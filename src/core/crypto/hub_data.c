@@ -25,11 +25,9 @@ static enum status explain(enum status status, const char *key_path, char *why, 
 {
     switch (status) {
     case ERR_NOT_FOUND:
-        snprintf(
-            why, why_size,
-            "the database belongs to a hub whose key file is not at %s; bring the file back or "
-            "name it with --key",
-            key_path);
+        snprintf(why, why_size,
+                 "the hub's key file is not at %s; put the file back, or give its path with --key",
+                 key_path);
         break;
     case ERR_AUTH:
         snprintf(
@@ -63,7 +61,8 @@ enum status hub_data_keys(const char *key_path, const char *recorded, const stru
         hub_data_record(&keys, mine);
         if (!is_new && !str_equal(mine, recorded)) {
             snprintf(why, why_size,
-                     "the database belongs to the hub %.16s, the key file %s is that of %.16s",
+                     "the database belongs to the hub %.16s, but the key file %s belongs to the "
+                     "hub %.16s; give the right file with --key",
                      recorded, key_path, mine);
             status = ERR_CONFLICT;
         }

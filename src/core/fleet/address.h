@@ -12,7 +12,7 @@
 enum { ADDRESS_SIZE = 272 }; /* the longest name of a host, with scheme, port and slash */
 
 #define ADDRESS_EXPECTED                                                                           \
-    "expected https://HOST:PORT, or http://127.0.0.1:PORT; plain HTTP is spoken on this machine "  \
+    "expected https://HOST:PORT, or http://127.0.0.1:PORT; plain HTTP is allowed on this machine " \
     "only"
 
 /* https://HOST[:PORT], HOST a name, an IPv4 address, or an IPv6 one in brackets; or plain HTTP to a

@@ -206,7 +206,7 @@ static bool answer_known(struct store *store, const struct op *op, instant now, 
     query_end(query);
     char id[2 * OP_ID_SIZE + 1];
     hex_encode(op->id.bytes, sizeof op->id.bytes, id);
-    LOG_WARN("op %s came again from %s with other content", id, op->kiosk);
+    LOG_WARN("op %s was received again from %s with different content", id, op->kiosk);
     staff_tell(store, now, "alarm", id, "other_content");
     *out = (struct verdict){
         .code = VERDICT_REFUSED, .reason = REASON_OTHER_CONTENT, .judged_at = now, .left = -1};

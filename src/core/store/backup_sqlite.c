@@ -71,14 +71,14 @@ enum status backup_write(struct db *db, const char *target, char *why, size_t wh
 enum status store_backup(struct store *store, const char *target, char *why, size_t why_size)
 {
     if (access(target, F_OK) == 0) {
-        snprintf(why, why_size, "%s is there already; choose another name", target);
+        snprintf(why, why_size, "%s already exists; choose another name", target);
         return ERR_CONFLICT;
     }
     char folder[PATH_MAX];
     if (!str_copy(folder, sizeof folder, target) || access(dirname(folder), W_OK) != 0) {
         snprintf(why, why_size,
-                 "the copy %s cannot be written; expected a folder that is there and that this "
-                 "user may write to",
+                 "the copy %s cannot be written; check that its folder exists and that this user "
+                 "may write to it",
                  target);
         return ERR_IO;
     }

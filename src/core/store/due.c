@@ -31,8 +31,9 @@ static struct due_time prove_time(struct store *store, instant now)
     int64_t proved = store_meta_int(store, "proved", 0), leapt = store_meta_int(store, "leapt", 0);
     bool is_leap = proved != 0 && now - proved > LEAP_S;
     if (is_leap && (leapt == 0 || now < leapt)) {
-        LOG_ERR("by its clock this hub did nothing for %" PRId64 " days; if that is wrong, set the "
-                "clock within a day, before bookings lapse and envelopes are erased",
+        LOG_ERR("the clock says that this hub was idle for %" PRId64
+                " days; if that is wrong, correct the clock within a day, before "
+                "bookings expire and personal data is erased",
                 (now - proved) / DAY_S);
         leapt = now;
         store_meta_int_set(store, "leapt", leapt);

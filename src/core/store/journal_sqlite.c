@@ -25,8 +25,9 @@ enum status journal_check_not_alone(const char *db_path, char *why, size_t why_s
         return OK;
     }
     snprintf(why, why_size,
-             "there is no %.200s, but %.200s has what it did last: put a copy back with "
-             "yizhanctl restore, or move the journal away to begin anew",
+             "the database %.200s is missing or empty, but its journal %.200s exists: restore a "
+             "backup with yizhanctl restore, or move the journal away to start with an empty "
+             "database",
              db_path, journal);
     return ERR_NOT_FOUND;
 }

@@ -88,7 +88,7 @@ static void take_verdict(struct store *store, const char *id_hex, const json_t *
     struct verdict verdict;
     if (!hex_decode(id_hex, id.bytes, sizeof id.bytes) ||
         verdict_from_object(object, &verdict) != OK) {
-        LOG_WARN("the hub sent a verdict that is not one, for op %.32s", id_hex);
+        LOG_WARN("the hub sent an invalid verdict for op %.32s; it is ignored", id_hex);
         return;
     }
     struct query *query = db_query(

@@ -129,7 +129,7 @@ void parts_take(struct store *store, const char *kiosk, const struct parts_place
         end(store, key);
     }
     if (!is_good) {
-        LOG_ERR("the envelope of op %s is not the one that was sealed", key);
+        LOG_ERR("the envelope of op %s is damaged: it differs from the one that was sealed", key);
         staff_tell(store, now, "alarm", strchr(key, '/') + 1, "envelope_damaged");
     }
     buf_fini(&box);
@@ -141,7 +141,7 @@ void parts_give_up(struct store *store, const char *kiosk, const struct op_id *o
     place_key(kiosk, op, key);
     if (db_int(store->db, 0, "SELECT 1 FROM stage WHERE tbl = 'envelope' AND key = ?1", "s", key) !=
         0) {
-        LOG_ERR("the envelope of op %s will not come: the terminal has it no more", key);
+        LOG_ERR("the envelope of op %s is lost: the kiosk no longer has it", key);
         end(store, key);
         staff_tell(store, now, "alarm", strchr(key, '/') + 1, "envelope_lost");
     }

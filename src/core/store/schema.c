@@ -52,7 +52,7 @@ enum status schema_check(struct db *db, char *why, size_t why_size)
     int version = schema_version_of(db);
     bool is_empty = db_int(db, 0, "SELECT count(*) FROM sqlite_schema", "") == 0;
     if (db_status(db) == OK && !is_empty && !is_ours(db)) {
-        snprintf(why, why_size, "the file is a database of another program");
+        snprintf(why, why_size, "the file is another program's database");
         return ERR_VERSION;
     }
     if (version > schema_version_latest()) {

@@ -61,8 +61,8 @@ static enum status check_format(struct store *store, char *why, size_t why_size)
 {
     int version = schema_version_of(store->db);
     if (version != schema_version_latest()) {
-        snprintf(why, why_size, "%s has version %d, this program reads %d", store->path, version,
-                 schema_version_latest());
+        snprintf(why, why_size, "%s has format %d, but this program reads format %d", store->path,
+                 version, schema_version_latest());
         return ERR_VERSION;
     }
     return OK;
@@ -455,7 +455,7 @@ static size_t drop_unreadable(struct store *store, struct content_row *rows, siz
             OK) {
             rows[kept++] = rows[i];
         } else {
-            LOG_ERR("%s: left out of the content: %s", store->path, why);
+            LOG_ERR("%s: skipped an invalid content entry: %s", store->path, why);
         }
         arena_fini(&arena);
     }

@@ -28,7 +28,7 @@ static void copy_date(const char *path, instant now)
 {
     struct timespec times[2] = {{.tv_sec = now}, {.tv_sec = now}};
     if (utimensat(AT_FDCWD, path, times, 0) != 0) {
-        LOG_WARN("%s keeps the date it has", path);
+        LOG_WARN("cannot set the modification time of the database copy %s", path);
     }
 }
 
@@ -37,7 +37,7 @@ static void copy_forget(struct store *store, const char *path, instant made, ins
 {
     instant end = made + COPY_KEPT_S;
     if (end <= now && end <= proved && unlink(path) == 0) {
-        LOG_INFO("%s, an old copy of the database, has had its time", path);
+        LOG_INFO("deleted %s: this old database copy has expired", path);
     } else if (store->copies_end == 0 || end < store->copies_end) {
         store->copies_end = end > now ? end : now + DAY_S;
     }
@@ -105,11 +105,11 @@ static enum status copy_before(struct store *store, int version, char *why, size
     db_close(source);
     if (status == OK) {
         copy_date(path, store->env->wall(store->env->ctx));
-        LOG_INFO("%s is the database as it was before this upgrade, kept for %d days", path,
+        LOG_INFO("saved the database as %s before upgrading it; the copy is kept for %d days", path,
                  (int)(COPY_KEPT_S / DAY_S));
     } else if (store->role == STORE_KIOSK && (status == ERR_FULL || status == ERR_IO)) {
         /* Nobody stands by a terminal to make room, and its hub has nearly everything. */
-        LOG_WARN("upgraded without a copy: %s", why);
+        LOG_WARN("upgrading the database without a backup copy: %s", why);
         status = OK;
     }
     return status;
@@ -138,11 +138,11 @@ static enum status migrate(struct store *store, bool wants_copy, char *why, size
         db_clear(db);
     }
     if (status == OK && version > 0 && version < schema_version_latest()) {
-        LOG_INFO("%s had format %d and has format %d now, which older releases cannot open",
+        LOG_INFO("upgraded %s from format %d to format %d; older releases can no longer open it",
                  store->path, version, schema_version_latest());
     }
     if (status != OK) {
-        snprintf(why, why_size, "%s cannot be brought to format %d and is as it was: %s%s",
+        snprintf(why, why_size, "%s cannot be upgraded to format %d and is as it was before: %s%s",
                  store->path, schema_version_latest(),
                  reason[0] != '\0' ? reason : status_text(status),
                  status == ERR_FULL ? "; make room for a copy of it" : "");
@@ -158,11 +158,13 @@ static enum status lock_out_hub(const struct store *store, int *lock, char *why,
     enum status status = lock_take(path, lock);
     if (status == ERR_BUSY) {
         snprintf(why, why_size,
-                 "%s has format %d, and a hub of an older release runs on it; end that one and "
-                 "start the new one, which brings it to format %d",
+                 "%s has format %d, and a hub of an older release runs on it; stop that hub "
+                 "and start the new one, which upgrades it to format %d",
                  store->path, schema_version_of(store->db), schema_version_latest());
     } else if (status != OK) {
-        snprintf(why, why_size, "%s cannot be written", path);
+        snprintf(why, why_size,
+                 "the lock file %s cannot be written; check that this user may write to its folder",
+                 path);
     }
     return status;
 }

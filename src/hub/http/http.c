@@ -190,7 +190,7 @@ static void on_connection(void *ctx, struct MHD_Connection *connection, void **w
 static void add_header(struct MHD_Response *response, const char *name, const char *value)
 {
     if (MHD_add_response_header(response, name, value) != MHD_YES) {
-        LOG_WARN("the header %s could not be added", name);
+        LOG_WARN("cannot add the HTTP header %s to a response", name);
     }
 }
 
@@ -516,8 +516,8 @@ enum status http_start(const struct http_address *address, const struct http_lim
     enum status status = OK;
     if (http->tls != NULL && MHD_is_feature_supported(MHD_FEATURE_TLS) != MHD_YES) {
         snprintf(why, why_size,
-                 "the libmicrohttpd of this machine speaks no TLS; expected one that "
-                 "was built with GnuTLS, as Debian's is");
+                 "this machine's libmicrohttpd has no TLS support; install one built with "
+                 "GnuTLS, such as Debian's");
         status = ERR_NOT_FOUND;
         goto out;
     }
@@ -557,7 +557,7 @@ void http_stop(struct http *http)
     atomic_store(&http->is_stopping, true);
     /* The socket is closed after the daemon has ended; until then connections are not accepted. */
     if (MHD_quiesce_daemon(http->daemon) == MHD_INVALID_SOCKET) {
-        LOG_WARN("the listening socket could not be quiesced");
+        LOG_WARN("cannot stop accepting connections during shutdown");
     }
 }
 

@@ -90,7 +90,8 @@ static enum status explain(int error, const char *url, char *why, size_t why_siz
 {
     switch (error) {
     case EADDRINUSE:
-        snprintf(why, why_size, "%s is taken by another program; choose another port, or 0 for any",
+        snprintf(why, why_size,
+                 "%s is in use by another program; choose another port, or 0 for any free one",
                  url);
         return ERR_CONFLICT;
     case EADDRNOTAVAIL:
@@ -165,7 +166,8 @@ unsigned http_connections_fit(unsigned wanted)
         return wanted;
     }
     unsigned fit = limit.rlim_cur > 2 * FILES ? (unsigned)limit.rlim_cur - FILES : FILES;
-    LOG_WARN("room for %u connections only: this process may have %llu files open", fit,
-             (unsigned long long)limit.rlim_cur);
+    LOG_WARN("limited to %u connections, because this process may open only %llu files; raise "
+             "its open-file limit",
+             fit, (unsigned long long)limit.rlim_cur);
     return fit;
 }

@@ -68,7 +68,7 @@ static void use_small_records(void *ctx, void *session)
     (void)ctx;
     enum { RECORD_MAX = 2048 };
     if (gnutls_record_set_max_size(session, RECORD_MAX) != GNUTLS_E_SUCCESS) {
-        LOG_WARN("a slow line may be too slow: the records of TLS cannot be made smaller");
+        LOG_WARN("cannot reduce the TLS record size; kiosks on a slow network may time out");
     }
 }
 
@@ -135,7 +135,8 @@ static enum status take_file(const char *path, int64_t before, const struct env 
     }
     keys_wipe(text, sizeof text);
     if (status == OK && out->word.n < before) {
-        LOG_WARN("%s was replaced once: no kiosk takes it any more, so there is a new one", path);
+        LOG_WARN("%s holds an outdated TLS key that kiosks no longer accept; creating a new key",
+                 path);
         hub_tls_close(out);
         status = ERR_NOT_FOUND;
     }
@@ -150,12 +151,13 @@ static enum status take_file(const char *path, int64_t before, const struct env 
         break;
     case ERR_AUTH:
         snprintf(why, why_size,
-                 "the TLS key %s can be read by other users; delete it, and a new one replaces it",
+                 "the TLS key %s can be read by other users; delete it, and the hub will create "
+                 "a new one",
                  path);
         break;
     case ERR_PARSE:
-        snprintf(why, why_size, "%s is not a hub's TLS key; delete it, and a new one replaces it",
-                 path);
+        snprintf(why, why_size,
+                 "%s is not a hub's TLS key; delete it, and the hub will create a new one", path);
         break;
     default:
         snprintf(why, why_size, "the TLS key %s cannot be read: %s", path, status_text(status));

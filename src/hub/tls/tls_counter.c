@@ -230,12 +230,13 @@ static void begin(void *ctx, void *session)
     pthread_mutex_lock(&tls->mutex);
     instant left = tls->shown->until - now;
     if ((left < SHOWN_LEFT_S || left > SHOWN_S) && !renew(tls)) {
-        LOG_WARN("the certificate of the counter's page cannot be renewed");
+        LOG_WARN("cannot renew the certificate of the staff web page");
     }
     gnutls_certificate_credentials_t credentials = tls->shown->credentials;
     pthread_mutex_unlock(&tls->mutex);
     if (!is_ok(gnutls_credentials_set(session, GNUTLS_CRD_CERTIFICATE, credentials))) {
-        LOG_WARN("a browser is shown an older certificate of the counter's page");
+        LOG_WARN("cannot apply the current certificate of the staff web page; a browser gets an "
+                 "older one");
     }
 }
 
@@ -253,8 +254,8 @@ static enum status read_key(const char *path, struct tls_counter *tls)
     if (status == OK) {
         const char *url = text + strlen(FIRST_LINE);
         if (strncmp(url, tls->url, url_len) != 0 || url[url_len] != '\n') {
-            LOG_WARN("the counter's page has another address: install its authority anew on the "
-                     "counter's PC, see yizhanctl counter");
+            LOG_WARN("the address of the staff web page has changed: install the new certificate "
+                     "on the counter's PC; see yizhanctl counter");
             status = ERR_NOT_FOUND;
         } else {
             tls->key = xstrdup(url + url_len + 1);
@@ -333,8 +334,8 @@ enum status tls_counter_open(const char *hub_key_path, const char *authority_pat
     }
     if (status != OK) {
         snprintf(why, why_size,
-                 "the key %s of the counter's page cannot be used: %s; delete it, and a new one "
-                 "replaces it",
+                 "the staff web page's key %s cannot be used: %s; delete it, and the hub will "
+                 "create a new one",
                  path, status == ERR_AUTH ? "other users can read it" : status_text(status));
     } else {
         status = take_authority(authority_path, tls);

@@ -49,13 +49,13 @@ static void *run(void *ctx)
     struct jack *self = ctx;
     while (self->fds[0].revents == 0) {
         if (poll(self->fds, self->n, -1) < 0 && errno != EINTR) {
-            LOG_ERR("headphones are not noticed any more: %s", strerror(errno));
+            LOG_ERR("headphone detection has stopped: %s", strerror(errno));
             self->tell(self->ctx, false);
             break;
         }
         for (nfds_t i = 1; i < self->n; i++) {
             if (self->fds[i].revents != 0 && !take(self, self->fds[i].fd)) {
-                LOG_WARN("a headphone jack is gone");
+                LOG_WARN("a headphone jack's input device was disconnected");
                 (void)close(self->fds[i].fd);
                 self->fds[i] = (struct pollfd){.fd = -1};
                 self->tell(self->ctx, false); /* the sound goes elsewhere now */
@@ -69,7 +69,7 @@ static void add(struct jack *self, const char *path)
 {
     int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     if (fd < 0) {
-        LOG_WARN("headphones are not noticed: %s cannot be read (%s)", path, strerror(errno));
+        LOG_WARN("cannot detect headphones: %s cannot be read (%s)", path, strerror(errno));
         return;
     }
     self->fds[self->n++] = (struct pollfd){.fd = fd, .events = POLLIN};
@@ -121,7 +121,7 @@ struct jack *jack_start(const char *path, jack_tell *tell, void *ctx)
         if (self->fds[0].fd >= 0 && thread_start(&self->thread, run, self) == OK) {
             return self;
         }
-        LOG_ERR("headphones are not noticed: their thread cannot be started");
+        LOG_ERR("cannot detect headphones: the detection thread cannot be started");
     }
     jack_end(self);
     return NULL;

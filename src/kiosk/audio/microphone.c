@@ -60,7 +60,7 @@ bool microphone_is_possible(const struct catalogue *catalogue, const char *name)
         return false;
     }
     if (!sound_has_server() && !has_capture_device()) {
-        LOG_WARN("nothing can be recorded: this machine has no microphone");
+        LOG_WARN("voice recording is unavailable: this machine has no microphone");
         return false;
     }
     return true;
@@ -113,7 +113,7 @@ static SDL_AudioDeviceID open_device(struct microphone *self, char *why)
         device = SDL_OpenAudioDevice(NULL, 1, &wanted, NULL, 0);
     }
     if (device == 0) {
-        SDL_snprintf(why, WHY_SIZE, "no microphone can be opened: %s", SDL_GetError());
+        SDL_snprintf(why, WHY_SIZE, "cannot open the microphone: %s", SDL_GetError());
         if (is_on) {
             SDL_QuitSubSystem(SDL_INIT_AUDIO);
         }
@@ -290,7 +290,7 @@ void microphone_do(struct microphone **microphone, const struct microphone_calls
                    const struct effect *effect)
 {
     if (!*microphone && create(calls, microphone) != OK) {
-        LOG_ERR("nothing can be recorded: its thread cannot be started");
+        LOG_ERR("voice recording is unavailable: the recording thread cannot be started");
         calls->news(calls->ctx, &(struct note_news){.id = effect->arg, .kind = NOTE_FAILED});
         return;
     }

@@ -74,7 +74,7 @@ enum status sound_open(int rate_hz, int volume_permille, struct sound **out, cha
                        size_t why_size)
 {
     if (SDL_InitSubSystem(SDL_INIT_AUDIO) != 0) {
-        SDL_snprintf(why, why_size, "no loudspeaker can be used: %s", SDL_GetError());
+        SDL_snprintf(why, why_size, "cannot use the loudspeaker: %s", SDL_GetError());
         return ERR_IO;
     }
     struct sound *self = xalloc(sizeof *self);
@@ -90,7 +90,7 @@ enum status sound_open(int rate_hz, int volume_permille, struct sound **out, cha
                             .userdata = self};
     self->device = SDL_OpenAudioDevice(NULL, 0, &wanted, NULL, 0);
     if (!self->mutex || !self->taken || self->device == 0) {
-        SDL_snprintf(why, why_size, "no loudspeaker can be opened: %s", SDL_GetError());
+        SDL_snprintf(why, why_size, "cannot open the loudspeaker: %s", SDL_GetError());
         sound_close(self);
         return ERR_IO;
     }

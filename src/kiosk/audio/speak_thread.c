@@ -48,7 +48,7 @@ bool speak_is_possible(void)
         return false;
     }
     if (!sound_is_likely()) {
-        LOG_WARN("nothing can be read aloud: this machine has no loudspeaker");
+        LOG_WARN("reading aloud is unavailable: this machine has no loudspeaker");
         return false;
     }
     return true;
@@ -160,7 +160,7 @@ static void say(struct speak_thread *self, int64_t id, enum lang lang, char *tex
     if (status == OK && lend(self, id, sound)) {
         status = say_lines(self, sound, id, lang, text);
         if (status != OK) {
-            snprintf(why, sizeof why, "the voice gave up in the middle of a text");
+            snprintf(why, sizeof why, "speech synthesis failed in the middle of a text");
         }
         sound_drain(sound);
     }
@@ -280,7 +280,7 @@ static bool start(struct speak_thread *self)
     if (self->thread.is_started || thread_start(&self->thread, run, self) == OK) {
         return true;
     }
-    LOG_ERR("the voice's thread cannot be started");
+    LOG_ERR("the speech thread cannot be started");
     return false;
 }
 

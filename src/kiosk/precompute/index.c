@@ -48,7 +48,7 @@ static struct reading *open_reading(const struct catalogue *catalogue)
     }
     enum status status = reading_create(NULL, words, catalogue->readings_len, &reading, &bad);
     if (status != OK) {
-        LOG_WARN("no search by pinyin, only by characters and English words: %s",
+        LOG_WARN("pinyin search is unavailable; only characters and English words are matched: %s",
                  status_text(status));
     }
     arena_fini(&arena);

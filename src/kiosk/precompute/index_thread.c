@@ -32,14 +32,14 @@ static bool make(struct index_thread *self)
     const struct index_setup *setup = &self->setup;
     struct store *store = NULL;
     enum index_outcome outcome = INDEX_WAS_THERE;
-    char why[WHY_SIZE] = "it failed";
+    char why[WHY_SIZE] = "unknown error";
     enum status status = store_open(&setup->store, &store, why, sizeof why);
     const struct catalogue *catalogue = status == OK ? store_catalogue(store) : NULL;
     if (catalogue) {
         status = index_make(setup->path, catalogue, self->station, &outcome, why, sizeof why);
     }
     if (status != OK) {
-        LOG_ERR("nothing can be looked for: %s", why);
+        LOG_ERR("cannot build the search index: %s", why);
         self->failed_ms = now_ms(self);
     }
     self->has_failed = status != OK;
@@ -73,7 +73,7 @@ void index_want(struct index_thread *self)
     (void)str_copy(self->station, sizeof self->station, self->setup.station);
     self->is_running = pthread_create(&self->thread, NULL, run, self) == 0;
     if (!self->is_running) {
-        LOG_WARN("nothing can be looked for: there is no thread to make the index");
+        LOG_WARN("cannot build the search index: its thread cannot be started");
     }
 }
 

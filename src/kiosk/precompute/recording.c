@@ -14,7 +14,7 @@ static bool read_stored(const struct recording_places *places, const char *hash,
     char why[WHY_SIZE] = "";
     int64_t size = 0;
     if (store_open(&places->store, &store, why, sizeof why) != OK) {
-        LOG_WARN("recordings cannot be read, the voice says them: %s", why);
+        LOG_WARN("cannot read the recordings, so speech synthesis is used instead: %s", why);
         return false;
     }
     bool is_here = picture_get(store, hash, 0, WAVE_PACKED_MAX, out, &size);
@@ -32,8 +32,8 @@ static bool read_file(const struct recording_places *places, const struct record
     }
     enum status status = wave_pack_file(path, out, &(struct wave_found){0});
     if (status != OK) {
-        LOG_WARN("%s cannot be played (%s), the voice says it; expected the content loaded again, "
-                 "so that its recordings come along",
+        LOG_WARN("%s cannot be played (%s), so speech synthesis is used instead; load the "
+                 "content again with its recordings",
                  path, status_text(status));
     }
     return status == OK;

@@ -43,7 +43,7 @@ static bool open_sayings(struct speak_reader *self)
     char why[WHY_SIZE];
     if (!self->sayings && !self->has_no_sayings &&
         sayings_open(self->path, &self->sayings, why, sizeof why) != OK) {
-        LOG_WARN("nothing is prepared for reading aloud: %s", why);
+        LOG_WARN("cannot open the cache of texts for reading aloud: %s", why);
         self->has_no_sayings = true;
     }
     return self->sayings != NULL;
@@ -56,7 +56,8 @@ static bool open_reading(struct speak_reader *self)
     if (!self->reading && !self->has_no_reading &&
         reading_create(NULL, words, self->texts ? self->texts->words_n : 0, &self->reading, &bad) !=
             OK) {
-        LOG_WARN("of Chinese texts only numbers are read aloud: no pinyin tables can be read");
+        LOG_WARN(
+            "cannot read the pinyin tables, so only the numbers in Chinese texts are read aloud");
         self->has_no_reading = true;
     }
     return self->reading != NULL;
@@ -133,7 +134,8 @@ bool speak_reader_work(struct speak_reader *self)
 void speak_reader_rest(struct speak_reader *self)
 {
     if (self->sayings && sayings_keep(self->sayings) != OK) {
-        LOG_WARN("%s cannot be written", self->path);
+        LOG_WARN("the lock file %s cannot be written; check that this user may write to its folder",
+                 self->path);
     }
     sayings_close(self->sayings);
     self->sayings = NULL;

@@ -47,7 +47,7 @@ static enum status face_add(struct faces *faces, const struct face *face, int li
     }
     if (access(face->path, R_OK) != 0) {
         LOG_WARN("line %d: the font %s cannot be read (%s); %s", line, face->path, strerror(errno),
-                 is_main ? "another stands for it"
+                 is_main ? "another font is used instead"
                          : "rare characters that only it has will show as boxes");
         return OK;
     }
@@ -85,7 +85,7 @@ static enum status read_list(struct faces *faces, const char *path)
     enum status status = OK;
     FILE *file = fopen(path, "re");
     if (file == NULL) {
-        LOG_ERR("open the list of fonts %s: %s", path, strerror(errno));
+        LOG_ERR("cannot open the font list %s: %s", path, strerror(errno));
         return errno == ENOENT ? ERR_NOT_FOUND : ERR_IO;
     }
     while (status == OK && fgets(text, sizeof text, file) != NULL) {
@@ -209,7 +209,7 @@ void *faces_at(struct faces *faces, size_t at)
     }
     face->is_broken = face->open == NULL;
     if (face->is_broken) {
-        LOG_ERR("%s index %ld is no font that can be used", face->path, face->index);
+        LOG_ERR("%s index %ld is not a usable font", face->path, face->index);
     }
     return face->open;
 }

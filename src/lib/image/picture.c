@@ -14,7 +14,7 @@ void picture_fini(struct picture *picture)
 
 const char *picture_expects(void)
 {
-    return "a PNG or JPEG of at most 48 MB and 110 million dots";
+    return "a PNG or JPEG of at most 48 MB and 110 million pixels";
 }
 
 /* Where the dot at x, y of the upright picture stands in the one that the camera saved. */

@@ -27,15 +27,15 @@ struct hand {
 enum status hand_open(const char *path, struct hand **out)
 {
     if (access(path, R_OK) != 0) {
-        LOG_ERR("%s cannot be read: handwriting takes any order of strokes, but sees less "
-                "(package tegaki-zinnia-simplified-chinese)",
+        LOG_ERR("%s cannot be read: handwriting recognition still accepts any stroke order, but "
+                "is less accurate (install tegaki-zinnia-simplified-chinese)",
                 path);
         return ERR_NOT_FOUND;
     }
     struct hand *hand = xalloc(sizeof *hand);
     *hand = (struct hand){zinnia_recognizer_new(), zinnia_character_new()};
     if (zinnia_recognizer_open(hand->recognizer, path) == 0) {
-        LOG_ERR("%s is no model of zinnia's", path);
+        LOG_ERR("%s is not a zinnia handwriting model", path);
         hand_close(hand);
         return ERR_PARSE;
     }

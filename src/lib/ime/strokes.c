@@ -67,8 +67,9 @@ enum status strokes_open(const char *path, struct strokes **out)
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0 || fstat(fd, &info) != 0) {
         status = errno == ENOENT ? ERR_NOT_FOUND : ERR_IO;
-        LOG_ERR("%s cannot be opened (%s): handwriting needs its strokes in order", path,
-                strerror(errno));
+        LOG_ERR("%s cannot be opened (%s): handwriting is recognised only in the standard stroke "
+                "order",
+                path, strerror(errno));
         goto out;
     }
     void *file = mmap(NULL, (size_t)info.st_size, PROT_READ, MAP_PRIVATE, fd, 0);

@@ -83,11 +83,11 @@ static enum status open_path(struct printer_port *port)
     flags |= is_file ? O_WRONLY | O_APPEND | O_CREAT : O_RDWR;
     int fd = open(port->uri.name, flags, 0600);
     if (fd < 0) {
-        LOG_WARN("open %s: %s", port->uri.name, strerror(errno));
+        LOG_WARN("cannot open %s: %s", port->uri.name, strerror(errno));
         return errno == ENOENT || errno == ENXIO || errno == ENODEV ? ERR_NOT_FOUND : ERR_IO;
     }
     if (!is_file && isatty(fd) && make_raw(fd, port->uri.speed) != OK) {
-        LOG_WARN("set the line of %s: %s", port->uri.name, strerror(errno));
+        LOG_WARN("cannot configure the serial port %s: %s", port->uri.name, strerror(errno));
         close(fd);
         return ERR_IO;
     }
@@ -166,7 +166,7 @@ static enum status open_tcp(struct printer_port *port, int wake_fd, int timeout_
 
     int code = getaddrinfo(port->uri.name, port->uri.service, &hints, &found);
     if (code != 0) {
-        LOG_WARN("find %s: %s", port->uri.name, gai_strerror(code));
+        LOG_WARN("cannot resolve the host %s: %s", port->uri.name, gai_strerror(code));
         return ERR_NOT_FOUND;
     }
     for (struct addrinfo *to = found; to != NULL; to = to->ai_next) {
@@ -177,7 +177,7 @@ static enum status open_tcp(struct printer_port *port, int wake_fd, int timeout_
         }
     }
     if (status == ERR_IO) {
-        LOG_WARN("connect %s:%s: %s", port->uri.name, port->uri.service, strerror(errno));
+        LOG_WARN("cannot connect to %s:%s: %s", port->uri.name, port->uri.service, strerror(errno));
     }
     freeaddrinfo(found);
     if (status == OK) {
@@ -218,11 +218,11 @@ enum status printer_port_write(struct printer_port *port, const void *data, size
         return OK;
     }
     enum status status = errno == ENOSPC || errno == EDQUOT ? ERR_FULL : ERR_IO;
-    LOG_WARN("write %s: %s", port->uri.name, strerror(errno));
+    LOG_WARN("cannot write %s: %s", port->uri.name, strerror(errno));
     /* Half a job in a file would spoil the one after it. */
     if (port->uri.target == PRINTER_AT_FILE && port->size_before >= 0 &&
         ftruncate(port->fd, port->size_before) != 0) {
-        LOG_WARN("shorten %s: %s", port->uri.name, strerror(errno));
+        LOG_WARN("cannot truncate %s: %s", port->uri.name, strerror(errno));
     }
     return status;
 }
@@ -294,7 +294,7 @@ static enum status sync_file(const struct printer_port *port)
     if (fsync(port->fd) == 0 || errno == EINVAL || errno == EROFS) {
         return OK;
     }
-    LOG_WARN("sync %s: %s", port->uri.name, strerror(errno));
+    LOG_WARN("cannot sync %s: %s", port->uri.name, strerror(errno));
     return errno == ENOSPC || errno == EDQUOT ? ERR_FULL : ERR_IO;
 }
 

@@ -300,8 +300,8 @@ enum status printer_start(const char *uri, printer_notice_fn *on_notice, void *c
     printer->wake_fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     error = printer->wake_fd < 0 ? errno : pthread_create(&printer->thread, NULL, run, printer);
     if (error != 0) {
-        (void)str_copy(why, PRINTER_WHY_SIZE, "no thread for the printer could be started");
-        LOG_ERR("start the printer's thread: %s", strerror(error));
+        (void)str_copy(why, PRINTER_WHY_SIZE, "the printer's thread cannot be started");
+        LOG_ERR("cannot start the printer's thread: %s", strerror(error));
         free_printer(printer);
         return ERR_IO;
     }

@@ -62,7 +62,7 @@ enum status icons_create(const char *path, struct icons **out)
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
         status = errno == ENOENT ? ERR_NOT_FOUND : ERR_IO;
-        LOG_ERR("open the icons %s: %s", path, strerror(errno));
+        LOG_ERR("cannot open the icon file %s: %s", path, strerror(errno));
         return status;
     }
     void *bytes = MAP_FAILED;

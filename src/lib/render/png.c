@@ -27,7 +27,7 @@ enum status png_write(const char *path, const uint32_t *pixels, int w, int h)
     int done = png_image_write_to_file(&image, path, 0, rgb, 0, NULL);
     free(rgb);
     if (!done) {
-        LOG_ERR("write %s: %s", path, image.message);
+        LOG_ERR("cannot write %s: %s", path, image.message);
         return ERR_IO;
     }
     return OK;

@@ -29,7 +29,7 @@ static bool qr_encode(struct qr_cache *cache, const char *payload)
     cache->payload = xstrdup(payload);
     QRcode *code = QRcode_encodeString(payload, 0, QR_ECLEVEL_M, QR_MODE_8, 1);
     if (code == NULL) {
-        LOG_ERR("encode %zu bytes: %s", strlen(payload), strerror(errno));
+        LOG_ERR("cannot encode %zu bytes as a QR code: %s", strlen(payload), strerror(errno));
         return false;
     }
     size_t n = (size_t)code->width * (size_t)code->width;

@@ -43,7 +43,8 @@ enum status render_create(const struct render_options *options, struct render **
     text_init();
     enum status status = fonts_create(options->faces_path, options->cache_bytes, &render->fonts);
     if (status == OK && icons_create(options->icons_path, &render->icons) != OK) {
-        LOG_ERR("plain marks stand for the icons; build them again or put the file back");
+        LOG_ERR("the icons cannot be loaded, so placeholders are shown; rebuild or reinstall the "
+                "icon file");
     }
     if (status != OK) {
         render_destroy(render);
@@ -199,7 +200,7 @@ static SDL_Surface *window_surface(struct render *render, SDL_Window *window)
 {
     SDL_Surface *surface = SDL_GetWindowSurface(window);
     if (surface == NULL) {
-        LOG_ERR("get the window's surface: %s", SDL_GetError());
+        LOG_ERR("cannot get the window's surface: %s", SDL_GetError());
         return NULL;
     }
     const SDL_PixelFormat *format = surface->format;
@@ -289,7 +290,7 @@ enum status render_show(struct render *render, struct SDL_Window *window,
     }
     render->rects = (size_t)n_areas;
     if (n_areas > 0 && SDL_UpdateWindowSurfaceRects(window, areas, n_areas) != 0) {
-        LOG_ERR("show the window's surface: %s", SDL_GetError());
+        LOG_ERR("cannot show the window's surface: %s", SDL_GetError());
         return ERR_IO;
     }
     damage_grid_copy(&render->shown, &render->next);

@@ -67,7 +67,7 @@ enum status type_create(const char *faces_path, struct type **out)
     static const struct face_reader reader = {NULL, font_open, font_has, font_close};
     struct faces *faces = NULL;
     if (TTF_Init() != 0) {
-        LOG_ERR("SDL2_ttf does not start: %s", TTF_GetError());
+        LOG_ERR("SDL2_ttf cannot be initialised: %s", TTF_GetError());
         return ERR_IO;
     }
     enum status status = faces_open(faces_path, &reader, &faces);

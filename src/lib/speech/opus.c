@@ -35,7 +35,7 @@ bool opus_is_there(char *why, size_t why_size)
 {
     why[0] = '\0';
     if (access(YIZHAN_OPUS_LIBRARY, R_OK) != 0) {
-        snprintf(why, why_size, "nothing can be recorded: %s is not installed",
+        snprintf(why, why_size, "voice recording is unavailable: %s is not installed",
                  YIZHAN_OPUS_LIBRARY);
     }
     return why[0] == '\0';
@@ -85,7 +85,7 @@ enum status opus_put_ogg(const int16_t *samples, size_t n, struct buf *out, char
 {
     struct calls calls;
     void *library = NULL;
-    char reason[REASON_SIZE] = "the encoder gave up";
+    char reason[REASON_SIZE] = "the Opus encoder failed";
     size_t before = out->len;
     if (!opus_is_there(why, why_size)) {
         return ERR_NOT_FOUND;
@@ -97,7 +97,7 @@ enum status opus_put_ogg(const int16_t *samples, size_t n, struct buf *out, char
         status = ERR_IO;
     }
     if (status != OK) {
-        snprintf(why, why_size, "nothing can be recorded: %s", reason);
+        snprintf(why, why_size, "voice recording is unavailable: %s", reason);
         out->len = before;
     }
     library_close(library);

@@ -50,10 +50,10 @@ bool voice_is_there(char *why, size_t why_size)
 {
     why[0] = '\0';
     if (access(YIZHAN_ESPEAK_LIBRARY, R_OK) != 0) {
-        snprintf(why, why_size, "nothing can be read aloud: %s is not installed",
+        snprintf(why, why_size, "reading aloud is unavailable: %s is not installed",
                  YIZHAN_ESPEAK_LIBRARY);
     } else if (access(data_folder(), R_OK | X_OK) != 0) {
-        snprintf(why, why_size, "nothing can be read aloud: there are no voices in %s",
+        snprintf(why, why_size, "reading aloud is unavailable: there are no voices in %s",
                  data_folder());
     }
     return why[0] == '\0';
@@ -116,7 +116,7 @@ enum status voice_open(struct voice **out, char *why, size_t why_size)
     status = library_open(YIZHAN_ESPEAK_LIBRARY, functions, sizeof functions / sizeof functions[0],
                           &self->calls, reason, sizeof reason, &self->library);
     if (status != OK) {
-        snprintf(why, why_size, "nothing can be read aloud: %s", reason);
+        snprintf(why, why_size, "reading aloud is unavailable: %s", reason);
         goto out;
     }
     int rate =
@@ -130,7 +130,7 @@ enum status voice_open(struct voice **out, char *why, size_t why_size)
         status = set_lang(self, LANG_ZH);
     }
     if (status != OK) {
-        snprintf(why, why_size, "nothing can be read aloud: the voices in %s cannot be used",
+        snprintf(why, why_size, "reading aloud is unavailable: the voices in %s cannot be used",
                  data_folder());
     }
 out:

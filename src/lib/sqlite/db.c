@@ -163,7 +163,7 @@ enum status db_open(const struct db_options *options, struct db **out, char *why
     }
     if (code == SQLITE_OK && is_log_foreign) {
         snprintf(why, why_size,
-                 "%s is a copy put in the place of another database, and %s-wal is that one's log; "
+                 "%s was replaced with a copy, but %s-wal is still the previous database's log; "
                  "move the log away to use the copy",
                  options->path, options->path);
         sqlite3_close(handle);

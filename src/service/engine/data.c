@@ -21,9 +21,12 @@ static enum status take_lock(const char *db_path, int *out, char *why, size_t wh
     snprintf(path, sizeof path, "%s.lock", db_path);
     enum status status = lock_take(path, out);
     if (status == ERR_BUSY) {
-        snprintf(why, why_size, "another hub runs on %s, or it is being restored", db_path);
+        snprintf(why, why_size, "another hub is running on %s, or the database is being restored",
+                 db_path);
     } else if (status != OK) {
-        snprintf(why, why_size, "%s cannot be written; expected a folder this user may write to",
+        snprintf(why, why_size,
+                 "%s cannot be written; check that its folder exists and that this user "
+                 "may write to it",
                  path);
     }
     return status;
@@ -121,27 +124,27 @@ enum status hub_data_content(struct hub_data *data, const char *content_dir, con
     if (status != OK && is_empty) {
         print_errors(&arena, &report);
         snprintf(why, why_size,
-                 "the content in %s cannot be loaded, see above; expected a directory that "
-                 "yizhanctl check finds good",
+                 "the content in %s cannot be loaded; fix the errors above and verify it with "
+                 "yizhanctl check",
                  content_dir);
     } else if (status != OK) {
-        LOG_WARN("the content in %s has %zu mistakes; revision %" PRId64
-                 " stays in force, yizhanctl check names them",
+        LOG_WARN("the content in %s has %zu errors; revision %" PRId64
+                 " stays current; yizhanctl check lists the errors",
                  content_dir, report.errors, revision);
         status = OK;
     } else if (is_empty) {
         status = revision_publish(data->store, rows, rows_len, NULL, &revision);
         if (status == OK) {
-            LOG_INFO("%s is revision %" PRId64 " now", content_dir, revision);
+            LOG_INFO("the content in %s is revision %" PRId64 " now", content_dir, revision);
         } else {
             snprintf(why, why_size, "the content in %s cannot be stored: %s", content_dir,
                      status_text(status));
         }
     } else if (revision_compare(data->store, rows, rows_len, &revision) == REVISION_OTHER) {
-        LOG_WARN(
-            "%s differs from revision %" PRId64
-            " in force; to apply it: yizhanctl load %s --db %s; to take over what staff have published on a screen: yizhanctl export",
-            content_dir, revision, content_dir, db_path);
+        LOG_WARN("%s differs from the current revision %" PRId64
+                 "; to apply it: yizhanctl load %s --db %s; to copy what staff published on screen "
+                 "into the files: yizhanctl export",
+                 content_dir, revision, content_dir, db_path);
     }
     arena_fini(&arena);
     return status;

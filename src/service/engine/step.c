@@ -44,8 +44,8 @@ static enum status give_settings(struct store *store, const struct hub_keys *key
     char salt_hex[META_VALUE_MAX];
     if (!public_url_normalise(public_url, url)) {
         snprintf(why, why_size,
-                 "--public-url %s cannot stand in a QR code: expected http(s)://…, at most %d"
-                 " characters out of A-Z 0-9 $%%*+-./:",
+                 "--public-url %s cannot be used in a QR code: expected http(s)://…, at most %d "
+                 "characters out of A-Z 0-9 $%%*+-./:",
                  public_url, PUBLIC_URL_MAX);
         return ERR_PARSE;
     }

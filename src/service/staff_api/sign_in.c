@@ -65,7 +65,7 @@ static void write_wrong(struct store *store, struct sign_in_unwritten *unwritten
     bool is_there = str_equal(unwritten->all[place].key, key);
     (void)snprintf(text, sizeof text, "%" PRId64, wrong < WRONG_MAX ? wrong : WRONG_MAX);
     if (store_meta_set(store, key, text) != OK) {
-        LOG_WARN("how often a PIN was wrong cannot be written down; it is kept in memory");
+        LOG_WARN("cannot save the count of wrong PINs; it is kept in memory");
         (void)str_copy(unwritten->all[place].key, SIGN_IN_KEY_SIZE, key);
         unwritten->all[place].wrong = wrong;
     } else if (is_there) {
@@ -104,7 +104,7 @@ enum sign_in_result sign_in_end(struct store *store, struct sign_in_unwritten *u
     if (status != ERR_LIMIT) {
         return SIGN_IN_WRONG;
     }
-    LOG_WARN("there is no memory to look at a PIN");
+    LOG_WARN("out of memory while checking a PIN");
     int64_t wrong = wrong_before(store, unwritten, key);
     write_wrong(store, unwritten, key, wrong > 0 ? wrong - 1 : 0);
     return SIGN_IN_BUSY;

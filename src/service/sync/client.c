@@ -239,7 +239,7 @@ static bool take_session_answer(struct sync_client *client, int http_status, con
     }
     if (http_status == 409 && str_equal(wire_text(answer, "error"), "set_back") &&
         !exchange_new_life(client)) {
-        LOG_ERR("a new life could not be begun");
+        LOG_ERR("cannot start a new op sequence after the hub reported a conflict");
     }
     if (http_status != 200 || !exchange_sync_answer(client, answer)) {
         return false;

@@ -37,7 +37,7 @@ static bool is_token_of_use(struct sync_client *client)
         return false;
     }
     if (memcmp(hub_key, client->token.hub_key, sizeof hub_key) != 0) {
-        LOG_WARN("the enrolment code is of another hub than this terminal's");
+        LOG_WARN("the enrolment code is ignored: it is from a different hub than this kiosk's");
         client->is_token_spent = true;
         return false;
     }
@@ -46,7 +46,8 @@ static bool is_token_of_use(struct sync_client *client)
 
 static void log_token(const char *error)
 {
-    LOG_WARN("the enrolment code does not count (%s): yizhanctl enroll gives a new one", error);
+    LOG_WARN("the hub refused the enrolment code (%s): create a new one with yizhanctl enroll",
+             error);
 }
 
 /* ---- enrol ---- */
@@ -263,8 +264,8 @@ static bool check_life(struct sync_client *client, const json_t *answer)
         return false; /* what cannot be read is not gone */
     }
     if (begins_anew) {
-        LOG_WARN("the hub has ops of ours up to %lld, we up to %lld, and they do not join: this"
-                 " kiosk begins anew",
+        LOG_WARN("the hub has this kiosk's ops up to %lld and the kiosk has them up to %lld, but "
+                 "the histories do not match: starting a new op sequence",
                  (long long)last_seq, (long long)own_seq);
         return exchange_new_life(client);
     }
@@ -295,8 +296,8 @@ static void hello_refused(struct sync_client *client, const json_t *answer)
         client->problem = SYNC_VERSION;
     } else if (str_equal(error, "unknown_kiosk") && !client->has_told_unknown) {
         client->has_told_unknown = true;
-        LOG_WARN("the hub answers, but does not know this terminal: its database was exchanged; "
-                 "put its backup back, or enrol this terminal with another --data");
+        LOG_WARN("the hub answers but does not know this kiosk, because its database was "
+                 "replaced; restore the hub's backup, or enrol this kiosk with another --data");
     }
 }
 

@@ -20,8 +20,8 @@ enum status identity_record(struct store *store, const struct hub_keys *keys, ch
     }
     if (!str_equal(mine, recorded)) {
         snprintf(why, why_size,
-                 "the database belongs to the hub key %.16s…, the key file has %.16s…: give the"
-                 " right one with --key",
+                 "the database belongs to the hub key %.16s…, but the key file has %.16s…: give "
+                 "the right file with --key",
                  recorded, mine);
         return ERR_CONFLICT;
     }

@@ -124,15 +124,15 @@ enum line_heard line_hear(struct line *line, struct store *store,
     bool is_known = heard == LINE_AGAIN && word.n == line->word.n &&
                     memcmp(word.spki, line->word.spki, sizeof word.spki) == 0;
     if (heard == LINE_AGAIN && !is_new && !is_known) {
-        LOG_WARN("the hub's address shows a TLS key that the hub has replaced");
+        LOG_WARN("the server at the hub's address presented an outdated TLS key of the hub");
     }
     if (is_new) {
         LOG_INFO("%s",
-                 line->word.n == 0 ? "the hub shows its own TLS key" : "the hub has a new TLS key");
+                 line->word.n == 0 ? "the hub uses its own TLS key" : "the hub has a new TLS key");
         line->word = word;
         record_write(hub_key, &word, text);
         if (store_meta_set(store, "hub_tls", text) != OK) {
-            LOG_WARN("the hub's TLS key cannot be kept; it will be asked for again");
+            LOG_WARN("cannot save the hub's TLS key; it will be requested again");
         }
     }
     /* The known key was just refused, and still the hub stands for it: somebody is in front of the

@@ -75,7 +75,7 @@ bool exchange_picture_answer(struct sync_client *client, int http_status, const 
     enum status status = picture_take(client->store, client->picture, client->picture_bytes.data,
                                       client->picture_bytes.len);
     if (status == ERR_PARSE) {
-        LOG_WARN("picture %s came as another one", client->picture);
+        LOG_WARN("picture %s: checksum mismatch after download", client->picture);
         client->has_no_pictures = true;
     }
     begin_again(client);

@@ -200,8 +200,8 @@ static bool know_again(struct handling *h, const char *id, const struct wire_par
         return false;
     }
     if (is_back) {
-        LOG_WARN("terminal %s is not in this database, but has this hub's certificate: it was"
-                 " enrolled after the copy that was restored, and is taken back",
+        LOG_WARN("kiosk %s is not in this database but has this hub's certificate: it was "
+                 "enrolled after the restored copy was made, and is accepted again",
                  id);
     }
     return is_back;

@@ -39,8 +39,8 @@ enum sync_problem standing_refusal_of(const char *word)
 
 static void log_refusal(const char *word)
 {
-    LOG_WARN("the hub refuses this terminal (%s): nothing is booked or filed here until it is"
-             " enrolled again, with a new code of yizhanctl enroll",
+    LOG_WARN("the hub refuses this kiosk (%s): bookings and requests are disabled until it is "
+             "enrolled again with a new code from yizhanctl enroll",
              word);
 }
 
@@ -69,11 +69,11 @@ void standing_refuse(struct sync_client *client, const char *word)
     }
     /* Whoever was retired must not come back because the hub forgets it. */
     if (now == SYNC_RETIRED && store_meta_set(client->store, META_CERTIFICATE, "") != OK) {
-        LOG_ERR("the hub's certificate could not be dropped");
+        LOG_ERR("cannot delete this retired kiosk's certificate from its database");
     }
     log_refusal(word);
     if (store_meta_set(client->store, META_REFUSED, word) != OK) {
-        LOG_ERR("that the hub refuses this terminal could not be written down");
+        LOG_ERR("cannot save that the hub refuses this kiosk");
     }
 }
 
@@ -85,7 +85,7 @@ bool standing_readmit(struct sync_client *client)
     if (store_meta_set(client->store, META_REFUSED, "") != OK) {
         return false;
     }
-    LOG_INFO("the hub takes this terminal back");
+    LOG_INFO("the hub accepts this kiosk again");
     client->state = SYNC_OFFLINE;
     return true;
 }
@@ -117,7 +117,7 @@ void standing_keep_certificate(struct sync_client *client, const json_t *fresh)
     }
     char *json = json_dumps(fresh, JSON_COMPACT);
     if (json == NULL || store_meta_set(client->store, META_CERTIFICATE, json) != OK) {
-        LOG_ERR("the hub's certificate could not be kept");
+        LOG_ERR("cannot save the certificate that the hub issued to this kiosk");
     }
     free(json);
 }

@@ -101,8 +101,7 @@ static struct entries entries_make(struct job *job, const struct content_row *ro
         if (entry.section == NULL || json == NULL || !id_is_valid(row->id) ||
             (station[0] != '\0' && !id_is_valid(station))) {
             fail(job,
-                 "the %s “%s” is nothing that this release knows; expected the release that "
-                 "loaded it",
+                 "this release cannot export the %s “%s”; export with the release that loaded it",
                  row->kind, row->id);
             json_decref(json);
             continue;
@@ -300,7 +299,8 @@ static const char *name_picture(struct job *job, const struct entry *entry, cons
     const char *name =
         export_picture(job->arena, folder_of(job, entry), named, stem, hash, row, &change);
     if (name == NULL) {
-        fail(job, "the picture of the %s “%s” is missing or damaged; expected it loaded again",
+        fail(job,
+             "the picture of the %s “%s” is missing or damaged; load it again with yizhanctl load",
              entry->kind, entry->id);
     } else if (change.path != NULL) {
         job->out->changes[job->out->changes_len++] = change;
@@ -349,7 +349,8 @@ static void place_recording(struct job *job, json_t *recording)
     if (name == NULL ||
         (!is_there && !add_recording(job, arena_printf(job->arena, "%s/%s", folder, name),
                                      find_bytes(job, hash)))) {
-        fail(job, "the recording “%s” is missing or damaged; expected it loaded again", named);
+        fail(job, "the recording “%s” is missing or damaged; load it again with yizhanctl load",
+             named);
         return;
     }
     json_object_set_new(recording, "file", json_string(name));
@@ -458,7 +459,10 @@ static void prove(struct job *job, const struct content_file *files, size_t n, d
     size_t rows_len = 0;
     if (content_read_files(job->features, files, n, today, job->arena, &report, &rows, &rows_len) !=
         OK) {
-        fail(job, "%s could not be loaded afterwards; in the files as they would be:", job->dir);
+        fail(job,
+             "%s could not be loaded after the export; the exported files would have these "
+             "errors:",
+             job->dir);
         for (size_t i = 0; i < report.notes_len; i++) {
             if (report.notes[i].severity == CONTENT_ERROR) {
                 fail(job, "%s", content_note_line(job->arena, &report.notes[i]));
@@ -474,7 +478,8 @@ static void prove(struct job *job, const struct content_file *files, size_t n, d
     }
     if (i < read.len || i < job->entries.len) {
         const struct entry *entry = i < job->entries.len ? &job->entries.list[i] : &read.list[i];
-        fail(job, "the %s “%s” would not be read back as it is in force", entry->kind, entry->id);
+        fail(job, "the %s “%s” cannot be exported: loading the exported files would change it",
+             entry->kind, entry->id);
     }
     entries_fini(&read);
 }

@@ -40,7 +40,7 @@ static int compare_names(const void *a, const void *b)
 static void fail_path(struct listing *listing, const char *path, const char *why)
 {
     export_names_add(listing->arena, &listing->out->problems,
-                     arena_printf(listing->arena, "%s: it cannot be read (%s)", path, why));
+                     arena_printf(listing->arena, "%s: cannot be read (%s)", path, why));
 }
 
 /* Sorted, without hidden ones. False: see errno. */

@@ -261,7 +261,7 @@ void census_run(struct store *store, const struct hub_keys *keys, struct census_
     if (at == now) {
         enum outcome outcome = look_at_stations(store, keys, now);
         if (outcome == OUTCOME_FAILED) {
-            LOG_ERR("figures could not be counted and kept; that is tried again in %d minutes",
+            LOG_ERR("cannot compute and save the statistics snapshot; trying again in %d minutes",
                     RETRY_S / MINUTE_S);
         }
         if (outcome == OUTCOME_NOTHING) {

@@ -476,9 +476,11 @@ enum status pdf_write(struct type *type, const struct document *document, struct
     put_sheets(&pages);
     cairo_status_t drawn = draw(&pages, out);
     if (drawn != CAIRO_STATUS_SUCCESS) {
-        LOG_ERR("write a PDF: %s", cairo_status_to_string(drawn));
+        LOG_ERR("cannot write a PDF: %s", cairo_status_to_string(drawn));
     } else if (!pdf_declare(out, document->lang, &arena)) {
-        LOG_ERR("cairo %s ends a PDF in a way that is not known here", cairo_version_string());
+        LOG_ERR(
+            "cannot finish a PDF: cairo %s wrote a trailer that this program does not recognise",
+            cairo_version_string());
     } else {
         status = OK;
     }

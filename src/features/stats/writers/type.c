@@ -23,7 +23,7 @@ static void add_face(void *ctx, const char *file, long index)
 {
     struct fonts *fonts = ctx;
     if (!FcConfigAppFontAddFile(fonts->config, (const FcChar8 *)file)) {
-        LOG_WARN("%s is no font that can be used", file);
+        LOG_WARN("%s is not a usable font", file);
         return;
     }
     const FcFontSet *all = FcConfigGetFonts(fonts->config, FcSetApplication);
@@ -77,7 +77,7 @@ enum status type_open(struct type **out)
             (struct type){.blank = make_layout(fonts.config), .font = pango_font_description_new()};
         pango_font_description_set_family(type->font, fonts.families);
     } else {
-        LOG_ERR("no PDF without the fonts that %s names", path);
+        LOG_ERR("cannot write a PDF: the fonts listed in %s cannot be loaded", path);
         is_there = false;
     }
     FcConfigDestroy(fonts.config);

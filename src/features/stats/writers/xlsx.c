@@ -320,7 +320,7 @@ enum status xlsx_write(const struct document *document, struct buf *out)
     enum status status = ERR_IO;
     int fd = mkstemp(path);
     if (fd < 0) {
-        LOG_ERR("make a file in %s: %s", folder, strerror(errno));
+        LOG_ERR("cannot create a temporary xlsx file in %s: %s", folder, strerror(errno));
     } else {
         close(fd);
         if (write_file(document, folder, path, &arena) &&

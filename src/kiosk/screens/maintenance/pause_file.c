@@ -101,11 +101,11 @@ int pause_file_end(const char *dir)
     }
     switch (remove_file(path)) {
     case OK:
-        printf("The terminal is in use again; one that runs shows it when touched, or "
-               "within a minute.\n");
+        printf("The kiosk is back in service. A running kiosk shows this when touched, or within "
+               "a minute.\n");
         return EXIT_SUCCESS;
     case ERR_NOT_FOUND:
-        printf("The terminal was not out of use.\n");
+        printf("The kiosk was not out of service.\n");
         return EXIT_SUCCESS;
     default:
         fprintf(stderr, "yizhan-kiosk: %s cannot be removed: %s\n", path, strerror(errno));
