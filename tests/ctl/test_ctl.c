@@ -58,7 +58,7 @@ static void test_words(void)
     RUN(&ran, CTL);
     EXPECT(2, NULL, "no command; expected one of check, load, export, address");
     RUN(&ran, CTL, "chek");
-    EXPECT(2, NULL, "“chek” is no command; expected one of check");
+    EXPECT(2, NULL, "“chek” is not a command; expected one of check");
     RUN(&ran, CTL, "--help");
     EXPECT(0, "restore FILE --db PATH", NULL);
     RUN(&ran, CTL, "--version");
@@ -84,11 +84,11 @@ static void test_words(void)
     EXPECT(2, NULL, "expected zh or en");
     static const char url[] = "postgres://hub/yizhan";
     RUN(&ran, CTL, "status", "--db", url);
-    EXPECT(2, NULL, "this build speaks SQLite only");
+    EXPECT(2, NULL, "this build supports only SQLite");
     RUN(&ran, CTL, "enroll", "--db", url, "--station", "demo");
-    EXPECT(2, NULL, "this build speaks SQLite only");
+    EXPECT(2, NULL, "this build supports only SQLite");
     RUN(&ran, CTL, "restore", "copy", "--db", url);
-    EXPECT(2, NULL, "this build speaks SQLite only");
+    EXPECT(2, NULL, "this build supports only SQLite");
     RUN(&ran, CTL, "status", "--db", db);
     EXPECT(1, NULL, "there is no database at");
     CHECK(!file_exists(db));
@@ -152,7 +152,7 @@ static void test_enroll(void)
     /* The key file is lost: no other is made for this database. */
     remove(key);
     RUN(&ran, CTL, "enroll", "--db", db, "--station", "demo");
-    EXPECT(1, NULL, "whose key file is not at");
+    EXPECT(1, NULL, "the hub's key file is not at");
     CHECK(!file_exists(key));
     end();
 }
@@ -222,9 +222,9 @@ static void test_staff(void)
     RUN(&ran, CTL, "staff", "renew", "--db", db, "--id", "li");
     EXPECT(0, "Li signs in with badge and PIN", NULL);
     RUN(&ran, CTL, "staff", "end", "--db", db, "--id", "li");
-    EXPECT(0, "Li signs in no more", NULL);
+    EXPECT(0, "Li can no longer sign in", NULL);
     RUN(&ran, CTL, "staff", "renew", "--db", db, "--id", "li");
-    EXPECT(1, NULL, "Li was ended and signs in no more; to let Li in again");
+    EXPECT(1, NULL, "the account of Li is closed; to give Li a new account");
     EXPECT(1, NULL, "--id li --name NAME --role officer");
     RUN(&ran, CTL, "staff", "list", "--db", db);
     EXPECT(0, "li Li, officer of every station, ended", NULL);
@@ -261,7 +261,7 @@ static void test_backup(void)
     RUN(&ran, CTL, "status", "--db", copy);
     CHECK_INT(revision_said(), revision);
     RUN(&ran, CTL, "backup", "--db", db, copy);
-    EXPECT(1, NULL, "is there already");
+    EXPECT(1, NULL, "already exists");
     RUN(&ran, CTL, "backup", "--db", db, "/proc/copy.db");
     EXPECT(1, NULL, "cannot be written");
     end();

@@ -169,7 +169,7 @@ static void test_port_taken(struct server *server)
     struct http_handler handler = {.ctx = server, .body_max = body_max, .handle = handle};
     CHECK_INT(http_start(&address, &http_limits_usual, &handler, &second, why, sizeof why),
               ERR_CONFLICT);
-    CHECK(strstr(why, "taken") != NULL);
+    CHECK(strstr(why, "in use") != NULL);
     CHECK(second == NULL);
 }
 

@@ -72,13 +72,13 @@ static void test_words(void)
     static const char any[] = "127.0.0.1:0";
     static const char config[] = "kiosk-config";
     RUN(&ran, HUB, "--db", "postgres://hub/yizhan", "--listen", any, "--content", config);
-    EXPECT(2, "this build speaks SQLite only");
+    EXPECT(2, "this build supports only SQLite");
     RUN(&ran, HUB, "--db", folder, "--listen", any, "--content", config);
     EXPECT(2, "is a directory; expected --db PATH");
     RUN(&ran, HUB, "--db", db, "--listen", "here", "--content", config);
     EXPECT(2, "--listen “here”: expected HOST:PORT");
     RUN(&ran, HUB, "--db", db, "--listen", any, "--content", "/nowhere");
-    EXPECT(2, "--content “/nowhere”: expected a directory");
+    EXPECT(2, "--content “/nowhere”: expected a content directory");
     RUN(&ran, HUB, "--db", db, "--listen", any, "--content", config, "--public-url", "ftp://a");
     EXPECT(2, "--public-url “ftp://a”: expected http:// or https://");
     RUN(&ran, HUB, "--db", db, "--listen", any, "--content", config, "--public-url",
@@ -86,7 +86,7 @@ static void test_words(void)
     EXPECT(2, "--public-url");
     CHECK(!file_exists(db));
     RUN(&ran, HUB, "--db", "/proc/hub.db", "--listen", any, "--content", config);
-    EXPECT(1, "cannot be written; expected a folder this user may write to");
+    EXPECT(1, "cannot be written; check that its folder exists");
     RUN(&ran, HUB, "--db", db, "--listen", "192.0.2.1:80", "--content", config);
     EXPECT(1, "is not an address of this machine");
     end();
@@ -102,13 +102,13 @@ static void test_refused_starts(void)
     snprintf(other_key, sizeof other_key, "%s/other.db.key", folder);
     snprintf(copy, sizeof copy, "%s/copy.db", folder);
     RUN(&ran, HUB, "--db", other, "--listen", address, "--content", "kiosk-config");
-    EXPECT(1, "is taken by another program");
+    EXPECT(1, "is in use by another program");
     RUN(&ran, HUB, "--db", db, "--listen", "127.0.0.1:0", "--content", "kiosk-config");
-    EXPECT(1, "another hub runs on");
+    EXPECT(1, "another hub is running on");
     RUN(&ran, CTL, "backup", "--db", db, copy);
     EXPECT(0, "");
     RUN(&ran, CTL, "restore", copy, "--db", db);
-    EXPECT(1, "a hub runs on");
+    EXPECT(1, "a hub is running on");
     CHECK_INT(process_end(&hub, SIGTERM), 0);
     RUN(&ran, CTL, "restore", copy, "--db", db);
     EXPECT(0, "");
@@ -118,7 +118,7 @@ static void test_refused_starts(void)
     EXPECT(1, "the database belongs to the hub");
     RUN(&ran, HUB, "--db", db, "--listen", "127.0.0.1:0", "--content", "kiosk-config", "--key",
         "/nowhere/key");
-    EXPECT(1, "whose key file is not at /nowhere/key");
+    EXPECT(1, "the hub's key file is not at /nowhere/key");
     char *bytes = NULL;
     size_t len = file_bytes(db, &bytes);
     CHECK(len > 100);
@@ -145,7 +145,7 @@ static void test_broken_content(void)
     const char *words[] = {HUB, "--db", db, "--listen", "127.0.0.1:0", "--content", folder, NULL};
     CHECK(hub_start(&hub, folder, words));
     process_err(&hub, said);
-    CHECK(strstr(said, " stays in force") != NULL);
+    CHECK(strstr(said, " stays current") != NULL);
     CHECK_INT(process_end(&hub, SIGINT), 0);
     end();
 }
@@ -314,11 +314,11 @@ static void test_call(struct kiosk *a)
     CHECK(call_last(a->store, own, &call) && call.answered_at > 0);
     CHECK_STR(call.by, "staff-1");
     RUN(&ran, CTL, "call", own, "answer", "--db", db, "--by", "staff-2");
-    EXPECT(1, "staff-1 is on the way already");
+    EXPECT(1, "staff-1 has already answered this call");
     RUN(&ran, CTL, "call", own, "close", "--db", db, "--by", "staff-1");
     EXPECT(0, "");
     RUN(&ran, CTL, "call", own, "close", "--db", db, "--by", "staff-1");
-    EXPECT(1, "nobody calls at");
+    EXPECT(1, "there is no open call from");
 }
 
 /* A booking here wakes the kiosk that waits there. */
@@ -381,7 +381,8 @@ static void test_new_content(void)
     CHECK_STR(state, "refused");
     CHECK(store_setting_get(kiosk.store, "revision", said, sizeof said));
     char differs[96];
-    snprintf(differs, sizeof differs, "kiosk-config differs from revision %.20s in force", said);
+    snprintf(differs, sizeof differs, "kiosk-config differs from the current revision %.20s;",
+             said);
     CHECK(strstr(ran.out, said) != NULL);
     CHECK_INT(process_end(&hub, SIGTERM), 0);
 
@@ -465,7 +466,7 @@ static void test_retired(struct kiosk *a)
     RUN(&ran, CTL, "retire", "demo-1", "--db", db);
     EXPECT(0, "");
     RUN(&ran, CTL, "retire", "demo-1", "--db", db);
-    EXPECT(1, "was retired before");
+    EXPECT(1, "is already retired");
     kiosk_book(a, 1, ticket, session);
     kiosk_slip(a, ticket, TICKET_BOOKING, slip);
     get_page(slip); /* signed by a key that counts no more, about an op the hub does not know */

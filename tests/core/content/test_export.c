@@ -327,11 +327,11 @@ static void test_refusals(struct arena *arena)
     struct content_row *more = &rows.list[rows.len++];
     *more = (struct content_row){"text", "t",
                                  "{\"id\":\"t\",\"new\":1,\"station\":\"\",\"text\":\"A\"}"};
-    check_refused(arena, &folder, rows, "“t” would not be read back");
+    check_refused(arena, &folder, rows, "“t” cannot be exported");
     more->json = "{\"id\":\"t\",\"station\":\"\"}";
     check_refused(arena, &folder, rows, "\"text\" is missing");
     more->json = "{\"id\":\"t\",\"station\":\"../s\",\"text\":\"A\"}";
-    check_refused(arena, &folder, rows, "nothing that this release knows");
+    check_refused(arena, &folder, rows, "this release cannot export");
 }
 
 /* ---- whatever is edited ---- */

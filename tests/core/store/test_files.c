@@ -118,7 +118,7 @@ static void test_backup(void)
     struct stat after;
     CHECK_INT(stat(target, &before), 0);
     CHECK_INT(store_backup(world.hub.store, target, why, sizeof why), ERR_CONFLICT);
-    CHECK(strstr(why, "there already") != NULL);
+    CHECK(strstr(why, "already exists") != NULL);
     CHECK_INT(stat(target, &after), 0);
     CHECK_INT(after.st_ino, before.st_ino);
     CHECK_INT(after.st_size, before.st_size);

@@ -46,7 +46,7 @@ class BoxesTest(StageTest):
                                        inside=net.inside("hub"))
             east, west = (self.stage.start_kiosk(content=content, inside=net.inside(name))
                           for name in ("east", "west"))
-            self.assertIn("plain HTTP is spoken on this machine only",
+            self.assertIn("plain HTTP is allowed on this machine only",
                           east.refuse("http://%s:8080" % net.address("hub")))
             self.assertNotIn("约满", west.small_table())
             east.book_small_table()

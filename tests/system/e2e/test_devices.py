@@ -10,7 +10,7 @@ from printer import Printer
 from stage import BIN, StageTest
 
 CARD = "YZC-7K2M-9QXD-I"
-SILENT = "it says nothing about its state that makes sense"
+SILENT = "the printer does not report a valid state"
 
 
 class PrinterPageTest(StageTest):
@@ -32,19 +32,19 @@ class PrinterPageTest(StageTest):
 
     def test_what_was_found(self):
         for state, status, words in (
-                ("ok", 0, "it answers and is ready"), ("near_end", 0, "nearly used up"),
-                ("out", 1, "it has no paper"), ("cover", 1, "its cover is open"),
-                ("error", 1, "it reports a fault"), ("silent", 0, SILENT), ("parrot", 0, SILENT)):
+                ("ok", 0, "the printer is ready"), ("near_end", 0, "nearly used up"),
+                ("out", 1, "has no paper"), ("cover", 1, "cover is open"),
+                ("error", 1, "reports a fault"), ("silent", 0, SILENT), ("parrot", 0, SILENT)):
             with self.subTest(state):
                 returned, said, pages = self.find(state)
                 self.assertEqual((returned, pages), (status, 1 - status), said)
                 self.assertIn(words, said)
-                self.assertEqual("the page is printed" in said, state in ("ok", "near_end"))
+                self.assertEqual("the page was printed" in said, state in ("ok", "near_end"))
 
     def test_nothing_there(self):
         told = self.try_out("tcp://127.0.0.1:%d" % stage.free_port())
         self.assertEqual(told.returncode, 1)
-        self.assertIn("nothing is there", told.stderr)
+        self.assertIn("the printer does not answer", told.stderr)
 
     def test_the_page(self):
         for options, dots in (((), 384), (("--paper", "80"), 576), (("--dots", "360"), 360)):

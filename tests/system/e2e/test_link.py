@@ -85,7 +85,7 @@ class LinkTest(StageTest):
             kiosk.token = token
             kiosk.start()
             self.wait_words(kiosk, words)
-        kiosk.wait_log("the enrolment code does not count (token_used)")
+        kiosk.wait_log("the hub refused the enrolment code (token_used)")
         with contextlib.closing(sqlite3.connect(hub.db, timeout=stage.PATIENCE_S)) as db, db:
             db.execute("UPDATE enrolment SET expires_at = 1")
         kiosk.stop()
@@ -123,7 +123,7 @@ class LinkTest(StageTest):
             if name.startswith(os.path.basename(hub.db)):
                 os.unlink(os.path.join(self.stage.folder, name))
         hub.start()
-        stage.wait_until(lambda: "not know this terminal" in self.stage.tail(kiosk.log), "the reason")
+        stage.wait_until(lambda: "not know this kiosk" in self.stage.tail(kiosk.log), "the reason")
         self.assertEqual(kiosk.settled().link["state"], "offline")
 
     def test_a_hub_that_is_away(self):
@@ -160,8 +160,8 @@ class LinkTest(StageTest):
     def test_ports_mixed_up(self):
         hub = self.stage.start_hub(tls=True)
         token = hub.enrol()
-        for url, words in (("http://" + hub.tls, "the port of the hub's --tls?"),
-                           ("https://127.0.0.1:%d" % hub.port, "the port of the hub's --listen?")):
+        for url, words in (("http://" + hub.tls, "the hub's --tls port?"),
+                           ("https://127.0.0.1:%d" % hub.port, "the hub's --listen port?")):
             kiosk = self.not_enrolled(token, types.SimpleNamespace(url=url))
             kiosk.wait_log(words)
             kiosk.stop()
@@ -260,12 +260,12 @@ class LinkTest(StageTest):
         tree = kiosk.tree()
         self.assertIn("这台机器已停用", tree.text())
         with open(kiosk.log, encoding="utf-8") as log:
-            self.assertEqual(log.read().count("refuses this terminal (retired)"), 2)
+            self.assertEqual(log.read().count("refuses this kiosk (retired)"), 2)
         self.assertFalse(tree.has("menu.book"))
         self.assertIn("yizhanctl enroll", tree.text())
         self.assertEqual(len(kiosk.slips()), 1)
         hub.start()
-        kiosk.wait_log("the enrolment code does not count (token_used)")
+        kiosk.wait_log("the hub refused the enrolment code (token_used)")
         self.assertEqual([row["kiosk"] for row in hub.report("op", kind="book")], [])
         self.enrol_again(kiosk, hub)
         self.assertEqual([row["kiosk"] for row in hub.report("op", kind="book")], ["demo-1"])

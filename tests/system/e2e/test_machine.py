@@ -70,7 +70,7 @@ class MachineTest(StageTest):
         hub = self.stage.start_hub()
         kiosk = self.stage.start_kiosk()
         kiosk.stop()
-        self.assertIn("was not out of use", self.resume("--data", kiosk.data).stdout)
+        self.assertIn("was not out of service", self.resume("--data", kiosk.data).stdout)
         with open(os.path.join(kiosk.data, "paused"), "w", encoding="utf-8") as file:
             file.write("own 今天停电\n")
         for _ in range(2):
@@ -84,7 +84,7 @@ class MachineTest(StageTest):
         kiosk.start().wait_online()
         # It is still its hub's: content comes.
         hub.ctl("load", stage.CONTENT)
-        self.assertIn("in use again", self.resume("--data", kiosk.data).stdout)
+        self.assertIn("back in service", self.resume("--data", kiosk.data).stdout)
         kiosk.display.hand.tap(500, 1500)
         kiosk.wait(lambda tree: tree.screen == "home", "its first screen")
         kiosk.stop()

@@ -81,7 +81,7 @@ class ProgramsTest(StageTest):
 
     def test_database_urls(self):
         url = "postgres://hub@db.example/yizhan"
-        words = "this build speaks SQLite only"
+        words = "this build supports only SQLite"
         self.check_refused(self.call("yizhan-hub", *self.hub_arguments(db=url)), words, status=2)
         self.check_refused(self.call("yizhanctl", "enroll", "--db", url, "--station", "demo"),
                            words, status=2)
@@ -94,13 +94,13 @@ class ProgramsTest(StageTest):
             for option in ("listen", "tls"):
                 result = self.call("yizhan-hub", *self.hub_arguments(**{option: address}))
                 self.assertNotEqual(result.returncode, 0)
-                self.assertIn(address + " is taken", result.stderr)
+                self.assertIn(address + " is in use", result.stderr)
 
     def test_enrolment_tokens(self):
         """Before there is a hub, and while it runs; the key is the hub's."""
         db = os.path.join(self.stage.folder, "hub1.db")
         told = self.stage.ctl("enroll", "--db", db, "--station", "demo", check=False)
-        self.assertIn("no database at %s, so a new one was made" % db, told.stderr)
+        self.assertIn("no database at %s, so a new one was created" % db, told.stderr)
         first = told.stdout
         self.assertRegex(first, "^" + TOKEN.pattern + "\n$")
         self.assertLessEqual(len(first.strip()), 90)
@@ -220,21 +220,21 @@ class ProgramsTest(StageTest):
         hub.kill9()  # it has not written its last half minute, but its database is whole
         done = hub.report("op")
         self.assertIn("enroll", [row["kind"] for row in done])
-        self.assertIn("changes since then", hub.ctl("restore", backup))
+        self.assertIn("later changes were replayed", hub.ctl("restore", backup))
         self.assertEqual(hub.report("op"), done)
         hub.start()
         hub.ctl("retire", "demo-1")
         stage.wait_until(lambda: "retire" in self.journal(hub), "the journal to be written")
         hub.kill9()
         pathlib.Path(hub.db).write_bytes(b"\xff" * 5000)
-        self.assertIn("changes since then", hub.ctl("restore", backup))
+        self.assertIn("later changes were replayed", hub.ctl("restore", backup))
         self.assertEqual([row["kind"] for row in hub.report("op")], self.journal(hub))
         self.assertEqual(hub.rows("SELECT id, state FROM kiosk"),
                          [{"id": "demo-1", "state": "retired"}])
         self.assertEqual(os.stat(hub.db + ".journal").st_mode & 0o077, 0)
         hub.start()
         hub.stop()
-        self.assertNotIn("changes since then", hub.ctl("restore", "--no-journal", backup))
+        self.assertNotIn("later changes were replayed", hub.ctl("restore", "--no-journal", backup))
         self.assertEqual(hub.rows("SELECT id FROM kiosk"), [])
         self.assertFalse(os.path.exists(hub.db + ".journal"))
         hub.start()
@@ -269,7 +269,7 @@ class ProgramsTest(StageTest):
 
     def test_a_clock_that_was_never_set(self):
         hub = self.stage.start_hub()
-        words = "the clock of this machine stands before 2026"
+        words = "this machine's clock shows a date before 2026"
         self.assertNotIn(words, pathlib.Path(hub.log).read_text(encoding="utf-8"))
         hub.stop()
         self.stage.clocks.set(datetime.datetime(2025, 12, 31, 23, 46, tzinfo=BEIJING))
@@ -284,7 +284,7 @@ class ProgramsTest(StageTest):
         hub.stop()
         self.stage.clocks.pass_s(0, 400.5 * 86400)
         hub.start()
-        stage.wait_until(lambda: "by its clock this hub did nothing for 400 days" in
+        stage.wait_until(lambda: "this hub was idle for 400 days" in
                          pathlib.Path(hub.log).read_text(encoding="utf-8"),
                          "the log to say that the clock leapt")
 
@@ -411,7 +411,7 @@ class ProgramsTest(StageTest):
         kiosk.station = "other"
         kiosk.start()
         kiosk.wait_online()
-        self.assertIn("this terminal belongs to station demo", self.stage.tail(kiosk.log))
+        self.assertIn("this kiosk belongs to station demo", self.stage.tail(kiosk.log))
 
     def test_a_terminal_goes_to_another_station(self):
         """Retired and enrolled again, it shows that station's part of the same revision."""
@@ -470,7 +470,7 @@ class ProgramsTest(StageTest):
         self.assertEqual(kiosk.stop(), 0)
         log = pathlib.Path(kiosk.log).read_text(encoding="utf-8")
         self.assertIn(os.path.join(self.stage.programs, "icons.bin"), log)
-        self.assertIn("plain marks stand for the icons", log)
+        self.assertIn("placeholders are shown", log)
         self.assertNotIn("Sanitizer", log)
 
     def test_a_main_font_that_cannot_be_read(self):
@@ -483,9 +483,9 @@ class ProgramsTest(StageTest):
         self.assertEqual(kiosk.tap("menu.book").screen, "activities")
         self.assertEqual(kiosk.stop(), 0)
         log = pathlib.Path(kiosk.log).read_text(encoding="utf-8")
-        self.assertRegex(log, "Lost.ttc cannot be read .*another stands for it")
+        self.assertRegex(log, "Lost.ttc cannot be read .*another font is used instead")
         faces.write_text(listed.replace("/usr/share/fonts", "/nowhere"), encoding="utf-8")
-        with self.assertRaisesRegex(RuntimeError, "yizhan-kiosk: fonts .* cannot be read"):
+        with self.assertRaisesRegex(RuntimeError, "yizhan-kiosk: the fonts .* cannot be loaded"):
             kiosk.start()
 
     def test_what_was_ignored_at_the_start_stays_so(self):

@@ -327,12 +327,12 @@ class PublishTest(FormTest):
 
         def move(word, by):
             return self.hub.ctl("request", ticket, word, "--by", by, "--note", "n", check=False)
-        self.assertIn("is filed; take comes first", move("done", "li").stderr)
+        self.assertIn("is filed; use take first", move("done", "li").stderr)
         self.assertEqual([move("take", "li").stderr, move("work", "wang").stderr], ["", ""])
         done = move("done", "lii")
         self.assertEqual(done.returncode, 0)
         self.assertIn("nobody of staff has the id “lii”", done.stderr)
-        self.assertIn("redo and take come first", move("work", "li").stderr)
+        self.assertIn("use redo and take first", move("work", "li").stderr)
         self.assertIn("“lii”", self.hub.ctl("load", self.files, "--by", "lii", check=False).stderr)
         kiosk.tap("nav.call")
         call, = self.hub.wait_report("call")

@@ -55,7 +55,7 @@ class RecoveryTest(StageTest):
         # One that nobody got replaces nothing.
         self.check_refused(hub.ctl("recovery", "--anew", "--printer",
                                    "tcp://127.0.0.1:%d" % stage.free_port(), check=False),
-                           "nothing is there")
+                           "the printer does not answer")
         self.assertEqual(lock.read_bytes(), before)
         other = hub.ctl("recovery", "--anew", "--printer", "file:" + self.path("slip")).strip()
         self.assertNotEqual(lock.read_bytes(), before)
@@ -74,7 +74,7 @@ class RecoveryTest(StageTest):
             env={**os.environ, "PATH": stage.BIN + ":" + os.environ["PATH"]}, capture_output=True, text=True,
             check=False)
         self.assertEqual((result.returncode, len(os.listdir(self.path("nights")))), (1, 1))
-        self.assertIn("its keys were not sealed", result.stderr)
+        self.assertIn("keys were not saved with the copy", result.stderr)
 
     def test_no_backup_takes_a_good_ones_place(self):
         hub = self.stage.start_hub()
@@ -120,7 +120,7 @@ class RecoveryTest(StageTest):
         typed = code.lower().replace("-", " ").replace("0", "o").replace("1", "l") + "\n"
         result = self.restore(new, copy, "-", input=typed)
         self.assertEqual((result.returncode, result.stderr), (0, ""))
-        for words in ("there was no database here", "no journal", "terminals offer again"):
+        for words in ("there was no database here", "no journal", "automatically resend"):
             self.assertIn(words, result.stdout)
         new.start()
         for end in (".key", ".key.counter", ".counter.crt", ".recovery"):
@@ -149,9 +149,9 @@ class RecoveryTest(StageTest):
             self.assertLessEqual(set(os.listdir(self.path("new"))), {"hub.db.lock"})
 
         for wrong in ("", code[:-1], code + "0", ("2" if code[0] == "3" else "3") + code[1:], "码"):
-            refused("-", "not copied right", input=wrong)
+            refused("-", "is mistyped", input=wrong)
         refused(others_code, "sealed to another recovery code")
-        self.check_refused(self.restore(new, str(sealed), code), "name the copy, %s," % copy)
+        self.check_refused(self.restore(new, str(sealed), code), "database copy, %s," % copy)
         room = os.path.getsize(copy) // 2
         refused(code, "make room", restore_signals=False,
                 preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (room, room)))
@@ -160,7 +160,7 @@ class RecoveryTest(StageTest):
             refused(code, "is damaged")
         shutil.copy(others + ".key.sealed", sealed)
         refused(code, "sealed to another recovery code")
-        refused(others_code, "has the keys of the hub")
+        refused(others_code, "holds the keys of the hub")
         sealed.unlink()
         refused(code, "is missing")
 
@@ -171,7 +171,7 @@ class RecoveryTest(StageTest):
         new = self.new_machine(tls=True).start()
         new.stop()
         result = self.restore(new, copy, code)
-        self.assertIn("had enrolled no terminal", result.stdout, result.stderr)
+        self.assertIn("had no enrolled kiosks", result.stdout, result.stderr)
         self.assertEqual(new.rows("SELECT id FROM op"), old.rows("SELECT id FROM op"))
         self.assertFalse(os.path.exists(new.db + ".key.tls"))
         new.start()
@@ -179,7 +179,7 @@ class RecoveryTest(StageTest):
         self.stage.start_kiosk().stop()
         used.stop()
         key = pathlib.Path(used.db + ".key").read_bytes()
-        self.check_refused(self.restore(used, copy, code), "has its files here")
+        self.check_refused(self.restore(used, copy, code), "the files here belong to")
         self.assertEqual(pathlib.Path(used.db + ".key").read_bytes(), key)
 
     def test_root_restores_for_the_hubs_user(self):
@@ -206,19 +206,19 @@ class RecoveryTest(StageTest):
 
         make_older(3 * DAY_S)
         said = hub.ctl("restore", copy)
-        for words in (", 3 days ago", "3 days older than the database that it replaces, and lacks",
-                      "3 days older than the journal", "nothing is lost"):
+        for words in (", 3 days ago", "3 days older than the replaced database, and lacks",
+                      "3 days older than the journal", "replaced database is lost"):
             self.assertIn(words, said)
-        self.assertNotIn("done again", said)
+        self.assertNotIn("repeat any later", said)
         make_older(50 * DAY_S)
         said = hub.ctl("restore", "--no-journal", copy)
-        self.assertRegex(said, r"still lacking .*: \d+ made at terminals, [1-9]\d* at the hub")
-        self.assertIn("for 45 days only", said)
+        self.assertRegex(said, r"still missing: \d+ made at kiosks, [1-9]\d* at the hub")
+        self.assertIn("for only 45 days", said)
         make_older(-60 * DAY_S)
         said = hub.ctl("restore", copy)
-        self.assertIn("60 days newer than the database", said)
-        self.assertIn("clock has not reached", said)
-        self.assertFalse("nothing is lost" in said and "done again" in said, said)
+        self.assertIn("60 days newer than the replaced database", said)
+        self.assertIn("ahead of this machine's clock", said)
+        self.assertFalse("replaced database is lost" in said and "repeat any later" in said, said)
 
     def enrol_after_a_backup(self):
         """(hub, terminal, the copy, in which the terminal's token is unused)"""
@@ -234,7 +234,7 @@ class RecoveryTest(StageTest):
 
     def check_stays_retired(self, hub, kiosk, refusal):
         kiosk.start()
-        kiosk.wait_log("the enrolment code does not count (%s)" % refusal)
+        kiosk.wait_log("the hub refused the enrolment code (%s)" % refusal)
         self.assertEqual(hub.rows("SELECT id, state FROM kiosk"), [{"id": "demo-1", "state": "retired"}])
 
     def test_a_used_token_stays_used(self):
@@ -242,7 +242,7 @@ class RecoveryTest(StageTest):
         hub.ctl("retire", "demo-1")
         unused = hub.enrol()
         hub.stop()
-        self.assertNotIn("count no more", hub.ctl("restore", copy))
+        self.assertNotIn("no longer valid", hub.ctl("restore", copy))
         self.check_stays_retired(hub.start(), kiosk, "token_used")
         kiosk.stop()
         kiosk.token = unused
@@ -254,7 +254,7 @@ class RecoveryTest(StageTest):
         old.stop()
         new = self.new_machine(port=old.port)
         shutil.copy(old.db + ".key", new.db + ".key")
-        self.assertIn("count no more", new.ctl("restore", copy))
+        self.assertIn("no longer valid", new.ctl("restore", copy))
         new.ctl("restore", copy)  # nor does what this replaces make it count
         new.start()
         kiosk.start().wait_online()
@@ -293,10 +293,10 @@ class RecoveryTest(StageTest):
         for is_damaged in (False, True):  # then the journal knows them
             if is_damaged:
                 pathlib.Path(hub.db).write_bytes(b"\xff" * 5000)
-            self.assertIn("addresses that were named since then stay", hub.ctl("restore", copy))
+            self.assertIn("addresses set after the copy was made are kept", hub.ctl("restore", copy))
             self.assertEqual((addresses(), notes()), (later, noted))
             self.assertIn(later[0], hub.rows("SELECT body FROM feed WHERE key = 'address'")[0]["body"])
-        self.assertNotIn("nothing is lost", hub.ctl("restore", "--no-journal", copy))
+        self.assertNotIn("replaced database is lost", hub.ctl("restore", "--no-journal", copy))
         self.assertEqual(addresses(), first)
         # Those of what is replaced are not always the later ones.
         hub.start().stop()

@@ -241,7 +241,7 @@ class RouteTest(StageTest):
         self.assertEqual(hub.ctl("address").split(), ["address", "none", "reserve", "address", "none"])
         for words, warned in (([hub.url], "^$"), (["https://127.0.0.1", "https://[::1]/"], "(.*no port.*\n){2}"),
                               ([hub.url, "https://[::1]:8443"], "^$"), ([], "^$"),
-                              ([hub.url], r"no reserve any more, where it was https://\[::1\]:8443")):
+                              ([hub.url], r"the reserve address https://\[::1\]:8443 was removed")):
             told = hub.ctl("address", *words, check=False)
             self.assertEqual(told.returncode, 0)
             self.assertRegex(told.stderr, warned)
@@ -251,7 +251,7 @@ class RouteTest(StageTest):
         told = subprocess.run([os.path.join(stage.BIN, "yizhan-kiosk"), "--data", "x", "--content",
                                stage.CONTENT, "--hub", "scan", "--station", "demo"],
                               capture_output=True, text=True, check=False)
-        self.assertEqual((told.returncode, "the code says both" in told.stderr), (2, True))
+        self.assertEqual((told.returncode, "code contains both" in told.stderr), (2, True))
 
 
 if __name__ == "__main__":

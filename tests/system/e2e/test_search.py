@@ -70,7 +70,7 @@ class SearchTest(StageTest):
                 os.unlink(os.path.join(kiosk.data, name))
         os.mkdir(self.index_of(kiosk))  # stands for a place that cannot be written to
         kiosk.start()
-        wait_until(lambda: "nothing can be looked for" in self.stage.tail(kiosk.log), "the failure")
+        wait_until(lambda: "cannot build the search index" in self.stage.tail(kiosk.log), "the failure")
         os.rmdir(self.index_of(kiosk))
         kiosk.tap("home.search")
         self.type(kiosk, "lf")

@@ -184,8 +184,8 @@ class TlsTest(StageTest):
                 wait_until(lambda front=front, before=before: len(front.told) > before,
                            "the enrolled terminal to ask, too")
                 # While the stranger is still there: it has to hear the answer, not only to ask.
-                kiosk.wait_log("another hub answers" if name == "another hub's"
-                               else "does not prove to be the hub")
+                kiosk.wait_log("a different hub answers" if name == "another hub's"
+                               else "cannot prove that it is the hub")
                 self.assertEqual({str(said) for said in front.told},
                                  {str(("GET", "/v1/tls", b"", []))})
         hub.start()
@@ -211,8 +211,8 @@ class TlsTest(StageTest):
 
         stolen = make_certificate(self.stage.folder, "stolen", old[old.index("-----BEGIN"):])
         with Front(stolen, int(hub.tls.split(":")[1]), old_word) as front:
-            kiosk.wait_log("that the hub has replaced")
-            kiosk.wait_log("does not prove to be the hub")
+            kiosk.wait_log("an outdated TLS key")
+            kiosk.wait_log("cannot prove that it is the hub")
             self.assertEqual({said[1] for said in front.told}, {"/v1/tls"})
         hub.start()
         kiosk.wait_online()
@@ -242,7 +242,7 @@ class TlsTest(StageTest):
             # Another name than the certificate's.
             kiosk.stop()
             kiosk.hub.url = "https://127.0.0.1:%d" % front.port
-            kiosk.start().wait_log("does not prove to be the hub")
+            kiosk.start().wait_log("cannot prove that it is the hub")
             self.assertEqual(kiosk.tree().link["state"], "offline")
 
     def test_an_ordinary_certificate_out_of_its_time(self):
@@ -257,7 +257,7 @@ class TlsTest(StageTest):
                 kiosk = self.newcomer(hub, "https://localhost:%d" % front.port, env=clocks.env,
                                       inside=self.trusting(certificate))
                 kiosk.wait(lambda tree: "请核对本机的日期" in tree.text(), "what to do")
-                kiosk.wait_log("Look at this machine's date, at the certificate's")
+                kiosk.wait_log("Check this machine's date, the certificate's")
             self.assertEqual({said[1] for said in front.told}, {"/v1/tls"})
 
     def test_the_hubs_own_key_needs_no_authorities(self):
@@ -275,7 +275,7 @@ class TlsTest(StageTest):
         certificate = make_certificate(self.stage.folder, "proxy")
         with Front(certificate, hub=hub, newest=ssl.TLSVersion.TLSv1_2) as front:
             kiosk.hub = types.SimpleNamespace(url="https://localhost:%d" % front.port)
-            kiosk.start().wait_log("does not prove to be the hub")
+            kiosk.start().wait_log("cannot prove that it is the hub")
             self.assertEqual({said[1] for said in front.told}, {"/v1/tls"})
             kiosk.stop()
             kiosk.inside = self.trusting(certificate)

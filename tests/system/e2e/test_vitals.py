@@ -69,7 +69,7 @@ class VitalsTest(MemberTest):
         clocks = self.stage.clocks
         self.hub = self.stage.start_hub()
         refused = self.hub.ctl("backup", os.path.join(self.stage.folder, "no/copy.db"), check=False)
-        self.assertIn("expected a folder that is there", refused.stderr)
+        self.assertIn("check that its folder exists", refused.stderr)
         self.assertIn("last backup      never\n", self.hub.ctl("status"))
         self.assertIn("last_backup_timestamp_seconds 0\n", self.hub.get("/metrics")[1])
         self.hub.ctl("backup", os.path.join(self.stage.folder, "copy.db"))

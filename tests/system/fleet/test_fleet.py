@@ -174,7 +174,7 @@ class FleetTest(unittest.TestCase):
             terminal.come()
             terminal.wait(lambda tree: tree.screen == "home" and tree.link["state"] == "online",
                           "home")
-            self.assertNotRegex(terminal.journal(), r"cannot be (read|loaded)")
+            self.assertNotRegex(terminal.journal(), r"cannot be (read|loaded)|cannot read the")
 
     def take_last_place(self):
         self.assertIn("还有 1 位", words(open_list(self.west), "小桌会"))
@@ -219,7 +219,7 @@ class FleetTest(unittest.TestCase):
         restore(self.hub, "/srv/" + copies[-1].name, self.recovery_code)
         self.hub.ctl("export", "/etc/yizhan/kiosk-config")
         self.hub.run("systemctl", "start", self.hub.unit)
-        self.assertNotIn("mistakes", self.hub.journal())
+        self.assertNotIn("yizhanctl check lists", self.hub.journal())
         self.check_agreement()
 
     def measure(self):
@@ -298,7 +298,7 @@ class FleetTest(unittest.TestCase):
         self.check_agreement()
 
     def offer_other_releases(self):
-        for name, script, said in (("foreign", "s/%s/trixie/" % roots.SUITE, "was made for trixie"),
+        for name, script, said in (("foreign", "s/%s/trixie/" % roots.SUITE, "was built for trixie"),
                                    ("older", "s/^Version: .*/Version: 0.0.1/", "0.0.1 is older than")):
             running = self.hub.show("MainPID")
             package = self.hub.repack(name, script)
@@ -318,7 +318,7 @@ class FleetTest(unittest.TestCase):
         for machine in before:
             machine.apt("install", machine.repack("later", "s/^Version: .*/&.1/"))
         self.assertNotIn(self.hub.show("MainPID"), ("0", before[self.hub]))
-        east.wait_log("ending as soon as nobody stands here")
+        east.wait_log("will exit as soon as it is not in use")
         self.submit(east)
         self.assertEqual(east.show("MainPID"), before[east])
         if east.settled().has("nav.end"):
@@ -337,7 +337,7 @@ class FleetTest(unittest.TestCase):
             self.assertIn("OPEN    " + what, check())
         told = self.west.run("yizhan-kiosk-check", "--close", check=False)
         self.assertEqual((told.returncode, "no ssh server" in told.stderr), (1, True))
-        self.assertIn("a stick is taken", check())
+        self.assertIn("a USB stick can be used", check())
         self.west.write("/etc/systemd/system/ssh.service",
                         "[Service]\nExecStart=true\n[Install]\nWantedBy=multi-user.target\n")
         self.west.run("systemctl", "enable", "ssh")
@@ -348,7 +348,7 @@ class FleetTest(unittest.TestCase):
         self.west.run("systemctl", "disable", "ssh")
         self.west.run("yizhan-kiosk-check", "--close", "--without-ssh")  # which changes nothing now
         self.assertRegex(check(), r"closed  VT switching\n.*SysRq.*\nclosed  ctrl-alt-del\n")
-        self.assertNotIn("a stick is taken", check())
+        self.assertNotIn("a USB stick can be used", check())
 
     def miss_backup_disk(self):
         """No backup lands on the hub's own disk instead, and each failure says what mends it."""
@@ -362,7 +362,7 @@ class FleetTest(unittest.TestCase):
 
         for place in (folder, "/var/backups"):
             hub.write("/etc/fstab", "LABEL=backup %s ext4 defaults,nofail 0 2\n" % place)
-            fails("LABEL=backup, which /etc/fstab names for %s, is not" % place)
+            fails("LABEL=backup, which /etc/fstab lists for %s, is not" % place)
         self.assertEqual(os.listdir(hub.path(folder)), [])
         hub.run("mount", "-t", "tmpfs", "-o", "mode=755", "none", "/var/backups")
         fails("there is no folder")
@@ -381,8 +381,8 @@ class FleetTest(unittest.TestCase):
             self.assertTrue(machine.path(data).exists())
         wait_until(lambda: west.run("systemctl", "is-active", "getty@tty1", check=False).returncode == 0,
                    "a login")
-        self.assertIn("the terminal does not run", west.run("dpkg", "--install", "/srv/yizhan-kiosk.deb"))
-        self.assertIn("the backups in /var/backups/yizhan stay", hub.apt("purge", hub.unit))
+        self.assertIn("the kiosk is not running", west.run("dpkg", "--install", "/srv/yizhan-kiosk.deb"))
+        self.assertIn("the backups in /var/backups/yizhan are kept", hub.apt("purge", hub.unit))
         self.assertIn(".key.sealed", hub.run("ls", "/var/backups/yizhan"))
         hub.run("umount", "/var/backups")
         hub.run("sh", "/srv/later/DEBIAN/postrm", "purge")  # as it is without such a disk

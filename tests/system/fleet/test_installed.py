@@ -45,7 +45,7 @@ class InstalledTest(StageTest):
         kiosk = self.stage.start_kiosk(hub=None)
         screen = kiosk.tap("menu.book").screen
         kiosk.process.send_signal(signal.SIGHUP)
-        kiosk.wait_log("ending as soon as nobody stands here")
+        kiosk.wait_log("will exit as soon as it is not in use")
         time.sleep(16)  # longer than a touch alone counts
         self.assertEqual(kiosk.settled().screen, screen)
         kiosk.end_visit()
