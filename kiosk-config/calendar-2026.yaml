@@ -1,9 +1,9 @@
-# 2026 年放假调休表 The calendar of 2026: decides what a working day is, and so when requests are due.
+# 2026 年放假调休表 The 2026 calendar. It defines the working days, and so when requests are due.
 # Source: the State Council office's notice on the holidays of 2026 (November 2025).
-#   holidays   放假: first and last day off, weekends between them included
-#   workdays   调休上班: Saturdays and Sundays that are worked
-#   terms      校历: school terms as this district announced them
-# For a new year: copy this file to calendar-YEAR.yaml once the notice is out, and say announced: true.
+#   holidays   放假: the first and last day off, including any weekend between them
+#   workdays   调休上班: Saturdays and Sundays that are working days
+#   terms      校历: school terms, as announced by this district
+# For a new year, copy this file to calendar-YEAR.yaml once the notice is out, and set announced: true.
 calendar:
   id: 2026
   announced: true

@@ -1,6 +1,6 @@
-# 2027 年放假调休表 The calendar of 2027: the notice is not out yet, so here stand the feast days that the
-# law names for every year. The checker reminds you. When the notice is out: fill in holidays and workdays
-# as in calendar-2026.yaml and say announced: true.
+# 2027 年放假调休表 The 2027 calendar. The official notice is not out yet, so this lists only the statutory
+# holidays, and the checker reminds you of that. When the notice is out, fill in holidays and workdays
+# as in calendar-2026.yaml and set announced: true.
 calendar:
   id: 2027
   announced: false

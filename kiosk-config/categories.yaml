@@ -1,8 +1,8 @@
-# 分类 Categories: how services, activities and requests are grouped on screen.
-# To add one: copy a line, give it an id of its own, say what it groups (of: services, activities
-# or requests), pick a picture from assets/icons. Lines appear on screen in this order.
-# Who cannot read goes by the pictures: within one list each thing has its own, and a tile has that
-# of what it opens. yizhanctl check warns where that is not so.
+# 分类 Categories group services, events and requests on screen, in the order of this file.
+# To add one, copy a line, give it a unique id, set what it groups (of: services, activities
+# or requests) and pick an icon from assets/icons.
+# Visitors who cannot read rely on the icons. Give each item in a list a different icon, and give a tile the
+# icon of the item that it opens. yizhanctl check warns you otherwise.
 # name: at most 8 Chinese characters.
 categories:
   - {id: daily, of: services, icon: hand, name: {zh: 日常帮手, en: Daily help}}
@@ -26,4 +26,4 @@ categories:
   - {id: errand, of: requests, icon: bag, name: {zh: 代买代办, en: Errands}}
   - {id: talks, of: requests, icon: talk, name: {zh: 找人聊聊, en: Advice}}
   - {id: voice, of: requests, icon: megaphone, name: {zh: 有话要说, en: Have your say}}
-  - {id: give, of: requests, icon: raise, name: {zh: 出份力, en: Give a hand}}
+  - {id: give, of: requests, icon: raise, name: {zh: 出份力, en: Lend a hand}}

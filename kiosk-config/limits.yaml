@@ -1,7 +1,7 @@
-# 限额 Limits: numbers that the booking rules use, at every station.
-#   open_per_contact   how many open bookings one phone number may have; all dates on a slip are one
-#   per_kiosk_10_min   how many bookings without a phone number one terminal takes in ten minutes;
-#                      those that staff help with do not count
+# 限额 Booking limits, shared by all stations.
+#   open_per_contact   open bookings allowed per phone number; all dates on one slip count as one
+#   per_kiosk_10_min   bookings without a phone number that one kiosk accepts in ten minutes;
+#                      bookings made with help from staff do not count
 limits:
   id: limits
   open_per_contact: 3

@@ -1,6 +1,6 @@
-# 称呼 Names: what a visitor taps when asked “怎么称呼您？”. One surname is enough; nobody has to
-# write a full name unless a request asks for it.
-# To add a surname: put it into the list where it should appear on screen, the common ones first.
+# 称呼 Surnames and titles that a visitor taps when asked “怎么称呼您？”. A surname is enough unless a
+# request asks for the full name.
+# To add a surname, put it in the list where it should appear on screen. Common ones go first.
 names:
   id: names
   surnames: [王, 李, 张, 刘, 陈, 杨, 黄, 赵, 周, 吴, 徐, 孙, 马, 朱, 胡, 郭, 何, 高, 林, 郑,

@@ -1,6 +1,6 @@
-# 读音 Readings: words that a dictionary reads wrongly, for speech and for searching by pinyin.
-# To mend one: write the word and a syllable with its tone for each character, parted by spaces;
-# 5 is the neutral tone, ü is written v. The longest word that fits counts.
+# 读音 Pronunciations of words that the dictionary gets wrong, for speech and pinyin search.
+# To add one, write the word and one syllable with its tone for each character, separated by spaces.
+# Write 5 for the neutral tone and v for ü. The longest matching word is used.
 readings:
   id: readings
   words:

@@ -1,43 +1,45 @@
-# 各站都能办的事 Requests every station takes. What only one station does stands in its folder.
+# 各站都能办的事 Requests that every station accepts. Put a request for one station in its folder.
 #
 # To add a request, copy one and change it:
 #   id, category (of: requests), icon, name (≤14), line (≤28)
-#   say 联系, not 打电话, in what is promised: who cannot hear asks for a text message instead
-#   cost is always said: 免费 if it costs nothing
-#   fields: the questions, in order. kind:
-#     choice    pick one of options          choices  pick min to max of options
-#     text      at most max characters; options are phrases to tap
-#     number    min to max                   date     min to max days from today (working: true
-#     halfdays  mornings and afternoons       counts working days)
-#               of the next max days         place    door (室), building (楼) or spot (路段、楼)
-#     class: open, staff or personal says who may see the answer; text and doors are personal
-#     unless you say otherwise
-#     an option may have a warning: what whoever chooses it has to do at once; and details, 2 to 8
-#     of {id, name (≤28)}, of which one is picked after it: which, how much, up to what price
-#     asked_if: FIELD.OPTION: asked, and needed, only after that answer; asked_unless: not after it
-#     Each question has a page. A text that stands first is asked before the consent: put it there
-#     where people come to say something
-#   urgencies: the most urgent first, the usual one last; an option may name one. within.unit:
-#     minutes, hours, working-days, desk-hours, or same-day with hour and cutoff; an option that
-#     names such a one, as 上午 does, shows its date. arrival: true: what is promised is that
-#     somebody comes, and the ticket's page counts it as kept when staff begin the work
-#   contact: phone required, optional or none; name surname, full or none; erase_days (90)
-#   follow_up_days: so many days after it was done staff ring up and ask how it went (回访); needs a
-#     phone number, and fewer days than erase_days
-#   confidential: true needs shown, the neutral title on slips and lists. Give all of them the same
-#     one, the name of an ordinary request, and its time limit: slips and lists then tell as little
-#     of that one, and nobody can tell them apart
-#   for_staff: true: no visitor sees it; staff who are signed in note down with it what somebody
-#     wants who came or rang (记一笔)
-#   on_the_way: true: 随手报. From a tile with quick: true it is filed by its first choice and its
-#     place (spot, class: open) alone; who reports the same nearby is shown it, and may join it.
-#     Let the options name things, never people
-#   joinable: true: the same offer in a form whose first choice and place (spot or building) are open
-#   for_amenities: true: what is filed when somebody touches 坏了 on an amenity
-#   for_messages: true: 留言, offered beside the desk's phone, as on the page of 叫人帮我, for who
-#     cannot hear or finds nobody there. Let it begin with a text
-#   in_public: {answer_hours: 12}: staff take it up within so many hours; everybody reads how often
-#     that and the due time were kept, and of the last ones the first choice and the closing words
+#   In promises write 联系 (contact), not 打电话 (call): deaf visitors can ask for a text message instead
+#   Always give the cost; write 免费 if it is free
+#   fields: the questions, in order. Each has a kind:
+#     choice    pick one of the options
+#     choices   pick between min and max of the options
+#     text      up to max characters; the options are phrases to tap
+#     number    from min to max
+#     date      min to max days from today (working: true counts working days)
+#     halfdays  mornings and afternoons of the next max days
+#     place     door (室), building (楼) or spot (路段、楼)
+#     class (open, staff or personal) sets who can see the answer. Text and doors are personal by default
+#     An option can have a warning, which tells the visitor what to do at once. It can also have 2 to 8
+#     details, each {id, name (≤28)}; the visitor then picks one, such as a type, amount and price limit
+#     asked_if: FIELD.OPTION asks the question only after that answer; asked_unless skips it after that answer
+#     Each question has its own page. If the first question is a text, it is asked before consent. Put it
+#     first when visitors mainly come to tell you something
+#   urgencies: list the most urgent first and the usual one last. An option can select one.
+#     within.unit is minutes, hours, working-days, desk-hours, or same-day (with hour and cutoff). An option
+#     that selects a same-day urgency, as 上午 does, shows its date. arrival: true promises that someone
+#     will come; the ticket's page counts the promise as kept when staff start work
+#   contact: phone is required, optional or none; name is surname, full or none; erase_days defaults to 90
+#   follow_up_days: staff call this many days after completion to ask how it went (回访). It needs a
+#     phone number and must be less than erase_days
+#   confidential: true also needs shown, a neutral title for slips and lists. Give every confidential request
+#     the name of one ordinary request as that title, and the same time limit. Slips and lists then hide
+#     the details of the ordinary request too, so nobody can tell them apart
+#   for_staff: true hides it from visitors. Signed-in staff use it to enter a request made in person or by
+#     phone (记一笔)
+#   on_the_way: true makes it a quick report (随手报). A tile with quick: true asks only for its first choice
+#     and its place (spot, class: open). Anyone reporting the same thing nearby sees it and can join it.
+#     Its options should describe problems, not people
+#   joinable: true lets visitors join an earlier report from the full form. The first choice and the place
+#     (spot or building) must have class: open
+#   for_amenities: true marks the request that is sent when a visitor taps 坏了 on an amenity
+#   for_messages: true marks the message form (留言). It is offered next to the desk phone, as on the 叫人帮我
+#     page, for visitors who cannot hear or find nobody on duty. Its first question should be a text
+#   in_public: {answer_hours: 12} promises that staff accept it within that many hours. Visitors can see how
+#     often this and the due time were met, and the first choice and final reply of recent requests
 requests:
   - id: fire-risk
     category: report
@@ -46,7 +48,7 @@ requests:
     name: {zh: 消防隐患, en: Fire hazard}
     line: {zh: 堵通道、拉线充电，2 小时内处理好, en: "Blocked exits, unsafe charging: fixed in 2 hours"}
     found_by: {zh: 着火 灭火器 飞线充电, en: hazards smoke}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 随时，24 小时, en: "Any time, day and night"}
     cost: {zh: 免费, en: Free}
     who: {zh: 网格员和消防志愿队, en: Community workers and fire volunteers}
@@ -61,19 +63,19 @@ requests:
           - {id: blocked, name: {zh: 堵了消防通道, en: Blocked exit}}
           - id: charging
             name: {zh: 从楼上拉线充电, en: Cable hung from a window}
-            warning: {zh: 看到冒烟，马上打 119，或短信报警 12110, en: "If it smokes, ring 119 at once, or text 12110"}
+            warning: {zh: 看到冒烟，马上打 119，或短信报警 12110, en: "See smoke? Call 119 at once, or text 12110"}
           - {id: alarm, name: {zh: 烟感或灭火器坏, en: Broken alarm or extinguisher}}
           - {id: clutter, name: {zh: 楼道堆杂物, en: Clutter on the stairs}}
       - id: more
         kind: text
         max: 60
         label: {zh: 补充一句, en: "Anything to add?"}
-        hint: {zh: 可以不写, en: You may leave it empty}
+        hint: {zh: 可以不写, en: Optional}
         options:
           - {id: again, name: {zh: 不是第一次了, en: Not the first time}}
           - {id: locked, name: {zh: 门锁着打不开, en: The door is locked}}
     urgencies:
-      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 2 小时内处理好, en: Put right within 2 hours}, within: {unit: hours, n: 2}}
+      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 2 小时内处理好, en: Fixed within 2 hours}, within: {unit: hours, n: 2}}
     contact: {phone: optional, name: surname}
 
   - id: flood
@@ -81,13 +83,13 @@ requests:
     joinable: true
     icon: flood
     name: {zh: 积水淹水, en: Flooding}
-    line: {zh: 30 分钟内有人来, en: Somebody comes within 30 minutes}
+    line: {zh: 30 分钟内有人来, en: We'll come within 30 minutes}
     found_by: {zh: 内涝 下水道, en: drain}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 随时，24 小时, en: "Any time, day and night"}
     cost: {zh: 免费, en: Free}
     who: {zh: 网格员和应急队, en: Community workers and the emergency team}
-    not_done: {zh: 有人被困，请同时打 119；听不见，短信报警 12110, en: "If somebody is trapped, call 119 as well; if you cannot hear, text the police at 12110"}
+    not_done: {zh: 有人被困，请同时打 119；听不见，短信报警 12110, en: "If someone is trapped, call 119 as well; if you cannot hear, text the police at 12110"}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
       - id: depth
@@ -101,13 +103,13 @@ requests:
       - id: trapped
         kind: choice
         required: true
-        label: {zh: 有没有人困住, en: "Is anybody trapped?"}
+        label: {zh: 有没有人困住, en: Is anyone trapped?}
         options:
-          - {id: nobody, name: {zh: 没有, en: Nobody}}
-          - {id: somebody, name: {zh: 有, en: Somebody is}, warning: {zh: 有人被困，请马上打 119，或短信报警 12110, en: "Ring 119 at once, or text 12110"}}
-          - {id: unknown, name: {zh: 不清楚, en: I do not know}}
+          - {id: nobody, name: {zh: 没有, en: "No"}}
+          - {id: somebody, name: {zh: 有, en: "Yes"}, warning: {zh: 有人被困，请马上打 119，或短信报警 12110, en: "Call 119 at once, or text 12110"}}
+          - {id: unknown, name: {zh: 不清楚, en: I don't know}}
     urgencies:
-      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 30 分钟内有人来, en: On the spot within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true}
+      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 30 分钟内有人来, en: On site within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true}
     contact: {phone: optional, name: surname}
 
   - id: road
@@ -117,7 +119,7 @@ requests:
     name: {zh: 路坏了, en: Damaged road}
     line: {zh: 坑、井盖、积水，24 小时内有人来, en: "Potholes, manholes, puddles: within 24 hours"}
     found_by: {zh: 路面破损, en: roads pavement}
-    whom: {zh: 谁看到都可以说, en: Anybody who sees it}
+    whom: {zh: 谁看到都可以说, en: Anyone who sees it}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
     who: {zh: 网格员和维修师傅, en: Community workers and the repair crew}
@@ -129,8 +131,8 @@ requests:
         label: {zh: 哪里坏了, en: "What is broken?"}
         options:
           - {id: cover, name: {zh: 井盖不见了, en: Open manhole}, urgency: fence}
-          - {id: hole, name: {zh: 路面有坑, en: A hole}}
-          - {id: puddle, name: {zh: 积水, en: A puddle}}
+          - {id: hole, name: {zh: 路面有坑, en: Pothole}}
+          - {id: puddle, name: {zh: 积水, en: Puddle}}
       - id: passable
         kind: choice
         asked_unless: what.cover
@@ -138,11 +140,11 @@ requests:
         label: {zh: 还能过去吗, en: "Can people pass?"}
         options:
           - {id: yes, name: {zh: 能过, en: Yes}}
-          - {id: hardly, name: {zh: 要绕着走, en: Only around it}}
+          - {id: hardly, name: {zh: 要绕着走, en: With a detour}}
           - {id: no, name: {zh: 过不去, en: No}, urgency: fence}
     urgencies:
-      - {id: fence, name: {zh: 先派人围起来, en: We fence it off first}, promise: {zh: 2 小时内先围起来, en: Fenced off within 2 hours}, within: {unit: hours, n: 2}, arrival: true}
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内有人来, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
+      - {id: fence, name: {zh: 先派人围起来, en: We'll fence it off first}, promise: {zh: 2 小时内先围起来, en: Fenced off within 2 hours}, within: {unit: hours, n: 2}, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 24 小时内有人来, en: We'll come within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
     contact: {phone: optional, name: surname}
 
   - id: street-light
@@ -150,9 +152,9 @@ requests:
     on_the_way: true
     icon: lamp
     name: {zh: 路灯坏了, en: Street light}
-    line: {zh: 不亮、一直闪，24 小时内有人来, en: "Lamp out or flickering: seen to in 24 hours"}
+    line: {zh: 不亮、一直闪，24 小时内有人来, en: "Out or flickering: we come within 24 hours"}
     found_by: {zh: 报修, en: lights lamps}
-    whom: {zh: 谁看到都可以说, en: Anybody who sees it}
+    whom: {zh: 谁看到都可以说, en: Anyone who sees it}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
     who: {zh: 网格员和维修师傅, en: Community workers and the repair crew}
@@ -166,7 +168,7 @@ requests:
           - {id: out, name: {zh: 路灯不亮, en: Lamp out}}
           - {id: flickers, name: {zh: 路灯一直闪, en: Lamp flickers}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内有人来, en: Somebody comes within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 24 小时内有人来, en: We'll come within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
     contact: {phone: optional, name: surname}
 
   - id: looks
@@ -176,7 +178,7 @@ requests:
     name: {zh: 脏乱吵, en: Litter and noise}
     line: {zh: 垃圾、乱停、噪音，24 小时内处理, en: "Litter, parking, noise: within 24 hours"}
     found_by: {zh: 市容 卫生 扰民, en: rubbish}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 随时, en: Any time}
     cost: {zh: 免费, en: Free}
     who: {zh: 网格员, en: Community workers}
@@ -192,20 +194,20 @@ requests:
           - {id: adverts, name: {zh: 小广告, en: Fly-posting}}
           - {id: noise, name: {zh: 噪音, en: Noise}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 24 小时内处理, en: Dealt with within 24 hours}, within: {unit: hours, n: 24}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 24 小时内处理, en: Dealt with within 24 hours}, within: {unit: hours, n: 24}}
     contact: {phone: optional, name: surname}
 
   - id: amenity-repair
     category: report
     for_amenities: true
     icon: cracked
-    name: {zh: 驿站的东西坏了, en: Broken at the station}
+    name: {zh: 驿站的东西坏了, en: Broken station equipment}
     line: {zh: 1 个工作日内来看, en: Looked at within 1 working day}
     cost: {zh: 免费, en: Free}
     fields:
       - {id: what, kind: text, max: 40, required: true, label: {zh: 什么坏了, en: "What is broken?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内来看, en: Looked at within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内来看, en: Looked at within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: none, name: none}
 
   - id: rider-voice
@@ -214,7 +216,7 @@ requests:
     audiences: [rider]
     in_public: {answer_hours: 12}
     name: {zh: 骑手有话说, en: Riders' concerns}
-    line: {zh: 12 小时内回话，7 天内办好, en: "Answer in 12 hours, settled in 7 days"}
+    line: {zh: 12 小时内回话，7 天内办好, en: "Reply in 12 hours, resolved in 7 days"}
     found_by: {zh: 提意见, en: complain}
     whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
     when: {zh: 随时；周三 14:30 也可当面说, en: "Any time; Wednesdays at 14:30 in person"}
@@ -226,9 +228,9 @@ requests:
         kind: text
         required: true
         max: 80
-        label: {zh: 您想说什么, en: "What do you want to say?"}
+        label: {zh: 您想说什么, en: What is it about?}
         options:
-          - {id: far, name: {zh: 停车点太远, en: Parking is too far off}}
+          - {id: far, name: {zh: 停车点太远, en: Parking is too far away}}
           - {id: locked, name: {zh: 送餐门不开, en: The gate stays shut}}
           - {id: full, name: {zh: 换电柜总是满, en: Battery lockers are full}}
       - id: about
@@ -244,7 +246,7 @@ requests:
           - {id: other, name: {zh: 其他, en: Something else}}
       - {id: place, kind: place, place: spot, class: open, label: {zh: 哪个小区或路段, en: "Which estate or road?"}, hint: {zh: 用不着就不选, en: Skip this if it does not matter}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 12 小时内回话，7 天内办好, en: "Answered in 12 hours, settled in 7 days"}, within: {unit: hours, n: 168}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 12 小时内回话，7 天内办好, en: "Reply in 12 hours, resolved in 7 days"}, within: {unit: hours, n: 168}}
     contact: {phone: optional, name: surname}
 
   - id: praise
@@ -253,15 +255,15 @@ requests:
     name: {zh: 表扬、建议、投诉, en: Praise or complaint}
     line: {zh: 好的坏的都能说，2 个工作日内回话, en: Answered within 2 working days}
     found_by: {zh: 提意见 感谢, en: thanks feedback}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     cost: {zh: 免费, en: Free}
-    who: {zh: 站长, en: The head of the station}
+    who: {zh: 站长, en: The station manager}
     fields:
       - id: words
         kind: text
         required: true
         max: 80
-        label: {zh: 您想说什么, en: "What do you want to say?"}
+        label: {zh: 您想说什么, en: What is it about?}
         options:
           - {id: quick, name: {zh: 办得快, en: It was quick}}
           - {id: kind-words, name: {zh: 说话和气, en: They were kind}}
@@ -282,11 +284,11 @@ requests:
           - {id: desk, name: {zh: 窗口, en: The desk}}
           - {id: officer, name: {zh: 网格员, en: Community workers}}
           - {id: team, name: {zh: 志愿服务队, en: Volunteers}}
-          - {id: head, name: {zh: 站长, en: The station's head}}
-          - {id: terminal, name: {zh: 这台机器, en: This terminal}}
-          - {id: other, name: {zh: 其他, en: Somebody else}}
+          - {id: head, name: {zh: 站长, en: The manager}}
+          - {id: terminal, name: {zh: 这台机器, en: This kiosk}}
+          - {id: other, name: {zh: 其他, en: Someone else}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 个工作日内回话, en: Answered within 2 working days}, within: {unit: working-days, n: 2}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 2 个工作日内回话, en: Answered within 2 working days}, within: {unit: working-days, n: 2}}
     contact: {phone: optional, name: surname}
 
   - id: message
@@ -296,7 +298,7 @@ requests:
     name: {zh: 给工作人员留言, en: Leave a message}
     line: {zh: 不用打电话，写下来，扫小票看回话, en: Scan your slip for the reply}
     cost: {zh: 免费, en: Free}
-    not_done: {zh: 有急事请打 110，或发短信到 12110, en: "Not for emergencies: ring 110, or text 12110"}
+    not_done: {zh: 有急事请打 110，或发短信到 12110, en: "Not for emergencies: call 110, or text 12110"}
     fields:
       - id: words
         kind: text
@@ -304,22 +306,22 @@ requests:
         max: 100
         label: {zh: 您有什么事, en: "What is it about?"}
         options:
-          - {id: machine, name: {zh: 请帮我用这台机器, en: Help me with this terminal}}
+          - {id: machine, name: {zh: 请帮我用这台机器, en: Help me with this kiosk}}
           - {id: slip, name: {zh: 想问小票上的事, en: About my slip}}
           - {id: deaf, name: {zh: 我听不见，请写给我看, en: "I cannot hear, please write"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内回话, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内回话, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: optional, name: surname}
 
   - id: jot
     category: report
     icon: pen
-    name: {zh: 记一笔, en: Noted at the desk}
-    line: {zh: 有人来过或来电，先记下来, en: Somebody came or rang}
+    name: {zh: 记一笔, en: Log a request}
+    line: {zh: 有人来过或来电，先记下来, en: Someone came in or called}
     cost: {zh: 免费, en: Free}
     for_staff: true
     fields:
-      - {id: what, kind: text, max: 100, required: true, label: {zh: 要办什么事, en: "What is wanted?"}}
+      - {id: what, kind: text, max: 100, required: true, label: {zh: 要办什么事, en: What would you add?}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: optional, name: none}

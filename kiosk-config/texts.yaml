@@ -1,4 +1,4 @@
-# 通用文字 Sentences shown at every station. To change one: edit the text, keep its id.
+# 通用文字 Texts shown at every station. To change one, edit the text and keep its id.
 texts:
   - id: consent
     text:
@@ -7,16 +7,16 @@ texts:
         办完 90 天后删掉；没办完先留着。
         屏幕、小票和二维码上都不出现您的名字和电话。
       en: |
-        Used only for this request, and seen only by the staff who deal with it.
-        Deleted 90 days after it is settled.
+        Used only for this request, and seen only by the staff who handle it.
+        Deleted 90 days after it is closed.
         Never shown on screens, slips or QR codes.
   - id: doorstep
     text:
       zh: 上门的人不推销，除了商店小票上的钱，不收现金。不放心，请先打电话或发短信问驿站。
-      en: Our helpers sell nothing and take no cash except what is on the shop's receipt. If in doubt, ring or text the station first.
-  # Shown to who calls for help while nobody is there. 12110 is the police's number for text messages
-  # in all of China; many cities want the last three digits of their area code behind it: ask yours.
-  # 119 and 120 have no such number everywhere.
+      en: Our helpers sell nothing and take no cash except what is on the shop's receipt. If in doubt, call or text the station first.
+  # Shown to visitors who call for help when nobody is on duty. 12110 is the police text number
+  # across China. Many cities add the last three digits of their area code, so check yours.
+  # 119 and 120 have no nationwide text number.
   - id: emergency
     text:
       zh: "着火打 119，伤病打 120，遇险打 110。\n听不见，发短信到 12110 报警。"
@@ -24,8 +24,8 @@ texts:
   - id: slip-end
     text:
       zh: 没办好？拿这张小票到任何一台驿站机扫一下，就能查进度、重办或打分。
-      en: Not settled? Scan this slip at any Yizhan terminal to follow, reopen or rate it.
-  - id: search # words to tap before anything is typed, one in each line
+      en: Not resolved? Scan this slip at any kiosk to track, reopen or rate it.
+  - id: search # suggested searches, one per line
     text:
       zh: |
         理发

@@ -1,18 +1,18 @@
 # 探访关爱 How this station looks after people who have a care file. Only staff see it, under 台账.
-#   kinds        what somebody can get. Keep an id when its name or rhythm changes; a kind that is
-#                taken away is due for nobody any more.
+#   kinds        the types of care. Keep the id when you change a name or interval. If you remove a type,
+#                it is no longer due for anyone.
 #     way          visit 上门, patrol 巡访, curtain 看窗帘 or call 电话
-#     every_days   the rhythm
-#     until        curtain and call: by this hour it is done. A curtain that nobody has looked at then
-#                  goes to whoever is on duty; a call that nobody has made sends somebody.
-#     consent      true: it begins only when they or their family agree. Always so for a curtain.
-#     noted        true: its entry offers `notes`
-#   notes        what is noted by a tap when somebody was seen, each with its options
-#   needs        to choose from in a file; one tap makes a matter of one
-#   abilities    能力等级, each with the services (services.yaml) that fit; carried: true where such
-#                people are carried out in an emergency, unless their file says otherwise
-#   agreement    结对帮扶协议, printed to be signed
-#   erase_days   notes are erased so long after their entry, needs and ability after the file is closed
+#     every_days   the interval
+#     until        for curtain and call: the time it is due by. After that, an unchecked curtain goes to the
+#                  person on duty, and a missing call asks staff to go and check.
+#     consent      true: it starts only when the resident or their family agrees. Required for a curtain.
+#     noted        true: its entries offer `notes`
+#   notes        observations that staff tap after seeing the resident, each with its options
+#   needs        needs to choose from in a file; one tap turns a need into a request
+#   abilities    能力等级, each with suitable services (services.yaml). carried: true means that these
+#                residents must be carried out in an emergency, unless their file says otherwise
+#   agreement    结对帮扶协议, printed for signing
+#   erase_days   notes are deleted this many days after their entry; needs and ability, after the file is closed
 care:
   id: demo-care
   kinds:
@@ -44,8 +44,8 @@ care:
       name: {zh: 安全, en: Safety}
       options:
         - {id: fine, name: {zh: 没问题, en: Safe}}
-        - {id: gas, name: {zh: 水电气要查, en: Gas or wires}}
-        - {id: fall, name: {zh: 容易摔, en: May fall}}
+        - {id: gas, name: {zh: 水电气要查, en: Utilities check}}
+        - {id: fall, name: {zh: 容易摔, en: Fall risk}}
   needs:
     - {id: shopping, name: {zh: 代买生活用品, en: Shopping}}
     - {id: paperwork, name: {zh: 代办政务服务, en: Paperwork}}
@@ -74,5 +74,5 @@ care:
       services: [doctor-home, care-bed, escort, nursing-home]
   agreement:
     zh: 和您结对的网格员按下面约定的次数来看您，帮您代买生活用品、代办政务服务，不收钱。换人时我们会告诉您，服务不断。您的情况只记在关爱档案里，只给照顾您的工作人员看。任何一项，您随时可以说不要。
-    en: Your community worker sees you as agreed below and helps with shopping and paperwork, free of charge. If another takes over we tell you, and the help goes on. What we know of you stays in your care file, for the staff who look after you. You may stop any of this at any time.
+    en: Your community worker will visit you as agreed below and help with shopping and paperwork, free of charge. If someone else takes over, we will tell you, and the help will continue. Your details stay in your care file, which only the staff who look after you can see. You can stop any of this at any time.
   erase_days: 365

@@ -1,16 +1,16 @@
-# 值班表 Who is on duty at this station, and which phone is rung then. Terminals show that number at
-# these hours, name who is on duty to whoever calls for help, and print the day's list at the counter.
-# Hours that nobody has here are answered by the station's own phone.
-# Who calls for help reads whether somebody is there, or from when: in these hours, and in the desk's on
-# working days. On a holiday that is said only of a duty with its date.
+# 值班表 The duty rota: who is on duty and which phone to call. During these hours, kiosks show that number and
+# name the person on duty to visitors who call for help. The desk printer prints the day's rota.
+# Outside these hours, the station's own phone is shown.
+# A visitor who calls for help sees whether staff are in, or when they are back. Staff count as in during these
+# hours, and during desk hours on working days. On a holiday, only a duty with that date counts.
 #   id         keep it when the hours change
 #   name       称呼, as shown on the screen
 #   phone      值班电话
-#   weekdays   星期几: of mon tue wed thu fri sat sun
-#   dates      or single days, such as holidays: on these nothing else of the rota counts
-#   starts, ends   from when until when; overnight: true where it ends on the next day
-# Of two who are there at the same time the one who stands first is rung.
-# Phone numbers here are for the demonstration only.
+#   weekdays   星期几: any of mon tue wed thu fri sat sun
+#   dates      or single days, such as holidays; these replace the rest of the rota on those days
+#   starts, ends   the hours; set overnight: true if the duty ends the next day
+# If two duties overlap, the phone of the one listed first is shown.
+# The phone numbers here are for the demo only.
 duties:
   - id: weekday-early
     name: {zh: 王师傅, en: Mr Wang}

@@ -1,7 +1,7 @@
-# 签到有什么 What there is for riders who check in, told on the page that says so.
-#   weekdays      [mon, tue …]; every day where it is left out
-#   from, until   the first and the last day; either may be left out
-# A notice with warning: true (notices.yaml) stands above these.
+# 签到有什么 Free items for riders, shown after they check in.
+#   weekdays      [mon, tue …]; leave it out for every day
+#   from, until   the first and the last day; both are optional
+# A notice with warning: true (notices.yaml) is shown above these.
 gifts:
   - id: ginger-tea
     icon: cup
@@ -18,5 +18,5 @@ gifts:
   - id: rider-hour
     icon: megaphone
     name: {zh: 今天 14:30 来说说难处, en: "Today 14:30: tell us what you need"}
-    line: {zh: 在休息区，上次说的事当面回话, en: "In the riders' room, with last week's answers"}
+    line: {zh: 在休息区，上次说的事当面回话, en: "In the riders' room, with last week's updates"}
     weekdays: [wed]

@@ -1,6 +1,6 @@
-# 网格 Grids: one policy per grid (一格一策). The portrait holds sums only, never a person.
-# Type no numbers that the register knows: overviews with `in_public` (overviews.yaml) show those.
-# To add a grid: copy one, give it an id; estates and landmarks (places.yaml) name it.
+# 网格 Grids, each with its own plan (一格一策). The portrait gives totals only and never describes a person.
+# Do not type numbers that come from the register: overviews with `in_public` (overviews.yaml) show those.
+# To add a grid, copy one and give it an id. Estates and landmarks (places.yaml) refer to that id.
 grids:
   - id: g1
     name: {zh: 银发网格, en: Seniors' quarter}
@@ -25,11 +25,11 @@ grids:
     steward: {zh: 网格员小马, en: Mr Ma}
     steward_hours: {zh: 每天 10:00–20:00, en: "Every day, 10:00–20:00"}
     steward_phone: 000-0113
-    lately: {zh: 大家提了 19 件事，办好 18 件；休息区现在开到 24 点。, en: "19 concerns raised, 18 settled; the riders' room is now open until midnight."}
+    lately: {zh: 大家提了 19 件事，办好 18 件；休息区现在开到 24 点。, en: "19 concerns raised, 18 resolved; the riders' room is now open until midnight."}
   - id: g4
     name: {zh: 童行网格, en: Family quarter}
     portrait: {zh: 学府苑和彩虹家园，年轻家庭多，孩子多。, en: "Xuefu Garden and Rainbow Homes: young families and many children."}
-    plan: {zh: 儿童之家天天开，户外有自然教育角和故事角，放学有四点半课堂。, en: "A children's room, corners for nature and stories outdoors, a class after school."}
+    plan: {zh: 儿童之家天天开，户外有自然教育角和故事角，放学有四点半课堂。, en: "A children's room, outdoor nature and story corners, and an after-school class."}
     steward: {zh: 网格员孙姐, en: Ms Sun}
     steward_hours: {zh: 工作日 9:00–18:00，周六上午, en: "Weekdays 9:00–18:00, Saturday morning"}
     steward_phone: 000-0114

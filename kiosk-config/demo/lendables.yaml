@@ -1,18 +1,18 @@
-# 借的东西 What this station lends. Nobody pays, nobody leaves a deposit, any station takes it back.
-#   id       one that no other station has; keep it when anything else changes
-#   icon     a picture from assets/icons
-#   group    small letters and digits that the codes on these things begin with, the same word at
-#            every station: a wheelchair with YZT-CHAI-R000-1-… is one of the group "chair". Codes have
+# 借的东西 Items that this station lends. Loans are free, need no deposit and can be returned to any station.
+#   id       unique across all stations; keep it when anything else changes
+#   icon     an icon from assets/icons
+#   group    the prefix of these items' codes, in lowercase letters and digits, the same at every station.
+#            A wheelchair with YZT-CHAI-R000-1-… belongs to the group "chair". Codes have
 #            8 to 24 letters and digits; `yizhanctl thing --group chair --last 4` prints four.
-#   name     at most 8 characters; line: where they are, or what to know
-#   lent     counted: taken by one touch, nobody is named; scanned: each has a code of its own
-#   hours    for so many hours, or days: for so many days, until the end of the last one
-#   count    how many belong here; what staff count later goes before it
-#   unit     把, 件, 辆 …: what stands between a number and the thing; 个 if left out
-#   instead  what would do as well when there is none left
-#   pause_after_days, pause_days   kept so many days too long, borrowing rests for so many days; only
-#            who left a phone number can be known again
-#   contact  {phone: required, name: none} has a phone number asked for; only for what is scanned
+#   name     at most 8 characters; line: where to find them, or a useful tip
+#   lent     counted: borrowed anonymously with one tap; scanned: each item has its own code
+#   hours    the loan period in hours; or days: in days, until the end of the last day
+#   count    the starting stock; a later count by staff replaces it
+#   unit     把, 件, 辆 …: the Chinese measure word (default 个)
+#   instead  an alternative to suggest when none are left
+#   pause_after_days, pause_days   a visitor who is pause_after_days late cannot borrow for pause_days. This
+#            only applies to visitors who left a phone number
+#   contact  {phone: required, name: none} asks for a phone number; only for scanned items
 lendables:
   - id: raincoats
     icon: raincoat
@@ -35,7 +35,7 @@ lendables:
     hours: 24
     count: 40
     unit: 把
-    instead: {zh: 雨衣也能挡雨, en: "A raincoat keeps you dry, too"}
+    instead: {zh: 雨衣也能挡雨, en: You can borrow a raincoat instead}
   - id: power-banks
     icon: powerbank
     group: powr
@@ -55,7 +55,7 @@ lendables:
     days: 3
     count: 4
     unit: 辆
-    instead: {zh: 可以请网格员上门接送, en: A community worker can fetch you}
+    instead: {zh: 可以请网格员上门接送, en: A community worker can pick you up}
     pause_after_days: 7
     pause_days: 7
     contact: {phone: required, name: none, erase_days: 30}
@@ -68,7 +68,7 @@ lendables:
     days: 7
     count: 6
     unit: 副
-    instead: {zh: 轮椅也可以借, en: "A wheelchair can be borrowed, too"}
+    instead: {zh: 轮椅也可以借, en: You can borrow a wheelchair instead}
   - id: toolboxes
     icon: toolbox
     group: tool
@@ -78,7 +78,7 @@ lendables:
     lent: scanned
     hours: 4
     count: 3
-    instead: {zh: 小修可以请人上门, en: "Somebody can come for small repairs"}
+    instead: {zh: 小修可以请人上门, en: We can come and do small repairs}
   - id: pumps
     icon: pump
     group: pump
@@ -88,7 +88,7 @@ lendables:
     lent: scanned
     hours: 2
     count: 2
-    instead: {zh: 对面修车铺打气不要钱, en: "The repair shop opposite, for free"}
+    instead: {zh: 对面修车铺打气不要钱, en: Free air at the repair shop opposite}
   - id: books
     icon: book
     group: book

@@ -1,13 +1,13 @@
-# 一张图 Maps for staff: a picture of the estate's own plan, in the colours of any figure (figures.yaml).
+# 一张图 Maps for staff: a picture of the estate, coloured by any indicator (figures.yaml).
 #
-#   plan     the id of the station's plan (plans.yaml). Its numbered buildings count as those of the first of
-#            `estates` and, like its gates, stand on the map at once
-#   photo    or the id of a photo, as below: a PNG or JPEG in this folder, best without numbers and names
-#   estates  those that the picture shows (places.yaml)
+#   plan     the id of the station's plan (plans.yaml). Its numbered buildings belong to the first of
+#            `estates`. They and its gates are placed on the map automatically
+#   photo    or the id of a photo, as below: a PNG or JPEG in this folder, ideally without numbers or names
+#   estates  the estates in the picture (places.yaml)
 #
-# Staff tap the rest onto the picture once (台账 → 一张图 → 标位置): buildings, gates, or a whole estate as one pin,
-# 300 a map. Pins are kept under the map's id, in parts of the picture's width and height: a picture of another
-# layout needs another id, or its pins moved.
+# Staff place the other pins once (台账 → 一张图 → 标位置): buildings, gates, or one pin for a whole estate, up to
+# 300 per map. Pins are stored under the map's id, relative to the picture's width and height. If the layout of
+# the picture changes, use a new id or move the pins.
 maps:
   - {id: estate-map, name: {zh: 纺机新村, en: Fangji New Village}, plan: demo-plan, estates: [fangji]}
   - id: whole-map

@@ -1,18 +1,18 @@
 # 首页 Home tiles, one menu per audience: resident, elder, family, rider.
-# A menu has id, audience, items and perhaps a greeting; an item id, icon, name, target and perhaps line.
+# A menu has id, audience, items and an optional greeting. An item has id, icon, name, target and an optional line.
 # Items appear in this order: two of size large, up to nine normal ones, and bar at the bottom.
-# target says what opens: services, activities or requests (ref: a category, or none for all),
-# rooms, tickets, plan (the map; ref: a kind of place such as gate, or none), lend (ref: a thing of
-# lendables.yaml, or none), supplies (ref: one of supplies.yaml, or none), queue (ref: one of
-# queues.yaml, or none), or one service, series, request or page (ref: its id). Without a line the tile of
-# a series or service says its next date. name: at most 8 characters.
-# icon: that of what the tile opens, and no two alike in one menu: who cannot read has nothing else.
-# quick: true leaves out the forms. Of requests, those with on_the_way are reported by what and where;
-# a request with a text field is spoken and sent, where the station has a microphone.
-# An item may have a colour (green, yellow, purple, rose), be hidden: true, or be shown only from and
-# until a day, or daily from opens until closes. One must be there at all times.
-# Under seasons: stand menus with name, from and until besides, which take the usual one's place then.
-# Staff change all this on the screen too (改菜单): run yizhanctl export before you edit here.
+# target sets what a tile opens: services, activities or requests (ref: a category, or none for all),
+# rooms, tickets, plan (the map; ref: a kind of place such as gate, or none), lend (ref: an item in
+# lendables.yaml, or none), supplies (ref: an item in supplies.yaml, or none), queue (ref: a queue in
+# queues.yaml, or none), or one service, series, request or page (ref: its id). Without a line, the tile of
+# a series or service shows its next date. name: at most 8 characters.
+# icon: use the icon of the item that the tile opens, and each icon once per menu, for visitors who cannot read.
+# quick: true skips the full form. Requests with on_the_way then ask only what and where.
+# A request with a text field is recorded by voice, if the station has a microphone.
+# An item can have a colour (green, yellow, purple, rose) or hidden: true. It can be limited to certain dates
+# (from, until) or hours (opens, closes). At least one item must always be shown.
+# Menus under seasons also have name, from and until, and replace the usual menu on those dates.
+# Staff can also edit all this on screen (改菜单), so run yizhanctl export before you edit this file.
 menus:
   - id: demo-resident
     audience: resident
@@ -68,13 +68,13 @@ menus:
     greeting: {zh: 辛苦了，来歇一会儿, en: "You've earned a rest"}
     items:
       - {id: report, size: large, icon: trouble, name: {zh: 随手报, en: Report}, line: {zh: 路坏、消防、垃圾, en: "Roads, hazards, litter"}, target: requests, ref: report, quick: true}
-      - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Speak up}, line: {zh: 12 小时内回话, en: Answer in 12 hours}, target: request, ref: rider-voice, quick: true}
+      - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Speak up}, line: {zh: 12 小时内回话, en: Reply in 12 hours}, target: request, ref: rider-voice, quick: true}
       - {id: plan, icon: map, name: {zh: 小区地图, en: Map}, line: {zh: 走哪个门、停哪里, en: "Gates, parking"}, target: plan, ref: gate}
       - {id: lend, icon: raincoat, name: {zh: 借雨衣, en: Raincoats}, line: {zh: 雨伞、充电宝, en: "Umbrellas, power banks"}, target: lend, ref: raincoats}
-      - {id: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, by season"}, target: supplies}
+      - {id: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
       - {id: around, icon: pin, name: {zh: 附近有什么, en: Around here}, line: {zh: 公厕、停车、修车, en: "Toilets, parking"}, target: page, ref: rider-info}
       - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水、充电、微波炉, en: "Water, charging"}, target: page, ref: facilities}
-      - {id: papers, icon: stamp, name: {zh: 代办证件, en: Papers}, line: {zh: 居住证、社保、上学, en: "Permits, school"}, target: request, ref: errand-paper}
+      - {id: papers, icon: stamp, name: {zh: 代办证件, en: Paperwork}, line: {zh: 居住证、社保、上学, en: "Permits, school"}, target: request, ref: errand-paper}
       - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 茶话会、看医生, en: "Tea, doctor"}, target: activities}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 社保、工伤, en: "Insurance, injury"}, target: page, ref: policies}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}

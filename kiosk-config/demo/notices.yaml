@@ -1,10 +1,10 @@
-# 公告 Notices. kind: news, change or closed. Shown from … until.
-#   sessions   sessions that fall out: SERIES.YYYY-MM-DD, for rooms ROOM.YYYY-MM-DD.HHMM
-#   warning    天气、路况提醒: true where whoever checks in on the way should read it
-# Each is offered as a QR code of its text, for the group chat: about 100 characters fit, so say first what matters.
+# 公告 Notices. kind is news, change or closed. from and until are the first and last day shown.
+#   sessions   cancelled sessions: SERIES.YYYY-MM-DD, or ROOM.YYYY-MM-DD.HHMM for rooms
+#   warning    天气、路况提醒: true shows it to riders when they check in
+# Each notice is also offered as a QR code for group chats. About 100 characters fit, so put the main point first.
 #
-# 改期 Changes: one date of an activity at another time. Who has booked it comes along and is told.
-#   date       the new day; left out: the same one. overnight: true when it ends on the next day
+# 改期 Changes move one session of an event. Existing bookings move with it, and staff notify the visitors.
+#   date       the new day; leave it out to keep the day. Set overnight: true if it ends the next day
 #   changes:
 #     - id: choir-earlier
 #       session: choir.2026-12-22
@@ -22,7 +22,7 @@ notices:
   - id: gas-warning
     kind: news
     title: {zh: 烧炭取暖，当心一氧化碳, en: Carbon monoxide alert}
-    body: {zh: 窗户请留条缝。头晕恶心，马上到屋外，打 120 或请身边的人打。, en: "Keep a window ajar. If you feel dizzy or sick, go outside and ring 120, or ask somebody to."}
+    body: {zh: 窗户请留条缝。头晕恶心，马上到屋外，打 120 或请身边的人打。, en: "Keep a window ajar. If you feel dizzy or sick, go outside and call 120, or ask someone to."}
     from: 2026-11-15
     until: 2027-03-15
   - id: choir-away
@@ -35,7 +35,7 @@ notices:
   - id: icy-roads
     kind: news
     warning: true
-    title: {zh: 早晚路面结冰，慢点骑, en: Ice on the roads early and late}
+    title: {zh: 早晚路面结冰，慢点骑, en: Icy roads morning and night}
     body: {zh: 桥面和树荫下最滑，提前刹车。, en: Bridges and shady stretches are worst. Brake early.}
     from: 2026-11-20
     until: 2027-02-15

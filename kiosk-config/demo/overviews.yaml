@@ -1,12 +1,12 @@
-# Tables of figures (figures.yaml) for staff, under 台账. Each has a column for every grid and at most 12 figures.
-#   in_public  true: visitors see it, too, on the page of each grid. Counts under 5 are hidden there
-#   contest    true: grids stand beside each other, without a sum, a rank or a person
-#   ranked_by  [settled, satisfied] switches a ranking on: first comes the grid with most of the first figure, among
-#              equals that with most of the second
+# Tables of indicators (figures.yaml) for staff, under 台账. Each has one column per grid and up to 12 indicators.
+#   in_public  true also shows it to visitors on each grid's page, with counts under 5 hidden
+#   contest    true compares the grids side by side, without totals, ranks or names
+#   ranked_by  [settled, satisfied] turns ranking on: the grid highest in the first indicator comes first, and
+#              the second indicator breaks ties
 overviews:
   - id: portrait
-    name: {zh: 群体画像, en: Portraits}
-    line: {zh: 各网格住着什么人，只有总数, en: "Who lives in each grid, in sums"}
+    name: {zh: 群体画像, en: Community profile}
+    line: {zh: 各网格住着什么人，只有总数, en: Who lives in each grid (totals only)}
     icon: users
     in_public: true
     tables:
@@ -22,7 +22,7 @@ overviews:
       - {id: resources, name: {zh: 资源共享清单, en: Resources}, figures: [offers, partners, jobs, volunteers, events]}
       - id: needs
         name: {zh: 群众需求清单, en: Needs}
-        line: {zh: 一人可以属于几类, en: One person may be of several classes}
+        line: {zh: 一人可以属于几类, en: One person may be in several categories}
         figures: [in-need, destitute, low-income, old-alone, empty-nest, disabled, child-in-need, woman-in-need, other-need]
       - {id: projects, name: {zh: 服务项目清单, en: Services}, figures: [services, special-services, booked]}
       - {id: delivery, name: {zh: 服务落地清单, en: Delivery}, figures: [filed, unanswered, ordered, settled, wishes-met, works-done]}
@@ -36,7 +36,7 @@ overviews:
       - {id: houses, name: {zh: 楼栋, en: Buildings}, figures: [buildings, without-lift]}
       - {id: groups, name: {zh: 重点人群, en: Groups in need}, figures: [in-need, old-alone, disabled, child-in-need]}
       - {id: care, name: {zh: 探访关爱, en: Care}, figures: [care-files, visits, calls, care-late]}
-      - {id: matters, name: {zh: 居民的事, en: Matters}, figures: [filed, settled, open, overdue, in-time, satisfied]}
+      - {id: matters, name: {zh: 居民的事, en: Requests}, figures: [filed, settled, open, overdue, in-time, satisfied]}
       - {id: safety, name: {zh: 安全隐患, en: Safety}, figures: [reported, mended, unmended, alarms, alarms-in-time]}
       - {id: life, name: {zh: 社区活动, en: Events}, figures: [events, attendance, booked, arrived]}
       - {id: riders, name: {zh: 新就业群体, en: Riders}, figures: [check-ins, hand-outs, loans, voices]}
@@ -44,19 +44,19 @@ overviews:
 
   - id: contest
     name: {zh: 网格比武, en: Grids compared}
-    line: {zh: 十二项工作，各看各的, en: Twelve aspects of their work}
+    line: {zh: 十二项工作，各看各的, en: Twelve measures of their work}
     icon: star
     contest: true
     tables:
       - id: twelve
-        name: {zh: 十二项, en: Twelve aspects}
+        name: {zh: 十二项, en: Twelve measures}
         figures: [filed, settled, in-time, satisfied, overdue, reported, mended, helped, visits, care-late, events, posts]
 
   - id: year
-    name: {zh: 工作盘点, en: What was done}
-    line: {zh: 一个月、一季度、一年做了多少, en: "A month's, quarter's or year's counts"}
+    name: {zh: 工作盘点, en: Work summary}
+    line: {zh: 一个月、一季度、一年做了多少, en: "Totals by month, quarter or year"}
     icon: calendar
     tables:
       - id: counts
-        name: {zh: 工作量, en: Counts}
+        name: {zh: 工作量, en: Totals}
         figures: [settled, helped, visits, events, attendance, volunteer-hours, check-ins, hand-outs, wishes, wishes-met, works-done, leaflets]

@@ -1,24 +1,24 @@
-# 说明页 Pages to read. To add one: an id, a picture, a name, then sections of heading and body.
-# lists: amenities or grids puts those of the station above the sections; grids can be found by estate, too.
-# Write the first sentence about whom it is for, the last about what to bring and where to go.
-# A section with ref: ID is shown as a row that leads to that page; older terminals show its body instead.
-# photo: ID puts a picture or comic above the sections; it stands under photos (walls.yaml), and its name is read aloud.
-# One with request: ID has a row below its body that opens that request.
+# 说明页 Information pages. A page has an id, an icon, a name, and sections with a heading and a body.
+# lists: amenities or grids shows the station's list above the sections. Grids can also be found by estate.
+# Start by saying who the page is for, and end with what to bring and where to go.
+# A section with ref: ID is shown as a link to that page; older kiosks show its body instead.
+# photo: ID shows a picture or comic above the sections. Define it under photos (walls.yaml); its name is read aloud.
+# A section with request: ID has a row below its body that opens that request.
 #
-# 政策卡 Policy cards: a page with `card` asks a few questions, then tells what to bring and where to go.
-#   checked     the day you last held it against the rules; shown, and `yizhanctl check` warns after a year
+# 政策卡 Policy cards: a page with `card` asks a few questions, then says what to bring and where to go.
+#   checked     the day you last checked it against the rules. It is shown, and `yizhanctl check` warns after a year
 #   bring, where
-#   questions   1 to 6, each with a label and perhaps a hint. The answers are 是, 不是 and 说不准;
-#               不是 ends in “probably not, but ask at the desk”
-#     options     2 to 4 answers in place of 是 and 不是: a name, and unlikely: true where it ends so
-#     otherwise   a kind word for whom it ends so: what they can do instead
-# Answers are not stored. Promise no money. Older terminals show the sections alone, so let those be enough.
-# Ages, times and amounts below are examples: put in those of your city.
+#   questions   1 to 6, each with a label and an optional hint. The answers are 是, 不是 and 说不准;
+#               不是 leads to “You may not qualify yet”
+#     options     2 to 4 answers instead of 是 and 不是, each with a name; unlikely: true leads to that result
+#     otherwise   friendly advice shown with that result: what the visitor can do instead
+# Answers are not stored. Do not promise money. Older kiosks show only the sections, so make those complete.
+# The ages, periods and amounts below are examples; replace them with your city's.
 pages:
   - id: facilities
     icon: cup
     name: {zh: 驿站设施, en: Facilities}
-    line: {zh: 不登记、不收钱，谁来都能用, en: "No name, no charge, for everybody"}
+    line: {zh: 不登记、不收钱，谁来都能用, en: "Free for everyone, no sign-up"}
     lists: amenities
     sections:
       - heading: {zh: 怎么用, en: How to use them}
@@ -27,19 +27,19 @@ pages:
             拿来就用，不用问、不用签字。坏了说一声就行。
             药箱里有创可贴、碘伏、藿香正气、体温计，用了什么请记一下。
           en: |
-            Just use them: no need to ask or to sign. Tell us if something is broken.
-            The first-aid kit holds plasters, iodine and a thermometer: please note what you used.
+            Help yourself: there's no need to ask or sign. Tell us if something is broken.
+            The first-aid kit has plasters, iodine and a thermometer. Please note what you used.
   - id: grids
     icon: steward
     name: {zh: 找网格员, en: Your community workers}
-    line: {zh: 社区分四片，每片都有人管, en: "Four neighbourhoods, each with somebody to ask"}
+    line: {zh: 社区分四片，每片都有人管, en: "Four neighbourhoods, each with its own contact"}
     found_by: {zh: 居委会 社区电话 微网格 一格一策 银发管家, en: contacts}
     lists: grids
     sections:
       - heading: {zh: 咱们社区, en: Our community}
         body: {zh: 住着 2980 户、8160 人，60 岁以上的占 28%。有 12 位网格员，有事就找他们。, en: "Home to 8,160 people in 2,980 households, 28% of them over 60. Our 12 community workers are here to help."}
-      - heading: {zh: 有事先找谁, en: Whom to ask first}
-        body: {zh: 先找您那栋楼的楼栋长；办不了的，楼栋长交给网格员，网格员再交给社区。您也可以直接找网格员。, en: "Start with your building's representative, who passes it on to your community worker if need be, and they to our office. You can also go straight to your community worker."}
+      - heading: {zh: 有事先找谁, en: Who to ask first}
+        body: {zh: 先找您那栋楼的楼栋长；办不了的，楼栋长交给网格员，网格员再交给社区。您也可以直接找网格员。, en: "Start with your building rep. If they can't help, they will ask your community worker, who can take it to our office. You can also go straight to your community worker."}
         request: steward-call
   - id: policies
     icon: shield
@@ -62,7 +62,7 @@ pages:
         ref: low-income
         body: {zh: 家里人均收入低于本地标准，有工作也能问。请带户口簿和家里的收入说明，到一楼窗口，我们帮您算。, en: For households whose income per person is below the local limit. You can ask even if you work. Bring your household register and details of your income to the desk.}
       - heading: {zh: 临时救助, en: Emergency relief}
-        body: {zh: 家里突然遇到难处就来问，外地来打工的也可以。请带身份证，到一楼窗口说说情况。, en: "For anybody in sudden hardship, including workers from elsewhere. Bring your ID to the desk and tell us what happened."}
+        body: {zh: 家里突然遇到难处就来问，外地来打工的也可以。请带身份证，到一楼窗口说说情况。, en: "For anyone in sudden hardship, including workers from elsewhere. Bring your ID to the desk and tell us what happened."}
       - heading: {zh: 残疾人两项补贴, en: Allowances for disabled people}
         body: {zh: 有残疾人证就可以来问。请带残疾人证、身份证、银行卡，到一楼窗口。, en: "If you have a disability card, bring it to the desk with your ID and bank card."}
       - heading: {zh: 长期要人照顾, en: Long-term care}
@@ -78,7 +78,7 @@ pages:
         ref: work-injury
         body: {zh: 先去看医生，留好接单记录和病历，再到一楼窗口，我们帮您问职业伤害保障。, en: "If you are hurt on a delivery, see a doctor first. Keep the order and your medical records, then come to the desk."}
       - heading: {zh: 孩子没人照看, en: Children in need}
-        body: {zh: 知道哪个孩子没人照看，或家里有难处，请打 000-0101 或在下面告诉我们，我们上门。, en: "If a child has nobody to look after them or the family is struggling, ring 000-0101 or tell us below. We will visit."}
+        body: {zh: 知道哪个孩子没人照看，或家里有难处，请打 000-0101 或在下面告诉我们，我们上门。, en: "If a child has nobody to look after them or the family is struggling, call 000-0101 or tell us below. We will visit."}
         request: look-after
   - id: old-age
     icon: elder
@@ -87,7 +87,7 @@ pages:
     photo: how-to-ask
     found_by: {zh: 老人补贴 老年补贴 长寿金, en: elderly seniors}
     sections:
-      - heading: {zh: 是给谁的, en: Whom it is for}
+      - heading: {zh: 是给谁的, en: Who it is for}
         body: {zh: 给本地户口的高龄老人。比如 80 岁起每月 100 元，90 岁起 200 元。这是举例，年龄和钱数请问一楼窗口。, en: "For older people registered here: for example, 100 yuan a month from 80 and 200 from 90. These are examples; ask the desk for ages and amounts."}
     card:
       checked: 2026-11-02
@@ -109,14 +109,14 @@ pages:
     line: {zh: 日子紧就来问，有工作也能问, en: You can ask even if you work}
     found_by: {zh: 最低生活保障 特困 困难补助, en: dibao hardship welfare}
     sections:
-      - heading: {zh: 是给谁的, en: Whom it is for}
+      - heading: {zh: 是给谁的, en: Who it is for}
         body: {zh: 给人均收入低于本地标准的家庭，比如每人每月不到 900 元。这是举例，一楼窗口帮您算。, en: "For households whose income per person is below the local limit, say 900 yuan a month. This is an example; the desk works it out with you."}
     card:
       checked: 2026-11-02
       bring: {zh: 身份证、户口簿、家里的收入说明；看病、上学的单据也带上, en: "ID, household register, details of income, and any medical or school bills"}
       where: {zh: 一楼窗口, en: The ground-floor desk}
       questions:
-        - label: {zh: 家里有人是本地户口吗？, en: Has anyone at home a local hukou?}
+        - label: {zh: 家里有人是本地户口吗？, en: Does anyone at home have a local hukou?}
           options:
             - {name: {zh: 有, en: "Yes"}}
             - {name: {zh: 没有, en: "No"}, unlikely: true}
@@ -127,14 +127,14 @@ pages:
             - {name: {zh: 不到 900 元, en: Under 900 yuan}}
             - {name: {zh: 多一些，但看病上学花得多, en: "More, but high bills"}}
             - {name: {zh: 多不少, en: Well above that}, unlikely: true}
-          otherwise: {zh: 家里突然遇到难处，还可以问临时救助。, en: "If something sudden has happened, ask about emergency relief."}
+          otherwise: {zh: 家里突然遇到难处，还可以问临时救助。, en: "If you face a sudden hardship, ask about emergency relief."}
   - id: care-elsewhere
     icon: hospital
     name: {zh: 医保异地备案, en: Treatment elsewhere}
     line: {zh: 去外地看病，先说一声, en: Register before you go}
     found_by: {zh: 异地就医 跨省 转诊, en: insurance province referral}
     sections:
-      - heading: {zh: 是给谁的, en: Whom it is for}
+      - heading: {zh: 是给谁的, en: Who it is for}
         body: {zh: 给交了医保、要在外地看病的人。先备案，在联网的医院就能刷医保卡。能报多少，请问一楼窗口。, en: "For insured people who need care in another place. Once registered, you can use your card at linked hospitals there. Ask the desk what is covered."}
     card:
       checked: 2026-11-02
@@ -142,11 +142,11 @@ pages:
       where: {zh: 一楼窗口, en: The ground-floor desk}
       questions:
         - label: {zh: 医保是在本市交的吗？, en: Are you insured in this city?}
-          otherwise: {zh: 备案要找交医保的地方，多数在手机上就能办，我们教您。, en: "You register where you are insured, mostly by phone. We can show you how."}
+          otherwise: {zh: 备案要找交医保的地方，多数在手机上就能办，我们教您。, en: "You register where you are insured, usually on your phone. We can show you how."}
         - label: {zh: 为什么去外地看病？, en: Why go elsewhere?}
           options:
             - {name: {zh: 要在外地长住, en: I will live there}}
-            - {name: {zh: 医生让转过去, en: My doctor sends me}}
+            - {name: {zh: 医生让转过去, en: My doctor referred me}}
             - {name: {zh: 出门在外，或自己想去, en: "Travel, or my choice"}}
   - id: residence
     icon: home
@@ -154,18 +154,18 @@ pages:
     line: {zh: 从外地来，在这里常住, en: For people from elsewhere}
     found_by: {zh: 暂住证 居住登记, en: migrant registration}
     sections:
-      - heading: {zh: 是给谁的, en: Whom it is for}
-        body: {zh: 给户口在外地、在这里住了一段时间的人，比如登记满半年。这是举例，要住多久请问一楼窗口。, en: "For people from elsewhere who have lived here a while, say six months since registering. This is an example; ask the desk how long."}
+      - heading: {zh: 是给谁的, en: Who it is for}
+        body: {zh: 给户口在外地、在这里住了一段时间的人，比如登记满半年。这是举例，要住多久请问一楼窗口。, en: "For people from elsewhere who have been registered here for a while, for example six months. Ask the desk for the exact period."}
     card:
       checked: 2026-11-02
       bring: {zh: 身份证、照片，再带租房合同、劳动合同或学生证, en: "ID, a photo, and your lease, work contract or student card"}
       where: {zh: 一楼窗口, en: The ground-floor desk}
       questions:
         - label: {zh: 户口是外地的吗？, en: Is your hukou elsewhere?}
-          otherwise: {zh: 本市户口一般用不着居住证。, en: With a hukou of this city you usually need no permit.}
+          otherwise: {zh: 本市户口一般用不着居住证。, en: "With a local hukou, you usually don't need a permit."}
         - label: {zh: 是半年以前登记住下的吗？, en: Registered here for six months?}
-          hint: {zh: 半年是举例，各地不一样, en: An example; places differ}
-          otherwise: {zh: 还没登记的，今天就可以登记，从登记那天算起。, en: "If you have not registered, you can today. The time counts from then."}
+          hint: {zh: 半年是举例，各地不一样, en: An example; the period varies}
+          otherwise: {zh: 还没登记的，今天就可以登记，从登记那天算起。, en: "If you haven't registered, you can do it today. The time counts from then."}
         - label: {zh: 是在这里工作、租住或上学吗？, en: "Do you work, rent or study here?"}
           hint: {zh: 有一样就行，自己的房子也算, en: "One is enough; owning counts, too"}
   - id: work-injury
@@ -174,8 +174,8 @@ pages:
     line: {zh: 跑单受了伤，先看医生，再来问, en: "See a doctor first, then ask us"}
     found_by: {zh: 工伤 受伤 摔伤 职伤, en: hurt accident courier}
     sections:
-      - heading: {zh: 是给谁的, en: Whom it is for}
-        body: {zh: 给在平台接单时受伤的骑手和司机。伤得重先打 120。请尽快在接单软件里报案，再到一楼窗口，我们帮您问。, en: "For riders and drivers hurt on a platform's job. If it is serious, ring 120. Report it in your work app soon, then come to the desk."}
+      - heading: {zh: 是给谁的, en: Who it is for}
+        body: {zh: 给在平台接单时受伤的骑手和司机。伤得重先打 120。请尽快在接单软件里报案，再到一楼窗口，我们帮您问。, en: "For riders and drivers hurt while working for a platform. If it is serious, call 120. Report it in your work app as soon as you can, then come to the desk."}
     card:
       checked: 2026-11-02
       bring: {zh: 身份证、接单记录、病历和发票；有事故认定书也带上, en: "ID, the order, medical records, receipts, and any police report"}
@@ -185,7 +185,7 @@ pages:
           hint: {zh: 送餐、跑腿、开网约车、同城送货, en: "Meals, errands, rides or freight"}
           otherwise: {zh: 有单位的可以问工伤保险，我们帮您问。, en: "If you have an employer, we can help you ask about work injury insurance."}
         - label: {zh: 是跑单的时候受的伤吗？, en: Were you hurt on a job?}
-          hint: {zh: 去取单、送完往回走，也请选“是”, en: "On the way there or back: say yes"}
+          hint: {zh: 去取单、送完往回走，也请选“是”, en: Travelling to or from a job counts}
           otherwise: {zh: 看病的钱，还可以问医保和自己买的意外险。, en: Health insurance or your own accident cover may help with the bills.}
   - id: rider-info
     icon: pin
@@ -194,9 +194,9 @@ pages:
     found_by: {zh: 吃饭 食堂 厕所, en: food eat canteen}
     sections:
       - heading: {zh: 公厕, en: Toilets}
-        body: {zh: 本站 24 小时；菜市场东门 6:00–22:00；商街西口 24 小时。, en: "Here day and night; market east gate 6:00–22:00; arcade west end day and night."}
+        body: {zh: 本站 24 小时；菜市场东门 6:00–22:00；商街西口 24 小时。, en: "Here, 24 hours; market east gate, 6:00–22:00; arcade west end, 24 hours."}
       - heading: {zh: 换电柜, en: Battery lockers}
-        body: {zh: 本站东侧 12 格；望河路桥头 10 格。, en: "12 at our east side; 10 at the Wanghe bridge."}
+        body: {zh: 本站东侧 12 格；望河路桥头 10 格。, en: 12 on the east side of the station; 10 at Wanghe bridge.}
       - heading: {zh: 停车和进门, en: Parking and gates}
         body:
           zh: |
@@ -210,7 +210,7 @@ pages:
       - heading: {zh: 吃饭, en: Meals}
         body: {zh: 社区食堂在菜市场旁边，11:00–13:00、17:00–19:00 开饭；自己带的饭，站里有微波炉。, en: "The community canteen by the market serves 11:00–13:00 and 17:00–19:00. You can heat your own food here."}
       - heading: {zh: 有话当面说, en: Talk to us}
-        body: {zh: 每周三 14:30 来小哥休息区，我们听您说，记下来，办完告诉您。, en: "Come to the riders' room on Wednesdays at 14:30. We listen, note it down and tell you what came of it."}
+        body: {zh: 每周三 14:30 来小哥休息区，我们听您说，记下来，办完告诉您。, en: "Come to the riders' room on Wednesdays at 14:30. We listen, take notes and report back."}
         request: rider-voice
   - id: for-children
     icon: sprout
@@ -221,10 +221,10 @@ pages:
       - heading: {zh: 儿童之家, en: Children's room}
         body: {zh: 学府苑 3 号楼一层，有绘本、玩具和书桌。周二至周日 9:00–18:00。, en: "Xuefu Garden, building 3: picture books, toys and desks. Tue to Sun 9:00–18:00."}
       - heading: {zh: 自然教育角, en: Nature corner}
-        body: {zh: 彩虹家园的花坛边，可以认叶子、种小葱。随时能去。, en: "By the flower beds of Rainbow Homes: leaves to name, onions to plant. Always open."}
+        body: {zh: 彩虹家园的花坛边，可以认叶子、种小葱。随时能去。, en: "By the flower beds at Rainbow Homes: learn about leaves and plant spring onions. Always open."}
       - heading: {zh: 红色故事角, en: Story corner}
-        body: {zh: 学府苑的长廊里，有图画和长椅，周末有老人来讲过去的事。, en: "In the arcade of Xuefu Garden, with pictures and benches. At weekends older neighbours tell of the past."}
-      - heading: {zh: 谁陪孩子, en: Who is with them}
+        body: {zh: 学府苑的长廊里，有图画和长椅，周末有老人来讲过去的事。, en: "In the covered walk at Xuefu Garden, with pictures and benches. At weekends, older neighbours tell stories of the past."}
+      - heading: {zh: 谁陪孩子, en: Who looks after them}
         body: {zh: 爱心守护者服务队、墨香书法队和社区便民服务队。假期的活动在“亲子活动”里约。, en: "The guardians' team, the calligraphy team and our neighbourhood helpers. Book holiday events under For children."}
 
   - id: young-people
@@ -248,14 +248,14 @@ pages:
     line: {zh: 心愿、议事、队伍、岗位, en: "Wishes, topics, teams, jobs"}
     sections:
       - {heading: {zh: 心愿墙, en: Wish wall}, body: {zh: 许个小心愿，或者帮别人圆一个。, en: "Make a small wish, or grant one."}, ref: wishes}
-      - {heading: {zh: 微实事, en: Small works}, body: {zh: 院里想添点什么，做到哪一步了。, en: "What the estate could use, and how far it has got."}, ref: works}
-      - {heading: {zh: 意见征集, en: Have your say}, body: {zh: 大家的事，大家商量。, en: What concerns us all is talked over by all.}, ref: topics}
+      - {heading: {zh: 微实事, en: Improvements}, body: {zh: 院里想添点什么，做到哪一步了。, en: "Ideas for the estate, and their progress."}, ref: works}
+      - {heading: {zh: 意见征集, en: Have your say}, body: {zh: 大家的事，大家商量。, en: "Shared issues, discussed together."}, ref: topics}
       - {heading: {zh: 队伍, en: Teams}, body: {zh: 来看、来学，或者请他们来。, en: "Watch, learn, or invite them."}, ref: teams}
       - {heading: {zh: 谁能帮什么, en: Who can help}, body: {zh: 单位和邻居能提供的场地、手艺和东西。, en: "Rooms, skills and things that partners and neighbours offer."}, ref: offers}
       - {heading: {zh: 家门口的岗位, en: Jobs nearby}, body: {zh: 社区核过的岗位，不收押金。, en: Checked by the community. No deposit.}, ref: jobs}
-      - {heading: {zh: 捐的东西去哪了, en: Where gifts went}, body: {zh: 每送出一批，都写在这里。, en: Each delivery is told here.}, ref: donations}
-      - {heading: {zh: 五事工作法, en: How things get done}, body: {zh: 您提的事，我们怎么办。, en: What happens to what you raise.}, ref: five-steps}
+      - {heading: {zh: 捐的东西去哪了, en: Where donations go}, body: {zh: 每送出一批，都写在这里。, en: Every delivery is listed here.}, ref: donations}
+      - {heading: {zh: 五事工作法, en: How things get done}, body: {zh: 您提的事，我们怎么办。, en: What happens when you raise an issue.}, ref: five-steps}
       - {heading: {zh: 年轻人和夜生活, en: Young people}, body: {zh: 实践、夜市、工人文化宫。, en: "Placements, night market, workers' club."}, ref: young-people}
 
 photos:
-  - {id: how-to-ask, name: {zh: 带证件，到窗口，等消息, en: "Papers, desk, then news"}, picture: how-to-ask.png}
+  - {id: how-to-ask, name: {zh: 带证件，到窗口，等消息, en: "Bring papers, visit the desk, hear back"}, picture: how-to-ask.png}

@@ -1,10 +1,10 @@
-# 地点 Places: what a visitor taps instead of typing an address.
-#   estates  院落: buildings first to last that are alike, how many units, floors, and rooms per
-#            floor in a unit; the grid is that of the whole estate. Leave out units where there are none,
-#            and floors and rooms, too, for houses with one door
-#   roads    路段: with the landmarks and crossings people name, in their order along it; each landmark has its grid.
-#            A crossing is written once, under either road, and names the other: crossing: ID
-# What is in no list visitors write or say (都不是); such a place is sealed like a name.
+# 地点 Places that a visitor taps instead of typing an address.
+#   estates  院落: runs of similar buildings (first to last), with the number of units, floors, and rooms per
+#            floor in a unit. The grid applies to the whole estate. Leave out units if there are none,
+#            and also floors and rooms for houses with one door
+#   roads    路段: well-known landmarks and junctions, in order along the road. Each landmark has a grid.
+#            Write a junction once, under either road, and name the other road with crossing: ID
+# Visitors can write or say a place that is not listed (都不是). It is then encrypted like a name.
 estates:
   - {id: fangji, grid: g1, name: {zh: 纺机新村, en: Fangji New Village}, buildings: [{first: 1, last: 12, units: 3, floors: 6, rooms: 2}]}
   - {id: wutong-1, grid: g1, name: {zh: 梧桐里一区, en: Wutongli 1}, buildings: [{first: 1, last: 10, units: 4, floors: 6, rooms: 2}]}
@@ -22,11 +22,11 @@ roads:
     name: {zh: 梧桐路, en: Wutong Road}
     landmarks:
       - {id: station, grid: g1, name: {zh: 驿站门口, en: Outside the station}}
-      - {id: river-corner, grid: g1, crossing: river-road, name: {zh: 望河路口, en: Wanghe Road crossing}}
+      - {id: river-corner, grid: g1, crossing: river-road, name: {zh: 望河路口, en: Wanghe Road junction}}
       - {id: bus-stop, grid: g1, name: {zh: 梧桐路公交站, en: Bus stop}}
       - {id: clinic, grid: g1, name: {zh: 卫生服务站, en: Health station}}
       - {id: market, grid: g2, name: {zh: 菜市场, en: Vegetable market}}
-      - {id: lane-corner, grid: g2, crossing: theatre-lane, name: {zh: 剧团巷口, en: Theatre Lane crossing}}
+      - {id: lane-corner, grid: g2, crossing: theatre-lane, name: {zh: 剧团巷口, en: Theatre Lane junction}}
   - id: theatre-lane
     name: {zh: 剧团巷, en: Theatre Lane}
     landmarks:
@@ -45,4 +45,4 @@ roads:
       - {id: school, grid: g4, name: {zh: 第二小学门口, en: Second Primary School}}
       - {id: nature, grid: g4, name: {zh: 自然教育角, en: Nature corner}}
       - {id: square, grid: g4, name: {zh: 社区广场, en: Community square}}
-      - {id: school-corner, grid: g4, crossing: river-road, name: {zh: 望河路口, en: Wanghe Road crossing}}
+      - {id: school-corner, grid: g4, crossing: river-road, name: {zh: 望河路口, en: Wanghe Road junction}}

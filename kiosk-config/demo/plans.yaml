@@ -1,27 +1,27 @@
-# 小区地图 The plan around the station: which gate, where to park, where water and toilets are.
+# 小区地图 The map around the station: gates, parking, water and toilets.
 #
 # To make one:
-#   1. A picture. A photo of the plan at the gate, a scan or a drawing will do, as PNG or JPEG, any size.
-#      Save it beside this file. Best without numbers and signs: the terminal writes them itself.
-#   2. `yizhanctl grid PICTURE.jpg GRID.png` draws a grid over it with numbers along the edges. Open
-#      GRID.png: x is the number above a place (0 left, 100 right), y the one beside it (0 top, 100 bottom).
-#   3. Give the plan id, name and picture, and under points one line for each place, as below.
-#      `yizhanctl check` says what is missing.
+#   1. Get a picture: a photo of the map at the gate, a scan or a drawing, as a PNG or JPEG of any size.
+#      Save it next to this file. It works best without numbers or symbols, because the kiosk adds its own.
+#   2. Run `yizhanctl grid PICTURE.jpg GRID.png` to draw a numbered grid over it, and open GRID.png.
+#      x is the number above a place (0 left, 100 right), and y the one beside it (0 top, 100 bottom).
+#   3. Give the plan an id, name and picture, and add one line under points for each place, as below.
+#      `yizhanctl check` tells you what is missing.
 #
-#   id      letters and digits. With the id of one of the station's amenities, such as water, whoever
-#           touches that on the riders' home gets the place here
+#   id      letters and digits. If it is the id of one of the station's amenities, such as water, tapping
+#           that amenity on the riders' home screen shows this place
 #   kind    here 本机, door 驿站自己的门, gate 小区的门, building 楼, parking 停车, battery 换电, toilet 厕所,
 #           water 饮水, charge 充电, repair 修车, other 其他
 #   name    what people call it. A building has a number instead: number: 12
-#   line    what to know there, at most 28 characters
-#   opens, closes   when it is open, such as 06:00 and 24:00; without them always. The screen outside says
-#           which door is open now
-#   gate    of a building: the id of the gate where one goes in; line then says how to go on from there
-#   way     of a building: the corners on the way from that gate, [x, y, x, y …]; the map draws the line
-#   code    what a phone reads, such as the address of this place on a map service; without it the words
+#   line    a useful tip, at most 28 characters
+#   opens, closes   its hours, such as 06:00 and 24:00; leave them out if it is always open. The screen outside
+#           shows which door is open now
+#   gate    for a building: the id of the gate to enter by; line then gives directions from that gate
+#   way     for a building: the turning points from that gate, [x, y, x, y …]; the map draws the route
+#   code    the text of its QR code, such as a link to a map service; the default is its description
 #
-# A station has one plan. Its kinds become buttons in the order above. grid: who gets what is reported at
-# its places (随手报).
+# A station has one plan. Its kinds become buttons in the order above. grid is the grid that receives quick
+# reports (随手报) about its places.
 plans:
   - id: demo-plan
     name: {zh: 纺机新村, en: Fangji New Village}
@@ -40,10 +40,10 @@ plans:
 
       - {id: b1, kind: building, number: 1, x: 18.9, y: 71.4, gate: south, way: [32.5, 71.4], line: {zh: 进门左手边就是, en: "On your left, just inside"}}
       - {id: b2, kind: building, number: 2, x: 46.1, y: 71.4, gate: south, way: [32.5, 71.4], line: {zh: 进门右手边就是, en: "On your right, just inside"}}
-      - {id: b3, kind: building, number: 3, x: 73.2, y: 71.4, gate: east, way: [85.4, 42.9, 85.4, 62.5, 73.2, 62.5], line: {zh: 进门左转，到头右转，左手边, en: "Left, then right at the end, on your left"}}
+      - {id: b3, kind: building, number: 3, x: 73.2, y: 71.4, gate: east, way: [85.4, 42.9, 85.4, 62.5, 73.2, 62.5], line: {zh: 进门左转，到头右转，左手边, en: "Turn left, then right at the end; on your left"}}
       - {id: b4, kind: building, number: 4, x: 18.9, y: 53.6, gate: south, way: [32.5, 62.5, 18.9, 62.5], line: {zh: 直走，第一个路口左转, en: "Straight on, first left"}}
       - {id: b5, kind: building, number: 5, x: 46.1, y: 53.6, gate: south, way: [32.5, 62.5, 46.1, 62.5], line: {zh: 直走，第一个路口右转, en: "Straight on, first right"}}
-      - {id: b6, kind: building, number: 6, x: 73.2, y: 53.6, gate: east, way: [85.4, 42.9, 85.4, 62.5, 73.2, 62.5], line: {zh: 进门左转，到头右转，右手边, en: "Left, then right at the end, on your right"}}
+      - {id: b6, kind: building, number: 6, x: 73.2, y: 53.6, gate: east, way: [85.4, 42.9, 85.4, 62.5, 73.2, 62.5], line: {zh: 进门左转，到头右转，右手边, en: "Turn left, then right at the end; on your right"}}
       - {id: b7, kind: building, number: 7, x: 18.9, y: 33, gate: south, way: [32.5, 42.9, 18.9, 42.9], line: {zh: 直走，第二个路口左转, en: "Straight on, second left"}}
       - {id: b8, kind: building, number: 8, x: 46.1, y: 33, gate: south, way: [32.5, 42.9, 46.1, 42.9], line: {zh: 直走，第二个路口右转, en: "Straight on, second right"}}
       - {id: b9, kind: building, number: 9, x: 73.2, y: 33, gate: east, way: [73.2, 42.9], line: {zh: 进门直走，右手第一栋, en: "Straight on, first on your right"}}
@@ -53,7 +53,7 @@ plans:
 
       - {id: park-station, kind: parking, name: {zh: 驿站门口, en: By the station}, x: 29, y: 95, line: {zh: 二十个车位，免费, en: "20 places, free"}}
       - {id: park-east, kind: parking, name: {zh: 东门外, en: Outside east gate}, x: 90, y: 55, line: {zh: 送餐停 15 分钟，别压盲道, en: "15 minutes; keep the path free"}}
-      - {id: battery, kind: battery, name: {zh: 换电柜, en: Battery locker}, x: 84, y: 95, line: {zh: 驿站东边，12 格, en: "East of the station, 12 boxes"}}
+      - {id: battery, kind: battery, name: {zh: 换电柜, en: Battery locker}, x: 84, y: 95, line: {zh: 驿站东边，12 格, en: "East of the station, 12 lockers"}}
       - {id: toilet, kind: toilet, name: {zh: 驿站厕所, en: Station toilet}, x: 72, y: 95, line: {zh: 走小哥门，大厅右手边, en: "Riders' door, right of the hall"}, opens: 06:00, closes: 24:00}
       - {id: water, kind: water, name: {zh: 饮水, en: Water}, x: 72, y: 95, line: {zh: 进小哥门左手边，冷热都有, en: "Riders' door, on the left, hot and cold"}, opens: 06:00, closes: 24:00}
-      - {id: phone-charge, kind: charge, name: {zh: 手机充电, en: Phone charging}, x: 72, y: 95, line: {zh: 进小哥门，座位旁边，16 位, en: "Riders' door, by the seats, 16 places"}, opens: 06:00, closes: 24:00}
+      - {id: phone-charge, kind: charge, name: {zh: 手机充电, en: Phone charging}, x: 72, y: 95, line: {zh: 进小哥门，座位旁边，16 位, en: "Riders' door, by the seats, 16 points"}, opens: 06:00, closes: 24:00}

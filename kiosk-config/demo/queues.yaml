@@ -1,9 +1,9 @@
-# 取号 Counters and stalls for which a number is taken: one touch, no name. Staff call the next one at a
-# terminal (叫号) or at the counter's PC, and all screens of the station show it.
-#   id, icon, name (≤8), line (where it is), and letter: A to Z, which stands before its numbers
-#   when numbers are given: either during: the id of an activity (from half an hour before it),
+# 取号 Counters and stalls with queue numbers: one tap, no name needed. Staff call the next number at a
+# kiosk (叫号) or on the desk PC, and all screens at the station show it.
+#   id, icon, name (≤8), line (where it is), and letter: A to Z, the prefix of its numbers
+#   when numbers are issued: either during, with the id of an event (from half an hour before it starts),
 #     or repeat, starts and ends as in series.yaml
-# A tile with target: queue and its id as ref takes a number at once; without ref it lists them.
+# A tile with target: queue and a queue's id as ref issues a number at once. Without ref it lists the queues.
 queues:
   - id: counter
     icon: queue

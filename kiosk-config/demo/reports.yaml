@@ -1,17 +1,18 @@
-# 报表 The street's own forms, mapped once to figures (figures.yaml), then printed or written as xlsx for any month.
-#   columns  span: period (the month, quarter or year that is asked for), before (上月), year-so-far (本年累计) or
-#            year-before (上年同期). grid: only that one's; each_grid: true stands for one column a grid
-#   rows     figure, and the form's own code and name where it has them. Without a figure it is left to be filled
-#            in by hand, or, with heading: true, heads what follows
-#   across   true: the form has the rows side by side, and the columns below each other
-#   signs    lines to sign on
+# 报表 The street office's forms. Map each to indicators (figures.yaml) once, then print it or save it as xlsx
+# for any month.
+#   columns  span is period (the chosen month, quarter or year), before (上月), year-so-far (本年累计) or
+#            year-before (上年同期). grid limits the column to one grid; each_grid: true makes one column per grid
+#   rows     figure, plus the form's own code and name if it has them. A row without a figure is left blank to
+#            fill in by hand, or is a heading if it has heading: true
+#   across   true swaps the rows and columns
+#   signs    signature lines
 reports:
   - id: street-monthly
-    name: {zh: 社区网格工作报表, en: Report on grid work}
+    name: {zh: 社区网格工作报表, en: Grid work report}
     line: {zh: 每月 5 日前报街道党群工作办公室, en: To the street office by the 5th}
     columns:
       - {name: {zh: 本期, en: This period}}
-      - {name: {zh: 上期, en: The one before}, span: before}
+      - {name: {zh: 上期, en: Period before}, span: before}
       - {name: {zh: 本年累计, en: Year so far}, span: year-so-far}
       - {name: {zh: 上年同期, en: A year earlier}, span: year-before}
     rows:
@@ -20,13 +21,13 @@ reports:
       - {code: "02", figure: residents, name: {zh: 常住人口, en: Residents}}
       - {code: "03", figure: elders}
       - {code: "04", figure: in-need}
-      - {name: {zh: 二、为民办事, en: 2. Matters}, heading: true}
+      - {name: {zh: 二、为民办事, en: 2. Requests}, heading: true}
       - {code: "05", figure: filed}
-      - {code: "06", figure: settled, name: {zh: 办结事项, en: Matters settled}}
-      - {code: "07", figure: in-time, name: {zh: 按时办结率, en: Settled in time}}
+      - {code: "06", figure: settled, name: {zh: 办结事项, en: Requests completed}}
+      - {code: "07", figure: in-time, name: {zh: 按时办结率, en: Done on time}}
       - {code: "08", figure: satisfied}
       - {code: "09", figure: reported}
-      - {code: "10", figure: mended, name: {zh: 整改完成, en: Problems mended}}
+      - {code: "10", figure: mended, name: {zh: 整改完成, en: Problems fixed}}
       - {name: {zh: 三、关爱和活动, en: 3. Care and events}, heading: true}
       - {code: "11", figure: visits}
       - {code: "12", figure: events}
@@ -42,7 +43,7 @@ reports:
       - {zh: 单位（盖章）, en: Stamp}
 
   - id: by-grid
-    name: {zh: 各网格工作统计表, en: Work of each grid}
+    name: {zh: 各网格工作统计表, en: Work by grid}
     across: true
     columns:
       - {each_grid: true}
@@ -51,8 +52,8 @@ reports:
       - {figure: households}
       - {figure: residents}
       - {figure: filed}
-      - {figure: settled, name: {zh: 办结事项, en: Matters settled}}
-      - {figure: in-time, name: {zh: 按时办结率, en: Settled in time}}
+      - {figure: settled, name: {zh: 办结事项, en: Requests completed}}
+      - {figure: in-time, name: {zh: 按时办结率, en: Done on time}}
       - {figure: reported}
       - {figure: visits}
       - {figure: events}

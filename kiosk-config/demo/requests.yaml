@@ -1,10 +1,10 @@
-# 本站能办的事 Requests of this station. How to write one: see ../requests.yaml.
+# 本站能办的事 Requests of this station; see ../requests.yaml for how to write one.
 requests:
   - id: steward-call
     category: voice
     icon: phone
     name: {zh: 请网格员联系我, en: Please contact me}
-    line: {zh: 工作时间 2 小时内联系您, en: Contact within 2 hours by day}
+    line: {zh: 工作时间 2 小时内联系您, en: Within 2 hours in the daytime}
     found_by: {zh: 找人 回电话, en: call back}
     whom: {zh: 居民，一个人住的老人更别客气, en: "Residents, especially if you live alone"}
     when: {zh: 随时都能说；夜里说的，早上 9 点前联系您, en: "Any time; if you ask at night, we get in touch by 9:00"}
@@ -15,7 +15,7 @@ requests:
       - id: time
         kind: choice
         required: true
-        label: {zh: 什么时候方便, en: "When may we contact you?"}
+        label: {zh: 什么时候方便, en: When can we contact you?}
         options:
           - {id: any, name: {zh: 越快越好, en: As soon as you can}}
           - {id: morning, name: {zh: 上午, en: Mornings}, urgency: morning}
@@ -25,14 +25,14 @@ requests:
       - {id: morning, name: {zh: 上午, en: Morning}, promise: {zh: 上午联系您, en: Contact in the morning}, within: {unit: same-day, hour: 12, cutoff: 11}}
       - {id: afternoon, name: {zh: 下午, en: Afternoon}, promise: {zh: 下午联系您, en: Contact in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 16}}
       - {id: evening, name: {zh: 晚上, en: Evening}, promise: {zh: 晚上联系您, en: Contact in the evening}, within: {unit: same-day, hour: 20, cutoff: 19}}
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 小时内联系您；夜里说的，早上 9 点前, en: "Within 2 hours; at night before 9:00"}, within: {unit: desk-hours, n: 2}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 2 小时内联系您；夜里说的，早上 9 点前, en: "Within 2 hours, or by 9:00 if sent at night"}, within: {unit: desk-hours, n: 2}}
     contact: {phone: required, name: surname}
 
   - id: errand-shop
     category: errand
     icon: bag
     name: {zh: 代买, en: Shopping}
-    line: {zh: 15 点前说，当天 17 点前送到, en: "Before 15:00, delivered by 17:00"}
+    line: {zh: 15 点前说，当天 17 点前送到, en: "Order by 15:00, delivered by 17:00"}
     found_by: {zh: 买东西 买菜 跑腿, en: groceries errands}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 每天 9:00–17:00, en: "Daily 9:00–17:00"}
@@ -46,8 +46,8 @@ requests:
         required: true
         min: 1
         max: 8
-        label: {zh: 买什么, en: "What to buy?"}
-        hint: {zh: 先点一样，后面还能再加, en: "Pick one, add more afterwards"}
+        label: {zh: 买什么, en: What do you need?}
+        hint: {zh: 先点一样，后面还能再加, en: Pick one; you can add more next}
         options:
           - id: rice
             name: {zh: 大米, en: Rice}
@@ -90,8 +90,8 @@ requests:
           - id: eggs
             name: {zh: 鸡蛋, en: Eggs}
             details:
-              - {id: ten, name: {zh: 普通的 10 个，10 元以内, en: "10 plain ones, up to ¥10"}}
-              - {id: tray, name: {zh: 普通的 30 个，28 元以内, en: "30 plain ones, up to ¥28"}}
+              - {id: ten, name: {zh: 普通的 10 个，10 元以内, en: "10 regular, up to ¥10"}}
+              - {id: tray, name: {zh: 普通的 30 个，28 元以内, en: "30 regular, up to ¥28"}}
               - {id: free, name: {zh: 土鸡蛋 10 个，20 元以内, en: "10 free-range, up to ¥20"}}
           - id: milk
             name: {zh: 牛奶, en: Milk}
@@ -138,12 +138,12 @@ requests:
           - id: buns
             name: {zh: 馒头, en: Steamed buns}
             details:
-              - {id: white, name: {zh: 白面的 4 个，6 元以内, en: "4 white ones, up to ¥6"}}
-              - {id: grain, name: {zh: 杂粮的 4 个，8 元以内, en: "4 wholegrain ones, up to ¥8"}}
+              - {id: white, name: {zh: 白面的 4 个，6 元以内, en: "4 white, up to ¥6"}}
+              - {id: grain, name: {zh: 杂粮的 4 个，8 元以内, en: "4 wholegrain, up to ¥8"}}
           - id: water
             name: {zh: 瓶装水, en: Water}
             details:
-              - {id: large, name: {zh: 4.5 升 1 桶，12 元以内, en: "One of 4.5 l, up to ¥12"}}
+              - {id: large, name: {zh: 4.5 升 1 桶，12 元以内, en: "4.5 l bottle, up to ¥12"}}
               - {id: small, name: {zh: 小瓶 12 瓶，20 元以内, en: "12 small bottles, up to ¥20"}}
           - id: paper
             name: {zh: 卫生纸, en: Toilet paper}
@@ -165,10 +165,10 @@ requests:
           - id: plaster
             name: {zh: 创可贴, en: Plasters}
             details:
-              - {id: plain, name: {zh: 普通的 20 片，8 元以内, en: "20 plain ones, up to ¥8"}}
-              - {id: proof, name: {zh: 防水的 20 片，15 元以内, en: "20 waterproof ones, up to ¥15"}}
+              - {id: plain, name: {zh: 普通的 20 片，8 元以内, en: "20 regular, up to ¥8"}}
+              - {id: proof, name: {zh: 防水的 20 片，15 元以内, en: "20 waterproof, up to ¥15"}}
           - {id: other, name: {zh: 别的东西, en: Something else}}
-      - {id: other, kind: text, max: 80, asked_if: goods.other, label: {zh: 还要买什么, en: "What else?"}, hint: {zh: 写上哪种、多少、最多花多少, en: "Which, how much, up to what price"}}
+      - {id: other, kind: text, max: 80, asked_if: goods.other, label: {zh: 还要买什么, en: "What else?"}, hint: {zh: 写上哪种、多少、最多花多少, en: "Type, amount and price limit"}}
       - id: when
         kind: choice
         required: true
@@ -176,7 +176,7 @@ requests:
         options:
           - {id: morning, name: {zh: 上午, en: Morning}, urgency: morning}
           - {id: afternoon, name: {zh: 下午, en: Afternoon}, urgency: usual}
-      - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: "Where to bring it?"}}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: Where shall we deliver?}}
     urgencies:
       - {id: morning, name: {zh: 10 点前说, en: "Before 10:00"}, promise: {zh: 上午送到, en: Delivered in the morning}, within: {unit: same-day, hour: 12, cutoff: 10}}
       - {id: usual, name: {zh: 15 点前说, en: "Before 15:00"}, promise: {zh: 下午送到, en: Delivered in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 15}}
@@ -192,13 +192,13 @@ requests:
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
     cost: {zh: 免费, en: Free}
     who: {zh: 银发管家和代办员, en: The seniors' helper and volunteers}
-    bring: {zh: 证件复印件、委托书, en: "Copies of your papers, a signed note that we may act for you"}
+    bring: {zh: 证件复印件、委托书, en: Copies of your documents and a signed letter of authority}
     not_done: {zh: 我们不拿您的银行卡，也不问密码, en: We never take your bank card or ask for a PIN}
     fields:
       - id: for-whom
         kind: choice
         required: true
-        label: {zh: 给谁办, en: "For whom?"}
+        label: {zh: 给谁办, en: Who is this for?}
         options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: parent, name: {zh: 家里老人, en: An older relative}}, {id: child, name: {zh: 孩子, en: My child}}]
       - id: matter
         kind: choice
@@ -217,16 +217,16 @@ requests:
       - id: papers
         kind: choice
         required: true
-        label: {zh: 材料齐不齐, en: "Papers complete?"}
-        options: [{id: complete, name: {zh: 齐了, en: All there}}, {id: missing, name: {zh: 还缺, en: Some missing}}, {id: unsure, name: {zh: 不清楚, en: Not sure}}]
+        label: {zh: 材料齐不齐, en: Have all the papers?}
+        options: [{id: complete, name: {zh: 齐了, en: "Yes, all"}}, {id: missing, name: {zh: 还缺, en: Some missing}}, {id: unsure, name: {zh: 不清楚, en: Not sure}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系您，再说多久办好, en: "Contact within 1 working day"}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系您，再说多久办好, en: "Contact within 1 working day"}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: home-service
     category: home
     icon: visit
-    name: {zh: 上门服务, en: Service at home}
+    name: {zh: 上门服务, en: Home visits}
     line: {zh: 理发、修甲、量血压、洗澡, en: "Haircuts, nails, blood pressure, baths"}
     found_by: {zh: 护理 陪聊天 家政 保洁 打扫, en: baths}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
@@ -251,12 +251,12 @@ requests:
       - id: for-whom
         kind: choice
         required: true
-        label: {zh: 给谁办, en: "For whom?"}
+        label: {zh: 给谁办, en: Who is this for?}
         options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: parent, name: {zh: 家里老人, en: An older relative}}, {id: neighbour, name: {zh: 邻居, en: A neighbour}}]
-      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}, hint: {zh: 可以点好几个, en: Tap as many as you like}}
+      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 可以点好几个, en: Tap as many as you like}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系，5 个工作日内上门, en: "Contact in 1 working day, a visit in 5"}, within: {unit: working-days, n: 5}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系，5 个工作日内上门, en: "Contact in 1 working day, a visit in 5"}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: surname}
     follow_up_days: 2
 
@@ -285,11 +285,11 @@ requests:
           - {id: power, name: {zh: 插座、线路, en: "Socket, wiring"}}
           - {id: light, name: {zh: 灯, en: Light}}
           - {id: appliance, name: {zh: 家电, en: Appliance}}
-      - {id: when, kind: halfdays, max: 5, asked_unless: what.leak, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
+      - {id: when, kind: halfdays, max: 5, asked_unless: what.leak, label: {zh: 哪些半天方便, en: When suits you?}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: leak, name: {zh: 漏水, en: Leak}, promise: {zh: 4 小时内上门, en: Somebody comes within 4 hours}, within: {unit: hours, n: 4}, arrival: true}
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: leak, name: {zh: 漏水, en: Leak}, promise: {zh: 4 小时内上门, en: We'll come within 4 hours}, within: {unit: hours, n: 4}, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
     follow_up_days: 3
 
@@ -297,7 +297,7 @@ requests:
     category: home
     icon: hand
     name: {zh: 请人搭把手, en: Ask for a hand}
-    line: {zh: 再小的事，也给您回话, en: "However small, we will answer"}
+    line: {zh: 再小的事，也给您回话, en: No job is too small to ask}
     whom: {zh: 所有居民, en: All residents}
     when: {zh: 1 个工作日内联系, en: Contact within 1 working day}
     cost: {zh: 免费, en: Free}
@@ -310,15 +310,15 @@ requests:
         options:
           - {id: carry, name: {zh: 搬点东西, en: Carrying}}
           - {id: bulb, name: {zh: 换灯泡, en: A light bulb}}
-          - {id: stairs, name: {zh: 扶我下楼, en: Help on the stairs}}
+          - {id: stairs, name: {zh: 扶我下楼, en: Help with stairs}}
           - {id: child, name: {zh: 看一会儿孩子, en: Minding a child}}
           - {id: key, name: {zh: 存一把钥匙, en: Keeping a key}}
           - {id: other, name: {zh: 别的, en: Something else}}
       - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 是什么事, en: "What is it?"}}
-      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
+      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
       - {id: house, kind: place, place: building, required: true, label: {zh: 您住哪栋楼, en: "Which building is yours?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: come-by
@@ -338,22 +338,22 @@ requests:
         required: true
         label: {zh: 想聊点什么, en: "What shall we talk about?"}
         options:
-          - {id: opinion, name: {zh: 对社区有意见, en: My views on the area}}
-          - {id: peace, name: {zh: 帮忙说和说和, en: Making peace}}
-          - {id: trouble, name: {zh: 有件事没解决, en: Something unresolved}}
+          - {id: opinion, name: {zh: 对社区有意见, en: Local feedback}}
+          - {id: peace, name: {zh: 帮忙说和说和, en: A dispute}}
+          - {id: trouble, name: {zh: 有件事没解决, en: An open issue}}
           - {id: paper, name: {zh: 在家办个手续, en: Paperwork at home}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
 
   - id: look-after
     category: home
     icon: window
     name: {zh: 请常来看看, en: Please look in on us}
-    line: {zh: 每周上门、平安电话、看窗帘, en: "Weekly visits, a daily call, a look at the curtain"}
+    line: {zh: 每周上门、平安电话、看窗帘, en: "Weekly visits, daily calls or a curtain check"}
     found_by: {zh: 探访 探望 结对 银发管家 智慧托管 报平安, en: visits check}
-    whom: {zh: 老人、孩子、有难处的人；家里人、邻居也能替他们说, en: "Anybody who needs it; family and neighbours may ask, too"}
+    whom: {zh: 老人、孩子、有难处的人；家里人、邻居也能替他们说, en: "Anyone who needs it; family and neighbours may ask, too"}
     when: {zh: 2 个工作日内上门商量, en: We come to talk within 2 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 那一片的网格员, en: The community worker for that area}
@@ -367,25 +367,25 @@ requests:
         options:
           - {id: visit, name: {zh: 每周上门, en: A weekly visit}}
           - {id: call, name: {zh: 每天平安电话, en: A daily call}}
-          - {id: curtain, name: {zh: 每天看窗帘, en: A look at the curtain}}
+          - {id: curtain, name: {zh: 每天看窗帘, en: A curtain check}}
           - {id: unsure, name: {zh: 见面再商量, en: Let's talk first}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 2 个工作日内上门商量, en: A visit within 2 working days}, within: {unit: working-days, n: 2}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 2 个工作日内上门商量, en: A visit within 2 working days}, within: {unit: working-days, n: 2}}
     contact: {phone: required, name: surname}
 
   - id: escort
     category: home
     icon: hospital
     name: {zh: 陪您看病, en: Hospital escort}
-    line: {zh: 提前 2 个工作日说, en: Ask 2 working days ahead}
+    line: {zh: 提前 2 个工作日说, en: Book 2 working days ahead}
     found_by: {zh: 陪看病 陪诊 去医院, en: doctor}
     whom: {zh: 要人照顾或一个人住的老人, en: Older people who need care or live alone}
     when: {zh: 1 个工作日内回话, en: Answered within 1 working day}
     cost: {zh: 陪同免费，挂号看病的钱自己付, en: "Free; you pay the hospital's own fees"}
     who: {zh: 陪诊志愿者, en: Escort volunteers}
     bring: {zh: 医保卡、病历, en: Your insurance card and medical records}
-    not_done: {zh: 急病请打 120，或请身边的人打, en: "In an emergency ring 120, or ask somebody to"}
+    not_done: {zh: 急病请打 120，或请身边的人打, en: "In an emergency call 120, or ask someone to"}
     fields:
       - {id: day, kind: date, min: 2, max: 30, working: true, required: true, label: {zh: 哪一天去, en: "Which day?"}}
       - id: hospital
@@ -405,7 +405,7 @@ requests:
         options: [{id: seven, name: {zh: 7 点, en: "7:00"}}, {id: eight, name: {zh: 8 点, en: "8:00"}}, {id: nine, name: {zh: 9 点, en: "9:00"}}, {id: thirteen, name: {zh: 下午 1 点, en: "13:00"}}]
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里接, en: "Where to meet?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内回话, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内回话, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: elder-fit
@@ -432,7 +432,7 @@ requests:
         options: [{id: own, name: {zh: 自己的, en: Our own}}, {id: rented, name: {zh: 租的, en: Rented}}, {id: public, name: {zh: 公房, en: Public housing}}]
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内上门看, en: A visit within 5 working days}, within: {unit: working-days, n: 5}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内上门看, en: A visit within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: surname}
     follow_up_days: 7
 
@@ -458,7 +458,7 @@ requests:
           - {id: gate, name: {zh: 门禁坏了, en: Door lock broken}}
           - id: leak
             name: {zh: 漏水, en: A leak}
-            warning: {zh: 自己家漏水请办“小修”，4 小时上门, en: "At home? Ask for Small repairs: 4 hours"}
+            warning: {zh: 自己家漏水请办“小修”，4 小时上门, en: "Leak at home? Use Small repairs: 4 hours"}
           - {id: rail, name: {zh: 扶手松了, en: Loose handrail}}
           - {id: clean, name: {zh: 卫生, en: Cleaning}}
           - {id: lift, name: {zh: 电梯, en: The lift}}
@@ -469,16 +469,16 @@ requests:
         min: 1
         max: 30
         label: {zh: 第几层, en: "Which floor?"}
-        hint: {zh: 不清楚可以不写, en: Leave out if not sure}
+        hint: {zh: 不清楚可以不写, en: Skip if you're not sure}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内办好, en: Settled within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内办好, en: Fixed within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: optional, name: surname}
 
   - id: mediation
     category: talks
     icon: talk
     name: {zh: 调解, en: Mediation}
-    line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Help to settle a quarrel, in confidence"}
+    line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Help to settle a dispute, in confidence"}
     whom: {zh: 居民、商户, en: "Residents, shops"}
     when: {zh: 工作日，可约晚上, en: "Working days, evenings too"}
     where: {zh: 梧桐和事室, en: Mediation room}
@@ -499,22 +499,22 @@ requests:
         required: true
         label: {zh: 想怎么聊, en: "How shall we talk?"}
         options: [{id: alone, name: {zh: 先单独聊, en: Alone first}}, {id: together, name: {zh: 一起聊, en: Together}}, {id: phone, name: {zh: 先电话或短信, en: By phone or text first}}]
-      - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
+      - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
       - id: words
         kind: text
         max: 60
-        label: {zh: 想说的话, en: Your words}
-        hint: {zh: 可以不写，见面再说, en: "Not needed, tell us in person"}
-        options: [{id: noise, name: {zh: 为噪音, en: Noise}}, {id: water, name: {zh: 为漏水, en: A leak}}, {id: space, name: {zh: 为占地方, en: Space taken}}]
+        label: {zh: 想说的话, en: Your message}
+        hint: {zh: 可以不写，见面再说, en: Optional; you can tell us in person}
+        options: [{id: noise, name: {zh: 为噪音, en: Noise}}, {id: water, name: {zh: 为漏水, en: A leak}}, {id: space, name: {zh: 为占地方, en: Shared space}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: heart-talk
     category: talks
     icon: heart
     name: {zh: 说说心里话, en: Counselling}
-    line: {zh: 心里有事，找人聊聊，替您保密, en: "Somebody to talk to, in confidence"}
+    line: {zh: 心里有事，找人聊聊，替您保密, en: "Someone to talk to, in confidence"}
     whom: {zh: 妇女、儿童和家庭, en: "Women, children, families"}
     when: {zh: 周二、周六，一次 50 分钟, en: "Tue and Sat, 50 minutes"}
     cost: {zh: 免费, en: Free}
@@ -527,17 +527,17 @@ requests:
         kind: choice
         class: personal
         required: true
-        label: {zh: 给谁约, en: "For whom?"}
+        label: {zh: 给谁约, en: Who is this for?}
         options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: child, name: {zh: 孩子, en: My child}}, {id: family, name: {zh: 家里人, en: A relative}}]
       - id: counsellor
         kind: choice
         class: personal
         required: true
-        label: {zh: 想找哪位, en: "Whom to see?"}
+        label: {zh: 想找哪位, en: Who would you like to see?}
         options: [{id: any, name: {zh: 都可以, en: Either}}, {id: woman, name: {zh: 女咨询师, en: A woman}}, {id: man, name: {zh: 男咨询师, en: A man}}]
-      - {id: when, kind: halfdays, class: staff, max: 7, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
+      - {id: when, kind: halfdays, class: staff, max: 7, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: legal
@@ -548,7 +548,7 @@ requests:
     found_by: {zh: 律师 欠薪, en: lawyer}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 周四 14:00–17:00 当面, en: "Thursdays 14:00–17:00"}
-    where: {zh: 一楼共享会客厅, en: Parlour downstairs}
+    where: {zh: 一楼共享会客厅, en: "Lounge, ground floor"}
     cost: {zh: 免费, en: Free}
     who: {zh: 法律服务站志愿律师, en: Volunteer lawyers}
     bring: {zh: 合同或票据, en: Contracts or receipts}
@@ -565,10 +565,10 @@ requests:
         kind: text
         max: 60
         label: {zh: 用一句话说说, en: In one sentence}
-        hint: {zh: 可以不写, en: You may leave it empty}
-        options: [{id: wages, name: {zh: 工钱没结, en: Wages unpaid}}, {id: deposit, name: {zh: 押金不退, en: Deposit kept}}, {id: crash, name: {zh: 撞车了, en: An accident}}]
+        hint: {zh: 可以不写, en: Optional}
+        options: [{id: wages, name: {zh: 工钱没结, en: Unpaid wages}}, {id: deposit, name: {zh: 押金不退, en: Deposit kept}}, {id: crash, name: {zh: 撞车了, en: An accident}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系，约好周四见, en: "Contact within 1 working day, to meet on a Thursday"}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系，约好周四见, en: "Contact within 1 working day, to meet on a Thursday"}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: policy-visit
@@ -584,7 +584,7 @@ requests:
       - id: policy
         kind: choice
         required: true
-        label: {zh: 想听哪类政策, en: "Which policy?"}
+        label: {zh: 想听哪类政策, en: Which topic?}
         options: [{id: social, name: {zh: 社保, en: Social insurance}}, {id: health, name: {zh: 医保, en: Health}}, {id: pension, name: {zh: 养老, en: Pension}}, {id: relief, name: {zh: 救助, en: Relief}}]
       - id: speech
         kind: choice
@@ -593,7 +593,7 @@ requests:
         options: [{id: mandarin, name: {zh: 普通话, en: Mandarin}}, {id: dialect, name: {zh: 方言, en: Dialect}}]
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
 
   # The confidential ones above are shown under this name, with this time limit.
@@ -603,7 +603,7 @@ requests:
     name: {zh: 约个时间, en: An appointment}
     line: {zh: 填表、学手机、问事情，来了不用等, en: "Forms, phones or questions, without waiting"}
     found_by: {zh: 预约 面谈, en: book meet}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 1 个工作日内和您约好, en: Arranged within 1 working day}
     where: {zh: 联系时告诉您, en: We tell you when we get in touch}
     cost: {zh: 免费, en: Free}
@@ -614,10 +614,10 @@ requests:
         class: personal
         required: true
         label: {zh: 想聊什么, en: "What is it about?"}
-        options: [{id: form, name: {zh: 帮我填表, en: Filling in a form}}, {id: phone, name: {zh: 学用手机, en: Using my phone}}, {id: policy, name: {zh: 问政策, en: Benefits}}, {id: other, name: {zh: 见面再说, en: I will say when we meet}}]
-      - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: "Which half-days suit?"}}
+        options: [{id: form, name: {zh: 帮我填表, en: Filling in a form}}, {id: phone, name: {zh: 学用手机, en: Using my phone}}, {id: policy, name: {zh: 问政策, en: Benefits}}, {id: other, name: {zh: 见面再说, en: I'll say when we meet}}]
+      - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
 
   - id: biz-help
@@ -636,13 +636,13 @@ requests:
         kind: text
         required: true
         max: 80
-        label: {zh: 您想说什么, en: "What do you want to say?"}
-        options: [{id: cook, name: {zh: 招厨师, en: A cook wanted}}, {id: helper, name: {zh: 招帮工, en: Help wanted}}, {id: work, name: {zh: 想找活, en: Looking for work}}]
+        label: {zh: 您想说什么, en: What is it about?}
+        options: [{id: cook, name: {zh: 招厨师, en: Cook wanted}}, {id: helper, name: {zh: 招帮工, en: Help wanted}}, {id: work, name: {zh: 想找活, en: Looking for work}}]
       - id: about
         kind: choice
         required: true
         label: {zh: 哪方面, en: "What about?"}
         options: [{id: staff, name: {zh: 招工求职, en: Staff and jobs}}, {id: permit, name: {zh: 办证, en: Permits}}, {id: space, name: {zh: 场地, en: Space}}, {id: neighbours, name: {zh: 邻里, en: Neighbours}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内回话, en: Answered within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内回话, en: Answered within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}

@@ -1,16 +1,16 @@
 # 需求与资源 Needs and offers: who needs what, who can help, and jobs nearby.
 #
-# matching   one for the station. page: visitors see the offers instead of it. series: the council,
-#            before which staff are reminded to print. days: how long an offer that staff enter stands
-#            unless they confirm it. forms: requests by which visitors offer something (skill: it is
-#            one). times: answers that mean weekday, evening or weekend; dates say so themselves, and
-#            an option with a grid's id means that grid. jobs: the same for jobs, with the request for
-#            employers.
-# helps      kinds of help. needs: the requests that are needs of it; with answers (QUESTION.OPTION),
-#            those that have one of them. Confidential requests never are. offered: the same of the
-#            forms. request: where 我需要 leads.
-# partners   合伙单位 with their standing offers. kind_of: one of the helps. Without grids or times an
-#            offer is for all. The phone is the unit's, and is shown to staff only.
+# matching   one per station. page: the page that the list of offers replaces. series: the meeting before
+#            which staff are reminded to print the list. days: how long an offer entered by staff lasts
+#            unless they renew it. forms: the requests that visitors use to offer something (skill marks
+#            a skill). times: the answers that mean weekday, evening or weekend. Dates need no entry, and
+#            an option with a grid's id means that grid. jobs: the same settings for jobs, with the request
+#            for employers.
+# helps      types of help. needs: the requests that count as needs of this type, or with answers
+#            (QUESTION.OPTION) only those with one of these answers. Confidential requests never count.
+#            offered: the same for the forms. request: the request that 我需要 opens.
+# partners   合伙单位 and their ongoing offers. kind_of: one of the helps. An offer without grids or times
+#            applies to all. The phone is the organisation's, and only staff see it.
 matching:
   id: demo-matching
   page: offers
@@ -98,7 +98,7 @@ helps:
       - {request: skill-offer, answers: [skill.children, skill.teaching]}
   - id: carrying
     icon: scooter
-    name: {zh: 接送、搬运、家务, en: Fetching and chores}
+    name: {zh: 接送、搬运、家务, en: Transport and chores}
     request: small-help
     needs:
       - {request: small-help, answers: [what.carry, what.stairs]}
@@ -109,7 +109,7 @@ helps:
       - {request: skill-offer, answers: [skill.hands]}
   - id: things
     icon: box
-    name: {zh: 衣物图书, en: Things}
+    name: {zh: 衣物图书, en: Goods}
     request: resource-need
     needs:
       - {request: resource-need, answers: [what.goods]}
@@ -125,7 +125,7 @@ helps:
       - {request: skill-offer, answers: [skill.patrol]}
   - id: sponsoring
     icon: gift
-    name: {zh: 活动赞助, en: Sponsoring}
+    name: {zh: 活动赞助, en: Sponsorship}
     request: resource-need
     needs:
       - {request: resource-need, answers: [what.sponsor]}
@@ -225,7 +225,7 @@ requests:
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
-    not_done: {zh: 记入清单后，姓名电话只有工作人员能看，留到您不再提供为止, en: "Once listed, your name and phone stay with staff only, while your offer stands"}
+    not_done: {zh: 记入清单后，姓名电话只有工作人员能看，留到您不再提供为止, en: "Only staff can see your name and phone, and we keep them only while your offer is listed"}
     fields:
       - id: what
         kind: choices
@@ -233,14 +233,14 @@ requests:
         min: 1
         max: 4
         label: {zh: 能提供什么, en: "What can you offer?"}
-        options: [{id: service, name: {zh: 服务, en: A service}}, {id: space, name: {zh: 场地, en: Space}}, {id: equipment, name: {zh: 设备, en: Equipment}}, {id: skill, name: {zh: 技术, en: Know-how}}, {id: sponsor, name: {zh: 赞助活动, en: Sponsoring}}]
+        options: [{id: service, name: {zh: 服务, en: A service}}, {id: space, name: {zh: 场地, en: Space}}, {id: equipment, name: {zh: 设备, en: Equipment}}, {id: skill, name: {zh: 技术, en: Know-how}}, {id: sponsor, name: {zh: 赞助活动, en: Sponsorship}}]
       - id: when
         kind: choice
         required: true
         label: {zh: 什么时候, en: "When?"}
         options: [{id: weekday, name: {zh: 工作日, en: Weekdays}}, {id: evening, name: {zh: 晚上, en: Evenings}}, {id: weekend, name: {zh: 周末, en: Weekends}}, {id: any, name: {zh: 都行, en: Any time}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: full}
 
   - id: skill-offer
@@ -253,7 +253,7 @@ requests:
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
-    not_done: {zh: 记入清单后，姓名电话只有工作人员能看，留到您不再提供为止, en: "Once listed, your name and phone stay with staff only, while your offer stands"}
+    not_done: {zh: 记入清单后，姓名电话只有工作人员能看，留到您不再提供为止, en: "Only staff can see your name and phone, and we keep them only while your offer is listed"}
     fields:
       - id: skill
         kind: choices
@@ -261,7 +261,7 @@ requests:
         min: 1
         max: 4
         label: {zh: 会什么, en: Your skills}
-        options: [{id: repair, name: {zh: 维修, en: Repairs}}, {id: hair, name: {zh: 理发, en: Haircuts}}, {id: nursing, name: {zh: 护理, en: Nursing}}, {id: law, name: {zh: 法律, en: Law}}, {id: arts, name: {zh: 文艺, en: Arts}}, {id: children, name: {zh: 带孩子, en: Children}}, {id: patrol, name: {zh: 巡逻, en: Patrols}}, {id: head, name: {zh: 想当楼栋长, en: Building rep}}, {id: doctor, name: {zh: 看病, en: Medicine}}, {id: teaching, name: {zh: 教课, en: Teaching}}, {id: hands, name: {zh: 出力就行, en: A pair of hands}}]
+        options: [{id: repair, name: {zh: 维修, en: Repairs}}, {id: hair, name: {zh: 理发, en: Haircuts}}, {id: nursing, name: {zh: 护理, en: Nursing}}, {id: law, name: {zh: 法律, en: Law}}, {id: arts, name: {zh: 文艺, en: Arts}}, {id: children, name: {zh: 带孩子, en: Children}}, {id: patrol, name: {zh: 巡逻, en: Patrols}}, {id: head, name: {zh: 想当楼栋长, en: Building rep}}, {id: doctor, name: {zh: 看病, en: Medicine}}, {id: teaching, name: {zh: 教课, en: Teaching}}, {id: hands, name: {zh: 出力就行, en: General help}}]
       - id: when
         kind: choice
         required: true
@@ -272,20 +272,20 @@ requests:
         label: {zh: 想去哪一片帮忙, en: "Which area?"}
         options: [{id: g1, name: {zh: 银发网格, en: Seniors' quarter}}, {id: g2, name: {zh: 文艺网格, en: Arts quarter}}, {id: g3, name: {zh: 新兴网格, en: Arcade quarter}}, {id: g4, name: {zh: 童行网格, en: Family quarter}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: full}
 
   - id: donate
     category: give
     icon: box
-    name: {zh: 捐东西, en: Donate things}
+    name: {zh: 捐东西, en: Donate items}
     line: {zh: 不收现金；东西给了谁，站里会贴出来, en: "No cash; we show where it all goes"}
     found_by: {zh: 捐衣服 捐书 旧衣服 捐物, en: clothes}
     whom: {zh: 单位和居民, en: Firms and residents}
     when: {zh: 3 个工作日内和您约时间, en: We arrange a time within 3 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
-    not_done: {zh: 现金、药和过期的食品，我们不能收；姓名电话留到东西送出为止, en: "No cash, medicine or out-of-date food. We keep your name and phone until the things are given"}
+    not_done: {zh: 现金、药和过期的食品，我们不能收；姓名电话留到东西送出为止, en: "No cash, medicine or expired food. We keep your name and phone until the items are passed on"}
     fields:
       - id: what
         kind: choice
@@ -299,14 +299,14 @@ requests:
         options: [{id: new, name: {zh: 全新, en: New}}, {id: good, name: {zh: 很好, en: Good}}, {id: used, name: {zh: 能用, en: Usable}}]
       - {id: count, kind: number, min: 1, max: 200, required: true, label: {zh: 多少件, en: "How many?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内和您约时间, en: We arrange a time within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您约时间, en: We arrange a time within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
 
   - id: resource-need
     category: voice
     icon: search
     name: {zh: 请社区帮我找, en: Find space or help}
-    line: {zh: 场地、设备、帮手，5 个工作日回话, en: "We look for it: 5 working days"}
+    line: {zh: 场地、设备、帮手，5 个工作日回话, en: "We'll look for you: 5 working days"}
     found_by: {zh: 需求 需求清单 家教, en: need tutor}
     whom: {zh: 居民、队伍、商户, en: "Residents, teams, shops"}
     when: {zh: 5 个工作日内回话, en: Answered within 5 working days}
@@ -335,7 +335,7 @@ requests:
         options: [{id: weekday, name: {zh: 工作日, en: Weekdays}}, {id: evening, name: {zh: 晚上, en: Evenings}}, {id: weekend, name: {zh: 周末, en: Weekends}}, {id: any, name: {zh: 都行, en: Any time}}]
       - {id: house, kind: place, place: building, class: staff, required: true, label: {zh: 您在哪栋楼, en: "Which building?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 5 个工作日内回话, en: Answered within 5 working days}, within: {unit: working-days, n: 5}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内回话, en: Answered within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: surname}
 
 pages:

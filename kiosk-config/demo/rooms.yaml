@@ -1,10 +1,10 @@
-# 共享空间 Shared rooms, booked by the slot. To add one: copy another; starts to ends must be filled
-# exactly by slot_minutes. The keys are those of series.yaml, and:
-#   capacity: 1 means that it is booked as a whole; more means single places
-#   slots_max: so many slots that follow each other may be one booking (4 where it is left out)
-#   guests_max: asks how many come to a whole room; purposes: asks what for, [{id, name}, …]
-#   opens_days: so far ahead its weeks are shown
-# Hours that an activity with `room:` needs cannot be booked.
+# 共享空间 Shared rooms, booked by the slot. To add one, copy another. slot_minutes must divide the time from
+# starts to ends exactly. Rooms have the keys of series.yaml, and these:
+#   capacity: 1 means that the room is booked as a whole; a higher number means that seats are booked
+#   slots_max: the most consecutive slots in one booking (default 4)
+#   guests_max: asks how many people will use a whole room; purposes: asks what for, [{id, name}, …]
+#   opens_days: how many days ahead it can be booked
+# A room cannot be booked while an event with `room:` uses it.
 rooms:
   - id: meeting
     icon: table
@@ -15,7 +15,7 @@ rooms:
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼左手第一间, en: "Upstairs, first on the left"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员开门, en: The attendant lets you in}
+    who: {zh: 值班员开门, en: Staff will let you in}
     bring: {zh: 自己电脑的转接头, en: Your own adapter}
     not_done: {zh: 请别在这里办收费活动或卖东西, en: "No paid events or selling, please"}
     repeat: {every: day}
@@ -28,13 +28,14 @@ rooms:
     no_show_minutes: 15
   - id: parlour
     icon: sofa
-    name: {zh: 共享会客厅, en: Parlour}
+    name: {zh: 共享会客厅, en: Lounge}
     line: {zh: 8 座，适合家里人商量事, en: "8 seats, for family talks"}
+    found_by: {zh: 会客厅, en: parlour}
     whom: {zh: 居民、商户, en: Residents and shops}
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 一楼大厅后面, en: "Ground floor, behind the hall"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员开门, en: The attendant lets you in}
+    who: {zh: 值班员开门, en: Staff will let you in}
     not_done: {zh: 请别在这里打牌、吸烟, en: "No card games or smoking, please"}
     repeat: {every: day}
     starts: 09:00
@@ -60,7 +61,7 @@ rooms:
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼右手尽头, en: "Upstairs, far right"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员开门, en: The attendant lets you in}
+    who: {zh: 值班员开门, en: Staff will let you in}
     bring: {zh: 软底鞋, en: Soft shoes}
     repeat: {every: day}
     starts: 09:00
@@ -79,7 +80,7 @@ rooms:
     when: {zh: 每天 7:00–21:00，一次最多 4 小时, en: "Daily 7:00–21:00, up to 4 hours"}
     where: {zh: 地下一层, en: Basement}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员, en: The attendant}
+    who: {zh: 值班员, en: Duty staff}
     bring: {zh: 毛巾、运动鞋, en: "Towel, sports shoes"}
     not_done: {zh: 没有教练，请量力而行, en: "There is no coach, so please take it gently"}
     repeat: {every: day}
@@ -99,7 +100,7 @@ rooms:
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
     where: {zh: 二楼左手第二间, en: "Upstairs, second on the left"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员开门, en: The attendant lets you in}
+    who: {zh: 值班员开门, en: Staff will let you in}
     not_done: {zh: 请别在这里办收费的课, en: "No paid courses, please"}
     repeat: {every: day}
     starts: 09:00
@@ -130,12 +131,12 @@ rooms:
   - id: studio
     icon: video
     name: {zh: 共享直播间, en: Live studio}
-    line: {zh: 3 人，值班员在场, en: "3 people, with the attendant"}
+    line: {zh: 3 人，值班员在场, en: "3 people, with staff present"}
     whom: {zh: 居民、商户、求职者, en: "Residents, shops, job seekers"}
     when: {zh: 周二至周四 14:00–18:00，一次最多 4 小时, en: "Tue–Thu 14:00–18:00, up to 4 hours"}
     where: {zh: 二楼右手第一间, en: "Upstairs, first on the right"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员教您用设备, en: The attendant shows you how}
+    who: {zh: 值班员教您用设备, en: Staff will show you how}
     bring: {zh: 自己的账号, en: Your own account}
     not_done: {zh: 请别在这里卖货；站里的账号不外借, en: "No selling, please; we do not lend accounts"}
     repeat: {every: week, weekdays: [tue, wed, thu]}
@@ -155,8 +156,8 @@ rooms:
     whom: {zh: 邻里小组、社团, en: Neighbour groups and clubs}
     when: {zh: 周六、周日 9:00–17:00，2 小时起, en: "Sat and Sun 9:00–17:00, from two hours"}
     where: {zh: 一楼后院, en: "Ground floor, back yard"}
-    cost: {zh: 水电免费，菜请自己带, en: "Water and power free, bring your food"}
-    who: {zh: 值班员在场, en: With the attendant}
+    cost: {zh: 水电免费，菜请自己带, en: Water and power are free; bring your own food}
+    who: {zh: 值班员在场, en: Staff are on hand}
     bring: {zh: 食材、围裙, en: "Food, aprons"}
     not_done: {zh: 做的饭菜请别拿去卖, en: What you cook here is not for sale}
     repeat: {every: week, weekdays: [sat, sun]}

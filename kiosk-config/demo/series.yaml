@@ -1,38 +1,38 @@
-# 活动 Activities that take place again and again.
+# 活动 Recurring events.
 #
 # To add one, copy a block and change it:
 #   repeat.every: week (weekdays: [sat]) | month-day (day: 25) | month-weekday (nth: 1 to 5 or -1
 #     for the last, weekday: sat) | quarter-end (day: 9) | school-day | working-day | day |
-#     date (dates: [2027-02-08]); except: [dates that fall out]; skip_holidays: true; from; until
-#     also: [dates on which it takes place besides]
-#     the last day of each month: month-day (day: 31, or_last: true)
-#   starts, ends: the time of day; overnight: true when it ends on the next day
-#   capacity: places; 0 means everybody may come and nothing is booked
-#   party_max: how many places one booking may take; waiting_max: places on the waiting list
-#   opens_days: booking opens this many days before; closes_minutes before the start
-#   answer_hours: who moves up from the waiting list has so long to say whether they come, from when
-#     staff told them on; without it the place is theirs at once
-#   check_in: true where people say that they have come, by scanning the slip; only then is anybody
-#     marked as absent. no_show_minutes says so too: a place nobody took is free again this long
-#     after the start, or after their turn; but only once somebody has checked in, since else the
-#     terminal may have been out of order. So a room that is booked as a whole is not given on
-#   turn_minutes: each party is given a time of its own within the session, so many minutes apart
-#   collected: true for children who are signed in and out, and leave only with who was named
-#   room: the id of the room that it needs; those hours of the room cannot be booked
-#   several dates go on one slip (每周三都来) as far as opens_days reaches
-#   what is left out: party_max 1, waiting_max 0, opens_days 14, closes_minutes 0, no_show_minutes 0
-#   confidential: true needs shown, the neutral title on slips and lists
-#   contact: phone required, optional or none (optional); name surname, full or none (surname)
-#   category (of: activities), icon, name (≤14), line (≤28); cost is always said
-#   answers: a request with in_public, whose results are told there: its page leads to them
+#     date (dates: [2027-02-08]); except: [dates to skip]; skip_holidays: true; from; until
+#     also: [extra dates]
+#     for the last day of each month: month-day (day: 31, or_last: true)
+#   starts, ends: the time of day; set overnight: true if it ends the next day
+#   capacity: the number of places; 0 means that anyone can come without booking
+#   party_max: the most places in one booking; waiting_max: the places on the waiting list
+#   opens_days: booking opens this many days ahead; closes_minutes: it closes this long before the start
+#   answer_hours: how long a visitor who moves up from the waiting list has to reply, counted from when
+#     staff notify them. Without it, they get the place at once
+#   check_in: true makes visitors check in by scanning their slip. Only then can they be marked as absent.
+#     no_show_minutes also turns check-in on, and releases an unclaimed place this long after the start or
+#     the visitor's turn. Places are released only once someone has checked in, in case the kiosk was out
+#     of order. A room that is booked as a whole is therefore never released
+#   turn_minutes: gives each group its own time within the session, this many minutes apart
+#   collected: true signs children in and out; they can leave only with a named adult
+#   room: the id of the room it uses; the room cannot be booked during the event
+#   One slip can cover several dates (每周三都来), up to opens_days ahead
+#   defaults: party_max 1, waiting_max 0, opens_days 14, closes_minutes 0, no_show_minutes 0
+#   confidential: true also needs shown, a neutral title for slips and lists
+#   contact: phone is required, optional (default) or none; name is surname (default), full or none
+#   category (of: activities), icon, name (≤14), line (≤28); always give the cost
+#   answers: a request with in_public whose results are presented at this event; the event's page links to them
 series:
   - id: fair-25
     category: together
     icon: stall
     name: {zh: 医养大集, en: Health fair}
-    line: {zh: 不用预约；测骨密度等 4 个摊位现场取号, en: "Just come; four stalls hand out numbers"}
+    line: {zh: 不用预约；测骨密度等 4 个摊位现场取号, en: Just drop in; four stalls use queue numbers}
     found_by: {zh: 体检 义诊 赶集 测骨密度 查眼底 中医 磨刀, en: check-ups checkups}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 每月 25 日 8:30–11:30, en: "The 25th of each month, 8:30–11:30"}
     where: {zh: 社区广场；下雨改到大厅，当天 7 点前通知, en: "Community square; in the hall when it rains"}
     cost: {zh: 免费，配件照商店小票付钱, en: "Free; spare parts as on the shop's receipt"}
@@ -72,13 +72,13 @@ series:
     grid: g4
     audiences: [family, resident]
     name: {zh: 四点半课堂, en: After-school class}
-    line: {zh: 写作业、读书，接孩子时请说一声, en: Homework and reading until you collect}
+    line: {zh: 写作业、读书，接孩子时请说一声, en: Homework and reading until pickup}
     found_by: {zh: 放学 托管, en: childcare}
     whom: {zh: 小学 1–4 年级, en: Grades 1 to 4}
     when: {zh: 上学日 16:30–18:00, en: "School days, 16:30–18:00"}
     where: {zh: 儿童之家, en: Children's room}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员和大学生志愿者, en: Attendants and student volunteers}
+    who: {zh: 值班员和大学生志愿者, en: Staff and student volunteers}
     bring: {zh: 作业、水杯, en: "Homework, water bottle"}
     not_done: {zh: 这里不补课，作业请家长自己签字, en: "We do not tutor, or sign homework for parents"}
     repeat: {every: school-day}
@@ -121,7 +121,7 @@ series:
     category: learn
     icon: brush
     name: {zh: 墨韵书法班, en: Calligraphy}
-    line: {zh: 笔墨站里有，空手来就行, en: Brushes and ink are here}
+    line: {zh: 笔墨站里有，空手来就行, en: Brushes and ink provided}
     found_by: {zh: 上课 写字 毛笔, en: classes art brush}
     whom: {zh: 所有人，8 岁以上, en: Ages 8 and over}
     when: {zh: 每周六 9:30–11:00, en: "Saturdays 9:30–11:00"}
@@ -166,7 +166,7 @@ series:
     grid: g2
     audiences: [elder, resident]
     name: {zh: 戏曲角, en: Opera corner}
-    line: {zh: 爱听爱唱都行, en: To listen or to sing}
+    line: {zh: 爱听爱唱都行, en: Come to listen or sing}
     found_by: {zh: 唱戏 听戏 豫剧, en: singing}
     whom: {zh: 戏迷和街坊, en: Opera lovers and neighbours}
     when: {zh: 每周五 14:30–16:30, en: "Fridays 14:30–16:30"}
@@ -186,7 +186,7 @@ series:
     category: arts
     icon: dance
     name: {zh: 舞蹈队排练, en: Dance team}
-    line: {zh: 新人有人带, en: Newcomers are shown the steps}
+    line: {zh: 新人有人带, en: Beginners welcome}
     found_by: {zh: 跳舞 广场舞, en: dancing}
     whom: {zh: 居民, en: Residents}
     when: {zh: 周一、周四 19:00–20:30, en: "Mondays and Thursdays 19:00–20:30"}
@@ -209,13 +209,13 @@ series:
     name: {zh: 医生坐诊日, en: Doctor's morning}
     line: {zh: 每 10 分钟一位，共 15 位, en: "Ten minutes each, 15 places"}
     found_by: {zh: 看病 看医生 大夫 不舒服, en: clinic ill sick}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 每月第一个周六 8:30–11:00, en: "First Saturday of the month, 8:30–11:00"}
     where: {zh: 一楼健康角, en: Health corner}
     cost: {zh: 免费, en: Free}
     who: {zh: 卫生服务站医生, en: A doctor from the health centre}
     bring: {zh: 病历、医保卡、正在吃的药, en: "Records, health card, your medicine"}
-    not_done: {zh: 这里不开药；急病请打 120，或请身边的人打, en: "No prescriptions; in an emergency ring 120, or ask somebody to"}
+    not_done: {zh: 这里不开药；急病请打 120，或请身边的人打, en: "No prescriptions; in an emergency call 120, or ask someone to"}
     repeat: {every: month-weekday, nth: 1, weekday: sat}
     starts: 08:30
     ends: 11:00
@@ -256,7 +256,7 @@ series:
     name: {zh: 微课堂, en: Short talks}
     line: {zh: 防诈骗、用火用电、医保怎么报, en: "Fraud, fire safety, health claims"}
     found_by: {zh: 上课 讲座, en: classes scams}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 每周三 19:00–19:40, en: "Wednesdays 19:00–19:40"}
     where: {zh: 一楼多功能厅, en: Ground-floor hall}
     cost: {zh: 免费, en: Free}
@@ -314,7 +314,7 @@ series:
     grid: g3
     audiences: [rider]
     name: {zh: 骑手茶话会, en: Riders' tea}
-    line: {zh: 有事就说，我们当场记下, en: "Tell us, and we note it on the spot"}
+    line: {zh: 有事就说，我们当场记下, en: Tell us what's on your mind}
     whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
     when: {zh: 每周三 14:30–15:00, en: "Wednesdays 14:30–15:00"}
     where: {zh: 小哥休息区, en: Riders' room}
@@ -335,7 +335,7 @@ series:
     grid: g4
     audiences: [family, resident]
     name: {zh: 乐享黏土时光, en: Clay hour}
-    line: {zh: 16 组家庭，材料站里有, en: "16 families, clay is here"}
+    line: {zh: 16 组家庭，材料站里有, en: "16 families, clay provided"}
     found_by: {zh: 手工, en: art crafts}
     whom: {zh: 4–10 岁，大人同行, en: "4 to 10 years, with an adult"}
     when: {zh: 每月第三个周日 10:00–11:30, en: "Third Sunday of the month, 10:00–11:30"}
@@ -399,8 +399,8 @@ series:
     category: together
     icon: extinguisher
     name: {zh: 消防演练, en: Fire drill}
-    line: {zh: 学用灭火器，走一遍逃生路, en: "Use an extinguisher, walk the way out"}
-    whom: {zh: 所有人, en: Everybody}
+    line: {zh: 学用灭火器，走一遍逃生路, en: "Try an extinguisher, walk the escape route"}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 3、6、9、12 月 9 日 15:00–16:00, en: "9 March, June, September, December, 15:00–16:00"}
     where: {zh: 社区广场, en: Community square}
     cost: {zh: 免费, en: Free}
@@ -420,7 +420,7 @@ series:
     name: {zh: 过节看演出, en: Festival show}
     line: {zh: 豫剧、快板、合唱，没约上也能站着看, en: "Opera, clapper talk, choir; standing room at the door"}
     found_by: {zh: 节目 看戏 春节 元宵 国庆, en: shows concert}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 2027 年 2 月 8 日、2 月 20 日、10 月 1 日 14:30, en: "8 and 20 February, 1 October 2027, 14:30"}
     where: {zh: 剧团小院, en: Theatre Court}
     cost: {zh: 免费, en: Free}
@@ -439,7 +439,7 @@ series:
     icon: users
     name: {zh: 邻居节, en: Neighbours' day}
     line: {zh: 看节目、逛义卖、赶小集, en: "Shows, a charity sale, stalls"}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 2027 年 6 月 25 日 18:30–21:00, en: "25 June 2027, 18:30–21:00"}
     where: {zh: 社区广场, en: Community square}
     cost: {zh: 免费, en: Free}
@@ -457,7 +457,7 @@ series:
     icon: scissors
     audiences: [elder, resident]
     name: {zh: 站内理发, en: Haircuts here}
-    line: {zh: 每场 16 位，可约可现场等, en: "16 places, or wait on the spot"}
+    line: {zh: 每场 16 位，可约可现场等, en: 16 places; book or walk in}
     whom: {zh: 60 岁以上, en: Ages 60 and over}
     when: {zh: 每月 10 日 8:30–11:00, en: "The 10th of each month, 8:30–11:00"}
     where: {zh: 一楼大厅, en: The hall}
@@ -503,7 +503,7 @@ series:
     line: {zh: 每位 20 分钟，一次 9 位, en: "20 minutes each, 9 places"}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 每周四 14:00–17:00, en: "Thursdays 14:00–17:00"}
-    where: {zh: 一楼共享会客厅, en: Parlour downstairs}
+    where: {zh: 一楼共享会客厅, en: "Lounge, ground floor"}
     cost: {zh: 免费, en: Free}
     who: {zh: 法律服务站志愿律师, en: Volunteer lawyers}
     bring: {zh: 合同或票据, en: Contracts or receipts}
@@ -527,7 +527,7 @@ series:
     name: {zh: 梧桐直播间, en: Wutong live}
     line: {zh: 聊工作、政策、美食、手艺和邻里, en: "Jobs, policy, food, skills, neighbours"}
     found_by: {zh: 回放 揽才 问策 寻味 赋能 睦邻, en: replay}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 每周五 19:00–20:00, en: "Fridays 19:00–20:00"}
     where: {zh: 二楼共享直播间, en: Studio upstairs}
     cost: {zh: 免费, en: Free}
@@ -544,14 +544,14 @@ series:
     category: council
     icon: whistle
     name: {zh: 民警在驿站, en: Meet your police officer}
-    line: {zh: 一人一刻钟，关上门说, en: "A quarter of an hour, in private"}
+    line: {zh: 一人一刻钟，关上门说, en: "15 minutes each, in private"}
     found_by: {zh: 警察 警官 派出所 谈心室 巡逻, en: police patrol}
     whom: {zh: 所有居民, en: All residents}
     when: {zh: 每周一 15:00–17:00；之后和网格员一起巡逻, en: "Mondays 15:00–17:00, then on patrol with our community workers"}
     where: {zh: 一楼谈心室, en: "Quiet room, ground floor"}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区民警, en: The neighbourhood police officer}
-    not_done: {zh: 急事别等周一，请打 110, en: "In an emergency do not wait for Monday, call 110"}
+    not_done: {zh: 急事别等周一，请打 110, en: "In an emergency, don't wait: call 110"}
     repeat: {every: week, weekdays: [mon], skip_holidays: true}
     starts: 15:00
     ends: 17:00
@@ -587,7 +587,7 @@ series:
     when: {zh: 每月第二个周六 14:30–16:00, en: "Second Saturday of the month, 14:30–16:00"}
     where: {zh: 剧团小院, en: Theatre Court}
     cost: {zh: 免费, en: Free}
-    who: {zh: 各队的老队员, en: Old hands of each team}
+    who: {zh: 各队的老队员, en: Experienced members of each team}
     repeat: {every: month-weekday, nth: 2, weekday: sat}
     starts: 14:30
     ends: 16:00
@@ -601,7 +601,7 @@ series:
     grid: g2
     name: {zh: 小院戏台, en: Courtyard stage}
     line: {zh: 不用预约，带个马扎来, en: "Just come, and bring a stool"}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 2027 年 4 月 17 日、8 月 21 日 15:00, en: "17 April and 21 August 2027, 15:00"}
     where: {zh: 剧团小院, en: Theatre Court}
     cost: {zh: 免费, en: Free}

@@ -1,13 +1,13 @@
-# 服务项目 Services: 25 regular ones (a way, below, is none of its own) and 8 special ones (special: true).
-# To add one: copy a block; category (of: services), icon, name (≤14), line (≤28), then the answers
-# people look for: whom 给谁, when 何时, where 何地, cost 多少钱 (免费 if it costs nothing),
-# who 谁来办, bring 带什么 (things: it is read after 请带), not_done 请留意 (limits and cautions).
-# found_by: other words that people type for it (≤72), parted by spaces; never shown. Activities, rooms,
-# requests, pages, amenities, things to borrow or to get, and the plan may have them too.
-# target says what the button does: request, series or page (ref: its id), rooms; leave it out if
-# there is nothing to do here but to read. settles: FIELD.OPTION of that request is not asked again.
-# ways: one need that is met in several ways, each with a name and either series (activities) or another
-# service. Its page shows when each can be had, and lists and the search show the need in their place.
+# 服务项目 Services: 25 regular ones (not counting ways, see below) and 8 special ones (special: true).
+# To add one, copy a block. Set category (of: services), icon, name (≤14), line (≤28), and the details that
+# visitors look for: whom 给谁, when 何时, where 何地, cost 多少钱 (免费 if it is free),
+# who 谁来办, bring 带什么 (a list of items, shown after 请带), not_done 请留意 (limits and cautions).
+# found_by: extra search words (≤72), separated by spaces and never shown. Events, rooms,
+# requests, pages, amenities, loan items, supplies and the plan can have them too.
+# target sets what the button opens: request, series or page (ref: its id), or rooms. Leave it out if the
+# page is only for reading. settles: FIELD.OPTION answers that question of the request in advance.
+# ways: several ways to meet one need, each with a name and either a series (events) or another service.
+# Its page shows when each is available. Lists and search show the need instead of the separate ways.
 services:
   - id: errand-shop
     category: elder
@@ -34,10 +34,10 @@ services:
     found_by: {zh: 办证 盖章 开证明 红色代办, en: forms documents certificates}
     whom: {zh: 老人、残疾人, en: Older and disabled people}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
-    where: {zh: 窗口交材料，也可上门取, en: "Hand in at the desk, or we fetch it"}
+    where: {zh: 窗口交材料，也可上门取, en: "Hand in at the desk, or we collect"}
     cost: {zh: 免费, en: Free}
     who: {zh: 银发管家和代办员, en: The seniors' helper and volunteers}
-    bring: {zh: 证件复印件、委托书, en: "Copies of your papers, a signed note that we may act for you"}
+    bring: {zh: 证件复印件、委托书, en: Copies of your documents and a signed letter of authority}
     not_done: {zh: 我们不拿您的银行卡，也不问密码, en: We never take your bank card or ask for a PIN}
     target: request
     ref: errand-paper
@@ -101,7 +101,7 @@ services:
     target: series
     ref: haircut-day
     ways:
-      - {name: {zh: 来驿站, en: Here}, series: [haircut-day, haircut-nails]}
+      - {name: {zh: 来驿站, en: At the station}, series: [haircut-day, haircut-nails]}
       - {name: {zh: 上门, en: At home}, service: haircut-home}
   - id: nail-care
     category: elder
@@ -123,7 +123,7 @@ services:
     icon: users
     audiences: [elder, resident]
     name: {zh: 上门陪您聊天, en: Friendly visits}
-    line: {zh: 聊天、读报、下棋, en: "A chat, the paper, a game of chess"}
+    line: {zh: 聊天、读报、下棋, en: "A chat, the newspaper or a game of chess"}
     found_by: {zh: 陪伴 孤单 说话, en: lonely company}
     whom: {zh: 一个人住的老人, en: Older people who live alone}
     when: {zh: 每周 1 次，约 1 小时, en: "Once a week, about an hour"}
@@ -191,10 +191,10 @@ services:
     whom: {zh: 卧床或下不了楼的老人, en: Older people who are housebound}
     when: {zh: 说好后 5 个工作日内上门, en: Within 5 working days}
     where: {zh: 您家里, en: Your home}
-    cost: {zh: 上门免费，药费照医保, en: The visit is free; medicines as insured}
+    cost: {zh: 上门免费，药费照医保, en: The visit is free; medicines go through your insurance}
     who: {zh: 卫生服务站家庭医生, en: The health centre's family doctor}
     bring: {zh: 病历、正在吃的药, en: Medical records and your medicines}
-    not_done: {zh: 急病别等，请打 120, en: "If it is urgent, ring 120"}
+    not_done: {zh: 急病别等，请打 120, en: "If it is urgent, call 120"}
     target: request
     ref: home-service
     settles: what.doctor
@@ -203,15 +203,15 @@ services:
     icon: hospital
     audiences: [elder]
     name: {zh: 陪您看病, en: Hospital escort}
-    line: {zh: 提前 2 个工作日说, en: Ask 2 working days ahead}
+    line: {zh: 提前 2 个工作日说, en: Book 2 working days ahead}
     found_by: {zh: 陪看病 陪诊 去医院 挂号, en: doctor}
     whom: {zh: 要人照顾或一个人住的老人, en: Older people who need care or live alone}
-    when: {zh: 请提前 2 个工作日告诉我们, en: Ask 2 working days ahead}
+    when: {zh: 请提前 2 个工作日告诉我们, en: Book 2 working days ahead}
     where: {zh: 第一人民医院或中医院，到家接送, en: "First People's or the Chinese Medicine Hospital, door to door"}
     cost: {zh: 陪同免费，挂号看病的钱自己付, en: "Free; you pay the hospital's own fees"}
     who: {zh: 陪诊志愿者, en: Escort volunteers}
     bring: {zh: 医保卡、病历, en: Your insurance card and medical records}
-    not_done: {zh: 急病请打 120，或请身边的人打, en: "In an emergency ring 120, or ask somebody to"}
+    not_done: {zh: 急病请打 120，或请身边的人打, en: "In an emergency call 120, or ask someone to"}
     target: request
     ref: escort
   - id: elder-fit
@@ -247,7 +247,7 @@ services:
     category: daily
     icon: key
     name: {zh: 保管钥匙, en: Key keeping}
-    line: {zh: 当面封好，只写编号, en: "Sealed while you watch, numbered"}
+    line: {zh: 当面封好，只写编号, en: "Sealed in front of you, with a number"}
     whom: {zh: 一个人住的老人、白天家里没人的, en: "Older people living alone, families out at work"}
     when: {zh: 窗口时间, en: When the desk is open}
     where: {zh: 一楼窗口, en: The desk}
@@ -269,8 +269,8 @@ services:
     when: {zh: 周一至周六 9:00–18:00, en: "Mon to Sat 9:00–18:00"}
     where: {zh: 儿童之家, en: Children's room}
     cost: {zh: 免费, en: Free}
-    who: {zh: 儿童之家值班员, en: The attendants there}
-    bring: {zh: 水杯、接孩子的人的电话, en: "A water bottle, the number of whoever collects"}
+    who: {zh: 儿童之家值班员, en: Children's room staff}
+    bring: {zh: 水杯、接孩子的人的电话, en: "A water bottle, and a phone number for pickup"}
     not_done: {zh: 生病的孩子请在家休息, en: "If your child is ill, please keep them at home"}
     target: request
     ref: small-help
@@ -279,7 +279,7 @@ services:
     category: daily
     icon: hand
     name: {zh: 搭把手, en: A helping hand}
-    line: {zh: 搬点东西、换灯泡、扶您下楼, en: "Carrying, light bulbs, help on the stairs"}
+    line: {zh: 搬点东西、换灯泡、扶您下楼, en: "Carrying, light bulbs, help with stairs"}
     whom: {zh: 所有居民, en: All residents}
     when: {zh: 每天 9:00–20:00, en: "Daily 9:00–20:00"}
     where: {zh: 您家里或楼下, en: At home or downstairs}
@@ -292,14 +292,14 @@ services:
     category: law
     icon: talk
     name: {zh: 邻里调解, en: Mediation}
-    line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Help to settle a quarrel, in confidence"}
+    line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Help to settle a dispute, in confidence"}
     found_by: {zh: 吵架 纠纷, en: dispute quarrel}
     whom: {zh: 居民、商户, en: "Residents, shops"}
     when: {zh: 工作日，可约晚上, en: "Working days, evenings too"}
     where: {zh: 梧桐和事室, en: Mediation room}
     cost: {zh: 免费, en: Free}
     who: {zh: 调解员、网格员、民警、律师和热心邻居；您说的只有他们知道, en: "A mediator, community worker, police officer, lawyer and neighbours; nobody else is told"}
-    not_done: {zh: 双方都愿意才坐下来谈，我们不判谁对谁错, en: "We meet only if both sides agree, and we do not judge"}
+    not_done: {zh: 双方都愿意才坐下来谈，我们不判谁对谁错, en: "We meet only if both sides agree, and we don't take sides"}
     target: request
     ref: mediation
   - id: law-advice
@@ -310,7 +310,7 @@ services:
     found_by: {zh: 律师 打官司 欠薪, en: lawyer wages}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 周四 14:00–17:00, en: "Thursdays 14:00–17:00"}
-    where: {zh: 一楼共享会客厅, en: Parlour downstairs}
+    where: {zh: 一楼共享会客厅, en: "Lounge, ground floor"}
     cost: {zh: 免费, en: Free}
     who: {zh: 法律服务站志愿律师, en: Volunteer lawyers}
     bring: {zh: 合同或票据, en: Contracts or receipts}
@@ -341,9 +341,9 @@ services:
     when: {zh: 周二至周日 9:00–18:00, en: "Tue to Sun 9:00–18:00"}
     where: {zh: 学府苑 3 号楼一层, en: "Xuefu Garden, building 3"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 儿童之家值班员, en: The attendants there}
+    who: {zh: 儿童之家值班员, en: Children's room staff}
     bring: {zh: 水杯, en: A water bottle}
-    not_done: {zh: 这里不托管，要人看着请约帮看孩子, en: "This is a playroom; ask for child minding if you need to leave"}
+    not_done: {zh: 这里不托管，要人看着请约帮看孩子, en: This is a playroom; book child minding if you need to leave}
   - id: reading-room
     category: spaces
     icon: book
@@ -365,7 +365,7 @@ services:
     when: {zh: 每天，整点开始；晚到 15 分钟，就让给排队的人, en: "Daily, on the hour; we hold it for 15 minutes"}
     where: {zh: 驿站和剧团小院, en: Station and Theatre Court}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员, en: The attendant}
+    who: {zh: 值班员, en: Duty staff}
     not_done: {zh: 不能用来卖东西、办收费的课, en: "Not for selling, or for classes that charge"}
     target: rooms
   - id: jobs-board
@@ -402,7 +402,7 @@ services:
     category: law
     icon: heart
     name: {zh: 舒心驿站, en: Peace of mind}
-    line: {zh: 心里有事，找人聊聊，替您保密, en: "Somebody to talk to, in confidence"}
+    line: {zh: 心里有事，找人聊聊，替您保密, en: "Someone to talk to, in confidence"}
     found_by: {zh: 心理 心烦 睡不着, en: counselling stress}
     whom: {zh: 妇女、儿童和家庭, en: "Women, children, families"}
     when: {zh: 周二、周六，一次 50 分钟, en: "Tue and Sat, 50 minutes"}
@@ -434,7 +434,7 @@ services:
     name: {zh: 医养大集, en: Health fair}
     line: {zh: 每月 25 日，体检、问诊、磨刀, en: "Check-ups and more, on the 25th"}
     found_by: {zh: 体检 看病 义诊 测骨密度 查眼底 中医 磨刀, en: check-ups checkups doctor}
-    whom: {zh: 所有人, en: Everybody}
+    whom: {zh: 所有人, en: Everyone}
     when: {zh: 每月 25 日 8:30–11:30, en: "The 25th, 8:30–11:30"}
     where: {zh: 社区广场, en: Community square}
     cost: {zh: 免费, en: Free}
@@ -469,7 +469,7 @@ services:
     when: {zh: 上学日 16:30–18:00, en: "School days 16:30–18:00"}
     where: {zh: 儿童之家, en: Children's room}
     cost: {zh: 免费, en: Free}
-    who: {zh: 值班员和大学生志愿者, en: Attendants and students}
+    who: {zh: 值班员和大学生志愿者, en: Staff and students}
     bring: {zh: 作业、水杯, en: "Homework, a water bottle"}
     not_done: {zh: 陪着写作业，不补课，不管晚饭, en: "Help with homework, but no tutoring and no supper"}
     target: series
@@ -480,7 +480,7 @@ services:
     icon: window
     audiences: [elder, family]
     name: {zh: 看窗帘，报平安, en: Curtain watch}
-    line: {zh: 每天看一眼窗帘, en: A look at the curtain each day}
+    line: {zh: 每天看一眼窗帘, en: A daily check from outside}
     found_by: {zh: 独居 蓝色守护, en: alone}
     whom: {zh: 一个人住的老人，自己或家里人同意就行, en: "Older people living alone, if they or their family agree"}
     when: {zh: 每天；窗帘两天没拉开，我们就来敲门, en: "Daily; if the curtains stay shut for two days, we knock"}
@@ -513,7 +513,7 @@ services:
     icon: video
     name: {zh: 梧桐直播间, en: Wutong live}
     line: {zh: 每周五 19:00，五个栏目, en: "Fridays 19:00, five themes"}
-    whom: {zh: 所有人，现场 12 个座位, en: "Everybody, 12 seats"}
+    whom: {zh: 所有人，现场 12 个座位, en: "Everyone, 12 seats"}
     when: {zh: 每周五 19:00–20:00, en: "Fridays 19:00–20:00"}
     where: {zh: 二楼共享直播间, en: Studio upstairs}
     cost: {zh: 免费, en: Free}

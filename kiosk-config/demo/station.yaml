@@ -1,28 +1,28 @@
-# 站点 The station itself. A new one is a folder with this file and menus.yaml; copy the others as
-# needed, each begins with the same word as here. Ids in all files count for all stations together:
-# begin new ones with the station's, as in hill-water.
-#   id (the folder's name), name, area, address, hours (in words), phone and desk are needed
-#   desk   窗口时间: {opens: 08:30, closes: 17:30}; time limits in desk hours count in these
-#          On working days they tell who calls for help that somebody is there; duties.yaml adds others
-#   text_phone  短信号码: a mobile number whose text messages staff read, for who cannot hear; it stands
-#             beside the phone on the screen and on slips
+# 站点 The station itself. A new station is a folder with this file and menus.yaml. Copy other files as
+# needed and keep their first key. Ids are shared by all stations, so start new ones with the
+# station's id, as in hill-water.
+#   id (the folder's name), name, area, address, hours (as text), phone and desk are required
+#   desk   窗口时间: {opens: 08:30, closes: 17:30}. Time limits in desk hours count these hours. On working
+#          days, visitors who call for help in these hours are told that staff are in; duties.yaml adds others
+#   text_phone  短信号码: a mobile number that staff check for texts from visitors who cannot hear. It is shown
+#             next to the phone on screens and slips
 #   printer   小票打印机: {paper_mm: 58 or 80, dots: 384 or 576, cutter: true, buzzer: true, speed: 100}
-#             Each may be left out: 58 mm is the usual, and what is unknown of a cutter does no harm.
-#             speed is in mm/s. `yizhanctl printer test URI` prints a page that shows all of it
-#   desk_printer  柜台打印机: {uri: "tcp://HOST:9100", buzzer: true}, and what else `printer` has: a network
-#             printer behind the counter. What is filed, booked for today or cancelled, and who calls for
-#             help, comes out there for staff, with name and phone
-#   screen    屏幕对角线: {diagonal_inch: 21.5} is the usual; sizes are in millimetres
-#   fuzzy_sounds  模糊音: sounds that count as one when pinyin is typed, of zh-z ch-c sh-s n-l an-ang
-#             en-eng in-ing; none where it is left out
-#   microphone  话筒: true where the terminal has one: what is personal may be said instead of typed
-#   counter_page  值班台页面: true where staff use the page for the counter's PC (the manual, install.md)
-#   check_in  骑手签到: {hours: 3, grid: ID}: riders check in here and get a card; a card counts once within
-#             so many hours. grid: whose people they are. What they get for it stands in gifts.yaml
-#   platform  市里的平台: {name, code}: where the city takes pictures from the road. code is the address
-#             that a phone reads; it stands on riders' cards and behind 随手报
-#   return_box  还物箱: one line on where borrowed things are left at night; staff scan them in later
-# Phone numbers and the platform here are for the demonstration only.
+#             All are optional. The default is 58 mm, and it is safe to leave out cutter if you are not sure.
+#             speed is in mm/s. `yizhanctl printer test URI` prints a page that tests all of these
+#   desk_printer  柜台打印机: {uri: "tcp://HOST:9100", buzzer: true}, plus any key of `printer`. This network
+#             printer behind the desk prints new requests, today's bookings, cancellations and calls for
+#             help for staff, with name and phone
+#   screen    屏幕对角线: the default is {diagonal_inch: 21.5}; it is needed because sizes are in millimetres
+#   fuzzy_sounds  模糊音: pairs of sounds that pinyin input treats as the same, from zh-z ch-c sh-s n-l an-ang
+#             en-eng in-ing. The default is none
+#   microphone  话筒: true if the kiosk has one. Visitors can then speak personal answers instead of typing
+#   counter_page  值班台页面: true if staff use the web page on the desk PC (see install.md in the manual)
+#   check_in  骑手签到: {hours: 3, grid: ID} lets riders check in and get a card. A card counts once within
+#             that many hours, and riders are counted in that grid. Their free items are in gifts.yaml
+#   platform  市里的平台: {name, code} is the city's service for photo reports. code is its web address, which is
+#             shown as a QR code on rider cards and in 随手报
+#   return_box  还物箱: one line on where to leave borrowed items at night; staff scan them in later
+# The phone numbers and the platform here are for the demo only.
 station:
   id: demo
   name: {zh: 梧桐里 · 暖新驿家, en: Wutongli Community Station}
@@ -38,5 +38,5 @@ station:
   screen: {diagonal_inch: 21.5}
   check_in: {hours: 3, grid: g3}
   microphone: true
-  platform: {name: {zh: 城市随手拍, en: City photo line}, code: "https://example.org/report"}
+  platform: {name: {zh: 城市随手拍, en: City photo reports}, code: "https://example.org/report"}
   return_box: {zh: 夜里放进小哥门外的还物箱。, en: "At night, use the box by the riders' door."}

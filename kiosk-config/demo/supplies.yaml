@@ -1,28 +1,28 @@
-# 领的东西（三送、慰问品） What this station hands out from stock. A tile with target: supplies leads there.
-#   id, icon, name, line, unit, instead   as in lendables.yaml; line says where one gets it
-#   group    2 to 8 small letters and digits, the same word at every station: stock is moved by it,
-#            and a quota counts over all stations that use it
-#   count    how many there are to begin with. When more come, staff count at the terminal (清点库存)
-#   whom     who it is meant for; nobody has to prove it at a terminal
-#   months   [11, 12, 1, 2]: in these of every year. from, until: the first and the last day.
-#            Without these it is given all year
-#   each     how many one gets at a time; 1 if left out
-#   quota    {times: 1, per: day, week or season}, by rider's card or phone number; a relative gives
-#            the number of whom it is for. A season is the days in a row on which it is given, else
-#            the calendar year. Without a quota nobody is asked who they are
-#   signed   true: a slip with a number comes out, and one signs at the desk on the 签领表
+# 领的东西（三送、慰问品） Supplies that this station hands out. A tile with target: supplies opens them.
+#   id, icon, name, line, unit, instead   as in lendables.yaml; line says where to collect it
+#   group    2 to 8 lowercase letters and digits, the same at every station. Stock is moved by group,
+#            and a quota applies across all stations that use the group
+#   count    the starting stock. When more arrives, staff count it at the kiosk (清点库存)
+#   whom     who it is for; the kiosk asks for no proof
+#   months   [11, 12, 1, 2]: available in these months every year. from, until: the first and the last day.
+#            Without these it is available all year
+#   each     how many a visitor gets at a time (default 1)
+#   quota    {times: 1, per: day, week or season}, tracked by rider card or phone number. A relative enters
+#            the recipient's number. A season is a run of consecutive days on which it is available, or else
+#            the calendar year. Without a quota, visitors are not asked who they are
+#   signed   true prints a numbered slip, and the visitor signs the 签领表 at the desk
 supplies:
   - id: gloves
     icon: glove
     group: glove
     name: {zh: 防寒手套, en: Gloves}
-    line: {zh: 在小哥休息区的柜子里, en: "In the cupboard of the riders' room"}
+    line: {zh: 在小哥休息区的柜子里, en: In the cupboard in the riders' room}
     whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
     months: [11, 12, 1, 2]
     count: 120
     unit: 副
     quota: {times: 1, per: season}
-    instead: {zh: 暖贴也能暖手, en: "Heat packs warm hands, too"}
+    instead: {zh: 暖贴也能暖手, en: Try heat packs instead}
   - id: heat-packs
     icon: patch
     group: heat
@@ -43,7 +43,7 @@ supplies:
     count: 2400
     unit: 瓶
     quota: {times: 2, per: day}
-    instead: {zh: 饮水机冷热都有, en: The dispenser has hot and cold}
+    instead: {zh: 饮水机冷热都有, en: The dispenser has hot and cold water}
   - id: masks
     icon: mask
     group: mask

@@ -1,26 +1,26 @@
-# 活动和队伍 Teams, what staff note after events, and broadcasts.
+# 活动和队伍 Teams, event records and broadcasts.
 #
 # teams: id, icon, name (≤14), line (≤28), members (how many), works (what it performs or does)
-#   page: the page instead of which the teams are listed; terminals of earlier releases show its text
+#   page: the page that the list of teams replaces; kiosks on earlier releases show its text
 #   performs: true for an arts team
-#   meet, learn: {series: [ids of activities]}: where to watch or meet it (来看), where to learn (来学)
-#   request: by which it is invited; settles: FIELD.OPTION of that request, which is then not asked
-# occasions: kinds of events. After each, staff note how many came, how long it took and a sentence.
-#   A station without any has neither these notes nor a list of volunteers.
-#   series: the activities that are of this kind; without it, it is something that stands in no
-#     calendar, and volunteers' hours can be noted under it by hand. Any activity can be noted
-#   sayings: up to 6 ready sentences (≤40)
-#   page: where the last notes are told, above its text; the pages of its activities lead there,
-#     and so does that of request
-#   confidential: true: it is counted, and nothing is told. So it is with confidential activities
-# broadcasts: series; live and replay: the addresses that the codes hold; themes
-#   programme: {date, subject (≤28), live, replay}: what a date has of its own
+#   meet, learn: {series: [event ids]}: where to watch or meet the team (来看), and where to learn (来学)
+#   request: the request for inviting it; settles: FIELD.OPTION answers that question in advance
+# occasions: types of event. After each event, staff record its attendance, its length and a summary.
+#   A station without occasions has no event records and no volunteer list.
+#   series: the events of this type. Without it, the occasion is not on any calendar, and staff can
+#     add volunteer hours to it by hand. Any event can be recorded
+#   sayings: up to 6 ready-made summaries (≤40)
+#   page: the page that shows recent records above its text. The pages of its events link to it,
+#     and so does the page of its request
+#   confidential: true means that it is counted but not published, as with confidential events
+# broadcasts: series; live and replay: the web addresses for the QR codes; themes
+#   programme: {date, subject (≤28), live, replay}: the details of one date
 teams:
   - id: opera-group
     page: teams
     icon: fan
     name: {zh: 戏曲队, en: Opera troupe}
-    line: {zh: 从 40 多位戏迷唱起来的, en: Begun by some forty opera lovers}
+    line: {zh: 从 40 多位戏迷唱起来的, en: Started by some forty opera lovers}
     performs: true
     members: 80
     works: {zh: 豫剧《花木兰》选段、曲剧《卷席筒》选段、自编小戏《楼道里的灯》等约 40 个节目, en: "About 40 works: Henan opera, Quju and short plays of their own"}
@@ -59,10 +59,10 @@ teams:
     page: teams
     icon: hanger
     name: {zh: 模特队, en: Models}
-    line: {zh: 平均 66 岁，走得精神, en: Aged 66 on average}
+    line: {zh: 平均 66 岁，走得精神, en: Average age 66}
     performs: true
     members: 16
-    works: {zh: 旗袍秀、旧衣改造秀, en: "Qipao, and clothes made anew"}
+    works: {zh: 旗袍秀、旧衣改造秀, en: Qipao and upcycled fashion shows}
     meet: {series: [neighbours-day]}
     learn: {series: [open-rehearsal]}
     request: invite-show
@@ -137,7 +137,7 @@ teams:
     page: teams
     icon: stethoscope
     name: {zh: 护理队, en: Nurses}
-    line: {zh: 退休护士和卫生站护士, en: "Nurses, retired or not"}
+    line: {zh: 退休护士和卫生站护士, en: Working and retired nurses}
     members: 8
     works: {zh: 量血压、测血糖、教家属照顾卧床老人, en: "Blood pressure, blood sugar, care at home"}
     meet: {series: [fair-25, doctor-day]}
@@ -150,7 +150,7 @@ teams:
     name: {zh: 用药队, en: Pharmacists}
     line: {zh: 帮您理一理家里的药, en: They sort out your medicines}
     members: 5
-    works: {zh: 看药有没有过期、能不能一起吃, en: "What is out of date, what goes together"}
+    works: {zh: 看药有没有过期、能不能一起吃, en: Checks for expired or clashing medicines}
     meet: {series: [fair-25]}
     request: invite-team
     settles: team.pharmacy
@@ -181,7 +181,7 @@ teams:
   - id: repair-group
     page: teams
     icon: wrench
-    name: {zh: 维修队, en: Menders}
+    name: {zh: 维修队, en: Repairers}
     line: {zh: 电工、水工、钳工, en: "Electricians, plumbers, fitters"}
     members: 11
     works: {zh: 修小家电、磨刀、修伞, en: "Small appliances, knives, umbrellas"}
@@ -237,10 +237,10 @@ teams:
   - id: fraud-group
     page: teams
     icon: lock
-    name: {zh: 防诈骗队, en: Against fraud}
+    name: {zh: 防诈骗队, en: Anti-fraud team}
     line: {zh: 民警和银行职员, en: Police and bank staff}
     members: 8
-    works: {zh: 讲新骗局，帮您看看可疑的短信, en: "New scams, doubtful messages"}
+    works: {zh: 讲新骗局，帮您看看可疑的短信, en: "New scams, suspicious messages"}
     meet: {series: [fair-25]}
     learn: {series: [micro-class]}
     request: invite-team
@@ -251,26 +251,26 @@ occasions:
     icon: stage
     name: {zh: 送演出上门, en: A show on request}
     sayings:
-      - {zh: 到养老院演了一场，老人们跟着唱, en: "At the care home, and everybody sang along"}
-      - {zh: 在楼院里演了一场，街坊坐满了, en: "In a courtyard, with every seat taken"}
-      - {zh: 进学校演了一场，孩子们上台学了两句, en: "At a school, where children had a go"}
+      - {zh: 到养老院演了一场，老人们跟着唱, en: "We performed at the care home, and everyone sang along"}
+      - {zh: 在楼院里演了一场，街坊坐满了, en: "We performed in a courtyard, with every seat taken"}
+      - {zh: 进学校演了一场，孩子们上台学了两句, en: "We performed at a school, and the children had a go"}
   - id: team-service
     icon: raise
     name: {zh: 志愿服务, en: Voluntary service}
     sayings:
-      - {zh: 进楼院摆了服务摊，来问的都答上了, en: "A stall in a courtyard, and all were helped"}
+      - {zh: 进楼院摆了服务摊，来问的都答上了, en: We ran a courtyard stall and helped everyone who came}
       - {zh: 给街坊讲了一课，大家问得很细, en: "A talk for neighbours, with many questions"}
       - {zh: 上门看望了出门不便的老人, en: Visits to older people who cannot get out}
   - id: goods-given
     icon: box
-    name: {zh: 送出捐赠物资, en: Gifts passed on}
+    name: {zh: 送出捐赠物资, en: Donations delivered}
     page: donations
     request: donate
     sayings:
       - {zh: 米面油送到了有需要的街坊家, en: "Rice, flour and oil went to neighbours"}
       - {zh: 衣被送到了安和养老服务中心, en: Clothes and bedding went to the care centre}
       - {zh: 图书文具放进了儿童之家, en: Books and pens went to the children's room}
-  - {id: counselling, icon: heart, name: {zh: 谈心陪伴, en: Talks in private}, confidential: true}
+  - {id: counselling, icon: heart, name: {zh: 谈心陪伴, en: Private talks}, confidential: true}
   - id: shows
     icon: lantern
     name: {zh: 演出, en: Shows}
@@ -284,7 +284,7 @@ occasions:
     series: [opera-corner, choir, dance-team, open-rehearsal]
     sayings:
       - {zh: 新节目排下来了，过节就能演, en: The new piece is ready for the festival}
-      - {zh: 来了新队员，老队员一对一带, en: "Newcomers, each with an old hand to help"}
+      - {zh: 来了新队员，老队员一对一带, en: "New members joined, each with a mentor"}
   - id: fairs
     icon: stall
     name: {zh: 大集, en: Fairs}
@@ -292,7 +292,7 @@ occasions:
     page: fair-stalls
     sayings:
       - {zh: 22 个摊位都出摊了, en: All 22 stalls were there}
-      - {zh: 下雨改在大厅，摊位一个没少, en: "Indoors for the rain, with every stall"}
+      - {zh: 下雨改在大厅，摊位一个没少, en: "Moved indoors for rain, with every stall open"}
   - id: childcare
     icon: pencil
     name: {zh: 托管, en: Childcare}
@@ -346,7 +346,7 @@ requests:
       - id: host
         kind: choice
         required: true
-        label: {zh: 请到哪里, en: "Where to?"}
+        label: {zh: 请到哪里, en: Where?}
         options:
           - {id: yard, name: {zh: 我们楼院, en: Our courtyard}}
           - {id: school, name: {zh: 学校、幼儿园, en: A school}}
@@ -354,7 +354,7 @@ requests:
           - {id: firm, name: {zh: 单位、商户, en: A firm or shop}}
       - {id: day, kind: date, min: 7, max: 30, required: true, label: {zh: 想定在哪一天, en: "Which day?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内和您商量, en: We get in touch within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您商量, en: We get in touch within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
 
   - id: invite-team
@@ -367,7 +367,7 @@ requests:
     when: {zh: 请提前一周说, en: Please ask a week ahead}
     cost: {zh: 免费, en: Free}
     who: {zh: 有专长的志愿者, en: Volunteers who know their trade}
-    not_done: {zh: 不卖东西，不推销, en: Nothing is sold}
+    not_done: {zh: 不卖东西，不推销, en: We don't sell anything}
     fields:
       - id: team
         kind: choice
@@ -378,16 +378,16 @@ requests:
           - {id: pharmacy, name: {zh: 用药队, en: Pharmacists}}
           - {id: mind, name: {zh: 心理队, en: Counsellors}}
           - {id: law, name: {zh: 法律队, en: Lawyers}}
-          - {id: repair, name: {zh: 维修队, en: Menders}}
+          - {id: repair, name: {zh: 维修队, en: Repairers}}
           - {id: barber, name: {zh: 理发队, en: Barbers}}
           - {id: children, name: {zh: 护苗队, en: For children}}
           - {id: culture, name: {zh: 文艺辅导队, en: Art tutors}}
           - {id: patrol, name: {zh: 巡逻队, en: Patrol}}
-          - {id: fraud, name: {zh: 防诈骗队, en: Against fraud}}
+          - {id: fraud, name: {zh: 防诈骗队, en: Anti-fraud team}}
       - id: host
         kind: choice
         required: true
-        label: {zh: 请到哪里, en: "Where to?"}
+        label: {zh: 请到哪里, en: Where?}
         options:
           - {id: yard, name: {zh: 我们楼院, en: Our courtyard}}
           - {id: school, name: {zh: 学校、幼儿园, en: A school}}
@@ -395,7 +395,7 @@ requests:
           - {id: firm, name: {zh: 单位、商户, en: A firm or shop}}
       - {id: day, kind: date, min: 7, max: 30, required: true, label: {zh: 想定在哪一天, en: "Which day?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内和您商量, en: We get in touch within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您商量, en: We get in touch within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
 
   - id: volunteer-ask
@@ -420,7 +420,7 @@ requests:
           - {id: placement, name: {zh: 来做社会实践, en: A student placement}}
           - {id: paper, name: {zh: 开时长证明, en: A certificate of hours}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 3 个工作日内联系, en: Contact within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内联系, en: Contact within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: full}
 
 pages:
@@ -435,19 +435,19 @@ pages:
       - heading: {zh: 文艺队, en: Arts teams}
         body: {zh: 戏曲、合唱、舞蹈、模特、太极、器乐、朗诵、快板、秧歌。, en: "Opera, choir, dance, fashion, tai chi, band, recital, clappers, yangge."}
       - heading: {zh: 来帮忙的单位, en: Partners}
-        body: {zh: 卫生服务站、安和养老服务中心、梧桐派出所、法律服务站、第二小学、街角众创空间、梧桐商街商户联盟等。, en: "Health station, Anhe care centre, police, law station, Second Primary School, start-up corner, shop union and others."}
+        body: {zh: 卫生服务站、安和养老服务中心、梧桐派出所、法律服务站、第二小学、街角众创空间、梧桐商街商户联盟等。, en: "The health station, Anhe Care Centre, the police, legal aid, No. 2 Primary School, Corner Workspace, the arcade's shops and others."}
 
   - id: donations
     icon: box
-    name: {zh: 捐的东西去哪了, en: Where gifts went}
+    name: {zh: 捐的东西去哪了, en: Where donations go}
     line: {zh: 只收东西，不收钱, en: "Goods only, never money"}
-    found_by: {zh: 捐赠 捐款 慈善 公示, en: donations charity}
+    found_by: {zh: 捐赠 捐款 慈善 公示, en: donations charity gifts}
     sections:
       - heading: {zh: 怎么捐, en: How to give}
-        body: {zh: 告诉我们是什么，我们和您约时间。现金、药和过期的食品不收。, en: "Tell us what it is and we arrange a time. No cash, medicines or expired food."}
+        body: {zh: 告诉我们是什么，我们和您约时间。现金、药和过期的食品不收。, en: "Tell us what you have, and we'll arrange a time. No cash, medicine or expired food."}
         request: donate
       - heading: {zh: 给了谁, en: Who gets it}
-        body: {zh: 每送出一批都有记录，不写收到的人是谁。想看全部记录，请问咨询台。, en: "Each delivery is noted, without names. Ask at the desk to see them all."}
+        body: {zh: 每送出一批都有记录，不写收到的人是谁。想看全部记录，请问咨询台。, en: "We record every delivery, without names. Ask at the desk to see the list."}
 
   - id: fair-stalls
     icon: stall

@@ -1,22 +1,22 @@
-# 心愿墙、微实事、意见征集 Walls: what residents ask for, in public, with dated steps.
+# 心愿墙、微实事、意见征集 Walls show residents' wishes and proposals in public, with dated steps.
 #
-# Somebody proposes by a request. Staff take it, check it and put it on the wall in public words (台账), or
-# post something themselves. The proposer's slip tells each step, and the last one closes it.
-#   page: terminals show the wall in its place, with its name, line and icon
-#   request: by which something is proposed. On the wall it gets 60 days, so its promise names no number
-#   neighbours: how they answer
-#     claim    one of them takes it on by the request `answers`. That request's time limit is the claim's:
-#              then it is back on the wall, unless staff have put that matter off or closed it
-#     support  one touch; everybody reads how many
-#     opinion  a touch on one of `opinions`, or their own words or voice by the request `answers`.
-#              Only staff see how often each was touched
-#   steps: 2 to 6 of {id, name (≤8), phrases}. Posting dates the first, staff the others, with one of its
-#     phrases or their own words. A wall of claims has three: posted, claimed, delivered
-#   phrases (≤40): ready public words           funds: ready words for where the money comes from
-#   series: the meeting at which it is talked over
-#   never: words that would tell who it is. Such a wall is anonymous: it takes neither these, nor an
-#     estate's name, nor a photo. No wall takes a phone number
-# photos: {id, name, picture}: a PNG or JPEG in this folder, without people; staff choose one for a posting.
+# A resident proposes something through a request. Staff accept it, check it and write a public version for the
+# wall (台账), or post something themselves. The proposer's slip shows each step; the last step closes the request.
+#   page: kiosks show the wall instead of this page, with the page's name, line and icon
+#   request: the request for proposals. Once posted it gets 60 days, so its promise should give no number
+#   neighbours: how neighbours respond
+#     claim    one neighbour claims it through the request in `answers`. When that request's time limit passes,
+#              the post returns to the wall, unless staff have postponed or closed the request
+#     support  one tap; everyone sees the count
+#     opinion  a tap on one of `opinions`, or a written or spoken comment through the request in `answers`.
+#              Only staff see the counts
+#   steps: 2 to 6 of {id, name (≤8), phrases}. Posting dates the first step. Staff date the others and add one of
+#     its phrases or their own words. A wall of claims has three steps: posted, claimed, delivered
+#   phrases (≤40): ready-made public texts      funds: ready-made texts for who pays
+#   series: the meeting where the posts are discussed
+#   never: words that could identify a person. This makes the wall anonymous: it rejects these words, estate
+#     names and photos. No wall accepts a phone number
+# photos: {id, name, picture}: a PNG or JPEG in this folder, without people. Staff can choose one for a post.
 walls:
   - id: wish-wall
     page: wishes
@@ -29,8 +29,8 @@ walls:
       - id: delivered
         name: {zh: 已送到, en: Delivered}
         phrases:
-          - {zh: 东西送到了，谢谢好邻居, en: It has come. Thanks to a good neighbour}
-          - {zh: 心愿圆了，谢谢好邻居, en: The wish came true. Thanks to a good neighbour}
+          - {zh: 东西送到了，谢谢好邻居, en: "Delivered, thanks to a kind neighbour"}
+          - {zh: 心愿圆了，谢谢好邻居, en: "The wish came true, thanks to a kind neighbour"}
     phrases:
       - {zh: 一副老花镜, en: Reading glasses}
       - {zh: 给孩子一盏护眼台灯, en: A desk lamp for a child}
@@ -49,10 +49,10 @@ walls:
       - {id: proposed, name: {zh: 提出来, en: Proposed}}
       - id: agreed
         name: {zh: 能不能办, en: Decided}
-        phrases: [{zh: 看过现场，可以办, en: "We went to look: it can be done"}, {zh: 议事会上通过了, en: Agreed at the meeting},
+        phrases: [{zh: 看过现场，可以办, en: "We had a look, and it can be done"}, {zh: 议事会上通过了, en: Agreed at the meeting},
                   {zh: 眼下还办不了, en: It cannot be done for now}]
       - id: begun
-        name: {zh: 动工, en: Begun}
+        name: {zh: 动工, en: Started}
         phrases: [{zh: 材料到了，这周动工, en: Work begins this week}]
       - id: finished
         name: {zh: 完工, en: Finished}
@@ -64,9 +64,9 @@ walls:
       - {zh: 门口加一条长椅, en: A bench at the gate}
       - {zh: 充电棚加灭火器, en: Extinguishers at the chargers}
     funds:
-      - {zh: 社区专项经费, en: The community's own funds}
+      - {zh: 社区专项经费, en: Community funds}
       - {zh: 共建单位出钱, en: A partner pays}
-      - {zh: 小区公共收益, en: The estate's common income}
+      - {zh: 小区公共收益, en: The estate's shared income}
       - {zh: 不花钱，志愿者来做, en: "No cost: volunteers do it"}
 
   - id: topics-wall
@@ -83,11 +83,11 @@ walls:
     steps:
       - {id: raised, name: {zh: 提出来, en: Raised}}
       - id: talked
-        name: {zh: 商量过, en: Talked over}
-        phrases: [{zh: 在议事会上商量过了, en: Talked over at the meeting}, {zh: 意见不一，下次接着商量, en: "No agreement yet: we go on next time"}]
+        name: {zh: 商量过, en: Discussed}
+        phrases: [{zh: 在议事会上商量过了, en: Discussed at the meeting}, {zh: 意见不一，下次接着商量, en: No agreement yet; we'll continue next time}]
       - id: decided
         name: {zh: 定下来, en: Decided}
-        phrases: [{zh: 先试一个月再看, en: We try it for a month}, {zh: 暂时照旧, en: It stays as it is for now}]
+        phrases: [{zh: 先试一个月再看, en: We'll try it for a month}, {zh: 暂时照旧, en: It stays as it is for now}]
       - id: done
         name: {zh: 办完了, en: Done}
         phrases: [{zh: 已经按商量的办了, en: Done as agreed}]
@@ -106,7 +106,7 @@ requests:
     joinable: true
     icon: bench
     name: {zh: 给小区添点什么, en: Small improvements}
-    line: {zh: 加盏灯、装扶手，7 个工作日内回话, en: "A lamp, a rail: answer in 7 working days"}
+    line: {zh: 加盏灯、装扶手，7 个工作日内回话, en: "A lamp, a rail: reply in 7 working days"}
     whom: {zh: 居民，邻居也能跟着提, en: "Residents; neighbours can add their voice"}
     when: {zh: 7 个工作日内告诉您能不能办, en: Decided within 7 working days}
     cost: {zh: 不用您出钱，钱从哪来会告诉大家, en: "Free, and we say who pays"}
@@ -116,12 +116,12 @@ requests:
       - id: what
         kind: choice
         required: true
-        label: {zh: 想添什么, en: "What is wanted?"}
+        label: {zh: 想添什么, en: What would you add?}
         options: [{id: lamp, name: {zh: 太阳能灯, en: A solar lamp}}, {id: rail, name: {zh: 扶手, en: Handrails}}, {id: bench, name: {zh: 长椅, en: A bench}}, {id: clean, name: {zh: 楼道清洗, en: Clean stairs}}, {id: extinguisher, name: {zh: 灭火器, en: Extinguishers}}, {id: other, name: {zh: 别的, en: Something else}}]
       - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 还想添什么, en: "What would you like?"}}
       - {id: households, kind: number, min: 1, max: 500, required: true, label: {zh: 多少户用得上, en: "How many households?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 给您回话, en: We answer}, within: {unit: working-days, n: 7}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 给您回话, en: We'll reply}, within: {unit: working-days, n: 7}}
     contact: {phone: optional, name: surname}
 
   - id: topic
@@ -138,7 +138,7 @@ requests:
         kind: text
         required: true
         max: 80
-        label: {zh: 您想说什么, en: "What do you want to say?"}
+        label: {zh: 您想说什么, en: What is it about?}
       - id: about
         kind: choice
         required: true
@@ -146,21 +146,21 @@ requests:
         options: [{id: drying, name: {zh: 晾衣杆放哪儿, en: Drying poles}}, {id: parking, name: {zh: 车位怎么错时用, en: Sharing parking}}, {id: dancing, name: {zh: 广场舞几点收, en: Dancing hours}}, {id: dogs, name: {zh: 养狗, en: Dogs}}, {id: other, name: {zh: 别的, en: Something else}}]
       - {id: place, kind: place, place: building, class: open, label: {zh: 是哪栋楼的事, en: "Which building?"}}
     urgencies:
-      - {id: usual, name: {zh: 下次议事会, en: Next meeting}, promise: {zh: 给您回话, en: We answer}, within: {unit: hours, n: 744}}
+      - {id: usual, name: {zh: 下次议事会, en: Next meeting}, promise: {zh: 给您回话, en: We'll reply}, within: {unit: hours, n: 744}}
     contact: {phone: optional, name: surname}
 
   - id: topic-opinion
     category: voice
     icon: sms
     name: {zh: 对议题说两句, en: Comment on a topic}
-    line: {zh: 议事时替您带到, en: We bring it to the meeting}
+    line: {zh: 议事时替您带到, en: We'll take it to the meeting}
     whom: {zh: 居民, en: Residents}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
     fields:
-      - {id: words, kind: text, required: true, max: 80, label: {zh: 您想说什么, en: "What do you want to say?"}}
+      - {id: words, kind: text, required: true, max: 80, label: {zh: 您想说什么, en: What is it about?}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 7 个工作日内有人看或听, en: Read or heard within 7 working days}, within: {unit: working-days, n: 7}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 7 个工作日内有人看或听, en: Reviewed within 7 working days}, within: {unit: working-days, n: 7}}
     contact: {phone: optional, name: none}
 
   - id: small-wish
@@ -169,11 +169,11 @@ requests:
     name: {zh: 许个微心愿, en: Make a small wish}
     line: {zh: 不写名字上墙，等邻居认领, en: On the wall without your name}
     found_by: {zh: 心愿 愿望 许愿, en: wishes}
-    whom: {zh: 所有居民，替家人邻居提也行, en: "All residents, also for others"}
+    whom: {zh: 所有居民，替家人邻居提也行, en: All residents; you can ask for someone else}
     when: {zh: 3 个工作日内联系您核实, en: We check with you within 3 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 认领的邻居、党员和志愿者, en: Neighbours and volunteers who claim it}
-    not_done: {zh: 不给现金；东西在 200 元以内, en: "No cash; things up to ¥200"}
+    not_done: {zh: 不给现金；东西在 200 元以内, en: No cash; items up to ¥200}
     fields:
       - id: what
         kind: choice
@@ -190,10 +190,10 @@ requests:
         kind: choice
         class: staff
         required: true
-        label: {zh: 怎么交给您, en: "How should it reach you?"}
-        options: [{id: fetch, name: {zh: 我来驿站拿, en: I will fetch it}}, {id: bring, name: {zh: 请网格员送来, en: Please bring it}}]
+        label: {zh: 怎么交给您, en: How would you like to get it?}
+        options: [{id: fetch, name: {zh: 我来驿站拿, en: I'll collect it}}, {id: bring, name: {zh: 请网格员送来, en: Please bring it}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 给您回话, en: We answer}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 给您回话, en: We'll reply}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
 
   - id: wish-claim
@@ -203,19 +203,19 @@ requests:
     line: {zh: 帮邻居圆一个小心愿, en: "Make a neighbour's wish come true"}
     whom: {zh: 居民、党员、志愿者和单位, en: "Residents, volunteers and partners"}
     when: {zh: 认领后 7 天内, en: Within 7 days}
-    cost: {zh: 东西由您出，不收现金, en: You give the thing. We take no cash}
+    cost: {zh: 东西由您出，不收现金, en: You provide the item. We take no cash}
     who: {zh: 社区联系您，替您转交, en: We contact you and hand it over}
     fields:
       - id: how
         kind: choice
         required: true
         label: {zh: 您打算怎么帮, en: "How will you help?"}
-        options: [{id: bring, name: {zh: 把东西送到驿站, en: I bring it here}}, {id: time, name: {zh: 我出时间, en: I give my time}}]
+        options: [{id: bring, name: {zh: 把东西送到驿站, en: I'll bring it here}}, {id: time, name: {zh: 我出时间, en: I'll give my time}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 请在 7 天内送到, en: Please bring it within 7 days}, within: {unit: hours, n: 168}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 请在 7 天内送到, en: Please bring it within 7 days}, within: {unit: hours, n: 168}}
     contact: {phone: required, name: surname}
 
-# Terminals of earlier releases show these texts, and no wall.
+# Kiosks on earlier releases show these texts instead of the walls.
 pages:
   - id: wishes
     icon: heart
@@ -224,20 +224,20 @@ pages:
     found_by: {zh: 微心愿 认领, en: wishes}
     sections:
       - heading: {zh: 怎么参加, en: How to take part}
-        body: {zh: 小心愿核实以后不写名字上墙，由邻居认领，社区转交。想许愿或者认领，请问咨询台。, en: "Small wishes go on the wall without a name; a neighbour claims one and we hand it over. Please ask at the desk."}
+        body: {zh: 小心愿核实以后不写名字上墙，由邻居认领，社区转交。想许愿或者认领，请问咨询台。, en: "Small wishes go on the wall without a name. A neighbour claims one, and we pass it on. Please ask at the desk."}
   - id: works
     icon: wrench
-    name: {zh: 微实事, en: Small works}
-    line: {zh: 院里想添点什么，做到哪一步了, en: "What is wanted, and how far it has got"}
-    found_by: {zh: 太阳能灯 长椅 民生实事, en: improvements}
+    name: {zh: 微实事, en: Improvements}
+    line: {zh: 院里想添点什么，做到哪一步了, en: "Ideas for the estate, and their progress"}
+    found_by: {zh: 太阳能灯 长椅 民生实事, en: improvements small works}
     sections:
       - heading: {zh: 怎么参加, en: How to take part}
-        body: {zh: 加盏灯、装扶手这样的小事，居民提，社区办。钱从哪来、做到哪一步，请问咨询台。, en: "Residents propose small things such as a lamp or a rail. The desk tells who pays and how far they have got."}
+        body: {zh: 加盏灯、装扶手这样的小事，居民提，社区办。钱从哪来、做到哪一步，请问咨询台。, en: "Residents suggest small improvements, such as a lamp or a handrail. Ask at the desk about progress and who is paying."}
   - id: topics
     icon: talk
     name: {zh: 意见征集, en: Have your say}
-    line: {zh: 大家的事，大家商量, en: We talk it over together}
+    line: {zh: 大家的事，大家商量, en: "Shared issues, discussed together"}
     found_by: {zh: 民意 议题 协商 梧桐树下, en: opinions}
     sections:
       - heading: {zh: 怎么参加, en: How to take part}
-        body: {zh: 小区的事在议事会上一起商量，不是投票。正在商量什么、定了什么，请问咨询台。, en: "Local matters are talked over at the meeting; it is no vote. The desk tells what is open and what was decided."}
+        body: {zh: 小区的事在议事会上一起商量，不是投票。正在商量什么、定了什么，请问咨询台。, en: We discuss local issues at the meeting; it is not a vote. Ask at the desk about current topics and decisions.}

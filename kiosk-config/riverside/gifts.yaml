@@ -1,4 +1,4 @@
-# 签到有什么 What there is for riders who check in (demo/gifts.yaml tells how).
+# 签到有什么 Free items for riders who check in; see demo/gifts.yaml for the keys.
 gifts:
   - id: hot-water
     icon: cup

@@ -1,4 +1,4 @@
-# 借的东西 What this station lends; the head of demo/lendables.yaml explains each word.
+# 借的东西 Items that this station lends; see demo/lendables.yaml for the keys.
 lendables:
   - id: rs-raincoats
     icon: raincoat

@@ -7,5 +7,5 @@ pages:
     found_by: {zh: 公厕 厕所 修车, en: toilet repairs}
     lists: amenities
     sections:
-      - heading: {zh: 周边, en: Around}
-        body: {zh: 公厕在桥头，24 小时；修车在临河路 15 号。, en: "Toilet at the bridge, day and night; repairs at 15 Linhe Road."}
+      - heading: {zh: 周边, en: Nearby}
+        body: {zh: 公厕在桥头，24 小时；修车在临河路 15 号。, en: "Toilet at the bridge, 24 hours; repairs at 15 Linhe Road."}

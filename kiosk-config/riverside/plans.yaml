@@ -1,4 +1,4 @@
-# 小区地图 The plan around this station; demo/plans.yaml tells how to make one.
+# 小区地图 The map around this station; see demo/plans.yaml for how to make one.
 plans:
   - id: riverside-plan
     name: {zh: 临河小区, en: Linhe Estate}
@@ -15,6 +15,6 @@ plans:
       - {id: r5, kind: building, number: 5, x: 22.9, y: 87.2, gate: north, way: [40.4, 80.4, 22.9, 80.4], line: {zh: 第二个路口右转，左手边, en: "Second right, on your left"}}
       - {id: r6, kind: building, number: 6, x: 57.9, y: 87.2, gate: north, way: [40.4, 80.4, 57.9, 80.4], line: {zh: 第二个路口左转，右手边, en: "Second left, on your right"}}
       - {id: rs-park, kind: parking, name: {zh: 驿站门口, en: By the station}, x: 80, y: 36, line: {zh: 门东边一排，免费, en: "East of the door, free"}}
-      - {id: rs-battery, kind: battery, name: {zh: 桥头换电柜, en: Lockers at the bridge}, x: 91.8, y: 17.4, line: {zh: 十格，全天, en: "Ten boxes, day and night"}}
+      - {id: rs-battery, kind: battery, name: {zh: 桥头换电柜, en: Lockers at the bridge}, x: 91.8, y: 17.4, line: {zh: 十格，全天, en: "10 lockers, 24 hours"}}
       - {id: rs-water, kind: water, name: {zh: 饮水, en: Water}, x: 66, y: 36, line: {zh: 进门右手边，冷热都有, en: "On the right, hot and cold"}, opens: 06:00, closes: 24:00}
-      - {id: rs-charge, kind: charge, name: {zh: 手机充电, en: Phone charging}, x: 66, y: 36, line: {zh: 座位旁边，10 位, en: "By the seats, ten places"}, opens: 06:00, closes: 24:00}
+      - {id: rs-charge, kind: charge, name: {zh: 手机充电, en: Phone charging}, x: 66, y: 36, line: {zh: 座位旁边，10 位, en: "By the seats, 10 points"}, opens: 06:00, closes: 24:00}

@@ -1,4 +1,4 @@
-# 活动 Activities of this station; see demo/series.yaml for how to add one.
+# 活动 Events at this station; see demo/series.yaml for how to add one.
 series:
   - id: rs-tea
     category: council
@@ -6,7 +6,7 @@ series:
     grid: rs1
     audiences: [rider]
     name: {zh: 临河骑手夜话, en: Riders' night talk}
-    line: {zh: 有事就说，我们当场记下, en: "Tell us, and we note it on the spot"}
+    line: {zh: 有事就说，我们当场记下, en: Tell us what's on your mind}
     whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
     when: {zh: 每周四 21:30–22:00, en: "Thursdays 21:30–22:00"}
     where: {zh: 驿站大厅, en: The hall}

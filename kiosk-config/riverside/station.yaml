@@ -1,4 +1,4 @@
-# 站点 The second station: another street, other tiles, the same programs.
+# 站点 The second station. It runs the same software with different content.
 station:
   id: riverside
   name: {zh: 临河 · 小哥驿站, en: Riverside rest stop}

@@ -1,5 +1,5 @@
-# What this street runs of its own, by the same mechanisms as the demo: demo/care.yaml, walls.yaml and
-# roster.yaml tell the keys.
+# This street's own programmes. They use the same features as the demo; see demo/care.yaml, walls.yaml and
+# roster.yaml for the keys.
 care:
   id: rs-care
   kinds:
@@ -9,7 +9,7 @@ care:
   abilities:
     - {id: rs-on-foot, name: {zh: 能自己走, en: Can walk}}
     - {id: rs-housebound, name: {zh: 下不了楼, en: Housebound}, carried: true}
-  agreement: {zh: 我们每半个月来看您一次，不收钱。, en: "We look in every other week, free of charge."}
+  agreement: {zh: 我们每半个月来看您一次，不收钱。, en: "We visit every two weeks, free of charge."}
   erase_days: 180
 
 roster:
@@ -39,20 +39,20 @@ pages:
   - id: rs-ideas
     icon: bulb
     name: {zh: 小哥点子, en: "Riders' ideas"}
-    line: {zh: 大家想要的，办到哪一步, en: "What is wanted, and how far it has got"}
+    line: {zh: 大家想要的，办到哪一步, en: "Ideas for the estate, and their progress"}
     sections:
-      - heading: {zh: 有好点子, en: An idea?}
-        body: {zh: 跟值班员说一声，有用的我们去办。, en: "Tell staff. If it helps, we see to it."}
+      - heading: {zh: 有好点子, en: Got an idea?}
+        body: {zh: 跟值班员说一声，有用的我们去办。, en: "Tell our staff. If it helps, we'll do it."}
 
 requests:
   - id: rs-idea
     category: voice
     icon: bulb
     name: {zh: 出个点子, en: Share an idea}
-    line: {zh: 怎么跑单更顺手, en: What would ease your work}
+    line: {zh: 怎么跑单更顺手, en: What would make your job easier?}
     cost: {zh: 免费, en: Free}
     fields:
       - {id: idea, kind: text, required: true, max: 60, label: {zh: 您的点子, en: Your idea}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Usual}, promise: {zh: 我们会回话, en: We will answer}, within: {unit: working-days, n: 7}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 我们会回话, en: We'll reply}, within: {unit: working-days, n: 7}}
     contact: {phone: optional, name: none}

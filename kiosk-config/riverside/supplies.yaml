@@ -1,4 +1,4 @@
-# 领的东西 What is handed out here; the head of ../demo/supplies.yaml tells how.
+# 领的东西 Supplies handed out here; see demo/supplies.yaml for the keys.
 supplies:
   - id: rs-gloves
     icon: glove
