@@ -186,7 +186,7 @@ static void test_content(void)
     EXPECT(0, " already has these", NULL);
     CHECK_INT(revision_said(), revision);
     RUN(&ran, CTL, "load", broken, "--db", db);
-    EXPECT(1, NULL, "what was in force stays");
+    EXPECT(1, NULL, "the published content is unchanged");
     RUN(&ran, CTL, "status", "--db", db);
     CHECK_INT(revision_said(), revision);
     RUN(&ran, CTL, "rebuild", "--db", db);

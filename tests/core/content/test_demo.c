@@ -83,10 +83,10 @@ static void test_report(const struct demo *demo)
     CHECK_INT(demo->report.warnings, 5);
     CHECK_STR(content_note_line((struct arena *)&demo->arena, &demo->report.notes[0]),
               "kiosk-config/calendar-2026.yaml:8:3: warning: the calendar ends on 2026-12-31; "
-              "expected the next year's 60 days before");
+              "expected next year's calendar 60 days before that");
     CHECK_STR(
         content_note_line((struct arena *)&demo->arena, &demo->report.notes[1]),
-        "kiosk-config/calendar-2027.yaml:5:3: warning: the holidays of 2027 are not announced "
+        "kiosk-config/calendar-2027.yaml:5:3: warning: the holidays for 2027 are not announced "
         "yet; expected them here once they are");
     struct arena arena = {0};
     struct content_report early;
@@ -385,9 +385,9 @@ static void test_bad_pictures(void)
         const char *name, *bytes, *says;
     } cases[] = {
         {"none.png", NULL, "cannot be read"},
-        {"a.png", "\x89PNG\r\n\x1a\n and then nothing", "breaks off"},
-        {"a.pdf", "%PDF-1.7 a plan by an office program", "is no picture of that kind"},
-        {"../a.png", NULL, "does not fit"},
+        {"a.png", "\x89PNG\r\n\x1a\n and then nothing", "is incomplete"},
+        {"a.pdf", "%PDF-1.7 a plan by an office program", "not a supported image"},
+        {"../a.png", NULL, "is not valid"},
     };
     struct arena arena = {0};
     struct content_report report;
@@ -450,7 +450,7 @@ static void test_folders(void)
     CHECK_INT(report.errors, 2);
     CHECK_STR(content_note_line(&arena, &report.notes[0]),
               arena_printf(&arena,
-                           "%s:1:1: it cannot be read; expected a readable "
+                           "%s:1:1: cannot be read; expected a readable "
                            "file or folder",
                            link));
     unlink(link);
@@ -459,7 +459,7 @@ static void test_folders(void)
     CHECK_STR(content_note_line(&arena, &report.notes[0]),
               arena_printf(
                   &arena,
-                  "%s:1:1: a file; expected the folder with the content of all stations, or of one",
+                  "%s:1:1: this is a file; expected the content folder of all stations, or of one",
                   file));
 
     unlink(file);

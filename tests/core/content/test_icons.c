@@ -26,8 +26,8 @@ static const char base[] =
 #define LAMP(id, more)                                                                             \
     "  - {id: " id ", icon: lamp, category: cr, name: N, line: L, cost: C, " more "\n" URGENCY "}\n"
 #define SHARED(at, id, icon)                                                                       \
-    "s/x.yaml:" at ": warning: \"" id "\" beside it has the icon \"" icon "\" too; expected a "    \
-    "picture of its own, for who cannot read"
+    "s/x.yaml:" at ": warning: \"" id "\" in the same list also has the icon \"" icon "\"; "       \
+    "expected a different icon, for visitors who cannot read"
 
 /* Pictures that mislead are named, and the content loads all the same. */
 static void test_icons(void)
@@ -43,7 +43,7 @@ static void test_icons(void)
         {"", MENU(TILE("a", "rooms, hidden: true") TILE("b", "tickets")), ""},
         {"", MENU(TILE("a", "series, ref: good")),
          "s/x.yaml:2:17: warning: it opens \"good\", which has the icon \"star\"; expected the "
-         "same picture on both, for who cannot read"},
+         "same icon on both, for visitors who cannot read"},
     };
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         struct arena arena = {0};

@@ -190,7 +190,8 @@ static void test_column(void)
                                        "\u3000desk：{opens：8点，closes：几点}");
     struct reading reading = read_office(&arena, &office, LANG_EN);
     CHECK_STR(all_said(&arena, &reading),
-              "\n  hill/station.yaml:12:24: \"几点\" does not fit; expected a time of day HH:MM");
+              "\n"
+              "  hill/station.yaml:12:24: \"几点\" is not valid; expected a time of day HH:MM");
     arena_fini(&arena);
 }
 

@@ -48,7 +48,7 @@ static void test_holes_are_filled(struct arena *arena)
     CHECK_STR(text_fmt(arena, LANG_EN, MSG_STAFF_MOVED, "Tomorrow 9:00", "Today 9:00"),
               "Was tomorrow 9:00, now today 9:00");
     CHECK_STR(text_fmt(arena, LANG_EN, MSG_STAFF_CALLED_OFF, "Tomorrow 9:00"),
-              "Tomorrow 9:00 is called off");
+              "Tomorrow 9:00 is cancelled");
     CHECK_STR(text_fmt(arena, LANG_EN, MSG_EVENT_REASON, "Today is full"), "Reason: Today is full");
 }
 

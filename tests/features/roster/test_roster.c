@@ -111,10 +111,10 @@ static void test_offline(void)
 {
     struct stage stage;
     start(&stage);
-    CHECK(terminal_shows(&stage, "roster/team", "To train"));
+    CHECK(terminal_shows(&stage, "roster/team", "Untrained"));
     CHECK(terminal_shows(&stage, "roster/team", "Name shown when online"));
     act(&stage, OP_ROSTER_TRAIN, "'course':'c','day':'2026-01-05','people':['%s']", stage.person);
-    CHECK(!terminal_shows(&stage, "roster/team", "To train"));
+    CHECK(!terminal_shows(&stage, "roster/team", "Untrained"));
     check_everywhere(&stage, stage.person, "\"c\":[20458]", true);
     CHECK_INT(world_int(stage.world.kiosks[0].store, "SELECT count(*) FROM roster_card"), 1);
     check_everywhere(&stage, stage.person, "Zhou", false);

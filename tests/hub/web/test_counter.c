@@ -227,7 +227,7 @@ static void test_ready_words(void)
     move(&browser, "done", "&turn=4&why=1&note=half");
     browser.is_english = true;
     follow(&browser);
-    CHECK(says(&browser, "<p>It is done.</p>"));
+    CHECK(says(&browser, "<p>This is now done.</p>"));
     CHECK_INT(world_int(home.world.hub.store, "SELECT count(*) FROM op WHERE kind = 'done' AND"
                                               " body LIKE '%\"已经办好了。\"%'"),
               1);

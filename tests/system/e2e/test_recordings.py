@@ -169,11 +169,11 @@ class RecordingsTest(StageTest):
         record(self.sounds / "e.wav", 100, width=1)
         (self.sounds / "f.wav").mkdir()
         record(self.content / "out.wav", 100)
-        cases = {"a.wav": "only called .wav.*MP3.*Audacity", "b.wav": "M4A", "c.wav": "AMR",
-                 "d.wav": "no recording", "e.wav": "expected 16-bit", "f.wav": "cannot be read",
-                 "g.wav": "cannot be found", "问好.M4a": "format M4A.*Audacity",
+        cases = {"a.wav": "is named .wav.*MP3.*Audacity", "b.wav": "M4A", "c.wav": "AMR",
+                 "d.wav": "known audio format", "e.wav": "expected 16-bit", "f.wav": "cannot be read",
+                 "g.wav": "cannot be found", "问好.M4a": "M4A format.*Audacity",
                  "问好": "does not end in .wav", "好" * 70 + ".wav": "too long",
-                 "../out.wav": "does not fit", "..\\out.wav": "does not fit"}
+                 "../out.wav": "is not valid", "..\\out.wav": "is not valid"}
         said = self.refusals(*cases)
         self.assertEqual(len(said), len(cases), said)
         for sentence, expected in zip(said, cases.values()):
@@ -204,7 +204,7 @@ class RecordingsTest(StageTest):
             whole[:16] + b"\x28\0\0\0\xfe\xff" + whole[22:36] + pcm + whole[36:])
         self.name_files("cut.wav", "silent.wav", "extensible.wav")
         said = re.findall(r"sounds/(\w+)\.wav (\w+ \w+)", self.stage.ctl("check", "content"))
-        self.assertEqual(said, [("cut", "breaks off"), ("silent", "is silent")])
+        self.assertEqual(said, [("cut", "is incomplete"), ("silent", "is silent")])
 
     def test_the_limits(self):
         self.make_content()
@@ -214,7 +214,7 @@ class RecordingsTest(StageTest):
             record(self.sounds / name, 100 + n, seconds=180, channels=1, rate=RATE)
         one, together = self.refusals("long.wav", *names)
         self.assertRegex(one, "long.wav is too long.*at most 3 minutes and 48 MB")
-        self.assertRegex(together, '"6.wav".*at most 20 minutes in all')
+        self.assertRegex(together, '"6.wav".*at most 20 minutes in total')
 
     def test_as_much_as_may_be_comes_back(self):
         """Copies count once."""

@@ -74,7 +74,7 @@ class Examples(unittest.TestCase):
         """Some warnings come and go with the date, and examples have no real phone numbers."""
         status, said = self.ctl("check", "kiosk-config")
         warnings = [line for line in said.splitlines()
-                    if "warning:" in line and not re.search("/calendar-|all past|of the demo|take place then|ask where", line)]
+                    if "warning:" in line and not re.search("/calendar-|in the past|is a demo|has no s(ession|lot)|ask where", line)]
         self.assertTrue(status == 0 and not warnings, f"after {after}:\n{said}")
 
     def test_each_page_leaves_content_without_a_mistake(self):
