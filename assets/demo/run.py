@@ -63,6 +63,8 @@ class Demo:
         say(f"the demo station runs; Ctrl-C ends it (its hub has port {hub_port}, "
             "its state is in build/run)")
         print_address(loopback.port_of(page), site.secret)
+        if bridge is None:
+            say("the kiosk is full screen; Alt+Tab switches between it and your browser")
         self._wait_for(kiosk)
 
     def _lock(self) -> None:

@@ -5,6 +5,7 @@ read, to find buttons and to check results. With YIZHAN_SHOTS=DIR the test leave
 """
 
 import base64
+import datetime
 import json
 import pathlib
 import subprocess
@@ -176,6 +177,15 @@ class PageTest(DemoBrowserTest):
         self.begin_visit()
         self.wait_kiosk(lambda tree: tree.has(NEW_NAME), "the renamed tile")
         self.check_looks()
+
+        self.stop_demo()
+        self.browser.wait("!document.getElementById('gone').hidden")
+        self.clocks.set(self.clocks.now() + datetime.timedelta(weeks=8))
+        dated = "SELECT id, body FROM content WHERE kind IN ('notice', 'calendar') ORDER BY id"
+        before = self.rows(dated)
+        self.start_demo()
+        self.assertNotEqual(self.rows(dated), before, "weeks later, the content is new")
+        self.wait_kiosk(lambda tree: tree.has(NEW_NAME), "the renamed tile, weeks later")
 
     # ---- the rest of the page ----
 

@@ -1,6 +1,7 @@
-"""The parts of the demo that only compute: the merge of content and the ESC/POS decoder."""
+"""The parts of the demo that need no program: content merge, ESC/POS decoder and guide."""
 
 import pathlib
+import re
 import sys
 import tempfile
 import unittest
@@ -42,6 +43,18 @@ class MergeTest(unittest.TestCase):
         self.assertEqual({file.name: file.read_bytes() for file in (root / "target").iterdir()},
                          {"both.yaml": lines("AB"), "added.png": lines("p"),
                           "new.yaml": lines("n")})
+
+
+class GuideTest(unittest.TestCase):
+    def test_the_labels_that_it_names_are_on_a_screen(self):
+        guide = (ROOT / "assets/demo/page/panels/guide.js").read_text(encoding="utf-8")
+        labels = re.findall(r"\*([^*\n]+)\*", guide)
+        self.assertGreater(len(labels), 10)
+        files = [*ROOT.glob("assets/lang/*.po"), ROOT / "kiosk-config/requests.yaml",
+                 ROOT / "kiosk-config/demo/menus.yaml"]
+        texts = "".join(file.read_text(encoding="utf-8") for file in files)
+        self.assertEqual([label for label in labels if not re.search(
+            r'(msgstr|zh:|en:) "?%s[",}]' % re.escape(label), texts)], [])
 
 
 class DecoderTest(unittest.TestCase):

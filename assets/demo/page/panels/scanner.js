@@ -15,7 +15,7 @@ export function create(demo) {
   const code = (value, iconName, name, subtitle) =>
     el("button", { class: "code", title: value, onclick: () => scan(demo, value, name) },
        iconName && icon(iconName), el("span", {}, name, subtitle && el("small", {}, subtitle)));
-  const group = (id, title, layout, rows, hint) => rows.length > 0 &&
+  const group = (id, title, layout, rows, hint) => (rows.length > 0 || Boolean(hint)) &&
     el("div", { id, class: "group" }, el("h3", {}, title, hint && el("small", {}, hint)),
        el("ul", { class: layout }, rows));
 
@@ -34,7 +34,10 @@ export function create(demo) {
       el("p", { class: "hint" }, demo.text("点一下，就是在驿站机上扫一下。", "Click one to scan it at the kiosk.")),
       el("div", { class: "groups" },
         group("rider-cards", demo.text("骑手卡", "Riders' cards"), "chips",
-              riderCards.map(one => el("li", {}, code(one.code, "scooter", one.name)))),
+              riderCards.map(one => el("li", {}, code(one.code, "scooter", one.name))),
+              riderCards.length === 0 && demo.text(
+                "在驿站机上点“骑手”办一张，再点打印出来的卡。",
+                "Tap Rider on the kiosk to get one, then click the printed card.")),
         group("badges", demo.text("工牌", "Staff badges"), "rows", staff.map(badge),
               demo.text("要登录，先在驿站机上点“结束”。", "To sign in, end the visit at the kiosk first.")),
         group("items", demo.text("可以借的东西", "Items to borrow"), "chips",
