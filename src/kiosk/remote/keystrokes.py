@@ -9,7 +9,10 @@ This is a program and not a module because Xlib ends the process when its server
 line comes on standard input because other users can read a command line.
 """
 
+import contextlib
 import ctypes
+import os
+import signal
 import sys
 import time
 from collections.abc import Iterator
@@ -117,15 +120,31 @@ class Display:
         return pid
 
 
+@contextlib.contextmanager
+def paused(pid: int) -> Iterator[None]:
+    """Stops the program for a moment, so that it finds all the keys at once.
+
+    The X server delivers them one by one. On a busy machine it may wait for a processor between
+    two of them, and the kiosk would take that gap for the end of the code.
+    """
+    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM, signal.SIGHUP})
+    os.kill(pid, signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        os.kill(pid, signal.SIGCONT)
+
+
 def main() -> None:
     if len(sys.argv) != 2 or not sys.argv[1].isdigit():
         sys.exit("usage: keystrokes.py PID < LINE")
     line = sys.stdin.readline().rstrip("\n")
-    display = Display()
-    window = display.find_window(int(sys.argv[1]))
+    pid, display = int(sys.argv[1]), Display()
+    window = display.find_window(pid)
     if window is None:
         sys.exit("the kiosk has no window on the X11 display")
-    display.type(window, [ord(character) for character in line] + [RETURN])
+    with paused(pid):
+        display.type(window, [ord(character) for character in line] + [RETURN])
     display.bring_to_front(window)
 
 
