@@ -6,8 +6,8 @@ import sys
 import threading
 from collections.abc import Mapping
 
-import keystrokes
 from panel import Json, Panel, Refusal
+from src.kiosk.remote import keystrokes
 from station import Samples
 
 CODE = re.compile(r"[ -~]{1,400}")

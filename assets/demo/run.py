@@ -12,18 +12,18 @@ import tempfile
 import time
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "src/kiosk/remote"))
+sys.path.append(str(Path(__file__).resolve().parents[2]))  # for src.kiosk.remote
 
 import loopback  # noqa: E402
-from bridge import Bridge  # noqa: E402
 from panel import Panel  # noqa: E402
 from panel_network import NetworkPanel  # noqa: E402
 from panel_printer import PrinterPanel  # noqa: E402
 from panel_scanner import ScannerPanel  # noqa: E402
 from panel_screen import ScreenPanel  # noqa: E402
 from refresh import refresh_content  # noqa: E402
-from screen import VirtualScreen  # noqa: E402
 from server import Site, serve  # noqa: E402
+from src.kiosk.remote.bridge import Bridge  # noqa: E402
+from src.kiosk.remote.screen import VirtualScreen  # noqa: E402
 from station import STATION_ID, Station  # noqa: E402
 from supervisor import DemoError, Process, Stopped, Supervisor, say  # noqa: E402
 

@@ -21,8 +21,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import loopback
-from bridge import Bridge
 from panel import Json, Panel, Refusal
+from src.kiosk.remote.bridge import Bridge
 
 SECRET_HEADER = "Yizhan-Demo-Secret"
 # Any other name means that a foreign site has pointed its own name at this machine.

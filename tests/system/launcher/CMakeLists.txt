@@ -13,5 +13,5 @@ foreach(name demo demo_parts)
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 endforeach()
-set_tests_properties(launcher_demo PROPERTIES
+set_tests_properties(launcher_demo PROPERTIES LABELS long
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
