@@ -373,11 +373,11 @@ class ProgramsTest(StageTest):
         before = hub.rows("SELECT * FROM content")
         refused = hub.ctl("load", self.other_station("resident"), check=False)
         self.assertEqual(refused.returncode, 1)
-        self.assertIn("its menu “resident” has the id of one of station demo, which stays",
+        self.assertIn("the id of its menu “resident” is already used by station demo",
                       refused.stderr)
         self.assertEqual(hub.rows("SELECT * FROM content"), before)
         other = self.other_station()
-        self.assertIn("station demo stays as it was", hub.ctl("load", other))
+        self.assertIn("station demo is unchanged", hub.ctl("load", other))
         demos = [row for row in before if '"station":"demo"' in row["body"]]
         self.assertGreater(len(demos), 10)
         self.assertEqual([row for row in demos if row not in hub.rows("SELECT * FROM content")], [])
@@ -393,7 +393,7 @@ class ProgramsTest(StageTest):
         kiosk.stop()
         kiosk.start()
         kiosk.wait(lambda tree: "本机暂停使用" in tree.text(), "the same after a start")
-        self.assertIn("station other stays as it was", hub.ctl("load", CONTENT))
+        self.assertIn("station other is unchanged", hub.ctl("load", CONTENT))
         kiosk.wait(lambda tree: tree.screen == "home" and tree.has("menu.book"),
                    "the station's return")
 

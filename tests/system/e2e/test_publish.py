@@ -148,7 +148,7 @@ class PublishTest(FormTest):
         self.hub.ctl("load", other)
         status, said = asked.answer("y\n")
         self.assertEqual((status, self.has_notice()), (1, False))
-        self.assertIn("another revision has come into force meanwhile", said)
+        self.assertIn("another revision was published in the meantime", said)
 
         asked = self.ask("--lang", "zh")
         self.add_notice("unseen")
@@ -175,15 +175,15 @@ class PublishTest(FormTest):
         status, said = asked.answer("y\n")
         self.assertEqual(status, 1)
         self.assertIn("预约有变化", said)
-        self.assertIn("bookings to be told: 2 (moves to 22\xa0Dec 20:30)", self.load())
+        self.assertIn("bookings to notify: 2 (moves to 22\xa0Dec 20:30)", self.load())
 
         self.add_notice(sessions="small.2026-12-22")
-        self.assertIn("No booking is concerned", self.load("--from", "2026/12/23", "--dry-run"))
-        self.assertIn("20:30 Small table: bookings to be told: 2 (called off)",
+        self.assertIn("No bookings are affected", self.load("--from", "2026/12/23", "--dry-run"))
+        self.assertIn("20:30 Small table: bookings to notify: 2 (cancelled)",
                       self.load("--until", "2026/12/22"))
         self.assertEqual({row["state"] for row in self.hub.report("booking")}, {"cancelled"})
         kiosk.wait(lambda tree: "停水" in tree.text(), "the notice")
-        self.assertIn("2 (takes place after all)", self.hub.ctl("back", self.latest()))
+        self.assertIn("2 (back on)", self.hub.ctl("back", self.latest()))
         self.assertEqual({row["state"] for row in self.hub.report("booking")}, {"booked"})
         self.check_rebuilds()
 
@@ -212,7 +212,7 @@ class PublishTest(FormTest):
         self.load()
         self.hire()
         before = self.content()
-        self.assertIn("nothing can begin", self.refused("load", self.files, "--until", "2027/1/7"))
+        self.assertIn("nothing to schedule", self.refused("load", self.files, "--until", "2027/1/7"))
         for folder in ("demo", "hill", ""):
             self.add_notice("water-" + (folder or "all"), folder)
         self.edit("demo/station.yaml", "phone: 000-0101", "phone: 000-0999")
@@ -240,7 +240,7 @@ class PublishTest(FormTest):
             self.hub.stop()
             self.assertEqual([self.has_notice("water-" + whose) for whose in ("demo", "hill", "all")]
                              + ["000-0999" in self.content()["station", "demo"]], [is_on] * 4)
-        self.assertIn("cannot be taken back", self.refused("back", self.latest()))
+        self.assertIn("cannot revert", self.refused("back", self.latest()))
         self.check_rebuilds()
 
     def test_back_before_its_day(self):
@@ -259,7 +259,7 @@ class PublishTest(FormTest):
         self.assertEqual(self.hub.rows("SELECT state FROM publication"), [{"state": "back"}] * 2)
         self.assertIn("已撤回", self.hub.ctl("revisions", name, "--lang", "zh"))
         self.assertIn(" is in force", self.load())
-        self.assertIn("there is no “12345678”", self.refused("back", "12345678"))
+        self.assertIn("“12345678” was not found", self.refused("back", "12345678"))
 
     def test_back_from_a_load(self):
         """To what was in force before it, with what was published in between, and its pictures."""
@@ -278,17 +278,17 @@ class PublishTest(FormTest):
         wrong = self.latest()
         self.assertRegex(self.hub.ctl("revisions"), wrong + r"  2026-12-21 13:0\d  Mr Wang ")
         self.assertNotIn("No water", self.hub.ctl("revisions", wrong))
-        self.assertIn("not the last load", self.refused("back", first))
+        self.assertIn("only the latest load", self.refused("back", first))
 
         self.add_notice("later")
         later = re.search(r"publication (\w+)", self.load("--until", "2027-01-31"))[1]
-        self.assertIn("published since", self.refused("back", wrong))
+        self.assertIn("later publications", self.refused("back", wrong))
         self.hub.ctl("back", later)
         said = self.hub.ctl("back", wrong)
-        self.assertIn("Station that goes", said)
+        self.assertIn("Removed station", said)
         self.assertEqual(self.content(), before)
         self.assertIn(picture, self.hub.rows("SELECT * FROM picture"))
-        self.assertIn("Took back " + wrong, self.hub.ctl("revisions"))
+        self.assertIn("Reverted " + wrong, self.hub.ctl("revisions"))
         self.hub.ctl("export", self.files)
         self.check_rebuilds()
         self.write("UPDATE op SET body = json_remove(body, '$.amended')")
@@ -313,7 +313,7 @@ class PublishTest(FormTest):
         self.assertRegex(self.refused("export", self.files), "(?s)capacity.*No water.*--replace")
         self.assertEqual(files_of(pathlib.Path(self.files)), edited)
         self.edit("demo/small.yaml", "capacity: 12", "capacity: many")
-        self.assertRegex(self.refused("export", self.files), "mistakes.*--replace")
+        self.assertRegex(self.refused("export", self.files), "errors.*--replace")
         self.hub.ctl("export", self.files, "--replace")
         self.assertIn("already has", self.load())
 
@@ -331,7 +331,7 @@ class PublishTest(FormTest):
         self.assertEqual([move("take", "li").stderr, move("work", "wang").stderr], ["", ""])
         done = move("done", "lii")
         self.assertEqual(done.returncode, 0)
-        self.assertIn("nobody of staff has the id “lii”", done.stderr)
+        self.assertIn("no staff member has the id “lii”", done.stderr)
         self.assertIn("use redo and take first", move("work", "li").stderr)
         self.assertIn("“lii”", self.hub.ctl("load", self.files, "--by", "lii", check=False).stderr)
         kiosk.tap("nav.call")

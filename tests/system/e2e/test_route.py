@@ -225,7 +225,7 @@ class RouteTest(StageTest):
         clocks = self.stage.other_clocks("kiosk")
         clocks.pass_s(0, error_s=1000 - clocks.now().timestamp())
         self.enrol(self.newcomer(env=clocks.env), self.code_of(hub))
-        stage.wait_until(lambda: "needs a person: its clock is wrong" in hub.ctl("status"), "its vitals")
+        stage.wait_until(lambda: "needs a person: the clock is wrong" in hub.ctl("status"), "its vitals")
 
     def test_what_the_operator_mistypes(self):
         hub = self.stage.start_hub()

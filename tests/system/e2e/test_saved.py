@@ -82,10 +82,10 @@ ENDINGS = (".yml", ".YAML", ".yaml.txt", ".Yml.TXT")
 REFUSED = {
     "expected the file saved again with the encoding UTF-8":
         lambda text: text.encode("big5", "ignore") + "# café\n".encode("cp1252"),
-    "in another encoding than the rest":
+    "in a different encoding":
         lambda text: "# 原来的\n".encode() + text.encode("gbk"),
-    "damaged here": lambda text: text.encode("utf-16") + b"\0",
-    "a document of an office program": lambda text: b"{\\rtf1\\ansi " + text.encode("gbk"),
+    "this line is damaged": lambda text: text.encode("utf-16") + b"\0",
+    "an office document": lambda text: b"{\\rtf1\\ansi " + text.encode("gbk"),
     "the file is empty": lambda text: "\ufeff\r\n".encode(),
     "a tab; expected spaces": lambda text: indent(lambda n: "\t" * (n // 2))(text).encode(),
 }
@@ -191,17 +191,17 @@ class SavedTest(unittest.TestCase):
         for copy in ("hill - 副本", "a"):
             shutil.copytree(self.hill, self.content / copy)
             message, = self.errors()
-            self.assertIn(f"8 ids of c/{copy}/ are those of c/hill/", message)
+            self.assertIn(f"8 ids in c/{copy}/ are also in c/hill/", message)
             shutil.rmtree(self.content / copy)
         self.content = shutil.copytree(Path(stage.ROOT) / "kiosk-config", self.folder / "d")
         shutil.copytree(self.content / "demo", self.content / "new")
         self.edit(self.content / "new/station.yaml", "id: demo", "id: new")
         message, = self.errors("d")
-        self.assertIn("ids of d/new/ are those of d/demo/", message)
+        self.assertIn("ids in d/new/ are also in d/demo/", message)
         shutil.rmtree(self.content / "new")
         shutil.copy(self.content / "demo/series.yaml", self.content / "demo/series - 副本.yaml")
         message, = self.errors("d")
-        self.assertIn("ids of d/demo/series - 副本.yaml are those of d/demo/series.yaml", message)
+        self.assertIn("ids in d/demo/series - 副本.yaml are also in d/demo/series.yaml", message)
 
     def test_large_files_are_refused_at_once(self):
         for text in ("texts: [" + "a," * 400000 + "]", "texts: [\n" + "#\n" * 400000):
@@ -239,11 +239,11 @@ class SavedTest(unittest.TestCase):
         other.mkdir(parents=True)
         for name, text in self.files().items():
             (other / name).write_bytes(text.replace(b"hill", b"dale"))
-        self.assertIn("one station alone", *self.errors("mail/dale"))
+        self.assertIn("a single station", *self.errors("mail/dale"))
         self.assertIn("0 errors", self.ctl("check", "mail/dale", "--db", "hub.db"))
         said = self.load("mail/dale")
-        self.assertIn("what counts for all stays", said)
-        self.assertIn("station hill stays", said)
+        self.assertIn("shared content is unchanged", said)
+        self.assertIn("station hill is unchanged", said)
         self.assertIn(SAME, self.load("mail"))
         self.assertIn(SAME, self.load())
 

@@ -53,7 +53,7 @@ class StudioTest(MemberTest):
         # The files of before would undo it, and say so; exported ones are the same.
         refused = self.hub.ctl("load", self.files, check=False)
         self.assertEqual(refused.returncode, 1)
-        self.assertEqual(refused.stderr.count("undoes at demo, by 李姐"), 4, refused.stderr)
+        self.assertEqual(refused.stderr.count("undoes a change at demo, by 李姐"), 4, refused.stderr)
         self.hub.ctl("export", self.files)
         self.assertIn("already has", self.hub.ctl("load", self.files))
         today = self.stage.clocks.now().date()
@@ -69,7 +69,7 @@ class StudioTest(MemberTest):
         tree = there.wait(lambda tree: tiles(tree) == self.usual, "the menu of before")
         self.assertEqual(tree.node("menu.report").name, "反映问题")
         self.assertNotIn("停水", tree.text())
-        self.assertIn("brings back at demo", self.hub.ctl("load", self.files, check=False).stderr)
+        self.assertIn("restores an ended change at demo", self.hub.ctl("load", self.files, check=False).stderr)
 
     def test_taken_back_by_command(self):
         self.touch("staff.studio", "tile.rooms", "hide", "monday", "review", "publish")
@@ -100,7 +100,7 @@ class StudioTest(MemberTest):
         there.wait(lambda tree: tiles(tree)[2:3] == ["about"], "the new menu")
         here.wait(lambda tree: "每台机器都更新了" in tree.text(), "both to have answered")
 
-        self.assertIn("undoes at demo", self.hub.ctl("load", self.files, "--replace"))
+        self.assertIn("undoes a change at demo", self.hub.ctl("load", self.files, "--replace"))
         there.wait(lambda tree: tiles(tree) == self.usual, "the menu of the files")
 
         # Who has shown their badge beside a visitor holds the home screen, and gives the PIN.

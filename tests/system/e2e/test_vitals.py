@@ -34,7 +34,7 @@ class VitalsTest(MemberTest):
 
         printer.state = "out"
         kiosk.book_small_table()
-        said = self.wait_status(lambda said: "needs a person: out of paper. Put in" in said, "the paper")
+        said = self.wait_status(lambda said: "needs a person: out of paper. Load" in said, "the paper")
         self.assertRegex(said, r"printer out, .* last touch 2\d\d\d-")
         self.assertIn('yizhan_kiosk_trouble{kiosk="demo-1",station="demo",trouble="paper_out"} 1\n',
                       self.hub.get("/metrics")[1])
