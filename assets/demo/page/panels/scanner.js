@@ -7,7 +7,7 @@ export const column = "input";
 const ROLES = {
   greeter: ["迎宾", "Greeter"],
   officer: ["网格员", "Officer"],
-  head: ["站长", "Head"],
+  head: ["站长", "Manager"],
 };
 
 export function create(demo) {
