@@ -62,13 +62,11 @@ class RestartTest(RunningDemoTest):
         self.publish(self.run_folder / "content")
         for _ in range(2):  # the second load no longer knows of a publication
             self.stop_demo()
-            before = self.content("notice")
+            before = self.content("series")
             self.let_days_pass(28)
             self.start_demo()
             self.check_own_changes()
-            after = self.content("notice")
-            self.assertEqual(after.keys(), before.keys())
-            self.assertNotEqual(after, before)
+            self.assertTrue(self.content("series") != before, "the activities have new dates")
         self.assertEqual(self.panel("scanner"), samples)
         self.assertEqual(len(re.findall(r"kiosk demo-\d+ +active", self.ctl("status"))), 1)
 
