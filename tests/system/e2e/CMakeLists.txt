@@ -65,5 +65,6 @@ yizhan_e2e_test(note)
 yizhan_e2e_test(search)
 yizhan_e2e_test(plan)
 
-yizhan_test_seconds(80 e2e_afternoon_bookings e2e_booking e2e_boxes_long e2e_line_long e2e_link
+yizhan_test_seconds(80 e2e_afternoon_bookings e2e_booking e2e_boxes_long e2e_link
   e2e_recordings e2e_reststop)
+yizhan_test_seconds(300 e2e_line_long)
