@@ -28,3 +28,4 @@ target_compile_definitions(test_storm PRIVATE
   BENCH_CONTENT="${PROJECT_SOURCE_DIR}/kiosk-config"
   BENCH_HUB="$<TARGET_FILE:yizhan-hub>")
 add_dependencies(test_storm yizhan-hub)
+yizhan_long_tests(test_storm)

@@ -13,4 +13,5 @@ endforeach()
 
 # The lint itself is `./yizhan lint`; this shows that it finds what is planted.
 add_test(NAME lint_findings COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lint.py)
-set_tests_properties(lint_findings PROPERTIES LABELS long)
+yizhan_long_tests(lint_findings)
+yizhan_test_seconds(10 style_format style_libraries)

@@ -5,7 +5,7 @@ add_test(NAME launcher
 add_test(NAME launcher_browser
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_browser.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-set_tests_properties(launcher_browser PROPERTIES LABELS long
+set_tests_properties(launcher_browser PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
 foreach(name demo demo_parts)
@@ -13,5 +13,8 @@ foreach(name demo demo_parts)
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 endforeach()
-set_tests_properties(launcher_demo PROPERTIES LABELS long
+set_tests_properties(launcher_demo PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+
+yizhan_long_tests(launcher launcher_browser launcher_demo launcher_demo_parts)
+yizhan_test_seconds(30 launcher launcher_browser launcher_demo)

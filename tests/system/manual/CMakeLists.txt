@@ -8,3 +8,5 @@ add_test(NAME manual_commands
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_commands.py)
 set_tests_properties(manual_commands PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+
+yizhan_long_tests(manual_editors manual_commands)

@@ -9,6 +9,6 @@ foreach(name IN ITEMS content program every_month five_dates)
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
   set_tests_properties(demo_history_${name} PROPERTIES
     ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+  yizhan_long_tests(demo_history_${name})
 endforeach()
-yizhan_long_tests(demo_history_program demo_history_every_month demo_history_five_dates)
 yizhan_test_seconds(120 demo_history_every_month demo_history_five_dates)
