@@ -6,14 +6,14 @@
 #define STATUS_LIST(X)                                                                             \
     X(OK, "ok")                                                                                    \
     X(ERR_IO, "reading or writing failed")                                                         \
-    X(ERR_DB, "the database failed")                                                               \
-    X(ERR_BUSY, "somebody else is at it")                                                          \
+    X(ERR_DB, "database error")                                                                    \
+    X(ERR_BUSY, "in use by another program")                                                       \
     X(ERR_FULL, "no space left")                                                                   \
-    X(ERR_PARSE, "not in the expected form")                                                       \
-    X(ERR_LIMIT, "too large or too many")                                                          \
-    X(ERR_NOT_FOUND, "not there")                                                                  \
-    X(ERR_AUTH, "not authentic")                                                                   \
-    X(ERR_CONFLICT, "contradicts what is there")                                                   \
+    X(ERR_PARSE, "invalid format")                                                                 \
+    X(ERR_LIMIT, "a size limit was exceeded")                                                      \
+    X(ERR_NOT_FOUND, "not found")                                                                  \
+    X(ERR_AUTH, "authentication failed")                                                           \
+    X(ERR_CONFLICT, "conflicts with existing data")                                                \
     X(ERR_VERSION, "made by another version")
 
 enum status {
