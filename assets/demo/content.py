@@ -195,8 +195,7 @@ def renew_holiday_duty(file: YamlFile, duty: Value, month: date, holidays: list[
 
 def mark_as_sample(file: YamlFile, station: Value) -> None:
     """The station's name is on the kiosk's screens, on receipts and on the staff web page."""
-    name = station["name"]
-    file.replace(name, both(f"{name['zh'].text}（演示）", f"{name['en'].text} (demo)"))
+    file.replace(station["name"], both("梧桐里演示驿站", "Wutongli Demo Station"))
 
 
 def write_sample_notices(folder: Path, month: date) -> None:

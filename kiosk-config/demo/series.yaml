@@ -550,7 +550,7 @@ series:
     when: {zh: 每周一 15:00–17:00；之后和网格员一起巡逻, en: "Mondays 15:00–17:00, then on patrol with our community workers"}
     where: {zh: 一楼谈心室, en: "Quiet room, ground floor"}
     cost: {zh: 免费, en: Free}
-    who: {zh: 社区民警, en: The neighbourhood police officer}
+    who: {zh: 社区民警, en: The local police officer}
     not_done: {zh: 急事别等周一，请打 110, en: "In an emergency, don't wait: call 110"}
     repeat: {every: week, weekdays: [mon], skip_holidays: true}
     starts: 15:00

@@ -58,7 +58,7 @@ class DemoAtDate:
         self.fail("nothing can be booked in the coming week")
 
     def check_notices(self, kiosk):
-        self.assertIn("（演示）", kiosk.settled().text())
+        self.assertIn("演示驿站", kiosk.settled().text())
         kiosk.tap("visitor.rider")
         shown = kiosk.tap("home.notices").ids("share.")
         self.assertIn("share.sample-data", shown)
@@ -83,7 +83,7 @@ class DemoAtDate:
             web = Form("https://" + self.hub.counter, authority)
             status, page = web.sign_in(types.SimpleNamespace(**member))
             self.assertEqual(status, 200)
-            for words in (member["name"], "（演示）"):
+            for words in (member["name"], "演示驿站"):
                 self.assertIn(words, page)
         self.assertIn("一盆好养的绿植", web.ask("/counter/ledger/walls/wish-wall")[1])
         officer = handout["staff"][1]
