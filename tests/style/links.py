@@ -7,7 +7,7 @@ from tree import blank, check
 MANUAL = "assets/manual"
 FENCED = re.compile(r"^```.*?^```", re.MULTILINE | re.DOTALL)
 CODE = re.compile(r"`[^`\n]*`")
-LINK = re.compile(r"\]\(([^)\s]+)[^)]*\)")
+LINK = re.compile(r'(?:\]\(|<img src=")([^)"\s]+)')
 HEADING = re.compile(r"^#+ +(.*)$", re.MULTILINE)
 SOURCE_PATH = re.compile(
     r"(?<![\w./-])(?:src|tests|assets|fonts|kiosk-config|\.ci)/[\w./*-]*[\w*]", re.ASCII)
@@ -48,6 +48,7 @@ def relative_links(tree, page):
 @check("links",
        bad=[{"README.md": "[a](gone.md)\n"},
             {"README.md": "![a](assets/gone.png)\n"},
+            {"README.md": '<img src="assets/gone.png" width="1">\n'},
             {"README.md": "# One\n[a](#two)\n"},
             {"README.md": "# One\n[a](#one-1)\n"},
             {"README.md": "[a](src/README.md#two)\n", "src/README.md": "```\n# Two\n```\n"},
