@@ -163,8 +163,7 @@ void ledger_show(struct turn *turn)
     deed->is_there = false;
 }
 
-/* ---- files: the path of a paper's page (features/stats/reports/order.h), with a format's ending
- * ---- */
+/* ---- files: a paper's path (features/stats/reports/order.h) with a format's ending ---- */
 
 static void show_refusal(struct turn *turn, const char *path, int status, const char *why)
 {
