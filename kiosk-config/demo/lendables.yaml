@@ -10,7 +10,7 @@
 #   count    the starting stock; a later count by staff replaces it
 #   unit     把, 件, 辆 …: the Chinese measure word (default 个)
 #   instead  an alternative to suggest when none are left
-#   pause_after_days, pause_days   a visitor who is pause_after_days late cannot borrow for pause_days. This
+#   pause_after_days, pause_days   a visitor who is pause_after_days late is asked not to borrow for pause_days. This
 #            only applies to visitors who left a phone number
 #   contact  {phone: required, name: none} asks for a phone number; only for scanned items
 lendables:

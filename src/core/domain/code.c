@@ -90,3 +90,12 @@ void code_show(const struct code *code, char out[CODE_SHOWN_SIZE])
     out[len++] = check_letter(code);
     out[len] = '\0';
 }
+
+bool code_is_of_group(const char *body, const char *group)
+{
+    size_t len = 0;
+    while (group[len] != '\0' && (group[len] == body[len] || group[len] - 'a' + 'A' == body[len])) {
+        len++;
+    }
+    return len > 0 && group[len] == '\0';
+}

@@ -27,4 +27,7 @@ bool code_parse(const char *text, struct code *out);
 /* What is printed, in groups of four. body: 8 to 24 capitals and digits. */
 void code_show(const struct code *code, char out[CODE_SHOWN_SIZE]);
 
+/* Returns whether the body of an item's code begins with this group, in either case. */
+bool code_is_of_group(const char *body, const char *group);
+
 #endif

@@ -34,8 +34,8 @@ struct mechanism {
     const struct ticket_row *ticket;
     const struct charge_row *charges;
     const struct ledger *ledger; /* its pages for staff (core/pages/ledger.h) */
-    const struct sheet_kind *const
-        *sheets; /* that can be imported (features/residents/sheet.h), until NULL */
+    /* The spreadsheets that can be imported (features/residents/sheet.h); NULL ends the list. */
+    const struct sheet_kind *const *sheets;
     /* Kiosk: the hub's verdict on one of its ops came; what hangs on that op follows. */
     void (*follow)(struct store *store, int64_t op, const struct verdict *verdict);
     /* Kiosk: one of its own ops was just made, with this verdict of its own; in the same

@@ -1,5 +1,5 @@
 /* Terminals of the release before know neither tables nor maps, and would show each of their parts
- * as a note. Private to ledger/. */
+ * as a note. Private to this folder. */
 #ifndef CORE_PAGES_OLDER_H
 #define CORE_PAGES_OLDER_H
 

@@ -1,7 +1,7 @@
 /* YAML as it was typed, made into YAML as it was meant: signs of a Chinese input method become
  * syntax where they stand in its place, and stay text everywhere else. A colon or comma is taken
  * for syntax only beside a key that the reader knows, so that no sentence is taken apart. Lines
- * keep their numbers. Private to typed/. */
+ * keep their numbers. Private to this folder. */
 #ifndef CORE_PARSE_MEND_H
 #define CORE_PARSE_MEND_H
 

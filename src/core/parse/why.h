@@ -1,4 +1,4 @@
-/* What the parser objects to, as the slip of the hand that it mostly is. Private to typed/. */
+/* What the parser objects to, as the slip of the hand that it mostly is. Private to this folder. */
 #ifndef CORE_PARSE_WHY_H
 #define CORE_PARSE_WHY_H
 

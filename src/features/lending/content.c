@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/content/catalogue/part.h"
+#include "core/domain/code.h"
 
 #define WORD(name, word) word,
 static const char *const lent_list[] = {LENT_LIST(WORD)};
@@ -94,6 +95,21 @@ const struct lendable *catalogue_find_group(const struct catalogue *catalogue, c
         }
     }
     return NULL;
+}
+
+const struct lendable *catalogue_find_scanned(const struct catalogue *catalogue,
+                                              const char *station, const char *body)
+{
+    const struct lendable *found = NULL;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
+        const struct lendable *lendable = &catalogue_lendables(catalogue)[i];
+        if (catalogue_is_for(lendable->article.station, station) &&
+            code_is_of_group(body, lendable->article.group) &&
+            (!found || strlen(lendable->article.group) > strlen(found->article.group))) {
+            found = lendable;
+        }
+    }
+    return found;
 }
 
 const struct supply *catalogue_find_supply(const struct catalogue *catalogue, const char *id)

@@ -44,6 +44,9 @@ const struct lendable *catalogue_find_lendable(const struct catalogue *catalogue
 /* What this station lends of a group; NULL: it has none. */
 const struct lendable *catalogue_find_group(const struct catalogue *catalogue, const char *station,
                                             const char *group);
+/* Returns the station's item whose group begins this code (the longest such group), or NULL. */
+const struct lendable *catalogue_find_scanned(const struct catalogue *catalogue,
+                                              const char *station, const char *body);
 const struct supply *catalogue_find_supply(const struct catalogue *catalogue, const char *id);
 /* The n-th of all that is lent, then of all that is handed out, anywhere; NULL: no more. */
 const struct article *catalogue_article(const struct catalogue *catalogue, size_t n);

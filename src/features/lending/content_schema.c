@@ -125,4 +125,10 @@ static const struct section sections[] = {
     {"supplies", CONTENT_SUPPLY, SECTION_LIST, SCOPE_STATION, &supply_shape},
     {0},
 };
-const struct schema lending_schema = {.sections = sections, .check = check_groups};
+static const struct tile_target targets[] = {
+    {"lend", CONTENT_LENDABLE, "umbrella"},
+    {"supplies", CONTENT_SUPPLY, "gift"},
+    {0},
+};
+const struct schema lending_schema = {
+    .sections = sections, .targets = targets, .check = check_groups};

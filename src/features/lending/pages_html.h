@@ -9,8 +9,7 @@ struct json_t;
 /* What is out, late or runs out: in a line of the list, and as a page, the answer to “shelf”. */
 void page_shelf_line(struct html *html, const struct json_t *list);
 void page_shelf(struct html *html, const struct json_t *answer);
-/* 签领表, the answer to “receipts”. Returns false, and writes nothing, if there is no such sheet.
- */
+/* 签领表, the answer to “receipts”. Returns false if there is no such sheet. */
 bool page_receipts(struct html *html, const struct json_t *answer);
 
 #endif

@@ -1,4 +1,4 @@
-/* The table of publications (features/publishing/publication.h). Private to mechanisms/. */
+/* The table of publications (features/publishing/publication.h). Private to this folder. */
 #ifndef FEATURES_PUBLISHING_PUBLICATION_ROW_H
 #define FEATURES_PUBLISHING_PUBLICATION_ROW_H
 

@@ -1,5 +1,5 @@
 /* How other content comes into force at the hub, and what was in force before. Private to
- * mechanisms/. */
+ * this folder. */
 #ifndef FEATURES_PUBLISHING_PUBLISH_H
 #define FEATURES_PUBLISHING_PUBLISH_H
 

@@ -59,7 +59,7 @@ static void derive(struct studio *studio)
         }
     }
     if (!load_catalogue(studio, faces)) {
-        studio->catalogue = (struct catalogue){0};
+        studio->catalogue = (struct catalogue){.features = studio->features};
     }
     json_decref(faces);
 }

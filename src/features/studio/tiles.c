@@ -415,7 +415,7 @@ static bool fit_text(const struct mechanism *const *features, json_t *tile,
 static void add(struct doing *doing, const struct studio_deed *deed)
 {
     json_t *after = json_copy(doing->studio->copy), *target = json_loads(deed->word, 0, NULL);
-    json_t *tile = offer_find(after, target);
+    json_t *tile = offer_find(doing->studio->features, after, target);
     struct thing thing = {deed->thing.kind, deed->thing.id, "new", "line"};
     (void)fit_text(doing->studio->features, tile, &thing, doing->arena);
     thing.key = "name";
@@ -470,18 +470,18 @@ static void put_offer(struct maker *maker, const json_t *offer, const json_t *ti
 void tiles_put_offers(struct maker *maker, const json_t *tile, struct studio_deed deed)
 {
     json_t *shown = NULL;
-    for (size_t g = 0; offer_groups[g] != NULL; g++) {
-        json_t *offers = offer_list(maker->studio->copy, offer_groups[g]);
-        bool is_shown =
-            maker->place.more[0] != '\0' ? str_equal(maker->place.more, offer_groups[g]) : g == 0;
+    const char *group;
+    for (size_t g = 0; (group = offer_group_at(maker->studio->features, g)) != NULL; g++) {
+        json_t *offers = offer_list(maker->studio->features, maker->studio->copy, group);
+        bool is_shown = maker->place.more[0] != '\0' ? str_equal(maker->place.more, group) : g == 0;
         if (json_array_size(offers) > 0) {
-            maker_put(maker, (struct outline_part){
-                                 .kind = OUTLINE_TAB,
-                                 .state = is_shown ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                                 .id = FORMAT(maker, "group.%s", offer_groups[g]),
-                                 .label = text_word(maker->lang, "offer_group", offer_groups[g]),
-                                 .go = path_make(maker->arena, maker->place.page,
-                                                 &maker->place.thing, offer_groups[g])});
+            maker_put(maker,
+                      (struct outline_part){.kind = OUTLINE_TAB,
+                                            .state = is_shown ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                                            .id = FORMAT(maker, "group.%s", group),
+                                            .label = text_word(maker->lang, "offer_group", group),
+                                            .go = path_make(maker->arena, maker->place.page,
+                                                            &maker->place.thing, group)});
         }
         shown = is_shown ? json_incref(offers) : shown;
         json_decref(offers);

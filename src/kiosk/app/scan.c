@@ -198,15 +198,6 @@ static void take_card(struct app *app, const struct code *code)
 
 /* ---- things ---- */
 
-static bool begins_with(const char *body, const char *group)
-{
-    size_t len = 0;
-    while (group[len] != '\0' && (group[len] == body[len] || group[len] - 'a' + 'A' == body[len])) {
-        len++;
-    }
-    return len > 0 && group[len] == '\0';
-}
-
 /* The amenity whose group the thing's code begins with; of several the longest group. */
 static const struct amenity *amenity_of(const struct app *app, const char *body)
 {
@@ -214,7 +205,7 @@ static const struct amenity *amenity_of(const struct app *app, const char *body)
     const struct amenity *found = NULL;
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_AMENITY); i++) {
         const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
-        if (begins_with(body, amenity->things) &&
+        if (code_is_of_group(body, amenity->things) &&
             catalogue_is_for(amenity->station, app->setup.station) &&
             (!found || strlen(amenity->things) > strlen(found->things))) {
             found = amenity;
@@ -248,17 +239,9 @@ const struct page *page_of_amenities(const struct app *app)
  * done. */
 static bool take_lent(struct app *app, const char *body)
 {
-    const struct catalogue *catalogue = app->setup.catalogue;
-    const struct lendable *found = NULL;
+    const struct lendable *found =
+        catalogue_find_scanned(app->setup.catalogue, app->setup.station, body);
     struct stock_row other;
-    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
-        const struct lendable *lendable = &catalogue_lendables(catalogue)[i];
-        if (catalogue_is_for(lendable->article.station, app->setup.station) &&
-            begins_with(body, lendable->article.group) &&
-            (!found || strlen(lendable->article.group) > strlen(found->article.group))) {
-            found = lendable;
-        }
-    }
     if (!found && (!app->setup.store || !stock_find(app->setup.store, body, &other))) {
         return false;
     }

@@ -1,4 +1,4 @@
-/* The part of a slip that shows the way. Private to slip/. */
+/* The part of a slip that shows the way. Private to this folder. */
 #ifndef LIB_PRINTER_PLAN_H
 #define LIB_PRINTER_PLAN_H
 

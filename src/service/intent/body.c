@@ -3,55 +3,31 @@
 #include <inttypes.h>
 
 #include "base/str.h"
-
-static void put_name(struct buf *out, const char *name)
-{
-    bool is_first = out->data[out->len - 1] == '{';
-    buf_printf(out, "%s\"%s\":", is_first ? "" : ",", name);
-}
-
-static void add_text(struct buf *out, const char *name, const char *text)
-{
-    put_name(out, name);
-    buf_put_json(out, text);
-}
-
-static void add_if_there(struct buf *out, const char *name, const char *text)
-{
-    if (text[0]) {
-        add_text(out, name, text);
-    }
-}
-
-static void add_int(struct buf *out, const char *name, int32_t value)
-{
-    put_name(out, name);
-    buf_printf(out, "%" PRId32, value);
-}
+#include "core/domain/body_writer.h"
 
 static void put_book(const struct intent *intent, const char *pool, struct buf *out)
 {
-    add_text(out, "session", intent->book.session);
-    add_int(out, "seats", intent->book.seats);
-    add_text(out, "pool", pool);
+    body_add_text(out, "session", intent->book.session);
+    body_add_int(out, "seats", intent->book.seats);
+    body_add_text(out, "pool", pool);
     if (intent->book.starts_at != 0) {
-        put_name(out, "starts_at");
+        body_put_name(out, "starts_at");
         buf_printf(out, "%" PRId64, intent->book.starts_at);
     }
     if (intent->book.is_there) {
-        add_int(out, "there", 1);
+        body_add_int(out, "there", 1);
     }
     const struct booking_extras *extras = &intent->book.extras;
-    add_if_there(out, "lead", intent->book.lead);
-    add_if_there(out, "purpose", extras->purpose);
+    body_add_if_there(out, "lead", intent->book.lead);
+    body_add_if_there(out, "purpose", extras->purpose);
     if (extras->slots > 1) {
-        add_int(out, "slots", extras->slots);
+        body_add_int(out, "slots", extras->slots);
     }
     if (extras->guests > 0) {
-        add_int(out, "guests", extras->guests);
+        body_add_int(out, "guests", extras->guests);
     }
     if (extras->is_sharer) {
-        add_int(out, "sharer", 1);
+        body_add_int(out, "sharer", 1);
     }
 }
 
@@ -60,16 +36,16 @@ _Static_assert(INTENT_JSON_MAX + INTENT_SHOWN_MAX + 1000 <= OP_BODY_MAX,
 
 static void put_file(const struct intent *intent, struct buf *out)
 {
-    add_text(out, "request", intent->file.request);
-    add_text(out, "grid", intent->file.grid);
-    add_text(out, "urgency", intent->file.urgency);
-    add_if_there(out, "spot", intent->file.spot);
-    add_if_there(out, "what", intent->file.what);
-    add_if_there(out, "posting", intent->file.posting);
-    put_name(out, "fields");
+    body_add_text(out, "request", intent->file.request);
+    body_add_text(out, "grid", intent->file.grid);
+    body_add_text(out, "urgency", intent->file.urgency);
+    body_add_if_there(out, "spot", intent->file.spot);
+    body_add_if_there(out, "what", intent->file.what);
+    body_add_if_there(out, "posting", intent->file.posting);
+    body_put_name(out, "fields");
     buf_puts(out, intent->file.fields[0] ? intent->file.fields : "{}");
     if (intent->file.shown[0]) {
-        put_name(out, "shown");
+        body_put_name(out, "shown");
         buf_puts(out, intent->file.shown);
     }
 }
@@ -77,46 +53,46 @@ static void put_file(const struct intent *intent, struct buf *out)
 static void put_move(const struct intent *intent, struct buf *out)
 {
     if (intent->move.token[0]) {
-        add_text(out, "token", intent->move.token);
+        body_add_text(out, "token", intent->move.token);
     }
     if (intent->move.rating > 0) {
-        add_int(out, "rating", intent->move.rating);
+        body_add_int(out, "rating", intent->move.rating);
     }
     if (intent->move.why[0]) {
-        add_text(out, "note", intent->move.why);
+        body_add_text(out, "note", intent->move.why);
     }
-    add_if_there(out, "who", intent->move.who);
+    body_add_if_there(out, "who", intent->move.who);
     if (intent->move.is_of_slip) {
-        add_int(out, "slip", 1);
+        body_add_int(out, "slip", 1);
     }
     if (intent->kind == OP_REBOOK) {
-        add_text(out, "session", intent->move.session);
-        add_int(out, "seats", intent->move.seats);
+        body_add_text(out, "session", intent->move.session);
+        body_add_int(out, "seats", intent->move.seats);
     }
 }
 
 static void put_work(const struct intent *intent, struct buf *out)
 {
-    add_text(out, "by", intent->work.by);
-    add_if_there(out, "op", intent->work.op);
+    body_add_text(out, "by", intent->work.by);
+    body_add_if_there(out, "op", intent->work.op);
     if (intent->work.session[0]) {
-        add_text(out, "session", intent->work.session);
+        body_add_text(out, "session", intent->work.session);
     }
     if (intent->work.note[0]) {
-        add_text(out, "note", intent->work.note);
+        body_add_text(out, "note", intent->work.note);
     }
     if (intent->work.note_en[0]) {
-        add_text(out, "en", intent->work.note_en);
+        body_add_text(out, "en", intent->work.note_en);
     }
     if (intent->work.to[0]) {
-        add_text(out, "to", intent->work.to);
+        body_add_text(out, "to", intent->work.to);
     }
     if (intent->work.until != 0) {
-        put_name(out, "number");
+        body_put_name(out, "number");
         buf_printf(out, "%" PRId64, intent->work.until);
     }
     if (intent->work.ends != 0) {
-        put_name(out, "until");
+        body_put_name(out, "until");
         buf_printf(out, "%" PRId64, intent->work.ends);
     }
 }
@@ -125,27 +101,13 @@ static void put_call(const struct intent *intent, struct buf *out)
 {
     char hex[2 * OP_ID_SIZE + 1];
     if (intent->kind == OP_CALL) {
-        add_text(out, "screen", intent->call.screen);
+        body_add_text(out, "screen", intent->call.screen);
         return;
     }
     hex_encode(intent->call.op.bytes, sizeof intent->call.op.bytes, hex);
-    add_text(out, "op", hex);
+    body_add_text(out, "op", hex);
     if (intent->kind != OP_CALL_OFF) {
-        add_text(out, "by", intent->call.by);
-    }
-}
-
-static void put_thing(const struct intent *intent, struct buf *out)
-{
-    add_text(out, "group", intent->thing.group);
-    add_if_there(out, "item", intent->kind == OP_LEND ? intent->thing.item : "");
-    add_if_there(out, "thing", intent->thing.code);
-    add_if_there(out, "how", intent->thing.how);
-    if (intent->kind == OP_COUNT || intent->kind == OP_MOVE) {
-        add_int(out, "n", intent->thing.n);
-        add_text(out, "station", intent->thing.station);
-        add_if_there(out, "to", intent->thing.to);
-        add_text(out, "by", intent->thing.by);
+        body_add_text(out, "by", intent->call.by);
     }
 }
 
@@ -153,19 +115,15 @@ static void put_thing(const struct intent *intent, struct buf *out)
 static void put_rest_stop(const struct intent *intent, struct buf *out)
 {
     if (intent->kind == OP_PRESENT) {
-        add_text(out, "what", "rider");
-        add_if_there(out, "grid", intent->present.grid);
+        body_add_text(out, "what", "rider");
+        body_add_if_there(out, "grid", intent->present.grid);
     } else if (intent->kind == OP_HAND_OUT) {
-        add_text(out, "item", intent->hand_out.item);
-        add_text(out, "group", intent->hand_out.group);
-        add_int(out, "n", intent->hand_out.n);
-        add_int(out, "for_other", intent->hand_out.is_for_other);
-        add_int(out, "is_given", intent->link == INTENT_LINK_OFFLINE);
+        hand_out_put_body(&intent->hand_out, intent->link == INTENT_LINK_OFFLINE, out);
     } else if (intent->kind == OP_CONDITION) {
-        add_text(out, "amenity", intent->condition.amenity);
-        add_text(out, "how", intent->condition.how);
+        body_add_text(out, "amenity", intent->condition.amenity);
+        body_add_text(out, "how", intent->condition.how);
     } else if (intent->kind == OP_JOIN) {
-        add_text(out, "spot", intent->join.spot);
+        body_add_text(out, "spot", intent->join.spot);
     }
 }
 
@@ -205,7 +163,7 @@ static void put_own(const struct intent *intent, const char *pool, struct buf *o
     case OP_RETURN:
     case OP_COUNT:
     case OP_MOVE:
-        put_thing(intent, out);
+        loan_put_body(&intent->thing, intent->kind, out);
         break;
     case OP_CALL:
     case OP_CALL_OFF:
@@ -221,10 +179,10 @@ static void put_own(const struct intent *intent, const char *pool, struct buf *o
         put_rest_stop(intent, out);
         break;
     case OP_QUEUE:
-        add_text(out, "queue", intent->queue.id);
+        body_add_text(out, "queue", intent->queue.id);
         break;
     case OP_RETIRE:
-        add_text(out, "kiosk", intent->retire.kiosk);
+        body_add_text(out, "kiosk", intent->retire.kiosk);
         break;
     default:
         put_move(intent, out);
@@ -241,14 +199,14 @@ void intent_put_body(const struct intent *intent, const char *ticket, const char
     }
     buf_putc(out, '{');
     if (ticket[0]) {
-        add_text(out, "ticket", ticket);
+        body_add_text(out, "ticket", ticket);
     }
     put_own(intent, pool, out);
     if (intent->helper[0]) {
-        add_text(out, "helper", intent->helper);
+        body_add_text(out, "helper", intent->helper);
     }
     if (intent->is_on_paper) {
-        add_int(out, "on_paper", 1);
+        body_add_int(out, "on_paper", 1);
     }
     buf_putc(out, '}');
 }

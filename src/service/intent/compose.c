@@ -220,12 +220,8 @@ static void put_shown(const struct draft *draft, const struct request_kind *kind
                       enum answers_part part, const struct draft_words *words, struct buf *out)
 {
     buf_putc(out, '{');
-    if (part == ANSWERS_OPEN && draft->posting.id[0] != '\0') {
-        buf_puts(out, "\"" INTENT_SHOWN_POSTING "\":[");
-        buf_put_json(out, draft->posting.wall);
-        buf_putc(out, ',');
-        buf_put_json(out, draft->posting.words);
-        buf_putc(out, ']');
+    if (part == ANSWERS_OPEN) {
+        answered_put_shown(&draft->posting, out);
     }
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         if (draft_is_sealed(draft, kind, i) != (part == ANSWERS_PERSONAL) ||

@@ -11,6 +11,7 @@
 #include "core/domain/op.h"
 #include "core/domain/phone.h"
 #include "features/riders/sighting.h"
+#include "features/wall/answered.h"
 
 enum {
     DRAFT_ANSWERS_MAX = 16,
@@ -103,13 +104,6 @@ struct draft_contact {
     bool has_agreed;
 };
 
-/* The posting on a wall that a request answers (features/wall/posting.h); its words are public. */
-struct draft_posting {
-    char id[2 * OP_ID_SIZE + 1];                        /* "": none */
-    char wall[DRAFT_NAME_SIZE], words[DRAFT_TEXT_SIZE]; /* for staff, in Chinese */
-    char shown[DRAFT_TEXT_SIZE];                        /* as the visitor read it */
-};
-
 struct draft {
     enum draft_kind kind;
     char ref[CONTENT_ID_SIZE]; /* session, request kind, thing to borrow, or whom they name */
@@ -120,7 +114,7 @@ struct draft {
     int resume;         /* 1 + the field that the form goes on with; 0: where it stands */
     bool has_declined;  /* to answer what is personal, which is not asked then */
     bool has_contact;   /* taken from the memo with the consent: its step is left out */
-    struct draft_posting posting;
+    struct answered_posting posting;
     /* ---- BOOKING ---- */
     int32_t seats;
     struct booking_extras extras;

@@ -28,6 +28,7 @@
 #include "core/domain/verdict.h"
 #include "core/store/body.h"
 #include "core/store/store.h"
+#include "features/lending/intent.h"
 #include "features/riders/sighting.h"
 
 enum {
@@ -36,9 +37,6 @@ enum {
     INTENT_SHOWN_MAX = 7 * 1024,
     INTENT_NOTE_MAX = 104 * 1024, /* a minute of speech */
 };
-
-/* Among what was shown of a request, the posting that it answers; no field has such an id. */
-#define INTENT_SHOWN_POSTING "_posting"
 
 enum intent_link { INTENT_LINK_ALONE, INTENT_LINK_OFFLINE, INTENT_LINK_ONLINE };
 /* Without the hub a kiosk promises from the places it was lent, else the hub from its own. What is
@@ -132,22 +130,9 @@ struct intent {
             bool has_card;
             unsigned char who[HASH_SIZE]; /* card_presence of the card */
         } present;
-        struct {                                  /* LEND, RETURN, COUNT, MOVE */
-            char item[CONTENT_ID_SIZE];           /* LEND: as content has it, or "" */
-            char group[16], code[CODE_BODY_SIZE]; /* code: "" of what is only counted */
-            char how[8];                          /* RETURN: "", broken, lost */
-            int32_t n;                            /* COUNT, MOVE */
-            char station[KIOSK_ID_SIZE];          /* COUNT, MOVE: where … */
-            char to[KIOSK_ID_SIZE];               /* MOVE: … and where to */
-            char by[CONTENT_ID_SIZE];             /* COUNT, MOVE: staff */
-        } thing;
-        struct { /* HAND_OUT */
-            char item[CONTENT_ID_SIZE], group[16];
-            int32_t n;
-            bool is_for_other;
-            bool has_slip; /* it is signed for at the desk */
-        } hand_out;
-        struct { /* CONDITION */
+        struct loan_intent thing;        /* LEND, RETURN, COUNT, MOVE */
+        struct hand_out_intent hand_out; /* HAND_OUT */
+        struct {                         /* CONDITION */
             char amenity[CONTENT_ID_SIZE], how[8];
         } condition;
         struct { /* JOIN */

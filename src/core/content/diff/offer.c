@@ -1,27 +1,54 @@
 #include "core/content/diff/offer.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/load/tile_target.h"
 #include "core/i18n/text.h"
 
 #define GROUP_LISTS "lists"
 
-const char *const offer_groups[] = {GROUP_LISTS, "service", "series", "request", "page",
-                                    "lendable",  "supply",  "queue",  NULL};
-
 /* A list is offered where the station has something of this kind; "": always. */
-static const struct {
+struct list {
     const char *target, *icon, *kind;
-} lists[] = {
-    {"activities", "calendar", "series"},
-    {"services", "search", "service"},
-    {"requests", "doc", "request"},
-    {"rooms", "room", "room"},
-    {"tickets", "ticket", ""},
-    {"plan", "map", "plan"},
-    {"lend", "umbrella", "lendable"},
-    {"supplies", "gift", "supply"},
-    {"queue", "queue", "queue"},
 };
+
+/* Returns the n-th of the lists whose target also opens a single object: those of the features,
+ * then the queues. All members are NULL if there are no more. */
+static struct list single_at(const struct mechanism *const *features, size_t n)
+{
+    const struct tile_target *added = tile_target_at(features, n);
+    if (added != NULL) {
+        return (struct list){added->word, added->icon, content_kind_word(added->kind)};
+    }
+    bool is_next = n == 0 || tile_target_at(features, n - 1) != NULL;
+    return is_next ? (struct list){"queue", "queue", "queue"} : (struct list){0};
+}
+
+/* Returns the n-th of all lists, in the same way. */
+static struct list list_at(const struct mechanism *const *features, size_t n)
+{
+    static const struct list first[] = {
+        {"activities", "calendar", "series"},
+        {"services", "search", "service"},
+        {"requests", "doc", "request"},
+        {"rooms", "room", "room"},
+        {"tickets", "ticket", ""},
+        {"plan", "map", "plan"},
+    };
+    if (n < sizeof first / sizeof first[0]) {
+        return first[n];
+    }
+    return single_at(features, n - sizeof first / sizeof first[0]);
+}
+
+const char *offer_group_at(const struct mechanism *const *features, size_t n)
+{
+    static const char *const first[] = {GROUP_LISTS, "service", "series", "request", "page"};
+    if (n < sizeof first / sizeof first[0]) {
+        return first[n];
+    }
+    return single_at(features, n - sizeof first / sizeof first[0]).kind;
+}
 
 static bool has_one(const json_t *copy, const char *kind, const char *category)
 {
@@ -44,42 +71,44 @@ static void add_object(json_t *offers, const json_t *object, const char *target)
                                             json_object_get(object, "line")));
 }
 
-static void add_lists(json_t *offers, const json_t *copy)
+static void add_lists(const struct mechanism *const *features, json_t *offers, const json_t *copy)
 {
-    enum { LISTS = sizeof lists / sizeof lists[0] };
+    struct list list;
     json_t *categories = copy_list(copy, "category");
-    for (size_t i = 0; i < LISTS; i++) {
-        const char *target = lists[i].target;
-        if (has_one(copy, lists[i].kind, NULL)) {
+    for (size_t i = 0; (list = list_at(features, i)).target != NULL; i++) {
+        const char *target = list.target;
+        if (has_one(copy, list.kind, NULL)) {
             json_t *name = json_make_text(text_word(LANG_ZH, "offer_list", target),
                                           text_word(LANG_EN, "offer_list", target));
             json_array_append_new(offers, json_pack("{s:s, s:s, s:s, s:o}", "id", target, "target",
-                                                    target, "icon", lists[i].icon, "name", name));
+                                                    target, "icon", list.icon, "name", name));
         }
     }
-    for (size_t i = 0; i < LISTS; i++) {
+    for (size_t i = 0; (list = list_at(features, i)).target != NULL; i++) {
         for (size_t k = 0; k < json_array_size(categories); k++) {
             const json_t *category = json_array_get(categories, k);
-            if (str_equal(json_word(category, "of"), lists[i].target) &&
-                has_one(copy, lists[i].kind, json_word(category, "id"))) {
-                add_object(offers, category, lists[i].target);
+            if (str_equal(json_word(category, "of"), list.target) &&
+                has_one(copy, list.kind, json_word(category, "id"))) {
+                add_object(offers, category, list.target);
             }
         }
     }
     json_decref(categories);
 }
 
-json_t *offer_list(const json_t *copy, const char *group)
+json_t *offer_list(const struct mechanism *const *features, const json_t *copy, const char *group)
 {
     json_t *offers = json_array();
     if (str_equal(group, GROUP_LISTS)) {
-        add_lists(offers, copy);
+        add_lists(features, offers, copy);
         return offers;
     }
     json_t *all = copy_list(copy, group);
-    const char *target = str_equal(group, "lendable") ? "lend"
-                         : str_equal(group, "supply") ? "supplies"
-                                                      : group;
+    const char *target = group;
+    struct list list;
+    for (size_t i = 0; (list = single_at(features, i)).target != NULL; i++) {
+        target = str_equal(list.kind, group) ? list.target : target;
+    }
     for (size_t i = 0; i < json_array_size(all); i++) {
         add_object(offers, json_array_get(all, i), target);
     }
@@ -96,11 +125,11 @@ bool offer_is_of(const json_t *offer, const json_t *tile)
             str_equal(json_word(offer, "ref"), json_word(tile, "ref")));
 }
 
-json_t *offer_find(const json_t *copy, const json_t *tile)
+json_t *offer_find(const struct mechanism *const *features, const json_t *copy, const json_t *tile)
 {
     json_t *found = NULL;
-    for (size_t g = 0; found == NULL && offer_groups[g] != NULL; g++) {
-        json_t *offers = offer_list(copy, offer_groups[g]);
+    for (size_t g = 0; found == NULL && offer_group_at(features, g) != NULL; g++) {
+        json_t *offers = offer_list(features, copy, offer_group_at(features, g));
         for (size_t i = 0; found == NULL && i < json_array_size(offers); i++) {
             json_t *offer = json_array_get(offers, i);
             found = offer_is_of(offer, tile) ? json_incref(offer) : NULL;

@@ -4,14 +4,15 @@
 
 #include "core/content/diff/copy.h"
 
-/* The groups they come in: whole lists, then single things of a kind. Ended by NULL. */
-extern const char *const offer_groups[];
+/* The groups they come in: whole lists, then single things of a kind. Returns the n-th, or NULL if
+ * there are no more. */
+const char *offer_group_at(const struct mechanism *const *features, size_t n);
 
 /* Those of one group, each an object with what a tile for it has: id, target, [ref], icon, name,
  * [line]; the texts may be too long for one. The caller owns the array. */
-json_t *offer_list(const json_t *copy, const char *group);
+json_t *offer_list(const struct mechanism *const *features, const json_t *copy, const char *group);
 /* The one that a tile, or its KEY_TARGET, leads to; the caller owns it. NULL: it is gone. */
-json_t *offer_find(const json_t *copy, const json_t *tile);
+json_t *offer_find(const struct mechanism *const *features, const json_t *copy, const json_t *tile);
 bool offer_is_of(const json_t *offer, const json_t *tile);
 
 #endif

@@ -90,7 +90,7 @@ const char *words_of_holder(const struct wording *wording, const struct thing *t
 
 static const char *words_of_target(const struct wording *wording, const json_t *target)
 {
-    json_t *offer = offer_find(wording->copy, target);
+    json_t *offer = offer_find(wording->features, wording->copy, target);
     const char *words =
         offer != NULL ? name_of(wording, offer, "name") : text_get(wording->lang, MSG_EDIT_OF_GONE);
     json_decref(offer);

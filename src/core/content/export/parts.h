@@ -1,4 +1,4 @@
-/* What the files of the export share. Private to content/. */
+/* What the files of the export share. Private to this folder. */
 #ifndef CORE_CONTENT_EXPORT_PARTS_H
 #define CORE_CONTENT_EXPORT_PARTS_H
 

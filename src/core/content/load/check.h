@@ -12,6 +12,7 @@
 #include "base/buf.h"
 #include "core/content/load/content.h"
 #include "core/content/load/keys.h"
+#include "core/content/load/tile_target.h"
 #include "core/domain/mechanism.h"
 #include "core/domain/session.h"
 #include "core/i18n/text.h"
@@ -152,7 +153,8 @@ struct section {
 
 /* The content keys of the core, or of one feature (struct mechanism). */
 struct schema {
-    const struct section *sections; /* ends with an empty row */
+    const struct section *sections;    /* ends with an empty row */
+    const struct tile_target *targets; /* ends with an empty row; may be NULL */
     /* Checks what can only be checked after all files were read. May be NULL. */
     void (*check)(struct checker *checker, const struct object *const *objects, size_t len);
 };

@@ -46,8 +46,6 @@ static const struct target menu_targets[] = {
     {"tickets", REF_NONE, CONTENT_KIND_COUNT, NULL},
     {"page", REF_MUST, CONTENT_PAGE, NULL},
     {"plan", REF_MAY, CONTENT_PLAN, NULL},
-    {"lend", REF_MAY, CONTENT_LENDABLE, NULL},
-    {"supplies", REF_MAY, CONTENT_SUPPLY, NULL},
     {"queue", REF_MAY, CONTENT_QUEUE, NULL},
 };
 
@@ -88,7 +86,13 @@ static void check_target(struct checker *checker, const struct node *node,
 
 void check_menu_item(struct checker *checker, const struct node *node)
 {
-    check_target(checker, node, menu_targets, sizeof menu_targets / sizeof menu_targets[0]);
+    const struct tile_target *added =
+        tile_target_find(checker->features, node_word(node, "target"));
+    if (added != NULL) {
+        check_target(checker, node, &(struct target){added->word, REF_MAY, added->kind, NULL}, 1);
+    } else {
+        check_target(checker, node, menu_targets, sizeof menu_targets / sizeof menu_targets[0]);
+    }
     check_dates(checker, node);
     const char *opens = node_word(node, "opens");
     if (opens[0] != '\0' && strcmp(opens, node_word(node, "closes")) == 0) {

@@ -85,7 +85,8 @@ static void check_listed(struct checker *checker, const struct all *all,
 /* ---- tiles ---- */
 
 /* NULL: a whole list, or what has no picture. */
-static const struct object *find_opened(const struct all *all, const struct node *tile)
+static const struct object *find_opened(const struct checker *checker, const struct all *all,
+                                        const struct node *tile)
 {
     static const struct {
         const char *target;
@@ -93,15 +94,17 @@ static const struct object *find_opened(const struct all *all, const struct node
     } opens[] = {{"services", CONTENT_CATEGORY}, {"activities", CONTENT_CATEGORY},
                  {"requests", CONTENT_CATEGORY}, {"service", CONTENT_SERVICE},
                  {"series", CONTENT_SERIES},     {"request", CONTENT_REQUEST},
-                 {"page", CONTENT_PAGE},         {"lend", CONTENT_LENDABLE},
-                 {"supplies", CONTENT_SUPPLY},   {"queue", CONTENT_QUEUE}};
+                 {"page", CONTENT_PAGE},         {"queue", CONTENT_QUEUE}};
+    const struct tile_target *added =
+        tile_target_find(checker->features, node_word(tile, "target"));
+    enum content_kind kind = added != NULL ? added->kind : CONTENT_KIND_COUNT;
     for (size_t k = 0; k < sizeof opens / sizeof opens[0]; k++) {
-        bool is_target = str_equal(opens[k].target, node_word(tile, "target"));
-        for (size_t i = 0; is_target && i < all->len; i++) {
-            if (all->objects[i]->kind == opens[k].kind &&
-                str_equal(all->objects[i]->id, node_word(tile, "ref"))) {
-                return all->objects[i];
-            }
+        kind = str_equal(opens[k].target, node_word(tile, "target")) ? opens[k].kind : kind;
+    }
+    for (size_t i = 0; i < all->len; i++) {
+        if (all->objects[i]->kind == kind &&
+            str_equal(all->objects[i]->id, node_word(tile, "ref"))) {
+            return all->objects[i];
         }
     }
     return NULL;
@@ -110,7 +113,7 @@ static const struct object *find_opened(const struct all *all, const struct node
 static void check_tile(struct checker *checker, const struct all *all, const struct node *first,
                        const struct node *tile)
 {
-    const struct object *opened = find_opened(all, tile);
+    const struct object *opened = find_opened(checker, all, tile);
     if (opened != NULL && !str_equal(icon_of(opened->node), icon_of(tile))) {
         check_warn(checker, yaml_get(tile, "icon")->at, MSG_FILE_ICON_OTHER, opened->id,
                    icon_of(opened->node));

@@ -1,4 +1,4 @@
-/* How each measure finds its rows. Private to figures/. What it counts and what not is said to
+/* How each measure finds its rows. Private to this folder. What it counts and what not is said to
  * staff by the message `measure.WORD`: the two change together. */
 #ifndef FEATURES_STATS_INDICATORS_MEASURE_H
 #define FEATURES_STATS_INDICATORS_MEASURE_H

@@ -1,4 +1,4 @@
-/* What the pages of the ledger of figures share. Private to figures/. */
+/* What the pages of the ledger of figures share. Private to this folder. */
 #ifndef FEATURES_STATS_INDICATORS_VIEW_H
 #define FEATURES_STATS_INDICATORS_VIEW_H
 

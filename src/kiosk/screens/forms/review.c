@@ -93,7 +93,7 @@ static const char *field_icon(const struct field *field)
 static void add_request(const struct canvas *canvas, struct lines *lines,
                         const struct request_kind *kind)
 {
-    const struct draft_posting *posting = &canvas->app->visit.draft.posting;
+    const struct answered_posting *posting = &canvas->app->visit.draft.posting;
     if (posting->id[0] != '\0') {
         add_line(canvas, lines, "board", T(canvas, MSG_WALL_ABOUT), posting->shown, EDIT_NONE);
     }

@@ -1,5 +1,5 @@
 /* How outlines (core/pages/outline.h), and what else the studio's pages have, are drawn on the
- * glass. Private to arrange/. */
+ * glass. Private to this folder. */
 #ifndef KIOSK_SCREENS_PAGES_ARRANGE_H
 #define KIOSK_SCREENS_PAGES_ARRANGE_H
 

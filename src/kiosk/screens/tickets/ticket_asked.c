@@ -4,6 +4,7 @@
 
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request.h"
+#include "features/wall/answered.h"
 
 /* It was answered, so if it is not among the open answers it was in no list, and is sealed. */
 static bool is_needed_place(const struct field *field)
@@ -18,8 +19,7 @@ size_t asked_facts(const struct canvas *canvas, const struct request_kind *kind,
     bool is_discreet = request_is_discreet(canvas->app->setup.catalogue, kind);
     json_t *all = is_discreet ? NULL : json_loads(shown, 0, NULL);
     size_t n = 0;
-    const char *posting =
-        json_string_value(json_array_get(json_object_get(all, INTENT_SHOWN_POSTING), 1));
+    const char *posting = answered_get_words(all);
     if (posting) {
         out[n++] = (struct fact){.icon = "board",
                                  .label = T(canvas, MSG_WALL_ABOUT),

@@ -244,7 +244,7 @@ static void open_form(struct app *app, const struct wall *wall)
 {
     const struct page *page = catalogue_find_page(app->setup.catalogue, wall->page);
     const struct posting *posting = app->model.postings;
-    struct draft_posting about = {.id = ""};
+    struct answered_posting about = {.id = ""};
     str_copy(about.id, sizeof about.id, posting->id);
     str_copy(about.wall, sizeof about.wall, page ? page->name.zh : wall->id);
     str_copy(about.words, sizeof about.words, posting->words.zh);
