@@ -5,6 +5,11 @@ if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE RelWithDebInfo CACHE STRING "the kind of build" FORCE)
 endif()
 
+# A build folder may have any name, also inside the checkout, and git ignores it.
+if(NOT PROJECT_BINARY_DIR STREQUAL PROJECT_SOURCE_DIR)
+  file(WRITE ${PROJECT_BINARY_DIR}/.gitignore "*\n")
+endif()
+
 option(YIZHAN_TESTS "build the tests" OFF)
 option(YIZHAN_SANITIZE "address and undefined behaviour sanitizers" OFF)
 set(YIZHAN_OPTIMISED "${CMAKE_BINARY_DIR}/bin" CACHE PATH

@@ -190,8 +190,10 @@ TOP = set("""src assets fonts kiosk-config tests CMakeLists.txt README.md yizhan
 
 @check("top",
        bad=[{"src/a.c": "", "--help/home.png": ""}, {"notes.md": ""}],
-       good=[{"src/a.c": "", "README.md": "", ".ci/run": "", "build/bench.json": ""}])
+       good=[{"src/a.c": "", "README.md": "", ".ci/run": "", "build/bench.json": "",
+              "b/CMakeCache.txt": ""}])
 def top(tree):
     """Nothing in the checkout's top folder but what the layout names."""
     return [f"{entry.name}: stands in the top folder, where only the layout's parts belong"
-            for entry in sorted(tree.root.iterdir()) if entry.name not in TOP]
+            for entry in sorted(tree.root.iterdir())
+            if entry.name not in TOP and not (entry / "CMakeCache.txt").exists()]
