@@ -11,5 +11,5 @@ names:
   addresses:
     - {zh: 先生, en: Mr}
     - {zh: 女士, en: Ms}
-    - {zh: 师傅, en: Master}
-    - {zh: 老师, en: Teacher}
+    - {zh: 师傅, en: Shifu}
+    - {zh: 老师, en: Laoshi}

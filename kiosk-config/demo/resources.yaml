@@ -270,7 +270,7 @@ requests:
       - id: grid
         kind: choice
         label: {zh: 想去哪一片帮忙, en: "Which area?"}
-        options: [{id: g1, name: {zh: 银发网格, en: Seniors' quarter}}, {id: g2, name: {zh: 文艺网格, en: Arts quarter}}, {id: g3, name: {zh: 新兴网格, en: Arcade quarter}}, {id: g4, name: {zh: 童行网格, en: Family quarter}}]
+        options: [{id: g1, name: {zh: 银发网格, en: Seniors' grid}}, {id: g2, name: {zh: 文艺网格, en: Arts grid}}, {id: g3, name: {zh: 新兴网格, en: Arcade grid}}, {id: g4, name: {zh: 童行网格, en: Family grid}}]
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: full}

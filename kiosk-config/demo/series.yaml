@@ -44,6 +44,7 @@ series:
     capacity: 0
 
   - id: elder-univ-7
+    grid: g1
     category: learn
     icon: cap
     audiences: [elder, resident]
@@ -204,6 +205,7 @@ series:
     room: dance
 
   - id: doctor-day
+    grid: g1
     category: clinic
     icon: stethoscope
     name: {zh: 医生坐诊日, en: Doctor's morning}
@@ -475,6 +477,7 @@ series:
     turn_minutes: 15
 
   - id: haircut-nails
+    grid: g1
     category: together
     icon: nails
     audiences: [elder, resident]

@@ -1,4 +1,5 @@
 /* Care files of older residents who live alone, with visits, calls and curtain checks. */
+#include "base/str.h"
 #include "features/care/content.h"
 #include "features/care/standing.h"
 #include "system/demo/history/history.h"
@@ -144,7 +145,12 @@ static void plan_file(struct history *history)
     }
     for (size_t tries = 0; chosen == NULL && tries < history->residents_n; tries++) {
         struct resident *one = residents_pick(history, CARED_FOR_FROM_AGE, 120);
-        chosen = one != NULL && one->lives_alone && !one->has_care_file ? one : NULL;
+        /* Three files in four are in the seniors' grid, as long as it has people without one. */
+        bool is_anywhere = event.n % 4 == 1 || tries > history->residents_n / 2;
+        if (one != NULL && one->lives_alone && !one->has_care_file &&
+            (is_anywhere || str_equal(one->home.estate->grid, HISTORY_SENIORS_GRID))) {
+            chosen = one;
+        }
     }
     if (chosen != NULL) {
         chosen->has_care_file = true;

@@ -21,6 +21,7 @@
 #include "system/recount/timeline.h"
 
 #define HISTORY_STATION "demo"
+#define HISTORY_SENIORS_GRID "g1"
 #define LENGTH(array) (sizeof(array) / sizeof((array)[0]))
 
 enum {

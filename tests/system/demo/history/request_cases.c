@@ -6,6 +6,11 @@ const struct request_case request_case_to_rate = {"property", "what.light", "",
                                                   "物业换了新的声控灯，试过了，能亮。", NULL};
 const struct request_case request_case_new = {"home-repair", "what.tap", "",
                                               "换了水龙头阀芯，不滴水了。", NULL};
+const struct request_case request_case_due_soon = {"rider-voice", "about.gate",
+                                                   "彩虹家园晚上只开一个门，送餐要绕很远",
+                                                   "物业同意晚上多开一个门。", NULL};
+const struct request_case request_case_to_follow_up = {"home-repair", "what.light", "",
+                                                       "厨房的灯换好了。", NULL};
 
 const struct request_case request_cases[] = {
     {"street-light", "what.out", "", "路灯所换了灯头，已经能亮了。", NULL},

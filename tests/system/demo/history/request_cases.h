@@ -19,5 +19,7 @@ extern const size_t request_cases_len;
 extern const struct request_case request_case_in_progress, request_case_to_rate;
 /* This one has just come in, and waits for staff to take it. */
 extern const struct request_case request_case_new;
+/* One is close to its deadline, and one is done and waits for the follow-up call. */
+extern const struct request_case request_case_due_soon, request_case_to_follow_up;
 
 #endif

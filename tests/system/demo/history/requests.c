@@ -113,6 +113,38 @@ static void file_to_rate(struct history *history, struct event *event)
     }
 }
 
+static void file_due_soon(struct history *history, struct event *event)
+{
+    if (file(history, event)) {
+        history_schedule(history, event, start_work, history->now + 30 * (instant)MINUTE_S);
+    }
+}
+
+static void file_to_follow_up(struct history *history, struct event *event)
+{
+    if (file(history, event)) {
+        history_schedule(history, event, start_work, history->now + 15 * (instant)MINUTE_S);
+        history_schedule(history, event, close_request, history->now + 2 * (instant)HOUR_S);
+    }
+}
+
+/* These give the staff's lists "due soon" and "follow up" an entry each. */
+static void plan_reminders(struct history *history)
+{
+    /* The content's terms for the two kinds of request. */
+    enum { DUE_AFTER_DAYS = 7, FOLLOW_UP_AFTER_DAYS = 3 };
+    day_number today = day_of_instant(history->end);
+    int32_t second = second_of_instant(history->end);
+    /* By day, and between 4 and 22 hours from now. */
+    instant due_at = second < 13 * HOUR_S ? instant_of_day(today, 17 * HOUR_S + 10 * MINUTE_S)
+                                          : instant_of_day(today + 1, 10 * HOUR_S + 40 * MINUTE_S);
+    history_schedule(history, &(struct event){.detail = &request_case_due_soon}, file_due_soon,
+                     due_at - DUE_AFTER_DAYS * (instant)DAY_S);
+    history_schedule(history, &(struct event){.detail = &request_case_to_follow_up},
+                     file_to_follow_up,
+                     instant_of_day(today - FOLLOW_UP_AFTER_DAYS - 1, 14 * HOUR_S + 25 * MINUTE_S));
+}
+
 static void plan_opening_requests(struct history *history)
 {
     enum { HALL_OPENS_S = 9 * HOUR_S, HALL_CLOSES_S = 20 * HOUR_S };
@@ -134,6 +166,7 @@ void requests_plan_day(struct history *history)
 {
     if (history->now == history->start) {
         plan_opening_requests(history);
+        plan_reminders(history);
     }
     int rate = chance_trend(history, 260, 420);
     if (!history_is_working_day(history, history_today(history))) {

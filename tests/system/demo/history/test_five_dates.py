@@ -23,6 +23,8 @@ class DemoAtDate:
         is_open = "closed_at IS NULL"
         self.assertIn(self.count("report_request", is_open), range(2, 25))
         self.assertEqual(self.count("report_request", is_open + " AND due_at < ?", now), 0)
+        tomorrow = (self.begins + datetime.timedelta(days=1)).isoformat()
+        self.assertGreater(self.count("report_request", is_open + " AND due_at < ?", tomorrow), 0)
         self.assertGreater(self.count("report_request", "rating >= 4"), 100)
         self.assertGreater(self.count("report_booking", "state = 'booked' AND starts_at > ?", now),
                            20)
