@@ -47,6 +47,7 @@ class Demo:
         desk_printer = self._listen_as_desk_printer()
         self._prepare_database(loopback.port_of(desk_printer))
         samples = self.station.samples()
+        say("starting the hub and the kiosk")
         page = loopback.listen(PAGE_PORT)
         hub_port = self._start_hub(public_port=loopback.port_of(page))
         network = NetworkPanel(hub_port)
@@ -83,9 +84,11 @@ class Demo:
         return listener
 
     def _prepare_database(self, desk_printer_port: int) -> None:
+        say("bringing the dates of the demo's content up to today")
         refresh_content(self.station, ROOT / "kiosk-config", desk_printer_port)
         if not self.station.database.exists():
-            say("setting up a new demo station")
+            say("setting up a new demo station" if self.options.empty else
+                "setting up a new demo station with months of sample history; this takes a moment")
             self.station.create(self.options.empty)
         elif self.options.empty:
             say("the station in build/run keeps its data; --fresh --empty starts an empty one")

@@ -2,13 +2,14 @@
 import { el } from "./dom.js";
 
 export async function scan(demo, code, name) {
+  // In a narrow window the kiosk is far above the scanner. Typing the code takes a moment.
+  document.querySelector("#glass")?.scrollIntoView({ block: "nearest" });
   if (await demo.act("scanner", "scan", { code })) {
     demo.toast(demo.text(`已扫码：${name}`, `Scanned: ${name}`));
-    document.querySelector("#glass")?.scrollIntoView({ block: "nearest" });
   }
 }
 
-// The path of a receipt's page, or null if the code has none. The host in the code is left out,
+// The path of a slip's page, or null if the code has none. The host in the code is left out,
 // because an earlier start or an ssh tunnel may have had another port.
 export function phonePath(code) {
   const ticket = /(?:^|\/T\/)([0-9A-Z]+\.[0-9A-Z]+)$/.exec(code ?? "");
@@ -16,7 +17,7 @@ export function phonePath(code) {
 }
 
 export function showPhone(demo, path) {
-  const title = demo.text("用手机扫小票看到的页面", "The receipt's page on a phone");
+  const title = demo.text("用手机扫小票看到的页面", "The slip's page on a phone");
   const dialog = el("dialog", { class: "phone", "aria-label": title, onclose: () => dialog.remove(),
                                 onclick: event => event.target === dialog && dialog.close() },
     el("header", {}, el("h2", {}, title),
@@ -33,10 +34,11 @@ export function phoneLink(demo, path, label) {
   } }, label);
 }
 
-// Opens the staff web page in a new tab, after sending its sign-in form with the badge and PIN.
+// Opens the staff web page, after sending its sign-in form with the badge and PIN. It always uses
+// the same tab, because the browser has one login and an older tab would change its user unseen.
 export async function openStaffPage(demo, person) {
   const address = "/counter?lang=" + demo.lang;
-  const tab = window.open("", "_blank"); // now, while the browser still allows it
+  const tab = window.open("", "yizhan-staff"); // now, while the browser still allows it
   if (!tab) {
     demo.toast(demo.text("浏览器拦住了新标签页，请允许后再试。",
                          "The browser blocked the new tab. Allow it and try again."));
@@ -53,4 +55,5 @@ export async function openStaffPage(demo, person) {
                          `Signing in as ${person.name} failed. Try again in a moment.`));
   }
   tab.location = new URL(address, location);
+  tab.focus();
 }

@@ -9,6 +9,9 @@ const POLL_MS = 500;
 const TOAST_MS = 4000;
 
 const secret = location.hash.slice(1);
+// The chosen language is kept for every tab of this start. A new start follows its own --lang.
+const startMark = secret.slice(0, 4);
+const [storedMark, storedLang] = (localStorage.getItem("demo-lang") ?? "").split(" ");
 const panels = new Map();
 const pictures = new Map();
 let toastTimer;
@@ -20,7 +23,8 @@ function request(path, options = {}) {
 
 // What a panel may use.
 const demo = {
-  lang: sessionStorage.getItem("demo-lang-" + secret),
+  lang: storedMark === startMark ? storedLang : null,
+  kioskLang: null, // in which the kiosk begins each visit
   state: {}, // of every panel, by its name
   screenAddress: `ws://${location.host}/screen/${secret}`,
 
@@ -60,7 +64,7 @@ const demo = {
 
   setLang(lang) {
     demo.lang = lang;
-    sessionStorage.setItem("demo-lang-" + secret, lang);
+    localStorage.setItem("demo-lang", `${startMark} ${lang}`);
     createPanels();
     updatePanels();
   },
@@ -94,6 +98,7 @@ async function loadState() {
   const state = await answer.json();
   demo.state = state.panels;
   if (panels.size === 0) {
+    demo.kioskLang = state.lang;
     demo.lang ??= state.lang;
     const names = Object.keys(state.panels);
     const modules = await Promise.all(names.map(name => import(`./panels/${name}.js`)));

@@ -59,12 +59,14 @@ class PageTest(DemoBrowserTest):
         return found
 
     def open_staff_page(self, link):
-        before = set(self.browser.tabs())
+        """Whoever signs in, the staff web page has one tab. Returns it."""
         self.browser.click(link)
-        tab, = self.wait_until(lambda: set(self.browser.tabs()) - before, "a new tab")
+        tab, = self.wait_until(lambda: set(self.browser.tabs()) - {self.demo_tab}, "the staff tab")
         self.browser.use_tab(tab)
         self.browser.resize(LAPTOP)
-        self.browser.wait_for("main.desk")
+        self.browser.wait("!window.isOld && document.querySelector('main.desk')")
+        self.browser.value("window.isOld = true")
+        self.assertEqual(len(self.browser.tabs()), 2)
         return tab
 
     def begin_visit(self):
@@ -163,17 +165,16 @@ class PageTest(DemoBrowserTest):
     def test_the_five_things(self):
         self.start_demo()
         self.open_page()
-        demo_tab, = self.browser.tabs()
         self.book()
         code = self.report_without_a_network()
         self.check_in()
         staff_tab = self.open_staff_page("#staff-page")
         self.handle_request(code)
-        self.browser.use_tab(demo_tab)
+        self.browser.use_tab(self.demo_tab)
         self.see_the_result()
         self.browser.use_tab(staff_tab)
         self.change_menu()
-        self.browser.use_tab(demo_tab)
+        self.browser.use_tab(self.demo_tab)
         self.begin_visit()
         self.wait_kiosk(lambda tree: tree.has(NEW_NAME), "the renamed tile")
         self.check_looks()
@@ -206,10 +207,32 @@ class PageTest(DemoBrowserTest):
                     "fault => [fault.id, fault.nodes.map(node => node.html)]))"), [], (name, lang))
             self.browser.click("#lang")
 
+    def check_other_language(self):
+        """The guide says how to switch the kiosk, and a reload and a new tab keep the choice."""
+        note = "document.getElementById('kiosk-lang')?.innerText"
+        self.assertIsNone(self.browser.value(note))
+        self.browser.click("#lang")
+        self.assertIn("--lang zh", self.browser.value(note))
+        self.assertIn("中文", self.browser.value(note))
+        self.begin_visit()
+        self.assertEqual(self.tap("中文").lang, "zh")
+        new_tab = self.browser.ask("Target.createTarget", url="about:blank")["targetId"]
+        for tab in (self.demo_tab, new_tab):
+            self.browser.use_tab(tab)
+            self.browser.open(self.url)
+            self.browser.wait_for("#lang")
+            self.assertIn("试试这五件事", self.browser.text())
+            self.assertIn("--lang zh", self.browser.value(note))
+
+    def check_scan_on_a_phone(self):
+        self.browser.resize(SIZES["phone"])
+        self.browser.click("#rider-cards .code")
+        self.browser.wait("""(box => box.top >= 0 && box.bottom <= innerHeight)(
+            document.getElementById("glass").getBoundingClientRect())""")
+
     def test_every_sample_works_in_english(self):
         self.start_demo("--lang", "en")
         self.open_page()
-        demo_tab, = self.browser.tabs()
         self.assertEqual(self.tree.lang, "en")
         self.assertIn("Five things to try", self.browser.text())
         for role in ("greeter", "officer", "head"):
@@ -224,7 +247,7 @@ class PageTest(DemoBrowserTest):
             self.assertEqual(self.browser.value("document.documentElement.lang"), "en")
             self.assertEqual(self.rows("SELECT role FROM member WHERE id = ?", self.browser.value(
                 "document.body.dataset.member")), [(role,)])
-            self.browser.use_tab(demo_tab)
+            self.browser.use_tab(self.demo_tab)
         for group, screen in (("items", "thing"), ("earlier-receipts", "ticket")):
             count = self.browser.value("document.querySelectorAll('#%s li').length" % group)
             self.assertGreater(count, 0)
@@ -232,6 +255,8 @@ class PageTest(DemoBrowserTest):
                 self.begin_visit()
                 self.browser.click("#%s li:nth-child(%d) .code" % (group, number))
                 self.wait_screen(screen)
+        self.check_other_language()
+        self.check_scan_on_a_phone()
 
 
 if __name__ == "__main__":

@@ -23,12 +23,14 @@ class DemoBrowserTest(RunningDemoTest):
     def open_page(self):
         """Returns when the page shows the kiosk: its canvas has many colours."""
         self.browser = self.open_browser(self.url)
+        self.demo_tab, = self.browser.tabs()
         self.browser.wait("""(() => {
             const canvas = document.querySelector("#glass canvas");
             if (!canvas || canvas.width !== %d || canvas.height !== %d) return false;
             const image = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
             return new Set(new Uint32Array(image.data.buffer)).size > 100;
         })()""" % self.tree.size)
+        self.browser.wait_for("#glass:not(.starting)")
 
     def at(self, what):
         """Where a node of the kiosk's screen is on the page."""

@@ -6,22 +6,39 @@ export const column = "guide";
 // Each step is a title and a sentence. Words between asterisks are labels on a screen.
 const STEPS = [
   { zh: ["预约一场活动", "点*预约活动*，挑一场约上。小票会从打印机出来。"],
-    en: ["Book an activity", "Tap *Events*, pick one and book it. The receipt comes out of the printer."] },
+    en: ["Book an event", "Tap *Events*, pick one and book it. The printer gives you a slip (a receipt)."] },
   { zh: ["反映一个问题", "点*反映问题*，比如*路灯坏了*。柜台会收到一张接单条。"],
     en: ["Report a problem", "Tap *Report*, then *Street light*. The counter gets an order slip."] },
   { zh: ["骑手签到", "点一张骑手卡，再在屏幕上点*签到*。"],
     en: ["Check in as a rider", "Click a rider's card, then tap *Check in* on the kiosk."] },
   { zh: ["当一回工作人员", "打开值班台网页，找到刚才的事，点*我来接单*并办好。再点小票看结果。"],
     en: ["Handle the request as staff",
-         "On the staff web page, *Accept* your report and finish it. Then click its receipt."] },
+         "On the staff web page, *Accept* your report and finish it. Then click its slip."] },
   { zh: ["改菜单", "在值班台网页点*改菜单*，给一格改名后*发布*。驿站机没人用时就换上。"],
     en: ["Change the menu",
          "There, open *Edit menus*, rename a tile and *Publish*. The kiosk follows between visits."] },
 ];
 
+function withLabels(sentence) {
+  return sentence.split("*").map((part, i) => (i % 2 ? el("b", {}, part) : part));
+}
+
 function step([title, sentence]) {
-  const parts = sentence.split("*").map((part, i) => (i % 2 ? el("b", {}, part) : part));
-  return el("li", {}, el("h3", {}, title), el("p", {}, parts));
+  return el("li", {}, el("h3", {}, title), el("p", {}, withLabels(sentence)));
+}
+
+// The steps quote the kiosk's labels, so the user has to know if the kiosk shows other ones.
+function intro(demo) {
+  if (demo.lang === demo.kioskLang) {
+    return el("p", { class: "intro hint" }, demo.text(
+      "居民和骑手用驿站机，工作人员用值班台网页。这里都可以试。",
+      "Residents and riders use the kiosk, and staff use a web page. You can try both here."));
+  }
+  return el("p", { id: "kiosk-lang", role: "note" },
+    withLabels(demo.text(
+      "驿站机每次都从英文开始。请点它上方的*中文*，或者这样重新启动：",
+      "Each kiosk visit begins in Chinese. Tap *English* at its top, or restart with ")),
+    el("code", {}, "./yizhan run --lang " + demo.lang));
 }
 
 export function create(demo) {
@@ -36,9 +53,7 @@ export function create(demo) {
         el("h1", {}, demo.text("驿站演示", "Yizhan demo"),
            el("small", {}, demo.text("人和事都是虚构的", "Sample data only"))),
         el("button", { id: "lang", lang: other, onclick: switchLang }, demo.text("English", "中文"))),
-      el("p", { class: "intro hint" }, demo.text(
-        "居民和骑手用驿站机，工作人员用值班台网页。这里都可以试。",
-        "Residents and riders use the kiosk, and staff use a web page. You can try both here.")),
+      intro(demo),
       el("section", { class: "card" },
         el("h2", {}, icon("star"), demo.text("试试这五件事", "Five things to try")),
         el("ol", { class: "steps" }, STEPS.map(one => step(one[demo.lang]))))),

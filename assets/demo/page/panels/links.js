@@ -1,4 +1,4 @@
-// The two web pages of the hub: the staff's, and the one that a receipt opens on a phone.
+// The two web pages of the hub: the staff's, and the one that a slip opens on a phone.
 import { openStaffPage, phonePath, showPhone } from "../actions.js";
 import { el, icon } from "../dom.js";
 
@@ -22,7 +22,7 @@ export function create(demo) {
     if (path) {
       showPhone(demo, path);
     } else {
-      demo.toast(demo.text("还没有小票，先预约一场活动吧。", "There is no receipt yet. Book an activity first."));
+      demo.toast(demo.text("还没有小票，先预约一场活动吧。", "There is no slip yet. Book an event first."));
     }
   };
   return {
@@ -30,7 +30,7 @@ export function create(demo) {
       link("staff-page", "/counter", "board", demo.text("值班台网页", "Staff web page"),
            demo.text("以站长的身份登录", "Signs you in as the manager"),
            () => openStaffPage(demo, head)),
-      link("phone-page", location.href, "sms", demo.text("手机上的小票", "Receipt on a phone"),
+      link("phone-page", location.href, "sms", demo.text("手机上的小票", "Slip on a phone"),
            demo.text("居民扫小票看到的页面", "What the latest QR code opens"), openLatestReceipt)),
   };
 }

@@ -6,10 +6,10 @@ export const column = "output";
 
 const TRAYS = {
   receipts: {
-    title: ["小票", "Receipts"],
-    name: ["小票", "receipt"],
+    title: ["小票", "Slips"],
+    name: ["小票", "slip"],
     empty: ["在驿站机上预约或反映问题，小票就从这里出来。",
-            "Book or report something at the kiosk, and its receipt appears here."],
+            "Book or report something at the kiosk, and its slip appears here."],
   },
   orders: {
     title: ["柜台接单条", "Order slips"],

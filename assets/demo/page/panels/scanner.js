@@ -1,4 +1,4 @@
-// Things to hold under the kiosk's scanner: cards, badges, items and earlier receipts.
+// Things to hold under the kiosk's scanner: cards, badges, items and earlier slips.
 import { openStaffPage, phoneLink, phonePath, scan } from "../actions.js";
 import { card, el, icon } from "../dom.js";
 
@@ -39,10 +39,12 @@ export function create(demo) {
                 "在驿站机上点“骑手”办一张，再点打印出来的卡。",
                 "Tap Rider on the kiosk to get one, then click the printed card.")),
         group("badges", demo.text("工牌", "Staff badges"), "rows", staff.map(badge),
-              demo.text("要登录，先在驿站机上点“结束”。", "To sign in, end the visit at the kiosk first.")),
+              demo.text("要登录，先在驿站机上点“结束”。网页同一时间只能登录一个人。",
+                        "To sign in, end the visit at the kiosk first. " +
+                        "The web page has one login at a time.")),
         group("items", demo.text("可以借的东西", "Items to borrow"), "chips",
               items.map(one => el("li", {}, code(one.code, null, one.name[demo.lang])))),
-        group("earlier-receipts", demo.text("以前的小票", "Earlier receipts"), "rows",
+        group("earlier-receipts", demo.text("以前的小票", "Earlier slips"), "rows",
               receipts.map(receipt)))),
   };
 }

@@ -4,6 +4,7 @@ import { card, el } from "../dom.js";
 export const column = "screen";
 
 const RECONNECT_MS = 2000;
+const LOOK_MS = 200;
 
 // The connection is kept when the language changes.
 let glass;
@@ -14,6 +15,22 @@ async function connect(address) {
     .addEventListener("disconnect", () => setTimeout(open, RECONNECT_MS));
   treatFingerAsMouse(glass);
   open();
+}
+
+// The virtual screen is black until the kiosk has drawn its first frame.
+function hasPicture() {
+  const canvas = glass.querySelector("canvas");
+  if (!canvas?.width || !canvas.height) return false;
+  const { data } = canvas.getContext("2d").getImageData(canvas.width >> 1, 0, 1, canvas.height);
+  return data.some((value, i) => i % 4 !== 3 && value > 0);
+}
+
+function endStartingNote() {
+  if (hasPicture()) {
+    glass.classList.remove("starting");
+  } else {
+    setTimeout(endStartingNote, LOOK_MS);
+  }
 }
 
 export function create(demo) {
@@ -28,8 +45,10 @@ export function create(demo) {
     };
   }
   if (!glass) {
-    glass = el("div", { id: "glass" });
+    glass = el("div", { id: "glass", class: "starting" });
     connect(demo.screenAddress);
+    endStartingNote();
   }
+  glass.dataset.note = demo.text("驿站机正在启动……", "The kiosk is starting…");
   return { element: el("section", { class: "kiosk", "aria-label": demo.text("驿站机", "Kiosk") }, glass) };
 }
