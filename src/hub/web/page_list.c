@@ -58,6 +58,7 @@ static bool is_found(const struct html *html, const json_t *matter, const char *
     char number[TICKET_SIZE];
     return find[0] == '\0' || has_words(matter_title(matter, html->lang), find) ||
            has_words(row_text(matter, "where"), find) ||
+           has_words(row_text(matter, "where_en"), find) ||
            has_words(row_text(matter, "owner_name"), find) ||
            (number_parse(find, number) && str_equal(number, row_text(matter, "ticket")));
 }
@@ -150,7 +151,7 @@ static void put_row(struct html *html, const json_t *matter, bool is_chosen)
     html_put(html, "</span><span class=\"what\"><b>");
     html_text(html, matter_title(matter, html->lang));
     html_put(html, "</b> <span>");
-    html_text(html, row_text(matter, "where"));
+    html_text(html, row_text(matter, html->lang == LANG_EN ? "where_en" : "where"));
     buf_printf(&html->out, "%s<span class=\"number\">%s</span></span>",
                row_text(matter, "where")[0] != '\0' ? "&ensp;" : "", shown);
     put_coming(html, matter);

@@ -93,7 +93,8 @@ static void put_head(struct html *html, const json_t *matter)
     }
     html_put(html, "<dl>");
     put_fact(html, MSG_COUNTER_NUMBER, shown);
-    put_fact(html, MSG_COUNTER_GRID, row_text(matter, "where"));
+    put_fact(html, MSG_COUNTER_GRID,
+             row_text(matter, html->lang == LANG_EN ? "where_en" : "where"));
     put_fact(html, MSG_COUNTER_FILED,
              text_moment(html->arena, html->lang, row_int(matter, "filed_at"), html->now));
     put_fact(html, MSG_COUNTER_OWNER, row_text(matter, "owner_name"));
