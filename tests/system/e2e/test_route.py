@@ -85,7 +85,7 @@ class RouteTest(StageTest):
         self.assertEqual(key.read_text(), own)
 
     def test_two_machines_from_an_enrolled_one_are_named(self):
-        content = self.stage.content_with_small_series()
+        content = self.stage.content_with_small_series(capacity=6)
         hub = self.stage.start_hub(content=content)
         kiosk, twin = self.newcomer(), self.newcomer()
         self.enrol(kiosk, self.code_of(hub))
@@ -96,10 +96,11 @@ class RouteTest(StageTest):
         kiosk.start().wait_online()
         twin.start().wait_online()
         self.assertNotIn("disk image", hub.ctl("status"))
-        for machine in (kiosk, twin):
-            machine.tap("nav.call")
-            machine.wait_handed_over()
-        kiosk.end_visit()
+        # The hub names the pair when the first one goes on after the second has begun anew.
+        for n, machine in enumerate((kiosk, twin), 1):
+            machine.book_small_table()
+            machine.end_visit()
+            stage.wait_until(lambda n=n: len(hub.report("booking")) == n, "booking %d" % n)
         kiosk.book_small_table()
         stage.wait_until(lambda: "disk image" in hub.ctl("status"), "the twins")
 
