@@ -13,8 +13,7 @@ foreach(name demo demo_parts)
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 endforeach()
-set_tests_properties(launcher_demo PROPERTIES
-  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+set_tests_properties(launcher_demo PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 
 yizhan_long_tests(launcher launcher_browser launcher_demo launcher_demo_parts)
 yizhan_test_seconds(30 launcher launcher_browser launcher_demo)
