@@ -469,6 +469,8 @@ class CounterTest(PageTest):
         browser.click("#why ~ button")
         browser.wait_for(".phone")
         check("english")
+        self.assertIn("Silver grid", browser.text())
+        self.assertNotIn("银发网格", browser.text())
         browser.click("[value=take] ~ .main")
         browser.wait_for("[value=agree]")
         browser.run("document.querySelectorAll('details').forEach(part => { part.open = true; })")
