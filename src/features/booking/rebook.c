@@ -70,6 +70,9 @@ static void judge(struct application *a)
     facts.to.owns_pool = is_hub(a->store);
     facts.to.limits = store_catalogue_locked(a->store)->limits;
     booking_settle(a, rebook_judge(&facts, a->body.seats, a->judged_at));
+    if (a->verdict.code == VERDICT_ACCEPTED) {
+        str_copy(a->verdict.pool, sizeof a->verdict.pool, "hub"); /* see last_word.c */
+    }
 }
 
 /* What became of it for its holder: the time it had, or, if that stayed, for how many it was. */

@@ -299,8 +299,83 @@ static void test_moved_before_absence(void)
     end(&world);
 }
 
+static const char to_next_day[] = ",\"session\":\"small.2026-11-26\",\"seats\":2";
+static const char as_booked[] = ",\"session\":\"small.2026-11-25\",\"seats\":1";
+
+static bool is_as_booked(struct world *world)
+{
+    return world_int(world->hub.store, "SELECT count(*) FROM booking WHERE state = 'booked'"
+                                       " AND session = 'small.2026-11-25' AND seats = 1") == 1;
+}
+
+/* The visitor changes or cancels the booking at an offline kiosk, and later chooses the original
+ * date again at another. That changes nothing at the hub, but it is their last word. */
+static void test_last_word_changes_nothing(enum op_kind first, const char *more)
+{
+    struct world world;
+    char ticket[TICKET_SIZE];
+    begin(&world);
+    link_book(&world.kiosks[0], small, 1, "hub", PHONE, ticket);
+    world_settle(&world);
+    visitor(&world, 1, first, ticket, more);
+    wait_until(&world, TEST_NOW + MINUTE_S);
+    visitor(&world, 0, OP_REBOOK, ticket, as_booked);
+    CHECK(link_settle(&world.kiosks[0], &world.hub));
+    world_settle(&world);
+    CHECK(is_as_booked(&world));
+    end(&world);
+}
+
+/* Both changes were accepted, and a restored hub hears of the second one first. */
+static void test_changed_back_before_restore(void)
+{
+    struct world world;
+    char ticket[TICKET_SIZE];
+    begin(&world);
+    link_book(&world.kiosks[0], small, 1, "hub", PHONE, ticket);
+    world_settle(&world);
+    world_copy(&world, "hub");
+    visitor(&world, 1, OP_REBOOK, ticket, to_next_day);
+    world_settle(&world);
+    CHECK(!is_as_booked(&world));
+    wait_until(&world, TEST_NOW + MINUTE_S);
+    visitor(&world, 0, OP_REBOOK, ticket, as_booked);
+    world_settle(&world);
+    link_hub_stop(&world.hub);
+    world_put_back(&world, "hub");
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    CHECK(link_settle(&world.kiosks[0], &world.hub));
+    world_settle(&world);
+    CHECK(is_as_booked(&world));
+    end(&world);
+}
+
+/* An earlier release let the older change win, and a rebuild must not alter that booking. */
+static void test_older_change_of_earlier_release(void)
+{
+    struct world world;
+    char ticket[TICKET_SIZE];
+    begin(&world);
+    link_book(&world.kiosks[0], small, 1, "hub", PHONE, ticket);
+    world_settle(&world);
+    visitor(&world, 1, OP_REBOOK, ticket, to_next_day);
+    wait_until(&world, TEST_NOW + MINUTE_S);
+    visitor(&world, 0, OP_REBOOK, ticket, as_booked);
+    CHECK(link_settle(&world.kiosks[0], &world.hub));
+    db_run(store_db(world.hub.store),
+           "UPDATE op SET data = json_remove(data, '$.pool') WHERE kind = 'rebook'", "");
+    world_settle(&world);
+    CHECK(world_holds(&world));
+    CHECK(!is_as_booked(&world));
+    end(&world);
+}
+
 int main(void)
 {
+    test_last_word_changes_nothing(OP_REBOOK, to_next_day);
+    test_last_word_changes_nothing(OP_CANCEL, "");
+    test_changed_back_before_restore();
+    test_older_change_of_earlier_release();
     test_cancelled_before_absence();
     test_moved_before_absence();
     test_up_after_start(NULL);

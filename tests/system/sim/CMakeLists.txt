@@ -40,6 +40,15 @@ foreach(part 1 2 3 4)
   yizhan_test_seconds(60 sim_histories_${part})
 endforeach()
 
+# Seeds that once had a violation. A seed plays another history when the simulator learns a new
+# action, so each cause also has a direct test; that of the first three is in test_last_word.c.
+add_test(NAME sim_seed_314193 COMMAND ${YIZHAN_OPTIMISED}/yizhan-sim --hours 2 --seed 314193)
+yizhan_long_tests(sim_seed_314193)
+foreach(seed 9380 9508 9611)
+  add_test(NAME sim_seed_${seed} COMMAND ${YIZHAN_OPTIMISED}/yizhan-sim --seed ${seed})
+  yizhan_long_tests(sim_seed_${seed})
+endforeach()
+
 yizhan_test(test_sim_vfs SOURCES test_vfs.c LINKS sim_machine)
 add_test(NAME test_sim_vfs_long COMMAND ${YIZHAN_OPTIMISED}/test_sim_vfs 300)
 yizhan_test(test_sim_restored SOURCES test_restored.c LINKS sim_machine core)
