@@ -76,6 +76,24 @@ void arena_reset(struct arena *arena)
     arena->current = arena->first;
 }
 
+struct arena_mark arena_mark(const struct arena *arena)
+{
+    return (struct arena_mark){arena->current, arena->current != NULL ? arena->current->used : 0};
+}
+
+void arena_rewind(struct arena *arena, struct arena_mark mark)
+{
+    if (mark.block == NULL) {
+        arena_reset(arena);
+        return;
+    }
+    for (struct arena_block *block = mark.block->next; block != NULL; block = block->next) {
+        block->used = 0;
+    }
+    mark.block->used = mark.used;
+    arena->current = mark.block;
+}
+
 void arena_wipe(struct arena *arena)
 {
     /* The blocks are used again, so that no compiler can leave this out. */

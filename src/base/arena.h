@@ -19,6 +19,13 @@ void arena_fini(struct arena *arena);
 void arena_reset(struct arena *arena);
 /* Resets it and overwrites all it ever gave out with zeros. */
 void arena_wipe(struct arena *arena);
+/* Remembers how full the arena is. arena_rewind takes back all that was given out since then. */
+struct arena_mark {
+    struct arena_block *block;
+    size_t used;
+};
+struct arena_mark arena_mark(const struct arena *arena);
+void arena_rewind(struct arena *arena, struct arena_mark mark);
 /* The i-th block and how much of it may have been given out since it was wiped; NULL: there is
  * none. For whoever looks for what should be forgotten. */
 const void *arena_block(const struct arena *arena, size_t i, size_t *touched);

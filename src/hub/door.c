@@ -1,6 +1,8 @@
 #include "hub/door.h"
 
 #include <assert.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,6 +26,9 @@ static const char policy[] =
 /* One request that is answered later. */
 struct caller {
     struct shell_job job; /* first, so that one leads to the other */
+    struct reader_job step;
+    uint64_t lane; /* of the member who asks */
+    struct counter_request asked;
     struct counter_job work;
     struct door *door;
     struct http_request *request;
@@ -39,6 +44,7 @@ struct callers {
 
 struct door {
     struct shell *shell;
+    struct readers *readers;
     struct counter *counter;
     const struct env *env;
     atomic_ullong *answers; /* by HTTP_CLASSES, or NULL */
@@ -114,15 +120,11 @@ static void end_with(struct caller *caller, end_job *end)
     arena_fini(&arena);
 }
 
-static void drop(struct counter_job *job, bool is_stored, struct arena *arena,
-                 struct counter_answer *answer)
+static void refuse_file(struct counter_job *job, bool is_stored, struct arena *arena,
+                        struct counter_answer *answer)
 {
     (void)is_stored;
-    if (job->next == COUNTER_WRITES) {
-        counter_write(job, false, arena, answer);
-    } else {
-        counter_drop(job, arena, answer);
-    }
+    counter_write(job, false, arena, answer);
 }
 
 static void write_file(struct counter_job *job, bool is_stored, struct arena *arena,
@@ -132,24 +134,83 @@ static void write_file(struct counter_job *job, bool is_stored, struct arena *ar
     counter_write(job, true, arena, answer);
 }
 
-/* ---- the thread ---- */
+/* ---- steps on the readers ---- */
 
 static void begin_change(struct caller *caller);
 
+static struct caller *caller_of(struct reader_job *step)
+{
+    return (struct caller *)(void *)((char *)step - offsetof(struct caller, step));
+}
+
+static void run_finish(struct reader_job *step, struct store *reader)
+{
+    (void)reader;
+    end_with(caller_of(step), counter_finish);
+}
+
+static void run_file(struct reader_job *step, struct store *reader)
+{
+    (void)reader;
+    end_with(caller_of(step), write_file);
+}
+
+/* The end of a job changes the member's session, so it runs in the member's lane. */
+static void finish(struct caller *caller)
+{
+    caller->step = (struct reader_job){.lane = caller->lane, .run = run_finish};
+    readers_continue(caller->door->readers, &caller->step);
+}
+
+static void give_up(struct caller *caller)
+{
+    caller->work.status = ERR_BUSY;
+    caller->is_stored = false;
+    finish(caller);
+}
+
+static void run_read(struct reader_job *step, struct store *reader)
+{
+    struct caller *caller = caller_of(step);
+    store_hold(reader);
+    caller->work.next = caller->work.read(&caller->work, reader);
+    store_let_go(reader);
+    if (caller->work.next == COUNTER_CHANGES) {
+        begin_change(caller);
+    } else {
+        finish(caller);
+    }
+}
+
+/* All long jobs share a lane, which bounds their memory and leaves the member's own lane free. */
+static void begin_read(struct caller *caller)
+{
+    caller->step = (struct reader_job){.lane = readers_lane("long job", ""), .run = run_read};
+    readers_continue(caller->door->readers, &caller->step);
+}
+
+/* One lane for each format, because the fonts of PDFs are for one thread at a time. */
+static void begin_file(struct caller *caller)
+{
+    caller->step = (struct reader_job){
+        .lane = readers_lane("file", paper_format_word(caller->work.format)), .run = run_file};
+    if (!readers_submit(caller->door->readers, &caller->step)) {
+        end_with(caller, refuse_file);
+    }
+}
+
+/* ---- the thread that signs in ---- */
+
 static void work_on(struct door *door, struct caller *caller)
 {
-    if (caller->work.next == COUNTER_UNLOCKS) {
-        counter_unlock(&caller->work);
-        if (caller->work.status == ERR_AUTH) {
-            callers_add(&door->refused, caller);
-            return;
-        }
-        if (caller->work.next == COUNTER_CHANGES) {
-            begin_change(caller);
-            return;
-        }
+    counter_unlock(&caller->work);
+    if (caller->work.status == ERR_AUTH) {
+        callers_add(&door->refused, caller);
+    } else if (caller->work.next == COUNTER_CHANGES) {
+        begin_change(caller);
+    } else {
+        finish(caller);
     }
-    end_with(caller, caller->work.next == COUNTER_WRITES ? write_file : counter_finish);
 }
 
 /* Under the mutex: sleeps until there is something to do; NULL: it is time to look at the refused
@@ -182,18 +243,17 @@ static void *run(void *ctx)
         }
         while (door->refused.first != NULL &&
                (is_stopping || now_of(door) - door->refused.first->since_ms >= DOOR_WAIT_MS)) {
-            end_with(callers_take(&door->refused), counter_finish);
+            finish(callers_take(&door->refused));
         }
         counter_tidy(door->counter);
     }
     return NULL;
 }
 
-static void hand_over(struct door *door, struct caller *caller)
+static void begin_unlock(struct door *door, struct caller *caller)
 {
     thread_lock(&door->thread);
-    bool is_taken = !door->thread.is_stopping &&
-                    (caller->work.next == COUNTER_CHANGES || door->queue.len < DOOR_QUEUE_MAX);
+    bool is_taken = !door->thread.is_stopping && door->queue.len < DOOR_QUEUE_MAX;
     if (is_taken && !door->thread.is_started) {
         is_taken = thread_start(&door->thread, run, door) == OK;
     }
@@ -204,7 +264,7 @@ static void hand_over(struct door *door, struct caller *caller)
     thread_unlock(&door->thread);
     if (!is_taken) {
         LOG_WARN("refused a request to the staff web page: too many requests are waiting");
-        end_with(caller, drop);
+        give_up(caller);
     }
 }
 
@@ -221,7 +281,11 @@ static void on_done(struct shell_job *job, const struct hub_answer *answer)
 {
     struct caller *caller = (struct caller *)job;
     caller->is_stored = answer->http_status == 200;
-    hand_over(caller->door, caller);
+    if (caller->is_stored && caller->work.next == COUNTER_READS) {
+        begin_read(caller);
+    } else {
+        finish(caller);
+    }
 }
 
 static void begin_change(struct caller *caller)
@@ -229,7 +293,7 @@ static void begin_change(struct caller *caller)
     caller->job =
         (struct shell_job){.request = {.change = change, .change_ctx = caller}, .done = on_done};
     if (shell_submit(caller->door->shell, &caller->job) != SHELL_TAKEN) {
-        end_with(caller, drop);
+        give_up(caller);
     }
 }
 
@@ -272,8 +336,46 @@ static struct counter_request read_request(struct http_request *request, bool is
     };
 }
 
-void door_handle(struct door *door, struct store *reader, struct http_request *request,
-                 bool is_for_all)
+static void run_ask(struct reader_job *step, struct store *reader)
+{
+    struct caller *caller = caller_of(step);
+    struct arena arena = {0};
+    struct counter_answer answer;
+    store_hold(reader);
+    enum counter_next next =
+        counter_ask(caller->door->counter, reader, &arena, &caller->asked, &caller->work, &answer);
+    store_let_go(reader);
+    switch (next) {
+    case COUNTER_ANSWERS:
+        send_answer(caller->door, caller->request, &answer);
+        break;
+    case COUNTER_UNLOCKS:
+        begin_unlock(caller->door, caller);
+        break;
+    case COUNTER_CHANGES:
+        begin_change(caller);
+        break;
+    case COUNTER_READS:
+        begin_read(caller);
+        break;
+    case COUNTER_WRITES:
+        begin_file(caller);
+        break;
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+static void answer_busy(struct door *door, struct http_request *request)
+{
+    char text[256];
+    snprintf(text, sizeof text, "%s\n%s\n", text_get(LANG_ZH, MSG_COUNTER_TOO_OFTEN),
+             text_get(LANG_EN, MSG_COUNTER_TOO_OFTEN));
+    count(door, 503);
+    http_answer_text(request, 503, text);
+}
+
+void door_handle(struct door *door, struct http_request *request, bool is_for_all)
 {
     const struct counter_file *file = find_file(request);
     if (file != NULL) {
@@ -284,38 +386,30 @@ void door_handle(struct door *door, struct store *reader, struct http_request *r
                                                    .body_len = file->len});
         return;
     }
-    struct arena arena = {0};
-    struct counter_answer answer;
-    struct counter_request asked = read_request(request, is_for_all);
+    char member[CONTENT_ID_SIZE];
     struct caller *caller = http_memory(request, sizeof *caller);
     caller->door = door;
     caller->request = request;
     caller->since_ms = now_of(door);
-    store_hold(reader);
-    enum counter_next next =
-        counter_ask(door->counter, reader, &arena, &asked, &caller->work, &answer);
-    store_let_go(reader);
-    if (next == COUNTER_ANSWERS) {
-        send_answer(door, request, &answer);
-    } else {
-        http_defer(request);
-    }
-    arena_wipe(&arena);
-    arena_fini(&arena);
-    if (next == COUNTER_UNLOCKS || next == COUNTER_WRITES) {
-        hand_over(door, caller);
-    } else if (next == COUNTER_CHANGES) {
-        begin_change(caller);
+    caller->asked = read_request(request, is_for_all);
+    caller->lane = counter_find_member(door->counter, caller->asked.cookies, member)
+                       ? readers_lane("member", member)
+                       : readers_lane("guest", "") + http_peer(request);
+    caller->step = (struct reader_job){.lane = caller->lane, .run = run_ask};
+    http_defer(request);
+    if (!readers_submit(door->readers, &caller->step)) {
+        answer_busy(door, request);
     }
 }
 
 /* ---- life ---- */
 
-void door_init(struct shell *shell, struct counter *counter, const struct env *env,
-               struct door **out)
+void door_init(struct shell *shell, struct readers *readers, struct counter *counter,
+               const struct env *env, struct door **out)
 {
     struct door *door = xalloc(sizeof *door);
     door->shell = shell;
+    door->readers = readers;
     door->counter = counter;
     door->env = env;
     thread_init(&door->thread);

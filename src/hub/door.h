@@ -1,15 +1,16 @@
 /* The counter's pages (hub/web/counter.h) at the hub's HTTP: requests in, answers out. What takes
- * time goes on after the request's own thread has left it: signing in on a thread of the door's
- * own, which also waits before it says no, so that nobody learns from how long that took; changes
- * on the hub's writer thread. */
+ * time goes on after the request's own thread has left it. Pages and files are made by the readers
+ * (hub/readers.h), where each member of staff has a lane; changes are made by the writer thread.
+ * Signing in has a thread of its own, which also waits before it says no, so that nobody learns
+ * anything from how long that took. */
 #ifndef HUB_DOOR_H
 #define HUB_DOOR_H
 
 #include <stdatomic.h>
 
 #include "base/env.h"
-#include "core/store/store.h"
 #include "hub/http/http.h"
+#include "hub/readers.h"
 #include "hub/shell.h"
 #include "hub/web/counter.h"
 
@@ -22,20 +23,20 @@ enum {
 struct door;
 
 /* All outlive the door. Its thread begins with the first who signs in. */
-void door_init(struct shell *shell, struct counter *counter, const struct env *env,
-               struct door **out);
+void door_init(struct shell *shell, struct readers *readers, struct counter *counter,
+               const struct env *env, struct door **out);
 /* Where answers are counted by the first digit of their status, as others are (hub/metrics.h).
  * Before anybody asks. */
 void door_count_in(struct door *door, atomic_ullong *answers);
-/* After the writer has ended: answers whoever still waits, and ends the thread. */
+/* Ends the thread; the readers answer whoever still waited for it. Call it after the writer has
+ * ended and before the readers do. */
 void door_end(struct door *door);
 void door_destroy(struct door *door);
 
 /* Whether this request loads a part of a page, asks whether the hub is there, or has a text checked
  * while it is typed: such are free. */
 bool door_is_light(const struct http_request *request);
-/* reader is the caller's during the call. is_for_all: by the operator's word and not by content. */
-void door_handle(struct door *door, struct store *reader, struct http_request *request,
-                 bool is_for_all);
+/* is_for_all: by the operator's word and not by content. */
+void door_handle(struct door *door, struct http_request *request, bool is_for_all);
 
 #endif

@@ -19,6 +19,7 @@
 #include "hub/door.h"
 #include "hub/http/http.h"
 #include "hub/http/http_listen.h"
+#include "hub/readers.h"
 #include "hub/recorder.h"
 #include "hub/routes.h"
 #include "hub/shell.h"
@@ -170,6 +171,7 @@ static void set_signals(sigset_t *out)
 struct running {
     struct hub *hub;
     struct shell *shell;
+    struct readers *readers;
     struct routes *routes;
     struct http *http, *https, *counter_https; /* NULL without --tls, without --counter */
     struct hub_tls tls;
@@ -226,7 +228,7 @@ static enum status open_counter(struct hub_data *data, const struct settings *se
     char url[HTTP_URL_SIZE] = "";
     enum status status = OK;
     counter_init(env, &data->keys, &member_cost_real, &out->counter);
-    door_init(out->shell, out->counter, env, &out->door);
+    door_init(out->shell, out->readers, out->counter, env, &out->door);
     routes_set_door(out->routes, out->door, settings->has_counter);
     if (settings->has_counter) {
         snprintf(beside, sizeof beside, "%s.key", settings->db);
@@ -275,11 +277,19 @@ static enum status running_start(struct hub_data *data, const struct settings *s
 {
     enum status status =
         hub_open(data->store, &data->keys, env, settings->public_url, &out->hub, why, why_size);
+    if (status == OK) {
+        struct store_options reading = {.mechanisms = store_mechanisms(data->store),
+                                        .path = settings->db,
+                                        .role = STORE_HUB,
+                                        .env = env,
+                                        .is_locked = true};
+        status = readers_start(&reading, &out->readers, why, why_size);
+    }
     if (status != OK) {
         return status;
     }
     shell_init(out->hub, data->store, env, &shell_limits_usual, &out->shell);
-    routes_init(out->shell, data->reader, env, &out->routes);
+    routes_init(out->hub, out->shell, out->readers, data->reader, env, &out->routes);
     /* Before the writer's thread has the store. */
     if (settings->has_tls) {
         status = open_tls(data, settings, env, out, why, why_size);
@@ -321,6 +331,7 @@ static void running_end(struct running *running)
     if (running->door != NULL) {
         door_end(running->door);
     }
+    readers_end(running->readers);
     for (size_t i = 0; i < LISTENERS; i++) {
         if (listeners[i] != NULL) {
             http_join(listeners[i]);

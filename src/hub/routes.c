@@ -2,6 +2,7 @@
 
 #include <pthread.h>
 #include <stdatomic.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +14,7 @@
 #include "hub/pages.h"
 #include "hub/rate.h"
 #include "hub/web/html.h"
+#include "service/sync/server.h"
 
 #define LOG_MODULE "routes"
 #include "base/log.h"
@@ -21,7 +23,9 @@
 enum { PAGE_COST = 1, MISS_COST = 5, SIGN_IN_COST = 10, RETRY_LEAST_S = 1, RETRY_SPREAD_S = 4 };
 
 struct routes {
+    struct hub *hub;
     struct shell *shell;
+    struct readers *readers;
     const struct env *env;
     const char *tls_word; /* NULL: no TLS of our own */
     struct door *door;    /* NULL: no pages for the counter */
@@ -37,6 +41,7 @@ struct routes {
 /* A kiosk's request while the writer has it. */
 struct call {
     struct shell_job job; /* first, so that one leads to the other */
+    struct reader_job question;
     struct routes *routes;
     struct http_request *request;
 };
@@ -97,6 +102,37 @@ static void on_done(struct shell_job *job, const struct hub_answer *from_hub)
     answer(call->routes, call->request, &said);
 }
 
+static void submit_call(struct call *call)
+{
+    if (shell_submit(call->routes->shell, &call->job) != SHELL_TAKEN) {
+        answer_busy(call->routes, call->request);
+    }
+}
+
+static void run_question(struct reader_job *question, struct store *reader)
+{
+    struct call *call = (struct call *)(void *)((char *)question - offsetof(struct call, question));
+    hub_prepare(call->routes->hub, reader, &call->job.request);
+    submit_call(call);
+}
+
+/* A slow question is answered by a reader first, so that the writer only has to pass that on. */
+static void begin_question(struct call *call)
+{
+    struct hub_request *asked = &call->job.request;
+    asked->proof = hub_prove(call->routes->hub, asked);
+    if (!sync_proof_is_slow(asked->proof)) {
+        submit_call(call);
+        return;
+    }
+    call->question =
+        (struct reader_job){.lane = readers_lane("kiosk", asked->session), .run = run_question};
+    if (!readers_submit(call->routes->readers, &call->question)) {
+        hub_proof_free(asked->proof);
+        answer_busy(call->routes, call->request);
+    }
+}
+
 static void handle_call(struct routes *routes, struct http_request *request)
 {
     struct call *call = http_memory(request, sizeof *call);
@@ -113,8 +149,10 @@ static void handle_call(struct routes *routes, struct http_request *request)
     };
     /* Before the writer may have it: it may answer at once. */
     http_defer(request);
-    if (shell_submit(routes->shell, &call->job) != SHELL_TAKEN) {
-        answer_busy(routes, request);
+    if (str_equal(request->path, "/v1/ask")) {
+        begin_question(call);
+    } else {
+        submit_call(call);
     }
 }
 
@@ -240,7 +278,7 @@ static void handle_counter(struct routes *routes, struct http_request *request)
                           now_ms)) {
         answer_too_often(routes, request);
     } else {
-        door_handle(routes->door, routes->reader, request, routes->is_door_for_all);
+        door_handle(routes->door, request, routes->is_door_for_all);
     }
 }
 
@@ -364,11 +402,13 @@ static void handle_alone(void *ctx, struct http_request *request)
     }
 }
 
-void routes_init(struct shell *shell, struct store *reader, const struct env *env,
-                 struct routes **out)
+void routes_init(struct hub *hub, struct shell *shell, struct readers *readers,
+                 struct store *reader, const struct env *env, struct routes **out)
 {
     struct routes *routes = xalloc(sizeof *routes);
+    routes->hub = hub;
     routes->shell = shell;
+    routes->readers = readers;
     routes->reader = reader;
     routes->env = env;
     pthread_mutex_init(&routes->pages, NULL);

@@ -9,7 +9,8 @@
  *   …    /counter…                      the page for staff at the counter (hub/door.h), where the
  *                                      operator or content says so; by plain HTTP only to this
  *                                      machine and its proxy
- * HEAD as GET; another method 405; anything else 404. Pages read through a connection of their own,
+ * HEAD as GET; another method 405; anything else 404. Staff pages and the slow questions of staff
+ * at kiosks go to the readers (hub/readers.h). The other pages are quick: they share a connection,
  * one at a time, on the threads of the HTTP shims. */
 #ifndef HUB_ROUTES_H
 #define HUB_ROUTES_H
@@ -18,6 +19,7 @@
 #include "core/domain/op.h"
 #include "core/store/store.h"
 #include "hub/http/http.h"
+#include "hub/readers.h"
 #include "hub/shell.h"
 
 /* A request's body. Room for the largest op: its bytes are doubled by hexadecimal (the box) and at
@@ -29,8 +31,8 @@ _Static_assert(BODY_MAX > 2 * ENVELOPE_BOX_MAX + 6 * OP_BODY_MAX + 64 * 1024,
 struct routes;
 
 /* All outlive the routes; reader is a STORE_READ_ONLY store for the HTTP shims' threads alone. */
-void routes_init(struct shell *shell, struct store *reader, const struct env *env,
-                 struct routes **out);
+void routes_init(struct hub *hub, struct shell *shell, struct readers *readers,
+                 struct store *reader, const struct env *env, struct routes **out);
 /* What /v1/tls answers (service/sync/line.h); outlives the routes. Before anybody asks. */
 void routes_set_tls_word(struct routes *routes, const char *word);
 /* The counter's pages; they outlive the routes. is_for_all: also where content does not say so.

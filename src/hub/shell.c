@@ -468,7 +468,9 @@ enum shell_taken shell_submit(struct shell *shell, struct shell_job *job)
         while (n > 0) {
             hub_proof_free(spent[--n]);
         }
-        job->request.proof = hub_prove(shell->hub, &job->request);
+        if (job->request.proof == NULL) {
+            job->request.proof = hub_prove(shell->hub, &job->request);
+        }
         thread_lock(&shell->thread);
         taken = room(shell, job);
     }

@@ -72,7 +72,7 @@ void shell_stop(struct shell *shell);
 void shell_join(struct shell *shell);
 void shell_destroy(struct shell *shell);
 
-/* From any thread. */
+/* From any thread. If the request has a proof already, the shell frees it in every case. */
 enum shell_taken shell_submit(struct shell *shell, struct shell_job *job);
 void shell_read_figures(struct shell *shell, struct shell_figures *out);
 

@@ -261,16 +261,32 @@ static void end_cut(struct ledger_call *call)
         (struct outline_part){.tone = OUTLINE_CAUTION, .label = LT(call, MSG_LEDGER_TOO_MANY)};
 }
 
+static void cut_to_steps(char *path, size_t most)
+{
+    for (char *at = path; (at = strchr(at, '/')) != NULL; at++) {
+        if (--most == 0) {
+            *at = '\0';
+            return;
+        }
+    }
+}
+
 static void make(struct ledger_call *call, const struct ledger_asker *asker,
                  const struct ledger_place *place, struct arena *arena)
 {
     bool is_choice = str_starts(place->path, AT_STATION);
     const char *station = is_choice ? place->path + strlen(AT_STATION) : place->station;
-    const char *path = arena_strdup(arena, is_choice ? "" : place->path);
-    for (; begin(call, asker, place, station, arena); path = above(path, arena)) {
+    char *path = arena_strdup(arena, is_choice ? "" : place->path);
+    cut_to_steps(path, 1 + LEDGER_ARGS_MAX);
+    /* A ledger may read the whole register before it finds that a path leads nowhere. */
+    struct arena_mark mark = arena_mark(arena);
+    while (begin(call, asker, place, station, arena)) {
         if (path[0] == '\0') {
             show_all(call);
         } else if (!show_one(call, path)) {
+            char *last = strrchr(path, '/');
+            *(last != NULL ? last : path) = '\0';
+            arena_rewind(arena, mark);
             continue;
         }
         if (call->is_cut || call->lacks_columns) {

@@ -70,6 +70,24 @@ static bool take_cookie(const char *cookies, const char *name, char out[COOKIE_S
     return false;
 }
 
+static bool take_any_cookie(const char *cookies, char out[COOKIE_SIZE])
+{
+    return take_cookie(cookies, SESSION_COOKIE, out) || take_cookie(cookies, GUEST_COOKIE, out);
+}
+
+bool counter_find_member(struct counter *counter, const char *cookies, char out[CONTENT_ID_SIZE])
+{
+    char cookie[COOKIE_SIZE];
+    struct session *session = NULL;
+    pthread_mutex_lock(&counter->mutex);
+    bool is_in = take_any_cookie(cookies, cookie) &&
+                 session_find(&counter->sessions, cookie, &session) == SESSION_IN;
+    str_copy(out, CONTENT_ID_SIZE, is_in ? session->member : "");
+    pthread_mutex_unlock(&counter->mutex);
+    keys_wipe(cookie, sizeof cookie);
+    return is_in;
+}
+
 /* Whether the member is who signed in: not ended, and with the same badge. */
 static bool is_still(const struct turn *turn)
 {
@@ -82,8 +100,7 @@ static void find_out_who(struct turn *turn)
     static const enum sign_in_why whys[] = {
         [SESSION_OVER] = WHY_OVER, [SESSION_RESTARTED] = WHY_RESTARTED};
     const struct counter_request *request = turn->request;
-    if (!take_cookie(request->cookies, SESSION_COOKIE, turn->cookie) &&
-        !take_cookie(request->cookies, GUEST_COOKIE, turn->cookie)) {
+    if (!take_any_cookie(request->cookies, turn->cookie)) {
         session_make_cookie(&turn->counter->sessions, false, turn->cookie);
         turn->answer->cookie =
             counter_set_cookie(turn->arena, GUEST_COOKIE, turn->cookie, request->is_secure);
@@ -189,7 +206,10 @@ static enum counter_next begin_hand_over(struct turn *turn)
 static enum counter_next sign_out(struct turn *turn)
 {
     if (turn->found == SESSION_IN) {
+        pthread_mutex_lock(&turn->counter->mutex);
         session_end(turn->session);
+        turn->session = NULL;
+        pthread_mutex_unlock(&turn->counter->mutex);
     }
     counter_go_to(turn->arena, turn->answer, "",
                   turn->lang == LANG_EN ? "?why=out&lang=en" : "?why=out");
@@ -439,6 +459,11 @@ enum counter_next counter_ask(struct counter *counter, struct store *store, stru
     pthread_mutex_lock(&counter->mutex);
     *answer = (struct counter_answer){.status = 0};
     find_out_who(&turn);
+    bool is_signed_in = turn.found == SESSION_IN;
+    if (is_signed_in) { /* only the pages of a member can be slow */
+        turn.session->is_in_use = true;
+        pthread_mutex_unlock(&counter->mutex);
+    }
     job->counter = counter;
     job->lang = turn.lang;
     job->is_secure = request->is_secure;
@@ -454,6 +479,12 @@ enum counter_next counter_ask(struct counter *counter, struct store *store, stru
         counter_show(&turn);
     }
     job->next = next;
+    if (is_signed_in) {
+        pthread_mutex_lock(&counter->mutex);
+    }
+    if (is_signed_in && turn.session != NULL) {
+        turn.session->is_in_use = false;
+    }
     pthread_mutex_unlock(&counter->mutex);
     return next;
 }

@@ -6,6 +6,9 @@
  * gives the answer. What members do here are ops that they sign, as at a terminal, and what they
  * may see and do is service/staff_api/desk.h's to say.
  *
+ * Pages of different members are made at the same time. The caller must not let two calls of
+ * counter_ask, counter_finish or counter_drop for one member (counter_find_member) overlap.
+ *
  * The page works without a script; every form has a token that pages of others cannot know. */
 #ifndef HUB_WEB_COUNTER_H
 #define HUB_WEB_COUNTER_H
@@ -57,6 +60,7 @@ enum counter_next {
     COUNTER_ANSWERS, /* *answer is the answer */
     COUNTER_UNLOCKS, /* counter_unlock, which may make it one of the next; then counter_finish */
     COUNTER_CHANGES, /* counter_change within a transaction of the writer, then counter_finish */
+    COUNTER_READS,   /* the job's `read`, which may take seconds */
     COUNTER_WRITES,  /* counter_write, which may take seconds */
 };
 
@@ -64,6 +68,11 @@ enum counter_next {
 struct counter_job {
     struct counter *counter;
     enum counter_next next;
+    /* A step of a long job. It runs on a reader, holds up nobody, and must not touch a session.
+     * It returns COUNTER_CHANGES for a slice of writing, or COUNTER_ANSWERS for counter_finish.
+     * counter_change sets `next` to COUNTER_READS to have it called again after the commit; if
+     * the commit fails, counter_finish follows instead. */
+    enum counter_next (*read)(struct counter_job *job, struct store *reader);
     char cookie[COOKIE_SIZE];
     char ticket[TICKET_SIZE]; /* where the page goes on, or "" */
     const char *page;         /* … or a page of its own; NULL: none */
@@ -112,6 +121,9 @@ void counter_destroy(struct counter *counter);
 /* Ends sessions that are over; at least once in a few minutes. From any thread. */
 void counter_tidy(struct counter *counter);
 
+/* The id of the member who is signed in with these cookies, which may be NULL. False: nobody is.
+ * It waits for no page. Any thread. */
+bool counter_find_member(struct counter *counter, const char *cookies, char out[CONTENT_ID_SIZE]);
 /* store only reads and belongs to the caller during the call. Any thread. */
 enum counter_next counter_ask(struct counter *counter, struct store *store, struct arena *arena,
                               const struct counter_request *request, struct counter_job *job,
@@ -127,7 +139,7 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
 /* Instead of the above, when nobody has time for it: says so, and keeps what was typed. */
 void counter_drop(struct counter_job *job, struct arena *arena, struct counter_answer *answer);
 /* Ends a job of COUNTER_WRITES with its file, or, without time, with a word that says so. Needs no
- * store; one thread. */
+ * store; one thread at a time for each format. */
 void counter_write(struct counter_job *job, bool has_time, struct arena *arena,
                    struct counter_answer *answer);
 

@@ -25,8 +25,10 @@ struct counter {
     const struct env *env;
     const struct hub_keys *keys;
     const struct contact_cost *cost;
-    struct press press;    /* counter_write's */
-    pthread_mutex_t mutex; /* protects what follows */
+    struct press press; /* counter_write's */
+    /* Protects what follows. A signed-in member's turn runs without it, on a session that is marked
+     * `is_in_use`, and must take it to touch anything else here or to end that session. */
+    pthread_mutex_t mutex;
     struct sessions sessions;
     struct attempts attempts;
     uint64_t sittings_opened;

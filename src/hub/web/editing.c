@@ -66,9 +66,12 @@ static struct sitting *enter(struct turn *turn, struct address address)
     }
     struct sitting *sitting = sitting_find(&turn->session->sittings, address.station);
     if (sitting == NULL) {
+        pthread_mutex_lock(&turn->counter->mutex);
         close_elsewhere(turn, address.station);
-        sitting = sitting_open(&turn->session->sittings, &world, &turn->member, address.station,
-                               ++turn->counter->sittings_opened);
+        uint64_t serial = ++turn->counter->sittings_opened;
+        pthread_mutex_unlock(&turn->counter->mutex);
+        sitting =
+            sitting_open(&turn->session->sittings, &world, &turn->member, address.station, serial);
         str_copy(sitting->shown, sizeof sitting->shown, address.path);
     }
     sitting_follow(sitting, &world, turn->lang);

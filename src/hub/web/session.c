@@ -65,7 +65,7 @@ void sessions_tidy(struct sessions *sessions)
     for (size_t i = 0; i < SESSIONS_MAX; i++) {
         struct session *session = &sessions->all[i];
         int64_t idle = now - session->seen_ms;
-        if (session->is_in &&
+        if (session->is_in && !session->is_in_use &&
             (idle >= SESSION_IDLE_MS || now - session->began_ms >= SESSION_SHIFT_MS)) {
             lock_out(session);
         }
@@ -125,7 +125,8 @@ static struct session *make_room(struct sessions *sessions, const char *cookie)
     struct session *best = &sessions->all[0];
     for (size_t i = 0; i < SESSIONS_MAX; i++) {
         struct session *session = &sessions->all[i];
-        int rank = session->is_used + session->is_in, best_rank = best->is_used + best->is_in;
+        int rank = session->is_used + session->is_in + session->is_in_use;
+        int best_rank = best->is_used + best->is_in + best->is_in_use;
         if (rank < best_rank || (rank == best_rank && session->seen_ms < best->seen_ms)) {
             best = session;
         }

@@ -50,7 +50,8 @@ enum outcome {
 struct session {
     unsigned char key[HASH_SIZE]; /* the hash of its cookie */
     bool is_used;
-    bool is_in; /* else somebody was, or will be */
+    bool is_in_use; /* a page is being made for it without the lock, so it must not end */
+    bool is_in;     /* else somebody was, or will be */
     char member[CONTENT_ID_SIZE];
     unsigned char sign_public[HASH_SIZE]; /* a badge that is made anew ends the session */
     struct member_keys keys;

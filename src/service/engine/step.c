@@ -136,6 +136,12 @@ struct sync_proof *hub_prove(struct hub *hub, const struct hub_request *request)
     return request->change == NULL ? sync_server_prove(hub->server, &call) : NULL;
 }
 
+void hub_prepare(struct hub *hub, struct store *reader, const struct hub_request *request)
+{
+    struct sync_call call = call_of(request);
+    sync_server_prepare(hub->server, reader, &call, request->proof);
+}
+
 size_t hub_proof_count_ops(const struct sync_proof *proof)
 {
     return sync_proof_count_ops(proof);

@@ -57,6 +57,9 @@ void hub_close(struct hub *hub);
 void hub_set_lock(struct hub *hub, const struct sync_lock *lock);
 struct sync_proof *hub_prove(struct hub *hub, const struct hub_request *request);
 size_t hub_proof_count_ops(const struct sync_proof *proof);
+/* Answers a slow question (sync_proof_is_slow) ahead of hub_step, on a read-only store and from any
+ * thread. The request must have its proof. */
+void hub_prepare(struct hub *hub, struct store *reader, const struct hub_request *request);
 void hub_proof_free(struct sync_proof *proof);
 
 /* Answers all n requests in one transaction; answers hold only if it committed, else each is a 503.

@@ -245,6 +245,8 @@ static void handle_ask(struct handling *h)
     if (str_equal(ask, "ticket")) {
         ask_ticket(h, &out);
         server_answer(h, 200, &out);
+    } else if (h->proof->is_unreadable) {
+        server_answer_error(h, 503, "store");
     } else if (str_equal(ask, "desk")) {
         server_ask_desk(h, &out);
         server_answer(h, 200, &out);

@@ -58,6 +58,12 @@ void sync_server_set_lock(struct sync_server *server, const struct sync_lock *lo
 struct sync_proof *sync_server_prove(struct sync_server *server, const struct sync_call *call);
 /* How many ops of a kiosk it brings; of NULL none. */
 size_t sync_proof_count_ops(const struct sync_proof *proof);
+/* Whether the call is a question of staff that only reads and may take long, such as a search. */
+bool sync_proof_is_slow(const struct sync_proof *proof);
+/* Works out the answer to such a question on a read-only store, from any thread, and keeps it in
+ * the proof. sync_server_handle still decides whether the kiosk gets it. */
+void sync_server_prepare(struct sync_server *server, struct store *reader,
+                         const struct sync_call *call, struct sync_proof *proof);
 void sync_proof_free(struct sync_proof *proof);
 
 /* The store must be in a batch. A failure of the store becomes a 503; the caller must not send any

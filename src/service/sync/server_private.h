@@ -46,6 +46,10 @@ struct sync_proof {
         bool fits; /* the envelope is the one the op speaks of */
     } * ops;
     size_t ops_len;
+    char kiosk[KIOSK_ID_SIZE]; /* if it is authentic */
+    /* By sync_server_prepare: the answer to a slow question, or that the database failed. */
+    struct buf answer;
+    bool is_unreadable;
     struct arena arena;
 };
 

@@ -104,6 +104,7 @@ struct sync_proof *sync_server_prove(struct sync_server *server, const struct sy
         str_to_int(call->counter, 1, INT64_MAX, &counter) &&
         secrets_copy(server, call->session, &secrets)) {
         proof->counter = (uint64_t)counter;
+        str_copy(proof->kiosk, sizeof proof->kiosk, secrets.kiosk);
         proof->is_authentic = session_mac_is_good(secrets.kiosk_to_hub, call->path, proof->counter,
                                                   call->body, call->body_len, call->mac);
     }
@@ -126,6 +127,7 @@ void sync_proof_free(struct sync_proof *proof)
 {
     if (proof != NULL) {
         json_decref(proof->body);
+        buf_fini(&proof->answer);
         arena_fini(&proof->arena);
         free(proof);
     }

@@ -103,6 +103,21 @@ static void change(struct counter_job *job, struct store *hub)
     CHECK_INT(store_commit(hub), OK);
 }
 
+static void read_and_change(struct counter_job *job, struct store *hub)
+{
+    while (job->next == COUNTER_READS || job->next == COUNTER_CHANGES) {
+        if (job->next == COUNTER_READS) {
+            job->next = job->read(job, hub);
+        }
+        if (job->next == COUNTER_CHANGES) {
+            change(job, hub);
+        }
+        if (job->next != COUNTER_READS) {
+            break;
+        }
+    }
+}
+
 void ask(struct browser *browser, const char *path, const char *form, const char *find)
 {
     static struct counter_job job;
@@ -128,12 +143,13 @@ void ask(struct browser *browser, const char *path, const char *form, const char
         }
         counter_finish(&job, job.next == COUNTER_CHANGES, &arena, &answer);
         break;
+    case COUNTER_READS:
     case COUNTER_CHANGES:
         if (browser->is_writer_busy) {
             counter_drop(&job, &arena, &answer);
             break;
         }
-        change(&job, hub);
+        read_and_change(&job, hub);
         counter_finish(&job, true, &arena, &answer);
         break;
     case COUNTER_WRITES:
