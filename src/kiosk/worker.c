@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/str.h"
 #include "base/thread.h"
+#include "core/store/erasure.h"
 #include "core/store/replica.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/unpublished.h"
@@ -191,6 +192,7 @@ static int64_t run_due(struct worker *self)
     if (store_data_version(self->maker.store) != before) {
         self->calls.changed(self->calls.ctx);
     }
+    erasure_empty_log(self->maker.store, &next_at);
     if (next_at == 0) {
         return -1;
     }

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/store/erasure.h"
 #include "core/store/internal.h"
 
 /* One that was retired, or moves, is enrolled again as who it was, by its key. */
@@ -89,6 +90,7 @@ static void erase_judge(struct application *a)
 
 static void erase_effect(struct application *a)
 {
+    erasure_reach_copies(a->store, &a->body.op);
     db_run(a->store->db,
            "UPDATE envelope SET box = NULL, contact = NULL, erase_at = NULL"
            " WHERE op = (SELECT n FROM op WHERE id = ?1)",

@@ -143,6 +143,7 @@ static int configure(sqlite3 *handle, const struct db_options *options)
     script_on(handle, "PRAGMA trusted_schema=OFF", &code);
     script_on(handle, "PRAGMA foreign_keys=ON", &code);
     script_on(handle, "PRAGMA cell_size_check=ON", &code);
+    script_on(handle, "PRAGMA secure_delete=ON", &code);
     script_on(handle, "PRAGMA temp_store=MEMORY", &code);
     /* SQLite ignores a pragma it does not take, so what promises hang on is read back. */
     if (code == SQLITE_OK && pragma_int(handle, "PRAGMA synchronous") != options->synchronous) {
@@ -412,6 +413,15 @@ bool db_log_is_long(struct db *db)
                SQLITE_OK &&
            log != NULL && log->pMethods != NULL &&
            log->pMethods->xFileSize(log, &size) == SQLITE_OK && size > LOG_SIZE;
+}
+
+bool db_empty_log(struct db *db)
+{
+    sqlite3_busy_timeout(db->handle, 0);
+    int code =
+        sqlite3_wal_checkpoint_v2(db->handle, "main", SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
+    sqlite3_busy_timeout(db->handle, BUSY_TIMEOUT_MS);
+    return code == SQLITE_OK;
 }
 
 static int on_trace(unsigned kind, void *ctx, void *stmt, void *text)

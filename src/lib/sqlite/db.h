@@ -72,6 +72,9 @@ bool db_in_transaction(const struct db *db);
 /* Whether the log has outgrown its usual size: since whoever moves it made no commit of late, or
  * somebody reads for long. */
 bool db_log_is_long(struct db *db);
+/* Moves the whole log into the file and truncates it. It waits for nobody, and returns false if
+ * another connection is using the log. Not for a connection with `leaves_log`. */
+bool db_empty_log(struct db *db);
 
 /* For benchmarks: every statement as it is executed, as it was prepared and with its values. */
 void db_trace(struct db *db, void (*trace)(void *ctx, const char *sql, const char *expanded),

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
+#include "core/store/erasure.h"
 #include "core/store/feed.h"
 #include "features/stats/snapshots/census.h"
 #include "service/sync/identity.h"
@@ -199,6 +200,7 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
         refuse_all(answers, n, status);
         due = hub->env->wall(hub->env->ctx) + 1;
     } else {
+        erasure_empty_log(hub->store, &due);
         census_run(hub->store, hub->keys, &hub->census, hub->env->wall(hub->env->ctx), &due);
         head = feed_head(hub->store);
     }

@@ -52,6 +52,7 @@
     X(supplement)                                                                                  \
     X(census)                                                                                      \
     X(ticket)                                                                                      \
+    X(erasure)                                                                                     \
     X(shared)                                                                                      \
     X(tidy)
 

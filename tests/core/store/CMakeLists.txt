@@ -2,6 +2,13 @@ foreach(subject clocks disputes feed files growth journal ops stations time)
   yizhan_test(test_${subject} SOURCES test_${subject}.c LINKS store_fixture)
 endforeach()
 
+# General tests, which play scripts of ops of every feature.
+add_library(op_script STATIC op_script.c)
+target_link_libraries(op_script PRIVATE flags PUBLIC store_fixture)
+foreach(subject erasure periods undo)
+  yizhan_test(test_${subject} SOURCES test_${subject}.c LINKS op_script)
+endforeach()
+
 add_executable(make_store make_store.c)
 target_link_libraries(make_store PRIVATE flags store_fixture)
 

@@ -485,10 +485,14 @@ void actors_say_as(struct world *world, struct kiosk_node *kiosk, struct rng *rn
     act.kind = saying->kind;
     act.colleague = saying->signer;
     act.receiver = saying->receiver;
+    if (saying->ticket != NULL) {
+        str_copy(act.told.ticket, sizeof act.told.ticket, saying->ticket);
+        act.visitor %= RIDERS;
+    }
     if (saying->is_named) {
         seal(&act);
     }
-    if (op_makes_ticket(act.kind) && take_number(&act)) {
+    if (saying->ticket != NULL || (op_makes_ticket(act.kind) && take_number(&act))) {
         buf_printf(&act.body, "{\"ticket\":\"%s\",%s}", act.told.ticket, saying->members);
     } else {
         buf_printf(&act.body, "{%s}", saying->members);
@@ -503,7 +507,7 @@ void actors_say(struct world *world, struct kiosk_node *kiosk, struct rng *rng, 
 {
     actors_say_as(
         world, kiosk, rng,
-        &(struct saying){kind, members, is_signed ? &world->staff[0] : NULL, NULL, is_named});
+        &(struct saying){kind, members, is_signed ? &world->staff[0] : NULL, NULL, is_named, NULL});
 }
 
 void actors_visit(struct world *world)

@@ -24,6 +24,7 @@ struct saying {
     const struct colleague *signer;   /* NULL: a visitor */
     const struct colleague *receiver; /* who signs first, for what they are given; may be NULL */
     bool is_named;
+    const char *ticket; /* that it is about, by one of a few riders; may be NULL */
 };
 /* … of anybody. */
 void actors_say_as(struct world *world, struct kiosk_node *kiosk, struct rng *rng,

@@ -11,6 +11,7 @@
 #include "checker_things.h"
 #include "community.h"
 #include "riders.h"
+#include "sightings.h"
 #include "trace.h"
 
 /* ---- personal data ---- */
@@ -444,7 +445,7 @@ static void check_taken(struct world *world, struct db *db)
                    "SELECT ticket, 'by two, one after the other' FROM (SELECT ticket, kind,"
                    "  lag(kind) OVER (PARTITION BY ticket ORDER BY turn) AS before"
                    "  FROM ticket_event WHERE kind NOT IN('delay', 'agree', 'rate',"
-                   "  'hand_over', 'posted', 'posting_step'))"
+                   "  'hand_over', 'join', 'posted', 'posting_step'))"
                    " WHERE kind = 'take' AND before = 'take'",
                    "an order was taken twice");
     for (size_t i = 0; i < world->model.told_len; i++) {
@@ -493,6 +494,7 @@ void checker_conclude(struct world *world)
     check_taken(world, db);
     riders_check(world, db);
     community_check(world, world->tally);
+    sightings_check(world);
     checker_things(world);
     checker_agree(world);
     scan_disks(world);

@@ -122,7 +122,7 @@ static const struct subject subjects[] = {
     {"its timelines",
      "SELECT ticket || ' ' || turn || ' ' || kind || ' ' || note FROM ticket_event WHERE ticket IN"
      " (SELECT ticket FROM booking WHERE kiosk = ?1 UNION SELECT ticket FROM request"
-     "  WHERE kiosk = ?1) AND kind <> 'hand_over' ORDER BY 1",
+     "  WHERE kiosk = ?1) AND kind NOT IN('hand_over', 'join') ORDER BY 1",
      "SELECT ticket || ' ' || turn || ' ' || kind || ' ' || note FROM ticket_event WHERE ticket IN"
      " (SELECT ticket FROM booking WHERE kiosk = ?1 UNION SELECT ticket FROM request"
      "  WHERE kiosk = ?1) ORDER BY 1",

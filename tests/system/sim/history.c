@@ -6,6 +6,7 @@
 #include "community.h"
 #include "hub_node.h"
 #include "kiosk_node.h"
+#include "sightings.h"
 #include "trace.h"
 #include "troubles.h"
 #include "world.h"
@@ -22,21 +23,23 @@ static void look(struct world *world)
     queue_push(&world->queue, (struct event){.at_ms = world->now_ms + LOOK_MS, .kind = EVENT_LOOK});
 }
 
-static void handle(struct world *world, struct event *event)
+static void link_if_current(struct world *world, struct kiosk_node *kiosk, uint64_t turn)
 {
-    struct kiosk_node *kiosk = &world->kiosks[event->node];
+    if (turn == kiosk->turn) {
+        kiosk_link(world, kiosk);
+    }
+}
+
+static void handle(struct world *world, struct kiosk_node *kiosk, struct event *event)
+{
     switch ((enum event_kind)event->kind) {
     case EVENT_LINK:
-        if (event->arg == kiosk->turn) {
-            kiosk_link(world, kiosk);
-        }
+        link_if_current(world, kiosk, event->arg);
         break;
     case EVENT_REQUEST:
-        checker_read_message(world, event->packet);
         hub_request(world, event->packet);
         break;
     case EVENT_ANSWER:
-        checker_read_message(world, event->packet);
         kiosk_answer(world, kiosk, event->packet);
         break;
     case EVENT_GIVE_UP:
@@ -69,6 +72,9 @@ static void handle(struct world *world, struct event *event)
         break;
     case EVENT_COMMUNITY:
         community_act(world);
+        break;
+    case EVENT_SIGHTING:
+        sightings_act(world);
         break;
     case EVENT_KIOSK_BOOT:
         kiosk_boot(world, kiosk);
@@ -105,6 +111,7 @@ static void begin(struct world *world)
     queue_push(&world->queue, (struct event){.at_ms = 60000, .kind = EVENT_STAFF});
     queue_push(&world->queue, (struct event){.at_ms = 70000, .kind = EVENT_THINGS});
     queue_push(&world->queue, (struct event){.at_ms = 30000, .kind = EVENT_COMMUNITY});
+    queue_push(&world->queue, (struct event){.at_ms = 40000, .kind = EVENT_SIGHTING});
     queue_push(&world->queue, (struct event){.at_ms = 300000, .kind = EVENT_RUSH});
     queue_push(&world->queue, (struct event){.at_ms = LOOK_MS, .kind = EVENT_LOOK});
 }
@@ -126,7 +133,10 @@ static void run(struct world *world)
             break;
         }
         world->now_ms = event.at_ms;
-        handle(world, &event);
+        if (event.kind == EVENT_REQUEST || event.kind == EVENT_ANSWER) {
+            checker_read_message(world, event.packet);
+        }
+        handle(world, &world->kiosks[event.node], &event);
         if (++steps > (end_ms + CALM_MS) / 1000 * STEPS_PER_S) {
             violation(world, "W", "does not come to rest");
             break;

@@ -73,12 +73,17 @@ static void put_offer(struct buf *out, const struct offer *planned, enum twist t
 
 static void put_request(struct buf *out, const char *id)
 {
-    put_row(out, "request", id,
-            "\"name\":\"诉求\",\"urgencies\":["
-            "{\"id\":\"urgent\",\"name\":\"紧急\",\"within\":{\"unit\":\"minutes\",\"n\":30}},"
-            "{\"id\":\"usual\",\"name\":\"一般\",\"within\":{\"unit\":\"hours\",\"n\":24}}],"
-            "\"fields\":[{\"id\":\"what\",\"kind\":\"choice\",\"label\":\"事项\",\"options\":["
-            "{\"id\":\"lamp\",\"name\":\"路灯\"},{\"id\":\"door\",\"name\":\"门\"}]}]");
+    struct buf rest = {0};
+    /* Questions are concerns (sightings.h). */
+    buf_puts(&rest, str_equal(id, "question") ? "\"in_public\":{\"answer_hours\":1}," : "");
+    buf_puts(&rest,
+             "\"name\":\"诉求\",\"urgencies\":["
+             "{\"id\":\"urgent\",\"name\":\"紧急\",\"within\":{\"unit\":\"minutes\",\"n\":30}},"
+             "{\"id\":\"usual\",\"name\":\"一般\",\"within\":{\"unit\":\"hours\",\"n\":24}}],"
+             "\"fields\":[{\"id\":\"what\",\"kind\":\"choice\",\"label\":\"事项\",\"options\":["
+             "{\"id\":\"lamp\",\"name\":\"路灯\"},{\"id\":\"door\",\"name\":\"门\"}]}]");
+    put_row(out, "request", id, rest.data);
+    buf_fini(&rest);
 }
 
 /* For community.h. A claim lapses soon enough to be seen. */

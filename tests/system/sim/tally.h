@@ -11,6 +11,8 @@
     X(CLAIMS, "claims", "kind = 'file' AND body ->> 'posting' <> '' AND code = 'accepted'")        \
     X(CLAIMS_SECOND, "claims that came second", "reason = 'posting_claimed'")                      \
     X(CLAIMS_LAPSED, "claims that lapsed", "kind = 'posting_lapse' AND code = 'accepted'")         \
+    X(JOINS, "sightings joined", "kind = 'join' AND code = 'accepted'")                            \
+    X(CONCERNS, "concerns", "n IN (SELECT op FROM concern)")                                       \
     X(VISITS, "care visits", "kind = 'care_enter' AND code = 'accepted'")                          \
     X(HAND_OVERS, "hand-overs that moved files",                                                   \
       "kind = 'hand_over' AND turn IN (SELECT turn FROM care_event)")

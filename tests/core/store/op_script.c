@@ -1,0 +1,125 @@
+#include "op_script.h"
+
+#include "base/log.h"
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/store/mechanism.h"
+#include "core/store/submit.h"
+#include "support/check.h"
+
+#define ROW(kind, id, members)                                                                     \
+    "['" kind "','" id "',{'id':'" id "','station':'demo','name':'N'," members "}]"
+#define SUPPLY(id, per, more)                                                                      \
+    ROW("supply", id, "'group':'" id "','count':50,'quota':{'times':1,'per':'" per "'}" more)
+
+static const char *const content[] = {
+    ROW("grid", "g1", "'number':1"),
+    ROW("estate", "e", "'grid':'g1','buildings':[{'first':1,'last':2}]"),
+    ROW("care", "c", "'erase_days':10,'kinds':[{'id':'week','way':'visit','every_days':7}]"),
+    ROW("wall", "w",
+        "'page':'p','request':'hazard','neighbours':'support','steps':[{'id':'a'},{'id':'b'},{'id':'c'}]"),
+    ROW("help", "fix", "'needs':[{'request':'hazard'}]"),
+    ROW("matching", "m", "'page':'p','days':10"),
+    ROW("roster", "r",
+        "'posts':[{'id':'officer','level':'grid'}],'backgrounds':[{'id':'b'}],"
+        "'courses':[{'id':'c','given_by':'grid'}],'routines':[{'id':'meet','every':'week'}]"),
+    ROW("emergency", "em", "'responses':[{'id':'storm'}]"),
+    ROW("lendable", "coats", "'group':'coat','lent':'counted','hours':24,'count':5"),
+    ROW("lendable", "chairs", "'group':'chair','lent':'scanned','days':3,'count':4"),
+    SUPPLY("daily", "day", ""),
+    SUPPLY("weekly", "week", ""),
+    SUPPLY("winter", "season", ",'months':[12,1,2]"),
+    SUPPLY("yearly", "season", ""),
+};
+
+static void put_json(const struct script *script, const char *text, struct buf *out)
+{
+    char id[2 * OP_ID_SIZE + 1];
+    for (; *text != '\0'; text++) {
+        if (*text != '$') {
+            buf_putc(out, (char)(*text == '\'' ? '"' : *text));
+        } else if (*++text == 'T') {
+            buf_puts(out, script->ticket);
+        } else {
+            hex_encode(script->ids[*text - '0'].bytes, OP_ID_SIZE, id);
+            buf_puts(out, id);
+        }
+    }
+}
+
+void script_start(struct script *script)
+{
+    struct buf objects = {0};
+    memset(script, 0, sizeof *script);
+    log_set_level(LOG_LEVEL_ERROR);
+    for (size_t i = 0; i < sizeof content / sizeof content[0]; i++) {
+        buf_puts(&objects, i > 0 ? "," : "");
+        put_json(script, content[i], &objects);
+    }
+    world_start_with(&script->world, 1, objects.data);
+    buf_fini(&objects);
+    hire(&script->world, "head", MEMBER_HEAD, "demo", &script->manager);
+    const struct env *env = &script->world.hub.env;
+    env->random(env->ctx, script->boxes, sizeof script->boxes);
+    env->random(env->ctx, script->contacts, sizeof script->contacts);
+}
+
+struct verdict script_play(struct script *script, size_t i, const struct step *step)
+{
+    struct test_kiosk *kiosk = &script->world.kiosks[0];
+    struct buf body = {0};
+    struct verdict verdict;
+    char kiosk_id[META_VALUE_MAX];
+    bool is_signed = !op_is_of_kiosks(kiosk->store, step->kind);
+    struct apply_context context = {.arrived_at = script->world.clock.wall,
+                                    .by_staff = is_signed,
+                                    .member = is_signed ? "head" : NULL};
+    struct envelope envelope = {.key_id = "0123456789abcdef",
+                                .box = script->boxes[i],
+                                .box_len = SCRIPT_BOX_SIZE,
+                                .has_contact = true,
+                                .erase_days = step->erase_days};
+    memcpy(envelope.contact, script->contacts[i], HASH_SIZE);
+    kiosk->env.random(kiosk->env.ctx, script->ids[i].bytes, OP_ID_SIZE);
+    buf_puts(&body, is_signed ? "{\"by\":\"head\"," : "{");
+    if (op_makes_ticket(step->kind)) {
+        number_make(1, ++script->tickets, script->ticket);
+        put_json(script, "'ticket':'$T',", &body);
+    }
+    put_json(script, step->members, &body);
+    buf_putc(&body, '}');
+    if (is_signed) {
+        CHECK(store_meta_get(kiosk->store, "kiosk", kiosk_id, sizeof kiosk_id));
+        member_sign(&script->manager.keys, &script->ids[i], kiosk_id, op_kind_word(step->kind),
+                    &body);
+    }
+    CHECK_INT(store_submit_as(kiosk->store, step->kind, body.data, &script->ids[i],
+                              step->erase_days > 0 ? &envelope : NULL, &context, &verdict),
+              OK);
+    buf_fini(&body);
+    world_settle(&script->world);
+    return work_verdict(&script->world, &script->ids[i]);
+}
+
+void script_expect(struct script *script, size_t i, const struct step *step)
+{
+    struct verdict verdict = script_play(script, i, step);
+    if (verdict.code != VERDICT_ACCEPTED && verdict.code != VERDICT_WAITING) {
+        check_fail("%s {%s} is %s: %s", op_kind_word(step->kind), step->members,
+                   verdict_code_word(verdict.code), reason_word(verdict.reason));
+    }
+    script_wait_until(script, script->world.clock.wall + MINUTE_S);
+}
+
+void script_wait_until(struct script *script, instant at)
+{
+    enum { STRIDE_S = 25 * DAY_S };
+    struct test_clock *clock = &script->world.clock;
+    while (clock->wall < at) {
+        int64_t stride = at - clock->wall < STRIDE_S ? at - clock->wall : STRIDE_S;
+        clock->wall += stride;
+        clock->mono_ms += stride * 1000;
+        world_hub_time(&script->world);
+    }
+    world_settle(&script->world);
+}

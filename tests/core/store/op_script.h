@@ -1,0 +1,46 @@
+/* Plays ops of any feature at a kiosk that syncs with a hub, whose content has one of everything.
+ * The station manager signs the ops that only staff may make. */
+#ifndef CORE_STORE_OP_SCRIPT_H
+#define CORE_STORE_OP_SCRIPT_H
+
+#include "support/hire.h"
+
+enum { STEPS_MAX = 6, SCRIPT_BOX_SIZE = 200 };
+
+/* `members` is the op's body without its braces, with ' for ". In it, $2 is the id of step 2, and
+ * $T is the latest ticket. */
+struct step {
+    enum op_kind kind;
+    const char *members;
+    int32_t erase_days; /* 0: the op has no envelope */
+};
+
+struct script {
+    struct world world;
+    struct clerk manager;
+    char ticket[TICKET_SIZE];
+    uint32_t tickets;
+    struct op_id ids[STEPS_MAX];
+    unsigned char boxes[STEPS_MAX][SCRIPT_BOX_SIZE]; /* random bytes, as ciphertext is */
+    unsigned char contacts[STEPS_MAX][HASH_SIZE]; /* one for each step, unless a test sets them */
+};
+
+void script_start(struct script *script);
+/* Plays the step in the slot i, and returns the hub's verdict. */
+struct verdict script_play(struct script *script, size_t i, const struct step *step);
+/* The same, and fails the test if the hub refuses it. The clock then moves on by a minute. */
+void script_expect(struct script *script, size_t i, const struct step *step);
+/* Moves the clock, in strides that the hub believes, and lets the hub and the kiosk sync. */
+void script_wait_until(struct script *script, instant at);
+
+#define A_BOOKING(seats) "'session':'small.2026-11-25','pool':'hub','seats':" #seats
+#define A_REQUEST "'request':'hazard','grid':'g1','urgency':'urgent'"
+#define A_RESIDENT "'station':'demo','estate':'e','building':1"
+#define A_VISIT(result) "'person':'$0','way':'visit','day':20781,'result':'" result "'"
+#define A_CHAIR "'item':'chairs','group':'chair','thing':'CHAIR001'"
+#define AN_OFFER "'station':'demo','sort':'skill','what':'Locks','kinds':'fix'"
+#define A_VOLUNTEER "'station':'demo','student':false"
+#define A_POST "'station':'demo','post':'officer','grid':'g1','background':'b','way':'self'"
+#define THE_TICKET "'ticket':'$T','note':'N'"
+
+#endif

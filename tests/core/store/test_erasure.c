@@ -1,0 +1,189 @@
+/* Every kind of personal data is kept until the second at which it is due. After that its bytes
+ * are in no file of the hub or the kiosk, nor in the journal or a later backup. */
+#include <dirent.h>
+#include <limits.h>
+
+#include "base/file.h"
+#include "base/str.h"
+#include "core/store/erasure.h"
+#include "core/store/journal.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+
+#include "op_script.h"
+
+enum { MIDNIGHT = TEST_NOW - 9 * HOUR_S, SESSION_END = MIDNIGHT + DAY_S + 11 * HOUR_S };
+#define AT_STEP(i) (TEST_NOW + (i)*MINUTE_S)
+#define DAYS(n) ((n) * (instant)DAY_S)
+
+static const struct erasure {
+    const char *name;
+    size_t watched; /* the step whose envelope is erased */
+    instant due;
+    struct step steps[STEPS_MAX];
+} erasures[] = {
+    {"booking", 0, SESSION_END + DAYS(3), {{OP_BOOK, A_BOOKING(1), 3}}},
+    {"changed booking",
+     0,
+     SESSION_END + DAYS(4),
+     {{OP_BOOK, A_BOOKING(1), 3},
+      {OP_REBOOK, "'ticket':'$T','session':'small.2026-11-26','seats':1", 0}}},
+    {"withdrawn request",
+     0,
+     AT_STEP(1) + DAYS(3),
+     {{OP_FILE, A_REQUEST, 3}, {OP_WITHDRAW, THE_TICKET, 0}}},
+    {"reopened request",
+     0,
+     AT_STEP(3) + DAYS(3),
+     {{OP_FILE, A_REQUEST, 3},
+      {OP_REFUSE, THE_TICKET, 0},
+      {OP_REOPEN, THE_TICKET, 0},
+      {OP_REFUSE, THE_TICKET, 0}}},
+    {"joined report",
+     1,
+     AT_STEP(1) + DAYS(3),
+     {{OP_FILE, A_REQUEST ",'spot':'s','what':'w'", 0}, {OP_JOIN, "'ticket':'$T'", 3}}},
+    {"loan", 0, AT_STEP(1) + DAYS(3), {{OP_LEND, A_CHAIR, 3}, {OP_RETURN, A_CHAIR, 0}}},
+    {"hand-out",
+     0,
+     MIDNIGHT + DAYS(6),
+     {{OP_HAND_OUT, "'item':'weekly','group':'weekly','n':1", 9}}},
+    {"resident who died",
+     0,
+     AT_STEP(1) + DAYS(30),
+     {{OP_RESIDENT, A_RESIDENT, 30}, {OP_RESIDENT_STATE, "'person':'$0','state':'died'", 0}}},
+    {"corrected resident",
+     0,
+     AT_STEP(1),
+     {{OP_RESIDENT, A_RESIDENT, 30}, {OP_RESIDENT, A_RESIDENT ",'person':'$0','version':1", 30}}},
+    {"care visit",
+     2,
+     AT_STEP(2) + DAYS(10),
+     {{OP_RESIDENT, A_RESIDENT, 30},
+      {OP_CARE_OPEN, "'person':'$0'", 0},
+      {OP_CARE_ENTER, A_VISIT("seen"), 10}}},
+    {"undone care visit",
+     2,
+     AT_STEP(3),
+     {{OP_RESIDENT, A_RESIDENT, 30},
+      {OP_CARE_OPEN, "'person':'$0'", 0},
+      {OP_CARE_ENTER, A_VISIT("seen"), 10},
+      {OP_CARE_UNDO, "'person':'$0','op':'$2'", 0}}},
+    {"assessment",
+     2,
+     AT_STEP(3) + DAYS(10),
+     {{OP_RESIDENT, A_RESIDENT, 30},
+      {OP_CARE_OPEN, "'person':'$0'", 0},
+      {OP_CARE_ASSESS, "'person':'$0','carried':false", 10},
+      {OP_CARE_CLOSE, "'person':'$0'", 0}}},
+    {"offer that ran out", 0, MIDNIGHT + DAYS(14), {{OP_OFFER_ENTER, AN_OFFER, 3}}},
+    {"ended offer",
+     0,
+     AT_STEP(1) + DAYS(3),
+     {{OP_OFFER_ENTER, AN_OFFER, 3}, {OP_OFFER_END, "'op':'$0'", 0}}},
+    {"volunteer",
+     0,
+     AT_STEP(1),
+     {{OP_VOLUNTEER, A_VOLUNTEER, 730}, {OP_VOLUNTEER_END, "'op':'$0'", 0}}},
+    {"holder of a post",
+     0,
+     AT_STEP(1) + DAYS(30),
+     {{OP_ROSTER_ADD, A_POST, 30}, {OP_ROSTER_END, "'station':'demo','person':'$0'", 0}}},
+};
+
+static bool contains(const char *data, size_t len, const void *mark, size_t mark_len)
+{
+    for (const char *at = data;
+         (at = memchr(at, *(const char *)mark, len - (size_t)(at - data))) != NULL; at++) {
+        if (len - (size_t)(at - data) >= mark_len && memcmp(at, mark, mark_len) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Lists the files that hold these 16 bytes, as they are or in hexadecimal. */
+static void find_copies(const char *folder, const unsigned char *mark, struct buf *found)
+{
+    enum { MARK = 16, FILE_MAX = 64 << 20 };
+    char hex[2 * MARK + 1], path[PATH_MAX];
+    hex_encode(mark, MARK, hex);
+    DIR *dir = opendir(folder);
+    for (struct dirent *entry; dir != NULL && (entry = readdir(dir)) != NULL;) {
+        struct arena arena = {0};
+        char *data = NULL;
+        size_t len = 0;
+        if (entry->d_name[0] == '.') {
+            continue;
+        }
+        snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
+        CHECK_INT(file_read(&arena, path, FILE_MAX, &data, &len), OK);
+        if (len > 0 && (contains(data, len, mark, MARK) || contains(data, len, hex, strlen(hex)))) {
+            buf_printf(found, " %s", entry->d_name);
+        }
+        arena_fini(&arena);
+    }
+    CHECK(dir != NULL && closedir(dir) == 0);
+}
+
+static void write_journal(struct world *world)
+{
+    char db[PATH_MAX], journal[PATH_MAX], why[256];
+    snprintf(db, sizeof db, "%s/hub.db", world->folder);
+    journal_path(db, journal);
+    CHECK_INT(journal_write(journal, db, world->clock.wall, why, sizeof why), OK);
+}
+
+static void expect_kept(struct script *script, const struct erasure *erasure, bool is_expected)
+{
+    bool is_kept =
+        db_int(store_db(script->world.hub.store), 0, "SELECT 1 FROM envelope WHERE box = ?1", "b",
+               script->boxes[erasure->watched], (size_t)SCRIPT_BOX_SIZE) != 0;
+    if (is_kept != is_expected) {
+        check_fail("%s: erased too %s", erasure->name, is_kept ? "late" : "early");
+    }
+}
+
+static void test_erasure(const struct erasure *erasure)
+{
+    struct script script;
+    struct world *world = &script.world;
+    struct buf found = {0};
+    instant next_at = 0;
+    script_start(&script);
+    for (size_t i = 0; erasure->steps[i].members != NULL; i++) {
+        script_expect(&script, i, &erasure->steps[i]);
+        if (i == erasure->watched) {
+            write_journal(world);
+            find_copies(world->folder, script.boxes[i], &found);
+            CHECK(found.len > 0 && strstr(found.data, "k0.db") && strstr(found.data, "journal"));
+            found.len = 0;
+        }
+    }
+    CHECK(world_holds(world)); /* a rebuild must not change when anything is due */
+    if (erasure->due > world->clock.wall) {
+        script_wait_until(&script, erasure->due - 1);
+        expect_kept(&script, erasure, true);
+        script_wait_until(&script, erasure->due);
+    }
+    expect_kept(&script, erasure, false);
+    write_journal(world);
+    world_copy(world, "hub");
+    script_wait_until(&script, world->clock.wall + ERASURE_LOG_DELAY_S);
+    erasure_empty_log(world->kiosks[0].store, &next_at); /* as the kiosk's worker does */
+    find_copies(world->folder, script.boxes[erasure->watched], &found);
+    find_copies(world->folder, script.contacts[erasure->watched], &found);
+    if (found.len > 0) {
+        check_fail("%s: still in%s", erasure->name, found.data);
+    }
+    buf_fini(&found);
+    world_stop(world);
+}
+
+int main(void)
+{
+    for (size_t i = 0; i < sizeof erasures / sizeof erasures[0]; i++) {
+        test_erasure(&erasures[i]);
+    }
+    return check_done();
+}
