@@ -12,6 +12,12 @@ enum { BLOCK_SIZE = 64 * 1024, ALIGNMENT = 16 };
  * stopped here than when the machine has no memory left and something else is killed. */
 static const size_t SIZE_MOST = 256u << 20;
 
+/* Under a budget, the work that was already read from the database must be able to end. */
+static const size_t BUDGETED_SIZE_MOST = 1536u << 20;
+
+/* Arenas are made deep inside the code of a page, which knows nothing of the request. */
+static _Thread_local struct arena_budget *budget_in_force;
+
 struct arena_block {
     struct arena_block *next;
     size_t size;
@@ -44,8 +50,43 @@ char *xstrdup(const char *text)
     return memcpy(xalloc(size), text, size);
 }
 
+void arena_budget_begin(struct arena_budget *budget, size_t most)
+{
+    *budget = (struct arena_budget){.most = most};
+    budget_in_force = budget;
+}
+
+void arena_budget_end(void)
+{
+    budget_in_force = NULL;
+}
+
+bool arena_budget_is_spent(void)
+{
+    return budget_in_force != NULL && budget_in_force->is_spent;
+}
+
+static void budget_take(size_t size)
+{
+    struct arena_budget *budget = budget_in_force;
+    if (budget != NULL) {
+        budget->used += size;
+        budget->is_spent = budget->is_spent || budget->used > budget->most;
+    }
+}
+
+/* A block may be older than the budget. */
+static void budget_give_back(size_t size)
+{
+    struct arena_budget *budget = budget_in_force;
+    if (budget != NULL) {
+        budget->used -= size < budget->used ? size : budget->used;
+    }
+}
+
 static struct arena_block *block_new(size_t size)
 {
+    budget_take(size);
     struct arena_block *block = malloc(sizeof *block + size);
     if (block == NULL) {
         abort();
@@ -61,6 +102,7 @@ void arena_fini(struct arena *arena)
     struct arena_block *block = arena->first;
     while (block != NULL) {
         struct arena_block *next = block->next;
+        budget_give_back(block->size);
         free(block);
         block = next;
     }
@@ -140,7 +182,8 @@ static struct arena_block *block_with_room(struct arena *arena, size_t size)
     if (block != NULL && block->size - block->used >= size) {
         return block;
     }
-    assert(size <= SIZE_MOST && arena_size(arena) <= SIZE_MOST - size);
+    size_t most = budget_in_force != NULL ? BUDGETED_SIZE_MOST : SIZE_MOST;
+    assert(size <= most && arena_size(arena) <= most - size);
     struct arena_block *fresh = block_new(size > BLOCK_SIZE ? size : BLOCK_SIZE);
     if (block == NULL) {
         arena->first = fresh;

@@ -1,10 +1,12 @@
 /* Memory that is freed all at once: one arena per frame, per request, per loaded revision.
  * Blocks are kept on reset, so a steady state allocates nothing. Aborts when memory is exhausted,
- * or when one arena holds 256 MB. Not thread-safe: one owner. */
+ * or when one arena holds 256 MB without a budget (below).
+ * Not thread-safe: one owner. */
 #ifndef BASE_ARENA_H
 #define BASE_ARENA_H
 
 #include <stdarg.h>
+#include <stdbool.h>
 #include <stddef.h>
 
 struct arena_block;
@@ -41,6 +43,20 @@ char *arena_printf(struct arena *arena, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 char *arena_vprintf(struct arena *arena, const char *format, va_list args)
     __attribute__((format(printf, 2, 0)));
+
+/* A limit for all arenas that one thread fills for one request, whose size depends on the data.
+ * Allocations beyond it still succeed, but the database cuts every list short from then on
+ * (lib/sqlite/db.h), so the work soon ends, and its result must be thrown away. */
+struct arena_budget {
+    size_t most, used;
+    bool is_spent;
+};
+enum { ARENA_BUDGET_USUAL = 384 << 20 };
+/* For the calling thread, until arena_budget_end. */
+void arena_budget_begin(struct arena_budget *budget, size_t most);
+void arena_budget_end(void);
+/* False if the calling thread has no budget. */
+bool arena_budget_is_spent(void);
 
 /* malloc, calloc and realloc that abort when memory is exhausted. */
 void *xalloc(size_t size);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "core/fleet/trouble.h"
 #include "ctl/ctl.h"
 
 enum { DB, LEN };
@@ -21,6 +22,10 @@ static const struct program program = {
 static int tell(struct ctl *ctl)
 {
     char url[META_VALUE_MAX], authority[2 * PATH_MAX + 32];
+    char problem[META_VALUE_MAX];
+    if (store_meta_get(ctl->store, META_COUNTER_PROBLEM, problem, sizeof problem) && problem[0]) {
+        return ctl_fail(&program, "the staff web page is off: %s", problem);
+    }
     if (!store_meta_get(ctl->store, "counter_url", url, sizeof url) || url[0] == '\0' ||
         !store_meta_get(ctl->store, "counter_authority", authority, sizeof authority)) {
         return ctl_fail(&program,

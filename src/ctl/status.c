@@ -82,6 +82,14 @@ static void print_ops(const struct op_tally *tally)
     }
 }
 
+static void print_counter_problem(struct store *store)
+{
+    char problem[META_VALUE_MAX];
+    if (store_meta_get(store, META_COUNTER_PROBLEM, problem, sizeof problem) && problem[0]) {
+        printf("staff web page   off: %s\n", problem);
+    }
+}
+
 static int print_status(const struct program *program, struct ctl *ctl)
 {
     struct gauges figures;
@@ -102,6 +110,7 @@ static int print_status(const struct program *program, struct ctl *ctl)
                ? " (none: codes on slips open no page on a phone; start the hub with --public-url)"
                : "");
     ctl_print_addresses(ctl);
+    print_counter_problem(ctl->store);
     print_backup(figures.backed_up_at, ctl->env.wall(ctl->env.ctx));
     printf("content revision %" PRId64 "\n", figures.revision);
     printf("feed head        %" PRId64 " in run %" PRId64 "\n", figures.feed_head, figures.runs);

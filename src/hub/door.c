@@ -172,10 +172,17 @@ static void give_up(struct caller *caller)
 static void run_read(struct reader_job *step, struct store *reader)
 {
     struct caller *caller = caller_of(step);
+    struct arena_budget budget;
     store_hold(reader);
+    (void)store_catalogue(reader); /* the store keeps it, so it must not be cut short */
+    arena_budget_begin(&budget, ARENA_BUDGET_USUAL);
     caller->work.next = caller->work.read(&caller->work, reader);
+    arena_budget_end();
     store_let_go(reader);
-    if (caller->work.next == COUNTER_CHANGES) {
+    if (budget.is_spent) {
+        LOG_WARN("gave up a job of the staff web page, because it needs too much memory");
+        give_up(caller);
+    } else if (caller->work.next == COUNTER_CHANGES) {
         begin_change(caller);
     } else {
         finish(caller);

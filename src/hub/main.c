@@ -1,11 +1,11 @@
 /* yizhan-hub: options, wiring, and the wait for a signal. */
 #include <limits.h>
+#include <semaphore.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/options.h"
 #include "base/service.h"
@@ -16,6 +16,7 @@
 #include "core/crypto/ticket.h"
 #include "core/store/journal.h"
 #include "core/store/replica.h"
+#include "hub/counter_port.h"
 #include "hub/door.h"
 #include "hub/http/http.h"
 #include "hub/http/http_listen.h"
@@ -32,8 +33,7 @@
 #define LOG_MODULE "hub"
 #include "base/log.h"
 
-/* A few browsers, each with a few connections. */
-enum { WHY_SIZE = 768, COUNTER_CONNECTIONS = 64 };
+enum { WHY_SIZE = 768 };
 
 enum value {
     VALUE_DB,
@@ -74,9 +74,9 @@ static const struct program program = {
 };
 
 struct settings {
-    const char *db, *content, *key;
-    struct http_address address, tls_address, counter_address;
-    bool has_tls, has_counter;
+    const char *db, *content, *key, *counter;
+    struct http_address address, tls_address;
+    bool has_tls;
     char public_url[PUBLIC_URL_MAX + 1];
 };
 
@@ -93,25 +93,6 @@ static int take_address(const char *option, const char *text, struct http_addres
                                 "%s “%s”: expected HOST:PORT, such as 127.0.0.1:8080 or [::1]:0, "
                                 "with a numeric HOST",
                                 option, text);
-    }
-    return 0;
-}
-
-/* The certificate names it and the counter's PC keeps it, so it has to be one that stays. */
-static int take_counter_address(const char *text, struct http_address *out)
-{
-    char url[HTTP_URL_SIZE];
-    int wrong = take_address("--counter", text, out);
-    if (wrong != 0) {
-        return wrong;
-    }
-    http_address_url(out, true, url, sizeof url);
-    if (str_starts(url, "https://0.0.0.0:") || str_starts(url, "https://[::]:") ||
-        str_equal(strrchr(url, ':'), ":0")) {
-        return options_complain(&program,
-                                "--counter “%s”: expected the address and port that the counter's "
-                                "PC opens, such as 192.168.1.10:8443",
-                                text);
     }
     return 0;
 }
@@ -138,10 +119,7 @@ static int settings_take(const char *const *values, struct settings *out)
     if (wrong == 0 && out->has_tls) {
         wrong = take_address("--tls", values[VALUE_TLS], &out->tls_address);
     }
-    out->has_counter = values[VALUE_COUNTER] != NULL;
-    if (wrong == 0 && out->has_counter) {
-        wrong = take_counter_address(values[VALUE_COUNTER], &out->counter_address);
-    }
+    out->counter = values[VALUE_COUNTER];
     if (wrong != 0) {
         return wrong;
     }
@@ -173,12 +151,12 @@ struct running {
     struct shell *shell;
     struct readers *readers;
     struct routes *routes;
-    struct http *http, *https, *counter_https; /* NULL without --tls, without --counter */
+    struct http *http, *https; /* NULL without --tls */
     struct hub_tls tls;
     struct buf tls_word;
     struct counter *counter;
     struct door *door;
-    struct tls_counter *tls_counter;
+    struct counter_port port;
     struct recorder *recorder;
     bool is_shell_running;
 };
@@ -197,63 +175,77 @@ static enum status open_tls(struct hub_data *data, const struct settings *settin
     return status;
 }
 
-/* The same from whatever folder somebody asks. */
-static void make_absolute(const char *path, char *out, size_t size)
+static void open_counter(struct hub_data *data, const struct settings *settings,
+                         const struct env *env, struct running *out)
 {
-    char folder[PATH_MAX] = "";
-    bool is_relative = path[0] != '/' && getcwd(folder, sizeof folder) != NULL;
-    snprintf(out, size, "%s%s%s", is_relative ? folder : "", is_relative ? "/" : "", path);
-}
-
-/* What yizhanctl counter tells; "" where there is nothing to tell. */
-static enum status note_counter(struct store *store, const char *url, const char *authority)
-{
-    const char *const rows[][2] = {{"counter_url", url}, {"counter_authority", authority}};
-    char known[META_VALUE_MAX];
-    enum status status = OK;
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0] && status == OK; i++) {
-        if (!store_meta_get(store, rows[i][0], known, sizeof known)) {
-            known[0] = '\0';
-        }
-        status = str_equal(known, rows[i][1]) ? OK : store_meta_set(store, rows[i][0], rows[i][1]);
-    }
-    return status;
-}
-
-static enum status open_counter(struct hub_data *data, const struct settings *settings,
-                                const struct env *env, struct running *out, char *why,
-                                size_t why_size)
-{
-    char beside[PATH_MAX], authority[PATH_MAX + 16] = "", whole[2 * PATH_MAX + 32] = "";
-    char url[HTTP_URL_SIZE] = "";
-    enum status status = OK;
     counter_init(env, &data->keys, &member_cost_real, &out->counter);
     door_init(out->shell, out->readers, out->counter, env, &out->door);
-    routes_set_door(out->routes, out->door, settings->has_counter);
-    if (settings->has_counter) {
-        snprintf(beside, sizeof beside, "%s.key", settings->db);
-        snprintf(authority, sizeof authority, "%s.counter.crt", settings->db);
-        http_address_url(&settings->counter_address, true, url, sizeof url);
-        status =
-            tls_counter_open(settings->key != NULL ? settings->key : beside, authority,
-                             &settings->counter_address, env, &out->tls_counter, why, why_size);
-        make_absolute(authority, whole, sizeof whole);
+    routes_set_door(out->routes, out->door, settings->counter != NULL);
+    out->port = (struct counter_port){.option = settings->counter,
+                                      .db = settings->db,
+                                      .key = settings->key,
+                                      .env = env,
+                                      .handler = routes_counter_handler(out->routes)};
+}
+
+/* The state of the staff page's listener, on its way through the writer. */
+struct note {
+    struct shell_job job; /* first, so that one leads to the other */
+    const struct counter_port *port;
+    bool is_stored;
+    sem_t is_done;
+};
+
+static void write_note(void *ctx, struct store *store)
+{
+    struct note *note = ctx;
+    note->is_stored = counter_port_note(note->port, store) == OK;
+}
+
+static void end_note(struct shell_job *job, const struct hub_answer *answer)
+{
+    struct note *note = (struct note *)job;
+    note->is_stored = note->is_stored && answer->http_status == 200;
+    sem_post(&note->is_done);
+}
+
+/* Waits for the writer. False: it was not stored. */
+static bool note_counter(struct running *running)
+{
+    struct note note = {.port = &running->port};
+    note.job = (struct shell_job){.request = {.change = write_note, .change_ctx = &note},
+                                  .done = end_note};
+    sem_init(&note.is_done, 0, 0);
+    if (shell_submit(running->shell, &note.job) == SHELL_TAKEN) {
+        while (sem_wait(&note.is_done) != 0) {
+        }
     }
-    if (status == OK) {
-        status = note_counter(data->store, url, whole);
-        snprintf(why, why_size, "the database cannot be written: %s", status_text(status));
+    sem_destroy(&note.is_done);
+    return note.is_stored;
+}
+
+/* Meanwhile it tries again to open the staff web page, if that has failed. */
+static void wait_for_signal(struct running *running, bool is_noted, const sigset_t *signals)
+{
+    const struct timespec pause = {.tv_sec = COUNTER_PORT_RETRY_S};
+    int number = 0;
+    while (running->port.problem[0] != '\0' || !is_noted) {
+        if (sigtimedwait(signals, NULL, &pause) > 0) {
+            return;
+        }
+        if (counter_port_open(&running->port) || !is_noted) {
+            is_noted = note_counter(running);
+        }
     }
-    return status;
+    sigwait(signals, &number);
 }
 
 static enum status listen_everywhere(const struct settings *settings, struct running *out,
                                      char *why, size_t why_size)
 {
     struct http_handler handler = routes_handler(out->routes);
-    struct http_handler counter_handler = routes_counter_handler(out->routes);
-    struct http_address tls = settings->tls_address, counter = settings->counter_address;
-    struct http_limits limits = http_limits_usual, counter_limits = http_limits_usual;
-    counter_limits.connections_max = COUNTER_CONNECTIONS;
+    struct http_address tls = settings->tls_address;
+    struct http_limits limits = http_limits_usual;
     tls.tls = &out->tls.pem;
     if (settings->has_tls) {
         limits.connections_max = http_connections_fit(2 * limits.connections_max) / 2;
@@ -263,10 +255,8 @@ static enum status listen_everywhere(const struct settings *settings, struct run
     if (status == OK && settings->has_tls) {
         status = http_start(&tls, &limits, &handler, &out->https, why, why_size);
     }
-    if (status == OK && settings->has_counter) {
-        counter.tls = tls_counter_pem(out->tls_counter);
-        status = http_start(&counter, &counter_limits, &counter_handler, &out->counter_https, why,
-                            why_size);
+    if (status == OK) {
+        (void)counter_port_open(&out->port);
     }
     return status;
 }
@@ -294,9 +284,7 @@ static enum status running_start(struct hub_data *data, const struct settings *s
     if (settings->has_tls) {
         status = open_tls(data, settings, env, out, why, why_size);
     }
-    if (status == OK) {
-        status = open_counter(data, settings, env, out, why, why_size);
-    }
+    open_counter(data, settings, env, out);
     if (status != OK) {
         return status;
     }
@@ -317,7 +305,7 @@ static enum status running_start(struct hub_data *data, const struct settings *s
 /* What is queued is done, what is held answered, and the answers are out before the end. */
 static void running_end(struct running *running)
 {
-    struct http *listeners[] = {running->http, running->https, running->counter_https};
+    struct http *listeners[] = {running->http, running->https, running->port.http};
     enum { LISTENERS = sizeof listeners / sizeof listeners[0] };
     for (size_t i = 0; i < LISTENERS; i++) {
         if (listeners[i] != NULL) {
@@ -343,7 +331,7 @@ static void running_end(struct running *running)
     routes_destroy(running->routes);
     door_destroy(running->door);
     counter_destroy(running->counter);
-    tls_counter_close(running->tls_counter);
+    tls_counter_close(running->port.tls);
     shell_destroy(running->shell);
     hub_close(running->hub);
     recorder_end(running->recorder);
@@ -384,17 +372,17 @@ static int run(const struct settings *settings, const sigset_t *signals)
     if (str_equal(settings->public_url, public_url_none)) {
         LOG_WARN("--public-url is not set, so the QR codes on slips open no page on a phone");
     }
+    bool is_noted = note_counter(&running);
     printf("listening on %s\n", http_url(running.http));
     if (running.https != NULL) {
         printf("listening on %s\n", http_url(running.https));
     }
-    if (running.counter_https != NULL) {
-        printf("the counter's page is %s\n", http_url(running.counter_https));
+    if (running.port.http != NULL) {
+        printf("the counter's page is %s\n", http_url(running.port.http));
     }
     fflush(stdout);
     service_tell_ready();
-    int number = 0;
-    sigwait(signals, &number);
+    wait_for_signal(&running, is_noted, signals);
     LOG_INFO("stopping");
 out:
     running_end(&running);

@@ -40,6 +40,8 @@ void bench_file_copy(const char *from, const char *to);
 json_t *bench_hub(void);
 /* 300 terminals come back at once. */
 json_t *bench_storm(void);
+/* Kiosk sync alone and during a year's PDFs, an import of 60,000 rows and a name search. */
+json_t *bench_beside(void);
 json_t *bench_screen(void);
 json_t *bench_tap(void);
 json_t *bench_idle(void);

@@ -19,7 +19,7 @@ static const struct measurement {
     {"entry", bench_entry, ALWAYS},     {"entry-all", bench_entry_all, BY_NAME},
     {"publish", bench_publish, ALWAYS}, {"badge", bench_badge, ALWAYS},
     {"growth", bench_growth, BY_NAME},  {"figures", bench_figures, BY_NAME},
-    {"storm", bench_storm, ALWAYS},
+    {"storm", bench_storm, ALWAYS},     {"beside", bench_beside, ALWAYS},
 };
 enum { MEASUREMENTS = sizeof measurements / sizeof measurements[0] };
 
@@ -34,7 +34,7 @@ static const struct program program = {
     .options = options,
     .options_len = 1,
     .arguments =
-        "[hub] [storm] [screen] [tap] [idle] [entry] [entry-all] [publish] [badge] [growth] [figures]",
+        "[hub] [storm] [beside] [screen] [tap] [idle] [entry] [entry-all] [publish] [badge] [growth] [figures]",
     .arguments_max = MEASUREMENTS,
 };
 
@@ -76,7 +76,7 @@ int main(int argc, char **argv)
         if (find(names[i]) == NULL) {
             return options_complain(
                 &program,
-                "“%s”: expected hub, storm, screen, tap, idle, entry, entry-all, publish, badge, growth or figures",
+                "“%s”: expected hub, storm, beside, screen, tap, idle, entry, entry-all, publish, badge, growth or figures",
                 names[i]);
         }
     }

@@ -381,11 +381,43 @@ static void test_counter_authority(void)
     tls_counter_close(tls);
     char *other = read_authority(&home);
     CHECK(strcmp(other, first) != 0);
+    CHECK_INT(open_counter(&home, "192.0.2.7:8443", &address, &tls), OK);
+    tls_counter_close(tls);
+    free(again);
+    again = read_authority(&home);
+    CHECK_STR(again, first);
     CHECK_INT(chmod(key, 0644), 0);
     CHECK_INT(open_counter(&home, "[2001:db8::7]:8443", &address, &tls), ERR_AUTH);
     free(first);
     free(again);
     free(other);
+    home_end(&home);
+}
+
+/* A wrong clock neither makes an invalid authority nor replaces a good one. */
+static void test_counter_clock_ahead(void)
+{
+    struct home home;
+    struct http_address address;
+    struct tls_counter *tls;
+    gnutls_x509_crt_t certificate = NULL;
+    char *made[2];
+    home_start(&home);
+    for (int i = 0; i < 2; i++) {
+        home.clock.wall = TEST_NOW + (instant)(1 + 40 * i) * 365 * DAY_S;
+        CHECK_INT(open_counter(&home, "192.0.2.7:8443", &address, &tls), OK);
+        tls_counter_close(tls);
+        made[i] = read_authority(&home);
+    }
+    CHECK_STR(made[1], made[0]);
+    const gnutls_datum_t text = {(unsigned char *)made[0], (unsigned)strlen(made[0])};
+    CHECK_INT(gnutls_x509_crt_init(&certificate), GNUTLS_E_SUCCESS);
+    CHECK_INT(gnutls_x509_crt_import(certificate, &text, GNUTLS_X509_FMT_PEM), GNUTLS_E_SUCCESS);
+    CHECK(gnutls_x509_crt_get_activation_time(certificate) < TEST_NOW);
+    CHECK(gnutls_x509_crt_get_expiration_time(certificate) > home.clock.wall);
+    gnutls_x509_crt_deinit(certificate);
+    free(made[0]);
+    free(made[1]);
     home_end(&home);
 }
 
@@ -398,5 +430,6 @@ int main(void)
     test_waiting_costs_nothing();
     test_counter_renews();
     test_counter_authority();
+    test_counter_clock_ahead();
     return check_done();
 }

@@ -111,6 +111,11 @@ void troubles_put(struct store *store, const char *station, instant now, struct 
 {
     struct telling telling = {.store = store, .station = station, .now = now, .out = out};
     buf_puts(out, ",\"troubles\":[");
+    char problem[META_VALUE_MAX];
+    if (store_meta_get(store, META_COUNTER_PROBLEM, problem, sizeof problem) && problem[0]) {
+        buf_puts(out, "{\"kiosk\":\"hub\",\"word\":\"counter_off\"}");
+        telling.n++;
+    }
     fleet_each(store, put_kiosk, &telling);
     buf_printf(out, "],\"troubles_more\":%" PRId64,
                telling.n > TROUBLES_MAX ? telling.n - TROUBLES_MAX : 0);
@@ -141,6 +146,9 @@ const char *trouble_who(struct arena *arena, enum lang lang, const char *station
 const char *trouble_says(struct arena *arena, enum lang lang, const struct trouble *trouble,
                          instant now)
 {
+    if (str_equal(trouble->word, "counter_off")) {
+        return text_get(lang, MSG_TROUBLE_COUNTER_OFF);
+    }
     const char *who =
         trouble_who(arena, lang, lang == LANG_EN ? trouble->en : trouble->zh, trouble->kiosk);
     const char *what = text_word(lang, "trouble_says", trouble->word);

@@ -20,13 +20,15 @@
 #define FIRST_LINE "yizhan hub counter 1\nfor "
 
 enum {
-    AUTHORITY_S = 30 * 365 * DAY_S,
     SHOWN_S = 120 * DAY_S,     /* how long a browser's certificate counts */
     SHOWN_LEFT_S = 30 * DAY_S, /* with less left there is a new one */
     SLOW_CLOCK_S = 30 * DAY_S, /* by how much a PC's clock may be behind */
     SERIAL_SIZE = 16,
     CERTIFICATE_MAX = 16 * 1024,
 };
+
+/* An authority is valid from 2000 to the end of 2199, whatever the clock says when it is made. */
+static const instant AUTHORITY_FROM = 946684800, AUTHORITY_UNTIL = 7258118399;
 
 /* One certificate that browsers were shown. Connections that began with it keep it. */
 struct shown {
@@ -40,9 +42,10 @@ struct tls_counter {
     const struct env *env;
     char url[HTTP_URL_SIZE]; /* without a port */
     unsigned char host[16];
-    unsigned host_len;     /* of IPv4 or IPv6 */
-    char *key;             /* the authority's */
-    char *authority;       /* its certificate */
+    unsigned host_len; /* of IPv4 or IPv6 */
+    char *key;         /* the authority's */
+    char *authority;   /* its certificate */
+    char *authority_path;
     pthread_mutex_t mutex; /* protects the newest of what follows */
     struct shown *shown;
 };
@@ -124,13 +127,12 @@ static bool make_authority(struct tls_counter *tls)
     char name[HTTP_URL_SIZE + 32];
     unsigned char id[32];
     size_t id_len = sizeof id;
-    instant now = tls->env->wall(tls->env->ctx);
     gnutls_x509_privkey_t key = tls_pem_read_key(tls->key);
     gnutls_x509_crt_t certificate = NULL;
     snprintf(name, sizeof name, "Yizhan counter %s", tls->url);
     bool is_good =
         key != NULL && is_ok(gnutls_x509_crt_init(&certificate)) &&
-        begin_certificate(tls, certificate, key, name, now - SLOW_CLOCK_S, now + AUTHORITY_S) &&
+        begin_certificate(tls, certificate, key, name, AUTHORITY_FROM, AUTHORITY_UNTIL) &&
         is_ok(gnutls_x509_crt_set_basic_constraints(certificate, 1, 0)) &&
         is_ok(gnutls_x509_crt_set_key_usage(certificate, GNUTLS_KEY_KEY_CERT_SIGN)) &&
         is_ok(gnutls_x509_crt_get_key_id(certificate, GNUTLS_KEYID_USE_SHA256, id, &id_len)) &&
@@ -161,8 +163,8 @@ static bool fill_shown(struct tls_counter *tls, gnutls_x509_crt_t authority,
     out->until = now + SHOWN_S;
     bool is_good =
         is_ok(gnutls_x509_crt_init(&certificate)) &&
-        begin_certificate(tls, certificate, key, "Yizhan counter", now - SLOW_CLOCK_S,
-                          out->until) &&
+        begin_certificate(tls, certificate, key, "Yizhan counter",
+                          now > SLOW_CLOCK_S ? now - SLOW_CLOCK_S : 0, out->until) &&
         is_ok(gnutls_x509_crt_set_basic_constraints(certificate, 0, -1)) &&
         is_ok(gnutls_x509_crt_set_key_usage(certificate, GNUTLS_KEY_DIGITAL_SIGNATURE)) &&
         is_ok(gnutls_x509_crt_set_subject_alt_name(certificate, GNUTLS_SAN_IPADDRESS, tls->host,
@@ -222,6 +224,8 @@ static bool renew(struct tls_counter *tls)
     return true;
 }
 
+static enum status take_authority(struct tls_counter *tls);
+
 /* Before each handshake, on the listener's thread. */
 static void begin(void *ctx, void *session)
 {
@@ -229,6 +233,9 @@ static void begin(void *ctx, void *session)
     instant now = tls->env->wall(tls->env->ctx);
     pthread_mutex_lock(&tls->mutex);
     instant left = tls->shown->until - now;
+    if (left > SHOWN_S && take_authority(tls) != OK) { /* the clock was set back */
+        LOG_WARN("cannot check the dates of the certificate %s", tls->authority_path);
+    }
     if ((left < SHOWN_LEFT_S || left > SHOWN_S) && !renew(tls)) {
         LOG_WARN("cannot renew the certificate of the staff web page");
     }
@@ -242,8 +249,38 @@ static void begin(void *ctx, void *session)
 
 /* ---- files ---- */
 
-/* Whether the key in the file is for this address; then it is taken. */
-static enum status read_key(const char *path, struct tls_counter *tls)
+/* Copies a file to PATH-HOST, or from there. It is no failure if there is nothing to copy. */
+static enum status copy_for(const char *path, const char *url, bool is_back, unsigned mode)
+{
+    struct arena arena = {0};
+    char *text = NULL;
+    size_t len = 0;
+    const char *host = str_starts(url, "https://") ? url + strlen("https://") : "unknown";
+    const char *kept = arena_printf(&arena, "%s-%.*s", path, (int)strcspn(host, "/\n"), host);
+    enum status status = file_read(&arena, is_back ? kept : path, CERTIFICATE_MAX, &text, &len);
+    if (status == OK) {
+        status = file_replace(is_back ? path : kept, text, len, mode);
+    } else if (status == ERR_NOT_FOUND) {
+        status = OK;
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return status;
+}
+
+/* Keeps the authority of the former address, which PCs may have installed, and brings back the one
+ * that this address had, if there is one. The key comes last, because it names the address. */
+static enum status change_address(const char *path, const char *former,
+                                  const struct tls_counter *tls)
+{
+    enum status status = copy_for(path, former, false, 0600);
+    status = status == OK ? copy_for(tls->authority_path, former, false, 0644) : status;
+    status = status == OK ? copy_for(tls->authority_path, tls->url, true, 0644) : status;
+    return status == OK ? copy_for(path, tls->url, true, 0600) : status;
+}
+
+/* Takes the key if the file is for this address. Otherwise `former` gets the file's address. */
+static enum status read_key(const char *path, struct tls_counter *tls, char former[HTTP_URL_SIZE])
 {
     char text[KEY_FILE_MAX];
     enum status status = key_file_read(path, text);
@@ -254,8 +291,7 @@ static enum status read_key(const char *path, struct tls_counter *tls)
     if (status == OK) {
         const char *url = text + strlen(FIRST_LINE);
         if (strncmp(url, tls->url, url_len) != 0 || url[url_len] != '\n') {
-            LOG_WARN("the address of the staff web page has changed: install the new certificate "
-                     "on the counter's PC; see yizhanctl counter");
+            snprintf(former, HTTP_URL_SIZE, "%.*s", (int)strcspn(url, "\n"), url);
             status = ERR_NOT_FOUND;
         } else {
             tls->key = xstrdup(url + url_len + 1);
@@ -279,7 +315,29 @@ static enum status make_key(const char *path, struct tls_counter *tls)
     return status;
 }
 
-/* Whether it is this key's, and counts for long enough. */
+static enum status take_key(const char *path, struct tls_counter *tls)
+{
+    char former[HTTP_URL_SIZE] = "";
+    enum status status = read_key(path, tls, former);
+    if (former[0] != '\0') {
+        LOG_WARN("the staff web page has moved from %s to %s, and the certificate of the former "
+                 "address is kept; yizhanctl counter names the one that PCs need now",
+                 former, tls->url);
+        status = change_address(path, former, tls);
+        status = status == OK ? read_key(path, tls, former) : status;
+    }
+    return status == ERR_NOT_FOUND ? make_key(path, tls) : status;
+}
+
+/* Earlier releases dated an authority by the clock, which may have been wrong. */
+static bool has_good_dates(gnutls_x509_crt_t certificate, instant now)
+{
+    instant from = gnutls_x509_crt_get_activation_time(certificate);
+    instant until = gnutls_x509_crt_get_expiration_time(certificate);
+    return from == AUTHORITY_FROM || (from <= now && until > now + SHOWN_S);
+}
+
+/* Whether it is this key's, and is valid now and for long enough. */
 static bool is_ours(const struct tls_counter *tls, const char *pem)
 {
     unsigned char id[32], own[32];
@@ -291,16 +349,18 @@ static bool is_ours(const struct tls_counter *tls, const char *pem)
         key != NULL && read_certificate(pem, &certificate) &&
         is_ok(gnutls_x509_crt_get_key_id(certificate, GNUTLS_KEYID_USE_SHA256, id, &id_len)) &&
         is_ok(gnutls_x509_privkey_get_key_id(key, GNUTLS_KEYID_USE_SHA256, own, &own_len)) &&
-        id_len == own_len && memcmp(id, own, id_len) == 0 &&
-        gnutls_x509_crt_get_expiration_time(certificate) > now + SHOWN_S;
+        id_len == own_len && memcmp(id, own, id_len) == 0 && has_good_dates(certificate, now);
     gnutls_x509_crt_deinit(certificate);
     gnutls_x509_privkey_deinit(key);
     return is_good;
 }
 
-/* The certificate stays as it is once it was given to a PC. */
-static enum status take_authority(const char *path, struct tls_counter *tls)
+/* The certificate stays as it is once it was given to a PC. One with wrong dates is made again with
+ * the same key and name, so that what the hub shows still fits the copies that PCs have. */
+static enum status take_authority(struct tls_counter *tls)
 {
+    const char *path = tls->authority_path;
+    char *before = tls->authority;
     struct arena arena = {0};
     char *text = NULL;
     size_t len = 0;
@@ -311,6 +371,9 @@ static enum status take_authority(const char *path, struct tls_counter *tls)
         status = file_replace(path, tls->authority, strlen(tls->authority), 0644);
     } else {
         status = ERR_LIMIT;
+    }
+    if (tls->authority != before) {
+        free(before);
     }
     arena_fini(&arena);
     return status;
@@ -323,22 +386,20 @@ enum status tls_counter_open(const char *hub_key_path, const char *authority_pat
     char path[PATH_MAX];
     struct tls_counter *tls = xalloc(sizeof *tls);
     tls->env = env;
+    tls->authority_path = xstrdup(authority_path);
     pthread_mutex_init(&tls->mutex, NULL);
     http_address_url(address, true, tls->url, sizeof tls->url);
     *strrchr(tls->url, ':') = '\0';
     read_host(address, tls);
     snprintf(path, sizeof path, "%s.counter", hub_key_path);
-    enum status status = read_key(path, tls);
-    if (status == ERR_NOT_FOUND) {
-        status = make_key(path, tls);
-    }
+    enum status status = take_key(path, tls);
     if (status != OK) {
         snprintf(why, why_size,
                  "the staff web page's key %s cannot be used: %s; delete it, and the hub will "
                  "create a new one",
                  path, status == ERR_AUTH ? "other users can read it" : status_text(status));
     } else {
-        status = take_authority(authority_path, tls);
+        status = take_authority(tls);
         status = status == OK && !renew(tls) ? ERR_LIMIT : status;
         snprintf(why, why_size, "the certificate %s cannot be made: %s", authority_path,
                  status_text(status));
@@ -375,6 +436,7 @@ void tls_counter_close(struct tls_counter *tls)
     }
     free(tls->key);
     free(tls->authority);
+    free(tls->authority_path);
     pthread_mutex_destroy(&tls->mutex);
     free(tls);
 }

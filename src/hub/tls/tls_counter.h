@@ -17,7 +17,8 @@
 struct tls_counter;
 
 /* address: where browsers connect. Another address than before gets another authority, which has to
- * be installed anew. On failure `why` has a sentence for the operator. */
+ * be installed anew. The former one is kept beside it, and returns when its address does.
+ * On failure `why` has a sentence for the operator. */
 enum status tls_counter_open(const char *hub_key_path, const char *authority_path,
                              const struct http_address *address, const struct env *env,
                              struct tls_counter **out, char *why, size_t why_size) MUST_CHECK;

@@ -445,6 +445,23 @@ static enum counter_next take(struct turn *turn)
     return COUNTER_CHANGES;
 }
 
+static enum counter_next route(struct turn *turn)
+{
+    const char *path = turn->request->path;
+    if (turn->request->form != NULL) {
+        return str_equal(path, COUNTER_IMPORT) ? counter_import_take(turn) : take(turn);
+    }
+    if (turn->found == SESSION_IN &&
+        (str_equal(path, COUNTER_STUDIO) || str_starts(path, COUNTER_STUDIO "/"))) {
+        return editing_show(turn);
+    }
+    if (turn->found == SESSION_IN && ledger_is_file(path)) {
+        return ledger_make_file(turn);
+    }
+    counter_show(turn);
+    return COUNTER_ANSWERS;
+}
+
 enum counter_next counter_ask(struct counter *counter, struct store *store, struct arena *arena,
                               const struct counter_request *request, struct counter_job *job,
                               struct counter_answer *answer)
@@ -455,7 +472,6 @@ enum counter_next counter_ask(struct counter *counter, struct store *store, stru
                         .request = request,
                         .job = job,
                         .answer = answer};
-    enum counter_next next = COUNTER_ANSWERS;
     pthread_mutex_lock(&counter->mutex);
     *answer = (struct counter_answer){.status = 0};
     find_out_who(&turn);
@@ -468,16 +484,7 @@ enum counter_next counter_ask(struct counter *counter, struct store *store, stru
     job->lang = turn.lang;
     job->is_secure = request->is_secure;
     str_copy(job->cookie, sizeof job->cookie, turn.cookie);
-    if (request->form != NULL) {
-        next = str_equal(request->path, COUNTER_IMPORT) ? counter_import_take(&turn) : take(&turn);
-    } else if (turn.found == SESSION_IN && (str_equal(request->path, COUNTER_STUDIO) ||
-                                            str_starts(request->path, COUNTER_STUDIO "/"))) {
-        next = editing_show(&turn);
-    } else if (turn.found == SESSION_IN && ledger_is_file(request->path)) {
-        next = ledger_make_file(&turn);
-    } else {
-        counter_show(&turn);
-    }
+    enum counter_next next = turn_run(&turn, route);
     job->next = next;
     if (is_signed_in) {
         pthread_mutex_lock(&counter->mutex);

@@ -32,6 +32,8 @@ struct counter;
 
 /* Behind the root: where a table is sent, in a form of at most so many bytes. */
 #define COUNTER_IMPORT "/import"
+/* Of a path or a value of the query, in bytes. No link of these pages comes near it. */
+enum { COUNTER_ADDRESS_MAX = 1024 };
 enum { COUNTER_IMPORT_FORM_MAX = 6 * 1024 * 1024 };
 
 struct counter_request {
@@ -42,6 +44,7 @@ struct counter_request {
     const char *view, *find, *lang, *why; /* of the query, or NULL */
     bool is_secure;                       /* by TLS, the hub's own or a proxy's */
     bool is_by_itself;                    /* the page refreshes itself: no sign of life */
+    size_t memory_most;                   /* for the page; 0: ARENA_BUDGET_USUAL */
     bool is_for_all; /* else for members of stations whose content has the page (counter_page) */
 };
 

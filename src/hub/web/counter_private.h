@@ -50,6 +50,10 @@ struct turn {
     enum lang lang;
 };
 
+/* limits.c: calls `route`, unless the request is none that a browser would send. If the page
+ * outgrows its memory, a refusal takes the place of the answer and of the job. */
+enum counter_next turn_run(struct turn *turn, enum counter_next (*route)(struct turn *turn));
+
 /* What a form of this browser's has to bear. */
 void counter_make_token(const struct turn *turn, char out[COUNTER_TOKEN_SIZE]);
 
@@ -120,6 +124,9 @@ void signed_hand_over(struct turn *turn);
 
 /* … does what the studio or a ledger has made the body of. */
 void signed_whole(struct turn *turn, enum op_kind kind, const char *body);
+
+/* jobs.c: frees what a job holds, and zeroes it. */
+void counter_job_wipe(struct counter_job *job);
 
 /* The location outlasts the answer. */
 void counter_redirect(struct counter_answer *answer, const char *location);

@@ -277,7 +277,7 @@ static void finish_import(struct counter_job *job, bool is_stored, struct arena 
 
 /* ---- their end ---- */
 
-static void wipe(struct counter_job *job)
+void counter_job_wipe(struct counter_job *job)
 {
     struct buf *texts[] = {&job->said, &job->heard, &job->draft, &job->personal};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
@@ -308,7 +308,7 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
         finish_change(job, is_stored, arena, answer);
     }
     pthread_mutex_unlock(&counter->mutex);
-    wipe(job);
+    counter_job_wipe(job);
 }
 
 void counter_drop(struct counter_job *job, struct arena *arena, struct counter_answer *answer)

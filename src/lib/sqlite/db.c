@@ -22,6 +22,7 @@ struct query {
     const char *sql; /* the static text, also the key */
     sqlite3_stmt *stmt;
     bool is_active;
+    bool has_given_row;
     struct query *next; /* of the same bucket */
 };
 
@@ -295,6 +296,7 @@ static struct query *start(struct db *db, const char *sql, const char *types, va
     assert(!query->is_active);
     bind(query, types, args);
     query->is_active = true;
+    query->has_given_row = false;
     return query;
 }
 
@@ -303,8 +305,13 @@ bool query_next(struct query *query)
     if (query == NULL || !query->is_active) {
         return false;
     }
+    if (query->has_given_row && arena_budget_is_spent()) {
+        query_end(query);
+        return false;
+    }
     int code = sqlite3_step(query->stmt);
     if (code == SQLITE_ROW) {
+        query->has_given_row = true;
         return true;
     }
     if (code != SQLITE_DONE) {

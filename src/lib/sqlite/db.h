@@ -48,7 +48,8 @@ void db_set_batch(struct db *db, bool is_batch);
  * b const void * and size_t (NULL is NULL), n nothing: NULL. */
 void db_run(struct db *db, const char *sql, const char *types, ...);
 /* The rows of a statement: while (query_next(q)) …; ends itself after the last row; query_end ends
- * it early. The texts and blobs of a row hold until the next call on the query. */
+ * it early. The texts and blobs of a row hold until the next call on the query. Once the thread
+ * has spent its memory budget (base/arena.h), every query ends after its first row. */
 struct query *db_query(struct db *db, const char *sql, const char *types, ...);
 bool query_next(struct query *query);
 void query_end(struct query *query);

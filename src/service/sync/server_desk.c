@@ -67,10 +67,14 @@ void sync_server_prepare(struct sync_server *server, struct store *reader,
                          const struct sync_call *call, struct sync_proof *proof)
 {
     int64_t failures = store_failures(reader);
+    struct arena_budget budget;
     store_hold(reader);
+    (void)store_catalogue(reader); /* the store keeps it, so it must not be cut short */
+    arena_budget_begin(&budget, ARENA_BUDGET_USUAL);
     answer_question(server, reader, call, proof, &proof->answer);
+    arena_budget_end();
     store_let_go(reader);
-    proof->is_unreadable = store_failures(reader) != failures;
+    proof->is_unreadable = budget.is_spent || store_failures(reader) != failures;
 }
 
 void server_ask_desk(struct handling *h, struct buf *out)

@@ -130,6 +130,7 @@ void ask(struct browser *browser, const char *path, const char *form, const char
                                       .find = find,
                                       .lang = browser->is_english ? "en" : NULL,
                                       .is_secure = true,
+                                      .memory_most = browser->memory_most,
                                       .is_by_itself = browser->is_by_itself,
                                       .is_for_all = true};
     memset(&job, 0, sizeof job);

@@ -28,6 +28,7 @@ struct browser {
     char token[64];
     char *html;
     bool is_by_itself, is_english;
+    size_t memory_most;  /* of a page; 0: as usual */
     bool is_writer_busy; /* changes are turned away */
 };
 

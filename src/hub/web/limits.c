@@ -1,0 +1,62 @@
+/* The limits of one request: what its address may be, and how much memory its page may take. */
+#include <string.h>
+
+#include "base/utf8.h"
+#include "hub/web/counter_private.h"
+
+#define LOG_MODULE "counter"
+#include "base/log.h"
+
+enum { BAD_REQUEST = 400, ADDRESS_TOO_LONG = 414, TOO_LARGE = 422 };
+
+/* The status to refuse it with, or 0. */
+static int judge_address(const struct counter_request *request)
+{
+    const char *const parts[] = {request->path, request->view, request->find, request->lang,
+                                 request->why};
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        size_t len = parts[i] != NULL ? strlen(parts[i]) : 0;
+        if (len > COUNTER_ADDRESS_MAX) {
+            return ADDRESS_TOO_LONG;
+        }
+        if (len > 0 && !utf8_is_valid(parts[i], len)) {
+            return BAD_REQUEST;
+        }
+    }
+    return 0;
+}
+
+/* Nothing may be shown or done that rests on lists which were cut short. */
+static void refuse_too_large(struct turn *turn)
+{
+    LOG_WARN("refused a staff page that needs too much memory");
+    arena_wipe(turn->arena);
+    arena_fini(turn->arena);
+    *turn->answer = (struct counter_answer){.status = 0};
+    arena_fini(&turn->job->paper_arena);
+    counter_job_wipe(turn->job);
+    if (turn->session != NULL && turn->found == SESSION_IN) {
+        sitting_close(&turn->session->sittings, NULL); /* the studio keeps what it has read */
+    }
+    counter_refuse(turn, TOO_LARGE, MSG_COUNTER_TOO_LARGE);
+}
+
+enum counter_next turn_run(struct turn *turn, enum counter_next (*route)(struct turn *turn))
+{
+    struct arena_budget budget;
+    size_t most = turn->request->memory_most;
+    int refusal = judge_address(turn->request);
+    if (refusal != 0) {
+        counter_refuse(turn, refusal, MSG_COUNTER_BAD_ADDRESS);
+        return COUNTER_ANSWERS;
+    }
+    (void)store_catalogue(turn->store); /* the store keeps it, so it must not be cut short */
+    arena_budget_begin(&budget, most != 0 ? most : ARENA_BUDGET_USUAL);
+    enum counter_next next = route(turn);
+    arena_budget_end();
+    if (budget.is_spent) {
+        refuse_too_large(turn);
+        return COUNTER_ANSWERS;
+    }
+    return next;
+}

@@ -1,0 +1,216 @@
+/* How long kiosks wait for a sync while staff do slow work at the same hub (beside.py). Syncs are
+ * due at a fixed rate, and each is timed from when it was due, so a stall counts for every sync
+ * that it delays. They carry no ops, which leaves only the waiting and the rows that they fetch. */
+#include <fcntl.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/str.h"
+#include "core/crypto/env_real.h"
+#include "core/store/fleet.h"
+#include "core/store/replica.h"
+#include "hub/client.h"
+#include "hub/process.h"
+#include "system/recount/life.h"
+
+#include "speaker.h"
+
+enum { SPEAKERS = 4, PER_SECOND = 100, SAMPLES_MAX = 600 * PER_SECOND, PHASES = 4 };
+
+static const char phase_letters[PHASES + 1] = "apis";
+static const char *const phase_names[PHASES] = {"alone", "a year's PDFs", "an import",
+                                                "a name search"};
+
+struct beside {
+    struct world world;
+    struct speaker speakers[SPEAKERS];
+    struct client line;
+    struct reply reply;
+    struct phase {
+        double ms[SAMPLES_MAX];
+        size_t n;
+    } phases[PHASES];
+};
+
+/* Starts beside.py; *letters is the end of a pipe from its stdout. */
+static pid_t start_script(const char *const words[4], int *letters)
+{
+    int ends[2];
+    pid_t pid = pipe(ends) == 0 ? fork() : -1;
+    if (pid < 0) {
+        bench_fail("beside.py cannot be started");
+    }
+    if (pid == 0) {
+        dup2(ends[1], STDOUT_FILENO);
+        execlp("python3", "python3", "-B", BENCH_BESIDE, words[0], words[1], words[2], words[3],
+               (char *)NULL);
+        _exit(EXIT_FAILURE);
+    }
+    close(ends[1]);
+    *letters = ends[0];
+    return pid;
+}
+
+static bool end_script(pid_t pid, int letters)
+{
+    int status = -1;
+    waitpid(pid, &status, 0);
+    close(letters);
+    return status == 0;
+}
+
+/* The last year of a station. Half of the kiosks are its own, and so fetch what is imported. */
+static void make_year(const char *folder, const char *content, struct world *world)
+{
+    int letters = -1;
+    pid_t pid = start_script((const char *[]){"content", BENCH_CONTENT, content, NULL}, &letters);
+    if (!end_script(pid, letters) || env_real_init(&world->env) != OK) {
+        bench_fail("the content cannot be written");
+    }
+    instant now = world->env.wall(world->env.ctx), first = now - 365 * (instant)DAY_S;
+    first = first > EARLIEST_CLOCK ? first : EARLIEST_CLOCK;
+    struct life *life =
+        life_begin(&(struct life_plan){.folder = folder,
+                                       .content = content,
+                                       .seed = 1,
+                                       .first = date_of_day(day_of_instant(first) + 1),
+                                       .own = {.residents = 500, .pace = 40},
+                                       .other = {.residents = 10, .pace = 1}});
+    life_live(life, now);
+    for (int i = 0; i < SPEAKERS; i++) {
+        struct world_kiosk *kiosk = &world->kiosks[i];
+        kiosk_keys_make(&world->env, &kiosk->keys);
+        if (fleet_enroll_key(life_hub(life)->store, i % 2 ? LIFE_STATION : LIFE_OTHER_STATION,
+                             kiosk->keys.sign_public, now, kiosk->id) != OK) {
+            bench_fail("a kiosk cannot be enrolled");
+        }
+    }
+    life_end(life);
+}
+
+/* A hello, or a sync. False: the hub did not answer with 200. */
+static bool exchange_once(struct beside *run, struct speaker *speaker)
+{
+    struct buf request = {0};
+    if (speaker->stage == STAGE_HELLO) {
+        speaker_put_hello(&run->world, speaker, &request);
+    } else {
+        speaker_put_sync(&(struct plan){.incarnation = 1}, speaker, SPEAKER_NO_OPS, 0, &request);
+    }
+    client_send(&run->line, request.data, request.len);
+    buf_fini(&request);
+    client_receive(&run->line, &run->reply);
+    if (run->reply.status != 200) {
+        return false;
+    }
+    json_t *answer = json_loadb(run->reply.body, run->reply.body_len, 0, NULL);
+    const json_t *cursor = json_object_get(answer, "cursor");
+    if (speaker->stage == STAGE_HELLO) {
+        speaker_take_hello(speaker, answer);
+    } else {
+        str_copy(speaker->cursor.run, sizeof speaker->cursor.run, wire_text(cursor, "run"));
+        speaker->cursor.seq = wire_int(cursor, "seq", 0);
+    }
+    json_decref(answer);
+    return true;
+}
+
+/* Until the script ends. False: a sync failed. */
+static bool sync_beside(struct beside *run, int letters)
+{
+    struct phase *phase = NULL;
+    char letter = '-';
+    fcntl(letters, F_SETFL, O_NONBLOCK);
+    double began = seconds_now();
+    for (size_t i = 0; i < (size_t)PHASES * SAMPLES_MAX; i++) {
+        double due = began + (double)i / PER_SECOND;
+        if (seconds_now() < due) { /* a phase lasts until the syncs that it delayed are done */
+            if (read(letters, &letter, 1) == 0) {
+                return true;
+            }
+            const char *at = strchr(phase_letters, letter);
+            phase = at != NULL ? &run->phases[at - phase_letters] : NULL;
+            sleep_for_ms((int)(1000 * (due - seconds_now())) + 1);
+            due = seconds_now();
+        }
+        if (!exchange_once(run, &run->speakers[i % SPEAKERS])) {
+            return false;
+        }
+        if (phase != NULL && phase->n < SAMPLES_MAX) {
+            phase->ms[phase->n++] = 1000 * (seconds_now() - due);
+        }
+    }
+    return false;
+}
+
+static int compare(const void *a, const void *b)
+{
+    const double *x = a, *y = b;
+    return (*x > *y) - (*x < *y);
+}
+
+static json_t *report(struct beside *run)
+{
+    json_t *figures = json_object();
+    double alone = 0;
+    printf("\n### Kiosk sync beside slow staff work\n\n"
+           "| during | syncs | median ms | p99 ms | longest ms | p99 / alone | "
+           "at most 2 times, or under 100 ms |\n|---|--:|--:|--:|--:|--:|---|\n");
+    for (size_t i = 0; i < PHASES; i++) {
+        struct phase *phase = &run->phases[i];
+        if (phase->n == 0) {
+            bench_fail("no sync was timed during %s", phase_names[i]);
+        }
+        qsort(phase->ms, phase->n, sizeof phase->ms[0], compare);
+        double p99 = phase->ms[phase->n * 99 / 100], longest = phase->ms[phase->n - 1];
+        alone = i == 0 ? p99 : alone;
+        printf("| %s | %zu | %.1f | %.1f | %.1f | %.1f | %s |\n", phase_names[i], phase->n,
+               phase->ms[phase->n / 2], p99, longest, p99 / alone,
+               p99 <= 2 * alone || p99 < 100 ? "yes" : "no");
+        json_object_set_new(
+            figures, phase_names[i],
+            json_pack("{s:f,s:f,s:f}", "p99_ms", p99, "longest_ms", longest, "ratio", p99 / alone));
+    }
+    return figures;
+}
+
+json_t *bench_beside(void)
+{
+    char folder[BENCH_PATH_SIZE], content[BENCH_PATH_SIZE + 16], port[16];
+    struct beside *run = xalloc(sizeof *run);
+    struct process hub = {0};
+    int letters = -1;
+    bench_folder_make(folder);
+    snprintf(content, sizeof content, "%s/content", folder);
+    snprintf(run->world.db, sizeof run->world.db, "%s/hub.db", folder);
+    bench_say("making a year of a station");
+    make_year(folder, content, &run->world);
+    const char *words[] = {BENCH_HUB,     "--db",      run->world.db, "--listen",
+                           "127.0.0.1:0", "--content", content,       NULL};
+    if (!hub_start(&hub, folder, words)) {
+        bench_fail("the hub did not start");
+    }
+    for (int i = 0; i < SPEAKERS; i++) {
+        run->speakers[i].kiosk = &run->world.kiosks[i];
+    }
+    snprintf(port, sizeof port, "%u", hub.port);
+    pid_t script = start_script(
+        (const char *[]){"work", BENCH_PROGRAMS "/yizhanctl", run->world.db, port}, &letters);
+    bool is_synced = client_open(&run->line, hub.port) && sync_beside(run, letters);
+    bool is_done = end_script(script, letters);
+    client_close(&run->line);
+    if (process_end(&hub, SIGTERM) != 0 || !is_synced || !is_done) {
+        bench_fail("the hub, a sync or the staff's work failed; the hub's log is in %s", folder);
+    }
+    json_t *figures = report(run);
+    for (int i = 0; i < SPEAKERS; i++) {
+        buf_fini(&run->speakers[i].body);
+    }
+    free(run);
+    bench_folder_remove(folder);
+    return figures;
+}

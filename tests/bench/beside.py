@@ -1,0 +1,92 @@
+"""The staff's half of the benchmark `beside` (beside.c).
+
+    beside.py content SOURCE TARGET     writes the content
+    beside.py work YIZHANCTL DB PORT    does the slow work, and prints a letter as each phase begins
+"""
+
+import contextlib
+import os
+import pathlib
+import shutil
+import sqlite3
+import subprocess
+import sys
+import time
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "hub/web"))
+
+from plain_client import PATIENCE_S, Client, register, widen_content  # noqa: E402
+
+ROWS = int(os.environ.get("YIZHAN_BENCH_ROWS", "60000"))
+PHASE_S = 5
+LEDGER = "/counter/ledger/"
+
+
+def begin(letter):
+    print(letter, end="", flush=True)
+
+
+def repeat(letter, work):
+    begin(letter)
+    until = time.monotonic() + PHASE_S
+    while time.monotonic() < until:
+        work()
+
+
+def count_residents(db):
+    with contextlib.closing(sqlite3.connect("file:%s?mode=ro" % db, uri=True)) as reader:
+        return reader.execute("SELECT count(*) FROM resident").fetchone()[0]
+
+
+def find_pdfs(head):
+    year = head.get(LEDGER + "reports/%d" % time.localtime(time.time() - 90 * 86400).tm_year)
+    pdfs = sorted({link for paper in year.links if paper.count("/") > 4
+                   for link in head.get(paper).links if link.endswith(".pdf")})
+    if not pdfs:
+        sys.exit("the year has no PDF")
+    return pdfs
+
+
+def download(head, pdfs):
+    for pdf in pdfs:
+        if not head.get(pdf).body.startswith(b"%PDF"):
+            sys.exit(pdf + " is no PDF")
+
+
+def import_register(head, db):
+    table, wanted = register(ROWS), count_residents(db) + ROWS
+    page = head.get(LEDGER + "people/import")
+    begin("i")
+    head.fill(head.fill(page, "table", table=table), "plan")
+    until = time.monotonic() + PATIENCE_S
+    while count_residents(db) < wanted:
+        if time.monotonic() > until:
+            sys.exit("the import did not finish")
+        time.sleep(0.5)
+
+
+def search(head, link):
+    if "王伟伟" not in head.fill(head.get(link), "text", text="王伟伟").body.decode():
+        sys.exit("the search did not find the resident")
+
+
+def work(yizhanctl, db, port):
+    head = Client(int(port))
+    head.sign_in(subprocess.run(
+        [yizhanctl, "staff", "add", "--id", "bench", "--name", "王主任", "--role", "head",
+         "--station", "demo", "--db", db], capture_output=True, text=True, check=True).stdout)
+    pdfs = find_pdfs(head)
+    repeat("a", lambda: time.sleep(0.1))
+    repeat("p", lambda: download(head, pdfs))
+    begin("-")
+    import_register(head, db)
+    begin("-")
+    link = next(link for link in head.get(LEDGER + "people").links if link.endswith("/search"))
+    repeat("s", lambda: search(head, link))
+
+
+if __name__ == "__main__":
+    if sys.argv[1] == "content":
+        widen_content(shutil.copytree(sys.argv[2], sys.argv[3]))
+    else:
+        work(*sys.argv[2:])

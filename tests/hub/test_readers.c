@@ -1,0 +1,89 @@
+/* The reader threads: a slow job holds up its own lane and nothing else. */
+#include <semaphore.h>
+#include <stdatomic.h>
+
+#include "client.h"
+#include "core/crypto/env_real.h"
+#include "hub/readers.h"
+#include "process.h"
+#include "service/registry/features.h"
+#include "support/check.h"
+#include "support/folder.h"
+
+struct task {
+    struct reader_job job; /* first, so that one leads to the other */
+    sem_t *gate;           /* NULL: it does not wait */
+    atomic_int *clock;
+    atomic_int began, ended; /* by the clock; 0: not yet */
+};
+
+static void run_task(struct reader_job *job, struct store *reader)
+{
+    struct task *task = (struct task *)job;
+    char role[META_VALUE_MAX];
+    task->began = ++*task->clock;
+    if (task->gate != NULL) {
+        sem_wait(task->gate);
+    }
+    task->ended = store_meta_get(reader, "role", role, sizeof role) ? ++*task->clock : -1;
+}
+
+static bool submit(struct readers *readers, struct task *task, const char *member,
+                   atomic_int *clock)
+{
+    task->job = (struct reader_job){.lane = readers_lane("member", member), .run = run_task};
+    task->clock = clock;
+    return readers_submit(readers, &task->job);
+}
+
+static bool comes(const atomic_int *moment)
+{
+    for (int64_t until = clock_ms() + PATIENCE_MS; *moment == 0 && clock_ms() < until;) {
+        sleep_for_ms(1);
+    }
+    return *moment > 0;
+}
+
+static void test_lanes(const struct store_options *options)
+{
+    static struct task slow, waiting[READERS_LANE_MAX], too_many, colleague;
+    struct readers *readers = NULL;
+    atomic_int clock = 0;
+    char why[256];
+    sem_t gate;
+    sem_init(&gate, 0, 0);
+    CHECK_INT(readers_start(options, &readers, why, sizeof why), OK);
+    slow.gate = &gate;
+    CHECK(submit(readers, &slow, "wang", &clock) && comes(&slow.began));
+    for (size_t i = 0; i < READERS_LANE_MAX; i++) {
+        CHECK(submit(readers, &waiting[i], "wang", &clock));
+    }
+    CHECK(!submit(readers, &too_many, "wang", &clock));
+    CHECK(submit(readers, &colleague, "li", &clock) && comes(&colleague.ended));
+    CHECK_INT(waiting[0].began, 0);
+    readers_continue(readers, &too_many.job);
+    sem_post(&gate);
+    readers_end(readers);
+    for (size_t i = 0; i < READERS_LANE_MAX; i++) {
+        CHECK(waiting[i].began > (i > 0 ? waiting[i - 1].ended : slow.ended));
+    }
+    CHECK(too_many.ended > waiting[READERS_LANE_MAX - 1].ended);
+    sem_destroy(&gate);
+}
+
+int main(void)
+{
+    char folder[FOLDER_SIZE], path[FOLDER_SIZE + 16], why[256];
+    struct env env;
+    struct store *writer = NULL;
+    CHECK_INT(env_real_init(&env), OK);
+    folder_make(folder);
+    snprintf(path, sizeof path, "%s/hub.db", folder);
+    struct store_options options = {
+        .path = path, .role = STORE_HUB, .env = &env, .mechanisms = mechanisms};
+    CHECK_INT(store_open(&options, &writer, why, sizeof why), OK);
+    test_lanes(&options);
+    store_close(writer);
+    folder_remove(folder);
+    return check_done();
+}
