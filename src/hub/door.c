@@ -337,6 +337,8 @@ static struct counter_request read_request(struct http_request *request, bool is
         .find = http_query(request, "find"),
         .lang = http_query(request, "lang"),
         .why = http_query(request, "why"),
+        .tab = http_query(request, "tab"),
+        .station = http_query(request, "station"),
         .is_secure = request->is_tls || (scheme != NULL && str_equal(scheme, "https")),
         .is_by_itself = http_header(request, "Yizhan-Refresh") != NULL,
         .is_for_all = is_for_all,

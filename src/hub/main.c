@@ -16,12 +16,14 @@
 #include "core/crypto/ticket.h"
 #include "core/store/journal.h"
 #include "core/store/replica.h"
+#include "features/requests/jot_repair.h"
 #include "hub/counter_port.h"
 #include "hub/door.h"
 #include "hub/http/http.h"
 #include "hub/http/http_listen.h"
 #include "hub/readers.h"
 #include "hub/recorder.h"
+#include "hub/repairer.h"
 #include "hub/routes.h"
 #include "hub/shell.h"
 #include "hub/tls/tls.h"
@@ -158,6 +160,7 @@ struct running {
     struct door *door;
     struct counter_port port;
     struct recorder *recorder;
+    struct repairer *repairer; /* NULL if there is nothing to repair */
     bool is_shell_running;
 };
 
@@ -178,7 +181,7 @@ static enum status open_tls(struct hub_data *data, const struct settings *settin
 static void open_counter(struct hub_data *data, const struct settings *settings,
                          const struct env *env, struct running *out)
 {
-    counter_init(env, &data->keys, &member_cost_real, &out->counter);
+    counter_init(env, &data->keys, &counter_costs_real, &out->counter);
     door_init(out->shell, out->readers, out->counter, env, &out->door);
     routes_set_door(out->routes, out->door, settings->counter != NULL);
     out->port = (struct counter_port){.option = settings->counter,
@@ -288,12 +291,16 @@ static enum status running_start(struct hub_data *data, const struct settings *s
     if (status != OK) {
         return status;
     }
+    bool needs_repair = jot_repair_is_needed(data->store);
     status = shell_start(out->shell);
     if (status != OK) {
         snprintf(why, why_size, "the writer's thread cannot be started");
         return status;
     }
     out->is_shell_running = true;
+    if (needs_repair && repairer_start(out->shell, &data->keys, &out->repairer) != OK) {
+        LOG_WARN("the repair of contact keys cannot begin; it is tried at the next start");
+    }
     status = recorder_start(settings->db, env, &out->recorder);
     if (status != OK) {
         snprintf(why, why_size, "the journal's thread cannot be started");
@@ -316,6 +323,7 @@ static void running_end(struct running *running)
         shell_stop(running->shell);
         shell_join(running->shell);
     }
+    repairer_end(running->repairer);
     if (running->door != NULL) {
         door_end(running->door);
     }

@@ -21,6 +21,9 @@ extern const char format_10_alarm[], format_10_people[], format_10_care[], forma
     format_10_matching[], format_10_teams[], format_10_roster[];
 /* … and of format 11. */
 extern const char format_11_figures[], format_11_census[], format_11_supplement[], format_11_map[];
+/* … and of format 12. */
+extern const char format_12_form_drafts[];
+extern const char format_12_jot_repair[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char report_views[];

@@ -12,12 +12,16 @@
 #define COUNTER_ROOT "/counter"
 #define COUNTER_TOKEN_SIZE 33
 
+struct draft_author;
+
 struct html {
     struct arena *arena;
     struct store *store; /* reads */
     enum lang lang;
     instant now;
-    char token[COUNTER_TOKEN_SIZE]; /* against forms of other pages */
+    char token[COUNTER_TOKEN_SIZE];    /* against forms of other pages */
+    const struct draft_author *author; /* whose drafts the forms show (hub/web/drafts.h) */
+    const char *query;                 /* what the page's address needs after its path, or NULL */
     struct buf out;
 };
 

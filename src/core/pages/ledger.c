@@ -102,6 +102,12 @@ struct ledger_deed *ledger_deed(struct ledger_call *call, enum op_kind kind, jso
     return deed;
 }
 
+void ledger_form(struct ledger_call *call, enum msg title, const char *subject)
+{
+    call->page.form_title = LT(call, title);
+    call->page.form_subject = subject;
+}
+
 void ledger_keep(struct ledger_call *call)
 {
     call->page.keeps_typed = true;
@@ -110,6 +116,9 @@ void ledger_keep(struct ledger_call *call)
 const char *ledger_typed(struct ledger_call *call, const char *name)
 {
     ledger_keep(call);
+    if (call->memory != NULL) {
+        return call->memory->recall(call->memory->ctx, call->page.form_subject, name);
+    }
     for (size_t i = 0; i < LEDGER_TYPED_MAX; i++) {
         if (str_equal(call->place->typed[i].name, name)) {
             return arena_strdup(call->arena, call->place->typed[i].text);
@@ -272,7 +281,8 @@ static void cut_to_steps(char *path, size_t most)
 }
 
 static void make(struct ledger_call *call, const struct ledger_asker *asker,
-                 const struct ledger_place *place, struct arena *arena)
+                 const struct ledger_place *place, const struct ledger_memory *memory,
+                 struct arena *arena)
 {
     bool is_choice = str_starts(place->path, AT_STATION);
     const char *station = is_choice ? place->path + strlen(AT_STATION) : place->station;
@@ -281,6 +291,7 @@ static void make(struct ledger_call *call, const struct ledger_asker *asker,
     /* A ledger may read the whole register before it finds that a path leads nowhere. */
     struct arena_mark mark = arena_mark(arena);
     while (begin(call, asker, place, station, arena)) {
+        call->memory = memory;
         if (path[0] == '\0') {
             show_all(call);
         } else if (!show_one(call, path)) {
@@ -296,12 +307,19 @@ static void make(struct ledger_call *call, const struct ledger_asker *asker,
     }
 }
 
+struct ledger_page ledger_make_with(const struct ledger_asker *asker,
+                                    const struct ledger_place *place,
+                                    const struct ledger_memory *memory, struct arena *arena)
+{
+    struct ledger_call call;
+    make(&call, asker, place, memory, arena);
+    return call.page;
+}
+
 struct ledger_page ledger_make(const struct ledger_asker *asker, const struct ledger_place *place,
                                struct arena *arena)
 {
-    struct ledger_call call;
-    make(&call, asker, place, arena);
-    return call.page;
+    return ledger_make_with(asker, place, NULL, arena);
 }
 
 void ledger_answer(const struct ledger_asker *asker, const json_t *question, struct buf *out)
@@ -310,7 +328,7 @@ void ledger_answer(const struct ledger_asker *asker, const json_t *question, str
     struct ledger_call call;
     struct ledger_place *place = arena_alloc(&arena, sizeof *place);
     ledger_place_take(question, place);
-    make(&call, asker, place, &arena);
+    make(&call, asker, place, NULL, &arena);
     if (!ledger_asker_knows(question, OUTLINE_CELL)) {
         call.page.outline.n = older_parts(call.parts, call.page.outline.n, &arena);
     }

@@ -21,6 +21,13 @@ struct ledger_asker {
     enum lang lang;
 };
 
+/* Where typed values come from in a browser. A kiosk has one form open, and keeps them in its
+ * place. `subject` is that of ledger_form. `recall` returns "" if nothing was typed. */
+struct ledger_memory {
+    const char *(*recall)(void *ctx, const char *subject, const char *name);
+    void *ctx;
+};
+
 enum { LEDGER_ARGS_MAX = 24 };
 
 /* One page being made. Everything lies in the arena, which is wiped afterwards. */
@@ -39,6 +46,7 @@ struct ledger_call {
     struct ledger_page page;
     /* private */
     const struct ledger_place *place;
+    const struct ledger_memory *memory;
     struct outline_part *parts;
     struct ledger_line *lines;
     size_t cells_n;
@@ -62,6 +70,10 @@ struct ledger {
 /* The page at that place, or the nearest one above it. */
 struct ledger_page ledger_make(const struct ledger_asker *asker, const struct ledger_place *place,
                                struct arena *arena);
+/* The same, with the typed values taken from `memory` instead of the place. */
+struct ledger_page ledger_make_with(const struct ledger_asker *asker,
+                                    const struct ledger_place *place,
+                                    const struct ledger_memory *memory, struct arena *arena);
 /* The question “ledger” (service/staff_api/desk.h): appends {"page":…}. */
 void ledger_answer(const struct ledger_asker *asker, const struct json_t *question,
                    struct buf *out);
@@ -93,6 +105,12 @@ void ledger_fact(struct ledger_call *call, const char *label, const char *value)
 struct ledger_deed *ledger_deed(struct ledger_call *call, enum op_kind kind, struct json_t *body,
                                 struct json_t *personal, const char *then, const char *said);
 
+/* Says which form this page is a step of; call it before the functions below. `title` names the
+ * form in the list of unfinished ones, and holds nothing personal. `subject` names the form and the
+ * record that it is about, by ids; what was typed is only ever returned for the same subject. It is
+ * NULL for a form that makes a new record, of which each browser tab has its own. A search needs
+ * no call. */
+void ledger_form(struct ledger_call *call, enum msg title, const char *subject);
 /* The page asks for this, beginning with what was typed under its name before, if anything was. */
 void ledger_ask(struct ledger_call *call, struct ledger_input input);
 /* What was typed under this name on the way here; "": nothing. Asking keeps all of it for the next

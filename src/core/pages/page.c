@@ -69,21 +69,27 @@ void ledger_place_arrive(struct ledger_place *place, const struct ledger_page *p
     }
 }
 
-void ledger_place_follow(struct ledger_place *place, const char *then, const struct op_id *op)
+void ledger_path_after(const char *then, const struct op_id *op, char out[LEDGER_PATH_SIZE])
 {
     char hex[2 * OP_ID_SIZE + 1] = "";
     if (str_starts(then, LEDGER_AMID)) {
         then += strlen(LEDGER_AMID);
-    } else {
-        keys_wipe(place->typed, sizeof place->typed);
     }
     const char *mark = strstr(then, LEDGER_OP);
     if (mark != NULL) {
         hex_encode(op->bytes, sizeof op->bytes, hex);
     }
-    snprintf(place->path, sizeof place->path, "%.*s%s%s",
+    snprintf(out, LEDGER_PATH_SIZE, "%.*s%s%s",
              (int)(mark != NULL ? (size_t)(mark - then) : strlen(then)), then, hex,
              mark != NULL ? mark + strlen(LEDGER_OP) : "");
+}
+
+void ledger_place_follow(struct ledger_place *place, const char *then, const struct op_id *op)
+{
+    if (!str_starts(then, LEDGER_AMID)) {
+        keys_wipe(place->typed, sizeof place->typed);
+    }
+    ledger_path_after(then, op, place->path);
 }
 
 void ledger_place_put(const struct ledger_place *place, struct buf *out)

@@ -87,6 +87,7 @@ struct ledger_page {
     struct ledger_input input;
     struct ledger_paper paper;
     bool keeps_typed; /* it is a step of an entry; else what was typed is wiped here */
+    const char *form_title, *form_subject; /* see ledger_form; they are not sent to kiosks */
 };
 
 bool ledger_path_is_good(const char *path);
@@ -97,6 +98,8 @@ bool ledger_place_type(struct ledger_place *place, const struct ledger_input *in
 void ledger_place_arrive(struct ledger_place *place, const struct ledger_page *page);
 /* A deed was taken, as this op. */
 void ledger_place_follow(struct ledger_place *place, const char *then, const struct op_id *op);
+/* The path that follows a deed which was taken as this op. */
+void ledger_path_after(const char *then, const struct op_id *op, char out[LEDGER_PATH_SIZE]);
 /* As members of a question: appends ,"station":… and so on; and back. */
 void ledger_place_put(const struct ledger_place *place, struct buf *out);
 void ledger_place_take(const struct json_t *question, struct ledger_place *out);

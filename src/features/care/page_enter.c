@@ -189,6 +189,7 @@ static void put_more(struct ledger_call *call, const struct care_case *one, stru
 bool care_page_enter(struct ledger_call *call, const struct care_case *one)
 {
     struct choices chosen = choices_of(call, one->plan);
+    ledger_form(call, MSG_CARE_FORM, care_path(call, "enter", one));
     bool is_curtain = chosen.way == CARE_BY_CURTAIN;
     bool is_alert = one->standing.alert != CARE_CALM;
     if (!care_may_enter(call->member, &one->file, &one->standing, chosen.way, CARE_SEEN) ||
@@ -246,6 +247,7 @@ static struct ledger_deed *wish_deed(struct ledger_call *call, const struct care
 bool care_page_wish(struct ledger_call *call, const struct care_case *one)
 {
     struct jot_form form;
+    ledger_form(call, MSG_CARE_WISH, care_path(call, "wish", one));
     struct choices chosen = choices_of(call, one->plan);
     const char *here = LP(call, "%s/%s/%d/%s", care_path(call, "wish", one),
                           care_way_word(chosen.way), chosen.days_ago, chosen.notes);

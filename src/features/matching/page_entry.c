@@ -76,6 +76,9 @@ static bool read_entry(struct ledger_call *call, struct entry *entry)
         !read_source(call, sort, entry)) {
         return false;
     }
+    const char *source = matching_arg(call, 2);
+    ledger_form(call, MSG_MATCHING_FORM,
+                source[0] != '\0' ? LP(call, "matching/%s/%s", call->args[1], source) : NULL);
     const char *what = typed_or(call, sort == OFFER_JOB ? JOB : WHAT, offer->what.zh);
     offer->what = str_equal(what, offer->what.zh) ? offer->what : (struct text){what, ""};
     offer->kinds = matching_arg(call, 3);

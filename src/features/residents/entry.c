@@ -246,6 +246,7 @@ bool people_show_new(struct ledger_call *call)
     if (!take_building(&form)) {
         return false;
     }
+    ledger_form(call, MSG_PEOPLE_NEW, NULL);
     begin_from(&form, LP(call, "people/at/%s/%d", form.estate->id, (int)form.building));
     if (ask_door(&form)) {
         ask_who(&form);
@@ -282,6 +283,7 @@ bool people_show_join(struct ledger_call *call)
     details.room = form.details.room;
     form.details = details;
     form.was = NULL;
+    ledger_form(call, MSG_PEOPLE_NEW, NULL);
     begin_from(&form, LP(call, "people/home/%s", form.household));
     ask_who(&form);
     return true;
@@ -296,6 +298,7 @@ bool people_show_move(struct ledger_call *call)
         return false;
     }
     const struct estate *estate = pick_estate(call, form.args[0]);
+    ledger_form(call, MSG_PEOPLE_MOVE, form.path);
     begin_from(&form, LP(call, PEOPLE_PERSON "/%s", form.was->id));
     if (form.args[0][0] == '\0') {
         ledger_title(call, LT(call, MSG_PEOPLE_MOVE), LT(call, MSG_PEOPLE_MOVE_LINE));
@@ -363,6 +366,7 @@ bool people_show_set(struct ledger_call *call)
     }
     const char *name = form.details.name;
     step_on(&form);
+    ledger_form(call, MSG_PEOPLE_FORM, form.path);
     begin_from(&form, LP(call, PEOPLE_PERSON "/%s", form.was->id));
     ledger_title(call, detail_label(detail, call->lang), NULL);
     if (detail == DETAIL_CLASSES || detail == DETAIL_SEX) {

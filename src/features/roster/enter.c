@@ -244,6 +244,7 @@ bool roster_show_entry(struct roster_view *view)
                    : roster_find_person(view, who) != NULL ? json_pack("{s:s}", "person", who)
                    : str_equal(who, "new")                 ? json_object()
                                                            : NULL;
+    ledger_form(view->call, MSG_ROSTER_TITLE, NULL);
     bool is_shown = body != NULL && show_step(view, body, offer);
     json_decref(body);
     return is_shown;

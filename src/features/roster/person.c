@@ -272,6 +272,7 @@ bool roster_show_person(struct roster_view *view)
         show_end(view, person);
         return true;
     }
+    ledger_form(view->call, MSG_ROSTER_NAME_PHONE, path_of(view, person));
     return str_equal(step, "ok") ? show_new_contact(view, person)
                                  : show_values(view, person, step) ||
                                        roster_ask_contact(view, path_of(view, person), step,

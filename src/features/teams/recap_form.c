@@ -311,6 +311,7 @@ bool recap_form_show(struct ledger_call *call)
 {
     struct form form;
     const char *step = call->args[5];
+    ledger_form(call, MSG_RECAP_FORM, LP(call, "events/note/%s", call->args[1]));
     if (!fill(call, &form)) {
         return false;
     }

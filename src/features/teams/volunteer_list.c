@@ -205,6 +205,9 @@ static bool show(struct ledger_call *call)
         step = call->args[2];
     }
     bool is_find = str_equal(step, "find");
+    if (str_equal(step, "name") || str_equal(step, "new")) {
+        ledger_form(call, MSG_VOLUNTEER_ADD, NULL);
+    }
     if (is_find || str_equal(step, "name")) {
         ledger_title(call, LT(call, is_find ? MSG_VOLUNTEER_FIND : MSG_VOLUNTEER_NAME),
                      is_find ? NULL : LT(call, MSG_VOLUNTEER_NAME_HINT));

@@ -137,6 +137,7 @@ static bool show_add(struct ledger_call *call, const struct page_of *page)
 
 static bool show_name(struct ledger_call *call, const struct page_of *page)
 {
+    ledger_form(call, MSG_VOLUNTEER_RENAME, page->path);
     ledger_title(call, LT(call, MSG_VOLUNTEER_NAME), LT(call, MSG_VOLUNTEER_NAME_HINT));
     ledger_ask(call, (struct ledger_input){.kind = LEDGER_TEXT,
                                            .name = "name",
@@ -148,6 +149,7 @@ static bool show_name(struct ledger_call *call, const struct page_of *page)
 
 static bool show_named(struct ledger_call *call, const struct page_of *page)
 {
+    ledger_form(call, MSG_VOLUNTEER_RENAME, page->path);
     ledger_title(call, LT(call, MSG_VOLUNTEER_RENAME), NULL);
     return volunteer_put_kinds(call, page->who.id, page->path);
 }

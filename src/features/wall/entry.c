@@ -266,6 +266,7 @@ bool wall_show_entry(struct ledger_call *call, const struct wall *wall,
         .was = {"", ""},
         .path = LP(call, "%s/%s", about, call->args[ARG_WHAT]),
         .home = posting != NULL || source[0] != '\0' ? about : LP(call, "walls/%s", wall->id)};
+    ledger_form(call, MSG_WALL_FORM, posting != NULL || source[0] != '\0' ? entry.path : NULL);
     call->page.up = which[0] != '\0' ? entry.path : entry.home;
     if (posting != NULL && str_equal(call->args[ARG_WHAT], "photo")) {
         show_photos(call, &entry);

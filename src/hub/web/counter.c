@@ -1,5 +1,6 @@
 #include "hub/web/counter.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -20,13 +21,17 @@
 #include "service/staff_api/desk.h"
 #include "service/staff_api/times.h"
 
+const struct counter_costs counter_costs_real = {&member_cost_real, &contact_cost_real};
+const struct counter_costs counter_costs_least = {&contact_cost_least, &contact_cost_least};
+
 void counter_init(const struct env *env, const struct hub_keys *keys,
-                  const struct contact_cost *cost, struct counter **out)
+                  const struct counter_costs *costs, struct counter **out)
 {
     struct counter *counter = xalloc(sizeof *counter);
     counter->env = env;
     counter->keys = keys;
-    counter->cost = cost;
+    counter->costs = costs;
+    drafts_init(&counter->drafts, env, keys);
     pthread_mutex_init(&counter->mutex, NULL);
     sessions_init(&counter->sessions, env);
     *out = counter;
@@ -35,6 +40,7 @@ void counter_init(const struct env *env, const struct hub_keys *keys,
 void counter_destroy(struct counter *counter)
 {
     if (counter != NULL) {
+        drafts_fini(&counter->drafts);
         press_fini(&counter->press);
         sessions_fini(&counter->sessions);
         pthread_mutex_destroy(&counter->mutex);
@@ -47,6 +53,7 @@ void counter_tidy(struct counter *counter)
     pthread_mutex_lock(&counter->mutex);
     sessions_tidy(&counter->sessions);
     pthread_mutex_unlock(&counter->mutex);
+    drafts_tidy(&counter->drafts);
 }
 
 /* ---- who asks ---- */
@@ -124,6 +131,22 @@ static void find_out_who(struct turn *turn)
     }
 }
 
+/* A page has its tab and station in its address, and a form has them in its fields. */
+static void find_out_where(struct turn *turn)
+{
+    const struct counter_request *request = turn->request;
+    char tab[DRAFT_TAB_SIZE];
+    turn->author = (struct draft_author){&turn->counter->drafts, turn->store, turn->arena,
+                                         turn->found == SESSION_IN ? turn->member.id : ""};
+    if (request->form != NULL) {
+        form_take(request->form, "tab", tab, sizeof tab);
+        form_take(request->form, "station", turn->station, sizeof turn->station);
+    } else if (request->station != NULL && strlen(request->station) < sizeof turn->station) {
+        str_copy(turn->station, sizeof turn->station, request->station);
+    }
+    turn->tab = draft_tab_id(&turn->author, request->form != NULL ? tab : request->tab);
+}
+
 /* ---- forms ---- */
 
 bool counter_is_in_content(struct store *store, const char *station)
@@ -167,6 +190,10 @@ static enum counter_next begin_sign_in(struct turn *turn)
     if (!form_take(turn->request->form, "ticket", typed, sizeof typed) ||
         !number_parse(typed, job->ticket)) {
         job->ticket[0] = '\0';
+    }
+    if (!form_take(turn->request->form, "onward", job->onward, sizeof job->onward) ||
+        !draft_link_is_good(job->onward)) {
+        job->onward[0] = '\0';
     }
     take_badge(turn);
     if (form_take(turn->request->form, "lang", lang, sizeof lang) && str_equal(lang, "en")) {
@@ -371,15 +398,13 @@ static enum counter_next begin_jot(struct turn *turn)
         counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
         return COUNTER_ANSWERS;
     }
-    if (turn->found != SESSION_IN) {
-        session_keep_draft(&turn->counter->sessions, turn->cookie, &typed);
-        counter_go_to(turn->arena, turn->answer, "", "");
-    } else if (!jot_find(turn->store, turn->member.id, &asked)) {
+    (void)snprintf(turn->job->onward, sizeof turn->job->onward, "/jot?tab=%s", turn->tab);
+    if (turn->found != SESSION_IN || !jot_find(turn->store, turn->member.id, &asked)) {
         counter_go_to(turn->arena, turn->answer, "", "");
     } else if (signed_jot(turn, &asked, &typed)) {
         return COUNTER_CHANGES;
     } else {
-        counter_go_to(turn->arena, turn->answer, "", "/jot");
+        counter_go_to(turn->arena, turn->answer, "", turn->job->onward);
     }
     return COUNTER_ANSWERS;
 }
@@ -410,8 +435,13 @@ static enum counter_next take(struct turn *turn)
     char token[COUNTER_TOKEN_SIZE], expected[COUNTER_TOKEN_SIZE], call[2 * OP_ID_SIZE + 1] = "";
     struct draft draft = {.ticket = ""};
     counter_make_token(turn, expected);
-    if (!form_take(turn->request->form, "token", token, sizeof token) ||
-        !str_equal(token, expected)) {
+    bool has_token =
+        form_take(turn->request->form, "token", token, sizeof token) && str_equal(token, expected);
+    if (!str_equal(turn->request->path, COUNTER_STUDIO_TRY) &&
+        counter_take_draft(turn, has_token)) {
+        return COUNTER_ANSWERS;
+    }
+    if (!has_token) {
         counter_refuse(turn, 403, MSG_COUNTER_OLD_PAGE);
         return COUNTER_ANSWERS;
     }
@@ -424,22 +454,13 @@ static enum counter_next take(struct turn *turn)
         counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
         return COUNTER_ANSWERS;
     }
-    /* What came of ringing somebody up is a button's word. */
-    bool is_typed =
-        draft.note[0] != '\0' && turn->job->kind != OP_FOLLOW_UP && turn->job->kind != OP_TELL;
     if (turn->found != SESSION_IN) {
-        if (is_typed) {
-            session_keep_draft(&turn->counter->sessions, turn->cookie, &draft);
-        }
         counter_go_to(turn->arena, turn->answer, draft.ticket, "");
         return COUNTER_ANSWERS;
     }
     if (turn->job->kind == OP_OPEN) {
         signed_question(turn, &draft);
         return COUNTER_CHANGES;
-    }
-    if (is_typed) {
-        turn->session->draft = draft;
     }
     signed_move(turn, &draft, call);
     return COUNTER_CHANGES;
@@ -480,11 +501,15 @@ enum counter_next counter_ask(struct counter *counter, struct store *store, stru
         turn.session->is_in_use = true;
         pthread_mutex_unlock(&counter->mutex);
     }
+    find_out_where(&turn);
     job->counter = counter;
     job->lang = turn.lang;
     job->is_secure = request->is_secure;
     str_copy(job->cookie, sizeof job->cookie, turn.cookie);
     enum counter_next next = turn_run(&turn, route);
+    if (next == COUNTER_ANSWERS && job->kept.serial != 0) {
+        next = counter_store_draft(&turn);
+    }
     job->next = next;
     if (is_signed_in) {
         pthread_mutex_lock(&counter->mutex);

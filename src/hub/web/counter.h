@@ -42,6 +42,7 @@ struct counter_request {
     const char *form;                     /* what a form sent; NULL: a page is asked for */
     size_t form_len;                      /* of one that has a file, which may hold any bytes */
     const char *view, *find, *lang, *why; /* of the query, or NULL */
+    const char *tab, *station;            /* likewise (hub/web/ledger_place.c) */
     bool is_secure;                       /* by TLS, the hub's own or a proxy's */
     bool is_by_itself;                    /* the page refreshes itself: no sign of life */
     size_t memory_most;                   /* for the page; 0: ARENA_BUDGET_USUAL */
@@ -88,6 +89,17 @@ struct counter_job {
     char code[BADGE_CODE_SIZE], pin[PIN_SIZE];
     enum status status; /* also of the change */
     struct member_keys keys;
+    char onward[DRAFT_LINK_SIZE]; /* the page after signing in, or after a ledger's refusal */
+    /* The form's draft is stored with the change, or erased if `uses_kept` and the op is accepted.
+     */
+    struct draft_change kept;
+    bool uses_kept;
+    struct counter_later { /* the answer of a job that only stores the draft; status 0: none */
+        int status;
+        const char *type;
+        struct buf body;
+        char location[DRAFT_LINK_SIZE + 32];
+    } later;
     /* a change */
     enum op_kind kind;
     struct op_id op;
@@ -102,6 +114,7 @@ struct counter_job {
     struct buf personal; /* for its envelope */
     int32_t erase_days;
     char then[LEDGER_PATH_SIZE];
+    char then_query[DRAFT_LINK_SIZE - LEDGER_PATH_SIZE];
     /* of 导入表格: the file is in `personal`, its plan's digest in `said`, the station in `origin`
      */
     bool is_import;
@@ -116,9 +129,16 @@ struct counter_job {
     enum paper_format format;
 };
 
-/* keys open what visitors left sealed; env and keys outlive the counter. */
+/* Each key must be derived at the cost that the kiosks use for it, or it is a different key. */
+struct counter_costs {
+    const struct contact_cost *pin;   /* of badge and PIN */
+    const struct contact_cost *phone; /* of a contact key */
+};
+extern const struct counter_costs counter_costs_real, counter_costs_least;
+
+/* keys open what visitors left sealed; env, keys and costs outlive the counter. */
 void counter_init(const struct env *env, const struct hub_keys *keys,
-                  const struct contact_cost *cost, struct counter **out);
+                  const struct counter_costs *costs, struct counter **out);
 /* Wipes everybody's keys. */
 void counter_destroy(struct counter *counter);
 /* Ends sessions that are over; at least once in a few minutes. From any thread. */

@@ -4,67 +4,8 @@
 const root = "/counter";
 const member = document.body.dataset.member;
 const own = "yizhan-" + member + "-";
-const typed = ".move textarea, .move select, .open input[name=note], .call-off input[name=note], .jot input:not([type=hidden])";
-const fields = () => document.querySelectorAll(typed);
 
-/* ---- what was typed stays until it is taken ---- */
-
-function nameOf(field) {
-  const {ticket, session, move} = field.form.elements;
-  return own + (ticket || session).value + "-" + (move ? move.value : "open") + "-" + field.name;
-}
-
-/* What others typed here before is none of this member's business. */
-for (const name of Object.keys(sessionStorage)) {
-  if (name.startsWith("yizhan-") && member && !name.startsWith(own)) {
-    sessionStorage.removeItem(name);
-  }
-}
-
-/* Of a move that was made the words are done with. */
 const done = document.querySelector(".notice.good[data-move]");
-if (done) {
-  const ticket = location.pathname.split("/").pop();
-  const about = ticket === "sessions" || done.dataset.move === "file" ? "" : ticket;
-  for (const name of Object.keys(sessionStorage)) {
-    if (name.startsWith(own + about) && name.includes("-" + done.dataset.move + "-")) {
-      sessionStorage.removeItem(name);
-    }
-  }
-}
-
-/* Who writes need not say besides that these words are meant, and no ready ones. */
-function chooseOwn(field) {
-  const own = field.name === "note" && field.form.querySelector("[name=why][value='0']");
-  if (own) own.checked = true;
-}
-
-for (const field of fields()) {
-  const kept = sessionStorage.getItem(nameOf(field));
-  if (kept && (!field.value || field.tagName === "SELECT")) {
-    field.value = kept;
-    const folded = field.closest("details");
-    if (folded) folded.open = true;
-    if (!field.form.querySelector("[name=why]:checked")) chooseOwn(field);
-  }
-}
-
-document.addEventListener("input", event => {
-  if (event.target.matches(typed)) {
-    sessionStorage.setItem(nameOf(event.target), event.target.value);
-    chooseOwn(event.target);
-    sayHere();
-  }
-});
-
-/* Who writes for long is still here. */
-let saidHere = Date.now();
-function sayHere() {
-  if (Date.now() - saidHere > 5 * 60 * 1000) {
-    saidHere = Date.now();
-    fetch(root + "/here").catch(() => {});
-  }
-}
 
 /* ---- a form goes off only when it would arrive ---- */
 
@@ -103,6 +44,7 @@ document.addEventListener("submit", async event => {
     if (isAnother(await reach())) {
       complain(form, document.body.dataset.other);
     } else {
+      await settleDrafts(form);
       if (form.action.endsWith("/out")) sessionStorage.clear();
       form.submit();
     }
@@ -119,6 +61,7 @@ document.addEventListener("click", async event => {
   event.preventDefault();
   try {
     await reach();
+    await saveDrafts();
     location.href = link.getAttribute("href"); // of a link in an SVG, .href is no string
   } catch {
     complain(document.querySelector(".list .find, .studio"), document.body.dataset.lost);
@@ -174,6 +117,7 @@ async function refresh() {
     if (isAnother(page.body.dataset.member)) return;
     if (!fresh) {
       /* The session is over. What was typed is kept, so nothing is lost by saying so. */
+      await saveDrafts();
       location.reload();
       return;
     }

@@ -7,6 +7,7 @@
 #include "features/stats/writers/paper.h"
 #include "hub/web/attempts.h"
 #include "hub/web/counter.h"
+#include "hub/web/draft_forms.h"
 #include "hub/web/html.h"
 #include "hub/web/session.h"
 
@@ -24,7 +25,8 @@
 struct counter {
     const struct env *env;
     const struct hub_keys *keys;
-    const struct contact_cost *cost;
+    const struct counter_costs *costs;
+    struct drafts drafts;
     struct press press; /* counter_write's */
     /* Protects what follows. A signed-in member's turn runs without it, on a session that is marked
      * `is_in_use`, and must take it to touch anything else here or to end that session. */
@@ -48,6 +50,10 @@ struct turn {
     struct member member;    /* likewise */
     enum sign_in_why why;    /* else */
     enum lang lang;
+    struct draft_author author;  /* its member is "" unless SESSION_IN */
+    const char *tab;             /* of the address or form, else a new one (draft_tab_id) */
+    char station[KIOSK_ID_SIZE]; /* of the address or form, or "" */
+    const char *query;           /* for the next page that is begun (struct html) */
 };
 
 /* limits.c: calls `route`, unless the request is none that a browser would send. If the page
@@ -64,6 +70,19 @@ bool counter_take_typed(const struct turn *turn, const char *name, char *out, si
  * back. */
 struct json_t *counter_ask_desk(const struct turn *turn, const char *what, const char *ticket,
                                 const char *find);
+
+/* draft_requests.c: keeps the draft of the form that has arrived. True: the answer is made, because
+ * the form was only to be kept, or cannot be submitted under this login. */
+bool counter_take_draft(struct turn *turn, bool has_token);
+/* … replaces or erases a draft. A request changes only one. */
+void counter_keep_draft(struct turn *turn, const struct web_draft *draft);
+void counter_discard_draft(struct turn *turn, const char *key);
+/* … holds the turn's answer back until the writer has stored the draft; and then gives it. */
+enum counter_next counter_store_draft(struct turn *turn);
+void counter_answer_later(struct counter_job *job, struct arena *arena,
+                          struct counter_answer *answer);
+/* … appends NAME=VALUE to a link, with ? or & before it. */
+const char *counter_add_query(struct arena *arena, const char *link, const char *query);
 
 /* show.c: the page that is asked for. */
 void counter_show(struct turn *turn);
@@ -91,11 +110,19 @@ enum counter_next ledger_take(struct turn *turn);
 void ledger_change(struct counter_job *job, struct store *store);
 void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer);
-/* … the page that the ledgers have for this member at a path, which becomes the session's place. */
-struct ledger_page ledger_page_at(struct turn *turn, const char *path);
 /* … whether the path is of a paper's file; and that paper, for somebody who is signed in. */
 bool ledger_is_file(const char *path);
 enum counter_next ledger_make_file(struct turn *turn);
+
+/* ledger_place.c: the page that the ledgers have for this member at a path. */
+struct ledger_page ledger_page_at(struct turn *turn, const char *path);
+/* … whether it is a step of a form without a subject, whose address must have the turn's tab. */
+bool ledger_needs_tab(const struct ledger_page *page);
+/* … what the links of that page need after their path: "" or "?…". */
+const char *ledger_query(const struct turn *turn, const struct ledger_page *page, bool with_tab);
+/* … the draft of a page that keeps what is typed; and the page's input becomes part of it. */
+struct web_draft ledger_draft(struct turn *turn, const struct ledger_page *page);
+void ledger_remember(struct turn *turn, const struct ledger_page *page, const char *text);
 
 /* signed.c: what the form of this turn, whose sender is signed in, asks for. The op of a matter;
  * call: the one that it answers, or "". */
@@ -106,8 +133,8 @@ void signed_question(struct turn *turn, const struct draft *draft);
  * form is none of this page's. */
 bool signed_session(struct turn *turn);
 
-/* … notes down what somebody wants who rang. False: something is missing; the session's outcome and
- * draft tell what, and what was typed. */
+/* … notes down what somebody wants who rang. False: something is missing; the session's outcome
+ * tells what. */
 bool signed_jot(struct turn *turn, const struct jot_form *form, const struct draft *typed);
 
 /* … gives places to who stands there without a booking. False: nobody is let in there now. */

@@ -30,9 +30,10 @@ static struct address address_of(const char *at, struct arena *arena)
                             arena_strdup(arena, is_path ? path : "")};
 }
 
-static const char *text_of(struct address address, struct arena *arena)
+/* After COUNTER_ROOT. Without its first slash it is the key of the page's draft. */
+static const char *link_of(struct address address, struct arena *arena)
 {
-    return arena_printf(arena, "%s/%s", address.station, address.path);
+    return arena_printf(arena, COUNTER_STUDIO "/%s/%s", address.station, address.path);
 }
 
 static const char *turn_of(const struct sitting *sitting, struct arena *arena)
@@ -105,13 +106,8 @@ static void show_stations(struct turn *turn)
 /* A link is a touch, too: what the studio said of the last one is over, and it notes the menu. */
 static void arrive(struct turn *turn, struct sitting *sitting, const char *path)
 {
-    struct written *written = &turn->session->written;
     if (str_equal(path, sitting->shown) || turn->request->is_by_itself) {
         return;
-    }
-    if (str_equal(written->at,
-                  text_of((struct address){sitting->station, sitting->shown}, turn->arena))) {
-        written_forget(written);
     }
     (void)studio_touch(sitting->studio, path, "", turn->lang);
     str_copy(sitting->shown, sizeof sitting->shown, path);
@@ -120,7 +116,9 @@ static void arrive(struct turn *turn, struct sitting *sitting, const char *path)
 static void show_page(struct turn *turn, struct sitting *sitting, struct address address)
 {
     struct html html;
-    const struct written *written = &turn->session->written;
+    const char *link = link_of(address, turn->arena);
+    struct web_draft draft =
+        draft_for_page(&turn->author, link + 1, link, text_get(turn->lang, MSG_STUDIO_TITLE));
     struct studio_page page = studio_page(sitting->studio, address.path, turn->lang, turn->arena);
     struct studio_view view = {
         .studio = sitting->studio,
@@ -130,7 +128,7 @@ static void show_page(struct turn *turn, struct sitting *sitting, struct address
         .station = sitting->station,
         .names_station = turn->member.station[0] == '\0',
         .turn = turn_of(sitting, turn->arena),
-        .written = str_equal(written->at, text_of(address, turn->arena)) ? written : NULL,
+        .draft = page.input.kind != STUDIO_NO_INPUT || draft.fields[0] != '\0' ? &draft : NULL,
         .is_outdated = sitting->is_outdated};
     counter_begin_page(turn, &html);
     page_studio(&html, &view);
@@ -225,7 +223,7 @@ static struct studio_next act(struct turn *turn, struct sitting *sitting, const 
     }
     next = studio_write(sitting->studio, path, sent->text, turn->lang);
     if (!str_equal(next.path, path)) {
-        written_forget(&turn->session->written);
+        counter_discard_draft(turn, link_of(sent->address, turn->arena) + 1);
     }
     return next;
 }
@@ -233,11 +231,8 @@ static struct studio_next act(struct turn *turn, struct sitting *sitting, const 
 enum counter_next editing_take(struct turn *turn)
 {
     struct sent sent = take_sent(turn);
-    const char *at = text_of(sent.address, turn->arena);
+    turn->job->uses_kept = false; /* `act` decides when a text is used */
     if (turn->found != SESSION_IN) {
-        if (sent.is_written && turn->found != SESSION_NONE) {
-            session_keep_written(&turn->counter->sessions, turn->cookie, at, sent.text);
-        }
         counter_go_to(turn->arena, turn->answer, "", "");
         return COUNTER_ANSWERS;
     }
@@ -247,10 +242,10 @@ enum counter_next editing_take(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     if (form == sitting->form) { /* a double click */
+        if (sent.is_written && !str_equal(sitting->after, sent.address.path)) {
+            counter_discard_draft(turn, link_of(sent.address, turn->arena) + 1);
+        }
         return go_on(turn, sitting, STUDIO_AFTER);
-    }
-    if (sent.is_written) {
-        written_keep(&turn->session->written, at, sent.text);
     }
     if (is_outdated(turn, sitting, &sent)) {
         sitting->is_outdated = true;

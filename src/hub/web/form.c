@@ -19,6 +19,13 @@ static const char *find_value(const char *form, const char *name)
     return NULL;
 }
 
+const char *form_find(const char *form, const char *name, size_t *len)
+{
+    const char *value = find_value(form, name);
+    *len = value != NULL ? strcspn(value, "&") : 0;
+    return value;
+}
+
 static unsigned char take_byte(const char **text)
 {
     const char *at = *text;

@@ -127,7 +127,10 @@ static void put_header(struct html *html, const struct member *member)
     } else {
         html_msg(html, MSG_COUNTER_FOR_STAFF);
     }
-    html_put(html, "</span></p><a class=\"tool\" href=\"?lang=");
+    bool has_query = html->query != NULL && html->query[0] != '\0';
+    html_put(html, "</span></p><a class=\"tool\" href=\"");
+    html_text(html, has_query ? html->query : "");
+    html_put(html, has_query ? "&amp;lang=" : "?lang=");
     html_put(html, html->lang == LANG_ZH ? "en\" lang=\"en\">" : "zh\" lang=\"zh-CN\">");
     html_msg(html, MSG_LANG_SWITCH);
     html_put(html, "</a>");
@@ -150,6 +153,7 @@ void html_begin(struct html *html, const struct member *member)
     html_put(html, "</title><link rel=\"stylesheet\" href=\"" COUNTER_ROOT "/counter.css\">"
                    "<link rel=\"stylesheet\" href=\"" COUNTER_ROOT "/studio.css\">"
                    "<script src=\"" COUNTER_ROOT "/counter.js\" defer></script>"
+                   "<script src=\"" COUNTER_ROOT "/drafts.js\" defer></script>"
                    "<script src=\"" COUNTER_ROOT "/studio.js\" defer></script></head>\n"
                    "<body data-member=\"");
     html_text(html, member != NULL ? member->id : "");
@@ -193,7 +197,8 @@ static void put_why(struct html *html, enum sign_in_why why, bool has_draft)
     }
 }
 
-void page_sign_in(struct html *html, enum sign_in_why why, const char *ticket, bool has_draft)
+void page_sign_in(struct html *html, enum sign_in_why why, const char *ticket, const char *onward,
+                  bool has_draft)
 {
     html_put(html, "<main class=\"sign-in\"><h1>");
     html_msg(html, MSG_COUNTER_SIGN_IN);
@@ -201,6 +206,7 @@ void page_sign_in(struct html *html, enum sign_in_why why, const char *ticket, b
     put_why(html, why, has_draft);
     html_form(html, "/in", "");
     html_hidden(html, "ticket", ticket);
+    html_hidden(html, "onward", onward);
     html_hidden(html, "lang", html->lang == LANG_EN ? "en" : "zh");
     html_badge_fields(html);
     html_put(html, "<button class=\"main\">");

@@ -66,8 +66,10 @@ enum sign_in_why {
     WHY_STATION,
 };
 
-/* ticket: where it goes on, or "". has_draft: something typed waits there. */
-void page_sign_in(struct html *html, enum sign_in_why why, const char *ticket, bool has_draft);
+/* It goes on to the ticket's page, or else to `onward`; both may be "". has_draft: something typed
+ * waits there. */
+void page_sign_in(struct html *html, enum sign_in_why why, const char *ticket, const char *onward,
+                  bool has_draft);
 /* The list at the left; chosen is the ticket that is open at the right, or "". */
 void page_overview(struct html *html, const struct session *session, const struct json_t *answer,
                    const char *chosen);
@@ -82,7 +84,7 @@ bool page_has_sessions(const struct member *member);
 void page_sessions(struct html *html, const struct session *session, const struct json_t *answer);
 /* 记一笔: a form for what somebody wants who rang, with what was typed before; answer is not looked
  * at. */
-void page_jot(struct html *html, const struct session *session, const struct json_t *answer);
+void page_jot(struct html *html, const struct session *session, const char *tab);
 /* 交接班: the answer to “hand_over” for the colleague that is chosen. */
 void page_hand_over(struct html *html, const struct session *session, const struct member *member,
                     const struct json_t *answer);

@@ -41,7 +41,7 @@ void counter_unlock(struct counter_job *job)
                                                       counter->env->mono_ms(counter->env->ctx));
     pthread_mutex_unlock(&counter->mutex);
     job->status = member_unlock(job->is_known ? &job->member : &nobody, job->code, job->pin,
-                                counter->cost, &job->keys);
+                                counter->costs->pin, &job->keys);
     if (is_allowed) {
         pthread_mutex_lock(&counter->mutex);
         if (job->status == OK) {
@@ -64,27 +64,25 @@ static void finish_sign_in(struct counter_job *job, struct arena *arena,
 {
     char cookie[COOKIE_SIZE];
     struct sessions *sessions = &job->counter->sessions;
+    const char *page = job->ticket[0] != '\0'
+                           ? arena_printf(arena, COUNTER_ROOT "/matter/%s", job->ticket)
+                           : arena_printf(arena, COUNTER_ROOT "%s", job->onward);
     if (job->status != OK || !job->has_page) {
-        counter_go_to(arena, answer, job->ticket,
-                      arena_printf(arena, "?why=%s%s",
-                                   job->status == OK         ? "station"
-                                   : job->status == ERR_AUTH ? "wrong"
-                                                             : "busy",
-                                   job->lang == LANG_EN ? "&lang=en" : ""));
+        const char *why = arena_printf(arena, "why=%s%s",
+                                       job->status == OK         ? "station"
+                                       : job->status == ERR_AUTH ? "wrong"
+                                                                 : "busy",
+                                       job->lang == LANG_EN ? "&lang=en" : "");
+        counter_redirect(answer, counter_add_query(arena, page, why));
         return;
     }
     session_make_cookie(sessions, true, cookie);
     struct session *session =
         session_begin(sessions, job->cookie, cookie, &job->member, &job->keys);
     session->lang = job->lang;
-    const char *ticket = session->draft.ticket[0] != '\0' ? session->draft.ticket : job->ticket;
-    bool is_jot = str_equal(session->draft.move, op_kind_word(OP_FILE));
-    counter_go_to(arena, answer, is_jot ? "" : ticket, is_jot ? "/jot" : "");
-    if (session->written.at[0] != '\0' &&
-        member_may(job->member.role, RIGHT_EDIT, &(struct right_matter){.is_of_station = true})) {
-        counter_redirect(
-            answer, arena_printf(arena, COUNTER_ROOT COUNTER_STUDIO "/%s", session->written.at));
-    }
+    bool is_beside_list = job->ticket[0] != '\0' || str_starts(job->onward, "/jot") ||
+                          str_starts(job->onward, "/sessions");
+    counter_redirect(answer, arena_printf(arena, "%s%s", page, is_beside_list ? "#matter" : ""));
     answer->cookie = counter_set_cookie(arena, SESSION_COOKIE, cookie, job->is_secure);
     keys_wipe(cookie, sizeof cookie);
 }
@@ -142,7 +140,7 @@ static void import_table(struct counter_job *job, struct store *store)
     arena_fini(&arena);
 }
 
-void counter_change(struct counter_job *job, struct store *store)
+static void apply_change(struct counter_job *job, struct store *store)
 {
     if (job->is_deed) {
         ledger_change(job, store);
@@ -164,6 +162,16 @@ void counter_change(struct counter_job *job, struct store *store)
         job->status = desk_submit(store, job->counter->env, job->kind, &job->op, job->said.data,
                                   NULL, &job->verdict);
     }
+}
+
+void counter_change(struct counter_job *job, struct store *store)
+{
+    if (job->later.status == 0) {
+        apply_change(job, store);
+    }
+    bool is_accepted =
+        job->kind == OP_OPEN ? job->heard.len > 0 : job->verdict.code == VERDICT_ACCEPTED;
+    drafts_store(store, &job->kept, job->uses_kept && job->status == OK && is_accepted);
 }
 
 static void tell(struct session *session, enum outcome outcome, const char *word)
@@ -194,7 +202,7 @@ static const char *page_after(const struct counter_job *job, bool is_stored, str
         return is_taken ? "/hand_over" : COUNTER_RECEIVES;
     }
     if (job->kind == OP_FILE) {
-        return is_taken ? NULL : "/jot";
+        return is_taken ? NULL : job->onward;
     }
     if (is_for_holder(job)) {
         return arena_printf(arena, "/slip/%s", job->ticket);
@@ -220,12 +228,7 @@ static void finish_change(struct counter_job *job, bool is_stored, struct arena 
     } else if (job->kind == OP_OPEN) {
         finish_opening(job, session);
     } else if (job->verdict.code == VERDICT_ACCEPTED) {
-        const char *move = op_kind_word(job->kind);
-        tell(session, OUTCOME_DONE, move);
-        bool is_of_it = job->kind == OP_FILE || str_equal(session->draft.ticket, job->ticket);
-        if (is_of_it && str_equal(session->draft.move, move)) {
-            keys_wipe(&session->draft, sizeof session->draft);
-        }
+        tell(session, OUTCOME_DONE, op_kind_word(job->kind));
     } else {
         /* What is another booking by now, or none, does not stand. */
         bool stands = job->kind == OP_REBOOK && job->verdict.reason != REASON_NOT_ALLOWED_NOW;
@@ -279,7 +282,8 @@ static void finish_import(struct counter_job *job, bool is_stored, struct arena 
 
 void counter_job_wipe(struct counter_job *job)
 {
-    struct buf *texts[] = {&job->said, &job->heard, &job->draft, &job->personal};
+    struct buf *texts[] = {&job->said,     &job->heard,      &job->draft,
+                           &job->personal, &job->later.body, &job->kept.box};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         if (texts[i]->data != NULL) {
             keys_wipe(texts[i]->data, texts[i]->len);
@@ -296,7 +300,9 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
     struct counter *counter = job->counter;
     *answer = (struct counter_answer){.status = 0};
     pthread_mutex_lock(&counter->mutex);
-    if (job->next == COUNTER_UNLOCKS && job->kind != OP_HAND_OVER) {
+    if (job->later.status != 0) {
+        counter_answer_later(job, arena, answer);
+    } else if (job->next == COUNTER_UNLOCKS && job->kind != OP_HAND_OVER) {
         finish_sign_in(job, arena, answer);
     } else if (job->is_deed) {
         ledger_finish(job, is_stored, arena, answer);
@@ -308,6 +314,7 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
         finish_change(job, is_stored, arena, answer);
     }
     pthread_mutex_unlock(&counter->mutex);
+    drafts_finish(&counter->drafts, &job->kept, is_stored);
     counter_job_wipe(job);
 }
 

@@ -1,5 +1,5 @@
 /* The ledgers' pages (core/pages/ledger.h) in a browser. The path stands in each address and form,
- * so tabs do not lead each other on; what was typed stays in the session. */
+ * so tabs do not lead each other on; what was typed is in a draft (hub/web/ledger_place.c). */
 #include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -18,16 +18,6 @@
 #include "hub/web/page_studio.h"
 #include "service/staff_api/desk.h"
 
-struct ledger_page ledger_page_at(struct turn *turn, const char *path)
-{
-    const struct env *env = turn->counter->env;
-    struct ledger_place *place = &turn->session->ledger;
-    (void)str_copy(place->path, sizeof place->path, ledger_path_is_good(path) ? path : "");
-    return ledger_make(&(struct ledger_asker){turn->store, turn->counter->keys, &turn->member,
-                                              env->wall(env->ctx), turn->lang},
-                       place, turn->arena);
-}
-
 /* ---- pages ---- */
 
 static void put_input(struct html *html, const struct studio_view *view,
@@ -38,7 +28,8 @@ static void put_input(struct html *html, const struct studio_view *view,
                input->is_optional ? "" : " required",
                input->kind == LEDGER_TEXT ? "" : " inputmode=\"numeric\"");
     html_wrap(html, " aria-label=\"", view->outline.title, "\"");
-    html_wrap(html, " value=\"", input->text, "\"");
+    const char *unsent = draft_field(view->draft, "text", html->arena);
+    html_wrap(html, " value=\"", unsent[0] != '\0' ? unsent : input->text, "\"");
     html_put(html, "><p class=\"hint\">");
     if (input->kind == LEDGER_TEXT) {
         html_msg_with(html, MSG_COUNTER_STUDIO_MOST, text_number(html->arena, input->most));
@@ -76,11 +67,19 @@ static void show(struct turn *turn, const struct ledger_page *page, const struct
     char turn_id[2 * sizeof nonce + 1];
     turn->counter->env->random(turn->counter->env->ctx, nonce, sizeof nonce);
     hex_encode(nonce, sizeof nonce, turn_id);
-    struct studio_view view = {
-        .root = COUNTER_LEDGER, .outline = page->outline, .path = page->path, .turn = turn_id};
+    struct web_draft draft = ledger_draft(turn, page);
+    turn->query = ledger_query(turn, page, true);
+    struct studio_view view = {.root = COUNTER_LEDGER,
+                               .outline = page->outline,
+                               .path = page->path,
+                               .turn = turn_id,
+                               .draft = page->keeps_typed ? &draft : NULL,
+                               .query = turn->query,
+                               .station = page->station,
+                               .tab = ledger_needs_tab(page) ? turn->tab : NULL};
     counter_begin_page(turn, &html);
     html_put(&html, "<main class=\"studio ledger\">\n");
-    page_put_top(&html, ledger_link(turn->arena, page->up), page->outline.title,
+    page_put_top(&html, ledger_link_with(turn->arena, page->up, turn->query), page->outline.title,
                  page->outline.line);
     if (page->paper.title != NULL) {
         html_wrap(&html, "<button class=\"chip print\" hidden>",
@@ -89,6 +88,9 @@ static void show(struct turn *turn, const struct ledger_page *page, const struct
     html_put(&html, "</div>\n");
     if (note != NULL) {
         part_put_note(&html, &view, note);
+    }
+    if (page->keeps_typed) {
+        draft_put_notice(&html, &draft);
     }
     parts_put(&html, &view, ~0U);
     if (page->input.kind != LEDGER_NO_INPUT) {
@@ -157,7 +159,13 @@ void ledger_show(struct turn *turn)
     struct ledger_page page =
         ledger_page_at(turn, turn->request->path + strlen(COUNTER_LEDGER "/"));
     struct outline_part news = ledger_news(turn->lang, deed->status, &deed->verdict, deed->said);
-    ledger_place_arrive(&turn->session->ledger, &page);
+    /* The address gets its tab first, so that the back button finds the same draft. */
+    if (ledger_needs_tab(&page) &&
+        (turn->request->tab == NULL || !str_equal(turn->request->tab, turn->tab))) {
+        counter_redirect(turn->answer,
+                         ledger_link_with(turn->arena, page.path, ledger_query(turn, &page, true)));
+        return;
+    }
     offer_files(turn, &page);
     show(turn, &page, deed->is_there ? &news : NULL);
     deed->is_there = false;
@@ -279,41 +287,68 @@ static void take_written(struct turn *turn, struct ledger_page *page)
         }
     }
     text[len] = '\0';
+    text += strspn(text, " ");
     const char *wrong = NULL;
     if (is_number && text[strspn(text, "0123456789")] != '\0') {
         wrong = text_get(turn->lang, MSG_LEDGER_DIGITS);
     } else if (utf8_count(text) > (size_t)page->input.most) {
         wrong = text_fmt(turn->arena, turn->lang, MSG_COUNTER_STUDIO_MOST,
                          text_number(turn->arena, page->input.most));
-    } else if (!ledger_place_type(&turn->session->ledger, &page->input, text)) {
+    } else if (text[0] == '\0' && !page->input.is_optional) {
         wrong = text_get(turn->lang, MSG_LEDGER_MISSING);
     }
     if (wrong == NULL) {
-        counter_redirect(turn->answer, ledger_link(turn->arena, page->input.then));
+        ledger_remember(turn, page, text);
+        counter_redirect(turn->answer, ledger_link_with(turn->arena, page->input.then,
+                                                        ledger_query(turn, page, true)));
         return;
     }
     page->input.text = text;
     show(turn, page, &(struct outline_part){.tone = OUTLINE_WRONG, .label = wrong});
 }
 
+static void begin_deed(struct turn *turn, const struct ledger_page *page,
+                       const struct ledger_deed *deed)
+{
+    struct counter_job *job = turn->job;
+    const char *then = deed->then != NULL ? deed->then : page->path;
+    bool is_amid = str_starts(then, LEDGER_AMID);
+    if (page->keeps_typed) {
+        struct web_draft draft = ledger_draft(turn, page);
+        counter_keep_draft(turn, &draft);
+    }
+    /* A form with a subject of its own is finished even in the middle of another. */
+    job->uses_kept = !is_amid || page->form_subject != NULL;
+    job->is_deed = true;
+    job->erase_days = deed->erase_days;
+    buf_puts(&job->personal, deed->personal != NULL ? deed->personal : "");
+    (void)str_copy(job->then, sizeof job->then, then);
+    (void)str_copy(job->then_query, sizeof job->then_query, ledger_query(turn, page, is_amid));
+    (void)str_copy(job->onward, sizeof job->onward,
+                   ledger_link_with(turn->arena, page->path, ledger_query(turn, page, true)));
+    (void)str_copy(turn->session->deed.said, sizeof turn->session->deed.said, deed->said);
+    signed_whole(turn, deed->kind, deed->body);
+}
+
 enum counter_next ledger_take(struct turn *turn)
 {
     char at[LEDGER_PATH_SIZE], id[CONTENT_ID_SIZE], mark[20];
-    struct counter_job *job = turn->job;
-    if (turn->found != SESSION_IN) {
-        counter_go_to(turn->arena, turn->answer, "", "");
-        return COUNTER_ANSWERS;
-    }
-    struct session *session = turn->session;
-    uint64_t form = hash_text(HASH_BEGIN, turn->request->form);
-    if (form == session->deed.form) {
-        session->deed.is_there = true;
-        counter_redirect(turn->answer, ledger_link(turn->arena, session->ledger.path));
-        return COUNTER_ANSWERS;
-    }
     form_take(turn->request->form, "at", at, sizeof at);
     form_take(turn->request->form, "part", id, sizeof id);
     form_take(turn->request->form, "deed", mark, sizeof mark);
+    if (turn->found != SESSION_IN) {
+        counter_redirect(turn->answer, ledger_path_is_good(at) && at[0] != '\0'
+                                           ? ledger_link(turn->arena, at)
+                                           : COUNTER_ROOT);
+        return COUNTER_ANSWERS;
+    }
+    struct session *session = turn->session;
+    turn->job->form = hash_text(HASH_BEGIN, turn->request->form);
+    if (turn->job->form == session->deed.form) {
+        session->deed.is_there = true;
+        counter_redirect(turn->answer, arena_strdup(turn->arena, session->deed.link));
+        return COUNTER_ANSWERS;
+    }
     struct ledger_page page = ledger_page_at(turn, at);
     const struct outline_part *part = ledger_page_part(&page, id);
     bool is_same = str_equal(page.path, at);
@@ -328,14 +363,7 @@ enum counter_next ledger_take(struct turn *turn)
                                     .label = text_get(turn->lang, MSG_LEDGER_OUTDATED)});
         return COUNTER_ANSWERS;
     }
-    const struct ledger_deed *deed = part->deed;
-    job->is_deed = true;
-    job->form = form;
-    job->erase_days = deed->erase_days;
-    buf_puts(&job->personal, deed->personal != NULL ? deed->personal : "");
-    (void)str_copy(job->then, sizeof job->then, deed->then != NULL ? deed->then : at);
-    (void)str_copy(session->deed.said, sizeof session->deed.said, deed->said);
-    signed_whole(turn, deed->kind, deed->body);
+    begin_deed(turn, &page, part->deed);
     return COUNTER_CHANGES;
 }
 
@@ -346,8 +374,8 @@ void ledger_change(struct counter_job *job, struct store *store)
     unsigned char *box = NULL;
     bool has_envelope = job->personal.len > 0;
     if (has_envelope) {
-        job->status =
-            envelope_seal(store, counter->env, counter->cost, &job->personal, "", &box, &envelope);
+        job->status = envelope_seal(store, counter->env, counter->costs->phone, &job->personal, "",
+                                    &box, &envelope);
         envelope.erase_days = job->erase_days;
     }
     if (job->status == OK) {
@@ -368,9 +396,13 @@ void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
     session->deed.is_there = true;
     session->deed.status = is_stored ? job->status : ERR_BUSY;
     session->deed.verdict = job->verdict;
+    const char *link = arena_strdup(arena, job->onward);
     if (session->deed.status == OK && job->verdict.code == VERDICT_ACCEPTED) {
+        char path[LEDGER_PATH_SIZE];
+        ledger_path_after(job->then, &job->op, path);
+        link = ledger_link_with(arena, path, job->then_query);
         session->deed.form = job->form;
-        ledger_place_follow(&session->ledger, job->then, &job->op);
+        (void)str_copy(session->deed.link, sizeof session->deed.link, link);
     }
-    counter_redirect(answer, ledger_link(arena, session->ledger.path));
+    counter_redirect(answer, link);
 }

@@ -1,6 +1,7 @@
 /* 记一笔 beside the phone: one line, and by which number to call back. */
 #include "base/str.h"
 #include "features/requests/jot.h"
+#include "hub/web/draft_forms.h"
 #include "hub/web/html.h"
 #include "hub/web/session.h"
 
@@ -27,12 +28,10 @@ static void put_phone(struct html *html, enum phone_need need, const char *typed
     html_put(html, need == PHONE_REQUIRED ? "\" required>\n" : "\">\n");
 }
 
-void page_jot(struct html *html, const struct session *session, const struct json_t *answer)
+void page_jot(struct html *html, const struct session *session, const char *tab)
 {
-    (void)answer;
     struct jot_form form;
     bool is_there = jot_find(html->store, session->member, &form);
-    bool is_begun = str_equal(session->draft.move, op_kind_word(OP_FILE));
     html_put(html, "<section class=\"matter\" id=\"matter\" tabindex=\"-1\""
                    " aria-labelledby=\"title\">\n");
     page_outcome(html, session, NULL);
@@ -40,7 +39,12 @@ void page_jot(struct html *html, const struct session *session, const struct jso
         html_put(html, "<h1 id=\"title\">");
         html_text(html, text_in(form.kind->name, html->lang));
         html_put(html, "</h1>\n");
+        struct web_draft draft = draft_for_page(
+            html->author, arena_printf(html->arena, "jot/%s", tab),
+            arena_printf(html->arena, "/jot?tab=%s", tab), text_in(form.kind->name, html->lang));
         html_form(html, "/jot", "jot");
+        draft_put_permit(html, &draft);
+        html_hidden(html, "tab", tab);
         html_hidden(html, "ticket", "");
         html_hidden(html, "move", op_kind_word(OP_FILE));
         /* The same page sent twice is one matter, the same words of another page are another. */
@@ -50,9 +54,9 @@ void page_jot(struct html *html, const struct session *session, const struct jso
                    "<input id=\"jot-what\" name=\"what\" maxlength=\"%d\" required autofocus"
                    " value=\"",
                    (int)form.what->max);
-        html_text(html, is_begun ? session->draft.note : "");
+        html_text(html, draft_field(&draft, "what", html->arena));
         html_put(html, "\">\n");
-        put_phone(html, form.kind->contact.phone, is_begun ? session->draft.to : "");
+        put_phone(html, form.kind->contact.phone, draft_field(&draft, "phone", html->arena));
         html_put(html, "<p class=\"hint\">");
         html_msg(html, MSG_STAFF_ASK_ALOUD);
         html_put(html, "</p><button class=\"main\">");

@@ -11,6 +11,7 @@
 #include "core/store/body.h"
 #include "features/lending/pages_html.h"
 #include "features/requests/matter.h"
+#include "hub/web/draft_forms.h"
 #include "hub/web/html.h"
 #include "hub/web/matter.h"
 #include "hub/web/page_studio.h"
@@ -291,6 +292,7 @@ void page_overview(struct html *html, const struct session *session, const json_
     put_to_tell(html, row_int(answer, "to_tell"));
     put_troubles(html, answer);
     page_unpublished(html, session->member);
+    draft_put_list(html);
     page_shelf_line(html, answer);
     page_reminders(html, answer, false);
     put_views(html, session, matters);

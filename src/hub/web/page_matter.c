@@ -9,13 +9,17 @@
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "hub/web/draft_forms.h"
 #include "hub/web/html.h"
 #include "hub/web/matter.h"
+#include "hub/web/matter_notes.h"
 #include "hub/web/session.h"
 #include "service/staff_api/clerk.h"
 #include "service/staff_api/times.h"
 
-enum { MEMBERS_MAX = 200, NOTE_CHARACTERS = 600 };
+enum {
+    MEMBERS_MAX = 200,
+};
 
 /* ---- what it is ---- */
 
@@ -204,15 +208,19 @@ static void put_reasons(struct html *html, const json_t *matter)
     for (int why = 1; why < OPEN_WHY_TO_RING; why++) {
         put_reason(html, matter, why, "");
     }
-    html_put(html, "<details><summary>");
+    struct web_draft draft = matter_draft(html, matter, "open");
+    const char *note = draft_field(&draft, "note", html->arena);
+    html_put(html, note[0] != '\0' ? "<details open><summary>" : "<details><summary>");
     html_msg(html, MSG_COUNTER_OFF_OWN);
     html_put(html, "</summary>\n");
     begin_opening(html, matter);
+    draft_put_permit(html, &draft);
     html_put(html, "<label for=\"why\">");
     html_msg(html, MSG_COUNTER_OWN_WORDS);
-    buf_printf(&html->out,
-               "</label><input id=\"why\" name=\"note\" maxlength=\"%d\" required><button>",
+    buf_printf(&html->out, "</label><input id=\"why\" name=\"note\" maxlength=\"%d\" required",
                NOTE_CHARACTERS);
+    html_wrap(html, " value=\"", note, "\"");
+    html_put(html, "><button>");
     html_msg(html, MSG_STAFF_OPEN);
     html_put(html, "</button></form></details>\n");
 }
@@ -276,30 +284,6 @@ static void end_move(struct html *html, const char *move, const char *classes)
     buf_printf(&html->out, "<button class=\"%s\">", classes);
     html_word(html, "staff_move", move);
     html_put(html, "</button></form>\n");
-}
-
-/* A ready sentence, or one's own. What was chosen before a session ended is chosen again. */
-static void put_note_field(struct html *html, const char *move, const char *typed)
-{
-    int kind = op_kind_parse(move);
-    bool is_own = typed[0] != '\0';
-    html_put(html, "<fieldset><legend>");
-    html_word(html, "counter_note", move);
-    html_put(html, "</legend>\n");
-    for (int i = 0; i < READY_WORDS; i++) {
-        enum msg msg = ready_words((enum op_kind)kind, i);
-        bool is_chosen = str_equal(typed, text_get(LANG_ZH, msg));
-        html_choice(html, i + 1, is_chosen, msg);
-        is_own = is_own && !is_chosen;
-    }
-    html_choice(html, 0, is_own, MSG_COUNTER_OWN_WORDS);
-    buf_printf(&html->out,
-               "<textarea id=\"%s\" name=\"note\" rows=\"2\" maxlength=\"%d\" aria-label=\"", move,
-               NOTE_CHARACTERS);
-    html_msg(html, MSG_COUNTER_OWN_WORDS);
-    html_put(html, "\">\n");
-    html_text(html, is_own ? typed : "");
-    html_put(html, "</textarea></fieldset>");
 }
 
 static void put_option(struct html *html, const char *id, const char *name, const char *chosen)
@@ -379,19 +363,19 @@ static void put_delays(struct html *html, const json_t *matter)
 
 /* Passing on and refusing are folded away: they are the exception. */
 static void put_folded(struct html *html, const struct member *member, const json_t *matter,
-                       const char *move, const struct draft *draft)
+                       const char *move)
 {
-    bool has_draft = str_equal(draft->move, move);
-    html_put(html, has_draft ? "<details open><summary>" : "<details><summary>");
+    struct web_draft draft = matter_draft(html, matter, move);
+    html_put(html, draft.fields[0] != '\0' ? "<details open><summary>" : "<details><summary>");
     html_word(html, "staff_move", move);
     html_put(html, "</summary>\n");
     begin_move(html, matter, move, "move");
     if (str_equal(move, "transfer")) {
-        put_colleagues(html, member, has_draft ? draft->to : "");
+        put_colleagues(html, member, draft_field(&draft, "to", html->arena));
     } else if (str_equal(move, "delay")) {
         put_delays(html, matter);
     }
-    put_note_field(html, move, has_draft ? draft->note : "");
+    matter_put_note_field(html, move, &draft);
     end_move(html, move, "");
     html_put(html, "</details>\n");
 }
@@ -431,28 +415,17 @@ static void put_no_moves(struct html *html, const json_t *matter)
     html_put(html, "</p>\n");
 }
 
-/* A colleague was quicker, and no field is left for what was typed. */
-static void put_unused(struct html *html, const struct draft *draft)
+static void put_moves(struct html *html, const struct member *member, const json_t *matter)
 {
-    html_put(html, "<div class=\"notice\"><p>");
-    html_msg(html, MSG_COUNTER_DRAFT_UNUSED);
-    html_put(html, "</p><p class=\"typed\">");
-    html_text(html, text_said(html->lang, draft->note));
-    html_put(html, "</p></div>\n");
-}
-
-static void put_moves(struct html *html, const struct session *session, const struct member *member,
-                      const json_t *matter)
-{
-    static const struct draft none;
+    static const char *const with_note[] = {"done", "redo", "delay", "transfer", "refuse", NULL};
     const json_t *moves = json_object_get(matter, "moves");
-    const struct draft *draft =
-        str_equal(session->draft.ticket, row_text(matter, "ticket")) ? &session->draft : &none;
     html_put(html, "<section class=\"moves\"><h2>");
     html_msg(html, MSG_COUNTER_TODO);
     html_put(html, "</h2>\n");
-    if (draft->note[0] != '\0' && draft->move[0] != '\0' && !has_move(moves, draft->move)) {
-        put_unused(html, draft);
+    for (const char *const *move = with_note; *move; move++) {
+        if (!has_move(moves, *move)) {
+            matter_put_unused_note(html, matter, *move);
+        }
     }
     if (json_array_size(moves) == 0) {
         put_no_moves(html, matter);
@@ -465,7 +438,8 @@ static void put_moves(struct html *html, const struct session *session, const st
     }
     if (has_move(moves, "done")) {
         begin_move(html, matter, "done", "move");
-        put_note_field(html, "done", str_equal(draft->move, "done") ? draft->note : "");
+        struct web_draft draft = matter_draft(html, matter, "done");
+        matter_put_note_field(html, "done", &draft);
         end_move(html, "done", "main");
     }
     if (has_move(moves, "agree")) {
@@ -476,11 +450,9 @@ static void put_moves(struct html *html, const struct session *session, const st
     } else if (has_move(moves, "follow_up") && !str_equal(row_text(matter, "state"), "done")) {
         put_unreached(html, matter);
     }
-    for (const char *const *move =
-             (const char *const[]){"redo", "delay", "transfer", "refuse", NULL};
-         *move; move++) {
+    for (const char *const *move = with_note + 1; *move; move++) {
         if (has_move(moves, *move)) {
-            put_folded(html, member, matter, *move, draft);
+            put_folded(html, member, matter, *move);
         }
     }
     if (row_int(matter, "is_need") != 0 && has_move(moves, "done")) {
@@ -572,7 +544,7 @@ void page_matter(struct html *html, const struct session *session, const struct 
             html_put(html, "</p>");
         }
         html_put(html, "<div class=\"columns\"><div>");
-        put_moves(html, session, member, matter);
+        put_moves(html, member, matter);
         html_put(html, "</div><div>");
         put_contact(html, session, matter);
         put_events(html, matter);

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/body.h"
+#include "hub/web/draft_forms.h"
 #include "hub/web/html.h"
 #include "hub/web/matter.h"
 #include "hub/web/session.h"
@@ -51,10 +52,15 @@ static void put_effect(struct html *html, const json_t *session)
 
 static void put_open(struct html *html, const json_t *session)
 {
-    html_put(html, "<li><details><summary>");
+    struct web_draft draft = draft_for_page(
+        html->author, arena_printf(html->arena, "session/%s", row_text(session, "session")),
+        "/sessions", text_get(html->lang, MSG_STAFF_OFF));
+    const char *note = draft_field(&draft, "note", html->arena);
+    html_put(html, note[0] != '\0' ? "<li><details open><summary>" : "<li><details><summary>");
     put_name(html, session);
     html_put(html, "</summary>\n");
     begin_form(html, session, "session_off");
+    draft_put_permit(html, &draft);
     put_effect(html, session);
     html_put(html, "<fieldset><legend>");
     html_msg(html, MSG_STAFF_OFF_WHY);
@@ -62,10 +68,11 @@ static void put_open(struct html *html, const json_t *session)
     for (int i = 0; i < OFF_WHYS; i++) {
         html_choice(html, i + 1, false, (enum msg)(MSG_STAFF_OFF_WHY_1 + i));
     }
-    html_choice(html, 0, false, MSG_COUNTER_OFF_OWN);
+    html_choice(html, 0, note[0] != '\0', MSG_COUNTER_OFF_OWN);
     buf_printf(&html->out, "<input name=\"note\" maxlength=\"%d\" aria-label=\"",
                (OFF_OWN_SIZE - 1) / 3);
     html_msg(html, MSG_COUNTER_OFF_OWN_HINT);
+    html_wrap(html, "\" value=\"", note, "");
     html_put(html, "\" placeholder=\"");
     html_msg(html, MSG_COUNTER_OFF_OWN_HINT);
     html_put(html, "\"></fieldset><p><button class=\"main\">");

@@ -9,6 +9,8 @@
 #include "features/publishing/publication.h"
 
 /* ---- what is typed ---- */
+#include "hub/web/draft_forms.h"
+#include "hub/web/form.h"
 
 static bool has_languages(const struct studio_input *input)
 {
@@ -16,11 +18,18 @@ static bool has_languages(const struct studio_input *input)
 }
 
 /* Without maxlength: by that a browser cuts what is pasted, and says nothing. */
+static bool has_draft(const struct studio_view *view)
+{
+    return view->draft != NULL && view->draft->fields[0] != '\0';
+}
+
 static void put_field(struct html *html, const struct studio_view *view, enum lang lang)
 {
     const struct studio_input *input = &view->page->input;
     const char *name = lang == LANG_ZH ? "zh" : "en";
-    const char *text = view->written != NULL ? view->written->text[lang] : input->text[lang];
+    const char *text = has_draft(view) ? form_take_pasted(view->draft->fields, name,
+                                                          input->kind == STUDIO_LINES, html->arena)
+                                       : input->text[lang];
     size_t count = text != NULL ? utf8_count(text) : 0;
     buf_printf(&html->out, "<div><label for=\"%s\">", name);
     html_msg(html, input->kind == STUDIO_PHONE   ? MSG_COUNTER_STUDIO_PHONE
@@ -77,14 +86,15 @@ static void put_input(struct html *html, const struct studio_view *view)
 /* What has no field any more can still be copied. */
 static void put_outdated(struct html *html, const struct studio_view *view)
 {
-    bool has_text = view->written != NULL && view->page->input.kind == STUDIO_NO_INPUT;
+    bool has_text = has_draft(view) && view->page->input.kind == STUDIO_NO_INPUT;
     if (!view->is_outdated && !has_text) {
         return;
     }
     html_put(html, "<div class=\"notice caution\" role=\"alert\"><div>");
     html_msg(html, MSG_COUNTER_STUDIO_OUTDATED);
     for (int lang = 0; has_text && lang < LANG_COUNT; lang++) {
-        html_wrap(html, "<p class=\"typed\">", view->written->text[lang], "</p>");
+        html_wrap(html, "<p class=\"typed\">",
+                  draft_field(view->draft, lang == LANG_ZH ? "zh" : "en", html->arena), "</p>");
     }
     html_put(html, "</div></div>\n");
 }
@@ -119,6 +129,9 @@ void page_studio(struct html *html, const struct studio_view *view)
     }
     html_put(html, "</div>\n");
     put_outdated(html, view);
+    if (has_draft(view)) {
+        draft_put_notice(html, view->draft);
+    }
     if (page->look == STUDIO_ARRANGE) {
         page_arrange(html, view);
     } else if (page->look == STUDIO_PREVIEW) {

@@ -9,7 +9,7 @@
 /* No page of the studio: it leads to where the last form has led, once that is known. */
 #define STUDIO_AFTER "after"
 
-/* Of a ledger's page only root, outline, path and turn are set. */
+/* Of a ledger's page the members about the studio are not set. */
 struct studio_view {
     const char *root; /* COUNTER_LEDGER; NULL: the studio's */
     struct outline outline;
@@ -19,7 +19,9 @@ struct studio_view {
     const char *station;
     bool names_station;            /* the member has a choice */
     const char *turn;              /* what its forms bear */
-    const struct written *written; /* for this page, and not taken; or NULL */
+    const struct web_draft *draft; /* of the page's form; NULL: it has none */
+    const char *query;             /* what a ledger's links need after their path, or NULL */
+    const char *tab;               /* what a ledger's forms need of that, or NULL; and `station` */
     bool is_outdated;
 };
 
@@ -46,6 +48,8 @@ void parts_put(struct html *html, const struct studio_view *view, unsigned kinds
 
 /* … the address of a ledger's path; and, in the list, what the ledgers remind of. */
 const char *ledger_link(struct arena *arena, const char *path);
+/* The same with a query, which is left out if the path leads out of the ledgers; it may be NULL. */
+const char *ledger_link_with(struct arena *arena, const char *path, const char *query);
 /* What the form of a ledger's deed bears. The page is made anew when that comes, and the same id
  * may be somebody else's row by then. */
 const char *ledger_deed_mark(struct arena *arena, const struct outline_part *part);

@@ -9,6 +9,7 @@
 #include "core/pages/page.h"
 #include "core/store/parts.h"
 #include "features/stats/map/picture.h"
+#include "hub/web/draft_forms.h"
 #include "hub/web/files.h"
 #include "hub/web/page_studio.h"
 
@@ -34,6 +35,13 @@ const char *ledger_link(struct arena *arena, const char *path)
            : str_equal(path, LEDGER_TO_DESK)
                ? COUNTER_ROOT
                : arena_printf(arena, COUNTER_ROOT COUNTER_LEDGER "/%s", path);
+}
+
+const char *ledger_link_with(struct arena *arena, const char *path, const char *query)
+{
+    const char *link = ledger_link(arena, path);
+    bool is_within = str_starts(link, COUNTER_ROOT COUNTER_LEDGER "/");
+    return query != NULL && is_within ? arena_printf(arena, "%s%s", link, query) : link;
 }
 
 void page_reminders(struct html *html, const json_t *list, bool is_urgent)
@@ -73,6 +81,15 @@ void part_begin_form(struct html *html, const struct studio_view *view, const ch
                 view->root != NULL ? view->path
                                    : arena_printf(html->arena, "%s/%s", view->station, view->path));
     html_hidden(html, "turn", view->turn);
+    if (view->root != NULL && view->station != NULL) {
+        html_hidden(html, "station", view->station);
+    }
+    if (view->tab != NULL) {
+        html_hidden(html, "tab", view->tab);
+    }
+    if (view->draft != NULL) {
+        draft_put_permit(html, view->draft);
+    }
 }
 
 static const char *part_mark_class(enum outline_mark mark)
@@ -117,7 +134,7 @@ void part_put(struct html *html, const struct studio_view *view, const struct ou
         end = "</button>";
     } else if (part->go != NULL) {
         html_wrap(html, "<a href=\"",
-                  view->root != NULL ? ledger_link(html->arena, part->go)
+                  view->root != NULL ? ledger_link_with(html->arena, part->go, view->query)
                                      : studio_link(html->arena, view->station, part->go),
                   "\"");
         html_put(html, is_chosen ? " aria-current=\"true\"" : "");

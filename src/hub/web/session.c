@@ -25,7 +25,6 @@ static void wipe(struct session *session)
 {
     session_forget_person(session);
     sitting_close(&session->sittings, NULL);
-    written_forget(&session->written);
     buf_wipe(&session->table);
     keys_wipe(session, sizeof *session);
 }
@@ -46,19 +45,6 @@ void session_forget_person(struct session *session)
     session->opened[0] = '\0';
 }
 
-/* Who signs in again finds what was typed. */
-static void lock_out(struct session *session)
-{
-    session_forget_person(session);
-    sitting_close(&session->sittings, NULL);
-    keys_wipe(&session->keys, sizeof session->keys);
-    keys_wipe(session->guest, sizeof session->guest);
-    keys_wipe(&session->ledger, sizeof session->ledger);
-    buf_wipe(&session->table);
-    keys_wipe(&session->deed, sizeof session->deed);
-    session->is_in = false;
-}
-
 void sessions_tidy(struct sessions *sessions)
 {
     int64_t now = now_of(sessions);
@@ -67,9 +53,6 @@ void sessions_tidy(struct sessions *sessions)
         int64_t idle = now - session->seen_ms;
         if (session->is_in && !session->is_in_use &&
             (idle >= SESSION_IDLE_MS || now - session->began_ms >= SESSION_SHIFT_MS)) {
-            lock_out(session);
-        }
-        if (session->is_used && !session->is_in && idle >= SESSION_IDLE_MS + SESSION_DRAFT_MS) {
             wipe(session);
         }
     }
@@ -98,7 +81,7 @@ static struct session *look_up(struct sessions *sessions, const char *cookie)
     unsigned char key[HASH_SIZE];
     sessions->env->hash(sessions->env->ctx, cookie, strlen(cookie), key);
     for (size_t i = 0; i < SESSIONS_MAX; i++) {
-        if (sessions->all[i].is_used && memcmp(sessions->all[i].key, key, sizeof key) == 0) {
+        if (sessions->all[i].is_in && memcmp(sessions->all[i].key, key, sizeof key) == 0) {
             return &sessions->all[i];
         }
     }
@@ -125,14 +108,13 @@ static struct session *make_room(struct sessions *sessions, const char *cookie)
     struct session *best = &sessions->all[0];
     for (size_t i = 0; i < SESSIONS_MAX; i++) {
         struct session *session = &sessions->all[i];
-        int rank = session->is_used + session->is_in + session->is_in_use;
-        int best_rank = best->is_used + best->is_in + best->is_in_use;
+        int rank = session->is_in + session->is_in_use;
+        int best_rank = best->is_in + best->is_in_use;
         if (rank < best_rank || (rank == best_rank && session->seen_ms < best->seen_ms)) {
             best = session;
         }
     }
     wipe(best);
-    best->is_used = true;
     best->seen_ms = now_of(sessions);
     sessions->env->hash(sessions->env->ctx, cookie, strlen(cookie), best->key);
     return best;
@@ -141,23 +123,15 @@ static struct session *make_room(struct sessions *sessions, const char *cookie)
 struct session *session_begin(struct sessions *sessions, const char *before, const char *cookie,
                               const struct member *member, const struct member_keys *keys)
 {
-    struct draft draft = {.ticket = ""};
-    struct written written = {.at = ""};
     struct session *old = look_up(sessions, before);
     if (old != NULL) {
-        if (old->member[0] == '\0' || str_equal(old->member, member->id)) {
-            draft = old->draft;
-            written = old->written;
-            old->written = (struct written){.at = ""};
-        }
-        wipe(old);
+        old->seen_ms = now_of(sessions) - SESSION_IDLE_MS; /* it ends once no page is being made */
+        sessions_tidy(sessions);
     }
     struct session *session = make_room(sessions, cookie);
     session->is_in = true;
     session->began_ms = session->seen_ms;
     session->keys = *keys;
-    session->draft = draft;
-    session->written = written;
     str_copy(session->member, sizeof session->member, member->id);
     memcpy(session->sign_public, member->sign_public, sizeof session->sign_public);
     return session;
@@ -166,27 +140,4 @@ struct session *session_begin(struct sessions *sessions, const char *before, con
 void session_end(struct session *session)
 {
     wipe(session);
-}
-
-static struct session *place_of(struct sessions *sessions, const char *cookie)
-{
-    struct session *session = look_up(sessions, cookie);
-    return session != NULL ? session : make_room(sessions, cookie);
-}
-
-void session_keep_draft(struct sessions *sessions, const char *cookie, const struct draft *draft)
-{
-    place_of(sessions, cookie)->draft = *draft;
-}
-
-void session_keep_written(struct sessions *sessions, const char *cookie, const char *at,
-                          const char *const text[LANG_COUNT])
-{
-    written_keep(&place_of(sessions, cookie)->written, at, text);
-}
-
-bool session_has_draft(struct sessions *sessions, const char *cookie)
-{
-    const struct session *session = look_up(sessions, cookie);
-    return session != NULL && (session->draft.note[0] != '\0' || session->written.at[0] != '\0');
 }

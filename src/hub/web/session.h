@@ -1,7 +1,7 @@
 /* Who is signed in at the counter's page, in the hub's memory only. A browser is known by its
  * cookie; a session lasts a shift, and ends sooner when nobody uses it. At its end the member's
- * keys and all that was opened are wiped; what was typed and not taken yet waits an hour for
- * whoever signs in again. One thread at a time: counter.c has the lock. Times are of the monotonic
+ * keys and all that was opened are wiped. What was typed is not kept here, but in drafts
+ * (hub/web/drafts.h). One thread at a time: counter.c has the lock. Times are of the monotonic
  * clock. */
 #ifndef HUB_WEB_SESSION_H
 #define HUB_WEB_SESSION_H
@@ -17,19 +17,19 @@
 #include "core/domain/op.h"
 #include "core/pages/page.h"
 #include "core/store/body.h"
+#include "hub/web/drafts.h"
 #include "hub/web/sitting.h"
 
 enum {
     SESSIONS_MAX = 128,
     SESSION_SHIFT_MS = 10 * 60 * 60 * 1000,
     SESSION_IDLE_MS = 30 * 60 * 1000,
-    SESSION_DRAFT_MS = 60 * 60 * 1000,
     COOKIE_SIZE = 2 * (4 + 16) + 2,
     FIND_SIZE = 64,
     FIND_TYPED_SIZE = 3 * 250 + 1, /* what the field takes, at its longest */
 };
 
-/* Words for a move that was not made; of 记一笔, which is about no ticket, `to` is the phone
+/* What the form of a move says; of 记一笔, which is about no ticket, `to` is the phone
  * number. */
 struct draft {
     char ticket[TICKET_SIZE]; /* "": none */
@@ -49,9 +49,8 @@ enum outcome {
 
 struct session {
     unsigned char key[HASH_SIZE]; /* the hash of its cookie */
-    bool is_used;
     bool is_in_use; /* a page is being made for it without the lock, so it must not end */
-    bool is_in;     /* else somebody was, or will be */
+    bool is_in;
     char member[CONTENT_ID_SIZE];
     unsigned char sign_public[HASH_SIZE]; /* a badge that is made anew ends the session */
     struct member_keys keys;
@@ -61,16 +60,16 @@ struct session {
     char find[FIND_SIZE];
     char guest[FIND_TYPED_SIZE];    /* a name, the end of a phone number, or a slip's number */
     char receiver[CONTENT_ID_SIZE]; /* the colleague to whom all is to go; "": none is chosen */
-    struct draft draft;
-    struct sitting *sittings; /* 改菜单; they end with the keys */
-    struct written written;
-    struct ledger_place ledger;
+    struct sitting *sittings;       /* 改菜单; they end with the keys */
+    char station[KIOSK_ID_SIZE];    /* the last one chosen, for an address that names none */
+    bool is_unsent;         /* a form of an earlier login was sent back; the next page says so */
     struct ledger_outcome { /* of the last deed there, which the next page tells once */
         bool is_there;
         uint64_t form; /* that asked for it: a double click does it once */
         enum status status;
         struct verdict verdict;
         char said[LEDGER_SAID_SIZE];
+        char link[DRAFT_LINK_SIZE]; /* where it has led */
     } deed;
     struct buf table;         /* a file that was previewed, and waits to be imported */
     char opened[TICKET_SIZE]; /* whose person this is: the answer to “open”
@@ -104,16 +103,11 @@ void session_make_cookie(const struct sessions *sessions, bool is_in, char out[C
 bool session_cookie_is_good(const char *cookie);
 enum session_found session_find(struct sessions *sessions, const char *cookie,
                                 struct session **out);
-/* Begins one; it takes over what was typed in this browser by the same member, or by nobody known.
+/* Begins one, and ends the one that this browser had before.
  * Where there is no room, whoever has been away for longest makes some. */
 struct session *session_begin(struct sessions *sessions, const char *before, const char *cookie,
                               const struct member *member, const struct member_keys *keys);
 void session_end(struct session *session);
-/* Keeps what was typed although nobody is signed in. */
-void session_keep_draft(struct sessions *sessions, const char *cookie, const struct draft *draft);
-void session_keep_written(struct sessions *sessions, const char *cookie, const char *at,
-                          const char *const text[LANG_COUNT]);
-bool session_has_draft(struct sessions *sessions, const char *cookie);
 void session_forget_person(struct session *session);
 
 #endif

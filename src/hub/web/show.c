@@ -24,6 +24,34 @@
 #define FOUND_GUESTS "/guests/found"
 #define FOUND_LOST "/lost/found"
 
+/* The address that was asked for, after COUNTER_ROOT; "": the list. */
+static const char *onward_of(struct turn *turn)
+{
+    const struct counter_request *request = turn->request;
+    const char *query = "";
+    if (turn->station[0] != '\0') {
+        query = arena_printf(turn->arena, "?station=%s", turn->station);
+    }
+    if (request->tab != NULL) {
+        query =
+            counter_add_query(turn->arena, query, arena_printf(turn->arena, "tab=%s", turn->tab));
+    }
+    const char *link = arena_printf(turn->arena, "%s%s", request->path, query);
+    if (!draft_link_is_good(link)) {
+        return "";
+    }
+    turn->query = query;
+    return link;
+}
+
+/* Pages with forms keep their address while the member signs in again. A file is no page. */
+static bool has_forms(const char *path)
+{
+    return (str_starts(path, COUNTER_LEDGER "/") && !ledger_is_file(path)) ||
+           str_starts(path, COUNTER_STUDIO "/") || str_equal(path, "/jot") ||
+           str_equal(path, "/sessions");
+}
+
 static void show_sign_in(struct turn *turn, const char *ticket)
 {
     static const struct {
@@ -36,9 +64,9 @@ static void show_sign_in(struct turn *turn, const char *ticket)
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         turn->why = str_equal(words[i].word, said) ? words[i].why : turn->why;
     }
+    const char *onward = has_forms(turn->request->path) ? onward_of(turn) : "";
     counter_begin_page(turn, &html);
-    page_sign_in(&html, turn->why, ticket,
-                 session_has_draft(&turn->counter->sessions, turn->cookie));
+    page_sign_in(&html, turn->why, ticket, onward, str_equal(said, "kept"));
     counter_answer_page(turn->answer, 200, html_end(&html));
 }
 
@@ -195,6 +223,24 @@ static void show_beside(struct turn *turn, const char *what, const char *text,
     }
 }
 
+/* Each call that is noted has a draft of its own, which the tab in the address names. */
+static void show_jot(struct turn *turn)
+{
+    struct html html;
+    json_t *list = counter_ask_desk(turn, "list", "", "");
+    turn->query = arena_printf(turn->arena, "?tab=%s", turn->tab);
+    counter_begin_page(turn, &html);
+    html_put(&html, "<main class=\"desk\">\n");
+    page_overview(&html, turn->session, list, "");
+    page_jot(&html, turn->session, turn->tab);
+    html_put(&html, "</main>\n");
+    counter_answer_page(turn->answer, 200, html_end(&html));
+    json_decref(list);
+    if (!turn->request->is_by_itself) {
+        turn->session->outcome = OUTCOME_NOTHING;
+    }
+}
+
 static void put_shelf(struct html *html, const struct session *session, const json_t *answer)
 {
     (void)session;
@@ -277,7 +323,7 @@ void counter_show(struct turn *turn)
     struct jot_form form;
     if (str_equal(path, "/jot") && turn->found == SESSION_IN &&
         jot_find(turn->store, turn->member.id, &form)) {
-        show_beside(turn, "list", "", page_jot);
+        show_jot(turn);
         return;
     }
     if (str_equal(path, "/tell") && turn->found == SESSION_IN) {
@@ -296,7 +342,8 @@ void counter_show(struct turn *turn)
     if (turn->found == SESSION_IN && show_who(turn)) {
         return;
     }
-    if (!is_matter && path[0] != '\0' && !str_equal(path, "/")) {
+    bool waits = turn->found != SESSION_IN && has_forms(path);
+    if (!is_matter && !waits && path[0] != '\0' && !str_equal(path, "/")) {
         counter_go_to(turn->arena, turn->answer, "", "");
     } else if (turn->found != SESSION_IN) {
         show_sign_in(turn, ticket);
@@ -385,6 +432,8 @@ static void show_import(struct turn *turn, const struct ledger_page *page,
         html_wrap(&html, "<p class=\"hint\">", text_get(turn->lang, MSG_IMPORT_RULES), "</p>");
     }
     begin_upload(&html, ledger_link(turn->arena, page->path));
+    html_hidden(&html, "at", page->path);
+    html_hidden(&html, "station", page->station);
     if (is_due) {
         html_hidden(&html, "plan", arena_printf(turn->arena, "%" PRIx64, plan->digest));
     } else {
@@ -433,7 +482,8 @@ enum counter_next counter_import_take(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     struct ledger_page page = {0};
-    bool may = turn->found == SESSION_IN && find_page(turn, turn->session->ledger.path, &page);
+    (void)str_copy(turn->station, sizeof turn->station, take_word(turn, "station"));
+    bool may = turn->found == SESSION_IN && find_page(turn, take_word(turn, "at"), &page);
     struct upload file = upload_field(turn->request->form, turn->request->form_len, "table");
     if (may && file.data != NULL) {
         preview(turn, &page, file);

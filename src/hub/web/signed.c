@@ -135,7 +135,6 @@ bool signed_jot(struct turn *turn, const struct jot_form *form, const struct dra
     struct session *session = turn->session;
     struct jot_said said;
     char form_turn[24];
-    session->draft = *typed;
     bool is_whole = str_copy(said.what, sizeof said.what, typed->note) && jot_has_what(form, &said);
     bool has_phone =
         str_copy(said.phone, sizeof said.phone, typed->to) && jot_has_phone(form, &said);
@@ -149,7 +148,7 @@ bool signed_jot(struct turn *turn, const struct jot_form *form, const struct dra
     form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
     job->kind = OP_FILE;
     job->status = jot_make(
-        turn->store, turn->counter->env, turn->counter->cost, form, &said, turn->member.id,
+        turn->store, turn->counter->env, turn->counter->costs->phone, form, &said, turn->member.id,
         arena_printf(turn->arena, "%s %s", turn->cookie, form_turn), turn->lang, &job->jot);
     str_copy(job->ticket, sizeof job->ticket, job->jot.ticket);
     keys_wipe(&said, sizeof said);

@@ -73,20 +73,3 @@ void sitting_follow(struct sitting *sitting, const struct studio_world *world, e
         str_copy(sitting->shown, sizeof sitting->shown, next.path);
     }
 }
-
-void written_keep(struct written *written, const char *at, const char *const text[LANG_COUNT])
-{
-    written_forget(written);
-    str_copy(written->at, sizeof written->at, at);
-    for (int lang = 0; lang < LANG_COUNT; lang++) {
-        written->text[lang] = xstrdup(text[lang]);
-    }
-}
-
-void written_forget(struct written *written)
-{
-    for (int lang = 0; lang < LANG_COUNT; lang++) {
-        free(written->text[lang]);
-    }
-    *written = (struct written){.at = ""};
-}

@@ -28,12 +28,6 @@ struct sitting {
     struct op_id op;
 };
 
-/* What was typed and is not taken: it was refused, or nobody was signed in. */
-struct written {
-    char at[SITTING_AT_SIZE]; /* "": nothing */
-    char *text[LANG_COUNT];
-};
-
 /* That of the station, which is the first of the list then; NULL: none is open. */
 struct sitting *sitting_find(struct sitting **list, const char *station);
 /* The one that was not used for longest may have to go; its draft is kept, its undo is not. */
@@ -43,8 +37,5 @@ struct sitting *sitting_open(struct sitting **list, const struct studio_world *w
 void sitting_close(struct sitting **list, const char *station);
 /* Brings the studio up to date: content, who has booked, and the answer to its op. */
 void sitting_follow(struct sitting *sitting, const struct studio_world *world, enum lang lang);
-
-void written_keep(struct written *written, const char *at, const char *const text[LANG_COUNT]);
-void written_forget(struct written *written);
 
 #endif

@@ -132,14 +132,7 @@ if (studio && location.pathname.includes("/record/") && studio.querySelector(".c
 
 /* ---- what is typed ---- */
 
-/* It stays in this tab until its page is left for another one of the studio. */
-const left = sessionStorage.getItem(own + "writing");
-const here = writing ? own + "written-" + writing.elements.at.value : "";
-if (studio && left && left !== here) sessionStorage.removeItem(left);
-sessionStorage.setItem(own + "writing", here);
-
 if (writing) {
-  const texts = [...writing.querySelectorAll("#zh, #en")];
   const objection = writing.querySelector(".objection");
   const said = () => new URLSearchParams(new FormData(writing)).toString();
   /* The hub would not even read it, and the page that says so has no field. */
@@ -166,18 +159,12 @@ if (writing) {
     if (objection.textContent !== heard.wrong) objection.textContent = heard.wrong;
   };
 
-  const kept = JSON.parse(sessionStorage.getItem(here));
-  if (kept && texts.some((field, i) => field.value !== kept[i]) &&
-      !studio.querySelector(".notice.bad")) {
-    texts.forEach((field, i) => field.value = kept[i]);
-    tryOut();
-  }
+  if (studio.querySelector(".draft") && !studio.querySelector(".notice.bad")) tryOut();
   for (const count of writing.querySelectorAll(".count")) count.hidden = false;
   writing.addEventListener("input", event => {
     clearTimeout(timer);
     /* Pinyin that is still to become characters is not counted. */
     if (!event.isComposing) timer = setTimeout(tryOut, 250);
-    sessionStorage.setItem(here, JSON.stringify(texts.map(field => field.value)));
   });
   writing.addEventListener("compositionend", () => timer = setTimeout(tryOut, 250));
   writing.addEventListener("submit", event => {

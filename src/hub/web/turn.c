@@ -70,9 +70,16 @@ void counter_begin_page(const struct turn *turn, struct html *html)
     *html = (struct html){.arena = turn->arena,
                           .store = turn->store,
                           .lang = turn->lang,
+                          .author = &turn->author,
+                          .query = turn->query,
                           .now = turn->counter->env->wall(turn->counter->env->ctx)};
     counter_make_token(turn, html->token);
     html_begin(html, turn->found == SESSION_IN ? &turn->member : NULL);
+    if (turn->found == SESSION_IN && turn->session->is_unsent && !turn->request->is_by_itself) {
+        html_wrap(html, "<p class=\"notice bad unsent\" role=\"alert\">",
+                  text_get(turn->lang, MSG_COUNTER_DRAFT_UNSENT), "</p>\n");
+        turn->session->is_unsent = false;
+    }
 }
 
 void counter_refuse(struct turn *turn, int status, enum msg msg)
@@ -98,7 +105,7 @@ json_t *counter_ask_desk(const struct turn *turn, const char *what, const char *
     struct buf text = {0};
     json_t *question =
         json_pack("{s:s, s:s, s:s, s:s, s:s}", "what", what, "ticket", ticket, "text", find, "lang",
-                  turn->lang == LANG_EN ? "en" : "zh", "station", turn->session->ledger.station);
+                  turn->lang == LANG_EN ? "en" : "zh", "station", turn->session->station);
     desk_answer(&desk, question, &text);
     json_t *answer = json_loadb(text.data, text.len, 0, NULL);
     if (str_equal(what, "list")) {

@@ -29,6 +29,7 @@
     X(guest)                                                                                       \
     X(fleet)                                                                                       \
     X(member)                                                                                      \
+    X(form_draft)                                                                                  \
     X(card)                                                                                        \
     X(presence)                                                                                    \
     X(hand_out)                                                                                    \

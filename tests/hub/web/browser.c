@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
+#include "hub/web/form.h"
 #include "support/check.h"
 
 const char pin[] = "190283";
@@ -39,7 +40,7 @@ void hire(struct counter_world *home, const char *id, enum member_role role, cha
 void start(struct counter_world *home)
 {
     world_start(&home->world, 1);
-    counter_init(&home->world.hub.env, &home->world.hub.keys, &contact_cost_least, &home->counter);
+    counter_init(&home->world.hub.env, &home->world.hub.keys, &counter_costs_least, &home->counter);
     hire(home, "li", MEMBER_GREETER, home->badge);
     CHECK_INT(world_file(&home->world.kiosks[0], home->ticket).code, VERDICT_ACCEPTED);
     world_settle(&home->world);
@@ -118,6 +119,23 @@ static void read_and_change(struct counter_job *job, struct store *hub)
     }
 }
 
+static const char *query_value(const char *query, const char *name, struct arena *arena)
+{
+    const char *value = form_take_pasted(query, name, false, arena);
+    return value[0] != '\0' ? value : NULL;
+}
+
+static void take_query(struct counter_request *request, struct arena *arena)
+{
+    const char *query = strchr(request->path, '?');
+    if (query != NULL) {
+        request->path = arena_strndup(arena, request->path, (size_t)(query - request->path));
+        request->why = query_value(query + 1, "why", arena);
+        request->tab = query_value(query + 1, "tab", arena);
+        request->station = query_value(query + 1, "station", arena);
+    }
+}
+
 void ask(struct browser *browser, const char *path, const char *form, const char *find)
 {
     static struct counter_job job;
@@ -133,6 +151,10 @@ void ask(struct browser *browser, const char *path, const char *form, const char
                                       .memory_most = browser->memory_most,
                                       .is_by_itself = browser->is_by_itself,
                                       .is_for_all = true};
+    if (form == NULL) {
+        str_copy(browser->address, sizeof browser->address, path);
+        take_query(&request, &arena);
+    }
     memset(&job, 0, sizeof job);
     switch (counter_ask(browser->home->counter, hub, &arena, &request, &job, &answer)) {
     case COUNTER_ANSWERS:
@@ -171,23 +193,72 @@ void follow(struct browser *browser)
     char path[256];
     CHECK_INT(browser->status, 303);
     snprintf(path, sizeof path, "%s", browser->location + strlen("/counter"));
-    path[strcspn(path, "?#")] = '\0';
+    path[strcspn(path, "#")] = '\0';
     look(browser, path);
 }
 
 void post(struct browser *browser, const char *path, const char *fields)
 {
-    char form[1024];
+    char form[2048];
     snprintf(form, sizeof form, "token=%s&%s", browser->token, fields);
     ask(browser, path, form, NULL);
+}
+
+static void put_attribute(const char *at, struct buf *out)
+{
+    for (; *at != '"'; at++) {
+        buf_printf(out, "%%%02X", (unsigned char)*at);
+        at += str_starts(at, "&amp;") ? strlen("amp;") : 0;
+    }
+}
+
+void submit_to(struct browser *browser, const char *path, const char *mark, const char *fields)
+{
+    static const char hidden[] = "<input type=\"hidden\" name=\"";
+    struct arena arena = {0};
+    struct buf body = {0};
+    const char *form = NULL;
+    for (const char *at = browser->html; form == NULL && (at = strstr(at, "<form ")) != NULL;
+         at++) {
+        form = arena_strndup(&arena, at, (size_t)(strstr(at, "</form>") - at));
+        form = strstr(form, mark) != NULL ? form : NULL;
+    }
+    CHECK_STR(form != NULL ? mark : "no such form", mark);
+    for (const char *at = form; at != NULL && (at = strstr(at, hidden)) != NULL;) {
+        at += strlen(hidden);
+        buf_printf(&body, "%.*s=", (int)strcspn(at, "\""), at);
+        put_attribute(strstr(at, "value=\"") + strlen("value=\""), &body);
+        buf_putc(&body, '&');
+    }
+    if (form != NULL) {
+        const char *action = strstr(form, "/counter") + strlen("/counter");
+        buf_puts(&body, fields);
+        ask(browser, path != NULL ? path : arena_strndup(&arena, action, strcspn(action, "\"")),
+            body.data, NULL);
+    }
+    buf_fini(&body);
+    arena_fini(&arena);
+}
+
+void submit(struct browser *browser, const char *mark, const char *fields)
+{
+    submit_to(browser, NULL, mark, fields);
 }
 
 void sign_in(struct browser *browser, const char *badge, const char *typed_pin)
 {
     char fields[128];
-    look(browser, "");
+    bool is_asked =
+        browser->html != NULL && strstr(browser->html, "action=\"/counter/in\"") != NULL;
+    if (!is_asked) {
+        look(browser, "");
+    }
     snprintf(fields, sizeof fields, "badge=%s&pin=%s", badge, typed_pin);
-    post(browser, "/in", fields);
+    if (is_asked) {
+        submit(browser, "/counter/in", fields);
+    } else {
+        post(browser, "/in", fields);
+    }
 }
 
 void move(struct browser *browser, const char *kind, const char *more)

@@ -26,6 +26,7 @@ struct browser {
     int status;
     char location[256];
     char token[64];
+    char address[256]; /* of the last page that was asked for */
     char *html;
     bool is_by_itself, is_english;
     size_t memory_most;  /* of a page; 0: as usual */
@@ -48,6 +49,11 @@ void look(struct browser *browser, const char *path);
 void follow(struct browser *browser);
 /* With the last page's token. */
 void post(struct browser *browser, const char *path, const char *fields);
+/* Sends the last page's first form whose markup contains `mark`: its hidden fields and `fields`. */
+void submit(struct browser *browser, const char *mark, const char *fields);
+/* The same form, sent to `path` instead of its own address. */
+void submit_to(struct browser *browser, const char *path, const char *mark, const char *fields);
+/* Signs in on the page that is shown, if that is the sign-in page, and else on the first page. */
 void sign_in(struct browser *browser, const char *badge, const char *typed_pin);
 /* Of home->ticket; more: "&NAME=VALUE…". */
 void move(struct browser *browser, const char *kind, const char *more);

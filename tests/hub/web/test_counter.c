@@ -105,7 +105,7 @@ static void test_sessions(void)
     /* The hub is started again. */
     sign_in(&browser, home.badge, pin);
     counter_destroy(home.counter);
-    counter_init(&home.world.hub.env, &home.world.hub.keys, &contact_cost_least, &home.counter);
+    counter_init(&home.world.hub.env, &home.world.hub.keys, &counter_costs_least, &home.counter);
     look(&browser, "");
     CHECK(says(&browser, "中心刚刚重新启动"));
     close_browser(&browser);
@@ -212,7 +212,8 @@ static void test_ready_words(void)
     CHECK(says(&browser, "value=\"4\" required>先退回，重新安排人。"));
     /* What was chosen when the session ended is chosen again. */
     pass(&home, 31 * MINUTE_MS);
-    move(&browser, "done", "&turn=1&why=2&note=");
+    submit(&browser, "value=\"done\"", "why=2&note=");
+    follow(&browser);
     sign_in(&browser, home.badge, pin);
     follow(&browser);
     CHECK(says(&browser, "value=\"2\" required checked>已上门处理好。"));
@@ -342,16 +343,17 @@ static void test_drafts(void)
     move(&browser, "take", "&turn=0");
     move(&browser, "work", "&turn=1");
     for (int turn = 0; turn < 2; turn++) {
+        char path[32];
+        snprintf(path, sizeof path, "/matter/%s", home.ticket);
+        look(&browser, path);
         pass(&home, 31 * MINUTE_MS);
-        move(&browser, "done", "&turn=2&note=half-written");
+        submit(&browser, "value=\"done\"", "note=half-written");
         follow(&browser);
         CHECK(says(&browser, "您刚才写的字还在"));
         CHECK(strstr(browser.html, "half-written") == NULL);
         sign_in(&browser, turn == 0 ? badge : home.badge, pin);
         follow(&browser);
         look(&browser, "");
-        char path[32];
-        snprintf(path, sizeof path, "/matter/%s", home.ticket);
         look(&browser, path);
         CHECK_INT(strstr(browser.html, "half-written") != NULL, turn == 1);
         if (turn == 0) {

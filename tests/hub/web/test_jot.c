@@ -1,9 +1,15 @@
 /* What somebody wants who rings is noted down on the counter's page. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/file.h"
 #include "base/str.h"
+#include "core/migrations/migrations.h"
+#include "core/staff/envelope.h"
+#include "core/store/internal.h"
+#include "core/store/query.h"
+#include "features/requests/jot_repair.h"
 #include "hub/web/browser.h"
 #include "hub/web/html.h"
 #include "support/check.h"
@@ -107,23 +113,163 @@ static void test_not_noted(void)
     static struct counter_world home;
     struct browser li;
     begin(&home, &li);
-    post(&li, "/jot", "turn=1&what=%3Cb%3Elamp&phone=12345");
+    submit(&li, "/counter/jot", "what=%3Cb%3Elamp&phone=12345");
     follow(&li);
     CHECK(says(&li, "电话号码不对") && says(&li, "value=\"&lt;b&gt;lamp\""));
     CHECK(says(&li, "value=\"12345\""));
-    post(&li, "/jot", "turn=1&what=+%E3%80%80&phone=");
+    submit(&li, "/counter/jot", "what=+%E3%80%80&phone=");
     follow(&li);
     CHECK(says(&li, "请用一句话写明"));
 
     pass(&home, 31 * MINUTE_MS);
-    post(&li, "/jot", "turn=3&what=late&phone=13800138000");
+    submit(&li, "/counter/jot", "what=late&phone=13800138000");
     follow(&li);
     CHECK(says(&li, "您刚才写的字还在"));
     sign_in(&li, home.badge, pin);
-    CHECK_STR(li.location, "/counter/jot#matter");
+    CHECK(str_starts(li.location, "/counter/jot?tab="));
     follow(&li);
     CHECK(says(&li, "value=\"late\"") && says(&li, "value=\"13800138000\""));
     CHECK_INT(jots(&home), 0);
+    end(&home, &li);
+}
+
+/* ---- drafts ---- */
+
+static int64_t drafts(struct counter_world *home)
+{
+    return world_int(home->world.hub.store, "SELECT count(*) FROM form_draft");
+}
+
+/* Two calls at once do not mix, and only their author gets them back after a restart. */
+static void test_two_calls(void)
+{
+    static struct counter_world home;
+    struct browser li;
+    struct browser wang = {.home = &home};
+    char first[sizeof li.address], badge[BADGE_CODE_SIZE];
+    begin(&home, &li);
+    submit(&li, "/counter/jot", "what=first-caller&phone=1");
+    follow(&li);
+    str_copy(first, sizeof first, li.address);
+    look(&li, "/jot");
+    CHECK(strstr(li.html, "first-caller") == NULL);
+    submit_to(&li, "/draft", "/counter/jot", "what=second-caller&phone=13900139000");
+    CHECK_INT(li.status, 200);
+    CHECK_INT(drafts(&home), 2);
+    CHECK(!is_in_files(&home, "-caller") && !is_in_files(&home, "13900139000"));
+
+    counter_destroy(home.counter);
+    counter_init(&home.world.hub.env, &home.world.hub.keys, &counter_costs_least, &home.counter);
+    hire(&home, "wang", MEMBER_HEAD, badge);
+    sign_in(&wang, badge, pin);
+    look(&wang, first);
+    CHECK(says(&wang, "jot-what") && strstr(wang.html, "-caller") == NULL);
+    CHECK(strstr(wang.html, "没写完") == NULL);
+    look(&li, first);
+    sign_in(&li, home.badge, pin);
+    follow(&li);
+    CHECK(says(&li, "value=\"first-caller\"") && strstr(li.html, "13900139000") == NULL);
+    submit(&li, "/counter/jot", "what=first-caller&phone=");
+    follow(&li);
+    CHECK_INT(jots(&home), 1);
+    CHECK_INT(drafts(&home), 1);
+    CHECK(says(&li, "没写完：JOT"));
+    submit(&li, "name=\"discard\"", "");
+    CHECK_INT(drafts(&home), 0);
+    close_browser(&wang);
+    end(&home, &li);
+}
+
+static void test_draft_ends(void)
+{
+    static struct counter_world home;
+    struct browser li;
+    instant next = 0;
+    begin(&home, &li);
+    /* A writer that has no time loses nothing. */
+    li.is_writer_busy = true;
+    submit(&li, "/counter/jot", "what=busy&phone=");
+    li.is_writer_busy = false;
+    follow(&li);
+    CHECK(says(&li, "value=\"busy\""));
+    /* A permit that was changed is none. */
+    char *page = xstrdup(li.html);
+    strstr(strstr(li.html, "action=\"/counter/jot\""), "|li|")[1] = 'x';
+    submit_to(&li, "/draft", "/counter/jot", "what=forged");
+    CHECK_INT(li.status, 403);
+    CHECK_INT(drafts(&home), 0);
+    free(li.html);
+    li.html = xstrdup(page);
+    submit_to(&li, "/draft", "/counter/jot", "what=kept");
+    for (int hours = 1; hours <= 24; hours++) {
+        CHECK_INT(drafts(&home), 1);
+        pass(&home, (int64_t)60 * MINUTE_MS);
+        CHECK_INT(store_run_due(home.world.hub.store, home.world.clock.wall, &next), OK);
+    }
+    CHECK_INT(drafts(&home), 0);
+    free(li.html);
+    li.html = page;
+    submit_to(&li, "/draft", "/counter/jot", "what=too-late");
+    CHECK_INT(li.status, 403);
+    end(&home, &li);
+}
+
+/* ---- found by the phone number ---- */
+
+static bool is_found(struct counter_world *home, const struct contact_cost *cost)
+{
+    unsigned char contact[HASH_SIZE];
+    struct buf found = {0};
+    struct store *hub = home->world.hub.store;
+    CHECK_INT(envelope_contact(hub, cost, "13800138000", contact), OK);
+    query_contact_tickets_json(hub, contact, home->world.clock.wall, &found);
+    bool is_there = strlen(found.data) > strlen("[]");
+    buf_fini(&found);
+    return is_there;
+}
+
+static void jot_at_cost(struct counter_world *home, struct browser *li,
+                        const struct counter_costs *costs)
+{
+    counter_destroy(home->counter);
+    counter_init(&home->world.hub.env, &home->world.hub.keys, costs, &home->counter);
+    look(li, "/jot");
+    sign_in(li, home->badge, pin);
+    follow(li);
+    submit(li, "/counter/jot", "what=lamp&phone=138+0013+8000");
+}
+
+static void test_contact_key(void)
+{
+    static struct counter_world home;
+    const struct counter_costs costs = {&contact_cost_least, counter_costs_real.phone};
+    struct browser li;
+    begin(&home, &li);
+    CHECK(counter_costs_real.pin == &member_cost_real);
+    jot_at_cost(&home, &li, &costs);
+    CHECK(is_found(&home, &contact_cost_real));
+    end(&home, &li);
+}
+
+static void test_contact_key_repaired(void)
+{
+    static struct counter_world home;
+    const struct counter_costs of_release = {&contact_cost_least, &member_cost_real};
+    struct jot_repair repair = {.op = 0};
+    struct browser li;
+    begin(&home, &li);
+    struct store *hub = home.world.hub.store;
+    jot_at_cost(&home, &li, &of_release);
+    CHECK(!is_found(&home, &contact_cost_real) && !jot_repair_is_needed(hub));
+    db_script(hub->db, format_12_jot_repair);
+    for (int step = 0; step < 2; step++) {
+        CHECK(jot_repair_is_needed(hub));
+        CHECK_INT(store_begin(hub), OK);
+        jot_repair_advance(hub, &home.world.hub.keys, &repair);
+        CHECK_INT(store_commit(hub), OK);
+        CHECK_INT(jot_repair_derive(&repair, &contact_cost_real), OK);
+    }
+    CHECK(is_found(&home, &contact_cost_real) && !jot_repair_is_needed(hub));
     end(&home, &li);
 }
 
@@ -147,5 +293,9 @@ int main(void)
     test_text_only();
     test_noted();
     test_not_noted();
+    test_two_calls();
+    test_draft_ends();
+    test_contact_key();
+    test_contact_key_repaired();
     return check_done();
 }

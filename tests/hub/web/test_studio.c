@@ -50,8 +50,10 @@ static void go(struct browser *browser, const char *path)
     arrive(browser);
 }
 
+enum { FORM_SIZE = 1024 };
+
 /* What a form of the page that is shown would send. */
-static const char *form_of(const struct browser *browser, const char *more, char out[512])
+static const char *form_of(const struct browser *browser, const char *more, char out[FORM_SIZE])
 {
     const char *at = strstr(browser->html, "name=\"at\" value=\"");
     char path[200] = "", turn[48] = "";
@@ -61,7 +63,12 @@ static const char *form_of(const struct browser *browser, const char *more, char
             at,
             "name=\"at\" value=\"%199[^\"]\"><input type=\"hidden\" name=\"turn\" value=\"%47[^\"]",
             path, turn) == 2);
-    (void)snprintf(out, 512, "at=%s&turn=%s&%s", path, turn, more);
+    const char *draft = at != NULL ? strstr(at, "name=\"draft\" value=\"") : NULL;
+    char permit[400] = "";
+    if (draft != NULL && draft < strstr(at, "</form>")) {
+        CHECK_INT(sscanf(draft, "name=\"draft\" value=\"%399[^\"]", permit), 1);
+    }
+    (void)snprintf(out, FORM_SIZE, "at=%s&turn=%s&draft=%s&%s", path, turn, permit, more);
     return out;
 }
 
@@ -74,7 +81,7 @@ static void send_form(struct browser *browser, const char *form)
 
 static void press(struct browser *browser, const char *fields)
 {
-    char form[512];
+    char form[FORM_SIZE];
     send_form(browser, form_of(browser, fields, form));
 }
 
@@ -110,7 +117,7 @@ static void test_pasted(void)
 static void test_published_and_taken_back(void)
 {
     struct browser head;
-    char form[512];
+    char form[FORM_SIZE];
     begin(&head);
     go(&head, MENU "/a");
     press(&head, "part=later");
@@ -203,7 +210,7 @@ static void test_nothing_is_lost(void)
 static void test_two_tabs_and_two_browsers(void)
 {
     struct browser head, other = {.home = &home};
-    char publish[512], write[512];
+    char publish[FORM_SIZE], write[FORM_SIZE];
     begin(&head);
     go(&head, MENU "/a");
     press(&head, "part=later");

@@ -156,7 +156,7 @@ static void begin(struct stage *stage)
     memset(stage, 0, sizeof *stage);
     world_start(&stage->world, 1);
     stage->world.clock.wall += 50 * MINUTE_S; /* soon before the sessions: people can be let in */
-    counter_init(&stage->world.hub.env, &stage->world.hub.keys, &contact_cost_least,
+    counter_init(&stage->world.hub.env, &stage->world.hub.keys, &counter_costs_least,
                  &stage->counter);
     fixture_publish_changed(stage->world.hub.store, 2, NULL, NULL, rows);
     for (int role = 0; role < MEMBER_COUNT; role++) {

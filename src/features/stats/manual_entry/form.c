@@ -327,6 +327,9 @@ bool supplement_form_show(struct ledger_call *call)
     if (call->args[FIGURE][0] == '\0' || str_equal(call->args[FIGURE], NONE)) {
         return show_figures(call);
     }
+    bool is_new = call->args[WAS][0] == '\0' || str_equal(call->args[WAS], NONE);
+    ledger_form(call, MSG_SUPPLEMENT_TITLE,
+                is_new ? NULL : LP(call, "supplement/%s", call->args[WAS]));
     if (!fill(call, &form)) {
         return false;
     }

@@ -1,0 +1,73 @@
+#include "features/requests/jot_repair.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/body.h"
+#include "core/store/internal.h"
+
+/* Ops below this row are still to be looked at. The migration to format 12 sets it. */
+#define META_BELOW "jot_repair_below"
+
+static int64_t find_next(struct store *store)
+{
+    return db_int(store->db, 0,
+                  "SELECT r.op FROM request r JOIN op o ON o.n = r.op"
+                  " JOIN envelope e ON e.op = r.op WHERE r.op < ?1 AND o.kiosk = 'hub'"
+                  " AND o.kind = 'file' AND e.contact IS NOT NULL ORDER BY r.op DESC LIMIT 1",
+                  "i", store_meta_int(store, META_BELOW, 0));
+}
+
+bool jot_repair_is_needed(struct store *store)
+{
+    return store_meta_int(store, META_BELOW, 0) > 0;
+}
+
+/* The phone number stays empty if the envelope does not open. */
+static void read_phone(struct store *store, const struct hub_keys *keys, struct jot_repair *repair)
+{
+    struct arena arena = {0};
+    struct query *query =
+        db_query(store->db, "SELECT box FROM envelope WHERE op = ?1", "i", repair->op);
+    if (query_next(query)) {
+        size_t box_len = 0;
+        size_t len = 0;
+        char *plain = NULL;
+        const unsigned char *box = query_blob(query, 0, &box_len);
+        if (personal_open(keys, &arena, box, box_len, &plain, &len) == OK) {
+            json_t *person = json_loadb(plain, len, 0, NULL);
+            (void)str_copy(repair->phone, sizeof repair->phone, row_text(person, "phone"));
+            json_decref(person);
+        }
+        query_end(query);
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+void jot_repair_advance(struct store *store, const struct hub_keys *keys, struct jot_repair *repair)
+{
+    char salt[META_VALUE_MAX];
+    if (repair->has_contact) { /* unless the envelope was erased meanwhile */
+        db_run(store->db, "UPDATE envelope SET contact = ?2 WHERE op = ?1 AND contact IS NOT NULL",
+               "ib", repair->op, repair->contact, sizeof repair->contact);
+    }
+    if (repair->op != 0) {
+        store_meta_int_set(store, META_BELOW, repair->op);
+    }
+    keys_wipe(repair, sizeof *repair);
+    repair->op = find_next(store);
+    if (repair->op == 0) {
+        store_meta_int_set(store, META_BELOW, 0);
+    } else if (store_setting_get(store, "salt", salt, sizeof salt) &&
+               hex_decode(salt, repair->salt, sizeof repair->salt)) {
+        read_phone(store, keys, repair);
+    }
+}
+
+enum status jot_repair_derive(struct jot_repair *repair, const struct contact_cost *cost)
+{
+    enum status status = contact_key(repair->phone, repair->salt, cost, repair->contact);
+    repair->has_contact = status == OK;
+    return status == ERR_PARSE ? OK : status; /* without a number there is nothing to repair */
+}
