@@ -12,6 +12,8 @@ struct gather {
     struct buf cells;               /* of the sheet being read */
     size_t rows, columns;           /* … as far as it has any */
     size_t laid;                    /* cells of the sheets before */
+    size_t strays;                  /* of the sheet being read */
+    size_t kept;                    /* bytes of the arena that hold texts */
 };
 
 void gather_fail(struct gather *gather, enum spreadsheet_result result);

@@ -1,5 +1,6 @@
 #include "core/spreadsheet/spreadsheet.h"
 
+#include <stdalign.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -42,13 +43,34 @@ const char *gather_text(struct gather *gather, const struct buf *text)
     for (len = strlen(first); len > 0 && first[len - 1] == ' ';) {
         len--;
     }
+    gather->kept += len > 0 ? len + alignof(max_align_t) : 0;
+    if (gather->kept > SPREADSHEET_KEPT_MAX) {
+        gather_fail(gather, SPREADSHEET_TOO_LARGE);
+        return "";
+    }
     return len > 0 ? arena_strndup(gather->arena, first, len) : "";
+}
+
+/* A slip of the hand can leave a cell so far from the table that the sheet would be too large. */
+static bool is_stray(const struct gather *gather, size_t row, size_t column)
+{
+    enum { FAR_ROWS = 1000, FAR_COLUMNS = 26, STRAYS_MOST = 20 };
+    size_t rows = row >= gather->rows ? row + 1 : gather->rows;
+    size_t columns = column >= gather->columns ? column + 1 : gather->columns;
+    return gather->strays < STRAYS_MOST &&
+           (row > gather->rows + FAR_ROWS || column > gather->columns + FAR_COLUMNS) &&
+           (rows > SPREADSHEET_ROWS_MAX || columns > SPREADSHEET_COLUMNS_MAX ||
+            gather->laid + rows * columns > SPREADSHEET_CELLS_MAX);
 }
 
 void gather_cell(struct gather *gather, size_t row, size_t column, struct cell cell)
 {
     struct placed placed = {row, column, cell};
     if (cell.text[0] == '\0') {
+        return;
+    }
+    if (is_stray(gather, row, column)) {
+        gather->strays++;
         return;
     }
     if (row >= SPREADSHEET_ROWS_MAX || column >= SPREADSHEET_COLUMNS_MAX ||
@@ -79,7 +101,8 @@ void gather_lay_out(struct gather *gather, struct sheet *sheet)
         }
     }
     buf_clear(&gather->cells);
-    gather->rows = gather->columns = 0;
+    sheet->strays = gather->strays;
+    gather->rows = gather->columns = gather->strays = 0;
 }
 
 /* ---- files ---- */

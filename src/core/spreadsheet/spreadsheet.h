@@ -12,13 +12,14 @@
 #include "core/domain/calendar.h"
 
 enum {
-    SPREADSHEET_FILE_MAX = 4 * 1024 * 1024,      /* bytes */
-    SPREADSHEET_UNPACKED_MAX = 48 * 1024 * 1024, /* of all that is read of an xlsx */
-    SPREADSHEET_SHEETS_MAX = 64,
-    SPREADSHEET_ROWS_MAX = 12000,   /* of a sheet: none below it has anything */
-    SPREADSHEET_COLUMNS_MAX = 128,  /* likewise */
-    SPREADSHEET_CELLS_MAX = 600000, /* of all sheets, each to its last row and column */
-    SPREADSHEET_TEXT_MAX = 1000,    /* bytes of a cell; what is beyond is dropped */
+    SPREADSHEET_FILE_MAX = 16 * 1024 * 1024,     /* bytes */
+    SPREADSHEET_UNPACKED_MAX = 96 * 1024 * 1024, /* of all that is read of an xlsx */
+    SPREADSHEET_KEPT_MAX = 64 * 1024 * 1024,     /* bytes of memory for the texts of all cells */
+    SPREADSHEET_SHEETS_MAX = 256,
+    SPREADSHEET_ROWS_MAX = 100000,   /* of a sheet: only stray cells may lie below it */
+    SPREADSHEET_COLUMNS_MAX = 128,   /* likewise */
+    SPREADSHEET_CELLS_MAX = 2000000, /* of all sheets, each to its last row and column */
+    SPREADSHEET_TEXT_MAX = 1000,     /* bytes of a cell; what is beyond is dropped */
 };
 
 struct cell {
@@ -35,6 +36,8 @@ struct sheet {
     struct cell *cells;
     size_t hidden_rows; /* that have something; they are read as the others */
     size_t unsaved;     /* formulas whose result was not saved, which are empty */
+    size_t strays;      /* single cells far outside the table, which are left out */
+    bool is_column_hidden[SPREADSHEET_COLUMNS_MAX];
 };
 
 struct workbook {

@@ -248,6 +248,17 @@ static const char *take_place(const char *at, size_t *row, size_t *column)
     return at + letters + digits;
 }
 
+static void hide_columns(struct sheet *sheet, const char **attributes)
+{
+    int64_t first = 0, last = 0;
+    if (str_to_int(attribute(attributes, "min"), 1, INT32_MAX, &first) &&
+        str_to_int(attribute(attributes, "max"), 1, INT32_MAX, &last)) {
+        for (int64_t i = first; i <= last && i <= SPREADSHEET_COLUMNS_MAX; i++) {
+            sheet->is_column_hidden[i - 1] = true;
+        }
+    }
+}
+
 /* Rows and cells need not say where they are: then they follow the one before. */
 static void begin_in_sheet(struct xlsx *x, const char *name, const char **attributes)
 {
@@ -259,6 +270,8 @@ static void begin_in_sheet(struct xlsx *x, const char *name, const char **attrib
         x->next_row = x->row + 1;
         x->column = 0;
         x->is_hidden_row = is_true(attribute(attributes, "hidden"));
+    } else if (str_equal(name, "col") && is_true(attribute(attributes, "hidden"))) {
+        hide_columns(x->sheet, attributes);
     } else if (str_equal(name, "f")) {
         x->is_formula = true;
     } else if (str_equal(name, "c")) {

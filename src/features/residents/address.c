@@ -1,109 +1,187 @@
-/* Addresses as tables have them: 纺机新村3栋2单元301, or the same in several cells. */
+/* Addresses as tables have them: 纺机新村3栋2单元301, or the same in several cells. The word after
+ * a number says what the number is. A number without a word is read by its position and by what the
+ * building has. Any other word makes the cell a mistake. */
 #include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
 #include "features/residents/people.h"
 #include "features/residents/sheet.h"
 
-enum { NUMBERS_MOST = 4, NUMBER_DIGITS = 4 };
+#define DIGITS "0123456789"
+enum { PART_SIZE = 24, NUMBER_DIGITS = 4, ROOMS_A_FLOOR = 100 };
 
-/* The numbers of a text, whatever stands between them. */
-struct numbers {
-    const char *all[NUMBERS_MOST];
-    size_t n; /* more than NUMBERS_MOST: it is no address */
+/* The first four are the parts of a door. 号 can follow a building or a room. */
+enum part { BUILDING, UNIT, FLOOR, ROOM, PARTS, NUMBERED = PARTS, PHASE, BARE };
+static const enum msg part_words[BARE] = {MSG_ADDRESS_BUILDING, MSG_ADDRESS_UNIT,
+                                          MSG_ADDRESS_FLOOR,    MSG_ADDRESS_ROOM,
+                                          MSG_ADDRESS_NUMBER,   MSG_ADDRESS_PHASE};
+
+struct tokens {
+    struct token {
+        char text[PART_SIZE];
+        enum part part;
+    } all[PARTS];
+    size_t n;
+    bool has_more; /* words were left out */
 };
 
-/* 0 … 10 of the character for it, which is passed; -1: it is none. */
-static int take_numeral(const char **at)
+/* The address of one row, while its cells are read. */
+struct door {
+    const struct sheet_row *row;
+    struct whereabouts titles;
+    const struct estate *estate;
+    char parts[PARTS][PART_SIZE];
+    int columns[PARTS]; /* where each part was found */
+};
+
+static int32_t value_of(const char *text)
 {
-    const char *numeral = text_get(LANG_ZH, MSG_TYPED_DIGITS);
-    for (int value = 0; value <= 10; value++) {
-        size_t len = strcspn(numeral, "|");
-        if (strncmp(*at, numeral, len) == 0) {
-            *at += len;
-            return value;
-        }
-        numeral += len + 1;
-    }
-    return -1;
+    return (int32_t)strtol(text, NULL, 10);
 }
 
-/* 301, 0301, 12A, 十二. NULL: none stands here; "": one that no door has. */
-static const char *take_number(const char **at, struct arena *arena)
+/* ---- words ---- */
+
+/* Passes 301, 0301, 12A or 十二. */
+static bool take_number(const char **at, char text[PART_SIZE])
 {
     const char *from = *at;
-    size_t digits = strspn(from, "0123456789");
-    if (digits > 0) {
-        bool has_letter =
-            islower((unsigned char)from[digits]) && !islower((unsigned char)from[digits + 1]);
-        size_t zeros = strspn(from, "0") - (strspn(from, "0") == digits);
-        *at += digits + has_letter;
-        return digits > NUMBER_DIGITS
-                   ? ""
-                   : arena_printf(arena, "%.*s%c", (int)(digits - zeros), from + zeros,
-                                  has_letter ? toupper(from[digits]) : '\0');
+    size_t digits = strspn(from, DIGITS);
+    if (digits == 0) {
+        int value = sheet_take_numerals(at);
+        return value >= 0 && snprintf(text, PART_SIZE, "%d", value) > 0;
     }
-    int value = 0;
-    bool is_tens = false;
-    for (int one; value < 1000 && (one = take_numeral(at)) >= 0; is_tens = one == 10) {
-        value = one == 10 ? (value > 0 ? value : 1) * 10 : is_tens ? value + one : value * 10 + one;
-    }
-    return *at != from ? text_number(arena, value) : NULL;
+    bool has_letter =
+        from[digits] >= 'a' && from[digits] <= 'e' && !islower((unsigned char)from[digits + 1]);
+    *at += digits + has_letter;
+    return digits <= NUMBER_DIGITS && !(digits > 2 && str_starts(from, "00")) /* 1 001 */ &&
+           snprintf(text, PART_SIZE, "%d%c", value_of(from),
+                    has_letter ? toupper(from[digits]) : '\0') > 0;
 }
 
-static struct numbers numbers_of(const char *word, struct arena *arena)
+static enum part take_part_word(const char **at)
 {
-    struct numbers numbers = {0};
-    while (*word != '\0' && numbers.n <= NUMBERS_MOST) {
-        bool is_thousands = numbers.n > 0 && str_starts(word, "00"); /* 1 001 */
-        const char *number = take_number(&word, arena);
-        if (number == NULL) {
-            word++;
-        } else if (number[0] == '\0' || is_thousands || numbers.n == NUMBERS_MOST) {
-            numbers.n = NUMBERS_MOST + 1;
+    enum part found = BARE;
+    size_t longest = 0;
+    for (enum part part = BUILDING; part < BARE; part++) {
+        size_t len = sheet_begins(*at, part_words[part]);
+        found = len > longest ? part : found;
+        longest = len > longest ? len : longest;
+    }
+    *at += longest;
+    return found;
+}
+
+/* In Chinese the word follows its number, and in English it comes first. */
+static bool take_token(const char **at, struct token *out)
+{
+    size_t side = sheet_begins(*at, MSG_ADDRESS_SIDE);
+    side = side == 0 && islower((unsigned char)**at) && (unsigned char)(*at)[1] >= 0x80 ? 1 : side;
+    if (side > 0) {
+        (void)snprintf(out->text, PART_SIZE, "%.*s", (int)side, *at);
+        out->text[0] = (char)(side == 1 ? toupper(**at) : **at);
+        *at += side;
+        out->part = take_part_word(at);
+        return out->part != BUILDING && out->part != FLOOR;
+    }
+    out->part = islower((unsigned char)**at) ? take_part_word(at) : BARE;
+    if (!take_number(at, out->text)) {
+        return false;
+    }
+    out->part = out->part == BARE ? take_part_word(at) : out->part;
+    return true;
+}
+
+static bool read_tokens(const char *at, struct tokens *out)
+{
+    *out = (struct tokens){0};
+    while (*(at += strspn(at, "-/,._~)")) != '\0') {
+        struct token token;
+        size_t filler = isdigit((unsigned char)*at) ? 0 : sheet_begins(at, MSG_ADDRESS_FILLER);
+        if (*at == '(') {
+            const char *unit = sheet_find(at, MSG_ADDRESS_UNIT);
+            bool is_part = unit != NULL && unit < at + strcspn(at, ")");
+            out->has_more = out->has_more || !is_part;
+            at += is_part ? 1 : strcspn(at, ")");
+        } else if (filler > 0) {
+            at += filler;
+        } else if (!take_token(&at, &token) || out->n == PARTS) {
+            return false;
+        } else if (token.part == PHASE) {
+            out->has_more = true;
         } else {
-            numbers.all[numbers.n++] = number;
+            out->all[out->n++] = token;
         }
     }
-    return numbers;
+    return true;
 }
 
 /* As sheet_word has it, but a blank between two numbers parts them. */
-static const char *word_in(const struct sheet_row *row, int column)
+static const char *word_in(const struct sheet_row *row, int column, struct cell_text *to)
 {
+    struct cell_text text;
     size_t zeros = 0;
-    char *text = arena_strdup(
-        row->import->arena, spreadsheet_digits(row_cell(row, column), row->import->arena, &zeros));
-    for (char *at = text; (at = strchr(at, ' ')) != NULL; at++) {
-        *at = isdigit((unsigned char)at[-1]) ? '-' : ' ';
+    const char *cell = row_cell(row, column);
+    str_copy(text.word, sizeof text.word,
+             strchr(cell, '.') != NULL ? spreadsheet_digits(cell, row->import->arena, &zeros)
+                                       : cell);
+    for (char *at = text.word; (at = strchr(at, ' ')) != NULL; at++) {
+        char after = sheet_word_in(to, at)[0];
+        size_t len = 0;
+        *at = '\0';
+        len = strlen(sheet_word_in(to, text.word));
+        *at = len > 0 && isdigit((unsigned char)to->word[len - 1]) && isalnum((unsigned char)after)
+                  ? '-'
+                  : ' ';
     }
-    return sheet_word(row->import->arena, text);
+    return sheet_word_in(to, text.word);
 }
 
 /* ---- estates ---- */
 
-/* The one with the longest name that stands in the word; *rest is what follows that. */
-static const struct estate *estate_in(struct import *import, const char *word, const char **rest)
+/* The one with the longest name that occurs in the word, from *first to *rest. */
+static const struct estate *estate_in(struct import *import, const char *word, const char **first,
+                                      const char **rest)
 {
-    struct arena names = {0};
-    const struct estate *found = NULL;
-    size_t longest = 0;
-    for (size_t i = 0; i < import->catalogue->estates_len * LANG_COUNT; i++) {
-        const struct estate *estate = &import->catalogue->estates[i / LANG_COUNT];
-        if (!str_equal(estate->station, import->request->station)) {
-            continue;
+    const struct estate *estates = import->catalogue->estates, *found = NULL;
+    size_t longest = 0, n = import->catalogue->estates_len * LANG_COUNT;
+    if (import->estate_words == NULL) {
+        import->estate_words = arena_array(import->arena, n, sizeof(const char *));
+        for (size_t i = 0; i < n; i++) {
+            const struct estate *estate = &estates[i / LANG_COUNT];
+            import->estate_words[i] =
+                str_equal(estate->station, import->request->station)
+                    ? sheet_word(import->arena, text_in(estate->name, (enum lang)(i % LANG_COUNT)))
+                    : "";
         }
-        const char *name = sheet_word(&names, text_in(estate->name, (enum lang)(i % LANG_COUNT)));
-        const char *at = strstr(word, name);
-        if (at != NULL && strlen(name) > longest) {
-            found = estate;
-            longest = strlen(name);
+    }
+    *first = *rest = word;
+    for (size_t i = 0; i < n && word[0] != '\0'; i++) {
+        const char *at = strstr(word, import->estate_words[i]);
+        if (at != NULL && strlen(import->estate_words[i]) > longest) {
+            found = &estates[i / LANG_COUNT];
+            longest = strlen(import->estate_words[i]);
+            *first = at;
             *rest = at + longest;
         }
     }
-    arena_fini(&names);
     return found;
+}
+
+/* The same, but *is_alone tells whether the word names no other estate. */
+static const struct estate *only_estate_in(struct import *import, const char *word,
+                                           const char **rest, bool *is_alone)
+{
+    struct cell_text others;
+    const char *first = NULL, *unused = NULL;
+    const struct estate *estate = estate_in(import, word, &first, rest);
+    (void)snprintf(others.word, sizeof others.word, "%.*s;%s", (int)(first - word), word, *rest);
+    const struct estate *other =
+        estate != NULL ? estate_in(import, others.word, &first, &unused) : NULL;
+    *is_alone = other == NULL || other == estate;
+    return estate;
 }
 
 static const char *estates_expected(struct import *import)
@@ -118,101 +196,311 @@ static const char *estates_expected(struct import *import)
     return IF(import, MSG_CELL_ESTATE, text_join(import->arena, import->lang, names, n));
 }
 
-/* A table without a column for it may name it in its title, if its addresses are bare numbers. */
-static const struct estate *take_estate(const struct sheet_row *row, int column, const char **rest)
+/* The cells must agree on the estate. The titles count only if the cells hold nothing but a door.
+ */
+static bool take_estate(struct door *door, int main_column)
 {
-    struct import *import = row->import;
-    const char *unused = NULL, *first = *rest;
-    const struct estate *estate = estate_in(import, *rest, rest);
-    if (row->at[COLUMN_ESTATE] >= 0 &&
-        (estate == NULL || row_cell(row, COLUMN_ESTATE)[0] != '\0')) {
-        column = COLUMN_ESTATE;
-        estate = estate_in(import, sheet_word(import->arena, row_cell(row, column)), &unused);
-    } else if (estate == NULL && take_number(&first, import->arena) != NULL) {
-        estate = estate_in(import, row->title, &unused);
+    struct import *import = door->row->import;
+    struct cell_text word;
+    struct tokens tokens;
+    int column = row_cell(door->row, COLUMN_ESTATE)[0] != '\0' ? COLUMN_ESTATE : main_column;
+    for (int i = 0; i < ADDRESS_COLUMNS; i++) {
+        const char *rest = NULL;
+        bool is_alone = true;
+        const struct estate *estate =
+            only_estate_in(import, word_in(door->row, i, &word), &rest, &is_alone);
+        if (!is_alone || (estate != NULL && door->estate != NULL && estate != door->estate)) {
+            row_mistake(door->row, i, IT(import, MSG_CELL_OTHER_PLACE));
+            return false;
+        }
+        if (estate == NULL && i == COLUMN_ESTATE && column == COLUMN_ESTATE) {
+            door->estate = NULL;
+            break;
+        }
+        door->estate = estate != NULL ? estate : door->estate;
     }
-    if (estate == NULL || !import_may(import, estate->grid)) {
-        row_mistake(row, column,
-                    estate == NULL ? estates_expected(import) : IT(import, MSG_CELL_OWN_GRID));
-        return NULL;
+    if (door->estate == NULL && column != COLUMN_ESTATE &&
+        read_tokens(word_in(door->row, column, &word), &tokens) &&
+        (tokens.n > 0 || door->titles.building > 0) &&
+        (row_cell(door->row, COLUMN_ADDRESS)[0] == '\0' ||
+         read_tokens(word_in(door->row, COLUMN_ADDRESS, &word), &tokens))) {
+        door->estate = door->titles.estate;
     }
-    return estate;
+    if (door->estate == NULL || !import_may(import, door->estate->grid)) {
+        row_mistake(door->row, column,
+                    door->estate == NULL ? estates_expected(import)
+                                         : IT(import, MSG_CELL_OWN_GRID));
+        return false;
+    }
+    if (door->titles.estate != NULL && door->titles.estate != door->estate) {
+        door->titles = (struct whereabouts){0};
+    }
+    return true;
+}
+
+/* ---- titles ---- */
+
+static void add_number(int32_t *known, int32_t number)
+{
+    *known = *known == 0 || *known == number ? number : -1;
+}
+
+bool whereabouts_read(struct import *import, const char *word, struct whereabouts *out)
+{
+    const char *rest = NULL;
+    bool is_alone = true, is_range = false;
+    const struct estate *estate = only_estate_in(import, word, &rest, &is_alone);
+    bool is_unknown = estate == NULL && sheet_find(word, MSG_TITLE_ESTATE) != NULL &&
+                      sheet_find(word, MSG_TITLE_AREA) == NULL &&
+                      sheet_find(word, MSG_TITLE_ESTATE) != word;
+    bool says_place = estate != NULL || is_unknown;
+    out->is_estate_unclear = out->is_estate_unclear || !is_alone || is_unknown ||
+                             (estate != NULL && out->estate != NULL && estate != out->estate);
+    out->estate = out->is_estate_unclear ? NULL : estate != NULL ? estate : out->estate;
+    for (const char *at = word; *at != '\0';) {
+        char number[PART_SIZE];
+        const char *from = at;
+        if (!take_number(&at, number)) {
+            at += at == from;
+            is_range = false;
+            continue;
+        }
+        enum part part = take_part_word(&at);
+        if (part == BUILDING || part == UNIT) {
+            add_number(part == BUILDING ? &out->building : &out->unit,
+                       is_range ? -1 : value_of(number));
+            says_place = true;
+        }
+        size_t until = *at == ',' ? 1 : sheet_begins(at, MSG_SHEET_UNTIL);
+        is_range = part == BARE && until > 0 && isdigit((unsigned char)*from);
+        at += until;
+    }
+    return says_place;
+}
+
+void whereabouts_follow(struct whereabouts *now, const struct whereabouts *later)
+{
+    if (later->is_estate_unclear || (later->estate != NULL && later->estate != now->estate)) {
+        *now = *later;
+    } else if (later->building != 0 && later->building != now->building) {
+        now->building = later->building;
+        now->unit = later->unit;
+    } else if (later->unit != 0) {
+        now->unit = later->unit;
+    }
 }
 
 /* ---- doors ---- */
 
-/* Of 2单元301, 301, or 2单元5楼1号. */
-static bool take_door(const char *const *numbers, size_t n, struct arena *arena,
-                      struct address *out)
+static struct building_run run_of(const struct door *door, int32_t building)
 {
-    out->unit = n > 1 ? numbers[0] : out->unit;
-    out->room = n == 3           ? arena_printf(arena, "%s%s%s", numbers[1],
-                                      strlen(numbers[2]) == 1 ? "0" : "", numbers[2])
-                : n > 0 && n < 3 ? numbers[n - 1]
-                                 : out->room;
-    return n <= 3;
+    for (size_t i = 0; i < door->estate->buildings_len; i++) {
+        const struct building_run *run = &door->estate->buildings[i];
+        if (building >= run->first && building <= run->last) {
+            /* The content counts a building without units as having one. */
+            struct building_run found = *run;
+            found.units = found.units > 1 ? found.units : 0;
+            return found;
+        }
+    }
+    return (struct building_run){0};
 }
 
-static bool take_own_cells(const struct sheet_row *row, struct address *out)
+static bool is_short(const char *room)
 {
-    struct import *import = row->import;
-    struct numbers unit = numbers_of(word_in(row, COLUMN_UNIT), import->arena);
-    struct numbers room = numbers_of(word_in(row, COLUMN_ROOM), import->arena);
-    /* 3-2-301 names its building again. */
-    size_t skipped =
-        room.n == 3 && str_equal(room.all[0], text_number(import->arena, out->building));
-    if (row_cell(row, COLUMN_UNIT)[0] != '\0' && unit.n != 1) {
-        row_mistake(row, COLUMN_UNIT, IT(import, MSG_CELL_UNIT));
+    return strspn(room, DIGITS) < 3;
+}
+
+/* What the first number is, where another cell or a title has named the building already. BARE
+ * means that it could be two things. */
+static enum part first_within(const struct door *door, const struct tokens *tokens,
+                              int32_t building)
+{
+    int32_t first = value_of(tokens->all[0].text), units = run_of(door, building).units;
+    int32_t unit = door->parts[UNIT][0] != '\0' ? value_of(door->parts[UNIT]) : door->titles.unit;
+    bool ends_short = is_short(tokens->all[tokens->n - 1].text);
+    if (tokens->n == 1) {
+        return ROOM;
+    }
+    if (tokens->n == PARTS || tokens->all[1].part == UNIT ||
+        (tokens->n == 3 && !ends_short && tokens->all[1].part == BARE)) {
+        return BUILDING;
+    }
+    if (tokens->n == 3) {
+        return first == building && tokens->all[1].part == BARE ? BARE : UNIT;
+    }
+    if (ends_short) {
+        return units == 0 || (unit > 0 && unit != first) ? FLOOR : BARE;
+    }
+    if (first == building && first > units) {
+        return BUILDING;
+    }
+    if (unit > 0 && unit != first) {
+        return BARE;
+    }
+    return units == 0 ? FLOOR : first <= units ? UNIT : BARE;
+}
+
+/* Says which part of the door each number is. `building` is 0 if it is not known yet. */
+static bool name_parts(const struct door *door, struct tokens *tokens, int32_t building)
+{
+    struct token *all = tokens->all;
+    if (all[0].part == FLOOR && tokens->n > 1 && all[1].part == UNIT) {
+        all[0].part = BUILDING; /* 3楼2门301 */
+    } else if (all[0].part >= PARTS) {
+        all[0].part = building == 0  ? BUILDING
+                      : building > 0 ? first_within(door, tokens, building)
+                      : tokens->n > 2 && !is_short(all[tokens->n - 1].text) ? BUILDING
+                                                                            : BARE;
+    }
+    building = all[0].part == BUILDING ? value_of(all[0].text) : building;
+    for (size_t i = 1; i < tokens->n; i++) {
+        bool is_last = i + 1 == tokens->n;
+        if (all[i].part >= PARTS ||
+            (is_last && all[i].part == BUILDING && !is_short(all[i].text))) {
+            bool has_units = run_of(door, building).units > 0 || i + 2 < tokens->n;
+            all[i].part = is_last ? ROOM : all[i - 1].part < UNIT && has_units ? UNIT : FLOOR;
+        }
+        if (all[i].part <= all[i - 1].part) {
+            return false;
+        }
+    }
+    return all[0].part < PARTS;
+}
+
+static void tell_expected(const struct door *door, int column)
+{
+    struct import *import = door->row->import;
+    const struct estate *of = door->estate;
+    bool has_building = door->parts[BUILDING][0] != '\0' || door->titles.building > 0;
+    row_mistake(door->row, column,
+                column == COLUMN_UNIT ? IT(import, MSG_CELL_UNIT)
+                : column >= COLUMN_FLOOR && has_building
+                    ? IT(import, MSG_CELL_ROOM)
+                    : IF(import, MSG_CELL_BUILDING, text_in(of->name, import->lang),
+                         text_number(import->arena, of->buildings[0].first),
+                         text_number(import->arena, of->buildings[of->buildings_len - 1].last)));
+}
+
+/* Adds one cell to the door. A single number is the part that the column's heading names. */
+static bool take_cell(struct door *door, int column)
+{
+    struct cell_text word;
+    struct tokens tokens;
+    const char *first = NULL, *rest = NULL;
+    bool has_estate =
+        estate_in(door->row->import, word_in(door->row, column, &word), &first, &rest) != NULL;
+    int32_t building = has_estate || column == COLUMN_BUILDING ? 0
+                       : door->parts[BUILDING][0] != '\0'      ? value_of(door->parts[BUILDING])
+                                                               : door->titles.building;
+    bool is_read = read_tokens(rest, &tokens);
+    if (is_read && tokens.n == 1 && !has_estate && column >= COLUMN_BUILDING &&
+        column < COLUMN_ROOM &&
+        (tokens.all[0].part >= PARTS ||
+         (column == COLUMN_BUILDING && tokens.all[0].part == FLOOR))) {
+        tokens.all[0].part = (enum part)(column - COLUMN_BUILDING);
+    }
+    if (!is_read || (tokens.n > 0 && !name_parts(door, &tokens, building))) {
+        /* Beside a column of buildings, the address is often that of the street. */
+        if (column == COLUMN_ADDRESS && door->parts[BUILDING][0] != '\0') {
+            row_remark(door->row, column, MSG_CELL_ADDRESS_WORDS);
+            return true;
+        }
+        tell_expected(door, column);
         return false;
     }
-    if ((row_cell(row, COLUMN_ROOM)[0] != '\0' && room.n == 0) ||
-        !take_door(room.all + skipped, room.n - skipped, import->arena, out) ||
-        (unit.n == 1 && room.n > 1 && !str_equal(out->unit, unit.all[0]))) {
-        row_mistake(row, COLUMN_ROOM, IT(import, MSG_CELL_ROOM));
-        return false;
+    for (const struct token *token = tokens.all; token < tokens.all + tokens.n; token++) {
+        char *known = door->parts[token->part];
+        if (known[0] != '\0' && !str_equal(known, token->text)) {
+            row_mistake(door->row, column, IT(door->row->import, MSG_CELL_OTHER_PLACE));
+            return false;
+        }
+        str_copy(known, PART_SIZE, token->text);
+        door->columns[token->part] = column;
     }
-    out->unit = unit.n == 1 ? unit.all[0] : out->unit;
+    if (tokens.has_more) {
+        row_remark(door->row, column, MSG_CELL_ADDRESS_WORDS);
+    }
     return true;
 }
 
-bool address_has_columns(const int *at)
+/* 5楼1号 is room 501, and 3楼301 is room 301. NULL means that the floor and the room disagree. */
+static const char *room_of(const struct door *door)
 {
-    return at[COLUMN_ADDRESS] >= 0 || at[COLUMN_BUILDING] >= 0;
+    struct arena *arena = door->row->import->arena;
+    const char *floor = door->parts[FLOOR], *room = door->parts[ROOM];
+    size_t digits = strspn(room, DIGITS);
+    if (floor[0] == '\0' || room[0] == '\0') {
+        return arena_strdup(arena, room);
+    }
+    if (digits == 0) { /* 3楼东 */
+        const char *word = text_get(LANG_ZH, MSG_ADDRESS_FLOOR);
+        return arena_printf(arena, "%s%.*s%s", floor, (int)strcspn(word, ";"), word, room);
+    }
+    if (is_short(room)) {
+        return arena_printf(arena, "%s%s%s", floor, digits == 1 ? "0" : "", room);
+    }
+    return value_of(room) / ROOMS_A_FLOOR == value_of(floor) ? arena_strdup(arena, room) : NULL;
 }
 
-bool row_address(const struct sheet_row *row, struct address *out)
+/* The content may be inexact about a building, so a door that does not fit is only remarked on. */
+static void check_door(const struct door *door, const struct building *building,
+                       const struct address *address)
+{
+    struct building_run run = run_of(door, address->building);
+    int32_t room = value_of(address->room);
+    if (value_of(door->parts[UNIT]) > (run.units > 0 ? run.units : 1)) {
+        row_remark(door->row, door->columns[UNIT], MSG_CELL_ODD_DOOR);
+    } else if (isdigit((unsigned char)door->parts[ROOM][0]) &&
+               (room < ROOMS_A_FLOOR ||
+                room / ROOMS_A_FLOOR > (building->floors > 0 ? building->floors : run.floors) ||
+                room % ROOMS_A_FLOOR >
+                    run.rooms * (address->unit[0] == '\0' && run.units > 0 ? run.units : 1))) {
+        row_remark(door->row, door->columns[ROOM], MSG_CELL_ODD_DOOR);
+    } else if (door->parts[FLOOR][0] != '\0' && door->parts[ROOM][0] == '\0') {
+        row_remark(door->row, door->columns[FLOOR], MSG_CELL_ADDRESS_WORDS);
+    }
+}
+
+bool row_address(const struct sheet_row *row, const struct whereabouts *titles, struct address *out)
 {
     struct import *import = row->import;
-    int column = row->at[COLUMN_BUILDING] >= 0 ? COLUMN_BUILDING : COLUMN_ADDRESS;
-    const char *rest = word_in(row, column), *whole = rest;
+    struct door door = {.row = row, .titles = *titles};
     struct building building;
     int64_t number = 0;
+    int main_column = row->at[COLUMN_BUILDING] >= 0  ? COLUMN_BUILDING
+                      : row->at[COLUMN_ADDRESS] >= 0 ? COLUMN_ADDRESS
+                                                     : COLUMN_ROOM;
     *out = (struct address){.unit = "", .room = ""};
-    if (column == COLUMN_BUILDING && row->at[COLUMN_ESTATE] < 0 &&
-        row_cell(row, COLUMN_ADDRESS)[0] != '\0') {
-        whole = word_in(row, COLUMN_ADDRESS);
-        out->estate = take_estate(row, COLUMN_ADDRESS, &whole);
-        estate_in(import, rest, &rest);
-    } else {
-        out->estate = take_estate(row, column, &rest);
-    }
-    if (out->estate == NULL) {
+    if (!take_estate(&door, main_column)) {
         return false;
     }
-    struct numbers numbers = numbers_of(rest, import->arena);
-    if (numbers.n == 0 || !take_door(numbers.all + 1, numbers.n - 1, import->arena, out) ||
-        !str_to_int(numbers.all[0], 1, INT32_MAX, &number) ||
-        !people_building(import->request->store, out->estate->id, (int32_t)number, &building)) {
-        const struct estate *of = out->estate;
-        row_mistake(row, column,
-                    IF(import, MSG_CELL_BUILDING, text_in(of->name, import->lang),
-                       text_number(import->arena, of->buildings[0].first),
-                       text_number(import->arena, of->buildings[of->buildings_len - 1].last)));
+    /* The address comes last if the building has a column of its own. */
+    for (int i = 0; i < ADDRESS_COLUMNS; i++) {
+        int column = (i + (main_column == COLUMN_BUILDING)) % ADDRESS_COLUMNS;
+        if (row_cell(row, column)[0] != '\0' && !take_cell(&door, column)) {
+            return false;
+        }
+    }
+    bool is_named = door.parts[BUILDING][0] != '\0';
+    number = is_named ? 0 : door.titles.building;
+    if ((is_named && !str_to_int(door.parts[BUILDING], 1, INT32_MAX, &number)) ||
+        !people_building(import->request->store, door.estate->id, (int32_t)number, &building)) {
+        door.parts[BUILDING][0] = '\0';
+        tell_expected(&door, is_named ? door.columns[BUILDING] : main_column);
         return false;
     }
-    if (numbers.n == 2 && strstr(rest, text_get(LANG_ZH, MSG_CELL_UNIT_WORD)) != NULL) {
-        *out = (struct address){.estate = out->estate, .unit = out->room, .room = ""};
+    const char *room = room_of(&door);
+    if (room == NULL) {
+        row_mistake(row, door.columns[ROOM], IT(import, MSG_CELL_OTHER_PLACE));
+        return false;
     }
-    out->building = (int32_t)number;
-    return take_own_cells(row, out);
+    bool takes_unit = door.parts[UNIT][0] == '\0' && door.titles.unit > 0 &&
+                      (door.titles.building == 0 || door.titles.building == number);
+    *out = (struct address){door.estate, (int32_t)number,
+                            takes_unit ? text_number(import->arena, door.titles.unit)
+                                       : arena_strdup(import->arena, door.parts[UNIT]),
+                            room};
+    check_door(&door, &building, out);
+    return true;
 }

@@ -12,32 +12,108 @@
 #define DIGITS "0123456789"
 enum { NAME_MOST = 30, QUOTED_MOST = 24, OLDEST_YEARS = 120, SURELY_ROUNDED = 5 /* zeros */ };
 
-const char *sheet_word(struct arena *arena, const char *text)
+static const char *write_word(const char *text, size_t len, char *word)
 {
-    size_t len = strlen(text), n = 0;
-    char *word = arena_alloc(arena, len + 1); /* no sign grows by it */
+    size_t n = 0;
     for (size_t i = 0, bytes = 0; i < len; i += bytes) {
         uint32_t sign = sign_meant(utf8_next(text + i, len - i, &bytes));
         if (sign != ' ') {
             n += utf8_put(sign < 0x80 ? (uint32_t)tolower((int)sign) : sign, word + n);
         }
     }
+    word[n] = '\0';
     return word;
 }
 
-bool sheet_is_among(const char *word, enum msg words)
+const char *sheet_word(struct arena *arena, const char *text)
 {
-    size_t len = strlen(word);
-    for (int lang = 0; lang < LANG_COUNT; lang++) {
+    size_t len = strlen(text);
+    return write_word(text, len, arena_alloc(arena, len + 1)); /* no sign grows by it */
+}
+
+const char *sheet_word_in(struct cell_text *to, const char *text)
+{
+    size_t len = strlen(text);
+    return write_word(text, len < sizeof to->word ? len : 0, to->word);
+}
+
+static size_t longest_at_edge(const char *word, enum msg words, bool is_end)
+{
+    size_t len = strlen(word), longest = 0;
+    for (int lang = 0; lang < LANG_COUNT && len > 0; lang++) {
         for (const char *at = text_get((enum lang)lang, words); *at != '\0'; at += *at == ';') {
             size_t one = strcspn(at, ";");
-            if (one == len && memcmp(at, word, len) == 0) {
-                return true;
+            if (one > longest && one <= len &&
+                memcmp(at, word + (is_end ? len - one : 0), one) == 0) {
+                longest = one;
             }
             at += one;
         }
     }
-    return false;
+    return longest;
+}
+
+size_t sheet_begins(const char *word, enum msg words)
+{
+    return longest_at_edge(word, words, false);
+}
+
+size_t sheet_ends(const char *word, enum msg words)
+{
+    return longest_at_edge(word, words, true);
+}
+
+bool sheet_is_among(const char *word, enum msg words)
+{
+    return word[0] != '\0' && sheet_begins(word, words) == strlen(word);
+}
+
+const char *sheet_find(const char *word, enum msg words)
+{
+    for (; *word != '\0'; word++) {
+        if (((unsigned char)*word & 0xC0) != 0x80 && sheet_begins(word, words) > 0) {
+            return word;
+        }
+    }
+    return NULL;
+}
+
+size_t sheet_longest_number(const char *text)
+{
+    size_t longest = 0;
+    while (*(text += strcspn(text, DIGITS)) != '\0') {
+        size_t len = strspn(text, DIGITS);
+        longest = len > longest ? len : longest;
+        text += len;
+    }
+    return longest;
+}
+
+/* 0 … 10 of the character for it, which is passed; -1: it is none. */
+static int take_numeral(const char **at)
+{
+    static const int values[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 2, 0};
+    const char *numeral = text_get(LANG_ZH, MSG_TYPED_DIGITS);
+    for (size_t i = 0; (unsigned char)**at >= 0x80 && i < sizeof values / sizeof values[0]; i++) {
+        size_t len = strcspn(numeral, "|");
+        if (len > 0 && strncmp(*at, numeral, len) == 0) {
+            *at += len;
+            return values[i];
+        }
+        numeral += len + (numeral[len] != '\0');
+    }
+    return -1;
+}
+
+int sheet_take_numerals(const char **at)
+{
+    const char *from = *at;
+    int value = 0;
+    bool is_tens = false;
+    for (int one; value < 1000 && (one = take_numeral(at)) >= 0; is_tens = one == 10) {
+        value = one == 10 ? (value > 0 ? value : 1) * 10 : is_tens ? value + one : value * 10 + one;
+    }
+    return *at != from ? value : -1;
 }
 
 static struct cell cell_of(const struct sheet_row *row, int column)
@@ -47,10 +123,11 @@ static struct cell cell_of(const struct sheet_row *row, int column)
 
 const char *row_cell(const struct sheet_row *row, int column)
 {
-    struct arena *arena = row->import->arena;
+    struct cell_text word;
     const char *text = cell_of(row, column).text;
-    return strlen(text) <= 12 && sheet_is_among(sheet_word(arena, text), MSG_CELL_NOTHING) ? ""
-                                                                                           : text;
+    return strlen(text) <= 12 && sheet_is_among(sheet_word_in(&word, text), MSG_CELL_NOTHING)
+               ? ""
+               : text;
 }
 
 const char *row_place(const struct sheet_row *row, int column)
@@ -66,17 +143,31 @@ static void tell(const struct sheet_row *row, int column, const char *text)
     import_tell(row->import, IMPORT_MISTAKE, row_place(row, column), text);
 }
 
-void row_mistake(const struct sheet_row *row, int column, const char *expected)
+static const char *quote(const struct sheet_row *row, int column)
 {
+    enum { IDENTITY_DIGITS = 15 };
     const char *text = cell_of(row, column).text;
     size_t len = 0, bytes = 0;
-    for (int i = 0; i < QUOTED_MOST && text[len] != '\0'; i++, len += bytes) {
+    for (int i = 0;
+         i < QUOTED_MOST && text[len] != '\0' && strspn(text + len, DIGITS) < IDENTITY_DIGITS;
+         i++, len += bytes) {
         utf8_next(text + len, strlen(text + len), &bytes);
     }
+    return arena_printf(row->import->arena, "%.*s%s", (int)len, text, text[len] != '\0' ? "…" : "");
+}
+
+void row_mistake(const struct sheet_row *row, int column, const char *expected)
+{
     tell(row, column,
-         len == 0 ? IF(row->import, MSG_CELL_EMPTY, expected)
-                  : IF(row->import, MSG_CELL_WRONG, arena_strndup(row->import->arena, text, len),
-                       expected));
+         cell_of(row, column).text[0] == '\0'
+             ? IF(row->import, MSG_CELL_EMPTY, expected)
+             : IF(row->import, MSG_CELL_WRONG, quote(row, column), expected));
+}
+
+void row_remark(const struct sheet_row *row, int column, enum msg remark)
+{
+    import_tell(row->import, IMPORT_REMARK, row_place(row, column),
+                IF(row->import, remark, quote(row, column)));
 }
 
 static bool is_chinese_at(const char *text)
@@ -104,22 +195,58 @@ const char *row_name(const struct sheet_row *row, int column)
     return name;
 }
 
-/* Of several numbers in one cell the first is taken. */
+/* The length of the phone number with which the text begins. A blank or a dash may lie within a
+ * number, so it ends the number only if that is complete. */
+static size_t phone_length(const char *text)
+{
+    size_t at = str_starts(text, "+86") ? 3 : str_starts(text, "0086") ? 4 : 0, digits = 0, end = 0;
+    char first = text[at + strcspn(text + at, DIGITS)];
+    size_t complete = first == '1' || first == '0' || at > 0 ? 11 : 7;
+    if (strstr(text, "e+") != NULL || str_equal(text + strspn(text, DIGITS), ".0") ||
+        (text[0] != '\0' && text[1] == '.')) {
+        return strlen(text);
+    }
+    for (; text[at] != '\0' && strchr(DIGITS " -()", text[at]) != NULL; at++) {
+        if (isdigit((unsigned char)text[at])) {
+            digits++;
+            end = at + 1;
+        } else if (digits >= complete &&
+                   (text[at] == '(' || sheet_longest_number(text + at) >= 3)) {
+            break;
+        }
+    }
+    return end;
+}
+
+/* The first number of a cell, without the words around it; `doubt` is set if there was more. */
+static const char *first_phone(const char *word, struct arena *arena, enum msg *doubt)
+{
+    const char *from = word + strcspn(word, DIGITS "+");
+    const char *rest = from + phone_length(from);
+    const char *others = arena_printf(arena, "%.*s%s", (int)(from - word), word, rest);
+    others += strspn(others, " ()");
+    if (sheet_longest_number(rest) >= 7) {
+        *doubt = MSG_CELL_FIRST_PHONE;
+    } else if (others[0] != '\0' && sheet_begins(others, MSG_ROLE_RESIDENT) == 0) {
+        *doubt = MSG_CELL_PHONE_WORDS;
+    }
+    return arena_strndup(arena, from, (size_t)(rest - from));
+}
+
 const char *row_phone(const struct sheet_row *row, int column)
 {
     struct arena *arena = row->import->arena;
-    const char *word = typed_word(arena, row_cell(row, column)), *phone = "";
+    const char *word = row_cell(row, column), *phone = "";
+    enum msg doubt = MSG_CELL_PHONE;
     size_t zeros = 0, n = 0;
-    if (word[0] == '\0') {
+    word = word[0] != '\0' ? typed_word(arena, word) : word;
+    if (word[0] == '\0' ||
+        (sheet_longest_number(word) == 0 && sheet_find(word, MSG_CELL_NO_PHONE) != NULL)) {
         return "";
     }
-    size_t first = strcspn(word, "/,;");
-    first = strspn(word, DIGITS) == 11 && word[11] == ' ' && strlen(word) > 18 ? 11 : first;
-    if (word[first] != '\0' && word[0] != '#') { /* #N/A is not two */
-        import_tell(row->import, IMPORT_REMARK, row_place(row, column),
-                    IT(row->import, MSG_CELL_FIRST_PHONE));
+    if (word[strspn(word, DIGITS)] != '\0') {
+        word = spreadsheet_digits(first_phone(word, arena, &doubt), arena, &zeros);
     }
-    word = spreadsheet_digits(arena_strndup(arena, word, first), arena, &zeros);
     bool is_number = cell_of(row, column).is_number;
     if (is_number ? strlen(word) > SURELY_ROUNDED &&
                         strspn(word + strlen(word) - SURELY_ROUNDED, "0") == SURELY_ROUNDED
@@ -137,6 +264,9 @@ const char *row_phone(const struct sheet_row *row, int column)
     if (digits[0] == '1' ? n != 11 : digits[0] == '0' ? n < 7 : n < 7 || n > 8) {
         row_mistake(row, column, IT(row->import, MSG_CELL_PHONE));
         return "";
+    }
+    if (doubt != MSG_CELL_PHONE) {
+        row_remark(row, column, doubt);
     }
     return digits;
 }

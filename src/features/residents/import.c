@@ -211,6 +211,7 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
     }
     tell_count(import, sheet, MSG_IMPORT_HIDDEN_ROWS, sheet->hidden_rows);
     tell_count(import, sheet, MSG_IMPORT_UNSAVED, sheet->unsaved);
+    tell_count(import, sheet, MSG_IMPORT_STRAYS, sheet->strays);
     if (rows[kind].kind->take != NULL) {
         rows[kind].n++;
         return 1;

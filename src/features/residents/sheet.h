@@ -21,7 +21,9 @@ struct import {
     day_number today;
     struct workbook book;
     struct import_plan plan;
-    void *left; /* by a kind for the later ones of its mechanism */
+    void *left;                    /* by a kind for the later ones of its mechanism */
+    struct people_reading *people; /* what sheet_people.c has read so far */
+    const char **estate_words;     /* the estates' names as words, which address.c fills in */
 };
 
 struct sheet_row {
@@ -73,12 +75,30 @@ bool import_may(const struct import *import, const char *grid);
 const char *sheet_word(struct arena *arena, const char *text);
 /* Whether such a word is among those of this message, in any language. */
 bool sheet_is_among(const char *word, enum msg words);
+/* The length of the longest of those words with which `word` begins, or ends; 0 if there is none.
+ */
+size_t sheet_begins(const char *word, enum msg words);
+size_t sheet_ends(const char *word, enum msg words);
+/* Where the first of those words occurs in `word`, or NULL. */
+const char *sheet_find(const char *word, enum msg words);
+/* Passes 十二 or 三〇一 and returns its value, or -1 if the text begins otherwise. */
+int sheet_take_numerals(const char **at);
+/* The length of the longest run of digits in the text. */
+size_t sheet_longest_number(const char *text);
+
+/* What sheet_word gives for the text of a cell, without an arena. */
+struct cell_text {
+    char word[SPREADSHEET_TEXT_MAX + 8];
+};
+const char *sheet_word_in(struct cell_text *to, const char *text);
 
 /* "" also where it only says that there is nothing: 无, a dash. */
 const char *row_cell(const struct sheet_row *row, int column);
 /* 独居老人 C17 */
 const char *row_place(const struct sheet_row *row, int column);
 void row_mistake(const struct sheet_row *row, int column, const char *expected);
+/* A remark that quotes the cell as the first argument of the message. */
+void row_remark(const struct sheet_row *row, int column, enum msg remark);
 
 const char *row_name(const struct sheet_row *row, int column);
 const char *row_phone(const struct sheet_row *row, int column);
@@ -92,16 +112,35 @@ const char *birth_read(const char *text, day_number today, struct arena *arena);
 /* ---- address.c ---- */
 
 /* The first columns of a kind whose rows have an address: in one cell, or in several. */
-enum { COLUMN_ADDRESS, COLUMN_ESTATE, COLUMN_BUILDING, COLUMN_UNIT, COLUMN_ROOM, ADDRESS_COLUMNS };
+enum {
+    COLUMN_ADDRESS,
+    COLUMN_ESTATE,
+    COLUMN_BUILDING,
+    COLUMN_UNIT,
+    COLUMN_FLOOR,
+    COLUMN_ROOM,
+    ADDRESS_COLUMNS
+};
 #define ADDRESS_HEADERS                                                                            \
-    MSG_COLUMN_ADDRESS, MSG_COLUMN_ESTATE, MSG_COLUMN_BUILDING, MSG_COLUMN_UNIT, MSG_COLUMN_ROOM
+    MSG_COLUMN_ADDRESS, MSG_COLUMN_ESTATE, MSG_COLUMN_BUILDING, MSG_COLUMN_UNIT, MSG_COLUMN_FLOOR, \
+        MSG_COLUMN_ROOM
 struct address {
     const struct estate *estate;
     int32_t building;
     const char *unit, *room;
 };
-bool address_has_columns(const int *at);
+/* What the titles above some rows say about where those rows are. */
+struct whereabouts {
+    const struct estate *estate;
+    int32_t building, unit; /* 0 if the titles name none, and -1 if they name several */
+    bool is_estate_unclear; /* the titles name several estates, or an unknown one */
+};
+/* Adds what a title says, and returns whether it says anything about a place. */
+bool whereabouts_read(struct import *import, const char *word, struct whereabouts *out);
+/* A later title replaces what it names, and everything that lies within that. */
+void whereabouts_follow(struct whereabouts *now, const struct whereabouts *later);
 /* A building of the station, in a grid of who imports. */
-bool row_address(const struct sheet_row *row, struct address *out);
+bool row_address(const struct sheet_row *row, const struct whereabouts *titles,
+                 struct address *out);
 
 #endif

@@ -1,156 +1,435 @@
-/* Reads the rows of a sheet of people. people_plan.c compares them with the register. */
+/* Goes through the lines of a sheet of people. A line is a header, a title, a footer or an entry. A
+ * sheet can have several headers, and a title counts for the entries below it. people_plan.c then
+ * compares the people with the register. */
+#include "features/residents/sheet_people.h"
+
 #include <string.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "features/residents/content.h"
-#include "features/residents/details.h"
-#include "features/residents/people_plan.h"
 
-enum {
-    NAME = ADDRESS_COLUMNS,
-    PHONE,
-    BORN,
-    SEX,
-    IDENTITY,
-    CLASSES,
-    CONTACT,
-    CONTACT_PHONE,
-    COLUMNS
+enum { HEADER_WITHIN = 20 /* rows */, NAME_USUAL_MOST = 4 /* characters */ };
+
+/* The titles that were found since the last entry or header. */
+struct pending {
+    struct whereabouts place;
+    const struct hardship *hardship;
+    const char *class_at, *skipped_at; /* the cells that said so */
+    bool is_class_unclear;
+    bool is_new_list; /* a title is about something other than a place */
 };
-static const enum msg columns[COLUMNS] = {
-    ADDRESS_HEADERS,    MSG_COLUMN_NAME,    MSG_COLUMN_PHONE,
-    MSG_COLUMN_BORN,    MSG_COLUMN_SEX,     MSG_COLUMN_IDENTITY,
-    MSG_COLUMN_CLASSES, MSG_COLUMN_CONTACT, MSG_COLUMN_CONTACT_PHONE};
 
-static bool fits(const int *at)
+struct walk {
+    struct import *import;
+    const struct sheet *sheet;
+    struct people_header header;
+    struct people_titles titles, of_name; /* in force; what the sheet's name says */
+    struct pending pending;
+    size_t above; /* the last entry under these titles; 0 if there is none */
+};
+
+static struct sheet_row row_at(const struct walk *walk, size_t row, const int *at)
 {
-    return at[NAME] >= 0 && address_has_columns(at);
+    return (struct sheet_row){.import = walk->import,
+                              .sheet = walk->sheet,
+                              .title = "",
+                              .at = at,
+                              .row = row,
+                              .header = walk->header.row};
 }
 
-static bool is_called(const struct hardship *hardship, const char *word, struct arena *arena)
+/* ---- titles ---- */
+
+/* 残疾人名册 gives everyone a class, but 其中残疾人4人 and 含残疾人 do not. */
+static bool read_title_class(struct walk *walk, const char *word, const char *place,
+                             bool is_counted)
 {
-    for (int lang = 0; lang < LANG_COUNT; lang++) {
-        if (str_equal(word, sheet_word(arena, text_in(hardship->name, (enum lang)lang))) ||
-            classes_have(text_in(hardship->found_by, (enum lang)lang), word)) {
+    const struct import *import = walk->import;
+    const struct hardship *called = people_class_called(import, word);
+    struct pending *pending = &walk->pending;
+    bool is_found = false;
+    for (size_t i = 0; i < catalogue_len(import->catalogue, CONTENT_HARDSHIP); i++) {
+        const struct hardship *one = &catalogue_hardships(import->catalogue)[i];
+        const char *name = text_in(one->name, LANG_ZH), *at = strstr(word, name);
+        if (one != called &&
+            (at == NULL || !catalogue_is_for(one->station, import->request->station))) {
+            continue;
+        }
+        size_t digits = at != NULL ? strspn(at + strlen(name), "0123456789:") : 0;
+        bool is_clear = !is_counted && digits == 0 && sheet_find(word, MSG_TITLE_NOT_ALL) == NULL;
+        bool is_known = pending->hardship != NULL && !pending->is_class_unclear;
+        if (is_clear || !is_known) {
+            pending->is_class_unclear =
+                !is_clear || (pending->hardship != NULL && pending->hardship != one);
+            pending->hardship = one;
+            pending->class_at = place;
+        }
+        is_found = true;
+    }
+    return is_found;
+}
+
+/* Returns whether the title was understood. `is_counted` means that a number follows it. */
+static bool read_title(struct walk *walk, const char *text, const char *place, bool is_counted)
+{
+    struct cell_text to;
+    struct pending *pending = &walk->pending;
+    const char *word = sheet_word_in(&to, text);
+    bool is_label = strchr(word, ':') != NULL;
+    bool is_stamp = is_label && (sheet_find(word, MSG_SHEET_MADE_ON) != NULL ||
+                                 sheet_find(word, MSG_ROLE_OTHER) != NULL);
+    bool says_place = !is_stamp && whereabouts_read(walk->import, word, &pending->place);
+    bool says_class = read_title_class(walk, word, place, is_counted);
+    bool is_skipped =
+        !is_label && !is_counted && sheet_find(word, MSG_TITLE_NOT_ALL) == NULL &&
+        (sheet_find(word, MSG_CELL_DEPARTED) != NULL || sheet_find(word, MSG_TITLE_STAFF) != NULL);
+    pending->skipped_at = is_skipped ? place : pending->skipped_at;
+    pending->is_new_list =
+        pending->is_new_list || says_class || is_skipped ||
+        (!is_label && (!says_place || sheet_find(word, MSG_TITLE_LIST) != NULL) &&
+         (sheet_find(word, MSG_TITLE_AREA) == NULL || sheet_find(word, MSG_TITLE_LIST) != NULL));
+    return says_place || says_class || is_skipped;
+}
+
+static bool read_title_row(struct walk *walk, size_t row)
+{
+    bool is_understood = false;
+    for (int i = 0; i < (int)walk->sheet->columns; i++) {
+        struct cell cell = sheet_cell(walk->sheet, row, (size_t)i);
+        const char *next = sheet_cell(walk->sheet, row, (size_t)i + 1).text;
+        if (cell.text[0] != '\0' && !cell.is_merged) {
+            struct sheet_row view = row_at(walk, row, &i);
+            bool is_counted = next != cell.text && next[0] >= '0' && next[0] <= '9' &&
+                              sheet_longest_number(next) < 4;
+            is_understood =
+                read_title(walk, cell.text, row_place(&view, 0), is_counted) || is_understood;
+        }
+    }
+    return is_understood;
+}
+
+static void apply_titles(struct walk *walk)
+{
+    struct import *import = walk->import;
+    const struct pending *pending = &walk->pending;
+    whereabouts_follow(&walk->titles.place, &pending->place);
+    if (pending->is_new_list) {
+        walk->titles.class_id = pending->hardship == NULL   ? walk->of_name.class_id
+                                : pending->is_class_unclear ? NULL
+                                                            : pending->hardship->id;
+        walk->titles.is_skipped = pending->skipped_at != NULL || walk->of_name.is_skipped;
+    }
+    if (pending->skipped_at != NULL) {
+        import_tell(import, IMPORT_REMARK, pending->skipped_at, IT(import, MSG_CELL_TITLE_SKIPPED));
+    } else if (pending->hardship != NULL) {
+        import_tell(import, IMPORT_REMARK, pending->class_at,
+                    IF(import,
+                       pending->is_class_unclear ? MSG_CELL_TITLE_NO_CLASS : MSG_CELL_TITLE_CLASS,
+                       text_in(pending->hardship->name, import->lang)));
+    }
+    walk->pending = (struct pending){0};
+}
+
+/* ---- what a line is ---- */
+
+enum line { LINE_IGNORED, LINE_TITLE, LINE_EXAMPLE, LINE_ENTRY };
+
+static bool has_number(const char *word)
+{
+    for (const char *at = word; *at != '\0'; at++) {
+        const char *rest = at;
+        if ((*at >= '0' && *at <= '9') || sheet_take_numerals(&rest) >= 0) {
             return true;
         }
     }
     return false;
 }
 
-/* NULL: the station has none that is called so, and that is told. */
-static const char *find_class(const struct sheet_row *row, const char *word)
+static bool has_door_number(const struct sheet_row *row)
 {
-    struct import *import = row->import;
-    const struct catalogue *catalogue = import->catalogue;
-    const char *names[24], *id = NULL;
-    struct arena scratch = {0};
-    size_t n = 0;
-    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_HARDSHIP) && id == NULL; i++) {
-        const struct hardship *one = &catalogue_hardships(catalogue)[i];
-        if (catalogue_is_for(one->station, import->request->station)) {
-            id = is_called(one, word, &scratch) ? one->id : NULL;
-            names[n] = text_in(one->name, import->lang);
-            n += n + 1 < sizeof names / sizeof names[0];
+    struct cell_text word;
+    for (int i = 0; i < ADDRESS_COLUMNS; i++) {
+        struct cell cell = sheet_cell(row->sheet, row->row, (size_t)row->at[i]);
+        if (cell.text != sheet_cell(row->sheet, row->row, (size_t)row->at[FIELD_NAME]).text &&
+            has_number(sheet_word_in(&word, cell.text))) {
+            return true;
         }
     }
-    arena_fini(&scratch);
-    if (id == NULL) {
-        row_mistake(row, CLASSES,
-                    IF(import, MSG_CELL_CLASS, text_join(import->arena, import->lang, names, n)));
-    }
-    return id;
+    return false;
 }
 
-/* Offices also keep a list for each class, which its title names. */
-static const char *take_classes(const struct sheet_row *row)
+static bool is_total(const char *text)
 {
-    struct import *import = row->import;
-    const char *classes = "";
-    for (size_t i = 0;
-         row->at[CLASSES] < 0 && i < catalogue_len(import->catalogue, CONTENT_HARDSHIP); i++) {
-        const struct hardship *one = &catalogue_hardships(import->catalogue)[i];
-        if (catalogue_is_for(one->station, import->request->station) &&
-            strstr(row->title, text_in(one->name, LANG_ZH)) != NULL) {
-            if (classes[0] != '\0') {
-                return ""; /* it does not say who is which */
+    struct cell_text to;
+    sheet_word_in(&to, text);
+    to.word[strcspn(to.word, "(:0123456789")] = '\0';
+    return sheet_is_among(to.word, MSG_COLUMN_TOTAL);
+}
+
+static bool is_footer(const char *text)
+{
+    struct cell_text to;
+    const char *word = sheet_word_in(&to, text);
+    return sheet_find(word, MSG_CELL_FOOTER) != NULL ||
+           (word[0] != '\0' && word[strlen(word) - 1] == '.');
+}
+
+/* A line with one cell is a title, unless the cell is a name or a door in its own column. */
+static bool is_lone_title(struct walk *walk, const struct sheet_row *row,
+                          const struct people_table *table, size_t column)
+{
+    struct cell_text to;
+    struct whereabouts place = {0};
+    struct cell cell = sheet_cell(row->sheet, row->row, column);
+    const char *word = sheet_word_in(&to, cell.text);
+    if (sheet_cell(row->sheet, row->row, column + 1).text == cell.text) {
+        return true;
+    }
+    if (column != table->left || sheet_longest_number(word) == 3 ||
+        word[strspn(word, "0123456789-")] == '\0') {
+        return false;
+    }
+    return whereabouts_read(walk->import, word, &place) ||
+           people_class_called(walk->import, word) != NULL ||
+           ((int)column == row->at[FIELD_NAME]
+                ? utf8_count(word) > NAME_USUAL_MOST && !has_door_number(row)
+                : sheet_longest_number(word) != 4 || utf8_count(word) > 8);
+}
+
+static bool has_read_cell(const struct sheet_row *row, const struct people_table *table)
+{
+    for (size_t i = 0; i < table->n; i++) {
+        for (int field = 0; table->parties[i].role < PARTY_OTHER && field < FIELDS; field++) {
+            struct cell cell =
+                sheet_cell(row->sheet, row->row, (size_t)table->parties[i].at[field]);
+            if (cell.text[0] != '\0' && !cell.is_merged) {
+                return true;
             }
-            classes = one->id;
         }
     }
-    char *text = arena_strdup(import->arena, row_cell(row, CLASSES));
-    for (char *at = text; (at = strchr(at, ' ')) != NULL; at++) {
-        *at = (unsigned char)at[-1] >= 0x80 ? ',' : ' ';
-    }
-    for (const char *at = sheet_word(import->arena, text); *(at += strspn(at, ",;/+")) != '\0';) {
-        const char *word = arena_strndup(import->arena, at, strcspn(at, ",;/+"));
-        const char *id = sheet_is_among(word, MSG_CELL_NO_CLASS) ? "" : find_class(row, word);
-        if (id == NULL) {
-            break;
+    return false;
+}
+
+/* *first is the column of the line's first text. */
+static enum line line_of(struct walk *walk, const struct sheet_row *row,
+                         const struct people_table *table, int *first)
+{
+    struct cell_text word;
+    size_t own = 0;
+    for (size_t i = table->right; i-- > (table == walk->header.tables[0] ? 0 : table->left);) {
+        struct cell cell = sheet_cell(row->sheet, row->row, i);
+        if (cell.text[0] != '\0' && !cell.is_merged) {
+            *first = (int)i;
+            own++;
         }
-        classes = id[0] != '\0' ? classes_with(classes, id, true, import->arena) : classes;
-        at += strlen(word);
     }
-    return classes;
+    if (own == 0) {
+        return LINE_IGNORED;
+    }
+    const char *text = sheet_cell(row->sheet, row->row, (size_t)*first).text,
+               *name = row_cell(row, FIELD_NAME);
+    if (is_total(text) || is_total(name)) {
+        return LINE_IGNORED;
+    }
+    if (sheet_is_among(sheet_word_in(&word, text), MSG_CELL_EXAMPLE)) {
+        return LINE_EXAMPLE;
+    }
+    if ((!has_door_number(row) || name[0] == '\0' || is_footer(name)) && is_footer(text)) {
+        struct whereabouts place = {0};
+        return strchr(word.word, ':') != NULL && whereabouts_read(walk->import, word.word, &place)
+                   ? LINE_TITLE
+                   : LINE_IGNORED;
+    }
+    if (own == 1 && is_lone_title(walk, row, table, (size_t)*first)) {
+        return LINE_TITLE;
+    }
+    return has_read_cell(row, table) ? LINE_ENTRY : LINE_IGNORED;
 }
 
-static const char *take_sex(const struct sheet_row *row)
+/* ---- cells that refer to the row above ---- */
+
+static bool copy_above(const struct walk *walk, size_t row, int column)
 {
-    const char *word = sheet_word(row->import->arena, row_cell(row, SEX));
-    if (sheet_is_among(word, MSG_CELL_FEMALE) || sheet_is_among(word, MSG_CELL_MALE)) {
-        return sheet_is_among(word, MSG_CELL_MALE) ? "m" : "f";
+    struct cell above = sheet_cell(walk->sheet, walk->above, (size_t)column);
+    if (walk->above == 0 || above.text[0] == '\0') {
+        return false;
     }
-    if (word[0] != '\0') {
-        row_mistake(row, SEX, IT(row->import, MSG_CELL_SEX));
-    }
-    return "";
+    walk->sheet->cells[row * walk->sheet->columns + (size_t)column] = above;
+    return true;
 }
 
-/* False: it is not known who that is. */
-static bool read_row(const struct sheet_row *row, struct listed_person *out)
+/* 同上 cannot stand for a resident's own name, birth or ID number. */
+static void resolve_dittos(const struct walk *walk, size_t row, const struct people_table *table)
 {
-    struct address address;
-    struct person_details details = {.name = row_name(row, NAME)};
-    const char *born, *sex;
-    if (row_cell(row, NAME)[0] == '\0') {
-        row_mistake(row, NAME, IT(row->import, MSG_CELL_NAME));
-    }
-    bool is_placed = row_address(row, &address);
-    details.unit = address.unit;
-    details.room = address.room;
-    details.phone = row_phone(row, PHONE);
-    row_identity(row, IDENTITY, &born, &sex);
-    details.born = row_birth(row, BORN);
-    details.born = details.born[0] != '\0' && !str_starts(born, details.born) ? details.born : born;
-    details.sex = take_sex(row);
-    details.sex = details.sex[0] != '\0' ? details.sex : sex;
-    details.classes = take_classes(row);
-    details.contact = row_name(row, CONTACT);
-    details.contact_phone = row_phone(row, CONTACT_PHONE);
-    *out = (struct listed_person){address.estate, address.building, details, row, NAME};
-    return is_placed && details.name[0] != '\0';
-}
-
-static void plan(struct import *import, const struct sheet_row *rows, size_t n)
-{
-    struct listed_person *people = arena_array(import->arena, n, sizeof *people);
-    size_t len = 0;
-    for (size_t i = 0; i < n; i++) {
-        if (import_gives_up(import)) {
-            return;
+    struct cell_text word;
+    for (const struct party *party = table->parties; party < table->parties + table->n; party++) {
+        for (int field = 0; field < FIELDS; field++) {
+            const char *text = sheet_cell(walk->sheet, row, (size_t)party->at[field]).text;
+            bool is_own =
+                field == FIELD_BORN || field == FIELD_IDENTITY ||
+                (field == FIELD_NAME && party->role != PARTY_CONTACT && party->role != PARTY_HEAD);
+            if (!is_own && strlen(text) < 8 &&
+                sheet_is_among(sheet_word_in(&word, text), MSG_CELL_DITTO)) {
+                copy_above(walk, row, party->at[field]);
+            }
         }
-        if (sheet_cell(rows[i].sheet, rows[i].row, (size_t)rows[i].at[NAME]).is_merged) {
-            import_tell(import, IMPORT_REMARK, row_place(&rows[i], NAME),
-                        IT(import, MSG_CELL_MERGED));
+    }
+}
+
+/* Whether the row says that its person belongs to the household above. */
+static bool continues_household(const struct sheet_row *row, const struct people_table *table)
+{
+    struct cell_text word;
+    for (const struct party *party = table->parties; party < table->parties + table->n; party++) {
+        const char *relation =
+            sheet_cell(row->sheet, row->row, (size_t)party->at[FIELD_RELATION]).text;
+        if (party->role < PARTY_CONTACT && relation[0] != '\0') {
+            return !sheet_is_among(sheet_word_in(&word, relation), MSG_CELL_HOUSEHOLDER);
+        }
+    }
+    return false;
+}
+
+/* A CSV loses merged cells, which leaves the beginning of an address empty. That part is taken from
+ * the row above, with a remark, if the row has the rest or belongs to the household above. */
+static void fill_address(const struct walk *walk, const struct sheet_row *row,
+                         const struct people_table *table)
+{
+    int given = 0;
+    bool is_told = false;
+    while (given < ADDRESS_COLUMNS &&
+           sheet_cell(row->sheet, row->row, (size_t)row->at[given]).text[0] == '\0') {
+        given++;
+    }
+    if (given == ADDRESS_COLUMNS && !continues_household(row, table)) {
+        return;
+    }
+    for (int i = 0; i < given; i++) {
+        bool is_needless =
+            i == COLUMN_FLOOR && given == COLUMN_ROOM && strlen(row_cell(row, COLUMN_ROOM)) > 2;
+        if (!is_needless && copy_above(walk, row->row, row->at[i]) && !is_told) {
+            row_remark(row, i, MSG_CELL_AS_ABOVE);
+            is_told = true;
+        }
+    }
+}
+
+/* ---- the sheet ---- */
+
+static bool is_header(struct walk *walk, size_t row)
+{
+    struct people_header unused;
+    struct sheet_row view =
+        row_at(walk, row, walk->header.n > 0 ? walk->header.tables[0]->main->at : NULL);
+    return (view.at == NULL || !has_door_number(&view)) &&
+           people_header_read(walk->import, walk->sheet, row, false, &unused);
+}
+
+static bool repeats_header(const struct walk *walk, size_t row, size_t last)
+{
+    for (size_t i = 0; i < walk->sheet->columns * (last - row + 1); i++) {
+        size_t back = i / walk->sheet->columns, column = i % walk->sheet->columns;
+        if (!str_equal(sheet_cell(walk->sheet, last - back, column).text,
+                       sheet_cell(walk->sheet, walk->header.row - back, column).text)) {
+            return false;
+        }
+    }
+    return walk->header.n > 0;
+}
+
+/* Returns the header's last row. A header that is repeated on every page is told about once. */
+static size_t take_header(struct walk *walk, size_t row)
+{
+    enum { HEADERS_MOST = 2000 }; /* of a file, since each takes some kilobytes */
+    struct people_header header = {0};
+    people_header_read(walk->import, walk->sheet, row, false, &header);
+    if (!repeats_header(walk, row, header.row)) {
+        if (walk->import->people->headers++ < HEADERS_MOST) {
+            people_header_read(walk->import, walk->sheet, row, true, &walk->header);
         } else {
-            len += read_row(&rows[i], &people[len]);
+            walk->import->people->rows = IMPORT_ROWS_MAX + 1;
         }
+        walk->above = 0;
     }
-    people_plan(import, people, len);
+    apply_titles(walk);
+    return header.row;
 }
 
-const struct sheet_kind sheet_of_people = {.columns = columns,
-                                           .columns_len = COLUMNS,
-                                           .fits = fits,
-                                           .plan = plan,
-                                           .help = MSG_IMPORT_COLUMNS};
+/* Returns whether the line is an entry. */
+static bool read_line(struct walk *walk, size_t line)
+{
+    bool is_entry = false;
+    for (size_t i = 0; i < walk->header.n; i++) {
+        const struct people_table *table = walk->header.tables[i];
+        struct sheet_row row = row_at(walk, line, table->main->at);
+        int first = 0;
+        struct sheet_row lone = row_at(walk, line, &first);
+        enum line kind = line_of(walk, &row, table, &first);
+        if (kind == LINE_EXAMPLE || (kind == LINE_TITLE && !read_title_row(walk, line))) {
+            row_remark(&lone, 0, MSG_CELL_LINE_SKIPPED);
+        }
+        walk->above = kind == LINE_TITLE ? 0 : walk->above;
+        if (kind != LINE_ENTRY) {
+            continue;
+        }
+        is_entry = true;
+        walk->import->people->rows++;
+        apply_titles(walk);
+        if (!walk->titles.is_skipped) {
+            resolve_dittos(walk, line, table);
+            fill_address(walk, &row, table);
+            people_row_read(&row, table, &walk->titles);
+        }
+    }
+    walk->above = is_entry ? line : walk->above;
+    return is_entry;
+}
+
+static bool take(struct import *import, const struct sheet *sheet)
+{
+    struct walk walk = {.import = import, .sheet = sheet};
+    size_t row = 0;
+    bool has_entries = false;
+    while (row < sheet->rows && row < HEADER_WITHIN && !is_header(&walk, row)) {
+        row++;
+    }
+    if (row == sheet->rows || row == HEADER_WITHIN) {
+        return false;
+    }
+    if (import->people == NULL) {
+        import->people = arena_alloc(import->arena, sizeof *import->people);
+    }
+    struct people_reading *people = import->people;
+    read_title(&walk, sheet->name, sheet->name, false);
+    walk.of_name.is_skipped = walk.pending.skipped_at != NULL;
+    walk.of_name.class_id = walk.pending.hardship != NULL && !walk.pending.is_class_unclear
+                                ? walk.pending.hardship->id
+                                : NULL;
+    for (size_t i = 0; i < row; i++) {
+        read_title_row(&walk, i);
+    }
+    for (; row < sheet->rows && people->rows <= IMPORT_ROWS_MAX && !people->has_given_up; row++) {
+        if (is_header(&walk, row)) {
+            row = take_header(&walk, row);
+        } else {
+            has_entries = read_line(&walk, row) || has_entries;
+            people->has_given_up = import_gives_up(import);
+        }
+        people->rows = people->n > IMPORT_ROWS_MAX ? people->n : people->rows;
+    }
+    return has_entries || row < sheet->rows;
+}
+
+static void finish(struct import *import)
+{
+    const struct people_reading *people = import->people;
+    if (people->rows > IMPORT_ROWS_MAX) {
+        import_tell(import, IMPORT_MISTAKE, "", IT(import, MSG_IMPORT_TOO_LARGE));
+    } else if (!people->has_given_up) {
+        people_plan(import, people->all, people->n);
+    }
+}
+
+const struct sheet_kind sheet_of_people = {
+    .take = take, .finish = finish, .help = MSG_IMPORT_COLUMNS};

@@ -40,6 +40,30 @@ static struct when read_titles(const struct sheet_row *row, struct arena *scratc
     return when;
 }
 
+/* A sheet can have a title for each year or grid, between its rows. */
+static void follow_titles(const struct sheet_row *row, struct arena *scratch,
+                          struct event_titles *titles)
+{
+    const struct sheet *sheet = row->sheet;
+    struct when when = {0};
+    for (size_t i = (titles->row + 1) * sheet->columns; i < row->row * sheet->columns; i++) {
+        struct spot spot = {sheet, i / sheet->columns, i % sheet->columns};
+        struct cell cell = sheet_cell(sheet, spot.row, spot.column);
+        if (cell.text[0] == '\0' || cell.is_merged || cell.is_number ||
+            spot_is_stamp(spot, scratch)) {
+            continue;
+        }
+        const char *word = cell_word(scratch, cell);
+        if (!word_has(word, MSG_COLUMN_SUM)) {
+            const char *grid = grid_find(row->import, word, scratch);
+            when_find(&row->import->book, word, &when);
+            titles->grid = grid != NULL ? grid : titles->grid;
+        }
+    }
+    titles->year = when.year != 0 ? when.year : titles->year;
+    titles->row = row->row;
+}
+
 /* ---- what it was ---- */
 
 /* How well a name fits: wholly, or by its length where it stands within the title. */
@@ -261,7 +285,9 @@ bool event_row_read(const struct sheet_row *row, struct event_titles *titles, st
     if (titles->sheet != row->sheet) {
         titles->sheet = row->sheet;
         titles->year = read_titles(row, &scratch, &titles->grid).year;
+        titles->row = row->header;
     }
+    follow_titles(row, &scratch, titles);
     read_name(out, &scratch);
     read_date(out, titles->year, &scratch);
     read_came(out, &scratch);

@@ -30,6 +30,7 @@ struct event_row {
 /* What stands above the header of the sheet that was read last; all 0 before the first. */
 struct event_titles {
     const struct sheet *sheet;
+    size_t row; /* that was read last */
     int year;
     const char *grid;
 };

@@ -480,8 +480,30 @@ static size_t read_row(struct table *t, size_t at)
     return at + 1;
 }
 
+/* A register often begins with a summary that has a row for each building. Figures have none. */
+static bool lists_buildings(const struct sheet *sheet)
+{
+    enum { ROWS_SEARCHED = 20 };
+    struct cell_text word;
+    for (size_t i = 0; i < ROWS_SEARCHED * sheet->columns; i++) {
+        size_t row = i / sheet->columns, column = i % sheet->columns;
+        if (sheet_is_among(sheet_word_in(&word, sheet_cell(sheet, row, column).text),
+                           MSG_COLUMN_BUILDING) &&
+            sheet_ends(sheet_word_in(&word, sheet_cell(sheet, row + 1, column).text),
+                       MSG_ADDRESS_BUILDING) > 0 &&
+            sheet_ends(sheet_word_in(&word, sheet_cell(sheet, row + 2, column).text),
+                       MSG_ADDRESS_BUILDING) > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool table_read(struct import *import, const struct sheet *sheet)
 {
+    if (lists_buildings(sheet)) {
+        return false;
+    }
     struct table table = {.import = import, .gathered = gathered_of(import)}, *t = &table;
     struct about title = {0};
     t->mistakes = import->plan.lines[IMPORT_MISTAKE].n;

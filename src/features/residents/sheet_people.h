@@ -1,0 +1,96 @@
+/* The parts of reading a sheet of people. sheet_header.c finds out what each column holds and whose
+ * it is, sheet_people.c goes through the lines of a sheet, and sheet_person.c reads one row. */
+#ifndef FEATURES_RESIDENTS_SHEET_PEOPLE_H
+#define FEATURES_RESIDENTS_SHEET_PEOPLE_H
+
+#include "features/residents/people_plan.h"
+
+/* These follow the columns of the address, which all people of a row share. */
+enum people_field {
+    FIELD_NAME = ADDRESS_COLUMNS,
+    FIELD_PHONE,
+    FIELD_SPARE_PHONE,
+    FIELD_BORN,
+    FIELD_SEX,
+    FIELD_IDENTITY,
+    FIELD_CLASSES,
+    FIELD_RELATION,
+    FIELDS,
+    /* A table can have several columns of each of these. */
+    FIELD_NOTE = FIELDS,
+    FIELD_TICK,
+    FIELD_DEPARTED,
+    FIELD_DOOR, /* 户号, which is a room or the number of a household */
+    FIELD_NONE
+};
+
+enum party_role {
+    PARTY_UNSAID,
+    PARTY_RESIDENT,
+    PARTY_HEAD,
+    PARTY_OWNER,
+    PARTY_MEMBER,
+    PARTY_TENANT,
+    PARTY_CONTACT,
+    PARTY_OTHER,
+    PARTY_ROLES
+};
+
+/* A person whom the header gives columns: the resident, a son, the grid officer. */
+struct party {
+    enum party_role role;
+    const char *word; /* what the header calls the person */
+    int number;       /* the 2 of 联系人2, or 0 */
+    int at[FIELDS];   /* the sheet's column for each field, or -1 */
+};
+
+enum { TABLE_PARTIES_MAX = 24, TABLES_ABREAST_MAX = 4 };
+
+struct people_table {
+    size_t left, right; /* its first column, and the one after its last */
+    struct party parties[TABLE_PARTIES_MAX];
+    size_t n;
+    const struct party *main; /* the person whom a row is about */
+    struct table_column {
+        enum people_field field;
+        const char *class_id; /* of FIELD_TICK */
+    } columns[SPREADSHEET_COLUMNS_MAX];
+};
+
+/* One or two rows of headings, over one table or over several side by side. */
+struct people_header {
+    size_t row; /* the last */
+    struct people_table *tables[TABLES_ABREAST_MAX];
+    size_t n;
+};
+
+/* What the titles above a row say about it. */
+struct people_titles {
+    struct whereabouts place;
+    const char *class_id; /* NULL if they name none */
+    bool is_skipped;      /* they list people who have left, or staff */
+};
+
+/* The people of all sheets so far. */
+struct people_reading {
+    struct listed_person *all;
+    size_t n, room;
+    size_t rows, headers;
+    bool has_given_up;
+};
+
+/* ---- sheet_header.c ---- */
+
+/* Whether a header of people begins in this row. If `tells`, its doubts go into the plan. */
+bool people_header_read(struct import *import, const struct sheet *sheet, size_t row, bool tells,
+                        struct people_header *out);
+
+/* ---- sheet_person.c ---- */
+
+/* The station's class of need that is called by this word, or NULL. */
+const struct hardship *people_class_called(const struct import *import, const char *word);
+/* Adds the residents of a row to import->people. */
+void people_row_read(const struct sheet_row *row, const struct people_table *table,
+                     const struct people_titles *titles);
+
+#endif

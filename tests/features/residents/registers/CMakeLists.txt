@@ -1,0 +1,8 @@
+add_executable(import_registers import_registers.c)
+target_include_directories(import_registers PRIVATE ${PROJECT_SOURCE_DIR}/src)
+target_link_libraries(import_registers PRIVATE flags service)
+
+add_test(NAME people_registers
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_registers.py)
+set_tests_properties(people_registers PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
