@@ -191,7 +191,11 @@
     X(CENSUS, "census")                                                                            \
     X(SUPPLEMENT, "supplement")                                                                    \
     X(SUPPLEMENT_DROP, "supplement_drop")                                                          \
-    X(MAP_PIN, "map_pin")
+    X(MAP_PIN, "map_pin")                                                                          \
+    X(IMPORT_BEGIN, "import_begin")                                                                \
+    X(IMPORT_END, "import_end")                                                                    \
+    X(IMPORT_UNDO, "import_undo")                                                                  \
+    X(IMPORT_REVERT, "import_revert")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -138,8 +138,8 @@ static void write_new(struct db *db)
            " WHERE later_len IS NOT NULL AND EXISTS (SELECT 1 FROM live.op o"
            "  WHERE o.id = main.op.id AND NOT EXISTS (SELECT 1 FROM " IN_PARTS "))",
            "");
-    if (db_int(db, 0, "SELECT 1 FROM main.op WHERE n > ?1 AND kind = 'erase' LIMIT 1", "i",
-               before) != 0) {
+    if (db_int(db, 0, "SELECT 1 FROM main.op WHERE n > ?1 AND kind IN('erase', 'import_revert')",
+               "i", before) != 0) {
         db_run(db,
                "UPDATE main.op SET box = NULL, contact = NULL WHERE box IS NOT NULL AND EXISTS"
                " (SELECT 1 FROM live.op o JOIN live.envelope e ON e.op = o.n"

@@ -9,6 +9,7 @@
 
 #include "base/str.h"
 #include "features/care/care.h"
+#include "features/care/file.h"
 #include "features/emergency/pages.h"
 #include "features/emergency/response.h"
 #include "features/residents/people.h"
@@ -69,14 +70,12 @@ static struct ward ward_of(struct ledger_call *call, const struct person *person
 /* Everybody with a care file who is at home, by estate and building; returns how many. */
 static size_t list_wards(struct ledger_call *call, const struct ward **out)
 {
-    struct people people =
-        people_list(call->store, &(struct people_filter){.station = call->station}, call->arena);
-    struct ward *wards = arena_array(call->arena, people.n, sizeof *wards);
+    struct care_files files = care_files_of(call->store, call->station, false, call->arena);
+    struct ward *wards = arena_array(call->arena, files.n, sizeof *wards);
     size_t n = 0;
-    for (size_t i = 0; i < people.n; i++) {
-        const struct person *person = &people.all[i];
-        if (person->state == PERSON_HERE &&
-            care_escape_of(call->store, person->id) != CARE_NO_FILE && may_see(call, person)) {
+    for (size_t i = 0; i < files.n; i++) {
+        const struct person *person = &files.all[i].person;
+        if (person->state == PERSON_HERE && may_see(call, person)) {
             wards[n++] = ward_of(call, person);
         }
     }

@@ -189,7 +189,7 @@ static bool is_of_kind(struct import *import, const struct sheet *sheet,
                               : (*header = find_header(kind, sheet)).found > 0;
 }
 
-/* Returns how many rows it has; those beyond IMPORT_ROWS_MAX are only counted. */
+/* Returns how many rows it has; those beyond the limit are only counted. */
 static size_t gather_rows(struct import *import, const struct sheet *sheet, struct rows *rows,
                           size_t kinds)
 {
@@ -221,8 +221,11 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
     while (++row.row < sheet->rows) {
         if (is_entry(&row, header, &scratch)) {
             n++;
-            rows[kind].all[rows[kind].n] = row;
-            rows[kind].n += rows[kind].n < IMPORT_ROWS_MAX;
+            if (rows[kind].n < IMPORT_ROWS_MAX) {
+                rows[kind].all[rows[kind].n++] = row;
+            } else {
+                import->plan.is_too_large = true;
+            }
         }
         arena_wipe(&scratch);
     }
@@ -236,12 +239,12 @@ static void plan_book(struct import *import)
     struct rows *rows = arena_array(import->arena, kinds, sizeof *rows);
     for (size_t kind = 0; kind < kinds; kind++) {
         rows[kind].kind = sheet_kind_at(import->request->store, kind);
-        rows[kind].all = arena_array(import->arena, IMPORT_ROWS_MAX + 1, sizeof *rows[kind].all);
+        rows[kind].all = arena_array(import->arena, IMPORT_ROWS_MAX, sizeof *rows[kind].all);
     }
     for (size_t i = 0; i < import->book.n; i++) {
         n += gather_rows(import, &import->book.sheets[i], rows, kinds);
     }
-    if (n == 0 || n > IMPORT_ROWS_MAX) {
+    if (n == 0 || import->plan.is_too_large) {
         import_tell(import, IMPORT_MISTAKE, "",
                     IT(import, n == 0 ? MSG_IMPORT_NO_ROWS : MSG_IMPORT_TOO_LARGE));
         return;
@@ -266,8 +269,9 @@ struct import_plan import_plan(const struct import_request *request, struct aren
                             .arena = arena,
                             .lang = request->lang,
                             .today = day_of_instant(env->wall(env->ctx)),
-                            .plan = {.digest = HASH_BEGIN, .then = "people"}};
+                            .plan = {.digest = HASH_BEGIN, .then = "people", .batch = ""}};
     int64_t failures = store_failures(request->store);
+    import.plan.seen = db_int(request->store->db, 0, "SELECT max(n) FROM op", "");
     enum spreadsheet_result result =
         spreadsheet_read(request->bytes, request->len, arena, &import.book);
     if (result != SPREADSHEET_READ) {

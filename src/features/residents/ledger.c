@@ -5,6 +5,7 @@
 #include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/import.h"
+#include "features/residents/import_log.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
 
@@ -37,6 +38,10 @@ static bool show_first(struct ledger_call *call)
     ledger_title(call, LT(call, MSG_PEOPLE_TITLE), LT(call, MSG_PEOPLE_PICK_LINE));
     pick_search_tool(call, "people");
     add_tool(call, "people.import", "doc", MSG_IMPORT_TITLE, PEOPLE_IMPORT_PATH);
+    struct import_run *runs = NULL;
+    if (import_run_list(call->store, call->station, call->arena, &runs) > 0) {
+        add_tool(call, "people.imports", "list", MSG_IMPORTS_TITLE, IMPORTS_PATH);
+    }
     pick_estates(call, "people/at");
     return true;
 }
@@ -272,13 +277,17 @@ static bool show_end(struct ledger_call *call)
 
 /* ---- by class of need ---- */
 
+static bool has_need(const struct entry *entry, const void *ctx)
+{
+    (void)ctx;
+    return entry->details != NULL && entry->details->classes[0] != '\0';
+}
+
 static struct entries of_class(struct ledger_call *call, struct entries all, const char *id)
 {
     struct entries some = {arena_array(call->arena, all.n, sizeof *some.all), 0};
     for (size_t i = 0; i < all.n; i++) {
-        const struct person_details *details = all.all[i].details;
-        if (details != NULL &&
-            (id != NULL ? classes_have(details->classes, id) : details->classes[0] != '\0')) {
+        if (classes_have(all.all[i].details->classes, id)) {
             some.all[some.n++] = all.all[i];
         }
     }
@@ -289,7 +298,7 @@ static struct entries of_class(struct ledger_call *call, struct entries all, con
 static bool show_needs(struct ledger_call *call)
 {
     const char *chosen = call->args[1];
-    struct entries all = of_class(call, pick_entries(call, (struct people_filter){0}), NULL);
+    struct entries all = pick_entries_if(call, (struct people_filter){0}, has_need, NULL);
     call->page.up = "";
     ledger_title(call, LT(call, MSG_PEOPLE_NEEDS), NULL);
     if (call->keys == NULL) {

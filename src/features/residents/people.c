@@ -11,6 +11,7 @@
 #include "core/store/internal.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
+#include "features/residents/import_log.h"
 #include "features/residents/pages.h"
 #include "features/residents/sheet.h"
 
@@ -125,6 +126,29 @@ static int64_t own_op(const struct application *a)
     return is_hub(a->store) ? 0 : a->n;
 }
 
+/* The number of a resident whom an undone import brought is not given again. */
+static int64_t next_number(struct application *a)
+{
+    return 1 +
+           db_int(a->store->db, 0,
+                  "SELECT max(coalesce((SELECT max(number) FROM resident WHERE station = ?1), 0),"
+                  " coalesce((SELECT max(last_number) FROM import_run WHERE station = ?1), 0))",
+                  "s", a->body.station);
+}
+
+/* What an import replaces is kept for as long as the import can be undone. */
+static void retire_envelope(struct application *a, const struct person *was)
+{
+    struct buf row = {0};
+    buf_printf(&row, "{\"building\":%d", (int)was->building);
+    put_text(&row, "estate", was->estate);
+    put_text(&row, "household", was->household);
+    buf_putc(&row, '}');
+    bool is_imported = import_log_row(a, "changed", was->id, was->op, row.data);
+    erase_at(a, was->op, a->judged_at + (is_imported ? IMPORT_UNDO_DAYS * (instant)DAY_S : 0));
+    buf_fini(&row);
+}
+
 static void resident_effect(struct application *a)
 {
     const json_t *body = a->body.json;
@@ -133,17 +157,15 @@ static void resident_effect(struct application *a)
     hex_encode(a->op->id.bytes, sizeof a->op->id.bytes, id);
     const char *household = row_text(body, "household")[0] ? row_text(body, "household") : id;
     if (json_object_get(body, "person") == NULL) {
-        int64_t last =
-            db_int(a->store->db, 0, "SELECT max(number) FROM resident WHERE station = ?1", "s",
-                   a->body.station);
         db_run(a->store->db,
                "INSERT INTO resident(id, station, number, estate, building, household, state,"
                " state_at, version, op, own_op)"
                " VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'here', ?7, 1, ?8, nullif(?9, 0))",
-               "ssisisiii", id, a->body.station, is_hub(a->store) ? last + 1 : 0,
+               "ssisisiii", id, a->body.station, is_hub(a->store) ? next_number(a) : 0,
                row_text(body, "estate"), row_int(body, "building"), household, a->judged_at, a->n,
                own_op(a));
         a->stays_open = true;
+        import_log_row(a, "new", id, 0, "");
         feed_mark(a->store, "resident", id);
     } else if (people_find(a->store, row_text(body, "person"), &was)) {
         db_run(a->store->db,
@@ -151,7 +173,7 @@ static void resident_effect(struct application *a)
                " op = ?6, own_op = nullif(?7, 0) WHERE id = ?1",
                "ssisiii", was.id, row_text(body, "estate"), row_int(body, "building"), household,
                row_int(body, "version") + 1, a->n, own_op(a));
-        erase_at(a, was.op, a->judged_at);
+        retire_envelope(a, &was);
         a->stays_open = !person_has_ended(&was);
         a->over_at = was.state_at;
         feed_mark(a->store, "resident", was.id);
@@ -177,6 +199,25 @@ void people_set_state(struct application *a, const char *id, enum person_state s
     feed_mark(a->store, "resident", id);
 }
 
+void people_remove(struct application *a, const struct person *person)
+{
+    char scope[48];
+    snprintf(scope, sizeof scope, "station:%s", person->station);
+    db_run(a->store->db, "DELETE FROM resident WHERE id = ?1", "s", person->id);
+    feed_put(a->store, "resident", person->id, scope, NULL);
+}
+
+void people_restore(struct application *a, const struct person *person, int64_t op, const char *was)
+{
+    db_run(a->store->db,
+           "UPDATE resident SET estate = ?3 ->> 'estate', building = ?3 ->> 'building',"
+           " household = ?3 ->> 'household', version = version + 1, op = ?2 WHERE id = ?1",
+           "sis", person->id, op, was);
+    erase_at(a, op,
+             person_has_ended(person) ? person->state_at + PEOPLE_ERASE_DAYS * (instant)DAY_S : 0);
+    feed_mark(a->store, "resident", person->id);
+}
+
 static void state_effect(struct application *a)
 {
     int state = person_state_parse(row_text(a->body.json, "state"));
@@ -196,27 +237,64 @@ static void building_write(struct store *store, const json_t *row)
            row_int(row, "lift"), row_int(row, "floors"), row_int(row, "households"));
 }
 
+void people_building_key(const json_t *row, char out[PEOPLE_BUILDING_KEY_SIZE])
+{
+    snprintf(out, PEOPLE_BUILDING_KEY_SIZE, "%s/%d", row_text(row, "estate"),
+             (int)row_int(row, "building"));
+}
+
+static void put_building_row(const json_t *place, const struct building *facts, struct buf *out)
+{
+    buf_printf(out, "{\"building\":%d", (int)row_int(place, "building"));
+    put_text(out, "estate", row_text(place, "estate"));
+    put_text(out, "station", row_text(place, "station"));
+    put_int(out, "lift", facts->lift);
+    put_int(out, "floors", facts->floors);
+    put_int(out, "households", facts->households);
+    buf_putc(out, '}');
+}
+
+void people_put_building(struct application *a, const json_t *row)
+{
+    char key[PEOPLE_BUILDING_KEY_SIZE], scope[48];
+    struct buf text = {0};
+    building_write(a->store, row);
+    people_building_key(row, key);
+    snprintf(scope, sizeof scope, "station:%s", row_text(row, "station"));
+    put_building_row(row,
+                     &(struct building){.lift = (enum building_lift)row_int(row, "lift"),
+                                        .floors = (int32_t)row_int(row, "floors"),
+                                        .households = (int32_t)row_int(row, "households")},
+                     &text);
+    feed_put(a->store, "building", key, scope, text.data);
+    buf_fini(&text);
+}
+
 /* A terminal waits for the hub's word: nothing there hangs on it. */
 static void building_effect(struct application *a)
 {
     const json_t *body = a->body.json;
-    char key[CONTENT_ID_SIZE + 16], scope[48];
-    struct buf row = {0};
+    char key[PEOPLE_BUILDING_KEY_SIZE];
+    struct building was = {0};
+    struct buf text = {0};
     if (!is_hub(a->store)) {
         return;
     }
-    building_write(a->store, body);
-    snprintf(key, sizeof key, "%s/%d", row_text(body, "estate"), (int)row_int(body, "building"));
-    snprintf(scope, sizeof scope, "station:%s", a->body.station);
-    buf_printf(&row, "{\"building\":%d", (int)row_int(body, "building"));
-    put_text(&row, "estate", row_text(body, "estate"));
-    put_text(&row, "station", a->body.station);
-    put_int(&row, "lift", row_int(body, "lift"));
-    put_int(&row, "floors", row_int(body, "floors"));
-    put_int(&row, "households", row_int(body, "households"));
-    buf_putc(&row, '}');
-    feed_put(a->store, "building", key, scope, row.data);
-    buf_fini(&row);
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT lift, floors, households FROM building WHERE estate = ?1 AND number = ?2",
+                 "si", row_text(body, "estate"), row_int(body, "building"));
+    if (query_next(query)) {
+        was = (struct building){.lift = (enum building_lift)query_int(query, 0),
+                                .floors = (int32_t)query_int(query, 1),
+                                .households = (int32_t)query_int(query, 2)};
+        query_end(query);
+    }
+    people_building_key(body, key);
+    put_building_row(body, &was, &text);
+    import_log_row(a, "building", key, 0, text.data);
+    buf_fini(&text);
+    people_put_building(a, body);
 }
 
 /* ---- replication ---- */

@@ -28,6 +28,7 @@
 struct application;
 struct arena;
 struct catalogue;
+struct hub_keys;
 struct json_t;
 struct ledger_call;
 struct store;
@@ -84,6 +85,16 @@ struct people {
 struct people people_list(struct store *store, const struct people_filter *filter,
                           struct arena *arena);
 
+/* Calls `visit` for each resident, in the same order. What it gets lasts for the call only.
+ * `details` is NULL without `keys`, and if they are erased. */
+typedef void people_visit(void *ctx, const struct person *person,
+                          const struct person_details *details);
+void people_each(struct store *store, const struct hub_keys *keys,
+                 const struct people_filter *filter, people_visit *visit, void *ctx);
+/* How many live in that building, or with 0 in the estate. */
+int64_t people_count(struct store *store, const char *station, const char *estate,
+                     int32_t building);
+
 /* What content says of it, and an office's table above that. False: content has no such one. */
 bool people_building(struct store *store, const char *estate, int32_t number, struct building *out);
 
@@ -103,6 +114,8 @@ bool person_has_ended(const struct person *person);
 
 /* The strings are the arena's. */
 struct person_details person_details_take(const struct json_t *sealed, struct arena *arena);
+struct person_details person_details_copy(const struct person_details *details,
+                                          struct arena *arena);
 struct json_t *person_details_json(const struct person_details *details);
 
 /* ---- for the judges and effects of other mechanisms ---- */
@@ -114,6 +127,18 @@ bool people_right_holds(struct application *a, const char *station, const char *
 void people_set_state(struct application *a, const char *id, enum person_state state);
 /* For the `follow` of a mechanism that sets states: takes back what a refused op did here. */
 void people_follow(struct store *store, int64_t op, const struct verdict *verdict);
+
+/* ---- for undoing an import, from an effect at the hub ---- */
+
+void people_remove(struct application *a, const struct person *person);
+/* The envelope of `op` is the resident's again. `was` is JSON with estate, building and household.
+ */
+void people_restore(struct application *a, const struct person *person, int64_t op,
+                    const char *was);
+/* `row` is like the body of the op `building`. */
+void people_put_building(struct application *a, const struct json_t *row);
+enum { PEOPLE_BUILDING_KEY_SIZE = CONTENT_ID_SIZE + 16 };
+void people_building_key(const struct json_t *row, char out[PEOPLE_BUILDING_KEY_SIZE]);
 
 /* ---- for ledgers ---- */
 

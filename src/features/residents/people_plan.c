@@ -10,10 +10,11 @@
 
 #include "base/hash.h"
 #include "base/str.h"
-#include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
+#include "features/residents/lookup.h"
+#include "features/residents/quick_copy.h"
 
 /* Somebody of the file, or of the register. */
 struct one {
@@ -28,10 +29,48 @@ struct one {
     bool is_unsure;    /* several could be meant */
     struct one *match; /* the same in the other */
 };
-struct ones {
-    struct one *all;
+
+/* The tables find people by the keys below, so that no row is compared with everybody. */
+struct planner {
+    struct import *import;
+    struct one *file;
     size_t n;
+    struct lookup in_file, in_register;
+    struct lookup homes; /* by door: people whose household a newcomer joins */
+    struct lookup gone;  /* by mark: residents who moved away or died, and were erased */
+    struct quick_reader reader;
+    const struct op_id *new_households;
+    struct arena arena, scratch;
 };
+
+/* ---- keys ---- */
+
+static uint64_t building_key(const struct estate *estate, int32_t building)
+{
+    return hash_word(hash_part(HASH_BEGIN, estate != NULL ? estate->id : ""), (uint64_t)building);
+}
+
+static uint64_t namesake_key(const struct one *one)
+{
+    return hash_word(building_key(one->estate, one->building), one->name_hash);
+}
+
+static uint64_t room_key(const struct one *one, const char *room)
+{
+    return hash_part(building_key(one->estate, one->building), room);
+}
+
+/* Adds the keys under which a row looks for the resident, or the resident is found. */
+static void add_identity(struct lookup *lookup, struct one *one)
+{
+    lookup_add(lookup, namesake_key(one), one);
+    if (one->details.born[0] != '\0') {
+        lookup_add(lookup, hash_part(one->name_hash, one->details.born), one);
+    }
+    if (one->details.phone[0] != '\0') {
+        lookup_add(lookup, hash_part(one->name_hash, one->details.phone), one);
+    }
+}
 
 /* ---- the file ---- */
 
@@ -133,19 +172,26 @@ static const struct likeness {
 enum { LIKENESSES = sizeof likenesses / sizeof likenesses[0] };
 
 /* Among those who are not taken, and not of its sheet. NULL: none, or two as likely. */
-static struct one *find_like(struct one *one, struct ones among, const struct likeness *likeness)
+static struct one *find_like(struct one *one, const struct lookup *among,
+                             const struct likeness *likeness)
 {
+    const uint64_t keys[] = {namesake_key(one), hash_part(one->name_hash, one->details.born),
+                             hash_part(one->name_hash, one->details.phone)};
+    bool is_anywhere = likeness->holds == has_moved;
     struct one *best = NULL;
     int most = -1;
     bool is_tied = false;
-    for (struct one *other = among.all; other < among.all + among.n; other++) {
-        if (other->name_hash == one->name_hash && other->match == NULL &&
-            (other->row == NULL || other->row->sheet != one->row->sheet) &&
-            likeness->holds(one, other)) {
-            int weight = weigh(one, other);
-            is_tied = weight == most || (weight < most && is_tied);
-            best = weight > most ? other : best;
-            most = weight > most ? weight : most;
+    for (size_t i = is_anywhere ? 1 : 0; i < (is_anywhere ? 3U : 1U); i++) {
+        for (const struct lookup_link *at = NULL; (at = lookup_next(among, keys[i], at)) != NULL;) {
+            struct one *other = at->item;
+            if (other != best && other->match == NULL &&
+                (other->row == NULL || other->row->sheet != one->row->sheet) &&
+                likeness->holds(one, other)) {
+                int weight = weigh(one, other);
+                is_tied = weight == most || (weight < most && is_tied);
+                best = weight > most ? other : best;
+                most = weight > most ? weight : most;
+            }
         }
     }
     is_tied = is_tied && (most & FOR_LIVING) != 0;
@@ -159,12 +205,14 @@ static void tell_unsure(const struct one *one)
 }
 
 /* Who stands on several sheets is one. */
-static void add_to_file(struct import *import, struct ones *file, struct one one)
+static void add_to_file(struct planner *p, struct one one)
 {
+    struct import *import = p->import;
     struct one *same = NULL;
-    for (const struct one *first = file->all; first < file->all + file->n; first++) {
-        if (first->name_hash == one.name_hash && first->row->sheet == one.row->sheet &&
-            is_alike_at_door(first, &one)) {
+    for (const struct lookup_link *at = NULL;
+         (at = lookup_next(&p->in_file, namesake_key(&one), at)) != NULL;) {
+        const struct one *first = at->item;
+        if (first->row->sheet == one.row->sheet && is_alike_at_door(first, &one)) {
             row_mistake(one.row, one.name_column,
                         IF(import, MSG_CELL_TWICE,
                            text_number(import->arena, (int64_t)first->row->row + 1)));
@@ -172,7 +220,7 @@ static void add_to_file(struct import *import, struct ones *file, struct one one
         }
     }
     for (size_t i = 0; same == NULL && i < LIKENESSES && likenesses[i].holds != has_moved; i++) {
-        same = find_like(&one, *file, &likenesses[i]);
+        same = find_like(&one, &p->in_file, &likenesses[i]);
     }
     if (same != NULL) {
         add_details(import, &same->details, &one.details);
@@ -181,66 +229,110 @@ static void add_to_file(struct import *import, struct ones *file, struct one one
     } else if (one.is_unsure) {
         tell_unsure(&one);
     } else {
-        file->all[file->n++] = one;
+        p->file[p->n] = one;
+        lookup_add(&p->in_file, namesake_key(&one), &p->file[p->n++]);
     }
 }
 
 /* Those without a door come last, when all are there who could be meant. */
-static struct ones merge_listed(struct import *import, const struct listed_person *listed, size_t n)
+static void merge_listed(struct planner *p, const struct listed_person *listed, size_t n)
 {
-    struct ones file = {arena_array(import->arena, n, sizeof *file.all), 0};
-    struct ones later = {arena_array(import->arena, n, sizeof *later.all), 0};
-    size_t i = 0;
-    for (; i < n && !import_gives_up(import); i++) {
-        struct one one = {listed[i].estate,
-                          listed[i].building,
-                          listed[i].details,
-                          .row = listed[i].row,
-                          .name_column = listed[i].name_column,
-                          .name_hash = hash_part(HASH_BEGIN, listed[i].details.name)};
-        if (one.details.room[0] == '\0') {
-            later.all[later.n++] = one;
-        } else {
-            add_to_file(import, &file, one);
+    for (size_t k = 0; k < 2 * n && !import_gives_up(p->import); k++) {
+        const struct listed_person *next = &listed[k % n];
+        if ((next->details.room[0] == '\0') == (k >= n)) {
+            add_to_file(p, (struct one){next->estate, next->building, next->details,
+                                        .row = next->row, .name_column = next->name_column,
+                                        .name_hash = hash_part(HASH_BEGIN, next->details.name)});
         }
     }
-    for (size_t k = 0; i == n && k < later.n && !import_gives_up(import); k++) {
-        add_to_file(import, &file, later.all[k]);
-    }
-    return file;
 }
 
 /* ---- the register ---- */
 
-/* Those of the importer's grids, as far as it is still known who they are. */
-static struct ones read_register(struct import *import)
+static bool has_key(const struct lookup *lookup, uint64_t key)
 {
-    const struct import_request *request = import->request;
-    struct ledger_call call = {
-        .store = request->store, .keys = request->keys, .arena = import->arena};
-    struct people people = people_list(
-        request->store, &(struct people_filter){.station = request->station, .has_ended = true},
-        import->arena);
-    struct ones known = {arena_array(import->arena, people.n, sizeof *known.all), 0};
-    for (size_t i = 0; i < people.n; i++) {
-        const struct person *person = &people.all[i];
-        json_t *sealed = import_may(import, person->grid) ? ledger_open(&call, person->op) : NULL;
-        if (sealed != NULL) {
-            known.all[known.n++] = (struct one){
-                catalogue_find_estate(import->catalogue, person->estate), person->building,
-                person_details_take(sealed, import->arena), person->household, .person = person};
-            known.all[known.n - 1].name_hash = hash_part(HASH_BEGIN, row_text(sealed, "name"));
-        }
-        json_decref(sealed);
-    }
-    return known;
+    return lookup_next(lookup, key, NULL) != NULL;
 }
 
-static void match(struct ones file, struct ones known)
+static struct person *keep_person(struct planner *p, const struct person *person)
+{
+    return memcpy(arena_alloc(p->import->arena, sizeof *person), person, sizeof *person);
+}
+
+/* A resident without marks is found by the building alone. */
+static void note_gone(struct planner *p, const struct one *one)
+{
+    uint64_t building = building_key(one->estate, one->building);
+    struct person *person = keep_person(p, one->person);
+    struct person_marks marks;
+    if (quick_copy_find_marks(p->reader.store, person->op, &marks)) {
+        lookup_add(&p->gone, hash_word(building, marks.home), person);
+        if (marks.birth != 0) {
+            lookup_add(&p->gone, marks.birth, person);
+        }
+    } else if (p->import->today - day_of_instant(person->state_at) < QUICK_COPY_MARK_DAYS) {
+        lookup_add(&p->gone, building, person);
+    }
+}
+
+/* Keeps a resident of the importer's grids whom the file may mean, or who shares a door with
+ * somebody in it. */
+static void consider(void *ctx, const struct person *person, const struct person_details *details)
+{
+    struct planner *p = ctx;
+    if (!import_may(p->import, person->grid)) {
+        return;
+    }
+    struct one one = {.estate = catalogue_find_estate(p->import->catalogue, person->estate),
+                      .building = person->building,
+                      .person = person};
+    if (details == NULL) {
+        if (person_has_ended(person)) {
+            note_gone(p, &one);
+        }
+        return;
+    }
+    one.name_hash = hash_part(HASH_BEGIN, details->name);
+    const uint64_t keys[] = {namesake_key(&one), hash_part(one.name_hash, details->born),
+                             hash_part(one.name_hash, details->phone),
+                             room_key(&one, details->room), room_key(&one, "")};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (has_key(&p->in_file, keys[i])) {
+            struct one *kept = arena_alloc(&p->arena, sizeof *kept);
+            *kept = one;
+            kept->person = keep_person(p, person);
+            kept->household = kept->person->household;
+            kept->details = person_details_copy(details, p->import->arena);
+            add_identity(&p->in_register, kept);
+            lookup_add(&p->homes, room_key(kept, details->room), kept);
+            return;
+        }
+    }
+}
+
+static void read_register(struct planner *p)
+{
+    const struct import_request *request = p->import->request;
+    p->in_file = lookup_make(&p->arena, 4 * p->n);
+    for (struct one *one = p->file; one < p->file + p->n; one++) {
+        add_identity(&p->in_file, one);
+        if (!has_key(&p->in_file, room_key(one, one->details.room))) {
+            lookup_add(&p->in_file, room_key(one, one->details.room), one);
+        }
+    }
+    people_each(request->store, request->keys,
+                &(struct people_filter){.station = request->station, .has_ended = true}, consider,
+                p);
+}
+
+static void match(struct planner *p)
 {
     for (size_t i = 0; i < LIKENESSES; i++) {
-        for (struct one *one = file.all; one < file.all + file.n; one++) {
-            if (one->match == NULL && (one->match = find_like(one, known, &likenesses[i]))) {
+        for (struct one *one = p->file; one < p->file + p->n; one++) {
+            if (one->match == NULL) {
+                one->match = find_like(one, &p->in_register, &likenesses[i]);
+            }
+            if (one->match != NULL) {
                 one->match->match = one;
             }
         }
@@ -260,97 +352,180 @@ static void complete(struct import *import, struct one *one)
     one->household = is_at_door(one, was) ? was->household : NULL;
 }
 
-static const char *find_household(struct import *import, const struct one *one, struct ones file,
-                                  struct ones known)
+/* A resident whom the file lists counts at the door that the file gives. */
+static const char *find_household(struct planner *p, struct one *one)
 {
-    const struct env *env = import->request->store->env;
-    for (size_t i = 0; i < file.n + known.n; i++) {
-        const struct one *other = i < file.n ? &file.all[i] : &known.all[i - file.n];
-        if (shares_building(one, other) && other->household != NULL &&
-            details_share_door(&one->details, &other->details) &&
-            (i < file.n ? other->match == NULL || !person_has_ended(other->match->person)
-                        : other->match == NULL && !person_has_ended(other->person))) {
+    uint64_t key = room_key(one, one->details.room);
+    bool has_room = one->details.room[0] != '\0';
+    for (const struct lookup_link *at = NULL;
+         has_room && (at = lookup_next(&p->homes, key, at)) != NULL;) {
+        const struct one *other = at->item;
+        if (shares_building(one, other) && details_share_door(&one->details, &other->details) &&
+            (other->person == NULL || (other->match == NULL && !person_has_ended(other->person)))) {
             return other->household;
         }
     }
-    struct op_id id;
-    char *household = arena_alloc(import->arena, PERSON_ID_SIZE);
-    env->random(env->ctx, id.bytes, sizeof id.bytes);
-    hex_encode(id.bytes, sizeof id.bytes, household);
+    char *household = arena_alloc(&p->arena, PERSON_ID_SIZE);
+    hex_encode((p->new_households++)->bytes, OP_ID_SIZE, household);
+    lookup_add(&p->homes, key, one);
     return household;
 }
 
 /* ---- the plan ---- */
 
-static const char *address_words(struct import *import, const struct one *one)
+static const char *address_words(struct planner *p, const struct one *one)
 {
     const char *estate = one->estate != NULL ? one->estate->id : one->person->estate;
-    const char *door = people_door_words(&one->details, import->lang, import->arena);
-    return arena_printf(import->arena, "%s%s%s",
-                        people_building_words(import->catalogue, import->lang, estate,
-                                              one->building, import->arena),
+    const char *door = people_door_words(&one->details, p->import->lang, &p->scratch);
+    return arena_printf(&p->scratch, "%s%s%s",
+                        people_building_words(p->import->catalogue, p->import->lang, estate,
+                                              one->building, &p->scratch),
                         door[0] != '\0' ? " " : "", door);
 }
 
 /* Of somebody new, all that is known; "": nothing changes. */
-static const char *changes_of(struct import *import, const struct one *one)
+static const char *changes_of(struct planner *p, const struct one *one)
 {
+    const struct catalogue *catalogue = p->import->catalogue;
+    enum lang lang = p->import->lang;
+    struct arena *arena = &p->scratch;
     const struct one *was = one->match;
     const char *parts[DETAILS + 1];
     size_t n = 0;
     if (was == NULL) {
-        parts[n++] = address_words(import, one);
+        parts[n++] = address_words(p, one);
     } else if (!is_at_door(one, was)) {
-        parts[n++] = IF(import, MSG_IMPORT_CHANGE, IT(import, MSG_PEOPLE_ADDRESS),
-                        address_words(import, was), address_words(import, one));
+        parts[n++] = text_fmt(arena, lang, MSG_IMPORT_CHANGE, text_get(lang, MSG_PEOPLE_ADDRESS),
+                              address_words(p, was), address_words(p, one));
     }
     for (enum detail detail = DETAIL_PHONE; detail < DETAILS; detail++) {
         const struct person_details *before = was != NULL ? &was->details : &details_none;
-        const char *old =
-            detail_words(before, detail, import->catalogue, import->lang, import->arena);
-        const char *now =
-            detail_words(&one->details, detail, import->catalogue, import->lang, import->arena);
-        const char *label = detail_label(detail, import->lang);
+        const char *old = detail_words(before, detail, catalogue, lang, arena);
+        const char *now = detail_words(&one->details, detail, catalogue, lang, arena);
+        const char *label = detail_label(detail, lang);
         if (!str_equal(old, now)) {
-            parts[n++] = old[0] != '\0' ? IF(import, MSG_IMPORT_CHANGE, label, old, now)
-                                        : arena_printf(import->arena, "%s %s", label, now);
+            parts[n++] = old[0] != '\0' ? text_fmt(arena, lang, MSG_IMPORT_CHANGE, label, old, now)
+                                        : arena_printf(arena, "%s %s", label, now);
         }
     }
     const char *text = n > 0 ? parts[0] : "";
     for (size_t i = 1; i < n; i++) {
-        text = arena_printf(import->arena, "%s · %s", text, parts[i]);
+        text = arena_printf(arena, "%s · %s", text, parts[i]);
     }
-    return text;
+    return arena_strdup(p->import->arena, text);
+}
+
+/* Why staff should check this row before the others; NULL: it only adds something. */
+static const char *doubt_of(struct planner *p, const struct one *one)
+{
+    const struct one *was = one->match;
+    if (was == NULL) {
+        for (const struct lookup_link *at = NULL;
+             (at = lookup_next(&p->in_register, namesake_key(one), at)) != NULL;) {
+            if (((const struct one *)at->item)->match == NULL) {
+                return IT(p->import, MSG_IMPORT_DOUBT_NAMESAKE);
+            }
+        }
+        return has_key(&p->gone, building_key(one->estate, one->building))
+                   ? IT(p->import, MSG_IMPORT_DOUBT_GONE)
+                   : NULL;
+    }
+    if (!shares_building(one, was) || !agree(one->details.room, was->details.room) ||
+        !agree(one->details.unit, was->details.unit)) {
+        return IT(p->import, MSG_IMPORT_DOUBT_MOVED);
+    }
+    for (enum detail detail = DETAIL_PHONE; detail < DETAILS; detail++) {
+        if (detail != DETAIL_CLASSES &&
+            !str_starts(detail_get(&one->details, detail), detail_get(&was->details, detail))) {
+            return IT(p->import, MSG_IMPORT_DOUBT_REPLACED);
+        }
+    }
+    return NULL;
+}
+
+/* Says so, and returns true, if the row is a resident who moved away or died. */
+static bool tell_if_gone(struct planner *p, const struct one *one)
+{
+    struct import *import = p->import;
+    const struct person *was = one->match != NULL ? one->match->person : NULL;
+    if (was != NULL) {
+        if (person_has_ended(was)) {
+            import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
+                        IF(import, MSG_IMPORT_ENDED, one->details.name,
+                           people_state_words(was->state, import->lang)));
+        }
+        return person_has_ended(was);
+    }
+    struct person_marks marks =
+        quick_copy_make_marks(&p->reader.key, one->estate->id, one->building, &one->details);
+    const struct lookup_link *found = lookup_next(&p->gone, marks.birth, NULL);
+    if (found == NULL) {
+        found = lookup_next(&p->gone,
+                            hash_word(building_key(one->estate, one->building), marks.home), NULL);
+    }
+    if (found != NULL) {
+        was = found->item;
+        import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
+                    IF(import, MSG_IMPORT_ENDED_ERASED, one->details.name,
+                       text_date_year(import->arena, import->lang, was->state_at),
+                       people_state_words(was->state, import->lang)));
+    }
+    return found != NULL;
+}
+
+static void plan_one(struct planner *p, struct one *one)
+{
+    struct import *import = p->import;
+    const struct person *was = one->match != NULL ? one->match->person : NULL;
+    const char *changes = changes_of(p, one);
+    if (changes[0] == '\0') {
+        import->plan.same++;
+        import_tell(import, IMPORT_SAME, one->details.name,
+                    arena_strdup(import->arena, address_words(p, one)));
+        return;
+    }
+    enum import_news news = was != NULL ? IMPORT_CHANGED : IMPORT_NEW;
+    one->household = one->household != NULL ? one->household : find_household(p, one);
+    import_tell(import, news, one->details.name, changes);
+    import->plan.lines[news].last->doubt = doubt_of(p, one);
+    import_step(import, OP_RESIDENT, resident_body(one->estate, one->building, one->household, was),
+                person_details_json(&one->details));
+    import->plan.last_step->details = &one->details;
+    import->plan.last_step->person = was != NULL ? was->id : NULL;
 }
 
 void people_plan(struct import *import, const struct listed_person *listed, size_t n)
 {
-    struct ones file = merge_listed(import, listed, n), known = read_register(import);
-    match(file, known);
-    for (struct one *one = file.all; one < file.all + file.n; one++) {
+    struct store *store = import->request->store;
+    struct planner p = {.import = import, .file = arena_array(import->arena, n, sizeof *p.file)};
+    p.in_file = lookup_make(&p.arena, n);
+    p.in_register = lookup_make(&p.arena, 3 * n);
+    p.homes = lookup_make(&p.arena, n);
+    p.gone = lookup_make(&p.arena, n);
+    quick_reader_init(&p.reader, store, import->request->keys);
+    merge_listed(&p, listed, n);
+    read_register(&p);
+    match(&p);
+    for (struct one *one = p.file; one < p.file + p.n; one++) {
         if (one->match != NULL) {
             complete(import, one);
         } else if (one->is_unsure) {
             tell_unsure(one);
         }
-    }
-    for (struct one *one = file.all; one < file.all + file.n; one++) {
-        const struct person *was = one->match != NULL ? one->match->person : NULL;
-        const char *changes = changes_of(import, one);
-        if (was != NULL && person_has_ended(was)) {
-            import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
-                        IF(import, MSG_IMPORT_ENDED, one->details.name,
-                           people_state_words(was->state, import->lang)));
-        } else if (changes[0] == '\0') {
-            import->plan.same++;
-        } else {
-            one->household =
-                one->household != NULL ? one->household : find_household(import, one, file, known);
-            import_tell(import, was != NULL ? IMPORT_CHANGED : IMPORT_NEW, one->details.name,
-                        changes);
-            import_step(import, OP_RESIDENT,
-                        resident_body(one->estate, one->building, one->household, was),
-                        person_details_json(&one->details));
+        if (one->household != NULL && !person_has_ended(one->match->person)) {
+            lookup_add(&p.homes, room_key(one, one->details.room), one);
         }
     }
+    p.new_households = import_make_ids(store->env, p.n, &p.arena);
+    bool is_wrong = import->plan.lines[IMPORT_MISTAKE].n > 0;
+    for (size_t i = 0; i < p.n && (is_wrong || !import_gives_up(import)); i++) {
+        if (!tell_if_gone(&p, &p.file[i]) && !is_wrong) {
+            plan_one(&p, &p.file[i]);
+        }
+        arena_wipe(&p.scratch);
+    }
+    quick_reader_fini(&p.reader);
+    arena_wipe(&p.arena);
+    arena_fini(&p.arena);
+    arena_fini(&p.scratch);
 }

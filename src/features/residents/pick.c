@@ -8,7 +8,7 @@
 
 #include "base/str.h"
 
-enum { FOUND_MOST = 40, PAGE_ROWS = 100 };
+enum { FOUND_MOST = 40, PAGE_ROWS = 100, PAGES_AROUND = 5 };
 
 bool people_may(const struct ledger_call *call, const char *grid)
 {
@@ -89,17 +89,50 @@ static int by_door(const void *one, const void *other)
     return order != 0 ? order : a->person->number - b->person->number;
 }
 
+struct selection {
+    struct ledger_call *call;
+    pick_test *is_wanted;
+    const void *ctx;
+    struct buf entries;
+};
+
+static void select_entry(void *ctx, const struct person *person,
+                         const struct person_details *details)
+{
+    struct selection *selection = ctx;
+    struct arena *arena = selection->call->arena;
+    struct entry entry = {person, details};
+    if (!people_may(selection->call, person->grid) ||
+        (selection->is_wanted != NULL && !selection->is_wanted(&entry, selection->ctx))) {
+        return;
+    }
+    entry.person = memcpy(arena_alloc(arena, sizeof *person), person, sizeof *person);
+    if (details != NULL) {
+        struct person_details *copy = arena_alloc(arena, sizeof *copy);
+        *copy = person_details_copy(details, arena);
+        entry.details = copy;
+    }
+    buf_append(&selection->entries, &entry, sizeof entry);
+}
+
+struct entries pick_entries_if(struct ledger_call *call, struct people_filter filter,
+                               pick_test *is_wanted, const void *ctx)
+{
+    struct selection selection = {.call = call, .is_wanted = is_wanted, .ctx = ctx};
+    filter.station = call->station;
+    people_each(call->store, call->keys, &filter, select_entry, &selection);
+    size_t n = selection.entries.len / sizeof(struct entry);
+    struct entries entries = {arena_array(call->arena, n + 1, sizeof *entries.all), n};
+    if (n > 0) {
+        memcpy(entries.all, selection.entries.data, selection.entries.len);
+    }
+    buf_fini(&selection.entries);
+    return entries;
+}
+
 struct entries pick_entries(struct ledger_call *call, struct people_filter filter)
 {
-    filter.station = call->station;
-    struct people people = people_list(call->store, &filter, call->arena);
-    struct entries entries = {arena_array(call->arena, people.n + 1, sizeof *entries.all), 0};
-    for (size_t i = 0; i < people.n; i++) {
-        if (people_may(call, people.all[i].grid)) {
-            entries.all[entries.n++] =
-                (struct entry){&people.all[i], people_open(call, &people.all[i])};
-        }
-    }
+    struct entries entries = pick_entries_if(call, filter, NULL, NULL);
     if (filter.building != 0) {
         qsort(entries.all, entries.n, sizeof *entries.all, by_door);
     }
@@ -130,6 +163,10 @@ struct slice pick_slice(struct ledger_call *call, size_t n, const char *base, co
     int64_t page = 1, pages = ((int64_t)n + PAGE_ROWS - 1) / PAGE_ROWS;
     (void)str_to_int(step, 1, pages, &page);
     for (int64_t i = 1; pages > 1 && i <= pages; i++) {
+        /* Of many pages, those nearby and about ten others have a button. */
+        if (llabs(i - page) > PAGES_AROUND && i < pages && (i - 1) % (pages / 10 + 1) != 0) {
+            continue;
+        }
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_TOOL,
                                          .id = LP(call, "rows.%d", (int)i),
@@ -172,28 +209,21 @@ struct slice people_slice(struct ledger_call *call, const struct person *const *
     return chosen;
 }
 
-static const char *count_words(struct ledger_call *call, const struct people *people,
-                               const char *estate, int32_t building)
+static const char *count_words(struct ledger_call *call, const char *estate, int32_t building)
 {
-    int64_t n = 0;
-    for (size_t i = 0; i < people->n; i++) {
-        n += (building == 0 || people->all[i].building == building) &&
-             str_equal(people->all[i].estate, estate);
-    }
+    int64_t n = people_count(call->store, call->station, estate, building);
     return n > 0 ? LF(call, MSG_PEOPLE_COUNT, LN(call, n)) : NULL;
 }
 
 void pick_estates(struct ledger_call *call, const char *base)
 {
-    struct people people =
-        people_list(call->store, &(struct people_filter){.station = call->station}, call->arena);
     for (size_t i = 0, n = 0; i < call->catalogue->estates_len; i++) {
         const struct estate *estate = &call->catalogue->estates[i];
         if (is_seen(call, estate)) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = LP(call, "estate.%zu", ++n),
                                                    .label = text_in(estate->name, call->lang),
-                                                   .tag = count_words(call, &people, estate->id, 0),
+                                                   .tag = count_words(call, estate->id, 0),
                                                    .go = LP(call, "%s/%s", base, estate->id)});
         }
     }
@@ -217,9 +247,6 @@ int32_t pick_building(struct ledger_call *call, const struct estate *estate, con
 
 void pick_buildings(struct ledger_call *call, const struct estate *estate, const char *base)
 {
-    struct people people = people_list(
-        call->store, &(struct people_filter){.station = call->station, .estate = estate->id},
-        call->arena);
     ledger_title(call, text_in(estate->name, call->lang), LT(call, MSG_PEOPLE_WHICH_BUILDING));
     for (size_t i = 0; i < estate->buildings_len; i++) {
         for (int32_t n = estate->buildings[i].first; n <= estate->buildings[i].last; n++) {
@@ -227,7 +254,7 @@ void pick_buildings(struct ledger_call *call, const struct estate *estate, const
                        (struct outline_part){.kind = OUTLINE_ROW,
                                              .id = LP(call, "building.%d", (int)n),
                                              .label = LF(call, MSG_PEOPLE_BUILDING, LN(call, n)),
-                                             .tag = count_words(call, &people, estate->id, n),
+                                             .tag = count_words(call, estate->id, n),
                                              .go = LP(call, "%s/%s/%d", base, estate->id, (int)n)});
         }
     }
@@ -244,8 +271,9 @@ void pick_search_tool(struct ledger_call *call, const char *base)
                                            .go = LP(call, "%s/search", base)});
 }
 
-static bool is_meant(const struct entry *entry, const char *who)
+static bool is_meant(const struct entry *entry, const void *ctx)
 {
+    const char *who = ctx;
     int64_t number = 0;
     if (str_to_int(who, 1, INT32_MAX, &number) && number == entry->person->number) {
         return true;
@@ -271,12 +299,11 @@ bool pick_search(struct ledger_call *call, const char *base, const char *step, c
     if (who[0] == '\0') {
         return false;
     }
-    size_t n = 0;
-    struct entries entries = pick_entries(call, (struct people_filter){.has_ended = has_ended});
-    for (size_t i = 0; i < entries.n; i++) {
-        if (is_meant(&entries.all[i], who) && n++ < FOUND_MOST) {
-            pick_row(call, &entries.all[i], then);
-        }
+    struct entries entries =
+        pick_entries_if(call, (struct people_filter){.has_ended = has_ended}, is_meant, who);
+    size_t n = entries.n;
+    for (size_t i = 0; i < n && i < FOUND_MOST; i++) {
+        pick_row(call, &entries.all[i], then);
     }
     ledger_title(call, LT(call, MSG_PEOPLE_SEARCH), NULL);
     if (n == 0 || n > FOUND_MOST) {

@@ -17,6 +17,11 @@ struct entries {
 
 /* Those of one building come door by door. */
 struct entries pick_entries(struct ledger_call *call, struct people_filter filter);
+/* Those whom `is_wanted` accepts, by building and number. It also searches a large register
+ * quickly. */
+typedef bool pick_test(const struct entry *entry, const void *ctx);
+struct entries pick_entries_if(struct ledger_call *call, struct people_filter filter,
+                               pick_test *is_wanted, const void *ctx);
 /* What a step of a path names; NULL and 0: nothing. */
 const struct estate *pick_estate(struct ledger_call *call, const char *id);
 int32_t pick_building(struct ledger_call *call, const struct estate *estate, const char *step);

@@ -1,17 +1,16 @@
-/* The plan of an import: how it grows, is told, and is carried out. */
+/* The plan of an import: how it grows, and how it is shown. */
+#include <stdlib.h>
+#include <string.h>
+
 #include <jansson.h>
 
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/store/internal.h"
-#include "features/residents/enter.h"
 #include "features/residents/sheet.h"
 
-struct import_step {
-    enum op_kind kind;
-    const char *body, *personal;
-    struct import_step *next;
-};
+/* Of mistakes, remarks and doubtful rows, so many are always shown. */
+enum { IMPORTANT_SHOWN = 500 };
 
 /* ---- for kinds of sheets ---- */
 
@@ -38,11 +37,30 @@ void import_step(struct import *import, enum op_kind kind, json_t *body, json_t 
 {
     struct import_plan *plan = &import->plan;
     struct import_step *step = arena_alloc(import->arena, sizeof *step);
+    uint64_t subject = import_subject(body, row_text(personal, "name"));
+    if (row_text(body, "batch")[0] != '\0') {
+        plan->batch = arena_strdup(import->arena, row_text(body, "batch"));
+    }
     *step = (struct import_step){.kind = kind,
+                                 .subject = subject,
                                  .body = text_of(body, import->arena),
                                  .personal = personal ? text_of(personal, import->arena) : NULL};
     *(plan->steps != NULL ? &plan->last_step->next : &plan->steps) = step;
     plan->last_step = step;
+    plan->steps_len++;
+}
+
+/* A file within all limits can still have texts so long that its plan would exhaust the arena. */
+static bool is_out_of_room(struct import *import)
+{
+    enum { POLLS_BETWEEN = 256, BLOCKS_MOST = 2400 };
+    size_t touched = 0;
+    if (!import->plan.is_too_large && ++import->plan.polls % POLLS_BETWEEN == 0 &&
+        arena_block(import->arena, BLOCKS_MOST, &touched) != NULL) {
+        import->plan.is_too_large = true;
+        import_tell(import, IMPORT_MISTAKE, "", IT(import, MSG_IMPORT_TOO_LARGE));
+    }
+    return import->plan.is_too_large;
 }
 
 bool import_gives_up(struct import *import)
@@ -52,7 +70,7 @@ bool import_gives_up(struct import *import)
     if (is_hopeless) {
         import_tell(import, IMPORT_REMARK, "", IT(import, MSG_IMPORT_GIVEN_UP));
     }
-    return is_hopeless;
+    return is_hopeless || is_out_of_room(import);
 }
 
 bool import_may(const struct import *import, const char *grid)
@@ -88,60 +106,100 @@ static struct outline_part sum_up(const struct import_plan *plan, enum lang lang
         .line = plan->steps == NULL ? text_get(lang, MSG_IMPORT_NOTHING) : NULL};
 }
 
+struct section {
+    enum msg heading;
+    enum import_news first, last; /* the lists that its lines come from */
+    bool is_doubtful;
+};
+
+static size_t put_section(const struct import_plan *plan, const struct section *section,
+                          size_t most, enum lang lang, struct arena *arena,
+                          struct outline_part *parts)
+{
+    size_t n = 1, all = 0;
+    for (size_t news = section->first; news <= section->last; news++) {
+        for (const struct import_line *line = plan->lines[news].first; line; line = line->next) {
+            bool has_label = line->label[0] != '\0';
+            if ((line->doubt != NULL) == section->is_doubtful && all++ < most) {
+                parts[n++] = (struct outline_part){.kind = OUTLINE_ROW,
+                                                   .label = has_label ? line->label : line->text,
+                                                   .line = has_label ? line->text : NULL,
+                                                   .tag = line->doubt,
+                                                   .tone = OUTLINE_CAUTION,
+                                                   .is_personal = true};
+            }
+        }
+    }
+    if (all == 0) {
+        return 0;
+    }
+    parts[0] = (struct outline_part){
+        .kind = OUTLINE_HEADING,
+        .label = text_fmt(arena, lang, section->heading, text_number(arena, (int64_t)all))};
+    if (all > most) {
+        parts[n++] =
+            (struct outline_part){.kind = OUTLINE_ROW,
+                                  .label = text_fmt(arena, lang, MSG_IMPORT_MORE,
+                                                    text_number(arena, (int64_t)(all - most)))};
+    }
+    return n;
+}
+
 struct outline import_outline(const struct import_plan *plan, enum lang lang, size_t most,
                               struct arena *arena)
 {
-    static const enum msg headings[IMPORT_NEWS] = {MSG_IMPORT_MISTAKES, MSG_IMPORT_REMARKS,
-                                                   MSG_IMPORT_NEW, MSG_IMPORT_CHANGED};
-    struct outline_part *parts = arena_array(arena, 1 + IMPORT_NEWS * (most + 2), sizeof *parts);
-    size_t n = 0, shown = plan->lines[IMPORT_MISTAKE].n > 0 ? IMPORT_NEW : IMPORT_NEWS;
+    static const struct section sections[] = {
+        {MSG_IMPORT_MISTAKES, IMPORT_MISTAKE, IMPORT_MISTAKE, false},
+        {MSG_IMPORT_REMARKS, IMPORT_REMARK, IMPORT_REMARK, false},
+        {MSG_IMPORT_DOUBTFUL, IMPORT_NEW, IMPORT_CHANGED, true},
+        {MSG_IMPORT_CHANGED, IMPORT_CHANGED, IMPORT_CHANGED, false},
+        {MSG_IMPORT_NEW, IMPORT_NEW, IMPORT_NEW, false},
+        {MSG_IMPORT_SAME, IMPORT_SAME, IMPORT_SAME, false}};
+    enum { SECTIONS = sizeof sections / sizeof sections[0] };
+    size_t room = 1 + 2 * SECTIONS, n = 0;
+    for (size_t news = 0; news < IMPORT_NEWS; news++) {
+        room += plan->lines[news].n;
+    }
+    struct outline_part *parts = arena_array(arena, room, sizeof *parts);
     parts[n++] = sum_up(plan, lang, arena);
-    for (size_t news = 0; news < shown; news++) {
-        const struct import_lines *lines = &plan->lines[news];
-        const struct import_line *line = lines->first;
-        if (line != NULL) {
-            parts[n++] =
-                (struct outline_part){.kind = OUTLINE_HEADING,
-                                      .label = text_fmt(arena, lang, headings[news],
-                                                        text_number(arena, (int64_t)lines->n))};
+    for (const struct section *section = sections; section < sections + SECTIONS; section++) {
+        bool is_important = section->first < IMPORT_NEW || section->is_doubtful;
+        if ((section->first >= IMPORT_NEW && plan->lines[IMPORT_MISTAKE].n > 0) ||
+            (section->first == IMPORT_SAME && most != SIZE_MAX)) {
+            break;
         }
-        for (size_t i = 0; line != NULL && i < most; i++, line = line->next) {
-            bool has_label = line->label[0] != '\0';
-            parts[n++] = (struct outline_part){.kind = OUTLINE_ROW,
-                                               .label = has_label ? line->label : line->text,
-                                               .line = has_label ? line->text : NULL,
-                                               .is_personal = true};
-        }
-        if (line != NULL) {
-            parts[n++] = (struct outline_part){
-                .kind = OUTLINE_ROW,
-                .label = text_fmt(arena, lang, MSG_IMPORT_MORE,
-                                  text_number(arena, (int64_t)(lines->n - most)))};
-        }
+        n += put_section(plan, section,
+                         is_important && most < IMPORTANT_SHOWN ? IMPORTANT_SHOWN : most, lang,
+                         arena, parts + n);
     }
     return (struct outline){.parts = parts, .n = n};
 }
 
-enum status import_carry_out(const struct import_request *request, const struct import_plan *plan)
+bool import_hides_rows(const struct import_plan *plan, size_t most)
 {
-    struct store *store = request->store;
-    size_t dirty_before = store->dirty_len;
-    enum status status = OK;
-    db_run(store->db, "SAVEPOINT one_import", "");
-    for (const struct import_step *step = plan->steps; step && status == OK; step = step->next) {
-        struct verdict verdict;
-        status = people_enter(store, request->member != NULL ? request->member->id : NULL,
-                              step->kind, json_loads(step->body, 0, NULL),
-                              step->personal != NULL ? json_loads(step->personal, 0, NULL) : NULL,
-                              NULL, &verdict);
-        status = status == OK && verdict.code != VERDICT_ACCEPTED ? ERR_CONFLICT : status;
-    }
-    if (status != OK && db_in_transaction(store->db)) {
-        db_clear(store->db);
-        db_run(store->db, "ROLLBACK TO one_import", "");
-        store->dirty_len = dirty_before;
-        store->next_n = 0;
-    }
-    db_run(store->db, "RELEASE one_import", "");
-    return status != OK ? status : db_status(store->db);
+    const struct import_lines *lines = plan->lines;
+    return most != SIZE_MAX &&
+           (lines[IMPORT_REMARK].n > IMPORTANT_SHOWN || lines[IMPORT_MISTAKE].n > IMPORTANT_SHOWN ||
+            (lines[IMPORT_MISTAKE].n == 0 &&
+             (lines[IMPORT_NEW].n > most || lines[IMPORT_CHANGED].n > most ||
+              lines[IMPORT_SAME].n > 0)));
+}
+
+uint64_t import_subject(const json_t *body, const char *name)
+{
+    return hash_word(hash_part(hash_part(HASH_BEGIN, name), row_text(body, "estate")),
+                     (uint64_t)row_int(body, "building"));
+}
+
+static int compare_ids(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct op_id));
+}
+
+const struct op_id *import_make_ids(const struct env *env, size_t n, struct arena *arena)
+{
+    struct op_id *ids = arena_array(arena, n, sizeof *ids);
+    env->random(env->ctx, ids, n * sizeof *ids);
+    qsort(ids, n, sizeof *ids, compare_ids);
+    return ids;
 }

@@ -5,6 +5,7 @@
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/residents/people.h"
+#include "features/residents/quick_copy.h"
 
 static const char *const states[PERSON_STATES] = {"here", "in_hospital", "moved", "died"};
 
@@ -81,6 +82,12 @@ static struct query *query_people(struct db *db, const struct people_filter *fil
                     filter->station);
 }
 
+static bool is_wanted(const struct people_filter *filter, const struct person *person)
+{
+    return (filter->grid == NULL || str_equal(filter->grid, person->grid)) &&
+           (filter->has_ended || !person_has_ended(person));
+}
+
 struct people people_list(struct store *store, const struct people_filter *filter,
                           struct arena *arena)
 {
@@ -90,8 +97,7 @@ struct people people_list(struct store *store, const struct people_filter *filte
     struct query *query = query_people(store->db, filter);
     while (query_next(query)) {
         struct person person = read_person(query, catalogue);
-        if ((filter->grid != NULL && !str_equal(filter->grid, person.grid)) ||
-            (!filter->has_ended && person_has_ended(&person))) {
+        if (!is_wanted(filter, &person)) {
             continue;
         }
         if (people.n == room) {
@@ -105,6 +111,50 @@ struct people people_list(struct store *store, const struct people_filter *filte
         people.all[people.n++] = person;
     }
     return people;
+}
+
+void people_each(struct store *store, const struct hub_keys *keys,
+                 const struct people_filter *filter, people_visit *visit, void *ctx)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct arena scratch = {0};
+    struct quick_reader reader;
+    quick_reader_init(&reader, store, keys);
+    struct query *query = query_people(store->db, filter);
+    while (query_next(query)) {
+        struct person person = read_person(query, catalogue);
+        struct person_details details;
+        if (is_wanted(filter, &person)) {
+            visit(ctx, &person,
+                  quick_reader_open(&reader, person.op, &scratch, &details) ? &details : NULL);
+            arena_wipe(&scratch);
+        }
+    }
+    quick_reader_fini(&reader);
+    arena_fini(&scratch);
+}
+
+/* Both counts read an index alone. */
+int64_t people_count(struct store *store, const char *station, const char *estate, int32_t building)
+{
+#define COUNT_THERE                                                                                \
+    "(SELECT count(*) FROM resident WHERE station = ?1 AND estate = ?2"                            \
+    " AND building BETWEEN ?3 AND ?4"
+    return db_int(store->db, 0,
+                  "SELECT " COUNT_THERE ") - " COUNT_THERE " AND state IN('moved', 'died'))",
+                  "ssii", station, estate, (int64_t)building,
+                  (int64_t)(building != 0 ? building : INT32_MAX));
+#undef COUNT_THERE
+}
+
+struct person_details person_details_copy(const struct person_details *details, struct arena *arena)
+{
+#define COPY(member)                                                                               \
+    .member = details->member[0] != '\0' ? arena_strdup(arena, details->member) : ""
+    return (struct person_details){COPY(name),    COPY(phone),   COPY(unit),
+                                   COPY(room),    COPY(born),    COPY(sex),
+                                   COPY(classes), COPY(contact), COPY(contact_phone)};
+#undef COPY
 }
 
 struct person_details person_details_take(const json_t *sealed, struct arena *arena)

@@ -348,7 +348,7 @@ static size_t take_header(struct walk *walk, size_t row)
         if (walk->import->people->headers++ < HEADERS_MOST) {
             people_header_read(walk->import, walk->sheet, row, true, &walk->header);
         } else {
-            walk->import->people->rows = IMPORT_ROWS_MAX + 1;
+            walk->import->people->rows = IMPORT_PEOPLE_MAX + 1;
         }
         walk->above = 0;
     }
@@ -409,14 +409,14 @@ static bool take(struct import *import, const struct sheet *sheet)
     for (size_t i = 0; i < row; i++) {
         read_title_row(&walk, i);
     }
-    for (; row < sheet->rows && people->rows <= IMPORT_ROWS_MAX && !people->has_given_up; row++) {
+    for (; row < sheet->rows && people->rows <= IMPORT_PEOPLE_MAX && !people->has_given_up; row++) {
         if (is_header(&walk, row)) {
             row = take_header(&walk, row);
         } else {
             has_entries = read_line(&walk, row) || has_entries;
             people->has_given_up = import_gives_up(import);
         }
-        people->rows = people->n > IMPORT_ROWS_MAX ? people->n : people->rows;
+        people->rows = people->n > IMPORT_PEOPLE_MAX ? people->n : people->rows;
     }
     return has_entries || row < sheet->rows;
 }
@@ -424,7 +424,7 @@ static bool take(struct import *import, const struct sheet *sheet)
 static void finish(struct import *import)
 {
     const struct people_reading *people = import->people;
-    if (people->rows > IMPORT_ROWS_MAX) {
+    if (people->rows > IMPORT_PEOPLE_MAX) {
         import_tell(import, IMPORT_MISTAKE, "", IT(import, MSG_IMPORT_TOO_LARGE));
     } else if (!people->has_given_up) {
         people_plan(import, people->all, people->n);

@@ -34,7 +34,7 @@ struct counter;
 #define COUNTER_IMPORT "/import"
 /* Of a path or a value of the query, in bytes. No link of these pages comes near it. */
 enum { COUNTER_ADDRESS_MAX = 1024 };
-enum { COUNTER_IMPORT_FORM_MAX = 6 * 1024 * 1024 };
+enum { COUNTER_IMPORT_FORM_MAX = 17 * 1024 * 1024 };
 
 struct counter_request {
     const char *path;                     /* behind /counter: "", "/matter/NUMBER" */
@@ -118,6 +118,7 @@ struct counter_job {
     /* of 导入表格: the file is in `personal`, its plan's digest in `said`, the station in `origin`
      */
     bool is_import;
+    struct import_job *import; /* hub/web/import_job.c */
     /* of 改菜单, with an op in `said` or without */
     uint64_t sitting; /* its serial; 0: the job is none of these */
     struct buf draft; /* to be kept; empty: it is as it was */

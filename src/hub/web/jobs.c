@@ -1,5 +1,4 @@
 /* What takes time: signing in, and changes. */
-#include <inttypes.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -8,8 +7,8 @@
 #include "core/staff/stead.h"
 #include "core/store/body.h"
 #include "features/publishing/unpublished.h"
-#include "features/residents/import.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/import_job.h"
 #include "hub/web/page_studio.h"
 #include "service/staff_api/desk.h"
 
@@ -123,29 +122,12 @@ static void change_content(struct counter_job *job, struct store *store)
     }
 }
 
-/* What was previewed is done, or nothing. `said` brings its digest, and takes back the path that
- * follows. */
-static void import_table(struct counter_job *job, struct store *store)
-{
-    struct arena arena = {0};
-    struct import_request request = {store,     job->counter->keys, &job->member,     job->origin,
-                                     job->lang, job->personal.data, job->personal.len};
-    struct import_plan plan = import_plan(&request, &arena);
-    bool is_same = job->said.len > 0 && import_is_due(&plan) &&
-                   str_equal(job->said.data, arena_printf(&arena, "%" PRIx64, plan.digest));
-    job->status = is_same ? import_carry_out(&request, &plan) : ERR_CONFLICT;
-    buf_clear(&job->said);
-    buf_puts(&job->said, plan.then);
-    arena_wipe(&arena);
-    arena_fini(&arena);
-}
-
 static void apply_change(struct counter_job *job, struct store *store)
 {
     if (job->is_deed) {
         ledger_change(job, store);
     } else if (job->is_import) {
-        import_table(job, store);
+        import_job_change(job, store);
     } else if (job->sitting != 0) {
         change_content(job, store);
     } else if (job->kind == OP_OPEN) {
@@ -258,26 +240,6 @@ static void finish_editing(struct counter_job *job, bool is_stored, struct arena
     }
 }
 
-static void finish_import(struct counter_job *job, bool is_stored, struct arena *arena,
-                          struct counter_answer *answer)
-{
-    struct session *session = NULL;
-    bool is_outdated = job->status == ERR_CONFLICT;
-    if (session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
-        session->deed = (struct ledger_outcome){
-            .is_there = true,
-            .status = is_outdated ? OK
-                      : is_stored ? job->status
-                                  : ERR_BUSY,
-            .verdict = {.code = is_outdated ? VERDICT_REFUSED : VERDICT_ACCEPTED,
-                        .reason = is_outdated ? REASON_RESIDENT_CHANGED : REASON_NONE}};
-        (void)str_copy(session->deed.said, sizeof session->deed.said,
-                       text_get(job->lang, MSG_IMPORT_DONE));
-    }
-    bool has_run = job->status == OK && job->said.len > 0;
-    counter_redirect(answer, ledger_link(arena, has_run && is_stored ? job->said.data : "people"));
-}
-
 /* ---- their end ---- */
 
 void counter_job_wipe(struct counter_job *job)
@@ -307,7 +269,7 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
     } else if (job->is_deed) {
         ledger_finish(job, is_stored, arena, answer);
     } else if (job->is_import) {
-        finish_import(job, is_stored, arena, answer);
+        import_job_finish(job, is_stored, arena, answer);
     } else if (job->sitting != 0) {
         finish_editing(job, is_stored, arena, answer);
     } else {

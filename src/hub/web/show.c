@@ -17,6 +17,7 @@
 #include "hub/web/counter_private.h"
 #include "hub/web/form.h"
 #include "hub/web/html.h"
+#include "hub/web/import_job.h"
 #include "hub/web/page_studio.h"
 #include "service/staff_api/desk.h"
 #include "service/staff_api/noted.h"
@@ -408,9 +409,20 @@ static void end_upload(struct html *html, enum msg label)
     html_put(html, "</button></form>\n");
 }
 
+static void put_show_all(struct html *html, const struct ledger_page *page)
+{
+    begin_upload(html, ledger_link(html->arena, page->path));
+    html_hidden(html, "at", page->path);
+    html_hidden(html, "station", page->station);
+    html_hidden(html, "rows", "all");
+    html_put(html, "<button class=\"chip\">");
+    html_msg(html, MSG_IMPORT_SHOW_ALL);
+    html_put(html, "</button></form>\n");
+}
+
 /* plan: NULL before a file is chosen. */
 static void show_import(struct turn *turn, const struct ledger_page *page,
-                        const struct import_plan *plan)
+                        const struct import_plan *plan, size_t most)
 {
     struct html html;
     struct studio_view view = {.root = COUNTER_LEDGER, .path = PEOPLE_IMPORT_PATH};
@@ -423,7 +435,7 @@ static void show_import(struct turn *turn, const struct ledger_page *page,
                  name);
     html_put(&html, "</div>\n");
     if (plan != NULL) {
-        view.outline = import_outline(plan, turn->lang, IMPORT_ROWS_SHOWN, turn->arena);
+        view.outline = import_outline(plan, turn->lang, most, turn->arena);
     } else {
         view.outline = import_help(turn->store, turn->lang, turn->arena);
     }
@@ -445,6 +457,9 @@ static void show_import(struct turn *turn, const struct ledger_page *page,
     }
     end_upload(&html, is_due ? MSG_IMPORT_CONFIRM : MSG_IMPORT_PREVIEW);
     parts_put(&html, &view, ~(1U << OUTLINE_NOTE));
+    if (plan != NULL && import_hides_rows(plan, most)) {
+        put_show_all(&html, page);
+    }
     html_put(&html, "</main>\n");
     counter_answer_page(turn->answer, 200, html_end(&html));
 }
@@ -453,23 +468,27 @@ void counter_import_show(struct turn *turn)
 {
     struct ledger_page page;
     if (find_page(turn, turn->request->path + strlen(COUNTER_LEDGER "/"), &page)) {
-        show_import(turn, &page, NULL);
+        show_import(turn, &page, NULL, 0);
     } else {
         ledger_show(turn);
     }
 }
 
-static void preview(struct turn *turn, const struct ledger_page *page, struct upload file)
+/* Of the file that the session holds. A large plan needs an arena of its own. */
+static void preview(struct turn *turn, const struct ledger_page *page, size_t most)
 {
+    struct buf *table = &turn->session->table;
+    struct arena arena = {0};
     struct import_plan plan =
         import_plan(&(struct import_request){turn->store, turn->counter->keys, &turn->member,
-                                             page->station, turn->lang, file.data, file.len},
-                    turn->arena);
-    buf_wipe(&turn->session->table);
-    if (import_is_due(&plan)) {
-        buf_append(&turn->session->table, file.data, file.len);
+                                             page->station, turn->lang, table->data, table->len},
+                    &arena);
+    if (!import_is_due(&plan) && !import_hides_rows(&plan, most)) {
+        buf_wipe(table);
     }
-    show_import(turn, page, &plan);
+    show_import(turn, page, &plan, most);
+    arena_wipe(&arena);
+    arena_fini(&arena);
 }
 
 enum counter_next counter_import_take(struct turn *turn)
@@ -486,12 +505,18 @@ enum counter_next counter_import_take(struct turn *turn)
     bool may = turn->found == SESSION_IN && find_page(turn, take_word(turn, "at"), &page);
     struct upload file = upload_field(turn->request->form, turn->request->form_len, "table");
     if (may && file.data != NULL) {
-        preview(turn, &page, file);
+        buf_wipe(&turn->session->table);
+        buf_append(&turn->session->table, file.data, file.len);
+        preview(turn, &page, IMPORT_ROWS_SHOWN);
         return COUNTER_ANSWERS;
     }
     /* Confirmed twice, or too late: the page above shows how it stands. */
     if (!may || turn->session->table.len == 0) {
         counter_redirect(turn->answer, may ? ledger_link(turn->arena, page.up) : COUNTER_ROOT);
+        return COUNTER_ANSWERS;
+    }
+    if (str_equal(take_word(turn, "rows"), "all")) {
+        preview(turn, &page, SIZE_MAX);
         return COUNTER_ANSWERS;
     }
     job->is_import = true;
@@ -500,5 +525,6 @@ enum counter_next counter_import_take(struct turn *turn)
     turn->session->table = (struct buf){0};
     buf_puts(&job->said, take_word(turn, "plan"));
     (void)str_copy(job->origin, sizeof job->origin, page.station);
-    return COUNTER_CHANGES;
+    job->read = import_job_read;
+    return COUNTER_READS;
 }

@@ -8,6 +8,7 @@
 #include "core/crypto/ticket.h"
 #include "core/store/erasure.h"
 #include "core/store/feed.h"
+#include "features/residents/quick_copy.h"
 #include "features/stats/snapshots/census.h"
 #include "service/sync/identity.h"
 #include "service/sync/server.h"
@@ -188,6 +189,9 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
             /* What these requests made due, places to promote to for one, is done with them. */
             status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
         }
+        if (status == OK && quick_copy_catch_up(hub->store, hub->keys)) {
+            due = hub->env->wall(hub->env->ctx);
+        }
         if (status == OK) {
             int64_t before_ms = hub->env->mono_ms(hub->env->ctx);
             status = store_commit(hub->store);
@@ -201,6 +205,7 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
         due = hub->env->wall(hub->env->ctx) + 1;
     } else {
         erasure_empty_log(hub->store, &due);
+        store_cut_log(hub->store); /* yizhanctl import fills it */
         census_run(hub->store, hub->keys, &hub->census, hub->env->wall(hub->env->ctx), &due);
         head = feed_head(hub->store);
     }

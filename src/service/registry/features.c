@@ -40,6 +40,7 @@
     X(alarm)                                                                                       \
     X(response)                                                                                    \
     X(people)                                                                                      \
+    X(import)                                                                                      \
     X(care)                                                                                        \
     X(wall)                                                                                        \
     X(resource)                                                                                    \

@@ -1,4 +1,5 @@
 yizhan_test(test_people SOURCES test_people.c LINKS store_fixture)
+yizhan_test(test_import_undo SOURCES test_import_undo.c LINKS store_fixture)
 
 # Both doors of a running hub.
 add_test(NAME people_import COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_import.py)

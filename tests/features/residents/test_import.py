@@ -102,9 +102,9 @@ class ImportTest(StageTest):
                 ("姓名,楼栋,单元,房号\n甲,学府苑1栋,2,1-101", "D2"), ("", "没有可以导入的行"),
                 (b"\xd0\xcf\x11\xe0" + bytes(600), "另存为"), ("<html><table>", "另存为"),
                 (sample("register.xlsx")[:3000], "已损坏"), (HEADER + '"甲,纺机新村1栋', "已损坏"),
-                (xlsx(HEADER, before='<!DOCTYPE w [<!ENTITY a "b">]>'), "已损坏"), (xlsx(" " * 51_000_000), "太大"),
+                (xlsx(HEADER, before='<!DOCTYPE w [<!ENTITY a "b">]>'), "已损坏"), (xlsx(" " * 101_000_000), "太大"),
                 (xlsx(HEADER + (",".join(["长" * 330] * 5) + "\n") * 6000), "后面的行没有再看"),
-                (HEADER + "甲,纺机新村1栋\n" * 6001, "太大")):
+                (HEADER + "甲,纺机新村1栋\n" * 60001, "太大")):
             self.assertIn(expected, self.take(table, status=1))
         self.assertEqual(self.count(), 0)
 
@@ -162,6 +162,16 @@ class ImportTest(StageTest):
         self.assertEqual(self.count(), 20)
         self.assertIn("王秀英，赵建国", head.ask("/counter/ledger/people/at/fangji/1")[1])
         self.assertIn("7 层，没有电梯，42 户", head.ask("/counter/ledger/people/at/fangji/1")[1])
+        self.assertNotIn("赵建国", self.send(head, table=sample("register.xlsx")))
+        self.assertIn("赵建国", self.send(head, rows="all"))
+        latest = re.search(r"imports/(\w{32})", head.ask("/counter/ledger/imports")[1])[1]
+        self.assertIn("撤回这次导入", head.ask(f"/counter/ledger/imports/{latest}/undo")[1])
+        said = self.hub.ctl("import", "--undo", latest[:8], "--station", "demo", "--lang", "zh").stdout
+        self.assertIn("已撤回 22 条，保留 0 条", said)
+        self.assertEqual(self.count(), 1)
+        self.assertIn("没变 1", self.take(HEADER + "王秀英,纺机新村1-1-101"))
+        self.assertIn("新增 19，有改动 3", self.take(sample("register.xlsx"), "--dry-run"))
+        self.hub.ctl("rebuild")
 
 
 if __name__ == "__main__":

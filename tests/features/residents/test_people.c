@@ -5,7 +5,7 @@
 #include "core/pages/ledger.h"
 #include "core/staff/envelope.h"
 #include "core/store/query.h"
-#include "features/residents/import.h"
+#include "features/residents/import_writer.h"
 #include "features/residents/people.h"
 #include "service/staff_api/desk.h"
 #include "support/check.h"
@@ -166,8 +166,8 @@ static void test_life(void)
     end(&s);
 }
 
-/* An officer's table has the own grids alone; and where a late op is refused, the others go too. */
-static void test_whole_or_nothing(void)
+/* An officer's table has the own grids alone; and a row that is refused later is skipped. */
+static void test_refused_row(void)
 {
     static const char table[] = "name,address\nA,east 1\nB,west 1\n";
     struct scene s = {0};
@@ -184,7 +184,9 @@ static void test_whole_or_nothing(void)
     CHECK_INT(store_begin(hub), OK);
     CHECK_INT(import_carry_out(&request, &plan), ERR_CONFLICT);
     CHECK_INT(store_commit(hub), OK);
-    CHECK_INT(world_int(hub, "SELECT count(*) FROM resident") + world_int(hub, SEALED), 0);
+    world_hub_time(&s.world);
+    CHECK_INT(world_int(hub, "SELECT count(*) FROM import_run WHERE state = 'partial'"), 1);
+    CHECK_INT(world_int(hub, SEALED), 1);
     end(&s);
 }
 
@@ -192,6 +194,6 @@ int main(void)
 {
     test_refusals();
     test_life();
-    test_whole_or_nothing();
+    test_refused_row();
     return check_done();
 }

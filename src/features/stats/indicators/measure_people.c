@@ -4,13 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <jansson.h>
-
 #include "base/hash.h"
 #include "base/str.h"
-#include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/care/standing.h"
+#include "features/residents/quick_copy.h"
 #include "features/stats/indicators/measure.h"
 
 /* ---- what is sealed ---- */
@@ -64,21 +62,19 @@ static int by_op(const void *one, const void *other)
 }
 
 /* False: it is not there, or not yet. */
-static bool open_traits(const struct count *count, struct arena *scratch, struct traits *traits)
+static bool open_traits(const struct count *count, const struct quick_reader *reader,
+                        struct arena *scratch, struct traits *traits)
 {
-    json_t *sealed = ledger_open(
-        &(struct ledger_call){.store = count->store, .keys = count->keys, .arena = scratch},
-        traits->op);
-    const char *born = row_text(sealed, "born");
+    struct person_details details = {.born = "", .sex = "", .classes = ""};
+    bool is_open = quick_reader_open(reader, traits->op, scratch, &details);
+    const char *born = details.born;
     /* Of whom only the month is known counts from its first day. */
     if (!date_parse(strlen(born) < DATE_TEXT_SIZE - 1 ? arena_printf(scratch, "%s-01", born) : born,
                     &traits->born)) {
         traits->born.year = 0;
     }
-    traits->sex = row_text(sealed, "sex")[0];
-    traits->classes = arena_strdup(count->arena, row_text(sealed, "classes"));
-    bool is_open = sealed != NULL;
-    json_decref(sealed);
+    traits->sex = details.sex[0];
+    traits->classes = arena_strdup(count->arena, details.classes);
     arena_wipe(scratch);
     return is_open;
 }
@@ -112,6 +108,8 @@ static void add_traits(struct reading *reading)
     struct date today = date_of_day(count->today);
     struct arena scratch = {0};
     size_t n = 0, opened = 0;
+    struct quick_reader reader;
+    quick_reader_init(&reader, count->store, count->keys);
     for (struct counted *row = reading->rows; row != NULL && row < reading->rows + reading->n;
          row++) {
         struct traits traits = {.op = row->n, .who = hash_text(HASH_BEGIN, row->ref)};
@@ -124,7 +122,7 @@ static void add_traits(struct reading *reading)
             traits.classes =
                 known->classes[0] != '\0' ? arena_strdup(count->arena, known->classes) : "";
             all[n++] = traits;
-        } else if (open_traits(count, &scratch, &traits)) {
+        } else if (open_traits(count, &reader, &scratch, &traits)) {
             all[n++] = traits;
             opened++;
         }
@@ -136,6 +134,7 @@ static void add_traits(struct reading *reading)
     if (opened > 0 || n != remembered->n) {
         remember(remembered, all, n);
     }
+    quick_reader_fini(&reader);
     arena_fini(&scratch);
 }
 

@@ -154,6 +154,11 @@ static void effect(struct application *a)
                said.batch);
         db_run(db, "DELETE FROM import_batch WHERE station = ?1 AND batch = ?2", "ss", station,
                said.batch);
+        /* Undoing an import keeps the events that staff have worked on since. */
+        db_run(db,
+               "UPDATE recap SET batch = '' WHERE station = ?1 AND batch = ?2 AND event IN"
+               " (SELECT subject FROM import_row WHERE import = ?3 AND state = 'kept')",
+               "sss", station, said.batch, row_text(a->body.json, "undo"));
         recap_drop_batch(a, said.batch);
     }
 }

@@ -44,7 +44,7 @@ static instant next_month_at(instant now)
 
 void census_hear(struct application *a)
 {
-    if (a->kind != OP_PUBLISH && a->kind != OP_RESIDENT) {
+    if (a->kind != OP_PUBLISH && a->kind != OP_RESIDENT && a->kind != OP_IMPORT_REVERT) {
         return;
     }
     instant now = a->store->env->wall(a->store->env->ctx);
@@ -165,11 +165,10 @@ static enum outcome renew_portrait(struct turn *turn)
 {
     struct note *note = &turn->note;
     const char *terms = portrait_terms(turn->catalogue, turn->station, turn->arena);
-    int64_t entered =
-        db_int(turn->store->db, 0, "SELECT max(number) FROM resident WHERE station = ?1", "s",
-               turn->station);
+    int64_t entered = db_int(turn->store->db, 0, "SELECT count(*) FROM resident WHERE station = ?1",
+                             "s", turn->station);
     bool is_old = note->portrayed < turn->month.first || note->portrayed > turn->today ||
-                  entered - note->entered >= CENSUS_NEWCOMERS;
+                  llabs(entered - note->entered) >= CENSUS_NEWCOMERS;
     if (str_equal(terms, note->terms) && (!is_old || terms[0] == '\0')) {
         return OUTCOME_NOTHING;
     }

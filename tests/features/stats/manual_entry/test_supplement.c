@@ -5,7 +5,7 @@
 #include "core/pages/ledger.h"
 #include "core/staff/member.h"
 #include "core/store/query.h"
-#include "features/residents/import.h"
+#include "features/residents/import_writer.h"
 #include "features/stats/manual_entry/supplement.h"
 #include "features/teams/recap.h"
 #include "support/check.h"

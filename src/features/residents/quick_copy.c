@@ -1,0 +1,200 @@
+#include "features/residents/quick_copy.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "core/store/internal.h"
+
+/* Of one call of quick_copy_catch_up, which kiosks wait for. */
+enum { LOOKED_AT_MOST = 1000, OPENED_MOST = 100 };
+/* The op up to which all residents have their copies. */
+#define META_COPIED "residents_copied"
+
+/* A copy is these texts in this order, each with its NUL. */
+#define FIELDS(details)                                                                            \
+    {                                                                                              \
+        &(details)->name, &(details)->phone, &(details)->unit, &(details)->room, &(details)->born, \
+            &(details)->sex, &(details)->classes, &(details)->contact, &(details)->contact_phone   \
+    }
+
+/* ---- marks ---- */
+
+struct person_marks quick_copy_make_marks(const struct copy_key *key, const char *estate,
+                                          int32_t building, const struct person_details *details)
+{
+    struct person_marks marks = {0};
+    struct buf text = {0};
+    buf_printf(&text, "home\n%s\n%d\n%s", estate, (int)building, details->name);
+    marks.home = copy_key_mark(key, text.data, text.len) & UINT16_MAX;
+    if (strlen(details->born) == DATE_TEXT_SIZE - 1) {
+        buf_clear(&text);
+        buf_printf(&text, "birth\n%s\n%s", details->born, details->name);
+        marks.birth = copy_key_mark(key, text.data, text.len) | 1U;
+    }
+    buf_wipe(&text);
+    return marks;
+}
+
+bool quick_copy_find_marks(struct store *store, int64_t op, struct person_marks *out)
+{
+    struct query *query = db_query(
+        store->db, "SELECT home_mark, birth_mark FROM resident_copy WHERE op = ?1", "i", op);
+    if (!query_next(query)) {
+        return false;
+    }
+    *out = (struct person_marks){(uint32_t)query_int(query, 0), (uint32_t)query_int(query, 1)};
+    query_end(query);
+    return true;
+}
+
+/* ---- reading ---- */
+
+void quick_reader_init(struct quick_reader *reader, struct store *store,
+                       const struct hub_keys *keys)
+{
+    *reader = (struct quick_reader){.store = store, .keys = keys};
+    if (keys != NULL) {
+        copy_key_derive(keys, &reader->key);
+    }
+}
+
+void quick_reader_fini(struct quick_reader *reader)
+{
+    keys_wipe(&reader->key, sizeof reader->key);
+}
+
+static bool open_copy(const struct quick_reader *reader, int64_t op, struct arena *arena,
+                      struct person_details *out)
+{
+    struct query *query = db_query(
+        reader->store->db, "SELECT box FROM resident_copy WHERE op = ?1 AND box NOT NULL", "i", op);
+    if (!query_next(query)) {
+        return false;
+    }
+    size_t len = 0;
+    const unsigned char *box = query_blob(query, 0, &len);
+    char *text = arena_alloc(arena, len);
+    bool is_open = copy_key_open(&reader->key, op, box, len, text);
+    query_end(query);
+    const char **fields[] = FIELDS(out);
+    for (size_t i = 0; is_open && i < sizeof fields / sizeof fields[0]; i++) {
+        *fields[i] = text;
+        text += strlen(text) + 1;
+    }
+    return is_open;
+}
+
+bool quick_reader_open(const struct quick_reader *reader, int64_t op, struct arena *arena,
+                       struct person_details *out)
+{
+    if (reader->keys == NULL) {
+        return false;
+    }
+    if (open_copy(reader, op, arena, out)) {
+        return true;
+    }
+    json_t *sealed = ledger_open(
+        &(struct ledger_call){.store = reader->store, .keys = reader->keys, .arena = arena}, op);
+    if (sealed == NULL) {
+        return false;
+    }
+    *out = person_details_take(sealed, arena);
+    json_decref(sealed);
+    return true;
+}
+
+/* ---- writing ---- */
+
+void quick_copy_put(struct store *store, const struct copy_key *key, const struct person *person,
+                    const struct person_details *details)
+{
+    const char *const *fields[] = FIELDS(details);
+    struct person_marks marks =
+        quick_copy_make_marks(key, person->estate, person->building, details);
+    struct buf plain = {0}, box = {0};
+    buf_reserve(&plain, 500);
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
+        const char *text = *fields[i] != NULL ? *fields[i] : "";
+        buf_append(&plain, text, strlen(text) + 1);
+    }
+    buf_reserve(&box, plain.len + COPY_OVERHEAD);
+    copy_key_seal(key, person->op, plain.data, plain.len, (unsigned char *)box.data);
+    db_run(store->db,
+           "INSERT INTO resident_copy(op, box, home_mark, birth_mark) VALUES(?1, ?2, ?3, ?4)"
+           " ON CONFLICT DO NOTHING",
+           "ibii", person->op, box.data, plain.len + COPY_OVERHEAD, (int64_t)marks.home,
+           (int64_t)marks.birth);
+    buf_wipe(&plain);
+    buf_fini(&box);
+}
+
+static void copy_one(struct store *store, const struct hub_keys *keys, const char *id)
+{
+    struct arena arena = {0};
+    struct quick_reader reader;
+    struct person person;
+    struct person_details details;
+    quick_reader_init(&reader, store, keys);
+    if (people_find(store, id, &person) &&
+        quick_reader_open(&reader, person.op, &arena, &details)) {
+        quick_copy_put(store, &reader.key, &person, &details);
+    }
+    quick_reader_fini(&reader);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys)
+{
+    int64_t copied = store_meta_int(store, META_COPIED, 0);
+    int looked_at = 0, opened = 0;
+    struct query *query =
+        db_query(store->db,
+                 "SELECT r.op, EXISTS (SELECT 1 FROM resident_copy c WHERE c.op = r.op), r.id"
+                 " FROM resident r WHERE r.op > 0 AND r.op > ?1 ORDER BY r.op",
+                 "i", copied);
+    for (; looked_at < LOOKED_AT_MOST && opened < OPENED_MOST && query_next(query); looked_at++) {
+        copied = query_int(query, 0);
+        if (query_int(query, 1) == 0) {
+            copy_one(store, keys, query_text(query, 2));
+            opened++;
+        }
+    }
+    query_end(query);
+    if (looked_at > 0) {
+        store_meta_int_set(store, META_COPIED, copied);
+    }
+    return looked_at == LOOKED_AT_MOST || opened == OPENED_MOST;
+}
+
+/* ---- erasing ---- */
+
+void quick_copy_hear(struct application *a)
+{
+    if (a->kind != OP_ERASE) {
+        return;
+    }
+    struct db *db = a->store->db;
+    int64_t op = db_int(db, 0, "SELECT n FROM op WHERE id = ?1", "b", a->body.op.bytes,
+                        sizeof a->body.op.bytes);
+    if (db_int(db, 0, "SELECT 1 FROM resident WHERE op > 0 AND op = ?1", "i", op) == 0) {
+        db_run(db, "DELETE FROM resident_copy WHERE op = ?1", "i", op);
+        return;
+    }
+    char key[24];
+    (void)snprintf(key, sizeof key, "%" PRId64, op);
+    db_run(db, "UPDATE resident_copy SET box = NULL WHERE op = ?1", "i", op);
+    due_set(a->store, QUICK_COPY_DUE, key, a->judged_at + QUICK_COPY_MARK_DAYS * (instant)DAY_S);
+}
+
+void quick_copy_forget_marks(struct store *store, const struct due_row *due, instant now)
+{
+    (void)now;
+    db_run(store->db, "DELETE FROM resident_copy WHERE op = CAST(?1 AS INTEGER)", "s", due->key);
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+}

@@ -1,0 +1,51 @@
+/* Opening 60,000 envelopes takes seconds, so the hub keeps a second, symmetrically encrypted copy
+ * of each resident's details, and erases it with the envelope. A resident who has no copy yet is
+ * read from the envelope.
+ *
+ * Two short keyed hashes, the marks, stay for QUICK_COPY_MARK_DAYS after a resident who moved away
+ * or died was erased. An import recognises such a person in an old table by them. They are too
+ * short to give back a name. */
+#ifndef FEATURES_RESIDENTS_QUICK_COPY_H
+#define FEATURES_RESIDENTS_QUICK_COPY_H
+
+#include "core/crypto/copy_key.h"
+#include "features/residents/people.h"
+
+enum { QUICK_COPY_MARK_DAYS = 3 * 365 };
+#define QUICK_COPY_DUE "resident_marks"
+
+struct due_row;
+
+struct person_marks {
+    uint32_t home;  /* 16 bits, of the name and the building */
+    uint32_t birth; /* of the name and the day of birth; 0: that is not known */
+};
+struct person_marks quick_copy_make_marks(const struct copy_key *key, const char *estate,
+                                          int32_t building, const struct person_details *details);
+bool quick_copy_find_marks(struct store *store, int64_t op, struct person_marks *out);
+
+/* Reads the details of many residents. */
+struct quick_reader {
+    struct store *store;
+    const struct hub_keys *keys; /* NULL: nothing can be opened */
+    struct copy_key key;
+};
+void quick_reader_init(struct quick_reader *reader, struct store *store,
+                       const struct hub_keys *keys);
+void quick_reader_fini(struct quick_reader *reader);
+/* The texts are in the arena. False: the envelope of that op is erased. */
+bool quick_reader_open(const struct quick_reader *reader, int64_t op, struct arena *arena,
+                       struct person_details *out);
+
+/* Stores the copy for a resident's current envelope. */
+void quick_copy_put(struct store *store, const struct copy_key *key, const struct person *person,
+                    const struct person_details *details);
+/* Makes a few of the missing copies, within the caller's batch. Returns whether more may be
+ * missing. */
+bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys);
+
+/* The feature's `heard`, which erases a copy with its envelope, and the job that deletes marks. */
+void quick_copy_hear(struct application *a);
+void quick_copy_forget_marks(struct store *store, const struct due_row *due, instant now);
+
+#endif
