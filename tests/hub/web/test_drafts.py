@@ -1,0 +1,146 @@
+"""What is typed into a form stays with that form, its resident and its author."""
+
+import html
+import os
+import re
+
+from pages import Form, PageTest
+
+import ending
+from stage import ROOT, wait_until
+
+REGISTER = "姓名,住址\n王秀英,纺机新村3栋2单元301\n赵松柏,纺机新村3栋2单元302\n"
+
+
+class Tab:
+    """One page of a browser without a script. Tabs of one client share its cookies."""
+
+    def __init__(self, client, path):
+        self.client = client
+        self.page = client.ask(path)[1]
+
+    def follow(self, part):
+        link = re.search(r'<a href="([^"]*)"[^>]* data-part="%s"' % re.escape(part), self.page)
+        self.page = self.client.ask(html.unescape(link[1]))[1]
+
+    def submit(self, mark, **typed):
+        form = next(one for one in re.findall(r"<form .*?</form>", self.page, re.S) if mark in one)
+        hidden = re.findall(r'<input type="hidden" name="(\w+)" value="([^"]*)"', form)
+        fields = {name: html.unescape(value) for name, value in hidden}
+        self.page = self.client.ask(re.search(r'action="([^"]*)"', form)[1], fields | typed)[1]
+
+    def write(self, text):
+        self.submit('name="text"', text=text)
+
+    def sign_in(self, clerk):
+        self.submit("/counter/in", badge=clerk.badge, pin=clerk.pin)
+
+
+class DraftsTest(PageTest):
+    def setUp(self):
+        super().setUp()
+        self.begin(count=1, content=os.path.join(ROOT, "kiosk-config"))
+        path = os.path.join(self.stage.folder, "register.csv")
+        with open(path, "w", encoding="utf-8") as file:
+            file.write(REGISTER)
+        self.hub.ctl("import", path, "--station", "demo")
+        self.client = Form(self.page, re.findall(r"^    (\S+)$", self.hub.ctl("counter"), re.M)[1])
+        self.client.sign_in(self.head)
+        self.her, self.him = (self.open_file(number) for number in (1, 2))
+
+    def open_file(self, number):
+        """Opens a care file for that resident, and returns the resident's id."""
+        tab = Tab(self.client, "/counter/ledger/care/files")
+        for part in ("care.new", "estate.1", "building.3", "person.%d" % number):
+            tab.follow(part)
+        person = re.search(r'name="at" value="care/new/(\w+)', tab.page)[1]
+        tab.submit('value="care.open"')
+        return person
+
+    def visit(self, person):
+        return Tab(self.client, "/counter/ledger/care/enter/" + person)
+
+    def drafts(self):
+        return len(self.hub.rows("SELECT form FROM form_draft"))
+
+    def restart(self):
+        self.hub.stop()
+        self.hub.start()
+
+    def two_visits(self):
+        hers, his = self.visit(self.her), self.visit(self.him)
+        hers.follow("care.words")
+        hers.write("胸口疼")
+        self.assertIn("胸口疼", hers.page)
+        his.follow("day.1")
+        self.assertNotIn("胸口疼", his.page)
+        his.submit('value="care.save"')
+        self.assertNotIn("胸口疼", self.visit(self.him).page)
+
+        # Her visit is sent from a page of the login that the restart has ended.
+        hers.follow("day.2")
+        self.restart()
+        hers.submit('value="care.save"')
+        self.assertNotIn("胸口疼", hers.page)
+        hers.sign_in(self.head)
+        self.assertIn("胸口疼", hers.page)
+        self.assertRegex(hers.page, r'aria-current="true" data-part="day.2"')
+        hers.submit('value="care.save"')
+        self.assertEqual(self.drafts(), 0)
+        self.assertEqual(len(self.hub.rows("SELECT op FROM care_entry")), 2)
+
+    def two_new_residents(self):
+        tabs = [Tab(self.client, "/counter/ledger/people/join/" + self.her) for _ in range(2)]
+        second_step = []
+        for tab, name in zip(tabs, ("孙立秋", "李腊梅")):
+            tab.write(name)
+            second_step.append(re.search(r'data-link="([^"]*)"', tab.page)[1])
+        tabs[0].write("13900000101")
+        tabs[1].write("13900000102")
+        self.assertIn("孙立秋", tabs[0].page)
+        self.assertNotIn("李腊梅", tabs[0].page)
+        # The back button finds each tab's own answer.
+        self.assertIn('value="13900000101"', Tab(self.client, "/counter" + second_step[0]).page)
+        for tab in tabs:
+            tab.submit('value="people.save"')
+        self.assertIn("孙立秋", tabs[0].page)
+        self.assertNotIn("0102", tabs[0].page)
+        self.assertEqual(self.drafts(), 0)
+
+    def typed_but_not_sent(self):
+        browser = self.open_browser()
+        self.sign_in(browser, self.head)
+        browser.open(self.page + "/counter/ledger/care/enter/" + self.her)
+        browser.follow('[data-part="care.words"]')
+        browser.click("[name=text]")
+        browser.type("头晕")
+        wait_until(lambda: self.drafts() == 1, "the draft")
+        # These words cannot reach the hub until it is back.
+        self.hub.stop()
+        browser.type("，量了血压")
+        self.hub.start()
+        browser.run("location.reload()")
+        browser.wait_for("#badge")
+        browser.click("#badge")
+        browser.type(self.head.badge)
+        browser.click("#pin")
+        browser.type(self.head.pin)
+        browser.press("Enter", 13, "\r")
+        browser.wait("document.querySelector('[name=text]')?.value === '头晕，量了血压'")
+        browser.wait("!Object.keys(sessionStorage).some(name => name.includes('-draft-'))")
+        browser.follow(".write button")
+        self.assertIn("还没有提交", browser.text())
+        self.check_page(browser, "draft-visit")
+        browser.open(self.page + "/counter?lang=en")
+        self.check_page(browser, "draft-list")
+        browser.follow(".draft button")
+        self.assertEqual(self.drafts(), 0)
+
+    def test_drafts(self):
+        self.two_visits()
+        self.two_new_residents()
+        self.typed_but_not_sent()
+
+
+if __name__ == "__main__":
+    ending.main()
