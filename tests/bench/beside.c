@@ -123,18 +123,28 @@ static bool exchange_once(struct beside *run, struct speaker *speaker)
 static bool sync_beside(struct beside *run, int letters)
 {
     struct phase *phase = NULL;
-    char letter = '-';
+    char letter = '\0'; /* of the phase that is next; '.': the script has ended */
     fcntl(letters, F_SETFL, O_NONBLOCK);
-    double began = seconds_now();
+    double began = seconds_now(), next_at = 0;
     for (size_t i = 0; i < (size_t)PHASES * SAMPLES_MAX; i++) {
         double due = began + (double)i / PER_SECOND;
-        if (seconds_now() < due) { /* a phase lasts until the syncs that it delayed are done */
+        if (letter == '\0') {
             if (read(letters, &letter, 1) == 0) {
+                letter = '.';
+            }
+            next_at = seconds_now();
+        }
+        if (letter != '\0' && due >= next_at) { /* the syncs that were delayed are done */
+            if (letter == '.') {
                 return true;
             }
             const char *at = strchr(phase_letters, letter);
             phase = at != NULL ? &run->phases[at - phase_letters] : NULL;
-            sleep_for_ms((int)(1000 * (due - seconds_now())) + 1);
+            letter = '\0';
+        }
+        double early = due - seconds_now();
+        if (early > 0) {
+            sleep_for_ms((int)(1000 * early) + 1);
             due = seconds_now();
         }
         if (!exchange_once(run, &run->speakers[i % SPEAKERS])) {
@@ -204,7 +214,11 @@ json_t *bench_beside(void)
     bool is_done = end_script(script, letters);
     client_close(&run->line);
     if (process_end(&hub, SIGTERM) != 0 || !is_synced || !is_done) {
-        bench_fail("the hub, a sync or the staff's work failed; the hub's log is in %s", folder);
+        bench_fail("%s failed; the hub's log is in %s",
+                   !is_synced ? "a sync"
+                   : !is_done ? "the staff's work"
+                              : "the hub",
+                   folder);
     }
     json_t *figures = report(run);
     for (int i = 0; i < SPEAKERS; i++) {

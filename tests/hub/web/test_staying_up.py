@@ -3,7 +3,7 @@
 import pathlib
 import socket
 
-from pages import Form, PageTest, wait_until
+from pages import ROOT, Clerk, Form, PageTest, wait_until
 
 import ending
 
@@ -27,6 +27,24 @@ class StayingUp(PageTest):
         self.restart(good)
         self.assertEqual(authority.read_bytes(), installed)
         self.assertEqual(Form(self.page, str(authority)).ask("/counter")[0], 200)
+
+    def test_staff_at_a_kiosk(self) -> None:
+        """They are warned, and get their pages, which one of the hub's readers makes."""
+        demo = str(pathlib.Path(ROOT, "kiosk-config"))
+        self.hub = self.stage.start_hub(counter="0.0.0.0:8444", content=demo)
+        head = Clerk(self.hub, "wang", "head")
+        table = pathlib.Path(self.stage.folder, "residents.csv")
+        table.write_text("姓名,现住址\n王秀英,纺机新村1栋1单元101室\n", "utf-8")
+        self.hub.ctl("import", str(table), "--station", "demo", "--yes")
+        kiosk = self.stage.start_kiosk(content=demo)
+        kiosk.scan_until(head.badge, lambda tree: tree.screen == "sign_in")
+        for digit in head.pin:
+            kiosk.tap("key." + digit)
+        kiosk.wait(lambda tree: "电脑上的值班台打不开" in tree.text(), "the warning")
+        for name in ("staff.ledgers", "ledger.people", "estate.1", "building.1"):
+            kiosk.wait(lambda tree, name=name: tree.has(name), name)
+            kiosk.tap(name)
+        kiosk.wait(lambda tree: "王秀英" in tree.text(), "a name that only the hub can read")
 
     def restart(self, address: str) -> None:
         self.hub.stop()
