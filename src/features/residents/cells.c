@@ -10,6 +10,7 @@
 #include "features/residents/sheet.h"
 
 #define DIGITS "0123456789"
+enum { PHONE_CELL_MOST = 120 /* bytes */ };
 enum { NAME_MOST = 30, QUOTED_MOST = 24, OLDEST_YEARS = 120, SURELY_ROUNDED = 5 /* zeros */ };
 
 static const char *write_word(const char *text, size_t len, char *word)
@@ -239,6 +240,10 @@ const char *row_phone(const struct sheet_row *row, int column)
     const char *word = row_cell(row, column), *phone = "";
     enum msg doubt = MSG_CELL_PHONE;
     size_t zeros = 0, n = 0;
+    if (strlen(word) > PHONE_CELL_MOST) {
+        row_mistake(row, column, IT(row->import, MSG_CELL_PHONE));
+        return "";
+    }
     word = word[0] != '\0' ? typed_word(arena, word) : word;
     if (word[0] == '\0' ||
         (sheet_longest_number(word) == 0 && sheet_find(word, MSG_CELL_NO_PHONE) != NULL)) {
@@ -359,7 +364,8 @@ static bool is_checked(const char *number)
 void row_identity(const struct sheet_row *row, int column, const char **born, const char **sex)
 {
     struct import *import = row->import;
-    const char *word = sheet_word(import->arena, row_cell(row, column));
+    struct cell_text text;
+    const char *word = sheet_word_in(&text, row_cell(row, column));
     word += word[0] == '\'';
     size_t len = strlen(word), digits = strspn(word, DIGITS);
     const char *date = NULL;

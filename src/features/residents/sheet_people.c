@@ -100,6 +100,7 @@ static bool read_title_row(struct walk *walk, size_t row)
         const char *next = sheet_cell(walk->sheet, row, (size_t)i + 1).text;
         if (cell.text[0] != '\0' && !cell.is_merged) {
             struct sheet_row view = row_at(walk, row, &i);
+            walk->import->people->titles++;
             bool is_counted = next != cell.text && next[0] >= '0' && next[0] <= '9' &&
                               sheet_longest_number(next) < 4;
             is_understood =
@@ -341,15 +342,11 @@ static bool repeats_header(const struct walk *walk, size_t row, size_t last)
 /* Returns the header's last row. A header that is repeated on every page is told about once. */
 static size_t take_header(struct walk *walk, size_t row)
 {
-    enum { HEADERS_MOST = 2000 }; /* of a file, since each takes some kilobytes */
     struct people_header header = {0};
     people_header_read(walk->import, walk->sheet, row, false, &header);
     if (!repeats_header(walk, row, header.row)) {
-        if (walk->import->people->headers++ < HEADERS_MOST) {
-            people_header_read(walk->import, walk->sheet, row, true, &walk->header);
-        } else {
-            walk->import->people->rows = IMPORT_PEOPLE_MAX + 1;
-        }
+        walk->import->people->headers++;
+        people_header_read(walk->import, walk->sheet, row, true, &walk->header);
         walk->above = 0;
     }
     apply_titles(walk);
@@ -386,6 +383,16 @@ static bool read_line(struct walk *walk, size_t line)
     return is_entry;
 }
 
+/* Headers, titles and remarks take memory too, so they have limits like the people. */
+static bool is_too_large(const struct import *import)
+{
+    enum { HEADERS_MOST = 2000, TITLES_MOST = 20000, REMARKS_MOST = 150000 };
+    const struct people_reading *people = import->people;
+    return people->rows > IMPORT_PEOPLE_MAX || people->n > IMPORT_PEOPLE_MAX ||
+           people->headers > HEADERS_MOST || people->titles > TITLES_MOST ||
+           import->plan.lines[IMPORT_REMARK].n > REMARKS_MOST;
+}
+
 static bool take(struct import *import, const struct sheet *sheet)
 {
     struct walk walk = {.import = import, .sheet = sheet};
@@ -406,17 +413,16 @@ static bool take(struct import *import, const struct sheet *sheet)
     walk.of_name.class_id = walk.pending.hardship != NULL && !walk.pending.is_class_unclear
                                 ? walk.pending.hardship->id
                                 : NULL;
-    for (size_t i = 0; i < row; i++) {
+    for (size_t i = 0; i < row && !is_too_large(import); i++) {
         read_title_row(&walk, i);
     }
-    for (; row < sheet->rows && people->rows <= IMPORT_PEOPLE_MAX && !people->has_given_up; row++) {
+    for (; row < sheet->rows && !is_too_large(import) && !people->has_given_up; row++) {
         if (is_header(&walk, row)) {
             row = take_header(&walk, row);
         } else {
             has_entries = read_line(&walk, row) || has_entries;
             people->has_given_up = import_gives_up(import);
         }
-        people->rows = people->n > IMPORT_PEOPLE_MAX ? people->n : people->rows;
     }
     return has_entries || row < sheet->rows;
 }
@@ -424,7 +430,7 @@ static bool take(struct import *import, const struct sheet *sheet)
 static void finish(struct import *import)
 {
     const struct people_reading *people = import->people;
-    if (people->rows > IMPORT_PEOPLE_MAX) {
+    if (is_too_large(import)) {
         import_tell(import, IMPORT_MISTAKE, "", IT(import, MSG_IMPORT_TOO_LARGE));
     } else if (!people->has_given_up) {
         people_plan(import, people->all, people->n);

@@ -75,7 +75,7 @@ struct people_titles {
 struct people_reading {
     struct listed_person *all;
     size_t n, room;
-    size_t rows, headers;
+    size_t rows, headers, titles;
     bool has_given_up;
 };
 

@@ -1,5 +1,6 @@
 /* Reads the residents of one row. A row can list a whole household, and it can list people who do
  * not live there: an owner who lets the flat, or someone who has died. */
+#include <stdio.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -65,7 +66,8 @@ static const char *take_classes(const struct sheet_row *row)
         *at = (unsigned char)at[-1] >= 0x80 ? ',' : ' ';
     }
     for (const char *at = sheet_word_in(&list, text.word); *(at += strspn(at, ",;/+")) != '\0';) {
-        const char *word = arena_strndup(import->arena, at, strcspn(at, ",;/+"));
+        const char *word = text.word;
+        (void)snprintf(text.word, sizeof text.word, "%.*s", (int)strcspn(at, ",;/+"), at);
         const struct hardship *hardship = people_class_called(import, word);
         if (hardship != NULL) {
             classes = classes_with(classes, hardship->id, true, import->arena);
