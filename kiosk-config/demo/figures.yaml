@@ -8,6 +8,7 @@
 #               offers  jobs  partners  services  special-services  posts  volunteers
 #             activity in a month, quarter or year:
 #               filed  settled  settled-in-time  rated  satisfied  ordered      requests, as above
+#               due  late  delayed                             … measured against the due time first promised
 #               booked  arrived                                `of` names series, rooms or categories
 #               events  attendance  volunteer-hours            `of` names series, occasions or categories
 #               loans  hand-outs  posted  fulfilled            `of` names lendables, supplies, walls
@@ -15,7 +16,8 @@
 #               entered                                        manual entries (补录) and imports only
 #             Each indicator's staff page gives its exact definition.
 #   age_from, age_to, sex (f, m)   count only these residents
-#   share_of  show it as a percentage of this other indicator
+#   share_of  show it as a percentage of this other indicator. settled-in-time as a share of settled or of due
+#             is the on-time rate: it is always divided by all that fell due
 #   red, yellow, blue   {from: N} or {below: N}: when a grid needs attention. The most serious match is used.
 #             For activity, N is per month and is multiplied by the months of the period that have begun.
 #             For a share, N is a percentage. Totals across grids have no colour

@@ -120,7 +120,7 @@ static int begin(struct publishing *publishing)
 }
 
 struct trial {
-    const char *changes, *parties;
+    const char *changes, *parties, *dangling;
     bool is_first, revises;
 };
 
@@ -143,6 +143,7 @@ static int try_out(struct publishing *publishing, const struct deed *deed, struc
 
     out->changes = telling_differences(publishing, before, after,
                                        publishing->is_dry ? SIZE_MAX : CHANGES_MOST);
+    out->dangling = dangling_describe(publishing, before, after);
     json_object_update_missing(after, before); /* what is gone has a name, too */
     out->parties = telling_parties(publishing, after, told, to_tell, deed->starts_at);
     json_decref(before);
@@ -166,12 +167,15 @@ static void print_trial(struct publishing *publishing, const struct deed *deed,
     } else if (trial->revises && !trial->is_first) {
         printf("%s\n", SAY_PLAIN(publishing, MSG_LOAD_NOBODY));
     }
+    if (trial->dangling[0] != '\0') {
+        printf("%s\n%s", SAY_PLAIN(publishing, MSG_DANGLING_HEADING), trial->dangling);
+    }
 }
 
 /* Somebody may have booked while the question stood. */
 static int confirm(struct publishing *publishing, const struct deed *deed, const struct trial *told)
 {
-    struct trial again = {"", "", false, false};
+    struct trial again = {"", "", "", false, false};
     int wrong = publishing_ask(publishing, SAY_PLAIN(publishing, MSG_LOAD_ASK));
     wrong = wrong != EXIT_SUCCESS ? wrong : try_out(publishing, deed, &again);
     if (wrong == EXIT_SUCCESS && !str_equal(again.changes, told->changes)) {
@@ -185,7 +189,7 @@ static int confirm(struct publishing *publishing, const struct deed *deed, const
 
 int publishing_carry_out(struct publishing *publishing, const struct deed *deed)
 {
-    struct trial trial = {"", "", false, false};
+    struct trial trial = {"", "", "", false, false};
     int wrong = try_out(publishing, deed, &trial);
     if (wrong != EXIT_SUCCESS) {
         return wrong;

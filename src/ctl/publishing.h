@@ -95,6 +95,13 @@ struct parties telling_read_parties(struct publishing *publishing);
 const char *telling_parties(struct publishing *publishing, const json_t *copy,
                             struct parties before, struct parties after, instant starts_at);
 
+/* ---- dangling.c ---- */
+
+/* Returns a line for each group of records that the change between these copies of the content
+ * would leave dangling (core/store/reference.h), or "". */
+const char *dangling_describe(struct publishing *publishing, const json_t *before,
+                              const json_t *after);
+
 /* ---- load.c ---- */
 
 /* Makes the rows the revision in force; `what` is what they are called. */

@@ -16,6 +16,7 @@ struct derived_row;
 struct due_kind;
 struct ledger;
 struct op_row;
+struct reference_row;
 struct replica_row;
 struct request_kind;
 struct schema;
@@ -33,6 +34,8 @@ struct mechanism {
     const struct due_kind *due;
     const struct ticket_row *ticket;
     const struct charge_row *charges;
+    /* How its live records refer to the content (core/store/reference.h). */
+    const struct reference_row *references;
     const struct ledger *ledger; /* its pages for staff (core/pages/ledger.h) */
     /* The spreadsheets that can be imported (features/residents/sheet.h); NULL ends the list. */
     const struct sheet_kind *const *sheets;

@@ -590,6 +590,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
      format_10_teams, format_10_roster},
     {format_11_figures, format_11_census, format_11_supplement, format_11_map},
     {
+        format_12_figures,
         format_12_form_drafts,
         format_12_import,
         format_12_jot_repair,

@@ -164,12 +164,26 @@ static instant due_anew(struct application *a, const struct request_row *row)
     return term_due(&urgency->term, &catalogue->calendar, &station->desk, a->judged_at);
 }
 
+/* Older kiosks and the command line may name a day off. A request whose term is in working days is
+ * then due on the next working day; staff deal with the others on any day. */
+static instant move_to_working_day(struct application *a, const struct request_row *row, instant at)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    const struct request_kind *kind = catalogue_find_request(catalogue, row->kind);
+    const struct urgency *urgency = kind != NULL ? request_find_urgency(kind, row->urgency) : NULL;
+    if (urgency != NULL && urgency->term.unit != TERM_WORKING_DAYS) {
+        return at;
+    }
+    return instant_of_day(calendar_add_working_days(&catalogue->calendar, day_of_instant(at), 0),
+                          second_of_instant(at));
+}
+
 /* Put off is to a day to come, and not for ever. */
-static void settle_delay(struct application *a)
+static void settle_delay(struct application *a, const struct request_row *row)
 {
     instant until = a->body.number;
     if (until > a->judged_at && until <= a->judged_at + DELAY_MAX_S) {
-        a->verdict.due_at = until;
+        a->verdict.due_at = move_to_working_day(a, row, until);
     } else {
         bool is_over = until > 0 && until <= a->judged_at;
         verdict_set(a, VERDICT_REFUSED, is_over ? REASON_TOO_LATE : REASON_BAD_BODY);
@@ -226,7 +240,7 @@ static void move_judge(struct application *a)
         a->verdict.due_at = due_anew(a, &row);
     }
     if (a->verdict.code == VERDICT_ACCEPTED && a->kind == OP_DELAY) {
-        settle_delay(a);
+        settle_delay(a, &row);
     }
     if (a->verdict.code == VERDICT_ACCEPTED && a->kind == OP_AGREE) {
         agreed_judge(a);

@@ -393,6 +393,23 @@ static const char *why_in_vain(struct maker *maker, const struct edit *edit)
                                                           : NULL;
 }
 
+static void put_dangling(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    for (const struct reference *one = studio->references; one != NULL; one = one->next) {
+        const char *sentence = reference_describe_dangling(
+            one, &studio->in_force, &studio->catalogue, maker->lang, maker->arena);
+        if (sentence != NULL) {
+            bool is_here = str_equal(one->station, studio->station);
+            maker_put_note(maker, OUTLINE_CAUTION, sentence,
+                           is_here ? NULL : words_of_station(maker, one->station));
+        }
+    }
+    if (studio->lacks_references && json_array_size(studio->edits) > 0) {
+        maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_DANGLING_KIOSK_ONLY), NULL);
+    }
+}
+
 static void put_cautions(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -431,6 +448,7 @@ bool studio_make_review(struct maker *maker)
     maker_put_news(maker);
     maker_put_problems(maker, NULL);
     put_cautions(maker);
+    put_dangling(maker);
     for (size_t i = 0; i < json_array_size(studio->clashes); i++) {
         put_clash(maker, i);
     }

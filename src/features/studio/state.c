@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/i18n/text.h"
+#include "core/store/internal.h"
 
 enum { STEPS_MOST = 200 };
 
@@ -357,6 +358,27 @@ static void follow_content(struct studio *studio, struct store *store, bool is_n
     json_decref(before);
 }
 
+static void read_references(struct studio *studio, struct store *store)
+{
+    char why[128];
+    uint64_t kinds = 0;
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct edit edit = edit_at(studio->edits, i);
+        kinds |= UINT64_C(1) << thing_kind(&edit.thing);
+    }
+    kinds &= ~KIND(STATION); /* the studio changes a station's hours, but removes none */
+    studio->lacks_references = (kinds & KIND(CALENDAR)) != 0 && !is_hub(store);
+    studio->references = references_read(store, kinds, studio->now, &studio->read);
+    if (studio->references != NULL) {
+        const struct content_row *rows = copy_to_rows(studio->base, &studio->read, &n);
+        if (catalogue_load(studio->features, rows, n, studio->revision, &studio->read,
+                           &studio->in_force, why, sizeof why) != OK) {
+            studio->references = NULL;
+        }
+    }
+}
+
 void studio_follow(struct studio *studio, const struct studio_world *world)
 {
     bool is_new_day = day_of_instant(world->now) != studio_today(studio);
@@ -367,6 +389,7 @@ void studio_follow(struct studio *studio, const struct studio_world *world)
     arena_reset(&studio->read);
     read_records(studio, world->store);
     read_drafts(studio, world->store);
+    read_references(studio, world->store);
     replace(&studio->stations, unpublished_stations(world->store, studio->station));
 }
 
@@ -398,6 +421,7 @@ void studio_open(const struct studio_world *world, const struct member *member, 
             studio->is_unkept = true;
         }
     }
+    read_references(studio, world->store);
     studio->was_found = studio->step > 0;
     *out = studio;
 }

@@ -3,6 +3,7 @@
 #define FEATURES_STUDIO_STATE_H
 
 #include "core/content/diff/edit.h"
+#include "core/store/reference.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/unpublished.h"
 #include "features/studio/studio.h"
@@ -41,8 +42,12 @@ struct studio {
     size_t records_n;
     const struct unpublished *drafts;
     size_t drafts_n;
-    json_t *stations; /* {ID: name}; NULL: not known here */
-    json_t *seats;    /* {SESSION: how many have booked, or -1: staff have called it off} */
+    /* The records that the draft's edits could leave dangling, and the catalogue in force. */
+    const struct reference *references;
+    struct catalogue in_force;
+    bool lacks_references; /* this is a kiosk, which knows only some of those records */
+    json_t *stations;      /* {ID: name}; NULL: not known here */
+    json_t *seats;         /* {SESSION: how many have booked, or -1: staff have called it off} */
 
     /* How it is to be published. */
     json_t *to;                     /* the other stations, or ALL_STATIONS alone */

@@ -345,8 +345,7 @@ static void put_agreeing(struct html *html, const json_t *matter)
         struct coming coming = times_coming(today, i);
         put_number_option(html, i, text_span(html->arena, coming.from, coming.until));
     }
-    html_put(html, "</select>");
-    html_put(html, "<button class=\"main\">");
+    html_put(html, "</select><button class=\"main\">");
     html_msg(html, MSG_COUNTER_AGREE_DO);
     html_put(html, "</button></form></details>\n");
 }
@@ -355,7 +354,8 @@ static void put_delays(struct html *html, const json_t *matter)
 {
     begin_select(html, "number", MSG_COUNTER_UNTIL);
     for (int i = 0; i < DELAYS; i++) {
-        instant until = times_delayed(row_int(matter, "due_at"), times_delays[i], html->now);
+        instant until = times_delayed(&store_catalogue(html->store)->calendar,
+                                      row_int(matter, "due_at"), times_delays[i], html->now);
         put_number_option(html, until, text_moment(html->arena, html->lang, until, html->now));
     }
     html_put(html, "</select>");

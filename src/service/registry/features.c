@@ -9,17 +9,21 @@
     X(extent)                                                                                      \
     X(collect)                                                                                     \
     X(queue)                                                                                       \
+    X(queue_references)                                                                            \
     X(rebook)                                                                                      \
     X(promotion)                                                                                   \
     X(offer)                                                                                       \
     X(request)                                                                                     \
+    X(request_references)                                                                          \
     X(thing)                                                                                       \
+    X(thing_references)                                                                            \
     X(stock)                                                                                       \
     X(call)                                                                                        \
     X(desk_slip)                                                                                   \
     X(desk_order)                                                                                  \
     X(pool)                                                                                        \
     X(publish)                                                                                     \
+    X(expiry)                                                                                      \
     X(publication)                                                                                 \
     X(publication_replica)                                                                         \
     X(shown)                                                                                       \
@@ -29,6 +33,7 @@
     X(guest)                                                                                       \
     X(fleet)                                                                                       \
     X(member)                                                                                      \
+    X(member_references)                                                                           \
     X(form_draft)                                                                                  \
     X(card)                                                                                        \
     X(presence)                                                                                    \
@@ -40,15 +45,21 @@
     X(alarm)                                                                                       \
     X(response)                                                                                    \
     X(people)                                                                                      \
+    X(people_references)                                                                           \
     X(import)                                                                                      \
     X(care)                                                                                        \
+    X(care_references)                                                                             \
     X(wall)                                                                                        \
+    X(wall_references)                                                                             \
     X(resource)                                                                                    \
     X(need)                                                                                        \
+    X(need_references)                                                                             \
     X(recap)                                                                                       \
     X(volunteer)                                                                                   \
     X(roster)                                                                                      \
+    X(roster_references)                                                                           \
     X(figures)                                                                                     \
+    X(figures_references)                                                                          \
     X(map)                                                                                         \
     X(reports)                                                                                     \
     X(supplement)                                                                                  \

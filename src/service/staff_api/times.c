@@ -18,7 +18,9 @@ struct coming times_coming(day_number day, int n)
 
 const int times_delays[DELAYS] = {1, 3, 7};
 
-instant times_delayed(instant due_at, int days, instant now)
+instant times_delayed(const struct calendar *calendar, instant due_at, int days, instant now)
 {
-    return (due_at > now ? due_at : now) + days * (instant)DAY_S;
+    instant from = due_at > now ? due_at : now;
+    return instant_of_day(calendar_add_working_days(calendar, day_of_instant(from), days),
+                          second_of_instant(from));
 }

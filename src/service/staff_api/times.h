@@ -13,10 +13,10 @@ struct coming {
 /* The n-th of a day's: its two halves, then its hours. */
 struct coming times_coming(day_number day, int n);
 
-/* By how many days a matter is put off. */
+/* By how many working days a matter is put off. */
 enum { DELAYS = 3 };
 extern const int times_delays[DELAYS];
 /* From when it was due, or from now when that is over. */
-instant times_delayed(instant due_at, int days, instant now);
+instant times_delayed(const struct calendar *calendar, instant due_at, int days, instant now);
 
 #endif

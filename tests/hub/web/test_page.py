@@ -105,7 +105,7 @@ class CounterTest(PageTest):
 
         # The operator puts another one off, and says until when.
         other = next(iter(self.slips))
-        until = (self.stage.clocks.now() + datetime.timedelta(days=5)).strftime("%Y-%m-%d 10:00")
+        until = (self.stage.clocks.now() + datetime.timedelta(days=6)).strftime("%Y-%m-%d 10:00")
         put_off = ["request", other, "delay", "--by", "wang", "--note", "下雨"]
         self.hub.ctl("request", other, "take", "--by", "wang")
         self.assertIn("--until", self.hub.ctl(*put_off, check=False).stderr)

@@ -104,7 +104,7 @@ class Books:
         self.lifts[body["estate"], body["building"]] = ("unknown", "none", "there")[body["lift"]]
 
     def _care_open(self, op, body):
-        self.files[body["person"]] = {}
+        self.files.setdefault(body["person"], {})
 
     def _care_begin(self, op, body):
         self.files[body["person"]].setdefault(body["care"], day_of(op["at"]))
@@ -124,8 +124,12 @@ class Books:
 
     def _file(self, op, body):
         kind = {**self.content["request"], **self.content["jot"]}[body["request"]]
+        category = kind.get("category") if kind["id"] in self.content["request"] else None
+        within = next((one["within"] for one in kind["urgencies"] if one["id"] == body["urgency"]))
         self.requests[body["ticket"]] = {
-            "item": Item(body["grid"], (kind["id"], kind.get("category"))), "state": "open",
+            "item": Item(body["grid"], (kind["id"], category)), "state": "open",
+            "promised": op["due_at"], "closed": None, "posted": math.inf, "was_delayed": False,
+            "earlier_ratings": [], "counts_working_days": within["unit"] == "working-days",
             "is_taken": False, "filed": op["at"], "due": op["due_at"], "rating": None, "ordered": None}
 
     def _take(self, op, body):
@@ -135,19 +139,30 @@ class Books:
         self.requests[body["ticket"]]["is_taken"] = False
 
     def _delay(self, op, body):
-        self.requests[body["ticket"]]["due"] = body["number"]
+        request, until = self.requests[body["ticket"]], body["number"]
+        while request["counts_working_days"] and not self._is_working_day(day_of(until)):
+            until += 86400
+        request.update(due=until, was_delayed=True)
+
+    def _is_working_day(self, day):
+        year, date = self.content["calendar"].get(str(day.year), {}), day.isoformat()
+        return (not any(one["from"] <= date <= one["until"] for one in year.get("holidays", ()))
+                and (day.weekday() < 5 or date in year.get("workdays", ())))
 
     def _done(self, op, body):
-        self.requests[body["ticket"]].update(state="settled", settled=op["at"])
+        self.requests[body["ticket"]].update(state="settled", settled=op["at"], closed=op["at"])
 
     def _refuse(self, op, body):
-        self.requests[body["ticket"]]["state"] = "dropped"
+        self.requests[body["ticket"]].update(state="dropped", closed=op["at"])
         for id, posting in list(self.postings.items()):  # a wish goes with its request
             if posting["source"] == body["ticket"] and posting["is_wish"]:
                 del self.postings[id]
 
     def _reopen(self, op, body):
-        self.requests[body["ticket"]].update(state="open", is_taken=False, due=op["due_at"], rating=None)
+        request = self.requests[body["ticket"]]
+        if request["rating"]:
+            request["earlier_ratings"].append((request["settled"], request["rating"]))
+        request.update(state="open", is_taken=False, due=op["due_at"], rating=None, closed=None)
 
     def _rate(self, op, body):
         self.requests[body["ticket"]]["rating"] = body["rating"]
@@ -166,6 +181,7 @@ class Books:
         if body["source"]:  # is given sixty days
             source = self.requests[body["source"]]
             source["due"] = max(source["due"], op["at"] + 60 * 86400)
+            source["posted"] = min(source["posted"], op["at"])
 
     def _posting_step(self, op, body):
         posting = self.postings[body["posting"]]
@@ -330,11 +346,17 @@ class Books:
     def _flows_of_matters(self):
         for request in self.requests.values():
             moments = {"filed": request["filed"], "ordered": request["ordered"]}
+            promised = request["promised"]
+            if promised < min(request["closed"] or math.inf, request["posted"], self.now):
+                moments.update(late=promised, delayed=request["was_delayed"] and request["due"] > promised and promised)
             if request["state"] == "settled":
                 at, rating = request["settled"], request["rating"] or 0
-                moments.update({"settled": at, "settled-in-time": at <= request["due"] and at,
+                moments.update({"settled": at, "settled-in-time": at <= promised and at,
                                 "rated": rating > 0 and at, "satisfied": rating >= 4 and at})
+            moments["due"] = moments.get("late") or moments.get("settled-in-time")
             yield request["item"], moments
+            for at, rating in request["earlier_ratings"]:
+                yield request["item"], {"rated": at, "satisfied": rating >= 4 and at}
         for posting in self.postings.values():
             source = self.requests.get(posting["source"], {"item": Item()})
             yield Item(source["item"].grid, (posting["wall"],)), {
@@ -416,8 +438,12 @@ class Books:
         n, is_supplemented = self._sum(figure, first, last, grid)
         if n is not None and "share_of" in figure:
             # What was only added to the whole says nothing of its share.
-            whole = self._sum(self.content["figure"][figure["share_of"]], first, last, grid, is_supplemented)
-            n = tenths(fractions.Fraction(100 * n, whole.n)) if whole.n else None
+            of = self.content["figure"][figure["share_of"]]
+            if (figure["counts"], of["counts"]) == ("settled-in-time", "settled"):
+                of = dict(of, counts="due")
+            whole = self._sum(of, first, last, grid, is_supplemented).n
+            most = fractions.Fraction(999, 10) if whole and n < whole else math.inf
+            n = min(tenths(fractions.Fraction(100 * n, whole)), most) if whole else None
         elif n is not None and figure["counts"] == "volunteer-hours":
             n = tenths(fractions.Fraction(n, 60))
         return Amount(n, is_supplemented)

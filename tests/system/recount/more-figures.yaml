@@ -4,6 +4,9 @@ figures:
   - {id: x-young-in-need, name: 未成年困难群众, unit: 人, counts: in-need, age_to: 17}
   - {id: x-poor, name: 特困和低保, unit: 人, counts: in-need, of: [destitute, low-income]}
   - {id: x-in-time, name: 按时办结, unit: 件, counts: settled-in-time}
+  - {id: x-due, name: 到期, unit: 件, counts: due}
+  - {id: x-late, name: 超时, unit: 件, counts: late}
+  - {id: x-delayed, name: 延期, unit: 件, counts: delayed}
   - {id: x-satisfied, name: 满意, unit: 件, counts: satisfied}
   - {id: x-escorts, name: 陪诊和记下的, unit: 件, counts: filed, of: [escort, elder-fit]}
   - {id: x-late-help, name: 超时的上门, unit: 件, counts: overdue, of: [home, errand, voice]}

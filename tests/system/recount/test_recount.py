@@ -4,6 +4,7 @@ The demo station lives through fourteen months (life.h). Then `yizhanctl report`
 and every number in them and in the ledger's tables must be what the books say, with its colour and
 its sign of a supplement. With a SEED: another life, and every paper of all months in all formats."""
 
+import collections
 import concurrent.futures
 import contextlib
 import datetime
@@ -21,7 +22,7 @@ import tempfile
 import time
 
 import printed
-from books import DAY, Books, midnight, month_after
+from books import DAY, Books, day_of, midnight, month_after
 from printed import Cell
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -111,14 +112,17 @@ class Recount:
 
     # ---- papers ----
 
-    def write(self, paper, period, format):
-        path = self.folder / f"{paper.replace('/', '.')}.{period}.{format}"
-        clocks = path.with_name(path.name + ".clocks")  # tests/support/clocks.c
+    def ctl(self, name, *arguments):
+        clocks = self.folder / f"{name}.clocks"  # tests/support/clocks.c
         clocks.write_bytes(struct.pack("=qq", int((NOW - time.time()) * 1e9), 0))
         env = dict(os.environ, LD_PRELOAD=self.programs / "soak-clocks.so", YIZHAN_CLOCKS=clocks,
                    ASAN_OPTIONS="verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""))
-        subprocess.run([self.programs / "yizhanctl", "report", paper, path, "--db", self.folder / "hub.db",
-                        "--station", STATION, "--months", period], check=True, env=env)
+        return subprocess.run([self.programs / "yizhanctl", *arguments, "--db", self.folder / "hub.db"],
+                              check=True, env=env, stdout=subprocess.PIPE, text=True).stdout
+
+    def write(self, paper, period, format):
+        path = self.folder / f"{paper.replace('/', '.')}.{period}.{format}"
+        self.ctl(path.name, "report", paper, path, "--station", STATION, "--months", period)
         return path
 
     def check_list(self, path, paper, figures, columns):
@@ -209,6 +213,24 @@ class Recount:
                                     grids[heads[cell["column"]]])
         return len(pages)
 
+    def check_dangling(self):
+        """`load` names the records that the removal of the station would leave dangling."""
+        books = self.books
+        said = self.ctl("load", "load", self.folder / "content" / "riverside", "--remove-station", STATION,
+                        "--dry-run", "--lang", "en")
+        here = f"[{books.content['station'][STATION]['name']['en']}]"
+        said = "\n".join(line for line in said.splitlines() if here in line)
+        open_in = collections.Counter(one["item"].grid for one in books.requests.values() if one["state"] == "open")
+        for grid in self.grids:
+            line = f"“{grid['name']['en']}” is removed. Open requests in this grid: {open_in[grid['id']]}."
+            self.compare(line, line in said, open_in[grid["id"]] > 0)
+        for words, n in (("Residents registered there", len(books.stocks[day_of(NOW)]["residents"])),
+                         ("Care files that use it", sum(len(kinds) for id, kinds in books.files.items()
+                                                        if books.people[id]["state"] not in ("moved", "died")))):
+            self.compare(words, sum(map(int, re.findall(words + r": (\d+)", said))), n)
+        for words in ("Staff who work there", "Kiosks in use", "Items still on loan", "listed under it", "Manual entries"):
+            self.compare(f"load says “{words}”", words in said, True)
+
     def check_all_counted(self):
         """Nothing agrees only because it never happened."""
         header = (ROOT / "src/features/stats/indicators/measure_list.h").read_text()
@@ -223,6 +245,7 @@ def main(programs, seed=None):
     with tempfile.TemporaryDirectory() as folder:
         recount = Recount(pathlib.Path(programs).resolve(), pathlib.Path(folder), seed or "1")
         papers, pages = recount.check_papers(seed is not None), recount.check_shown()
+        recount.check_dangling()
         recount.check_all_counted()
     print(*recount.wrong[:WRONG_TOLD], sep="\n")
     print(f"{recount.checked} numbers and labels in {papers} papers and {pages} pages, {len(recount.wrong)} wrong")

@@ -21,11 +21,12 @@ struct id_list {
 struct figure {
     const char *id, *station;
     struct text name, unit;
-    struct text line;     /* what the office adds to its definition */
-    struct text found_by; /* what else the tables of offices call it, with spaces between */
-    enum measure measure; /* MEASURE_COUNT: one that this release does not know */
-    struct id_list of;    /* only what is of one of these; none: all */
-    bool has_age;         /* only people whose age is known, and within */
+    struct text line;       /* what the office adds to its definition */
+    struct text found_by;   /* what else the tables of offices call it, with spaces between */
+    enum measure measure;   /* MEASURE_COUNT: one that this release does not know */
+    struct id_list of;      /* only what is of one of these; none: all */
+    const char *selects_as; /* NULL, or the figure of the content whose `of` this one copies */
+    bool has_age;           /* only people whose age is known, and within */
     int32_t age_from, age_to;
     const char *sex;      /* "f", "m" or "" */
     const char *share_of; /* it is shown in percent of this figure; or "" */

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/stats/indicators/measure.h"
-#include "features/teams/content.h"
+#include "features/stats/indicators/subjects.h"
 
 /* What one figure has in some months, before it is divided by another. */
 struct sum {
@@ -40,6 +40,7 @@ struct count *count_begin(struct store *store, const struct hub_keys *keys, cons
                             .today = day_of_instant(now),
                             .since = day_of_instant(since < now ? since : now),
                             .arena = arena};
+    count->subjects = subjects_begin(store, catalogue, station, count->today, arena);
     count->grids.all = arena_array(arena, catalogue->grids_len + 1, sizeof(const struct grid *));
     for (size_t i = 0; i < catalogue->grids_len; i++) {
         if (str_equal(catalogue->grids[i].station, station)) {
@@ -47,6 +48,45 @@ struct count *count_begin(struct store *store, const struct hub_keys *keys, cons
         }
     }
     return count;
+}
+
+void count_set_public(struct count *count)
+{
+    count->is_public = true;
+}
+
+struct subjects *count_subjects(const struct count *count)
+{
+    return count->subjects;
+}
+
+static const struct figure *whole_of(const struct count *count, const struct figure *figure)
+{
+    return catalogue_find_figure(count->catalogue, count->station, figure->share_of);
+}
+
+bool count_is_on_time_rate(const struct count *count, const struct figure *figure)
+{
+    return figure->share_of[0] != '\0' && on_time_divides(figure, whole_of(count, figure));
+}
+
+const struct figure *count_on_time_part(const struct count *count, const struct figure *rate,
+                                        enum on_time_part part)
+{
+    return on_time_part(rate, whole_of(count, rate), part, count->arena);
+}
+
+const struct figure *count_find_on_time_part(const struct count *count, const char *id)
+{
+    const struct figure *rate = catalogue_find_figure(
+        count->catalogue, count->station, arena_strndup(count->arena, id, strcspn(id, "_")));
+    for (int i = 0; rate != NULL && count_is_on_time_rate(count, rate) && i < ON_TIME_PARTS; i++) {
+        const struct figure *part = count_on_time_part(count, rate, (enum on_time_part)i);
+        if (str_equal(part->id, id)) {
+            return part;
+        }
+    }
+    return NULL;
 }
 
 struct count_grids count_grids(const struct count *count)
@@ -92,41 +132,6 @@ bool figure_counts_people(const struct figure *figure)
 
 /* ---- which rows are a figure's ---- */
 
-/* What it names, and all that is of a category or an occasion among that. */
-static struct id_list subjects_of(const struct count *count, const struct figure *figure)
-{
-    const struct catalogue *catalogue = count->catalogue;
-    size_t n = figure->of.len;
-    const char **ids = arena_array(count->arena,
-                                   n + catalogue->requests_len + catalogue->series_len +
-                                       catalogue->rooms_len + catalogue->services_len,
-                                   sizeof *ids);
-    memcpy((void *)ids, (const void *)figure->of.ids, n * sizeof *ids);
-    uint64_t kinds = measure_kinds(figure->measure);
-    for (size_t i = 0; kinds & KIND(REQUEST) && i < catalogue->requests_len; i++) {
-        if (id_list_has(figure->of, catalogue->requests[i].category)) {
-            ids[n++] = catalogue->requests[i].id;
-        }
-    }
-    for (size_t i = 0; kinds & KIND(SERVICE) && i < catalogue->services_len; i++) {
-        if (id_list_has(figure->of, catalogue->services[i].category)) {
-            ids[n++] = catalogue->services[i].id;
-        }
-    }
-    for (size_t i = 0; kinds & KIND(SERIES) && i < catalogue->series_len + catalogue->rooms_len;
-         i++) {
-        const struct series *one = i < catalogue->series_len
-                                       ? &catalogue->series[i]
-                                       : &catalogue->rooms[i - catalogue->series_len];
-        const struct occasion *occasion = catalogue_occasion_of(catalogue, one->id);
-        if (id_list_has(figure->of, one->category) ||
-            (occasion != NULL && id_list_has(figure->of, occasion->id))) {
-            ids[n++] = one->id;
-        }
-    }
-    return (struct id_list){ids, n};
-}
-
 /* People may be of several classes. */
 static bool is_among(const char *words, struct id_list ids)
 {
@@ -151,17 +156,42 @@ static void add_part(const struct count *count, struct sum *sum, const struct co
     }
 }
 
+/* The subjects that a figure selects in each month of a reading. */
+struct selection {
+    struct months month;
+    struct id_list subjects;
+    struct selection *next;
+};
+
+static bool is_selected(struct count *count, const struct figure *figure, const struct counted *row,
+                        struct selection **known)
+{
+    day_number day = measure_is_stock(figure->measure) ? count->today : row->day;
+    struct selection *one = *known;
+    while (one != NULL && (day < one->month.first || day > one->month.last)) {
+        one = one->next;
+    }
+    if (one == NULL) {
+        one = arena_alloc(count->arena, sizeof *one);
+        *one = (struct selection){
+            months_around(day, A_MONTH),
+            subjects_of_figure(count->subjects, figure, day, count->is_public), *known};
+        *known = one;
+    }
+    return is_among(row->subject, one->subjects);
+}
+
 static void choose_rows(struct count *count, const struct figure *figure,
                         const struct reading *reading, struct sum *sum)
 {
-    struct id_list subjects = figure->of.len > 0 ? subjects_of(count, figure) : figure->of;
+    struct selection *selections = NULL;
     const char *household = "";
     for (size_t i = 0; i < reading->n; i++) {
         const struct counted *row = &reading->rows[i];
         if ((row->traits & reading->needs) != reading->needs ||
             (figure->has_age && (row->age < figure->age_from || row->age > figure->age_to)) ||
             (figure->sex[0] != '\0' && row->sex != figure->sex[0]) ||
-            (subjects.len > 0 && !is_among(row->subject, subjects)) ||
+            (figure->of.len > 0 && !is_selected(count, figure, row, &selections)) ||
             (figure->measure == MEASURE_HOUSEHOLDS && str_equal(row->household, household))) {
             continue;
         }
@@ -375,13 +405,21 @@ static enum attention attention_of(const struct count *count, const struct figur
     return ATTENTION_NONE;
 }
 
+/* Rounds to the nearest, but never up to 100 %. */
+static int64_t permille_of(int64_t part, int64_t whole)
+{
+    int64_t permille = (2000 * part + whole) / (2 * whole);
+    return permille == 1000 && part < whole ? 999 : permille;
+}
+
 struct amount count_amount(struct count *count, const struct figure *figure, struct months months,
                            struct region region)
 {
     struct part part = part_of(count, figure, months, region);
     if (figure->share_of[0] != '\0') {
-        const struct figure *of =
-            catalogue_find_figure(count->catalogue, count->station, figure->share_of);
+        const struct figure *of = count_is_on_time_rate(count, figure)
+                                      ? count_on_time_part(count, figure, ON_TIME_DUE)
+                                      : whole_of(count, figure);
         struct part whole = of != NULL ? part_of(count, of, months, region) : (struct part){0};
         /* What was added by hand to the whole says nothing of its share. */
         const struct sum *sum = of != NULL ? sum_of(count, of, months) : NULL;
@@ -390,7 +428,7 @@ struct amount count_amount(struct count *count, const struct figure *figure, str
                 sum->rows[i]->is_supplement && lies_in(sum->rows[i], region) ? sum->rows[i]->n : 0;
         }
         part.is_known = part.is_known && whole.is_known && whole.n > 0;
-        part.n = part.is_known ? (2000 * part.n + whole.n) / (2 * whole.n) : 0;
+        part.n = part.is_known ? permille_of(part.n, whole.n) : 0;
     }
     if (!part.is_known) {
         return (struct amount){0};

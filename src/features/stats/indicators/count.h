@@ -9,12 +9,25 @@
 #include "core/store/store.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/months.h"
+#include "features/stats/indicators/on_time.h"
 
 /* Counting at one station; it remembers what it has read. That tells of people: wipe the arena. A
  * failed read gives too little, so ask store_failures before and after. */
 struct count;
 struct count *count_begin(struct store *store, const struct hub_keys *keys, const char *station,
                           instant now, struct arena *arena);
+
+/* The numbers are for visitors: a figure by category then leaves out what is confidential and was
+ * removed from the content. Call this before counting. */
+void count_set_public(struct count *count);
+
+struct subjects *count_subjects(const struct count *count);
+/* Whether the figure is the on-time rate, and the figures of its parts (on_time.h). */
+bool count_is_on_time_rate(const struct count *count, const struct figure *figure);
+const struct figure *count_on_time_part(const struct count *count, const struct figure *rate,
+                                        enum on_time_part part);
+/* Returns the part of one of the station's rates that has this id, or NULL. */
+const struct figure *count_find_on_time_part(const struct count *count, const char *id);
 
 struct count_grids {
     const struct grid **all; /* the station's, in the order of content */
@@ -59,6 +72,7 @@ enum counted_trait {
     COUNTED_IN_TIME = 2,  /* this and the rest: a settled matter */
     COUNTED_RATED = 4,
     COUNTED_SATISFIED = 8,
+    COUNTED_DELAYED = 16, /* a late request whose due time staff have moved */
 };
 /* One thing that is counted. Texts are never NULL. */
 struct counted {
@@ -95,6 +109,9 @@ struct counted_rows count_rows(struct count *count, const struct figure *figure,
 int64_t minutes_as_shown(int64_t minutes);
 /* 1204, 12.5, 96.0%, or a dash; without unit or sign of a supplement. */
 const char *amount_number(const struct figure *figure, struct amount amount, struct arena *arena);
+/* The number of requests in a part of the on-time rate. */
+const char *on_time_number(struct count *count, const struct figure *rate, enum on_time_part part,
+                           struct months months, struct region region);
 /* 12 人 */
 const char *amount_words(const struct figure *figure, struct amount amount, enum lang lang,
                          struct arena *arena);
@@ -107,7 +124,7 @@ const char *figure_definition(const struct catalogue *catalogue, const struct fi
 const char *figure_rules_words(const struct figure *figure, enum lang lang, struct arena *arena);
 /* What a row's subject is called, neutral where it is confidential; "" where content has none such.
  */
-const char *counted_subject_words(const struct count *count, const struct figure *figure,
+const char *counted_subject_words(struct count *count, const struct figure *figure,
                                   const struct counted *row, enum lang lang);
 /* 红, 黄, 蓝; "" of none. */
 const char *attention_words(enum attention attention, enum lang lang);

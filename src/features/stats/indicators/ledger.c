@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/store/mechanism.h"
 #include "features/stats/indicators/content.h"
+#include "features/stats/indicators/history.h"
 #include "features/stats/indicators/view.h"
 
 enum { ARG_MONTHS, ARG_PAGE, ARG_GRID, ARG_OVERVIEW };
@@ -205,5 +206,8 @@ static void offer(struct ledger_call *call)
 }
 
 static const struct ledger figures_ledger = {.word = "figures", .offer = offer, .show = show};
-const struct mechanism mechanism_figures = {
-    .schema = &indicators_schema, .catalogue = &indicators_catalogue, .ledger = &figures_ledger};
+const struct mechanism mechanism_figures = {.schema = &indicators_schema,
+                                            .catalogue = &indicators_catalogue,
+                                            .ledger = &figures_ledger,
+                                            .derived = history_tables,
+                                            .attend = history_record};

@@ -18,6 +18,7 @@
 #include "features/matching/offer.h"
 #include "features/riders/measure_sql.h"
 #include "features/roster/card.h"
+#include "features/stats/indicators/subjects.h"
 #include "features/teams/measure_sql.h"
 #include "features/wall/measure_sql.h"
 
@@ -77,9 +78,9 @@ static const char *keep(struct reading *reading, struct query *query, int column
 }
 
 static void add_rows(struct reading *reading, const char *first,
-                     void (*amend)(const struct count *, struct counted *))
+                     void (*amend)(struct count *, struct counted *))
 {
-    const struct count *count = reading->count;
+    struct count *count = reading->count;
     const char *sql = measure_row(reading->measure)->sql;
     struct query *query =
         measure_is_stock(reading->measure)
@@ -127,29 +128,93 @@ static void read_requests(struct reading *reading)
 }
 
 /* A table has several of these, and a year's matters are read once for all. */
-static void read_of_settled(struct reading *reading)
+static void read_subset(struct reading *reading)
 {
-    const struct reading *all = measure_read(reading->count, MEASURE_SETTLED, reading->months);
-    reading->needs = reading->measure == MEASURE_SETTLED_IN_TIME ? COUNTED_IN_TIME
-                     : reading->measure == MEASURE_RATED         ? COUNTED_RATED
-                                                                 : COUNTED_SATISFIED;
+    bool is_delayed = reading->measure == MEASURE_DELAYED;
+    const struct reading *all =
+        measure_read(reading->count,
+                     is_delayed                              ? MEASURE_LATE
+                     : reading->measure == MEASURE_SATISFIED ? MEASURE_RATED
+                                                             : MEASURE_SETTLED,
+                     reading->months);
+    reading->needs = is_delayed                              ? COUNTED_DELAYED
+                     : reading->measure == MEASURE_SATISFIED ? COUNTED_SATISFIED
+                                                             : COUNTED_IN_TIME;
     reading->rows = all->rows;
     reading->n = all->n;
+}
+
+static void add_settled(struct reading *reading, enum counted_trait trait)
+{
+    const struct reading *all = measure_read(reading->count, MEASURE_SETTLED, reading->months);
+    for (size_t i = 0; i < all->n; i++) {
+        if ((all->rows[i].traits & trait) != 0) {
+            reading_add(reading, all->rows[i]);
+        }
+    }
+}
+
+static void read_rated(struct reading *reading)
+{
+    read_requests(reading);
+    add_settled(reading, COUNTED_RATED);
+}
+
+/* A request is late once its first due time is over. */
+static void read_late(struct reading *reading)
+{
+    reading->until = reading->until < reading->count->now ? reading->until : reading->count->now;
+    read_requests(reading);
+}
+
+/* Each request counts once, on the day on which its first promise was kept or broken. */
+static void read_due(struct reading *reading)
+{
+    const struct reading *late = measure_read(reading->count, MEASURE_LATE, reading->months);
+    for (size_t i = 0; i < late->n; i++) {
+        reading_add(reading, late->rows[i]);
+    }
+    add_settled(reading, COUNTED_IN_TIME);
 }
 
 #define REQUESTS(at) "SELECT " DAY(at) ", 1, r.grid, r.kind, r.ticket, ''" NOWHERE " FROM request r"
 #define OPEN                                                                                       \
     REQUESTS("r.filed_at")                                                                         \
     " WHERE r.kiosk" KIOSKS " AND r.closed_at IS NULL AND r.state <> 'provisional'"
-#define SETTLED                                                                                                \
-    "SELECT " DAY(                                                                                             \
-        "r.closed_at") ", 1, r.grid, r.kind, r.ticket, '', '', 0,"                                             \
-                       " CASE WHEN r.due_at = 0 OR r.closed_at <= r.due_at THEN 2 ELSE 0 END"                  \
-                       " + CASE WHEN r.rating >= 4 THEN 12 WHEN r.rating > 0 THEN 4 ELSE 0 END FROM request r" \
-                       " WHERE r.kiosk" KIOSKS WITHIN(                                                         \
-                           "r.closed_at") " AND r.state IN('done', 'confirmed')"
+/* clang-format off */
+#define SETTLED                                                                                    \
+    "SELECT " DAY("r.closed_at") ", 1, r.grid, r.kind, r.ticket, '', '', 0,"                       \
+    " CASE WHEN p.due_at = 0 OR r.closed_at <= p.due_at THEN 2 ELSE 0 END"                         \
+    " + CASE WHEN r.rating >= 4 THEN 12 WHEN r.rating > 0 THEN 4 ELSE 0 END"                       \
+    " FROM request r CROSS JOIN request_promise p ON p.op = r.op"                                  \
+    " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at") " AND r.state IN('done', 'confirmed')"
+#define HAS_EVENT(which)                                                                           \
+    " EXISTS(SELECT 1 FROM ticket_event e WHERE e.ticket = r.ticket AND " which ")"
+/* A request that was put on a wall in time has had its answer, and the wall's figures count it. */
+#define LATE                                                                                       \
+    "SELECT " DAY("p.due_at") ", 1, r.grid, r.kind, r.ticket, '', '', 0,"                          \
+    " CASE WHEN r.due_at > p.due_at AND" HAS_EVENT("e.kind IN('delay', 'agree')")                  \
+    " THEN 16 ELSE 0 END FROM request_promise p CROSS JOIN request r ON r.op = p.op"               \
+    " WHERE p.kiosk" KIOSKS WITHIN("p.due_at") " AND r.state <> 'provisional'"                     \
+    " AND (r.closed_at IS NULL OR r.closed_at > p.due_at)"                                         \
+    " AND NOT" HAS_EVENT("e.kind = 'posted' AND e.at <= p.due_at")
+/* Reopening a request clears its rating, which is mostly a bad one. That rating still counts on the
+ * day of the completion that it was about. The turn of an op is its row times 1024. */
+#define RATED_BEFORE_REOPENING                                                                     \
+    "SELECT " DAY("done_at") ", 1, grid, kind, ticket, '', '', 0,"                                 \
+    " CASE WHEN rating >= 4 THEN 12 ELSE 4 END"                                                    \
+    " FROM (SELECT r.grid, r.kind, r.ticket, o.body ->> 'rating' AS rating,"                       \
+    "  (SELECT d.at FROM ticket_event d WHERE d.ticket = e.ticket AND d.turn < e.turn"             \
+    "   AND d.kind = 'done' ORDER BY d.turn DESC LIMIT 1) AS done_at"                              \
+    "  FROM (SELECT ticket, max(turn) AS turn FROM ticket_event INDEXED BY ticket_event_reopen"    \
+    "   WHERE kind = 'reopen' AND at >= ?2 GROUP BY ticket) reopened"                              \
+    "  CROSS JOIN request r ON r.ticket = reopened.ticket"                                         \
+    "  CROSS JOIN ticket_event e ON e.ticket = r.ticket AND e.turn < reopened.turn"                \
+    "  CROSS JOIN op o ON o.n = e.turn / 1024 WHERE e.kind = 'rate' AND r.kiosk" KIOSKS ")"        \
+    " WHERE rating > 0" WITHIN("done_at")
+/* clang-format on */
 static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 4 &&
-                  COUNTED_SATISFIED == 8,
+                  COUNTED_SATISFIED == 8 && COUNTED_DELAYED == 16,
               "as the statements have them");
 #define FILED                                                                                      \
     REQUESTS("r.filed_at")                                                                         \
@@ -160,12 +225,13 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
         "o.ordered_at")
 
 /* An event's id begins with that of its activity or occasion. */
-static void place_event(const struct count *count, struct counted *row)
+static void place_event(struct count *count, struct counted *row)
 {
     if (row->subject[0] == '\0') {
         row->subject = arena_strndup(count->arena, row->ref, strcspn(row->ref, "."));
     }
-    const struct series *series = catalogue_find_bookable(count->catalogue, row->subject);
+    const struct subject *series =
+        subject_find(count->subjects, KIND(SERIES) | KIND(ROOM), row->subject, row->day);
     if (row->grid[0] == '\0' && series != NULL) {
         row->grid = series->grid;
     }
@@ -176,19 +242,10 @@ static void read_events(struct reading *reading)
     add_rows(reading, reading->count->station, place_event);
 }
 
-/* Of a programme that content has no more: where it was booked. */
-static bool was_booked_here(const struct count *count, const char *programme)
-{
-    return db_int(
-               count->store->db, 0,
-               "SELECT k.station = ?2 FROM booking b JOIN kiosk k ON k.id = b.kiosk WHERE b.programme = ?1 LIMIT 1",
-               "ss", programme, count->station) != 0;
-}
-
 /* A booking is of its programme's station, at whichever terminal it was made. */
 static void read_bookings(struct reading *reading)
 {
-    const struct count *count = reading->count;
+    struct count *count = reading->count;
     char programme[CONTENT_ID_SIZE] = "";
     for (bool has_more = true; has_more;) {
         struct query *query = db_query(
@@ -197,9 +254,9 @@ static void read_bookings(struct reading *reading)
             arena_strdup(count->arena, programme));
         has_more = query_next(query) && str_copy(programme, sizeof programme, query_text(query, 0));
         query_end(query);
-        const struct series *series = catalogue_find_bookable(count->catalogue, programme);
-        if (has_more && (series != NULL ? str_equal(series->station, count->station)
-                                        : was_booked_here(count, programme))) {
+        const struct subject *series =
+            subject_find(count->subjects, KIND(SERIES) | KIND(ROOM), programme, count->today);
+        if (has_more && series != NULL && str_equal(series->station, count->station)) {
             add_rows(reading, programme, place_event);
         }
     }
@@ -304,9 +361,12 @@ const struct measure_row *measure_row(enum measure measure)
         [MEASURE_VOLUNTEERS] = {.read = read_plain, .sql = VOLUNTEERS},
         [MEASURE_FILED] = OF_REQUESTS(FILED),
         [MEASURE_SETTLED] = OF_REQUESTS(SETTLED),
-        [MEASURE_SETTLED_IN_TIME] = {read_of_settled, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
-        [MEASURE_RATED] = {read_of_settled, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
-        [MEASURE_SATISFIED] = {read_of_settled, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_SETTLED_IN_TIME] = {read_subset, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_DUE] = {read_due, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_LATE] = {read_late, LATE, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_DELAYED] = {read_subset, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_RATED] = {read_rated, RATED_BEFORE_REOPENING, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_SATISFIED] = {read_subset, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
         [MEASURE_ORDERED] = OF_REQUESTS(ORDERED),
         [MEASURE_VISITS] = {read_plain, CARED("seen"), IN_BUILDINGS, "care/file/", true},
         [MEASURE_CALLS] = {read_plain, CARED("phoned"), IN_BUILDINGS, "care/file/", true},

@@ -16,7 +16,9 @@ struct count {
     struct arena *arena;
     struct count_grids grids;
     struct reading *readings; /* of measures */
-    struct sum *sums;         /* of figures */
+    struct subjects *subjects;
+    bool is_public;
+    struct sum *sums; /* of figures */
 };
 
 /* The rows of one measure in some months, being gathered. */

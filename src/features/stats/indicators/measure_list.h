@@ -28,6 +28,9 @@
     X(FILED, "filed") /* the first flow */                                                         \
     X(SETTLED, "settled")                                                                          \
     X(SETTLED_IN_TIME, "settled-in-time")                                                          \
+    X(DUE, "due")                                                                                  \
+    X(LATE, "late")                                                                                \
+    X(DELAYED, "delayed")                                                                          \
     X(RATED, "rated")                                                                              \
     X(SATISFIED, "satisfied")                                                                      \
     X(ORDERED, "ordered")                                                                          \
@@ -71,6 +74,9 @@ static inline uint64_t measure_kinds(enum measure measure)
     case MEASURE_FILED:
     case MEASURE_SETTLED:
     case MEASURE_SETTLED_IN_TIME:
+    case MEASURE_DUE:
+    case MEASURE_LATE:
+    case MEASURE_DELAYED:
     case MEASURE_RATED:
     case MEASURE_SATISFIED:
     case MEASURE_ORDERED:

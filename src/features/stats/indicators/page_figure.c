@@ -138,6 +138,9 @@ static void put_rows(const struct figure_page *page)
     struct counted_rows rows = count_rows(view->count, page->figure, view->months, page->region);
     size_t others = keep_allowed(page, &rows), number = strtoul(call->args[ARG_PAGE], NULL, 10);
     number = number < rows.n && number * ROWS_A_PAGE < rows.n ? number : 0;
+    if (rows.n + others == 0 && count_is_on_time_rate(view->count, page->figure)) {
+        return; /* the rows above say how many fell due */
+    }
     if (rows.n + others == 0) {
         bool is_gone = measure_is_stock(page->figure->measure) &&
                        view->months.last < day_of_instant(call->now);
@@ -197,22 +200,38 @@ static void offer_tools(const struct figure_page *page)
     }
 }
 
+static void put_related(const struct figure_page *page, const char *id, const char *label,
+                        const struct figure *figure)
+{
+    struct figures_view *view = page->view;
+    struct amount amount = count_amount(view->count, figure, view->months, page->region);
+    ledger_add(view->call,
+               (struct outline_part){.kind = OUTLINE_ROW,
+                                     .id = id,
+                                     .label = label,
+                                     .line = view_amount(view, figure, amount),
+                                     .go = LP(view->call, "%s/one/%s/%s/0%s", view->base,
+                                              figure->id, page->step, page->back)});
+}
+
 /* A share's rows are only those above the line; this leads to those below it. */
 static void put_whole(const struct figure_page *page)
 {
-    struct figures_view *view = page->view;
-    struct ledger_call *call = view->call;
+    struct ledger_call *call = page->view->call;
+    const struct count *count = page->view->count;
+    bool is_rate = count_is_on_time_rate(count, page->figure);
     const struct figure *whole =
-        catalogue_find_figure(call->catalogue, call->station, page->figure->share_of);
+        is_rate ? count_on_time_part(count, page->figure, ON_TIME_DUE)
+                : catalogue_find_figure(call->catalogue, call->station, page->figure->share_of);
     if (whole != NULL) {
-        struct amount amount = count_amount(view->count, whole, view->months, page->region);
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .id = "figure.whole",
-                             .label = LF(call, MSG_FIGURES_WHOLE, text_in(whole->name, call->lang)),
-                             .line = view_amount(view, whole, amount),
-                             .go = LP(call, "%s/one/%s/%s/0%s", view->base, whole->id, page->step,
-                                      page->back)});
+        put_related(page, "figure.whole",
+                    LF(call, MSG_FIGURES_WHOLE, text_in(whole->name, call->lang)), whole);
+    }
+    if (is_rate) {
+        put_related(page, "figure.late", LT(call, MSG_FIGURES_LATE),
+                    count_on_time_part(count, page->figure, ON_TIME_LATE));
+        put_related(page, "figure.delayed", LT(call, MSG_FIGURES_DELAYED),
+                    count_on_time_part(count, page->figure, ON_TIME_DELAYED));
     }
 }
 
@@ -238,6 +257,9 @@ bool view_show_figure(struct figures_view *view)
         .figure = catalogue_find_figure(call->catalogue, call->station, call->args[ARG_FIGURE]),
         .step = STEP_ALL,
         .back = ""};
+    bool is_of_content = page.figure != NULL;
+    page.figure =
+        is_of_content ? page.figure : count_find_on_time_part(view->count, call->args[ARG_FIGURE]);
     if (page.figure == NULL) {
         return false;
     }
@@ -257,7 +279,9 @@ bool view_show_figure(struct figures_view *view)
     call->page.up = str_equal(call->args[ARG_BACK], "reports")
                         ? page.back + 1
                         : LP(call, "%s%s", view->base, page.back);
-    offer_tools(&page);
+    if (is_of_content) {
+        offer_tools(&page);
+    }
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_ROW,
                          .icon = "chart",

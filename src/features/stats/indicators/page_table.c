@@ -105,6 +105,20 @@ static void put_head(const struct sheet_of_table *sheet)
     }
 }
 
+/* Returns the small line under a number, or NULL. */
+static const char *remark_of(const struct figures_view *view, const struct figure *figure,
+                             struct region region, struct amount amount)
+{
+    if (!amount.is_known || !count_is_on_time_rate(view->count, figure)) {
+        return amount.is_supplemented ? LT(view->call, MSG_FIGURES_SUPPLEMENTED) : NULL;
+    }
+    const char *late = on_time_number(view->count, figure, ON_TIME_LATE, view->months, region);
+    return str_equal(late, "0")
+               ? NULL
+               : LF(view->call, MSG_FIGURES_LATE_CELL, late,
+                    on_time_number(view->count, figure, ON_TIME_DELAYED, view->months, region));
+}
+
 static void put_figure(struct sheet_of_table *sheet, const struct figure *figure)
 {
     struct figures_view *view = sheet->view;
@@ -127,7 +141,7 @@ static void put_figure(struct sheet_of_table *sheet, const struct figure *figure
                        .column = (int)k + 1,
                        .id = LP(call, "cell.%s.%zu", figure->id, k + 1),
                        .label = amount_number(figure, amount, call->arena),
-                       .line = amount.is_supplemented ? LT(call, MSG_FIGURES_SUPPLEMENTED) : NULL,
+                       .line = remark_of(view, figure, sheet->columns[k].region, amount),
                        .mark = (enum outline_mark)amount.attention,
                        .tag = amount.attention != ATTENTION_NONE
                                   ? attention_words(amount.attention, call->lang)

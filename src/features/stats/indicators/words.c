@@ -10,6 +10,7 @@
 #include "features/roster/content.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/measure.h"
+#include "features/stats/indicators/subjects.h"
 #include "features/teams/content.h"
 #include "features/wall/content.h"
 
@@ -57,6 +58,13 @@ const char *amount_words(const struct figure *figure, struct amount amount, enum
     bool is_bare = !amount.is_known || figure_unit(figure) == UNIT_PERMILLE || unit[0] == '\0' ||
                    (lang != LANG_ZH && str_equal(number, "1"));
     return is_bare ? number : arena_printf(arena, "%s %s", number, unit);
+}
+
+const char *on_time_number(struct count *count, const struct figure *rate, enum on_time_part part,
+                           struct months months, struct region region)
+{
+    const struct figure *figure = count_on_time_part(count, rate, part);
+    return amount_number(figure, count_amount(count, figure, months, region), count->arena);
 }
 
 const char *attention_words(enum attention attention, enum lang lang)
@@ -121,7 +129,7 @@ static struct text name_of(const struct catalogue *catalogue, uint64_t kinds, co
     return page != NULL ? page->name : (struct text){"", ""};
 }
 
-const char *counted_subject_words(const struct count *count, const struct figure *figure,
+const char *counted_subject_words(struct count *count, const struct figure *figure,
                                   const struct counted *row, enum lang lang)
 {
     const struct roster *roster = figure->measure == MEASURE_POSTS
@@ -129,10 +137,13 @@ const char *counted_subject_words(const struct count *count, const struct figure
                                       : NULL;
     const struct roster_term *post =
         roster != NULL ? roster_find_term(roster->posts, row->subject) : NULL;
-    return text_in(post != NULL
-                       ? post->name
-                       : name_of(count->catalogue, measure_kinds(figure->measure), row->subject),
-                   lang);
+    uint64_t kinds = measure_kinds(figure->measure);
+    struct text name = post != NULL ? post->name : name_of(count->catalogue, kinds, row->subject);
+    const struct subject *removed =
+        text_is_empty(name) && kinds != 0
+            ? subject_find(count->subjects, kinds, row->subject, count->today)
+            : NULL;
+    return text_in(removed != NULL && !removed->is_confidential ? removed->name : name, lang);
 }
 
 /* ---- definitions ---- */
@@ -184,7 +195,10 @@ const char *figure_definition(const struct catalogue *catalogue, const struct fi
         text_word(lang, "measure", word),
         filters_of(catalogue, figure, lang, arena),
         figure->has_age ? text_get(lang, MSG_FIGURES_AGE_KNOWN) : NULL,
-        whole != NULL ? text_fmt(arena, lang, MSG_FIGURES_SHARE, text_in(whole->name, lang)) : NULL,
+        whole == NULL ? NULL
+        : on_time_divides(figure, whole)
+            ? text_get(lang, MSG_FIGURES_SHARE_OF_DUE)
+            : text_fmt(arena, lang, MSG_FIGURES_SHARE, text_in(whole->name, lang)),
         measure_is_stock(figure->measure) ? text_get(lang, MSG_FIGURES_STOCK) : NULL,
         text_in(figure->line, lang),
     };

@@ -223,7 +223,7 @@ static void read_length(struct event_row *out, struct arena *scratch)
     }
     double minutes = length.n * (length.unit == QUANTITY_HOURS ? HOUR_MINUTES : 1);
     /* Less is a time of day that a spreadsheet has saved as a part of a day, without its format. */
-    if (!is_good || length.unit < QUANTITY_HOURS || length.is_myriads ||
+    if (!is_good || length.unit < QUANTITY_HOURS || length.power > 0 ||
         minutes < SHORTEST_MINUTES || minutes > RECAP_MINUTES_MAX) {
         row_mistake(row, EVENT_LENGTH, IT(row->import, MSG_CELL_MINUTES));
     } else {
@@ -258,7 +258,13 @@ static void read_came(struct event_row *out, struct arena *scratch)
         is_good = strchr(plain, ' ') == NULL || strspn(strchr(plain, ' ') + 1, DIGITS) == 0;
         is_good = is_good && quantity_read(scratch, (struct cell){.text = plain}, &came);
     }
-    if (!is_good || came.unit > QUANTITY_PIECES || came.is_myriads || came.n > RECAP_CAME_MAX ||
+    const char *heading =
+        cell_word(scratch, sheet_cell(row->sheet, row->header, (size_t)row->at[EVENT_CAME]));
+    if (came.unit == QUANTITY_BARE && word_has(heading, MSG_SHEET_MULTIPLIERS)) {
+        row_mistake(row, EVENT_CAME, IT(import, MSG_CELL_UNIT_UNCLEAR));
+        return;
+    }
+    if (!is_good || came.unit > QUANTITY_PIECES || came.power > 0 || came.n > RECAP_CAME_MAX ||
         came.n - (double)(int64_t)(came.n + 1e-6) > 1e-6) {
         row_mistake(row, EVENT_CAME,
                     IF(import, MSG_CELL_COUNT, text_number(import->arena, RECAP_CAME_MAX)));

@@ -290,10 +290,20 @@ void label_read_title(struct import *import, struct cell cell, struct arena *scr
     if (word_take(&rest, MSG_COLUMN_MEASURE) < 0 || !unit_read(rest + (*rest == ':'), &unit)) {
         (void)without_unit(word, &unit, scratch);
     }
+    /* 单位 may also name an office, such as 万科社区, so only a list of units is doubted. */
+    bool is_list = rest != word && strchr(rest, ',') != NULL;
+    for (rest += *rest == ':'; is_list && *rest != '\0'; rest += *rest == ',') {
+        struct quantity one = {0};
+        size_t len = strcspn(rest, ",");
+        if (unit_read(arena_strndup(scratch, rest, len), &one) && one.power > 0) {
+            out->unit = (struct quantity){.is_unclear = true};
+        }
+        rest += len;
+    }
     /* That things are counted is no news. */
-    if (unit.is_myriads || unit.unit == QUANTITY_MINUTES) {
-        out->unit = (struct quantity){.is_myriads = unit.is_myriads,
-                                      .unit = unit.is_myriads ? QUANTITY_BARE : unit.unit};
+    if (unit.power > 0 || unit.unit == QUANTITY_MINUTES) {
+        out->unit = (struct quantity){
+            .power = unit.power, .unit = unit.unit == QUANTITY_MINUTES ? unit.unit : QUANTITY_BARE};
     }
     when_find(&import->book, word, &out->when);
     about_add(out, &(struct about){.figure = figure_in(import, word),
@@ -311,7 +321,7 @@ void about_add(struct about *about, const struct about *more)
         about->when.first = more->when.first;
         about->when.last = more->when.last;
     }
-    if (more->unit.unit != QUANTITY_BARE || more->unit.is_myriads) {
+    if (more->unit.unit != QUANTITY_BARE || more->unit.power > 0 || more->unit.is_unclear) {
         about->unit = more->unit;
     }
     about->is_of_now = about->is_of_now || more->is_of_now;

@@ -35,11 +35,18 @@ enum quantity_unit { QUANTITY_BARE, QUANTITY_PIECES, QUANTITY_HOURS, QUANTITY_MI
 struct quantity {
     double n;
     enum quantity_unit unit;
-    bool is_myriads;  /* 万: n is not multiplied yet */
+    /* Of 百, 千, 万 or the like: the power of ten by which n is still to be multiplied. */
+    int power;
+    bool is_unclear;  /* the unit has such a word, and cannot be read */
     const char *word; /* of QUANTITY_PIECES: 人次 */
 };
 /* A unit alone, which leaves n as it is. */
 bool unit_read(const char *word, struct quantity *out);
+/* The same where the table says that this is a unit. If it cannot be read and may hide a multiplier
+ * (千册, or 人、千份), `is_unclear` is set. */
+void unit_read_declared(const char *word, struct quantity *out);
+/* Goes over a multiplier, and returns its power of ten; 0 if there is none. */
+int unit_take_power(const char **word);
 /* 1,204, 12人, 1.2万, 3.5小时, 1小时30分, 1:30. */
 bool quantity_read(struct arena *arena, struct cell cell, struct quantity *out);
 

@@ -4,13 +4,7 @@
 #include "base/str.h"
 #include "features/stats/manual_entry/layout.h"
 
-enum {
-    HOUR_MINUTES = 60,
-    MYRIAD = 10000,
-    TOLD_MOST = 30,
-    HEADERS_MAX = 200,
-    ROLES = LAYOUT_SHARES + 1
-};
+enum { HOUR_MINUTES = 60, TOLD_MOST = 30, HEADERS_MAX = 200, ROLES = LAYOUT_SHARES + 1 };
 
 /* A cell that is the sum of others, of which it may say no more than the figure. */
 struct sum {
@@ -83,6 +77,7 @@ static void tell_unit(struct table *t, struct spot spot, const struct figure *fi
 {
     struct import *import = t->import;
     const char *own = text_in(figure->unit, LANG_ZH);
+    (void)unit_take_power(&own);
     if (own[0] != '\0' && !str_equal(own, unit) &&
         !str_equal(text_in(figure->unit, LANG_EN), unit) && tell_once(&t->units, figure->id)) {
         import_tell(import, IMPORT_REMARK, spot_name(import, spot),
@@ -91,14 +86,37 @@ static void tell_unit(struct table *t, struct spot spot, const struct figure *fi
     }
 }
 
+/* Returns what one of the table's unit is in the figure's own, which may have a multiplier too. */
+static double factor_of(struct quantity unit, const struct figure *figure)
+{
+    struct quantity own = {0};
+    double factor = 1;
+    if (unit.unit != QUANTITY_BARE || unit.power > 0) {
+        (void)unit_read(text_in(figure->unit, LANG_ZH), &own);
+    }
+    for (int power = unit.power; power > own.power; power--) {
+        factor *= 10;
+    }
+    for (int power = unit.power; power < own.power; power++) {
+        factor /= 10;
+    }
+    return factor;
+}
+
 /* In the figure's unit. False: it is none, which is told. */
 static bool read_number(struct table *t, struct spot spot, const struct about *about, int64_t *out)
 {
     bool is_time = figure_unit(about->figure) == UNIT_MINUTES;
     struct quantity one;
     bool is_good = quantity_read(&t->scratch, cell_at(spot), &one);
-    struct quantity unit = one.unit != QUANTITY_BARE || one.is_myriads ? one : about->unit;
-    double n = one.n * (unit.is_myriads ? MYRIAD : 1) *
+    struct quantity unit = one.unit != QUANTITY_BARE ? one : about->unit;
+    unit.power = one.power > 0 ? one.power : unit.power;
+    if (unit.is_unclear &&
+        (unit.word == NULL || !str_equal(unit.word, text_in(about->figure->unit, LANG_ZH)))) {
+        spot_mistake(t->import, spot, IT(t->import, MSG_CELL_UNIT_UNCLEAR));
+        return false;
+    }
+    double n = one.n * factor_of(unit, about->figure) *
                (is_time && unit.unit != QUANTITY_MINUTES ? HOUR_MINUTES : 1);
     is_good = is_good && n <= SUPPLEMENT_N_MAX &&
               (unit.unit == QUANTITY_BARE || (unit.unit == QUANTITY_PIECES) != is_time);
@@ -342,6 +360,11 @@ static bool add_label(struct table *t, struct row *row, size_t column, struct ab
     if (fits || label->kind == LABEL_SUM) {
         about_add(about, &label->about);
         return true;
+    }
+    if (axis == AXIS_UNIT) {
+        struct about declared = {0};
+        unit_read_declared(cell_word(&t->scratch, cell_at(spot)), &declared.unit);
+        about_add(about, &declared);
     }
     if (axis == AXIS_UNIT || (row->is_sum && label->kind == LABEL_BLANK)) {
         return true;

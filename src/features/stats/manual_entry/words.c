@@ -236,17 +236,32 @@ void when_find(const struct workbook *book, const char *word, struct when *out)
 
 /* ---- numbers ---- */
 
+int unit_take_power(const char **word)
+{
+    /* In the order of the message's words. */
+    static const int powers[] = {2, 3, 4, 5, 6, 7, 8, 2, 3, 6};
+    int which = word_take(word, MSG_SHEET_MULTIPLIERS);
+    return which >= 0 && (size_t)which < sizeof powers / sizeof powers[0] ? powers[which] : 0;
+}
+
 bool unit_read(const char *word, struct quantity *out)
 {
-    struct quantity unit = {.n = out->n, .is_myriads = takes(&word, MSG_SHEET_MYRIAD)};
+    struct quantity unit = {.n = out->n, .power = unit_take_power(&word)};
     unit.word = word;
     unit.unit = sheet_is_among(word, MSG_SHEET_HOURS)     ? QUANTITY_HOURS
                 : sheet_is_among(word, MSG_SHEET_MINUTES) ? QUANTITY_MINUTES
                 : sheet_is_among(word, MSG_SHEET_PIECES)  ? QUANTITY_PIECES
                                                           : QUANTITY_BARE;
-    bool is_unit = unit.unit != QUANTITY_BARE || (unit.is_myriads && word[0] == '\0');
+    bool is_unit = unit.unit != QUANTITY_BARE || (unit.power > 0 && word[0] == '\0');
     *out = is_unit ? unit : *out;
     return is_unit;
+}
+
+void unit_read_declared(const char *word, struct quantity *out)
+{
+    if (!unit_read(word, out) && word_has(word, MSG_SHEET_MULTIPLIERS)) {
+        *out = (struct quantity){.is_unclear = true, .word = word};
+    }
 }
 
 /* 1 204 is one number, 12 15 are two. */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/store/internal.h"
+#include "features/stats/indicators/subjects.h"
 #include "features/stats/reports/making.h"
 #include "features/teams/recap.h"
 
@@ -19,10 +20,35 @@ struct event {
 
 /* ---- reading ---- */
 
+static const struct subject *find_programme(struct count *count, const char *event, day_number day,
+                                            struct arena *arena)
+{
+    return subject_find(count_subjects(count), KIND(SERIES) | KIND(OCCASION),
+                        arena_strndup(arena, event, strcspn(event, ".")), day);
+}
+
+/* As recap_subject_find, but an activity or occasion that was removed keeps its name, and stays
+ * confidential if it was. */
+static bool find_subject(struct count *count, const struct catalogue *catalogue, const char *event,
+                         day_number day, struct arena *arena, struct recap_subject *out)
+{
+    if (recap_subject_find(catalogue, event, out)) {
+        return true;
+    }
+    const struct subject *removed = find_programme(count, event, day, arena);
+    if (removed == NULL || removed->removed_by == 0) {
+        return false;
+    }
+    *out =
+        (struct recap_subject){.name = removed->name, .is_confidential = removed->is_confidential};
+    return true;
+}
+
 struct event_list events_noted(const struct paper_order *order, struct arena *arena)
 {
 #define NOTED " FROM recap WHERE station = ?1 AND day >= ?2 AND day <= ?3 AND minutes > 0"
     const struct catalogue *catalogue = store_catalogue(order->store);
+    struct count *count = count_begin(order->store, order->keys, order->station, order->now, arena);
     int64_t first = order->months.first, last = order->months.last;
     int64_t most =
         db_int(order->store->db, 0, "SELECT count(*)" NOTED, "sii", order->station, first, last);
@@ -33,7 +59,8 @@ struct event_list events_noted(const struct paper_order *order, struct arena *ar
     while (query_next(query)) {
         struct recap_subject subject = {0};
         const char *id = query_text(query, 0), *title = query_text(query, 2);
-        bool is_known = recap_subject_find(catalogue, id, &subject);
+        bool is_known =
+            find_subject(count, catalogue, id, (day_number)query_int(query, 1), arena, &subject);
         if (subject.is_confidential) {
             list.untold++;
             continue;
@@ -144,25 +171,30 @@ static bool read_event(struct making *making, const char *id, struct event *even
 {
     struct recap_subject subject = {0};
     struct session_plan plan = {0};
-    bool is_known = recap_subject_find(making->catalogue, id, &subject);
+    bool is_known = find_subject(making->count, making->catalogue, id,
+                                 day_of_instant(making->order->now), making->arena, &subject);
     const struct series *series = subject.series;
     bool is_planned = series != NULL && catalogue_find_session(making->catalogue, id, &plan) &&
                       !plan.is_withdrawn &&
                       catalogue_is_for(series->station, making->order->station);
-    *event = (struct event){
-        .id = arena_strdup(making->arena, id),
-        .programme = "",
-        .name = is_known ? making_copy(making, subject.name) : MT(making, MSG_RECAP_UNNAMED),
-        .where = series != NULL ? making_copy(making, series->facts.where) : "",
-        .who = series != NULL ? making_copy(making, series->facts.who) : "",
-        .grid_id = series != NULL ? arena_strdup(making->arena, series->grid) : "",
-        .teams = "",
-        .words = "",
-        .day = day_of_instant(plan.starts_at),
-        .is_confidential = subject.is_confidential,
-        .capacity = series != NULL ? series->bookable.capacity : 0};
+    *event = (struct event){.id = arena_strdup(making->arena, id),
+                            .programme = "",
+                            .name = is_known ? making_copy(making, subject.name)
+                                             : MT(making, MSG_RECAP_UNNAMED),
+                            .where = series != NULL ? making_copy(making, series->facts.where) : "",
+                            .who = series != NULL ? making_copy(making, series->facts.who) : "",
+                            .grid_id = "",
+                            .teams = "",
+                            .words = "",
+                            .day = day_of_instant(plan.starts_at),
+                            .is_confidential = subject.is_confidential,
+                            .capacity = series != NULL ? series->bookable.capacity : 0};
     read_recap(making, &subject, event);
     event->programme = is_known ? event->programme : ""; /* it may have been confidential */
+    const struct subject *then = find_programme(making->count, id, event->day, making->arena);
+    if (event->grid_id[0] == '\0' && then != NULL) {
+        event->grid_id = arena_strdup(making->arena, then->grid);
+    }
     read_numbers(making, event);
     event->grid = making_grid_name(making, event->grid_id);
     event->when = text_date_year(making->arena, making->lang, instant_of_day(event->day, 0));

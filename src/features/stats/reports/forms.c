@@ -289,6 +289,25 @@ static bool has_total(struct scopes scopes)
     return false;
 }
 
+/* Adds a note with the whole station's numbers if the figure is the on-time rate. */
+static void note_late(struct making *making, const char *id, struct text name)
+{
+    const struct figure *rate = find_figure(making, id);
+    const char *numbers[ON_TIME_PARTS];
+    struct months months = making->order->months;
+    if (rate == NULL || !count_is_on_time_rate(making->count, rate) ||
+        !count_amount(making->count, rate, months, WHOLE_STATION).is_known) {
+        return;
+    }
+    for (int i = 0; i < ON_TIME_PARTS; i++) {
+        numbers[i] =
+            on_time_number(making->count, rate, (enum on_time_part)i, months, WHOLE_STATION);
+    }
+    making_note(making, MF(making, MSG_PAPER_NOTE_LATE,
+                           text_in(text_is_empty(name) ? rate->name : name, making->lang),
+                           numbers[ON_TIME_DUE], numbers[ON_TIME_LATE], numbers[ON_TIME_DELAYED]));
+}
+
 enum status form_make(struct making *making)
 {
     const struct report *report =
@@ -301,6 +320,9 @@ enum status form_make(struct making *making)
     begin_list(making, false);
     struct scopes scopes = scopes_of(making, report);
     (report->is_across ? put_across : put_down)(making, report, scopes);
+    for (size_t i = 0; i < report->rows_len; i++) {
+        note_late(making, report->rows[i].figure, report->rows[i].name);
+    }
     if (has_total(scopes)) {
         making_note(making, MT(making, MSG_PAPER_NOTE_TOTAL));
     }
@@ -413,6 +435,11 @@ enum status overview_make(struct making *making)
     }
     if (is_ranked && scopes.all[0].grid != NULL) {
         put_ranks(making, overview, scopes);
+    }
+    for (size_t i = 0; i < overview->tables_len; i++) {
+        for (size_t k = 0; k < overview->tables[i].figures.len; k++) {
+            note_late(making, overview->tables[i].figures.ids[k], (struct text){"", ""});
+        }
     }
     if (has_total(scopes)) {
         making_note(making, MT(making, MSG_PAPER_NOTE_TOTAL));

@@ -176,6 +176,7 @@ static enum outcome renew_portrait(struct turn *turn)
     write_note(turn);
     struct count *count =
         count_begin(turn->store, turn->keys, turn->station, turn->now, turn->arena);
+    count_set_public(count);
     json_t *board = portrait_make(turn->store, count, turn->station, turn->today, turn->arena);
     if (board == NULL) {
         return entered > 0 ? OUTCOME_COUNTED : OUTCOME_NOTHING; /* which needs no rest */

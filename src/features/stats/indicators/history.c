@@ -1,0 +1,40 @@
+#include "features/stats/indicators/history.h"
+
+#include "core/store/internal.h"
+
+/* The facts must come out exactly as in format_12_figures.c, or a rebuild reports a difference. */
+static void record_content(struct application *a)
+{
+    db_run(
+        a->store->db,
+        "INSERT INTO content_version(kind, id, op, at, facts)"
+        " SELECT kind, id, ?1, ?2, facts FROM (SELECT kind, id, json_object("
+        "  'station', body ->> 'station', 'category', body ->> 'category', 'grid', body ->> 'grid',"
+        "  'zh', body ->> '$.name.zh', 'en', body ->> '$.name.en',"
+        "  'confidential', body ->> 'confidential', 'of', body -> 'of', 'series', body -> 'series')"
+        "  AS facts FROM content WHERE kind IN('request', 'jot', 'series', 'room', 'occasion',"
+        "   'lendable', 'supply', 'wall', 'figure')"
+        "  UNION ALL SELECT DISTINCT kind, id, NULL FROM content_version"
+        "  WHERE (kind, id) NOT IN (SELECT kind, id FROM content)) AS loaded"
+        " WHERE facts IS NOT (SELECT v.facts FROM content_version v"
+        "  WHERE v.kind = loaded.kind AND v.id = loaded.id ORDER BY v.op DESC LIMIT 1)",
+        "ii", a->n, a->judged_at);
+}
+
+void history_record(struct application *a)
+{
+    if (a->kind == OP_PUBLISH) {
+        record_content(a);
+    } else if (a->kind == OP_FILE || a->kind == OP_CARE_WISH) {
+        db_run(a->store->db,
+               "INSERT INTO request_promise(op, kiosk, due_at)"
+               " SELECT op, kiosk, due_at FROM request WHERE op = ?1 ON CONFLICT DO NOTHING",
+               "i", a->n);
+    }
+}
+
+const struct derived_row history_tables[] = {
+    {"request_promise", "op, kiosk, due_at"},
+    {"content_version", "kind, id, op, at, facts"},
+    {0},
+};

@@ -1,0 +1,12 @@
+/* What the hub records so that the figures of past months do not follow later changes: the first
+ * due time of each request, and the versions of the content that subjects.h reads. */
+#ifndef FEATURES_STATS_INDICATORS_HISTORY_H
+#define FEATURES_STATS_INDICATORS_HISTORY_H
+
+#include "core/store/mechanism.h"
+
+/* The `attend` hook and the derived tables of the feature. */
+void history_record(struct application *a);
+extern const struct derived_row history_tables[];
+
+#endif

@@ -1,0 +1,1 @@
+yizhan_test(test_consequences SOURCES test_consequences.c LINKS studio_fixture)

@@ -1,0 +1,102 @@
+/* What a change of the content leaves dangling, and the warnings before a schedule runs out. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/pages/ledger.h"
+#include "core/store/journal.h"
+#include "features/studio/editor.h"
+#include "support/check.h"
+
+#define THING(kind, id, members)                                                                   \
+    ",[\"" kind "\",\"" id "\",{\"id\":\"" id "\",\"name\":{\"zh\":\"" id "\"}," members "}]"
+#define HERE "\"station\":\"demo\","
+#define DUTY(id, when)                                                                             \
+    THING("duty", id, HERE "\"phone\":\"1\",\"starts\":\"08:00\",\"ends\":\"12:00\"," when)
+
+static void test_studio_names_due_requests(void)
+{
+    struct world world;
+    struct clerk head;
+    struct editor editor;
+    char ticket[TICKET_SIZE];
+    station_start(&world);
+    hire(&world, "li", MEMBER_HEAD, "", &head);
+    const struct catalogue *catalogue = store_catalogue(world.hub.store);
+    const struct request_kind *kind = &catalogue->requests[0];
+    char more[200];
+    snprintf(more, sizeof more, ",\"request\":\"%s\",\"urgency\":\"%s\",\"kiosk\":\"demo-1\"",
+             kind->id, kind->urgencies[0].id);
+    number_make(NUMBER_OF_HUB, 1, ticket);
+    CHECK_INT(world_do(world.hub.store, &world.hub.env, OP_FILE, ticket, more, PROOF_GENUINE).code,
+              VERDICT_ACCEPTED);
+    CHECK_INT(work(&world, &head, OP_TAKE, ticket, "").code, VERDICT_ACCEPTED);
+    CHECK_INT(work_to(&world, &head, OP_DELAY, ticket, "N", "", TEST_NOW + 2 * DAY_S).code,
+              VERDICT_ACCEPTED);
+
+    editor_open(&editor, &world, &head, AT_HUB);
+    editor_do(&editor, "@thing/calendar/2026 new =庙会 day.2026-11-25 day.2026-11-25 @review");
+    CHECK(!editor_reads(&editor, "改成了休息日"));
+    editor_do(&editor, "@thing/calendar/2026 new =灯会 day.2026-11-26 day.2026-11-26 @review");
+    CHECK(editor_reads(&editor, "11月26日 周四 改成了休息日，有 1 件事那天到期"));
+    editor_close(&editor);
+    world_stop(&world);
+}
+
+static const char *reminder_on(struct world *world, const struct member *member, const char *day,
+                               struct arena *arena)
+{
+    struct date date;
+    struct buf out = {0};
+    CHECK(date_parse(day, &date));
+    ledger_put_reminders(&(struct ledger_asker){world->hub.store, &world->hub.keys, member,
+                                                instant_of_day(day_of_date(date), 0), LANG_EN},
+                         "demo", &out);
+    const char *text = arena_strdup(arena, out.data);
+    buf_fini(&out);
+    return text;
+}
+
+static void test_schedules_run_out(void)
+{
+    /* clang-format off */
+    static const char content[] =
+        THING("calendar", "2026", "\"announced\":true,\"known_until\":\"2026-12-31\",\"holidays\":["
+              "{\"name\":\"a\",\"from\":\"2026-05-01\",\"until\":\"2026-05-01\"},"
+              "{\"name\":\"b\",\"from\":\"2026-10-01\",\"until\":\"2026-10-01\"}],"
+              "\"terms\":[{\"from\":\"2026-03-01\",\"until\":\"2026-07-10\"}]")
+        DUTY("weekly", "\"weekdays\":[\"mon\",\"thu\",\"fri\"]")
+        DUTY("feast", "\"dates\":[\"2026-05-01\"]");
+    /* clang-format on */
+    static const struct {
+        const char *words, *quiet, *warned;
+    } cases[] = {{"school calendar ends on 10\u00a0Jul", "2026-06-09", "2026-06-10"},
+                 {"No duty is planned for 1\u00a0Oct", "2026-08-30", "2026-08-31"},
+                 {"holiday calendar ends on 31\u00a0Dec", "2026-11-30", "2026-12-01"},
+                 {"holidays of 2027 are missing", "2026-12-31", "2027-01-01"}};
+    struct world world;
+    struct arena arena = {0};
+    struct member head = {.role = MEMBER_HEAD, .station = "demo", .is_active = true},
+                  greeter = head;
+    greeter.role = MEMBER_GREETER;
+    world_start(&world, 1);
+    fixture_publish_changed(
+        world.hub.store, 2,
+        "\"repeat\":{\"every\":\"school-day\"},\"starts\":\"10:00\",\"ends\":\"11:00\"", NULL,
+        content);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        CHECK(!strstr(reminder_on(&world, &head, cases[i].quiet, &arena), cases[i].words));
+        CHECK(strstr(reminder_on(&world, &head, cases[i].warned, &arena), cases[i].words) != NULL);
+        CHECK(!strstr(reminder_on(&world, &greeter, cases[i].warned, &arena), cases[i].words));
+    }
+    arena_fini(&arena);
+    world_stop(&world);
+}
+
+int main(void)
+{
+    test_studio_names_due_requests();
+    test_schedules_run_out();
+    return check_done();
+}
