@@ -5,6 +5,7 @@ import pathlib
 import re
 import sys
 import urllib.error
+import urllib.parse
 import urllib.request
 import zipfile
 
@@ -166,11 +167,17 @@ class ImportTest(StageTest):
         self.assertIn("赵建国", self.send(head, rows="all"))
         latest = re.search(r"imports/(\w{32})", head.ask("/counter/ledger/imports")[1])[1]
         self.assertIn("撤回这次导入", head.ask(f"/counter/ledger/imports/{latest}/undo")[1])
-        said = self.hub.ctl("import", "--undo", latest[:8], "--station", "demo", "--lang", "zh").stdout
+        said = self.hub.ctl("import", "--undo", latest[:8], "--station", "demo", "--lang", "zh")
         self.assertIn("已撤回 22 条，保留 0 条", said)
         self.assertEqual(self.count(), 1)
         self.assertIn("没变 1", self.take(HEADER + "王秀英,纺机新村1-1-101"))
         self.assertIn("新增 19，有改动 3", self.take(sample("register.xlsx"), "--dry-run"))
+        first = re.findall(r"imports/(\w{32})", head.ask("/counter/ledger/imports")[1])[1]
+        page = head.ask(f"/counter/ledger/imports/{first}/undo")[1]
+        fields = dict(re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page))
+        with head.opener.open(head.address + "/counter/ledger", urllib.parse.urlencode(fields).encode()) as answer:
+            self.assertIn("已撤回 1 条，保留 0 条", answer.read().decode())
+        self.assertEqual(self.count(), 0)
         self.hub.ctl("rebuild")
 
 
