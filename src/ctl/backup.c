@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "core/store/examine.h"
 #include "core/store/gauges.h"
 #include "ctl/ctl.h"
 #include "ctl/sealed.h"
@@ -30,12 +31,32 @@ static void note_backup(const struct hub_place *place, const struct env *env)
     store_close(store);
 }
 
+/* A copy of a damaged database would in time displace the good backups. */
+static int write_backup(const struct hub_place *place, struct ctl *ctl, const char *target,
+                        bool is_forced)
+{
+    char why[DAMAGE_ADVICE_SIZE] = "", reason[DAMAGE_REASON_SIZE] = "";
+    if (!is_forced && examine_and_note(ctl->store, reason) == ERR_PARSE) {
+        damage_advise(place->db, reason, why, sizeof why);
+        return ctl_fail(place->program, "no backup was made: %s", why);
+    }
+    if (store_backup(ctl->store, target, why, sizeof why) != OK) {
+        return ctl_fail(place->program, "%s", why);
+    }
+    printf("%s is %s copy of %s\n", target, is_forced ? "an unchecked" : "a checked", place->db);
+    int exit_status = sealed_write(place, ctl, target);
+    note_backup(place, &ctl->env);
+    return exit_status;
+}
+
 int ctl_backup(int argc, char **argv)
 {
-    enum { DB, KEY, LEN };
+    enum { DB, KEY, FORCE, LEN };
     static const struct program_option options[LEN] = {
         [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
         [KEY] = {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
+        [FORCE] = {"--force", NULL, "copy the database even if some rows are damaged",
+                   OPTION_OPTIONAL},
     };
     static const struct program program = {
         .name = "yizhanctl backup",
@@ -50,7 +71,7 @@ int ctl_backup(int argc, char **argv)
         .arguments_max = 1};
     const char *values[LEN] = {NULL};
     const char *arguments[2];
-    char why[CTL_WHY_SIZE] = "", beside[PATH_MAX];
+    char beside[PATH_MAX];
     struct ctl ctl = {0};
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
@@ -60,13 +81,7 @@ int ctl_backup(int argc, char **argv)
     struct hub_place place = {&program, values[DB], values[KEY] != NULL ? values[KEY] : beside};
     int exit_status = ctl_open(&ctl, &program, values[DB], CTL_AS_IT_IS, STORE_READ_ONLY);
     if (exit_status == EXIT_SUCCESS) {
-        if (store_backup(ctl.store, arguments[0], why, sizeof why) == OK) {
-            printf("%s is a checked copy of %s\n", arguments[0], values[DB]);
-            exit_status = sealed_write(&place, &ctl, arguments[0]);
-            note_backup(&place, &ctl.env);
-        } else {
-            exit_status = ctl_fail(&program, "%s", why);
-        }
+        exit_status = write_backup(&place, &ctl, arguments[0], values[FORCE] != NULL);
     }
     ctl_close(&ctl);
     return exit_status;

@@ -14,6 +14,7 @@
 #include "core/crypto/env_real.h"
 #include "core/crypto/hub_data.h"
 #include "core/domain/calendar.h"
+#include "core/store/damage.h"
 #include "core/store/feed.h"
 #include "core/store/fleet.h"
 #include "core/store/journal.h"
@@ -445,6 +446,7 @@ static int swap(const struct restoring *r)
                         "%s cannot be put in place: %s; the previous database is at %s",
                         r->place.db, status_text(status), r->aside);
     }
+    damage_forget(r->place.db);
     printf("%s is restored from %s\n", r->place.db, r->copy);
     if (had_one) {
         printf("what it replaced is %s\n", r->aside);

@@ -13,6 +13,7 @@
 #include "core/domain/calendar.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
+#include "core/store/damage.h"
 #include "core/store/journal.h"
 #include "ctl/ctl.h"
 #include "service/registry/features.h"
@@ -96,6 +97,11 @@ int ctl_open(struct ctl *ctl, const struct program *program, const char *db_path
     enum status status = store_open(&options, &ctl->store, why, sizeof why);
     if (status == ERR_VERSION && access == STORE_READ_ONLY) {
         status = upgrade_and_read(options, &ctl->store, why, sizeof why);
+    }
+    if (status == ERR_PARSE) {
+        char advice[DAMAGE_ADVICE_SIZE];
+        damage_advise(db_path, why, advice, sizeof advice);
+        return ctl_fail(program, "%s", advice);
     }
     if (status != OK) {
         return ctl_fail(program, "%s", why);

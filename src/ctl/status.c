@@ -7,6 +7,7 @@
 #include "core/crypto/ticket.h"
 #include "core/fleet/trouble.h"
 #include "core/i18n/text.h"
+#include "core/store/examine.h"
 #include "core/store/fleet.h"
 #include "core/store/gauges.h"
 #include "ctl/ctl.h"
@@ -36,6 +37,18 @@ static void print_troubles(const struct fleet_status *status, const struct vital
     }
 }
 
+static void print_repair(void *ctx, const char *word, const char *tickets)
+{
+    struct arena arena = {0};
+    struct trouble trouble = {0};
+    (void)ctx;
+    (void)str_copy(trouble.word, sizeof trouble.word, word);
+    (void)str_copy(trouble.tickets, sizeof trouble.tickets, tickets);
+    printf("      needs a person: %s. %s\n", trouble_what(&arena, LANG_EN, &trouble, 0),
+           trouble_help(LANG_EN, word));
+    arena_fini(&arena);
+}
+
 static void print_kiosk(void *ctx, const struct fleet_status *status)
 {
     struct ctl *ctl = ctx;
@@ -49,6 +62,8 @@ static void print_kiosk(void *ctx, const struct fleet_status *status)
         print_vitals(&vitals);
         print_troubles(status, &vitals, ctl->env.wall(ctl->env.ctx));
     }
+    repair_each_trouble(ctl->store, status->kiosk.id, ctl->env.wall(ctl->env.ctx), print_repair,
+                        NULL);
     if (status->kiosk.is_active && status->set_back_at != 0) {
         ctl_format_time(status->set_back_at, contact);
         printf("      on %s it used its numbers again: its disk was put back to an older state, or "
@@ -98,7 +113,8 @@ static int print_status(const struct program *program, struct ctl *ctl)
     char url[META_VALUE_MAX] = "none yet";
     if (gauges_read(ctl->store, ctl->env.wall(ctl->env.ctx), &figures) != OK ||
         gauges_tally_ops(ctl->store, &tally) != OK) {
-        return ctl_fail(program, "the database cannot be read");
+        return ctl_fail(program,
+                        "the database cannot be read; yizhanctl backup checks it for damage");
     }
     if (store_meta_get(ctl->store, "hub_key", key, sizeof key)) {
         key[16] = '\0'; /* enough to tell hubs apart */
@@ -128,6 +144,23 @@ static int print_status(const struct program *program, struct ctl *ctl)
     return EXIT_SUCCESS;
 }
 
+/* A large database takes minutes to examine, so the hub's daily search has to do for it. The state
+ * of a damaged one is not printed, because its figures may be wrong. */
+static int check_and_print(const struct program *program, struct ctl *ctl, const char *db_path)
+{
+    char reason[DAMAGE_REASON_SIZE] = "", advice[DAMAGE_ADVICE_SIZE] = "";
+    if (examine_is_quick(db_path) && examine_and_note(ctl->store, reason) == ERR_PARSE) {
+        damage_advise(db_path, reason, advice, sizeof advice);
+        return ctl_fail(program, "%s", advice);
+    }
+    enum fault fault = fault_find(db_path, advice);
+    int exit_status = fault == FAULT_DAMAGED ? EXIT_FAILED : print_status(program, ctl);
+    if (fault == FAULT_DISK_LOW) {
+        printf("needs a person: %s\n", advice);
+    }
+    return fault >= FAULT_DISK_FULL ? ctl_fail(program, "%s", advice) : exit_status;
+}
+
 int ctl_status(int argc, char **argv)
 {
     static const struct program_option options[] = {
@@ -146,7 +179,7 @@ int ctl_status(int argc, char **argv)
     }
     int exit_status = ctl_open(&ctl, &program, values[0], CTL_MUST_EXIST, STORE_READ_ONLY);
     if (exit_status == EXIT_SUCCESS) {
-        exit_status = print_status(&program, &ctl);
+        exit_status = check_and_print(&program, &ctl, values[0]);
     }
     ctl_close(&ctl);
     return exit_status;

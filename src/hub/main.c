@@ -30,6 +30,7 @@
 #include "hub/tls/tls_counter.h"
 #include "hub/web/counter.h"
 #include "service/engine/data.h"
+#include "service/engine/examiner.h"
 #include "service/engine/step.h"
 
 #define LOG_MODULE "hub"
@@ -161,6 +162,7 @@ struct running {
     struct counter_port port;
     struct recorder *recorder;
     struct repairer *repairer; /* NULL if there is nothing to repair */
+    struct examiner *examiner;
     bool is_shell_running;
 };
 
@@ -306,6 +308,12 @@ static enum status running_start(struct hub_data *data, const struct settings *s
         snprintf(why, why_size, "the journal's thread cannot be started");
         return status;
     }
+    status = examiner_start(&(struct examiner_setup){.db_path = settings->db, .env = env},
+                            &out->examiner);
+    if (status != OK) {
+        snprintf(why, why_size, "the examiner's thread cannot be started");
+        return status;
+    }
     return listen_everywhere(settings, out, why, why_size);
 }
 
@@ -343,6 +351,7 @@ static void running_end(struct running *running)
     shell_destroy(running->shell);
     hub_close(running->hub);
     recorder_end(running->recorder);
+    examiner_end(running->examiner);
 }
 
 static int run(const struct settings *settings, const sigset_t *signals)

@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/store/damage.h"
 #include "hub/door.h"
 #include "hub/metrics.h"
 #include "hub/pages.h"
@@ -172,10 +173,14 @@ static void handle_health(struct routes *routes, struct http_request *request)
     struct shell_figures figures;
     char role[META_VALUE_MAX];
     shell_read_figures(routes->shell, &figures);
-    if (!store_meta_get(routes->reader, "role", role, sizeof role)) {
+    enum fault fault = fault_find(store_path(routes->reader), NULL);
+    if (fault >= FAULT_DISK_FULL) {
+        answer_text(routes, request, 503, fault_public_advice(fault));
+    } else if (!store_meta_get(routes->reader, "role", role, sizeof role)) {
         answer_text(routes, request, 503, "the database does not answer\n");
     } else if (figures.is_failing) {
-        answer_text(routes, request, 503, "the database does not take changes\n");
+        answer_text(routes, request, 503,
+                    "the database does not take changes; check its disk, and see the hub's log\n");
     } else {
         answer_text(routes, request, 200, "ok\n");
     }

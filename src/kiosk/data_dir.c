@@ -12,7 +12,9 @@
 #include "core/content/load/content.h"
 #include "core/crypto/ticket.h"
 #include "core/fleet/enrol_code.h"
+#include "core/store/examine.h"
 #include "core/store/fleet.h"
+#include "core/store/repair.h"
 
 #define LOG_MODULE "data"
 #include "base/log.h"
@@ -125,13 +127,53 @@ static enum status enroll_itself(struct kiosk_data *data, const char *station,
     return status;
 }
 
+/* The database is left as it is and is not held open, so that yizhanctl restore can replace it. */
+static enum status wait_for_restore(const char *db, const struct env *env, struct kiosk_data *data,
+                                    char *why, size_t why_size)
+{
+    char reason[DAMAGE_REASON_SIZE] = "";
+    struct store_options empty = {
+        .mechanisms = mechanisms, .path = ":memory:", .role = STORE_KIOSK, .env = env};
+    (void)damage_read(db, reason);
+    LOG_ERR("%s is damaged (%s); restore the newest backup with yizhanctl restore BACKUP --db %s "
+            "--key KEY, where KEY is the file hub.key beside it",
+            db, reason, db);
+    hub_data_close(&data->hub_data);
+    data->is_alone = data->needs_restore = true;
+    enum status status = store_open(&empty, &data->hub_data.store, why, why_size);
+    if (status == OK) {
+        status = store_open(&empty, &data->hub_data.reader, why, why_size);
+    }
+    data->writer = data->hub_data.store;
+    data->reader = data->hub_data.reader;
+    return status;
+}
+
+/* The key is written after the database, so a key alone means that the database was lost. */
+static bool is_lost(const char *db, const char *key)
+{
+    struct stat info;
+    return (stat(db, &info) != 0 || info.st_size == 0) && is_there(key);
+}
+
 static enum status open_alone(const struct kiosk_options *options, const struct env *env,
                               struct kiosk_data *data, char *why, size_t why_size)
 {
-    char db[PATH_MAX], key[PATH_MAX];
+    char db[PATH_MAX], key[PATH_MAX], reason[DAMAGE_REASON_SIZE];
     path_in(options->data, "yizhan.db", db);
     path_in(options->data, "hub.key", key);
+    if (is_lost(db, key)) {
+        damage_note(db, "it is missing or empty; to start without data, move hub.key away");
+        return wait_for_restore(db, env, data, why, why_size);
+    }
     enum status status = hub_data_open(db, key, env, &data->hub_data, why, why_size);
+    /* Somebody may have put a good copy in its place by hand. */
+    if (status == OK && damage_is_noted(db)) {
+        status = examine_and_note(data->hub_data.reader, reason);
+    }
+    if (status != OK && damage_is_noted(db)) {
+        return wait_for_restore(db, env, data, why, why_size);
+    }
     if (status != OK) {
         return status;
     }
@@ -167,7 +209,7 @@ static enum status settle_alone(const struct kiosk_options *options, const struc
 enum status kiosk_data_settle(const struct kiosk_options *options, const struct env *env,
                               struct kiosk_data *data, char *why, size_t why_size)
 {
-    if (!data->is_alone || data->hub) {
+    if (!data->is_alone || data->hub || data->needs_restore) {
         return OK;
     }
     return settle_alone(options, env, data, why, why_size);
@@ -184,14 +226,17 @@ static enum status open_replica(const struct kiosk_options *options, const struc
                                   .path = db,
                                   .role = STORE_KIOSK,
                                   .access = STORE_READ_WRITE,
+                                  .notes_damage = true,
                                   .env = env};
-    enum status status = store_open(&store, &data->writer, why, why_size);
+    enum status status = repair_open_store(&store, data->keys.sign_public, &data->writer,
+                                           &data->spare, why, why_size);
     if (status == OK) {
         store.leaves_log = true;
         status = store_open(&store, &data->linked, why, why_size);
     }
     store.access = STORE_READ_ONLY;
     if (status == OK) {
+        spare_attach(data->spare, data->linked);
         status = store_open(&store, &data->reader, why, why_size);
     }
     return status;
@@ -243,7 +288,7 @@ enum status kiosk_data_open(const struct kiosk_options *options, const struct en
     bool is_in_force = false;
     (void)kiosk_data_catalogue(&data, &is_in_force);
     /* Without a station there is nothing of it to show. */
-    if (!is_alone && !is_in_force && options->station[0] != '\0') {
+    if ((!is_alone || data.needs_restore) && !is_in_force && options->station[0] != '\0') {
         take_content(options->content, env, &data);
     }
     *out = data;
@@ -252,12 +297,21 @@ enum status kiosk_data_open(const struct kiosk_options *options, const struct en
     return OK;
 }
 
+bool kiosk_data_needs_restart(const struct kiosk_data *data)
+{
+    struct stat info;
+    bool is_on_disk = stat(data->db, &info) == 0 && info.st_size > 0;
+    bool is_sound = is_on_disk && !damage_is_noted(data->db);
+    return data->needs_restore ? is_sound : !is_sound;
+}
+
 struct store_options kiosk_data_store(const struct kiosk_data *data, const struct env *env)
 {
     return (struct store_options){.mechanisms = mechanisms,
                                   .path = data->db,
                                   .role = data->is_alone ? STORE_HUB : STORE_KIOSK,
                                   .access = STORE_READ_ONLY,
+                                  .notes_damage = true,
                                   .env = env};
 }
 
@@ -272,6 +326,7 @@ void kiosk_data_close(struct kiosk_data *data)
         store_close(data->reader);
         store_close(data->linked);
         store_close(data->writer);
+        spare_close(data->spare);
     }
     keys_wipe(&data->keys, sizeof data->keys);
     arena_fini(&data->content_arena);

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/keys.h"
+#include "core/store/spare.h"
 #include "core/store/store.h"
 #include "kiosk/options.h"
 #include "service/engine/data.h"
@@ -23,8 +24,11 @@ struct kiosk_data {
     struct store *reader; /* the main thread's */
     struct store *writer; /* the worker's */
     struct store *linked; /* the link's; NULL when alone */
+    struct spare *spare;  /* NULL when alone */
     /* alone: */
     bool is_alone;
+    bool
+        needs_restore; /* the database is damaged and closed; the stores are empty ones in memory */
     struct hub_data hub_data;
     struct hub *hub;
     /* with a hub: --content, shown until the hub's is there */
@@ -42,6 +46,9 @@ enum status kiosk_data_open(const struct kiosk_options *options, const struct en
 enum status kiosk_data_settle(const struct kiosk_options *options, const struct env *env,
                               struct kiosk_data *data, char *why, size_t why_size) MUST_CHECK;
 void kiosk_data_close(struct kiosk_data *data);
+/* Whether the kiosk must start again: damage has been found since it started, or the damaged
+ * database of a stand-alone kiosk has been restored. */
+bool kiosk_data_needs_restart(const struct kiosk_data *data);
 /* For one more reader of the database. */
 struct store_options kiosk_data_store(const struct kiosk_data *data, const struct env *env);
 

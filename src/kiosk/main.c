@@ -2,6 +2,9 @@
 #include <malloc.h>
 #include <signal.h>
 #include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
 
 #include "kiosk/options.h"
 #include "kiosk/shell.h"
@@ -19,5 +22,11 @@ int main(int argc, char **argv)
     (void)mallopt(M_ARENA_MAX, 1);
     struct sigaction ignore = {.sa_handler = SIG_IGN};
     sigaction(SIGPIPE, &ignore, NULL);
-    return shell_run(&options);
+    exit_status = shell_run(&options);
+    if (exit_status == SHELL_RESTART) {
+        execvp(argv[0], argv);
+        perror("yizhan-kiosk: cannot start again");
+        return EXIT_FAILURE;
+    }
+    return exit_status;
 }

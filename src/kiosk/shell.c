@@ -202,8 +202,20 @@ static void turn(struct shell *shell, int64_t latest_ms)
     foresee(shell);
 }
 
+/* A visitor gets a moment to read the screen and take the slip, but cannot delay the repair. */
+static bool is_restart_due(struct shell *shell, int64_t now)
+{
+    enum { GRACE_MS = 20000 };
+    if (shell->restart_ms == 0 && kiosk_data_needs_restart(&shell->data)) {
+        LOG_WARN("the database is damaged or was replaced; the kiosk starts again");
+        shell->restart_ms = now + GRACE_MS;
+    }
+    return shell->restart_ms != 0 &&
+           (now >= shell->restart_ms || (!visit_is_on(&shell->app) && app_is_settled(&shell->app)));
+}
+
 /* With a span of over two minutes the watchdog is fed by the turn that the clock takes anyway. */
-static void loop(struct shell *shell)
+static int loop(struct shell *shell)
 {
     struct watchdog watchdog;
     watchdog_init(&watchdog, shell_now_ms(shell));
@@ -211,13 +223,18 @@ static void loop(struct shell *shell)
     while (!shell->is_ending) {
         int64_t now = shell_now_ms(shell);
         if (ending_is_due(&shell->ending, &shell->app, now)) {
-            return;
+            break;
+        }
+        if (is_restart_due(shell, now)) {
+            return SHELL_RESTART;
         }
         watchdog_feed(&watchdog, now);
         int64_t feed = watchdog_deadline_ms(&watchdog);
         int64_t end = ending_deadline_ms(&shell->ending, now);
+        end = shell->restart_ms != 0 && shell->restart_ms < end ? shell->restart_ms : end;
         turn(shell, feed < end ? feed : end);
     }
+    return EXIT_SUCCESS;
 }
 
 int shell_run(const struct kiosk_options *options)
@@ -232,13 +249,19 @@ int shell_run(const struct kiosk_options *options)
     text_init();
     foresight_create(&shell->foresight);
     enum status status = shell_start(shell, why, sizeof why);
+    int exit_status = EXIT_FAILURE;
     if (status == OK) {
-        loop(shell);
+        exit_status = loop(shell);
     } else {
         fprintf(stderr, "yizhan-kiosk: %s\n", why);
+        /* The start may have failed on damage, which the next one deals with. */
+        if (shell->data.reader != NULL && !shell->data.needs_restore &&
+            kiosk_data_needs_restart(&shell->data)) {
+            exit_status = SHELL_RESTART;
+        }
     }
     shell_end(shell);
     pthread_mutex_destroy(&shell->audio);
     free(shell);
-    return status == OK ? EXIT_SUCCESS : EXIT_FAILURE;
+    return exit_status;
 }

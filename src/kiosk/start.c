@@ -10,6 +10,7 @@
 #include "core/crypto/enrolment.h"
 #include "core/crypto/env_real.h"
 #include "core/store/parts.h"
+#include "core/store/repair_report.h"
 #include "kiosk/screens/maintenance/pause_file.h"
 #include "kiosk/screens/screens.h"
 #include "lib/image/picture.h"
@@ -85,6 +86,14 @@ static enum status choose_station(struct shell *shell, char *why, size_t why_siz
     return OK;
 }
 
+static enum data_state data_state_of(const struct kiosk_data *data)
+{
+    if (data->needs_restore) {
+        return DATA_NEEDS_RESTORE;
+    }
+    return repair_is_pending(data->reader) ? DATA_REPAIRED : DATA_SOUND;
+}
+
 static enum status start_app(struct shell *shell, char *why, size_t why_size)
 {
     enum status status = choose_station(shell, why, why_size);
@@ -119,6 +128,7 @@ static enum status start_app(struct shell *shell, char *why, size_t why_size)
         .at_ms = shell_now_ms(shell),
         .now = shell_now(shell),
         .has_lost_time = shell->has_lost_time,
+        .data_state = data_state_of(&shell->data),
     };
     app_init(&shell->app, &setup);
     pause_file_read(shell->options->data, &shell->app.pause);
@@ -209,7 +219,9 @@ static enum status start_threads(struct shell *shell, char *why, size_t why_size
     struct index_setup index = {kiosk_data_store(&shell->data, &shell->env), shell->data.search,
                                 shell->station};
     index_create(&index, &(struct index_calls){&shell->post, post_indexed}, &shell->index);
-    index_want(shell->index);
+    if (!shell->data.needs_restore) {
+        index_want(shell->index);
+    }
     return status;
 }
 
@@ -295,6 +307,12 @@ static enum status start_rest(struct shell *shell, char *why, size_t why_size)
         fprintf(stderr, "yizhan-kiosk: running stand-alone; personal data is protected by this "
                         "machine only\n");
     }
+    if (status == OK && shell->data.is_alone && !shell->data.needs_restore) {
+        struct examiner_setup setup = {shell->data.db, &shell->env, post_changed, &shell->post};
+        if (examiner_start(&setup, &shell->examiner) != OK) {
+            LOG_WARN("cannot search the database for damage: its thread cannot be started");
+        }
+    }
     if (status == OK) {
         desk_follow_content(shell);
     }
@@ -339,6 +357,7 @@ enum status shell_start(struct shell *shell, char *why, size_t why_size)
 
 void shell_end(struct shell *shell)
 {
+    examiner_end(shell->examiner);
     inspect_stop(shell->inspect);
     link_stop(shell->link);
     worker_stop(shell->worker);

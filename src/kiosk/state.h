@@ -26,6 +26,7 @@
 #include "lib/printer/orders.h"
 #include "lib/printer/printer_thread.h"
 #include "lib/render/render.h"
+#include "service/engine/examiner.h"
 
 enum { WAITS_MAX = 16 };
 
@@ -85,6 +86,8 @@ struct shell {
     int64_t waits_ms;    /* since then other content waits for the visit to end; 0: none does */
     day_number day;      /* on which that was looked for last */
     bool is_ending;
+    struct examiner *examiner; /* NULL: it has a hub */
+    int64_t restart_ms;        /* the latest time to start again because of damage; 0: no need */
     /* ---- the clock, see shell_now ---- */
     int64_t measured_s, offset_s; /* the hub's less ours: as stored, and as in force */
     int64_t clock_zero_s;         /* this machine's clock when the monotonic one was 0 */

@@ -422,7 +422,8 @@ static void test_full_disk(void)
     CHECK_STR(state, "provisional"); /* nothing was promised that is not on the disk */
     client_ask(hub.port, "GET", "/healthz", "", NULL, &reply);
     CHECK_INT(reply.status, 503);
-    CHECK_STR(reply.body, "the database does not take changes\n");
+    CHECK_STR(reply.body,
+              "the database does not take changes; check its disk, and see the hub's log\n");
     get_page(ticket);
     CHECK_INT(reply.status, 404);
     limit_files("unlimited:unlimited");

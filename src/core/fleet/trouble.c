@@ -10,6 +10,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
+#include "core/store/damage.h"
 
 /* The hub writes down every ten minutes whom it hears; a line that is away for less mends itself.
  */
@@ -72,20 +73,29 @@ struct telling {
     instant now;
     struct buf *out;
     int64_t n;
+    const struct fleet_status *kiosk; /* whose troubles are being written */
 };
 
-static void put_one(struct telling *telling, const struct fleet_status *status, const char *word)
+static void put_one(void *ctx, const char *word, const char *tickets)
 {
+    struct telling *telling = ctx;
+    const struct fleet_status *status = telling->kiosk;
     struct buf *out = telling->out;
+    if (telling->n++ >= TROUBLES_MAX) {
+        return;
+    }
     const struct catalogue *catalogue = store_catalogue(telling->store);
     const char *id = status->kiosk.station;
     const struct station *station = catalogue ? catalogue_find_station(catalogue, id) : NULL;
-    buf_puts(out, telling->n > 0 ? ",{\"kiosk\":" : "{\"kiosk\":");
+    buf_puts(out, telling->n > 1 ? ",{\"kiosk\":" : "{\"kiosk\":");
     buf_put_json(out, status->kiosk.id);
     buf_puts(out, ",\"zh\":");
     buf_put_json(out, station ? text_in(station->name, LANG_ZH) : id);
     buf_puts(out, ",\"en\":");
     buf_put_json(out, station ? text_in(station->name, LANG_EN) : id);
+    if (tickets[0] != '\0') {
+        put_text(out, "tickets", tickets);
+    }
     buf_printf(out, ",\"word\":\"%s\",\"heard_at\":%" PRId64 "}", word, status->last_contact);
 }
 
@@ -94,16 +104,27 @@ static void put_kiosk(void *ctx, const struct fleet_status *status)
     struct telling *telling = ctx;
     struct vitals vitals;
     const char *words[TROUBLES_OF_ONE_MAX];
-    bool is_meant =
-        telling->station[0] == '\0' || str_equal(telling->station, status->kiosk.station);
-    if (!is_meant || !vitals_read(telling->store, status->kiosk.id, &vitals)) {
+    if (telling->station[0] != '\0' && !str_equal(telling->station, status->kiosk.station)) {
         return;
     }
-    size_t n = troubles_of(status, &vitals, telling->now, words);
-    for (size_t i = 0; i < n; i++, telling->n++) {
-        if (telling->n < TROUBLES_MAX) {
-            put_one(telling, status, words[i]);
-        }
+    telling->kiosk = status;
+    size_t n = vitals_read(telling->store, status->kiosk.id, &vitals)
+                   ? troubles_of(status, &vitals, telling->now, words)
+                   : 0;
+    for (size_t i = 0; i < n; i++) {
+        put_one(telling, words[i], "");
+    }
+    repair_each_trouble(telling->store, status->kiosk.id, telling->now, put_one, telling);
+}
+
+/* A stand-alone kiosk is its own hub, and shows its faults on its own screens. */
+static void put_hub(struct telling *telling)
+{
+    static const struct fleet_status hub = {.kiosk.id = TROUBLE_OF_HUB};
+    const char *word = fault_name(fault_find(store_path(telling->store), NULL));
+    if (word != NULL && store_meta_is_absent(telling->store, "kiosk")) {
+        telling->kiosk = &hub;
+        put_one(telling, word, "");
     }
 }
 
@@ -116,6 +137,7 @@ void troubles_put(struct store *store, const char *station, instant now, struct 
         buf_puts(out, "{\"kiosk\":\"hub\",\"word\":\"counter_off\"}");
         telling.n++;
     }
+    put_hub(&telling);
     fleet_each(store, put_kiosk, &telling);
     buf_printf(out, "],\"troubles_more\":%" PRId64,
                telling.n > TROUBLES_MAX ? telling.n - TROUBLES_MAX : 0);
@@ -132,6 +154,7 @@ void troubles_take(const json_t *answer, struct troubles *out)
         (void)str_copy(trouble->zh, sizeof trouble->zh, row_text(row, "zh"));
         (void)str_copy(trouble->en, sizeof trouble->en, row_text(row, "en"));
         (void)str_copy(trouble->word, sizeof trouble->word, row_text(row, "word"));
+        (void)str_copy(trouble->tickets, sizeof trouble->tickets, row_text(row, "tickets"));
         trouble->heard_at = row_int(row, "heard_at");
     }
 }
@@ -143,22 +166,34 @@ const char *trouble_who(struct arena *arena, enum lang lang, const char *station
     return text_fmt(arena, lang, MSG_TROUBLE_WHO, station_name, dash ? dash + 1 : kiosk);
 }
 
-const char *trouble_says(struct arena *arena, enum lang lang, const struct trouble *trouble,
+const char *trouble_what(struct arena *arena, enum lang lang, const struct trouble *trouble,
                          instant now)
 {
     if (str_equal(trouble->word, "counter_off")) {
         return text_get(lang, MSG_TROUBLE_COUNTER_OFF);
     }
-    const char *who =
-        trouble_who(arena, lang, lang == LANG_EN ? trouble->en : trouble->zh, trouble->kiosk);
-    const char *what = text_word(lang, "trouble_says", trouble->word);
     if (str_equal(trouble->word, "silent")) {
-        what = text_fmt(arena, lang, MSG_TROUBLE_SILENT,
+        return text_fmt(arena, lang, MSG_TROUBLE_SILENT,
                         text_day_near(arena, lang, trouble->heard_at, now),
                         text_clock(arena, trouble->heard_at));
     }
-    return text_fmt(arena, lang, MSG_TROUBLE_LINE, who,
-                    what ? what : text_get(lang, MSG_TROUBLE_OTHER));
+    if (str_equal(trouble->word, "lost_tickets")) {
+        return text_fmt(arena, lang, MSG_TROUBLE_LOST_TICKETS, trouble->tickets);
+    }
+    const char *what = text_word(lang, "trouble_says", trouble->word);
+    return what ? what : text_get(lang, MSG_TROUBLE_OTHER);
+}
+
+const char *trouble_says(struct arena *arena, enum lang lang, const struct trouble *trouble,
+                         instant now)
+{
+    const char *what = trouble_what(arena, lang, trouble, now);
+    if (str_equal(trouble->kiosk, TROUBLE_OF_HUB)) {
+        return what;
+    }
+    const char *who =
+        trouble_who(arena, lang, lang == LANG_EN ? trouble->en : trouble->zh, trouble->kiosk);
+    return text_fmt(arena, lang, MSG_TROUBLE_LINE, who, what);
 }
 
 const char *trouble_help(enum lang lang, const char *word)

@@ -11,6 +11,7 @@
 #include "base/lang.h"
 #include "core/fleet/vitals.h"
 #include "core/store/fleet.h"
+#include "core/store/repair_report.h"
 
 struct json_t;
 
@@ -24,11 +25,15 @@ enum { TROUBLES_OF_ONE_MAX = 4, TROUBLES_MAX = 12, TROUBLE_PLACE_SIZE = 96 };
 size_t troubles_of(const struct fleet_status *status, const struct vitals *vitals, instant now,
                    const char *out[TROUBLES_OF_ONE_MAX]);
 
+/* In place of a kiosk's id, for a trouble of the hub itself. */
+#define TROUBLE_OF_HUB "hub"
+
 /* As staff are told. */
 struct trouble {
     char kiosk[KIOSK_ID_SIZE];
     char zh[TROUBLE_PLACE_SIZE], en[TROUBLE_PLACE_SIZE]; /* the name of its station */
     char word[VITALS_WORD_SIZE];
+    char tickets[REPAIR_TICKETS_SIZE]; /* with "lost_tickets" */
     instant heard_at;
 };
 struct troubles {
@@ -49,6 +54,9 @@ const char *trouble_who(struct arena *arena, enum lang lang, const char *station
 /* “Wutong Lane, terminal 1 is out of paper”, and what to do about it. One that only a newer hub
  * knows is told in general words. */
 const char *trouble_says(struct arena *arena, enum lang lang, const struct trouble *trouble,
+                         instant now);
+/* The same without the kiosk's name. */
+const char *trouble_what(struct arena *arena, enum lang lang, const struct trouble *trouble,
                          instant now);
 const char *trouble_help(enum lang lang, const char *word);
 

@@ -38,7 +38,8 @@ static enum status copy_into(struct db *db, const char *path, const char *vfs, c
     enum status status = db_status(db);
     db_clear(db);
     if (status != OK) {
-        snprintf(why, why_size, "the copy %s cannot be written: %s", path, status_text(status));
+        snprintf(why, why_size, "the copy %s cannot be written: %s%s", path, status_text(status),
+                 status == ERR_FULL ? "; make room on that disk and try again" : "");
         return status;
     }
     return check_copy(path, vfs, why, why_size);

@@ -34,7 +34,9 @@ struct store {
     const struct env *env;
     const struct mechanism *const *mechanisms;
     char *path;
-    const char *vfs; /* NULL: the system's; the caller's, outlives the store */
+    const char *vfs;     /* NULL: the system's; the caller's, outlives the store */
+    struct spare *spare; /* NULL: none (spare.h) */
+    bool is_spare_stale; /* it holds something that this connection has erased */
     bool is_in_batch;
     bool is_rebuilding; /* effects only: no feed, no staff list, no due list */
     struct chain_head *heads;
@@ -143,6 +145,8 @@ enum status tidy_begin(struct store *store) MUST_CHECK;
 /* upgrade.c: brings an older database up to date. */
 enum status store_upgrade(struct store *store, const struct store_options *options, char *why,
                           size_t why_size) MUST_CHECK;
+/* Sets the time from which the age of a copy counts. */
+void copy_date(const char *path, instant now);
 /* Deletes the copies from before upgrades and restores whose time is over, by the clock and by what
  * is proved of it (due.c). */
 void copies_forget(struct store *store, instant now, instant proved);
@@ -163,6 +167,9 @@ enum status backup_write(struct db *db, const char *target, char *why, size_t wh
 
 /* store.c */
 bool is_hub(const struct store *store);
+/* Does what store_open leaves out with STORE_OLDER_STAYS. */
+enum status store_make_ready(struct store *store, const struct store_options *options, char *why,
+                             size_t why_size) MUST_CHECK;
 struct chain_head *head_find(struct store *store, const char *kiosk);
 /* Ends a batch the caller began itself, by commit or rollback; another's goes on. */
 enum status batch_end(struct store *store, bool is_own, enum status status) MUST_CHECK;

@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/store/damage.h"
 #include "core/store/internal.h"
 #include "core/store/schema.h"
+#include "core/store/spare.h"
 
 #define LOG_MODULE "store"
 #include "base/log.h"
@@ -38,8 +40,8 @@ static int synchronous_of(const struct env *env)
     return plant_is(env, PLANT_SYNC_OFF) ? 0 : plant_is(env, PLANT_SYNC_NORMAL) ? 1 : 2;
 }
 
-static enum status make_ready(struct store *store, const struct store_options *options, char *why,
-                              size_t why_size)
+enum status store_make_ready(struct store *store, const struct store_options *options, char *why,
+                             size_t why_size)
 {
     enum status status = store_upgrade(store, options, why, why_size);
     if (status == OK) {
@@ -68,6 +70,11 @@ static enum status check_format(struct store *store, char *why, size_t why_size)
     return OK;
 }
 
+static void note_damage(void *ctx, const char *reason)
+{
+    damage_note(store_path(ctx), reason);
+}
+
 enum status store_open(const struct store_options *options, struct store **out, char *why,
                        size_t why_size)
 {
@@ -75,6 +82,8 @@ enum status store_open(const struct store_options *options, struct store **out, 
                                     .vfs = options->vfs,
                                     .is_read_only = options->access == STORE_READ_ONLY,
                                     .leaves_log = options->leaves_log,
+                                    .has_checksums = options->has_checksums,
+                                    .on_damage = options->notes_damage ? note_damage : NULL,
                                     .synchronous = synchronous_of(options->env)};
     assert(options->mechanisms != NULL);
     struct store *store = xalloc(sizeof *store);
@@ -83,14 +92,16 @@ enum status store_open(const struct store_options *options, struct store **out, 
     store->mechanisms = options->mechanisms;
     store->path = xstrdup(options->path);
     store->vfs = options->vfs;
+    db_options.damage_ctx = store;
     enum status status = db_open(&db_options, &store->db, why, why_size);
     if (status != OK) {
         goto out;
     }
     status = schema_check(store->db, why, why_size);
     if (status == OK && options->older != STORE_OLDER_STAYS) {
-        status = options->access == STORE_READ_WRITE ? make_ready(store, options, why, why_size)
-                                                     : check_format(store, why, why_size);
+        status = options->access == STORE_READ_WRITE
+                     ? store_make_ready(store, options, why, why_size)
+                     : check_format(store, why, why_size);
     }
     if (status == OK) {
         *out = store;
@@ -115,6 +126,11 @@ void store_close(struct store *store)
     free(store->dirty);
     free(store->path);
     free(store);
+}
+
+const char *store_path(const struct store *store)
+{
+    return store->path;
 }
 
 void store_cut_log(struct store *store)
@@ -206,6 +222,7 @@ enum status store_commit(struct store *store)
     }
     store->is_in_batch = false;
     db_set_batch(store->db, false);
+    spare_follow(store);
     return OK;
 }
 
@@ -275,6 +292,7 @@ enum status store_meta_set(struct store *store, const char *key, const char *val
     enum status status = db_status(store->db);
     if (!store->is_in_batch) {
         db_clear(store->db);
+        spare_follow(store);
     }
     return status;
 }

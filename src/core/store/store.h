@@ -29,6 +29,10 @@ enum store_access { STORE_READ_WRITE, STORE_READ_ONLY };
 /* A database that another one was put in the place of is PATH.replaced-DATE for 30 days. */
 #define STORE_REPLACED ".replaced-"
 
+/* A kiosk keeps its last two damaged databases under these endings, also for 30 days. */
+#define STORE_DAMAGED_NEWER ".damaged-1"
+#define STORE_DAMAGED_OLDER ".damaged-2"
+
 /* What becomes of a database of an older format. */
 enum store_older {
     STORE_OLDER_UPGRADED, /* a copy PATH.vN is made first and kept for 30 days; for those who only
@@ -45,8 +49,10 @@ struct store_options {
     const struct mechanism *const *mechanisms; /* service/registry/features.h; never NULL */
     const char *vfs;                           /* NULL: the system's; outlives the store */
     enum store_older older;
-    bool leaves_log; /* another store writes beside this one, and keeps the log short
-                        (lib/sqlite/db.h) */
+    bool has_checksums; /* a new file gets page checksums */
+    bool notes_damage;  /* damage that this connection meets is noted (core/store/damage.h) */
+    bool leaves_log;    /* another store writes beside this one, and keeps the log short
+                           (lib/sqlite/db.h) */
     bool is_locked; /* the caller holds PATH.lock, which a running hub has: else an upgrade takes it
                      */
 };
@@ -57,6 +63,7 @@ struct store_options {
 enum status store_open(const struct store_options *options, struct store **out, char *why,
                        size_t why_size) MUST_CHECK;
 void store_close(struct store *store);
+const char *store_path(const struct store *store);
 /* Moves a log that stores which leave it have made long into the file. */
 void store_cut_log(struct store *store);
 

@@ -24,7 +24,7 @@ static void copy_path(const struct store *store, int version, char out[PATH_MAX]
 }
 
 /* Its age counts by this node's clock, and begins now. */
-static void copy_date(const char *path, instant now)
+void copy_date(const char *path, instant now)
 {
     struct timespec times[2] = {{.tv_sec = now}, {.tv_sec = now}};
     if (utimensat(AT_FDCWD, path, times, 0) != 0) {
@@ -69,24 +69,35 @@ static void replaced_forget(struct store *store, instant now, instant proved)
     }
 }
 
+static void dated_forget(struct store *store, const char *path, instant now, instant proved)
+{
+    struct stat info;
+    if (stat(path, &info) != 0) {
+        return;
+    }
+    if (info.st_mtime > now) { /* made while the clock was ahead */
+        copy_date(path, now);
+        info.st_mtime = now;
+    }
+    copy_forget(store, path, info.st_mtime, now, proved);
+}
+
 void copies_forget(struct store *store, instant now, instant proved)
 {
+    static const char *const damaged[] = {STORE_DAMAGED_NEWER, STORE_DAMAGED_NEWER "-wal",
+                                          STORE_DAMAGED_OLDER, STORE_DAMAGED_OLDER "-wal"};
     char path[PATH_MAX];
-    struct stat info;
     store->copies_end = 0;
     if (store->vfs != NULL) {
         return; /* not on the system's disk */
     }
     for (int version = 1; version < schema_version_latest(); version++) {
         copy_path(store, version, path);
-        if (stat(path, &info) != 0) {
-            continue;
-        }
-        if (info.st_mtime > now) { /* made while the clock was ahead */
-            copy_date(path, now);
-            info.st_mtime = now;
-        }
-        copy_forget(store, path, info.st_mtime, now, proved);
+        dated_forget(store, path, now, proved);
+    }
+    for (size_t i = 0; i < sizeof damaged / sizeof damaged[0]; i++) {
+        (void)snprintf(path, sizeof path, "%s%s", store->path, damaged[i]);
+        dated_forget(store, path, now, proved);
     }
     replaced_forget(store, now, proved);
 }

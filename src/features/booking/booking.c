@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/domain/turn.h"
 #include "core/staff/member.h"
+#include "core/store/repair_report.h"
 #include "features/booking/places.h"
 
 enum { RECENT_S = 10 * MINUTE_S, NEXT_DAYS = 35, LATE_S = HOUR_S };
@@ -93,7 +94,8 @@ static void book_judge(struct application *a)
      * judges anything else on its own pool. */
     const char *pool = is_hub(a->store) ? "hub" : a->body.pool;
     facts.is_drawn_on_hub = str_equal(pool, "hub");
-    facts.owns_pool = is_hub(a->store) || str_equal(pool, a->op->kiosk);
+    facts.owns_pool =
+        is_hub(a->store) || (str_equal(pool, a->op->kiosk) && !repair_is_pending(a->store));
     facts.session_exists = session_lookup(a->store, a->body.session, &session);
     if (facts.session_exists) {
         booking_facts_of_session(&session.series->bookable, session.starts_at, session.ends_at,

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/spare.h"
 #include "features/riders/rules.h"
 
 enum { WHAT_SIZE = 24 };
@@ -100,6 +101,7 @@ static void forget_who(struct store *store, const struct op *op, enum op_kind ki
                "UPDATE op SET code = 'accepted', reason = 'none', data = ?2 WHERE n = ?1", "is", n,
                data.data);
         db_run(store->db, "UPDATE envelope SET contact = NULL WHERE op = ?1", "i", n);
+        spare_note_erasure(store);
         buf_fini(&data);
     }
 }

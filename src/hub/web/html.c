@@ -5,6 +5,8 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/keys.h"
+#include "core/fleet/trouble.h"
+#include "core/store/damage.h"
 #include "features/publishing/publication.h"
 #include "features/requests/jot.h"
 
@@ -140,6 +142,18 @@ static void put_header(struct html *html, const struct member *member)
     html_put(html, "</header>\n");
 }
 
+/* This is on every page, because signing in or the list may be what fails. */
+static void put_fault(struct html *html)
+{
+    enum fault fault = html->store != NULL ? fault_find(store_path(html->store), NULL) : FAULT_NONE;
+    if (fault != FAULT_NONE) {
+        html_put(html, "<p class=\"fault\" role=\"alert\"><b>");
+        html_word(html, "trouble_says", fault_name(fault));
+        html_wrap(html, "</b> <span>", trouble_help(html->lang, fault_name(fault)),
+                  "</span></p>\n");
+    }
+}
+
 void html_begin(struct html *html, const struct member *member)
 {
     buf_printf(&html->out,
@@ -164,6 +178,7 @@ void html_begin(struct html *html, const struct member *member)
     html_put(html, "\">");
     html_put(html, marks);
     put_header(html, member);
+    put_fault(html);
 }
 
 const char *html_end(struct html *html)

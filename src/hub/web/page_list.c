@@ -266,6 +266,9 @@ static void put_troubles(struct html *html, const json_t *answer)
     troubles_take(answer, &troubles);
     for (int i = 0; i < troubles.n; i++) {
         const struct trouble *trouble = &troubles.items[i];
+        if (str_starts(trouble->word, "hub_")) {
+            continue; /* It is shown at the top of the page. */
+        }
         html_wrap(html, "<p class=\"trouble\"><b>",
                   trouble_says(html->arena, html->lang, trouble, html->now), "</b> ");
         html_wrap(html, "<span>", trouble_help(html->lang, trouble->word), "</span></p>\n");

@@ -530,7 +530,6 @@ struct sheet {
 
 struct editing;
 struct screens;
-
 struct app_setup {
     const struct screens *screens; /* what is drawn (screen.h) */
     const char *station;
@@ -547,6 +546,7 @@ struct app_setup {
     int64_t at_ms;
     instant now;
     bool has_lost_time; /* now is well behind, until the hub is heard: it is not shown */
+    enum data_state data_state;
 };
 
 struct app {

@@ -88,6 +88,13 @@ struct link_news {
     char address[ADDRESS_SIZE]; /* that the problem is of, until the first sync is done; else "" */
 };
 
+/* What the start found of the kiosk's database. */
+enum data_state {
+    DATA_SOUND,
+    DATA_REPAIRED,      /* it was rebuilt, and may lack the content until the hub is reached */
+    DATA_NEEDS_RESTORE, /* a stand-alone kiosk has no hub to rebuild it from */
+};
+
 /* What came down: a mouse is always meant, a panel also reports water and palms (touch.h). */
 enum pointer { POINTER_MOUSE, POINTER_FINGER };
 

@@ -10,6 +10,7 @@
 #include <sqlite3.h>
 
 #include "base/arena.h"
+#include "lib/sqlite/checksum.h"
 
 #define LOG_MODULE "db"
 #include "base/log.h"
@@ -28,6 +29,9 @@ struct query {
 
 struct db {
     sqlite3 *handle;
+    struct checksum_vfs *checksums; /* NULL: the file has none */
+    void (*on_damage)(void *ctx, const char *reason);
+    void *damage_ctx;
     enum status status;
     bool is_batch;
     int64_t failures;
@@ -38,6 +42,9 @@ struct db {
 
 static enum status status_of_code(int code)
 {
+    if (code == SQLITE_IOERR_CORRUPTFS) {
+        return ERR_PARSE; /* a bad sector */
+    }
     switch (code & 0xff) {
     case SQLITE_OK:
     case SQLITE_ROW:
@@ -66,6 +73,12 @@ static void fail(struct db *db, const char *sql)
     int code = sqlite3_extended_errcode(db->handle);
     enum status status = status_of_code(code);
     db->status = status != OK ? status : ERR_DB;
+    if (code == SQLITE_INTERRUPT) {
+        return; /* It was asked for with db_interrupt_on. */
+    }
+    if (status == ERR_PARSE && db->on_damage != NULL) {
+        db->on_damage(db->damage_ctx, sqlite3_errmsg(db->handle));
+    }
     db->failures += db->status != ERR_DB ? 1 : 0;
     LOG_ERR("%s (%d) in: %.400s%s", sqlite3_errmsg(db->handle), code, sql,
             status == ERR_FULL ? "; nothing is recorded until you make room on its disk" : "");
@@ -144,6 +157,7 @@ static int configure(sqlite3 *handle, const struct db_options *options)
     script_on(handle, "PRAGMA trusted_schema=OFF", &code);
     script_on(handle, "PRAGMA foreign_keys=ON", &code);
     script_on(handle, "PRAGMA cell_size_check=ON", &code);
+    /* Page checksums need this too: without it, SQLite may leave a free page unwritten. */
     script_on(handle, "PRAGMA secure_delete=ON", &code);
     script_on(handle, "PRAGMA temp_store=MEMORY", &code);
     /* SQLite ignores a pragma it does not take, so what promises hang on is read back. */
@@ -153,12 +167,52 @@ static int configure(sqlite3 *handle, const struct db_options *options)
     return code;
 }
 
+/* Byte 20 of the header is the number of reserved bytes in each page. */
+static bool needs_checksums(sqlite3 *handle, const struct db_options *options, bool *is_new)
+{
+    enum { RESERVED_AT = 20 };
+    unsigned char reserved = 0;
+    sqlite3_file *file = NULL;
+    if (sqlite3_file_control(handle, "main", SQLITE_FCNTL_FILE_POINTER, &file) != SQLITE_OK ||
+        file->pMethods == NULL) {
+        return false;
+    }
+    *is_new = file->pMethods->xRead(file, &reserved, 1, RESERVED_AT) == SQLITE_IOERR_SHORT_READ;
+    return *is_new ? options->has_checksums : reserved == CHECKSUM_SIZE;
+}
+
+static int reserve_checksum_bytes(sqlite3 *handle)
+{
+    int reserved = CHECKSUM_SIZE;
+    return sqlite3_file_control(handle, "main", SQLITE_FCNTL_RESERVE_BYTES, &reserved);
+}
+
+static int open_handle(const struct db_options *options, sqlite3 **handle,
+                       struct checksum_vfs **checksums)
+{
+    bool is_new = false;
+    int flags =
+        SQLITE_OPEN_NOMUTEX |
+        (options->is_read_only ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE);
+    int code = sqlite3_open_v2(options->path, handle, flags, options->vfs);
+    if (code != SQLITE_OK || !needs_checksums(*handle, options, &is_new)) {
+        return code;
+    }
+    sqlite3_close(*handle);
+    *checksums = checksum_vfs_create(options->vfs);
+    code = sqlite3_open_v2(options->path, handle, flags, checksum_vfs_name(*checksums));
+    if (code == SQLITE_OK && is_new) {
+        script_on(*handle, "PRAGMA page_size=4096", &code);
+        code = code == SQLITE_OK ? reserve_checksum_bytes(*handle) : code;
+    }
+    return code;
+}
+
 enum status db_open(const struct db_options *options, struct db **out, char *why, size_t why_size)
 {
     sqlite3 *handle = NULL;
-    int flags =
-        options->is_read_only ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE;
-    int code = sqlite3_open_v2(options->path, &handle, flags | SQLITE_OPEN_NOMUTEX, options->vfs);
+    struct checksum_vfs *checksums = NULL;
+    int code = open_handle(options, &handle, &checksums);
     bool is_log_foreign = false;
     if (code == SQLITE_OK) {
         code = find_foreign_log(handle, &is_log_foreign);
@@ -169,6 +223,7 @@ enum status db_open(const struct db_options *options, struct db **out, char *why
                  "move the log away to use the copy",
                  options->path, options->path);
         sqlite3_close(handle);
+        checksum_vfs_destroy(checksums);
         return ERR_CONFLICT;
     }
     if (code == SQLITE_OK) {
@@ -183,11 +238,18 @@ enum status db_open(const struct db_options *options, struct db **out, char *why
                  : handle != NULL ? sqlite3_errmsg(handle)
                                   : sqlite3_errstr(code));
         sqlite3_close(handle);
+        checksum_vfs_destroy(checksums);
         enum status status = status_of_code(extended);
+        if (status == ERR_PARSE && options->on_damage != NULL) {
+            options->on_damage(options->damage_ctx, sqlite3_errstr(extended));
+        }
         return status != OK ? status : ERR_DB;
     }
     struct db *db = xalloc(sizeof *db);
     db->handle = handle;
+    db->checksums = checksums;
+    db->on_damage = options->on_damage;
+    db->damage_ctx = options->damage_ctx;
     *out = db;
     return OK;
 }
@@ -207,6 +269,7 @@ void db_close(struct db *db)
     }
     int code = sqlite3_close(db->handle);
     assert(code == SQLITE_OK);
+    checksum_vfs_destroy(db->checksums);
     free(db);
 }
 
@@ -429,6 +492,37 @@ bool db_empty_log(struct db *db)
         sqlite3_wal_checkpoint_v2(db->handle, "main", SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
     sqlite3_busy_timeout(db->handle, BUSY_TIMEOUT_MS);
     return code == SQLITE_OK;
+}
+
+bool db_has_checksums(const struct db *db)
+{
+    return db->checksums != NULL;
+}
+
+enum status db_copy_with_checksums(struct db *db, const char *target)
+{
+    if (pragma_int(db->handle, "PRAGMA page_size") != CHECKSUM_PAGE_SIZE ||
+        reserve_checksum_bytes(db->handle) != SQLITE_OK) {
+        return ERR_DB;
+    }
+    db_run(db, "VACUUM INTO ?1", "s", target);
+    return db->status == OK ? checksum_stamp_file(target) : db->status;
+}
+
+static int is_interrupted(void *flag)
+{
+    return atomic_load((atomic_bool *)flag);
+}
+
+void db_interrupt_on(struct db *db, atomic_bool *flag)
+{
+    enum { STEPS_BETWEEN_LOOKS = 10000 };
+    sqlite3_progress_handler(db->handle, STEPS_BETWEEN_LOOKS, is_interrupted, (void *)flag);
+}
+
+struct sqlite3 *db_handle(struct db *db)
+{
+    return db->handle;
 }
 
 static int on_trace(unsigned kind, void *ctx, void *stmt, void *text)

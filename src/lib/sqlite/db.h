@@ -1,4 +1,4 @@
-/* One SQLite connection; db.c is the only file that calls sqlite3_*. SQL texts are static strings
+/* One SQLite connection; only this folder calls sqlite3_*. SQL texts are static strings
  * with parameters ?1 ?2 …; each is prepared once per connection and found again by its address.
  *
  * Errors stick within a batch: after the first failure every call is a no-op until db_clear, so a
@@ -7,6 +7,7 @@
 #ifndef LIB_SQLITE_DB_H
 #define LIB_SQLITE_DB_H
 
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -15,6 +16,7 @@
 
 struct db;
 struct query;
+struct sqlite3;
 
 struct db_options {
     const char *path;
@@ -26,6 +28,12 @@ struct db_options {
      * SQLite before 3.51.3 may not notice, and then loses pages (sqlite.org/wal.html#walresetbug).
      */
     bool leaves_log;
+    /* A new file gets page checksums (checksum.h). A file that has them is always opened with them.
+     */
+    bool has_checksums;
+    /* Called when a statement, or opening the file, meets damage. May be NULL. */
+    void (*on_damage)(void *ctx, const char *reason);
+    void *damage_ctx;
 };
 
 /* Opens or creates, sets WAL and the pragmas and reads them back. why: a sentence for the operator;
@@ -76,6 +84,14 @@ bool db_log_is_long(struct db *db);
 /* Moves the whole log into the file and truncates it. It waits for nobody, and returns false if
  * another connection is using the log. Not for a connection with `leaves_log`. */
 bool db_empty_log(struct db *db);
+
+bool db_has_checksums(const struct db *db);
+/* Writes a copy with page checksums of a database that has none. The copy is not synced. */
+enum status db_copy_with_checksums(struct db *db, const char *target) MUST_CHECK;
+/* Statements fail as soon as another thread sets the flag. */
+void db_interrupt_on(struct db *db, atomic_bool *flag);
+/* For the other files of this folder. */
+struct sqlite3 *db_handle(struct db *db);
 
 /* For benchmarks: every statement as it is executed, as it was prepared and with its values. */
 void db_trace(struct db *db, void (*trace)(void *ctx, const char *sql, const char *expanded),

@@ -9,6 +9,7 @@
 #include "base/lock.h"
 #include "core/content/load/content.h"
 #include "core/domain/calendar.h"
+#include "core/store/damage.h"
 #include "core/store/revision.h"
 #include "service/sync/identity.h"
 
@@ -56,13 +57,14 @@ static enum status open_keys(struct store *store, const char *key_path, const st
 enum status hub_data_open(const char *db_path, const char *key_path, const struct env *env,
                           struct hub_data *out, char *why, size_t why_size)
 {
-    char beside[PATH_MAX];
+    char beside[PATH_MAX], reason[DAMAGE_REASON_SIZE];
     struct hub_data data = {.lock = -1};
     struct store_options options = {.mechanisms = mechanisms,
                                     .path = db_path,
                                     .role = STORE_HUB,
                                     .access = STORE_READ_WRITE,
                                     .env = env,
+                                    .notes_damage = true,
                                     .is_locked = true};
     snprintf(beside, sizeof beside, "%s.key", db_path);
     enum status status = take_lock(db_path, &data.lock, why, why_size);
@@ -76,6 +78,9 @@ enum status hub_data_open(const char *db_path, const char *key_path, const struc
     if (status == OK) {
         options.access = STORE_READ_ONLY;
         status = store_open(&options, &data.reader, why, why_size);
+    }
+    if (status == ERR_PARSE && damage_read(db_path, reason)) {
+        damage_advise(db_path, reason, why, why_size);
     }
     if (status != OK) {
         hub_data_close(&data);

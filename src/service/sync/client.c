@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/store/query.h"
+#include "core/store/spare.h"
 #include "service/staff_api/copy.h"
 #include "service/sync/exchange.h"
 #include "service/sync/standing.h"
@@ -119,6 +120,9 @@ static const char *prepare(struct sync_client *client, bool *is_poll)
     if (exchange_sync(client, is_poll) != OK) {
         return NULL;
     }
+    if (*is_poll) {
+        spare_trim(client->store); /* once after a backlog, not for each batch of it */
+    }
     /* In place of waiting for news. */
     struct buf question = {0};
     if (*is_poll && copy_ask_anew(client->store, &client->copy, &question)) {
@@ -181,6 +185,7 @@ static void lose(struct sync_client *client, int retry_after_s)
     if (client->state == SYNC_ONLINE) {
         client->state = SYNC_OFFLINE;
         LOG_INFO("offline");
+        spare_trim(client->store);
     }
     if (client->problem == SYNC_OK) {
         client->problem = SYNC_UNREACHABLE;

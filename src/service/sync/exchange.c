@@ -7,6 +7,7 @@
 #include "base/base32.h"
 #include "base/str.h"
 #include "core/store/query.h"
+#include "core/store/repair_report.h"
 #include "core/store/replica.h"
 #include "service/sync/standing.h"
 
@@ -475,9 +476,13 @@ enum status exchange_sync(struct sync_client *client, bool *is_poll)
         return status;
     }
     put_vitals(client, remaining);
+    if (client->is_first_page) {
+        repair_report_put(client->store, body);
+    }
     /* Who was away first wants to hear that the hub is there, not to wait for news. */
     *is_poll = client->state == SYNC_ONLINE && last == after && !has_part && !client->has_more &&
-               !client->must_measure && !must_hear_news(client);
+               !client->must_measure && !must_hear_news(client) &&
+               !repair_is_pending(client->store);
     client->must_measure = false;
     client->was_poll = *is_poll;
     client->news_ms = *is_poll ? client->news_ms : client->env->mono_ms(client->env->ctx);
@@ -546,6 +551,11 @@ bool exchange_sync_answer(struct sync_client *client, const json_t *answer)
     client->hub_seq =
         wire_int(answer, "incarnation", 0) == incarnation ? wire_int(answer, "last_seq", 0) : 0;
     int64_t now = wire_int(answer, "now", 0);
+    /* The rows that an op changes come only with the answer after its verdict. */
+    bool is_caught_up = !has_more && json_array_size(verdicts) == 0 && client->hub_seq == own_seq;
+    if (is_caught_up && repair_note_synced(client->store, now) != OK) {
+        return false;
+    }
     if (is_next_day && forget_old(client, now) != OK) {
         return false;
     }

@@ -9,6 +9,7 @@
 #include "core/store/feed.h"
 #include "core/store/fleet.h"
 #include "core/store/query.h"
+#include "core/store/repair_report.h"
 #include "features/booking/advice.h"
 #include "features/emergency/alarm.h"
 #include "service/staff_api/day.h"
@@ -163,6 +164,8 @@ static void handle_sync(struct handling *h)
     }
     if (!h->call->is_resumed) {
         server_take_part(h);
+        repair_report_take(server->store, h->session->kiosk, json_object_get(h->body, "repair"),
+                           server_now(h));
     }
     if (!h->call->is_resumed && answered == OP_ANSWERED && wire_int(h->body, "remaining", 1) == 0) {
         note_contact(h, verdicts.len > 0);

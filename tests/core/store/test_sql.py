@@ -37,6 +37,8 @@ MAY_SCAN = [
     ("ops.c", "returned = returned +", "retiring a kiosk is rare"),
     ("journal_sqlite.c", "body FROM op ORDER BY n", "a restore reads all of the journal"),
     ("journal_sqlite.c", "ORDER BY n DESC LIMIT 1", "it ends at the first row, or a restore compares all"),
+    ("examine_sqlite.c", "", "a search for damage reads everything"),
+    ("rescue_sqlite.c", "", "a repair reads everything"),
     ("gauges.c", "", "figures for a person who asks"),
 ]
 

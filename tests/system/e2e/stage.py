@@ -159,7 +159,7 @@ class Hub:
     def url(self):
         return "https://" + self.tls if self.tls else "http://127.0.0.1:%d" % self.port
 
-    def start(self):
+    def start(self, health=200):
         arguments = [*self.inside, os.path.join(BIN, "yizhan-hub"), "--db", self.db,
                      "--listen", "127.0.0.1:%d" % self.port, "--content", self.content]
         if self.public_url is not None:
@@ -169,13 +169,13 @@ class Hub:
         if self.counter is not None:
             arguments += ["--counter", self.counter]
         self.process = spawn(arguments, self.log, self.stage.env)
-        wait_until(self._is_up_or_dead, "the hub's /healthz")
+        wait_until(lambda: self._is_up_or_dead(health), "the hub's /healthz")
         if self.process.poll() is not None:
             raise RuntimeError("the hub ended at once:\n" + self.stage.tail(self.log))
         return self
 
-    def _is_up_or_dead(self):
-        return self.process.poll() is not None or self.get("/healthz")[0] == 200
+    def _is_up_or_dead(self, health):
+        return self.process.poll() is not None or self.get("/healthz")[0] == health
 
     def get(self, path):
         """(status, text); status 0 when nobody answers."""
@@ -270,6 +270,12 @@ class Kiosk:
                    "the first screen of " + self.name)
         if self.process.poll() is not None:
             raise RuntimeError("%s ended at once:\n%s" % (self.name, self.stage.tail(self.log)))
+        self.inspection = Inspection(self.socket_path)
+        return self
+
+    def reconnect(self):
+        """For a kiosk that has started again by itself."""
+        self._close_inspection()
         self.inspection = Inspection(self.socket_path)
         return self
 

@@ -176,7 +176,15 @@ class LinkTest(StageTest):
         kiosk.wait(lambda tree: day(0) in tree.text(), "today")
         kiosk.stop()
         hub.stop()
-        with contextlib.closing(sqlite3.connect(os.path.join(kiosk.data, "kiosk.db"))) as db, db:
+        # The change is made in a copy without page checksums, where it does not count as damage.
+        path = os.path.join(kiosk.data, "kiosk.db")
+        with contextlib.closing(sqlite3.connect(path)) as db:
+            script = "\n".join(db.iterdump()) + "".join(
+                "PRAGMA %s=%d;" % (name, db.execute("PRAGMA " + name).fetchone()[0])
+                for name in ("application_id", "user_version"))
+        os.unlink(path)
+        with contextlib.closing(sqlite3.connect(path)) as db, db:
+            db.executescript(script)
             db.execute("UPDATE meta SET value = ? WHERE key = 'offset'", (str(3 * 86400),))
         kiosk.token = None
         kiosk.start()

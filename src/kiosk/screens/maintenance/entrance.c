@@ -101,6 +101,37 @@ static void put_retired(const struct canvas *canvas, struct column *column)
     }
 }
 
+static bool is_damaged(const struct app *app)
+{
+    return app->setup.data_state == DATA_NEEDS_RESTORE ||
+           (app->setup.data_state == DATA_REPAIRED && app->link.is_enrolled &&
+            !app->link.has_content);
+}
+
+static void put_damage(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    bool is_repaired = app->setup.data_state == DATA_REPAIRED;
+    put_whom_to_ask(canvas, column, T(canvas, MSG_RETIRED_ASK));
+    column_text(column, &(struct text_block){.utf8 = T(canvas, MSG_DAMAGE_KEEP_SLIP),
+                                             .type = TYPE_LEAD,
+                                             .role = ROLE_TEXT,
+                                             .back = app->style.bg});
+    column_section(column, T(canvas, MSG_REFUSED_STAFF), "");
+    column_banner(
+        column,
+        &(struct banner){TONE_RED, "alert",
+                         T(canvas, is_repaired ? MSG_DAMAGE_REPAIRED : MSG_DAMAGE_RESTORE),
+                         T(canvas, is_repaired ? MSG_DAMAGE_REPAIRED_DO : MSG_DAMAGE_RESTORE_DO)});
+    if (app->link.pending > 0) {
+        column_space(column);
+        column_banner(
+            column,
+            &(struct banner){TONE_YELLOW, "clock",
+                             TF(canvas, MSG_DAMAGE_PENDING, TN(canvas, app->link.pending)), NULL});
+    }
+}
+
 static const char *help_for(const struct canvas *canvas, enum msg words)
 {
     const char *address = canvas->app->link.address;
@@ -129,13 +160,16 @@ static void view_enroll(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
     bool is_retired = app_is_retired(app);
-    if (is_retired || is_paused(app)) {
+    if (is_retired || is_paused(app) || is_damaged(app)) {
         const char *title = T(canvas, is_retired ? MSG_ENROLL_RETIRED : MSG_PAUSED_TITLE);
         if (app->style.orientation == PORTRAIT) {
             chrome_bottom_plain(canvas, &rest, NULL, 0); /* for the tools that stand there */
         }
         chrome_hero(canvas, &rest, &(struct page_hero){.title = title, .icon = "lock"});
-        chrome_column(canvas, rest, "list.paused", title, is_retired ? put_retired : put_pause);
+        chrome_column(canvas, rest, "list.paused", title,
+                      is_retired        ? put_retired
+                      : is_damaged(app) ? put_damage
+                                        : put_pause);
         return;
     }
     /* Whoever sets it up looks first whether all of it works. */

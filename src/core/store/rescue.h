@@ -1,0 +1,13 @@
+/* Fills a new kiosk database from the spare and from whatever can be read of the damaged one. */
+#ifndef CORE_STORE_RESCUE_H
+#define CORE_STORE_RESCUE_H
+
+#include "core/store/spare.h"
+
+/* `fresh` must be empty. The database at old_path may be unreadable or missing. `key` is the
+ * kiosk's public key. An error means that `fresh` could not be written. */
+enum status rescue_store(struct store *fresh, const char *old_path,
+                         const struct spare_contents *spare,
+                         const unsigned char key[HASH_SIZE]) MUST_CHECK;
+
+#endif
