@@ -12,7 +12,6 @@
 #include "features/help_calls/call.h"
 
 enum { DB, STATION, BY, LEN };
-enum { CALLS_MAX = 256 };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
@@ -32,9 +31,10 @@ static const struct program program = {
 
 static int list(struct ctl *ctl, const char *station)
 {
-    struct call_row *calls = xalloc(CALLS_MAX * sizeof *calls);
+    size_t room = call_count_open(ctl->store);
+    struct call_row *calls = xalloc((room + 1) * sizeof *calls);
     instant now = ctl->env.wall(ctl->env.ctx);
-    size_t n = call_open(ctl->store, station != NULL ? station : "", calls, CALLS_MAX);
+    size_t n = call_open(ctl->store, station != NULL ? station : "", calls, room);
     for (size_t i = 0; i < n; i++) {
         char at[CTL_TIME_SIZE];
         ctl_format_time(calls[i].called_at, at);

@@ -10,7 +10,6 @@
 #include "features/booking/change.h"
 
 enum { DB, STATION, LEN };
-enum { CHANGED_MAX = 10000 };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
@@ -56,11 +55,10 @@ static void print_row(const struct change_row *row)
 
 static void list(struct ctl *ctl, const char *station)
 {
-    struct change_row *rows = xalloc(2 * CHANGED_MAX * sizeof *rows);
+    struct change_row *rows = NULL;
     size_t printed = 0;
     instant now = ctl->env.wall(ctl->env.ctx);
-    size_t n = change_list(ctl->store, now, rows, CHANGED_MAX);
-    n += change_list_promoted(ctl->store, now, rows + n, CHANGED_MAX);
+    size_t n = change_list_all(ctl->store, now, &rows);
     const struct catalogue *catalogue = store_catalogue(ctl->store);
     for (size_t i = 0; i < n; i++) {
         if (is_of(catalogue, rows[i].programme, station)) {

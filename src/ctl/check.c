@@ -27,6 +27,11 @@ enum status checked_read(struct ctl *ctl, const char *dir, enum lang lang, FILE 
     for (size_t i = 0; i < out->report.notes_len; i++) {
         fprintf(to, "%s\n", content_note_line(arena, &out->report.notes[i]));
     }
+    if (out->report.notes_left_out > 0) {
+        fprintf(to, "%s\n",
+                text_fmt(arena, lang, MSG_LIST_NOTES_MORE,
+                         text_number(arena, (int64_t)out->report.notes_left_out)));
+    }
     if (source.fonts.has == NULL) {
         fprintf(to, "%s: %s\n", dir,
                 text_fmt(arena, lang, MSG_FILE_WARNING, text_get(lang, MSG_FILE_NO_FONTS)));

@@ -41,7 +41,7 @@ enum published_loss published_check(struct publishing *publishing, const struct 
     for (size_t r = 0; r < n; r++) {
         const struct publication *list = NULL;
         size_t len = str_equal(rows[r].kind, content_kind_word(CONTENT_STATION))
-                         ? publication_list(store, rows[r].id, &publishing->arena, &list)
+                         ? publication_list(store, rows[r].id, INT64_MAX, &publishing->arena, &list)
                          : 0;
         for (size_t i = 0; i < len; i++) {
             bool is_planned = list[i].state == PUBLICATION_PLANNED;

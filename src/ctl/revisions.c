@@ -137,6 +137,7 @@ static void list_all(struct publishing *publishing, const json_t *copy, size_t l
     struct arena arena = {0};
     struct revision_load load;
     size_t n = publication_list_since(store, 0, &publishing->arena, &list), at = 0, age = 0;
+    int64_t more = 0;
     bool has_load = revision_read_load(store, age, &arena, &load);
     printf("%s\n", SAY_PLAIN(publishing, has_load ? MSG_REVISIONS_HEAD : MSG_REVISIONS_NONE));
     for (size_t shown = 0; at < n || (has_load && shown < last); shown++) {
@@ -151,7 +152,17 @@ static void list_all(struct publishing *publishing, const json_t *copy, size_t l
             (can_go_back(&list[at]) && list[at].ends_at != 0)) {
             print_record(publishing, copy, record, LINES_MOST);
         }
+        more += shown >= last && list[at].state != PUBLICATION_PLANNED &&
+                !(can_go_back(&list[at]) && list[at].ends_at != 0);
         at += record.n;
+    }
+    for (; has_load; more++) {
+        arena_reset(&arena);
+        has_load = revision_read_load(store, ++age, &arena, &load);
+    }
+    if (more > 0) {
+        printf("%s\n", SAY(publishing, MSG_LIST_REVISIONS_MORE, text_number(&arena, more),
+                           text_number(&arena, (int64_t)(age + n))));
     }
     arena_fini(&arena);
 }
@@ -196,7 +207,7 @@ int ctl_revisions(int argc, char **argv)
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    if (options_number(&program, values, LAST, 1, 10000, &last) != 0) {
+    if (options_number(&program, values, LAST, 1, INT32_MAX, &last) != 0) {
         return EXIT_USAGE;
     }
     int exit_status = publishing_open_to_read(&publishing, &program, values[DB], values[LANG]);

@@ -12,7 +12,6 @@
 #include "ctl/ctl.h"
 
 enum { DB, ID, NAME, ROLE, STATION, GRIDS, LEN };
-enum { MEMBERS_MAX = 1000 };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
@@ -41,9 +40,10 @@ static const struct program program = {
 
 static int list(struct ctl *ctl, const char *station)
 {
-    struct member *members = xalloc(MEMBERS_MAX * sizeof *members);
-    size_t n = member_list(ctl->store, station != NULL ? station : "", members, MEMBERS_MAX);
-    for (size_t i = 0; i < n && i < MEMBERS_MAX; i++) {
+    size_t room = member_list(ctl->store, "", NULL, 0) + 1;
+    struct member *members = xalloc(room * sizeof *members);
+    size_t n = member_list(ctl->store, station != NULL ? station : "", members, room);
+    for (size_t i = 0; i < n && i < room; i++) {
         const struct member *member = &members[i];
         printf("%s %s, %s of %s%s%s%s\n", member->id, member->name, member_role_word(member->role),
                member->station[0] != '\0' ? member->station : "every station",

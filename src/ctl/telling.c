@@ -157,11 +157,8 @@ const char *telling_differences(struct publishing *publishing, const json_t *bef
 
 struct parties telling_read_parties(struct publishing *publishing)
 {
-    enum { PARTIES_MOST = 10000 };
-    struct store *store = publishing->ctl.store;
-    struct change_row *rows = xalloc(2 * PARTIES_MOST * sizeof *rows);
-    size_t n = change_list(store, publishing->now, rows, PARTIES_MOST);
-    n += change_list_promoted(store, publishing->now, rows + n, PARTIES_MOST);
+    struct change_row *rows = NULL;
+    size_t n = change_list_all(publishing->ctl.store, publishing->now, &rows);
     struct parties parties = {arena_array(&publishing->arena, n + 1, sizeof *rows), n};
     memcpy(parties.all, rows, n * sizeof *rows);
     free(rows);

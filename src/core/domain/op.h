@@ -23,6 +23,8 @@
  *   follow_up ticket by note        (rung up after it was done: satisfied, unreached)
  *   redo      ticket by note        (… and not satisfied: what was said)
  *   hand_over by to                   (all that the one has taken is the other's)
+ *   release   member [ticket]         (made by time: open work of a colleague who has left is
+ *                                         anybody's again; features/requests/release.c)
  *   call      screen                (a visitor calls the desk to this kiosk)
  *   call_off  op                    (… and takes it back)
  *   call_answer call_close  op by   (staff: on the way; seen to)
@@ -195,7 +197,12 @@
     X(IMPORT_BEGIN, "import_begin")                                                                \
     X(IMPORT_END, "import_end")                                                                    \
     X(IMPORT_UNDO, "import_undo")                                                                  \
-    X(IMPORT_REVERT, "import_revert")
+    X(IMPORT_REVERT, "import_revert")                                                              \
+    X(LOAN_LOOK, "loan_look")                                                                      \
+    X(CHECK_IN_UNDO, "check_in_undo")                                                              \
+    X(HAND_OUT_UNDO, "hand_out_undo")                                                              \
+    X(PRESENT_UNDO, "present_undo")                                                                \
+    X(RELEASE, "release")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -589,12 +589,8 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_10_alarm, format_10_people, format_10_care, format_10_wall, format_10_matching,
      format_10_teams, format_10_roster},
     {format_11_figures, format_11_census, format_11_supplement, format_11_map},
-    {
-        format_12_figures,
-        format_12_form_drafts,
-        format_12_import,
-        format_12_jot_repair,
-    },
+    {format_12_corrections, format_12_figures, format_12_form_drafts, format_12_import,
+     format_12_jot_repair},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

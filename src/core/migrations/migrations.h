@@ -22,6 +22,7 @@ extern const char format_10_alarm[], format_10_people[], format_10_care[], forma
 /* … and of format 11. */
 extern const char format_11_figures[], format_11_census[], format_11_supplement[], format_11_map[];
 /* … and of format 12. */
+extern const char format_12_corrections[];
 extern const char format_12_figures[];
 extern const char format_12_form_drafts[];
 extern const char format_12_import[];

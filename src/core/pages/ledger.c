@@ -8,7 +8,9 @@
 
 #include "base/str.h"
 #include "core/crypto/personal.h"
+#include "core/pages/clerk.h"
 #include "core/pages/older.h"
+#include "core/pages/paging.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 
@@ -23,40 +25,27 @@ void ledger_title(struct ledger_call *call, const char *title, const char *line)
     call->page.outline.line = line;
 }
 
-/* Leaves out what there is of the row to which `next` belongs. */
-static void drop_row(struct ledger_call *call, struct outline_part next)
-{
-    size_t *n = &call->page.outline.n;
-    while (next.kind == OUTLINE_CELL && next.column > 0 && *n > 0 &&
-           call->parts[*n - 1].kind == OUTLINE_CELL) {
-        next = call->parts[--*n];
-        call->cells_n--;
-    }
-}
-
 void ledger_add(struct ledger_call *call, struct outline_part part)
 {
     assert(part.column >= 0);
-    bool is_cell = part.kind == OUTLINE_CELL || part.kind == OUTLINE_PIN;
-    size_t others = call->page.outline.n - call->cells_n;
+    struct outline *outline = &call->page.outline;
     if (part.kind == OUTLINE_CELL && part.column >= OUTLINE_COLUMNS_MAX) {
         call->lacks_columns = true;
-    } else if (part.kind == OUTLINE_MAIN ? others <= LEDGER_PARTS_MAX
-               : is_cell                 ? !call->is_cut && call->cells_n < LEDGER_CELLS_MAX
-                                         : !call->is_cut && others < LEDGER_PARTS_MAX) {
-        part.is_final = part.deed != NULL;
-        call->parts[call->page.outline.n++] = part;
-        call->cells_n += is_cell;
-    } else if (!call->is_cut) {
-        drop_row(call, part);
-        call->is_cut = true;
+        return;
     }
+    if (outline->n == call->parts_room) {
+        call->parts_room *= 2;
+        struct outline_part *parts = arena_array(call->arena, call->parts_room, sizeof *parts);
+        outline->parts = call->parts = memcpy(parts, call->parts, outline->n * sizeof *parts);
+    }
+    part.is_final = part.deed != NULL;
+    call->parts[outline->n++] = part;
 }
 
 void ledger_clear(struct ledger_call *call)
 {
-    call->page.outline.n = call->cells_n = 0;
-    call->is_cut = call->lacks_columns = false;
+    call->page.outline.n = 0;
+    call->lacks_columns = false;
 }
 
 void ledger_note(struct ledger_call *call, enum outline_tone tone, const char *label,
@@ -140,6 +129,7 @@ bool ledger_print(struct ledger_call *call, const char *label, const char *text)
     if (has_room) {
         call->lines[call->page.paper.n++] = (struct ledger_line){label, text};
     }
+    call->lines_left_out += !has_room;
     return has_room;
 }
 
@@ -194,8 +184,8 @@ static bool begin(struct ledger_call *call, const struct ledger_asker *asker,
                                  .arena = arena,
                                  .catalogue = catalogue,
                                  .place = place};
-    /* Beside the most: a main button, and the note that there are more. */
-    call->parts = arena_array(arena, LEDGER_PARTS_MAX + LEDGER_CELLS_MAX + 2, sizeof *call->parts);
+    call->parts_room = LEDGER_PARTS_MAX;
+    call->parts = arena_array(arena, call->parts_room, sizeof *call->parts);
     call->lines = arena_array(arena, LEDGER_PAPER_LINES_MAX, sizeof *call->lines);
     call->page =
         (struct ledger_page){.station = "",
@@ -264,10 +254,18 @@ static bool show_one(struct ledger_call *call, const char *path)
     return false;
 }
 
+/* Paging cannot help with too many columns, or with one part that is too large. */
 static void end_cut(struct ledger_call *call)
 {
-    call->parts[call->page.outline.n++] =
-        (struct outline_part){.tone = OUTLINE_CAUTION, .label = LT(call, MSG_LEDGER_TOO_MANY)};
+    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_LEDGER_TOO_MANY), NULL);
+}
+
+static void end_paper(struct ledger_call *call)
+{
+    if (call->lines_left_out > 0 && call->page.paper.n == LEDGER_PAPER_LINES_MAX) {
+        call->lines[LEDGER_PAPER_LINES_MAX - 1] = (struct ledger_line){
+            "", LF(call, MSG_LIST_PAPER_MORE, LN(call, (int64_t)call->lines_left_out + 1))};
+    }
 }
 
 static void cut_to_steps(char *path, size_t most)
@@ -287,6 +285,7 @@ static void make(struct ledger_call *call, const struct ledger_asker *asker,
     bool is_choice = str_starts(place->path, AT_STATION);
     const char *station = is_choice ? place->path + strlen(AT_STATION) : place->station;
     char *path = arena_strdup(arena, is_choice ? "" : place->path);
+    size_t page = paging_take_step(path);
     cut_to_steps(path, 1 + LEDGER_ARGS_MAX);
     /* A ledger may read the whole register before it finds that a path leads nowhere. */
     struct arena_mark mark = arena_mark(arena);
@@ -298,9 +297,12 @@ static void make(struct ledger_call *call, const struct ledger_asker *asker,
             char *last = strrchr(path, '/');
             *(last != NULL ? last : path) = '\0';
             arena_rewind(arena, mark);
+            page = 0;
             continue;
         }
-        if (call->is_cut || call->lacks_columns) {
+        end_paper(call);
+        paging_select(call, page);
+        if (call->lacks_columns) {
             end_cut(call);
         }
         return;
@@ -339,7 +341,10 @@ void ledger_answer(const struct ledger_asker *asker, const json_t *question, str
         }
         size_t all = call.page.outline.n;
         call.page.outline.n /= 3;
-        drop_row(&call, call.parts[call.page.outline.n]);
+        while (call.page.outline.n > 0 && call.parts[call.page.outline.n].kind == OUTLINE_CELL &&
+               call.parts[call.page.outline.n].column > 0) {
+            call.page.outline.n--; /* a table ends with a whole row */
+        }
         for (size_t i = call.page.outline.n; all > 3 && i < all; i++) {
             if (call.parts[i].kind == OUTLINE_MAIN) {
                 call.parts[call.page.outline.n++] = call.parts[i];
@@ -362,6 +367,16 @@ void ledger_put_reminders(const struct ledger_asker *asker, const char *station,
         if ((*one)->ledger != NULL && (*one)->ledger->remind != NULL) {
             (*one)->ledger->remind(&call);
         }
+    }
+    if (call.page.outline.n > LEDGER_REMINDERS_MAX) {
+        int64_t more = (int64_t)call.page.outline.n - (LEDGER_REMINDERS_MAX - 1);
+        call.page.outline.n = LEDGER_REMINDERS_MAX - 1;
+        ledger_add(&call, (struct outline_part){
+                              .kind = OUTLINE_ROW,
+                              .id = "reminders.more",
+                              .icon = "book",
+                              .label = LF(&call, MSG_LIST_REMINDERS_MORE, LN(&call, more)),
+                              .go = ""});
     }
     buf_puts(out, ",\"reminders\":");
     if (!ledger_page_put(&call.page, out)) {

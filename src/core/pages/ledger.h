@@ -49,8 +49,9 @@ struct ledger_call {
     const struct ledger_memory *memory;
     struct outline_part *parts;
     struct ledger_line *lines;
-    size_t cells_n;
-    bool is_cut, lacks_columns;
+    size_t parts_room;
+    size_t lines_left_out;
+    bool lacks_columns;
 };
 
 struct ledger {
@@ -88,9 +89,8 @@ void ledger_put_reminders(const struct ledger_asker *asker, const char *station,
 #define LP(call, ...) arena_printf((call)->arena, __VA_ARGS__)
 
 void ledger_title(struct ledger_call *call, const char *title, const char *line);
-/* Ids are the page's own and shorter than CONTENT_ID_SIZE. What is beyond LEDGER_PARTS_MAX or
- * LEDGER_CELLS_MAX is left out, a table by whole rows, and the page says so: long lists need a
- * filter. */
+/* Ids are the page's own and shorter than CONTENT_ID_SIZE. A page with more parts than a kiosk
+ * holds is split into several (core/pages/paging.h), so a list needs no limit of its own. */
 void ledger_add(struct ledger_call *call, struct outline_part part);
 /* Takes back all parts. */
 void ledger_clear(struct ledger_call *call);
@@ -118,7 +118,8 @@ void ledger_ask(struct ledger_call *call, struct ledger_input input);
 const char *ledger_typed(struct ledger_call *call, const char *name);
 void ledger_keep(struct ledger_call *call);
 
-/* A line of page.paper, whose title the ledger sets. False: there are too many for one paper. */
+/* A line of page.paper, whose title the ledger sets. False: there are too many for one paper,
+ * and its last line will say how many are missing. */
 bool ledger_print(struct ledger_call *call, const char *label, const char *text);
 
 /* What is sealed in the envelope of the op with this row, for the caller to give back; NULL: it is

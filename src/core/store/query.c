@@ -64,6 +64,7 @@ static void take_events(const json_t *object, struct arena *arena, struct ticket
     size_t n = json_array_size(events);
     size_t skip = n > TICKET_EVENTS_MAX ? n - TICKET_EVENTS_MAX : 0;
     view->events_len = n - skip;
+    view->events_more = skip;
     view->events = arena_array(arena, n - skip, sizeof *view->events);
     for (size_t i = skip; i < n; i++) {
         const json_t *event = json_array_get(events, i);
@@ -347,6 +348,13 @@ size_t query_disputes(struct store *store, instant since, struct dispute *out, s
     return n;
 }
 
+size_t query_count_disputes(struct store *store, instant since)
+{
+    return (size_t)db_int(store->db, 0,
+                          "SELECT count(*) FROM staff_item WHERE kind = 'dispute' AND at >= ?1",
+                          "i", since);
+}
+
 /* ---- kiosks ---- */
 
 static bool take_kiosk(struct query *query, struct kiosk_row *out)
@@ -466,7 +474,7 @@ void query_contact_tickets_json(struct store *store, const unsigned char contact
             "  AND c.starts_at < b.starts_at AND c.state IN('booked','waiting','provisional')))"
             " UNION ALL SELECT 1, r.kind, r.due_at, '' FROM envelope e JOIN request r ON r.op = e.op"
             " WHERE e.contact = ?1 AND r.state IN('filed','taken','working','done','provisional')"
-            " ORDER BY 3 LIMIT 50",
+            " ORDER BY 3",
             "bi", contact, (size_t)HASH_SIZE, now),
         out);
 }
@@ -480,7 +488,7 @@ void query_contact_called_off_json(struct store *store, const unsigned char cont
             store->db,
             "SELECT 0, b.programme, b.starts_at, '' FROM envelope v JOIN booking b"
             " ON b.op = v.op WHERE v.contact = ?1 AND b.ends_at > ?2 AND " BOOKING_IS_CALLED_OFF
-            " ORDER BY 3 LIMIT 50",
+            " ORDER BY 3",
             "bi", contact, (size_t)HASH_SIZE, now),
         out);
 }

@@ -87,6 +87,7 @@ struct ticket_view {
         const char *note;
     } * events;
     size_t events_len;
+    size_t events_more; /* earlier ones, which were left out */
 };
 /* Reads the JSON of query_ticket_json or of the hub's answer to an ask. ERR_PARSE also for the
  * ticket of something that was lent. */
@@ -121,6 +122,7 @@ struct dispute {
 /* Those the hub has told since then, the newest first, at most `max`; returns how many. On a hub
  * there are none. */
 size_t query_disputes(struct store *store, instant since, struct dispute *out, size_t max);
+size_t query_count_disputes(struct store *store, instant since);
 
 struct kiosk_row {
     char id[KIOSK_ID_SIZE];

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/staff/right.h"
+#include "features/booking/check_in_undo.h"
 #include "features/booking/places.h"
 
 /* Time marked as absent who had come, at a kiosk that could not say so yet; or who comes late, when
@@ -19,6 +20,9 @@ static void check_in_judge(struct application *a)
     facts_aim_at_date(a);
     bool is_known = booking_read(a, a->body.ticket, &row);
     if (is_known && row.facts.state == BOOKING_MISSED && may_come_after_all(a, &row)) {
+        row.facts.state = BOOKING_BOOKED;
+    }
+    if (is_known && !is_hub(a->store) && check_in_undo_is_pending(a->store, a->body.ticket)) {
         row.facts.state = BOOKING_BOOKED;
     }
     if (!move_settle_proof(a, is_known)) {

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -300,6 +301,19 @@ size_t change_list(struct store *store, instant now, struct change_row *out, siz
 size_t change_list_promoted(struct store *store, instant now, struct change_row *out, size_t max)
 {
     return list_items(store, "promoted", now, out, max);
+}
+
+size_t change_list_all(struct store *store, instant now, struct change_row **out)
+{
+    for (size_t room = 256;; room *= 4) {
+        *out = xalloc(room * sizeof **out);
+        size_t n = change_list(store, now, *out, room);
+        n += change_list_promoted(store, now, *out + n, room - n);
+        if (n < room) {
+            return n;
+        }
+        free(*out);
+    }
 }
 
 /* ---- the mechanism ---- */

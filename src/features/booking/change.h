@@ -37,5 +37,7 @@ size_t change_list(struct store *store, instant now, struct change_row *out, siz
 /* The same of those whose slip says that they wait, who have their places by now and have not said
  * at a terminal that they come; was_at is 0. */
 size_t change_list_promoted(struct store *store, instant now, struct change_row *out, size_t max);
+/* Both lists whole, one after the other. The caller frees *out. */
+size_t change_list_all(struct store *store, instant now, struct change_row **out);
 
 #endif

@@ -14,7 +14,7 @@
 #include "features/booking/places.h"
 
 /* A request may have a spoken note in its envelope, so not as many are held in memory. */
-enum { CHANGES_MAX = 2000, REQUESTS_MAX = 400, REQUEST_KEPT_S = 30 * DAY_S };
+enum { REQUESTS_MAX = 400, REQUEST_KEPT_S = 30 * DAY_S };
 
 #define BOOKING_COLUMNS                                                                            \
     "SELECT 0, b.ticket, b.programme, b.state, b.starts_at, b.ends_at, b.seats, e.box, b.session," \
@@ -31,6 +31,8 @@ static void tell_done_here(struct store *store, struct guest_row *row)
     query_pending_move(store, row->ticket, kind);
     if (str_equal(kind, op_kind_word(OP_CHECK_IN))) {
         str_copy(row->state, sizeof row->state, booking_state_word(BOOKING_CHECKED_IN));
+    } else if (str_equal(kind, op_kind_word(OP_CHECK_IN_UNDO))) {
+        str_copy(row->state, sizeof row->state, booking_state_word(BOOKING_BOOKED));
     } else if (str_equal(kind, op_kind_word(OP_CANCEL))) {
         str_copy(row->state, sizeof row->state, booking_state_word(BOOKING_CANCELLED));
     }
@@ -75,6 +77,16 @@ static size_t read_guests(struct store *store, struct query *query, const char *
     }
     query_end(query);
     return n;
+}
+
+size_t guest_room(struct store *store, instant now)
+{
+    return REQUESTS_MAX + 1 +
+           (size_t)db_int(store->db, 0,
+                          "SELECT (SELECT count(*) FROM booking WHERE ends_at > ?1)"
+                          " + (SELECT count(*) FROM request WHERE closed_at IS NULL)"
+                          " + (SELECT count(*) FROM request WHERE closed_at > ?2)",
+                          "ii", now - DAY_S, now - REQUEST_KEPT_S);
 }
 
 size_t guest_today(struct store *store, const char *station, instant now, struct arena *arena,
@@ -177,10 +189,8 @@ static int32_t answer_hours_of(struct store *store, const struct change_row *row
 size_t guest_concerned(struct store *store, const char *station, instant now,
                        struct concerned_row *out, size_t max)
 {
-    struct change_row *rows = xalloc(2 * CHANGES_MAX * sizeof *rows);
-    size_t n = 0;
-    size_t all = change_list(store, now, rows, CHANGES_MAX);
-    all += change_list_promoted(store, now, rows + all, CHANGES_MAX);
+    struct change_row *rows = NULL;
+    size_t n = 0, all = change_list_all(store, now, &rows);
     for (size_t i = 0; i < all && n < max; i++) {
         struct concerned_row *row = &out[n];
         *row = (struct concerned_row){.was_at = rows[i].was_at,

@@ -60,5 +60,7 @@ struct concerned_row {
 /* Whom nobody has told yet what is true now, or who has yet to answer; the earliest first. */
 size_t guest_concerned(struct store *store, const char *station, instant now,
                        struct concerned_row *out, size_t max);
+/* A `max` that is large enough for any of these lists to be whole. */
+size_t guest_room(struct store *store, instant now);
 
 #endif

@@ -79,16 +79,25 @@ static void take_effect(struct application *a)
 static void call_judge(struct application *a)
 {
     char kiosk[KIOSK_ID_SIZE] = "";
-    struct query *query = db_query(a->store->db, "SELECT kiosk FROM queue_number WHERE id = ?1",
-                                   "b", a->body.op.bytes, sizeof a->body.op.bytes);
+    instant called_at = 0;
+    bool is_first_call = str_equal(a->body.to, QUEUE_TO_NEXT);
+    struct query *query =
+        db_query(a->store->db, "SELECT kiosk, called_at FROM queue_number WHERE id = ?1", "b",
+                 a->body.op.bytes, sizeof a->body.op.bytes);
     if (query_next(query)) {
         str_copy(kiosk, sizeof kiosk, query_text(query, 0));
+        called_at = query_int(query, 1);
         query_end(query);
     }
     if (kiosk[0] == '\0') {
         verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
     } else if (is_hub(a->store) && !right_holds_at(a, RIGHT_ANSWER, kiosk, false)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
+    } else if (is_first_call && called_at != 0) {
+        verdict_set(a, VERDICT_REFUSED, REASON_ALREADY_CALLED);
+        a->verdict.until = called_at;
+    } else if (is_first_call) {
+        verdict_set_by_hub(a, REASON_NONE);
     } else {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
     }
@@ -99,6 +108,17 @@ static void call_effect(struct application *a)
     db_run(a->store->db, "UPDATE queue_number SET called_at = ?2 WHERE id = ?1 AND called_at < ?2",
            "bi", a->body.op.bytes, sizeof a->body.op.bytes, a->judged_at);
     mark(a, &a->body.op);
+}
+
+/* Kiosk: a colleague was quicker, so the screens here show the time of that call. */
+static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    if (verdict->reason == REASON_ALREADY_CALLED) {
+        db_run(store->db,
+               "UPDATE queue_number SET called_at = ?2"
+               " WHERE lower(hex(id)) = (SELECT body ->> 'op' FROM op WHERE n = ?1)",
+               "ii", op, verdict->until);
+    }
 }
 
 /* ---- reading ---- */
@@ -228,4 +248,5 @@ static const struct derived_row derived[] = {
     {"queue_number", "id, station, kiosk, queue, number, at, place, called_at"},
     {0},
 };
-const struct mechanism mechanism_queue = {.ops = ops, .rows = rows, .derived = derived};
+const struct mechanism mechanism_queue = {
+    .ops = ops, .rows = rows, .derived = derived, .follow = follow_verdict};

@@ -10,6 +10,11 @@
 
 #include "core/store/store.h"
 
+/* The op queue_call has the fields op and by. With "to":"next" it calls a number for the first
+ * time, and the hub refuses it if a colleague was quicker. Without that field it repeats a call;
+ * kiosks of earlier releases never send it. */
+#define QUEUE_TO_NEXT "next"
+
 enum { QUEUE_NUMBERS = 99, QUEUE_CALL_SHOWN_S = 2 * MINUTE_S };
 
 struct queue_number {

@@ -182,7 +182,8 @@ struct list {
     const struct catalogue *catalogue;
     instant now;
     struct coming_session *out;
-    size_t n, max;
+    size_t n, room;
+    struct arena *arena;
 };
 
 static void count_guests(struct store *store, struct coming_session *session)
@@ -206,8 +207,7 @@ static void add(struct list *list, const struct series *series, const struct ses
 {
     struct session_plan plan;
     struct coming_session session = {.is_partial = !is_hub(list->store), .zh = "", .en = ""};
-    if (list->n == list->max || !catalogue_plan_session(list->catalogue, series, ref, &plan) ||
-        plan.ends_at <= list->now ||
+    if (!catalogue_plan_session(list->catalogue, series, ref, &plan) || plan.ends_at <= list->now ||
         day_of_instant(plan.starts_at) >= day_of_instant(list->now) + OFF_DAYS) {
         return;
     }
@@ -224,6 +224,11 @@ static void add(struct list *list, const struct series *series, const struct ses
     }
     count_guests(list->store, &session);
     if (!series->is_room || session.seats > 0 || session.is_off) {
+        if (list->n == list->room) {
+            list->room *= 2;
+            list->out = memcpy(arena_array(list->arena, list->room, sizeof session), list->out,
+                               list->n * sizeof session);
+        }
         list->out[list->n++] = session;
     }
 }
@@ -262,15 +267,16 @@ static int by_start(const void *a, const void *b)
 }
 
 size_t session_off_coming(struct store *store, const char *station, instant now,
-                          struct coming_session *out, size_t max)
+                          struct arena *arena, struct coming_session **out)
 {
-    enum { ALL_MAX = 1000 };
+    enum { FIRST_ROOM = 64 };
     const struct catalogue *catalogue = store_catalogue(store);
     struct list list = {.store = store,
                         .catalogue = catalogue,
                         .now = now,
-                        .out = xalloc(ALL_MAX * sizeof *list.out),
-                        .max = ALL_MAX};
+                        .out = arena_array(arena, FIRST_ROOM, sizeof *list.out),
+                        .room = FIRST_ROOM,
+                        .arena = arena};
     for (size_t i = 0; i < catalogue->series_len + catalogue->rooms_len; i++) {
         const struct series *series = i < catalogue->series_len
                                           ? &catalogue->series[i]
@@ -280,10 +286,8 @@ size_t session_off_coming(struct store *store, const char *station, instant now,
         }
     }
     qsort(list.out, list.n, sizeof *list.out, by_start);
-    size_t n = list.n < max ? list.n : max;
-    memcpy(out, list.out, n * sizeof *out);
-    free(list.out);
-    return n;
+    *out = list.out;
+    return list.n;
 }
 
 /* ---- the mechanism ---- */

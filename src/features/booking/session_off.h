@@ -32,9 +32,9 @@ struct coming_session {
     const char *zh, *en;  /* why; hold as long as the catalogue */
 };
 /* What is still to end and begins within OFF_DAYS at the station, "": at each; of rooms only the
- * hours that somebody has booked. The earliest first, at most max. */
+ * hours that somebody has booked. The earliest first, in the arena. */
 size_t session_off_coming(struct store *store, const char *station, instant now,
-                          struct coming_session *out, size_t max);
+                          struct arena *arena, struct coming_session **out);
 /* Whether the member may call it off. */
 bool session_off_may(struct store *store, const struct member *member, const char *session);
 

@@ -6,8 +6,6 @@
 #include "base/str.h"
 #include "core/staff/member.h"
 
-enum { MEMBERS_MAX = 200 };
-
 static void put_main(struct ledger_call *call, const char *id, enum msg label,
                      const struct ledger_deed *deed)
 {
@@ -49,10 +47,11 @@ bool care_page_close(struct ledger_call *call, const struct care_case *one)
 
 bool care_page_steward(struct ledger_call *call, const struct care_case *one)
 {
-    struct member *all = arena_array(call->arena, MEMBERS_MAX, sizeof *all);
-    size_t n = member_list(call->store, call->station, all, MEMBERS_MAX);
+    size_t room = member_list(call->store, call->station, NULL, 0) + 1;
+    struct member *all = arena_array(call->arena, room, sizeof *all);
+    size_t n = member_list(call->store, call->station, all, room);
     ledger_heading(call, LT(call, MSG_CARE_WHO_STEWARD));
-    for (size_t i = 0; i < n && i < MEMBERS_MAX; i++) {
+    for (size_t i = 0; i < n && i < room; i++) {
         if (!care_may_be_steward(&all[i], call->station)) {
             continue;
         }

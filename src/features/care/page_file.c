@@ -5,7 +5,7 @@
 #include "core/domain/number.h"
 #include "core/store/internal.h"
 
-enum { ENTRIES_SHOWN = 5, ENTRIES_MOST = 60, EVENTS_MOST = 100 };
+enum { ENTRIES_SHOWN = 5 };
 
 static const char *date_of(struct ledger_call *call, instant at)
 {
@@ -143,8 +143,8 @@ static void put_events(struct ledger_call *call, const struct care_case *one, bo
         db_query(call->store->db,
                  "SELECT kind, ref, consent, at, member FROM care_event WHERE person = ?1"
                  " AND CASE WHEN kind = 'care_look' THEN 1 ELSE 0 END = ?2"
-                 " ORDER BY turn DESC, kind DESC LIMIT ?3",
-                 "sii", one->file.person.id, (int64_t)of_looks, (int64_t)EVENTS_MOST);
+                 " ORDER BY turn DESC, kind DESC",
+                 "si", one->file.person.id, (int64_t)of_looks);
     for (int n = 1; query_next(query); n++) {
         bool is_wish = op_kind_parse(query_text(query, 0)) == OP_CARE_WISH;
         instant at = query_int(query, 3);
@@ -173,7 +173,7 @@ bool care_page_history(struct ledger_call *call, const struct care_case *one)
     }
     size_t before = call->page.outline.n;
     if (str_equal(which, tabs[0])) {
-        care_put_entries(call, one, ENTRIES_MOST, true);
+        care_put_entries(call, one, INT64_MAX, true);
     } else {
         put_events(call, one, str_equal(which, "readers"));
     }

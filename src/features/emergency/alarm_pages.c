@@ -11,7 +11,7 @@
 #include "features/emergency/content.h"
 #include "features/emergency/pages.h"
 
-enum { OPEN_MAX = 30, REMINDED_MAX = 4, PAST_MAX = 40, PAST_DAYS = 31 };
+enum { REMINDED_MAX = 4, PAST_DAYS = 31 };
 enum { SOON_MINUTES = 30, LATER_MINUTES = 120 };
 
 const char *alarm_words(const struct alarm *alarm, const struct catalogue *catalogue,
@@ -73,10 +73,22 @@ static struct outline_part row_of(struct ledger_call *call, const struct alarm *
         .go = LP(call, "alarm/one/%s", alarm->id)};
 }
 
+/* All that alarm_list finds, in the call's arena. */
+static size_t list_alarms(struct ledger_call *call, instant since, struct alarm **out)
+{
+    for (size_t room = 16;; room *= 4) {
+        *out = arena_array(call->arena, room, sizeof **out);
+        size_t n = alarm_list(call->store, call->station, since, *out, room);
+        if (n < room) {
+            return n;
+        }
+    }
+}
+
 static size_t put_open(struct ledger_call *call, size_t most)
 {
-    struct alarm *open = arena_array(call->arena, OPEN_MAX, sizeof *open);
-    size_t n = alarm_list(call->store, call->station, 0, open, OPEN_MAX), shown = 0;
+    struct alarm *open = NULL;
+    size_t n = list_alarms(call, 0, &open), shown = 0;
     for (int is_taken = 0; is_taken <= 1; is_taken++) {
         for (size_t i = 0; i < n && shown < most; i++) {
             if ((open[i].taken_at != 0) == (is_taken != 0)) {
@@ -89,9 +101,9 @@ static size_t put_open(struct ledger_call *call, size_t most)
 
 static void show_all(struct ledger_call *call, const struct emergency *emergency)
 {
-    struct alarm *past = arena_array(call->arena, PAST_MAX, sizeof *past);
+    struct alarm *past = NULL;
     ledger_title(call, LT(call, MSG_ALARM_TITLE), LT(call, MSG_ALARM_LINE));
-    put_open(call, OPEN_MAX);
+    put_open(call, SIZE_MAX);
     if (emergency != NULL) {
         ledger_heading(call, LT(call, MSG_ALARM_WHAT));
     }
@@ -103,8 +115,7 @@ static void show_all(struct ledger_call *call, const struct emergency *emergency
                                                .label = text_in(kind->name, call->lang),
                                                .go = LP(call, "alarm/new/%s", kind->id)});
     }
-    size_t n = alarm_list(call->store, call->station, call->now - PAST_DAYS * (instant)DAY_S, past,
-                          PAST_MAX);
+    size_t n = list_alarms(call, call->now - PAST_DAYS * (instant)DAY_S, &past);
     for (size_t i = 0; i < n; i++) {
         if (i == 0) {
             ledger_heading(call, LT(call, MSG_ALARM_PAST));

@@ -15,7 +15,7 @@
 #include "features/residents/people.h"
 
 /* Who was reached just before the switch went on, or before it was set right, need not be again. */
-enum { REACHED_BEFORE_S = 6 * HOUR_S, DUTIES_MAX = 8 };
+enum { REACHED_BEFORE_S = 6 * HOUR_S };
 
 static const char *words(struct ledger_call *call, struct text text)
 {
@@ -363,10 +363,12 @@ static bool show_switch(struct ledger_call *call, const struct response *respons
 
 static void put_duties(struct ledger_call *call)
 {
-    const struct duty *duties[DUTIES_MAX];
+    size_t room = call->catalogue->duties_len + 1;
+    const struct duty **duties =
+        (const struct duty **)arena_array(call->arena, room, sizeof *duties);
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
     size_t n = catalogue_list_duties(call->catalogue, call->station, day_of_instant(call->now),
-                                     duties, DUTIES_MAX);
+                                     duties, room);
     instant midnight = instant_of_day(day_of_instant(call->now), 0);
     ledger_heading(call, LT(call, MSG_RESPONSE_DUTIES));
     for (size_t i = 0; i < n; i++) {

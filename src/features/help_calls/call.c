@@ -207,6 +207,11 @@ bool call_untold(struct store *store, bool is_alone, struct call_row *out)
            out->closed_at == 0 && out->answered_at == 0 && (is_alone || !out->is_heard);
 }
 
+size_t call_count_open(struct store *store)
+{
+    return (size_t)db_int(store->db, 0, "SELECT count(*) FROM call WHERE closed_at IS NULL", "");
+}
+
 size_t call_open(struct store *store, const char *station, struct call_row *out, size_t max)
 {
     size_t n = 0;

@@ -24,6 +24,8 @@ bool call_last(struct store *store, const char *kiosk, struct call_row *out);
 bool call_untold(struct store *store, bool is_alone, struct call_row *out);
 /* Those that stand, the oldest first; station "": of all. Returns how many, at most max. */
 size_t call_open(struct store *store, const char *station, struct call_row *out, size_t max);
+/* How many calls are open at all stations. */
+size_t call_count_open(struct store *store);
 
 /* Returns how many visitors called the desk a moment ago and are still waiting. */
 int64_t call_count_waiting(struct store *store, instant now);

@@ -168,6 +168,21 @@ static void effect(struct application *a)
     stock_change(a, said->station, said->group, -said->n);
 }
 
+void hand_out_take_back(struct application *a, int64_t op)
+{
+    if (is_hub(a->store)) {
+        stock_change_again(a, op, 0);
+    } else { /* a kiosk adds its unanswered ops to the hub's number */
+        db_run(a->store->db,
+               "INSERT INTO thing_act(op, station, grp, thing, act, at, delta)"
+               " SELECT ?2, station, grp, '', 'given', ?3, n FROM hand_out h WHERE op = ?1"
+               " AND NOT EXISTS (SELECT 1 FROM thing_act t WHERE t.station = h.station"
+               "  AND t.grp = h.grp AND t.act = 'counted' AND t.op > h.op)",
+               "iii", op, a->n, a->judged_at);
+    }
+    db_run(a->store->db, "DELETE FROM hand_out WHERE op = ?1", "i", op);
+}
+
 static const struct op_row ops[] = {
     {OP_HAND_OUT, BY_KIOSK, "item group n", judge, effect},
     {0},

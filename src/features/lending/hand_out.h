@@ -22,4 +22,9 @@ enum { HAND_OUT_WAITS_S = 30 };
 /* Whether they may take it. Without a clock only the time is left to the hub. */
 bool hand_out_is_given(const struct verdict *verdict);
 
+struct application;
+/* Removes the hand-out that the op in this row made, so that it counts for no quota and no figure.
+ * Its items return to the stock, unless staff have counted since. */
+void hand_out_take_back(struct application *a, int64_t op);
+
 #endif

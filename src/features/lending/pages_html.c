@@ -7,6 +7,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/body.h"
 #include "features/lending/content.h"
+#include "features/lending/overdue.h"
 #include "features/lending/receipts.h"
 #include "features/lending/shelf.h"
 #include "features/lending/shelf_text.h"
@@ -58,8 +59,15 @@ static void put_row(struct html *html, const struct shelf_row *row)
     html_text(html, words.title);
     html_put(html, "</b><span>");
     html_text(html, words.line);
-    buf_printf(&html->out, "</span></span><span class=\"tag%s\">",
-               row->kind <= SHELF_LATE ? " filed" : "");
+    html_put(html, "</span></span>");
+    if (row->overdue[0] != '\0') {
+        html_put(html, "<a class=\"aside\" href=\"" COUNTER_ROOT "/ledger/" OVERDUE_PATH);
+        html_text(html, row->overdue);
+        html_put(html, "\">");
+        html_msg(html, MSG_LOANS_OPEN);
+        html_put(html, "</a>");
+    }
+    buf_printf(&html->out, "<span class=\"tag%s\">", row->kind <= SHELF_LATE ? " filed" : "");
     html_text(html, words.tag);
     html_put(html, "</span></li>\n");
 }
@@ -67,11 +75,11 @@ static void put_row(struct html *html, const struct shelf_row *row)
 void page_shelf(struct html *html, const json_t *answer)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
-    struct shelf *shelf = arena_alloc(html->arena, sizeof *shelf);
-    shelf_take(answer, shelf);
+    const json_t *rows = json_object_get(answer, "rows");
+    size_t n = json_array_size(rows);
     begin(html, text_get(html->lang, MSG_SHELF_TITLE));
     html_put(html, "<p>");
-    html_msg(html, shelf->rows_n > 0 ? MSG_SHELF_AT_TERMINAL : MSG_SHELF_NONE);
+    html_msg(html, n > 0 ? MSG_SHELF_AT_TERMINAL : MSG_SHELF_NONE);
     html_put(html, "</p><p class=\"again sheets\">");
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
         const struct supply *supply = &catalogue_supplies(catalogue)[i];
@@ -80,16 +88,14 @@ void page_shelf(struct html *html, const json_t *answer)
             put_link(html, supply, 0, title_of(html, supply));
         }
     }
-    html_put(html, shelf->rows_n > 0 ? "</p>\n<ul class=\"rows\">\n" : "</p>\n");
-    for (int i = 0; i < shelf->rows_n; i++) {
-        put_row(html, &shelf->rows[i]);
+    html_put(html, n > 0 ? "</p>\n<ul class=\"rows\">\n" : "</p>\n");
+    for (size_t i = 0; i < n; i++) {
+        struct shelf_row row;
+        if (shelf_take_row(json_array_get(rows, i), &row)) {
+            put_row(html, &row);
+        }
     }
-    html_put(html, shelf->rows_n > 0 ? "</ul>\n" : "");
-    if (shelf->more > 0) {
-        html_put(html, "<p class=\"more\">");
-        html_msg_with(html, MSG_SHELF_MORE, text_number(html->arena, shelf->more));
-        html_put(html, "</p>");
-    }
+    html_put(html, n > 0 ? "</ul>\n" : "");
     html_put(html, "</section>\n");
 }
 
@@ -112,7 +118,9 @@ static void put_table(struct html *html, const struct receipts *receipts)
             buf_printf(&html->out, "<td>%d-%02d-%02d %s<td>%d<td>%d<td>%s<td>", date.year,
                        date.month, date.day, text_clock(html->arena, line->at), (int)line->number,
                        (int)line->n, line->is_for_other ? "✓" : "");
-            html_text(html, line->is_twice ? text_get(html->lang, MSG_SHELF_TAG_OVER_QUOTA) : "");
+            html_text(html, line->n == 0     ? text_get(html->lang, MSG_CORRECTION_UNDONE)
+                            : line->is_twice ? text_get(html->lang, MSG_SHELF_TAG_OVER_QUOTA)
+                                             : "");
         } else {
             html_put(html, "<td><td><td><td><td>");
         }

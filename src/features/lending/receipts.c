@@ -13,6 +13,13 @@
 #include "features/lending/hand_out.h"
 #include "lib/sqlite/db.h"
 
+/* The lines of supply ?1 since ?2. A hand-out that was undone keeps its line, with no items, so
+ * that the lines after it stay beside their signatures. */
+#define LINES                                                                                      \
+    "(SELECT op, at, number, n, is_for_other, station || '/' || grp AS ref FROM hand_out"          \
+    " WHERE item = ?1 AND at >= ?2 UNION ALL SELECT made_op, made_at, number, 0, 0, ''"            \
+    " FROM correction WHERE kind = 'hand_out' AND made_at >= ?2 AND item = ?1) h"
+
 /* Of the season that is, else of the one in which something was handed out last. */
 static instant season_start(const struct ledger_asker *asker, const struct supply *supply)
 {
@@ -38,20 +45,18 @@ void receipts_put(const struct ledger_asker *asker, const char *which, struct bu
     }
     struct db *db = store_db(asker->store);
     instant since = season_start(asker, supply);
-    int64_t n = db_int(db, 0, "SELECT count(*) FROM hand_out WHERE item = ?1 AND at >= ?2", "si",
-                       id, since);
+    int64_t n = db_int(db, 0, "SELECT count(*) FROM " LINES, "si", id, since);
     int64_t sheets = n / RECEIPTS_A_SHEET + 1, sheet = 0;
     if (which[len] != '/' || !str_to_int(which + len + 1, 1, sheets, &sheet)) {
         sheet = sheets;
     }
-    struct query *query =
-        db_query(db,
-                 "SELECT at, number, n, is_for_other, EXISTS (SELECT 1 FROM staff_item i"
-                 "  WHERE i.kind = ?5 AND i.ref = h.station || '/' || h.grp"
-                 "  AND i.detail = CAST(h.op AS TEXT)) FROM hand_out h WHERE item = ?1 AND at >= ?2"
-                 " ORDER BY op LIMIT ?3 OFFSET ?4",
-                 "siiis", id, since, (int64_t)RECEIPTS_A_SHEET, (sheet - 1) * RECEIPTS_A_SHEET,
-                 HAND_OUT_OVER_QUOTA);
+    struct query *query = db_query(
+        db,
+        "SELECT at, number, n, is_for_other, EXISTS (SELECT 1 FROM staff_item i"
+        "  WHERE i.kind = ?5 AND i.ref = h.ref"
+        "  AND i.detail = CAST(h.op AS TEXT)) FROM " LINES " ORDER BY op LIMIT ?3 OFFSET ?4",
+        "siiis", id, since, (int64_t)RECEIPTS_A_SHEET, (sheet - 1) * RECEIPTS_A_SHEET,
+        HAND_OUT_OVER_QUOTA);
     buf_puts(out, "{\"lines\":[");
     for (int i = 0; query_next(query); i++) {
         buf_printf(out, "%s{\"at\":%lld", i > 0 ? "," : "", (long long)query_int(query, 0));

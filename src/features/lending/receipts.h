@@ -20,7 +20,7 @@ struct receipts {
     bool is_partial; /* told by a terminal, which knows only what it gave without a line */
     struct receipt {
         instant at;
-        int64_t number, n;
+        int64_t number, n; /* n is 0 if it was undone */
         bool is_for_other;
         bool is_twice; /* promised without a line to who had had theirs */
     } lines[RECEIPTS_A_SHEET];

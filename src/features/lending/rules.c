@@ -52,7 +52,8 @@ static int32_t lies_there(enum thing_act act)
 
 int32_t thing_delta(enum thing_act act, int before)
 {
-    /* What nobody ever spoke of stood on the shelf when it was counted, unless it is brought. */
+    /* What nobody ever spoke of stood on the shelf when it was counted, unless it is brought.
+     * That exception only replays the returns of earlier releases (features/lending/thing.h). */
     int32_t was = before < 0 ? 1 - lies_there(act) : lies_there((enum thing_act)before);
     return lies_there(act) - was;
 }

@@ -1,6 +1,5 @@
 #include "features/lending/shelf.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -8,6 +7,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/pages/ledger.h"
+#include "core/pages/list_page.h"
 #include "core/store/body.h"
 #include "features/lending/content.h"
 #include "features/lending/hand_out.h"
@@ -28,6 +28,14 @@ static enum shelf_kind parse_kind(const char *word)
 
 /* ---- gathering ---- */
 
+/* Every row, in the order in which staff see them. */
+struct gathered {
+    struct shelf_sums sums;
+    struct shelf_row *rows;
+    size_t n, room;
+    struct arena arena;
+};
+
 /* One article being looked at. */
 struct look {
     const struct ledger_asker *asker;
@@ -35,7 +43,7 @@ struct look {
     const struct article *article;
     instant counted_at;
     int64_t counted_op;
-    struct shelf *shelf;
+    struct gathered *shelf;
 };
 
 /* Who works for all stations is told which one. */
@@ -56,30 +64,28 @@ static bool is_before(const struct shelf_row *a, const struct shelf_row *b)
     return a->kind != b->kind ? a->kind < b->kind : a->at < b->at;
 }
 
-/* In its place; the last one gives way. */
 static void add_row(const struct look *look, struct shelf_row row, const char *thing)
 {
-    struct shelf *shelf = look->shelf;
+    struct gathered *shelf = look->shelf;
     shelf->sums.out += row.kind >= SHELF_LATE ? row.n : 0;
     shelf->sums.late += row.kind == SHELF_LATE ? row.n : 0;
     shelf->sums.soon += row.kind == SHELF_SOON ? row.n : 0;
     shelf->sums.short_of += row.kind == SHELF_SHORT;
     shelf->sums.wrong += row.kind < SHELF_SHORT;
-    int at = shelf->rows_n;
-    while (at > 0 && is_before(&row, &shelf->rows[at - 1])) {
-        at--;
+    if (shelf->n == shelf->room) {
+        shelf->room = 2 * shelf->room + 16;
+        struct shelf_row *rows = arena_array(&shelf->arena, shelf->room, sizeof row);
+        shelf->rows = shelf->n > 0 ? memcpy(rows, shelf->rows, shelf->n * sizeof row) : rows;
     }
-    shelf->more += shelf->rows_n == SHELF_ROWS_MAX;
-    shelf->rows_n += shelf->rows_n < SHELF_ROWS_MAX;
-    if (at < SHELF_ROWS_MAX) {
-        name_row(look, LANG_ZH, row.zh);
-        name_row(look, LANG_EN, row.en);
-        (void)str_copy(row.thing, sizeof row.thing, thing);
-        (void)str_copy(row.group, sizeof row.group, look->article->group);
-        memmove(shelf->rows + at + 1, shelf->rows + at,
-                (size_t)(shelf->rows_n - at - 1) * sizeof row);
-        shelf->rows[at] = row;
+    size_t at = shelf->n++;
+    for (; at > 0 && is_before(&row, &shelf->rows[at - 1]); at--) {
+        shelf->rows[at] = shelf->rows[at - 1];
     }
+    name_row(look, LANG_ZH, row.zh);
+    name_row(look, LANG_EN, row.en);
+    (void)str_copy(row.thing, sizeof row.thing, thing);
+    (void)str_copy(row.group, sizeof row.group, look->article->group);
+    shelf->rows[at] = row;
 }
 
 /* What has no code stands in one row for each kind. */
@@ -101,6 +107,9 @@ static void add_loans(const struct look *look, const struct lendable *lendable)
         if (row.kind == SHELF_LATE && lendable->lent == LENT_SCANNED &&
             lendable->term.pause_days > 0 && query_int(query, 5) == 0) {
             (void)str_copy(row.ticket, sizeof row.ticket, query_text(query, 4));
+        }
+        if (row.kind == SHELF_LATE && query_text(query, 1)[0] != '\0') {
+            (void)str_copy(row.overdue, sizeof row.overdue, query_text(query, 4));
         }
         add_row(look, row, query_text(query, 1));
     }
@@ -173,7 +182,7 @@ static void add_article(struct look *look)
 
 /* What is out with a code of a group that content has no more. */
 static void add_dropped(const struct ledger_asker *asker, const struct catalogue *catalogue,
-                        struct shelf *shelf)
+                        struct gathered *shelf)
 {
     struct query *query =
         db_query(store_db(asker->store),
@@ -195,10 +204,8 @@ static void add_dropped(const struct ledger_asker *asker, const struct catalogue
     query_end(query);
 }
 
-/* The caller frees it. */
-static struct shelf *gather(const struct ledger_asker *asker)
+static void gather(const struct ledger_asker *asker, struct gathered *shelf)
 {
-    struct shelf *shelf = xalloc(sizeof *shelf);
     const struct catalogue *catalogue = store_catalogue(asker->store);
     const struct article *article;
     for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
@@ -208,7 +215,6 @@ static struct shelf *gather(const struct ledger_asker *asker)
         }
     }
     add_dropped(asker, catalogue, shelf);
-    return shelf;
 }
 
 /* ---- as answers ---- */
@@ -225,36 +231,41 @@ static void put_sums(const struct shelf_sums *sums, struct buf *out)
 
 void shelf_put_sums(const struct ledger_asker *asker, struct buf *out)
 {
-    struct shelf *shelf = gather(asker);
-    if (shelf->rows_n > 0 || asker->member->station[0] == '\0' ||
+    struct gathered shelf = {.n = 0};
+    gather(asker, &shelf);
+    if (shelf.n > 0 || asker->member->station[0] == '\0' ||
         catalogue_has_stock(store_catalogue(asker->store), asker->member->station)) {
-        put_sums(&shelf->sums, out);
+        put_sums(&shelf.sums, out);
     }
-    free(shelf);
+    arena_fini(&shelf.arena);
 }
 
-void shelf_put(const struct ledger_asker *asker, struct buf *out)
+void shelf_put(const struct ledger_asker *asker, const json_t *question, struct buf *out)
 {
-    struct shelf *shelf = gather(asker);
+    struct gathered shelf = {.n = 0};
+    gather(asker, &shelf);
+    struct list_range range = list_page_select(question, shelf.n, SHELF_ROWS_MAX);
     buf_puts(out, "{\"rows\":[");
-    for (int i = 0; i < shelf->rows_n; i++) {
-        const struct shelf_row *row = &shelf->rows[i];
-        buf_printf(out, "%s{\"kind\":\"%s\"", i > 0 ? "," : "", shelf_kind_word(row->kind));
+    for (size_t i = range.from; i < range.until; i++) {
+        const struct shelf_row *row = &shelf.rows[i];
+        buf_printf(out, "%s{\"kind\":\"%s\"", i > range.from ? "," : "",
+                   shelf_kind_word(row->kind));
         put_text(out, "zh", row->zh);
         put_text(out, "en", row->en);
         put_text(out, "group", row->group);
         put_text(out, "thing", row->thing);
         put_text(out, "ticket", row->ticket);
+        put_text(out, "overdue", row->overdue);
         put_int(out, "n", row->n);
         put_int(out, "at", row->at);
         buf_putc(out, '}');
     }
     buf_putc(out, ']');
     put_text(out, "station", asker->member->station);
-    put_int(out, "more", shelf->more);
-    put_sums(&shelf->sums, out);
+    list_page_put(range.page, out);
+    put_sums(&shelf.sums, out);
     buf_putc(out, '}');
-    free(shelf);
+    arena_fini(&shelf.arena);
 }
 
 struct shelf_sums shelf_take_sums(const json_t *answer)
@@ -267,23 +278,26 @@ struct shelf_sums shelf_take_sums(const json_t *answer)
                                .wrong = row_int(sums, "wrong")};
 }
 
+bool shelf_take_row(const json_t *from, struct shelf_row *row)
+{
+    *row = (struct shelf_row){.kind = parse_kind(row_text(from, "kind")),
+                              .n = row_int(from, "n"),
+                              .at = row_int(from, "at")};
+    (void)str_copy(row->zh, sizeof row->zh, row_text(from, "zh"));
+    (void)str_copy(row->en, sizeof row->en, row_text(from, "en"));
+    (void)str_copy(row->group, sizeof row->group, row_text(from, "group"));
+    (void)str_copy(row->thing, sizeof row->thing, row_text(from, "thing"));
+    (void)str_copy(row->ticket, sizeof row->ticket, row_text(from, "ticket"));
+    (void)str_copy(row->overdue, sizeof row->overdue, row_text(from, "overdue"));
+    return row->kind != SHELF_KINDS;
+}
+
 void shelf_take(const json_t *answer, struct shelf *out)
 {
     const json_t *rows = json_object_get(answer, "rows");
     out->sums = shelf_take_sums(answer);
-    out->more = row_int(answer, "more");
     out->rows_n = 0;
     for (size_t i = 0; i < json_array_size(rows) && out->rows_n < SHELF_ROWS_MAX; i++) {
-        const json_t *from = json_array_get(rows, i);
-        struct shelf_row *row = &out->rows[out->rows_n];
-        *row = (struct shelf_row){.kind = parse_kind(row_text(from, "kind")),
-                                  .n = row_int(from, "n"),
-                                  .at = row_int(from, "at")};
-        (void)str_copy(row->zh, sizeof row->zh, row_text(from, "zh"));
-        (void)str_copy(row->en, sizeof row->en, row_text(from, "en"));
-        (void)str_copy(row->group, sizeof row->group, row_text(from, "group"));
-        (void)str_copy(row->thing, sizeof row->thing, row_text(from, "thing"));
-        (void)str_copy(row->ticket, sizeof row->ticket, row_text(from, "ticket"));
-        out->rows_n += row->kind != SHELF_KINDS;
+        out->rows_n += shelf_take_row(json_array_get(rows, i), &out->rows[out->rows_n]);
     }
 }

@@ -11,10 +11,12 @@ struct ledger_asker;
 struct json_t;
 
 /* Appends the answer to “shelf”; and its sums alone, as a member of the answer to “list”. */
-void shelf_put(const struct ledger_asker *asker, struct buf *out);
+void shelf_put(const struct ledger_asker *asker, const struct json_t *question, struct buf *out);
 void shelf_put_sums(const struct ledger_asker *asker, struct buf *out);
 /* The answers read; all zero from an older hub. */
 void shelf_take(const struct json_t *answer, struct shelf *out);
+/* False: the row is of a kind that a later release added. */
+bool shelf_take_row(const struct json_t *from, struct shelf_row *row);
 struct shelf_sums shelf_take_sums(const struct json_t *answer);
 
 #endif

@@ -39,6 +39,7 @@ struct shelf_row {
     char group[16];
     char thing[CODE_BODY_SIZE]; /* its code, or "" */
     char ticket[TICKET_SIZE];   /* of a late loan that staff can forgive, or "" */
+    char overdue[TICKET_SIZE];  /* of a late loan of an item with a code, or "" */
     int64_t n;
     instant at; /* 0: none */
 };
@@ -50,7 +51,6 @@ struct shelf {
     struct shelf_sums sums;
     struct shelf_row rows[SHELF_ROWS_MAX];
     int rows_n;
-    int64_t more; /* left out */
 };
 
 #endif

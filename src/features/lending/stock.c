@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/lending/content.h"
+#include "features/lending/loan_item.h"
 #include "features/lending/thing.h"
 
 enum { KEY_SIZE_MAX = KIOSK_ID_SIZE + GROUP_SIZE };
@@ -236,12 +237,12 @@ static int by_most(const void *a, const void *b)
 
 /* What a hub's own content says belongs to other stations. */
 static size_t elsewhere_by_content(struct store *store, const char *station, const char *group,
-                                   int32_t least, struct stock_row *out, size_t max)
+                                   int32_t least, struct stock_row *out)
 {
     const struct catalogue *catalogue = store_catalogue(store);
     size_t n = 0;
     const struct article *article;
-    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL && n < max; i++) {
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
         if (!str_equal(article->group, group) || str_equal(article->station, station)) {
             continue;
         }
@@ -258,19 +259,26 @@ static size_t elsewhere_by_content(struct store *store, const char *station, con
 }
 
 size_t stock_elsewhere(struct store *store, const char *station, const char *group, int32_t least,
-                       struct stock_row *out, size_t max)
+                       struct arena *arena, const struct stock_row **out)
 {
-    size_t n = 0;
-    if (is_hub(store)) {
-        return elsewhere_by_content(store, station, group, least, out, max);
+    const struct catalogue *catalogue = is_hub(store) ? store_catalogue(store) : NULL;
+    size_t n = 0,
+           room = catalogue != NULL
+                      ? catalogue_len(catalogue, CONTENT_LENDABLE) +
+                            catalogue_len(catalogue, CONTENT_SUPPLY)
+                      : (size_t)db_int(store->db, 0, "SELECT count(*) FROM stock WHERE grp = ?1",
+                                       "s", group);
+    struct stock_row *rows = arena_array(arena, room + 1, sizeof *rows);
+    *out = rows;
+    if (catalogue != NULL) {
+        return elsewhere_by_content(store, station, group, least, rows);
     }
-    struct query *query =
-        db_query(store->db,
-                 "SELECT station, grp, n, says FROM stock WHERE grp = ?1"
-                 " AND station <> ?2 AND n >= ?4 ORDER BY n DESC, station LIMIT ?3",
-                 "ssii", group, station, (int64_t)max, (int64_t)least);
-    while (n < max && query_next(query)) {
-        read_row(query, &out[n++]);
+    struct query *query = db_query(store->db,
+                                   "SELECT station, grp, n, says FROM stock WHERE grp = ?1"
+                                   " AND station <> ?2 AND n >= ?3 ORDER BY n DESC, station",
+                                   "ssi", group, station, (int64_t)least);
+    while (n < room && query_next(query)) {
+        read_row(query, &rows[n++]);
     }
     query_end(query);
     return n;
@@ -341,6 +349,7 @@ static void put_row(struct store *store, const char *station, const char *group,
     put_int(&body, "out", row.out);
     put_int(&body, "broken", row.broken);
     put_text(&body, "broken_things", row.broken_things);
+    loan_item_put_all(store, station, group, &body);
     put_text(&body, "zh", row.zh);
     put_text(&body, "en", row.en);
     put_text(&body, "place_zh", row.place_zh);
@@ -388,18 +397,30 @@ static void forget_dropped(struct store *store)
     query_end(query);
 }
 
+static void put_articles(struct store *store)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    const struct article *article;
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
+        put_row(store, article->station, article->group, article);
+    }
+}
+
 /* New content: how many belong to a station, and what things are called. */
 static void heard(struct application *a)
 {
-    if (a->kind != OP_PUBLISH || a->store->role != STORE_HUB) {
-        return;
+    if (a->kind == OP_PUBLISH && a->store->role == STORE_HUB) {
+        put_articles(a->store);
+        forget_dropped(a->store);
     }
-    const struct catalogue *catalogue = store_catalogue_locked(a->store);
-    const struct article *article;
-    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
-        put_row(a->store, article->station, article->group, article);
-    }
-    forget_dropped(a->store);
+}
+
+/* After an upgrade, the rows in the feed lack what this release adds to them. */
+static void run_refresh(struct store *store, const struct due_row *due, instant now)
+{
+    (void)now;
+    put_articles(store);
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1", "s", due->kind);
 }
 
 static void merge_stock(struct store *store, const char *key, const char *text,
@@ -440,4 +461,6 @@ static const struct derived_row derived[] = {
     {"stock", "station, grp, n, counted_at, counted_op"},
     {0},
 };
-const struct mechanism mechanism_stock = {.rows = rows, .derived = derived, .heard = heard};
+static const struct due_kind due[] = {{"stock", run_refresh}, {0}};
+const struct mechanism mechanism_stock = {
+    .rows = rows, .derived = derived, .due = due, .heard = heard};

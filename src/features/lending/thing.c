@@ -11,6 +11,7 @@
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "features/lending/content.h"
+#include "features/lending/loan_item.h"
 
 /* ---- what an op says ---- */
 
@@ -232,12 +233,23 @@ static void tell_twice(struct application *a, const char *thing, int64_t loan)
     staff_add(a, "lent_twice", thing, ticket);
 }
 
+/* Records how many returned items were not on loan, and returns the recorded number. Only the hub
+ * can tell, and a kiosk's verdict reaches it already decided. */
+static int32_t record_not_lent(struct application *a, int32_t n)
+{
+    if (!a->store->is_rebuilding) {
+        a->verdict.limit = n;
+    }
+    return a->verdict.limit;
+}
+
 /* A thing with a code, between what was said of it before and after. */
 static void place_scanned(struct application *a, const struct thing_said *said)
 {
     struct neighbour before = neighbour_of(a, said->thing, a->judged_at, a->n, false);
     struct neighbour after = neighbour_of(a, said->thing, a->judged_at, a->n, true);
-    int32_t delta = thing_delta(said->act, before.act);
+    bool is_not_lent = said->act == THING_BACK && (before.act < 0 || before.act == THING_BACK);
+    int32_t delta = record_not_lent(a, is_not_lent) > 0 ? 0 : thing_delta(said->act, before.act);
     stock_add_act(a, said, said->station, delta, 0);
     stock_change(a, said->station, said->group, delta);
     if (after.act >= 0) {
@@ -263,24 +275,28 @@ static void place_scanned(struct application *a, const struct thing_said *said)
 /* One that came back before its loan was heard of. */
 static void lend_counted(struct application *a, const struct thing_said *said)
 {
-    int64_t back = 0;
+    int64_t back = 0, delta = 0;
     instant at = 0;
     struct query *query = db_query(a->store->db,
-                                   "SELECT op, at FROM thing_act WHERE grp = ?1 AND spare > 0"
-                                   " AND at >= ?2 ORDER BY at, op LIMIT 1",
+                                   "SELECT t.op, t.at, t.delta + CASE WHEN t.act = 'back'"
+                                   " AND o.data ->> 'limit' > 0 THEN 1 ELSE 0 END"
+                                   " FROM thing_act t JOIN op o ON o.n = t.op WHERE t.grp = ?1"
+                                   " AND t.spare > 0 AND t.at >= ?2 ORDER BY t.at, t.op LIMIT 1",
                                    "si", said->group, a->judged_at);
     if (query_next(query)) {
         back = query_int(query, 0);
         at = query_int(query, 1);
+        delta = query_int(query, 2);
         query_end(query);
     }
-    stock_add_act(a, said, said->station, -1, 0);
-    stock_change(a, said->station, said->group, -1);
     if (back != 0) {
+        stock_change_again(a, back, (int32_t)delta);
         db_run(a->store->db, "UPDATE thing_act SET spare = spare - 1 WHERE op = ?1", "i", back);
         db_run(a->store->db, "UPDATE loan SET returned_at = ?2 WHERE op = ?1", "ii", a->n, at);
         loan_ended(a, a->n);
     }
+    stock_add_act(a, said, said->station, -1, 0);
+    stock_change(a, said->station, said->group, -1);
 }
 
 /* Closes so many loans, the oldest first; returns how many there were. */
@@ -311,8 +327,9 @@ static int32_t close_oldest(struct application *a, const struct thing_said *said
 
 static void return_counted(struct application *a, const struct thing_said *said)
 {
-    int32_t delta = thing_delta_counted(said->act) * said->n;
     int32_t closed = close_oldest(a, said);
+    int32_t not_lent = record_not_lent(a, said->act == THING_BACK ? said->n - closed : 0);
+    int32_t delta = thing_delta_counted(said->act) * (said->n - not_lent);
     stock_add_act(a, said, said->station, delta, said->act == THING_LOST ? 0 : said->n - closed);
     stock_change(a, said->station, said->group, delta);
 }
@@ -333,7 +350,7 @@ static void lend_effect(struct application *a)
            item[0] != '\0' ? item : said.group, said.group, said.thing, a->judged_at,
            a->verdict.due_at);
     if (!is_hub(a->store)) {
-        stock_add_act(a, &said, said.station, -1, 0);
+        stock_add_act(a, &said, said.station, loan_item_expected_delta(a->store, &said), 0);
     } else if (said.thing[0] != '\0') {
         place_scanned(a, &said);
     } else {
@@ -346,8 +363,7 @@ static void lend_effect(struct application *a)
     feed_mark_ticket(a->store, a->body.ticket);
 }
 
-/* Staff see to the things of their own station. */
-static bool may_handle(struct application *a, const char *station)
+bool thing_may_handle(struct application *a, const char *station)
 {
     struct member member;
     struct right_matter matter = {0};
@@ -367,7 +383,7 @@ static void said_judge(struct application *a)
     bool is_of_staff = !op_is_of_kiosks(a->store, a->kind);
     if (!read_said(a, &said)) {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
-    } else if (is_of_staff && !may_handle(a, said.station)) {
+    } else if (is_of_staff && !thing_may_handle(a, said.station)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
     } else if (is_of_staff && !is_hub(a->store)) {
         verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
@@ -383,7 +399,7 @@ static void return_effect(struct application *a)
         return;
     }
     if (!is_hub(a->store)) {
-        stock_add_act(a, &said, said.station, thing_delta_counted(said.act) * said.n, 0);
+        stock_add_act(a, &said, said.station, loan_item_expected_delta(a->store, &said), 0);
     } else if (said.thing[0] != '\0') {
         place_scanned(a, &said);
     } else {
@@ -425,7 +441,7 @@ static void forgive_judge(struct application *a)
         str_copy(station, sizeof station, query_text(query, 0));
         query_end(query);
     }
-    if (is_known && !may_handle(a, station)) {
+    if (is_known && !thing_may_handle(a, station)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
     } else if (!is_hub(a->store)) {
         verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
@@ -514,35 +530,6 @@ static bool loan_is_over(struct store *store, const char *ticket, instant before
                   "SELECT 1 FROM loan WHERE ticket = ?1"
                   " AND (returned_at < ?2 OR (thing = '' AND lent_at < ?2))",
                   "si", ticket, before) != 0;
-}
-
-/* ---- reading ---- */
-
-static void read_loan(struct query *query, struct loan_row *out)
-{
-    *out = (struct loan_row){.lent_at = query_int(query, 4),
-                             .due_at = query_int(query, 5),
-                             .is_forgiven = query_int(query, 6) != 0};
-    str_copy(out->ticket, sizeof out->ticket, query_text(query, 0));
-    str_copy(out->item, sizeof out->item, query_text(query, 1));
-    str_copy(out->group, sizeof out->group, query_text(query, 2));
-    str_copy(out->thing, sizeof out->thing, query_text(query, 3));
-}
-
-bool loan_of_thing(struct store *store, const char *thing, struct loan_row *out)
-{
-    struct query *query =
-        db_query(store->db,
-                 "SELECT ticket, item, grp, thing, lent_at, due_at, is_forgiven FROM loan"
-                 " WHERE returned_at IS NULL AND op = (SELECT max(op) FROM thing_act"
-                 " WHERE thing = ?1 AND thing <> '' AND act = 'lent')",
-                 "s", thing);
-    bool is_there = query_next(query);
-    if (is_there) {
-        read_loan(query, out);
-        query_end(query);
-    }
-    return is_there;
 }
 
 /* ---- the mechanism ---- */

@@ -5,6 +5,11 @@
  * in after a return, whichever of the two a hub hears of first, and what staff counted goes before
  * all that happened earlier. Of things without a code a return closes the oldest loan that is open.
  *
+ * A return adds to the stock only if it ends a loan, or brings back something that was broken or
+ * lost. The hub writes into the verdict's `limit` how many of the returned items it knew no loan
+ * of; if such a loan arrives later, the return counts then. Returns that earlier releases recorded
+ * have no `limit`, and keep the effect that they had.
+ *
  * The hub tells every terminal the stock of all stations; a terminal adds what it has done itself
  * and not been answered yet. Under zero means that somebody has to count. */
 #ifndef FEATURES_LENDING_THING_H
@@ -18,6 +23,7 @@
 #include "features/lending/rules.h"
 
 struct application;
+struct arena;
 struct lendable;
 struct store;
 
@@ -39,23 +45,12 @@ int32_t stock_left(struct store *store, const char *station, const char *group, 
 /* The same with what is out and broken; a group that nobody has heard of is all zero. */
 void stock_read(struct store *store, const char *station, const char *group, int32_t belongs,
                 struct stock_row *out);
-/* Which other stations have at least so many, the most first; returns how many, at most max. */
+/* The other stations that have at least so many, the most first, in the arena. */
 size_t stock_elsewhere(struct store *store, const char *station, const char *group, int32_t least,
-                       struct stock_row *out, size_t max);
+                       struct arena *arena, const struct stock_row **out);
 /* What things are whose code begins like this, from any station's stock; the longest group counts.
  */
 bool stock_find(struct store *store, const char *code, struct stock_row *out);
-
-struct loan_row {
-    char ticket[TICKET_SIZE];
-    char item[CONTENT_ID_SIZE];
-    char group[GROUP_SIZE];
-    char thing[THING_SIZE]; /* its code's body, or "" */
-    instant lent_at, due_at;
-    bool is_forgiven; /* staff see to it that nothing follows from its being late */
-};
-/* The open loan of a thing with a code, as far as this node knows. */
-bool loan_of_thing(struct store *store, const char *thing, struct loan_row *out);
 
 /* ---- between the files of this mechanism ---- */
 
@@ -66,6 +61,9 @@ struct thing_said {
     char group[GROUP_SIZE], thing[THING_SIZE];
     int32_t n;
 };
+
+/* Whether the staff member who signed the op may handle the items of this station. */
+bool thing_may_handle(struct application *a, const char *station);
 
 /* stock.c: the stock changes by so many from then on, unless staff have counted since (hub). */
 void stock_change(struct application *a, const char *station, const char *group, int32_t delta);

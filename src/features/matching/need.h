@@ -38,7 +38,6 @@ struct need_reader {
     struct arena *arena;
 };
 
-enum { NEEDS_MAX = 1000 }; /* of a list: several times what a page shows */
 /* The earliest due first. */
 struct needs need_list_open(const struct need_reader *reader);
 /* The last one first. */

@@ -172,9 +172,13 @@ enum wanted { WANTED_OPEN, WANTED_HANDED_IN, WANTED_ANY };
 static struct needs read_all(const struct need_reader *reader, struct query *query,
                              enum wanted wanted)
 {
-    struct need *all = arena_array(reader->arena, NEEDS_MAX, sizeof *all);
-    size_t n = 0;
-    while (n < NEEDS_MAX && query_next(query)) {
+    size_t n = 0, room = 64;
+    struct need *all = arena_array(reader->arena, room, sizeof *all);
+    while (query_next(query)) {
+        if (n == room) {
+            room *= 2;
+            all = memcpy(arena_array(reader->arena, room, sizeof *all), all, n * sizeof *all);
+        }
         bool is_offering = need_offering(reader, query_text(query, 1)) != NULL;
         if (is_offering == (wanted == WANTED_HANDED_IN) && read_need(reader, query, &all[n]) &&
             (wanted == WANTED_ANY || !all[n].is_closed)) {

@@ -5,7 +5,7 @@
 #include "core/store/internal.h"
 #include "features/matching/pages.h"
 
-enum { LOOK_S = 10 * MINUTE_S, DONE_SHOWN = 40 };
+enum { LOOK_S = 10 * MINUTE_S };
 
 static struct ledger_deed *deed_about(struct ledger_call *call, enum op_kind kind,
                                       const struct offer *offer, const char *then, const char *said)
@@ -130,9 +130,9 @@ static void add_ordered(struct ledger_call *call, const char *partner, const cha
     for (int is_done = 0; is_done <= 1; is_done++) {
         size_t n = 0;
         for (const struct need *need = needs.all; need < needs.all + needs.len; need++) {
-            bool is_listed = is_done ? n < DONE_SHOWN && (need->state == REQUEST_DONE ||
-                                                          need->state == REQUEST_CONFIRMED)
-                                     : !need->is_closed;
+            bool is_listed = is_done
+                                 ? need->state == REQUEST_DONE || need->state == REQUEST_CONFIRMED
+                                 : !need->is_closed;
             if (!is_listed) {
                 continue;
             }

@@ -43,15 +43,13 @@ static struct tally print_kind(struct ledger_call *call, struct matching_choice 
                                matching_offer_terms(call, offer));
         }
     }
-    bool has_room =
-        (tally.needs == 0 ||
-         ledger_print(call, matching_line(call, kind.name, LT(call, MSG_MATCHING_NEEDS)),
-                      wanted)) &&
-        (tally.offers == 0 ||
-         ledger_print(call, matching_line(call, kind.name, LT(call, MSG_MATCHING_WHO_CAN)),
-                      offered));
-    if (!has_room) {
-        call->page.paper.foot = LT(call, MSG_MATCHING_MORE);
+    if (tally.needs > 0) {
+        (void)ledger_print(call, matching_line(call, kind.name, LT(call, MSG_MATCHING_NEEDS)),
+                           wanted);
+    }
+    if (tally.offers > 0) {
+        (void)ledger_print(call, matching_line(call, kind.name, LT(call, MSG_MATCHING_WHO_CAN)),
+                           offered);
     }
     return tally;
 }
@@ -134,9 +132,7 @@ static void add_delivered(struct ledger_call *call, const struct need *need, siz
                       : text_word(call->lang, "counter_state", request_state_word(need->state));
     row.tone = is_late ? OUTLINE_WRONG : OUTLINE_INFO;
     ledger_add(call, row);
-    if (!ledger_print(call, matching_line(call, row.label, row.tag), line)) {
-        call->page.paper.foot = LT(call, MSG_MATCHING_MORE);
-    }
+    (void)ledger_print(call, matching_line(call, row.label, row.tag), line);
 }
 
 bool matching_show_delivery(struct ledger_call *call)

@@ -55,10 +55,12 @@ struct publication {
     int left_out;
     const char *edits; /* JSON */
 };
-/* A station's, in the arena: those that are still to begin or end, and the latest others; the
+/* How many publications of the station there are to list. */
+int64_t publication_count(struct store *store, const char *station);
+/* A station's, in the arena: those that are still to begin or end, and the `latest` others; the
  * newest first. */
-size_t publication_list(struct store *store, const char *station, struct arena *arena,
-                        const struct publication **out);
+size_t publication_list(struct store *store, const char *station, int64_t latest,
+                        struct arena *arena, const struct publication **out);
 /* Hub: the same of all stations, as far as they are still to begin or end or have changed since
  * then; the rows of one publication follow each other, that of its origin first. */
 size_t publication_list_since(struct store *store, instant since, struct arena *arena,

@@ -163,16 +163,23 @@ static size_t list_rows(struct publication_rows rows, struct arena *arena,
     return n;
 }
 
-size_t publication_list(struct store *store, const char *station, struct arena *arena,
-                        const struct publication **out)
+int64_t publication_count(struct store *store, const char *station)
 {
-    enum { LATEST = 20 };
+    return db_int(
+        store->db, 0,
+        "SELECT count(*) FROM publication WHERE station = ?1 AND (station = origin OR edits <> '[]')",
+        "s", station);
+}
+
+size_t publication_list(struct store *store, const char *station, int64_t latest,
+                        struct arena *arena, const struct publication **out)
+{
     struct publication_rows rows = read_rows(db_query(
         store->db,
         "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" IS_LIVE " OR op IN"
         " (SELECT op FROM publication WHERE station = ?1 ORDER BY at DESC LIMIT ?2))"
         " AND (station = origin OR edits <> '[]') ORDER BY at DESC, own DESC, revision DESC, op",
-        "si", station, (int64_t)LATEST));
+        "si", station, latest));
     return list_rows(rows, arena, out);
 }
 

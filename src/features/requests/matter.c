@@ -172,9 +172,9 @@ static int put_to_ring(struct store *store, const struct member *member,
                                 " AND r.closed_at > ?2 AND r.closed_at <= ?3"
                                 " AND (?4 = '' OR k.station = ?4) ORDER BY r.closed_at",
                  "siis", kind->id, until - TO_RING_LATE_S, until, member->station);
-    while (n < TO_RING_MAX && query_next(query)) {
-        if (is_to_ring(store, member, query, kind->follow_up_days, now)) {
-            buf_puts(out, n++ > 0 ? "," : "");
+    while (query_next(query)) {
+        if (is_to_ring(store, member, query, kind->follow_up_days, now) && n++ < TO_RING_MAX) {
+            buf_puts(out, n > 1 ? "," : "");
             put_row(store, member, query, out);
             put_int(out, "is_to_ring", 1);
             buf_putc(out, '}');
@@ -184,7 +184,8 @@ static int put_to_ring(struct store *store, const struct member *member,
     return n;
 }
 
-void matter_put_open(struct store *store, const struct member *member, struct buf *out)
+struct matters_left_out matter_put_open(struct store *store, const struct member *member,
+                                        struct buf *out)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
     int n = 0;
@@ -195,6 +196,8 @@ void matter_put_open(struct store *store, const struct member *member, struct bu
             n = put_to_ring(store, member, &catalogue->requests[i], n, out);
         }
     }
+    struct matters_left_out more = {.to_ring = n > TO_RING_MAX ? n - TO_RING_MAX : 0};
+    n -= (int)more.to_ring;
     const char *separator = n > 0 ? "," : "";
     /* However many there are, one's own are among them. */
     struct query *query =
@@ -210,9 +213,15 @@ void matter_put_open(struct store *store, const struct member *member, struct bu
         put_row(store, member, query, out);
         buf_putc(out, '}');
         separator = ",";
+        more.open--;
     }
     query_end(query);
     buf_putc(out, ']');
+    more.open += db_int(store->db, 0,
+                        "SELECT count(*) FROM request r LEFT JOIN kiosk k ON k.id = r.kiosk"
+                        " WHERE r.closed_at IS NULL AND (?1 = '' OR k.station = ?1)",
+                        "s", member->station);
+    return more;
 }
 
 /* ---- one ---- */

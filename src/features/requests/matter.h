@@ -12,6 +12,10 @@
 struct json_t;
 
 enum { MATTERS_MAX = 300 };
+/* How many open requests, and follow-up calls, did not fit into the list. */
+struct matters_left_out {
+    int64_t open, to_ring;
+};
 
 /* An array of the requests that are not settled at the member's station, the earliest due first; of
  * more than MATTERS_MAX the member's own and the earliest:
@@ -20,7 +24,8 @@ enum { MATTERS_MAX = 300 };
  *   [agreed_at agreed_until door_word]   when somebody comes (features/requests/agreed.h)
  * Before them, at the hub, whom this member is to ring up about how it went: is_to_ring, closed_at,
  * and a state of done. Appends. */
-void matter_put_open(struct store *store, const struct member *member, struct buf *out);
+struct matters_left_out matter_put_open(struct store *store, const struct member *member,
+                                        struct buf *out);
 /* The same of one ticket, settled or not, and
  *   answers [[question answer]…]   as the visitor read them; a spoken one is {"note_s": seconds}
  *   events [{at kind note}…]

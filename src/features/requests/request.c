@@ -194,9 +194,9 @@ static void settle_delay(struct application *a, const struct request_row *row)
 static void settle_transfer(struct application *a)
 {
     struct member to;
-    enum reason reason = member_find(a->store, a->body.to, &to)
-                             ? right_to_receive(a, a->body.ticket, &to)
-                             : REASON_NONE;
+    enum reason reason = !member_find(a->store, a->body.to, &to) ? REASON_NONE
+                         : !to.is_active                         ? REASON_NOT_ALLOWED_NOW
+                                         : right_to_receive(a, a->body.ticket, &to);
     if (reason != REASON_NONE) {
         verdict_set(a, VERDICT_REFUSED, reason);
     }

@@ -7,7 +7,7 @@
 #include "core/store/body.h"
 #include "features/roster/pages.h"
 
-enum { NAME_MOST = 20, PHONE_MOST = 13, MEMBERS_MOST = 100 };
+enum { NAME_MOST = 20, PHONE_MOST = 13 };
 
 #define X(name, word) {word, MSG_ROSTER_WAY_##name},
 const struct roster_way roster_ways[] = {ROSTER_WAY_LIST(X){0}};
@@ -35,9 +35,10 @@ const struct roster_card *roster_find_person(const struct roster_view *view, con
 
 size_t roster_members(const struct roster_view *view, struct member **out)
 {
-    *out = arena_array(view->call->arena, MEMBERS_MOST, sizeof **out);
-    size_t n = member_list(view->call->store, view->call->station, *out, MEMBERS_MOST);
-    n = n < MEMBERS_MOST ? n : MEMBERS_MOST;
+    size_t room = member_list(view->call->store, view->call->station, NULL, 0) + 1;
+    *out = arena_array(view->call->arena, room, sizeof **out);
+    size_t n = member_list(view->call->store, view->call->station, *out, room);
+    n = n < room ? n : room;
     while (n > 0 && !(*out)[n - 1].is_active) {
         n--;
     }

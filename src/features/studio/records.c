@@ -356,6 +356,12 @@ bool studio_make_records(struct maker *maker)
         put_line(maker, &studio->records[i],
                  i == 0 && can_go_back(&studio->records[i].publication));
     }
+    if (studio->records_more > 0) {
+        maker_put_note(maker, OUTLINE_INFO,
+                       text_fmt(maker->arena, maker->lang, MSG_LIST_RECORDS_MORE,
+                                text_number(maker->arena, studio->records_more)),
+                       NULL);
+    }
     records_put_drafts(maker);
     maker_put_publish(maker);
     return true;

@@ -40,6 +40,7 @@ struct studio {
     struct arena read; /* of the store: */
     const struct record *records;
     size_t records_n;
+    int64_t records_more; /* earlier publications */
     const struct unpublished *drafts;
     size_t drafts_n;
     /* The records that the draft's edits could leave dangling, and the catalogue in force. */

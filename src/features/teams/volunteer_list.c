@@ -9,7 +9,7 @@
 #include "features/teams/recap.h"
 #include "features/teams/volunteer.h"
 
-enum { LISTED_MAX = 100, FOUND_FROM = 8 };
+enum { FOUND_FROM = 8 };
 
 #define VOLUNTEER_COLUMNS "SELECT v.id, v.op, v.is_student"
 #define VOLUNTEER_NAMED                                                                            \
@@ -38,7 +38,9 @@ bool volunteer_open(struct ledger_call *call, const char *id, struct volunteer *
 
 const char *volunteers_at(struct ledger_call *call, const char *event)
 {
-    const char *names[LISTED_MAX];
+    size_t room = (size_t)db_int(
+        call->store->db, 0, "SELECT count(*) FROM volunteer_hours WHERE event = ?1", "s", event);
+    const char **names = (const char **)arena_array(call->arena, room + 1, sizeof *names);
     size_t n = 0;
     struct volunteer one;
     struct query *query =
@@ -46,7 +48,7 @@ const char *volunteers_at(struct ledger_call *call, const char *event)
                  VOLUNTEER_COLUMNS " FROM volunteer_hours h JOIN volunteer v ON v.id = h.volunteer"
                                    " WHERE h.event = ?1 ORDER BY v.op",
                  "s", event);
-    while (n < LISTED_MAX && query_next(query)) {
+    while (n < room && query_next(query)) {
         if (read_volunteer(call, query, &one)) {
             names[n++] = one.name;
         }
@@ -121,10 +123,6 @@ static void put_rows(struct ledger_call *call, const struct list *list)
     while (query_next(query)) {
         if (!read_volunteer(call, query, &one) || strstr(one.name, list->sought) == NULL) {
             continue;
-        }
-        if (n == LISTED_MAX) {
-            ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_VOLUNTEER_MORE), NULL);
-            break;
         }
         put_row(call, list, &one, ++n);
     }

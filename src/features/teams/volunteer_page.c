@@ -14,7 +14,7 @@
 #include "features/teams/volunteer.h"
 
 /* A certificate has four lines beside its events. */
-enum { SHOWN_MAX = 200, PRINTED_MAX = LEDGER_PAPER_LINES_MAX - 4 };
+enum { PRINTED_MAX = LEDGER_PAPER_LINES_MAX - 4 };
 
 struct page_of {
     struct volunteer who;
@@ -50,8 +50,8 @@ static bool show_main(struct ledger_call *call, const struct page_of *page)
                LP(call, "%s/end", page->path));
     struct query *query = db_query(call->store->db,
                                    "SELECT event, day, minutes FROM volunteer_hours"
-                                   " WHERE volunteer = ?1 ORDER BY day DESC, event LIMIT ?2",
-                                   "si", page->who.id, (int64_t)SHOWN_MAX);
+                                   " WHERE volunteer = ?1 ORDER BY day DESC, event",
+                                   "s", page->who.id);
     for (int n = 1; query_next(query); n++) {
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_ROW,

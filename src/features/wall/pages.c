@@ -9,8 +9,6 @@
 #include "features/requests/matter.h"
 #include "features/wall/content.h"
 
-enum { ANSWERS_LISTED = 60 };
-
 /* Open requests of kind ?1 at station ?2 that are not on the wall. */
 #define WAITING_SQL                                                                                               \
     " FROM request r JOIN kiosk k ON k.id = r.kiosk WHERE r.closed_at IS NULL AND r.kind = ?1 AND k.station = ?2" \
@@ -189,8 +187,8 @@ static void add_opinions(struct ledger_call *call, const struct wall *wall,
     struct query *query = db_query(
         call->store->db,
         "SELECT r.ticket, r.filed_at FROM posting_answer a JOIN request r ON r.ticket = a.ticket"
-        " WHERE a.posting = ?1 AND r.state <> 'withdrawn' ORDER BY r.op DESC LIMIT ?2",
-        "si", posting->id, (int64_t)ANSWERS_LISTED);
+        " WHERE a.posting = ?1 AND r.state <> 'withdrawn' ORDER BY r.op DESC",
+        "s", posting->id);
     int64_t n = 0;
     while (query_next(query)) {
         add_matter(call, LP(call, "opinion.%d", (int)++n), MSG_WALL_DESK_OPINION_OWN,
@@ -279,11 +277,10 @@ static void add_posting(struct ledger_call *call, const struct wall *wall,
 
 static void show_wall(struct ledger_call *call, const struct wall *wall)
 {
-    enum { WAITING_MOST = 60 }; /* the others move up */
     tell_unsent(call);
     struct query *query =
-        db_query(call->store->db, "SELECT r.ticket" WAITING_SQL " ORDER BY r.due_at, r.op LIMIT ?3",
-                 "ssi", wall->request, call->station, (int64_t)WAITING_MOST);
+        db_query(call->store->db, "SELECT r.ticket" WAITING_SQL " ORDER BY r.due_at, r.op", "ss",
+                 wall->request, call->station);
     for (int64_t n = 1; query_next(query); n++) {
         if (n == 1) {
             ledger_heading(call, LT(call, MSG_WALL_DESK_WAITING));

@@ -120,14 +120,17 @@ const struct posting *posting_list(struct store *store, const char *wall,
                                    enum posting_reader reader, instant now, struct arena *arena,
                                    size_t *n)
 {
-    struct posting *list = arena_array(arena, POSTINGS_LISTED, sizeof *list);
+    int64_t room =
+        db_int(store->db, 0,
+               "SELECT count(*) FROM posting WHERE wall = ?1 AND (ended_at = 0 OR ended_at >= ?2)",
+               "si", wall, now - SHOWN_S);
+    struct posting *list = arena_array(arena, (size_t)room + 1, sizeof *list);
     struct query *query =
         db_query(store->db,
                  POSTING_SELECT
                  " WHERE wall = ?1 AND (ended_at = 0 OR ended_at > ?2) AND is_removed <= ?3"
                  " ORDER BY ended_at <> 0, ended_at DESC, claim <> '', posted_at DESC, id LIMIT ?4",
-                 "siii", wall, now - SHOWN_S, (int64_t)(reader == POSTING_FOR_STAFF),
-                 (int64_t)POSTINGS_LISTED);
+                 "siii", wall, now - SHOWN_S, (int64_t)(reader == POSTING_FOR_STAFF), room);
     for (*n = 0; query_next(query); ++*n) {
         take_row(query, arena, &list[*n]);
     }

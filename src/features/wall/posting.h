@@ -30,7 +30,6 @@ enum {
     POSTING_LATE_DAYS = 31,   /* a step may be dated so much earlier */
     POSTING_SHOWN_DAYS = 180, /* after it has ended */
     POSTING_TOUCHES_MAX = 20, /* of one posting at one terminal in 24 hours */
-    POSTINGS_LISTED = 240,    /* more than fit a page of staff, which then says so */
 };
 
 struct posting_step {
@@ -58,7 +57,7 @@ bool posting_find(struct store *store, const char *id, struct arena *arena, stru
 bool posting_of_source(struct store *store, const char *ticket, struct arena *arena,
                        struct posting *out);
 /* A wall's: what can be claimed or goes on, the newest first; what is claimed; what has ended
- * lately. POSTINGS_LISTED at most. */
+ * lately. */
 enum posting_reader { POSTING_FOR_VISITORS, POSTING_FOR_STAFF /* with what was removed */ };
 const struct posting *posting_list(struct store *store, const char *wall,
                                    enum posting_reader reader, instant now, struct arena *arena,

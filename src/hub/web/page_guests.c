@@ -7,6 +7,7 @@
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
 #include "core/store/body.h"
+#include "features/corrections/correction.h"
 #include "hub/web/html.h"
 #include "hub/web/matter.h"
 #include "hub/web/session.h"
@@ -76,6 +77,14 @@ void guest_put_end(struct html *html, const json_t *guest)
         html_put(html, "</button></form>");
         return;
     }
+    if (facts.state == BOOKING_CHECKED_IN && !has_children) {
+        html_wrap(html,
+                  "<a class=\"aside\" href=\"" COUNTER_ROOT COUNTER_LEDGER
+                  "/" CORRECTION_CHECK_IN_PATH,
+                  row_text(guest, "ticket"), "\">");
+        html_msg(html, MSG_CORRECTION_LINK);
+        html_put(html, "</a>");
+    }
     html_put(html, "<span class=\"tag\">");
     if (has_children) {
         html_msg(html, MSG_EVENT_COLLECT);
@@ -144,7 +153,7 @@ void page_guests(struct html *html, const struct session *session, const json_t 
 {
     size_t i, n = 0;
     json_t *guest;
-    int64_t more = row_int(answer, "more");
+    int64_t more = row_int(answer, "more") + row_int(answer, "others_more");
     html_put(
         html,
         "<section class=\"matter guests\" id=\"matter\" tabindex=\"-1\" aria-labelledby=\"title\">\n");

@@ -10,16 +10,15 @@
 #include "hub/web/matter.h"
 #include "hub/web/session.h"
 
-enum { MEMBERS_MAX = 200 };
-
 static void put_colleagues(struct html *html, const struct member *member, const char *chosen)
 {
-    struct member *all = arena_array(html->arena, MEMBERS_MAX, sizeof *all);
-    size_t n = member_list(html->store, member->station, all, MEMBERS_MAX), shown = 0;
+    size_t room = member_list(html->store, member->station, NULL, 0) + 1;
+    struct member *all = arena_array(html->arena, room, sizeof *all);
+    size_t n = member_list(html->store, member->station, all, room), shown = 0;
     html_put(html, "<h2>");
     html_msg(html, MSG_STAFF_TO_WHOM);
     html_put(html, "</h2>\n<div class=\"colleagues\">\n");
-    for (size_t i = 0; i < n && i < MEMBERS_MAX; i++) {
+    for (size_t i = 0; i < n && i < room; i++) {
         if (!all[i].is_active || str_equal(all[i].id, member->id)) {
             continue;
         }

@@ -199,11 +199,6 @@ static void put_rows(struct html *html, const struct session *session, const jso
     } else {
         put_empty(html, session, json_array_size(matters) > 0);
     }
-    if (json_array_size(matters) >= MATTERS_MAX) {
-        html_put(html, "<p class=\"more\">");
-        html_msg_with(html, MSG_COUNTER_MORE, text_number(html->arena, MATTERS_MAX));
-        html_put(html, "</p>\n");
-    }
 }
 
 /* ---- calls ---- */
@@ -300,6 +295,14 @@ void page_overview(struct html *html, const struct session *session, const json_
     page_reminders(html, answer, false);
     put_views(html, session, matters);
     put_rows(html, session, matters, chosen);
+    bool is_ring = str_equal(session->view, "ring");
+    int64_t more = row_int(answer, is_ring ? "to_ring_more" : "matters_more");
+    if (more > 0) {
+        html_put(html, "<p class=\"more\">");
+        html_msg_with(html, is_ring ? MSG_LIST_RING_MORE : MSG_COUNTER_MORE,
+                      text_number(html->arena, more));
+        html_put(html, "</p>\n");
+    }
     html_put(html, "<p class=\"as-of\">");
     html_msg_with(html, MSG_COUNTER_AS_OF, text_clock(html->arena, html->now));
     html_put(html, " <a href=\"\">");

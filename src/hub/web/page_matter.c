@@ -17,10 +17,6 @@
 #include "service/staff_api/clerk.h"
 #include "service/staff_api/times.h"
 
-enum {
-    MEMBERS_MAX = 200,
-};
-
 /* ---- what it is ---- */
 
 /* Nothing where the text is "". */
@@ -297,14 +293,14 @@ static void put_option(struct html *html, const char *id, const char *name, cons
 
 static void put_colleagues(struct html *html, const struct member *member, const char *chosen)
 {
-    struct member *all = arena_array(html->arena, MEMBERS_MAX, sizeof *all);
-    size_t n = member_list(html->store, member->station, all, MEMBERS_MAX);
+    size_t room = member_list(html->store, member->station, NULL, 0);
+    struct member *all = arena_array(html->arena, room + 1, sizeof *all);
     html_put(html, "<label for=\"to\">");
     html_msg(html, MSG_COUNTER_TO);
     html_put(html, "</label><select id=\"to\" name=\"to\">");
     put_option(html, "", text_get(html->lang, MSG_COUNTER_TO_ANYBODY), chosen);
-    for (size_t i = 0; i < n && i < MEMBERS_MAX; i++) {
-        if (all[i].is_active && !str_equal(all[i].id, member->id)) {
+    for (size_t i = 0, n = member_list(html->store, member->station, all, room); i < n; i++) {
+        if (i < room && all[i].is_active && !str_equal(all[i].id, member->id)) {
             put_option(html, all[i].id, all[i].name, chosen);
         }
     }

@@ -5,6 +5,7 @@
 #include "core/store/body.h"
 #include "hub/web/html.h"
 #include "hub/web/matter.h"
+#include "service/staff_api/held.h"
 
 /* One field says what is wanted; all else stays as it is by then, also where it has changed since
  * this page was made. The same page sent twice is one change. */
@@ -74,6 +75,11 @@ static void put_dates(struct html *html, const char *ticket, const json_t *held)
             put_date(html, ticket, date);
         }
         html_put(html, "</ul>");
+    }
+    if (row_int(json_array_get(dates, 0), "has_later") != 0) {
+        html_put(html, "<p class=\"more\">");
+        html_msg_with(html, MSG_LIST_DATES_MORE, text_number(html->arena, HELD_DATES_MAX));
+        html_put(html, "</p>");
     }
     html_put(html, "</details>\n");
 }

@@ -85,6 +85,7 @@ static void put_call(struct html *html, const struct queue *queue,
     html_form(html, "/call", "");
     html_hidden(html, "move", op_kind_word(OP_QUEUE_CALL));
     html_hidden(html, "op", op);
+    html_hidden(html, "to", number->called_at == 0 ? QUEUE_TO_NEXT : "");
     html_hidden(html, "turn", text_number(html->arena, html->now));
     html_put(html, "<button>");
     html_msg_with(html, label,

@@ -313,7 +313,7 @@ void counter_show(struct turn *turn)
     }
     if (str_equal(path, "/sessions") && turn->found == SESSION_IN &&
         page_has_sessions(&turn->member)) {
-        show_beside(turn, "sessions", "", page_sessions);
+        show_beside(turn, "sessions", "all", page_sessions);
         return;
     }
     if (str_starts(path, COUNTER_LEDGER "/") && turn->found == SESSION_IN) {
@@ -332,7 +332,7 @@ void counter_show(struct turn *turn)
         return;
     }
     if (str_equal(path, "/shelf") && turn->found == SESSION_IN) {
-        show_beside(turn, "shelf", "", put_shelf);
+        show_beside(turn, "shelf", "all", put_shelf);
         return;
     }
     if (str_starts(path, receipts) && turn->found == SESSION_IN) {

@@ -50,15 +50,15 @@ void sitting_close(struct sitting **list, const char *station)
 
 static void note_seats(struct sitting *sitting, const struct studio_world *world)
 {
-    enum { COMING_MOST = 200 };
-    struct coming_session *all = xalloc(COMING_MOST * sizeof *all);
-    size_t n = session_off_coming(world->store, sitting->station, world->now, all, COMING_MOST);
+    struct arena arena = {0};
+    struct coming_session *all = NULL;
+    size_t n = session_off_coming(world->store, sitting->station, world->now, &arena, &all);
     for (size_t i = 0; i < n; i++) {
         if (!all[i].is_partial || all[i].is_off) {
             studio_note_seats(sitting->studio, all[i].id, all[i].seats, all[i].is_off);
         }
     }
-    free(all);
+    arena_fini(&arena);
 }
 
 void sitting_follow(struct sitting *sitting, const struct studio_world *world, enum lang lang)

@@ -19,7 +19,7 @@
 #include "features/booking/queue.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/response.h"
-#include "features/lending/thing.h"
+#include "features/lending/loan_item.h"
 #include "features/riders/amenity.h"
 #include "features/riders/concern.h"
 #include "features/riders/rules.h"
@@ -393,14 +393,12 @@ struct visit {
 };
 
 /* What is lent, for the screens of lending. */
-enum { LENDING_ELSEWHERE = 3 };
 struct lending {
-    const struct stock_row *stock;                 /* in the order of catalogue_article */
-    struct stock_row elsewhere[LENDING_ELSEWHERE]; /* other stations that have it */
+    const struct stock_row *stock;     /* in the order of catalogue_article */
+    const struct stock_row *elsewhere; /* other stations that have it */
     size_t elsewhere_n;
     struct stock_row other; /* what was scanned, and this station does not lend */
-    bool is_out;            /* what was scanned counts as lent: */
-    struct loan_row loan;
+    struct loan_item scanned;
 };
 
 /* The station's boards (features/riders/board.h), as far as the screen shows them. */
@@ -505,7 +503,7 @@ struct machine {
     struct disk_news disk;
     int64_t waits_s; /* the oldest op without an answer: link.pending says how many there are */
     struct dispute disputes[DISPUTES_MAX];
-    size_t disputes_n;
+    size_t disputes_n, disputes_more;
     bool has_offset;
     int64_t offset_s; /* the hub's clock less this machine's */
     int64_t slip;     /* the test slip's job; 0: none */

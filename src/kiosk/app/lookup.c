@@ -35,8 +35,10 @@ bool lookup_has_event(const struct lookup_ticket *ticket, enum op_kind kind)
 
 static void take_events(const struct ticket_view *view, struct lookup_ticket *ticket)
 {
+    size_t first = view->events_len > LOOKUP_EVENTS_MAX ? view->events_len - LOOKUP_EVENTS_MAX : 0;
     ticket->events_n = 0;
-    for (size_t i = 0; i < view->events_len && ticket->events_n < LOOKUP_EVENTS_MAX; i++) {
+    ticket->events_more = (int64_t)(first + view->events_more);
+    for (size_t i = first; i < view->events_len; i++) {
         struct lookup_event *event = &ticket->events[ticket->events_n++];
         event->at = view->events[i].at;
         str_copy(event->kind, sizeof event->kind, view->events[i].kind);
@@ -119,6 +121,8 @@ static void tell_done_here(const char *kind, struct lookup_ticket *ticket)
     }
     if (str_equal(kind, op_kind_word(OP_CHECK_IN))) {
         str_copy(ticket->state, sizeof ticket->state, booking_state_word(BOOKING_CHECKED_IN));
+    } else if (str_equal(kind, op_kind_word(OP_CHECK_IN_UNDO))) {
+        str_copy(ticket->state, sizeof ticket->state, booking_state_word(BOOKING_BOOKED));
     }
 }
 
@@ -488,7 +492,7 @@ void lookup_phone(struct app *app, struct effects *effects)
         return;
     }
     lookup_count_try(app, TRIES_PHONE);
-    lookup->found_n = 0;
+    lookup->found_n = lookup->found_more = 0;
     lookup->state = LOOKUP_NONE;
     str_copy(lookup->question, sizeof lookup->question, lookup->phone);
     send_question(app, LOOKUP_BY_PHONE, effects);
@@ -501,7 +505,8 @@ static void take_found(struct lookup *lookup, const json_t *tickets, bool is_cal
     json_array_foreach(tickets, i, row)
     {
         if (lookup->found_n == LOOKUP_FOUND_MAX) {
-            return;
+            lookup->found_more++;
+            continue;
         }
         struct lookup_found *found = &lookup->found[lookup->found_n++];
         const char *kind = json_string_value(json_object_get(row, "kind"));

@@ -77,6 +77,7 @@ struct lookup_ticket {
     char shown[INTENT_SHOWN_MAX]; /* a request's open answers, for who holds the slip; or "" */
     struct lookup_event events[LOOKUP_EVENTS_MAX];
     int events_n;
+    int64_t events_more; /* earlier ones */
 };
 
 /* What a phone number shows: kind and date. */
@@ -120,7 +121,7 @@ struct lookup {
     enum lookup_shown { SHOWN_NOT_NOW, SHOWN_SLIP, SHOWN_DATE } shown;
     struct lookup_advice advice;
     struct lookup_found found[LOOKUP_FOUND_MAX];
-    int found_n;
+    int found_n, found_more;
     int rating; /* chosen, 1 … 5 */
     enum lookup_sure { SURE_NO, SURE_CANCEL, SURE_WITHDRAW, SURE_REOPEN } sure;
     int reason; /* SURE_REOPEN: chosen, from 1 */

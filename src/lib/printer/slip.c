@@ -13,6 +13,7 @@ enum {
     MODULE_MIN_PX = 4,
     LINES_MAX = 4, /* of one text */
     ANSWER_LINES_MAX = 16,
+    LIST_LINES_MAX = 1000, /* beyond those, for all answers of a slip that are lists */
     BALANCE_STEP_PX = 8,
     ROWS_PER_MM = 8,
     PRINT_MS_MAX = 3000,
@@ -384,9 +385,9 @@ static void put_asked(struct pen *pen, const struct slip_field *asked)
     struct setting question = setting_of(FACE_REGULAR, pen->sizes->label, ALIGN_LEFT);
     struct setting answer = setting_of(FACE_BOLD, pen->sizes->field, ALIGN_LEFT);
     int x = pen->sizes->margin, width_px = content_px(pen);
+    int spare = LIST_LINES_MAX;
     bool is_first = true;
 
-    answer.lines = ANSWER_LINES_MAX;
     for (int i = 0; i < SLIP_ASKED_MAX; i++) {
         if (!has_text(asked[i].text)) {
             continue;
@@ -397,6 +398,12 @@ static void put_asked(struct pen *pen, const struct slip_field *asked)
         }
         if (has_text(asked[i].label)) {
             put_text(pen, &question, x, width_px, "slip.question", asked[i].label);
+        }
+        answer.lines = ANSWER_LINES_MAX;
+        /* Each further line of a list may wrap once. */
+        for (const char *at = asked[i].text; *at != '\0' && spare > 0; at++) {
+            answer.lines += *at == '\n' ? 2 : 0;
+            spare -= *at == '\n' ? 2 : 0;
         }
         put_text(pen, &answer, x, width_px, "slip.answer", asked[i].text);
         pen->y += pen->sizes->gap / 2;

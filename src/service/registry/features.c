@@ -64,6 +64,9 @@
     X(reports)                                                                                     \
     X(supplement)                                                                                  \
     X(census)                                                                                      \
+    X(release)                                                                                     \
+    X(overdue)                                                                                     \
+    X(correction)                                                                                  \
     X(ticket)                                                                                      \
     X(erasure)                                                                                     \
     X(shared)                                                                                      \

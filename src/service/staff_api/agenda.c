@@ -8,7 +8,7 @@
 #include "core/domain/session.h"
 #include "core/store/query.h"
 
-enum { NEXT_DAYS = 120, SLOTS_MAX = 48 };
+enum { NEXT_DAYS = 120 };
 
 static enum session_mark mark_of_refusal(enum reason reason)
 {
@@ -165,14 +165,10 @@ static void add_day(const struct agenda_source *source, const struct series *ser
         add_session(source, series, &ref, day, arena, list);
         return;
     }
-    int slots = 0;
     for (int32_t at = bookable->starts_s; at + bookable->slot_s <= bookable->ends_s;
          at += bookable->slot_s) {
         ref.start_s = at;
         add_session(source, series, &ref, day, arena, list);
-        if (++slots == SLOTS_MAX) {
-            return;
-        }
     }
 }
 

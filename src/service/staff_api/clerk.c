@@ -53,6 +53,8 @@ void clerk_ask(struct clerk *clerk, enum clerk_asked what, int64_t ask_id, const
         ledger_place_put(&clerk->ledger.place, &question);
     } else if (what == CLERK_ASKED_LIST) {
         put_text(&question, "station", clerk->ledger.place.station);
+    } else if (what == CLERK_ASKED_SESSIONS || what == CLERK_ASKED_SHELF) {
+        put_int(&question, "page", clerk->page.index);
     }
     buf_putc(&question, '}');
     desk_sign(&clerk->keys, kiosk, &question);
@@ -112,6 +114,9 @@ static void take_list(struct clerk *clerk, const json_t *answer)
     json_t *row;
     clerk->has_list = true;
     clerk->matters_n = clerk->calls_n = 0;
+    clerk->matters_more = row_int(answer, "matters_more");
+    clerk->to_ring_more = row_int(answer, "to_ring_more");
+    clerk->calls_more = 0;
     clerk->to_tell = row_int(answer, "to_tell");
     troubles_take(answer, &clerk->troubles);
     clerk->shelf.sums = shelf_take_sums(answer);
@@ -124,6 +129,7 @@ static void take_list(struct clerk *clerk, const json_t *answer)
     json_array_foreach(json_object_get(answer, "calls"), i, row)
     {
         struct clerk_call *call = &clerk->calls[clerk->calls_n];
+        clerk->calls_more += clerk->calls_n == CLERK_CALLS_MAX;
         if (clerk->calls_n == CLERK_CALLS_MAX ||
             !hex_decode(row_text(row, "op"), call->op.bytes, sizeof call->op.bytes)) {
             continue;
@@ -160,6 +166,7 @@ static void take_events(struct clerk *clerk, const json_t *events)
     size_t n = json_array_size(events);
     size_t first = n > CLERK_EVENTS_MAX ? n - CLERK_EVENTS_MAX : 0;
     clerk->events_n = 0;
+    clerk->events_more = (int64_t)first;
     for (size_t i = first; i < n; i++) {
         const json_t *event = json_array_get(events, i);
         struct clerk_event *to = &clerk->events[clerk->events_n++];
@@ -446,6 +453,7 @@ static void take_answer(struct clerk *clerk, json_t *answer)
         break;
     case CLERK_ASKED_SESSIONS:
         take_sessions(clerk, json_object_get(answer, "sessions"));
+        clerk->page = list_page_take(answer);
         break;
     case CLERK_ASKED_DAY:
         take_day(clerk, answer);
@@ -453,6 +461,7 @@ static void take_answer(struct clerk *clerk, json_t *answer)
     case CLERK_ASKED_SHELF:
         shelf_take(answer, &clerk->shelf);
         clerk->has_shelf = true;
+        clerk->page = list_page_take(answer);
         break;
     case CLERK_ASKED_RECEIPTS:
         receipts_take(answer, &clerk->receipts);

@@ -10,6 +10,7 @@
 #include "core/domain/request.h"
 #include "core/fleet/trouble.h"
 #include "core/pages/clerk.h"
+#include "core/pages/list_page.h"
 #include "core/store/body.h"
 #include "features/booking/collect.h"
 #include "features/lending/receipts.h"
@@ -23,7 +24,7 @@ enum {
     CLERK_OTHERS_MAX = 20,
     CLERK_CONCERNED_MAX = 200,
     CLERK_SESSIONS_MAX = 60,
-    CLERK_COLLEAGUES_MAX = 24,
+    CLERK_COLLEAGUES_MAX = 100,
     CLERK_PAIRS_MAX = 24,
     CLERK_EVENTS_MAX = 12,
     CLERK_QUESTION_SIZE = 8 * 1024 /* with all that was typed in a ledger */,
@@ -161,6 +162,7 @@ struct clerk {
     int matters_n;
     struct clerk_call calls[CLERK_CALLS_MAX];
     int calls_n;
+    int64_t matters_more, to_ring_more, calls_more; /* left out of the two lists above */
     int64_t to_tell; /* how many have to be told of a change; 0 from an older hub */
     struct troubles troubles;
 
@@ -182,6 +184,7 @@ struct clerk {
     int64_t concerned_more;
     struct clerk_session sessions[CLERK_SESSIONS_MAX];
     int sessions_n;
+    struct list_page page; /* of the sessions or of the shelf, whichever is shown */
 
     bool has_shelf; /* its rows; the sums come with the list */
     struct shelf shelf;
@@ -196,6 +199,7 @@ struct clerk {
         char id[CONTENT_ID_SIZE], name[MEMBER_NAME_SIZE];
     } colleagues[CLERK_COLLEAGUES_MAX];
     int colleagues_n;
+    int64_t colleagues_more;
 
     bool has_one;
     struct clerk_matter one;
@@ -206,6 +210,7 @@ struct clerk {
     int answers_n;
     struct clerk_event events[CLERK_EVENTS_MAX]; /* the newest ones */
     int events_n;
+    int64_t events_more;
     bool may_open;  /* whom to call */
     uint64_t moves; /* bit i: enum op_kind i is possible now */
     struct clerk_person person;

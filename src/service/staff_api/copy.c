@@ -13,8 +13,6 @@
 #include "lib/sqlite/db.h"
 #include "service/staff_api/desk.h"
 
-enum { MEMBERS_MAX = 100 };
-
 /* Whether there is any request of this kind that the member could read. */
 static bool may_ever(const struct member *member, bool is_confidential)
 {
@@ -29,10 +27,11 @@ static bool may_ever(const struct member *member, bool is_confidential)
 static size_t find_readers(struct store *store, const char *station, const struct op_id *op,
                            struct member **out)
 {
-    struct member *members = xalloc(MEMBERS_MAX * sizeof *members);
-    size_t all = member_list(store, station, members, MEMBERS_MAX), n = 0;
+    size_t room = member_list(store, station, NULL, 0) + 1;
+    struct member *members = xalloc(room * sizeof *members);
+    size_t all = member_list(store, station, members, room), n = 0;
     bool is_confidential = member_op_is_confidential(store, op);
-    for (size_t i = 0; i < all && i < MEMBERS_MAX; i++) {
+    for (size_t i = 0; i < all && i < room; i++) {
         if (may_ever(&members[i], is_confidential)) {
             members[n++] = members[i];
         }

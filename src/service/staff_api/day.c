@@ -13,9 +13,10 @@
 #include "features/booking/guest.h"
 #include "features/order_slips/desk_order.h"
 #include "features/requests/matter.h"
+#include "lib/sqlite/db.h"
 
-/* What the sheet has room for, and how many of a busy day are counted. */
-enum { GUESTS_MAX = 200, GUESTS_COUNTED_MAX = 4000, DUE_MAX = 60 };
+/* What the sheet has room for. */
+enum { GUESTS_MAX = 200, DUE_MAX = 60 };
 
 /* "王女士", "" where nobody may know. */
 static char *read_name(const struct desk *desk, const struct guest_row *row, struct arena *arena)
@@ -45,9 +46,9 @@ static bool is_expected(const struct guest_row *row)
 static void put_guests(const struct desk *desk, instant now, struct buf *out)
 {
     struct arena arena = {0};
-    struct guest_row *rows = xalloc(GUESTS_COUNTED_MAX * sizeof *rows);
-    size_t n =
-        guest_today(desk->store, desk->member.station, now, &arena, rows, GUESTS_COUNTED_MAX);
+    size_t room = guest_room(desk->store, now);
+    struct guest_row *rows = xalloc(room * sizeof *rows);
+    size_t n = guest_today(desk->store, desk->member.station, now, &arena, rows, room);
     int64_t told = 0, more = 0;
     const char *separator = "";
     buf_puts(out, "\"guests\":[");
@@ -86,7 +87,7 @@ static void put_matters(const struct desk *desk, instant now, struct buf *out)
     json_t *row;
     instant midnight = instant_of_day(day_of_instant(now) + 1, 0);
     str_copy(nobody.station, sizeof nobody.station, desk->member.station);
-    matter_put_open(desk->store, &nobody, &open);
+    struct matters_left_out left_out = matter_put_open(desk->store, &nobody, &open);
     json_t *rows = json_loadb(open.data, open.len, 0, NULL);
     buf_puts(out, ",\"matters\":[");
     json_array_foreach(rows, i, row)
@@ -106,6 +107,14 @@ static void put_matters(const struct desk *desk, instant now, struct buf *out)
         buf_printf(out, ",%lld]", (long long)due_at);
     }
     buf_putc(out, ']');
+    if (left_out.open > 0) { /* some that are due may not have been in the list at all */
+        int64_t due = db_int(
+            store_db(desk->store), 0,
+            "SELECT count(*) FROM request r LEFT JOIN kiosk k ON k.id = r.kiosk"
+            " WHERE r.closed_at IS NULL AND r.due_at BETWEEN 1 AND ?2 AND (?1 = '' OR k.station = ?1)",
+            "si", nobody.station, midnight - 1);
+        more = due - (int64_t)n > more ? due - (int64_t)n : more;
+    }
     put_int(out, "matters_more", more);
     json_decref(rows);
     buf_fini(&open);

@@ -28,8 +28,6 @@
 #include "service/staff_api/sessions.h"
 #include "service/staff_api/there.h"
 
-enum { CALLS_MAX = 50 };
-
 /* In the place where an op has its kind and id. */
 static const char question_kind[] = "ask";
 static const struct op_id no_id;
@@ -112,8 +110,9 @@ enum status desk_submit(struct store *store, const struct env *env, enum op_kind
 
 static void put_calls(const struct desk *desk, struct buf *out)
 {
-    struct call_row *calls = xalloc(CALLS_MAX * sizeof *calls);
-    size_t n = call_open(desk->store, desk->member.station, calls, CALLS_MAX);
+    size_t room = call_count_open(desk->store);
+    struct call_row *calls = xalloc((room + 1) * sizeof *calls);
+    size_t n = call_open(desk->store, desk->member.station, calls, room);
     buf_puts(out, ",\"calls\":[");
     const char *separator = "";
     for (size_t i = 0; i < n; i++) {
@@ -228,7 +227,9 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
     assert(desk->now != 0);
     if (str_equal(what, "list")) {
         buf_puts(out, "{\"matters\":");
-        matter_put_open(desk->store, &desk->member, out);
+        struct matters_left_out more = matter_put_open(desk->store, &desk->member, out);
+        put_int(out, "matters_more", more.open);
+        put_int(out, "to_ring_more", more.to_ring);
         put_calls(desk, out);
         put_int(out, "to_tell", (int64_t)guests_count_concerned(desk));
         shelf_put_sums(&asker, out);
@@ -254,13 +255,13 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
     } else if (str_equal(what, "concerned")) {
         guests_put_concerned(desk, out);
     } else if (str_equal(what, "sessions")) {
-        sessions_put(desk, out);
+        sessions_put(desk, question, out);
     } else if (str_equal(what, "there")) {
         there_put(desk, out);
     } else if (str_equal(what, "hand_over")) {
         hand_over_put(desk, row_text(question, "text"), out);
     } else if (str_equal(what, "shelf")) {
-        shelf_put(&asker, out);
+        shelf_put(&asker, question, out);
     } else if (str_equal(what, "receipts")) {
         receipts_put(&asker, row_text(question, "text"), out);
     } else if (str_equal(what, "ledger")) {

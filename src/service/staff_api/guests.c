@@ -16,8 +16,7 @@
 #include "features/booking/guest.h"
 #include "service/staff_api/token.h"
 
-/* As many as a station of several thousand people has booked for the weeks to come. */
-enum { LOOKED_AT_MAX = 4000, SHOWN_MAX = 200, OTHERS_SHOWN_MAX = 20, PHONE_END = 4 };
+enum { SHOWN_MAX = 200, OTHERS_SHOWN_MAX = 20, PHONE_END = 4 };
 
 static void put_title(const struct desk *desk, const char *programme, bool is_request,
                       struct buf *out)
@@ -194,7 +193,8 @@ static size_t put_guests(const struct desk *desk, const struct guest_row *rows, 
 void guests_put_today(const struct desk *desk, const char *text, struct buf *out)
 {
     struct arena arena = {0};
-    struct guest_row *rows = xalloc(LOOKED_AT_MAX * sizeof *rows);
+    size_t room = guest_room(desk->store, desk->now);
+    struct guest_row *rows = xalloc(room * sizeof *rows);
     instant now = desk->now;
     const char *station = desk->member.station;
     if (desk->keys == NULL && text[0] != '\0') {
@@ -203,13 +203,13 @@ void guests_put_today(const struct desk *desk, const char *text, struct buf *out
         return;
     }
     buf_puts(out, "{\"guests\":");
-    size_t n = guest_today(desk->store, station, now, &arena, rows, LOOKED_AT_MAX);
+    size_t n = guest_today(desk->store, station, now, &arena, rows, room);
     size_t more = put_guests(desk, rows, n, text, SHOWN_MAX, out);
     put_int(out, "more", (int64_t)more);
     buf_puts(out, ",\"others\":");
     /* Without a name to look for they are of use only where there are no names. */
     bool has_others = text[0] != '\0' || desk->keys == NULL;
-    n = has_others ? guest_others(desk->store, station, now, &arena, rows, LOOKED_AT_MAX) : 0;
+    n = has_others ? guest_others(desk->store, station, now, &arena, rows, room) : 0;
     more = put_guests(desk, rows, n, text, OTHERS_SHOWN_MAX, out);
     put_int(out, "others_more", (int64_t)more);
     buf_putc(out, '}');
@@ -271,16 +271,18 @@ void guests_put_slip(const struct desk *desk, const char *ticket, struct buf *ou
 
 size_t guests_count_concerned(const struct desk *desk)
 {
-    struct concerned_row *rows = xalloc(LOOKED_AT_MAX * sizeof *rows);
-    size_t n = guest_concerned(desk->store, desk->member.station, desk->now, rows, LOOKED_AT_MAX);
+    size_t room = guest_room(desk->store, desk->now);
+    struct concerned_row *rows = xalloc(room * sizeof *rows);
+    size_t n = guest_concerned(desk->store, desk->member.station, desk->now, rows, room);
     free(rows);
     return n;
 }
 
 void guests_put_concerned(const struct desk *desk, struct buf *out)
 {
-    struct concerned_row *rows = xalloc(LOOKED_AT_MAX * sizeof *rows);
-    size_t n = guest_concerned(desk->store, desk->member.station, desk->now, rows, LOOKED_AT_MAX);
+    size_t room = guest_room(desk->store, desk->now);
+    struct concerned_row *rows = xalloc(room * sizeof *rows);
+    size_t n = guest_concerned(desk->store, desk->member.station, desk->now, rows, room);
     size_t shown = n < SHOWN_MAX ? n : SHOWN_MAX;
     buf_puts(out, "{\"concerned\":[");
     for (size_t i = 0; i < shown; i++) {

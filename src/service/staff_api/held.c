@@ -70,6 +70,11 @@ int32_t held_party_most(const struct held *held, const struct series *series)
 
 /* ---- the question ---- */
 
+bool held_has_later_dates(const struct agenda *agenda)
+{
+    return agenda->n >= HELD_DATES_MAX && agenda->items[agenda->n - 1].mark != SESSION_NOT_YET;
+}
+
 static void put_dates(const struct held *held, const struct agenda_source *source, struct buf *out)
 {
     struct arena arena = {0};
@@ -89,6 +94,7 @@ static void put_dates(const struct held *held, const struct agenda_source *sourc
         put_int(out, "ends_at", info->ends_at);
         put_int(out, "is_free", is_free);
         put_int(out, "is_withdrawn", info->mark == SESSION_WITHDRAWN);
+        put_int(out, "has_later", held_has_later_dates(&agenda));
         buf_putc(out, '}');
     }
     arena_fini(&arena);

@@ -42,5 +42,7 @@ int32_t held_party_most(const struct held *held, const struct series *series);
  *          dates:[{session starts_at ends_at is_free is_withdrawn}…] parties:[{seats is_free}…]}
  *         or null} */
 void held_put(const struct desk *desk, const char *ticket, struct buf *out);
+/* Whether dates after the HELD_DATES_MAX of this agenda may be open for booking too. */
+bool held_has_later_dates(const struct agenda *agenda);
 
 #endif

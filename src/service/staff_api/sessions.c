@@ -1,12 +1,11 @@
 #include "service/staff_api/sessions.h"
 
-#include <stdlib.h>
-
+#include "core/pages/list_page.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
 #include "features/booking/session_off.h"
 
-enum { SESSIONS_MAX = 60 };
+enum { SESSIONS_A_PAGE = 60 };
 
 static void put_one(const struct desk *desk, const struct coming_session *session, struct buf *out)
 {
@@ -26,19 +25,25 @@ static void put_one(const struct desk *desk, const struct coming_session *sessio
     buf_puts(out, "}}");
 }
 
-void sessions_put(const struct desk *desk, struct buf *out)
+void sessions_put(const struct desk *desk, const struct json_t *question, struct buf *out)
 {
-    struct coming_session *all = xalloc(SESSIONS_MAX * sizeof *all);
-    size_t n = session_off_coming(desk->store, desk->member.station, desk->now, all, SESSIONS_MAX);
-    const char *separator = "";
-    buf_puts(out, "{\"sessions\":[");
-    for (size_t i = 0; i < n; i++) {
+    struct arena arena = {0};
+    struct coming_session *all = NULL;
+    size_t n = 0,
+           coming = session_off_coming(desk->store, desk->member.station, desk->now, &arena, &all);
+    for (size_t i = 0; i < coming; i++) {
         if (session_off_may(desk->store, &desk->member, all[i].id)) {
-            buf_puts(out, separator);
-            put_one(desk, &all[i], out);
-            separator = ",";
+            all[n++] = all[i];
         }
     }
-    buf_puts(out, "]}");
-    free(all);
+    struct list_range range = list_page_select(question, n, SESSIONS_A_PAGE);
+    buf_puts(out, "{\"sessions\":[");
+    for (size_t i = range.from; i < range.until; i++) {
+        buf_puts(out, i > range.from ? "," : "");
+        put_one(desk, &all[i], out);
+    }
+    buf_putc(out, ']');
+    list_page_put(range.page, out);
+    buf_putc(out, '}');
+    arena_fini(&arena);
 }

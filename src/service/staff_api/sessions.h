@@ -8,6 +8,6 @@
 /* What may have to be called off at the member's station (features/booking/session_off.h). Appends
  * {"sessions":[{session title starts_at seats phoned is_partial is_withdrawn is_off
  * why{zh en}}…]}. */
-void sessions_put(const struct desk *desk, struct buf *out);
+void sessions_put(const struct desk *desk, const struct json_t *question, struct buf *out);
 
 #endif

@@ -8,9 +8,6 @@
 #include "core/store/query.h"
 #include "features/booking/session_off.h"
 
-/* As many as a week of a busy station has. */
-enum { SESSIONS_MAX = 400 };
-
 /* By the rule that will judge the op. */
 static struct booking_offer offer_of(const struct desk *desk, const struct series *series,
                                      const struct coming_session *session)
@@ -67,15 +64,16 @@ static bool put_one(const struct desk *desk, const struct coming_session *sessio
 
 void there_put(const struct desk *desk, struct buf *out)
 {
-    struct coming_session *all = xalloc(SESSIONS_MAX * sizeof *all);
-    size_t n = session_off_coming(desk->store, desk->member.station, desk->now, all, SESSIONS_MAX);
+    struct arena arena = {0};
+    struct coming_session *all = NULL;
+    size_t n = session_off_coming(desk->store, desk->member.station, desk->now, &arena, &all);
     const char *separator = "";
     buf_puts(out, "{\"there\":[");
     for (size_t i = 0; i < n; i++) {
         separator = put_one(desk, &all[i], separator, out) ? "," : separator;
     }
     buf_puts(out, "]}");
-    free(all);
+    arena_fini(&arena);
 }
 
 void there_put_body(const char *ticket, const char *session, instant starts_at, int32_t seats,

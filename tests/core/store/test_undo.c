@@ -128,7 +128,7 @@ static const struct undo {
 /* A new op kind must get a case above, or be added to one of these two lists. */
 static const char undo_without_case[] =
     "give_back edit_back edit_end entrust respond volunteer_hours supplement_drop map_pin "
-    "import_undo import_revert";
+    "import_undo import_revert check_in_undo hand_out_undo present_undo";
 static const char undo_nothing[] =
     "book check_in miss file confirm rate take work done refuse transfer call call_answer "
     "call_close publish enroll retire grant promote erase change member member_end open tell delay "
@@ -137,7 +137,7 @@ static const char undo_nothing[] =
     "whistle alarm_ahead alarm_take alarm_arrive alarm_close reach inspect resident building "
     "care_open care_look care_assess care_sign care_steward care_begin care_enter care_wish post "
     "posting_change posting_lapse posting_back offer_enter offer_renew offer_look need_order recap "
-    "volunteer roster_add roster_change census supplement import_begin import_end";
+    "volunteer roster_add roster_change census supplement import_begin import_end loan_look release";
 
 static bool has_word(const char *words, const char *word)
 {

@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
-#include "features/lending/thing.h"
+#include "features/lending/loan_item.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"
@@ -66,7 +66,7 @@ static void test_back_before_lent(void)
     world.clock.wall += HOUR_S;
     CHECK_INT(at_kiosk(&world, 1, OP_RETURN, "\"group\":\"coat\"").code, VERDICT_ACCEPTED);
     CHECK(link_settle(&world.kiosks[1], &world.hub));
-    CHECK_INT(left(world.hub.store, "demo"), 6);
+    CHECK_INT(left(world.hub.store, "demo"), 5);
     world_settle(&world);
     CHECK_INT(left(world.hub.store, "demo"), 5);
     CHECK_INT(left(world.kiosks[0].store, "demo"), 5);
@@ -79,34 +79,92 @@ static void test_back_before_lent(void)
     world_stop(&world);
 }
 
+#define CHAIR "\"group\":\"chair\",\"thing\":\"CHAIR001\""
+
+static bool is_out(struct store *store)
+{
+    return loan_item_read(store, "chair", "CHAIR001").is_out;
+}
+
+static void test_scanned_at_another_station(void)
+{
+    struct world world;
+    char token[96];
+    start(&world, 1);
+    link_token_of(&world.hub, "far", token);
+    link_kiosk_start(&world.kiosks[world.kiosks_len++], world.folder, "k1.db", &world.clock, token);
+    struct store *here = world.kiosks[0].store, *far = world.kiosks[1].store;
+    instant due_at = at_kiosk(&world, 0, OP_LEND, CHAIR).due_at;
+    CHECK(is_out(here) && !is_out(far));
+    world_settle(&world);
+    CHECK(is_out(here) && is_out(far) && is_out(world.hub.store));
+    CHECK_INT(loan_item_read(far, "chair", "CHAIR001").due_at, due_at);
+    world.clock.wall += HOUR_S;
+    at_kiosk(&world, 1, OP_RETURN, CHAIR);
+    CHECK(!is_out(far));
+    CHECK_INT(stock_left(far, "far", "chair", 0), 1);
+    world_settle(&world);
+    CHECK(!is_out(here) && !is_out(far) && !is_out(world.hub.store));
+    CHECK_INT(stock_left(here, "far", "chair", 0), 1);
+    world_stop(&world);
+}
+
+static void test_returning_what_was_never_lent(void)
+{
+    struct world world;
+    start(&world, 1);
+    struct store *kiosk = world.kiosks[0].store, *hub = world.hub.store;
+    at_kiosk(&world, 0, OP_LEND, COAT);
+    at_kiosk(&world, 0, OP_RETURN, "\"group\":\"coat\",\"n\":3");
+    at_kiosk(&world, 0, OP_RETURN, CHAIR);
+    for (int is_synced = 0; is_synced <= 1; is_synced++) {
+        CHECK_INT(left(kiosk, "demo"), 5);
+        CHECK_INT(stock_left(kiosk, "demo", "chair", 4), 4);
+        world_settle(&world);
+    }
+    CHECK(world_holds(&world));
+    /* Earlier releases recorded no limit and added to the stock, and a rebuild does as they did. */
+    bool is_same = true;
+    char difference[128];
+    db_run(store_db(hub), "UPDATE op SET data = json_remove(data, '$.limit') WHERE kind = 'return'",
+           "");
+    CHECK_INT(store_rebuild(hub, &is_same, difference, sizeof difference), OK);
+    CHECK_INT(left(hub, "demo"), 7);
+    CHECK_INT(stock_left(hub, "demo", "chair", 4), 5);
+    world_stop(&world);
+}
+
 /* Where the next one is, when there is none here. */
 static void test_elsewhere(void)
 {
     struct world world;
-    struct stock_row rows[3];
+    struct arena arena = {0};
+    const struct stock_row *rows = NULL;
+    struct stock_row found;
     start(&world, 1);
     struct store *store = world.kiosks[0].store;
-    CHECK_INT((int64_t)stock_elsewhere(store, "demo", "coat", 1, rows, 3), 1);
+    CHECK_INT((int64_t)stock_elsewhere(store, "demo", "coat", 1, &arena, &rows), 1);
     CHECK_STR(rows[0].station, "far");
     CHECK_STR(rows[0].place_zh, "远站");
     CHECK_STR(rows[0].zh, "雨衣");
     CHECK_INT(rows[0].left, 2);
-    CHECK(stock_find(store, "COAT0001", &rows[0]));
-    CHECK_STR(rows[0].group, "coat");
-    CHECK(!stock_find(store, "BOAT0001", &rows[0]));
+    CHECK(stock_find(store, "COAT0001", &found));
+    CHECK_STR(found.group, "coat");
+    CHECK(!stock_find(store, "BOAT0001", &found));
     say(world.hub.store, TEST_NOW, OP_COUNT,
         "\"group\":\"coat\",\"n\":0,\"station\":\"far\",\"by\":\"wang\"");
     world_settle(&world);
-    CHECK_INT((int64_t)stock_elsewhere(store, "demo", "coat", 1, rows, 3), 0);
+    CHECK_INT((int64_t)stock_elsewhere(store, "demo", "coat", 1, &arena, &rows), 0);
     /* Both in one act. */
     CHECK_INT(say(world.hub.store, TEST_NOW + 1, OP_MOVE,
                   "\"group\":\"coat\",\"n\":3,\"station\":\"demo\",\"to\":\"far\",\"by\":\"wang\"")
                   .code,
               VERDICT_ACCEPTED);
     world_settle(&world);
-    CHECK_INT((int64_t)stock_elsewhere(store, "demo", "coat", 1, rows, 3), 1);
+    CHECK_INT((int64_t)stock_elsewhere(store, "demo", "coat", 1, &arena, &rows), 1);
     CHECK_INT(rows[0].left, 3);
     CHECK_INT(left(store, "demo"), 2);
+    arena_fini(&arena);
     world_stop(&world);
 }
 
@@ -326,6 +384,8 @@ static void test_bad(void)
 int main(void)
 {
     test_back_before_lent();
+    test_scanned_at_another_station();
+    test_returning_what_was_never_lent();
     test_elsewhere();
     test_count();
     test_any_order();

@@ -1,1 +1,2 @@
 yizhan_test(test_requests SOURCES test_requests.c LINKS store_fixture)
+yizhan_test(test_release SOURCES test_release.c LINKS store_fixture)

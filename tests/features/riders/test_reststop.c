@@ -83,7 +83,7 @@ static void expect_shelf(struct world *world, const char *kinds)
     struct shelf *shelf = xalloc(sizeof *shelf);
     struct buf text = {0};
     world_settle(world);
-    shelf_put(&asker, &text);
+    shelf_put(&asker, NULL, &text);
     json_t *answer = json_loads(text.data, 0, NULL);
     shelf_take(answer, shelf);
     buf_clear(&text);

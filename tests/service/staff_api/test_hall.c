@@ -8,6 +8,8 @@
 #include "features/booking/collect.h"
 #include "features/booking/guest.h"
 #include "features/booking/queue.h"
+#include "features/booking/session_off.h"
+#include "service/staff_api/desk.h"
 #include "support/check.h"
 #include "support/hire.h"
 
@@ -97,6 +99,62 @@ static void test_numbers_without_a_network(void)
     world_stop(&world);
 }
 
+static void test_two_clerks_call_one_number(void)
+{
+    struct world world;
+    struct clerk clerk;
+    struct queue_state state;
+    start(&world, &clerk);
+    struct intent_answer taken =
+        decide(&world, &(struct intent){.kind = OP_QUEUE, .queue.id = "desk"});
+    struct intent again = of_staff(&clerk, OP_QUEUE_CALL, "", &taken.op), call = again;
+    str_copy(call.work.to, sizeof call.work.to, QUEUE_TO_NEXT);
+    instant first_at = world.clock.wall;
+    submit(&world, 1, &call);
+    CHECK(link_settle(&world.kiosks[1], &world.hub));
+    world.clock.wall += 2;
+    CHECK_INT(decide(&world, &call).verdict.reason, REASON_ALREADY_CALLED);
+    queue_read(world.kiosks[0].store, "desk", world.clock.wall, &state);
+    CHECK_INT(state.called.called_at, first_at);
+    CHECK_INT(decide(&world, &again).verdict.code, VERDICT_ACCEPTED);
+    world_stop(&world);
+}
+
+/* A kiosk gets them 60 at a time, and is told how many follow. */
+static void test_every_session_can_be_called_off(void)
+{
+    enum { SERIES = 20, SESSIONS = (SERIES + 2) * OFF_DAYS };
+    struct world world;
+    struct clerk clerk;
+    struct buf text = {0};
+    size_t seen = 0;
+    start(&world, &clerk);
+    for (int i = 0; i < SERIES; i++) {
+        buf_printf(&text,
+                   ",[\"series\",\"s%d\",{\"id\":\"s%d\"," DAILY
+                   "\"starts\":\"14:00\",\"ends\":\"15:00\"}]",
+                   i, i);
+    }
+    fixture_publish_changed(world.hub.store, 3, NULL, NULL, text.data);
+    struct desk desk = {.store = world.hub.store,
+                        .env = &world.hub.env,
+                        .now = world.clock.wall,
+                        .member = clerk.member};
+    for (int page = 0; page < 3; page++) {
+        json_t *question = json_pack("{sssi}", "what", "sessions", "page", page);
+        buf_clear(&text);
+        desk_answer(&desk, question, &text);
+        json_t *answer = json_loads(text.data, 0, NULL);
+        seen += json_array_size(json_object_get(answer, "sessions"));
+        CHECK_INT(json_integer_value(json_object_get(answer, "more")), SESSIONS - (int64_t)seen);
+        json_decref(answer);
+        json_decref(question);
+    }
+    CHECK_INT((int64_t)seen, SESSIONS);
+    buf_fini(&text);
+    world_stop(&world);
+}
+
 static struct intent_answer entrust(struct world *world, const char *ticket, const char *who,
                                     const char *phone)
 {
@@ -168,6 +226,8 @@ static void test_only_who_was_named_collects(void)
 int main(void)
 {
     test_numbers_without_a_network();
+    test_two_clerks_call_one_number();
+    test_every_session_can_be_called_off();
     test_only_who_was_named_collects();
     return check_done();
 }

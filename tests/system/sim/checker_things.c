@@ -16,6 +16,7 @@ struct said {
     char kind[16], how[16], station[KIOSK_ID_SIZE], to[KIOSK_ID_SIZE];
     char group[GROUP_SIZE], thing[THING_SIZE];
     int64_t n;
+    int64_t spare; /* returned items that ended no loan; check_counted checks this number */
 };
 
 struct history {
@@ -26,7 +27,8 @@ struct history {
 static const char all[] =
     "SELECT o.n, o.judged_at, o.kind, coalesce(o.body ->> 'how', ''),"
     " coalesce(k.station, o.body ->> 'station'), coalesce(o.body ->> 'to', ''),"
-    " o.body ->> 'group', coalesce(o.body ->> 'thing', ''), coalesce(o.body ->> 'n', 1)"
+    " o.body ->> 'group', coalesce(o.body ->> 'thing', ''), coalesce(o.body ->> 'n', 1),"
+    " (SELECT coalesce(sum(t.spare), 0) FROM thing_act t WHERE t.op = o.n)"
     " FROM op o LEFT JOIN kiosk k ON k.id = o.kiosk"
     " WHERE o.kind IN('lend','return','count','move','hand_out') AND o.code = 'accepted'"
     " ORDER BY o.judged_at, o.n";
@@ -48,6 +50,7 @@ static void read_history(struct db *db, struct history *out)
         str_copy(said->group, sizeof said->group, query_text(query, 6));
         str_copy(said->thing, sizeof said->thing, query_text(query, 7));
         said->n = query_int(query, 8);
+        said->spare = query_int(query, 9);
     }
 }
 
@@ -69,7 +72,7 @@ static bool lay_there(const struct history *history, size_t at)
             return is_back(&history->said[i - 1]);
         }
     }
-    return !is_back(&history->said[at]);
+    return true;
 }
 
 /* By how much the i-th changes the stock of a station. */
@@ -90,7 +93,7 @@ static int64_t change_of(const struct history *history, size_t i, const char *st
     if (said->thing[0] != '\0') {
         return (is_back(said) ? 1 : 0) - (lay_there(history, i) ? 1 : 0);
     }
-    return is_lend(said) ? -1 : is_back(said) ? said->n : 0;
+    return is_lend(said) ? -1 : is_back(said) ? said->n - said->spare : 0;
 }
 
 static void check_stock(struct world *world, const struct history *history,

@@ -61,6 +61,7 @@ struct checker {
     const char *file, *station; /* being read */
     day_number today;
     struct note *notes;
+    size_t notes_left_out;
     size_t notes_kept[CONTENT_WARNING + 1];
     size_t errors; /* found, also those that were not kept */
     struct content_fonts fonts;

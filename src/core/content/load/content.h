@@ -42,6 +42,7 @@ struct content_report {
     const struct content_note *notes;
     size_t notes_len;
     size_t errors, warnings;
+    size_t notes_left_out;
     bool has_in_force; /* what counts for all stations is not from files */
 };
 

@@ -38,6 +38,7 @@ void check_note(struct checker *checker, enum content_severity severity, struct 
 {
     size_t *kept = &checker->notes_kept[severity];
     checker->errors += severity == CONTENT_ERROR;
+    checker->notes_left_out += *kept == NOTES_MAX;
     if (*kept == NOTES_MAX || note_again(checker, at, text)) {
         return;
     }
@@ -176,7 +177,7 @@ void check_report(const struct checker *checker, struct content_report *report)
     struct content_note *notes = arena_array(
         checker->arena, checker->notes_kept[CONTENT_ERROR] + checker->notes_kept[CONTENT_WARNING],
         sizeof *notes);
-    *report = (struct content_report){.notes = notes};
+    *report = (struct content_report){.notes = notes, .notes_left_out = checker->notes_left_out};
     for (struct note *note = checker->notes; note != NULL; note = note->next) {
         notes[report->notes_len] = note->note;
         notes[report->notes_len++].text =

@@ -76,14 +76,13 @@ static bool show_months(struct ledger_call *call)
     figures_offer_months(call, months, "supplement", "");
     teams_lead(call, OUTLINE_TOOL, "supplement.imports", MSG_SUPPLEMENT_IMPORTS,
                SUPPLEMENT_IMPORTS_PATH);
-    struct query *query = db_query(
-        call->store->db,
-        SUPPLEMENT_COLUMNS " WHERE station = ?1 AND last_day >= ?2 AND last_day <= ?3"
-                           " AND first_day <= ?4"
-                           " ORDER BY is_imported, last_day DESC, at DESC, figure, grid LIMIT ?5",
-        "siiii", call->station, (int64_t)months.first,
-        (int64_t)months_around(months.last, A_YEAR).last, (int64_t)months.last,
-        (int64_t)LEDGER_PARTS_MAX);
+    struct query *query =
+        db_query(call->store->db,
+                 SUPPLEMENT_COLUMNS " WHERE station = ?1 AND last_day >= ?2 AND last_day <= ?3"
+                                    " AND first_day <= ?4"
+                                    " ORDER BY is_imported, last_day DESC, at DESC, figure, grid",
+                 "siii", call->station, (int64_t)months.first,
+                 (int64_t)months_around(months.last, A_YEAR).last, (int64_t)months.last);
     while (query_next(query)) {
         struct supplement one = supplement_read(query, call->arena);
         const char *parts[] = {

@@ -5,8 +5,6 @@
 #include "features/residents/people.h"
 #include "features/stats/map/pages.h"
 
-enum { LISTED_MAX = 60 };
-
 struct coloured {
     const struct map_pin *pin;
     const struct grid *grid; /* NULL: its estate lies in none */
@@ -223,13 +221,9 @@ static void add_list(const struct colours *colours)
     struct ledger_call *call = colours->view->call;
     qsort(colours->all, colours->n, sizeof *colours->all, gravest_first);
     ledger_heading(call, LT(call, colours->has_rules ? MSG_MAP_LIST : MSG_MAP_LIST_BY_NUMBER));
-    for (size_t i = 0, listed = 0; i < colours->n; i++) {
+    for (size_t i = 0; i < colours->n; i++) {
         if (!is_listed(colours, i)) {
             continue;
-        }
-        if (listed++ == LISTED_MAX) {
-            ledger_note(call, OUTLINE_INFO, LF(call, MSG_MAP_LIST_CUT, LN(call, LISTED_MAX)), NULL);
-            break;
         }
         add_row(colours, &colours->all[i]);
     }

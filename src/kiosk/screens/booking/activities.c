@@ -8,7 +8,7 @@
 
 /* Activities by day and by kind, and the dates of one series. */
 
-enum { KIND_DAYS = 45, KINDS_MAX = 24, ROWS_MAX = 128, SERIES_DATES = 12 };
+enum { KIND_DAYS = 45, SERIES_DATES = 12 };
 
 /* place.arg as in days.h; place.filter: a category, then by kind instead of by day. */
 static bool is_by_kind(const struct location *location)
@@ -129,17 +129,15 @@ struct listing {
 static struct listing listing_make(const struct canvas *canvas)
 {
     return (struct listing){
-        .rows = arena_array(canvas->arena, ROWS_MAX, sizeof(struct row)),
-        .buttons = arena_array(canvas->arena, ROWS_MAX, sizeof(struct button)),
+        .rows = arena_array(canvas->arena, canvas->app->model.agenda.n + 1, sizeof(struct row)),
+        .buttons =
+            arena_array(canvas->arena, canvas->app->model.agenda.n + 1, sizeof(struct button)),
     };
 }
 
 static void listing_add(const struct canvas *canvas, struct listing *listing,
                         const struct session_info *info, enum row_lead lead)
 {
-    if (listing->n == ROWS_MAX) {
-        return;
-    }
     listing->rows[listing->n] = session_row(canvas, info, lead, &listing->buttons[listing->n]);
     listing->n++;
 }
@@ -282,7 +280,7 @@ static void put_kinds(const struct canvas *canvas, struct column *column)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     const char *shown = app_location(canvas->app)->filter;
-    struct chip chips[KINDS_MAX];
+    struct chip *chips = arena_array(canvas->arena, catalogue->categories_len + 1, sizeof *chips);
     size_t n = 0;
     chips[n++] = (struct chip){
         .tap = {.id = "kind.all",
@@ -290,7 +288,7 @@ static void put_kinds(const struct canvas *canvas, struct column *column)
                 .state = str_equal(shown, "*") ? TAP_CHOSEN : TAP_NORMAL},
         .label = T(canvas, MSG_CATALOGUE_ALL),
     };
-    for (size_t i = 0; i < catalogue->categories_len && n < KINDS_MAX; i++) {
+    for (size_t i = 0; i < catalogue->categories_len; i++) {
         const struct category *category = &catalogue->categories[i];
         if (category->of != CATEGORY_OF_ACTIVITIES || !has_any(canvas->app, category->id)) {
             continue;

@@ -6,7 +6,7 @@
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/forms/flow.h"
 
-enum { WEEK = 7, PARTIES_MAX = 8, WORD_BITS = 64 };
+enum { WEEK = 7, WORD_BITS = 64 };
 
 /* ---- which dates ---- */
 
@@ -177,9 +177,10 @@ static int32_t seats_so_far(const struct app *app, const struct series *series)
 static void put_parties(const struct canvas *canvas, struct column *column,
                         const struct series *series)
 {
-    struct word_key keys[PARTIES_MAX];
+    struct word_key *keys =
+        arena_array(canvas->arena, (size_t)series->bookable.party_max + 1, sizeof *keys);
     size_t n = 0;
-    for (int32_t seats = 1; seats <= series->bookable.party_max && n < PARTIES_MAX; seats++) {
+    for (int32_t seats = 1; seats <= series->bookable.party_max; seats++) {
         keys[n++] = (struct word_key){
             .tap = {.id = arena_printf(canvas->arena, "party.%d", (int)seats),
                     .action = {ACT_NEXT, seats, NULL},

@@ -332,6 +332,7 @@ static bool act_calling(struct app *app, const struct action *action, struct eff
     const struct queue_state *state = &app->model.queues[action->arg];
     const struct queue_number *number = action->kind == ACT_NEXT ? &state->next : &state->called;
     hex_encode(number->op.bytes, sizeof number->op.bytes, intent.work.op);
+    str_copy(intent.work.to, sizeof intent.work.to, action->kind == ACT_NEXT ? QUEUE_TO_NEXT : "");
     str_copy(intent.work.by, sizeof intent.work.by, app->visit.staff.clerk.member.id);
     staff_submit(app, &intent, effects);
     return true;

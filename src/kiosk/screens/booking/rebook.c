@@ -4,6 +4,7 @@
 #include "kiosk/screens/booking/sessions.h"
 
 #include "base/str.h"
+#include "kiosk/layout/more.h"
 #include "service/staff_api/held.h"
 
 /* What the screen asks, in its location's ref. */
@@ -176,6 +177,9 @@ static void put_dates(const struct canvas *canvas, struct column *column)
     }
     if (n > 0) {
         column_rows(column, rows, n);
+    }
+    if (held_has_later_dates(agenda)) {
+        more_put_note(canvas, column, MSG_LIST_DATES_MORE, HELD_DATES_MAX);
     }
     if (free_n > 0 && !str_equal(ticket_of(app)->state, "called_off")) {
         column_banner_if_room(

@@ -6,7 +6,7 @@
 
 /* Shared rooms, and the slots of one room by day. */
 
-enum { ROOMS_MAX = 32, SLOTS_MAX = 24, SLOT_COLUMNS = 3 };
+enum { SLOT_COLUMNS = 3 };
 
 static const struct series *room_of(const struct app *app)
 {
@@ -17,9 +17,9 @@ static void body_rooms(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct catalogue *catalogue = app->setup.catalogue;
-    struct row *rows = arena_array(canvas->arena, ROOMS_MAX, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, catalogue->rooms_len + 1, sizeof *rows);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->rooms_len && n < ROOMS_MAX; i++) {
+    for (size_t i = 0; i < catalogue->rooms_len; i++) {
         const struct series *room = &catalogue->rooms[i];
         if (!catalogue_is_for(room->station, app->setup.station)) {
             continue;
@@ -109,9 +109,9 @@ static void put_slots(const struct canvas *canvas, struct column *column)
     days_put(canvas, column, counts, MSG_ROOMS_FREE_COUNT);
     days_put_weeks(canvas, column, room_of(app)->bookable.opens_days);
     column_content(column);
-    struct choice slots[SLOTS_MAX];
+    struct choice *slots = arena_array(canvas->arena, app->model.agenda.n + 1, sizeof *slots);
     size_t n = 0;
-    for (size_t i = 0; i < app->model.agenda.n && n < SLOTS_MAX; i++) {
+    for (size_t i = 0; i < app->model.agenda.n; i++) {
         const struct session_info *info = &app->model.agenda.items[i];
         /* What is past is of no use to anybody. */
         bool is_past = info->starts_at <= app->setup.now;

@@ -8,8 +8,6 @@
 /* What can be had and asked for: services and kinds of requests, by category and for whom. Both are
  * the same list over different parts of the catalogue. */
 
-enum { ENTRIES_MAX = 128, KINDS_MAX = 24 };
-
 struct entry {
     const char *id, *category, *icon;
     uint32_t visitors;
@@ -19,7 +17,7 @@ struct entry {
 };
 
 struct listing {
-    struct entry entries[ENTRIES_MAX];
+    struct entry *entries;
     size_t n;
     enum category_of of;
     enum screen_id leads_to;
@@ -32,7 +30,7 @@ static void list_services(const struct app *app, struct listing *listing)
     listing->of = CATEGORY_OF_SERVICES;
     listing->leads_to = SCREEN_SERVICE;
     listing->title = MSG_CATALOGUE_TITLE;
-    for (size_t i = 0; i < catalogue->services_len && listing->n < ENTRIES_MAX; i++) {
+    for (size_t i = 0; i < catalogue->services_len; i++) {
         const struct service *service = &catalogue->services[i];
         if (!catalogue_is_for(service->station, app->setup.station) ||
             catalogue_find_need(catalogue, service->id, false) != NULL) {
@@ -57,7 +55,7 @@ static void list_requests(const struct app *app, struct listing *listing)
     listing->of = CATEGORY_OF_REQUESTS;
     listing->leads_to = SCREEN_REQUEST;
     listing->title = MSG_REQUESTS_TITLE;
-    for (size_t i = 0; i < catalogue->requests_len && listing->n < ENTRIES_MAX; i++) {
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
         if (kind->visitors == 0) {
             continue; /* staff's */
@@ -80,6 +78,10 @@ static void list_requests(const struct app *app, struct listing *listing)
 static struct listing *listing_of(const struct canvas *canvas)
 {
     struct listing *listing = arena_alloc(canvas->arena, sizeof *listing);
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    listing->entries =
+        arena_array(canvas->arena, catalogue->services_len + catalogue->requests_len + 1,
+                    sizeof *listing->entries);
     if (app_location(canvas->app)->screen == SCREEN_SERVICES) {
         list_services(canvas->app, listing);
     } else {
@@ -116,10 +118,10 @@ static void put_kinds(const struct canvas *canvas, const struct listing *listing
                       struct column *column)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
-    struct chip chips[KINDS_MAX];
+    struct chip *chips = arena_array(canvas->arena, catalogue->categories_len + 1, sizeof *chips);
     size_t n = 0;
     chips[n++] = kind_chip(canvas, column, listing, "", T(canvas, MSG_CATALOGUE_ALL));
-    for (size_t i = 0; i < catalogue->categories_len && n < KINDS_MAX; i++) {
+    for (size_t i = 0; i < catalogue->categories_len; i++) {
         const struct category *category = &catalogue->categories[i];
         if (category->of == listing->of && count_in(listing, category->id) > 0) {
             chips[n++] = kind_chip(canvas, column, listing, category->id,
@@ -163,7 +165,7 @@ static void put_entries(const struct canvas *canvas, const struct listing *listi
 {
     const char *filter = app_location(canvas->app)->filter;
     uint32_t visitor = 1u << canvas->app->visit.visitor, everybody = (1u << VISITOR_COUNT) - 1;
-    struct row *rows = arena_array(canvas->arena, ENTRIES_MAX + 1, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, listing->n + 1, sizeof *rows);
     size_t n = 0;
     if (listing->of == CATEGORY_OF_REQUESTS && filter[0] != '\0' &&
         sighting_is_offered(canvas->app, filter)) {

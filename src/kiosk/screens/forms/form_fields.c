@@ -6,7 +6,7 @@
 
 /* The questions of a form, as they are put: one function for each kind of field. */
 
-enum { DATES_MAX = 40, HALFDAYS_MAX = 28, NUMBER_MAX_DEFAULT = 99 };
+enum { DAYS_AHEAD_MAX = 200, HALFDAYS_MAX = 28, NUMBER_MAX_DEFAULT = 99 };
 
 /* What was answered is said aloud only where anybody may know it. */
 static enum secrecy secrecy_of(const struct field *field)
@@ -155,10 +155,10 @@ static void put_dates(const struct canvas *canvas, struct column *column, const 
 {
     const struct calendar *calendar = &canvas->app->setup.catalogue->calendar;
     day_number today = day_of_instant(canvas->app->setup.now);
-    struct choice *choices = arena_array(canvas->arena, DATES_MAX, sizeof *choices);
+    struct choice *choices = arena_array(canvas->arena, DAYS_AHEAD_MAX + 1, sizeof *choices);
     size_t n = 0;
     int32_t ahead = 0;
-    for (int32_t d = 0; d <= 120 && n < DATES_MAX && ahead <= field->max; d++) {
+    for (int32_t d = 0; d <= DAYS_AHEAD_MAX && ahead <= field->max; d++) {
         bool works = calendar_is_working_day(calendar, today + d);
         ahead = field->counts_working_days ? ahead + (d > 0 && works) : d;
         if (ahead < field->min || ahead > field->max || (field->counts_working_days && !works)) {

@@ -3,7 +3,7 @@
 #include "kiosk/screens/forms/form.h"
 
 /* TEXTBOX_MOST_PX: the field's greatest height, of a panel 1080 wide. */
-enum { TEXT_MAX_DEFAULT = 60, PHRASES_MAX = 24, TEXTBOX_MOST_PX = 430 };
+enum { TEXT_MAX_DEFAULT = 60, TEXTBOX_MOST_PX = 430 };
 
 int32_t form_text_most(const struct field *field)
 {
@@ -43,13 +43,13 @@ struct button form_text_say(const struct canvas *canvas, const struct field *fie
 void form_text_put(const struct canvas *canvas, struct column *column, const struct field *field,
                    const struct draft_answer *answer)
 {
-    struct chip *chips = arena_array(canvas->arena, PHRASES_MAX, sizeof *chips);
+    struct chip *chips = arena_array(canvas->arena, field->options_len + 1, sizeof *chips);
     size_t n = 0;
     if (answer->note_s > 0) {
         put_note(canvas, column, field, answer);
         return;
     }
-    for (size_t i = 0; i < field->options_len && n < PHRASES_MAX; i++) {
+    for (size_t i = 0; i < field->options_len; i++) {
         chips[n++] = (struct chip){
             .tap = {.id =
                         arena_printf(canvas->arena, "field.%s.%s", field->id, field->options[i].id),

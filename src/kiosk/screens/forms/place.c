@@ -12,7 +12,6 @@
  * What is chosen so far stands above, with a way to choose again. Every list ends with the way to
  * say it in words, and what was tapped before stays. */
 
-enum { WORDS_MAX = 200 };
 /* ACT_PLACE's arg says what ref or number is chosen. */
 enum part {
     PART_WAY,
@@ -33,15 +32,17 @@ static struct action part_action(enum part part, int32_t number, const char *ref
 }
 
 struct keys_made {
-    struct word_key words[WORDS_MAX];
-    size_t n;
+    struct word_key *words;
+    size_t n, room;
 };
 
 static void add_key(const struct canvas *canvas, struct keys_made *made, struct action action,
                     const char *id, const char *label)
 {
-    if (made->n == WORDS_MAX) {
-        return;
+    if (made->n == made->room) {
+        made->room = 2 * made->room + 32;
+        struct word_key *words = arena_array(canvas->arena, made->room, sizeof *words);
+        made->words = made->n > 0 ? memcpy(words, made->words, made->n * sizeof *words) : words;
     }
     made->words[made->n++] = (struct word_key){
         .tap = {.id = arena_printf(canvas->arena, "place.%s", id), .action = action},
@@ -66,8 +67,7 @@ static void put_headed(struct column *column, enum msg heading, const struct wor
 static void put_keys(const struct canvas *canvas, struct column *column, enum msg heading,
                      struct keys_made *made, int columns)
 {
-    size_t n = made->n < WORDS_MAX ? made->n : WORDS_MAX - 1;
-    made->n = n;
+    size_t n = made->n;
     add_key(canvas, made, part_action(PART_WORDS, 0, NULL), "other",
             T(canvas, n > 0 ? MSG_PLACE_OTHER : MSG_PLACE_OWN_WORDS));
     /* Together in the column beside rather than parted between two. */

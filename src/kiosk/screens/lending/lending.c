@@ -26,7 +26,7 @@ void lending_load_elsewhere(struct app *app, const struct article *article, int3
     struct lending *lending = &app->model.lending;
     if (app->setup.store) {
         lending->elsewhere_n = stock_elsewhere(app->setup.store, app->setup.station, article->group,
-                                               least, lending->elsewhere, LENDING_ELSEWHERE);
+                                               least, &app->model.arena, &lending->elsewhere);
     }
 }
 
@@ -53,7 +53,7 @@ static void put_elsewhere(const struct canvas *canvas, struct column *column,
                           const struct article *article)
 {
     const struct lending *lending = &canvas->app->model.lending;
-    struct row *rows = arena_array(canvas->arena, LENDING_ELSEWHERE, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, lending->elsewhere_n + 1, sizeof *rows);
     for (size_t i = 0; i < lending->elsewhere_n; i++) {
         const struct stock_row *row = &lending->elsewhere[i];
         rows[i] = (struct row){

@@ -24,7 +24,10 @@ static struct outcome outcome_of(const struct submission *submission)
                ? (struct outcome){MSG_LEND_IS_BROKEN, MSG_LEND_IS_BROKEN_LINE, true}
            : str_equal(submission->intent.thing.how, "lost")
                ? (struct outcome){MSG_LEND_IS_LOST, MSG_LEND_IS_LOST_LINE, true}
-               : (struct outcome){MSG_LEND_RETURNED, MSG_LEND_RETURNED_LINE, true};
+               : (struct outcome){MSG_LEND_RETURNED,
+                                  answer->verdict.limit > 0 ? MSG_LEND_NOT_LENT_LINE
+                                                            : MSG_LEND_RETURNED_LINE,
+                                  true};
 }
 
 static const struct lendable *lendable_of(const struct app *app)

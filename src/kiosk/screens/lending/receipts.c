@@ -26,7 +26,9 @@ static const char *line_of(const struct canvas *canvas, const struct receipt *li
                         text_date(canvas->arena, canvas->lang, line->at),
                         text_clock(canvas->arena, line->at), (int)line->n,
                         line->is_for_other ? T(canvas, MSG_RECEIPTS_FOR_OTHER) : "",
-                        line->is_twice ? T(canvas, MSG_SHELF_TAG_OVER_QUOTA) : "");
+                        line->n == 0     ? T(canvas, MSG_CORRECTION_UNDONE)
+                        : line->is_twice ? T(canvas, MSG_SHELF_TAG_OVER_QUOTA)
+                                         : "");
 }
 
 static void put_sheets(const struct canvas *canvas, struct column *column,

@@ -1,5 +1,8 @@
 /* For staff: what is out, late or runs out, and what went wrong (features/lending/shelf.h). */
+#include <stdio.h>
+
 #include "base/str.h"
+#include "features/lending/overdue.h"
 #include "features/lending/shelf_text.h"
 #include "kiosk/screens/lending/lending.h"
 #include "kiosk/screens/staff/work.h"
@@ -28,6 +31,11 @@ static struct row row_of(const struct canvas *canvas, const struct shelf_row *of
         row.line2 = words.tag; /* the button has its place */
         row.tag = (struct tag){0};
     }
+    if (of->overdue[0] != '\0') {
+        row.tap = (struct tap){.id = arena_printf(canvas->arena, "overdue.%s", of->thing),
+                               .action = {ACT_LEDGER, 0, of->overdue}};
+        row.line2 = arena_printf(canvas->arena, "%s · %s", words.tag, T(canvas, MSG_LOANS_OPEN));
+    }
     return row;
 }
 
@@ -43,17 +51,14 @@ static void body(const struct canvas *canvas, struct column *column)
         rows[i] = row_of(canvas, &clerk->shelf.rows[i]);
     }
     if (n > 0) {
+        more_put_previous(canvas, column, clerk->page);
         column_rows(column, rows, n);
+        more_put_next(canvas, column, clerk->page);
     } else if (clerk->news == CLERK_NO_NEWS) {
         column_banner(column,
                       &(struct banner){
                           TONE_BLUE, "info",
                           T(canvas, clerk->has_shelf ? MSG_SHELF_NONE : MSG_STAFF_ASKING), NULL});
-    }
-    if (n > 0 && clerk->shelf.more > 0) {
-        column_banner(column, &(struct banner){
-                                  TONE_BLUE, "info",
-                                  TF(canvas, MSG_SHELF_MORE, TN(canvas, clerk->shelf.more)), NULL});
     }
 }
 
@@ -84,6 +89,18 @@ static void write_off(struct app *app, const char *thing, struct effects *effect
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
+    if (action->kind == ACT_SHOW) {
+        app->visit.staff.clerk.page.index = action->arg;
+        app_location_mutable(app)->page = 0;
+        staff_follow(app, effects);
+        return true;
+    }
+    if (action->kind == ACT_LEDGER) {
+        char path[sizeof OVERDUE_PATH + TICKET_SIZE];
+        (void)snprintf(path, sizeof path, OVERDUE_PATH "%s", action->ref);
+        staff_turn_to(app, path, effects);
+        return true;
+    }
     if (action->kind != ACT_MOVE) {
         return false;
     }

@@ -110,7 +110,7 @@ static void put_moves(const struct canvas *canvas, struct column *column)
     int64_t n = 0;
     int32_t left = thing_stock(app, chosen(app))->left;
     bool is_there = left > 0 && str_to_int(app->visit.staff.looked_for, 1, left, &n);
-    struct chip *chips = arena_array(canvas->arena, LENDING_ELSEWHERE, sizeof *chips);
+    struct chip *chips = arena_array(canvas->arena, lending->elsewhere_n + 1, sizeof *chips);
     for (size_t i = 0; i < lending->elsewhere_n; i++) {
         const struct stock_row *row = &lending->elsewhere[i];
         chips[i] =

@@ -2,8 +2,6 @@
  * Taking an umbrella is one touch; what has a code of its own is scanned first. */
 #include "kiosk/screens/lending/lending.h"
 
-#include <string.h>
-
 #include "base/str.h"
 #include "features/lending/content.h"
 
@@ -41,8 +39,10 @@ static void load(struct app *app)
     } else if (thing_stock(app, &lendable->article)->left <= 0) {
         lending_load_elsewhere(app, &lendable->article, 1);
     }
-    lending->is_out =
-        location->filter[0] != '\0' && loan_of_thing(store, location->filter, &lending->loan);
+    if (location->filter[0] != '\0') {
+        lending->scanned = loan_item_read(
+            store, lendable ? lendable->article.group : lending->other.group, location->filter);
+    }
 }
 
 /* ---- what there is ---- */
@@ -85,7 +85,7 @@ static struct row say_row(const struct canvas *canvas, const char *how, const ch
 /* What counts as lent and is scanned is mostly brought back. */
 static bool is_coming_back(const struct app *app, const struct thing *thing)
 {
-    return thing->code[0] != '\0' && (!thing->lendable || app->model.lending.is_out);
+    return thing->code[0] != '\0' && (!thing->lendable || app->model.lending.scanned.is_out);
 }
 
 static struct row take_row(const struct canvas *canvas)
@@ -144,22 +144,20 @@ static void body(const struct canvas *canvas, struct column *column)
         return;
     }
     bool is_scanned = thing.code[0] != '\0';
-    if (is_scanned && thing.lendable &&
-        strstr(thing_stock(canvas->app, &thing.lendable->article)->broken_things,
-               arena_printf(canvas->arena, " %s ", thing.code))) {
+    if (is_scanned && thing.lendable && lending->scanned.is_broken) {
         column_banner(
             column, &(struct banner){TONE_YELLOW, "wrench", T(canvas, MSG_LEND_WAS_BROKEN), NULL});
     }
-    if (lending->is_out) {
+    if (lending->scanned.is_out) {
         column_banner(column, &(struct banner){TONE_BLUE, "clock",
                                                TF(canvas, MSG_LEND_IS_OUT,
-                                                  thing_due(canvas, lending->loan.due_at)),
+                                                  thing_due(canvas, lending->scanned.due_at)),
                                                NULL});
     }
     if (thing.lendable && !is_scanned &&
         thing_stock(canvas->app, &thing.lendable->article)->left <= 0) {
         thing_put_none(canvas, column, &thing.lendable->article);
-    } else if (thing.lendable && !lending->is_out) {
+    } else if (thing.lendable && !lending->scanned.is_out) {
         put_facts(canvas, column, thing.lendable);
         if (is_scanned) {
             put_phone(canvas, column, thing.lendable);

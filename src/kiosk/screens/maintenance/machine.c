@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/fleet/trouble.h"
 #include "kiosk/layout/chrome.h"
+#include "kiosk/layout/more.h"
 #include "kiosk/screens/maintenance/entrance.h"
 #include "kiosk/screens/maintenance/trial.h"
 
@@ -202,6 +203,7 @@ static void put_disputes(const struct canvas *canvas, struct column *column)
     }
     column_section(column, T(canvas, MSG_MACHINE_DISPUTES), NULL);
     column_rows(column, rows, machine->disputes_n);
+    more_put_note(canvas, column, MSG_TROUBLE_MORE, (int64_t)machine->disputes_more);
 }
 
 /* ---- the page ---- */

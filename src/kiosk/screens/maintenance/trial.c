@@ -30,6 +30,10 @@ void machine_load(struct app *app)
     machine->waits_s = query_outbox_age_s(store);
     machine->disputes_n =
         query_disputes(store, app->setup.now - DISPUTES_S, machine->disputes, DISPUTES_MAX);
+    machine->disputes_more =
+        machine->disputes_n < DISPUTES_MAX
+            ? 0
+            : query_count_disputes(store, app->setup.now - DISPUTES_S) - DISPUTES_MAX;
     machine->has_offset = replica_offset(store, &machine->offset_s);
 }
 

@@ -10,7 +10,7 @@
 #include "kiosk/screens/screens.h"
 
 /* Names in one entry; those of a large session go on below it. */
-enum { NAMES_MAX = 12, DUTIES_MAX = 8 };
+enum { NAMES_MAX = 12 };
 
 struct day_slip {
     const struct canvas *canvas;
@@ -44,10 +44,12 @@ static int64_t int_at(const json_t *row, size_t i)
 static void put_duties(struct day_slip *sheet)
 {
     const struct canvas *canvas = sheet->canvas;
-    const struct duty *duties[DUTIES_MAX];
+    size_t room = canvas->app->setup.catalogue->duties_len + 1;
+    const struct duty **duties =
+        (const struct duty **)arena_array(canvas->arena, room, sizeof *duties);
     day_number today = day_of_instant(canvas->app->setup.now);
     size_t n = catalogue_list_duties(canvas->app->setup.catalogue, canvas->app->setup.station,
-                                     today, duties, DUTIES_MAX);
+                                     today, duties, room);
     for (size_t i = 0; i < n; i++) {
         const char *from = text_clock(canvas->arena, instant_of_day(today, duties[i]->starts_s));
         const char *until = text_clock(canvas->arena, instant_of_day(today, duties[i]->ends_s));

@@ -46,8 +46,6 @@ const char *rider_greeting(const struct canvas *canvas)
 
 /* ---- the page ---- */
 
-enum { ROWS_MAX = 8 };
-
 /* What became of the last thing they asked for. */
 static size_t last_row(const struct canvas *canvas, struct row *row)
 {
@@ -107,9 +105,11 @@ static enum msg outcome(const struct app *app)
 
 static void body(const struct canvas *canvas, struct column *column)
 {
-    struct row *rows = arena_array(canvas->arena, ROWS_MAX, sizeof *rows);
-    size_t n = warning_rows(canvas, rows, 2);
-    n += gift_rows(canvas, rows + n, ROWS_MAX - 2 - n);
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    size_t room = catalogue->notices_len + catalogue_len(catalogue, CONTENT_GIFT);
+    struct row *rows = arena_array(canvas->arena, room + 2, sizeof *rows);
+    size_t n = warning_rows(canvas, rows, room);
+    n += gift_rows(canvas, rows + n, room - n);
     n += last_row(canvas, rows + n);
     if (canvas->app->visit.rider.accepted > 0) {
         rows[n++] = (struct row){.icon = "star",

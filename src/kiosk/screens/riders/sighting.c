@@ -7,8 +7,6 @@
 #include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/site_map/plan.h"
 
-enum { KEYS_MAX = 60 };
-
 /* What can be seen, if the kind is reported on the way here; else NULL. */
 static const struct field *choice_of(const struct app *app, const struct request_kind *kind,
                                      const char *category)
@@ -183,10 +181,10 @@ const struct screen screen_sighting = {
 /* Appends the road's crossings, or its other landmarks; returns how many keys there are then. */
 enum landmarks { LANDMARKS_CROSSINGS, LANDMARKS_OTHERS };
 static size_t add_landmarks(const struct canvas *canvas, const struct road *road,
-                            enum landmarks which, struct word_key keys[KEYS_MAX], size_t n)
+                            enum landmarks which, struct word_key *keys, size_t n)
 {
     bool is_here = catalogue_is_for(road->station, canvas->app->setup.station);
-    for (size_t k = 0; is_here && k < road->landmarks_len && n < KEYS_MAX; k++) {
+    for (size_t k = 0; is_here && k < road->landmarks_len; k++) {
         const struct landmark *landmark = &road->landmarks[k];
         bool is_crossing = landmark->crossing[0] != '\0';
         if (is_crossing == (which == LANDMARKS_CROSSINGS)) {
@@ -203,8 +201,11 @@ static size_t add_landmarks(const struct canvas *canvas, const struct road *road
 static void body_roads(const struct canvas *canvas, struct column *column)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
-    struct word_key keys[KEYS_MAX];
-    size_t n = 0;
+    size_t n = 0, room = 1;
+    for (size_t i = 0; i < catalogue->roads_len; i++) {
+        room += catalogue->roads[i].landmarks_len;
+    }
+    struct word_key *keys = arena_array(canvas->arena, room, sizeof *keys);
     column_title(column, T(canvas, MSG_SIGHTING_WHERE), NULL);
     column_content(column);
     for (size_t i = 0; i < catalogue->roads_len; i++) {

@@ -6,7 +6,13 @@
 /* What is drawn on the picture itself is for its light ground, whatever the theme. */
 static const colour way_ink = 0xFF99101A, white = 0xFFFFFFFF;
 
-enum { FRAME = 4, WAY = 14, WAY_EDGE = 24, NUMBER_PAD = 10, SPOTS_MAX = 24 };
+enum {
+    FRAME = 4,
+    WAY = 14,
+    WAY_EDGE = 24,
+    NUMBER_PAD = 10,
+    SPOTS_MAX = 42 /* the 40 that content may have, and both ends */
+};
 /* How far signs may be from their places, as in find_room. */
 enum { SIGN_AWAY = 4, NUMBER_AWAY = 2 };
 /* Tenths of a millimetre between two targets. */

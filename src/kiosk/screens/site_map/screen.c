@@ -10,7 +10,7 @@
  * get to the one that is chosen. Who came for water, a gate or a number has it with the touch that
  * led here. */
 
-enum { BUILDINGS_MAX = 200, BUILDING_COLUMNS = 6, KINDS_MAX = POINT_KIND_COUNT };
+enum { BUILDING_COLUMNS = 6, KINDS_MAX = POINT_KIND_COUNT };
 /* Of a panel 1080 wide. */
 enum { KIND_GAP = 12 };
 /* Percent of a wide window; the least of a high one that stays for the answer. */
@@ -152,10 +152,10 @@ static void put_point(const struct canvas *canvas, struct column *column,
 static void put_buildings(const struct canvas *canvas, struct column *column,
                           const struct plan_look *look)
 {
-    struct word_key *keys = arena_array(canvas->arena, BUILDINGS_MAX, sizeof *keys);
+    struct word_key *keys = arena_array(canvas->arena, look->plan->points_len + 1, sizeof *keys);
     size_t n = 0;
     bool are_numbers = true;
-    for (size_t i = 0; i < look->plan->points_len && n < BUILDINGS_MAX; i++) {
+    for (size_t i = 0; i < look->plan->points_len; i++) {
         const struct plan_point *point = &look->plan->points[i];
         if (point->kind == POINT_BUILDING) {
             are_numbers = are_numbers && point->number > 0;

@@ -240,6 +240,7 @@ static void put_calls(const struct canvas *canvas, struct column *column)
     if (clerk->calls_n > 0) {
         column_section(column, T(canvas, MSG_STAFF_CALLS), NULL);
         column_rows(column, rows, (size_t)clerk->calls_n);
+        more_put_note(canvas, column, MSG_LIST_CALLS_MORE, clerk->calls_more);
     }
 }
 
@@ -496,11 +497,10 @@ static void body(const struct canvas *canvas, struct column *column)
     if (n > 0) {
         column_rows(column, rows, n);
     }
-    if (clerk->matters_n == CLERK_MATTERS_MAX) {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "info",
-                                       TF(canvas, MSG_COUNTER_MORE, TN(canvas, CLERK_MATTERS_MAX)),
-                                       NULL});
+    bool is_ring = app->visit.staff.shows == STAFF_SHOWS_TO_RING;
+    int64_t more = is_ring ? clerk->to_ring_more : clerk->matters_more;
+    if (more > 0) {
+        more_put_note(canvas, column, is_ring ? MSG_LIST_RING_MORE : MSG_COUNTER_MORE, more);
     } else if (clerk->matters_n == 0 && clerk->troubles.n + clerk->ledger.reminders_n > 0) {
         return; /* “nothing to do” would be untrue */
     } else if (n == 0 && clerk->has_list) {
@@ -541,6 +541,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
 {
     struct staff_state *staff = &app->visit.staff;
     staff->has_sheet = false;
+    staff->clerk.page = (struct list_page){0};
     switch ((enum action_kind)action->kind) {
     case ACT_PRINT_DAY:
         staff_ask(app, CLERK_ASKED_DAY, "", "", effects);

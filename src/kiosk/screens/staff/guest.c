@@ -2,10 +2,13 @@
  * page, which staff open in the holder's stead. */
 #include "kiosk/screens/staff/work.h"
 
+#include <stdio.h>
+
 #include "base/str.h"
 #include "core/domain/booking.h"
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
+#include "features/corrections/correction.h"
 
 const char *work_guest_name(const struct canvas *canvas, const struct clerk_guest *guest)
 {
@@ -143,7 +146,7 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
     const struct lookup *lookup = &canvas->app->visit.lookup;
     struct clerk_guest guest = guest_shown(canvas->app);
-    struct row *rows = arena_array(canvas->arena, 2, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, 3, sizeof *rows);
     size_t n = 0;
     if (!clerk_is_in(clerk)) {
         return;
@@ -165,6 +168,14 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
     }
     if (has_slip) {
         rows[n++] = print_row(canvas);
+    }
+    if (str_equal(guest.state, booking_state_word(BOOKING_CHECKED_IN)) &&
+        !may_collect(canvas->app) && !lookup_has_event(&lookup->ticket, OP_COLLECT) &&
+        app_can_send(canvas->app, OP_CHECK_IN_UNDO)) {
+        rows[n++] = (struct row){.tap = {.id = "guest.undo", .action = {.kind = ACT_LEDGER}},
+                                 .icon = "undo",
+                                 .title = T(canvas, MSG_CORRECTION_LINK),
+                                 .end = ROW_CHEVRON};
     }
     if (n > 0) {
         column_rows(column, rows, n);
@@ -212,6 +223,13 @@ bool work_ticket_act(struct app *app, const struct action *action, struct effect
     case ACT_COLLECT:
         collect(app, action->arg, effects);
         return true;
+    case ACT_LEDGER: {
+        char path[sizeof CORRECTION_CHECK_IN_PATH + TICKET_SIZE];
+        (void)snprintf(path, sizeof path, CORRECTION_CHECK_IN_PATH "%s",
+                       app->visit.lookup.ticket.number);
+        staff_turn_to(app, path, effects);
+        return true;
+    }
     case ACT_REPRINT:
         print_again(app, effects);
         return true;

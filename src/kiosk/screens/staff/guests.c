@@ -8,7 +8,7 @@
 #include "core/domain/booking.h"
 #include "kiosk/layout/writing.h"
 
-enum { PHONE_END = 4, SURNAMES_MAX = 200, SESSIONS_MAX = 24 };
+enum { PHONE_END = 4, SURNAMES_MAX = 200 };
 
 /* What the page shows, in its location's arg. */
 enum part { PART_LIST, PART_DIGITS, PART_SURNAMES, PART_THERE };
@@ -19,15 +19,6 @@ static enum part part_of(const struct app *app)
 }
 
 /* ---- who comes today ---- */
-
-static void put_more(const struct canvas *canvas, struct column *column, int64_t more,
-                     enum msg words)
-{
-    if (more > 0) {
-        column_banner(
-            column, &(struct banner){TONE_BLUE, "info", TF(canvas, words, TN(canvas, more)), NULL});
-    }
-}
 
 static const char *title_of(const struct canvas *canvas, const struct clerk_guest *guest)
 {
@@ -85,7 +76,7 @@ static void put_guests(const struct canvas *canvas, struct column *column)
         }
     }
     column_rows(column, rows, (size_t)clerk->guests_n);
-    put_more(canvas, column, clerk->guests_more, MSG_STAFF_GUESTS_MORE);
+    more_put_note(canvas, column, MSG_STAFF_GUESTS_MORE, clerk->guests_more);
 }
 
 /* What else of theirs there is: other days, and what they asked for. */
@@ -107,7 +98,7 @@ static void put_others(const struct canvas *canvas, struct column *column)
     }
     column_section(column, T(canvas, MSG_STAFF_OTHERS), NULL);
     column_rows(column, rows, (size_t)clerk->others_n);
-    put_more(canvas, column, clerk->others_more, MSG_STAFF_OTHERS_MORE);
+    more_put_note(canvas, column, MSG_STAFF_OTHERS_MORE, clerk->others_more);
 }
 
 /* “尾号 1111”, “姓王” */
@@ -206,11 +197,11 @@ static void body_there(const struct canvas *canvas, struct column *column)
 {
     const struct agenda *agenda = &canvas->app->model.agenda;
     bool is_moving = canvas->app->visit.staff.is_moving;
-    struct row *rows = arena_array(canvas->arena, SESSIONS_MAX, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, agenda->n + 1, sizeof *rows);
     size_t n = 0;
     column_title(column, T(canvas, MSG_STAFF_THERE), T(canvas, MSG_STAFF_THERE_HINT));
     column_content(column);
-    for (size_t i = 0; i < agenda->n && n < SESSIONS_MAX; i++) {
+    for (size_t i = 0; i < agenda->n; i++) {
         const struct session_info *info = &agenda->items[i];
         struct verdict verdict = judge_there(canvas, info);
         bool is_full = verdict.code == VERDICT_REFUSED;
@@ -502,7 +493,7 @@ static void body_tell(const struct canvas *canvas, struct column *column)
     }
     if (clerk->concerned_n > 0) {
         column_rows(column, rows, (size_t)clerk->concerned_n);
-        put_more(canvas, column, clerk->concerned_more, MSG_STAFF_TELL_MORE);
+        more_put_note(canvas, column, MSG_STAFF_TELL_MORE, clerk->concerned_more);
     } else if (clerk->asked != CLERK_ASKED_NOTHING) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "search", T(canvas, MSG_STAFF_ASKING), NULL});

@@ -11,13 +11,17 @@
 void work_load_colleagues(struct app *app)
 {
     struct clerk *clerk = &app->visit.staff.clerk;
-    struct member *members = xalloc(CLERK_COLLEAGUES_MAX * sizeof *members);
-    size_t n = app->setup.store ? member_list(app->setup.store, app->setup.station, members,
-                                              CLERK_COLLEAGUES_MAX)
-                                : 0;
+    struct store *store = app->setup.store;
+    size_t room = store ? member_list(store, app->setup.station, NULL, 0) : 0;
+    struct member *members = xalloc((room + 1) * sizeof *members);
+    size_t n = store ? member_list(store, app->setup.station, members, room) : 0;
     clerk->colleagues_n = 0;
-    for (size_t i = 0; i < n && i < CLERK_COLLEAGUES_MAX; i++) {
-        if (members[i].is_active && !str_equal(members[i].id, clerk->member.id)) {
+    clerk->colleagues_more = 0;
+    for (size_t i = 0; i < n && i < room; i++) {
+        bool is_colleague = members[i].is_active && !str_equal(members[i].id, clerk->member.id);
+        if (is_colleague && clerk->colleagues_n == CLERK_COLLEAGUES_MAX) {
+            clerk->colleagues_more++;
+        } else if (is_colleague) {
             struct clerk_colleague *to = &clerk->colleagues[clerk->colleagues_n++];
             str_copy(to->id, sizeof to->id, members[i].id);
             str_copy(to->name, sizeof to->name, members[i].name);
@@ -77,6 +81,7 @@ static void body(const struct canvas *canvas, struct column *column)
     if (clerk->colleagues_n > 0) {
         column_question(column, T(canvas, MSG_STAFF_TO_WHOM), choices, (size_t)clerk->colleagues_n,
                         2);
+        more_put_note(canvas, column, MSG_LIST_COLLEAGUES_MORE, clerk->colleagues_more);
     } else {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STAFF_ALONE), NULL});

@@ -248,6 +248,7 @@ static void put_events(const struct canvas *canvas, struct column *column)
     }
     if (clerk->events_n > 0) {
         column_history(column, T(canvas, MSG_TICKET_HISTORY), moments, (size_t)clerk->events_n);
+        more_put_note(canvas, column, MSG_LIST_EVENTS_MORE, clerk->events_more);
     }
 }
 
@@ -278,6 +279,7 @@ static void put_colleagues(const struct canvas *canvas, struct column *column)
     column_section(column, T(canvas, MSG_COUNTER_TO), T(canvas, MSG_STAFF_PASSES_AT_ONCE));
     column_gap(column, style_px(&canvas->app->style, 16));
     column_choices(column, choices, 1 + (size_t)clerk->colleagues_n, 2);
+    more_put_note(canvas, column, MSG_LIST_COLLEAGUES_MORE, clerk->colleagues_more);
 }
 
 /* Until when it is put off. */

@@ -75,7 +75,9 @@ static void put_list(const struct canvas *canvas, struct column *column)
         }
     }
     if (clerk->sessions_n > 0) {
+        more_put_previous(canvas, column, clerk->page);
         column_rows(column, rows, (size_t)clerk->sessions_n);
+        more_put_next(canvas, column, clerk->page);
     } else {
         bool is_asking = clerk->asked != CLERK_ASKED_NOTHING;
         column_banner(column,
@@ -182,6 +184,11 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         staff->has_moved = false;
         staff->words = 0;
         app_go(app, (enum screen_id)action->arg, action->ref);
+        staff_follow(app, effects);
+        return true;
+    case ACT_SHOW:
+        app->visit.staff.clerk.page.index = action->arg;
+        app_location_mutable(app)->page = 0;
         staff_follow(app, effects);
         return true;
     case ACT_WORDS:

@@ -3,6 +3,7 @@
 #define KIOSK_SCREENS_STAFF_WORK_H
 
 #include "kiosk/layout/chrome.h"
+#include "kiosk/layout/more.h"
 #include "service/staff_api/clerk.h"
 
 /* How soon it is due, as a word in its colour: 按时, 快到期, 已超时. */

@@ -7,6 +7,7 @@
 #include "core/i18n/door.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/booked.h"
+#include "kiosk/layout/more.h"
 
 enum { STEPS_AHEAD_MAX = 3 };
 
@@ -531,6 +532,7 @@ void ticket_put_steps(const struct canvas *canvas, struct column *column)
                                             : booking_ahead(canvas, &moments[n]);
     }
     column_history(column, T(canvas, MSG_TICKET_HISTORY), moments, n);
+    more_put_note(canvas, column, MSG_LIST_STEPS_MORE, ticket->events_more);
 }
 
 struct button ticket_others_button(const struct canvas *canvas, const struct series *series)

@@ -7,6 +7,7 @@
 #include "base/base32.h"
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "kiosk/layout/more.h"
 
 /* Finding one's ticket: by its slip, its number, or, with a network, the phone number. */
 
@@ -398,6 +399,7 @@ static void body_list(const struct canvas *canvas, struct column *column)
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_TICKETS_PHONE_NONE), NULL});
     } else {
         column_rows(column, rows, (size_t)lookup->found_n);
+        more_put_note(canvas, column, MSG_LIST_FOUND_MORE, lookup->found_more);
         column_banner(column, &(struct banner){TONE_BLUE, "print", T(canvas, MSG_TICKETS_LOST),
                                                T(canvas, MSG_TICKETS_LOST_LINE)});
     }

@@ -250,10 +250,10 @@ static void test_a_failed_read_is_told(void)
     struct stage stage;
     struct outline_part parts[2];
     begin(&stage);
-    struct ledger_call call = {.store = stage.world.hub.store, .parts = parts};
+    struct ledger_call call = {.store = stage.world.hub.store, .parts = parts, .parts_room = 2};
     ledger_add(&call, (struct outline_part){.kind = OUTLINE_PIN});
     figures_check_read(&call, store_failures(call.store) - 1);
-    CHECK(call.page.outline.n == 1 && parts[0].tone == OUTLINE_WRONG && !call.is_cut);
+    CHECK(call.page.outline.n == 1 && parts[0].tone == OUTLINE_WRONG);
     end(&stage);
 }
 

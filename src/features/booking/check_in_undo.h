@@ -1,0 +1,20 @@
+/* What undoing a check-in means for a booking (features/corrections/correction.h). */
+#ifndef FEATURES_BOOKING_CHECK_IN_UNDO_H
+#define FEATURES_BOOKING_CHECK_IN_UNDO_H
+
+#include <stdbool.h>
+
+#include "core/domain/verdict.h"
+
+struct application;
+struct store;
+
+/* Hub: why the check-in of the op's ticket cannot be undone; REASON_NONE if it can. */
+enum reason check_in_undo_objection(struct application *a);
+/* Hub: the booking is as if nobody had checked in, and is marked as missed when its time has come.
+ * A walk-in, whose booking was made by checking in, is cancelled. */
+void check_in_undo_apply(struct application *a, const char *ticket);
+/* Kiosk: whether staff have undone the check-in here, and the hub has not answered yet. */
+bool check_in_undo_is_pending(struct store *store, const char *ticket);
+
+#endif

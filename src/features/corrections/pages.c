@@ -1,0 +1,250 @@
+/* The staff pages for undoing entries: corrections/KIND[/DAY] lists the entries of a day, and
+ * corrections/KIND/one/TARGET asks before one is undone. They show no names. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "features/booking/check_in_undo.h"
+#include "features/booking/collect.h"
+#include "features/corrections/correction.h"
+#include "features/lending/content.h"
+
+enum { UNDONE_BY = ENTRY_N + 1, UNDONE_AT };
+
+/* Every query takes the station as ?1, and finds the entries from ?2 until before ?3. */
+#define UNDONE(kind)                                                                               \
+    " UNION ALL " CORRECTION_SQL " WHERE kind = '" kind "' AND made_at >= ?2 AND made_at < ?3"     \
+    " AND station IN('', ?1) ORDER BY 3 DESC, 2 DESC"
+#define STANDING(sql) "SELECT *, '', 0 FROM (" sql ")"
+/* A kiosk's own check-ins that the hub has not answered; the booking may be another kiosk's. */
+#define UNSENT_CHECK_INS                                                                            \
+    " UNION ALL SELECT o.ticket, o.n, o.judged_at, '', coalesce(b.programme, ''), 0,"               \
+    " coalesce(b.seats, 0) FROM op o LEFT JOIN booking b ON b.ticket = o.ticket WHERE o.acked = 0"  \
+    " AND o.kind = 'check_in' AND o.code = 'provisional' AND coalesce(b.state, '') <> 'checked_in'" \
+    " AND o.judged_at >= ?2 AND o.judged_at < ?3"
+
+static const struct entry_kind {
+    enum op_kind kind, undo;
+    enum right right;
+    const char *sql;
+} kinds[] = {
+    {OP_CHECK_IN, OP_CHECK_IN_UNDO, RIGHT_CHECK_IN,
+     STANDING(CHECK_IN_SQL " AND b.ends_at > ?2 AND b.ends_at < ?3 + 2 * 86400"
+                           " AND e.at >= ?2 AND e.at < ?3" UNSENT_CHECK_INS) UNDONE("check_in")},
+    {OP_HAND_OUT, OP_HAND_OUT_UNDO, RIGHT_THINGS,
+     STANDING(HAND_OUT_SQL " AND h.station = ?1 AND h.at >= ?2 AND h.at < ?3") UNDONE("hand_out")},
+    {OP_PRESENT, OP_PRESENT_UNDO, RIGHT_CHECK_IN,
+     STANDING(PRESENT_SQL " AND k.station = ?1 AND p.at >= ?2 AND p.at < ?3") UNDONE("present")},
+};
+enum { KINDS = sizeof kinds / sizeof kinds[0] };
+
+static const char *word_of(const struct ledger_call *call, const char *group,
+                           const struct entry_kind *kind)
+{
+    return text_word(call->lang, group, op_kind_word(kind->kind));
+}
+
+static const char *day_path(struct ledger_call *call, const struct entry_kind *kind, day_number day)
+{
+    return LP(call, "corrections/%s/%d", op_kind_word(kind->kind), (int)day);
+}
+
+static struct query *query_days(struct ledger_call *call, const struct entry_kind *kind,
+                                day_number first, day_number last)
+{
+    return db_query(call->store->db, kind->sql, "sii", call->station, instant_of_day(first, 0),
+                    instant_of_day(last + 1, 0));
+}
+
+static bool is_undone(struct query *query)
+{
+    return query_int(query, UNDONE_AT) != 0;
+}
+
+/* The queries select the other kinds by station; the right to a booking depends on its content. */
+static bool is_listed(struct ledger_call *call, const struct entry_kind *kind, struct query *query)
+{
+    struct right_matter matter;
+    const char *ticket = query_text(query, ENTRY_TARGET);
+    if (kind->kind != OP_CHECK_IN) {
+        return true;
+    }
+    if (!is_hub(call->store) && !is_undone(query) &&
+        check_in_undo_is_pending(call->store, ticket)) {
+        return false;
+    }
+    return member_matter(call->store, call->member, ticket, &matter)
+               ? member_may(call->member->role, RIGHT_CHECK_IN, &matter)
+               : !is_hub(call->store);
+}
+
+/* What the entry is, and when it was made. */
+static struct outline_part describe(struct ledger_call *call, const struct entry_kind *kind,
+                                    struct query *query)
+{
+    const char *item = query_text(query, ENTRY_ITEM);
+    const char *when = text_moment(call->arena, call->lang, query_int(query, ENTRY_AT), call->now);
+    struct outline_part row = {.kind = OUTLINE_ROW};
+    if (kind->kind == OP_CHECK_IN) {
+        char number[NUMBER_SHOWN_SIZE];
+        struct text name = catalogue_programme(call->catalogue, false, item);
+        number_show(query_text(query, ENTRY_TARGET), number);
+        row.label = LF(call, MSG_STAFF_SLIP_NUMBER, number);
+        row.line =
+            text_is_empty(name) ? when : LP(call, "%s · %s", when, text_in(name, call->lang));
+    } else if (kind->kind == OP_HAND_OUT) {
+        const struct supply *supply = catalogue_find_supply(call->catalogue, item);
+        row.label =
+            LP(call, "%s × %d", supply != NULL ? text_in(supply->article.name, call->lang) : item,
+               (int)query_int(query, ENTRY_N));
+        row.line = LP(call, "%s · %s", when,
+                      LF(call, MSG_SUPPLY_NUMBER_IS, LN(call, query_int(query, ENTRY_NUMBER))));
+    } else {
+        row.label = when;
+        row.line = arena_strdup(call->arena, item);
+    }
+    return row;
+}
+
+/* ---- a day ---- */
+
+static void add_navigation(struct ledger_call *call, const struct entry_kind *shown, day_number day)
+{
+    day_number today = day_of_instant(call->now);
+    for (const struct entry_kind *kind = kinds; kind < kinds + KINDS; kind++) {
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_TAB,
+                                         .id = LP(call, "kind.%s", op_kind_word(kind->kind)),
+                                         .label = word_of(call, "correction_tab", kind),
+                                         .state = kind == shown ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                                         .go = day_path(call, kind, day)});
+    }
+    if (today - day < CORRECTION_DAYS) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = "day.earlier",
+                                               .icon = "back",
+                                               .label = LT(call, MSG_CORRECTION_EARLIER),
+                                               .go = day_path(call, shown, day - 1)});
+    }
+    if (day < today) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = "day.later",
+                                               .icon = "next",
+                                               .label = LT(call, MSG_CORRECTION_LATER),
+                                               .go = day_path(call, shown, day + 1)});
+    }
+}
+
+static void show_day(struct ledger_call *call, const struct entry_kind *kind, day_number day)
+{
+    int n = 0;
+    call->page.up = "";
+    ledger_title(call, LT(call, MSG_CORRECTION_TITLE),
+                 text_day(call->arena, call->lang, instant_of_day(day, 0)));
+    add_navigation(call, kind, day);
+    if (!is_hub(call->store)) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CORRECTION_OFFLINE), NULL);
+    }
+    struct query *query = query_days(call, kind, day, day);
+    while (query_next(query)) {
+        if (!is_listed(call, kind, query)) {
+            continue;
+        }
+        struct outline_part row = describe(call, kind, query);
+        row.id = LP(call, "entry.%d", ++n);
+        if (is_undone(query)) {
+            row.tag = LT(call, MSG_CORRECTION_UNDONE);
+            row.line = LP(
+                call, "%s · %s", row.line,
+                LF(call, MSG_CORRECTION_BY, ledger_member_name(call, query_text(query, UNDONE_BY)),
+                   text_moment(call->arena, call->lang, query_int(query, UNDONE_AT), call->now)));
+        } else {
+            row.go = LP(call, "corrections/%s/one/%s", op_kind_word(kind->kind),
+                        query_text(query, ENTRY_TARGET));
+        }
+        ledger_add(call, row);
+    }
+    query_end(query);
+    if (n == 0) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CORRECTION_NONE), NULL);
+    }
+}
+
+/* ---- one entry ---- */
+
+static void ask_to_undo(struct ledger_call *call, const struct entry_kind *kind,
+                        struct query *query)
+{
+    const char *target = query_text(query, ENTRY_TARGET);
+    call->page.up = day_path(call, kind, day_of_instant(query_int(query, ENTRY_AT)));
+    ledger_title(call, word_of(call, "correction_ask", kind), NULL);
+    ledger_add(call, describe(call, kind, query));
+    if (kind->kind == OP_CHECK_IN && collect_is_over(call->store, target)) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CORRECTION_COLLECTED), NULL);
+        return;
+    }
+    json_t *body = json_pack("{ss}", kind->kind == OP_CHECK_IN ? "ticket" : "op", target);
+    ledger_note(call, OUTLINE_INFO, word_of(call, "correction_effect", kind),
+                LT(call, MSG_CORRECTION_RECORDED));
+    ledger_add(
+        call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                    .id = "entry.undo",
+                                    .icon = "undo",
+                                    .label = LT(call, MSG_CORRECTION_DO),
+                                    .deed = ledger_deed(call, kind->undo, body, NULL, call->page.up,
+                                                        LT(call, MSG_CORRECTION_SAID))});
+}
+
+/* False if the entry is gone, too old, or not this staff member's to undo. */
+static bool show_one(struct ledger_call *call, const struct entry_kind *kind, const char *target)
+{
+    day_number today = day_of_instant(call->now);
+    bool is_found = false;
+    struct query *query = query_days(call, kind, today - CORRECTION_DAYS, today);
+    while (!is_found && query_next(query)) {
+        is_found = str_equal(query_text(query, ENTRY_TARGET), target) && !is_undone(query) &&
+                   is_listed(call, kind, query);
+    }
+    if (is_found) {
+        ask_to_undo(call, kind, query);
+    }
+    query_end(query);
+    return is_found;
+}
+
+static bool show(struct ledger_call *call)
+{
+    const struct entry_kind *kind = kinds;
+    int64_t today = day_of_instant(call->now), day = today;
+    while (call->args[0][0] != '\0' && !str_equal(call->args[0], op_kind_word(kind->kind))) {
+        if (++kind == kinds + KINDS) {
+            return false;
+        }
+    }
+    if (!ledger_may(call, kind->right, "")) {
+        return false;
+    }
+    if (str_equal(call->args[1], "one")) {
+        return show_one(call, kind, call->args[2]);
+    }
+    if (call->args[1][0] != '\0' &&
+        !str_to_int(call->args[1], today - CORRECTION_DAYS, today, &day)) {
+        return false;
+    }
+    show_day(call, kind, (day_number)day);
+    return true;
+}
+
+static void offer(struct ledger_call *call)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = "ledger.corrections",
+                                           .icon = "undo",
+                                           .label = LT(call, MSG_CORRECTION_TITLE),
+                                           .line = LT(call, MSG_CORRECTION_LINE),
+                                           .go = "corrections"});
+}
+
+const struct ledger correction_pages = {"corrections", offer, NULL, show};

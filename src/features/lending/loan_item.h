@@ -1,0 +1,25 @@
+/* Where an item with a code is, and how many items without one are on loan.
+ *
+ * A kiosk has only its own loans, so the hub lists the items that are on loan or broken in each
+ * stock row, which every kiosk receives: "items": {CODE: due time, or 0 if it is broken}. */
+#ifndef FEATURES_LENDING_LOAN_ITEM_H
+#define FEATURES_LENDING_LOAN_ITEM_H
+
+#include "base/buf.h"
+#include "features/lending/thing.h"
+
+struct loan_item {
+    bool is_out; /* lent at any station and not returned, even if it was reported lost */
+    bool is_broken;
+    instant due_at; /* while it is out */
+};
+
+/* A kiosk answers from what the hub said last and from its own ops that the hub has not seen. */
+struct loan_item loan_item_read(struct store *store, const char *group, const char *code);
+/* Kiosk: how its own op changes the stock until the hub has answered. */
+int32_t loan_item_expected_delta(struct store *store, const struct thing_said *said);
+/* Hub: appends the member "items" to a stock row. */
+void loan_item_put_all(struct store *store, const char *station, const char *group,
+                       struct buf *out);
+
+#endif

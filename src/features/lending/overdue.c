@@ -1,0 +1,213 @@
+#include "features/lending/overdue.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "core/store/internal.h"
+#include "features/lending/thing.h"
+
+enum { PHONE_SHOWN_S = 10 * MINUTE_S };
+
+#define LOAN_COLUMNS                                                                               \
+    "SELECT op, ticket, station, grp, thing, lent_at, due_at,"                                     \
+    " returned_at IS NOT NULL OR is_lost <> 0 FROM loan"
+/* Only items with a code have a borrower: nobody knows whose umbrella is still out. */
+#define OVERDUE_AT_STATION                                                                         \
+    " WHERE station = ?1 AND due_at < ?2 AND returned_at IS NULL AND is_lost = 0 AND thing <> ''"
+
+struct loan {
+    int64_t op;
+    char ticket[TICKET_SIZE], station[KIOSK_ID_SIZE], group[GROUP_SIZE], code[THING_SIZE];
+    instant lent_at, due_at;
+    bool is_over;
+};
+
+static struct loan read_loan(struct query *query)
+{
+    struct loan loan = {.op = query_int(query, 0),
+                        .lent_at = query_int(query, 5),
+                        .due_at = query_int(query, 6),
+                        .is_over = query_int(query, 7) != 0};
+    str_copy(loan.ticket, sizeof loan.ticket, query_text(query, 1));
+    str_copy(loan.station, sizeof loan.station, query_text(query, 2));
+    str_copy(loan.group, sizeof loan.group, query_text(query, 3));
+    str_copy(loan.code, sizeof loan.code, query_text(query, 4));
+    return loan;
+}
+
+static bool find_loan(struct store *store, const char *ticket, struct loan *out)
+{
+    struct query *query = db_query(store->db, LOAN_COLUMNS " WHERE ticket = ?1", "s", ticket);
+    bool is_found = query_next(query);
+    if (is_found) {
+        *out = read_loan(query);
+    }
+    query_end(query);
+    return is_found;
+}
+
+/* ---- the op ---- */
+
+static void decide_look(struct application *a)
+{
+    struct loan loan;
+    enum reason reason = REASON_NONE;
+    if (!find_loan(a->store, a->body.ticket, &loan)) {
+        reason = is_hub(a->store) ? REASON_UNKNOWN_TICKET : REASON_NONE;
+    } else if (!thing_may_handle(a, loan.station)) {
+        reason = REASON_NO_RIGHT;
+    } else if (is_hub(a->store) && (loan.is_over || loan.due_at >= a->judged_at)) {
+        reason = REASON_NOT_ALLOWED_NOW;
+    }
+    verdict_set_by_hub(a, reason);
+}
+
+static void record_look(struct application *a)
+{
+    if (is_hub(a->store)) {
+        db_run(a->store->db, "INSERT INTO loan_look(ticket, op, member, at) VALUES(?1, ?2, ?3, ?4)",
+               "sisi", a->body.ticket, a->n, a->body.by, a->judged_at);
+    }
+}
+
+/* ---- the pages ---- */
+
+static const char *name_of(struct ledger_call *call, const struct loan *loan)
+{
+    const struct lendable *lendable =
+        catalogue_find_group(call->catalogue, loan->station, loan->group);
+    return LP(call, "%s %s",
+              lendable != NULL ? text_in(lendable->article.name, call->lang) : loan->group,
+              loan->code);
+}
+
+static const char *moment_of(struct ledger_call *call, instant at)
+{
+    return text_moment(call->arena, call->lang, at, call->now);
+}
+
+static void show_list(struct ledger_call *call)
+{
+    struct query *query =
+        db_query(call->store->db, LOAN_COLUMNS OVERDUE_AT_STATION " ORDER BY due_at, op", "si",
+                 call->station, call->now);
+    size_t n = 0;
+    ledger_title(call, LT(call, MSG_LOANS_TITLE), NULL);
+    for (; query_next(query); n++) {
+        struct loan loan = read_loan(query);
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .id = LP(call, "loan.%s", loan.code),
+                             .label = name_of(call, &loan),
+                             .line = LF(call, MSG_SHELF_LINE_DUE, moment_of(call, loan.due_at)),
+                             .go = LP(call, OVERDUE_PATH "%s", loan.ticket)});
+    }
+    query_end(query);
+    if (n == 0) {
+        ledger_note(call, OUTLINE_GOOD, LT(call, MSG_LOANS_NONE), NULL);
+    }
+}
+
+static bool has_just_looked(struct ledger_call *call, const struct loan *loan)
+{
+    return db_int(call->store->db, 0,
+                  "SELECT 1 FROM loan_look WHERE ticket = ?1 AND member = ?2 AND at > ?3"
+                  " AND at < ?4",
+                  "ssii", loan->ticket, call->member->id, call->now - PHONE_SHOWN_S,
+                  call->now + PHONE_SHOWN_S) != 0;
+}
+
+static void add_borrower(struct ledger_call *call, const struct loan *loan)
+{
+    json_t *person = ledger_open(call, loan->op);
+    const char *phone = row_text(person, "phone");
+    if (phone[0] == '\0') {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_LOANS_NO_PHONE), NULL);
+    } else if (str_equal(call->args[1], "phone") && has_just_looked(call, loan)) {
+        ledger_fact(call, LT(call, MSG_LOANS_NAME), row_text(person, "name"));
+        ledger_fact(call, LT(call, MSG_LOANS_PHONE), text_phone(call->arena, phone));
+    } else {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_LOANS_LOOK_HINT), NULL);
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_MAIN,
+                             .id = "loan.look",
+                             .icon = "phone",
+                             .label = LT(call, MSG_LOANS_LOOK),
+                             .deed = ledger_deed(call, OP_LOAN_LOOK,
+                                                 json_pack("{ss}", "ticket", loan->ticket), NULL,
+                                                 LP(call, OVERDUE_PATH "%s/phone", loan->ticket),
+                                                 LT(call, MSG_LOANS_LOOK_SAID))});
+    }
+    json_decref(person);
+}
+
+static void add_readers(struct ledger_call *call, const struct loan *loan)
+{
+    struct query *query = db_query(
+        call->store->db, "SELECT member, at FROM loan_look WHERE ticket = ?1 ORDER BY op DESC", "s",
+        loan->ticket);
+    for (size_t n = 0; query_next(query); n++) {
+        if (n == 0) {
+            ledger_heading(call, LT(call, MSG_LOANS_READERS));
+        }
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_ROW,
+                                         .label = ledger_member_name(call, query_text(query, 0)),
+                                         .line = moment_of(call, query_int(query, 1))});
+    }
+    query_end(query);
+}
+
+/* loans[/TICKET[/phone]] */
+static bool show(struct ledger_call *call)
+{
+    struct loan loan;
+    if (!ledger_may(call, RIGHT_THINGS, "")) {
+        return false;
+    }
+    if (call->args[0][0] == '\0') {
+        show_list(call);
+        return true;
+    }
+    if (!find_loan(call->store, call->args[0], &loan) ||
+        (call->member->station[0] != '\0' && !str_equal(call->member->station, loan.station))) {
+        return false;
+    }
+    call->page.up = "loans";
+    ledger_title(call, name_of(call, &loan), NULL);
+    ledger_fact(call, LT(call, MSG_LOANS_LENT_AT), moment_of(call, loan.lent_at));
+    ledger_fact(call, LT(call, MSG_LOANS_DUE_AT), moment_of(call, loan.due_at));
+    if (loan.is_over || loan.due_at >= call->now) {
+        ledger_note(call, OUTLINE_INFO,
+                    LT(call, loan.is_over ? MSG_LOANS_IS_OVER : MSG_LOANS_NOT_LATE), NULL);
+    } else if (call->keys == NULL) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_LOANS_OFFLINE), NULL);
+    } else {
+        add_borrower(call, &loan);
+    }
+    add_readers(call, &loan);
+    return true;
+}
+
+static void offer(struct ledger_call *call)
+{
+    int64_t n = db_int(call->store->db, 0, "SELECT count(*) FROM loan" OVERDUE_AT_STATION, "si",
+                       call->station, call->now);
+    if (n > 0 && ledger_may(call, RIGHT_THINGS, "")) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "ledger.loans",
+                                               .icon = "clock",
+                                               .label = LT(call, MSG_LOANS_TITLE),
+                                               .line = LF(call, MSG_LOANS_LINE, LN(call, n)),
+                                               .go = "loans"});
+    }
+}
+
+static const struct ledger pages = {"loans", offer, NULL, show};
+static const struct op_row ops[] = {
+    {OP_LOAN_LOOK, BY_STAFF, "ticket by", decide_look, record_look},
+    {0},
+};
+static const struct derived_row derived[] = {{"loan_look", "ticket, op, member, at"}, {0}};
+const struct mechanism mechanism_overdue = {.ops = ops, .derived = derived, .ledger = &pages};

@@ -1,0 +1,149 @@
+/* Open work does not stay with a colleague who has left.
+ *
+ * Ending a staff account frees the work that is open at that moment (core/staff/owner.h). Work can
+ * still reach that person later: a settled request is reopened, an offline kiosk delivers an op
+ * late, or content retires somebody. The hub then makes the op `release`. It is an op of its own,
+ * and not part of the other op's effect, so that ops of earlier releases replay as they were
+ * applied. */
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "core/staff/owner.h"
+#include "core/staff/right.h"
+#include "core/store/internal.h"
+
+/* The key of this job is a ticket, or "" for all open work. */
+#define DUE_RELEASE "release"
+
+static bool has_left(struct store *store, const char *id)
+{
+    struct member member;
+    if (id[0] == '\0') {
+        return false;
+    }
+    if (member_find(store, id, &member)) {
+        return !member.is_active;
+    }
+    const struct staff *staff = catalogue_find_staff(store_catalogue_locked(store), id);
+    return staff != NULL && staff->is_retired;
+}
+
+/* Whether the request is open and its owner has left, works elsewhere now, or may not read it. */
+static bool is_stranded(struct store *store, const char *ticket, char owner[CONTENT_ID_SIZE])
+{
+    struct member member;
+    struct query *query =
+        db_query(store->db, "SELECT owner FROM request WHERE ticket = ?1 AND closed_at IS NULL",
+                 "s", ticket);
+    str_copy(owner, CONTENT_ID_SIZE, query_next(query) ? query_text(query, 0) : "");
+    query_end(query);
+    return has_left(store, owner) || (member_find(store, owner, &member) &&
+                                      right_to_have(store, ticket, &member) != REASON_NONE);
+}
+
+/* Finds the first open request after row *op whose owner has left. */
+static bool find_abandoned(struct store *store, int64_t *op, char ticket[TICKET_SIZE],
+                           char owner[CONTENT_ID_SIZE])
+{
+    bool is_found = false;
+    struct query *query = db_query(store->db,
+                                   "SELECT op, ticket, owner FROM request WHERE closed_at IS NULL"
+                                   " AND owner <> '' AND +op > ?1 ORDER BY +op",
+                                   "i", *op);
+    while (!is_found && query_next(query)) {
+        *op = query_int(query, 0);
+        str_copy(ticket, TICKET_SIZE, query_text(query, 1));
+        str_copy(owner, CONTENT_ID_SIZE, query_text(query, 2));
+        is_found = has_left(store, owner);
+    }
+    query_end(query);
+    return is_found;
+}
+
+/* ---- the job ---- */
+
+/* Without a ticket, it releases the colleague's other work, such as care files. */
+static void submit(struct store *store, const char *owner, const char *ticket,
+                   const struct due_row *due, instant now)
+{
+    char key[CONTENT_ID_SIZE + TICKET_SIZE];
+    struct buf body = {0};
+    snprintf(key, sizeof key, "%s/%s", owner, ticket);
+    buf_puts(&body, "{\"member\":");
+    buf_put_json(&body, owner);
+    if (ticket[0] != '\0') {
+        put_text(&body, "ticket", ticket);
+    }
+    buf_putc(&body, '}');
+    due_submit(store, OP_RELEASE, key, due->at, body.data, now);
+    buf_fini(&body);
+}
+
+static bool next_former_member(struct store *store, char id[CONTENT_ID_SIZE])
+{
+    struct query *query = db_query(
+        store->db, "SELECT id FROM member WHERE is_active = 0 AND id > ?1 ORDER BY id LIMIT 1", "s",
+        id);
+    bool is_found = query_next(query) && str_copy(id, CONTENT_ID_SIZE, query_text(query, 0));
+    query_end(query);
+    return is_found;
+}
+
+static void run_release(struct store *store, const struct due_row *due, instant now)
+{
+    char ticket[TICKET_SIZE], owner[CONTENT_ID_SIZE], former[CONTENT_ID_SIZE] = "";
+    int64_t op = 0;
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    if (due->key[0] != '\0') {
+        if (is_stranded(store, due->key, owner)) {
+            submit(store, owner, due->key, due, now);
+        }
+        return;
+    }
+    while (find_abandoned(store, &op, ticket, owner)) {
+        submit(store, owner, ticket, due, now);
+    }
+    while (next_former_member(store, former)) {
+        if (owner_count_charges(store, former) > 0) {
+            submit(store, former, "", due, now);
+        }
+    }
+}
+
+static void after_live_apply(struct application *a)
+{
+    char ticket[TICKET_SIZE], owner[CONTENT_ID_SIZE];
+    int64_t op = 0;
+    if ((a->kind == OP_REOPEN || a->kind == OP_REDO) &&
+        is_stranded(a->store, a->body.ticket, owner)) {
+        due_set(a->store, DUE_RELEASE, a->body.ticket, a->context->arrived_at);
+    } else if (has_left(a->store, a->body.by) || has_left(a->store, a->body.to) ||
+               (a->kind == OP_PUBLISH && find_abandoned(a->store, &op, ticket, owner))) {
+        due_set(a->store, DUE_RELEASE, "", a->context->arrived_at);
+    }
+}
+
+/* ---- the op ---- */
+
+static void decide(struct application *a)
+{
+    verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+}
+
+static void apply(struct application *a)
+{
+    if (a->body.ticket[0] == '\0') {
+        owner_hand_over(a, a->body.member, "");
+        return;
+    }
+    db_run(a->store->db,
+           "UPDATE request SET owner = '', state = CASE WHEN state IN('taken', 'working')"
+           " THEN 'filed' ELSE state END WHERE ticket = ?1 AND owner = ?2 AND closed_at IS NULL",
+           "ss", a->body.ticket, a->body.member);
+    ticket_event_add(a, a->body.ticket, op_kind_word(OP_TRANSFER), "");
+}
+
+static const struct op_row ops[] = {{OP_RELEASE, BY_HUB, "member", decide, apply}, {0}};
+static const struct due_kind due[] = {{DUE_RELEASE, run_release}, {0}};
+const struct mechanism mechanism_release = {.ops = ops, .due = due, .heard = after_live_apply};

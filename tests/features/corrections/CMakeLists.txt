@@ -1,0 +1,1 @@
+yizhan_test(test_corrections SOURCES test_corrections.c LINKS store_fixture)
