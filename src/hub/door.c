@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "base/thread.h"
 #include "hub/metrics.h"
+#include "hub/web/draft_forms.h"
 #include "hub/web/files.h"
 #include "hub/web/html.h"
 
@@ -320,6 +321,8 @@ static const struct counter_file *find_file(const struct http_request *request)
 bool door_is_light(const struct http_request *request)
 {
     return find_file(request) != NULL || str_equal(request->path, COUNTER_ROOT "/here") ||
+           str_equal(request->path, COUNTER_ROOT COUNTER_DRAFT) ||
+           str_equal(request->path, COUNTER_ROOT COUNTER_STUDIO_DRAFT) ||
            str_equal(request->path, COUNTER_ROOT COUNTER_STUDIO_TRY);
 }
 

@@ -79,7 +79,7 @@ void counter_keep_draft(struct turn *turn, const struct web_draft *draft);
 void counter_discard_draft(struct turn *turn, const char *key);
 /* … holds the turn's answer back until the writer has stored the draft; and then gives it. */
 enum counter_next counter_store_draft(struct turn *turn);
-void counter_answer_later(struct counter_job *job, struct arena *arena,
+void counter_answer_later(struct counter_job *job, bool is_stored, struct arena *arena,
                           struct counter_answer *answer);
 /* … appends NAME=VALUE to a link, with ? or & before it. */
 const char *counter_add_query(struct arena *arena, const char *link, const char *query);

@@ -18,9 +18,9 @@ enum { PERMIT_SIZE = 2048, SIGNATURE_LEN = 2 * SIGNATURE_SIZE };
 static const struct kept_field {
     const char *name;
     bool is_text;
-} kept_fields[] = {{"note", true}, {"what", true},  {"phone", true},  {"text", true},
-                   {"zh", true},   {"en", true},    {"why", false},   {"to", false},
-                   {"day", false}, {"time", false}, {"number", false}};
+} kept_fields[] = {{"note", true}, {"what", true},  {"phone", true},   {"text", true},
+                   {"zh", true},   {"en", true},    {"why", false},    {"to", false},
+                   {"day", false}, {"time", false}, {"number", false}, {"input", false}};
 enum { KEPT_FIELDS = sizeof kept_fields / sizeof kept_fields[0] };
 
 static instant now_of(const struct draft_author *author)

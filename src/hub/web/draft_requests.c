@@ -5,6 +5,8 @@
 #include "hub/web/counter_private.h"
 #include "hub/web/form.h"
 
+#define KEPT "kept" /* the answer to a form that was only to be kept */
+
 void counter_keep_draft(struct turn *turn, const struct web_draft *draft)
 {
     drafts_put(&turn->author, draft, &turn->job->kept);
@@ -26,7 +28,7 @@ static void send_back(struct turn *turn, const char *link, bool is_author)
 {
     if (is_author) {
         turn->session->is_unsent = true;
-    } else if (turn->found != SESSION_IN) {
+    } else {
         link = counter_add_query(turn->arena, link, "why=kept");
     }
     counter_redirect(turn->answer, arena_printf(turn->arena, COUNTER_ROOT "%s", link));
@@ -55,10 +57,14 @@ bool counter_take_draft(struct turn *turn, bool has_token)
                                                     str_equal(discard, "stay") ? draft.link : ""));
         return true;
     }
+    if (turn->found == SESSION_IN && !is_author) { /* a colleague is using the author's old tab */
+        counter_refuse(turn, 403, MSG_COUNTER_OLD_PAGE);
+        return true;
+    }
     drafts_put(&author, &draft, &turn->job->kept);
     if (is_only_kept) {
         *turn->answer = (struct counter_answer){
-            .status = 200, .type = "text/plain", .body = "kept", .body_len = strlen("kept")};
+            .status = 200, .type = "text/plain", .body = KEPT, .body_len = strlen(KEPT)};
     } else if (!is_author || !has_token) {
         send_back(turn, draft.link, is_author);
     } else {
@@ -80,12 +86,14 @@ enum counter_next counter_store_draft(struct turn *turn)
     return COUNTER_CHANGES;
 }
 
-void counter_answer_later(struct counter_job *job, struct arena *arena,
+void counter_answer_later(struct counter_job *job, bool is_stored, struct arena *arena,
                           struct counter_answer *answer)
 {
     const struct buf *body = &job->later.body;
+    /* The script then keeps its own copy, and tries again. */
+    bool has_failed = !is_stored && body->len > 0 && str_equal(body->data, KEPT);
     *answer = (struct counter_answer){
-        .status = job->later.status,
+        .status = has_failed ? 503 : job->later.status,
         .type = job->later.type,
         .body = body->len > 0 ? arena_strndup(arena, body->data, body->len) : "",
         .body_len = body->len,

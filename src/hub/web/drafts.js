@@ -6,6 +6,7 @@ const SAVE_AFTER_MS = 800, RETRY_AFTER_MS = 5000;
 const KEPT_MS = 24 * 60 * 60 * 1000;
 const editable = "textarea, select, input:not([type=hidden])";
 const unsaved = new Set();
+const refused = new Set(); /* their permits have expired, so only this tab has their text */
 let saving = Promise.resolve(), saveTimer = 0;
 
 const permitOf = form => form && form.querySelector("input[name=draft][data-key]");
@@ -21,7 +22,8 @@ async function saveOne(form) {
   const answer = await fetch(address, {method: "POST", body, signal: control.signal,
                                        keepalive: body.length < 30000});
   clearTimeout(timer);
-  if (answer.status >= 500) throw new Error(answer.status);
+  if (answer.status >= 500 || answer.status === 429) throw new Error(answer.status);
+  if (!answer.ok) refused.add(form);
   if (body !== encode(form)) return;
   unsaved.delete(form);
   if (answer.ok) sessionStorage.removeItem(copyName(form));
@@ -46,7 +48,7 @@ function saveDrafts() {
 async function settleDrafts(form) {
   unsaved.delete(form);
   await saveDrafts();
-  if (permitOf(form) && !unsaved.has(form)) sessionStorage.removeItem(copyName(form));
+  if (permitOf(form) && !unsaved.has(form) && !refused.has(form)) sessionStorage.removeItem(copyName(form));
 }
 
 /* Somebody who writes their own words does not mean a ready sentence. */

@@ -263,7 +263,7 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
     *answer = (struct counter_answer){.status = 0};
     pthread_mutex_lock(&counter->mutex);
     if (job->later.status != 0) {
-        counter_answer_later(job, arena, answer);
+        counter_answer_later(job, is_stored, arena, answer);
     } else if (job->next == COUNTER_UNLOCKS && job->kind != OP_HAND_OVER) {
         finish_sign_in(job, arena, answer);
     } else if (job->is_deed) {

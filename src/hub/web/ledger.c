@@ -24,6 +24,7 @@ static void put_input(struct html *html, const struct studio_view *view,
                       const struct ledger_input *input)
 {
     part_begin_form(html, view, input->kind == LEDGER_TEXT ? "write" : "write short");
+    html_hidden(html, "input", input->name);
     buf_printf(&html->out, "<input name=\"text\" autofocus%s%s",
                input->is_optional ? "" : " required",
                input->kind == LEDGER_TEXT ? "" : " inputmode=\"numeric\"");

@@ -74,8 +74,17 @@ struct web_draft ledger_draft(struct turn *turn, const struct ledger_page *page)
 {
     const char *link = arena_printf(turn->arena, COUNTER_LEDGER "/%s%s", page->path,
                                     ledger_query(turn, page, true));
-    return draft_for_page(&turn->author, key_of(turn, page->form_subject), link,
-                          page->form_title != NULL ? page->form_title : "");
+    const char *key = key_of(turn, page->form_subject);
+    struct web_draft draft =
+        draft_for_page(&turn->author, key, link, page->form_title != NULL ? page->form_title : "");
+    /* The path changes with the form's choices, but it is still the same input. */
+    if (page->input.kind != LEDGER_NO_INPUT && draft.fields[0] == '\0') {
+        struct web_draft stored = drafts_find(&turn->author, key);
+        if (str_equal(draft_field(&stored, "input", turn->arena), page->input.name)) {
+            draft.fields = stored.fields;
+        }
+    }
+    return draft;
 }
 
 void ledger_remember(struct turn *turn, const struct ledger_page *page, const char *text)

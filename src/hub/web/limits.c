@@ -38,6 +38,7 @@ static void refuse_too_large(struct turn *turn)
     if (turn->session != NULL && turn->found == SESSION_IN) {
         sitting_close(&turn->session->sittings, NULL); /* the studio keeps what it has read */
     }
+    turn->query = NULL; /* it was in the arena */
     counter_refuse(turn, TOO_LARGE, MSG_COUNTER_TOO_LARGE);
 }
 

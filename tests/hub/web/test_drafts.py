@@ -23,11 +23,12 @@ class Tab:
         link = re.search(r'<a href="([^"]*)"[^>]* data-part="%s"' % re.escape(part), self.page)
         self.page = self.client.ask(html.unescape(link[1]))[1]
 
-    def submit(self, mark, **typed):
+    def submit(self, mark, address=None, **typed):
         form = next(one for one in re.findall(r"<form .*?</form>", self.page, re.S) if mark in one)
         hidden = re.findall(r'<input type="hidden" name="(\w+)" value="([^"]*)"', form)
         fields = {name: html.unescape(value) for name, value in hidden}
-        self.page = self.client.ask(re.search(r'action="([^"]*)"', form)[1], fields | typed)[1]
+        address = address or re.search(r'action="([^"]*)"', form)[1]
+        self.page = self.client.ask(address, fields | typed)[1]
 
     def write(self, text):
         self.submit('name="text"', text=text)
@@ -70,6 +71,11 @@ class DraftsTest(PageTest):
     def two_visits(self):
         hers, his = self.visit(self.her), self.visit(self.him)
         hers.follow("care.words")
+        hers.submit('name="text"', "/counter/draft", text="胸口")
+        hers = self.visit(self.her)
+        hers.follow("day.1")
+        hers.follow("care.words")
+        self.assertIn('value="胸口"', hers.page)
         hers.write("胸口疼")
         self.assertIn("胸口疼", hers.page)
         his.follow("day.1")

@@ -188,6 +188,11 @@ static void test_draft_ends(void)
     begin(&home, &li);
     /* A writer that has no time loses nothing. */
     li.is_writer_busy = true;
+    char *form_page = xstrdup(li.html);
+    submit_to(&li, "/draft", "/counter/jot", "what=bus");
+    CHECK_INT(li.status, 503);
+    free(li.html);
+    li.html = form_page;
     submit(&li, "/counter/jot", "what=busy&phone=");
     li.is_writer_busy = false;
     follow(&li);
