@@ -462,8 +462,8 @@ bool people_header_read(struct import *import, const struct sheet *sheet, size_t
     while (left < right && f.headings[right - 1].word[0] == '\0') {
         right--;
     }
-    for (size_t end = left; left < right && n < TABLES_ABREAST_MAX; left = end) {
-        end = n + 1 < TABLES_ABREAST_MAX ? end_of_table(&f, left, right, &trial) : right;
+    while (left < right && n < TABLES_ABREAST_MAX) {
+        size_t end = n + 1 < TABLES_ABREAST_MAX ? end_of_table(&f, left, right, &trial) : right;
         if (!read_table(&f, left, end, &trial)) {
             break;
         }
@@ -477,6 +477,7 @@ bool people_header_read(struct import *import, const struct sheet *sheet, size_t
         }
         out->row = row + has_two_rows;
         n++;
+        left = end;
     }
     arena_wipe(&scratch);
     arena_fini(&scratch);
