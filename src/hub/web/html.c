@@ -91,6 +91,12 @@ static void put_tool(struct html *html, const char *path, const char *label)
     html_put(html, "</a>");
 }
 
+bool page_has_sessions(const struct member *member)
+{
+    static const struct right_matter own_station = {.is_of_station = true};
+    return member_may(member->role, RIGHT_CALL_OFF, &own_station);
+}
+
 static void put_tools(struct html *html, const struct member *member)
 {
     struct jot_form jot;

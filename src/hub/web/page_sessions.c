@@ -9,12 +9,6 @@
 #include "hub/web/matter.h"
 #include "hub/web/session.h"
 
-bool page_has_sessions(const struct member *member)
-{
-    static const struct right_matter own_station = {.is_of_station = true};
-    return member_may(member->role, RIGHT_CALL_OFF, &own_station);
-}
-
 /* `turn` is when the page was made, so that a form that is sent twice is one op, and the same one
  * said anew later is another. */
 static void begin_form(struct html *html, const json_t *session, const char *move)
