@@ -165,7 +165,9 @@ size_t chrome_tools(const struct canvas *canvas, struct tool tools[TOOLS_MAX])
 void chrome_offline(const struct canvas *canvas, struct page_header *header)
 {
     const struct app *app = canvas->app;
-    if (app->link.state != LINK_OFFLINE || !app->link.is_enrolled || app_is_retired(app)) {
+    bool waits_for_content = app->setup.data_state == DATA_REPAIRED && !app->link.has_content;
+    if (app->link.state != LINK_OFFLINE || !app->link.is_enrolled || app_is_retired(app) ||
+        waits_for_content) {
         return;
     }
     if (app->link.is_refused) {
