@@ -10,7 +10,7 @@
 /* A kiosk deletes an op by itself sooner than this after its subject is over. */
 enum { KIOSK_KEEPS_DAYS = 60 };
 
-static void plan_to_empty_log(struct store *store)
+void erasure_plan_to_empty_log(struct store *store)
 {
     if (store_meta_int(store, META_LOG_DUE, 0) == 0) {
         store_meta_int_set(store, META_LOG_DUE,
@@ -21,7 +21,7 @@ static void plan_to_empty_log(struct store *store)
 void erasure_reach_copies(struct store *store, const struct op_id *op)
 {
     char id[2 * OP_ID_SIZE + 1], scope[48];
-    plan_to_empty_log(store);
+    erasure_plan_to_empty_log(store);
     /* A check-in holds only a contact key, which the kiosk has dropped with the verdict. */
     struct query *query =
         db_query(store->db,
@@ -71,7 +71,7 @@ static void merge_erased(struct store *store, const char *id, const char *text,
     db_run(store->db, "DELETE FROM desk_copy WHERE op = ?1", "i", n);
     db_run(store->db, "DELETE FROM envelope WHERE op = ?1", "i", n);
     if (db_changes(store->db) > 0) {
-        plan_to_empty_log(store);
+        erasure_plan_to_empty_log(store);
     }
 }
 

@@ -11,6 +11,9 @@ enum { ERASURE_LOG_DELAY_S = HOUR_S };
 /* At the hub, in the batch that erases this op's envelope. */
 void erasure_reach_copies(struct store *store, const struct op_id *op);
 
+/* In a batch that deletes personal data by other means. */
+void erasure_plan_to_empty_log(struct store *store);
+
 /* Empties the log if that is due, and lowers *next_at (0: never) to when it should be called again.
  * Call it outside a batch, on a store that was opened without `leaves_log`. */
 void erasure_empty_log(struct store *store, instant *next_at);

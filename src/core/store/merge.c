@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/store/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/replica.h"
 
@@ -114,7 +115,11 @@ static void take_verdict(struct store *store, const char *id_hex, const json_t *
     if (verdict.code != VERDICT_PROVISIONAL) {
         /* The contact key may lie here only as long as the op waits for the hub: beside
          * a masked number it would give the whole one away. */
-        db_run(store->db, "UPDATE envelope SET contact = NULL WHERE op = ?1", "i", n);
+        db_run(store->db,
+               "UPDATE envelope SET contact = NULL WHERE op = ?1 AND contact IS NOT NULL", "i", n);
+        if (db_changes(store->db) > 0) {
+            erasure_plan_to_empty_log(store);
+        }
     }
     const struct mechanism *mechanism = kind >= 0 ? mechanism_of(store, (enum op_kind)kind) : NULL;
     if (is_news && mechanism != NULL && mechanism->follow != NULL) {

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/store/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/replica.h"
 
@@ -262,6 +263,9 @@ enum status outbox_forget(struct store *store, instant before)
     db_run(store->db,
            "DELETE FROM envelope WHERE op IN " OLD_OPS " AND op NOT IN (SELECT op FROM ticket)",
            "i", before);
+    if (db_changes(store->db) > 0) {
+        erasure_plan_to_empty_log(store);
+    }
     db_run(store->db,
            "DELETE FROM op WHERE n IN " OLD_OPS
            " AND n NOT IN (SELECT op FROM ticket UNION SELECT op FROM envelope)"

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/store/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/spare.h"
 #include "features/riders/rules.h"
@@ -102,6 +103,7 @@ static void forget_who(struct store *store, const struct op *op, enum op_kind ki
                data.data);
         db_run(store->db, "UPDATE envelope SET contact = NULL WHERE op = ?1", "i", n);
         spare_note_erasure(store);
+        erasure_plan_to_empty_log(store);
         buf_fini(&data);
     }
 }

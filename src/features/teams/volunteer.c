@@ -141,6 +141,30 @@ static void name_effect(struct application *a)
            (int64_t)json_is_true(json_object_get(a->body.json, "student")));
 }
 
+/* Hours were taken away, so the name is kept only as long as the remaining entries require. */
+static void shorten_keeping(struct application *a, const char *id)
+{
+    struct db *db = a->store->db;
+    if (a->store->is_rebuilding) {
+        return;
+    }
+    instant at = db_int(db, a->judged_at,
+                        "SELECT o.judged_at + e.erase_days * 86400 FROM volunteer v, op o,"
+                        " envelope e WHERE v.id = ?1 AND o.n = v.op AND e.op = v.op",
+                        "s", id);
+    /* This reads the ops backwards, and stops at the latest hours that remain. */
+    if (db_int(db, 0, "SELECT 1 FROM volunteer_hours WHERE volunteer = ?1", "s", id) != 0) {
+        at = db_int(db, at,
+                    "SELECT arrived_at + ?2 FROM op WHERE kind = 'volunteer_hours'"
+                    " AND n > (SELECT op FROM volunteer WHERE id = ?1) AND code = 'accepted'"
+                    " AND body ->> 'op' = ?1 AND body ->> 'event' IN"
+                    "  (SELECT event FROM volunteer_hours WHERE volunteer = ?1)"
+                    " ORDER BY n DESC LIMIT 1",
+                    "si", id, VOLUNTEER_KEPT_DAYS * (int64_t)DAY_S);
+    }
+    erase_name(a, id, at);
+}
+
 static void hours_effect(struct application *a)
 {
     struct db *db = a->store->db;
@@ -153,6 +177,9 @@ static void hours_effect(struct application *a)
     db_run(db, "DELETE FROM volunteer_hours WHERE volunteer = ?1 AND event = ?2", "ss", id,
            hours.event);
     if (hours.minutes == 0) {
+        if (db_changes(db) > 0) {
+            shorten_keeping(a, id);
+        }
         return;
     }
     int64_t day =

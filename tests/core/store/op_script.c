@@ -5,6 +5,7 @@
 #include "core/domain/number.h"
 #include "core/store/mechanism.h"
 #include "core/store/submit.h"
+#include "lib/sqlite/db.h"
 #include "support/check.h"
 
 #define ROW(kind, id, members)                                                                     \
@@ -26,6 +27,11 @@ static const char *const content[] = {
     ROW("emergency", "em", "'responses':[{'id':'storm'}]"),
     ROW("lendable", "coats", "'group':'coat','lent':'counted','hours':24,'count':5"),
     ROW("lendable", "chairs", "'group':'chair','lent':'scanned','days':3,'count':4"),
+    ROW("jot", "jot",
+        "'for_staff':true,'urgencies':[{'id':'u','name':'U','within':{'unit':'hours','n':2}}],"
+        "'fields':[],'contact':{'phone':'optional','name':'none'}"),
+    ROW("figure", "seen", "'counts':'visits'"),
+    ROW("map", "m", "'plan':'p','estates':['e']"),
     SUPPLY("daily", "day", ""),
     SUPPLY("weekly", "week", ""),
     SUPPLY("winter", "season", ",'months':[12,1,2]"),
@@ -34,12 +40,15 @@ static const char *const content[] = {
 
 static void put_json(const struct script *script, const char *text, struct buf *out)
 {
-    char id[2 * OP_ID_SIZE + 1];
+    char id[META_VALUE_MAX];
     for (; *text != '\0'; text++) {
         if (*text != '$') {
             buf_putc(out, (char)(*text == '\'' ? '"' : *text));
         } else if (*++text == 'T') {
             buf_puts(out, script->ticket);
+        } else if (*text == 'K') {
+            CHECK(store_meta_get(script->world.kiosks[0].store, "kiosk", id, sizeof id));
+            buf_puts(out, id);
         } else {
             hex_encode(script->ids[*text - '0'].bytes, OP_ID_SIZE, id);
             buf_puts(out, id);
@@ -64,22 +73,49 @@ void script_start(struct script *script)
     env->random(env->ctx, script->contacts, sizeof script->contacts);
 }
 
+/* The hub gives a care wish its ticket. */
+static void read_wish_ticket(struct script *script)
+{
+    struct query *query = db_query(store_db(script->world.hub.store),
+                                   "SELECT ticket FROM request ORDER BY op DESC LIMIT 1", "");
+    CHECK(query_next(query) &&
+          str_copy(script->ticket, sizeof script->ticket, query_text(query, 0)));
+    query_end(query);
+}
+
+/* Naming a collector needs the booking's phone number, and a card replaces one of its number. */
+static const unsigned char *choose_contact(struct script *script, size_t i, enum op_kind kind)
+{
+    if (op_makes_ticket(kind)) {
+        script->booker = i;
+    }
+    return script->contacts[kind == OP_ENTRUST ? script->booker : kind == OP_CARD ? 0 : i];
+}
+
+bool step_is_imported(const struct step *step)
+{
+    return strstr(step->members, "'import':") != NULL;
+}
+
 struct verdict script_play(struct script *script, size_t i, const struct step *step)
 {
     struct test_kiosk *kiosk = &script->world.kiosks[0];
     struct buf body = {0};
     struct verdict verdict;
     char kiosk_id[META_VALUE_MAX];
-    bool is_signed = !op_is_of_kiosks(kiosk->store, step->kind);
+    bool is_staff = !op_is_of_kiosks(kiosk->store, step->kind);
+    bool is_signed =
+        is_staff && op_is_of_staff(kiosk->store, step->kind) && !step_is_imported(step);
+    struct store *store = is_staff && !is_signed ? script->world.hub.store : kiosk->store;
     struct apply_context context = {.arrived_at = script->world.clock.wall,
-                                    .by_staff = is_signed,
+                                    .by_staff = is_staff,
                                     .member = is_signed ? "head" : NULL};
     struct envelope envelope = {.key_id = "0123456789abcdef",
                                 .box = script->boxes[i],
                                 .box_len = SCRIPT_BOX_SIZE,
                                 .has_contact = true,
                                 .erase_days = step->erase_days};
-    memcpy(envelope.contact, script->contacts[i], HASH_SIZE);
+    memcpy(envelope.contact, choose_contact(script, i, step->kind), HASH_SIZE);
     kiosk->env.random(kiosk->env.ctx, script->ids[i].bytes, OP_ID_SIZE);
     buf_puts(&body, is_signed ? "{\"by\":\"head\"," : "{");
     if (op_makes_ticket(step->kind)) {
@@ -93,12 +129,15 @@ struct verdict script_play(struct script *script, size_t i, const struct step *s
         member_sign(&script->manager.keys, &script->ids[i], kiosk_id, op_kind_word(step->kind),
                     &body);
     }
-    CHECK_INT(store_submit_as(kiosk->store, step->kind, body.data, &script->ids[i],
+    CHECK_INT(store_submit_as(store, step->kind, body.data, &script->ids[i],
                               step->erase_days > 0 ? &envelope : NULL, &context, &verdict),
               OK);
     buf_fini(&body);
     world_settle(&script->world);
-    return work_verdict(&script->world, &script->ids[i]);
+    if (step->kind == OP_CARE_WISH) {
+        read_wish_ticket(script);
+    }
+    return store != kiosk->store ? verdict : work_verdict(&script->world, &script->ids[i]);
 }
 
 void script_expect(struct script *script, size_t i, const struct step *step)

@@ -1,14 +1,14 @@
 /* Plays ops of any feature at a kiosk that syncs with a hub, whose content has one of everything.
- * The station manager signs the ops that only staff may make. */
+ * The station manager signs the ops that only staff may make, and the hub makes its own. */
 #ifndef CORE_STORE_OP_SCRIPT_H
 #define CORE_STORE_OP_SCRIPT_H
 
 #include "support/hire.h"
 
-enum { STEPS_MAX = 6, SCRIPT_BOX_SIZE = 200 };
+enum { STEPS_MAX = 7, SCRIPT_BOX_SIZE = 200 };
 
-/* `members` is the op's body without its braces, with ' for ". In it, $2 is the id of step 2, and
- * $T is the latest ticket. */
+/* `members` is the op's body without its braces, with ' for ". In it, $2 is the id of step 2, $T is
+ * the latest ticket, and $K is the kiosk. */
 struct step {
     enum op_kind kind;
     const char *members;
@@ -20,10 +20,14 @@ struct script {
     struct clerk manager;
     char ticket[TICKET_SIZE];
     uint32_t tickets;
+    size_t booker; /* the step that made the latest ticket */
     struct op_id ids[STEPS_MAX];
     unsigned char boxes[STEPS_MAX][SCRIPT_BOX_SIZE]; /* random bytes, as ciphertext is */
-    unsigned char contacts[STEPS_MAX][HASH_SIZE]; /* one for each step, unless a test sets them */
+    unsigned char contacts[STEPS_MAX][HASH_SIZE];    /* one for each step */
 };
+
+/* The hub makes the rows of an import, so no kiosk has them. */
+bool step_is_imported(const struct step *step);
 
 void script_start(struct script *script);
 /* Plays the step in the slot i, and returns the hub's verdict. */
@@ -41,6 +45,11 @@ void script_wait_until(struct script *script, instant at);
 #define AN_OFFER "'station':'demo','sort':'skill','what':'Locks','kinds':'fix'"
 #define A_VOLUNTEER "'station':'demo','student':false"
 #define A_POST "'station':'demo','post':'officer','grid':'g1','background':'b','way':'self'"
+#define A_CARD(digit) "'card':'" #digit "0112233445566778899aabbccddeeff'"
+#define A_NAME(who) "'ticket':'$T','who':'" who "'"
+#define A_WISH "'person':'$0','request':'jot','urgency':'u','kiosk':'$K'"
+#define A_HAND_OUT "'item':'weekly','group':'weekly','n':1"
+#define AN_IMPORT "'station':'demo','file':'ab','batch':'','total':1"
 #define THE_TICKET "'ticket':'$T','note':'N'"
 
 #endif

@@ -7,11 +7,14 @@
 #include "base/str.h"
 #include "core/store/erasure.h"
 #include "core/store/journal.h"
+#include "features/riders/rules.h"
 #include "lib/sqlite/db.h"
+#include "service/staff_api/copy.h"
 #include "support/check.h"
 
 #include "op_script.h"
 
+enum { MARK = 16 };
 enum { MIDNIGHT = TEST_NOW - 9 * HOUR_S, SESSION_END = MIDNIGHT + DAY_S + 11 * HOUR_S };
 #define AT_STEP(i) (TEST_NOW + (i)*MINUTE_S)
 #define DAYS(n) ((n) * (instant)DAY_S)
@@ -44,10 +47,7 @@ static const struct erasure {
      AT_STEP(1) + DAYS(3),
      {{OP_FILE, A_REQUEST ",'spot':'s','what':'w'", 0}, {OP_JOIN, "'ticket':'$T'", 3}}},
     {"loan", 0, AT_STEP(1) + DAYS(3), {{OP_LEND, A_CHAIR, 3}, {OP_RETURN, A_CHAIR, 0}}},
-    {"hand-out",
-     0,
-     MIDNIGHT + DAYS(6),
-     {{OP_HAND_OUT, "'item':'weekly','group':'weekly','n':1", 9}}},
+    {"hand-out", 0, MIDNIGHT + DAYS(6), {{OP_HAND_OUT, A_HAND_OUT, 9}}},
     {"resident who died",
      0,
      AT_STEP(1) + DAYS(30),
@@ -89,6 +89,39 @@ static const struct erasure {
      0,
      AT_STEP(1) + DAYS(30),
      {{OP_ROSTER_ADD, A_POST, 30}, {OP_ROSTER_END, "'station':'demo','person':'$0'", 0}}},
+    {"undone import",
+     1,
+     AT_STEP(2),
+     {{OP_IMPORT_BEGIN, AN_IMPORT, 0},
+      {OP_RESIDENT, A_RESIDENT ",'import':'$0'", 30},
+      {OP_IMPORT_UNDO, "'station':'demo','undo':'$0'", 0}}},
+    {"rider's card", 0, AT_STEP(0) + DAYS(CARD_DAYS + 1), {{OP_CARD, A_CARD(0), 1}}},
+    {"replaced card", 0, AT_STEP(1), {{OP_CARD, A_CARD(0), 1}, {OP_CARD, A_CARD(1), 1}}},
+    {"rider's check-in", 0, AT_STEP(0) + DAYS(1), {{OP_PRESENT, "'what':'rider'", 1}}},
+    {"collector",
+     1,
+     SESSION_END + DAYS(3),
+     {{OP_BOOK, A_BOOKING(1), 3}, {OP_ENTRUST, A_NAME("adult"), 3}}},
+    {"collector of a changed booking",
+     1,
+     SESSION_END + DAYS(4),
+     {{OP_BOOK, A_BOOKING(1), 3},
+      {OP_ENTRUST, A_NAME("adult"), 3},
+      {OP_REBOOK, "'ticket':'$T','session':'small.2026-11-26','seats':1", 0}}},
+    {"care wish",
+     2,
+     AT_STEP(3) + DAYS(3),
+     {{OP_RESIDENT, A_RESIDENT, 30},
+      {OP_CARE_OPEN, "'person':'$0'", 0},
+      {OP_CARE_WISH, A_WISH, 3},
+      {OP_REFUSE, THE_TICKET, 0}}},
+    {"care wish that is kept for long",
+     2,
+     AT_STEP(3) + DAYS(90),
+     {{OP_RESIDENT, A_RESIDENT, 30},
+      {OP_CARE_OPEN, "'person':'$0'", 0},
+      {OP_CARE_WISH, A_WISH, 90},
+      {OP_REFUSE, THE_TICKET, 0}}},
 };
 
 static bool contains(const char *data, size_t len, const void *mark, size_t mark_len)
@@ -105,7 +138,7 @@ static bool contains(const char *data, size_t len, const void *mark, size_t mark
 /* Lists the files that hold these 16 bytes, as they are or in hexadecimal. */
 static void find_copies(const char *folder, const unsigned char *mark, struct buf *found)
 {
-    enum { MARK = 16, FILE_MAX = 64 << 20 };
+    enum { FILE_MAX = 64 << 20 };
     char hex[2 * MARK + 1], path[PATH_MAX];
     hex_encode(mark, MARK, hex);
     DIR *dir = opendir(folder);
@@ -144,20 +177,46 @@ static void expect_kept(struct script *script, const struct erasure *erasure, bo
     }
 }
 
+/* The kiosk seals a request once more for its own staff. `mark` receives the end of that copy. */
+static void keep_desk_copy(struct script *script, size_t i, unsigned char mark[MARK])
+{
+    static const char personal[] = "{\"name\":\"Wang\"}";
+    struct test_kiosk *kiosk = &script->world.kiosks[0];
+    struct buf found = {0};
+    size_t len = 0;
+    copy_keep(kiosk->store, &kiosk->env, &script->ids[i], personal, strlen(personal));
+    struct query *query = db_query(store_db(kiosk->store), "SELECT box FROM desk_copy", "");
+    const unsigned char *box = query_next(query) ? query_blob(query, 0, &len) : NULL;
+    if (box != NULL && len >= MARK) {
+        memcpy(mark, box + len - MARK, MARK);
+    }
+    query_end(query);
+    find_copies(script->world.folder, mark, &found);
+    CHECK(len >= MARK && found.len > 0);
+    buf_fini(&found);
+}
+
 static void test_erasure(const struct erasure *erasure)
 {
     struct script script;
     struct world *world = &script.world;
     struct buf found = {0};
     instant next_at = 0;
+    unsigned char desk_copy[MARK] = {0};
+    bool has_desk_copy = erasure->steps[erasure->watched].kind == OP_FILE;
+    size_t contact = erasure->steps[erasure->watched].kind == OP_ENTRUST ? 0 : erasure->watched;
     script_start(&script);
     for (size_t i = 0; erasure->steps[i].members != NULL; i++) {
         script_expect(&script, i, &erasure->steps[i]);
         if (i == erasure->watched) {
             write_journal(world);
             find_copies(world->folder, script.boxes[i], &found);
-            CHECK(found.len > 0 && strstr(found.data, "k0.db") && strstr(found.data, "journal"));
+            CHECK(found.len > 0 && strstr(found.data, "journal") &&
+                  (step_is_imported(&erasure->steps[i]) || strstr(found.data, "k0.db")));
             found.len = 0;
+        }
+        if (i == erasure->watched && has_desk_copy) {
+            keep_desk_copy(&script, i, desk_copy);
         }
     }
     CHECK(world_holds(world)); /* a rebuild must not change when anything is due */
@@ -171,8 +230,15 @@ static void test_erasure(const struct erasure *erasure)
     world_copy(world, "hub");
     script_wait_until(&script, world->clock.wall + ERASURE_LOG_DELAY_S);
     erasure_empty_log(world->kiosks[0].store, &next_at); /* as the kiosk's worker does */
-    find_copies(world->folder, script.boxes[erasure->watched], &found);
-    find_copies(world->folder, script.contacts[erasure->watched], &found);
+    if (erasure->steps[0].kind != OP_PRESENT) { /* a check-in has only a contact key to hide */
+        find_copies(world->folder, script.boxes[erasure->watched], &found);
+    }
+    if (erasure->steps[1].kind != OP_CARD) { /* a new card keeps the phone number */
+        find_copies(world->folder, script.contacts[contact], &found);
+    }
+    if (has_desk_copy) {
+        find_copies(world->folder, desk_copy, &found);
+    }
     if (found.len > 0) {
         check_fail("%s: still in%s", erasure->name, found.data);
     }

@@ -5,7 +5,9 @@
 #include <sqlite3.h>
 
 #include "base/str.h"
+#include "core/content/load/content.h"
 #include "core/store/mechanism.h"
+#include "core/store/revision.h"
 #include "service/registry/features.h"
 #include "support/check.h"
 
@@ -29,6 +31,17 @@
 #define A_RECAP "'event':'large.2026-11-23','station':'demo','date':'2026-11-23'"
 #define A_COURSE "'station':'demo','course':'c','day':'2026-11-23','people':['$0']"
 #define A_ROUTINE "'station':'demo','routine':'meet','day':"
+#define A_PIN "'station':'demo','map':'m','thing':'e.1'"
+#define A_RESPONSE(word) "'station':'demo','ref':'','word':'" word "'"
+#define HELD(series)                                                                               \
+    "'event':'" series ".2026-11-23','station':'demo','date':'2026-11-23',"                        \
+    "'version':1,'came':20,'minutes':60,'words':'','teams':[]"
+#define HOURS(series, minutes) "'op':'$0','event':'" series ".2026-11-23','minutes':" #minutes
+#define AN_AMOUNT "'station':'demo','figure':'seen','grid':'g1','n':3,'words':'W',"
+#define CONTENT "SELECT kind, id, body FROM content ORDER BY 1, 2"
+#define AN_EDIT                                                                                    \
+    "'station':'demo','edits':[{'kind':'station','id':'demo','key':'phone','was':'000-0101',"      \
+    "'now':'000-0102'}]"
 
 /* The last step undoes the one before it. */
 static const struct undo {
@@ -53,7 +66,9 @@ static const struct undo {
       {OP_BOOK, A_BOOKING(1), 3},
       {OP_SESSION_OFF, "'session':'small.2026-11-25','note':'N'", 0},
       {OP_SESSION_ON, "'session':'small.2026-11-25'", 0}}},
-    {"request", OPEN_REQUESTS, {{OP_FILE, A_REQUEST, 3}, {OP_WITHDRAW, THE_TICKET, 0}}},
+    {"request request_promise",
+     OPEN_REQUESTS,
+     {{OP_FILE, A_REQUEST, 3}, {OP_WITHDRAW, THE_TICKET, 0}}},
     {"request", OPEN_REQUESTS, {TAKEN, {OP_DONE, THE_TICKET, 0}, {OP_REOPEN, THE_TICKET, 0}}},
     {"request", OPEN_REQUESTS, {TAKEN, {OP_DONE, THE_TICKET, 0}, {OP_REDO, THE_TICKET, 0}}},
     {"call",
@@ -105,8 +120,7 @@ static const struct undo {
       {OP_NEED_RECALL, "'ticket':'$T'", 0}}},
     {"recap",
      "SELECT event FROM recap WHERE minutes > 0",
-     {{OP_RECAP, A_RECAP ",'version':1,'came':20,'minutes':60,'words':'','teams':[]", 0},
-      {OP_RECAP_DROP, A_RECAP ",'version':2", 0}}},
+     {{OP_RECAP, HELD("large"), 0}, {OP_RECAP_DROP, A_RECAP ",'version':2", 0}}},
     {"volunteer",
      "SELECT id FROM volunteer WHERE op <> 0",
      {{OP_VOLUNTEER, A_VOLUNTEER, 730}, {OP_VOLUNTEER_END, "'op':'$0'", 0}}},
@@ -123,12 +137,64 @@ static const struct undo {
      {{OP_ROSTER_DONE, A_ROUTINE "'2026-11-16'", 0},
       {OP_ROSTER_DONE, A_ROUTINE "'2026-11-23'", 0},
       {OP_ROSTER_DONE, A_ROUTINE "'2026-11-23','undo':true", 0}}},
+    {"",
+     "",
+     {{OP_GRANT, "'session':'large.2026-11-25','kiosk':'$K','seats':1", 0},
+      {OP_GIVE_BACK, "'session':'large.2026-11-25','seats':1", 0}}},
+    {"publication",
+     CONTENT,
+     {{OP_EDIT, AN_EDIT, 0}, {OP_EDIT_BACK, "'station':'demo','op':'$0'", 0}}},
+    {"publication", CONTENT, {{OP_EDIT, AN_EDIT, 0}, {OP_EDIT_END, "'op':'$0'", 0}}},
+    {"",
+     "",
+     {{OP_BOOK, A_BOOKING(1), 3},
+      {OP_ENTRUST, A_NAME("adult"), 3},
+      {OP_ENTRUST, A_NAME("nobody"), 3}}},
+    {"response_word",
+     "SELECT word FROM response_word WHERE word <> ''",
+     {{OP_RESPOND, A_RESPONSE("storm"), 0}, {OP_RESPOND, A_RESPONSE(""), 0}}},
+    {"",
+     "",
+     {{OP_VOLUNTEER, A_VOLUNTEER, 730},
+      {OP_RECAP, HELD("large"), 0},
+      {OP_VOLUNTEER_HOURS, HOURS("large", 60), 0},
+      {OP_VOLUNTEER_HOURS, HOURS("large", 0), 0}}},
+    {"",
+     "",
+     {{OP_VOLUNTEER, A_VOLUNTEER, 730},
+      {OP_RECAP, HELD("small"), 0},
+      {OP_VOLUNTEER_HOURS, HOURS("small", 30), 0},
+      {OP_RECAP, HELD("large"), 0},
+      {OP_VOLUNTEER_HOURS, HOURS("large", 60), 0},
+      {OP_VOLUNTEER_HOURS, HOURS("large", 0), 0}}},
+    {"",
+     "",
+     {{OP_SUPPLEMENT, AN_AMOUNT "'first':'2026-11-02','last':'2026-11-02'", 0},
+      {OP_SUPPLEMENT_DROP, "'station':'demo','op':'$0'", 0}}},
+    {"",
+     "",
+     {{OP_SUPPLEMENT, AN_AMOUNT "'first':'2026-10-01','last':'2026-10-31','batch':'ab'", 0},
+      {OP_SUPPLEMENT_DROP, "'station':'demo','batch':'ab'", 0}}},
+    {"", "", {{OP_MAP_PIN, A_PIN ",'x':10,'y':20", 0}, {OP_MAP_PIN, A_PIN, 0}}},
+    {"correction",
+     "",
+     {{OP_BOOK, "'session':'small.2026-11-24','pool':'hub','seats':1", 3},
+      {OP_CHECK_IN, THE_TICKET, 0},
+      {OP_CHECK_IN_UNDO, THE_TICKET, 0}}},
+    {"correction thing_act stock",
+     LOANS,
+     {{OP_HAND_OUT, A_HAND_OUT, 9}, {OP_HAND_OUT_UNDO, "'op':'$0'", 0}}},
+    {"correction", "", {{OP_PRESENT, "'what':'rider'", 1}, {OP_PRESENT_UNDO, "'op':'$0'", 0}}},
+    {"import_run import_row",
+     "",
+     {{OP_IMPORT_BEGIN, AN_IMPORT, 0},
+      {OP_RESIDENT, A_RESIDENT ",'import':'$0'", 30},
+      {OP_IMPORT_UNDO, "'station':'demo','undo':'$0'", 0}}},
 };
 
-/* A new op kind must get a case above, or be added to one of these two lists. */
-static const char undo_without_case[] =
-    "give_back edit_back edit_end entrust respond volunteer_hours supplement_drop map_pin "
-    "import_undo import_revert check_in_undo hand_out_undo present_undo";
+/* A new op kind must get a case above, or be added to one of these two lists. The first has
+ * the ops that the hub makes by itself to carry out one of those cases. */
+static const char undo_made_by_case[] = "import_revert";
 static const char undo_nothing[] =
     "book check_in miss file confirm rate take work done refuse transfer call call_answer "
     "call_close publish enroll retire grant promote erase change member member_end open tell delay "
@@ -137,7 +203,8 @@ static const char undo_nothing[] =
     "whistle alarm_ahead alarm_take alarm_arrive alarm_close reach inspect resident building "
     "care_open care_look care_assess care_sign care_steward care_begin care_enter care_wish post "
     "posting_change posting_lapse posting_back offer_enter offer_renew offer_look need_order recap "
-    "volunteer roster_add roster_change census supplement import_begin import_end loan_look release";
+    "volunteer roster_add roster_change census supplement loan_look release import_begin "
+    "import_end read reprint";
 
 static bool has_word(const char *words, const char *word)
 {
@@ -201,12 +268,31 @@ static void expect_same(enum op_kind kind, const char *before, const char *after
     }
 }
 
+/* The hub accepts an edit only of content that passes the checks of `yizhanctl load`. */
+static void load_complete_content(struct world *world)
+{
+    struct arena arena = {0};
+    struct content_report report;
+    const struct content_row *rows = NULL;
+    size_t n = 0;
+    int64_t revision = 0;
+    CHECK_INT(content_read(mechanisms, "tests/support/station", day_of_instant(world->clock.wall),
+                           &arena, &report, &rows, &n),
+              OK);
+    CHECK_INT(revision_publish(world->hub.store, rows, n, NULL, &revision), OK);
+    arena_fini(&arena);
+    world_settle(world);
+}
+
 /* Returns the kind of the undoing op. */
 static enum op_kind test_undo(const struct undo *undo)
 {
     struct script script;
     size_t i = 0;
     script_start(&script);
+    if (undo->steps[0].kind == OP_EDIT) {
+        load_complete_content(&script.world);
+    }
     for (; undo->steps[i + 2].members != NULL; i++) {
         script_expect(&script, i, &undo->steps[i]);
     }
@@ -236,7 +322,7 @@ int main(void)
     }
     for (int kind = 0; kind < OP_KIND_COUNT; kind++) {
         const char *word = op_kind_word((enum op_kind)kind);
-        if (has_case[kind] + has_word(undo_without_case, word) + has_word(undo_nothing, word) !=
+        if (has_case[kind] + has_word(undo_made_by_case, word) + has_word(undo_nothing, word) !=
             1) {
             check_fail("the op %s needs a case in test_undo.c, or a place in one of its lists",
                        word);
