@@ -22,7 +22,7 @@ static void begin_effect(struct application *a)
            "INSERT INTO import_run(id, station, file, batch, attempt, by, at, state, total,"
            " last_op, last_at) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, 'open', ?8, ?9, ?7)"
            " ON CONFLICT(id) DO UPDATE SET attempt = ?5, state = 'open', total = done + ?8,"
-           " batch = max(batch, ?4), last_op = ?9, last_at = ?7",
+           " batch = CASE WHEN batch > ?4 THEN batch ELSE ?4 END, last_op = ?9, last_at = ?7",
            "ssssssiii", id, a->body.station, row_text(body, "file"), row_text(body, "batch"),
            attempt, a->body.by, a->judged_at, row_int(body, "total"), a->n);
 }

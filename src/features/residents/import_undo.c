@@ -121,7 +121,7 @@ static bool revert_resident(struct application *a, const struct import_run *run,
     if (is_new) {
         people_remove(a, &person);
         db_run(a->store->db,
-               "UPDATE import_run SET last_number = max(last_number, ?2) WHERE id = ?1", "si",
+               "UPDATE import_run SET last_number = ?2 WHERE id = ?1 AND last_number < ?2", "si",
                run->id, (int64_t)person.number);
     } else {
         people_restore(a, &person, row->was_op, row->was);

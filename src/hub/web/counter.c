@@ -468,6 +468,7 @@ static enum counter_next take(struct turn *turn)
 
 static enum counter_next route(struct turn *turn)
 {
+    find_out_where(turn);
     const char *path = turn->request->path;
     if (turn->request->form != NULL) {
         return str_equal(path, COUNTER_IMPORT) ? counter_import_take(turn) : take(turn);
@@ -501,7 +502,6 @@ enum counter_next counter_ask(struct counter *counter, struct store *store, stru
         turn.session->is_in_use = true;
         pthread_mutex_unlock(&counter->mutex);
     }
-    find_out_where(&turn);
     job->counter = counter;
     job->lang = turn.lang;
     job->is_secure = request->is_secure;

@@ -86,7 +86,7 @@ static void test_report(const struct demo *demo)
               "expected next year's calendar 60 days before that");
     CHECK_STR(
         content_note_line((struct arena *)&demo->arena, &demo->report.notes[1]),
-        "kiosk-config/calendar-2027.yaml:5:3: warning: the holidays for 2027 are not announced "
+        "kiosk-config/calendar-2027.yaml:6:3: warning: the holidays for 2027 are not announced "
         "yet; expected them here once they are");
     struct arena arena = {0};
     struct content_report early;
