@@ -13,7 +13,7 @@ const char format_12_figures[] =
     " SELECT r.op, r.kiosk, coalesce(o.data ->> 'due_at', 0) FROM request r JOIN op o ON o.n = r.op"
     " WHERE EXISTS(SELECT 1 FROM meta WHERE key = 'role' AND value = 'hub');"
     "CREATE INDEX request_promise_due ON request_promise(kiosk, due_at);"
-    "CREATE INDEX ticket_event_reopen ON ticket_event(at) WHERE kind = 'reopen';"
+    "CREATE INDEX ticket_event_done ON ticket_event(at) WHERE kind = 'done';"
 
     /* One row for each load that added, changed or removed an object by which figures select their
        rows (features/stats/indicators/subjects.h). */

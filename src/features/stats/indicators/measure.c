@@ -203,15 +203,16 @@ static void read_due(struct reading *reading)
 #define RATED_BEFORE_REOPENING                                                                     \
     "SELECT " DAY("done_at") ", 1, grid, kind, ticket, '', '', 0,"                                 \
     " CASE WHEN rating >= 4 THEN 12 ELSE 4 END"                                                    \
-    " FROM (SELECT r.grid, r.kind, r.ticket, o.body ->> 'rating' AS rating,"                       \
-    "  (SELECT d.at FROM ticket_event d WHERE d.ticket = e.ticket AND d.turn < e.turn"             \
-    "   AND d.kind = 'done' ORDER BY d.turn DESC LIMIT 1) AS done_at"                              \
-    "  FROM (SELECT ticket, max(turn) AS turn FROM ticket_event INDEXED BY ticket_event_reopen"    \
-    "   WHERE kind = 'reopen' AND at >= ?2 GROUP BY ticket) reopened"                              \
-    "  CROSS JOIN request r ON r.ticket = reopened.ticket"                                         \
-    "  CROSS JOIN ticket_event e ON e.ticket = r.ticket AND e.turn < reopened.turn"                \
-    "  CROSS JOIN op o ON o.n = e.turn / 1024 WHERE e.kind = 'rate' AND r.kiosk" KIOSKS ")"        \
-    " WHERE rating > 0" WITHIN("done_at")
+    " FROM (SELECT r.grid, r.kind, r.ticket, o.body ->> 'rating' AS rating, d.at AS done_at"       \
+    "  FROM ticket_event d INDEXED BY ticket_event_done"                                           \
+    "  CROSS JOIN ticket_event e ON e.ticket = d.ticket AND e.turn > d.turn AND e.kind = 'rate'"   \
+    "  CROSS JOIN request r ON r.ticket = d.ticket CROSS JOIN op o ON o.n = e.turn / 1024"         \
+    "  WHERE d.kind = 'done'" WITHIN("d.at") " AND r.kiosk" KIOSKS                                 \
+    "  AND EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = d.ticket"                         \
+    "   AND x.turn > e.turn AND x.kind = 'reopen')"                                                \
+    "  AND NOT EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = d.ticket"                     \
+    "   AND x.turn > d.turn AND x.turn < e.turn AND x.kind = 'done'))"                             \
+    " WHERE rating > 0"
 /* clang-format on */
 static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 4 &&
                   COUNTED_SATISFIED == 8 && COUNTED_DELAYED == 16,

@@ -84,7 +84,7 @@ static void end(struct scene *scene)
 {
     struct db *db = store_db(scene->world.hub.store);
     db_script(db, "DROP TABLE request_promise; DROP TABLE content_version;"
-                  "DROP INDEX ticket_event_reopen");
+                  "DROP INDEX ticket_event_done");
     db_script(db, format_12_figures);
     CHECK_INT(db_status(db), OK);
     arena_fini(&scene->arena);
