@@ -11,6 +11,9 @@ enum { DAYS_LEAST = 10000 };
 /* ECMA-376, 18.8.30; from 27 to 36 and from 50 on as Chinese editions have them. */
 enum shown shown_by_id(int64_t id)
 {
+    if (id == 2) {
+        return SHOWN_TWO_PLACES;
+    }
     if (id == 9 || id == 10) {
         return SHOWN_PERCENT;
     }
@@ -25,6 +28,9 @@ enum shown shown_by_id(int64_t id)
 enum shown shown_by_code(const char *code)
 {
     bool has_day = false, has_time = false, has_m = false, has_percent = false;
+    if (strcspn(code, "_;") == strlen("0.00") && strncmp(code, "0.00", strlen("0.00")) == 0) {
+        return SHOWN_TWO_PLACES;
+    }
     for (const char *at = code; *at != '\0' && *at != ';'; at += *at != '\0') {
         int sign = tolower((unsigned char)*at);
         if (sign == '"') {
@@ -53,6 +59,10 @@ struct cell shown_cell(struct cell cell, enum shown shown, struct arena *arena)
     char *end = NULL;
     double n = cell.is_number && shown != SHOWN_PLAIN ? strtod(cell.text, &end) : 0;
     if (end == NULL || end == cell.text || *end != '\0') {
+        return cell;
+    }
+    if (shown == SHOWN_TWO_PLACES) {
+        cell.has_two_places = true;
         return cell;
     }
     if (shown == SHOWN_PERCENT) {

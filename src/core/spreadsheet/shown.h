@@ -5,7 +5,7 @@
 
 #include "core/spreadsheet/spreadsheet.h"
 
-enum shown { SHOWN_PLAIN, SHOWN_DATE, SHOWN_TIME, SHOWN_PERCENT };
+enum shown { SHOWN_PLAIN, SHOWN_DATE, SHOWN_TIME, SHOWN_PERCENT, SHOWN_TWO_PLACES };
 
 /* Of the formats that a file names by their number alone. */
 enum shown shown_by_id(int64_t id);

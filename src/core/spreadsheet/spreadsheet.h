@@ -23,10 +23,13 @@ enum {
 };
 
 struct cell {
-    const char *text; /* UTF-8 in one line, without blanks at its ends; never NULL */
-    bool is_number;   /* xlsx: it was saved as one, of which 15 digits are kept */
-    bool is_date;     /* … and its format shows it as a day */
-    bool is_merged;   /* it lies under another, whose text it has */
+    const char *text;    /* UTF-8 in one line, without blanks at its ends; never NULL */
+    bool is_number;      /* xlsx: it was saved as one, of which 15 digits are kept */
+    bool is_date;        /* … and its format shows it as a day */
+    bool is_merged;      /* it lies under another, whose text it has */
+    bool has_two_places; /* its format shows the number 1945.1 as 1945.10 */
+    bool is_struck;      /* xlsx: all of its text is struck through */
+    bool has_struck;     /* xlsx: all or part of its text is struck through */
 };
 
 struct sheet {
@@ -35,6 +38,7 @@ struct sheet {
     size_t rows, columns;
     struct cell *cells;
     size_t hidden_rows; /* that have something; they are read as the others */
+    size_t struck;      /* cells that have struck-through text */
     size_t unsaved;     /* formulas whose result was not saved, which are empty */
     size_t strays;      /* single cells far outside the table, which are left out */
     bool is_column_hidden[SPREADSHEET_COLUMNS_MAX];

@@ -15,6 +15,9 @@ struct span {
     size_t top, left, bottom, right;
 };
 
+/* A text can consist of runs. A run has a font of its own, or else that of its cell. */
+enum run { RUN_AS_CELL = 1, RUN_PLAIN = 2, RUN_STRUCK = 4 };
+
 struct xlsx {
     struct gather *gather;
     struct workbook *book;
@@ -25,20 +28,24 @@ struct xlsx {
     const char *strings_part, *styles_part;
     uint8_t formats[FORMATS_MAX]; /* enum shown, by a format's id */
     struct buf styles;            /* enum shown in a byte, by the number that cells name */
-    bool is_in_formats, is_in_styles;
-    struct buf strings; /* const char *: those that cells share */
-    struct buf spans;   /* struct span: the merged cells of the sheet being read */
+    struct buf struck_fonts, struck_styles; /* a byte each: 1 if it strikes text through */
+    bool is_in_formats, is_in_fonts, is_in_styles;
+    struct buf string_runs; /* a byte for each shared string: the kinds of run it has */
+    struct buf strings;     /* const char *: those that cells share */
+    struct buf spans;       /* struct span: the merged cells of the sheet being read */
     /* the part being read */
     void (*begin)(struct xlsx *x, const char *name, const char **attributes);
     void (*end)(struct xlsx *x, const char *name);
     int depth;
     bool is_text, is_phonetic;
     struct buf text;
+    enum run run;
+    unsigned runs; /* the kinds of run in `text` */
     size_t row, column, next_row;
     char type[16];
     enum shown shown;
     struct sheet *sheet;
-    bool is_hidden_row, is_formula;
+    bool is_hidden_row, is_formula, is_struck_style;
 };
 
 /* ---- XML, whatever its prefixes are ---- */
@@ -64,6 +71,12 @@ static bool is_true(const char *value)
     return str_equal(value, "1") || str_equal(value, "true");
 }
 
+static bool is_strike(const char *name, const char **attributes)
+{
+    return str_equal(name, "strike") &&
+           (attribute(attributes, "val")[0] == '\0' || is_true(attribute(attributes, "val")));
+}
+
 static void on_begin(void *ctx, const char *name, const char **attributes)
 {
     struct xlsx *x = ctx;
@@ -73,6 +86,11 @@ static void on_begin(void *ctx, const char *name, const char **attributes)
     }
     x->is_phonetic = x->is_phonetic || str_equal(name, "rPh");
     x->is_text = !x->is_phonetic && (str_equal(name, "t") || str_equal(name, "v"));
+    if (str_equal(name, "rPr")) {
+        x->run = RUN_PLAIN;
+    } else if (x->run == RUN_PLAIN && is_strike(name, attributes)) {
+        x->run = RUN_STRUCK;
+    }
     if (x->begin != NULL) {
         x->begin(x, name, attributes);
     }
@@ -85,6 +103,7 @@ static void on_end(void *ctx, const char *name)
     x->depth--;
     x->is_phonetic = x->is_phonetic && !str_equal(name, "rPh");
     x->is_text = false;
+    x->run = str_equal(name, "r") ? RUN_AS_CELL : x->run;
     if (x->end != NULL) {
         x->end(x, name);
     }
@@ -95,6 +114,9 @@ static void on_text(void *ctx, const char *text, int len)
     struct xlsx *x = ctx;
     if (x->is_text && x->text.len <= SPREADSHEET_TEXT_MAX) {
         buf_append(&x->text, text, (size_t)len);
+        for (int i = 0; i < len; i++) {
+            x->runs |= (unsigned char)text[i] > ' ' ? (unsigned)x->run : 0;
+        }
     }
 }
 
@@ -146,6 +168,7 @@ static const char *take_text(struct xlsx *x)
     }
     const char *text = gather_text(x->gather, &x->text);
     buf_clear(&x->text);
+    x->runs = 0;
     return text;
 }
 
@@ -199,6 +222,7 @@ static void end_in_strings(struct xlsx *x, const char *name)
     if (str_equal(name, "si") && x->strings.len / sizeof(char *) >= SPREADSHEET_CELLS_MAX) {
         gather_fail(x->gather, SPREADSHEET_TOO_LARGE);
     } else if (str_equal(name, "si")) {
+        buf_putc(&x->string_runs, (char)x->runs);
         const char *text = take_text(x);
         buf_append(&x->strings, (const void *)&text, sizeof text);
     }
@@ -211,11 +235,19 @@ static void begin_in_styles(struct xlsx *x, const char *name, const char **attri
     bool has_id = str_to_int(attribute(attributes, "numFmtId"), 0, FORMATS_MAX - 1, &id);
     if (x->depth == 2) {
         x->is_in_formats = str_equal(name, "numFmts");
+        x->is_in_fonts = str_equal(name, "fonts");
         x->is_in_styles = str_equal(name, "cellXfs");
+    } else if (x->is_in_fonts && str_equal(name, "font")) {
+        buf_putc(&x->struck_fonts, 0);
+    } else if (x->is_in_fonts && x->struck_fonts.len > 0 && is_strike(name, attributes)) {
+        x->struck_fonts.data[x->struck_fonts.len - 1] = 1;
     } else if (x->is_in_formats && has_id && str_equal(name, "numFmt")) {
         x->formats[id] = (uint8_t)shown_by_code(attribute(attributes, "formatCode"));
     } else if (x->is_in_styles && str_equal(name, "xf") && x->styles.len < STYLES_MAX) {
         buf_putc(&x->styles, (char)(has_id ? x->formats[id] : SHOWN_PLAIN));
+        bool has_font =
+            str_to_int(attribute(attributes, "fontId"), 0, (int64_t)x->struck_fonts.len - 1, &id);
+        buf_putc(&x->struck_styles, (char)(has_font && x->struck_fonts.data[id] != 0));
     }
 }
 
@@ -279,9 +311,11 @@ static void begin_in_sheet(struct xlsx *x, const char *name, const char **attrib
             gather_fail(x->gather, SPREADSHEET_DAMAGED);
         }
         str_copy(x->type, sizeof x->type, attribute(attributes, "t"));
-        x->shown = str_to_int(attribute(attributes, "s"), 0, (int64_t)x->styles.len - 1, &number)
-                       ? (enum shown)x->styles.data[number]
-                       : SHOWN_PLAIN;
+        bool has_style =
+            str_to_int(attribute(attributes, "s"), 0, (int64_t)x->styles.len - 1, &number);
+        x->shown = has_style ? (enum shown)x->styles.data[number] : SHOWN_PLAIN;
+        x->is_struck_style = has_style && x->struck_styles.data[number] != 0;
+        x->runs = 0;
         x->is_formula = false;
         buf_clear(&x->text);
     } else if (str_equal(name, "mergeCell")) {
@@ -297,6 +331,7 @@ static void end_in_sheet(struct xlsx *x, const char *name)
     if (!str_equal(name, "c")) {
         return;
     }
+    unsigned runs = x->runs;
     struct cell cell = {.text = take_text(x),
                         .is_number = x->type[0] == '\0' || str_equal(x->type, "n")};
     int64_t index = 0;
@@ -307,6 +342,7 @@ static void end_in_sheet(struct xlsx *x, const char *name)
         }
         memcpy((void *)&cell.text, x->strings.data + (size_t)index * sizeof(char *),
                sizeof cell.text);
+        runs = (unsigned char)x->string_runs.data[index];
     }
     if (cell.text[0] != '\0') {
         x->sheet->hidden_rows += x->is_hidden_row;
@@ -314,7 +350,12 @@ static void end_in_sheet(struct xlsx *x, const char *name)
     } else {
         x->sheet->unsaved += x->is_formula && cell.is_number;
     }
-    gather_cell(x->gather, x->row, x->column++, shown_cell(cell, x->shown, x->gather->arena));
+    unsigned struck = RUN_STRUCK | (x->is_struck_style ? RUN_AS_CELL : 0);
+    cell = shown_cell(cell, x->shown, x->gather->arena);
+    cell.has_struck = cell.text[0] != '\0' && (runs & struck) != 0;
+    cell.is_struck = cell.has_struck && (runs & ~struck) == 0;
+    x->sheet->struck += cell.has_struck;
+    gather_cell(x->gather, x->row, x->column++, cell);
 }
 
 static void fill_merged(struct xlsx *x, struct sheet *sheet, struct span span)
@@ -375,7 +416,7 @@ static void read_parts(struct xlsx *x)
 
 void xlsx_read(struct gather *gather, const void *bytes, size_t len, struct workbook *book)
 {
-    struct xlsx x = {.gather = gather, .book = book};
+    struct xlsx x = {.gather = gather, .book = book, .run = RUN_AS_CELL};
     zip_source_t *source = zip_source_buffer_create(bytes, len, 0, NULL);
     x.zip = source != NULL ? zip_open_from_source(source, ZIP_RDONLY, NULL) : NULL;
     if (x.zip == NULL) {
@@ -387,6 +428,9 @@ void xlsx_read(struct gather *gather, const void *bytes, size_t len, struct work
     zip_discard(x.zip);
     buf_wipe(&x.text);
     buf_fini(&x.strings);
+    buf_fini(&x.string_runs);
     buf_fini(&x.styles);
+    buf_fini(&x.struck_fonts);
+    buf_fini(&x.struck_styles);
     buf_fini(&x.spans);
 }

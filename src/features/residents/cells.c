@@ -319,9 +319,12 @@ const char *row_birth(const struct sheet_row *row, int column)
     }
     /* A year is no count of days, and the number 1941.1 may have been October. */
     if (whole == 4 && text[0] <= '2') {
-        born = is_number && str_equal(text + whole, ".1")
-                   ? NULL
-                   : birth_read(text, import->today, import->arena);
+        if (!is_number || !str_equal(text + whole, ".1")) {
+            born = birth_read(text, import->today, import->arena);
+        } else if (cell_of(row, column).has_two_places) {
+            born =
+                birth_read(arena_printf(import->arena, "%s0", text), import->today, import->arena);
+        }
     } else if ((is_number || whole == 5) && workbook_day(&import->book, text, &day)) {
         born = whole >= 4 ? birth_words(day, import->today, import->arena) : NULL;
     } else {

@@ -210,6 +210,7 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
         tell_unread(import, sheet, header);
     }
     tell_count(import, sheet, MSG_IMPORT_HIDDEN_ROWS, sheet->hidden_rows);
+    tell_count(import, sheet, MSG_IMPORT_STRUCK, sheet->struck);
     tell_count(import, sheet, MSG_IMPORT_UNSAVED, sheet->unsaved);
     tell_count(import, sheet, MSG_IMPORT_STRAYS, sheet->strays);
     if (rows[kind].kind->take != NULL) {

@@ -93,6 +93,9 @@ static void read_other_heading(struct finding *f, const char *word, struct headi
     if (hardship != NULL) {
         out->field = FIELD_TICK;
         out->class_id = hardship->id;
+    } else if (sheet_is_among(word, MSG_COLUMN_SERVED)) {
+        out->field = FIELD_NAME;
+        out->is_role_only = true;
     } else if (sheet_begins(word + sheet_begins(word, MSG_COLUMN_WHETHER), MSG_CELL_DEPARTED) > 0) {
         out->field = FIELD_DEPARTED;
     } else if (sheet_begins(word, MSG_COLUMN_WHETHER) == 0 &&
@@ -172,6 +175,14 @@ static bool is_upper_row(struct finding *f, size_t row)
     return own > 1 && known > 0 && below > 0;
 }
 
+/* Under 联系方式, the headings 本人 and 子女 say whose phone a column holds. */
+static bool is_phone_of(struct finding *f, const char *group, const char *word)
+{
+    return (sheet_is_among(word, MSG_ROLE_RESIDENT) || sheet_is_among(word, MSG_ROLE_CONTACT)) &&
+           !sheet_is_among(word, MSG_ROLE_ANY_CONTACT) &&
+           read_heading(f, group).field == FIELD_PHONE;
+}
+
 static void read_two_rows(struct finding *f, size_t row)
 {
     const char *group = "";
@@ -182,8 +193,10 @@ static void read_two_rows(struct finding *f, size_t row)
         /* A CSV has no merged cells, so there a group reaches over the empty cells to its right. */
         group = is_single ? "" : upper.text[0] != '\0' ? upper.text : group;
         *heading = read_heading(f, is_single ? upper.text : lower.text);
-        if (heading->field == FIELD_NONE && !is_single &&
-            read_heading(f, group).field == FIELD_NONE) {
+        if (is_phone_of(f, group, heading->word)) {
+            *heading = read_heading(f, arena_printf(f->scratch, "%s%s", heading->word, group));
+        } else if (heading->field == FIELD_NONE && !is_single &&
+                   read_heading(f, group).field == FIELD_NONE) {
             *heading = read_heading(f, arena_printf(f->scratch, "%s%s", group, lower.text));
             heading->text = lower.text;
         }

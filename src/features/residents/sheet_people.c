@@ -17,7 +17,8 @@ struct pending {
     const struct hardship *hardship;
     const char *class_at, *skipped_at; /* the cells that said so */
     bool is_class_unclear;
-    bool is_new_list; /* a title is about something other than a place */
+    bool is_class_denied; /* a title speaks against the class, so no other title can settle it */
+    bool is_new_list;     /* a title is about something other than a place */
 };
 
 struct walk {
@@ -41,33 +42,41 @@ static struct sheet_row row_at(const struct walk *walk, size_t row, const int *a
 
 /* ---- titles ---- */
 
-/* 残疾人名册 gives everyone a class, but 其中残疾人4人 and 含残疾人 do not. */
+/* 残疾人名册 and 低保对象名单 give everyone a class. A title that only mentions one gets a remark
+ * instead: 其中残疾人4人, 含残疾人, 高龄产妇名单, 取消低保人员名单, or a title with two classes. */
 static bool read_title_class(struct walk *walk, const char *word, const char *place,
                              bool is_counted)
 {
     const struct import *import = walk->import;
-    const struct hardship *called = people_class_called(import, word);
+    const struct hardship *called = people_class_called(import, word), *found = called;
     struct pending *pending = &walk->pending;
-    bool is_found = false;
-    for (size_t i = 0; i < catalogue_len(import->catalogue, CONTENT_HARDSHIP); i++) {
+    bool is_clear = true;
+    for (size_t i = 0; called == NULL && i < catalogue_len(import->catalogue, CONTENT_HARDSHIP);
+         i++) {
         const struct hardship *one = &catalogue_hardships(import->catalogue)[i];
-        const char *name = text_in(one->name, LANG_ZH), *at = strstr(word, name);
-        if (one != called &&
-            (at == NULL || !catalogue_is_for(one->station, import->request->station))) {
-            continue;
+        bool is_full_name = false;
+        const char *rest = people_class_within(import, one, word, &is_full_name);
+        if (rest != NULL) {
+            is_clear =
+                found == NULL && strspn(rest, "0123456789:") == 0 &&
+                (is_full_name || rest[0] == '\0' || sheet_begins(rest, MSG_TITLE_AFTER_CLASS) > 0);
+            found = one;
         }
-        size_t digits = at != NULL ? strspn(at + strlen(name), "0123456789:") : 0;
-        bool is_clear = !is_counted && digits == 0 && sheet_find(word, MSG_TITLE_NOT_ALL) == NULL;
-        bool is_known = pending->hardship != NULL && !pending->is_class_unclear;
-        if (is_clear || !is_known) {
-            pending->is_class_unclear =
-                !is_clear || (pending->hardship != NULL && pending->hardship != one);
-            pending->hardship = one;
-            pending->class_at = place;
-        }
-        is_found = true;
     }
-    return is_found;
+    if (found == NULL) {
+        return false;
+    }
+    is_clear = is_clear && !is_counted && sheet_find(word, MSG_TITLE_NOT_ALL) == NULL;
+    bool is_known = pending->hardship != NULL && !pending->is_class_unclear;
+    bool is_denied = (called == NULL && sheet_find(word, MSG_TITLE_NOT_NOW) != NULL) ||
+                     (is_clear && is_known && pending->hardship != found);
+    if (!pending->is_class_denied && (is_clear || is_denied || !is_known)) {
+        pending->is_class_denied = is_denied;
+        pending->is_class_unclear = !is_clear || is_denied;
+        pending->hardship = found;
+        pending->class_at = place;
+    }
+    return true;
 }
 
 /* Returns whether the title was understood. `is_counted` means that a number follows it. */

@@ -89,6 +89,9 @@ bool people_header_read(struct import *import, const struct sheet *sheet, size_t
 
 /* The station's class of need that is called by this word, or NULL. */
 const struct hardship *people_class_called(const struct import *import, const char *word);
+/* Finds the longest name of a class within a text, and returns what follows it, or NULL. */
+const char *people_class_within(const struct import *import, const struct hardship *hardship,
+                                const char *word, bool *is_full_name);
 /* Adds the residents of a row to import->people. */
 void people_row_read(const struct sheet_row *row, const struct people_table *table,
                      const struct people_titles *titles);

@@ -42,6 +42,51 @@ const struct hardship *people_class_called(const struct import *import, const ch
     return NULL;
 }
 
+/* The short English names are not searched for, because "old" also occurs in "household". */
+const char *people_class_within(const struct import *import, const struct hardship *hardship,
+                                const char *word, bool *is_full_name)
+{
+    struct cell_text name;
+    const char *rest = NULL;
+    size_t longest = 0;
+    if (word[0] == '\0' || !catalogue_is_for(hardship->station, import->request->station)) {
+        return NULL;
+    }
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        const char *at =
+            strstr(word, sheet_word_in(&name, text_in(hardship->name, (enum lang)lang)));
+        if (at != NULL && name.word[0] != '\0') {
+            *is_full_name = true;
+            return at + strlen(name.word);
+        }
+    }
+    *is_full_name = false;
+    for (const char *next = text_in(hardship->found_by, LANG_ZH);
+         next != NULL && *(next += strspn(next, " ")) != '\0';) {
+        size_t len = strcspn(next, " ");
+        (void)snprintf(name.word, sizeof name.word, "%.*s", (int)len, next);
+        const char *at = strstr(word, name.word);
+        if (at != NULL && len > longest) {
+            rest = at + strlen(name.word);
+            longest = len;
+        }
+        next += len;
+    }
+    return rest;
+}
+
+static bool mentions_class(const struct import *import, const char *word)
+{
+    bool unused = false;
+    for (size_t i = 0; i < catalogue_len(import->catalogue, CONTENT_HARDSHIP); i++) {
+        if (people_class_within(import, &catalogue_hardships(import->catalogue)[i], word,
+                                &unused) != NULL) {
+            return true;
+        }
+    }
+    return people_class_called(import, word) != NULL;
+}
+
 static const char *classes_expected(struct import *import)
 {
     const char *names[24];
@@ -98,7 +143,11 @@ static const char *add_ticks(const struct sheet_row *row, const struct people_ta
         }
         const char *word = sheet_word_in(&text, row_cell(&view, 0));
         const struct hardship *named = people_class_called(row->import, word);
-        if (sheet_is_among(word, MSG_CELL_YES) || str_equal(word, "1") ||
+        bool is_grade = sheet_ends(word, MSG_CELL_GRADES) > 0 &&
+                        sheet_find(word, MSG_TITLE_NOT_NOW) == NULL &&
+                        sheet_find(word, MSG_TITLE_NOT_ALL) == NULL &&
+                        sheet_find(word, MSG_CELL_RELATIVES) == NULL;
+        if (is_grade || sheet_is_among(word, MSG_CELL_YES) || str_equal(word, "1") ||
             (named != NULL && str_equal(named->id, table->columns[i].class_id))) {
             classes = classes_with(classes, table->columns[i].class_id, true, row->import->arena);
         } else {
@@ -131,6 +180,14 @@ static const char *take_name(const struct sheet_row *row)
     const char *word = sheet_word_in(&text, row_cell(row, FIELD_NAME));
     char *bracket = strchr(text.word, '(');
     bool has_departed = sheet_find(word, MSG_CELL_DEPARTED) != NULL;
+    if (cell_at(row, row->at[FIELD_NAME]).is_struck) {
+        row_remark(row, FIELD_NAME, MSG_CELL_STRUCK_NAME);
+        return "";
+    }
+    if (cell_at(row, row->at[FIELD_NAME]).has_struck) {
+        row_mistake(row, FIELD_NAME, IT(row->import, MSG_CELL_UNSTRUCK_NAME));
+        return "";
+    }
     if (has_several_names(row_cell(row, FIELD_NAME), word)) {
         row_mistake(row, FIELD_NAME, IT(row->import, MSG_CELL_ONE_NAME));
         return "";
@@ -156,10 +213,30 @@ static const char *take_name(const struct sheet_row *row)
     return arena_strndup(row->import->arena, name, len - (len > 0 && name[len - 1] == ' '));
 }
 
+/* What a heading such as 性别(1男2女) says that a digit means, or else the word itself. The list
+ * must begin with a digit, because 男1女2 contains 1女 too. */
+static const char *decode_sex(const struct sheet_row *row, const char *word)
+{
+    struct cell_text text;
+    if (strlen(word) != 1 || sheet_longest_number(word) != 1) {
+        return word;
+    }
+    const char *heading = sheet_cell(row->sheet, row->header, (size_t)row->at[FIELD_SEX]).text;
+    const char *list = strchr(sheet_word_in(&text, heading), '(');
+    const char *at =
+        list != NULL && strspn(list + 1, "0123456789") == 1 ? strchr(list, word[0]) : NULL;
+    if (at == NULL) {
+        return word;
+    }
+    at += 1 + strspn(at + 1, "=:.-");
+    size_t len = sheet_begins(at, MSG_CELL_FEMALE) + sheet_begins(at, MSG_CELL_MALE);
+    return len > 0 ? arena_strndup(row->import->arena, at, len) : word;
+}
+
 static const char *take_sex(const struct sheet_row *row)
 {
     struct cell_text text;
-    const char *word = sheet_word_in(&text, row_cell(row, FIELD_SEX));
+    const char *word = decode_sex(row, sheet_word_in(&text, row_cell(row, FIELD_SEX)));
     if (sheet_is_among(word, MSG_CELL_FEMALE) || sheet_is_among(word, MSG_CELL_MALE)) {
         return sheet_is_among(word, MSG_CELL_MALE) ? "m" : "f";
     }
@@ -207,6 +284,27 @@ static void take_contact(const struct sheet_row *row, const struct people_table 
     }
 }
 
+/* Names the struck-through cells that are read for a resident. The first resident of a row also has
+ * its address, its ticks and its contact. */
+static void tell_struck(const struct sheet_row *view, const struct people_table *table,
+                        bool is_first)
+{
+    for (int i = (int)table->left; i < (int)table->right && view->sheet->struck > 0; i++) {
+        bool is_read = is_first && table->columns[i].field == FIELD_TICK;
+        for (int field = is_first ? 0 : FIELD_NAME; field < FIELDS; field++) {
+            is_read = is_read || view->at[field] == i;
+            for (size_t j = 0; is_first && j < table->n; j++) {
+                const struct party *party = &table->parties[j];
+                is_read = is_read || (party->role == PARTY_CONTACT && party->at[field] == i);
+            }
+        }
+        if (is_read && cell_at(view, i).has_struck) {
+            struct sheet_row cell = row_with(view, &i);
+            row_remark(&cell, 0, MSG_CELL_STRUCK);
+        }
+    }
+}
+
 static void add_listed(const struct sheet_row *view, const struct address *address,
                        struct person_details details)
 {
@@ -248,7 +346,7 @@ static enum use read_note(const struct sheet_row *view, const struct people_tabl
     bool is_let = sheet_is_among(word, MSG_CELL_LET);
     if (has_departed || (is_let && table->main->role != PARTY_OWNER)) {
         row_remark(view, 0, MSG_CELL_NOTE_DOUBT);
-    } else if (people_class_called(view->import, word) != NULL) {
+    } else if (mentions_class(view->import, word)) {
         row_remark(view, 0, MSG_CELL_NOTE_CLASS);
     }
     return is_let ? USE_LET : USE_LIVED_IN;
@@ -394,13 +492,17 @@ void people_row_read(const struct sheet_row *row, const struct people_table *tab
             continue;
         }
         is_placed = is_first ? row_address(row, &titles->place, &address) : is_placed;
+        tell_struck(&view, table, is_first);
         details.phone = take_phone(&view);
         take_birth_and_sex(&view, &details);
         details.classes = take_classes(&view);
         /* What the row says without naming anyone is about its first resident. */
-        if (is_first && titles->class_id != NULL && view.at[FIELD_CLASSES] < 0 &&
+        bool has_no_class =
+            details.classes[0] == '\0' && cell_at(row, view.at[FIELD_CLASSES]).text[0] != '\0';
+        if (is_first && titles->class_id != NULL && !has_no_class &&
             (party == table->main || table->main->role == PARTY_HEAD)) {
-            details.classes = titles->class_id;
+            details.classes =
+                classes_with(details.classes, titles->class_id, true, row->import->arena);
         }
         if (is_first) {
             details.classes = add_ticks(row, table, details.classes);

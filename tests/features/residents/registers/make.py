@@ -4,9 +4,11 @@ Every person is invented, and the ID numbers belong to the district 990101, whic
 expected.txt says what each register must give.
 """
 import datetime
+import zipfile
 from pathlib import Path
 
 from openpyxl import Workbook
+from openpyxl.styles import Font
 
 HERE = Path(__file__).parent
 
@@ -42,6 +44,30 @@ def write_xlsx(name, text, merged=""):
     book = new_book()
     add_sheet(book, "Sheet1", text, merged)
     book.save(HERE / name)
+
+
+def write_runs(name, texts, shared=False):
+    """Replaces texts by runs with fonts of their own. A run is a text and 1 if it is struck."""
+    with zipfile.ZipFile(HERE / name) as file:
+        parts = {part: file.read(part).decode() for part in file.namelist()}
+    page, strings = "xl/worksheets/sheet1.xml", ""
+    for index, (text, runs) in enumerate(texts.items()):
+        xml = "".join(f'<r><rPr><strike val="{struck}"/></rPr><t>{run}</t></r>'
+                      for run, struck in runs)
+        strings += f"<si>{xml}</si>"
+        old = f't="inlineStr"><is><t>{text}</t></is>'.encode("ascii", "xmlcharrefreplace").decode()
+        assert old in parts[page], text
+        parts[page] = parts[page].replace(
+            old, f't="s"><v>{index}</v>' if shared else f't="inlineStr"><is>{xml}</is>')
+    if shared:
+        schemas, links = "http://schemas.openxmlformats.org", "xl/_rels/workbook.xml.rels"
+        parts["xl/strings.xml"] = f'<sst xmlns="{schemas}/spreadsheetml/2006/main">{strings}</sst>'
+        parts[links] = parts[links].replace("</Relationships>", (
+            f'<Relationship Type="{schemas}/officeDocument/2006/relationships/sharedStrings" '
+            'Target="strings.xml" Id="strings"/></Relationships>'))
+    with zipfile.ZipFile(HERE / name, "w", zipfile.ZIP_DEFLATED) as file:
+        for part, content in parts.items():
+            file.writestr(part, content)
 
 
 def write_csv(name, text, encoding):
@@ -272,3 +298,24 @@ write_xlsx("30-classes-as-sections.xlsx", """
     #3|郑大寒|纺机新村5-1-202|13900000107
     #4|钱桂香（已故）|纺机新村3-2-301|
     """, "A1:D1 A3:D3 A5:D5 A7:D7")
+
+book = new_book()
+sheet = add_sheet(book, "Sheet1", """
+    姓名|住址|电话|出生年月
+    赵松柏|纺机新村3-2-301|13900000101|#1945.1
+    钱桂香|纺机新村3-2-302|13900000102|
+    孙立秋|纺机新村3-2-401|13900000103|
+    李腊梅|纺机新村3-2-402||
+    吴冬至|纺机新村3-2-501||
+    """)
+sheet["D2"].number_format = "0.00"
+for cell in (*sheet[3], sheet["C4"], sheet["A6"]):
+    cell.font = Font(strike=True)
+book.save(HERE / "31-struck-through.xlsx")
+write_runs("31-struck-through.xlsx", {"李腊梅": [("李腊梅", 1)], "吴冬至": [("吴冬至", 0)]}, shared=True)
+
+write_xlsx("32-name-partly-struck.xlsx", """
+    姓名|住址
+    赵松柏|纺机新村3-2-301
+    """)
+write_runs("32-name-partly-struck.xlsx", {"赵松柏": [("赵松柏", 1), ("钱桂香", 0)]})

@@ -166,7 +166,8 @@ class DoorsTest(StageTest):
         head = self.sign_in("wang", "head")
         door = re.search(r'href="([^"]*/people/import[^"]*)"', head.ask("/counter/ledger/supplement/imports")[1])[1]
         self.assertIn("活动表要有", head.ask(door)[1])
-        for page in (head.ask(door)[1], self.send(head, table="指标,2020\n受理事项,x\n")):
+        at = re.search(r'name="at" value="([^"]*)"', head.ask(door)[1])[1]
+        for page in (head.ask(door)[1], self.send(head, at=at, table="指标,2020\n受理事项,x\n")):
             self.assertIn('href="/counter/ledger/supplement/imports"', page)
         page = self.send(head, plan=self.preview(head, Table("events.xlsx", False).saved()))
         for words in ("已导入", "0 个数，3 场活动", "2 个数，0 场活动"):
