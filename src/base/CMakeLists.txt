@@ -1,1 +1,1 @@
-yizhan_library(base LINKS Threads::Threads ${CMAKE_DL_LIBS})
+yizhan_library(base LINKS Threads::Threads ${CMAKE_DL_LIBS} PkgConfig::SODIUM)

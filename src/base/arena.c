@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/wipe.h"
+
 enum { BLOCK_SIZE = 64 * 1024, ALIGNMENT = 16 };
 
 /* Far more than any frame, request or revision takes: a loop that does not end, which is better
@@ -138,9 +140,8 @@ void arena_rewind(struct arena *arena, struct arena_mark mark)
 
 void arena_wipe(struct arena *arena)
 {
-    /* The blocks are used again, so that no compiler can leave this out. */
     for (struct arena_block *block = arena->first; block != NULL; block = block->next) {
-        memset(block->data, 0, block->touched);
+        wipe_memory(block->data, block->touched);
         block->touched = 0;
     }
     arena_reset(arena);
@@ -255,10 +256,8 @@ char *arena_printf(struct arena *arena, const char *format, ...)
 
 void xfree_wiped(void *p, size_t size)
 {
-    /* What is called through it no compiler knows, so that none can leave it out. */
-    void *(*volatile overwrite)(void *, int, size_t) = memset;
     if (p != NULL) {
-        overwrite(p, 0, size);
+        wipe_memory(p, size);
     }
     free(p);
 }

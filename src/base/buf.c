@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/str.h"
+#include "base/wipe.h"
 
 void buf_fini(struct buf *buf)
 {
@@ -17,10 +18,7 @@ void buf_fini(struct buf *buf)
 
 void buf_wipe(struct buf *buf)
 {
-    volatile char *data = buf->data;
-    for (size_t i = 0; i < buf->cap; i++) {
-        data[i] = '\0';
-    }
+    wipe_memory(buf->data, buf->cap);
     buf_fini(buf);
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/thread.h"
+#include "base/wipe.h"
 
 struct entry_thread {
     struct thread thread;
@@ -31,7 +32,7 @@ static bool take(struct entry_thread *self, bool *closes)
     self->has_close = false;
     if (!*closes) {
         self->at_work = self->query;
-        memset(&self->query, 0, sizeof self->query);
+        wipe_memory(&self->query, sizeof self->query);
         self->has_query = false;
     }
     return true;
@@ -46,11 +47,11 @@ static void answer(struct entry_thread *self)
                        ? entry_ink(self->entry, &self->at_work.ink, &news->answer)
                        : entry_pinyin(self->entry, self->at_work.letters, &news->answer);
     if (news->status != OK) {
-        memset(&news->answer, 0, sizeof news->answer);
+        wipe_memory(&news->answer, sizeof news->answer);
     }
     self->answered(self->ctx, news);
-    memset(&self->at_work, 0, sizeof self->at_work);
-    memset(news, 0, sizeof *news);
+    wipe_memory(&self->at_work, sizeof self->at_work);
+    wipe_memory(news, sizeof *news);
 }
 
 static void *run(void *arg)
@@ -76,7 +77,7 @@ static void dispose(struct entry_thread *self)
 {
     entry_destroy(self->entry);
     thread_fini(&self->thread);
-    memset(self, 0, sizeof *self);
+    wipe_memory(self, sizeof *self);
     free(self);
 }
 
@@ -103,7 +104,7 @@ void entry_thread_ask(struct entry_thread *self, const struct entry_query *query
     if (query->ask == ENTRY_ASK_CLOSE) {
         self->has_close = true;
         self->has_query = false;
-        memset(&self->query, 0, sizeof self->query);
+        wipe_memory(&self->query, sizeof self->query);
     } else {
         self->has_query = true;
         self->query = *query;

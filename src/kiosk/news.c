@@ -6,6 +6,7 @@
 
 #include "base/buf.h"
 #include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/screens/inspect.h"
@@ -159,7 +160,7 @@ void shell_take_news(struct shell *shell, const SDL_UserEvent *user)
         break;
     case NEWS_ENTRY:
         shell_update(shell, &(struct event){.kind = EVENT_ENTRY, .entry = user->data1});
-        memset(user->data1, 0, sizeof(struct entry_news));
+        wipe_memory(user->data1, sizeof(struct entry_news));
         break;
     case NEWS_PRINTER:
         take_printer(shell, user->data1);

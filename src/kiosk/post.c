@@ -6,6 +6,7 @@
 #include <SDL.h>
 
 #include "base/arena.h"
+#include "base/wipe.h"
 
 #define LOG_MODULE "kiosk"
 #include "base/log.h"
@@ -125,7 +126,7 @@ void post_note(void *ctx, const struct note_news *news)
 
 void post_wipe_note(struct note_news *copy)
 {
-    memset(copy, 0, sizeof *copy + copy->ogg_len);
+    wipe_memory(copy, sizeof *copy + copy->ogg_len);
 }
 
 void post_inspect(void *ctx, int64_t client, const char *line)

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/str.h"
 #include "base/thread.h"
+#include "base/wipe.h"
 #include "core/store/erasure.h"
 #include "core/store/replica.h"
 #include "features/publishing/publication.h"
@@ -263,12 +264,12 @@ static bool take(struct worker *self, struct intent *intent, struct asked_phone 
         *intent = self->queue[0];
         self->queue_n--;
         memmove(self->queue, self->queue + 1, (size_t)self->queue_n * sizeof self->queue[0]);
-        memset(&self->queue[self->queue_n], 0, sizeof self->queue[0]);
+        wipe_memory(&self->queue[self->queue_n], sizeof self->queue[0]);
         return true;
     }
     if (self->phone.digits[0] != '\0') {
         *phone = self->phone;
-        memset(&self->phone, 0, sizeof self->phone);
+        wipe_memory(&self->phone, sizeof self->phone);
         return true;
     }
     if (self->desk.ask_id != 0) {

@@ -211,7 +211,7 @@ void fixture_set_back(const char *path)
     if (db_open(&options, &db, why, sizeof why) != OK) {
         abort();
     }
-    db_script(db, "DROP VIEW report_alarm");
+    db_script(db, "DROP VIEW report_alarm; DROP VIEW report_access");
     for (int format = 10; format <= migrations_len; format++) {
         for (size_t part = 0; migrations[format - 1][part] != NULL; part++) {
             drop_all(db, migrations[format - 1][part], "INDEX");

@@ -92,11 +92,11 @@ void ticket_qr_text(const char *public_url, const char number[TICKET_SIZE], cons
     size_t url_len = strlen(public_url);
     size_t token_len = strlen(token);
     assert(size > QR_TEXT_MAX && url_len <= PUBLIC_URL_MAX && strlen(number) == NUMBER_LEN &&
-           token_len == TOKEN_TEXT_LEN);
+           (token_len == TOKEN_TEXT_LEN || token_len == 0));
     memcpy(out, public_url, url_len);
     memcpy(out + url_len, "/T/", PATH_LEN);
     memcpy(out + url_len + PATH_LEN, number, NUMBER_LEN);
-    out[url_len + PATH_LEN + NUMBER_LEN] = '.';
+    out[url_len + PATH_LEN + NUMBER_LEN] = token_len > 0 ? '.' : '\0';
     memcpy(out + url_len + PATH_LEN + NUMBER_LEN + 1, token, token_len + 1);
 }
 

@@ -33,7 +33,6 @@ static const enum extent rights[RIGHT_COUNT][MEMBER_COUNT] = {
     [RIGHT_MACHINE] = {STATIONS, STATIONS, STATIONS},
     [RIGHT_THINGS] = {STATIONS, STATIONS, STATIONS},
     [RIGHT_EDIT] = {NOBODYS, STATIONS, STATIONS},
-    [RIGHT_MEMBERS] = {NOBODYS, NOBODYS, STATIONS},
     [RIGHT_CARE] = {NOBODYS, GRIDS, STATIONS},
 };
 
@@ -55,13 +54,17 @@ static bool covers(enum extent extent, const struct right_matter *matter)
 bool member_may(enum member_role role, enum right right, const struct right_matter *matter)
 {
     assert((size_t)role < MEMBER_COUNT && (size_t)right < RIGHT_COUNT);
-    /* What is told in confidence stays with who has taken it and who answers for all: others do not
-     * take it either. */
-    bool is_open = !matter->is_confidential || right == RIGHT_LIST ||
-                   rights[RIGHT_OPEN_CONFIDENTIAL][role] != NOBODYS;
-    if (matter->is_confidential && (right == RIGHT_OPEN_REQUEST || right == RIGHT_OPEN_BOOKING)) {
-        return covers(rights[RIGHT_OPEN_CONFIDENTIAL][role], matter);
+    if (!matter->is_confidential || right == RIGHT_LIST) {
+        return covers(rights[right][role], matter);
     }
+    enum extent readable = rights[RIGHT_OPEN_CONFIDENTIAL][role];
+    if (right == RIGHT_OPEN_REQUEST || right == RIGHT_OPEN_BOOKING) {
+        return covers(readable, matter);
+    }
+    /* Owning a confidential request lets an officer read it. So only those who may read it already
+     * can change its owner, except that an officer may take one that has none. */
+    bool changes_owner = right == RIGHT_PASS || (right == RIGHT_TAKE && matter->is_anothers);
+    bool is_open = changes_owner ? covers(readable, matter) : readable != NOBODYS;
     return is_open && covers(rights[right][role], matter);
 }
 

@@ -37,7 +37,6 @@ enum right {
     RIGHT_MACHINE,   /* the terminal itself: tests, out of use and back */
     RIGHT_THINGS,    /* counts and moves what is lent, forgives who kept it too long */
     RIGHT_EDIT,      /* the daily keys of content: menus, notices, hours */
-    RIGHT_MEMBERS,   /* who signs in */
     RIGHT_CARE,      /* care files, and who is visited */
     RIGHT_COUNT
 };
@@ -45,6 +44,7 @@ enum right {
 /* How a matter stands to the member who wants something of it. */
 struct right_matter {
     bool is_own;          /* the member has taken it */
+    bool is_anothers;     /* somebody else has taken it, or it was passed to them */
     bool is_of_own_grid;  /* … looks after its grid */
     bool is_of_station;   /* … works where it is settled */
     bool is_confidential; /* as its kind is in content */

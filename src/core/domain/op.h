@@ -202,7 +202,9 @@
     X(CHECK_IN_UNDO, "check_in_undo")                                                              \
     X(HAND_OUT_UNDO, "hand_out_undo")                                                              \
     X(PRESENT_UNDO, "present_undo")                                                                \
-    X(RELEASE, "release")
+    X(RELEASE, "release")                                                                          \
+    X(READ, "read")                                                                                \
+    X(REPRINT, "reprint")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -29,6 +29,6 @@ extern const char format_12_import[];
 extern const char format_12_jot_repair[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
-extern const char report_views[];
+extern const char report_views[], report_access_view[];
 
 #endif

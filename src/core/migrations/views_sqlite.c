@@ -6,6 +6,13 @@
 
 /* Left to itself, the formatter moves each line that follows an ISO() under its bracket. */
 /* clang-format off */
+/* A field of an op's body that holds an id or a path. A view may not call the JSON functions. */
+#define REST_OF_BODY(name) \
+    "substr(body, instr(body, '\"" name "\":\"') + length('" name "') + 4)"
+#define TEXT_FIELD(name) \
+    "CASE WHEN instr(body, '\"" name "\":\"') THEN" \
+    " substr(" REST_OF_BODY(name) ", 1, instr(" REST_OF_BODY(name) ", '\"') - 1) END"
+
 const char report_views[] =
     "DROP VIEW IF EXISTS report_booking;"
     "CREATE VIEW report_booking AS SELECT ticket, kiosk, programme, session,"
@@ -60,4 +67,14 @@ const char report_views[] =
     "DROP VIEW IF EXISTS report_helped;"
     "CREATE VIEW report_helped AS SELECT lower(hex(id)) AS id, kiosk, kind, ticket, helper,"
     " " ISO("judged_at") " AS at FROM op WHERE helper <> '' AND code <> 'refused';";
+
+/* What staff were shown. subject is a ticket, a person, an offer, or the path of a page. */
+const char report_access_view[] =
+    "DROP VIEW IF EXISTS report_access;"
+    "CREATE VIEW report_access AS SELECT lower(hex(id)) AS id, kind,"
+    " coalesce(" TEXT_FIELD("by") ", helper) AS staff,"
+    " coalesce(ticket, " TEXT_FIELD("person") ", " TEXT_FIELD("op") ", " TEXT_FIELD("path") ")"
+    " AS subject, " TEXT_FIELD("shown") " AS shown, " ISO("judged_at") " AS at FROM op"
+    " WHERE kind IN('open', 'read', 'reprint', 'care_look', 'offer_look', 'loan_look')"
+    " AND code = 'accepted';";
 /* clang-format on */

@@ -11,6 +11,7 @@
 #include "core/pages/clerk.h"
 #include "core/pages/older.h"
 #include "core/pages/paging.h"
+#include "core/pages/privacy.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 
@@ -149,6 +150,7 @@ json_t *ledger_open(struct ledger_call *call, int64_t op)
         const unsigned char *box = query_blob(query, 0, &box_len);
         if (personal_open(call->keys, call->arena, box, box_len, &plain, &len) == OK) {
             opened = json_loadb(plain, len, 0, NULL);
+            call->page.has_opened = true;
         }
         query_end(query);
     }
@@ -324,13 +326,16 @@ struct ledger_page ledger_make(const struct ledger_asker *asker, const struct le
     return ledger_make_with(asker, place, NULL, arena);
 }
 
-void ledger_answer(const struct ledger_asker *asker, const json_t *question, struct buf *out)
+void ledger_answer(const struct ledger_asker *asker, const json_t *question, struct access *access,
+                   struct buf *out)
 {
     struct arena arena = {0};
     struct ledger_call call;
     struct ledger_place *place = arena_alloc(&arena, sizeof *place);
     ledger_place_take(question, place);
     make(&call, asker, place, NULL, &arena);
+    privacy_describe_reading(&call.page, asker->member, access);
+    privacy_move_title(&call);
     if (!ledger_asker_knows(question, OUTLINE_CELL)) {
         call.page.outline.n = older_parts(call.parts, call.page.outline.n, &arena);
     }

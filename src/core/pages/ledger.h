@@ -12,6 +12,8 @@
 #include "core/pages/page.h"
 #include "core/store/store.h"
 
+struct access;
+
 /* Who asks, and where. */
 struct ledger_asker {
     struct store *store;
@@ -52,6 +54,7 @@ struct ledger_call {
     size_t parts_room;
     size_t lines_left_out;
     bool lacks_columns;
+    const char *personal_title, *spoken_title; /* core/pages/privacy.h */
 };
 
 struct ledger {
@@ -75,9 +78,10 @@ struct ledger_page ledger_make(const struct ledger_asker *asker, const struct le
 struct ledger_page ledger_make_with(const struct ledger_asker *asker,
                                     const struct ledger_place *place,
                                     const struct ledger_memory *memory, struct arena *arena);
-/* The question “ledger” (service/staff_api/desk.h): appends {"page":…}. */
+/* The question “ledger” (service/staff_api/desk.h): appends {"page":…}, and describes the access if
+ * the page shows names. */
 void ledger_answer(const struct ledger_asker *asker, const struct json_t *question,
-                   struct buf *out);
+                   struct access *access, struct buf *out);
 /* Appends ,"reminders":… which ledger_page_take reads. */
 void ledger_put_reminders(const struct ledger_asker *asker, const char *station, struct buf *out);
 

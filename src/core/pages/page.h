@@ -88,6 +88,7 @@ struct ledger_page {
     struct ledger_paper paper;
     bool keeps_typed; /* it is a step of an entry; else what was typed is wiped here */
     const char *form_title, *form_subject; /* see ledger_form; they are not sent to kiosks */
+    bool has_opened; /* an envelope was opened to make it; a kiosk is not told */
 };
 
 bool ledger_path_is_good(const char *path);

@@ -24,7 +24,7 @@ bool right_holds(struct application *a, enum right right, const char *ticket)
     if (!member_matter(a->store, &member, ticket, &matter)) {
         return !is_hub(a->store);
     }
-    matter.is_own = matter.is_own || !is_hub(a->store);
+    matter.is_own = matter.is_own || (!is_hub(a->store) && !matter.is_confidential);
     return member_may(member.role, right, &matter);
 }
 

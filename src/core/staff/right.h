@@ -15,7 +15,8 @@ bool right_signer(struct application *a, struct member *out);
 
 /* Whether who signed the op may do this with the ticket. The hub's operator, who signs nothing, may
  * do everything. A terminal cannot know who has taken what since it last heard: there the ticket
- * counts as the member's own, and the hub judges the op again. */
+ * counts as the member's own, and the hub judges the op again. A confidential one does not, because
+ * its owner can read the kiosk's copy before the hub has judged anything. */
 bool right_holds(struct application *a, enum right right, const char *ticket);
 
 /* The same of what happens at a kiosk and is about no ticket yet. */

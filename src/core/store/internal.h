@@ -116,6 +116,9 @@ void ticket_add(struct store *store, const struct op *op, enum op_kind kind, int
                 const char *number);
 /* Whether the op that made it has come, refused or not. */
 bool ticket_is_known(struct store *store, const char *number);
+/* Hub: appends the member "helper", the name of the staff member who took the step of this turn for
+ * the visitor, if one did. */
+void ticket_put_helper(struct store *store, const char *ticket, int64_t turn, struct buf *out);
 /* Something happened to it: for its timeline, and its kiosk hears of it. */
 void ticket_event_add(struct application *application, const char *ticket, const char *kind,
                       const char *note);

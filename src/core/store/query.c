@@ -71,7 +71,8 @@ static void take_events(const json_t *object, struct arena *arena, struct ticket
         view->events[i - skip] =
             (struct ticket_event){.at = member_int(event, "at"),
                                   .kind = arena_strdup(arena, member_text(event, "kind")),
-                                  .note = arena_strdup(arena, member_text(event, "note"))};
+                                  .note = arena_strdup(arena, member_text(event, "note")),
+                                  .helper = arena_strdup(arena, member_text(event, "helper"))};
     }
 }
 

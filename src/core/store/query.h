@@ -85,6 +85,7 @@ struct ticket_view {
         instant at;
         const char *kind; /* an op kind, or "promoted" */
         const char *note;
+        const char *helper; /* the name of the staff member who did it for the visitor, or "" */
     } * events;
     size_t events_len;
     size_t events_more; /* earlier ones, which were left out */

@@ -42,6 +42,7 @@ void schema_migrate(struct db *db)
         migrate_one(db, version);
     }
     db_script(db, report_views);
+    db_script(db, report_access_view);
     /* A terminal passed over the rows of tables it did not know, and the hub sends no row twice: it
      * takes everything anew. */
     db_script(db, "DELETE FROM meta WHERE key IN('cursor_run','cursor_seq')");

@@ -48,13 +48,33 @@ void ticket_event_add(struct application *a, const char *ticket, const char *kin
 
 /* ---- reading ---- */
 
+void ticket_put_helper(struct store *store, const char *ticket, int64_t turn, struct buf *out)
+{
+    if (!is_hub(store)) {
+        return;
+    }
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct query *query = db_query(store->db,
+                                   "SELECT o.helper, coalesce(m.name, o.helper) FROM op o"
+                                   " LEFT JOIN member m ON m.id = o.helper WHERE o.n = ?2 / 1024"
+                                   " AND o.turn = ?2 AND o.ticket = ?1 AND o.helper <> ''",
+                                   "si", ticket, turn);
+    if (query_next(query)) {
+        const struct staff *staff =
+            catalogue != NULL ? catalogue_find_staff(catalogue, query_text(query, 0)) : NULL;
+        put_text(out, "helper", staff != NULL ? staff->name.zh : query_text(query, 1));
+        query_end(query);
+    }
+}
+
 /* Which colleague goes on with it, and what others said of it, is nothing that visitors are told.
  */
 static void put_events(struct store *store, const char *number, struct buf *out)
 {
     struct query *query = db_query(store->db,
                                    "SELECT turn, at, kind, note FROM ticket_event WHERE ticket = ?1"
-                                   " AND kind NOT IN('hand_over','join','mended') ORDER BY turn",
+                                   " AND kind NOT IN('hand_over','join','mended','reprint')"
+                                   " ORDER BY turn",
                                    "s", number);
     const char *separator = "";
     buf_puts(out, ",\"events\":[");
@@ -63,6 +83,7 @@ static void put_events(struct store *store, const char *number, struct buf *out)
         put_int(out, "at", query_int(query, 1));
         put_text(out, "kind", query_text(query, 2));
         put_text(out, "note", query_text(query, 3));
+        ticket_put_helper(store, number, query_int(query, 0), out);
         buf_putc(out, '}');
         separator = ",";
     }

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/pages/privacy.h"
 #include "features/requests/jot.h"
 
 enum { DAYS_OFFERED = 4, ENTRIES_SHOWN = 3, WISH_MOST = 60 };
@@ -253,8 +254,8 @@ bool care_page_wish(struct ledger_call *call, const struct care_case *one)
                           care_way_word(chosen.way), chosen.days_ago, chosen.notes);
     const char *typed = ledger_typed(call, "wish");
     call->page.up = path_of(call, one, chosen);
-    ledger_title(call, care_join(call, one->label, LT(call, MSG_CARE_WISH)),
-                 LT(call, MSG_CARE_WISH_HINT));
+    privacy_set_title(call, care_join(call, one->label, LT(call, MSG_CARE_WISH)),
+                      LT(call, MSG_CARE_WISH_HINT), LT(call, MSG_CARE_WISH));
     if (!jot_find_at(call->store, call->member, call->station, &form)) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_NO_JOT), NULL);
     } else if (str_equal(call->args[5], "words")) {
@@ -264,7 +265,10 @@ bool care_page_wish(struct ledger_call *call, const struct care_case *one)
                                                LP(call, "%s/typed", here)});
     } else if (str_equal(call->args[5], "typed") && typed[0] != '\0') {
         ledger_title(call, LT(call, MSG_CARE_WISH), NULL);
-        ledger_fact(call, one->label, typed);
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .label = one->label,
+                                               .line = typed,
+                                               .is_personal = true});
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                                .id = "wish.send",
                                                .label = LT(call, MSG_CARE_WISH_SEND),

@@ -1,6 +1,7 @@
 #include "features/care/pages.h"
 
 #include "base/str.h"
+#include "core/pages/privacy.h"
 #include "features/care/page.h"
 
 /* What a page about one person needs. */
@@ -58,6 +59,10 @@ static bool show_about(struct ledger_call *call, const struct page_row *page)
     }
     care_case_open(call, &one);
     ledger_title(call, one.label, one.address);
+    if (one.details != NULL) {
+        privacy_set_title(call, one.label, one.address,
+                          people_number_words(&file.person, call->lang, call->arena));
+    }
     call->page.up = care_path(call, "file", &one);
     bool must_look =
         (page->needs & NEEDS_LOOK) != 0 && call->keys != NULL && !care_has_looked(call, &one);

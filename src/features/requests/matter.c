@@ -318,7 +318,7 @@ static void put_events(struct store *store, const char *ticket, bool is_told_all
 {
     const char *separator = "";
     struct query *query = db_query(store->db,
-                                   "SELECT at, kind, note FROM ticket_event WHERE ticket = ?1"
+                                   "SELECT at, kind, note, turn FROM ticket_event WHERE ticket = ?1"
                                    " ORDER BY turn",
                                    "s", ticket);
     buf_puts(out, ",\"events\":[");
@@ -326,6 +326,7 @@ static void put_events(struct store *store, const char *ticket, bool is_told_all
         buf_printf(out, "%s{\"at\":%lld", separator, (long long)query_int(query, 0));
         put_text(out, "kind", query_text(query, 1));
         put_text(out, "note", is_told_all ? query_text(query, 2) : "");
+        ticket_put_helper(store, ticket, query_int(query, 3), out);
         buf_putc(out, '}');
         separator = ",";
     }

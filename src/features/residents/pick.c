@@ -122,6 +122,7 @@ struct entries pick_entries_if(struct ledger_call *call, struct people_filter fi
     filter.station = call->station;
     people_each(call->store, call->keys, &filter, select_entry, &selection);
     size_t n = selection.entries.len / sizeof(struct entry);
+    call->page.has_opened |= call->keys != NULL && n > 0;
     struct entries entries = {arena_array(call->arena, n + 1, sizeof *entries.all), n};
     if (n > 0) {
         memcpy(entries.all, selection.entries.data, selection.entries.len);

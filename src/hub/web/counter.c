@@ -507,7 +507,11 @@ enum counter_next counter_ask(struct counter *counter, struct store *store, stru
     job->is_secure = request->is_secure;
     str_copy(job->cookie, sizeof job->cookie, turn.cookie);
     enum counter_next next = turn_run(&turn, route);
-    if (next == COUNTER_ANSWERS && job->kept.serial != 0) {
+    if (next != COUNTER_ANSWERS || answer->location != NULL ||
+        !access_is_new(store, &job->access)) {
+        job->access.body[0] = '\0';
+    }
+    if (next == COUNTER_ANSWERS && (job->kept.serial != 0 || job->access.body[0] != '\0')) {
         next = counter_store_draft(&turn);
     }
     job->next = next;

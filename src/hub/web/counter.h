@@ -23,6 +23,7 @@
 #include "core/crypto/member.h"
 #include "core/domain/op.h"
 #include "core/domain/verdict.h"
+#include "core/staff/access.h"
 #include "core/store/store.h"
 #include "features/requests/jot.h"
 #include "features/stats/reports/order.h"
@@ -94,12 +95,13 @@ struct counter_job {
      */
     struct draft_change kept;
     bool uses_kept;
-    struct counter_later { /* the answer of a job that only stores the draft; status 0: none */
+    struct counter_later { /* the answer of a job that only stores or records; status 0: none */
         int status;
         const char *type;
         struct buf body;
         char location[DRAFT_LINK_SIZE + 32];
     } later;
+    struct access access; /* to be recorded before that answer is sent */
     /* a change */
     enum op_kind kind;
     struct op_id op;

@@ -76,6 +76,8 @@ void page_overview(struct html *html, const struct session *session, const struc
 /* The matter at the right; NULL: there is none with this number. */
 void page_matter(struct html *html, const struct session *session, const struct member *member,
                  const struct json_t *matter, const char *ticket);
+/* The part of that page that lists what has happened to the request. */
+void page_history(struct html *html, const struct json_t *matter);
 /* How the last thing went that the member did; matter: what it was about, or NULL. */
 void page_outcome(struct html *html, const struct session *session, const struct json_t *matter);
 /* Instead of a matter: what may have to be called off, the answer to “sessions”

@@ -150,6 +150,8 @@ void counter_change(struct counter_job *job, struct store *store)
 {
     if (job->later.status == 0) {
         apply_change(job, store);
+    } else {
+        job->status = access_record(store, &job->access);
     }
     bool is_accepted =
         job->kind == OP_OPEN ? job->heard.len > 0 : job->verdict.code == VERDICT_ACCEPTED;
@@ -262,7 +264,9 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
     struct counter *counter = job->counter;
     *answer = (struct counter_answer){.status = 0};
     pthread_mutex_lock(&counter->mutex);
-    if (job->later.status != 0) {
+    if (job->access.body[0] != '\0' && (!is_stored || job->status != OK)) {
+        counter_answer_page(answer, 503, text_get(job->lang, MSG_COUNTER_NOT_RECORDED));
+    } else if (job->later.status != 0) {
         counter_answer_later(job, is_stored, arena, answer);
     } else if (job->next == COUNTER_UNLOCKS && job->kind != OP_HAND_OVER) {
         finish_sign_in(job, arena, answer);

@@ -11,6 +11,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/pages/ledger.h"
+#include "core/pages/privacy.h"
 #include "core/staff/envelope.h"
 #include "features/stats/writers/paper.h"
 #include "hub/web/counter_private.h"
@@ -78,6 +79,7 @@ static void show(struct turn *turn, const struct ledger_page *page, const struct
                                .query = turn->query,
                                .station = page->station,
                                .tab = ledger_needs_tab(page) ? turn->tab : NULL};
+    privacy_describe_reading(page, &turn->member, &turn->job->access);
     counter_begin_page(turn, &html);
     html_put(&html, "<main class=\"studio ledger\">\n");
     page_put_top(&html, ledger_link_with(turn->arena, page->up, turn->query), page->outline.title,

@@ -461,37 +461,6 @@ static void put_moves(struct html *html, const struct member *member, const json
     html_put(html, "</section>\n");
 }
 
-/* ---- what became of it ---- */
-
-static void put_event(struct html *html, instant at, const char *kind, const char *note)
-{
-    html_put(html, "<li>");
-    html_time(html, at);
-    html_put(html, " <b>");
-    html_word(html, "counter_event", kind);
-    html_put(html, "</b>");
-    if (note[0] != '\0') {
-        html_put(html, "<p>");
-        html_text(html, text_said(html->lang, note));
-        html_put(html, "</p>");
-    }
-    html_put(html, "</li>\n");
-}
-
-static void put_events(struct html *html, const json_t *matter)
-{
-    const json_t *events = json_object_get(matter, "events");
-    html_put(html, "<section><h2>");
-    html_msg(html, MSG_TICKET_HISTORY);
-    html_put(html, "</h2><ol class=\"events\">\n");
-    for (size_t i = json_array_size(events); i > 0; i--) {
-        const json_t *event = json_array_get(events, i - 1);
-        put_event(html, row_int(event, "at"), row_text(event, "kind"), row_text(event, "note"));
-    }
-    put_event(html, row_int(matter, "filed_at"), row_int(matter, "is_noted") ? "jot" : "file", "");
-    html_put(html, "</ol></section>\n");
-}
-
 /* ---- the whole ---- */
 
 void page_outcome(struct html *html, const struct session *session, const json_t *matter)
@@ -543,7 +512,7 @@ void page_matter(struct html *html, const struct session *session, const struct 
         put_moves(html, member, matter);
         html_put(html, "</div><div>");
         put_contact(html, session, matter);
-        put_events(html, matter);
+        page_history(html, matter);
         html_put(html, "</div></div>");
     } else {
         number_show(ticket, shown);

@@ -276,6 +276,10 @@ void page_slip(struct html *html, const struct session *session, const struct me
     html_msg(html, MSG_STAFF_PRINT_AGAIN);
     html_put(html, "</h1><p class=\"hint\">");
     html_msg(html, MSG_COUNTER_SLIP_HINT);
+    if (row_text(slip, "token")[0] == '\0') {
+        html_put(html, "<br>");
+        html_msg(html, MSG_COUNTER_SLIP_NO_WORD);
+    }
     html_put(html, "</p>\n<div class=\"columns\"><div>");
     put_slip(html, member, guest, answers->matter, slip);
     /* Without a script the browser's own menu prints it. */

@@ -101,7 +101,8 @@ json_t *counter_ask_desk(const struct turn *turn, const char *what, const char *
                         .env = turn->counter->env,
                         .now = turn->counter->env->wall(turn->counter->env->ctx),
                         .keys = turn->counter->keys,
-                        .member = turn->member};
+                        .member = turn->member,
+                        .access = &turn->job->access};
     struct buf text = {0};
     json_t *question =
         json_pack("{s:s, s:s, s:s, s:s, s:s}", "what", what, "ticket", ticket, "text", find, "lang",

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "base/wipe.h"
 #include "service/intent/action.h"
 
 /* ---- lines ---- */
@@ -85,7 +86,7 @@ static void put_line(const struct listener *listener, const char *text, struct b
         text = first + strlen(found.name);
     }
     if (!fits || out->len == from || is_repeated(out, from)) {
-        memset(out->text + from, 0, out->len - from);
+        wipe_memory(out->text + from, out->len - from);
         out->len = from;
         return;
     }

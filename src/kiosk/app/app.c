@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/app/screen.h"
 
 /* Of these only the last one counts. */
@@ -156,7 +157,7 @@ const struct draw_list *app_frame(struct app *app)
         struct draw_list *list = &app->frames[app->frame_index];
         struct arena *arena = &app->frame_arenas[app->frame_index];
         arena_reset(arena);
-        memset(list, 0, sizeof *list);
+        wipe_memory(list, sizeof *list);
         draw_list_begin(list, arena, app->setup.width_px, app->setup.height_px);
         app->setup.screens->view(app, list);
         frame_made(app);
@@ -168,7 +169,7 @@ void app_wipe_frames(struct app *app)
 {
     for (size_t i = 0; i < 2; i++) {
         arena_wipe(&app->frame_arenas[i]);
-        memset(&app->frames[i], 0, sizeof app->frames[i]);
+        wipe_memory(&app->frames[i], sizeof app->frames[i]);
         draw_list_begin(&app->frames[i], &app->frame_arenas[i], app->setup.width_px,
                         app->setup.height_px);
     }

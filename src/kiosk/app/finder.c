@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/app/screen.h"
 
 /* More than are shown, so that what can be had moves up among them. */
@@ -126,13 +127,13 @@ void finder_follow(struct app *app, struct effects *effects)
 
 void finder_set(struct app *app, const char *text)
 {
-    memset(app->visit.finder.typed, 0, sizeof app->visit.finder.typed);
+    wipe_memory(app->visit.finder.typed, sizeof app->visit.finder.typed);
     (void)str_copy(app->visit.finder.typed, sizeof app->visit.finder.typed, text);
     finder_refresh(app);
 }
 
 void finder_wipe(struct app *app)
 {
-    memset(&app->visit.finder, 0, sizeof app->visit.finder);
+    wipe_memory(&app->visit.finder, sizeof app->visit.finder);
     search_rest(app->setup.search);
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "base/wipe.h"
 #include "kiosk/app/ring.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/screen.h"
@@ -172,7 +173,7 @@ static void give(struct app *app, enum give what, struct effects *effects)
     uint32_t keys[BURST_MAX];
     int n = is_scan_of_commands(burst) ? 0 : burst->len;
     memcpy(keys, burst->keys, (size_t)n * sizeof keys[0]);
-    memset(burst->keys, 0, sizeof burst->keys);
+    wipe_memory(burst->keys, sizeof burst->keys);
     burst->len = 0;
     burst->is_slow = false;
     burst->widest_ms = 0;
@@ -227,7 +228,7 @@ static bool take_scan(struct app *app, enum ending ending, struct effects *effec
         n >= BURST_LEAST && !burst->is_too_long &&
         (ending != ENDS_SILENTLY || scan_is_whole(text)) &&
         (scan_take(app, text, effects) || (!fits(app, n) && scan_take_unknown(app, text)));
-    memset(text, 0, sizeof text);
+    wipe_memory(text, sizeof text);
     if (is_scan) {
         int64_t last_ms = burst->last_ms;
         bool is_slow = burst->widest_ms > BURST_GAP_MS;

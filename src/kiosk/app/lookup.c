@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "core/domain/booking.h"
 #include "core/domain/request.h"
 #include "core/store/query.h"
@@ -43,6 +44,7 @@ static void take_events(const struct ticket_view *view, struct lookup_ticket *ti
         event->at = view->events[i].at;
         str_copy(event->kind, sizeof event->kind, view->events[i].kind);
         str_copy(event->note, sizeof event->note, view->events[i].note);
+        str_copy(event->helper, sizeof event->helper, view->events[i].helper);
     }
 }
 
@@ -243,8 +245,8 @@ static void open_ticket(struct app *app, const char *number, const char *token,
     struct lookup *lookup = &app->visit.lookup;
     struct lookup_ticket *ticket = &lookup->ticket;
     lookup->is_asking = false; /* what was asked before is about another one */
-    memset(ticket, 0, sizeof *ticket);
-    memset(lookup->number, 0, sizeof lookup->number);
+    wipe_memory(ticket, sizeof *ticket);
+    wipe_memory(lookup->number, sizeof lookup->number);
     lookup->rating = 0;
     lookup->sure = SURE_NO;
     str_copy(ticket->number, sizeof ticket->number, number);
@@ -560,7 +562,7 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
         lookup->state = json_is_array(tickets) ? LOOKUP_FOUND : LOOKUP_FAILED;
         take_found(lookup, json_object_get(answer, "called_off"), true);
         take_found(lookup, tickets, false);
-        memset(lookup->phone, 0, sizeof lookup->phone);
+        wipe_memory(lookup->phone, sizeof lookup->phone);
         if (lookup->state == LOOKUP_FOUND && app_location(app)->screen == SCREEN_TICKET_PHONE) {
             app_go(app, SCREEN_TICKET_LIST, "");
         }

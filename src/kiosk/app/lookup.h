@@ -40,6 +40,7 @@ struct lookup_event {
     instant at;
     char kind[LOOKUP_WORD_SIZE];
     char note[LOOKUP_NOTE_SIZE];
+    char helper[MEMBER_NAME_SIZE];
 };
 
 /* What the hub calls a programme of another station. */

@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "features/booking/advice.h"
 #include "kiosk/app/screen.h"
 
@@ -52,7 +53,7 @@ void lookup_take_advice(struct lookup *lookup, const json_t *answer)
 {
     struct lookup_advice *advice = &lookup->advice;
     int reason = reason_parse(row_text(answer, "reason"));
-    memset(lookup->question, 0, sizeof lookup->question);
+    wipe_memory(lookup->question, sizeof lookup->question);
     advice->is_news = reason == REASON_ALREADY_BOOKED || reason == REASON_TOO_MANY_BOOKINGS;
     advice->reason = advice->is_news ? (enum reason)reason : REASON_NONE;
     advice->limit = (int32_t)row_int(answer, "limit");

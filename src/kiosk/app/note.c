@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/app/screen.h"
 
 /* ---- what there is ---- */
@@ -19,7 +20,7 @@ bool note_is_offered(const struct app *app, const struct field *field)
 static void wipe(struct note *note)
 {
     if (note->ogg.data) {
-        memset(note->ogg.data, 0, note->ogg.cap);
+        wipe_memory(note->ogg.data, note->ogg.cap);
     }
     buf_fini(&note->ogg);
     note->ogg = (struct buf){0};
@@ -161,8 +162,8 @@ static void keep(struct app *app, struct effects *effects)
     }
     struct draft_answer *answer = &app->visit.draft.answers[field - kind->fields];
     answer->note_s = app->visit.note.seconds;
-    memset(answer->text, 0, sizeof answer->text);
-    memset(answer->place.words, 0, sizeof answer->place.words);
+    wipe_memory(answer->text, sizeof answer->text);
+    wipe_memory(answer->place.words, sizeof answer->place.words);
     ask(app, NOTE_DROP, effects);
     app->visit.note.state = NOTE_NONE;
     app_back(app);

@@ -4,6 +4,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/app/speak.h"
 #include "lib/ui/focus.h"
@@ -183,6 +184,6 @@ void ring_hide(struct app *app)
     if (!app->visit.ring.is_shown) {
         return;
     }
-    memset(&app->visit.ring, 0, sizeof app->visit.ring);
+    wipe_memory(&app->visit.ring, sizeof app->visit.ring);
     app->is_stale = true;
 }

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "core/crypto/badge.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/code.h"
@@ -42,7 +43,7 @@ static void go_to_riders(struct app *app)
 static void know_rider(struct app *app, const struct code *code)
 {
     struct rider *rider = &app->visit.rider;
-    memset(rider, 0, sizeof *rider);
+    wipe_memory(rider, sizeof *rider);
     card_id(code, rider->card);
     rider->standing =
         app->setup.store ? card_find(app->setup.store, rider->card, app->setup.now) : CARD_UNKNOWN;
@@ -124,7 +125,7 @@ void rider_make_card(struct app *app, struct effects *effects)
     (void)snprintf(intent.person.json, sizeof intent.person.json, "{\"phone\":\"%s\"}",
                    app->visit.rider.phone);
     app_send(app, &intent, effects);
-    memset(&intent.person, 0, sizeof intent.person);
+    wipe_memory(&intent.person, sizeof intent.person);
 }
 
 void rider_check_in(struct app *app, struct effects *effects)
@@ -153,7 +154,7 @@ void rider_submitted(struct app *app, const struct event *event, struct effects 
     if (submission_gives_slip(submission) && code_parse(submission->answer.qr, &code)) {
         know_rider(app, &code);
         app->visit.rider.standing = CARD_IN_FORCE;
-        memset(&code, 0, sizeof code);
+        wipe_memory(&code, sizeof code);
         app_go_final(app, SCREEN_CARD_MADE);
         submission_print(app, SLIP_FIRST, effects);
     } else {
@@ -355,7 +356,7 @@ static void shorten(const char *text, char out[CONTENT_ID_SIZE])
     } else {
         (void)snprintf(out, CONTENT_ID_SIZE, "%.*s...%s (%zu)", FIRST, plain, plain + n - LAST, n);
     }
-    memset(plain, 0, sizeof plain);
+    wipe_memory(plain, sizeof plain);
 }
 
 /* Somebody tries the scanner: what came is told, and leads nowhere. */

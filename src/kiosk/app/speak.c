@@ -4,6 +4,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/app/ring.h"
 
 bool speak_is_on(const struct app *app)
@@ -55,7 +56,7 @@ static uint64_t page_of(const struct app *app)
 static struct narration *begin(struct app *app)
 {
     struct speaking *speaking = &app->visit.speaking;
-    memset(&speaking->said, 0, sizeof speaking->said);
+    wipe_memory(&speaking->said, sizeof speaking->said);
     speaking->is_paused = false;
     return &speaking->said;
 }
@@ -108,7 +109,7 @@ void speak_aside(struct app *app, const enum msg *msgs, size_t n, int number,
     struct speaking *speaking = &app->visit.speaking;
     struct listener listener = speak_listener(app);
     speaking->is_paused = speaking->is_paused || (speak_is_reading(app) && !speaking->is_aside);
-    memset(&speaking->aside, 0, sizeof speaking->aside);
+    wipe_memory(&speaking->aside, sizeof speaking->aside);
     for (size_t i = 0; i < n; i++) {
         narrate_msg(&listener, msgs[i], number, &speaking->aside);
     }

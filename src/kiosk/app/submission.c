@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "core/domain/booking.h"
 #include "core/domain/op.h"
 #include "core/domain/request.h"
@@ -218,7 +219,7 @@ void submission_renew_slip(struct app *app, struct effects *effects)
     bool is_same = str_equal(submission->answer.ticket, number);
     int64_t job = is_same ? submission->job : 0;
     bool is_changed = is_same && submission->is_changed;
-    memset(submission, 0, sizeof *submission);
+    wipe_memory(submission, sizeof *submission);
     submission->job = job;
     submission->is_changed = is_changed;
     submission->state = SUBMISSION_ANSWERED;
@@ -235,7 +236,8 @@ void submission_renew_slip(struct app *app, struct effects *effects)
     submission->answer.hub_answered = !ticket->is_untold;
     str_copy(submission->answer.ticket, TICKET_SIZE, number);
     str_copy(submission->answer.token, TOKEN_TEXT_SIZE, token);
-    if (token[0] != '\0') { /* who has typed the number gets no more than the number */
+    /* Who has typed the number gets no code. Staff without a token get a code of the number. */
+    if (token[0] != '\0' || clerk_is_in(&app->visit.staff.clerk)) {
         intent_qr_text(app->setup.store, number, token, submission->answer.qr);
     }
     submission_print(app, SLIP_REPRINT, effects);
@@ -329,7 +331,7 @@ void submission_answered(struct app *app, const struct event *event, struct effe
     submission->has_phone = submission->intent.person.phone[0] != '\0';
     follow_start(app);
     /* What was sealed is not needed in clear any more. */
-    memset(&submission->intent.person, 0, sizeof submission->intent.person);
+    wipe_memory(&submission->intent.person, sizeof submission->intent.person);
     app->visit.idle = (struct idle){.state = IDLE_NO, .since_ms = event->at_ms};
     app->is_stale = true;
     if (submission->intent.kind == OP_LEND || submission->intent.kind == OP_RETURN) {

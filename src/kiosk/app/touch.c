@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/app/glance.h"
 #include "kiosk/app/ring.h"
 #include "kiosk/app/screen.h"
@@ -233,7 +234,7 @@ static void drop(struct app *app, struct touch_point *point, const struct event 
     struct touch *touch = &app->visit.touch;
     bool counts = point->state == POINT_TAP;
     drag(app, point, event);
-    memset(point, 0, sizeof *point);
+    wipe_memory(point, sizeof *point);
     if (counts && touch->drag.onto[0] != '\0') {
         bool has_moved = !str_equal(touch->drag.onto, touch->drag.tile);
         app_act(app, &(struct action){has_moved ? ACT_DROP : ACT_TILE, 0, touch->drag.tile},
@@ -308,7 +309,7 @@ static void up(struct app *app, const struct event *event, struct effects *effec
     if (is_shown(app, point)) {
         show_press(app, false);
     }
-    memset(point, 0, sizeof *point);
+    wipe_memory(point, sizeof *point);
     if (draws(&was)) {
         bool is_mistaken = was.state == POINT_PALM || is_drop(&was, event->at_ms);
         pen_up(app, event, is_mistaken ? PEN_MISTAKEN : PEN_KEPT);
@@ -342,7 +343,7 @@ static void up_anywhere(struct app *app, const struct event *event, struct effec
 {
     struct touch_point *point = point_of(app, event);
     if (point && is_drop(point, event->at_ms)) {
-        memset(point, 0, sizeof *point);
+        wipe_memory(point, sizeof *point);
         return;
     }
     struct touch_point was = point ? *point : (struct touch_point){0};

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "service/sync/client.h"
 
 static void load_alert(struct app *app)
@@ -37,7 +38,7 @@ void app_load(struct app *app)
     load_alert(app);
     app->model.lending = (struct lending){0};
     app->model.boards = (struct boards){0};
-    memset(app->model.unpublished, 0, sizeof app->model.unpublished);
+    wipe_memory(app->model.unpublished, sizeof app->model.unpublished);
     if (screen->load && (app_is_in_use(app) || screen->phase == SCREEN_OF_STAFF)) {
         screen->load(app);
     }
@@ -115,13 +116,13 @@ void app_return(struct app *app, int at)
 static void forget_entered(struct app *app)
 {
     struct trail *trail = &app->visit.trail; /* the way through a card tells what was answered */
-    memset(&trail->locations[1], 0, (TRAIL_MAX - 1) * sizeof trail->locations[0]);
+    wipe_memory(&trail->locations[1], (TRAIL_MAX - 1) * sizeof trail->locations[0]);
     draft_wipe(&app->visit.draft);
     finder_wipe(app);
-    memset(app->visit.lookup.number, 0, sizeof app->visit.lookup.number);
+    wipe_memory(app->visit.lookup.number, sizeof app->visit.lookup.number);
     app->visit.lookup.is_short_unknown = false;
-    memset(app->visit.lookup.phone, 0, sizeof app->visit.lookup.phone);
-    memset(app->visit.rider.phone, 0, sizeof app->visit.rider.phone);
+    wipe_memory(app->visit.lookup.phone, sizeof app->visit.lookup.phone);
+    wipe_memory(app->visit.rider.phone, sizeof app->visit.rider.phone);
     if (!app->has_entered) {
         return;
     }
@@ -131,7 +132,7 @@ static void forget_entered(struct app *app)
 
 void app_drop_kept(struct app *app)
 {
-    memset(&app->visit.kept, 0, sizeof app->visit.kept);
+    wipe_memory(&app->visit.kept, sizeof app->visit.kept);
 }
 
 void app_back(struct app *app)

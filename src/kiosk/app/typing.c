@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "base/wipe.h"
 #include "kiosk/app/screen.h"
 
 bool typing_is_on(const struct app *app)
@@ -51,7 +52,7 @@ const char *typing_composed(const struct app *app)
 
 static void forget_answer(struct typing *typing)
 {
-    memset(&typing->news, 0, sizeof typing->news);
+    wipe_memory(&typing->news, sizeof typing->news);
     typing->now.serial++;
     typing->takes_first = typing->is_open = false;
     typing->page = 0;
@@ -91,13 +92,13 @@ static void ask_letters(struct app *app, struct effects *effects)
 
 static void clear_letters(struct typing *typing)
 {
-    memset(typing->now.letters, 0, sizeof typing->now.letters);
+    wipe_memory(typing->now.letters, sizeof typing->now.letters);
     forget_answer(typing);
 }
 
 static void clear_ink(struct typing *typing)
 {
-    memset(&typing->now.ink, 0, sizeof typing->now.ink);
+    wipe_memory(&typing->now.ink, sizeof typing->now.ink);
     typing->recognise_at_ms = 0;
     typing->is_drawing = false;
     forget_answer(typing);
@@ -138,7 +139,7 @@ static void drop_letters(struct app *app, int n, struct effects *effects)
         done++;
     }
     memmove(letters, letters + done, len + 1 - done);
-    memset(letters + (len - done), 0, sizeof app->visit.typing.now.letters - (len - done));
+    wipe_memory(letters + (len - done), sizeof app->visit.typing.now.letters - (len - done));
     app->visit.typing.is_open = false;
     ask_letters(app, effects);
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "core/domain/number.h"
 #include "core/staff/member.h"
 #include "kiosk/app/speak.h"
@@ -187,7 +188,7 @@ int64_t visit_deadline_ms(const struct app *app)
 void visit_begin(struct app *app, enum screen_id where)
 {
     struct visit *visit = &app->visit;
-    memset(visit, 0, sizeof *visit);
+    wipe_memory(visit, sizeof *visit);
     visit->lang = app->setup.lang;
     visit->visitor = visit_first(app);
     visit->volume = VOLUME_NORMAL;
@@ -478,7 +479,7 @@ void visit_new_content(struct app *app)
         app->visit.visitor = visit_first(app);
         app->visit.shows_more = false;
     }
-    memset(&app->visit.memo.door, 0, sizeof app->visit.memo.door); /* its house may be gone */
+    wipe_memory(&app->visit.memo.door, sizeof app->visit.memo.door); /* its house may be gone */
     app_restyle(app);
     if (!app_follow_use(app)) {
         look_at_draft(app);

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/log.h"
 #include "base/utf8.h"
+#include "base/wipe.h"
 #include "lib/fonts/faces.h"
 #include "lib/render/internal.h"
 
@@ -159,7 +160,7 @@ static const char *run_text(struct type *type, const struct run *run)
 void type_forget(struct type *type)
 {
     if (type->text != NULL) {
-        memset(type->text, 0, type->text_cap);
+        wipe_memory(type->text, type->text_cap);
     }
 }
 

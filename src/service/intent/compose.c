@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "core/crypto/keys.h"
 
 /* Begins a member of the object that is being written. */
@@ -301,7 +302,7 @@ bool intent_compose(const struct draft *draft, const struct catalogue *catalogue
         }
     }
     if (personal.data) {
-        memset(personal.data, 0, personal.len);
+        wipe_memory(personal.data, personal.len);
     }
     buf_fini(&personal);
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "features/booking/collect.h"
 #include "features/lending/content.h"
 
@@ -24,7 +25,7 @@ void draft_begin_request(struct draft *draft, const struct request_kind *kind)
 
 void draft_wipe(struct draft *draft)
 {
-    memset(draft, 0, sizeof *draft);
+    wipe_memory(draft, sizeof *draft);
     draft->contact.address = -1;
 }
 
@@ -55,7 +56,7 @@ void draft_settle(struct draft *draft, const struct request_kind *kind, const ch
     size_t field, option;
     for (size_t i = 0; i < DRAFT_ANSWERS_MAX; i++) {
         if (draft->answers[i].is_settled) {
-            memset(&draft->answers[i], 0, sizeof draft->answers[i]);
+            wipe_memory(&draft->answers[i], sizeof draft->answers[i]);
         }
     }
     if (request_find_answer(kind, answer, &field, &option) && field < DRAFT_ANSWERS_MAX &&

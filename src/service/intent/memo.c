@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 
 static bool has_contact(const struct draft_contact *contact)
 {
@@ -25,7 +26,7 @@ void memo_note(struct memo *memo, const struct draft *draft, const struct catalo
     }
     if (has_contact(&draft->contact)) {
         if (differs(memo->contact.phone, draft->contact.phone)) {
-            memset(&memo->door, 0, sizeof memo->door);
+            wipe_memory(&memo->door, sizeof memo->door);
         }
         memo->contact = draft->contact;
         memo->terms = *draft_asks(draft, catalogue);

@@ -6,6 +6,7 @@
 
 #include "base/hash.h"
 #include "base/utf8.h"
+#include "base/wipe.h"
 #include "core/crypto/keys.h"
 
 /* Never 0, which is for “none”. */
@@ -57,7 +58,7 @@ uint64_t draft_questions(const struct request_kind *kind)
 
 void draft_note_questions(struct draft *draft, const struct request_kind *kind)
 {
-    memset(draft->asked, 0, sizeof draft->asked);
+    wipe_memory(draft->asked, sizeof draft->asked);
     draft->questions = draft_questions(kind);
     draft->erase_days = kind->contact.erase_days;
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
@@ -173,7 +174,7 @@ static bool carry(const struct draft *old, const struct field *field,
     }
     *answer = *given;
     if (!fit(answer, before, field, catalogue)) {
-        memset(answer, 0, sizeof *answer);
+        wipe_memory(answer, sizeof *answer);
         return false;
     }
     return true;
@@ -197,7 +198,7 @@ int draft_renew(struct draft *draft, const struct request_kind *kind,
 {
     struct draft old = *draft;
     int again = -1;
-    memset(draft->answers, 0, sizeof draft->answers);
+    wipe_memory(draft->answers, sizeof draft->answers);
     draft_note_questions(draft, kind);
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const struct field *field = &kind->fields[i];

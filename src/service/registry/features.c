@@ -35,6 +35,7 @@
     X(member)                                                                                      \
     X(member_references)                                                                           \
     X(form_draft)                                                                                  \
+    X(access)                                                                                      \
     X(card)                                                                                        \
     X(presence)                                                                                    \
     X(hand_out)                                                                                    \

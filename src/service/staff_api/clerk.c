@@ -173,6 +173,7 @@ static void take_events(struct clerk *clerk, const json_t *events)
         to->at = row_int(event, "at");
         TAKE(to->kind, row_text(event, "kind"));
         TAKE(to->note, row_text(event, "note"));
+        TAKE(to->helper, row_text(event, "helper"));
     }
 }
 

@@ -109,6 +109,7 @@ struct clerk_event {
     instant at;
     char kind[OP_KIND_SIZE];
     char note[CLERK_NOTE_SIZE];
+    char helper[MEMBER_NAME_SIZE];
 };
 struct clerk_person {
     bool is_open;

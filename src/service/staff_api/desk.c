@@ -218,7 +218,8 @@ static bool may_see(const struct desk *desk, const char *ticket)
            member_may(desk->member.role, RIGHT_LIST, &matter);
 }
 
-void desk_answer(const struct desk *desk, const json_t *question, struct buf *out)
+static void put_answer(const struct desk *desk, const json_t *question, struct access *access,
+                       struct buf *out)
 {
     const char *what = row_text(question, "what");
     const char *ticket = row_text(question, "ticket");
@@ -249,7 +250,7 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
     } else if (str_equal(what, "guest")) {
         guests_put_one(desk, ticket, out);
     } else if (str_equal(what, "slip")) {
-        guests_put_slip(desk, ticket, out);
+        guests_put_slip(desk, ticket, access, out);
     } else if (str_equal(what, "held")) {
         held_put(desk, ticket, out);
     } else if (str_equal(what, "concerned")) {
@@ -265,13 +266,25 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
     } else if (str_equal(what, "receipts")) {
         receipts_put(&asker, row_text(question, "text"), out);
     } else if (str_equal(what, "ledger")) {
-        ledger_answer(&asker, question, out);
+        ledger_answer(&asker, question, access, out);
     } else if (str_equal(what, "copy")) {
         put_copy(desk, ticket, out);
     } else if (str_equal(what, "open")) {
         open_matter(desk, ticket, row_text(question, "note"), out);
     } else {
         put_refused(out, REASON_UNKNOWN_OP);
+    }
+}
+
+void desk_answer(const struct desk *desk, const json_t *question, struct buf *out)
+{
+    struct access access = {.body = ""};
+    size_t start = out->len;
+    put_answer(desk, question, desk->access != NULL ? desk->access : &access, out);
+    if (access_record(desk->store, &access) != OK) {
+        keys_wipe(out->data + start, out->len - start);
+        out->len = start;
+        put_refused(out, REASON_AWAITING_HUB);
     }
 }
 

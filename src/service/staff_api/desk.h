@@ -42,6 +42,7 @@
 #include "core/crypto/keys.h"
 #include "core/crypto/member.h"
 #include "core/domain/member.h"
+#include "core/staff/access.h"
 #include "core/store/store.h"
 
 struct json_t;
@@ -55,6 +56,9 @@ struct desk {
     const struct hub_keys *keys;       /* NULL: nothing that is sealed can be opened here */
     struct member member;              /* who asks */
     const struct kiosk_keys *own_keys; /* of the terminal that answers; NULL: the hub does */
+    /* With a read-only store: where desk_answer describes an access, which the caller must record
+     * before it sends the answer. NULL: desk_answer records it. */
+    struct access *access;
 };
 
 /* Whose op it is, if staff signed it. A key that a new badge has replaced counts for what was made

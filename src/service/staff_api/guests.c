@@ -17,6 +17,8 @@
 #include "service/staff_api/token.h"
 
 enum { SHOWN_MAX = 200, OTHERS_SHOWN_MAX = 20, PHONE_END = 4 };
+/* The digits of a mobile number. */
+enum { PHONE_WHOLE = 11 };
 
 static void put_title(const struct desk *desk, const char *programme, bool is_request,
                       struct buf *out)
@@ -82,7 +84,10 @@ static bool fits(const struct guest *guest, const char *text)
         return str_equal(number, guest->row->ticket);
     }
     if (is_digits(text)) {
-        return len >= PHONE_END && phone_len >= len && str_equal(phone + phone_len - len, text);
+        /* If every further digit narrowed the search, ten tries a digit would reveal a number. */
+        size_t compared = len >= PHONE_WHOLE ? len : PHONE_END;
+        return len >= compared && phone_len >= compared &&
+               str_equal(phone + phone_len - compared, text + len - compared);
     }
     return len == 0 || (guest->is_known && str_starts(name, text));
 }
@@ -243,20 +248,32 @@ static enum verdict_code verdict_of(const struct guest_row *row)
                                                 : VERDICT_ACCEPTED;
 }
 
-void guests_put_slip(const struct desk *desk, const char *ticket, struct buf *out)
+/* A request's token shows the password for a home visit, also one that is agreed later. */
+static bool may_have_token(const struct desk *desk, const struct guest_row *row)
+{
+    return !row->is_request || may(desk, RIGHT_SETTLE, row->ticket);
+}
+
+void guests_put_slip(const struct desk *desk, const char *ticket, struct access *access,
+                     struct buf *out)
 {
     struct arena arena = {0};
     struct guest_row row;
-    char token[TOKEN_TEXT_SIZE];
+    char token[TOKEN_TEXT_SIZE] = "";
     struct ticket said = {.issued_at = desk->now};
     enum reason reason = REASON_UNKNOWN_TICKET;
     if (guest_find(desk->store, ticket, &arena, &row)) {
         said.kind = row.is_request ? TICKET_REQUEST : TICKET_BOOKING;
         said.verdict = verdict_of(&row);
         (void)str_copy(said.number, sizeof said.number, row.ticket);
-        reason = !guests_may_give_slip(desk, &row) ? REASON_NO_RIGHT
-                 : !token_make(desk, &said, token) ? REASON_AWAITING_HUB
-                                                   : REASON_NONE;
+        bool is_void = str_equal(row.state, "withdrawn") || str_equal(row.state, "cancelled");
+        bool has_token = !is_void && may_have_token(desk, &row);
+        reason = !guests_may_give_slip(desk, &row)              ? REASON_NO_RIGHT
+                 : has_token && !token_make(desk, &said, token) ? REASON_AWAITING_HUB
+                                                                : REASON_NONE;
+        if (reason == REASON_NONE && !is_void) {
+            access_describe_reprint(desk->member.id, row.ticket, access);
+        }
     }
     arena_fini(&arena);
     if (reason != REASON_NONE) {

@@ -19,8 +19,10 @@ void guests_put_one(const struct desk *desk, const char *ticket, struct buf *out
 /* Whoever has lost a slip says what it was for: of what is not confidential any member gives
  * another one, and changes or cancels it for them. */
 bool guests_may_give_slip(const struct desk *desk, const struct guest_row *row);
-/* A new slip's token: {"slip":{ticket token}} or {"refused":REASON} */
-void guests_put_slip(const struct desk *desk, const char *ticket, struct buf *out);
+/* A new slip's token: {"slip":{ticket token}} or {"refused":REASON}. The token is "" for what was
+ * cancelled or withdrawn, and for a request whose password this member may not read. */
+void guests_put_slip(const struct desk *desk, const char *ticket, struct access *access,
+                     struct buf *out);
 /* {"concerned":[{ticket title was_at starts_at is_called_off seats has_phone result tried_at
  *                answer_hours answer_by}…],
  *  "more":N} */

@@ -22,12 +22,13 @@ static void put_sealed(const struct desk *desk, const struct buf *plain, struct 
 
 static void answer_question(const struct sync_server *server, struct store *store,
                             const struct sync_call *call, const struct sync_proof *proof,
-                            struct buf *out)
+                            struct access *access, struct buf *out)
 {
     struct desk desk = {.store = store,
                         .env = server->env,
                         .now = server->env->wall(server->env->ctx),
-                        .keys = server->keys};
+                        .keys = server->keys,
+                        .access = access};
     struct buf plain = {0};
     if (!desk_prove(desk.store, proof->kiosk, call->body, desk.now, &desk.member)) {
         buf_puts(out, "{\"refused\":\"not_proven\"}");
@@ -71,7 +72,7 @@ void sync_server_prepare(struct sync_server *server, struct store *reader,
     store_hold(reader);
     (void)store_catalogue(reader); /* the store keeps it, so it must not be cut short */
     arena_budget_begin(&budget, ARENA_BUDGET_USUAL);
-    answer_question(server, reader, call, proof, &proof->answer);
+    answer_question(server, reader, call, proof, &proof->access, &proof->answer);
     arena_budget_end();
     store_let_go(reader);
     proof->is_unreadable = budget.is_spent || store_failures(reader) != failures;
@@ -79,10 +80,12 @@ void sync_server_prepare(struct sync_server *server, struct store *reader,
 
 void server_ask_desk(struct handling *h, struct buf *out)
 {
-    if (h->proof->answer.len > 0) {
+    if (h->proof->answer.len == 0) {
+        answer_question(h->server, h->server->store, h->call, h->proof, NULL, out);
+    } else if (access_record(h->server->store, &h->proof->access) == OK) {
         buf_append(out, h->proof->answer.data, h->proof->answer.len);
     } else {
-        answer_question(h->server, h->server->store, h->call, h->proof, out);
+        buf_puts(out, "{\"refused\":\"awaiting_hub\"}");
     }
 }
 

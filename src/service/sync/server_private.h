@@ -4,6 +4,7 @@
 
 #include "core/crypto/session.h"
 #include "core/domain/op.h"
+#include "core/staff/access.h"
 #include "core/store/query.h"
 #include "service/sync/server.h"
 #include "service/sync/wire.h"
@@ -49,6 +50,7 @@ struct sync_proof {
     char kiosk[KIOSK_ID_SIZE]; /* if it is authentic */
     /* By sync_server_prepare: the answer to a slow question, or that the database failed. */
     struct buf answer;
+    struct access access; /* to be recorded before that answer is sent */
     bool is_unreadable;
     struct arena arena;
 };

@@ -18,7 +18,7 @@ static const struct {
     {RIGHT_JOT, {"goh", "goh", "goh", "", "oh", "oh", "oh", ""}},
     {RIGHT_TAKE, {"goh", "goh", "goh", "", "oh", "oh", "oh", ""}},
     {RIGHT_SETTLE, {"goh", "h", "h", "", "oh", "h", "h", ""}},
-    {RIGHT_PASS, {"goh", "oh", "h", "", "oh", "oh", "h", ""}},
+    {RIGHT_PASS, {"goh", "oh", "h", "", "oh", "h", "h", ""}},
     {RIGHT_REFUSE, {"oh", "h", "h", "", "oh", "h", "h", ""}},
     {RIGHT_CALL_OFF, {"oh", "oh", "oh", "", "oh", "oh", "oh", ""}},
     {RIGHT_TELL, {"goh", "goh", "goh", "", "oh", "oh", "oh", ""}},
@@ -26,7 +26,6 @@ static const struct {
     {RIGHT_MACHINE, {"goh", "goh", "goh", "", "oh", "oh", "oh", ""}},
     {RIGHT_THINGS, {"goh", "goh", "goh", "", "oh", "oh", "oh", ""}},
     {RIGHT_EDIT, {"oh", "oh", "oh", "", "oh", "oh", "oh", ""}},
-    {RIGHT_MEMBERS, {"h", "h", "h", "", "h", "h", "h", ""}},
     {RIGHT_CARE, {"oh", "oh", "h", "", "oh", "oh", "h", ""}},
 };
 _Static_assert(sizeof table / sizeof table[0] == RIGHT_COUNT, "every right has its row");

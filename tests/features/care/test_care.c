@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/pages/ledger.h"
+#include "core/staff/access.h"
 #include "core/staff/member.h"
 #include "core/staff/owner.h"
 #include "core/store/query.h"
@@ -337,7 +338,7 @@ static size_t count_rows(struct stage *stage, const char *base, int number, cons
     struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys,
                                  &stage->head.member, stage->world.clock.wall, LANG_EN};
     json_t *question = json_pack("{so}", "path", json_sprintf("%s/%d", base, number));
-    ledger_answer(&asker, question, &out);
+    ledger_answer(&asker, question, &(struct access){.body = ""}, &out);
     for (const char *at = out.data; (at = strstr(at, id)) != NULL; at++) {
         n++;
     }

@@ -71,7 +71,6 @@ static void test_slip(void)
     static struct counter_world home;
     struct browser li = {.home = &home}, stranger = {.home = &home};
     char fields[64], path[32], booked[TICKET_SIZE];
-    const char *filed = home.ticket;
     start(&home);
     (void)link_book(&home.world.kiosks[0], today, 1, "hub", 3, booked);
     world_settle(&home.world);
@@ -101,11 +100,6 @@ static void test_slip(void)
     post(&li, "/cancel", fields);
     follow(&li);
     CHECK(says(&li, "notice bad"));
-    (void)snprintf(fields, sizeof fields, "turn=1&ticket=%s", filed);
-    post(&li, "/cancel", fields);
-    follow(&li);
-    CHECK(says(&li, "撤回了"));
-    CHECK_STR(world_state(home.world.hub.store, filed), "withdrawn");
     look(&li, "/slip/0000000000");
     CHECK(says(&li, "的小票不能在这里补"));
     post(&li, "/cancel", "ticket=0000000000");
@@ -119,6 +113,34 @@ static void test_slip(void)
     CHECK(world_holds(&home.world));
     close_browser(&li);
     close_browser(&stranger);
+    stop(&home);
+}
+
+/* What a greeter does with somebody's request stands in its history under the greeter's name. */
+static void test_slip_of_request(void)
+{
+    static struct counter_world home;
+    struct browser li = {.home = &home};
+    char text[64];
+    start(&home);
+    sign_in(&li, home.badge, pin);
+    (void)snprintf(text, sizeof text, "/slip/%s", home.ticket);
+    li.is_writer_busy = true;
+    look(&li, text);
+    CHECK(li.status == 503 && strstr(li.html, "class=\"code\"") == NULL);
+    li.is_writer_busy = false;
+    look(&li, text);
+    CHECK(says(&li, "<svg class=\"code\"") && says(&li, "查不到上门口令"));
+    (void)snprintf(text, sizeof text, "turn=1&ticket=%s", home.ticket);
+    post(&li, "/cancel", text);
+    follow(&li);
+    CHECK(says(&li, "撤回了"));
+    CHECK_STR(world_state(home.world.hub.store, home.ticket), "withdrawn");
+    (void)snprintf(text, sizeof text, "/matter/%s", home.ticket);
+    look(&li, text);
+    CHECK(says(&li, "<b>补打小票</b><p>li</p>") && says(&li, "<b>工作人员代为撤回（li）</b>"));
+    CHECK(strstr(li.html, "居民撤回") == NULL);
+    close_browser(&li);
     stop(&home);
 }
 
@@ -419,6 +441,7 @@ int main(void)
     test_another_date_for_what_is_off();
     test_rebook();
     test_slip();
+    test_slip_of_request();
     test_waiting_slip();
     test_there();
     return check_done();

@@ -104,6 +104,11 @@ static void test_finding(void)
     file(&world, request);
     check_found(&world, "5678", 1, 1);
     check_found(&world, "05678", 1, 1);
+    /* A fifth digit, right or wrong, tells nothing. Only the whole number narrows the search. */
+    check_found(&world, "95678", 1, 1);
+    check_found(&world, "9999995678", 1, 1);
+    check_found(&world, "13999995678", 0, 0);
+    check_found(&world, "13800005678", 1, 0);
     check_found(&world, "678", 0, 0);
     check_found(&world, "5679", 0, 0);
     check_found(&world, "王", 1, 0);
@@ -186,8 +191,20 @@ static void test_lost_slips(void)
     renew(&world, NULL, &greeter, booking, token);
     check_genuine(&world, booking, token);
     CHECK_INT(token_check(world.hub.store, request, token, &said), PROOF_FORGED);
+    /* A request's token shows the password for a home visit, which a greeter may not read. */
     renew(&world, NULL, &greeter, request, token);
+    CHECK_STR(token, "");
+    renew(&world, &world.kiosks[0], &greeter, request, token);
+    CHECK_STR(token, "");
+    renew(&world, NULL, &(struct member){.id = "chen", .role = MEMBER_HEAD}, request, token);
     check_genuine(&world, request, token);
+    /* Each reprint is on record once, also those that the kiosk made by itself. */
+    renew(&world, NULL, &greeter, request, token);
+    world_settle(&world);
+    CHECK_INT(
+        world_int(world.hub.store, "SELECT count(*) FROM report_access WHERE kind = 'reprint'"), 5);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM report_access WHERE staff = 'chen'"),
+              1);
     /* Another terminal cannot, and another station's staff have no business with it. */
     renew(&world, &world.kiosks[1], &greeter, booking, token);
     CHECK_STR(token, "");

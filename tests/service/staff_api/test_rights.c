@@ -56,7 +56,6 @@ static const struct {
     {RIGHT_MACHINE, "the terminal's own screens (kiosk/test_clerk.c)"},
     {RIGHT_THINGS, "the terminal's page of stock (test_stock.c)"},
     {RIGHT_EDIT, "the studio (tests/features/studio)"},
-    {RIGHT_MEMBERS, "nobody yet: yizhanctl is the operator's"},
     {RIGHT_CARE, "the ledger of care (tests/features/care)"},
 };
 
@@ -526,6 +525,15 @@ static void test_offline(void)
     work_there(&stage.world, greeter, OP_TAKE, ticket, "", &there);
     work_there(&stage.world, greeter, OP_OPEN, ticket, "", &there);
     CHECK_INT(there.code, VERDICT_PROVISIONAL);
+    world_settle(&stage.world);
+    /* A colleague's confidential request cannot be passed back, taken and read offline either. */
+    const struct clerk *officer = &stage.members[MEMBER_OFFICER][0].clerk;
+    make_request(&stage, officer, GRID, true, OP_WORK, ticket);
+    work_there(&stage.world, officer, OP_TRANSFER, ticket, "N", &there);
+    CHECK_INT(there.reason, REASON_NO_RIGHT);
+    work_there(&stage.world, officer, OP_TAKE, ticket, "", &there);
+    work_there(&stage.world, officer, OP_OPEN, ticket, "N", &there);
+    CHECK_INT(there.reason, REASON_NO_RIGHT);
     world_settle(&stage.world);
     end(&stage);
 }

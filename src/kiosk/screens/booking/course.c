@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/forms/flow.h"
 
@@ -112,7 +113,7 @@ static void load(struct app *app)
     const char *ref = app_location(app)->ref;
     if (app_location(app)->arg == 0) { /* just opened */
         app_location_mutable(app)->arg = 1;
-        memset(app->visit.left_out, 0, sizeof app->visit.left_out);
+        wipe_memory(app->visit.left_out, sizeof app->visit.left_out);
     }
     app->model.has_session = agenda_find(&source, ref, &app->model.session);
     app->model.agenda =

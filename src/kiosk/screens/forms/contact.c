@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 
 /* How to reach the visitor: a surname and a form of address, a phone number or none. The consent
  * stands before anything is kept. */
@@ -436,9 +437,9 @@ void contact_leave_none(struct app *app)
     struct draft_contact *contact = &app->visit.draft.contact;
     notify_choose(app, NOTIFY_OWN);
     contact->choice = PHONE_CHOICE_NONE;
-    memset(contact->phone, 0, sizeof contact->phone);
+    wipe_memory(contact->phone, sizeof contact->phone);
     if (draft_policy(app)->name != NAME_FULL) {
-        memset(contact->name, 0, sizeof contact->name);
+        wipe_memory(contact->name, sizeof contact->name);
         draft_set_address(&app->visit.draft, app->setup.catalogue, -1);
     }
     go_on(app);

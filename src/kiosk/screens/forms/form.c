@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "base/wipe.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"
@@ -308,7 +309,7 @@ static void go_on(struct app *app, const struct request_kind *kind, size_t index
     }
     /* A place that need not be said, and was not, leaves nothing behind. */
     if (field->kind == FIELD_PLACE && !draft_is_answered(&app->visit.draft, kind, index)) {
-        memset(answer, 0, sizeof *answer);
+        wipe_memory(answer, sizeof *answer);
     } else if (field->kind == FIELD_PLACE && field->place == PLACE_DOOR) {
         notify_move(app, &answer->place);
     }

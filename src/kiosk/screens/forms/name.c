@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"
@@ -203,7 +204,7 @@ static bool act_name(struct app *app, const struct action *action, struct effect
         str_copy(contact->name, sizeof contact->name, action->ref);
         return true;
     case ACT_WRITE:
-        memset(contact->name, 0, sizeof contact->name);
+        wipe_memory(contact->name, sizeof contact->name);
         app_location_mutable(app)->arg = NAME_WRITTEN;
         app_location_mutable(app)->page = 0;
         if (app->visit.lang == LANG_ZH) {

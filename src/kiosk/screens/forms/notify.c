@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"
@@ -32,11 +33,11 @@ void notify_choose(struct app *app, enum notify_way way)
     struct draft_contact *contact = &app->visit.draft.contact;
     /* The number was typed as somebody else's. */
     if ((way == NOTIFY_FAMILY) != (contact->way == NOTIFY_FAMILY)) {
-        memset(contact->phone, 0, sizeof contact->phone);
+        wipe_memory(contact->phone, sizeof contact->phone);
     }
     contact->way = way;
     contact->choice = phone_is_whole(contact->phone) ? PHONE_CHOICE_GIVEN : PHONE_CHOICE_OPEN;
-    memset(contact->home, 0, sizeof contact->home);
+    wipe_memory(contact->home, sizeof contact->home);
 }
 
 void notify_move(struct app *app, const struct draft_place *home)
@@ -163,7 +164,7 @@ static bool choose_neighbour(struct app *app, const struct draft_place *home)
     }
     contact->way = NOTIFY_NEIGHBOUR;
     contact->choice = PHONE_CHOICE_NONE;
-    memset(contact->phone, 0, sizeof contact->phone);
+    wipe_memory(contact->phone, sizeof contact->phone);
     notify_move(app, home);
     to_contact(app);
     return true;

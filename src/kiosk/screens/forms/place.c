@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 
 /* A place by taps, from the large to the small: estate, building, unit, room; or road and landmark.
  * What is chosen so far stands above, with a way to choose again. Every list ends with the way to
@@ -422,7 +423,7 @@ bool place_act(struct app *app, const struct field *field, struct draft_place *p
 {
     const struct draft_place *door = memo_door(&app->visit.memo, field);
     if (action->kind == ACT_PLACE_AGAIN) {
-        memset(place, 0, sizeof *place);
+        wipe_memory(place, sizeof *place);
         typing_leave(app);
     } else if (action->kind == ACT_MEMO && door != NULL) {
         *place = *door;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "features/lending/content.h"
 #include "kiosk/screens/lending/lending.h"
 
@@ -30,7 +31,7 @@ static void fill_person(const struct app *app, const struct lendable *lendable,
     str_copy(intent->person.json, sizeof intent->person.json, json.data);
     str_copy(intent->person.phone, sizeof intent->person.phone, contact->phone);
     intent->person.erase_days = lendable->contact.erase_days;
-    memset(json.data, 0, json.len);
+    wipe_memory(json.data, json.len);
     buf_fini(&json);
 }
 
@@ -52,7 +53,7 @@ void lending_take(struct app *app, const struct thing *thing, struct effects *ef
         fill_person(app, thing->lendable, &intent);
     }
     app_send(app, &intent, effects);
-    memset(&intent.person, 0, sizeof intent.person);
+    wipe_memory(&intent.person, sizeof intent.person);
 }
 
 void lending_say(struct app *app, const struct thing *thing, const char *how,

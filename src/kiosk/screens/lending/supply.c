@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "features/lending/content.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/screens/lending/lending.h"
@@ -102,7 +103,7 @@ static const struct supply *supply_of(const struct app *app)
 static void load(struct app *app)
 {
     const struct supply *supply = supply_of(app);
-    memset(app->visit.rider.phone, 0, sizeof app->visit.rider.phone);
+    wipe_memory(app->visit.rider.phone, sizeof app->visit.rider.phone);
     lending_load(app);
     if (supply && !is_in_stock(app, supply)) {
         lending_load_elsewhere(app, &supply->article, supply->terms.each);
@@ -203,9 +204,9 @@ static void send(struct app *app, const struct supply *supply, bool is_for_other
     }
     app_send(app, &intent, effects);
     keys_wipe(&intent.person, sizeof intent.person);
-    memset(app->visit.rider.phone, 0, sizeof app->visit.rider.phone);
+    wipe_memory(app->visit.rider.phone, sizeof app->visit.rider.phone);
     if (supply->is_signed) { /* they walk off to the desk, and the number stays on the glass */
-        memset(&app->visit.rider, 0, sizeof app->visit.rider);
+        wipe_memory(&app->visit.rider, sizeof app->visit.rider);
     }
     if (!app->link.is_refused) {
         app_go_final(app, SCREEN_GIVEN);

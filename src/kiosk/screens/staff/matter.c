@@ -9,6 +9,7 @@
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
+#include "core/i18n/helped.h"
 #include "core/i18n/ready.h"
 #include "service/staff_api/times.h"
 
@@ -235,7 +236,9 @@ static void put_events(const struct canvas *canvas, struct column *column)
     for (int i = 0; i < clerk->events_n; i++) {
         const struct clerk_event *event = &clerk->events[i];
         /* Of what visitors did, in words that are not theirs. */
-        const char *word = text_word(canvas->lang, "counter_event", event->kind);
+        const char *word =
+            helped_event_words(canvas->arena, canvas->lang, event->kind, event->helper);
+        word = word ? word : text_word(canvas->lang, "counter_event", event->kind);
         word = word ? word : text_word(canvas->lang, "event", event->kind);
         /* The day stands beside the line, the hour in it: both are too long for its side. */
         const char *clock = text_clock(canvas->arena, event->at);

@@ -5,6 +5,7 @@
 #include "core/domain/booking.h"
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
+#include "core/i18n/helped.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/more.h"
@@ -472,8 +473,11 @@ static size_t put_past(const struct canvas *canvas, struct moment *out)
     for (int i = 0; i < ticket->events_n; i++) {
         const struct lookup_event *event = &ticket->events[i];
         if (!str_equal(event->kind, made)) {
-            out[n++] = moment_at(canvas, event->at, event_words(canvas, event->kind),
-                                 event_note(canvas, event));
+            const char *helped =
+                helped_event_words(canvas->arena, canvas->lang, event->kind, event->helper);
+            out[n++] =
+                moment_at(canvas, event->at, helped ? helped : event_words(canvas, event->kind),
+                          event_note(canvas, event));
         }
     }
     return n;

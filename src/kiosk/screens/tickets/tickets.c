@@ -6,6 +6,7 @@
 
 #include "base/base32.h"
 #include "base/str.h"
+#include "base/wipe.h"
 #include "core/domain/number.h"
 #include "kiosk/layout/more.h"
 
@@ -196,7 +197,7 @@ static void look_up(struct app *app, struct effects *effects)
     uint32_t short_number;
     if (number_parse_short(app->visit.lookup.number, &short_number)) {
         app->visit.lookup.is_short_unknown = !lookup_find_short(app, short_number, number);
-        memset(app->visit.lookup.number, 0, sizeof app->visit.lookup.number);
+        wipe_memory(app->visit.lookup.number, sizeof app->visit.lookup.number);
         if (app->visit.lookup.is_short_unknown) {
             return;
         }

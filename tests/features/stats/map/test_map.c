@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/pages/labels.h"
 #include "core/pages/ledger.h"
+#include "core/staff/access.h"
 #include "core/store/query.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/map/pin.h"
@@ -107,7 +108,7 @@ static struct ledger_page page_at(struct stage *stage, const struct clerk *clerk
     if (is_older) {
         json_object_del(question, "kinds");
     }
-    ledger_answer(&asker, question, &told);
+    ledger_answer(&asker, question, &(struct access){.body = ""}, &told);
     json_t *answer = json_loads(told.data, 0, NULL);
     struct ledger_page page = ledger_page_take(json_object_get(answer, "page"), &stage->arena);
     json_decref(question);

@@ -1,0 +1,74 @@
+#include "core/pages/privacy.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/body.h"
+
+enum { ID_LEN = 2 * OP_ID_SIZE };
+
+/* The id of the person or household that a row leads to, as a step of its path; else NULL. */
+static const char *find_subject(const struct outline_part *part)
+{
+    const struct ledger_deed *deed = part->deed;
+    const char *step = deed != NULL ? deed->then : part->go;
+    bool is_person = part->is_personal && part->kind == OUTLINE_ROW;
+    while (is_person && step != NULL && (step = strchr(step, '/')) != NULL) {
+        if (strspn(++step, "0123456789abcdef") == ID_LEN) {
+            return step;
+        }
+    }
+    return NULL;
+}
+
+void privacy_describe_reading(const struct ledger_page *page, const struct member *member,
+                              struct access *out)
+{
+    if (!page->has_opened) {
+        return;
+    }
+    struct buf body = {0};
+    const char *last = "";
+    buf_puts(&body, "{\"by\":");
+    buf_put_json(&body, member->id);
+    put_text(&body, "station", page->station);
+    put_text(&body, "path", page->path);
+    buf_puts(&body, ",\"shown\":\"");
+    for (size_t i = 0, n = 0; i < page->outline.n && n < ACCESS_SHOWN_MAX; i++) {
+        const char *id = find_subject(&page->outline.parts[i]);
+        if (id != NULL && strncmp(id, last, ID_LEN) != 0) {
+            buf_printf(&body, "%s%.*s", n++ > 0 ? " " : "", (int)ID_LEN, id);
+            last = id;
+        }
+    }
+    buf_puts(&body, "\"}");
+    out->kind = OP_READ;
+    bool fits = str_copy(out->body, sizeof out->body, body.data);
+    assert(fits);
+    buf_fini(&body);
+}
+
+void privacy_set_title(struct ledger_call *call, const char *title, const char *line,
+                       const char *spoken)
+{
+    ledger_title(call, title, line);
+    call->personal_title = title;
+    call->spoken_title = spoken;
+}
+
+void privacy_move_title(struct ledger_call *call)
+{
+    struct outline *outline = &call->page.outline;
+    if (call->personal_title == NULL || outline->title != call->personal_title) {
+        return;
+    }
+    /* The spare part is for the note that a page was cut. */
+    struct outline_part *parts = arena_array(call->arena, outline->n + 2, sizeof *parts);
+    parts[0] = (struct outline_part){
+        .kind = OUTLINE_ROW, .label = outline->title, .line = outline->line, .is_personal = true};
+    memcpy(parts + 1, outline->parts, outline->n * sizeof *parts);
+    call->parts = parts;
+    call->parts_room = outline->n + 2;
+    *outline = (struct outline){.title = call->spoken_title, .parts = parts, .n = outline->n + 1};
+}

@@ -1,0 +1,84 @@
+#include "core/staff/access.h"
+
+#include <stdio.h>
+
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "core/store/query.h"
+#include "core/store/submit.h"
+
+enum { ACCESS_PERIOD_S = 30 * MINUTE_S };
+
+/* ---- recording ---- */
+
+void access_describe_reprint(const char *member, const char *ticket, struct access *out)
+{
+    struct buf body = {0};
+    buf_printf(&body, "{\"ticket\":\"%s\"", ticket);
+    put_text(&body, "helper", member);
+    out->kind = OP_REPRINT;
+    (void)snprintf(out->body, sizeof out->body, "%s}", body.data);
+    buf_fini(&body);
+}
+
+/* The origin is part of the id, because two kiosks must never make the same one. */
+static struct op_id make_id(struct store *store, const struct access *access)
+{
+    struct op_id id;
+    char origin[KIOSK_ID_SIZE] = "";
+    (void)submit_origin(store, access->kind, origin);
+    op_id_of_due(store->env, origin, access->body,
+                 store->env->wall(store->env->ctx) / ACCESS_PERIOD_S, &id);
+    return id;
+}
+
+bool access_is_new(struct store *store, const struct access *access)
+{
+    /* A hub that is older than this kiosk cannot take the record. */
+    if (access->body[0] == '\0' || !store_hub_takes(store, op_kind_word(access->kind))) {
+        return false;
+    }
+    struct op_id id = make_id(store, access);
+    struct verdict verdict;
+    bool is_final = false;
+    return !query_op_verdict(store, &id, &verdict, &is_final);
+}
+
+enum status access_record(struct store *store, const struct access *access)
+{
+    if (!access_is_new(store, access)) {
+        return OK;
+    }
+    struct op_id id = make_id(store, access);
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx)};
+    return store_submit_as(store, access->kind, access->body, &id, NULL, &context, &verdict);
+}
+
+/* ---- the ops ---- */
+
+/* The right was checked before the answer was made, and what was shown cannot be taken back. */
+static void accept_access(struct application *a)
+{
+    verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+}
+
+/* The op itself is the record. A request also lists a reprint in the history that staff see. A
+ * booking does not, because its last event decides whether it counts as called off. */
+static void add_reprint_event(struct application *a)
+{
+    struct member member;
+    if (a->kind == OP_REPRINT && is_hub(a->store) &&
+        db_int(a->store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1", "s", a->body.ticket)) {
+        bool is_known = member_find(a->store, a->body.helper, &member);
+        ticket_event_add(a, a->body.ticket, op_kind_word(OP_REPRINT),
+                         is_known ? member.name : a->body.helper);
+    }
+}
+
+static const struct op_row ops[] = {
+    {OP_READ, BY_HUB, "by station path", accept_access, add_reprint_event},
+    {OP_REPRINT, BY_KIOSK, "ticket helper", accept_access, add_reprint_event},
+    {0},
+};
+const struct mechanism mechanism_access = {.ops = ops};

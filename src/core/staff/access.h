@@ -1,0 +1,33 @@
+/* The record of what staff were shown: names from the ledgers, and the code of a reprinted slip.
+ * The code that makes an answer describes the access, and whoever sends the answer records it
+ * first. The same access is recorded once in each half hour, so a page that refreshes itself does
+ * not fill the log.
+ *
+ *   read     by station path shown     The hub showed a staff page with names on it. `shown` lists
+ *                                      the ids of the first people or households on the page,
+ *                                      with a space between them.
+ *   reprint  ticket helper             The helper got a new slip for a visitor. */
+#ifndef CORE_STAFF_ACCESS_H
+#define CORE_STAFF_ACCESS_H
+
+#include <stdbool.h>
+
+#include "base/status.h"
+#include "core/domain/op.h"
+#include "core/store/store.h"
+
+enum { ACCESS_SHOWN_MAX = 48, ACCESS_BODY_SIZE = 3072 };
+
+/* A zeroed struct means that there is nothing to record. */
+struct access {
+    enum op_kind kind;
+    char body[ACCESS_BODY_SIZE];
+};
+
+void access_describe_reprint(const char *member, const char *ticket, struct access *out);
+/* Whether it still has to be recorded. The store may be read-only. */
+bool access_is_new(struct store *store, const struct access *access);
+/* Does nothing unless it is new. */
+enum status access_record(struct store *store, const struct access *access) MUST_CHECK;
+
+#endif

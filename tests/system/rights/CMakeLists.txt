@@ -1,0 +1,16 @@
+# Plays ops.txt on a hub with the example content.
+add_library(rights_story STATIC story.c)
+target_include_directories(rights_story PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(rights_story PRIVATE flags PUBLIC store_fixture)
+
+yizhan_test(test_op_rights SOURCES test_op_rights.c LINKS rights_story)
+yizhan_test(test_op_sequences SOURCES test_op_sequences.c LINKS rights_story)
+yizhan_test(test_personal_pages SOURCES test_personal_pages.c LINKS rights_story)
+
+add_executable(marked-hub marked_hub.c)
+target_link_libraries(marked-hub PRIVATE flags rights_story)
+add_test(NAME web_escaping COMMAND ${Python3_EXECUTABLE} -B test_escaping.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(web_escaping PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+yizhan_test_seconds(10 web_escaping)

@@ -1,0 +1,66 @@
+/* A hub with the example content and staff of every role and station, on which the rows of ops.txt
+ * are played. The head of that file explains the rows and the letters that name the actors. */
+#ifndef SYSTEM_RIGHTS_STORY_H
+#define SYSTEM_RIGHTS_STORY_H
+
+#include <jansson.h>
+
+#include "core/crypto/member.h"
+#include "service/engine/data.h"
+#include "service/engine/step.h"
+#include "support/fixture.h"
+
+#define STORY_STAFF "gophGOHFax"
+#define STORY_PIN "190283"
+enum { STORY_STAFF_LEN = sizeof STORY_STAFF - 1, STORY_VISITOR = 'v' };
+
+/* How an op reaches the hub. */
+enum story_way { STORY_AT_KIOSK, STORY_ON_WEB };
+
+struct story_actor {
+    struct member member;
+    struct member_keys keys;
+    char badge[BADGE_CODE_SIZE];
+};
+
+struct story {
+    struct test_clock clock;
+    struct env env;
+    struct hub_data data;
+    struct hub *hub;
+    struct arena arena;
+    struct story_actor staff[STORY_STAFF_LEN];
+    char kiosk[KIOSK_ID_SIZE];
+    int64_t seq;
+    unsigned char chain[HASH_SIZE];
+    struct op_id last_op;
+    json_t *names; /* the ids of the ops that rows have named */
+};
+
+struct story_row {
+    int line;
+    enum op_kind kind;
+    const char *who;
+    const char *fields, *sealed; /* as in the file; sealed may be NULL */
+};
+
+/* Makes the database. The manager h gets keys of this cost, and all others the cheapest. */
+void story_begin(struct story *story, const char *db_path, const struct contact_cost *cost);
+void story_end(struct story *story);
+struct story_actor *story_actor(struct story *story, char letter);
+void story_ticket(char letter, char out[TICKET_SIZE]);
+
+/* Plays the file. `before` is called for each row before it is kept, and may be NULL. */
+void story_play(struct story *story, void (*before)(struct story *, const struct story_row *));
+/* A visitor's op names the manager in "by" if it is of a kind for staff, but is not signed. */
+struct verdict story_submit(struct story *story, const struct story_row *row, char actor,
+                            enum story_way way);
+
+/* Everything between these two calls is undone. They nest. */
+void story_mark(struct story *story);
+void story_undo(struct story *story);
+
+/* Asks a question of service/staff_api/desk.h, and takes it over. The answer is the caller's. */
+json_t *story_ask(struct story *story, char actor, json_t *question);
+
+#endif
