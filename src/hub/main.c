@@ -248,6 +248,7 @@ static void wait_for_signal(struct running *running, bool is_noted, const sigset
 static enum status listen_everywhere(const struct settings *settings, struct running *out,
                                      char *why, size_t why_size)
 {
+    routes_set_starting(out->routes, true); /* until the staff web page's state is stored */
     struct http_handler handler = routes_handler(out->routes);
     struct http_address tls = settings->tls_address;
     struct http_limits limits = http_limits_usual;
@@ -390,6 +391,7 @@ static int run(const struct settings *settings, const sigset_t *signals)
         LOG_WARN("--public-url is not set, so the QR codes on slips open no page on a phone");
     }
     bool is_noted = note_counter(&running);
+    routes_set_starting(running.routes, false);
     printf("listening on %s\n", http_url(running.http));
     if (running.https != NULL) {
         printf("listening on %s\n", http_url(running.https));

@@ -24,6 +24,7 @@
 enum { PAGE_COST = 1, MISS_COST = 5, SIGN_IN_COST = 10, RETRY_LEAST_S = 1, RETRY_SPREAD_S = 4 };
 
 struct routes {
+    atomic_bool is_starting;
     struct hub *hub;
     struct shell *shell;
     struct readers *readers;
@@ -174,7 +175,9 @@ static void handle_health(struct routes *routes, struct http_request *request)
     char role[META_VALUE_MAX];
     shell_read_figures(routes->shell, &figures);
     enum fault fault = fault_find(store_path(routes->reader), NULL);
-    if (fault >= FAULT_DISK_FULL) {
+    if (atomic_load(&routes->is_starting)) {
+        answer_text(routes, request, 503, "the hub is starting\n");
+    } else if (fault >= FAULT_DISK_FULL) {
         answer_text(routes, request, 503, fault_public_advice(fault));
     } else if (!store_meta_get(routes->reader, "role", role, sizeof role)) {
         answer_text(routes, request, 503, "the database does not answer\n");
@@ -432,6 +435,11 @@ void routes_destroy(struct routes *routes)
     arena_fini(&routes->arena);
     pthread_mutex_destroy(&routes->pages);
     free(routes);
+}
+
+void routes_set_starting(struct routes *routes, bool is_starting)
+{
+    atomic_store(&routes->is_starting, is_starting);
 }
 
 void routes_set_tls_word(struct routes *routes, const char *word)

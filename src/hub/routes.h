@@ -35,6 +35,8 @@ void routes_init(struct hub *hub, struct shell *shell, struct readers *readers,
                  struct store *reader, const struct env *env, struct routes **out);
 /* What /v1/tls answers (service/sync/line.h); outlives the routes. Before anybody asks. */
 void routes_set_tls_word(struct routes *routes, const char *word);
+/* While this is set, /healthz answers 503. Any thread. */
+void routes_set_starting(struct routes *routes, bool is_starting);
 /* The counter's pages; they outlive the routes. is_for_all: also where content does not say so.
  * Before anybody asks. */
 struct door;

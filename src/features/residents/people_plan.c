@@ -238,7 +238,7 @@ static void add_to_file(struct planner *p, struct one one)
 static void merge_listed(struct planner *p, const struct listed_person *listed, size_t n)
 {
     for (size_t k = 0; k < 2 * n && !import_gives_up(p->import); k++) {
-        const struct listed_person *next = &listed[k % n];
+        const struct listed_person *next = &listed[k < n ? k : k - n];
         if ((next->details.room[0] == '\0') == (k >= n)) {
             add_to_file(p, (struct one){next->estate, next->building, next->details,
                                         .row = next->row, .name_column = next->name_column,
@@ -299,10 +299,10 @@ static void consider(void *ctx, const struct person *person, const struct person
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (has_key(&p->in_file, keys[i])) {
             struct one *kept = arena_alloc(&p->arena, sizeof *kept);
+            one.details = person_details_copy(details, p->import->arena);
             *kept = one;
             kept->person = keep_person(p, person);
             kept->household = kept->person->household;
-            kept->details = person_details_copy(details, p->import->arena);
             add_identity(&p->in_register, kept);
             lookup_add(&p->homes, room_key(kept, details->room), kept);
             return;
@@ -512,7 +512,7 @@ void people_plan(struct import *import, const struct listed_person *listed, size
         } else if (one->is_unsure) {
             tell_unsure(one);
         }
-        if (one->household != NULL && !person_has_ended(one->match->person)) {
+        if (one->match != NULL && one->household != NULL && !person_has_ended(one->match->person)) {
             lookup_add(&p.homes, room_key(one, one->details.room), one);
         }
     }
