@@ -261,7 +261,6 @@ class CounterTest(PageTest):
         self.hub.start()
         browser.click(".sessions details[open] .main")
         self.sign_in(browser, self.head)
-        browser.follow("header a[href*=sessions]")
         browser.wait_for(".sessions details[open]")
         self.assertEqual(browser.value("document.querySelector('.sessions [name=note]').value"),
                          "厨房停电")
