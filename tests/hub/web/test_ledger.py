@@ -46,7 +46,7 @@ class LedgerTest(PageTest):
         browser.follow(part("ledger.people"))
         browser.follow('a[href$="/people/import"]')
         browser.run("""{const field = document.querySelector("[type=file]"), files = new DataTransfer();
-            files.items.add(new File([new Uint8Array(7e6)], "photos.xlsx"));
+            files.items.add(new File([new Uint8Array(2e7)], "photos.xlsx"));
             field.files = files.files;
             field.dispatchEvent(new Event("change"))}""")
         self.assertIn("表格太大", browser.text())
