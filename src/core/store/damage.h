@@ -1,4 +1,4 @@
-/* What is known to be wrong with a database or its disk. Whichever thread or program finds damage
+/* Known faults of a database or its disk. Any thread or program that finds damage
  * writes the note PATH.damage beside the database, and all others look there. */
 #ifndef CORE_STORE_DAMAGE_H
 #define CORE_STORE_DAMAGE_H

@@ -1,7 +1,7 @@
 /* Importing an office's table (core/spreadsheet/spreadsheet.h) at the hub. It is first made a plan,
  * which only reads and tells what would change and which cells are wrong; a plan without mistakes
- * is then carried out (features/residents/import_writer.h). What is here already gives no op, so a
- * second import changes nothing. Which kind a sheet is, its header tells
+ * is then carried out (features/residents/import_writer.h). A row that is already stored makes no
+ * op, so a second import changes nothing. A sheet's header decides its kind
  * (features/residents/sheet.h). */
 #ifndef FEATURES_RESIDENTS_IMPORT_H
 #define FEATURES_RESIDENTS_IMPORT_H

@@ -86,7 +86,7 @@ struct row {
     bool is_used;
 };
 
-/* What is erased stays erased, so a rebuild leaves envelopes alone. */
+/* An erased envelope cannot be restored, so a rebuild does not touch envelopes. */
 static void erase(struct application *a, int64_t op)
 {
     struct db *db = a->store->db;

@@ -2,9 +2,9 @@
  * milliseconds. Call import_writer_prepare without the lock, then import_writer_write within a
  * batch, and repeat until `is_finished`.
  *
- * A row that staff changed or entered after the plan was made is skipped. What was written before
- * an interruption stays. Importing the same file again finishes that import, and undoing it removes
- * all of it (features/residents/import_log.h). */
+ * A row that staff changed or entered after the plan was made is skipped. Rows written before
+ * an interruption are kept. Importing the same file again finishes that import, and undoing it
+ * removes all of it (features/residents/import_log.h). */
 #ifndef FEATURES_RESIDENTS_IMPORT_WRITER_H
 #define FEATURES_RESIDENTS_IMPORT_WRITER_H
 

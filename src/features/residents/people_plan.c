@@ -204,7 +204,7 @@ static void tell_unsure(const struct one *one)
     row_mistake(one->row, one->name_column, IT(one->row->import, MSG_CELL_NAMESAKES));
 }
 
-/* Who stands on several sheets is one. */
+/* A person who is listed on several sheets becomes one resident. */
 static void add_to_file(struct planner *p, struct one one)
 {
     struct import *import = p->import;

@@ -1,6 +1,6 @@
 /* Who is signed in at the counter's page, in the hub's memory only. A browser is known by its
  * cookie; a session lasts a shift, and ends sooner when nobody uses it. At its end the member's
- * keys and all that was opened are wiped. What was typed is not kept here, but in drafts
+ * keys and all decrypted data are wiped. Typed text is not kept here, but in drafts
  * (hub/web/drafts.h). One thread at a time: counter.c has the lock. Times are of the monotonic
  * clock. */
 #ifndef HUB_WEB_SESSION_H
