@@ -53,6 +53,11 @@ struct mechanism {
     void (*attend)(struct application *application);
     /* Hub: an op of anybody's has just had its effect; not when tables are rebuilt. */
     void (*heard)(struct application *application);
+    /* Hub: a message about this record was sent, failed, or has an unknown outcome. */
+    void (*notified)(struct store *store, const char *topic, const char *ref, instant now);
+    /* Hub: a channel or a staff phone number was added or removed, or a channel began or stopped
+     * failing. */
+    void (*channels_changed)(struct store *store, instant now);
     /* Appends JSON members to the answer that staff get about one request. `kind` may be NULL. */
     void (*describe_request)(struct store *store, const char *ticket,
                              const struct request_kind *kind, struct buf *out);

@@ -591,6 +591,8 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_11_figures, format_11_census, format_11_supplement, format_11_map},
     {format_12_corrections, format_12_figures, format_12_form_drafts, format_12_import,
      format_12_jot_repair},
+    {format_13_notifications, format_13_escalation, format_13_resident_texts,
+     format_13_alarm_links},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

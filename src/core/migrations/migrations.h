@@ -27,6 +27,11 @@ extern const char format_12_figures[];
 extern const char format_12_form_drafts[];
 extern const char format_12_import[];
 extern const char format_12_jot_repair[];
+/* … and of format 13. */
+extern const char format_13_notifications[];
+extern const char format_13_escalation[];
+extern const char format_13_resident_texts[];
+extern const char format_13_alarm_links[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char report_views[], report_access_view[];
