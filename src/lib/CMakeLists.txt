@@ -3,6 +3,7 @@ yizhan_library(sqlite FOLDER sqlite LINKS base PkgConfig::SQLITE)
 yizhan_library(fonts FOLDER fonts LINKS base)
 yizhan_library(ui FOLDER ui LINKS base ${UNIBREAK_LIBRARY})
 yizhan_library(printer FOLDER printer LINKS ui PkgConfig::QRENCODE)
+yizhan_library(messaging FOLDER messaging LINKS base PkgConfig::SODIUM PkgConfig::JANSSON)
 
 yizhan_library(image FOLDER image LINKS base PkgConfig::JPEG PkgConfig::PNG)
 # Scaling a photo gains from vector code that -O2 leaves out.
