@@ -1,0 +1,100 @@
+/* The services through which the hub reaches people: group robots, Standard Webhooks, and providers
+ * of text messages and calls. This folder builds and signs their requests (request.h) and reads
+ * their answers (answer.h). It does no I/O and has no clock; lib/transport does the sending. */
+#ifndef LIB_MESSAGING_MESSAGING_H
+#define LIB_MESSAGING_MESSAGING_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/instant.h"
+
+enum messaging_kind {
+    MESSAGING_WECOM,
+    MESSAGING_DINGTALK,
+    MESSAGING_FEISHU,
+    MESSAGING_WEBHOOK,
+    MESSAGING_ALIYUN,
+    MESSAGING_TENCENT,
+    MESSAGING_KIND_COUNT
+};
+
+enum messaging_way {
+    MESSAGING_POST, /* to a robot or a webhook */
+    MESSAGING_TEXT,
+    MESSAGING_CALL,
+};
+
+/* A field that is not used is "" or NULL. */
+struct messaging_account {
+    enum messaging_kind kind;
+    /* For a provider, an empty url means its own host. An empty call_url means its own host for
+     * calls, unless url names another server, which then gets the calls too. */
+    const char *url, *call_url;
+    const char *secret;    /* optional for DingTalk and Feishu; "whsec_…" for a webhook */
+    const char *key_id;    /* Aliyun's AccessKey ID, or Tencent's SecretId */
+    const char *sign_name; /* the sender's approved name in text messages */
+    const char *app_id, *voice_app_id, *region; /* Tencent only */
+    const char *keyword;                        /* a word that the robot demands in each message */
+};
+
+struct messaging_variable {
+    const char *name, *value;
+};
+
+struct messaging_message {
+    enum messaging_way way;
+    const char *id; /* the same at every try */
+    /* Robots: plain text, in which the library disarms mentions and markup. If the text is too long
+     * it is cut, but a last line that holds a link is kept whole. */
+    const char *text;
+    const char *type, *data_json; /* webhooks: "alarm.raised", and a JSON object */
+    instant created_at;
+    const char *phone, *template_id; /* texts and calls */
+    const struct messaging_variable *variables;
+    size_t variables_len;
+};
+
+enum messaging_outcome {
+    MESSAGING_SENT,
+    MESSAGING_RETRY,     /* It was surely not delivered; try later. */
+    MESSAGING_THROTTLED, /* The same, and the whole channel should pause. */
+    MESSAGING_UNKNOWN,   /* It may have been delivered. */
+    MESSAGING_REJECTED,  /* This message or this number will never be accepted. */
+    MESSAGING_BROKEN,    /* The channel needs a person. */
+    MESSAGING_GONE,      /* HTTP 410: the receiver wants no more messages. */
+};
+enum { MESSAGING_OUTCOME_COUNT = MESSAGING_GONE + 1, MESSAGING_CODE_SIZE = 80 };
+
+struct messaging_result {
+    enum messaging_outcome outcome;
+    int retry_after_s; /* the shortest pause that the service asks for, or 0 */
+    /* The service's own code, "http_503", "timeout" and so on; "" if it was sent. It never holds a
+     * secret, a URL or a phone number. */
+    char code[MESSAGING_CODE_SIZE];
+};
+
+/* "wecom", "dingtalk", "feishu", "webhook", "aliyun" or "tencent". */
+const char *messaging_kind_name(enum messaging_kind kind);
+bool messaging_kind_find(const char *name, enum messaging_kind *out);
+/* Whether the kind sends texts and calls, instead of posts. */
+bool messaging_kind_is_provider(enum messaging_kind kind);
+/* "sent", "retry" and so on. */
+const char *messaging_outcome_name(enum messaging_outcome outcome);
+
+/* How many messages one account may send in any minute and in any second. Both are above zero. */
+struct messaging_rate {
+    int per_minute, per_second;
+};
+struct messaging_rate messaging_rate_of(enum messaging_kind kind);
+
+/* Whether url is http:// or https:// with a host, and has no user name, fragment or white space. */
+bool messaging_url_is_valid(const char *url);
+/* Whether url is https:// and leads to the service's own interface. A webhook has none. */
+bool messaging_url_is_official(enum messaging_kind kind, const char *url);
+/* How the service's own URLs begin; for a provider it is the whole URL. "" for a webhook. */
+const char *messaging_official_url(enum messaging_kind kind, enum messaging_way way);
+/* Whether a webhook's secret is "whsec_" followed by the Base64 of 24 to 64 bytes. */
+bool messaging_webhook_secret_is_valid(const char *secret);
+
+#endif
