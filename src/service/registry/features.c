@@ -45,6 +45,7 @@
     X(boards)                                                                                      \
     X(alarm)                                                                                       \
     X(response)                                                                                    \
+    X(reach)                                                                                       \
     X(people)                                                                                      \
     X(people_references)                                                                           \
     X(import)                                                                                      \
