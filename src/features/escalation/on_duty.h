@@ -1,0 +1,27 @@
+/* Which public phones are staffed at a station at some moment, according to the content. */
+#ifndef FEATURES_ESCALATION_ON_DUTY_H
+#define FEATURES_ESCALATION_ON_DUTY_H
+
+#include "core/content/catalogue/catalogue.h"
+
+enum { ON_DUTY_MAX = 8 };
+
+enum on_duty_kind { ON_DUTY_ROTA, ON_DUTY_DESK, ON_DUTY_NIGHT };
+
+struct on_duty {
+    enum on_duty_kind kind;
+    const struct duty *duty; /* NULL unless the kind is ON_DUTY_ROTA */
+    const char *phone;
+    /* False for a weekly duty on a holiday. Its phone is worth trying, but nobody may rely on it.
+     */
+    bool is_certain;
+};
+
+/* Lists everybody whom the rota names at this moment. If none of them is certain, it adds the desk
+ * during its hours on a working day, and otherwise the night phone. Returns how many there are. */
+size_t on_duty_list(const struct catalogue *catalogue, const char *station, instant at,
+                    struct on_duty out[ON_DUTY_MAX]);
+/* Whether a phone number from the content can receive a text, which a landline cannot. */
+bool on_duty_is_mobile(const char *phone);
+
+#endif

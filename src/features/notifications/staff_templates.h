@@ -1,0 +1,12 @@
+/* The templates of the texts and calls that reach staff: each one's name, and its variables in
+ * their order. assets/manual/alarms.md gives the wording to register. A value has at most six
+ * characters, which is all that Tencent Cloud allows. */
+#ifndef FEATURES_NOTIFICATIONS_STAFF_TEMPLATES_H
+#define FEATURES_NOTIFICATIONS_STAFF_TEMPLATES_H
+
+#define STAFF_TEMPLATE_LIST(X)                                                                     \
+    X(STAFF_ALARM, "staff_alarm", "station time what")                                             \
+    X(STAFF_ALARM_CALL, "staff_alarm_call", "station time what")                                   \
+    X(STAFF_NEWS, "staff_news", "station count")
+
+#endif
