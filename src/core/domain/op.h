@@ -204,7 +204,9 @@
     X(PRESENT_UNDO, "present_undo")                                                                \
     X(RELEASE, "release")                                                                          \
     X(READ, "read")                                                                                \
-    X(REPRINT, "reprint")
+    X(REPRINT, "reprint")                                                                          \
+    X(ALARM_TAKE_BY_LINK, "alarm_take_by_link")                                                    \
+    X(ALARM_LINK_LAPSE, "alarm_link_lapse")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -200,6 +200,7 @@ static const char undo_nothing[] =
     "call_close publish enroll retire grant promote erase change member member_end open tell delay "
     "hand_over session_off printed agree follow_up accept lapse card present lend count move "
     "forgive hand_out condition join edit edit_begin shown drafted collect queue queue_call sos "
+    "alarm_take_by_link alarm_link_lapse "
     "whistle alarm_ahead alarm_take alarm_arrive alarm_close reach inspect resident building "
     "care_open care_look care_assess care_sign care_steward care_begin care_enter care_wish post "
     "posting_change posting_lapse posting_back offer_enter offer_renew offer_look need_order recap "
