@@ -1,3 +1,9 @@
 #include "core/migrations/migrations.h"
 
-const char format_13_alarm_links[] = "";
+/* features/emergency/alarm.h describes these columns. */
+const char format_13_alarm_links[] =
+    "ALTER TABLE alarm ADD COLUMN is_by_link INTEGER NOT NULL DEFAULT 0;"
+    "ALTER TABLE alarm ADD COLUMN link_at INTEGER NOT NULL DEFAULT 0;"
+    "ALTER TABLE alarm ADD COLUMN link_by TEXT NOT NULL DEFAULT '';"
+    "ALTER TABLE alarm ADD COLUMN lapsed_at INTEGER NOT NULL DEFAULT 0;"
+    "ALTER TABLE alarm ADD COLUMN confirmed_by TEXT NOT NULL DEFAULT '';";

@@ -83,13 +83,15 @@ static void replay(struct store *store)
 static bool compare_table(struct db *db, const char *table, const char *columns, char *difference,
                           size_t size)
 {
-    char sql[900];
-    snprintf(sql, sizeof sql,
-             "DROP TABLE IF EXISTS temp.diff; CREATE TEMP TABLE diff AS SELECT count(*) AS n FROM ("
-             "SELECT * FROM (SELECT %s FROM main.%s EXCEPT SELECT %s FROM temp.old_%s)"
-             " UNION ALL SELECT * FROM (SELECT %s FROM temp.old_%s EXCEPT SELECT %s FROM main.%s))",
-             columns, table, columns, table, columns, table, columns, table);
-    db_script(db, sql);
+    struct buf sql = {0};
+    buf_printf(
+        &sql,
+        "DROP TABLE IF EXISTS temp.diff; CREATE TEMP TABLE diff AS SELECT count(*) AS n FROM ("
+        "SELECT * FROM (SELECT %s FROM main.%s EXCEPT SELECT %s FROM temp.old_%s)"
+        " UNION ALL SELECT * FROM (SELECT %s FROM temp.old_%s EXCEPT SELECT %s FROM main.%s))",
+        columns, table, columns, table, columns, table, columns, table);
+    db_script(db, sql.data);
+    buf_fini(&sql);
     int64_t n = db_int(db, -1, "SELECT n FROM temp.diff", "");
     if (n != 0 && difference[0] == '\0') {
         snprintf(difference, size, "%s: %lld rows differ", table, (long long)n);

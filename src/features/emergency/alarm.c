@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
@@ -20,7 +21,9 @@ enum { LOST_DAYS = 30, AHEAD_MAX = 8, ROW_KEY_SIZE = ALARM_ID_SIZE + KIOSK_ID_SI
 
 #define COLUMNS                                                                                    \
     "id, station, kiosk, kind, what_zh, what_en, where_zh, where_en, raised_by, taken_by,"         \
-    " closed_by, result, raised_at, due_at, taken_at, arrived_at, closed_at"
+    " closed_by, result, raised_at, due_at, taken_at, arrived_at, closed_at, is_by_link, link_at," \
+    " lapsed_at, link_by, confirmed_by"
+#define DUE_LINK "alarm_link"
 
 /* ---- the row ---- */
 
@@ -32,7 +35,10 @@ static void read_alarm(struct query *query, struct alarm *out)
                           .due_at = query_int(query, 13),
                           .taken_at = query_int(query, 14),
                           .arrived_at = query_int(query, 15),
-                          .closed_at = query_int(query, 16)};
+                          .closed_at = query_int(query, 16),
+                          .is_by_link = query_int(query, 17) != 0,
+                          .link_at = query_int(query, 18),
+                          .lapsed_at = query_int(query, 19)};
     TAKE(out->id, query_text(query, 0));
     TAKE(out->station, query_text(query, 1));
     TAKE(out->kiosk, query_text(query, 2));
@@ -45,6 +51,8 @@ static void read_alarm(struct query *query, struct alarm *out)
     TAKE(out->taken_by, query_text(query, 9));
     TAKE(out->closed_by, query_text(query, 10));
     TAKE(out->result, query_text(query, 11));
+    TAKE(out->link_by, query_text(query, 20));
+    TAKE(out->confirmed_by, query_text(query, 21));
 }
 
 /* Also one of which only a move is known. Without any, *out has its id alone. */
@@ -75,27 +83,54 @@ static bool is_sooner(instant at, const char *by, instant than, const char *than
     return at != 0 && (than == 0 || at < than || (at == than && strcmp(by, than_by) < 0));
 }
 
+/* Leaves only the taking that a signed-in member made or confirmed. */
+static void strip_link(struct alarm *alarm)
+{
+    if (alarm->is_by_link) {
+        alarm->is_by_link = false;
+        alarm->taken_at = 0;
+        alarm->taken_by[0] = '\0';
+    }
+}
+
+static const struct alarm *first_taking(const struct alarm *a, const struct alarm *b)
+{
+    if (a->taken_at == b->taken_at && str_equal(a->taken_by, b->taken_by)) {
+        return strcmp(a->confirmed_by, b->confirmed_by) > 0 ? a : b;
+    }
+    return is_sooner(a->taken_at, a->taken_by, b->taken_at, b->taken_by) ? a : b;
+}
+
+static const struct alarm *last_link(const struct alarm *a, const struct alarm *b)
+{
+    return a->link_at > b->link_at || (a->link_at == b->link_at && a->lapsed_at > b->lapsed_at) ? a
+                                                                                                : b;
+}
+
 /* What is known of it grows by this; of two who did the same the earlier counts. */
 static void add(struct store *store, const struct alarm *news)
 {
     struct alarm old;
     read_any(store, news->id, &old);
+    strip_link(&old);
     bool is_fuller = news->raised_at != 0 && (old.raised_at == 0 || old.raised_by[0] == '\0');
     const struct alarm *raised = is_fuller ? news : &old;
-    const struct alarm *taken =
-        is_sooner(news->taken_at, news->taken_by, old.taken_at, old.taken_by) ? news : &old;
+    const struct alarm *taken = first_taking(news, &old);
+    const struct alarm *link = last_link(news, &old);
+    bool is_by_link = taken->taken_at == 0 && link->link_at != 0 && link->lapsed_at == 0;
     const struct alarm *arrived = is_sooner(news->arrived_at, "", old.arrived_at, "") ? news : &old;
     const struct alarm *closed =
         is_sooner(news->closed_at, news->closed_by, old.closed_at, old.closed_by) ? news : &old;
     db_run(store->db, "DELETE FROM alarm WHERE id = ?1", "s", news->id);
     db_run(store->db,
            "INSERT INTO alarm(" COLUMNS ") VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11,"
-           " ?12, ?13, ?14, ?15, ?16, ?17)",
-           "ssssssssssssiiiii", news->id, raised->station, raised->kiosk, raised->kind,
+           " ?12, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?20, ?21, ?22)",
+           "ssssssssssssiiiiiiiiss", news->id, raised->station, raised->kiosk, raised->kind,
            raised->what[LANG_ZH], raised->what[LANG_EN], raised->where[LANG_ZH],
-           raised->where[LANG_EN], raised->raised_by, taken->taken_by, closed->closed_by,
-           closed->result, raised->raised_at, raised->due_at, taken->taken_at, arrived->arrived_at,
-           closed->closed_at);
+           raised->where[LANG_EN], raised->raised_by, is_by_link ? link->link_by : taken->taken_by,
+           closed->closed_by, closed->result, raised->raised_at, raised->due_at,
+           is_by_link ? link->link_at : taken->taken_at, arrived->arrived_at, closed->closed_at,
+           (int64_t)is_by_link, link->link_at, link->lapsed_at, link->link_by, taken->confirmed_by);
 }
 
 bool alarm_concerns(struct store *store, const char *origin, const char *station)
@@ -108,6 +143,17 @@ bool alarm_concerns(struct store *store, const char *origin, const char *station
         is_so = is_so || str_equal(emergency->neighbours[i], station);
     }
     return is_so;
+}
+
+static bool is_concerned(struct store *store, const struct alarm *alarm,
+                         const struct member *member)
+{
+    return member->station[0] == '\0' || alarm_concerns(store, alarm->station, member->station);
+}
+
+bool alarm_may_answer(struct store *store, const struct alarm *alarm, const struct member *member)
+{
+    return member->is_active && is_concerned(store, alarm, member);
 }
 
 size_t alarm_list(struct store *store, const char *station, instant since, struct alarm *out,
@@ -265,7 +311,9 @@ static bool news_of_move(struct application *a, struct alarm *out)
     if (a->kind == OP_ALARM_TAKE || a->kind == OP_ALARM_ARRIVE) {
         out->taken_at = at;
         out->arrived_at = a->kind == OP_ALARM_ARRIVE ? at : 0;
-        TAKE(out->taken_by, a->body.by);
+        bool is_confirming = a->kind == OP_ALARM_TAKE && a->body.to[0] != '\0';
+        TAKE(out->taken_by, is_confirming ? a->body.to : a->body.by);
+        TAKE(out->confirmed_by, is_confirming ? a->body.by : "");
         return true;
     }
     out->closed_at = at;
@@ -290,11 +338,15 @@ static enum reason against_move(struct application *a)
                                                                              : REASON_NO_RIGHT;
     }
     if (a->context->member != NULL &&
-        (!right_signer(a, &member) ||
-         (member.station[0] != '\0' && !alarm_concerns(a->store, alarm.station, member.station)))) {
+        (!right_signer(a, &member) || !is_concerned(a->store, &alarm, &member))) {
         return REASON_NO_RIGHT;
     }
-    return a->kind == OP_ALARM_TAKE && alarm.taken_at != 0 ? REASON_TAKEN : REASON_NONE;
+    if (a->kind == OP_ALARM_TAKE && alarm.taken_at != 0 && !alarm.is_by_link) {
+        return REASON_TAKEN;
+    }
+    bool is_confirming = news.confirmed_by[0] != '\0';
+    return is_confirming && !str_equal(news.taken_by, alarm.link_by) ? REASON_NOT_ALLOWED_NOW
+                                                                     : REASON_NONE;
 }
 
 static void move_judge(struct application *a)
@@ -309,6 +361,70 @@ static void move_effect(struct application *a)
     if (news_of_move(a, &news)) {
         add(a->store, &news);
         mark(a->store, news.id);
+    }
+}
+
+/* ---- by link ---- */
+
+static enum reason against_link(struct application *a)
+{
+    char id[ALARM_ID_SIZE];
+    struct alarm alarm;
+    struct member member;
+    hex_encode(a->body.op.bytes, sizeof a->body.op.bytes, id);
+    bool is_open = alarm_find(a->store, id, &alarm) && alarm.closed_at == 0;
+    if (a->kind == OP_ALARM_LINK_LAPSE) {
+        /* A restored hub may know of the taking before a kiosk has resent the alarm itself. */
+        return alarm.is_by_link && alarm.closed_at == 0 ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
+    }
+    if (!is_open) {
+        return REASON_NOT_ALLOWED_NOW;
+    }
+    if (alarm.taken_at != 0) {
+        return REASON_TAKEN;
+    }
+    return member_find(a->store, a->body.member, &member) &&
+                   alarm_may_answer(a->store, &alarm, &member)
+               ? REASON_NONE
+               : REASON_NO_RIGHT;
+}
+
+static void link_judge(struct application *a)
+{
+    verdict_set_by_hub(a, against_link(a));
+}
+
+static void link_effect(struct application *a)
+{
+    struct alarm old, news = {.raised_at = 0};
+    hex_encode(a->body.op.bytes, sizeof a->body.op.bytes, news.id);
+    read_any(a->store, news.id, &old);
+    if (a->kind == OP_ALARM_LINK_LAPSE) {
+        news.link_at = old.link_at;
+        news.lapsed_at = a->judged_at;
+        TAKE(news.link_by, old.link_by);
+    } else {
+        /* The later taking must win a merge even if the hub's clock was set back. */
+        news.link_at = a->judged_at > old.link_at ? a->judged_at : old.link_at + 1;
+        TAKE(news.link_by, a->body.member);
+        if (!a->store->is_rebuilding) {
+            due_set(a->store, DUE_LINK, news.id,
+                    a->judged_at + ALARM_CONFIRM_MINUTES * (instant)MINUTE_S);
+        }
+    }
+    add(a->store, &news);
+    mark(a->store, news.id);
+}
+
+static void run_lapse(struct store *store, const struct due_row *due, instant now)
+{
+    char body[2 * CONTENT_ID_SIZE];
+    struct alarm alarm;
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", DUE_LINK, due->key);
+    read_any(store, due->key, &alarm);
+    if (alarm.is_by_link && alarm.closed_at == 0) {
+        snprintf(body, sizeof body, "{\"op\":\"%s\"}", alarm.id);
+        due_submit(store, OP_ALARM_LINK_LAPSE, alarm.id, alarm.link_at, body, now);
     }
 }
 
@@ -367,6 +483,8 @@ static void put_alarm(struct store *store, const char *key)
     if (!find_by_key(store, key, &alarm)) {
         return;
     }
+    /* Older kiosks could not take a taking back, so theirs rings until a member confirms. */
+    strip_link(&alarm);
     put_raised(&alarm, &body);
     put_text(&body, "station", alarm.station);
     put_text(&body, "raised_by", alarm.raised_by);
@@ -376,6 +494,12 @@ static void put_alarm(struct store *store, const char *key)
     put_int(&body, "closed_at", alarm.closed_at);
     put_text(&body, "closed_by", alarm.closed_by);
     put_text(&body, "result", alarm.result);
+    if (alarm.link_at != 0 || alarm.confirmed_by[0] != '\0') {
+        put_int(&body, "link_at", alarm.link_at);
+        put_text(&body, "link_by", alarm.link_by);
+        put_int(&body, "lapsed_at", alarm.lapsed_at);
+        put_text(&body, "confirmed_by", alarm.confirmed_by);
+    }
     buf_putc(&body, '}');
     snprintf(scope, sizeof scope, "station:%s", key + ALARM_ID_SIZE);
     feed_put(store, "alarm", key, scope, body.data);
@@ -398,6 +522,10 @@ static void merge_alarm(struct store *store, const char *key, const char *text, 
     TAKE(news.taken_by, row_text(body, "taken_by"));
     TAKE(news.closed_by, row_text(body, "closed_by"));
     TAKE(news.result, row_text(body, "result"));
+    news.link_at = row_int(body, "link_at");
+    news.lapsed_at = row_int(body, "lapsed_at");
+    TAKE(news.link_by, row_text(body, "link_by"));
+    TAKE(news.confirmed_by, row_text(body, "confirmed_by"));
     add(store, &news);
 }
 
@@ -414,9 +542,13 @@ static void drop_alarms(struct store *store, const char *own)
     /* A restored hub may have lost what was done elsewhere. Then it rings here as it does there. */
     instant since = store->env->wall(store->env->ctx) - LOST_DAYS * (instant)DAY_S;
     db_run(store->db,
-           "UPDATE alarm SET taken_at = 0, taken_by = '', arrived_at = 0 WHERE taken_at > ?1"
-           " AND NOT EXISTS (" OWN_MOVE " IN('alarm_take', 'alarm_arrive'))",
+           "UPDATE alarm SET taken_at = 0, taken_by = '', arrived_at = 0, confirmed_by = '',"
+           " is_by_link = 0 WHERE taken_at > ?1 AND (is_by_link = 1"
+           " OR NOT EXISTS (" OWN_MOVE " IN('alarm_take', 'alarm_arrive')))",
            "i", since);
+    db_run(store->db,
+           "UPDATE alarm SET link_at = 0, link_by = '', lapsed_at = 0 WHERE link_at > ?1", "i",
+           since);
     db_run(store->db,
            "UPDATE alarm SET closed_at = 0, closed_by = '', result = '' WHERE closed_at > ?1"
            " AND NOT EXISTS (" OWN_MOVE " IN('alarm_close', 'sos_off'))",
@@ -442,8 +574,11 @@ static const struct op_row ops[] = {
     {OP_ALARM_TAKE, BY_STAFF, "op by", move_judge, move_effect},
     {OP_ALARM_ARRIVE, BY_STAFF, "op by", move_judge, move_effect},
     {OP_ALARM_CLOSE, BY_STAFF, "op by", move_judge, move_effect},
+    {OP_ALARM_TAKE_BY_LINK, BY_HUB, "op member", link_judge, link_effect},
+    {OP_ALARM_LINK_LAPSE, BY_HUB, "op", link_judge, link_effect},
     {0},
 };
+static const struct due_kind due[] = {{DUE_LINK, run_lapse}, {0}};
 static const struct replica_row rows[] = {
     {"alarm", PHASE_LAST, put_alarm, merge_alarm, drop_alarms, is_over, forget},
     {0},
@@ -454,4 +589,5 @@ const struct mechanism mechanism_alarm = {.schema = &emergency_schema,
                                           .ops = ops,
                                           .rows = rows,
                                           .derived = derived,
+                                          .due = due,
                                           .ledger = &alarm_ledger};

@@ -6,8 +6,15 @@
  *   sos_off       op                          … pressed it by mistake
  *   whistle       by station kind minutes what_zh what_en where_zh where_en
  *                                             (the words go along: neighbours lack the content)
- *   alarm_take    op by      alarm_arrive  op by      alarm_close  op by result
- *   alarm_ahead   op kiosk kind at due_at what_zh …   (the hub's: alarm_hear_ahead) */
+ *   alarm_take    op by [to]   alarm_arrive  op by      alarm_close  op by result
+ *   alarm_ahead   op kiosk kind at due_at what_zh …   (the hub's: alarm_hear_ahead)
+ *   alarm_take_by_link  op member             (the hub's: the holder of a link chose this name)
+ *   alarm_link_lapse    op                    (the hub's: nobody confirmed that in time)
+ *
+ * A taking by link counts until it lapses, or until a signed-in member takes the alarm or confirms
+ * the taking (alarm_take with `to`, the member who is going). A lapse also only adds knowledge: the
+ * latest taking by link and its lapse are kept apart from what signed-in members did, and
+ * `taken_at`, `taken_by` and `is_by_link` are computed from both. */
 #ifndef FEATURES_EMERGENCY_ALARM_H
 #define FEATURES_EMERGENCY_ALARM_H
 
@@ -20,11 +27,13 @@
 
 struct application;
 struct json_t;
+struct member;
 
 enum {
     ALARM_ID_SIZE = 2 * OP_ID_SIZE + 1,
     ALARM_WORDS_SIZE = 200,
     ALARM_SOS_MINUTES = 10,
+    ALARM_CONFIRM_MINUTES = 10, /* A taking by link lapses after this time. */
     ALARM_MINUTES_MAX = 24 * 60,
 };
 
@@ -40,6 +49,11 @@ struct alarm {
     instant raised_at, due_at, taken_at, arrived_at, closed_at;
     char raised_by[CONTENT_ID_SIZE], taken_by[CONTENT_ID_SIZE], closed_by[CONTENT_ID_SIZE];
     char result[12];
+    /* taken_at and taken_by come from a link, and no signed-in member has confirmed them. */
+    bool is_by_link;
+    instant link_at, lapsed_at; /* the latest taking by link, and when that one lapsed */
+    char link_by[CONTENT_ID_SIZE];
+    char confirmed_by[CONTENT_ID_SIZE]; /* the member who confirmed that taken_by is going */
 };
 
 bool alarm_find(struct store *store, const char *id, struct alarm *out);
@@ -49,6 +63,8 @@ bool alarm_concerns(struct store *store, const char *origin, const char *station
  * newest first. Returns how many, at most max. */
 size_t alarm_list(struct store *store, const char *station, instant since, struct alarm *out,
                   size_t max);
+/* Whether this member works here now and may answer the alarm. */
+bool alarm_may_answer(struct store *store, const struct alarm *alarm, const struct member *member);
 /* Whether other terminals and the counter can know of it. */
 bool alarm_is_told(struct store *store, const struct alarm *alarm);
 

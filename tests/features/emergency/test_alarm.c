@@ -254,10 +254,137 @@ static void test_asking_leaves_the_content(void)
     world_stop(&world);
 }
 
+static enum reason take_by_link(struct world *world, const char *id, const char *member)
+{
+    char body[200];
+    struct op_id op;
+    struct verdict verdict = {.reason = REASON_BAD_BODY};
+    struct apply_context context = {.arrived_at = world->clock.wall, .by_staff = true};
+    snprintf(body, sizeof body, "{\"op\":\"%s\",\"member\":\"%s\"}", id, member);
+    CHECK_INT(
+        store_submit(world->hub.store, OP_ALARM_TAKE_BY_LINK, body, NULL, &context, &op, &verdict),
+        OK);
+    return verdict.reason;
+}
+
+static enum reason confirm(struct test_kiosk *kiosk, const struct clerk *clerk, const char *id,
+                           const char *to)
+{
+    char body[200];
+    snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"%s\",\"to\":\"%s\"}", id, clerk->member.id,
+             to);
+    return make(kiosk, clerk, OP_ALARM_TAKE, body).verdict.reason;
+}
+
+static void pass_time(struct world *world, instant seconds)
+{
+    world->clock.wall += seconds;
+    world_hub_time(world);
+}
+
+static void check_everywhere(struct world *world, const char *id, const char *by, bool is_by_link)
+{
+    world_settle(world);
+    for (int i = -1; i < world->kiosks_len; i++) {
+        struct alarm alarm = known(i < 0 ? world->hub.store : world->kiosks[i].store, id);
+        CHECK_STR(alarm.taken_by, by);
+        CHECK_INT(alarm.taken_at != 0, by[0] != '\0');
+        CHECK_INT(alarm.is_by_link, is_by_link);
+    }
+}
+
+static void test_a_taking_by_link_lapses_unless_confirmed(void)
+{
+    struct world world;
+    struct clerk wang, zhao, other;
+    world_start_with(&world, 2, content);
+    hire(&world, "wang", MEMBER_GREETER, "demo", &wang);
+    hire(&world, "zhao", MEMBER_OFFICER, "next", &zhao);
+    hire(&world, "far", MEMBER_HEAD, "far", &other);
+    hire(&world, "gone", MEMBER_HEAD, "demo", &other);
+    hire_end(&world, "gone");
+    struct done sos = make(&world.kiosks[0], NULL, OP_SOS, "{}");
+    world_settle(&world);
+    CHECK_INT(take_by_link(&world, sos.id, "far"), REASON_NO_RIGHT);
+    CHECK_INT(take_by_link(&world, sos.id, "gone"), REASON_NO_RIGHT);
+    CHECK_INT(take_by_link(&world, sos.id, "wang"), REASON_NONE);
+    CHECK_INT(take_by_link(&world, sos.id, "zhao"), REASON_TAKEN);
+    /* Older kiosks read only taken_at, and could not take it back. */
+    CHECK_INT(
+        world_int(world.hub.store, "SELECT max(body ->> 'taken_at') FROM feed WHERE tbl = 'alarm'"),
+        0);
+    pass_time(&world, ALARM_CONFIRM_MINUTES * MINUTE_S - 1);
+    check_everywhere(&world, sos.id, "wang", true);
+    world_restart_hub(&world);
+    pass_time(&world, 1);
+    check_everywhere(&world, sos.id, "", false);
+
+    CHECK_INT(take_by_link(&world, sos.id, "zhao"), REASON_NONE);
+    check_everywhere(&world, sos.id, "zhao", true);
+    CHECK_INT(confirm(&world.kiosks[1], &wang, sos.id, "far"), REASON_NOT_ALLOWED_NOW);
+    /* The confirmation is made offline, and reaches the hub only after the lapse. */
+    CHECK_INT(confirm(&world.kiosks[1], &wang, sos.id, "zhao"), REASON_NONE);
+    pass_time(&world, ALARM_CONFIRM_MINUTES * MINUTE_S);
+    CHECK_INT(known(world.hub.store, sos.id).taken_at, 0);
+    check_everywhere(&world, sos.id, "zhao", false);
+    CHECK_STR(known(world.kiosks[0].store, sos.id).confirmed_by, "wang");
+    world_stop(&world);
+}
+
+static void test_nothing_lapses_after_a_member_acted(void)
+{
+    struct world world;
+    struct clerk wang, li;
+    world_start_with(&world, 1, content);
+    hire(&world, "wang", MEMBER_GREETER, "demo", &wang);
+    hire(&world, "li", MEMBER_OFFICER, "demo", &li);
+    struct done taken = make(&world.kiosks[0], NULL, OP_SOS, "{}");
+    struct done closed = make(&world.kiosks[0], &wang, OP_WHISTLE, whistle);
+    world_settle(&world);
+    CHECK_INT(take_by_link(&world, taken.id, "wang"), REASON_NONE);
+    CHECK_INT(take_by_link(&world, closed.id, "wang"), REASON_NONE);
+    world_settle(&world);
+    CHECK_INT(move(&world.kiosks[0], &li, OP_ALARM_TAKE, taken.id, ""), REASON_NONE);
+    CHECK_INT(move(&world.kiosks[0], &li, OP_ALARM_CLOSE, closed.id, ALARM_SETTLED), REASON_NONE);
+    world_settle(&world);
+    CHECK_INT(take_by_link(&world, closed.id, "li"), REASON_NOT_ALLOWED_NOW);
+    pass_time(&world, HOUR_S);
+    check_everywhere(&world, taken.id, "li", false);
+    check_everywhere(&world, closed.id, "wang", true);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM op WHERE kind = 'alarm_link_lapse'"),
+              0);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM due WHERE kind = 'alarm_link'"), 0);
+    world_stop(&world);
+}
+
+/* The restored hub would never let that taking lapse, so the kiosks must forget it too. */
+static void test_a_restore_loses_a_taking_by_link_everywhere(void)
+{
+    struct world world;
+    struct clerk wang;
+    world_start_with(&world, 2, content);
+    hire(&world, "wang", MEMBER_GREETER, "demo", &wang);
+    world_copy(&world, "hub");
+    struct done sos = make(&world.kiosks[0], NULL, OP_SOS, "{}");
+    world_settle(&world);
+    CHECK_INT(take_by_link(&world, sos.id, "wang"), REASON_NONE);
+    check_everywhere(&world, sos.id, "wang", true);
+    link_hub_stop(&world.hub);
+    world_put_back(&world, "hub");
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    world_settle(&world);
+    check_everywhere(&world, sos.id, "", false);
+    CHECK_INT(ringing(world.kiosks[1].store, "demo"), 1);
+    world_stop(&world);
+}
+
 int main(void)
 {
     test_neighbours_hear_and_help();
     test_it_goes_first();
+    test_a_taking_by_link_lapses_unless_confirmed();
+    test_nothing_lapses_after_a_member_acted();
+    test_a_restore_loses_a_taking_by_link_everywhere();
     test_the_latest_word_counts();
     test_wrong_clocks();
     test_ended_without_clock();
