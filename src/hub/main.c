@@ -17,6 +17,7 @@
 #include "core/store/journal.h"
 #include "core/store/replica.h"
 #include "features/requests/jot_repair.h"
+#include "hub/census_job.h"
 #include "hub/counter_port.h"
 #include "hub/door.h"
 #include "hub/http/http.h"
@@ -153,6 +154,7 @@ struct running {
     struct hub *hub;
     struct shell *shell;
     struct readers *readers;
+    struct census_job census;
     struct routes *routes;
     struct http *http, *https; /* NULL without --tls */
     struct hub_tls tls;
@@ -284,6 +286,7 @@ static enum status running_start(struct hub_data *data, const struct settings *s
     if (status != OK) {
         return status;
     }
+    census_job_attach(&out->census, out->hub, out->readers);
     shell_init(out->hub, data->store, env, &shell_limits_usual, &out->shell);
     routes_init(out->hub, out->shell, out->readers, data->reader, env, &out->routes);
     /* Before the writer's thread has the store. */

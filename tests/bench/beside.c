@@ -1,6 +1,6 @@
 /* How long kiosks wait for a sync while staff do slow work at the same hub (beside.py). Syncs are
  * due at a fixed rate, and each is timed from when it was due, so a stall counts for every sync
- * that it delays. They carry no ops, which leaves only the waiting and the rows that they fetch. */
+ * that it delays. Every fifth timed sync carries a visitor's request, which the hub must accept. */
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -11,23 +11,27 @@
 #include "base/arena.h"
 #include "base/str.h"
 #include "core/crypto/env_real.h"
+#include "core/domain/number.h"
 #include "core/store/fleet.h"
 #include "core/store/replica.h"
 #include "hub/client.h"
 #include "hub/process.h"
+#include "lib/sqlite/db.h"
 #include "system/recount/life.h"
 
 #include "speaker.h"
 
-enum { SPEAKERS = 4, PER_SECOND = 100, SAMPLES_MAX = 600 * PER_SECOND, PHASES = 4 };
+enum { SPEAKERS = 4, PER_SECOND = 100, SAMPLES_MAX = 600 * PER_SECOND, PHASES = 5 };
+enum { SYNCS_PER_OP = 5, SYNCS_MAX = 3600 * PER_SECOND };
 
-static const char phase_letters[PHASES + 1] = "apis";
-static const char *const phase_names[PHASES] = {"alone", "a year's PDFs", "an import",
+static const char phase_letters[PHASES + 1] = "apics";
+static const char *const phase_names[PHASES] = {"alone", "a year's PDFs", "an import", "the census",
                                                 "a name search"};
 
 struct beside {
     struct world world;
     struct speaker speakers[SPEAKERS];
+    struct load_chain chains[SPEAKERS];
     struct client line;
     struct reply reply;
     struct phase {
@@ -88,24 +92,43 @@ static void make_year(const char *folder, const char *content, struct world *wor
                              kiosk->keys.sign_public, now, kiosk->id) != OK) {
             bench_fail("a kiosk cannot be enrolled");
         }
+        kiosk->number = (uint32_t)db_int(store_db(life_hub(life)->store), 0,
+                                         "SELECT number FROM kiosk WHERE id = ?1", "s", kiosk->id);
     }
+    world->keys = life_hub(life)->keys;
     life_end(life);
 }
 
-/* A hello, or a sync. False: the hub did not answer with 200. */
-static bool exchange_once(struct beside *run, struct speaker *speaker)
+static char *make_request_op(struct beside *run, size_t kiosk)
 {
+    char ticket[TICKET_SIZE], body[200];
+    number_make(run->world.kiosks[kiosk].number, (uint32_t)run->chains[kiosk].seq, ticket);
+    snprintf(body, sizeof body,
+             "{\"ticket\":\"%s\",\"request\":\"steward-call\",\"urgency\":\"usual\"}", ticket);
+    return chain_add_op(&run->world, &run->world.kiosks[kiosk], &run->chains[kiosk], "file", body);
+}
+
+/* A hello, or a sync. False: the hub did not answer with 200. */
+static bool exchange_once(struct beside *run, size_t kiosk, bool has_op)
+{
+    struct speaker *speaker = &run->speakers[kiosk];
     struct buf request = {0};
     if (speaker->stage == STAGE_HELLO) {
         speaker_put_hello(&run->world, speaker, &request);
     } else {
-        speaker_put_sync(&(struct plan){.incarnation = 1}, speaker, SPEAKER_NO_OPS, 0, &request);
+        char *ops = has_op ? make_request_op(run, kiosk) : NULL;
+        speaker_put_sync(&(struct plan){.incarnation = INCARNATION}, speaker,
+                         has_op ? ops : SPEAKER_NO_OPS, 0, &request);
+        free(ops);
     }
     client_send(&run->line, request.data, request.len);
     buf_fini(&request);
     client_receive(&run->line, &run->reply);
     if (run->reply.status != 200) {
         return false;
+    }
+    if (has_op && strstr(run->reply.body, "\"code\":\"accepted\"") == NULL) {
+        bench_fail("a request was not accepted: %.300s", run->reply.body);
     }
     json_t *answer = json_loadb(run->reply.body, run->reply.body_len, 0, NULL);
     const json_t *cursor = json_object_get(answer, "cursor");
@@ -126,7 +149,7 @@ static bool sync_beside(struct beside *run, int letters)
     char letter = '\0'; /* of the phase that is next; '.': the script has ended */
     fcntl(letters, F_SETFL, O_NONBLOCK);
     double began = seconds_now(), next_at = 0;
-    for (size_t i = 0; i < (size_t)PHASES * SAMPLES_MAX; i++) {
+    for (size_t i = 0; i < SYNCS_MAX; i++) {
         double due = began + (double)i / PER_SECOND;
         if (letter == '\0') {
             if (read(letters, &letter, 1) == 0) {
@@ -147,7 +170,9 @@ static bool sync_beside(struct beside *run, int letters)
             sleep_for_ms((int)(1000 * early) + 1);
             due = seconds_now();
         }
-        if (!exchange_once(run, &run->speakers[i % SPEAKERS])) {
+        /* Only the kiosks with odd numbers belong to the station that takes the request. */
+        bool has_op = phase != NULL && i >= SPEAKERS && i % 2 == 1 && i / 2 % SYNCS_PER_OP < 2;
+        if (!exchange_once(run, i % SPEAKERS, has_op)) {
             return false;
         }
         if (phase != NULL && phase->n < SAMPLES_MAX) {

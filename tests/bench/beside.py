@@ -33,9 +33,13 @@ def repeat(letter, work):
         work()
 
 
-def count_residents(db):
+def read_number(db, sql):
     with contextlib.closing(sqlite3.connect("file:%s?mode=ro" % db, uri=True)) as reader:
-        return reader.execute("SELECT count(*) FROM resident").fetchone()[0]
+        return reader.execute(sql).fetchone()[0]
+
+
+def count_residents(db):
+    return read_number(db, "SELECT count(*) FROM resident")
 
 
 def find_pdfs(head):
@@ -65,6 +69,22 @@ def import_register(head, db):
         time.sleep(0.5)
 
 
+def await_census(db):
+    """The hub counts by itself, two minutes after the last resident was imported."""
+    counted = "SELECT sum(entered) = (SELECT count(*) FROM resident) FROM census_note"
+    at = read_number(db, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'census_at'")
+    if not 0 < at - time.time() <= PATIENCE_S or read_number(db, counted):
+        sys.exit("no census is planned after the import")
+    time.sleep(max(0, at - time.time() - 0.5))
+    begin("c")
+    until = time.monotonic() + PATIENCE_S
+    while not read_number(db, counted):
+        if time.monotonic() > until:
+            sys.exit("the census did not finish")
+        time.sleep(0.1)
+    time.sleep(0.5)
+
+
 def search(head, link):
     if "王伟伟" not in head.fill(head.get(link), "text", text="王伟伟").body.decode():
         sys.exit("the search did not find the resident")
@@ -80,6 +100,8 @@ def work(yizhanctl, db, port):
     repeat("p", lambda: download(head, pdfs))
     begin("-")
     import_register(head, db)
+    begin("-")
+    await_census(db)
     begin("-")
     link = next(link for link in head.get(LEDGER + "people").links if link.endswith("/search"))
     repeat("s", lambda: search(head, link))

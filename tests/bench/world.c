@@ -19,7 +19,7 @@
 #include "service/engine/step.h"
 #include "service/sync/wire.h"
 
-enum { SERIES_EACH = 4, DAYS = 7, INCARNATION = 77 };
+enum { SERIES_EACH = 4, DAYS = 7 };
 
 static void must(enum status status, const char *what)
 {
@@ -150,17 +150,39 @@ static void make_envelope(const struct world *world, struct envelope *out)
     world->env.random(world->env.ctx, out->contact, sizeof out->contact);
 }
 
+/* Encrypts a name for the op and links the op into its kiosk's chain. */
+static void seal_op(const struct world *world, const struct world_kiosk *kiosk, int64_t seq,
+                    const unsigned char *previous, const char *kind, const char *body,
+                    struct load_op *out)
+{
+    static const unsigned char none[HASH_SIZE];
+    const struct env *env = &world->env;
+    *out = (struct load_op){0};
+    make_envelope(world, &out->envelope);
+    struct op *op = &out->op;
+    env->random(env->ctx, op->id.bytes, sizeof op->id.bytes);
+    str_copy(op->kind, sizeof op->kind, kind);
+    str_copy(op->kiosk, sizeof op->kiosk, kiosk->id);
+    op->incarnation = INCARNATION;
+    op->seq = seq;
+    op->wall = env->wall(env->ctx);
+    op->has_offset = true;
+    op->revision = 1;
+    op->body = xstrdup(body);
+    op->has_envelope = true;
+    envelope_hash(env, &out->envelope, op->envelope_hash);
+    op_chain(env, seq > 1 ? previous : none, op, op->chain);
+}
+
 static void make_op(const struct world *world, const struct world_kiosk *kiosk, int64_t seq,
                     const unsigned char *previous, struct load_op *out)
 {
-    static const unsigned char none[HASH_SIZE];
     const struct env *env = &world->env;
     char ticket[TICKET_SIZE];
     char series[32];
     char session[CONTENT_ID_SIZE];
     char body[256];
     instant now = env->wall(env->ctx);
-    *out = (struct load_op){0};
     number_make(kiosk->number, random_below(env, 1U << 30), ticket);
     snprintf(series, sizeof series, "c%d-%u", kiosk->station, random_below(env, SERIES_EACH));
     session_id_make(series, day_of_instant(now) + 1 + (day_number)random_below(env, DAYS), -1,
@@ -168,20 +190,7 @@ static void make_op(const struct world *world, const struct world_kiosk *kiosk, 
     snprintf(body, sizeof body,
              "{\"ticket\":\"%s\",\"session\":\"%s\",\"seats\":%u,\"pool\":\"hub\"}", ticket,
              session, 1 + random_below(env, 2));
-    make_envelope(world, &out->envelope);
-    struct op *op = &out->op;
-    env->random(env->ctx, op->id.bytes, sizeof op->id.bytes);
-    str_copy(op->kind, sizeof op->kind, "book");
-    str_copy(op->kiosk, sizeof op->kiosk, kiosk->id);
-    op->incarnation = INCARNATION;
-    op->seq = seq;
-    op->wall = now;
-    op->has_offset = true;
-    op->revision = 1;
-    op->body = xstrdup(body);
-    op->has_envelope = true;
-    envelope_hash(env, &out->envelope, op->envelope_hash);
-    op_chain(env, seq > 1 ? previous : none, op, op->chain);
+    seal_op(world, kiosk, seq, previous, "book", body, out);
 }
 
 static void put_op(const struct load_op *from, struct buf *out)
@@ -229,6 +238,18 @@ static char *request_text(const struct world_kiosk *kiosk, const struct load_op 
     wire_sign(kiosk->keys.sign_secret, "yizhan head 1", parts, 3, &out, "signature");
     buf_printf(&out, "},\"remaining\":%d", remaining);
     return out.data;
+}
+
+char *chain_add_op(const struct world *world, const struct world_kiosk *kiosk,
+                   struct load_chain *chain, const char *kind, const char *body)
+{
+    struct load_op made;
+    seal_op(world, kiosk, ++chain->seq, chain->head, kind, body, &made);
+    memcpy(chain->head, made.op.chain, sizeof chain->head);
+    char *text = request_text(kiosk, &made, 1, 0);
+    free((void *)made.op.body);
+    free((void *)made.envelope.box);
+    return text;
 }
 
 void plan_make(const struct world *world, int kiosks, int ops_per_kiosk, int per_request,

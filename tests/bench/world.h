@@ -10,7 +10,7 @@
 
 #include "bench.h"
 
-enum { STATIONS = 32, KIOSKS = 64, KIOSKS_MAX = 300 };
+enum { STATIONS = 32, KIOSKS = 64, KIOSKS_MAX = 300, INCARNATION = 77 };
 
 struct world {
     char
@@ -44,5 +44,14 @@ struct plan {
 void plan_make(const struct world *world, int kiosks, int ops_per_kiosk, int per_request,
                struct plan *out);
 void plan_fini(struct plan *plan);
+
+/* The end of one kiosk's chain, for ops that are made one at a time. Zero it at the start. */
+struct load_chain {
+    int64_t seq;
+    unsigned char head[HASH_SIZE];
+};
+/* Returns a text like one of a plan's requests, with one new op. The caller frees it. */
+char *chain_add_op(const struct world *world, const struct world_kiosk *kiosk,
+                   struct load_chain *chain, const char *kind, const char *body);
 
 #endif

@@ -99,6 +99,7 @@ enum status hub_open(struct store *store, const struct hub_keys *keys, const str
 void hub_close(struct hub *hub)
 {
     if (hub != NULL) {
+        census_pace_fini(&hub->census);
         sync_server_close(hub->server);
         free(hub);
     }
@@ -130,6 +131,17 @@ static struct sync_call call_of(const struct hub_request *request)
 void hub_set_lock(struct hub *hub, const struct sync_lock *lock)
 {
     sync_server_set_lock(hub->server, lock);
+}
+
+void hub_set_census_start(struct hub *hub, void (*start)(void *ctx), void *ctx)
+{
+    hub->census.start = start;
+    hub->census.ctx = ctx;
+}
+
+void hub_count_census(struct hub *hub, struct store *reader)
+{
+    census_count(reader, hub->keys, &hub->census);
 }
 
 struct sync_proof *hub_prove(struct hub *hub, const struct hub_request *request)

@@ -62,6 +62,11 @@ size_t hub_proof_count_ops(const struct sync_proof *proof);
 void hub_prepare(struct hub *hub, struct store *reader, const struct hub_request *request);
 void hub_proof_free(struct sync_proof *proof);
 
+/* Call it before the first step. A step then calls `start` instead of counting the census itself,
+ * and `start` must make another thread call hub_count_census once, with a read-only store. */
+void hub_set_census_start(struct hub *hub, void (*start)(void *ctx), void *ctx);
+void hub_count_census(struct hub *hub, struct store *reader);
+
 /* Answers all n requests in one transaction; answers hold only if it committed, else each is a 503.
  * What is due by the clock happens first. *changed: whether held requests should be resumed.
  * *next_due: when to step again without requests (0: never). */

@@ -1,5 +1,6 @@
 #include "features/stats/snapshots/census.h"
 
+#include <stdatomic.h>
 #include <stdlib.h>
 
 #include <jansson.h>
@@ -14,12 +15,24 @@
 #include "base/log.h"
 #include "features/stats/indicators/content.h"
 
-enum { REST_S = 2, RETRY_S = 10 * MINUTE_S };
+enum { REST_S = 2, POLL_S = 1, RETRY_S = 10 * MINUTE_S };
 /* In table meta: before this there is nothing to count. 0: nobody has looked yet. */
 #define META_NEXT "census_at"
 
+enum outcome { OUTCOME_NOTHING, OUTCOME_COUNTED, OUTCOME_FAILED };
+
+/* What one look at the stations has found. The look only reads, and the writer stores this. */
+struct census_findings {
+    enum outcome outcome;
+    instant at;
+    int64_t revision, residents; /* as the look saw them */
+    json_t *notes;               /* the rows of census_note that change, by station */
+    json_t *body;                /* of the op, or NULL */
+};
+
 /* One station being looked at. */
 struct turn {
+    struct census_findings *found;
     struct store *store;
     const struct hub_keys *keys;
     const struct catalogue *catalogue;
@@ -34,8 +47,6 @@ struct turn {
         const char *terms;
     } note; /* its row of census_note */
 };
-
-enum outcome { OUTCOME_NOTHING, OUTCOME_COUNTED, OUTCOME_FAILED };
 
 static instant next_month_at(instant now)
 {
@@ -74,15 +85,28 @@ static struct note read_note(const struct turn *turn)
     return note;
 }
 
-static void write_note(const struct turn *turn)
+static void change_note(const struct turn *turn)
 {
     const struct note *note = &turn->note;
-    db_run(turn->store->db,
-           "INSERT INTO census_note(station, since, too_early, portrayed, entered, terms)"
-           " VALUES(?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT(station) DO UPDATE SET since = ?2,"
-           " too_early = ?3, portrayed = ?4, entered = ?5, terms = ?6",
-           "siiiis", turn->station, (int64_t)note->since, (int64_t)note->too_early,
-           (int64_t)note->portrayed, note->entered, note->terms);
+    json_object_set_new(turn->found->notes, turn->station,
+                        json_pack("{s:i,s:i,s:i,s:I,s:s}", "since", note->since, "too_early",
+                                  note->too_early, "portrayed", note->portrayed, "entered",
+                                  (json_int_t)note->entered, "terms", note->terms));
+}
+
+static void write_notes(struct store *store, json_t *notes)
+{
+    const char *station;
+    json_t *note;
+    json_object_foreach(notes, station, note)
+    {
+        db_run(store->db,
+               "INSERT INTO census_note(station, since, too_early, portrayed, entered, terms)"
+               " VALUES(?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT(station) DO UPDATE SET since = ?2,"
+               " too_early = ?3, portrayed = ?4, entered = ?5, terms = ?6",
+               "siiiis", station, row_int(note, "since"), row_int(note, "too_early"),
+               row_int(note, "portrayed"), row_int(note, "entered"), row_text(note, "terms"));
+    }
 }
 
 static bool is_kept(const struct turn *turn, day_number day)
@@ -93,15 +117,10 @@ static bool is_kept(const struct turn *turn, day_number day)
 }
 
 /* Takes over `body`. */
-static enum outcome submit(const struct turn *turn, json_t *body)
+static enum outcome propose(const struct turn *turn, json_t *body)
 {
-    struct apply_context context = {.arrived_at = turn->now, .by_staff = true};
-    struct verdict verdict;
-    char *text = json_dumps(body, JSON_COMPACT);
-    enum status status = store_submit(turn->store, OP_CENSUS, text, NULL, &context, NULL, &verdict);
-    free(text);
-    json_decref(body);
-    return status == OK && verdict.code == VERDICT_ACCEPTED ? OUTCOME_COUNTED : OUTCOME_FAILED;
+    turn->found->body = body;
+    return OUTCOME_COUNTED;
 }
 
 /* ---- the month's end ---- */
@@ -154,9 +173,9 @@ static enum outcome take_census(struct turn *turn)
         return OUTCOME_NOTHING;
     }
     turn->note.too_early = 0;
-    write_note(turn);
-    return submit(turn, json_pack("{s:s,s:i,s:o}", "station", turn->station, "day", month.last,
-                                  "figures", figures));
+    change_note(turn);
+    return propose(turn, json_pack("{s:s,s:i,s:o}", "station", turn->station, "day", month.last,
+                                   "figures", figures));
 }
 
 /* ---- the portrait ---- */
@@ -173,7 +192,7 @@ static enum outcome renew_portrait(struct turn *turn)
         return OUTCOME_NOTHING;
     }
     *note = (struct note){note->since, note->too_early, turn->today, entered, terms};
-    write_note(turn);
+    change_note(turn);
     struct count *count =
         count_begin(turn->store, turn->keys, turn->station, turn->now, turn->arena);
     count_set_public(count);
@@ -181,7 +200,7 @@ static enum outcome renew_portrait(struct turn *turn)
     if (board == NULL) {
         return entered > 0 ? OUTCOME_COUNTED : OUTCOME_NOTHING; /* which needs no rest */
     }
-    return submit(turn, json_pack("{s:s,s:o}", "station", turn->station, "portrait", board));
+    return propose(turn, json_pack("{s:s,s:o}", "station", turn->station, "portrait", board));
 }
 
 /* ---- all stations ---- */
@@ -196,42 +215,91 @@ static enum outcome look_at_station(struct turn *turn)
     if (is_too_early || note->since > turn->today) {
         note->too_early = is_too_early ? turn->month.last : note->too_early;
         note->since = note->since < turn->today ? note->since : turn->today;
-        write_note(turn);
+        change_note(turn);
     }
     enum outcome outcome = take_census(turn);
     return outcome == OUTCOME_NOTHING ? renew_portrait(turn) : outcome;
 }
 
-/* Until one was counted. */
-static enum outcome look_at_stations(struct store *store, const struct hub_keys *keys, instant now)
+static int64_t count_residents(struct store *store)
 {
-    if (store_begin(store) != OK) {
-        return OUTCOME_FAILED;
-    }
-    int64_t failures = store_failures(store);
+    return db_int(store->db, 0, "SELECT count(*) FROM resident", "");
+}
+
+/* Until one was counted. It writes nothing. */
+static struct census_findings *look_at_stations(struct store *store, const struct hub_keys *keys,
+                                                instant now)
+{
+    struct census_findings *found = xalloc(sizeof *found);
     struct arena arena = {0};
-    struct turn turn = {.store = store,
+    store_hold(store);
+    db_set_batch(store->db, true); /* The first failed read is then remembered. */
+    struct turn turn = {.found = found,
+                        .store = store,
                         .keys = keys,
                         .catalogue = store_catalogue(store),
                         .now = now,
                         .today = day_of_instant(now),
                         .month = months_around(day_of_instant(now), A_MONTH),
                         .arena = &arena};
-    enum outcome outcome = OUTCOME_NOTHING;
-    for (size_t i = 0; outcome == OUTCOME_NOTHING && i < turn.catalogue->stations_len; i++) {
+    *found = (struct census_findings){.at = now,
+                                      .revision = turn.catalogue->revision,
+                                      .residents = count_residents(store),
+                                      .notes = json_object()};
+    for (size_t i = 0; found->outcome == OUTCOME_NOTHING && i < turn.catalogue->stations_len; i++) {
         turn.station = arena_strdup(&arena, turn.catalogue->stations[i].id);
-        outcome = look_at_station(&turn);
+        found->outcome = look_at_station(&turn);
     }
-    if (outcome == OUTCOME_NOTHING) {
-        store_meta_int_set(store, META_NEXT, next_month_at(now));
+    if (db_status(store->db) != OK) {
+        found->outcome = OUTCOME_FAILED;
     }
+    db_set_batch(store->db, false);
+    store_let_go(store);
     arena_wipe(&arena);
     arena_fini(&arena);
-    if (outcome == OUTCOME_FAILED || store_failures(store) != failures) {
+    return found;
+}
+
+static void free_findings(struct census_findings *found)
+{
+    if (found != NULL) {
+        json_decref(found->notes);
+        json_decref(found->body);
+        free(found);
+    }
+}
+
+static bool submit(struct store *store, const json_t *body, instant now)
+{
+    struct apply_context context = {.arrived_at = now, .by_staff = true};
+    struct verdict verdict;
+    char *text = json_dumps(body, JSON_COMPACT);
+    enum status status = store_submit(store, OP_CENSUS, text, NULL, &context, NULL, &verdict);
+    free(text);
+    return status == OK && verdict.code == VERDICT_ACCEPTED;
+}
+
+/* Returns OUTCOME_NOTHING only if no further look is needed in the month of the findings. */
+static enum outcome keep_findings(struct store *store, const struct census_findings *found,
+                                  instant now)
+{
+    if (found->outcome == OUTCOME_FAILED || store_begin(store) != OK) {
+        return OUTCOME_FAILED;
+    }
+    int64_t failures = store_failures(store);
+    bool is_done = found->outcome == OUTCOME_NOTHING &&
+                   found->revision == store_catalogue(store)->revision &&
+                   found->residents == count_residents(store);
+    write_notes(store, found->notes);
+    if (is_done) {
+        store_meta_int_set(store, META_NEXT, next_month_at(found->at));
+    }
+    if ((found->body != NULL && !submit(store, found->body, now)) ||
+        store_failures(store) != failures) {
         store_rollback(store);
         return OUTCOME_FAILED;
     }
-    return store_commit(store) == OK ? outcome : OUTCOME_FAILED;
+    return store_commit(store) != OK ? OUTCOME_FAILED : is_done ? OUTCOME_NOTHING : OUTCOME_COUNTED;
 }
 
 /* When to look next; 0: only after something else has happened. A time that is too far ahead was
@@ -254,24 +322,56 @@ static instant wanted_at(struct store *store, const struct census_pace *pace, in
     return has_figures ? now : 0;
 }
 
+void census_count(struct store *reader, const struct hub_keys *keys, struct census_pace *pace)
+{
+    atomic_store(&pace->found, look_at_stations(reader, keys, pace->counts_at));
+}
+
+/* Stores the findings if they are ready. Returns when census_run must be called next. */
+static instant finish_count(struct store *store, struct census_pace *pace, instant now)
+{
+    struct census_findings *found = atomic_exchange(&pace->found, NULL);
+    if (found == NULL) {
+        return now + POLL_S;
+    }
+    enum outcome outcome = keep_findings(store, found, now);
+    instant next_month = next_month_at(found->at);
+    free_findings(found);
+    pace->is_counting = false;
+    if (outcome == OUTCOME_NOTHING) {
+        return next_month;
+    }
+    if (outcome == OUTCOME_FAILED) {
+        LOG_ERR("cannot compute and save the statistics snapshot; trying again in %d minutes",
+                RETRY_S / MINUTE_S);
+    }
+    pace->rests_until =
+        store->env->wall(store->env->ctx) + (outcome == OUTCOME_FAILED ? RETRY_S : REST_S);
+    return pace->rests_until;
+}
+
 void census_run(struct store *store, const struct hub_keys *keys, struct census_pace *pace,
                 instant now, instant *next_at)
 {
-    instant at = wanted_at(store, pace, now);
-    if (at == now) {
-        enum outcome outcome = look_at_stations(store, keys, now);
-        if (outcome == OUTCOME_FAILED) {
-            LOG_ERR("cannot compute and save the statistics snapshot; trying again in %d minutes",
-                    RETRY_S / MINUTE_S);
-        }
-        if (outcome == OUTCOME_NOTHING) {
-            at = next_month_at(now);
+    instant at = pace->is_counting ? 0 : wanted_at(store, pace, now);
+    if (!pace->is_counting && at == now) {
+        pace->is_counting = true;
+        pace->counts_at = now;
+        if (pace->start != NULL) {
+            pace->start(pace->ctx);
         } else {
-            at = store->env->wall(store->env->ctx) + (outcome == OUTCOME_FAILED ? RETRY_S : REST_S);
-            pace->rests_until = at;
+            census_count(store, keys, pace);
         }
+    }
+    if (pace->is_counting) {
+        at = finish_count(store, pace, now);
     }
     if (at != 0 && (*next_at == 0 || at < *next_at)) {
         *next_at = at;
     }
+}
+
+void census_pace_fini(struct census_pace *pace)
+{
+    free_findings(atomic_exchange(&pace->found, NULL));
 }

@@ -27,14 +27,27 @@ enum {
 /* The caller's, zeroed at the start. It is in memory, so that it holds when nothing can be written.
  */
 struct census_pace {
-    instant rests_until;
+    /* Optional. It makes another thread call census_count once, so that the writer does not count.
+     */
+    void (*start)(void *ctx);
+    void *ctx;
+    /* The remaining members are private. */
+    instant rests_until, counts_at;
+    bool is_counting;
+    struct census_findings *_Atomic found;
 };
 
-/* Counts at most one station once, in a transaction of its own, and rests before the next, so that
- * others have the writer meanwhile. Nothing is kept of a count in which a read failed: that is
- * logged, and tried again. Brings *next_at (0: never) forward to when it wants to be called. */
+/* Counts at most one station once, and rests before the next. With pace->start it only asks for the
+ * count, and a later call stores the result. Nothing is kept of a count in which a read failed:
+ * that is logged, and tried again. Brings *next_at (0: never) forward to when it wants to be
+ * called. */
 void census_run(struct store *store, const struct hub_keys *keys, struct census_pace *pace,
                 instant now, instant *next_at);
+
+/* Does the count that pace->start asked for. `reader` may be read-only. */
+void census_count(struct store *reader, const struct hub_keys *keys, struct census_pace *pace);
+/* Frees a result that was never stored. No count may be running. */
+void census_pace_fini(struct census_pace *pace);
 
 /* The mechanism's `heard`. */
 struct application;

@@ -246,6 +246,49 @@ static void test_failed_read(void)
     world_stop(&world);
 }
 
+static void note_start(void *ctx)
+{
+    ++*(int *)ctx;
+}
+
+/* Plays the reader thread: it does each count that the steps ask for, until they ask for none. */
+static void count_on_request(struct world *world, int *asked)
+{
+    for (int i = 0; i < 10 && *asked > 0; i++) {
+        CHECK_INT(*asked, 1);
+        *asked = 0;
+        hub_count_census(world->hub.hub, world->hub.store);
+        run(world, 10);
+    }
+    CHECK_INT(*asked, 0);
+}
+
+static void test_counted_elsewhere(void)
+{
+    struct world world;
+    int asked = 0;
+    begin(&world, 0);
+    run_until(&world, at(2026, 12, 1) - 1);
+    hub_set_census_start(world.hub.hub, note_start, &asked);
+    run(&world, MINUTE_S);
+    CHECK_INT(kept(&world, at(2026, 12, 1), "old", "e"), -1);
+    count_on_request(&world, &asked);
+    CHECK_INT(kept(&world, at(2026, 12, 1), "old", "e"), 12);
+
+    /* A count finds nothing new, but many residents are entered before its result is stored. */
+    enter(&world, 1, "west", "1990-01", "");
+    run(&world, CENSUS_QUIET_S + 1);
+    CHECK_INT(asked, 1);
+    asked = 0;
+    hub_count_census(world.hub.hub, world.hub.store);
+    int64_t ops = world_int(world.hub.store, OPS);
+    enter(&world, 2 * CENSUS_NEWCOMERS, "west", "1990-01", "");
+    run(&world, 10);
+    count_on_request(&world, &asked);
+    CHECK_INT(world_int(world.hub.store, OPS), ops + 1);
+    world_stop(&world);
+}
+
 static void test_restore(void)
 {
     struct world world;
@@ -388,6 +431,7 @@ int main(void)
     test_clock_was_ahead();
     test_new_station();
     test_failed_read();
+    test_counted_elsewhere();
     test_restore();
     test_portrait();
     test_confidential();
