@@ -206,7 +206,12 @@
     X(READ, "read")                                                                                \
     X(REPRINT, "reprint")                                                                          \
     X(ALARM_TAKE_BY_LINK, "alarm_take_by_link")                                                    \
-    X(ALARM_LINK_LAPSE, "alarm_link_lapse")
+    X(ALARM_LINK_LAPSE, "alarm_link_lapse")                                                        \
+    X(CHANNEL_ADD, "channel_add")                                                                  \
+    X(CHANNEL_TEMPLATES, "channel_templates")                                                      \
+    X(CHANNEL_TEST, "channel_test")                                                                \
+    X(CHANNEL_REMOVE, "channel_remove")                                                            \
+    X(STAFF_PHONE, "staff_phone")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

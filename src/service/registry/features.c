@@ -34,6 +34,8 @@
     X(fleet)                                                                                       \
     X(member)                                                                                      \
     X(member_references)                                                                           \
+    X(channel)                                                                                     \
+    X(staff_phone)                                                                                 \
     X(form_draft)                                                                                  \
     X(access)                                                                                      \
     X(card)                                                                                        \

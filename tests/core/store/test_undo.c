@@ -175,6 +175,10 @@ static const struct undo {
      "",
      {{OP_SUPPLEMENT, AN_AMOUNT "'first':'2026-10-01','last':'2026-10-31','batch':'ab'", 0},
       {OP_SUPPLEMENT_DROP, "'station':'demo','batch':'ab'", 0}}},
+    {"",
+     "",
+     {{OP_CHANNEL_ADD, "'channel':'c','station':'demo','service':'aliyun','text':{'t':'SMS_1'}", 1},
+      {OP_CHANNEL_REMOVE, "'channel':'c'", 0}}},
     {"", "", {{OP_MAP_PIN, A_PIN ",'x':10,'y':20", 0}, {OP_MAP_PIN, A_PIN, 0}}},
     {"correction",
      "",
@@ -204,6 +208,7 @@ static const char undo_nothing[] =
     "whistle alarm_ahead alarm_take alarm_arrive alarm_close reach inspect resident building "
     "care_open care_look care_assess care_sign care_steward care_begin care_enter care_wish post "
     "posting_change posting_lapse posting_back offer_enter offer_renew offer_look need_order recap "
+    "channel_add channel_templates channel_test staff_phone "
     "volunteer roster_add roster_change census supplement loan_look release import_begin "
     "import_end read reprint";
 
