@@ -1,0 +1,187 @@
+/* Reading channels, and the operator's changes to them. */
+#include "features/notifications/channel.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "features/notifications/notification.h"
+#include "features/notifications/sealed.h"
+
+enum { ACCOUNT_FIELDS = 9, TEMPLATE_ID_MAX = 63 };
+
+static const char *const account_fields[ACCOUNT_FIELDS] = {"url",          "call_url",  "secret",
+                                                           "key_id",       "sign_name", "app_id",
+                                                           "voice_app_id", "region",    "keyword"};
+
+bool channel_id_is_valid(const char *id)
+{
+    size_t len = strlen(id);
+    return len > 0 && len <= CHANNEL_ID_MAX &&
+           strspn(id, "abcdefghijklmnopqrstuvwxyz0123456789-") == len;
+}
+
+bool channel_template_id_is_valid(const char *id)
+{
+    size_t len = strlen(id);
+    return len <= TEMPLATE_ID_MAX &&
+           strspn(id, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-") == len;
+}
+
+bool channel_may_manage(const struct member *member, const char *station)
+{
+    return member->role == MEMBER_HEAD &&
+           (member->station[0] == '\0' || str_equal(member->station, station));
+}
+
+/* ---- reading ---- */
+
+#define CHANNEL_COLUMNS                                                                            \
+    "SELECT c.id, c.station, c.added_by, c.kind, c.op, c.daily_cap, c.added_at, h.sent_at,"        \
+    " h.failing_since, h.failures, h.outcome, h.code, h.paused_until, h.alarms_paused_until"       \
+    " FROM channel c LEFT JOIN channel_health h ON h.channel = c.id"
+
+/* Returns false for a kind that only a later release knows. */
+static bool read_channel(struct query *query, struct channel *out)
+{
+    *out = (struct channel){.op = query_int(query, 4),
+                            .daily_cap = (int)query_int(query, 5),
+                            .added_at = query_int(query, 6),
+                            .sent_at = query_int(query, 7),
+                            .failing_since = query_int(query, 8),
+                            .failures = (int)query_int(query, 9),
+                            .paused_until = query_int(query, 12),
+                            .alarms_paused_until = query_int(query, 13)};
+    str_copy(out->id, sizeof out->id, query_text(query, 0));
+    str_copy(out->station, sizeof out->station, query_text(query, 1));
+    str_copy(out->added_by, sizeof out->added_by, query_text(query, 2));
+    for (int i = 0; i < MESSAGING_OUTCOME_COUNT; i++) {
+        if (str_equal(messaging_outcome_name((enum messaging_outcome)i), query_text(query, 10))) {
+            out->last_failure.outcome = (enum messaging_outcome)i;
+        }
+    }
+    str_copy(out->last_failure.code, sizeof out->last_failure.code, query_text(query, 11));
+    return messaging_kind_find(query_text(query, 3), &out->kind);
+}
+
+bool channel_find(struct store *store, const char *id, struct channel *out)
+{
+    struct query *query = db_query(store->db, CHANNEL_COLUMNS " WHERE c.id = ?1", "s", id);
+    bool is_found = query_next(query) && read_channel(query, out);
+    query_end(query);
+    return is_found;
+}
+
+size_t channel_list(struct store *store, const char *station, struct arena *arena,
+                    struct channel **out)
+{
+    size_t n = 0, room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM channel", "");
+    *out = arena_array(arena, room, sizeof **out);
+    struct query *query =
+        db_query(store->db, CHANNEL_COLUMNS " WHERE ?2 = 1 OR c.station IN('', ?1) ORDER BY c.id",
+                 "si", station != NULL ? station : "", (int64_t)(station == NULL));
+    while (n < room && query_next(query)) {
+        n += read_channel(query, &(*out)[n]) ? 1 : 0;
+    }
+    query_end(query);
+    return n;
+}
+
+const char *channel_template_id(struct store *store, const char *channel, enum messaging_way way,
+                                const char *name, struct arena *arena)
+{
+    struct query *query = db_query(store->db,
+                                   "SELECT template_id FROM channel_template"
+                                   " WHERE channel = ?1 AND way = ?2 AND name = ?3",
+                                   "sss", channel, notification_way_name(way), name);
+    const char *id = query_next(query) ? arena_strdup(arena, query_text(query, 0)) : NULL;
+    query_end(query);
+    return id;
+}
+
+/* ---- the account ---- */
+
+static bool is_official(enum messaging_kind kind, const char *url)
+{
+    return url[0] == '\0' ? messaging_kind_is_provider(kind) : messaging_url_is_official(kind, url);
+}
+
+const char *channel_open(struct store *store, const struct hub_keys *keys,
+                         const struct channel *channel, struct arena *arena,
+                         struct messaging_account *out)
+{
+    const char *values[ACCOUNT_FIELDS];
+    if (sealed_read(store, keys, channel->op, account_fields, ACCOUNT_FIELDS, arena, values) !=
+        SEALED_OPENED) {
+        return "no_account";
+    }
+    *out = (struct messaging_account){.kind = channel->kind,
+                                      .url = values[0],
+                                      .call_url = values[1],
+                                      .secret = values[2],
+                                      .key_id = values[3],
+                                      .sign_name = values[4],
+                                      .app_id = values[5],
+                                      .voice_app_id = values[6],
+                                      .region = values[7],
+                                      .keyword = values[8]};
+    /* The op's rule cannot open the envelope, so this is where staff are held to the services' own
+     * hosts, however the op was made. */
+    if (channel->added_by[0] != '\0' &&
+        (!is_official(out->kind, out->url) ||
+         (out->call_url[0] != '\0' && !is_official(out->kind, out->call_url)))) {
+        return "not_official";
+    }
+    return NULL;
+}
+
+json_t *channel_account_json(const struct messaging_account *account)
+{
+    const char *const values[ACCOUNT_FIELDS] = {
+        account->url,          account->call_url,  account->secret,
+        account->key_id,       account->sign_name, account->app_id,
+        account->voice_app_id, account->region,    account->keyword};
+    json_t *object = json_object();
+    for (size_t i = 0; i < ACCOUNT_FIELDS; i++) {
+        if (values[i] != NULL && values[i][0] != '\0') {
+            json_object_set_new(object, account_fields[i], json_string(values[i]));
+        }
+    }
+    return object;
+}
+
+/* ---- changes by the operator ---- */
+
+static json_t *make_body(const struct channel_setup *setup)
+{
+    json_t *body = json_pack("{ss s{} s{}}", "channel", setup->id, "text", "call");
+    for (size_t i = 0; i < setup->templates_len; i++) {
+        const struct channel_template *one = &setup->templates[i];
+        json_object_set_new(json_object_get(body, notification_way_name(one->way)), one->name,
+                            json_string(one->id));
+    }
+    if (setup->daily_cap != 0) {
+        json_object_set_new(body, "cap", json_integer(setup->daily_cap));
+    }
+    return body;
+}
+
+enum status channel_add(struct store *store, const struct channel_setup *setup, struct verdict *out)
+{
+    json_t *body = make_body(setup);
+    json_object_set_new(body, "service", json_string(messaging_kind_name(setup->account.kind)));
+    json_object_set_new(body, "station", json_string(setup->station != NULL ? setup->station : ""));
+    return sealed_submit(store, OP_CHANNEL_ADD, body, channel_account_json(&setup->account), out);
+}
+
+enum status channel_set_templates(struct store *store, const struct channel_setup *setup,
+                                  struct verdict *out)
+{
+    return sealed_submit(store, OP_CHANNEL_TEMPLATES, make_body(setup), NULL, out);
+}
+
+enum status channel_remove(struct store *store, const char *id, struct verdict *out)
+{
+    return sealed_submit(store, OP_CHANNEL_REMOVE, json_pack("{ss}", "channel", id), NULL, out);
+}

@@ -1,0 +1,91 @@
+/* A channel is one group robot, one webhook, or one account with a provider of texts and calls.
+ * Only the hub knows channels. The account is in the envelope of the op that added it.
+ *
+ *   channel_add        channel service [station] [cap] [text{…}] [call{…}] [by]
+ *                      It replaces a channel with the same id, whose template ids are kept if the
+ *                      service is the same. The envelope has the fields of messaging_account.
+ *   channel_templates  channel [text{…}] [call{…}] [cap] [by]
+ *                      `text` and `call` map template names to the provider's ids; "" removes one.
+ *   channel_test       channel [by]   Queues a test message. A provider sends it to `by`.
+ *   channel_remove     channel [by] */
+#ifndef FEATURES_NOTIFICATIONS_CHANNEL_H
+#define FEATURES_NOTIFICATIONS_CHANNEL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "core/crypto/keys.h"
+#include "core/domain/member.h"
+#include "core/store/store.h"
+#include "lib/messaging/messaging.h"
+
+struct json_t;
+
+enum { CHANNEL_ID_MAX = 40, CHANNEL_CAP_USUAL = 200, CHANNEL_CAP_MAX = 100000 };
+
+/* The topic of test messages; their ref is the channel's id. */
+#define CHANNEL_TEST_TOPIC "channel"
+
+struct channel {
+    char id[CHANNEL_ID_MAX + 1];
+    char station[KIOSK_ID_SIZE];    /* "": it serves every station */
+    char added_by[CONTENT_ID_SIZE]; /* "": the hub's operator */
+    enum messaging_kind kind;
+    int64_t op;
+    int daily_cap; /* texts to residents */
+    instant added_at, sent_at;
+    instant failing_since; /* 0: it is not known to fail */
+    int failures;          /* in a row */
+    struct messaging_result last_failure;
+    instant paused_until, alarms_paused_until;
+};
+
+bool channel_find(struct store *store, const char *id, struct channel *out);
+/* The channels that serve a station, or all of them for NULL, by id, in the arena. */
+size_t channel_list(struct store *store, const char *station, struct arena *arena,
+                    struct channel **out);
+/* The provider's id for a template, in the arena, or NULL. */
+const char *channel_template_id(struct store *store, const char *channel, enum messaging_way way,
+                                const char *name, struct arena *arena);
+/* Decrypts the account into the arena, which must be wiped. Returns NULL, or a code that says why
+ * the channel cannot be used. */
+const char *channel_open(struct store *store, const struct hub_keys *keys,
+                         const struct channel *channel, struct arena *arena,
+                         struct messaging_account *out);
+/* The envelope of a channel_add op, for the caller to release. */
+struct json_t *channel_account_json(const struct messaging_account *account);
+
+bool channel_id_is_valid(const char *id);
+bool channel_template_id_is_valid(const char *id);
+/* Whether the staff member manages the channels of this station; "" means all stations. */
+bool channel_may_manage(const struct member *member, const char *station);
+
+/* Notes a service's answer in the channel's health. Inside a batch it joins it. */
+void channel_note_result(struct store *store, const char *id, const struct messaging_result *result,
+                         instant now);
+
+/* ---- changes by the hub's operator ---- */
+
+struct channel_template {
+    enum messaging_way way;
+    const char *name, *id;
+};
+
+struct channel_setup {
+    const char *id;
+    const char *station; /* NULL or "": every station */
+    struct messaging_account account;
+    const struct channel_template *templates;
+    size_t templates_len;
+    int daily_cap; /* 0: unchanged, or CHANNEL_CAP_USUAL for a new channel */
+};
+
+/* ERR_NOT_FOUND: the database does not know the hub's key yet. */
+enum status channel_add(struct store *store, const struct channel_setup *setup,
+                        struct verdict *out) MUST_CHECK;
+/* Uses only the id, the templates and the cap. */
+enum status channel_set_templates(struct store *store, const struct channel_setup *setup,
+                                  struct verdict *out) MUST_CHECK;
+enum status channel_remove(struct store *store, const char *id, struct verdict *out) MUST_CHECK;
+
+#endif

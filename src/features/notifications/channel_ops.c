@@ -1,0 +1,191 @@
+/* The ops that add, change, test and remove channels. Only the hub has their effects. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/staff/right.h"
+#include "features/notifications/rows.h"
+#include "features/notifications/sealed.h"
+
+static const char *channel_of(const struct application *a)
+{
+    return row_text(a->body.json, "channel");
+}
+
+/* ---- rules ---- */
+
+static bool may_manage(struct application *a, const char *station)
+{
+    struct member signer;
+    return a->context->member == NULL ||
+           (right_signer(a, &signer) && channel_may_manage(&signer, station));
+}
+
+static bool are_templates_valid(const json_t *body, enum messaging_way way)
+{
+    json_t *templates = json_object_get(body, notification_way_name(way));
+    for (void *at = json_object_iter(templates); at != NULL;
+         at = json_object_iter_next(templates, at)) {
+        const char *id = json_string_value(json_object_iter_value(at));
+        if (id == NULL || !channel_template_id_is_valid(id) ||
+            !channel_template_id_is_valid(json_object_iter_key(at))) {
+            return false;
+        }
+    }
+    return templates == NULL || json_is_object(templates);
+}
+
+static bool are_settings_valid(const json_t *body)
+{
+    int64_t cap = row_int(body, "cap");
+    return cap >= 0 && cap <= CHANNEL_CAP_MAX && are_templates_valid(body, MESSAGING_TEXT) &&
+           are_templates_valid(body, MESSAGING_CALL);
+}
+
+static void add_judge(struct application *a)
+{
+    struct channel old;
+    enum messaging_kind kind = MESSAGING_WEBHOOK;
+    bool is_valid = channel_id_is_valid(channel_of(a)) && a->op->has_envelope &&
+                    messaging_kind_find(row_text(a->body.json, "service"), &kind) &&
+                    are_settings_valid(a->body.json);
+    bool replaces = channel_find(a->store, channel_of(a), &old);
+    /* A webhook has no host of its own, so only the operator adds one. */
+    bool has_right = may_manage(a, a->body.station) && (!replaces || may_manage(a, old.station)) &&
+                     (!is_valid || kind != MESSAGING_WEBHOOK || a->context->member == NULL);
+    verdict_set_by_hub(a, !has_right ? REASON_NO_RIGHT : !is_valid ? REASON_BAD_BODY : REASON_NONE);
+}
+
+static void change_judge(struct application *a)
+{
+    struct channel channel;
+    if (!channel_find(a->store, channel_of(a), &channel)) {
+        verdict_set_by_hub(a, is_hub(a->store) ? REASON_NOT_ALLOWED_NOW : REASON_NONE);
+    } else if (!may_manage(a, channel.station)) {
+        verdict_set_by_hub(a, REASON_NO_RIGHT);
+    } else {
+        verdict_set_by_hub(a, are_settings_valid(a->body.json) ? REASON_NONE : REASON_BAD_BODY);
+    }
+}
+
+/* ---- effects ---- */
+
+static void write_templates(struct application *a, enum messaging_way way)
+{
+    const char *way_name = notification_way_name(way);
+    json_t *templates = json_object_get(a->body.json, way_name);
+    for (void *at = json_object_iter(templates); at != NULL;
+         at = json_object_iter_next(templates, at)) {
+        const char *name = json_object_iter_key(at), *id = row_text(templates, name);
+        db_run(a->store->db,
+               "DELETE FROM channel_template WHERE channel = ?1 AND way = ?2 AND name = ?3", "sss",
+               channel_of(a), way_name, name);
+        if (id[0] != '\0') {
+            db_run(a->store->db,
+                   "INSERT INTO channel_template(channel, way, name, template_id)"
+                   " VALUES(?1, ?2, ?3, ?4)",
+                   "ssss", channel_of(a), way_name, name, id);
+        }
+    }
+}
+
+static void templates_effect(struct application *a)
+{
+    struct channel channel;
+    if (!channel_find(a->store, channel_of(a), &channel) ||
+        !messaging_kind_is_provider(channel.kind)) {
+        return;
+    }
+    write_templates(a, MESSAGING_TEXT);
+    write_templates(a, MESSAGING_CALL);
+    db_run(a->store->db, "UPDATE channel SET daily_cap = ?2 WHERE id = ?1 AND ?2 > 0", "si",
+           channel.id, row_int(a->body.json, "cap"));
+}
+
+static void remove_effect(struct application *a)
+{
+    struct channel channel;
+    if (channel_find(a->store, channel_of(a), &channel)) {
+        sealed_erase(a, channel.op);
+        db_run(a->store->db, "DELETE FROM channel WHERE id = ?1", "s", channel.id);
+        db_run(a->store->db, "DELETE FROM channel_template WHERE channel = ?1", "s", channel.id);
+    }
+}
+
+static void add_effect(struct application *a)
+{
+    struct channel old;
+    const char *service = row_text(a->body.json, "service");
+    if (!is_hub(a->store)) {
+        return;
+    }
+    if (channel_find(a->store, channel_of(a), &old) &&
+        str_equal(messaging_kind_name(old.kind), service)) {
+        sealed_erase(a, old.op);
+    } else {
+        remove_effect(a);
+    }
+    db_run(a->store->db,
+           "INSERT INTO channel(id, station, kind, op, added_by, added_at, daily_cap)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT(id) DO UPDATE SET"
+           " station = excluded.station, op = excluded.op, added_by = excluded.added_by,"
+           " added_at = excluded.added_at",
+           "sssisii", channel_of(a), a->body.station, service, a->n, a->body.by, a->judged_at,
+           (int64_t)CHANNEL_CAP_USUAL);
+    templates_effect(a);
+    a->stays_open = true;
+}
+
+/* The message is queued in `heard`, so that a rebuild does not repeat it. */
+static void test_effect(struct application *a)
+{
+    (void)a;
+}
+
+/* ---- what follows in the outbox ---- */
+
+/* Ends or moves the queued messages that this channel can no longer carry. */
+static void drop_orphans(struct store *store, const char *channel, instant now)
+{
+    for (;;) {
+        int64_t row = db_int(store->db, 0,
+                             "SELECT id FROM notification n WHERE state = 'queued' AND channel = ?1"
+                             " AND NOT EXISTS (SELECT 1 FROM channel c WHERE c.id = ?1"
+                             "  AND c.station IN('', n.station)) LIMIT 1",
+                             "s", channel);
+        if (row == 0) {
+            return;
+        }
+        if (!rows_reroute(store, row, now)) {
+            rows_finish(store, row, NOTIFICATION_FAILED, "removed", now);
+        }
+    }
+}
+
+static void heard(struct application *a)
+{
+    instant now = a->context->arrived_at;
+    if (a->kind == OP_CHANNEL_ADD || a->kind == OP_CHANNEL_REMOVE) {
+        db_run(a->store->db, "DELETE FROM channel_health WHERE channel = ?1", "s", channel_of(a));
+        drop_orphans(a->store, channel_of(a), now);
+    }
+    if (a->kind == OP_CHANNEL_ADD || a->kind == OP_CHANNEL_REMOVE ||
+        a->kind == OP_CHANNEL_TEMPLATES) {
+        rows_announce_channels(a->store, now);
+    }
+}
+
+static const struct op_row ops[] = {
+    {OP_CHANNEL_ADD, BY_STAFF | RIGHT_ALWAYS, "channel service", add_judge, add_effect},
+    {OP_CHANNEL_TEMPLATES, BY_STAFF | RIGHT_ALWAYS, "channel", change_judge, templates_effect},
+    {OP_CHANNEL_TEST, BY_STAFF | RIGHT_ALWAYS, "channel", change_judge, test_effect},
+    {OP_CHANNEL_REMOVE, BY_STAFF | RIGHT_ALWAYS, "channel", change_judge, remove_effect},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {"channel", "id, station, kind, op, added_by, added_at, daily_cap"},
+    {"channel_template", "channel, way, name, template_id"},
+    {0},
+};
+static const struct due_kind due[] = {{ROWS_DUE_KIND, rows_tidy}, {0}};
+const struct mechanism mechanism_channel = {
+    .ops = ops, .derived = derived, .due = due, .heard = heard};

@@ -1,0 +1,378 @@
+/* Choosing the messages that go out now, and preparing each for its service. */
+#include <stdio.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/crypto/alarm_link.h"
+#include "core/domain/phone.h"
+#include "core/staff/access.h"
+#include "features/notifications/pace.h"
+#include "features/notifications/sealed.h"
+
+enum {
+    ROUND_MAX = 200, /* rows looked at for one priority, because kiosks wait behind this */
+    INCOMPLETE_WAIT_S = 20,
+};
+
+struct claim {
+    struct store *store;
+    const struct hub_keys *keys;
+    struct arena *arena;
+    instant now, restored_at;
+    struct delivery *out;
+    size_t n, max;
+};
+
+struct row {
+    int64_t id, envelope_op;
+    const char *key, *station, *topic, *ref, *member, *public_phone, *phone_field, *link_alarm;
+    const char *template_name, *variables, *target;
+    enum notification_priority priority;
+    instant happened_at, not_before;
+    struct messaging_message message;
+};
+
+/* Two envelopes with the same contact key hold the same number. A short piece of that key tells
+ * phones apart, and is too short to identify one. */
+static const char *name_target(struct claim *claim, const struct row *row)
+{
+    enum { MARK_SIZE = 3 };
+    const char *way = notification_way_name(row->message.way);
+    if (row->message.way == MESSAGING_POST) {
+        return "";
+    }
+    if (row->envelope_op == 0) {
+        return arena_printf(claim->arena, "%s %s%s", way, row->member, row->public_phone);
+    }
+    char mark[2 * MARK_SIZE + 1] = "";
+    size_t len = 0;
+    struct query *query = db_query(claim->store->db, "SELECT contact FROM envelope WHERE op = ?1",
+                                   "i", row->envelope_op);
+    const unsigned char *contact = query_next(query) ? query_blob(query, 0, &len) : NULL;
+    if (len >= MARK_SIZE) {
+        hex_encode(contact, MARK_SIZE, mark);
+    }
+    query_end(query);
+    return mark[0] != '\0'
+               ? arena_printf(claim->arena, "%s #%s %s", way, mark, row->phone_field)
+               : arena_printf(claim->arena, "%s @%lld", way, (long long)row->envelope_op);
+}
+
+static bool read_next(struct claim *claim, const struct channel *channel,
+                      enum notification_priority priority, struct row *out)
+{
+    struct query *query = db_query(
+        claim->store->db,
+        "SELECT key, station, topic, ref, member, public_phone, phone_field, link_alarm, template,"
+        " variables, text, type, data, id, envelope_op, way, happened_at, created_at, not_before"
+        " FROM notification WHERE state = 'queued' AND channel = ?1 AND priority = ?2"
+        " AND next_at <= ?3 AND expires_at > ?3 ORDER BY next_at, id LIMIT 1",
+        "sii", channel->id, (int64_t)priority, claim->now);
+    if (!query_next(query)) {
+        return false;
+    }
+    *out = (struct row){.priority = priority};
+    const char **texts[] = {&out->key,
+                            &out->station,
+                            &out->topic,
+                            &out->ref,
+                            &out->member,
+                            &out->public_phone,
+                            &out->phone_field,
+                            &out->link_alarm,
+                            &out->template_name,
+                            &out->variables,
+                            &out->message.text,
+                            &out->message.type,
+                            &out->message.data_json};
+    int column = 0;
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        *texts[i] = arena_strdup(claim->arena, query_text(query, column++));
+    }
+    out->id = query_int(query, column++);
+    out->envelope_op = query_int(query, column++);
+    out->message.way = rows_find_way(query_text(query, column++));
+    out->happened_at = query_int(query, column++);
+    out->message.created_at = query_int(query, column++);
+    out->not_before = query_int(query, column);
+    query_end(query);
+    out->target = name_target(claim, out);
+    return true;
+}
+
+/* Whether the database that a restore replaced may have sent it. It cannot have sent a message that
+ * it was holding for a later time. */
+static bool is_old_news(const struct claim *claim, const struct row *row)
+{
+    bool was_held =
+        row->message.created_at < claim->restored_at && row->not_before > claim->restored_at;
+    return row->priority != NOTIFICATION_ALARM && row->happened_at <= claim->restored_at &&
+           !was_held;
+}
+
+static void postpone(struct claim *claim, const struct row *row, instant until)
+{
+    db_run(claim->store->db, "UPDATE notification SET next_at = ?2 WHERE id = ?1", "ii", row->id,
+           until);
+}
+
+static bool fail(struct claim *claim, const struct row *row, const char *code)
+{
+    rows_finish(claim->store, row->id, NOTIFICATION_FAILED, code, claim->now);
+    return false;
+}
+
+static bool reroute_or_fail(struct claim *claim, const struct row *row, const char *code)
+{
+    return !rows_reroute(claim->store, row->id, claim->now) && fail(claim, row, code);
+}
+
+/* The record is a `read` op, like that of a staff page which shows names. */
+static bool record_use(struct claim *claim, const struct row *row)
+{
+    struct access access = {.kind = OP_READ};
+    struct buf body = {0};
+    buf_puts(&body, "{\"by\":\"hub\"");
+    put_text(&body, "station", row->station);
+    put_text(&body, "path",
+             arena_printf(claim->arena, "messages/about/%s/%s", row->topic, row->ref));
+    buf_putc(&body, '}');
+    bool is_recorded = str_copy(access.body, sizeof access.body, body.data) &&
+                       access_record(claim->store, &access) == OK;
+    buf_fini(&body);
+    return is_recorded;
+}
+
+/* Each of these functions returns false if it has ended or postponed the row. */
+static bool fill_phone(struct claim *claim, struct row *row)
+{
+    const char *typed = row->public_phone;
+    if (typed[0] == '\0') {
+        int64_t op =
+            row->envelope_op != 0 ? row->envelope_op : staff_phone_op(claim->store, row->member);
+        enum sealed_state state =
+            sealed_read(claim->store, claim->keys, op, &row->phone_field, 1, claim->arena, &typed);
+        if (state == SEALED_INCOMPLETE) {
+            postpone(claim, row, claim->now + INCOMPLETE_WAIT_S);
+            return false;
+        }
+        if (state != SEALED_OPENED) {
+            return fail(claim, row, "no_number");
+        }
+        if (row->envelope_op != 0 && !record_use(claim, row)) {
+            return fail(claim, row, "not_recorded");
+        }
+    }
+    char *dialled = arena_alloc(claim->arena, PHONE_SIZE);
+    row->message.phone = dialled;
+    if (!phone_dial(typed, dialled)) {
+        return fail(claim, row, "no_number");
+    }
+    return row->message.way != MESSAGING_TEXT || phone_is_mobile(dialled) ||
+           fail(claim, row, "not_mobile");
+}
+
+static void fill_variables(struct claim *claim, struct row *row)
+{
+    json_t *pairs = json_loads(row->variables, 0, NULL);
+    size_t n = json_array_size(pairs);
+    struct messaging_variable *variables = arena_array(claim->arena, n, sizeof *variables);
+    for (size_t i = 0; i < n; i++) {
+        const char *name = json_string_value(json_array_get(json_array_get(pairs, i), 0));
+        const char *value = json_string_value(json_array_get(json_array_get(pairs, i), 1));
+        variables[i].name = arena_strdup(claim->arena, name != NULL ? name : "");
+        variables[i].value = arena_strdup(claim->arena, value != NULL ? value : "");
+    }
+    json_decref(pairs);
+    row->message.variables = variables;
+    row->message.variables_len = n;
+}
+
+/* A robot gets the link as the last line of its text, and a webhook as the field "link". */
+static void fill_link(struct claim *claim, struct row *row)
+{
+    char public_url[META_VALUE_MAX];
+    struct buf link = {0};
+    if (row->link_alarm[0] != '\0' &&
+        store_setting_get(claim->store, "public_url", public_url, sizeof public_url) &&
+        alarm_link_put(claim->keys, public_url, row->link_alarm, &link)) {
+        row->message.text = arena_printf(claim->arena, "%s\n%s", row->message.text, link.data);
+        json_t *data = json_loads(row->message.data_json, 0, NULL);
+        if (json_object_set_new(data, "link", json_string(link.data)) == 0) {
+            size_t size = json_dumpb(data, NULL, 0, JSON_COMPACT);
+            char *text = arena_alloc(claim->arena, size + 1);
+            json_dumpb(data, text, size, JSON_COMPACT);
+            row->message.data_json = text;
+        }
+        json_decref(data);
+    }
+    buf_fini(&link);
+}
+
+/* The id follows from the key and the channel, so it is the same after a restore too. */
+static void fill_id(struct claim *claim, const struct channel *channel, struct row *row)
+{
+    struct op_id id;
+    char hex[2 * OP_ID_SIZE + 1];
+    op_id_of_due(claim->store->env, channel->id, row->key, 0, &id);
+    hex_encode(id.bytes, sizeof id.bytes, hex);
+    row->message.id = arena_printf(claim->arena, "msg_%s", hex);
+}
+
+static bool may_go(struct claim *claim, const struct channel *channel, const struct row *row)
+{
+    if (is_old_news(claim, row)) {
+        rows_finish(claim->store, row->id, NOTIFICATION_UNKNOWN, "restored", claim->now);
+        return false;
+    }
+    if (row->priority == NOTIFICATION_RESIDENT &&
+        pace_is_capped(claim->store, channel, claim->now)) {
+        return fail(claim, row, "daily_cap");
+    }
+    instant ready = pace_phone_ready(claim->store, channel, row->target, row->message.way,
+                                     row->priority, claim->now);
+    if (ready > claim->now) {
+        postpone(claim, row, ready);
+    }
+    return ready <= claim->now;
+}
+
+static bool prepare(struct claim *claim, const struct channel *channel, struct row *row,
+                    struct messaging_account *account)
+{
+    const char *problem = channel_open(claim->store, claim->keys, channel, claim->arena, account);
+    if (problem != NULL) {
+        struct messaging_result result = {.outcome = MESSAGING_BROKEN};
+        str_copy(result.code, sizeof result.code, problem);
+        channel_note_result(claim->store, channel->id, &result, claim->now);
+        return reroute_or_fail(claim, row, problem);
+    }
+    fill_id(claim, channel, row);
+    if (row->message.way == MESSAGING_POST) {
+        fill_link(claim, row);
+        return !messaging_kind_is_provider(channel->kind) || fail(claim, row, "removed");
+    }
+    row->message.template_id = channel_template_id(claim->store, channel->id, row->message.way,
+                                                   row->template_name, claim->arena);
+    if (row->message.template_id == NULL) {
+        return reroute_or_fail(claim, row, "no_template");
+    }
+    fill_variables(claim, row);
+    return fill_phone(claim, row);
+}
+
+/* Deals with one row of the channel. Returns false if it has none that is ready. */
+static bool claim_one(struct claim *claim, const struct channel *channel,
+                      enum notification_priority priority)
+{
+    struct row row;
+    struct messaging_account account;
+    if (claim->n == claim->max || !read_next(claim, channel, priority, &row) ||
+        pace_channel_ready(claim->store, channel, priority, claim->now) > claim->now) {
+        return false;
+    }
+    if (may_go(claim, channel, &row) && prepare(claim, channel, &row, &account)) {
+        db_run(claim->store->db,
+               "UPDATE notification SET state = 'sending', state_at = ?2, tries = tries + 1"
+               " WHERE id = ?1",
+               "ii", row.id, claim->now);
+        pace_note_try(claim->store, channel->id, row.id, row.target, priority, claim->now);
+        claim->out[claim->n++] = (struct delivery){row.id, channel->id, account, row.message};
+    }
+    return true;
+}
+
+/* The channels take turns, so a long queue at one delays no other. */
+static void claim_priority(struct claim *claim, const struct channel *channels, size_t n,
+                           enum notification_priority priority)
+{
+    bool *is_done = arena_array(claim->arena, n, sizeof *is_done);
+    for (size_t looked = 0, before = SIZE_MAX; looked != before && looked < ROUND_MAX;) {
+        before = looked;
+        for (size_t i = 0; i < n; i++) {
+            is_done[i] = is_done[i] || !claim_one(claim, &channels[i], priority);
+            looked += is_done[i] ? 0 : 1;
+        }
+    }
+}
+
+static void fail_expired(struct store *store, instant now)
+{
+    for (int i = 0; i < ROUND_MAX; i++) {
+        char code[MESSAGING_CODE_SIZE];
+        struct query *query = db_query(store->db,
+                                       "SELECT id, code FROM notification WHERE state = 'queued'"
+                                       " AND expires_at <= ?1 ORDER BY expires_at LIMIT 1",
+                                       "i", now);
+        if (!query_next(query)) {
+            return;
+        }
+        int64_t row = query_int(query, 0);
+        str_copy(code, sizeof code, query_text(query, 1));
+        query_end(query);
+        rows_finish(store, row, NOTIFICATION_FAILED, code[0] != '\0' ? code : "expired", now);
+    }
+}
+
+static instant first_expiry(struct store *store)
+{
+    return db_int(store->db, 0, "SELECT min(expires_at) FROM notification WHERE state = 'queued'",
+                  "");
+}
+
+size_t notification_claim(struct store *store, const struct hub_keys *keys, struct arena *arena,
+                          instant now, struct delivery *out, size_t max)
+{
+    bool is_own = false;
+    if (first_expiry(store) == 0 || !rows_begin(store, &is_own)) {
+        return 0;
+    }
+    struct claim claim = {.store = store,
+                          .keys = keys,
+                          .arena = arena,
+                          .now = now,
+                          .restored_at = store_meta_int(store, ROWS_META_RESTORED, 0),
+                          .out = out,
+                          .max = max};
+    if (claim.restored_at > now) {
+        /* The clock was wrong at the restore. Its time would make all news old until then. */
+        claim.restored_at = now;
+        store_meta_int_set(store, ROWS_META_RESTORED, now);
+    }
+    fail_expired(store, now);
+    struct channel *channels = NULL;
+    size_t n = channel_list(store, NULL, arena, &channels);
+    claim_priority(&claim, channels, n, NOTIFICATION_ALARM);
+    claim_priority(&claim, channels, n, NOTIFICATION_ROUTINE);
+    claim_priority(&claim, channels, n, NOTIFICATION_RESIDENT);
+    return batch_end(store, is_own, db_status(store->db)) == OK ? claim.n : 0;
+}
+
+instant notification_next_due(struct store *store)
+{
+    instant next = first_expiry(store);
+    if (next == 0) {
+        return 0;
+    }
+    instant now = store->env->wall(store->env->ctx);
+    struct arena arena = {0};
+    struct channel *channels = NULL;
+    size_t n = channel_list(store, NULL, &arena, &channels);
+    for (size_t i = 0; i < n; i++) {
+        for (int priority = NOTIFICATION_ALARM; priority <= NOTIFICATION_RESIDENT; priority++) {
+            instant at = db_int(store->db, 0,
+                                "SELECT min(next_at) FROM notification WHERE state = 'queued'"
+                                " AND channel = ?1 AND priority = ?2",
+                                "si", channels[i].id, (int64_t)priority);
+            if (at != 0 && at < next) {
+                instant ready = pace_channel_ready(store, &channels[i],
+                                                   (enum notification_priority)priority, now);
+                at = ready > at ? ready : at;
+                next = at < next ? at : next;
+            }
+        }
+    }
+    arena_fini(&arena);
+    return next;
+}

@@ -1,0 +1,117 @@
+#include "features/notifications/pace.h"
+
+#include "core/domain/calendar.h"
+
+enum {
+    /* A request reaches the service some time after it was claimed, and instants are whole seconds,
+     * so both windows are longer than the service's own. */
+    MINUTE_WINDOW_S = 65,
+    SECOND_WINDOW_S = 2,
+    /* The share of each rate limit that is open to everything but alarms. */
+    ROUTINE_PERCENT = 60,
+    /* Requests under way. These limits keep a service that does not answer from using up the
+     * sender's connections. */
+    ALARMS_AT_ONCE = 8,
+    OTHERS_AT_ONCE = 4,
+    OTHERS_AT_ONCE_IN_ALL = 16,
+    /* To one phone. Aliyun allows 50 texts a day, and Tencent's console starts at one in 30 s. */
+    CALL_GAP_S = 60,
+    TENCENT_TEXT_GAP_S = 31,
+    ROUTINE_TEXTS_A_DAY = 20,
+    /* A time further ahead than this was written by a wrong clock. */
+    PAUSE_MAX_S = HOUR_S,
+};
+
+static instant later_of(instant a, instant b)
+{
+    return a > b ? a : b;
+}
+
+/* When fewer than `limit` requests will lie within the window. */
+static instant window_opens(struct store *store, const char *channel, int limit, int window_s,
+                            instant now)
+{
+    return db_int(store->db, 0,
+                  "SELECT at + ?2 FROM channel_try WHERE channel = ?1 AND at <= ?4"
+                  " ORDER BY at DESC LIMIT 1 OFFSET ?3",
+                  "siii", channel, (int64_t)window_s, (int64_t)(limit > 1 ? limit - 1 : 0),
+                  now + PAUSE_MAX_S);
+}
+
+static bool is_busy(struct store *store, const struct channel *channel, bool is_alarm)
+{
+    int64_t under_way = db_int(store->db, 0,
+                               "SELECT count(*) FROM notification WHERE state = 'sending'"
+                               " AND channel = ?1 AND (?2 = 0 OR priority = 0)",
+                               "si", channel->id, (int64_t)is_alarm);
+    if (is_alarm) {
+        return under_way >= ALARMS_AT_ONCE;
+    }
+    if (channel->failures > 0) {
+        return under_way > 0;
+    }
+    /* Each channel may always have one, or dead channels could still lock a healthy one out. */
+    return under_way >= OTHERS_AT_ONCE ||
+           (under_way > 0 &&
+            db_int(store->db, 0, "SELECT count(*) FROM notification WHERE state = 'sending'", "") >=
+                OTHERS_AT_ONCE_IN_ALL);
+}
+
+instant pace_channel_ready(struct store *store, const struct channel *channel,
+                           enum notification_priority priority, instant now)
+{
+    bool is_alarm = priority == NOTIFICATION_ALARM;
+    if (is_busy(store, channel, is_alarm)) {
+        return PACE_NEVER;
+    }
+    struct messaging_rate rate = messaging_rate_of(channel->kind);
+    int percent = is_alarm ? 100 : ROUTINE_PERCENT;
+    instant pause = is_alarm ? channel->alarms_paused_until : channel->paused_until;
+    instant minute =
+        window_opens(store, channel->id, rate.per_minute * percent / 100, MINUTE_WINDOW_S, now);
+    instant second =
+        window_opens(store, channel->id, rate.per_second * percent / 100, SECOND_WINDOW_S, now);
+    return later_of(pause > now + PAUSE_MAX_S ? 0 : pause, later_of(minute, second));
+}
+
+static instant phone_window_opens(struct store *store, const char *target, int limit, int window_s,
+                                  instant now)
+{
+    return db_int(store->db, 0,
+                  "SELECT at + ?2 FROM channel_try WHERE target = ?1 AND target <> '' AND at <= ?4"
+                  " ORDER BY at DESC LIMIT 1 OFFSET ?3",
+                  "siii", target, (int64_t)window_s, (int64_t)limit - 1, now);
+}
+
+instant pace_phone_ready(struct store *store, const struct channel *channel, const char *target,
+                         enum messaging_way way, enum notification_priority priority, instant now)
+{
+    if (way == MESSAGING_CALL) {
+        return phone_window_opens(store, target, 1, CALL_GAP_S, now);
+    }
+    if (way == MESSAGING_POST || priority == NOTIFICATION_ALARM) {
+        return 0;
+    }
+    instant gap = channel->kind == MESSAGING_TENCENT
+                      ? phone_window_opens(store, target, 1, TENCENT_TEXT_GAP_S, now)
+                      : 0;
+    return later_of(gap, phone_window_opens(store, target, ROUTINE_TEXTS_A_DAY, DAY_S, now));
+}
+
+bool pace_is_capped(struct store *store, const struct channel *channel, instant now)
+{
+    instant midnight = instant_of_day(day_of_instant(now), 0);
+    return db_int(store->db, 0,
+                  "SELECT count(*) FROM channel_try WHERE channel = ?1 AND at >= ?2 AND at < ?3"
+                  " AND is_charged = 1",
+                  "sii", channel->id, midnight, midnight + DAY_S) >= channel->daily_cap;
+}
+
+void pace_note_try(struct store *store, const char *channel, int64_t row, const char *target,
+                   enum notification_priority priority, instant now)
+{
+    db_run(store->db,
+           "INSERT INTO channel_try(channel, at, notification, target, is_charged)"
+           " VALUES(?1, ?2, ?3, ?4, ?5)",
+           "siisi", channel, now, row, target, (int64_t)(priority == NOTIFICATION_RESIDENT));
+}

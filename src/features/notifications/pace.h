@@ -1,0 +1,21 @@
+/* How fast a channel and a single phone may be sent to. Private to this folder. */
+#ifndef FEATURES_NOTIFICATIONS_PACE_H
+#define FEATURES_NOTIFICATIONS_PACE_H
+
+#include "features/notifications/rows.h"
+
+/* Only an answer to a request that is under way makes room. */
+#define PACE_NEVER INT64_MAX
+
+/* When the channel can take its next message of this priority; it may be in the past. */
+instant pace_channel_ready(struct store *store, const struct channel *channel,
+                           enum notification_priority priority, instant now);
+/* The same for one phone. `target` names the way and the recipient. */
+instant pace_phone_ready(struct store *store, const struct channel *channel, const char *target,
+                         enum messaging_way way, enum notification_priority priority, instant now);
+/* Whether the channel has sent as many texts to residents today as it may. */
+bool pace_is_capped(struct store *store, const struct channel *channel, instant now);
+void pace_note_try(struct store *store, const char *channel, int64_t row, const char *target,
+                   enum notification_priority priority, instant now);
+
+#endif

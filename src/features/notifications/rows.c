@@ -1,0 +1,282 @@
+/* Adding rows to the outbox, choosing their channel, ending them and deleting them. */
+#include "features/notifications/rows.h"
+
+#include "base/str.h"
+#include "core/domain/phone.h"
+
+static const char *const state_names[] = {"queued",  "sending", "sent",
+                                          "unknown", "failed",  "withdrawn"};
+static const char *const way_names[] = {"post", "text", "call"};
+
+const char *notification_state_name(enum notification_state state)
+{
+    return state_names[state];
+}
+
+const char *notification_way_name(enum messaging_way way)
+{
+    return way_names[way];
+}
+
+enum messaging_way rows_find_way(const char *name)
+{
+    return str_equal(name, way_names[MESSAGING_CALL])   ? MESSAGING_CALL
+           : str_equal(name, way_names[MESSAGING_TEXT]) ? MESSAGING_TEXT
+                                                        : MESSAGING_POST;
+}
+
+static const char *or_empty(const char *text)
+{
+    return text != NULL ? text : "";
+}
+
+bool rows_begin(struct store *store, bool *is_own)
+{
+    *is_own = !store->is_in_batch;
+    return !*is_own || store_begin(store) == OK;
+}
+
+/* ---- choosing channels ---- */
+
+/* The channels that can carry a message of station ?1, way ?2 and template ?3, the best first. A
+ * receiver that has answered 410 gets nothing more until a test reaches it. */
+static struct query *query_routes(struct store *store, const char *station, enum messaging_way way,
+                                  const char *template_name)
+{
+    return db_query(
+        store->db,
+        "SELECT c.id, CASE WHEN h.failing_since > 0 THEN 1 ELSE 0 END AS is_failing FROM channel c"
+        " LEFT JOIN channel_health h ON h.channel = c.id WHERE c.station IN('', ?1)"
+        " AND coalesce(h.outcome, '') <> 'gone'"
+        " AND ((?2 = 'post' AND c.kind NOT IN('aliyun', 'tencent'))"
+        "  OR EXISTS (SELECT 1 FROM channel_template t WHERE t.channel = c.id AND t.way = ?2"
+        "   AND t.name = ?3)) ORDER BY is_failing, c.station DESC, c.id",
+        "sss", or_empty(station), way_names[way], or_empty(template_name));
+}
+
+bool notification_can_send(struct store *store, const char *station, enum messaging_way way,
+                           const char *template_name)
+{
+    struct query *query = query_routes(store, station, way, template_name);
+    bool can_send = query_next(query) && query_int(query, 1) == 0;
+    query_end(query);
+    return can_send;
+}
+
+bool rows_reroute(struct store *store, int64_t row, instant now)
+{
+    char other[CHANNEL_ID_MAX + 1] = "";
+    struct query *message = db_query(store->db,
+                                     "SELECT station, way, template, channel FROM notification"
+                                     " WHERE id = ?1 AND way <> 'post' AND topic <> ?2",
+                                     "is", row, CHANNEL_TEST_TOPIC);
+    if (!query_next(message)) {
+        return false;
+    }
+    struct query *routes =
+        query_routes(store, query_text(message, 0), rows_find_way(query_text(message, 1)),
+                     query_text(message, 2));
+    while (other[0] == '\0' && query_next(routes)) {
+        if (query_int(routes, 1) == 0 &&
+            !str_equal(query_text(routes, 0), query_text(message, 3))) {
+            str_copy(other, sizeof other, query_text(routes, 0));
+        }
+    }
+    query_end(routes);
+    query_end(message);
+    if (other[0] != '\0') {
+        db_run(
+            store->db,
+            "UPDATE notification SET channel = ?2, state = 'queued', state_at = ?3 WHERE id = ?1",
+            "isi", row, other, now);
+    }
+    return other[0] != '\0';
+}
+
+/* ---- adding ---- */
+
+void rows_insert(struct store *store, const struct notification *n, const char *channel,
+                 instant now)
+{
+    instant happened_at = n->happened_at != 0 ? n->happened_at : now;
+    instant not_before = n->not_before > now ? n->not_before : now;
+    instant expires_at = n->expires_at != 0 ? n->expires_at : not_before + DAY_S;
+    if (n->priority != NOTIFICATION_ALARM && happened_at <= now - NOTIFICATION_STALE_S) {
+        expires_at = now;
+    }
+    db_run(
+        store->db,
+        "INSERT INTO notification(key, channel, station, topic, ref, type, priority, way, member,"
+        " public_phone, envelope_op, phone_field, recipient, text, data, link_alarm, template,"
+        " variables, happened_at, created_at, not_before, expires_at, next_at, state_at)"
+        " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18,"
+        " ?19, ?20, ?21, ?22, ?21, ?20)",
+        "ssssssisssisssssssiiii", n->key, channel, or_empty(n->station), or_empty(n->topic),
+        or_empty(n->ref), or_empty(n->type), (int64_t)n->priority, way_names[n->way],
+        or_empty(n->member), or_empty(n->public_phone), n->envelope_op,
+        n->phone_field != NULL ? n->phone_field : "phone", or_empty(n->recipient),
+        or_empty(n->text), or_empty(n->data_json), or_empty(n->link_alarm),
+        or_empty(n->template_name), or_empty(n->variables_json), happened_at, now, not_before,
+        expires_at);
+    if (db_int(store->db, 0, "SELECT 1 FROM due WHERE kind = ?1 AND key = ''", "s",
+               ROWS_DUE_KIND) == 0) {
+        due_set(store, ROWS_DUE_KIND, "", now + DAY_S);
+    }
+}
+
+/* The envelope of the op that is being applied is not stored yet, so only an erased one counts as
+ * missing. */
+static bool has_number(struct store *store, const struct notification *n)
+{
+    if (or_empty(n->member)[0] != '\0') {
+        return staff_phone_is_known(store, n->member);
+    }
+    if (n->envelope_op != 0) {
+        return db_int(store->db, 0, "SELECT 1 FROM envelope WHERE op = ?1 AND box IS NULL", "i",
+                      n->envelope_op) == 0;
+    }
+    return phone_is_whole(or_empty(n->public_phone));
+}
+
+int notification_add(struct store *store, const struct notification *notification, instant now)
+{
+    bool is_post = notification->way == MESSAGING_POST;
+    if (!is_hub(store) || store->is_rebuilding || (!is_post && !has_number(store, notification)) ||
+        db_int(store->db, 0, "SELECT 1 FROM notification WHERE key = ?1 LIMIT 1", "s",
+               notification->key) != 0) {
+        return 0;
+    }
+    int added = 0;
+    struct query *routes =
+        query_routes(store, notification->station, notification->way, notification->template_name);
+    while ((is_post || added == 0) && query_next(routes)) {
+        rows_insert(store, notification, query_text(routes, 0), now);
+        added++;
+    }
+    query_end(routes);
+    return added;
+}
+
+/* ---- ending ---- */
+
+void notification_withdraw(struct store *store, const char *topic, const char *ref)
+{
+    db_run(store->db,
+           "UPDATE notification SET is_withdrawn = 1, state_at = ?3,"
+           " state = CASE state WHEN 'queued' THEN 'withdrawn' ELSE state END"
+           " WHERE topic = ?1 AND ref = ?2 AND state IN('queued', 'sending')",
+           "ssi", topic, ref, store->env->wall(store->env->ctx));
+}
+
+void rows_finish(struct store *store, int64_t row, enum notification_state state, const char *code,
+                 instant now)
+{
+    db_run(store->db,
+           "UPDATE notification SET state_at = ?4, code = ?3,"
+           " state = CASE WHEN ?2 = 'failed' AND unknown_tries > 0 THEN 'unknown' ELSE ?2 END"
+           " WHERE id = ?1",
+           "issi", row, state_names[state], code, now);
+    struct query *query =
+        db_query(store->db, "SELECT topic, ref FROM notification WHERE id = ?1", "i", row);
+    if (state == NOTIFICATION_WITHDRAWN || !query_next(query)) {
+        query_end(query);
+        return;
+    }
+    struct arena arena = {0};
+    const char *topic = arena_strdup(&arena, query_text(query, 0));
+    const char *ref = arena_strdup(&arena, query_text(query, 1));
+    query_end(query);
+    for (size_t m = 0; store->mechanisms[m] != NULL; m++) {
+        if (store->mechanisms[m]->notified != NULL) {
+            store->mechanisms[m]->notified(store, topic, ref, now);
+        }
+    }
+    arena_fini(&arena);
+}
+
+void rows_announce_channels(struct store *store, instant now)
+{
+    for (size_t m = 0; store->mechanisms[m] != NULL; m++) {
+        if (store->mechanisms[m]->channels_changed != NULL) {
+            store->mechanisms[m]->channels_changed(store, now);
+        }
+    }
+}
+
+void rows_tidy(struct store *store, const struct due_row *due, instant now)
+{
+    const instant kept_s = NOTIFICATION_KEPT_DAYS * (instant)DAY_S;
+    db_run(store->db, "DELETE FROM channel_try WHERE at < ?1 OR at > ?2", "ii", now - DAY_S,
+           now + DAY_S);
+    db_run(store->db,
+           "DELETE FROM notification WHERE created_at <= ?1 AND state NOT IN('queued', 'sending')",
+           "i", now - kept_s);
+    if (db_int(store->db, 0, "SELECT 1 FROM notification LIMIT 1", "") != 0) {
+        due_set(store, due->kind, due->key, now + DAY_S);
+    } else {
+        db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind,
+               due->key);
+    }
+}
+
+/* ---- the log ---- */
+
+#define ENTRY_COLUMNS                                                                              \
+    "SELECT id, key, station, topic, ref, type, channel, member, recipient, template, text, code," \
+    " priority, state, way, envelope_op, tries, created_at, state_at FROM notification"
+
+static void read_entry(struct query *query, struct arena *arena, struct notification_entry *out)
+{
+    const char **texts[] = {&out->key,           &out->station, &out->topic,  &out->ref,
+                            &out->type,          &out->channel, &out->member, &out->recipient,
+                            &out->template_name, &out->text,    &out->code};
+    int column = 0;
+    out->row = query_int(query, column++);
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        *texts[i] = arena_strdup(arena, query_text(query, column++));
+    }
+    out->priority = (enum notification_priority)query_int(query, column++);
+    for (size_t i = 0; i < sizeof state_names / sizeof state_names[0]; i++) {
+        if (str_equal(state_names[i], query_text(query, column))) {
+            out->state = (enum notification_state)i;
+        }
+    }
+    out->way = rows_find_way(query_text(query, ++column));
+    out->envelope_op = query_int(query, ++column);
+    out->tries = (int)query_int(query, ++column);
+    out->created_at = query_int(query, ++column);
+    out->state_at = query_int(query, ++column);
+}
+
+static size_t read_entries(struct query *query, size_t max, struct arena *arena,
+                           struct notification_entry **out)
+{
+    size_t n = 0;
+    *out = arena_array(arena, max, sizeof **out);
+    while (n < max && query_next(query)) {
+        read_entry(query, arena, &(*out)[n++]);
+    }
+    query_end(query);
+    return n;
+}
+
+size_t notification_list(struct store *store, const char *topic, const char *ref,
+                         struct arena *arena, struct notification_entry **out)
+{
+    int64_t count =
+        db_int(store->db, 0, "SELECT count(*) FROM notification WHERE topic = ?1 AND ref = ?2",
+               "ss", topic, ref);
+    return read_entries(db_query(store->db,
+                                 ENTRY_COLUMNS " WHERE topic = ?1 AND ref = ?2 ORDER BY id", "ss",
+                                 topic, ref),
+                        (size_t)count, arena, out);
+}
+
+size_t notification_list_station(struct store *store, const char *station, int64_t before,
+                                 size_t max, struct arena *arena, struct notification_entry **out)
+{
+    return read_entries(db_query(store->db,
+                                 ENTRY_COLUMNS " WHERE station = ?1 AND id < ?2 ORDER BY id DESC",
+                                 "si", station, before),
+                        max, arena, out);
+}

@@ -1,0 +1,30 @@
+/* What the files of this folder share about the rows of the outbox. */
+#ifndef FEATURES_NOTIFICATIONS_ROWS_H
+#define FEATURES_NOTIFICATIONS_ROWS_H
+
+#include "core/store/internal.h"
+#include "features/notifications/channel.h"
+#include "features/notifications/notification.h"
+
+#define ROWS_DUE_KIND "notifications"
+#define ROWS_META_RESTORED "restored_at"
+
+enum messaging_way rows_find_way(const char *name);
+/* Adds one row for this channel, without any check. */
+void rows_insert(struct store *store, const struct notification *notification, const char *channel,
+                 instant now);
+/* Ends a row that was queued or being sent, and tells the features unless it is withdrawn. A row
+ * that may have been delivered by an earlier try ends as UNKNOWN instead of FAILED. */
+void rows_finish(struct store *store, int64_t row, enum notification_state state, const char *code,
+                 instant now);
+/* Queues a text or call with another provider that is not failing, if there is one. */
+bool rows_reroute(struct store *store, int64_t row, instant now);
+/* Calls every feature's `channels_changed`. */
+void rows_announce_channels(struct store *store, instant now);
+/* The daily job that deletes old rows. */
+void rows_tidy(struct store *store, const struct due_row *due, instant now);
+
+/* Begins a batch unless one is open. Returns false if the database cannot be written. */
+bool rows_begin(struct store *store, bool *is_own);
+
+#endif

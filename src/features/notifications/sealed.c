@@ -1,0 +1,93 @@
+#include "features/notifications/sealed.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "core/staff/envelope.h"
+
+static void release_wiped(json_t *object)
+{
+    for (void *at = json_object_iter(object); at != NULL; at = json_object_iter_next(object, at)) {
+        const json_t *value = json_object_iter_value(at);
+        if (json_is_string(value)) {
+            /* Jansson has no way to wipe a string, and hands out its buffer as const. */
+            union {
+                const char *given;
+                char *writable;
+            } text = {json_string_value(value)};
+            keys_wipe(text.writable, json_string_length(value));
+        }
+    }
+    json_decref(object);
+}
+
+enum sealed_state sealed_read(struct store *store, const struct hub_keys *keys, int64_t op,
+                              const char *const *names, size_t n, struct arena *arena,
+                              const char **values)
+{
+    struct query *query =
+        db_query(store->db, "SELECT box FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i", op);
+    if (!query_next(query)) {
+        return SEALED_ERASED;
+    }
+    struct arena scratch = {0};
+    size_t box_len = 0, len = 0;
+    char *plain = NULL;
+    const unsigned char *box = query_blob(query, 0, &box_len);
+    json_t *object = box_len > 0 && personal_open(keys, &scratch, box, box_len, &plain, &len) == OK
+                         ? json_loadb(plain, len, 0, NULL)
+                         : NULL;
+    query_end(query);
+    arena_wipe(&scratch);
+    arena_fini(&scratch);
+    if (object == NULL) {
+        return box_len == 0 ? SEALED_INCOMPLETE : SEALED_UNREADABLE;
+    }
+    for (size_t i = 0; i < n; i++) {
+        values[i] = arena_strdup(arena, row_text(object, names[i]));
+    }
+    release_wiped(object);
+    return SEALED_OPENED;
+}
+
+static enum status seal(struct store *store, json_t *secret, unsigned char **box,
+                        struct envelope *out)
+{
+    struct buf plain = {0};
+    char *text = json_dumps(secret, JSON_COMPACT);
+    buf_puts(&plain, text);
+    enum status status =
+        envelope_seal(store, store->env, &contact_cost_least, &plain, "", box, out);
+    xfree_wiped(text, plain.len);
+    buf_wipe(&plain);
+    release_wiped(secret);
+    return status;
+}
+
+enum status sealed_submit(struct store *store, enum op_kind kind, json_t *body, json_t *secret,
+                          struct verdict *out)
+{
+    struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx),
+                                    .by_staff = true};
+    struct envelope envelope;
+    unsigned char *box = NULL;
+    enum status status = secret != NULL ? seal(store, secret, &box, &envelope) : OK;
+    char *text = json_dumps(body, JSON_COMPACT);
+    if (status == OK) {
+        status = text == NULL ? ERR_PARSE
+                              : store_submit(store, kind, text, box != NULL ? &envelope : NULL,
+                                             &context, NULL, out);
+    }
+    free(text);
+    free(box);
+    json_decref(body);
+    return status;
+}
+
+void sealed_erase(struct application *a, int64_t op)
+{
+    db_run(a->store->db, "UPDATE envelope SET erase_at = ?2 WHERE op = ?1 AND box IS NOT NULL",
+           "ii", op, a->judged_at);
+}

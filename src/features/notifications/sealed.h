@@ -1,0 +1,25 @@
+/* Envelopes that hold a channel's account or a phone number. Private to this folder. */
+#ifndef FEATURES_NOTIFICATIONS_SEALED_H
+#define FEATURES_NOTIFICATIONS_SEALED_H
+
+#include "core/crypto/keys.h"
+#include "core/store/internal.h"
+
+enum sealed_state {
+    SEALED_OPENED,
+    SEALED_ERASED,
+    SEALED_INCOMPLETE, /* its kiosk is still sending it */
+    SEALED_UNREADABLE,
+};
+
+/* Decrypts the op's envelope and copies the named fields into the arena; a missing one is "". */
+enum sealed_state sealed_read(struct store *store, const struct hub_keys *keys, int64_t op,
+                              const char *const *names, size_t n, struct arena *arena,
+                              const char **values);
+/* Submits an op of the hub's operator. It releases `body` and `secret`, which may be NULL. */
+enum status sealed_submit(struct store *store, enum op_kind kind, struct json_t *body,
+                          struct json_t *secret, struct verdict *out) MUST_CHECK;
+/* In an effect: the envelope of that op is erased at once. */
+void sealed_erase(struct application *a, int64_t op);
+
+#endif

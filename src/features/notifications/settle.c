@@ -1,0 +1,230 @@
+/* What a service's answer means for the message and for its channel. */
+#include "base/str.h"
+#include "features/notifications/rows.h"
+
+#define LOG_MODULE "outbox"
+#include "base/log.h"
+
+enum {
+    FAILING_AFTER = 3, /* failures in a row that a later try might have cured */
+    THROTTLE_USUAL_S = MINUTE_S,
+    THROTTLE_MAX_S = HOUR_S,
+    /* An alarm waits out DingTalk's block, but no longer pause that a receiver asks for. */
+    ALARM_THROTTLE_MAX_S = 10 * MINUTE_S + 10,
+    /* A slow service may deliver every try that timed out, so those are limited. */
+    UNKNOWN_TRIES_MAX = 4,
+};
+
+static int smaller_of(int a, int b)
+{
+    return a < b ? a : b;
+}
+
+/* The pause after so many failures, which are at least one. */
+static int back_off_s(bool is_alarm, int failures)
+{
+    enum { STEPS = 6 };
+    static const int alarm[STEPS] = {2, 5, 10, 20, 30, 30};
+    static const int other[STEPS] = {5, 30, 120, 300, 600, 900};
+    int step = failures > 1 ? smaller_of(failures - 1, STEPS - 1) : 0;
+    return is_alarm ? alarm[step] : other[step];
+}
+
+static void finish_batch(struct store *store, bool is_own)
+{
+    enum status status = batch_end(store, is_own, db_status(store->db));
+    if (status != OK) {
+        LOG_ERR("a service's answer cannot be recorded: %s", status_text(status));
+    }
+}
+
+/* ---- the channel ---- */
+
+static void apply_result(struct channel *channel, const struct messaging_result *result,
+                         instant now)
+{
+    if (result->outcome == MESSAGING_SENT) {
+        /* A throttle stays, because this request may have begun before it. */
+        channel->paused_until = channel->alarms_paused_until > now ? channel->paused_until : 0;
+        channel->sent_at = now;
+        channel->failures = 0;
+        channel->failing_since = 0;
+        return;
+    }
+    bool needs_person = result->outcome == MESSAGING_BROKEN || result->outcome == MESSAGING_GONE;
+    channel->failures++;
+    if (channel->failing_since == 0 && (needs_person || channel->failures >= FAILING_AFTER)) {
+        channel->failing_since = now;
+    }
+    if (result->outcome == MESSAGING_THROTTLED) {
+        int pause_s = result->retry_after_s > 0 ? result->retry_after_s : THROTTLE_USUAL_S;
+        channel->paused_until = now + smaller_of(pause_s, THROTTLE_MAX_S);
+        channel->alarms_paused_until = now + smaller_of(pause_s, ALARM_THROTTLE_MAX_S);
+    } else if (!needs_person && channel->alarms_paused_until <= now) {
+        channel->paused_until = now + back_off_s(true, channel->failures);
+    }
+}
+
+void channel_note_result(struct store *store, const char *id, const struct messaging_result *result,
+                         instant now)
+{
+    struct channel channel;
+    bool is_own = false;
+    if (result->outcome == MESSAGING_REJECTED || !channel_find(store, id, &channel) ||
+        !rows_begin(store, &is_own)) {
+        return;
+    }
+    bool was_failing = channel.failing_since != 0, is_sent = result->outcome == MESSAGING_SENT;
+    apply_result(&channel, result, now);
+    db_run(store->db, "DELETE FROM channel_health WHERE channel = ?1", "s", id);
+    db_run(store->db,
+           "INSERT INTO channel_health(channel, sent_at, failures, failing_since, outcome, code,"
+           " paused_until, alarms_paused_until) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
+           "siiissii", id, channel.sent_at, (int64_t)channel.failures, channel.failing_since,
+           messaging_outcome_name(result->outcome), is_sent ? "" : result->code,
+           channel.paused_until, channel.alarms_paused_until);
+    if (was_failing != (channel.failing_since != 0)) {
+        LOG_WARN("the channel %s %s%s", id,
+                 is_sent ? "works again" : "is failing: ", is_sent ? "" : result->code);
+        rows_announce_channels(store, now);
+    }
+    finish_batch(store, is_own);
+}
+
+/* ---- the message ---- */
+
+struct attempt {
+    int64_t row;
+    char channel[CHANNEL_ID_MAX + 1];
+    enum notification_priority priority;
+    int tries, unknown_tries;
+    bool is_withdrawn, is_test;
+    bool has_channel; /* it was not removed meanwhile */
+    bool is_webhook;
+};
+
+static bool read_attempt(struct store *store, int64_t row, struct attempt *out)
+{
+    struct query *query = db_query(
+        store->db,
+        "SELECT n.channel, n.priority, n.tries, n.unknown_tries, n.is_withdrawn, n.topic, c.kind"
+        " FROM notification n LEFT JOIN channel c ON c.id = n.channel"
+        " WHERE n.id = ?1 AND n.state = 'sending'",
+        "i", row);
+    if (!query_next(query)) {
+        return false;
+    }
+    *out = (struct attempt){
+        .row = row,
+        .priority = (enum notification_priority)query_int(query, 1),
+        .tries = (int)query_int(query, 2),
+        .unknown_tries = (int)query_int(query, 3),
+        .is_withdrawn = query_int(query, 4) != 0,
+        .is_test = str_equal(query_text(query, 5), CHANNEL_TEST_TOPIC),
+        .has_channel = !query_is_null(query, 6),
+        .is_webhook = str_equal(query_text(query, 6), messaging_kind_name(MESSAGING_WEBHOOK))};
+    str_copy(out->channel, sizeof out->channel, query_text(query, 0));
+    query_end(query);
+    return true;
+}
+
+/* A second alarm is better than none, and a webhook's receiver recognises a repeat by its id. */
+static bool may_send_again(const struct attempt *attempt, enum messaging_outcome outcome)
+{
+    if (attempt->is_test || outcome == MESSAGING_REJECTED) {
+        return false;
+    }
+    return outcome != MESSAGING_UNKNOWN || attempt->is_webhook ||
+           (attempt->priority == NOTIFICATION_ALARM &&
+            attempt->unknown_tries + 1 < UNKNOWN_TRIES_MAX);
+}
+
+static void settle_failure(struct store *store, const struct attempt *attempt,
+                           const struct messaging_result *result, instant now)
+{
+    bool is_unknown = result->outcome == MESSAGING_UNKNOWN;
+    bool needs_person = result->outcome == MESSAGING_BROKEN || result->outcome == MESSAGING_GONE;
+    int pause_s = back_off_s(attempt->priority == NOTIFICATION_ALARM, attempt->tries);
+    if (result->outcome == MESSAGING_RETRY && result->retry_after_s > pause_s) {
+        pause_s = result->retry_after_s;
+    }
+    if (!is_unknown) {
+        /* It cost nothing and no phone rang, but the service has counted the request. */
+        db_run(store->db,
+               "UPDATE channel_try SET is_charged = 0, target = '' WHERE id ="
+               " (SELECT max(id) FROM channel_try WHERE notification = ?1)",
+               "i", attempt->row);
+    }
+    db_run(store->db,
+           "UPDATE notification SET unknown_tries = unknown_tries + ?2, code = ?3, next_at = ?4"
+           " WHERE id = ?1",
+           "iisi", attempt->row, (int64_t)is_unknown, result->code,
+           needs_person ? now : now + pause_s);
+    if (attempt->is_withdrawn && !is_unknown) {
+        rows_finish(store, attempt->row, NOTIFICATION_WITHDRAWN, result->code, now);
+        return;
+    }
+    bool may_repeat = !attempt->is_withdrawn && may_send_again(attempt, result->outcome);
+    if (may_repeat && rows_reroute(store, attempt->row, now)) {
+        return;
+    }
+    if (may_repeat && attempt->has_channel && !needs_person) {
+        db_run(store->db, "UPDATE notification SET state = 'queued', state_at = ?2 WHERE id = ?1",
+               "ii", attempt->row, now);
+    } else {
+        rows_finish(store, attempt->row, NOTIFICATION_FAILED, result->code, now);
+    }
+}
+
+void notification_settle(struct store *store, int64_t row, const struct messaging_result *result,
+                         instant now)
+{
+    struct attempt attempt;
+    bool is_own = false;
+    if (!rows_begin(store, &is_own)) {
+        return;
+    }
+    if (read_attempt(store, row, &attempt)) {
+        channel_note_result(store, attempt.channel, result, now);
+        /* A feature's hook may have withdrawn it just now. */
+        if (result->outcome == MESSAGING_SENT) {
+            rows_finish(store, row, NOTIFICATION_SENT, "", now);
+        } else if (read_attempt(store, row, &attempt)) {
+            settle_failure(store, &attempt, result, now);
+        }
+    }
+    finish_batch(store, is_own);
+}
+
+/* ---- after a stop ---- */
+
+static int64_t first_sending(struct store *store)
+{
+    return db_int(store->db, 0, "SELECT id FROM notification WHERE state = 'sending' LIMIT 1", "");
+}
+
+void notification_recover(struct store *store, instant now)
+{
+    static const struct messaging_result cut = {.outcome = MESSAGING_UNKNOWN,
+                                                .code = "interrupted"};
+    struct attempt attempt;
+    bool is_own = false;
+    if (first_sending(store) == 0 || !rows_begin(store, &is_own)) {
+        return;
+    }
+    while (read_attempt(store, first_sending(store), &attempt)) {
+        settle_failure(store, &attempt, &cut, now);
+    }
+    finish_batch(store, is_own);
+}
+
+enum status notification_note_restore(struct store *store, instant now)
+{
+    bool is_own = !store->is_in_batch;
+    enum status status = is_own ? store_begin(store) : OK;
+    if (status != OK) {
+        return status;
+    }
+    store_meta_int_set(store, ROWS_META_RESTORED, now);
+    return batch_end(store, is_own, db_status(store->db));
+}

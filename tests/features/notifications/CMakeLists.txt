@@ -1,0 +1,1 @@
+yizhan_test(test_outbox SOURCES test_outbox.c LINKS store_fixture)
