@@ -70,7 +70,8 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 
 set(CPACK_DEBIAN_HUB_DESCRIPTION "The hub: the central database that terminals sync with, and yizhanctl.")
-set(CPACK_DEBIAN_HUB_PACKAGE_DEPENDS "systemd, fonts-noto-cjk") # papers are set in it
+# Documents are set in the font, and libcurl is loaded when the first message is sent.
+set(CPACK_DEBIAN_HUB_PACKAGE_DEPENDS "systemd, fonts-noto-cjk, libcurl3-gnutls, ca-certificates")
 set(CPACK_DEBIAN_HUB_PACKAGE_RECOMMENDS
   "systemd-timesyncd | time-daemon, fonts-hanazono")
 

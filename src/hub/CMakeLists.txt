@@ -10,7 +10,8 @@ add_custom_command(OUTPUT ${generated}/files.c
 
 # Everything but main.c is a library, which the tests link too.
 yizhan_library(hub EXCEPT "^main.c$" SOURCES ${generated}/files.c
-  LINKS service writers PkgConfig::MICROHTTPD PkgConfig::GNUTLS PkgConfig::ZLIB PkgConfig::QRENCODE)
+  LINKS service writers transport PkgConfig::MICROHTTPD PkgConfig::GNUTLS PkgConfig::ZLIB
+  PkgConfig::QRENCODE)
 
 add_executable(yizhan-hub main.c)
 target_link_libraries(yizhan-hub PRIVATE flags hub)

@@ -1,8 +1,6 @@
 # Everything but main.c is a library, which the tests link too.
 yizhan_library(kiosk EXCEPT "^main.c$"
-  LINKS service ime speech printer render PkgConfig::SDL PkgConfig::X11 PkgConfig::XRANDR)
-# libcurl is loaded on first use and not linked, so only its headers are needed here.
-target_include_directories(kiosk SYSTEM PUBLIC ${CURL_INCLUDE_DIRS})
+  LINKS service ime speech printer render transport PkgConfig::SDL PkgConfig::X11 PkgConfig::XRANDR)
 target_compile_definitions(kiosk PRIVATE
   YIZHAN_FACES_DIR="${PROJECT_SOURCE_DIR}/fonts"
   YIZHAN_ICONS_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
