@@ -12,9 +12,9 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/store/query.h"
-#include "kiosk/link_curl.h"
 #include "kiosk/link_line.h"
 #include "kiosk/link_route.h"
+#include "lib/transport/link_curl.h"
 #include "service/sync/client.h"
 
 #define LOG_MODULE "link"

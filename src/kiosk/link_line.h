@@ -8,7 +8,7 @@
 #include <stddef.h>
 
 #include "core/store/store.h"
-#include "kiosk/link_curl.h"
+#include "lib/transport/link_curl.h"
 #include "service/sync/client.h"
 #include "service/sync/line.h"
 

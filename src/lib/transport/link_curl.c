@@ -1,4 +1,4 @@
-#include "kiosk/link_curl.h"
+#include "lib/transport/link_curl.h"
 
 #include "base/library.h"
 

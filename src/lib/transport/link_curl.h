@@ -1,7 +1,7 @@
-/* libcurl, loaded when there is a hub to talk to. It brings forty libraries along, which a program
+/* libcurl, loaded when there is something to send. It brings forty libraries along, which a program
  * that is linked to it loads before its first line: a fifth of the terminal's start. */
-#ifndef KIOSK_LINK_CURL_H
-#define KIOSK_LINK_CURL_H
+#ifndef LIB_TRANSPORT_LINK_CURL_H
+#define LIB_TRANSPORT_LINK_CURL_H
 
 #include <curl/curl.h>
 
@@ -30,7 +30,7 @@ struct link_curl {
 };
 
 /* ERR_NOT_FOUND when the library or one of its functions is not there, ERR_IO when it does not
- * start; logged with the reason. Main thread. */
+ * start; logged with the reason. One thread at a time. */
 enum status link_curl_open(struct link_curl *out) MUST_CHECK;
 /* A zeroed struct is fine. */
 void link_curl_close(struct link_curl *curl);

@@ -1,0 +1,213 @@
+#include "lib/messaging/answer.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+
+enum { CODE_DIGITS_MAX = 6, CODE_NUMBER_MAX = 999999999 };
+
+/* A code that ends with a star matches all codes that begin like it, and the first match counts.
+ * A refusal that is not listed needs a person. That includes every wrong key, signature, clock,
+ * keyword and template, an empty account, and a robot that was removed. */
+static const struct known_code {
+    enum messaging_kind kind;
+    const char *code;
+    enum messaging_outcome outcome;
+    int pause_s;
+} known_codes[] = {
+    {MESSAGING_WECOM, "-1", MESSAGING_RETRY, 0},
+    {MESSAGING_WECOM, "45009", MESSAGING_THROTTLED, MINUTE_S},
+    {MESSAGING_WECOM, "40058", MESSAGING_REJECTED, 0}, /* too long */
+
+    {MESSAGING_DINGTALK, "-1", MESSAGING_RETRY, 0},
+    {MESSAGING_DINGTALK, "410100", MESSAGING_THROTTLED, 10 * MINUTE_S},
+    {MESSAGING_DINGTALK, "130101", MESSAGING_THROTTLED, 10 * MINUTE_S},
+    {MESSAGING_DINGTALK, "430101", MESSAGING_REJECTED, 0}, /* these four: a link or the content */
+    {MESSAGING_DINGTALK, "430102", MESSAGING_REJECTED, 0},
+    {MESSAGING_DINGTALK, "430103", MESSAGING_REJECTED, 0},
+    {MESSAGING_DINGTALK, "430104", MESSAGING_REJECTED, 0},
+    {MESSAGING_DINGTALK, "460101", MESSAGING_REJECTED, 0}, /* too long */
+
+    {MESSAGING_FEISHU, "11232", MESSAGING_THROTTLED, 5},
+    {MESSAGING_FEISHU, "9499", MESSAGING_REJECTED, 0}, /* the body */
+
+    /* A limit for one phone must not pause the messages to all others. */
+    {MESSAGING_ALIYUN, "isv.BUSINESS_LIMIT_CONTROL", MESSAGING_RETRY, MINUTE_S},
+    {MESSAGING_ALIYUN, "isp.SYSTEM_ERROR", MESSAGING_RETRY, 0},
+    {MESSAGING_ALIYUN, "ServiceUnavailable", MESSAGING_RETRY, 0},
+    {MESSAGING_ALIYUN, "InternalError", MESSAGING_UNKNOWN, 0},
+    {MESSAGING_ALIYUN, "Throttling*", MESSAGING_THROTTLED, 5},
+    {MESSAGING_ALIYUN, "isv.MOBILE_NUMBER_ILLEGAL", MESSAGING_REJECTED, 0},
+    {MESSAGING_ALIYUN, "isv.PARAM_LENGTH_LIMIT", MESSAGING_REJECTED, 0},
+    {MESSAGING_ALIYUN, "isv.PARAM_NOT_SUPPORT_URL", MESSAGING_REJECTED, 0},
+
+    {MESSAGING_TENCENT, "LimitExceeded.PhoneNumberThirtySecondLimit", MESSAGING_RETRY, 30},
+    {MESSAGING_TENCENT, "LimitExceeded.PhoneNumber*", MESSAGING_RETRY, HOUR_S},
+    {MESSAGING_TENCENT, "LimitExceeded.DeliveryFrequencyLimit", MESSAGING_RETRY, MINUTE_S},
+    {MESSAGING_TENCENT, "RequestLimitExceeded*", MESSAGING_THROTTLED, 5},
+    {MESSAGING_TENCENT, "ServiceUnavailable", MESSAGING_RETRY, 0},
+    {MESSAGING_TENCENT, "InternalError.RequestTimeException", MESSAGING_BROKEN, 0}, /* the clock */
+    {MESSAGING_TENCENT, "InternalError*", MESSAGING_UNKNOWN, 0},
+    {MESSAGING_TENCENT, "InvalidParameterValue.ContentLengthLimit", MESSAGING_REJECTED, 0},
+    {MESSAGING_TENCENT, "FailedOperation.PhoneNumberInBlacklist", MESSAGING_REJECTED, 0},
+    {MESSAGING_TENCENT, "InvalidParameterValue.IncorrectPhoneNumber", MESSAGING_REJECTED, 0},
+    {MESSAGING_TENCENT, "InvalidParameterValue.CalledNumberVerifyFail", MESSAGING_REJECTED, 0},
+    {MESSAGING_TENCENT, "InvalidParameterValue.TemplateParameterLengthLimit", MESSAGING_REJECTED,
+     0},
+    {MESSAGING_TENCENT, "InvalidParameterValue.ProhibitedUseUrlInTemplateParameter",
+     MESSAGING_REJECTED, 0},
+};
+
+struct messaging_result messaging_result_make(enum messaging_outcome outcome, const char *code)
+{
+    struct messaging_result result = {.outcome = outcome};
+    bool fits = str_copy(result.code, sizeof result.code, code);
+    assert(fits);
+    return result;
+}
+
+static struct messaging_result look_up_refusal(enum messaging_kind kind, const char *code)
+{
+    struct messaging_result result = messaging_result_make(MESSAGING_BROKEN, code);
+    for (size_t i = 0; i < sizeof known_codes / sizeof known_codes[0]; i++) {
+        const struct known_code *known = &known_codes[i];
+        size_t len = strcspn(known->code, "*");
+        if (known->kind == kind && strncmp(code, known->code, len) == 0 &&
+            (code[len] == '\0' || known->code[len] == '*')) {
+            result.outcome = known->outcome;
+            result.retry_after_s = known->pause_s;
+            break;
+        }
+    }
+    return result;
+}
+
+/* ---- Each of these returns false if the value is not what the service documents. ---- */
+
+static bool read_number(enum messaging_kind kind, const json_t *value, struct messaging_result *out)
+{
+    char code[MESSAGING_CODE_SIZE];
+    json_int_t number = json_integer_value(value);
+    if (!json_is_integer(value) || number < -CODE_NUMBER_MAX || number > CODE_NUMBER_MAX) {
+        return false;
+    }
+    snprintf(code, sizeof code, "%d", (int)number);
+    *out = number == 0 ? messaging_result_make(MESSAGING_SENT, "") : look_up_refusal(kind, code);
+    return true;
+}
+
+/* A code is logged and shown to staff, so it must be a plain name that holds no phone number. */
+static bool is_plain_code(const char *code)
+{
+    size_t digits = 0;
+    for (const char *c = code; *c != '\0'; c++) {
+        bool is_letter = (*c >= 'a' && *c <= 'z') || (*c >= 'A' && *c <= 'Z');
+        if (*c >= '0' && *c <= '9') {
+            digits++;
+        } else if (!is_letter && *c != '.' && *c != '_') {
+            return false;
+        }
+    }
+    return code[0] != '\0' && strlen(code) < MESSAGING_CODE_SIZE && digits <= CODE_DIGITS_MAX;
+}
+
+/* success is the code that means "sent", or NULL if none does. */
+static bool read_name(enum messaging_kind kind, const json_t *value, const char *success,
+                      struct messaging_result *out)
+{
+    const char *code = json_string_value(value);
+    if (code == NULL || !is_plain_code(code)) {
+        return false;
+    }
+    bool is_sent = success != NULL && str_equal(code, success);
+    *out = is_sent ? messaging_result_make(MESSAGING_SENT, "") : look_up_refusal(kind, code);
+    return true;
+}
+
+static bool read_tencent(enum messaging_way way, const json_t *response,
+                         struct messaging_result *out)
+{
+    const json_t *error = json_object_get(response, "Error");
+    if (error != NULL && !json_is_null(error)) {
+        return read_name(MESSAGING_TENCENT, json_object_get(error, "Code"), NULL, out);
+    }
+    if (way == MESSAGING_CALL) {
+        *out = messaging_result_make(MESSAGING_SENT, "");
+        return json_is_string(json_object_get(json_object_get(response, "SendStatus"), "CallId"));
+    }
+    const json_t *status = json_array_get(json_object_get(response, "SendStatusSet"), 0);
+    return read_name(MESSAGING_TENCENT, json_object_get(status, "Code"), "Ok", out);
+}
+
+static bool read_body(enum messaging_kind kind, enum messaging_way way,
+                      const struct messaging_answer *answer, struct messaging_result *out)
+{
+    json_t *root = json_loadb(answer->body, answer->body_len, 0, NULL);
+    bool is_read = false;
+    if (kind == MESSAGING_WECOM || kind == MESSAGING_DINGTALK) {
+        is_read = read_number(kind, json_object_get(root, "errcode"), out);
+    } else if (kind == MESSAGING_FEISHU) {
+        is_read = read_number(kind, json_object_get(root, "code"), out);
+    } else if (kind == MESSAGING_ALIYUN) {
+        is_read = read_name(kind, json_object_get(root, "Code"), "OK", out);
+    } else if (kind == MESSAGING_TENCENT) {
+        is_read = read_tencent(way, json_object_get(root, "Response"), out);
+    }
+    json_decref(root);
+    return is_read;
+}
+
+/* ---- the HTTP status ---- */
+
+static enum messaging_outcome outcome_of_status(enum messaging_kind kind, int status)
+{
+    /* A webhook's receiver recognises a repeat by its id, so a doubt is as good as a failure. */
+    bool is_webhook = kind == MESSAGING_WEBHOOK;
+    switch (status) {
+    case 408:
+    case 503:
+        return MESSAGING_RETRY;
+    case 410:
+        return MESSAGING_GONE;
+    case 413:
+        return MESSAGING_REJECTED;
+    case 429:
+        return MESSAGING_THROTTLED;
+    case 502:
+    case 504:
+        return is_webhook ? MESSAGING_THROTTLED : MESSAGING_UNKNOWN;
+    default:
+        return status / 100 == 3 || status / 100 == 4 ? MESSAGING_BROKEN
+               : is_webhook                           ? MESSAGING_RETRY
+                                                      : MESSAGING_UNKNOWN;
+    }
+}
+
+struct messaging_result messaging_answer_read(enum messaging_kind kind, enum messaging_way way,
+                                              const struct messaging_answer *answer)
+{
+    struct messaging_result told = {0};
+    bool has_code = read_body(kind, way, answer, &told);
+    if (answer->status / 100 == 2) {
+        return kind == MESSAGING_WEBHOOK ? messaging_result_make(MESSAGING_SENT, "")
+               : has_code                ? told
+                                         : messaging_result_make(MESSAGING_UNKNOWN, "garbage");
+    }
+    struct messaging_result result = {.outcome = outcome_of_status(kind, answer->status)};
+    snprintf(result.code, sizeof result.code, "http_%d", answer->status);
+    /* The body's refusal says more than the status, unless it is one that the table lacks. */
+    if (has_code && told.outcome != MESSAGING_SENT) {
+        told.outcome = told.outcome == MESSAGING_BROKEN ? result.outcome : told.outcome;
+        result = told;
+    }
+    if (answer->retry_after_s > result.retry_after_s) {
+        bool is_too_long = answer->retry_after_s > MESSAGING_PAUSE_MAX_S;
+        result.retry_after_s = is_too_long ? MESSAGING_PAUSE_MAX_S : (int)answer->retry_after_s;
+        result.outcome = result.outcome == MESSAGING_RETRY ? MESSAGING_THROTTLED : result.outcome;
+    }
+    return result;
+}

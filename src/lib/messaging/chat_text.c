@@ -1,0 +1,49 @@
+#include "lib/messaging/chat_text.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "base/utf8.h"
+
+/* One byte grows to at most three: a full-width sign, or U+FFFD for a byte that is not UTF-8. */
+enum { GROWTH_MAX = 3, FULL_WIDTH_OFFSET = 0xFEE0, CHAT_TEXT_SIZE_MIN = 16 };
+
+/* Copies the text as valid UTF-8, with each of the signs in its full-width form. */
+static char *rewrite(struct arena *arena, const char *text, const char *signs)
+{
+    size_t len = strlen(text);
+    char *out = arena_array(arena, len + 1, GROWTH_MAX);
+    char *end = out;
+    for (size_t at = 0, bytes = 0; at < len; at += bytes) {
+        uint32_t point = utf8_next(text + at, len - at, &bytes);
+        bool is_sign = point < 0x80 && strchr(signs, (int)point) != NULL;
+        end += utf8_put(is_sign ? point + FULL_WIDTH_OFFSET : point, end);
+    }
+    utf8_strip_controls(out, true);
+    return out;
+}
+
+char *chat_text_clean(struct arena *arena, const char *text)
+{
+    return rewrite(arena, text, "");
+}
+
+const char *chat_text_make(struct arena *arena, const char *text, size_t size_max)
+{
+    static const char ellipsis[] = "…";
+    assert(size_max >= CHAT_TEXT_SIZE_MIN);
+    /* These make <@user>, <at …>, <a href=…>, @all, [words](link), [emoji], **bold** and so on. */
+    const char *safe = rewrite(arena, text, "<>@[]*`~");
+    if (strlen(safe) <= size_max) {
+        return safe;
+    }
+    const char *tail = strrchr(safe, '\n');
+    if (tail == NULL || strstr(tail, "://") == NULL || strlen(tail) > size_max / 2) {
+        tail = "";
+    }
+    size_t len = size_max - strlen(tail) - strlen(ellipsis);
+    while (len > 0 && ((unsigned char)safe[len] & 0xC0) == 0x80) {
+        len--;
+    }
+    return arena_printf(arena, "%.*s%s%s", (int)len, safe, ellipsis, tail);
+}

@@ -1,0 +1,348 @@
+#include "lib/messaging/request.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "lib/messaging/answer.h"
+#include "lib/messaging/chat_text.h"
+#include "lib/messaging/signature.h"
+#include "lib/messaging/url.h"
+
+/* WeCom limits the text. The others limit the body to 20,000 bytes, and JSON may double a text. */
+enum { WECOM_TEXT_MAX = 2048, TEXT_MAX = 9000, BODY_MAX = 20000, KEYWORD_MAX = 256 };
+enum { PHONE_DIGITS_MIN = 5, PHONE_DIGITS_MAX = 15, ALIYUN_CALL_ID_MAX = 15, PLAY_TIMES = 2 };
+
+static const char json_type[] = "content-type:application/json; charset=utf-8";
+
+struct builder {
+    struct arena *arena;
+    struct messaging_account account; /* no field of these two is NULL, except for variables */
+    struct messaging_message message;
+    const struct messaging_attempt *attempt;
+    struct messaging_request *out;
+    struct messaging_result *refusal;
+};
+
+static bool refuse(struct builder *builder, enum messaging_outcome outcome, const char *code)
+{
+    *builder->refusal = messaging_result_make(outcome, code);
+    return false;
+}
+
+static void add_header(struct builder *builder, const char *header)
+{
+    assert(builder->out->headers_len < MESSAGING_HEADERS_MAX);
+    builder->out->headers[builder->out->headers_len++] = header;
+}
+
+/* A JSON string with its quotes. It is made in the arena, so that it is wiped with the rest. */
+static const char *quote(struct arena *arena, const char *text)
+{
+    const char *clean = chat_text_clean(arena, text);
+    char *out = arena_array(arena, strlen(clean) + 2, 2);
+    char *end = out;
+    *end++ = '"';
+    for (const char *c = clean; *c != '\0'; c++) {
+        if (*c == '"' || *c == '\\' || *c == '\n') {
+            *end++ = '\\';
+        }
+        *end++ = (char)(*c == '\n' ? 'n' : *c);
+    }
+    *end = '"';
+    return out;
+}
+
+/* Whether the text is not empty and can be put into a header. */
+static bool is_token(const char *text)
+{
+    const char *c = text;
+    while (*c > ' ' && *c <= '~') {
+        c++;
+    }
+    return c != text && *c == '\0';
+}
+
+/* ---- robots and webhooks ---- */
+
+/* The text as a JSON string. The robot's keyword comes first if the text lacks it. */
+static const char *quote_chat_text(struct builder *builder, size_t size_max)
+{
+    const char *keyword = chat_text_clean(builder->arena, builder->account.keyword);
+    const char *text = chat_text_make(builder->arena, builder->message.text, size_max);
+    if (strstr(text, keyword) == NULL) {
+        text = chat_text_make(builder->arena, text, size_max - strlen(keyword) - 1);
+        text = arena_printf(builder->arena, "%s %s", keyword, text);
+    }
+    return quote(builder->arena, text);
+}
+
+static bool build_wecom(struct builder *builder)
+{
+    add_header(builder, json_type);
+    builder->out->body =
+        arena_printf(builder->arena, "{\"msgtype\":\"text\",\"text\":{\"content\":%s}}",
+                     quote_chat_text(builder, WECOM_TEXT_MAX));
+    return true;
+}
+
+static bool build_dingtalk(struct builder *builder)
+{
+    struct arena *arena = builder->arena;
+    struct messaging_request *out = builder->out;
+    if (builder->account.secret[0] != '\0') {
+        int64_t now_ms = 1000 * builder->attempt->now;
+        const char *sign = signature_dingtalk(arena, builder->account.secret, now_ms);
+        out->url = arena_printf(arena, "%s%ctimestamp=%" PRId64 "&sign=%s", out->url,
+                                strchr(out->url, '?') != NULL ? '&' : '?', now_ms,
+                                url_encode(arena, sign));
+    }
+    add_header(builder, json_type);
+    out->body = arena_printf(arena, "{\"msgtype\":\"text\",\"text\":{\"content\":%s}}",
+                             quote_chat_text(builder, TEXT_MAX));
+    return true;
+}
+
+static bool build_feishu(struct builder *builder)
+{
+    struct arena *arena = builder->arena;
+    instant now = builder->attempt->now;
+    const char *proof = "";
+    if (builder->account.secret[0] != '\0') {
+        proof = arena_printf(arena, "\"timestamp\":\"%" PRId64 "\",\"sign\":\"%s\",", now,
+                             signature_feishu(arena, builder->account.secret, now));
+    }
+    add_header(builder, json_type);
+    builder->out->body = arena_printf(arena, "{%s\"msg_type\":\"text\",\"content\":{\"text\":%s}}",
+                                      proof, quote_chat_text(builder, TEXT_MAX));
+    return true;
+}
+
+static bool build_webhook(struct builder *builder)
+{
+    struct arena *arena = builder->arena;
+    const struct messaging_message *message = &builder->message;
+    instant now = builder->attempt->now;
+    if (!is_token(message->id) || strchr(message->id, '.') != NULL) {
+        return refuse(builder, MESSAGING_REJECTED, "bad_id");
+    }
+    const char *body =
+        arena_printf(arena, "{\"type\":%s,\"timestamp\":\"%s\",\"text\":%s,\"data\":%s}",
+                     quote(arena, message->type), signature_utc(arena, message->created_at),
+                     quote_chat_text(builder, WECOM_TEXT_MAX),
+                     message->data_json[0] != '\0' ? message->data_json : "{}");
+    if (strlen(body) > BODY_MAX) {
+        return refuse(builder, MESSAGING_REJECTED, "too_long");
+    }
+    const char *sign = signature_webhook(arena, builder->account.secret, message->id, now, body);
+    if (sign == NULL) {
+        return refuse(builder, MESSAGING_BROKEN, "bad_secret");
+    }
+    add_header(builder, "content-type:application/json");
+    add_header(builder, arena_printf(arena, "webhook-id:%s", message->id));
+    add_header(builder, arena_printf(arena, "webhook-timestamp:%" PRId64, now));
+    add_header(builder, arena_printf(arena, "webhook-signature:%s", sign));
+    builder->out->body = body;
+    return true;
+}
+
+/* ---- texts and calls ---- */
+
+/* The digits that are dialled inside China, or NULL if this is no phone number. */
+static const char *national_digits(struct arena *arena, const char *phone)
+{
+    char *digits = arena_alloc(arena, strlen(phone) + 1);
+    size_t len = 0;
+    for (const char *c = str_starts(phone, "+86") ? phone + 3 : phone; *c != '\0'; c++) {
+        if (*c >= '0' && *c <= '9') {
+            digits[len++] = *c;
+        } else if (strchr(" -()", *c) == NULL) {
+            return NULL;
+        }
+    }
+    return len >= PHONE_DIGITS_MIN && len <= PHONE_DIGITS_MAX ? digits : NULL;
+}
+
+/* The variables as a JSON object if they are named, otherwise as an array. */
+static const char *quote_variables(struct builder *builder, bool is_named)
+{
+    struct arena *arena = builder->arena;
+    const char *list = "";
+    for (size_t i = 0; i < builder->message.variables_len; i++) {
+        const struct messaging_variable *variable = &builder->message.variables[i];
+        list = arena_printf(arena, "%s%s%s%s%s", list, i > 0 ? "," : "",
+                            is_named ? quote(arena, variable->name) : "", is_named ? ":" : "",
+                            quote(arena, variable->value));
+    }
+    return arena_printf(arena, "%c%s%c", is_named ? '{' : '[', list, is_named ? '}' : ']');
+}
+
+static const char *host_header(struct builder *builder)
+{
+    struct url_parts parts;
+    bool is_valid = url_split(builder->out->url, &parts);
+    assert(is_valid);
+    return arena_printf(builder->arena, "host:%.*s", (int)parts.host_len, parts.host);
+}
+
+/* The parameters are written in the sorted order that the signature needs. */
+static const char *aliyun_query(struct builder *builder)
+{
+    struct arena *arena = builder->arena;
+    const struct messaging_message *message = &builder->message;
+    const char *template_id = url_encode(arena, message->template_id);
+    const char *variables = url_encode(arena, quote_variables(builder, true));
+    if (message->way == MESSAGING_TEXT) {
+        return arena_printf(arena,
+                            "OutId=%s&PhoneNumbers=%s&SignName=%s&TemplateCode=%s&TemplateParam=%s",
+                            url_encode(arena, message->id), message->phone,
+                            url_encode(arena, builder->account.sign_name), template_id, variables);
+    }
+    size_t len = strlen(message->id);
+    const char *id = message->id + (len > ALIYUN_CALL_ID_MAX ? len - ALIYUN_CALL_ID_MAX : 0);
+    return arena_printf(arena, "CalledNumber=%s&OutId=%s&PlayTimes=%d&TtsCode=%s&TtsParam=%s",
+                        message->phone, url_encode(arena, id), PLAY_TIMES, template_id, variables);
+}
+
+static bool build_aliyun(struct builder *builder)
+{
+    struct arena *arena = builder->arena;
+    struct messaging_request *out = builder->out;
+    const struct messaging_attempt *attempt = builder->attempt;
+    const char *query = aliyun_query(builder);
+    add_header(builder, host_header(builder));
+    add_header(builder, builder->message.way == MESSAGING_TEXT ? "x-acs-action:SendSms"
+                                                               : "x-acs-action:SingleCallByTts");
+    add_header(builder,
+               arena_printf(arena, "x-acs-content-sha256:%s", signature_digest(arena, "")));
+    add_header(builder, arena_printf(arena, "x-acs-date:%s", signature_utc(arena, attempt->now)));
+    add_header(builder, arena_printf(arena, "x-acs-signature-nonce:%s", attempt->nonce));
+    add_header(builder, "x-acs-version:2017-05-25");
+    struct signed_request request = {.key_id = builder->account.key_id,
+                                     .secret = builder->account.secret,
+                                     .query = query,
+                                     .headers = out->headers,
+                                     .headers_len = out->headers_len,
+                                     .body = ""};
+    add_header(builder, arena_printf(arena, "authorization:%s", signature_aliyun(arena, &request)));
+    add_header(builder, "accept:application/json");
+    out->url =
+        arena_printf(arena, "%s%c%s", out->url, strchr(out->url, '?') != NULL ? '&' : '?', query);
+    out->body = "";
+    return true;
+}
+
+static const char *tencent_body(struct builder *builder)
+{
+    struct arena *arena = builder->arena;
+    const struct messaging_account *account = &builder->account;
+    const struct messaging_message *message = &builder->message;
+    /* E.164 leaves out the zero before an area code. */
+    const char *phone = message->phone + (message->phone[0] == '0' ? 1 : 0);
+    const char *common =
+        arena_printf(arena, "\"TemplateId\":%s,\"TemplateParamSet\":%s,\"SessionContext\":%s",
+                     quote(arena, message->template_id), quote_variables(builder, false),
+                     quote(arena, message->id));
+    if (message->way == MESSAGING_TEXT) {
+        return arena_printf(
+            arena, "{\"PhoneNumberSet\":[\"+86%s\"],\"SmsSdkAppId\":%s,\"SignName\":%s,%s}", phone,
+            quote(arena, account->app_id), quote(arena, account->sign_name), common);
+    }
+    return arena_printf(arena,
+                        "{\"CalledNumber\":\"+86%s\",\"VoiceSdkAppid\":%s,\"PlayTimes\":%d,%s}",
+                        phone, quote(arena, account->voice_app_id), PLAY_TIMES, common);
+}
+
+static bool build_tencent(struct builder *builder)
+{
+    struct arena *arena = builder->arena;
+    struct messaging_request *out = builder->out;
+    bool is_text = builder->message.way == MESSAGING_TEXT;
+    instant now = builder->attempt->now;
+    const char *region = builder->account.region[0] ? builder->account.region : "ap-guangzhou";
+    if (!is_token(region)) {
+        return refuse(builder, MESSAGING_BROKEN, "bad_region");
+    }
+    out->body = tencent_body(builder);
+    add_header(builder, json_type);
+    add_header(builder, host_header(builder));
+    struct signed_request request = {.key_id = builder->account.key_id,
+                                     .secret = builder->account.secret,
+                                     .query = "",
+                                     .headers = out->headers,
+                                     .headers_len = out->headers_len,
+                                     .body = out->body};
+    const char *sign = signature_tencent(arena, &request, is_text ? "sms" : "vms", now);
+    add_header(builder, arena_printf(arena, "Authorization:%s", sign));
+    add_header(builder, is_text ? "X-TC-Action:SendSms" : "X-TC-Action:SendTtsVoice");
+    add_header(builder, is_text ? "X-TC-Version:2021-01-11" : "X-TC-Version:2020-09-02");
+    add_header(builder, arena_printf(arena, "X-TC-Region:%s", region));
+    add_header(builder, arena_printf(arena, "X-TC-Timestamp:%" PRId64, now));
+    return true;
+}
+
+static bool prepare_for_provider(struct builder *builder)
+{
+    if (!is_token(builder->account.key_id) || builder->account.secret[0] == '\0') {
+        return refuse(builder, MESSAGING_BROKEN, "bad_secret");
+    }
+    if (builder->message.template_id[0] == '\0') {
+        return refuse(builder, MESSAGING_REJECTED, "no_template");
+    }
+    builder->message.phone = national_digits(builder->arena, builder->message.phone);
+    return builder->message.phone != NULL || refuse(builder, MESSAGING_REJECTED, "bad_phone");
+}
+
+/* ---- all kinds ---- */
+
+static const char *choose_url(const struct messaging_account *account, enum messaging_way way)
+{
+    if (way == MESSAGING_CALL && account->call_url[0] != '\0') {
+        return account->call_url;
+    }
+    bool is_official =
+        account->url[0] == '\0' || messaging_url_is_official(account->kind, account->url);
+    return way != MESSAGING_POST && is_official ? messaging_official_url(account->kind, way)
+                                                : account->url;
+}
+
+static void replace_nulls(struct messaging_account *account, struct messaging_message *message)
+{
+    const char **fields[] = {
+        &account->url,       &account->call_url, &account->secret,       &account->key_id,
+        &account->sign_name, &account->app_id,   &account->voice_app_id, &account->region,
+        &account->keyword,   &message->id,       &message->text,         &message->type,
+        &message->data_json, &message->phone,    &message->template_id,
+    };
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
+        *fields[i] = *fields[i] != NULL ? *fields[i] : "";
+    }
+}
+
+bool messaging_request_build(struct arena *arena, const struct messaging_account *account,
+                             const struct messaging_message *message,
+                             const struct messaging_attempt *attempt, struct messaging_request *out,
+                             struct messaging_result *refusal)
+{
+    static bool (*const builders[MESSAGING_KIND_COUNT])(struct builder *) = {
+        [MESSAGING_WECOM] = build_wecom,   [MESSAGING_DINGTALK] = build_dingtalk,
+        [MESSAGING_FEISHU] = build_feishu, [MESSAGING_WEBHOOK] = build_webhook,
+        [MESSAGING_ALIYUN] = build_aliyun, [MESSAGING_TENCENT] = build_tencent,
+    };
+    struct builder builder = {arena, *account, *message, attempt, out, refusal};
+    bool is_provider = messaging_kind_is_provider(account->kind);
+    assert(account->kind < MESSAGING_KIND_COUNT);
+    replace_nulls(&builder.account, &builder.message);
+    *out = (struct messaging_request){.url = choose_url(&builder.account, message->way)};
+    if (is_provider == (message->way == MESSAGING_POST)) {
+        return refuse(&builder, MESSAGING_REJECTED, "wrong_way");
+    }
+    if (!messaging_url_is_valid(out->url)) {
+        return refuse(&builder, MESSAGING_BROKEN, "bad_url");
+    }
+    if (strlen(builder.account.keyword) > KEYWORD_MAX) {
+        return refuse(&builder, MESSAGING_BROKEN, "bad_keyword");
+    }
+    return (!is_provider || prepare_for_provider(&builder)) && builders[account->kind](&builder);
+}

@@ -1,0 +1,459 @@
+"""Stands in for WeCom, DingTalk, Feishu, Aliyun, Tencent Cloud and a Standard Webhooks receiver.
+
+It follows the makers' documents and shares no code with the hub. It checks signatures, clocks,
+sizes and rate limits, and refuses as documented. No live service was compared with it.
+
+    with MessagingServer(now=stage.clocks.now) as server:
+        robot = server.add("dingtalk")           # has .url, .secret, .key_id and so on
+        robot.script(Refuse(410100), HANG)       # the next two answers; after them it accepts
+        text = robot.wait_for(1)[0].text         # the first accepted message
+        assert not server.faults                 # the client broke no rule
+
+Run as a program, it checks its signatures against the published examples.
+"""
+import base64
+import calendar
+import hashlib
+import hmac
+import json
+import re
+import sys
+import threading
+import time
+from dataclasses import dataclass, field
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from urllib.parse import parse_qsl, quote, urlsplit
+
+KINDS = ("wecom", "dingtalk", "feishu", "webhook", "aliyun", "tencent")
+# How many messages are allowed in how many seconds, and the code for one too many.
+RATES = {"wecom": ([(20, 60)], 45009), "dingtalk": ([(20, 60)], 410100),
+         "feishu": ([(100, 60), (5, 1)], 11232)}
+DINGTALK_BLOCK_SECONDS = 600
+LONGEST_HANG_SECONDS = 60
+
+
+# ---- signatures ----
+
+def mac(key, text):
+    return hmac.digest(key if isinstance(key, bytes) else key.encode(),
+                       text if isinstance(text, bytes) else text.encode(), "sha256")
+
+
+def b64(data):
+    return base64.b64encode(data).decode()
+
+
+def sign_dingtalk(secret, timestamp):
+    return b64(mac(secret, f"{timestamp}\n{secret}"))
+
+
+def sign_feishu(secret, timestamp):
+    return b64(mac(f"{timestamp}\n{secret}", ""))
+
+
+def sign_webhook(secret, message_id, timestamp, body):
+    key = base64.b64decode(secret.removeprefix("whsec_"))
+    return "v1," + b64(mac(key, f"{message_id}.{timestamp}.".encode() + body))
+
+
+def canonical_hash(query, headers, body):
+    names = sorted(headers)
+    parts = ["POST", "/",
+             "&".join(f"{quote(k, safe='')}={quote(v, safe='')}" for k, v in sorted(query.items())),
+             "".join(f"{name}:{headers[name]}\n" for name in names), ";".join(names),
+             hashlib.sha256(body).hexdigest()]
+    return hashlib.sha256("\n".join(parts).encode()).hexdigest()
+
+
+def sign_aliyun(secret, query, headers, body):
+    return mac(secret, "ACS3-HMAC-SHA256\n" + canonical_hash(query, headers, body)).hex()
+
+
+def tencent_scope(service, timestamp):
+    return time.strftime("%Y-%m-%d", time.gmtime(int(timestamp))) + f"/{service}/tc3_request"
+
+
+def sign_tencent(secret, service, timestamp, headers, body):
+    scope = tencent_scope(service, timestamp)
+    key = "TC3" + secret
+    for part in scope.split("/"):
+        key = mac(key, part)
+    digest = canonical_hash({}, headers, body)
+    return mac(key, f"TC3-HMAC-SHA256\n{timestamp}\n{scope}\n{digest}").hex()
+
+
+def check_examples():
+    """The first two are computed from the makers' rules, and the others are published by them."""
+    assert (sign_dingtalk("this is secret", 1599360473000)
+            == "hXZTWifRGHclNuZSKxoXc//sh51SWfVfRIhcdeKs63I=")
+    assert sign_feishu("demo", 1599360473) == "l1N0gAcBjdwBvGm1xMjOF0XSyaLRpR7tuO5dHfhAYc8="
+    assert (sign_webhook("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "msg_p5jXN8AQM9LWM0D4loKWxJek",
+                         1614265330, b'{"test": 2432232314}')
+            == "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=")
+    assert sign_aliyun(
+        "YourAccessKeySecret",
+        {"RegionId": "cn-shanghai",
+         "ImageId": "win2019_1809_x64_dtc_zh-cn_40G_alibase_20230811.vhd"},
+        {"host": "ecs.cn-shanghai.aliyuncs.com", "x-acs-action": "RunInstances",
+         "x-acs-content-sha256": hashlib.sha256(b"").hexdigest(),
+         "x-acs-date": "2023-10-26T10:22:32Z",
+         "x-acs-signature-nonce": "3156853299f313e23d1673dc12e1703d",
+         "x-acs-version": "2014-05-26"},
+        b"") == "06563a9e1b43f5dfe96b81484da74bceab24a1d853912eee15083a6f0f3283c0"
+    assert sign_tencent(
+        "Gu5t9xGARNpq86cd98joQYCN3*******", "cvm", 1551113065,
+        {"content-type": "application/json; charset=utf-8", "host": "cvm.tencentcloudapi.com"},
+        rb'{"Limit": 1, "Filters": [{"Values": ["\u672a\u547d\u540d"], "Name": "instance-name"}]}',
+    ) == "2230eefd229f582d8b1b891af7107b91597240707d778ab3738f756258d7652c"
+
+
+# ---- answers that a test can script ----
+
+@dataclass
+class Refuse:
+    """The service's own refusal with this code."""
+    code: object
+    status: int = 200
+
+
+@dataclass
+class Http:
+    """An HTTP answer of any kind. The message is not delivered."""
+    status: int
+    body: bytes = b""
+    headers: dict = field(default_factory=dict)
+
+
+ACCEPT = "accept"
+# With each of these the message is delivered, but the client cannot know that.
+HANG = "hang"          # no answer until the client gives up or the server closes
+DROP = "drop"          # the connection is closed without an answer
+NOT_HTTP = "not HTTP"  # bytes that are no HTTP
+GARBAGE = "garbage"    # HTTP 200 with a web page
+HUGE = "huge"          # HTTP 200 with a megabyte
+
+
+@dataclass
+class Message:
+    way: str = "post"   # or "text" or "call"
+    text: str = ""      # robots and webhooks
+    id: str = ""        # webhooks, texts and calls
+    type: str = ""      # webhooks
+    data: dict = field(default_factory=dict)
+    phone: str = ""     # texts and calls; without +86
+    template: str = ""
+    variables: object = None  # a dict at Aliyun, and a list at Tencent
+    at: float = 0       # time.monotonic() at its arrival
+
+
+@dataclass
+class Request:
+    query: dict
+    headers: dict
+    body: bytes
+
+    def json(self):
+        if not self.headers.get("content-type", "").startswith("application/json"):
+            raise ValueError("the body is not declared as JSON")
+        return json.loads(self.body.decode())
+
+
+class Fault(Exception):
+    """The client broke a rule of the service. The first argument is the service's code."""
+
+
+def demand(holds, code, rule):
+    if not holds:
+        raise Fault(code, rule)
+
+
+class Account:
+    """One robot, webhook or provider's account."""
+
+    def __init__(self, server, kind, number, **settings):
+        self.server, self.kind = server, kind
+        self.path = f"/{kind}/{number}"
+        self.token = {"wecom": {"key": f"robot-key-{number}"},
+                      "dingtalk": {"access_token": f"robot-token-{number}"}}.get(kind, {})
+        self.url = server.url + self.path + "".join(f"?{k}={v}" for k, v in self.token.items())
+        self.secret = {"wecom": "", "webhook": "whsec_" + b64(f"{number:032}".encode())}.get(
+            kind, f"SEC-of-{kind}-{number}")
+        self.key_id, self.sign_name, self.keyword = f"KEYID{number}", "社区驿站", ""
+        self.app_id, self.voice_app_id, self.region = "1400000001", "1400000002", "ap-guangzhou"
+        self.variable_max = 6 if kind == "tencent" else 35  # characters, in a text message
+        self.usual = ACCEPT  # the answer when the script is empty
+        vars(self).update(settings)
+        self.tries, self.messages = [], []  # all well-formed requests; those that were delivered
+        self._script, self._nonces, self._blocked_until = [], set(), 0
+
+    def script(self, *answers):
+        with self.server.changed:
+            self._script += answers
+
+    def wait_for(self, count, matches=lambda message: True, seconds=30, tries=False):
+        """Returns the matching messages, or tries, as soon as there are so many."""
+        def found():
+            return [m for m in (self.tries if tries else self.messages) if matches(m)]
+        with self.server.changed:
+            if not self.server.changed.wait_for(lambda: len(found()) >= count, seconds):
+                raise AssertionError(f"{self.kind}: expected {count} messages, got {found()} of "
+                                     f"{len(self.tries)} tries; faults: {self.server.faults}")
+            return found()
+
+    def _is_recent(self, timestamp, seconds):
+        return abs(timestamp - self.server.seconds()) <= seconds
+
+    def _read_wecom(self, request):
+        demand(request.query == self.token, 93000, "wrong key")
+        body = request.json()
+        demand(body["msgtype"] == "text", 40008, "wrong message type")
+        demand(len(body["text"]["content"].encode()) <= 2048, 40058, "text too long")
+        return Message(text=body["text"]["content"], data=body)
+
+    def _read_dingtalk(self, request):
+        query, body = request.query, request.json()
+        demand(query.get("access_token") == self.token["access_token"], 300005, "wrong token")
+        demand(len(request.body) <= 20000, 460101, "body too long")
+        if self.secret:
+            demand(self._is_recent(int(query.get("timestamp", 0)) / 1000, 3600), 310000,
+                   "wrong time")
+            demand(query.get("sign") == sign_dingtalk(self.secret, query["timestamp"]), 310000,
+                   "wrong signature")
+        demand(body["msgtype"] == "text", 40035, "wrong message type")
+        demand(self.keyword in body["text"]["content"], 310000, "no keyword")
+        return Message(text=body["text"]["content"], data=body)
+
+    def _read_feishu(self, request):
+        body = request.json()
+        demand(len(request.body) <= 20000 and body["msg_type"] == "text", 9499, "wrong body")
+        if self.secret:
+            timestamp = body.get("timestamp")
+            demand(isinstance(timestamp, str) and self._is_recent(int(timestamp), 3600), 19021,
+                   "wrong time")
+            demand(body.get("sign") == sign_feishu(self.secret, timestamp), 19021,
+                   "wrong signature")
+        demand(self.keyword in body["content"]["text"], 19024, "no keyword")
+        return Message(text=body["content"]["text"], data=body)
+
+    def _read_webhook(self, request):
+        message_id, timestamp = request.headers["webhook-id"], request.headers["webhook-timestamp"]
+        demand(message_id and "." not in message_id, 400, "wrong id")
+        demand(self._is_recent(int(timestamp), 300), 401, "wrong time")
+        demand(sign_webhook(self.secret, message_id, timestamp, request.body)
+               in request.headers["webhook-signature"].split(), 401, "wrong signature")
+        demand(len(request.body) <= 20000, 413, "body too long")
+        body = request.json()
+        time.strptime(body["timestamp"], "%Y-%m-%dT%H:%M:%SZ")
+        return Message(id=message_id, type=body["type"], data=dict(body["data"]),
+                       text=body.get("text", ""))
+
+    def _check_text_variables(self, values, too_long, has_link):
+        demand(all(len(value) <= self.variable_max for value in values), too_long,
+               f"a variable is too long: {values}")
+        demand(not any("://" in value for value in values), has_link, "a link in a variable")
+
+    def _read_aliyun(self, request):
+        query, headers = request.query, request.headers
+        signed = {name: value for name, value in headers.items()
+                  if name in ("host", "content-type") or name.startswith("x-acs-")}
+        demand(headers["authorization"] ==
+               f"ACS3-HMAC-SHA256 Credential={self.key_id},"
+               f"SignedHeaders={';'.join(sorted(signed))},"
+               f"Signature={sign_aliyun(self.secret, query, signed, request.body)}"
+               and headers["x-acs-content-sha256"] == hashlib.sha256(request.body).hexdigest(),
+               "SignatureDoesNotMatch", "wrong signature")
+        date = calendar.timegm(time.strptime(headers["x-acs-date"], "%Y-%m-%dT%H:%M:%SZ"))
+        demand(self._is_recent(date, 900), "InvalidTimeStamp.Expired", "wrong time")
+        demand(headers["x-acs-signature-nonce"] not in self._nonces, "SignatureNonceUsed",
+               "old nonce")
+        self._nonces.add(headers["x-acs-signature-nonce"])
+        demand(headers["x-acs-version"] == "2017-05-25", "InvalidVersion", "wrong version")
+        if headers["x-acs-action"] == "SendSms":
+            message = Message("text", phone=query["PhoneNumbers"], template=query["TemplateCode"],
+                              variables=json.loads(query["TemplateParam"]))
+            demand(query["SignName"] == self.sign_name, "isv.SMS_SIGNATURE_ILLEGAL", "wrong name")
+            self._check_text_variables(list(message.variables.values()), "isv.PARAM_LENGTH_LIMIT",
+                                       "isv.PARAM_NOT_SUPPORT_URL")
+        else:
+            demand(headers["x-acs-action"] == "SingleCallByTts", "InvalidAction.NotFound",
+                   "wrong action")
+            message = Message("call", phone=query["CalledNumber"], template=query["TtsCode"],
+                              variables=json.loads(query["TtsParam"]))
+            demand(len(query["TtsParam"]) < 250 and len(query.get("OutId", "").encode()) <= 15
+                   and query.get("PlayTimes", "1") in ("1", "2", "3"), "isv.INVALID_PARAMETERS",
+                   "a parameter is out of range")
+        demand(all(isinstance(value, str) for value in message.variables.values()),
+               "isv.INVALID_JSON_PARAM", "a variable is not a string")
+        demand(re.fullmatch(r"1\d{10}" if message.way == "text" else r"\d{7,12}", message.phone),
+               "isv.MOBILE_NUMBER_ILLEGAL", "wrong number")
+        message.id = query.get("OutId", "")
+        return message
+
+    def _read_tencent(self, request):
+        headers, body = request.headers, request.json()
+        service = {("SendSms", "2021-01-11"): "sms", ("SendTtsVoice", "2020-09-02"): "vms"}[
+            headers["x-tc-action"], headers["x-tc-version"]]
+        timestamp = headers["x-tc-timestamp"]
+        signed = {name: headers[name] for name in ("content-type", "host")}
+        demand(self._is_recent(int(timestamp), 300), "AuthFailure.SignatureExpire", "wrong time")
+        demand(headers["authorization"] ==
+               f"TC3-HMAC-SHA256 Credential={self.key_id}/{tencent_scope(service, timestamp)}, "
+               "SignedHeaders=content-type;host, "
+               f"Signature={sign_tencent(self.secret, service, timestamp, signed, request.body)}",
+               "AuthFailure.SignatureFailure", "wrong signature")
+        demand(headers["x-tc-region"] == self.region, "UnsupportedRegion", "wrong region")
+        variables = body["TemplateParamSet"]
+        if service == "sms":
+            (phone,), app_matches = body["PhoneNumberSet"], body["SmsSdkAppId"] == self.app_id
+            demand(body["SignName"] == self.sign_name,
+                   "FailedOperation.SignatureIncorrectOrUnapproved", "wrong name")
+            self._check_text_variables(variables,
+                                       "InvalidParameterValue.TemplateParameterLengthLimit",
+                                       "InvalidParameterValue.ProhibitedUseUrlInTemplateParameter")
+        else:
+            phone, app_matches = body["CalledNumber"], body["VoiceSdkAppid"] == self.voice_app_id
+            demand(len("".join(variables)) <= 350 and body.get("PlayTimes", 2) <= 3,
+                   "InvalidParameterValue.ContentLengthLimit", "a parameter is out of range")
+        demand(app_matches, "InvalidParameterValue.SdkAppidNotExist", "wrong application")
+        demand(re.fullmatch(r"\+861\d{10}" if service == "sms" else r"\+86[1-9]\d{8,10}", phone),
+               "InvalidParameterValue.IncorrectPhoneNumber", "wrong number")
+        return Message("text" if service == "sms" else "call", id=body.get("SessionContext", ""),
+                       phone=phone[3:], template=body["TemplateId"], variables=variables)
+
+    def _check_rate(self, now):
+        limits, code = RATES.get(self.kind, ([], 0))
+        demand(now >= self._blocked_until, code, "still blocked")
+        for most, seconds in limits:
+            is_over = sum(now - message.at < seconds for message in self.tries) > most
+            if is_over and self.kind == "dingtalk":
+                self._blocked_until = now + DINGTALK_BLOCK_SECONDS
+            demand(not is_over, code, f"more than {most} messages in {seconds} s")
+
+    def _body(self, code, way):
+        """The service's answer with this code, or its acceptance if the code is None."""
+        if self.kind in ("wecom", "dingtalk"):
+            return {"errcode": code or 0, "errmsg": "refused" if code else "ok"}
+        if self.kind == "feishu":
+            return {"code": code or 0, "msg": "refused" if code else "success"}
+        if self.kind == "aliyun":
+            return {"Code": code or "OK", "RequestId": "1",
+                    "BizId" if way == "text" else "CallId": "1"}
+        # Tencent reports what concerns one number in that number's status.
+        if way == "text" and (code is None or "PhoneNumber" in code):
+            return {"Response": {"SendStatusSet": [{"Code": code or "Ok", "SerialNo": "1"}]}}
+        if code is None:
+            return {"Response": {"SendStatus": {"CallId": "1"}, "RequestId": "1"}}
+        return {"Response": {"Error": {"Code": code, "Message": "refused"}, "RequestId": "1"}}
+
+    def _http(self, code, way, status=200):
+        if self.kind == "webhook":
+            return Http(code or 204)
+        return Http(status, json.dumps(self._body(code, way)).encode(),
+                    {"Content-Type": "application/json"})
+
+    def answer(self, request):
+        """Returns an Http or one of the misbehaviours. The caller holds the server's lock."""
+        try:
+            message = getattr(self, "_read_" + self.kind)(request)
+            message.at = time.monotonic()
+            self.tries.append(message)
+            self._check_rate(message.at)
+        except Fault as fault:
+            self.server.faults.append(f"{self.kind}: {fault.args[1]}")
+            return self._http(fault.args[0], "")
+        except (KeyError, ValueError, TypeError, AttributeError) as error:
+            self.server.faults.append(f"{self.kind}: malformed request: {error!r}")
+            return Http(400)
+        answer = self._script.pop(0) if self._script else self.usual
+        if isinstance(answer, Refuse):
+            return self._http(answer.code, message.way, answer.status)
+        if not isinstance(answer, Http):
+            self.messages.append(message)
+        return self._http(None, message.way) if answer == ACCEPT else answer
+
+
+class Handler(BaseHTTPRequestHandler):
+    timeout = LONGEST_HANG_SECONDS
+
+    def log_message(self, *_):
+        pass
+
+    def do_POST(self):
+        owner, url = self.server.owner, urlsplit(self.path)
+        request = Request(dict(parse_qsl(url.query, keep_blank_values=True)),
+                          {name.lower(): value.strip() for name, value in self.headers.items()},
+                          self.rfile.read(int(self.headers.get("Content-Length", 0))))
+        with owner.changed:
+            account = owner.accounts.get(url.path)
+            if account is None:
+                owner.faults.append(f"a request for {url.path}, where nothing is")
+            answer = account.answer(request) if account else Http(404)
+            owner.changed.notify_all()
+        try:
+            self.reply({GARBAGE: Http(200, b"<html>\xff Please sign in to this network</html>"),
+                        HUGE: Http(200, b" " * (1 << 20))}.get(str(answer), answer))
+        except OSError:
+            pass  # The client has stopped reading.
+
+    do_GET = do_POST
+
+    def reply(self, answer):
+        if answer == HANG:
+            self.server.owner.closing.wait(LONGEST_HANG_SECONDS)
+        elif answer == NOT_HTTP:
+            self.wfile.write(b"\x00\x01 this is not HTTP\r\n\r\n")
+        elif answer != DROP:
+            self.send_response(answer.status)
+            for name, value in {**answer.headers, "Content-Length": len(answer.body)}.items():
+                self.send_header(name, str(value))
+            self.end_headers()
+            self.wfile.write(answer.body)
+
+
+class Listener(ThreadingHTTPServer):
+    request_queue_size = 128
+
+
+class MessagingServer:
+    """now() gives the time that the client should have, in seconds or as a datetime. With an
+    ssl.SSLContext as tls, the server speaks HTTPS."""
+
+    def __init__(self, now=time.time, tls=None):
+        check_examples()
+        self.now = now
+        self.accounts, self.faults = {}, []
+        self.changed, self.closing = threading.Condition(), threading.Event()
+        self._listener = Listener(("127.0.0.1", 0), Handler)
+        self._listener.owner = self
+        if tls:
+            self._listener.socket = tls.wrap_socket(self._listener.socket, server_side=True)
+        self.url = f"{'https' if tls else 'http'}://127.0.0.1:{self._listener.server_port}"
+        threading.Thread(target=self._listener.serve_forever, args=(0.05,), daemon=True).start()
+
+    def seconds(self):
+        now = self.now()
+        return now.timestamp() if hasattr(now, "timestamp") else now
+
+    def add(self, kind, **settings):
+        """Opens an account. The settings replace its attributes, as in keyword="驿站"."""
+        assert kind in KINDS
+        with self.changed:
+            account = Account(self, kind, len(self.accounts) + 1, **settings)
+            self.accounts[account.path] = account
+        return account
+
+    def close(self):
+        self.closing.set()
+        self._listener.shutdown()
+        self._listener.server_close()
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.close()
+
+
+if __name__ == "__main__":
+    check_examples()
+    sys.stdout.write("the five examples agree\n")
