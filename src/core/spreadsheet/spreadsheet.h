@@ -30,6 +30,7 @@ struct cell {
     bool has_two_places; /* its format shows the number 1945.1 as 1945.10 */
     bool is_struck;      /* xlsx: all of its text is struck through */
     bool has_struck;     /* xlsx: all or part of its text is struck through */
+    bool has_comment;    /* xlsx: a comment is attached to it */
 };
 
 struct sheet {
@@ -41,6 +42,9 @@ struct sheet {
     size_t struck;      /* cells that have struck-through text */
     size_t unsaved;     /* formulas whose result was not saved, which are empty */
     size_t strays;      /* single cells far outside the table, which are left out */
+    /* The cells that conditional formatting may strike through, such as A2:D9. It is "" if the
+     * file does not say which, and NULL if there is no such rule. Rules are not evaluated. */
+    const char *struck_by_rule;
     bool is_column_hidden[SPREADSHEET_COLUMNS_MAX];
 };
 

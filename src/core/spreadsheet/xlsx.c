@@ -1,4 +1,5 @@
 /* xlsx: XML parts in a zip file, each parsed while it is unpacked. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -29,7 +30,8 @@ struct xlsx {
     uint8_t formats[FORMATS_MAX]; /* enum shown, by a format's id */
     struct buf styles;            /* enum shown in a byte, by the number that cells name */
     struct buf struck_fonts, struck_styles; /* a byte each: 1 if it strikes text through */
-    bool is_in_formats, is_in_fonts, is_in_styles;
+    struct buf struck_rules;                /* the same for the formats of conditional rules */
+    bool is_in_formats, is_in_fonts, is_in_styles, is_in_rule_formats;
     struct buf string_runs; /* a byte for each shared string: the kinds of run it has */
     struct buf strings;     /* const char *: those that cells share */
     struct buf spans;       /* struct span: the merged cells of the sheet being read */
@@ -45,7 +47,9 @@ struct xlsx {
     char type[16];
     enum shown shown;
     struct sheet *sheet;
-    bool is_hidden_row, is_formula, is_struck_style;
+    char rule_range[24]; /* of the conditional rules being read */
+    const char *comments_part;
+    bool is_in_rule, is_hidden_row, is_formula, is_struck_style;
 };
 
 /* ---- XML, whatever its prefixes are ---- */
@@ -237,6 +241,11 @@ static void begin_in_styles(struct xlsx *x, const char *name, const char **attri
         x->is_in_formats = str_equal(name, "numFmts");
         x->is_in_fonts = str_equal(name, "fonts");
         x->is_in_styles = str_equal(name, "cellXfs");
+        x->is_in_rule_formats = str_equal(name, "dxfs");
+    } else if (x->is_in_rule_formats && str_equal(name, "dxf")) {
+        buf_putc(&x->struck_rules, 0);
+    } else if (x->is_in_rule_formats && x->struck_rules.len > 0 && is_strike(name, attributes)) {
+        x->struck_rules.data[x->struck_rules.len - 1] = 1;
     } else if (x->is_in_fonts && str_equal(name, "font")) {
         buf_putc(&x->struck_fonts, 0);
     } else if (x->is_in_fonts && x->struck_fonts.len > 0 && is_strike(name, attributes)) {
@@ -291,6 +300,26 @@ static void hide_columns(struct sheet *sheet, const char **attributes)
     }
 }
 
+/* A rule names its format by number. A rule in the sheet's extensions contains its format. */
+static void begin_in_rules(struct xlsx *x, const char *name, const char **attributes)
+{
+    int64_t id = 0;
+    bool strikes = x->is_in_rule && is_strike(name, attributes);
+    if (str_equal(name, "conditionalFormatting")) {
+        const char *range = attribute(attributes, "sqref");
+        (void)snprintf(x->rule_range, sizeof x->rule_range, "%.*s",
+                       (int)strspn(range, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789:"), range);
+    } else if (str_equal(name, "cfRule")) {
+        x->is_in_rule = true;
+        strikes =
+            str_to_int(attribute(attributes, "dxfId"), 0, (int64_t)x->struck_rules.len - 1, &id) &&
+            x->struck_rules.data[id] != 0;
+    }
+    if (strikes && x->sheet->struck_by_rule == NULL) {
+        x->sheet->struck_by_rule = arena_strdup(x->gather->arena, x->rule_range);
+    }
+}
+
 /* Rows and cells need not say where they are: then they follow the one before. */
 static void begin_in_sheet(struct xlsx *x, const char *name, const char **attributes)
 {
@@ -323,12 +352,15 @@ static void begin_in_sheet(struct xlsx *x, const char *name, const char **attrib
         if (rest != NULL && *rest == ':' && take_place(rest + 1, &span.bottom, &span.right)) {
             buf_append(&x->spans, &span, sizeof span);
         }
+    } else {
+        begin_in_rules(x, name, attributes);
     }
 }
 
 static void end_in_sheet(struct xlsx *x, const char *name)
 {
     if (!str_equal(name, "c")) {
+        x->is_in_rule = x->is_in_rule && !str_equal(name, "cfRule");
         return;
     }
     unsigned runs = x->runs;
@@ -374,10 +406,54 @@ static void fill_merged(struct xlsx *x, struct sheet *sheet, struct span span)
     }
 }
 
+static void begin_in_sheet_relations(struct xlsx *x, const char *name, const char **attributes)
+{
+    const char *target = attribute(attributes, "Target");
+    if (str_equal(name, "Relationship") && x->comments_part == NULL &&
+        strlen(target) <= SPREADSHEET_TEXT_MAX &&
+        strstr(attribute(attributes, "Type"), "/comments") != NULL) {
+        x->comments_part = part_named(x, target + (str_starts(target, "../") ? strlen("../") : 0));
+    }
+}
+
+static void begin_in_comments(struct xlsx *x, const char *name, const char **attributes)
+{
+    struct sheet *sheet = x->sheet;
+    size_t row = 0, column = 0;
+    if (str_equal(name, "comment") && take_place(attribute(attributes, "ref"), &row, &column) &&
+        row < sheet->rows && column < sheet->columns) {
+        sheet->cells[row * sheet->columns + column].has_comment = true;
+    }
+}
+
+static bool has_part(struct xlsx *x, const char *name)
+{
+    return name != NULL && zip_name_locate(x->zip, name, ZIP_FL_NOCASE) >= 0;
+}
+
+static void mark_comments(struct xlsx *x, const char *part)
+{
+    const char *file = strrchr(part, '/') != NULL ? strrchr(part, '/') + 1 : part;
+    const char *relations =
+        arena_printf(x->gather->arena, "%.*s_rels/%s.rels", (int)(file - part), part, file);
+    x->comments_part = NULL;
+    x->end = NULL;
+    if (has_part(x, relations)) {
+        x->begin = begin_in_sheet_relations;
+        read_part(x, relations);
+    }
+    if (has_part(x, x->comments_part)) {
+        x->begin = begin_in_comments;
+        read_part(x, x->comments_part);
+    }
+}
+
 static void read_sheet(struct xlsx *x, const char *part, struct sheet *sheet)
 {
     x->row = x->column = x->next_row = 0;
     x->sheet = sheet;
+    x->begin = begin_in_sheet;
+    x->end = end_in_sheet;
     buf_clear(&x->spans);
     read_part(x, part);
     gather_lay_out(x->gather, sheet);
@@ -386,6 +462,9 @@ static void read_sheet(struct xlsx *x, const char *part, struct sheet *sheet)
         struct span span;
         memcpy(&span, x->spans.data + at, sizeof span);
         fill_merged(x, sheet, span);
+    }
+    if (x->gather->result == SPREADSHEET_READ) {
+        mark_comments(x, part);
     }
 }
 
@@ -405,8 +484,6 @@ static void read_parts(struct xlsx *x)
     if (x->strings_part != NULL) {
         read_part(x, x->strings_part);
     }
-    x->begin = begin_in_sheet;
-    x->end = end_in_sheet;
     for (size_t i = 0; i < x->book->n; i++) {
         if (!x->book->sheets[i].is_hidden) {
             read_sheet(x, x->parts[i], &x->book->sheets[i]);
@@ -432,5 +509,6 @@ void xlsx_read(struct gather *gather, const void *bytes, size_t len, struct work
     buf_fini(&x.styles);
     buf_fini(&x.struck_fonts);
     buf_fini(&x.struck_styles);
+    buf_fini(&x.struck_rules);
     buf_fini(&x.spans);
 }

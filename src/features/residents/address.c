@@ -141,27 +141,43 @@ static const char *word_in(const struct sheet_row *row, int column, struct cell_
 
 /* ---- estates ---- */
 
+/* Tables often write the number of an estate's part in digits: 梧桐里2区 for 梧桐里二区. */
+static const char *with_digits(struct arena *arena, const char *word)
+{
+    for (const char *at = word; *at != '\0'; at++) {
+        const char *rest = at;
+        int value = sheet_take_numerals(&rest);
+        if (value > 0 && sheet_begins(rest, MSG_ADDRESS_PHASE) > 0) {
+            return arena_printf(arena, "%.*s%d%s", (int)(at - word), word, value, rest);
+        }
+    }
+    return "";
+}
+
 /* The one with the longest name that occurs in the word, from *first to *rest. */
 static const struct estate *estate_in(struct import *import, const char *word, const char **first,
                                       const char **rest)
 {
     const struct estate *estates = import->catalogue->estates, *found = NULL;
-    size_t longest = 0, n = import->catalogue->estates_len * LANG_COUNT;
+    enum { SPELLINGS = LANG_COUNT + 1 };
+    size_t longest = 0, n = import->catalogue->estates_len * SPELLINGS;
     if (import->estate_words == NULL) {
         import->estate_words = arena_array(import->arena, n, sizeof(const char *));
         for (size_t i = 0; i < n; i++) {
-            const struct estate *estate = &estates[i / LANG_COUNT];
+            const struct estate *estate = &estates[i / SPELLINGS];
+            size_t spelling = i % SPELLINGS;
             import->estate_words[i] =
-                str_equal(estate->station, import->request->station)
-                    ? sheet_word(import->arena, text_in(estate->name, (enum lang)(i % LANG_COUNT)))
-                    : "";
+                !str_equal(estate->station, import->request->station) ? ""
+                : spelling == LANG_COUNT
+                    ? with_digits(import->arena, import->estate_words[i - spelling + LANG_ZH])
+                    : sheet_word(import->arena, text_in(estate->name, (enum lang)spelling));
         }
     }
     *first = *rest = word;
     for (size_t i = 0; i < n && word[0] != '\0'; i++) {
         const char *at = strstr(word, import->estate_words[i]);
         if (at != NULL && strlen(import->estate_words[i]) > longest) {
-            found = &estates[i / LANG_COUNT];
+            found = &estates[i / SPELLINGS];
             longest = strlen(import->estate_words[i]);
             *first = at;
             *rest = at + longest;
@@ -459,6 +475,10 @@ static void check_door(const struct door *door, const struct building *building,
         row_remark(door->row, door->columns[ROOM], MSG_CELL_ODD_DOOR);
     } else if (door->parts[FLOOR][0] != '\0' && door->parts[ROOM][0] == '\0') {
         row_remark(door->row, door->columns[FLOOR], MSG_CELL_ADDRESS_WORDS);
+    } else if (run.units > 0 && address->unit[0] == '\0' && address->room[0] != '\0' &&
+               !door->row->import->has_told_no_unit) {
+        door->row->import->has_told_no_unit = true;
+        row_remark(door->row, door->columns[ROOM], MSG_CELL_NO_UNIT);
     }
 }
 

@@ -71,12 +71,19 @@ bool sheet_is_among(const char *word, enum msg words)
 
 const char *sheet_find(const char *word, enum msg words)
 {
-    for (; *word != '\0'; word++) {
-        if (((unsigned char)*word & 0xC0) != 0x80 && sheet_begins(word, words) > 0) {
-            return word;
+    const char *first = NULL;
+    for (int lang = 0; lang < LANG_COUNT && word[0] != '\0'; lang++) {
+        for (const char *at = text_get((enum lang)lang, words); *at != '\0'; at += *at == ';') {
+            size_t len = strcspn(at, ";");
+            const char *found = len > 0 ? strchr(word, *at) : NULL;
+            while (found != NULL && strncmp(found, at, len) != 0) {
+                found = strchr(found + 1, *at);
+            }
+            first = found != NULL && (first == NULL || found < first) ? found : first;
+            at += len;
         }
     }
-    return NULL;
+    return first;
 }
 
 size_t sheet_longest_number(const char *text)

@@ -150,6 +150,39 @@ static void tell_count(struct import *import, const struct sheet *sheet, enum ms
     }
 }
 
+static size_t count_texts(const struct sheet *sheet, size_t row, int *first)
+{
+    size_t texts = 0;
+    for (size_t i = sheet->columns; i-- > 0;) {
+        struct cell cell = sheet_cell(sheet, row, i);
+        if (cell.text[0] != '\0' && !cell.is_merged) {
+            texts++;
+            *first = (int)i;
+        }
+    }
+    return texts;
+}
+
+/* Names the row that looks most like a header: the first that is over half as full as any other. */
+static void tell_no_header(struct import *import, const struct sheet *sheet)
+{
+    size_t most = 0;
+    int column = 0;
+    for (size_t row = 0; row < HEADER_WITHIN; row++) {
+        size_t texts = count_texts(sheet, row, &column);
+        most = texts > most ? texts : most;
+    }
+    for (size_t row = 0; row < HEADER_WITHIN; row++) {
+        if (2 * count_texts(sheet, row, &column) > most) {
+            row_remark(
+                &(struct sheet_row){.import = import, .sheet = sheet, .at = &column, .row = row}, 0,
+                MSG_IMPORT_NEAREST_HEADER);
+            return;
+        }
+    }
+    import_tell(import, IMPORT_REMARK, sheet->name, IT(import, MSG_IMPORT_NO_HEADER));
+}
+
 /* ---- rows ---- */
 
 /* Not where it is blank, the header again, a line across the table, a total or who filled it in. */
@@ -200,9 +233,10 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
         kind++;
     }
     if (kind == kinds) {
-        if (sheet->rows > 0 || sheet->is_hidden) {
-            import_tell(import, IMPORT_REMARK, sheet->name,
-                        IT(import, sheet->is_hidden ? MSG_IMPORT_HIDDEN : MSG_IMPORT_NO_HEADER));
+        if (sheet->is_hidden) {
+            import_tell(import, IMPORT_REMARK, sheet->name, IT(import, MSG_IMPORT_HIDDEN));
+        } else if (sheet->rows > 0) {
+            tell_no_header(import, sheet);
         }
         return 0;
     }
@@ -211,6 +245,11 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
     }
     tell_count(import, sheet, MSG_IMPORT_HIDDEN_ROWS, sheet->hidden_rows);
     tell_count(import, sheet, MSG_IMPORT_STRUCK, sheet->struck);
+    if (sheet->struck_by_rule != NULL) {
+        import_tell(import, IMPORT_REMARK,
+                    arena_printf(import->arena, "%s %s", sheet->name, sheet->struck_by_rule),
+                    IT(import, MSG_IMPORT_STRUCK_BY_RULE));
+    }
     tell_count(import, sheet, MSG_IMPORT_UNSAVED, sheet->unsaved);
     tell_count(import, sheet, MSG_IMPORT_STRAYS, sheet->strays);
     if (rows[kind].kind->take != NULL) {

@@ -204,6 +204,22 @@ static void tell_unsure(const struct one *one)
     row_mistake(one->row, one->name_column, IT(one->row->import, MSG_CELL_NAMESAKES));
 }
 
+static void tell_differences(const struct one *first, const struct one *later)
+{
+    struct import *import = later->row->import;
+    for (enum detail detail = DETAIL_PHONE; detail < DETAILS; detail++) {
+        if (detail != DETAIL_CLASSES &&
+            !(detail == DETAIL_BORN ? births_agree(first, later)
+                                    : agree(detail_get(&first->details, detail),
+                                            detail_get(&later->details, detail)))) {
+            import_tell(import, IMPORT_REMARK, row_place(later->row, later->name_column),
+                        IF(import, MSG_CELL_SHEETS_DIFFER, later->details.name,
+                           row_place(first->row, first->name_column),
+                           detail_label(detail, import->lang)));
+        }
+    }
+}
+
 /* A person who is listed on several sheets becomes one resident. */
 static void add_to_file(struct planner *p, struct one one)
 {
@@ -223,6 +239,7 @@ static void add_to_file(struct planner *p, struct one one)
         same = find_like(&one, &p->in_file, &likenesses[i]);
     }
     if (same != NULL) {
+        tell_differences(same, &one);
         add_details(import, &same->details, &one.details);
         same->row = one.row;
         same->name_column = one.name_column;

@@ -24,6 +24,7 @@ struct import {
     void *left;                    /* by a kind for the later ones of its mechanism */
     struct people_reading *people; /* what sheet_people.c has read so far */
     const char **estate_words;     /* the estates' names as words, which address.c fills in */
+    bool has_told_no_unit;         /* address.c remarks on only the first such door */
 };
 
 struct sheet_row {

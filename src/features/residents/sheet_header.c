@@ -98,6 +98,9 @@ static void read_other_heading(struct finding *f, const char *word, struct headi
         out->is_role_only = true;
     } else if (sheet_begins(word + sheet_begins(word, MSG_COLUMN_WHETHER), MSG_CELL_DEPARTED) > 0) {
         out->field = FIELD_DEPARTED;
+    } else if (sheet_begins(word, MSG_COLUMN_WHETHER) > 0 &&
+               sheet_is_among(word + sheet_begins(word, MSG_COLUMN_WHETHER), MSG_COLUMN_PRESENT)) {
+        out->field = FIELD_PRESENT;
     } else if (sheet_begins(word, MSG_COLUMN_WHETHER) == 0 &&
                read_role(out->word, f->scratch, &whose) && whose.role != PARTY_RESIDENT &&
                sheet_ends(word, role_words[whose.role]) > 0 &&
@@ -123,6 +126,7 @@ static struct heading read_heading(struct finding *f, const char *text)
         longest = len > longest ? len : longest;
     }
     const char *before = arena_strndup(f->scratch, word, strlen(word) - longest);
+    before = sheet_is_among(before, MSG_COLUMN_FILLER) ? "" : before;
     if (longest == 0) {
         read_other_heading(f, word, &heading);
     } else if (heading.field == FIELD_RELATION) {
@@ -303,6 +307,11 @@ static void give_column(struct finding *f, struct party *party, int field, size_
     if (field == FIELD_PHONE && *at >= 0 && party->at[FIELD_SPARE_PHONE] < 0) {
         bool is_own = f->headings[column].whose.role == PARTY_RESIDENT &&
                       f->headings[*at].whose.role != PARTY_RESIDENT;
+        /* After a column that is not understood, a second 电话 may be somebody else's. */
+        if (party->role < PARTY_CONTACT && f->headings[column].whose.role == PARTY_UNSAID &&
+            f->headings[column - 1].field == FIELD_NONE) {
+            tell_about(f, column, MSG_CELL_WHOSE_COLUMN);
+        }
         party->at[FIELD_SPARE_PHONE] = is_own ? -1 : (int)column;
         *at = is_own ? (int)column : *at;
     } else if (*at < 0 || (field == COLUMN_ADDRESS &&
@@ -338,6 +347,18 @@ static struct party *party_implied(struct finding *f, struct party *main, struct
     return last;
 }
 
+static bool is_unknown(const struct heading *heading)
+{
+    return heading->field == FIELD_NONE && heading->whose.role != PARTY_CONTACT &&
+           !sheet_is_among(heading->word, MSG_COLUMN_SERIAL);
+}
+
+static bool is_registered_address(const struct heading *heading)
+{
+    return sheet_begins(heading->word, MSG_COLUMN_REGISTERED) > 0 &&
+           sheet_ends(heading->word, MSG_COLUMN_REGISTERED_PLACE) > 0;
+}
+
 static void share_columns(struct finding *f, struct people_table *table, struct party *main)
 {
     struct party *last = main, *next = table->parties;
@@ -347,7 +368,11 @@ static void share_columns(struct finding *f, struct people_table *table, struct 
         const struct heading *heading = &f->headings[i];
         last = was_grouped && !heading->is_grouped ? main : last;
         was_grouped = heading->is_grouped;
-        table->columns[i] = (struct table_column){FIELD_NONE, heading->class_id};
+        table->columns[i] =
+            (struct table_column){FIELD_NONE, heading->class_id, is_unknown(heading)};
+        if (table->registered < 0 && is_registered_address(heading)) {
+            table->registered = (int)i;
+        }
         if (next < table->parties + table->n && next->at[FIELD_NAME] == (int)i) {
             last = next++;
         } else if (heading->field == FIELD_DOOR) {
@@ -376,7 +401,7 @@ static void share_columns(struct finding *f, struct people_table *table, struct 
 
 static bool read_table(struct finding *f, size_t left, size_t right, struct people_table *table)
 {
-    *table = (struct people_table){.left = left, .right = right};
+    *table = (struct people_table){.left = left, .right = right, .registered = -1};
     struct party *main = find_parties(f, table);
     if (main == NULL) {
         return false;

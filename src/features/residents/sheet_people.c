@@ -27,6 +27,8 @@ struct walk {
     struct people_header header;
     struct people_titles titles, of_name; /* in force; what the sheet's name says */
     struct pending pending;
+    struct whereabouts abreast[TABLES_ABREAST_MAX]; /* what a table's own title adds to those */
+    size_t first_title;                             /* the row after the last entry or header */
     size_t above; /* the last entry under these titles; 0 if there is none */
 };
 
@@ -44,9 +46,11 @@ static struct sheet_row row_at(const struct walk *walk, size_t row, const int *a
 
 /* 残疾人名册 and 低保对象名单 give everyone a class. A title that only mentions one gets a remark
  * instead: 其中残疾人4人, 含残疾人, 高龄产妇名单, 取消低保人员名单, or a title with two classes. */
-static bool read_title_class(struct walk *walk, const char *word, const char *place,
+static bool read_title_class(struct walk *walk, const char *text, const char *place,
                              bool is_counted)
 {
+    struct cell_text to;
+    const char *word = sheet_word_in(&to, text);
     const struct import *import = walk->import;
     const struct hardship *called = people_class_called(import, word), *found = called;
     struct pending *pending = &walk->pending;
@@ -62,6 +66,10 @@ static bool read_title_class(struct walk *walk, const char *word, const char *pl
                 (is_full_name || rest[0] == '\0' || sheet_begins(rest, MSG_TITLE_AFTER_CLASS) > 0);
             found = one;
         }
+    }
+    if (found == NULL) {
+        found = people_class_among_words(import, text);
+        is_clear = false; /* "60 years old" does not mean the class that is found by "old" */
     }
     if (found == NULL) {
         return false;
@@ -89,7 +97,7 @@ static bool read_title(struct walk *walk, const char *text, const char *place, b
     bool is_stamp = is_label && (sheet_find(word, MSG_SHEET_MADE_ON) != NULL ||
                                  sheet_find(word, MSG_ROLE_OTHER) != NULL);
     bool says_place = !is_stamp && whereabouts_read(walk->import, word, &pending->place);
-    bool says_class = read_title_class(walk, word, place, is_counted);
+    bool says_class = read_title_class(walk, text, place, is_counted);
     bool is_skipped =
         !is_label && !is_counted && sheet_find(word, MSG_TITLE_NOT_ALL) == NULL &&
         (sheet_find(word, MSG_CELL_DEPARTED) != NULL || sheet_find(word, MSG_TITLE_STAFF) != NULL);
@@ -117,6 +125,34 @@ static bool read_title_row(struct walk *walk, size_t row)
         }
     }
     return is_understood;
+}
+
+/* Tables side by side can each have a title of their own: 一单元 and 二单元. */
+static void read_titles_abreast(struct walk *walk, size_t row)
+{
+    struct whereabouts own[TABLES_ABREAST_MAX] = {{0}};
+    size_t named = 0, left = 0;
+    for (size_t i = 0; i < walk->header.n && walk->header.n > 1; i++) {
+        const struct people_table *table = walk->header.tables[i];
+        bool is_named = false;
+        for (size_t column = left; column < table->right; column++) {
+            struct cell_text word;
+            struct cell cell = sheet_cell(walk->sheet, row, column);
+            if (!cell.is_merged &&
+                whereabouts_read(walk->import, sheet_word_in(&word, cell.text), &own[i])) {
+                is_named = true;
+            }
+        }
+        named += is_named;
+        left = table->right;
+    }
+    for (size_t i = 0; i < walk->header.n && named > 0; i++) {
+        if (named == walk->header.n) {
+            whereabouts_follow(&walk->abreast[i], &own[i]);
+        } else {
+            walk->abreast[i] = (struct whereabouts){0};
+        }
+    }
 }
 
 static void apply_titles(struct walk *walk)
@@ -287,6 +323,19 @@ static void resolve_dittos(const struct walk *walk, size_t row, const struct peo
     }
 }
 
+/* 同户籍地 stands for the registered address in the same row. */
+static void resolve_registered(const struct sheet_row *row, const struct people_table *table)
+{
+    struct cell_text word;
+    struct cell registered = sheet_cell(row->sheet, row->row, (size_t)table->registered);
+    if (registered.text[0] != '\0' &&
+        sheet_is_among(sheet_word_in(&word, row_cell(row, COLUMN_ADDRESS)),
+                       MSG_CELL_AS_REGISTERED)) {
+        row->sheet->cells[row->row * row->sheet->columns + (size_t)row->at[COLUMN_ADDRESS]] =
+            registered;
+    }
+}
+
 /* Whether the row says that its person belongs to the household above. */
 static bool continues_household(const struct sheet_row *row, const struct people_table *table)
 {
@@ -357,7 +406,12 @@ static size_t take_header(struct walk *walk, size_t row)
         walk->import->people->headers++;
         people_header_read(walk->import, walk->sheet, row, true, &walk->header);
         walk->above = 0;
+        memset(walk->abreast, 0, sizeof walk->abreast);
     }
+    for (size_t title = walk->first_title; title < row; title++) {
+        read_titles_abreast(walk, title);
+    }
+    walk->first_title = header.row + 1;
     apply_titles(walk);
     return header.row;
 }
@@ -375,7 +429,10 @@ static bool read_line(struct walk *walk, size_t line)
         if (kind == LINE_EXAMPLE || (kind == LINE_TITLE && !read_title_row(walk, line))) {
             row_remark(&lone, 0, MSG_CELL_LINE_SKIPPED);
         }
-        walk->above = kind == LINE_TITLE ? 0 : walk->above;
+        if (kind == LINE_TITLE) {
+            walk->above = 0;
+            read_titles_abreast(walk, line);
+        }
         if (kind != LINE_ENTRY) {
             continue;
         }
@@ -383,12 +440,16 @@ static bool read_line(struct walk *walk, size_t line)
         walk->import->people->rows++;
         apply_titles(walk);
         if (!walk->titles.is_skipped) {
+            struct people_titles titles = walk->titles;
+            whereabouts_follow(&titles.place, &walk->abreast[i]);
             resolve_dittos(walk, line, table);
+            resolve_registered(&row, table);
             fill_address(walk, &row, table);
-            people_row_read(&row, table, &walk->titles);
+            people_row_read(&row, table, &titles);
         }
     }
     walk->above = is_entry ? line : walk->above;
+    walk->first_title = is_entry ? line + 1 : walk->first_title;
     return is_entry;
 }
 

@@ -20,7 +20,8 @@ enum people_field {
     FIELD_NOTE = FIELDS,
     FIELD_TICK,
     FIELD_DEPARTED,
-    FIELD_DOOR, /* 户号, which is a room or the number of a household */
+    FIELD_PRESENT, /* 是否健在 */
+    FIELD_DOOR,    /* 户号, which is a room or the number of a household */
     FIELD_NONE
 };
 
@@ -51,9 +52,11 @@ struct people_table {
     struct party parties[TABLE_PARTIES_MAX];
     size_t n;
     const struct party *main; /* the person whom a row is about */
+    int registered;           /* the column of the registered address (户籍地址), or -1 */
     struct table_column {
         enum people_field field;
         const char *class_id; /* of FIELD_TICK */
+        bool is_unknown;      /* nothing is known of it but that it is not about a relative */
     } columns[SPREADSHEET_COLUMNS_MAX];
 };
 
@@ -92,6 +95,8 @@ const struct hardship *people_class_called(const struct import *import, const ch
 /* Finds the longest name of a class within a text, and returns what follows it, or NULL. */
 const char *people_class_within(const struct import *import, const struct hardship *hardship,
                                 const char *word, bool *is_full_name);
+/* The class whose short English name is a whole word of the text, or NULL. */
+const struct hardship *people_class_among_words(const struct import *import, const char *text);
 /* Adds the residents of a row to import->people. */
 void people_row_read(const struct sheet_row *row, const struct people_table *table,
                      const struct people_titles *titles);

@@ -1,5 +1,6 @@
 /* Reads the residents of one row. A row can list a whole household, and it can list people who do
  * not live there: an owner who lets the flat, or someone who has died. */
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -75,8 +76,30 @@ const char *people_class_within(const struct import *import, const struct hardsh
     return rest;
 }
 
-static bool mentions_class(const struct import *import, const char *word)
+const struct hardship *people_class_among_words(const struct import *import, const char *text)
 {
+    enum { WORD_SIZE = 40 };
+    while (*text != '\0') {
+        char word[WORD_SIZE];
+        size_t len = 0;
+        for (; (unsigned char)*text < 0x80 && isalpha((unsigned char)*text); text++) {
+            word[len] = (char)tolower((unsigned char)*text);
+            len += len + 1 < sizeof word;
+        }
+        word[len] = '\0';
+        const struct hardship *hardship = people_class_called(import, word);
+        if (hardship != NULL) {
+            return hardship;
+        }
+        text += len == 0;
+    }
+    return NULL;
+}
+
+static bool mentions_class(const struct import *import, const char *text)
+{
+    struct cell_text to;
+    const char *word = sheet_word_in(&to, text);
     bool unused = false;
     for (size_t i = 0; i < catalogue_len(import->catalogue, CONTENT_HARDSHIP); i++) {
         if (people_class_within(import, &catalogue_hardships(import->catalogue)[i], word,
@@ -84,7 +107,8 @@ static bool mentions_class(const struct import *import, const char *word)
             return true;
         }
     }
-    return people_class_called(import, word) != NULL;
+    return people_class_called(import, word) != NULL ||
+           people_class_among_words(import, text) != NULL;
 }
 
 static const char *classes_expected(struct import *import)
@@ -202,6 +226,11 @@ static const char *take_name(const struct sheet_row *row)
         row_remark(row, FIELD_NAME, MSG_CELL_NO_RESIDENT);
         return "";
     }
+    if (sheet_find(word, MSG_CELL_MASKED) != NULL || sheet_ends(word, MSG_CELL_KIN) > 0 ||
+        ((unsigned char)word[0] >= 0x80 && people_class_called(row->import, word) != NULL)) {
+        row_mistake(row, FIELD_NAME, IT(row->import, MSG_CELL_REAL_NAME));
+        return "";
+    }
     const char *name = row_name(row, FIELD_NAME);
     if (bracket == NULL || name[0] == '\0') {
         return name;
@@ -277,7 +306,15 @@ static void take_contact(const struct sheet_row *row, const struct people_table 
     for (size_t i = 0; i < table->n && out->contact[0] == '\0' && out->contact_phone[0] == '\0';
          i++) {
         struct sheet_row view = row_with(row, table->parties[i].at);
-        if (table->parties[i].role == PARTY_CONTACT) {
+        struct cell_text word;
+        if (table->parties[i].role != PARTY_CONTACT) {
+            continue;
+        }
+        const char *name = sheet_word_in(&word, row_cell(&view, FIELD_NAME));
+        if (((unsigned char)name[0] >= 0x80 && sheet_find(name, MSG_CELL_DEPARTED) != NULL) ||
+            sheet_is_among(name, MSG_CELL_DEPARTED) || sheet_is_among(name, MSG_CELL_NO_SPOUSE)) {
+            row_remark(&view, FIELD_NAME, MSG_CELL_CONTACT_DEPARTED);
+        } else {
             out->contact = row_name(&view, FIELD_NAME);
             out->contact_phone = take_phone(&view);
         }
@@ -344,12 +381,36 @@ static enum use read_note(const struct sheet_row *view, const struct people_tabl
         return USE_NOBODY;
     }
     bool is_let = sheet_is_among(word, MSG_CELL_LET);
-    if (has_departed || (is_let && table->main->role != PARTY_OWNER)) {
+    if (has_departed || sheet_find(word, MSG_CELL_AWAY) != NULL ||
+        (is_let && table->main->role != PARTY_OWNER)) {
         row_remark(view, 0, MSG_CELL_NOTE_DOUBT);
-    } else if (mentions_class(view->import, word)) {
+    } else if (mentions_class(view->import, row_cell(view, 0))) {
         row_remark(view, 0, MSG_CELL_NOTE_CLASS);
     }
     return is_let ? USE_LET : USE_LIVED_IN;
+}
+
+/* A column with an unknown heading, such as 停发原因, can still say that the person has gone. */
+static void tell_unknown(const struct sheet_row *view)
+{
+    struct cell_text text;
+    const char *word = sheet_word_in(&text, cell_at(view, view->at[0]).text);
+    if (sheet_find(word, MSG_CELL_DEPARTED) != NULL || sheet_find(word, MSG_CELL_AWAY) != NULL) {
+        row_remark(view, 0, MSG_CELL_NOTE_DOUBT);
+    }
+}
+
+static void tell_unread_cells(const struct sheet_row *row, const struct people_table *table)
+{
+    for (int i = (int)table->left; i < (int)table->right; i++) {
+        struct sheet_row view = row_with(row, &i);
+        if (cell_at(row, i).has_comment) {
+            row_remark(&view, 0, MSG_CELL_COMMENT);
+        }
+        if (table->columns[i].is_unknown) {
+            tell_unknown(&view);
+        }
+    }
 }
 
 static enum use read_notes(const struct sheet_row *row, const struct people_table *table)
@@ -360,7 +421,12 @@ static enum use read_notes(const struct sheet_row *row, const struct people_tabl
         if (table->columns[i].field == FIELD_DEPARTED && !says_no(&view)) {
             row_remark(&view, 0, MSG_CELL_NO_RESIDENT);
             use = USE_NOBODY;
-        } else if (table->columns[i].field == FIELD_NOTE) {
+        } else if (table->columns[i].field == FIELD_PRESENT && row_cell(&view, 0)[0] != '\0' &&
+                   says_no(&view)) {
+            row_remark(&view, 0, MSG_CELL_NOT_PRESENT);
+            use = USE_NOBODY;
+        } else if (table->columns[i].field == FIELD_NOTE ||
+                   table->columns[i].field == FIELD_PRESENT) {
             enum use said = read_note(&view, table);
             use = said > use ? said : use;
         }
@@ -485,6 +551,7 @@ void people_row_read(const struct sheet_row *row, const struct people_table *tab
     if (use == USE_NOBODY || tell_nameless(row, table)) {
         return;
     }
+    tell_unread_cells(row, table);
     for (const struct party *party = table->parties; party < table->parties + table->n; party++) {
         struct sheet_row view = row_with(row, resident_columns(row, table, party, use));
         struct person_details details = details_none;

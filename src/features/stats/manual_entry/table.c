@@ -17,6 +17,7 @@ struct sum {
 struct told {
     const char *words[TOLD_MOST];
     size_t n;
+    bool has_more; /* there was no room for some */
 };
 
 struct table {
@@ -39,6 +40,8 @@ static bool tell_once(struct told *told, const char *word)
     }
     if (told->n < TOLD_MOST) {
         told->words[told->n++] = word;
+    } else {
+        told->has_more = true;
     }
     return true;
 }
@@ -47,8 +50,11 @@ static void remark(struct table *t, const struct told *told, enum msg msg)
 {
     struct import *import = t->import;
     if (told->n > 0) {
-        import_tell(import, IMPORT_REMARK, t->layout.sheet->name,
-                    IF(import, msg, text_join(import->arena, import->lang, told->words, told->n)));
+        const char *list = text_join(import->arena, import->lang, told->words, told->n);
+        if (told->has_more) {
+            list = IF(import, MSG_IMPORT_AND_OTHERS, list, text_number(import->arena, TOLD_MOST));
+        }
+        import_tell(import, IMPORT_REMARK, t->layout.sheet->name, IF(import, msg, list));
     }
 }
 

@@ -8,6 +8,8 @@ import zipfile
 from pathlib import Path
 
 from openpyxl import Workbook
+from openpyxl.comments import Comment
+from openpyxl.formatting.rule import FormulaRule
 from openpyxl.styles import Font
 
 HERE = Path(__file__).parent
@@ -319,3 +321,23 @@ write_xlsx("32-name-partly-struck.xlsx", """
     赵松柏|纺机新村3-2-301
     """)
 write_runs("32-name-partly-struck.xlsx", {"赵松柏": [("赵松柏", 1), ("钱桂香", 0)]})
+
+book = new_book()
+sheet = add_sheet(book, "Sheet1", """
+    姓名|住址|核销
+    赵松柏|纺机新村3-2-301|
+    钱桂香|纺机新村3-2-302|#1
+    """)
+sheet.conditional_formatting.add("B2", FormulaRule(formula=["$C2=1"], font=Font(bold=True)))
+sheet.conditional_formatting.add("A3", FormulaRule(formula=["$C3=1"], font=Font(strike=True)))
+sheet["A2"].comment = Comment("2026年5月已去世", "")
+book.save(HERE / "33-rules-and-comments.xlsx")
+
+book = new_book()
+for month, phone in (("1月", "13900000101"), ("2月", "13900000111")):
+    add_sheet(book, month, f"""
+        姓名|住址|电话
+        赵松柏|纺机新村3-2-301|{phone}
+        钱桂香|纺机新村3-2-302|13900000102
+        """)
+book.save(HERE / "34-sheets-that-differ.xlsx")
