@@ -26,6 +26,7 @@
 #include "hub/recorder.h"
 #include "hub/repairer.h"
 #include "hub/routes.h"
+#include "hub/sender.h"
 #include "hub/shell.h"
 #include "hub/tls/tls.h"
 #include "hub/tls/tls_counter.h"
@@ -163,6 +164,7 @@ struct running {
     struct door *door;
     struct counter_port port;
     struct recorder *recorder;
+    struct sender *sender;
     struct repairer *repairer; /* NULL if there is nothing to repair */
     struct examiner *examiner;
     bool is_shell_running;
@@ -269,6 +271,38 @@ static enum status listen_everywhere(const struct settings *settings, struct run
     return status;
 }
 
+static enum status start_threads(struct hub_data *data, const struct settings *settings,
+                                 const struct env *env, struct running *out, char *why,
+                                 size_t why_size)
+{
+    bool needs_repair = jot_repair_is_needed(data->store);
+    enum status status = shell_start(out->shell);
+    if (status != OK) {
+        snprintf(why, why_size, "the writer's thread cannot be started");
+        return status;
+    }
+    out->is_shell_running = true;
+    status = sender_start(out->sender);
+    if (status != OK) {
+        snprintf(why, why_size, "the sender's thread cannot be started");
+        return status;
+    }
+    if (needs_repair && repairer_start(out->shell, &data->keys, &out->repairer) != OK) {
+        LOG_WARN("the repair of contact keys cannot begin; it is tried at the next start");
+    }
+    status = recorder_start(settings->db, env, &out->recorder);
+    if (status != OK) {
+        snprintf(why, why_size, "the journal's thread cannot be started");
+        return status;
+    }
+    status = examiner_start(&(struct examiner_setup){.db_path = settings->db, .env = env},
+                            &out->examiner);
+    if (status != OK) {
+        snprintf(why, why_size, "the examiner's thread cannot be started");
+    }
+    return status;
+}
+
 static enum status running_start(struct hub_data *data, const struct settings *settings,
                                  const struct env *env, struct running *out, char *why,
                                  size_t why_size)
@@ -288,7 +322,12 @@ static enum status running_start(struct hub_data *data, const struct settings *s
     }
     census_job_attach(&out->census, out->hub, out->readers);
     shell_init(out->hub, data->store, env, &shell_limits_usual, &out->shell);
-    routes_init(out->hub, out->shell, out->readers, data->reader, env, &out->routes);
+    status = sender_init(out->shell, &data->keys, env, settings->db, &out->sender);
+    if (status != OK) {
+        snprintf(why, why_size, "no more files can be opened");
+        return status;
+    }
+    routes_init(out->hub, out->shell, out->readers, out->sender, data->reader, env, &out->routes);
     /* Before the writer's thread has the store. */
     if (settings->has_tls) {
         status = open_tls(data, settings, env, out, why, why_size);
@@ -297,28 +336,8 @@ static enum status running_start(struct hub_data *data, const struct settings *s
     if (status != OK) {
         return status;
     }
-    bool needs_repair = jot_repair_is_needed(data->store);
-    status = shell_start(out->shell);
-    if (status != OK) {
-        snprintf(why, why_size, "the writer's thread cannot be started");
-        return status;
-    }
-    out->is_shell_running = true;
-    if (needs_repair && repairer_start(out->shell, &data->keys, &out->repairer) != OK) {
-        LOG_WARN("the repair of contact keys cannot begin; it is tried at the next start");
-    }
-    status = recorder_start(settings->db, env, &out->recorder);
-    if (status != OK) {
-        snprintf(why, why_size, "the journal's thread cannot be started");
-        return status;
-    }
-    status = examiner_start(&(struct examiner_setup){.db_path = settings->db, .env = env},
-                            &out->examiner);
-    if (status != OK) {
-        snprintf(why, why_size, "the examiner's thread cannot be started");
-        return status;
-    }
-    return listen_everywhere(settings, out, why, why_size);
+    status = start_threads(data, settings, env, out, why, why_size);
+    return status == OK ? listen_everywhere(settings, out, why, why_size) : status;
 }
 
 /* What is queued is done, what is held answered, and the answers are out before the end. */
@@ -331,6 +350,7 @@ static void running_end(struct running *running)
             http_stop(listeners[i]);
         }
     }
+    sender_stop(running->sender);
     if (running->is_shell_running) {
         shell_stop(running->shell);
         shell_join(running->shell);
@@ -352,6 +372,7 @@ static void running_end(struct running *running)
     door_destroy(running->door);
     counter_destroy(running->counter);
     tls_counter_close(running->port.tls);
+    sender_destroy(running->sender);
     shell_destroy(running->shell);
     hub_close(running->hub);
     recorder_end(running->recorder);
