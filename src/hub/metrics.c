@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/fleet/trouble.h"
 #include "core/store/fleet.h"
+#include "features/notifications/channel.h"
 
 static void put_head(struct buf *out, const char *name, const char *type, const char *help)
 {
@@ -71,6 +72,32 @@ static void put_answers(struct buf *out, const struct http_counts *counts)
     for (int i = 1; i < HTTP_CLASSES; i++) {
         buf_printf(out, "yizhan_http_answers_total{class=\"%dxx\"} %" PRIu64 "\n", i,
                    counts->answers[i]);
+    }
+}
+
+static void put_sender(struct buf *out, const struct sender_figures *sender)
+{
+    put_head(out, "message_tries_total", "counter", "Tries to send, by service and outcome.");
+    for (int kind = 0; kind < MESSAGING_KIND_COUNT; kind++) {
+        for (int outcome = 0; outcome < MESSAGING_OUTCOME_COUNT; outcome++) {
+            buf_printf(out, "yizhan_message_tries_total{kind=\"%s\",outcome=\"%s\"} %" PRIu64 "\n",
+                       messaging_kind_name((enum messaging_kind)kind),
+                       messaging_outcome_name((enum messaging_outcome)outcome),
+                       sender->tries[kind][outcome]);
+        }
+    }
+    put_one(out, "messages_under_way", "gauge", "Messages that wait for a service's answer.",
+            (int64_t)sender->under_way);
+}
+
+static void put_channels(struct buf *out, struct arena *arena, struct store *reader)
+{
+    struct channel *channels = NULL;
+    size_t n = channel_list(reader, NULL, arena, &channels);
+    put_head(out, "channel_failing", "gauge", "1 while a channel cannot deliver its messages.");
+    for (size_t i = 0; i < n; i++) {
+        buf_printf(out, "yizhan_channel_failing{channel=\"%s\",kind=\"%s\"} %d\n", channels[i].id,
+                   messaging_kind_name(channels[i].kind), channels[i].failing_since != 0);
     }
 }
 
@@ -171,8 +198,8 @@ static void put_kiosks(struct buf *out, struct arena *arena, struct store *reade
 }
 
 const char *metrics_text(struct arena *arena, struct store *reader, struct op_tally *tally,
-                         const struct shell_figures *shell, const struct http_counts *counts,
-                         instant now)
+                         const struct shell_figures *shell, const struct sender_figures *sender,
+                         const struct http_counts *counts, instant now)
 {
     struct gauges figures;
     if (gauges_tally_ops(reader, tally) != OK || gauges_read(reader, now, &figures) != OK) {
@@ -182,6 +209,8 @@ const char *metrics_text(struct arena *arena, struct store *reader, struct op_ta
     put_ops(&out, tally);
     put_answers(&out, counts);
     put_shell(&out, shell);
+    put_sender(&out, sender);
+    put_channels(&out, arena, reader);
     put_figures(&out, &figures);
     put_kiosks(&out, arena, reader, now);
     const char *text = arena_strndup(arena, out.data, out.len);

@@ -9,6 +9,7 @@
 #include "base/instant.h"
 #include "core/store/gauges.h"
 #include "core/store/store.h"
+#include "hub/sender.h"
 #include "hub/shell.h"
 
 enum { HTTP_CLASSES = 6 }; /* answers by the status's first digit */
@@ -20,7 +21,7 @@ struct http_counts {
 /* tally is carried from one call to the next, so that each goes over new ops only. NULL when the
  * database does not answer. */
 const char *metrics_text(struct arena *arena, struct store *reader, struct op_tally *tally,
-                         const struct shell_figures *shell, const struct http_counts *counts,
-                         instant now);
+                         const struct shell_figures *shell, const struct sender_figures *sender,
+                         const struct http_counts *counts, instant now);
 
 #endif

@@ -28,6 +28,7 @@ struct routes {
     struct hub *hub;
     struct shell *shell;
     struct readers *readers;
+    struct sender *sender;
     const struct env *env;
     const char *tls_word; /* NULL: no TLS of our own */
     struct door *door;    /* NULL: no pages for the counter */
@@ -197,7 +198,9 @@ static void handle_metrics(struct routes *routes, struct http_request *request)
     }
     struct shell_figures figures;
     shell_read_figures(routes->shell, &figures);
-    const char *text = metrics_text(&routes->arena, routes->reader, &routes->tally, &figures,
+    struct sender_figures sent;
+    sender_read_figures(routes->sender, &sent);
+    const char *text = metrics_text(&routes->arena, routes->reader, &routes->tally, &figures, &sent,
                                     &counts, routes->env->wall(routes->env->ctx));
     if (text == NULL) {
         answer_text(routes, request, 503, "the database does not answer\n");
@@ -411,12 +414,14 @@ static void handle_alone(void *ctx, struct http_request *request)
 }
 
 void routes_init(struct hub *hub, struct shell *shell, struct readers *readers,
-                 struct store *reader, const struct env *env, struct routes **out)
+                 struct sender *sender, struct store *reader, const struct env *env,
+                 struct routes **out)
 {
     struct routes *routes = xalloc(sizeof *routes);
     routes->hub = hub;
     routes->shell = shell;
     routes->readers = readers;
+    routes->sender = sender;
     routes->reader = reader;
     routes->env = env;
     pthread_mutex_init(&routes->pages, NULL);

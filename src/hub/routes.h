@@ -20,6 +20,7 @@
 #include "core/store/store.h"
 #include "hub/http/http.h"
 #include "hub/readers.h"
+#include "hub/sender.h"
 #include "hub/shell.h"
 
 /* A request's body. Room for the largest op: its bytes are doubled by hexadecimal (the box) and at
@@ -32,7 +33,8 @@ struct routes;
 
 /* All outlive the routes; reader is a STORE_READ_ONLY store for the HTTP shims' threads alone. */
 void routes_init(struct hub *hub, struct shell *shell, struct readers *readers,
-                 struct store *reader, const struct env *env, struct routes **out);
+                 struct sender *sender, struct store *reader, const struct env *env,
+                 struct routes **out);
 /* What /v1/tls answers (service/sync/line.h); outlives the routes. Before anybody asks. */
 void routes_set_tls_word(struct routes *routes, const char *word);
 /* While this is set, /healthz answers 503. Any thread. */

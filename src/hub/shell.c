@@ -47,7 +47,9 @@ struct shell {
     struct store *store;
     const struct env *env;
     struct shell_limits limits;
-    pthread_mutex_t sessions; /* what hub_prove and hub_step share */
+    pthread_mutex_t sessions;                        /* what hub_prove and hub_step share */
+    void (*observe)(void *ctx, struct store *store); /* NULL: nobody observes */
+    void *observe_ctx;
 
     struct thread thread;
     struct job_list queue; /* protected by the thread's mutex, as are the next seven */
@@ -270,6 +272,9 @@ static void step_once(struct shell *shell, const struct job_list *fresh, bool is
     hub_step(shell->hub, &shell->arena, batch.requests, batch.len, batch.answers, &changed,
              &next_due);
     int64_t took_us = clock_us() - before_us;
+    if (shell->observe != NULL) {
+        shell->observe(shell->observe_ctx, shell->store);
+    }
     int64_t now = mono_ms(shell);
     bool has_failed = batch_finish(shell, &batch, now);
     if (shell->held.len > 0) {
@@ -408,6 +413,13 @@ void shell_init(struct hub *hub, struct store *store, const struct env *env,
     pthread_mutex_init(&shell->sessions, NULL);
     hub_set_lock(hub, &(struct sync_lock){&shell->sessions, take_sessions, release_sessions});
     *out = shell;
+}
+
+void shell_set_observer(struct shell *shell, void (*observe)(void *ctx, struct store *store),
+                        void *ctx)
+{
+    shell->observe = observe;
+    shell->observe_ctx = ctx;
 }
 
 enum status shell_start(struct shell *shell)
