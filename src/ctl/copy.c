@@ -22,6 +22,7 @@
 #include "ctl/age.h"
 #include "ctl/ctl.h"
 #include "ctl/sealed.h"
+#include "features/notifications/notification.h"
 #include "service/registry/features.h"
 
 struct restoring {
@@ -316,6 +317,9 @@ static int catch_up(struct restoring *r, struct store *store)
         age_put_against(store, r->journal, "the journal", &r->said);
     } else {
         buf_puts(&r->said, "there is no journal of the hub's later changes\n");
+    }
+    if (notification_note_restore(store, now) != OK) {
+        return ctl_fail(r->place.program, "%s cannot be written: make room for it", r->fresh);
     }
     bool goes_on = false;
     int exit_status = take_notes(r, store, now, &goes_on);

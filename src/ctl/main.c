@@ -6,6 +6,7 @@
 #include "base/log.h"
 #include "base/str.h"
 #include "base/version.h"
+#include "ctl/channel.h"
 #include "ctl/ctl.h"
 
 static const struct command {
@@ -42,7 +43,10 @@ static const struct command {
      ctl_changed},
     {"badge", "--id ID --name TEXT", "create a staff badge", ctl_badge},
     {"thing", "--group GROUP --last N", "print the codes for loan items", ctl_thing},
-    {"staff", "list|add|renew|end --db PATH", "list or manage staff accounts", ctl_staff},
+    {"staff", "list|add|renew|phone|end --db PATH", "list or manage staff accounts", ctl_staff},
+    {"channel", "list|add|set|test|remove [ID] --db PATH",
+     "manage the group robots, webhooks, texts and calls by which the hub reaches people",
+     ctl_channel},
     {"import", "FILE --db PATH --station ID",
      "import a table of residents, buildings, past events or figures", ctl_import},
     {"report", "[PAPER FILE] --db PATH --station ID [--months 2026-11]",

@@ -8,10 +8,12 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/member.h"
+#include "core/domain/phone.h"
 #include "core/staff/member.h"
 #include "ctl/ctl.h"
+#include "features/notifications/staff_phone.h"
 
-enum { DB, ID, NAME, ROLE, STATION, GRIDS, LEN };
+enum { DB, ID, NAME, ROLE, STATION, GRIDS, PHONE, LEN };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
@@ -25,15 +27,17 @@ static const struct program_option options[LEN] = {
     [GRIDS] = {"--grids", "IDS",
                "the grids whose requests the staff member handles, separated by spaces",
                OPTION_OPTIONAL},
+    [PHONE] = {"--phone", "NUMBER", "the number that the hub texts and calls; none removes it",
+               OPTION_OPTIONAL},
 };
 static const struct program program = {
     .name = "yizhanctl staff",
     .purpose = "Lists staff accounts. add creates an account, renew replaces a lost badge or a "
                "forgotten PIN,\n"
-               "and end closes an account.",
+               "phone changes the staff member's phone number, and end closes an account.",
     .options = options,
     .options_len = LEN,
-    .arguments = "list|add|renew|end",
+    .arguments = "list|add|renew|phone|end",
     .arguments_min = 1,
     .arguments_max = 1,
 };
@@ -45,9 +49,11 @@ static int list(struct ctl *ctl, const char *station)
     size_t n = member_list(ctl->store, station != NULL ? station : "", members, room);
     for (size_t i = 0; i < n && i < room; i++) {
         const struct member *member = &members[i];
-        printf("%s %s, %s of %s%s%s%s\n", member->id, member->name, member_role_word(member->role),
+        printf("%s %s, %s of %s%s%s%s%s\n", member->id, member->name,
+               member_role_word(member->role),
                member->station[0] != '\0' ? member->station : "every station",
                member->grids[0] != '\0' ? ", grids " : "", member->grids,
+               staff_phone_is_known(ctl->store, member->id) ? ", has a phone number" : "",
                member->is_active ? "" : ", ended");
     }
     if (n == 0) {
@@ -221,9 +227,45 @@ static int end(struct ctl *ctl, const char *id)
     return exit_status;
 }
 
+static int set_phone(struct ctl *ctl, const char *id, const char *phone)
+{
+    struct member member;
+    struct verdict verdict;
+    bool removes = str_equal(phone, "none");
+    if (!member_find(ctl->store, id, &member) || !member.is_active) {
+        return ctl_fail(&program, "there is no active staff account %s", id);
+    }
+    enum status status = staff_phone_set(ctl->store, id, removes ? "" : phone, &verdict);
+    if (status != OK || verdict.code != VERDICT_ACCEPTED) {
+        return ctl_fail(&program, "the phone number was not saved: %s",
+                        status == ERR_NOT_FOUND
+                            ? "start the hub once, then use yizhanctl staff phone"
+                        : status != OK ? status_text(status)
+                                       : reason_word(verdict.reason));
+    }
+    printf("the phone number of %s is %s\n", member.name, removes ? "removed" : "saved");
+    return EXIT_SUCCESS;
+}
+
+static int run(struct ctl *ctl, const char *word, const char *const *values)
+{
+    if (str_equal(word, "list")) {
+        return list(ctl, values[STATION]);
+    }
+    if (str_equal(word, "end")) {
+        return end(ctl, values[ID]);
+    }
+    int exit_status = str_equal(word, "add")     ? add(ctl, values)
+                      : str_equal(word, "renew") ? renew(ctl, values)
+                                                 : EXIT_SUCCESS;
+    return exit_status == EXIT_SUCCESS && values[PHONE] != NULL
+               ? set_phone(ctl, values[ID], values[PHONE])
+               : exit_status;
+}
+
 int ctl_staff(int argc, char **argv)
 {
-    static const char *const words[] = {"list", "add", "renew", "end"};
+    static const char *const words[] = {"list", "add", "renew", "phone", "end"};
     const char *values[LEN] = {NULL};
     const char *arguments[2];
     struct ctl ctl = {0};
@@ -236,20 +278,22 @@ int ctl_staff(int argc, char **argv)
         what++;
     }
     if (what == sizeof words / sizeof words[0]) {
-        return options_complain(&program, "“%s”: expected list, add, renew or end", arguments[0]);
+        return options_complain(&program, "“%s”: expected list, add, renew, phone or end",
+                                arguments[0]);
     }
     if (what > 0 && (values[ID] == NULL || !id_is_good(values[ID]))) {
         return options_complain(&program,
                                 "%s needs --id ID, made of a-z, 0-9 and -, at most %d characters",
                                 words[what], CONTENT_NAME_MAX);
     }
+    if (values[PHONE] != NULL ? !str_equal(values[PHONE], "none") && !phone_is_whole(values[PHONE])
+                              : str_equal(words[what], "phone")) {
+        return options_complain(&program, "--phone: expected a whole phone number, or none");
+    }
     int exit_status = ctl_open(&ctl, &program, values[DB], CTL_MUST_EXIST,
                                what == 0 ? STORE_READ_ONLY : STORE_READ_WRITE);
     if (exit_status == EXIT_SUCCESS) {
-        exit_status = what == 0   ? list(&ctl, values[STATION])
-                      : what == 1 ? add(&ctl, values)
-                      : what == 2 ? renew(&ctl, values)
-                                  : end(&ctl, values[ID]);
+        exit_status = run(&ctl, words[what], values);
     }
     ctl_close(&ctl);
     return exit_status;

@@ -10,6 +10,7 @@
 #include "core/store/examine.h"
 #include "core/store/fleet.h"
 #include "core/store/gauges.h"
+#include "ctl/channel.h"
 #include "ctl/ctl.h"
 
 static void print_vitals(const struct vitals *vitals)
@@ -138,6 +139,7 @@ static int print_status(const struct program *program, struct ctl *ctl)
     for (size_t i = 0; i < figures.staff_len; i++) {
         printf("staff %-12s %" PRId64 "\n", figures.staff[i].kind, figures.staff[i].items);
     }
+    ctl_print_channels(ctl, false);
     printf("terminals        contact without an op is noted every ten minutes\n");
     fleet_each(ctl->store, print_kiosk, ctl);
     print_ops(&tally);

@@ -58,7 +58,8 @@ struct ledger_deed {
     const char *said; /* one sentence that tells what was done */
 };
 
-enum ledger_input_kind { LEDGER_NO_INPUT, LEDGER_TEXT, LEDGER_NUMBER, LEDGER_PHONE };
+/* LEDGER_SECRET is for browsers only: a text that is hidden and never shown again. */
+enum ledger_input_kind { LEDGER_NO_INPUT, LEDGER_TEXT, LEDGER_NUMBER, LEDGER_PHONE, LEDGER_SECRET };
 /* The page asks for one thing, by its title and line; of its parts only a first note is shown. */
 struct ledger_input {
     enum ledger_input_kind kind;

@@ -136,7 +136,7 @@ const char *channel_open(struct store *store, const struct hub_keys *keys,
     return NULL;
 }
 
-json_t *channel_account_json(const struct messaging_account *account)
+static json_t *make_account(const struct messaging_account *account)
 {
     const char *const values[ACCOUNT_FIELDS] = {
         account->url,          account->call_url,  account->secret,
@@ -172,7 +172,7 @@ enum status channel_add(struct store *store, const struct channel_setup *setup, 
     json_t *body = make_body(setup);
     json_object_set_new(body, "service", json_string(messaging_kind_name(setup->account.kind)));
     json_object_set_new(body, "station", json_string(setup->station != NULL ? setup->station : ""));
-    return sealed_submit(store, OP_CHANNEL_ADD, body, channel_account_json(&setup->account), out);
+    return sealed_submit(store, OP_CHANNEL_ADD, body, make_account(&setup->account), out);
 }
 
 enum status channel_set_templates(struct store *store, const struct channel_setup *setup,

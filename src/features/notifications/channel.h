@@ -6,7 +6,7 @@
  *                      service is the same. The envelope has the fields of messaging_account.
  *   channel_templates  channel [text{…}] [call{…}] [cap] [by]
  *                      `text` and `call` map template names to the provider's ids; "" removes one.
- *   channel_test       channel [by]   Queues a test message. A provider sends it to `by`.
+ *   channel_test       channel [way] [by]   Queues a test message, which a provider sends to `by`.
  *   channel_remove     channel [by] */
 #ifndef FEATURES_NOTIFICATIONS_CHANNEL_H
 #define FEATURES_NOTIFICATIONS_CHANNEL_H
@@ -18,8 +18,6 @@
 #include "core/domain/member.h"
 #include "core/store/store.h"
 #include "lib/messaging/messaging.h"
-
-struct json_t;
 
 enum { CHANNEL_ID_MAX = 40, CHANNEL_CAP_USUAL = 200, CHANNEL_CAP_MAX = 100000 };
 
@@ -52,8 +50,6 @@ const char *channel_template_id(struct store *store, const char *channel, enum m
 const char *channel_open(struct store *store, const struct hub_keys *keys,
                          const struct channel *channel, struct arena *arena,
                          struct messaging_account *out);
-/* The envelope of a channel_add op, for the caller to release. */
-struct json_t *channel_account_json(const struct messaging_account *account);
 
 bool channel_id_is_valid(const char *id);
 bool channel_template_id_is_valid(const char *id);

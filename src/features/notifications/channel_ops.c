@@ -3,8 +3,10 @@
 
 #include "base/str.h"
 #include "core/staff/right.h"
+#include "features/notifications/pages.h"
 #include "features/notifications/rows.h"
 #include "features/notifications/sealed.h"
+#include "features/notifications/trial.h"
 
 static const char *channel_of(const struct application *a)
 {
@@ -164,6 +166,14 @@ static void drop_orphans(struct store *store, const char *channel, instant now)
 static void heard(struct application *a)
 {
     instant now = a->context->arrived_at;
+    struct channel channel;
+    if (a->kind == OP_CHANNEL_TEST && channel_find(a->store, channel_of(a), &channel)) {
+        /* The manager may just have mended something, and should not wait for a back-off. */
+        db_run(a->store->db,
+               "UPDATE channel_health SET paused_until = alarms_paused_until WHERE channel = ?1",
+               "s", channel.id);
+        trial_queue(a, &channel);
+    }
     if (a->kind == OP_CHANNEL_ADD || a->kind == OP_CHANNEL_REMOVE) {
         db_run(a->store->db, "DELETE FROM channel_health WHERE channel = ?1", "s", channel_of(a));
         drop_orphans(a->store, channel_of(a), now);
@@ -188,4 +198,4 @@ static const struct derived_row derived[] = {
 };
 static const struct due_kind due[] = {{ROWS_DUE_KIND, rows_tidy}, {0}};
 const struct mechanism mechanism_channel = {
-    .ops = ops, .derived = derived, .due = due, .heard = heard};
+    .ops = ops, .derived = derived, .due = due, .ledger = &message_pages, .heard = heard};

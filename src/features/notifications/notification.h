@@ -92,6 +92,7 @@ size_t notification_list(struct store *store, const char *topic, const char *ref
 /* At most `max` of a station's messages whose row is below `before`, newest first. */
 size_t notification_list_station(struct store *store, const char *station, int64_t before,
                                  size_t max, struct arena *arena, struct notification_entry **out);
+int64_t notification_count_queued(struct store *store, const char *channel);
 /* "queued", "sending" and so on; "post", "text" or "call". */
 const char *notification_state_name(enum notification_state state);
 const char *notification_way_name(enum messaging_way way);

@@ -280,3 +280,10 @@ size_t notification_list_station(struct store *store, const char *station, int64
                                  "si", station, before),
                         max, arena, out);
 }
+
+int64_t notification_count_queued(struct store *store, const char *channel)
+{
+    return db_int(store->db, 0,
+                  "SELECT count(*) FROM notification WHERE state = 'queued' AND channel = ?1", "s",
+                  channel);
+}

@@ -70,8 +70,10 @@ void channel_note_result(struct store *store, const char *id, const struct messa
 {
     struct channel channel;
     bool is_own = false;
-    if (result->outcome == MESSAGING_REJECTED || !channel_find(store, id, &channel) ||
-        !rows_begin(store, &is_own)) {
+    /* A retry with a pause of its own is a provider's limit for one phone. */
+    bool is_about_message = result->outcome == MESSAGING_REJECTED ||
+                            (result->outcome == MESSAGING_RETRY && result->retry_after_s > 0);
+    if (is_about_message || !channel_find(store, id, &channel) || !rows_begin(store, &is_own)) {
         return;
     }
     bool was_failing = channel.failing_since != 0, is_sent = result->outcome == MESSAGING_SENT;

@@ -91,7 +91,7 @@ for (const form of [...document.forms].filter(one => permitOf(one) && one.queryS
 
 document.addEventListener("input", event => {
   const form = event.target.form;
-  if (!permitOf(form)) return;
+  if (!permitOf(form) || event.target.type === "password") return;
   chooseOwn(event.target);
   sessionStorage.setItem(copyName(form), JSON.stringify({at: Date.now(), fields: encode(form)}));
   unsaved.add(form);

@@ -21,17 +21,26 @@
 
 /* ---- pages ---- */
 
+static bool takes_digits(const struct ledger_input *input)
+{
+    return input->kind == LEDGER_NUMBER || input->kind == LEDGER_PHONE;
+}
+
 static void put_input(struct html *html, const struct studio_view *view,
                       const struct ledger_input *input)
 {
-    part_begin_form(html, view, input->kind == LEDGER_TEXT ? "write" : "write short");
+    part_begin_form(html, view, takes_digits(input) ? "write short" : "write");
     html_hidden(html, "input", input->name);
     buf_printf(&html->out, "<input name=\"text\" autofocus%s%s",
                input->is_optional ? "" : " required",
-               input->kind == LEDGER_TEXT ? "" : " inputmode=\"numeric\"");
+               takes_digits(input) ? " inputmode=\"numeric\"" : "");
     html_wrap(html, " aria-label=\"", view->outline.title, "\"");
     const char *unsent = draft_field(view->draft, "text", html->arena);
-    html_wrap(html, " value=\"", unsent[0] != '\0' ? unsent : input->text, "\"");
+    if (input->kind == LEDGER_SECRET) {
+        html_put(html, " type=\"password\" autocomplete=\"off\"");
+    } else {
+        html_wrap(html, " value=\"", unsent[0] != '\0' ? unsent : input->text, "\"");
+    }
     html_put(html, "><p class=\"hint\">");
     if (input->kind == LEDGER_TEXT) {
         html_msg_with(html, MSG_COUNTER_STUDIO_MOST, text_number(html->arena, input->most));
@@ -279,7 +288,7 @@ const char *ledger_deed_mark(struct arena *arena, const struct outline_part *par
 static void take_written(struct turn *turn, struct ledger_page *page)
 {
     char *text = form_take_pasted(turn->request->form, "text", false, turn->arena);
-    bool is_number = page->input.kind != LEDGER_TEXT;
+    bool is_number = takes_digits(&page->input);
     size_t len = 0;
     if (is_number) {
         utf8_tidy_typed(text);

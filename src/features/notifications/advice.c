@@ -1,0 +1,65 @@
+#include "features/notifications/advice.h"
+
+#include <string.h>
+
+#include "core/i18n/text.h"
+
+/* A code that ends with a star matches every code that begins like it. The first match counts. The
+ * services' codes do not collide, except for -1, which means the same in both that have it. */
+static const struct {
+    enum msg problem, remedy;
+    const char *codes;
+} causes[] = {
+#define CAUSE(name, codes)                                                                         \
+    {                                                                                              \
+        MSG_CHANNEL_PROBLEM_##name, MSG_CHANNEL_REMEDY_##name, codes                               \
+    }
+    CAUSE(NETWORK, "no_host no_connection no_tls connection_lost timeout"),
+    CAUSE(CERTIFICATE, "bad_certificate"),
+    CAUSE(LIBRARY, "no_libcurl"),
+    CAUSE(GONE, "http_410"),
+    CAUSE(URL, "93000 300005 400101 400102 400106 400013 19001 bad_url not_official garbage "
+               "http_3* http_404 http_405"),
+    CAUSE(GUARD, "310000 19021 19022 19024 bad_keyword"),
+    CAUSE(CLOCK, "InvalidTimeStamp* AuthFailure.SignatureExpire InternalError.RequestTime*"),
+    CAUSE(KEYS, "SignatureDoesNotMatch InvalidAccessKeyId* AuthFailure* Unauthorized* bad_secret "
+                "bad_region no_account http_401 http_403"),
+    CAUSE(MONEY, "isv.AMOUNT_NOT_ENOUGH isv.OUT_OF_SERVICE FailedOperation.InsufficientBalance*"),
+    CAUSE(TEMPLATE, "no_template isv.TEMPLATE_* isv.SMS_* isv.PARAM_* FailedOperation.Template* "
+                    "FailedOperation.Signature* InvalidParameterValue.Template*"),
+    CAUSE(THROTTLED, "45009 410100 130101 11232 http_429 Throttling* RequestLimitExceeded* "
+                     "LimitExceeded* isv.BUSINESS_LIMIT_CONTROL"),
+    CAUSE(SERVICE, "-1 http_5* http_408 isp.* InternalError* ServiceUnavailable"),
+    CAUSE(NUMBER, "no_number not_mobile bad_phone isv.MOBILE_NUMBER_ILLEGAL "
+                  "FailedOperation.PhoneNumber* InvalidParameterValue.IncorrectPhoneNumber "
+                  "InvalidParameterValue.CalledNumber*"),
+    CAUSE(CAP, "daily_cap"),
+    CAUSE(INTERRUPTED, "interrupted stopped restored"),
+    CAUSE(EXPIRED, "expired"),
+    CAUSE(REMOVED, "removed"),
+#undef CAUSE
+};
+
+static bool has_code(const char *codes, const char *code)
+{
+    for (const char *at = codes; *at != '\0'; at += strspn(at, " ")) {
+        size_t len = strcspn(at, "* ");
+        if (strncmp(at, code, len) == 0 && (at[len] == '*' || code[len] == '\0')) {
+            return true;
+        }
+        at += strcspn(at, " ");
+    }
+    return false;
+}
+
+struct advice advice_for(enum lang lang, const char *code)
+{
+    for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
+        if (has_code(causes[i].codes, code)) {
+            return (struct advice){text_get(lang, causes[i].problem),
+                                   text_get(lang, causes[i].remedy)};
+        }
+    }
+    return (struct advice){text_get(lang, MSG_CHANNEL_PROBLEM_OTHER),
+                           text_get(lang, MSG_CHANNEL_REMEDY_OTHER)};
+}

@@ -1,0 +1,306 @@
+/* The pages of a station's channels. All staff see their state, and the manager changes them. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "features/notifications/advice.h"
+#include "features/notifications/pages.h"
+#include "features/notifications/trial.h"
+
+enum { TESTS_SHOWN = 3, TEMPLATE_ID_MOST = 63, CAP_DIGITS = 6 };
+
+static const char *path_of(struct ledger_call *call, const struct channel *channel,
+                           const char *rest)
+{
+    return LP(call, MESSAGES_CHANNELS "/%s%s", channel->id, rest);
+}
+
+static const char *icon_of(enum messaging_kind kind)
+{
+    return messaging_kind_is_provider(kind) ? "sms" : kind == MESSAGING_WEBHOOK ? "globe" : "talk";
+}
+
+static const char *describe_scope(struct ledger_call *call, const struct channel *channel)
+{
+    return channel->station[0] != '\0'
+               ? LP(call, "%s", channel->id)
+               : LP(call, "%s · %s", channel->id, LT(call, MSG_CHANNEL_ALL_STATIONS));
+}
+
+/* ---- the list ---- */
+
+static void add_row(struct ledger_call *call, const struct channel *channel)
+{
+    bool is_failing = channel->failing_since != 0, has_sent = channel->sent_at != 0;
+    const char *line = describe_scope(call, channel);
+    ledger_add(call,
+               (struct outline_part){
+                   .kind = OUTLINE_ROW,
+                   .id = LP(call, "channel.%s", channel->id),
+                   .icon = icon_of(channel->kind),
+                   .label = message_pages_kind(call, channel->kind),
+                   .line = is_failing
+                               ? LP(call, "%s · %s", line,
+                                    advice_for(call->lang, channel->last_failure.code).problem)
+                               : line,
+                   .tag = LT(call, is_failing ? MSG_CHANNEL_FAILING
+                                   : has_sent ? MSG_CHANNEL_WORKING
+                                              : MSG_CHANNEL_UNTRIED),
+                   .tone = is_failing ? OUTLINE_WRONG
+                           : has_sent ? OUTLINE_GOOD
+                                      : OUTLINE_INFO,
+                   .go = path_of(call, channel, "")});
+}
+
+static void show_list(struct ledger_call *call)
+{
+    struct channel *channels = NULL;
+    size_t n = channel_list(call->store, call->station, call->arena, &channels);
+    message_pages_begin(call, MESSAGES_CHANNELS);
+    if (n == 0) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CHANNEL_NONE),
+                    LT(call, MSG_CHANNEL_NONE_LINE));
+    }
+    for (size_t i = 0; i < n; i++) {
+        add_row(call, &channels[i]);
+    }
+    if (!channel_may_manage(call->member, call->station) || call->memory == NULL) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CHANNEL_AT_PC), NULL);
+        return;
+    }
+    ledger_heading(call, LT(call, MSG_CHANNEL_ADD));
+    for (enum messaging_kind kind = 0; kind < MESSAGING_KIND_COUNT; kind++) {
+        if (kind != MESSAGING_WEBHOOK) {
+            const char *name = messaging_kind_name(kind);
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                                   .id = LP(call, "add.%s", name),
+                                                   .icon = "plus",
+                                                   .label = message_pages_kind(call, kind),
+                                                   .go = LP(call, "messages/add/%s", name)});
+        }
+    }
+}
+
+/* ---- one channel ---- */
+
+static void add_tool(struct ledger_call *call, const char *id, const char *icon, enum msg label,
+                     const char *go)
+{
+    ledger_add(
+        call,
+        (struct outline_part){
+            .kind = OUTLINE_TOOL, .id = id, .icon = icon, .label = LT(call, label), .go = go});
+}
+
+static void add_test_tool(struct ledger_call *call, const struct channel *channel,
+                          enum messaging_way way)
+{
+    static const enum msg labels[] = {[MESSAGING_POST] = MSG_CHANNEL_TEST_POST,
+                                      [MESSAGING_TEXT] = MSG_CHANNEL_TEST_SMS,
+                                      [MESSAGING_CALL] = MSG_CHANNEL_TEST_CALL};
+    if (way != MESSAGING_POST && trial_template(call->store, channel->id, way) == NULL) {
+        return;
+    }
+    json_t *body = json_pack("{ss ss}", "channel", channel->id, "way", notification_way_name(way));
+    ledger_add(call,
+               (struct outline_part){.kind = OUTLINE_TOOL,
+                                     .id = LP(call, "test.%s", notification_way_name(way)),
+                                     .icon = way == MESSAGING_CALL ? "phone" : "send",
+                                     .label = LT(call, labels[way]),
+                                     .deed = ledger_deed(call, OP_CHANNEL_TEST, body, NULL, NULL,
+                                                         LT(call, MSG_CHANNEL_TEST_QUEUED))});
+}
+
+static void add_tools(struct ledger_call *call, const struct channel *channel)
+{
+    if (!messaging_kind_is_provider(channel->kind)) {
+        add_test_tool(call, channel, MESSAGING_POST);
+    } else if (staff_phone_is_known(call->store, call->member->id)) {
+        add_test_tool(call, channel, MESSAGING_TEXT);
+        add_test_tool(call, channel, MESSAGING_CALL);
+    } else {
+        add_tool(call, "channel.phone", "phone", MSG_CHANNEL_TEST_NEEDS_PHONE,
+                 LP(call, MESSAGES_PHONES "/%s", call->member->id));
+    }
+    if (call->memory != NULL && channel->kind != MESSAGING_WEBHOOK) {
+        add_tool(call, "channel.renew", "key", MSG_CHANNEL_RENEW,
+                 LP(call, "messages/renew/%s", channel->id));
+    }
+    add_tool(call, "channel.remove", "trash", MSG_CHANNEL_REMOVE,
+             path_of(call, channel, "/remove"));
+}
+
+static void add_tests(struct ledger_call *call, const struct channel *channel)
+{
+    struct notification_entry *tests = NULL;
+    size_t n = notification_list(call->store, CHANNEL_TEST_TOPIC, channel->id, call->arena, &tests);
+    size_t shown = 0;
+    /* An id can be used again, perhaps by another station. */
+    while (shown < n && shown < TESTS_SHOWN &&
+           tests[n - 1 - shown].created_at >= channel->added_at) {
+        if (shown == 0) {
+            ledger_heading(call, LT(call, MSG_CHANNEL_TESTS));
+        }
+        message_pages_add_entry(call, &tests[n - 1 - shown++]);
+    }
+    if (shown > 0 && tests[n - 1].state <= NOTIFICATION_SENDING) {
+        add_tool(call, "channel.result", "redo", MSG_CHANNEL_TEST_RESULT,
+                 path_of(call, channel, ""));
+    } else if (shown > 0 && tests[n - 1].code[0] != '\0' && channel->failing_since == 0) {
+        struct advice advice = advice_for(call->lang, tests[n - 1].code);
+        ledger_note(call, OUTLINE_CAUTION, LP(call, "%s (%s)", advice.problem, tests[n - 1].code),
+                    advice.remedy);
+    }
+}
+
+static void add_templates(struct ledger_call *call, const struct channel *channel, bool may_change)
+{
+    const struct message_template *template = NULL;
+    ledger_heading(call, LT(call, MSG_CHANNEL_COST));
+    ledger_add(call,
+               (struct outline_part){.kind = OUTLINE_ROW,
+                                     .id = "channel.cap",
+                                     .label = LT(call, MSG_CHANNEL_CAP),
+                                     .line = LT(call, MSG_CHANNEL_CAP_LINE),
+                                     .tag = LN(call, channel->daily_cap),
+                                     .go = may_change ? path_of(call, channel, "/cap") : NULL});
+    ledger_heading(call, LT(call, MSG_CHANNEL_TEMPLATES));
+    for (size_t i = 0; (template = template_at(i)) != NULL; i++) {
+        const char *id = channel_template_id(call->store, channel->id, template_way(template),
+                                             template->name, call->arena);
+        const char *go = path_of(call, channel, LP(call, "/%s", template->name));
+        ledger_add(
+            call, (struct outline_part){
+                      .kind = OUTLINE_ROW,
+                      .id = LP(call, "template.%s", template->name),
+                      .label = message_pages_template(call, template->name),
+                      .line = id != NULL ? LP(call, "%s · %s", template->name, id) : template->name,
+                      .tag = LT(call, id != NULL ? MSG_MESSAGES_IS_SET : MSG_MESSAGES_NOT_SET),
+                      .tone = id != NULL ? OUTLINE_GOOD : OUTLINE_INFO,
+                      .go = may_change ? go : NULL});
+    }
+}
+
+static void show_one(struct ledger_call *call, const struct channel *channel)
+{
+    bool may_change = channel_may_manage(call->member, channel->station);
+    bool is_provider = messaging_kind_is_provider(channel->kind);
+    ledger_title(call, message_pages_kind(call, channel->kind), describe_scope(call, channel));
+    if (channel->failing_since != 0) {
+        struct advice advice = advice_for(call->lang, channel->last_failure.code);
+        ledger_note(call, OUTLINE_WRONG,
+                    LP(call, "%s (%s)", advice.problem, channel->last_failure.code), advice.remedy);
+        ledger_fact(call, LT(call, MSG_CHANNEL_FAILING_SINCE),
+                    text_moment(call->arena, call->lang, channel->failing_since, call->now));
+    } else if (is_provider && trial_template(call->store, channel->id, MESSAGING_TEXT) == NULL &&
+               trial_template(call->store, channel->id, MESSAGING_CALL) == NULL) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CHANNEL_NO_TEMPLATES), NULL);
+    }
+    ledger_fact(call, LT(call, MSG_CHANNEL_LAST_SENT),
+                channel->sent_at != 0
+                    ? text_moment(call->arena, call->lang, channel->sent_at, call->now)
+                    : LT(call, MSG_CHANNEL_UNTRIED));
+    ledger_fact(call, LT(call, MSG_CHANNEL_ADDED),
+                LP(call, "%s · %s", text_date_year(call->arena, call->lang, channel->added_at),
+                   channel->added_by[0] != '\0' ? ledger_member_name(call, channel->added_by)
+                                                : LT(call, MSG_CHANNEL_OPERATOR)));
+    if (may_change) {
+        add_tools(call, channel);
+    }
+    add_tests(call, channel);
+    if (is_provider) {
+        add_templates(call, channel, may_change);
+    }
+}
+
+/* ---- changes ---- */
+
+static void add_main(struct ledger_call *call, const char *icon, enum msg label,
+                     const struct ledger_deed *deed)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                           .id = "channel.confirm",
+                                           .icon = icon,
+                                           .label = LT(call, label),
+                                           .deed = deed});
+}
+
+static void ask_to_remove(struct ledger_call *call, const struct channel *channel)
+{
+    ledger_title(call, LF(call, MSG_CHANNEL_REMOVE_ASK, message_pages_kind(call, channel->kind)),
+                 describe_scope(call, channel));
+    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CHANNEL_REMOVE_EFFECT), NULL);
+    add_main(call, "trash", MSG_CHANNEL_REMOVE,
+             ledger_deed(call, OP_CHANNEL_REMOVE, json_pack("{ss}", "channel", channel->id), NULL,
+                         MESSAGES_CHANNELS, LT(call, MSG_CHANNEL_REMOVED)));
+}
+
+/* Asks for a template's id, or for the daily cap if `template` is NULL. */
+static void show_setting(struct ledger_call *call, const struct channel *channel,
+                         const struct message_template *template)
+{
+    const char *name = call->args[2], *path = path_of(call, channel, LP(call, "/%s", name));
+    const char *title =
+        template != NULL ? message_pages_template(call, name) : LT(call, MSG_CHANNEL_CAP);
+    ledger_form(call, MSG_MESSAGES_CHANNELS, LP(call, "channel/%s/%s", channel->id, name));
+    const char *typed = ledger_typed(call, "value");
+    int64_t cap = 0;
+    bool is_valid = template != NULL ? channel_template_id_is_valid(typed)
+                                     : str_to_int(typed, 1, CHANNEL_CAP_MAX, &cap);
+    ledger_title(call, title, LT(call, template ? MSG_CHANNEL_TEMPLATE_ASK : MSG_CHANNEL_CAP_LINE));
+    if (call->args[3][0] == '\0' || !is_valid) {
+        call->page.up = path_of(call, channel, "");
+        if (call->args[3][0] != '\0') {
+            ledger_note(call, OUTLINE_WRONG,
+                        template != NULL
+                            ? LT(call, MSG_CHANNEL_TEMPLATE_WRONG)
+                            : LF(call, MSG_CHANNEL_CAP_WRONG, LN(call, CHANNEL_CAP_MAX)),
+                        NULL);
+        }
+        ledger_ask(call,
+                   (struct ledger_input){.kind = template != NULL ? LEDGER_TEXT : LEDGER_NUMBER,
+                                         .name = "value",
+                                         .text = template == NULL
+                                                     ? LN(call, channel->daily_cap)
+                                                     : channel_template_id(call->store, channel->id,
+                                                                           template_way(template),
+                                                                           name, call->arena),
+                                         .most = template != NULL ? TEMPLATE_ID_MOST : CAP_DIGITS,
+                                         .is_optional = template != NULL,
+                                         .then = LP(call, "%s/check", path)});
+        return;
+    }
+    json_t *body = template != NULL
+                       ? json_pack("{ss s{ss}}", "channel", channel->id,
+                                   notification_way_name(template_way(template)), name, typed)
+                       : json_pack("{ss sI}", "channel", channel->id, "cap", (json_int_t)cap);
+    ledger_title(call, LT(call, MSG_CHANNEL_CHECK), NULL);
+    ledger_fact(call, title, typed[0] != '\0' ? typed : LT(call, MSG_MESSAGES_NOT_SET));
+    add_main(call, "check", MSG_MESSAGES_SAVE,
+             ledger_deed(call, OP_CHANNEL_TEMPLATES, body, NULL, path_of(call, channel, ""),
+                         LT(call, MSG_MESSAGES_SAVED)));
+}
+
+bool channel_pages_show(struct ledger_call *call)
+{
+    struct channel channel;
+    const char *action = call->args[2];
+    if (call->args[1][0] == '\0') {
+        show_list(call);
+        return true;
+    }
+    if (!message_pages_find(call, call->args[1], &channel) ||
+        (action[0] != '\0' && !channel_may_manage(call->member, channel.station))) {
+        return false;
+    }
+    if (action[0] == '\0') {
+        show_one(call, &channel);
+    } else if (str_equal(action, "remove")) {
+        ask_to_remove(call, &channel);
+    } else if (messaging_kind_is_provider(channel.kind) &&
+               (str_equal(action, "cap") || template_find(action) != NULL)) {
+        show_setting(call, &channel, template_find(action));
+    } else {
+        return false;
+    }
+    return true;
+}

@@ -1,0 +1,103 @@
+/* What the pages of this folder have in common. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "features/notifications/advice.h"
+#include "features/notifications/pages.h"
+
+void message_pages_begin(struct ledger_call *call, const char *path)
+{
+    static const struct {
+        const char *id, *path;
+        enum msg label;
+    } tabs[] = {{"tab.log", "messages", MSG_MESSAGES_LOG},
+                {"tab.channels", MESSAGES_CHANNELS, MSG_MESSAGES_CHANNELS},
+                {"tab.phones", MESSAGES_PHONES, MSG_MESSAGES_PHONES}};
+    call->page.up = "";
+    ledger_title(call, LT(call, MSG_MESSAGES_TITLE), NULL);
+    for (size_t i = 0; i < sizeof tabs / sizeof tabs[0]; i++) {
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_TAB,
+                                         .id = tabs[i].id,
+                                         .label = LT(call, tabs[i].label),
+                                         .state = str_equal(path, tabs[i].path) ? OUTLINE_CHOSEN
+                                                                                : OUTLINE_PLAIN,
+                                         .go = tabs[i].path});
+    }
+}
+
+const char *message_pages_kind(const struct ledger_call *call, enum messaging_kind kind)
+{
+    return text_word(call->lang, "channel_kind", messaging_kind_name(kind));
+}
+
+const char *message_pages_template(const struct ledger_call *call, const char *name)
+{
+    const char *label = text_word(call->lang, "message_template", name);
+    return label != NULL ? label : name;
+}
+
+bool message_pages_find(struct ledger_call *call, const char *id, struct channel *out)
+{
+    return channel_find(call->store, id, out) && catalogue_is_for(out->station, call->station);
+}
+
+static const char *describe_recipient(struct ledger_call *call,
+                                      const struct notification_entry *entry)
+{
+    struct channel channel;
+    if (entry->way == MESSAGING_POST) {
+        return channel_find(call->store, entry->channel, &channel)
+                   ? LP(call, "%s %s", message_pages_kind(call, channel.kind), entry->channel)
+                   : entry->channel;
+    }
+    const char *who = entry->envelope_op != 0    ? LT(call, MSG_MESSAGES_RESIDENT)
+                      : entry->member[0] != '\0' ? ledger_member_name(call, entry->member)
+                                                 : LT(call, MSG_MESSAGES_DUTY_PHONE);
+    return LF(call, entry->way == MESSAGING_CALL ? MSG_MESSAGES_CALL_TO : MSG_MESSAGES_TEXT_TO,
+              who);
+}
+
+static const char *describe_subject(struct ledger_call *call,
+                                    const struct notification_entry *entry)
+{
+    char ticket[TICKET_SIZE], number[NUMBER_SHOWN_SIZE];
+    if (str_equal(entry->topic, CHANNEL_TEST_TOPIC)) {
+        return LT(call, MSG_MESSAGES_TEST);
+    }
+    if (entry->way == MESSAGING_POST) {
+        size_t len = strcspn(entry->text, "\n");
+        return len > 0 ? arena_strndup(call->arena, entry->text, len) : entry->type;
+    }
+    const char *what = message_pages_template(call, entry->template_name);
+    if (!number_parse(entry->ref, ticket)) {
+        return what;
+    }
+    number_show(ticket, number);
+    return LP(call, "%s · %s", what, LF(call, MSG_STAFF_SLIP_NUMBER, number));
+}
+
+void message_pages_add_entry(struct ledger_call *call, const struct notification_entry *entry)
+{
+    static const char *const icons[] = {
+        [MESSAGING_POST] = "talk", [MESSAGING_TEXT] = "sms", [MESSAGING_CALL] = "phone"};
+    const char *line =
+        LP(call, "%s · %s", text_moment(call->arena, call->lang, entry->created_at, call->now),
+           describe_recipient(call, entry));
+    if (entry->code[0] != '\0') {
+        line = LP(call, "%s · %s", line, advice_for(call->lang, entry->code).problem);
+    }
+    ledger_add(
+        call, (struct outline_part){.kind = OUTLINE_ROW,
+                                    .id = LP(call, "message.%lld", (long long)entry->row),
+                                    .icon = icons[entry->way],
+                                    .label = describe_subject(call, entry),
+                                    .line = line,
+                                    .tag = text_word(call->lang, "message_state",
+                                                     notification_state_name(entry->state)),
+                                    .tone = entry->state == NOTIFICATION_SENT      ? OUTLINE_GOOD
+                                            : entry->state == NOTIFICATION_FAILED  ? OUTLINE_WRONG
+                                            : entry->state == NOTIFICATION_UNKNOWN ? OUTLINE_CAUTION
+                                                                                   : OUTLINE_INFO});
+}

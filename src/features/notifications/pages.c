@@ -1,0 +1,120 @@
+/* The record of messages, and the warning about a failing channel on the start page. */
+#include "features/notifications/pages.h"
+
+#include "base/str.h"
+#include "features/notifications/advice.h"
+
+enum { LOG_ROWS = 50 };
+
+static bool show_log(struct ledger_call *call)
+{
+    int64_t before = INT64_MAX;
+    struct notification_entry *entries = NULL;
+    if (call->args[0][0] != '\0' && !str_to_int(call->args[1], 1, INT64_MAX, &before)) {
+        return false;
+    }
+    size_t n = notification_list_station(call->store, call->station, before, LOG_ROWS + 1,
+                                         call->arena, &entries);
+    message_pages_begin(call, "messages");
+    ledger_note(call, OUTLINE_INFO, LT(call, n > 0 ? MSG_MESSAGES_SENT_MEANS : MSG_MESSAGES_NONE),
+                LF(call, MSG_MESSAGES_KEPT, LN(call, NOTIFICATION_KEPT_DAYS)));
+    for (size_t i = 0; i < n && i < LOG_ROWS; i++) {
+        message_pages_add_entry(call, &entries[i]);
+    }
+    if (n > LOG_ROWS) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = "messages.earlier",
+                                               .icon = "down",
+                                               .label = LT(call, MSG_MESSAGES_EARLIER),
+                                               .go = LP(call, "messages/before/%lld",
+                                                        (long long)entries[LOG_ROWS - 1].row)});
+    }
+    return true;
+}
+
+static bool show_record(struct ledger_call *call)
+{
+    struct notification_entry *entries = NULL;
+    size_t n = notification_list(call->store, call->args[1], call->args[2], call->arena, &entries);
+    size_t shown = 0;
+    call->page.up = "messages";
+    ledger_title(call, LT(call, MSG_MESSAGES_LOG), NULL);
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(entries[i].station, call->station)) {
+            message_pages_add_entry(call, &entries[i]);
+            shown++;
+        }
+    }
+    if (shown == 0) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_MESSAGES_NONE), NULL);
+    }
+    return call->args[2][0] != '\0';
+}
+
+static bool show(struct ledger_call *call)
+{
+    const char *page = call->args[0];
+    if (call->keys == NULL) {
+        call->page.up = "";
+        ledger_title(call, LT(call, MSG_MESSAGES_TITLE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_MESSAGES_OFFLINE), NULL);
+        return true;
+    }
+    if (page[0] == '\0' || str_equal(page, "before")) {
+        return show_log(call);
+    }
+    if (str_equal(page, "add") || str_equal(page, "renew")) {
+        return channel_form_show(call);
+    }
+    return str_equal(page, "about")      ? show_record(call)
+           : str_equal(page, "channels") ? channel_pages_show(call)
+                                         : str_equal(page, "phones") && phone_pages_show(call);
+}
+
+/* Channels are added at the PC, so a kiosk has nothing to show until there is one. */
+static void offer(struct ledger_call *call)
+{
+    struct channel *channels = NULL;
+    if (call->memory != NULL ||
+        channel_list(call->store, call->station, call->arena, &channels) > 0) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "ledger.messages",
+                                               .icon = "send",
+                                               .label = LT(call, MSG_MESSAGES_TITLE),
+                                               .line = LT(call, MSG_MESSAGES_LINE),
+                                               .go = "messages"});
+    }
+}
+
+/* Failing channels share one row, because a network that is down makes all of them fail. */
+static void remind(struct ledger_call *call)
+{
+    struct channel *channels = NULL;
+    const struct channel *first = NULL;
+    int failing = 0;
+    size_t n = channel_list(call->store, call->station, call->arena, &channels);
+    for (size_t i = 0; i < n; i++) {
+        if (channels[i].failing_since != 0 && failing++ == 0) {
+            first = &channels[i];
+        }
+    }
+    if (first == NULL) {
+        return;
+    }
+    struct advice advice = advice_for(call->lang, first->last_failure.code);
+    ledger_add(
+        call,
+        (struct outline_part){
+            .kind = OUTLINE_ROW,
+            .id = "channel.failing",
+            .icon = "alert",
+            .tone = OUTLINE_WRONG,
+            .label = failing > 1 ? LF(call, MSG_CHANNEL_FAILING_MANY, LN(call, failing))
+                                 : LF(call, MSG_CHANNEL_FAILING_ONE,
+                                      message_pages_kind(call, first->kind), advice.problem),
+            .line = advice.remedy,
+            .go = failing > 1 ? MESSAGES_CHANNELS : LP(call, MESSAGES_CHANNELS "/%s", first->id)});
+}
+
+const struct ledger message_pages = {
+    .word = "messages", .offer = offer, .remind = remind, .show = show};

@@ -1,0 +1,35 @@
+/* The staff pages of this folder, under the path "messages".
+ *
+ *   messages[/before/ROW]          the station's messages, newest first
+ *   messages/about/TOPIC/REF       those about one record
+ *   messages/channels[/ID[/…]]     the channels, and one of them
+ *   messages/add/KIND[/STEP]       the form for a new channel
+ *   messages/renew/ID[/STEP]       the same form, for a channel's new URL or keys
+ *   messages/phones[/MEMBER[/…]]   staff phone numbers */
+#ifndef FEATURES_NOTIFICATIONS_PAGES_H
+#define FEATURES_NOTIFICATIONS_PAGES_H
+
+#include "core/pages/ledger.h"
+#include "features/notifications/channel.h"
+#include "features/notifications/notification.h"
+
+#define MESSAGES_CHANNELS "messages/channels"
+#define MESSAGES_PHONES "messages/phones"
+
+extern const struct ledger message_pages;
+
+/* The title and the tabs of a top page; `path` is the chosen tab's. */
+void message_pages_begin(struct ledger_call *call, const char *path);
+/* A row that says who was told what, how, and with which result. */
+void message_pages_add_entry(struct ledger_call *call, const struct notification_entry *entry);
+const char *message_pages_kind(const struct ledger_call *call, enum messaging_kind kind);
+const char *message_pages_template(const struct ledger_call *call, const char *name);
+/* Finds a channel that serves the call's station. */
+bool message_pages_find(struct ledger_call *call, const char *id, struct channel *out);
+
+/* Each returns false if there is no such page for this staff member. */
+bool channel_pages_show(struct ledger_call *call);
+bool channel_form_show(struct ledger_call *call);
+bool phone_pages_show(struct ledger_call *call);
+
+#endif

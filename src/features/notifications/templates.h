@@ -1,0 +1,25 @@
+/* All templates of texts and calls. The provider approves their wording and gives each an id, which
+ * a channel stores under the template's name. */
+#ifndef FEATURES_NOTIFICATIONS_TEMPLATES_H
+#define FEATURES_NOTIFICATIONS_TEMPLATES_H
+
+#include <stddef.h>
+
+#include "features/notifications/resident_templates.h"
+#include "features/notifications/staff_templates.h"
+#include "lib/messaging/messaging.h"
+
+#define TEMPLATE_LIST(X) STAFF_TEMPLATE_LIST(X) RESIDENT_TEMPLATE_LIST(X)
+
+struct message_template {
+    const char *name;
+    const char *variables; /* their names in order, with a space between them */
+};
+
+/* NULL after the last one. */
+const struct message_template *template_at(size_t index);
+const struct message_template *template_find(const char *name);
+/* A template whose name ends with "_call" is spoken; the others are texts. */
+enum messaging_way template_way(const struct message_template *template);
+
+#endif
