@@ -60,11 +60,12 @@ enum { CONTENT_NAME_MAX = 32 };
     X(TEAM, "team")                                                                                \
     X(OCCASION, "occasion")                                                                        \
     X(BROADCAST, "broadcast")                                                                      \
-    X(ROSTER, "roster")     /* a station's posts, courses and routines */                          \
-    X(FIGURE, "figure")     /* what is counted, and when it needs attention */                     \
-    X(OVERVIEW, "overview") /* tables of figures that belong together */                           \
-    X(REPORT, "report")     /* 报表: the street's own form, mapped to figures */                 \
-    X(MAP, "map")           /* a picture that figures colour */
+    X(ROSTER, "roster")         /* a station's posts, courses and routines */                      \
+    X(FIGURE, "figure")         /* what is counted, and when it needs attention */                 \
+    X(OVERVIEW, "overview")     /* tables of figures that belong together */                       \
+    X(REPORT, "report")         /* 报表: the street's own form, mapped to figures */             \
+    X(MAP, "map")               /* a picture that figures colour */                                \
+    X(ESCALATION, "escalation") /* how a station's staff are told of alarms and news */
 
 #define CONTENT_KIND_ENUM(name, word) CONTENT_##name,
 enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };

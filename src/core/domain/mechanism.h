@@ -15,6 +15,7 @@ struct content_row;
 struct derived_row;
 struct due_kind;
 struct ledger;
+struct ledger_call;
 struct op_row;
 struct reference_row;
 struct replica_row;
@@ -61,6 +62,8 @@ struct mechanism {
     /* Appends JSON members to the answer that staff get about one request. `kind` may be NULL. */
     void (*describe_request)(struct store *store, const char *ticket,
                              const struct request_kind *kind, struct buf *out);
+    /* Adds parts to the staff's page of one alarm. */
+    void (*describe_alarm)(struct ledger_call *call, const char *alarm);
     /* Kiosk: content as it counts here although the hub has not said so yet; new rows go into the
      * arena. `amendments` changes whenever time alone makes that another. */
     void (*amend)(struct store *store, struct arena *arena, struct content_row **rows, size_t *n);

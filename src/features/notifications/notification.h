@@ -17,6 +17,8 @@
 
 /* The numbers are stored. */
 enum notification_priority { NOTIFICATION_ALARM, NOTIFICATION_ROUTINE, NOTIFICATION_RESIDENT };
+/* Which channels get a post. */
+enum notification_audience { NOTIFICATION_ALL, NOTIFICATION_ROBOTS, NOTIFICATION_WEBHOOKS };
 enum notification_state {
     NOTIFICATION_QUEUED,
     NOTIFICATION_SENDING,
@@ -41,6 +43,7 @@ struct notification {
     enum notification_priority priority;
     /* POST goes to every robot and webhook of the station; TEXT and CALL go to one provider. */
     enum messaging_way way;
+    enum notification_audience audience;
 
     /* TEXT and CALL name exactly one of these three. */
     const char *member;       /* a staff member's own number */
@@ -62,7 +65,8 @@ struct notification {
 };
 
 /* In a batch. Returns the number of rows added, which is 0 if the key is known or if there is no
- * channel or no number. It never calls a feature's `notified` hook. */
+ * channel or no number. A post with a known key still goes to the channels that do not have it
+ * yet. It never calls a feature's `notified` hook. */
 int notification_add(struct store *store, const struct notification *notification, instant now);
 /* In a batch. Queued messages are withdrawn, and one that is being sent is not tried again. */
 void notification_withdraw(struct store *store, const char *topic, const char *ref);
@@ -122,5 +126,7 @@ void notification_recover(struct store *store, instant now);
 /* Call it on a restored copy, before the journal is replayed. The replaced database may have sent
  * the news up to now, so those messages end as UNKNOWN. Alarms are still sent. */
 enum status notification_note_restore(struct store *store, instant now) MUST_CHECK;
+/* When this database was last restored from a copy; 0 if it never was. */
+instant notification_restored_at(struct store *store);
 
 #endif

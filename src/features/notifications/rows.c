@@ -45,7 +45,8 @@ static struct query *query_routes(struct store *store, const char *station, enum
 {
     return db_query(
         store->db,
-        "SELECT c.id, CASE WHEN h.failing_since > 0 THEN 1 ELSE 0 END AS is_failing FROM channel c"
+        "SELECT c.id, CASE WHEN h.failing_since > 0 THEN 1 ELSE 0 END AS is_failing, c.kind"
+        " FROM channel c"
         " LEFT JOIN channel_health h ON h.channel = c.id WHERE c.station IN('', ?1)"
         " AND coalesce(h.outcome, '') <> 'gone'"
         " AND ((?2 = 'post' AND c.kind NOT IN('aliyun', 'tencent'))"
@@ -138,20 +139,38 @@ static bool has_number(struct store *store, const struct notification *n)
     return phone_is_whole(or_empty(n->public_phone));
 }
 
+/* `route` is a row of query_routes. */
+static bool is_wanted(struct store *store, const struct notification *n, struct query *route)
+{
+    if (n->way != MESSAGING_POST) {
+        return db_int(store->db, 0, "SELECT 1 FROM notification WHERE key = ?1 LIMIT 1", "s",
+                      n->key) == 0;
+    }
+    bool is_webhook = str_equal(query_text(route, 2), messaging_kind_name(MESSAGING_WEBHOOK));
+    return n->audience != (is_webhook ? NOTIFICATION_ROBOTS : NOTIFICATION_WEBHOOKS) &&
+           db_int(store->db, 0, "SELECT 1 FROM notification WHERE key = ?1 AND channel = ?2", "ss",
+                  n->key, query_text(route, 0)) == 0;
+}
+
+instant notification_restored_at(struct store *store)
+{
+    return store_meta_int(store, ROWS_META_RESTORED, 0);
+}
+
 int notification_add(struct store *store, const struct notification *notification, instant now)
 {
     bool is_post = notification->way == MESSAGING_POST;
-    if (!is_hub(store) || store->is_rebuilding || (!is_post && !has_number(store, notification)) ||
-        db_int(store->db, 0, "SELECT 1 FROM notification WHERE key = ?1 LIMIT 1", "s",
-               notification->key) != 0) {
+    if (!is_hub(store) || store->is_rebuilding || (!is_post && !has_number(store, notification))) {
         return 0;
     }
     int added = 0;
     struct query *routes =
         query_routes(store, notification->station, notification->way, notification->template_name);
     while ((is_post || added == 0) && query_next(routes)) {
-        rows_insert(store, notification, query_text(routes, 0), now);
-        added++;
+        if (is_wanted(store, notification, routes)) {
+            rows_insert(store, notification, query_text(routes, 0), now);
+            added++;
+        }
     }
     query_end(routes);
     return added;

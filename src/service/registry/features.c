@@ -47,6 +47,7 @@
     X(boards)                                                                                      \
     X(alarm)                                                                                       \
     X(response)                                                                                    \
+    X(escalation)                                                                                  \
     X(reach)                                                                                       \
     X(people)                                                                                      \
     X(people_references)                                                                           \
