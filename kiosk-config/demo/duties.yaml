@@ -5,7 +5,8 @@
 # hours, and during desk hours on working days. On a holiday, only a duty with that date counts.
 #   id         keep it when the hours change
 #   name       称呼, as shown on the screen
-#   phone      值班电话
+#   phone      值班电话. An alarm calls it, and texts it if it is a mobile number
+#   member     optional: the id of a staff account. An alarm then calls that person's own phone first
 #   weekdays   星期几: any of mon tue wed thu fri sat sun
 #   dates      or single days, such as holidays; these replace the rest of the rota on those days
 #   starts, ends   the hours; set overnight: true if the duty ends the next day

@@ -72,8 +72,10 @@ static void come_back(struct store *store, instant now)
            " OVER (ORDER BY first_seq, started_at, id) AS place FROM run WHERE started_at > ?1)"
            " ahead WHERE ahead.which = run.id",
            "i", now);
-    db_run(store->db, "UPDATE due SET at = ?1 WHERE at > ?1 + ?2 AND kind IN('lend','tidy')", "ii",
-           now, (int64_t)DAY_S);
+    db_run(store->db,
+           "UPDATE due SET at = ?1 WHERE at > ?1 + ?2"
+           " AND kind IN('lend','tidy','ladder','staff_watch','staff_news')",
+           "ii", now, (int64_t)DAY_S);
 }
 
 static bool next_due(struct store *store, const struct due_time *time, struct due_row *out)

@@ -18,6 +18,7 @@ static size_t add_duties(const struct catalogue *catalogue, const char *station,
             out[n++] = (struct on_duty){.kind = ON_DUTY_ROTA,
                                         .duty = duties[i],
                                         .phone = duties[i]->phone,
+                                        .member = duties[i]->member,
                                         .is_certain = !is_holiday || duties[i]->dates_len > 0};
         }
     }
@@ -43,11 +44,11 @@ size_t on_duty_list(const struct catalogue *catalogue, const char *station, inst
     int32_t second = second_of_instant(at);
     if (calendar_is_working_day(&catalogue->calendar, today) && found->desk.opens_s <= second &&
         second < found->desk.closes_s) {
-        out[n++] =
-            (struct on_duty){.kind = ON_DUTY_DESK, .phone = found->phone, .is_certain = true};
+        out[n++] = (struct on_duty){
+            .kind = ON_DUTY_DESK, .phone = found->phone, .member = "", .is_certain = true};
     } else if (found->night_phone[0] != '\0') {
         out[n++] = (struct on_duty){
-            .kind = ON_DUTY_NIGHT, .phone = found->night_phone, .is_certain = true};
+            .kind = ON_DUTY_NIGHT, .phone = found->night_phone, .member = "", .is_certain = true};
     }
     return n;
 }

@@ -12,6 +12,7 @@ struct on_duty {
     enum on_duty_kind kind;
     const struct duty *duty; /* NULL unless the kind is ON_DUTY_ROTA */
     const char *phone;
+    const char *member; /* the staff account that the duty names, or "" */
     /* False for a weekly duty on a holiday. Its phone is worth trying, but nobody may rely on it.
      */
     bool is_certain;

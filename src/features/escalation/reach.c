@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/phone.h"
 #include "core/store/internal.h"
 #include "features/escalation/on_duty.h"
 
@@ -149,7 +150,12 @@ bool reach_is_possible(struct store *store, const char *station, instant now)
     /* The catalogue is not read anew, because a kiosk's caller holds it for a whole visit. */
     size_t n = on_duty_list(store_catalogue_locked(store), station, now, phones);
     for (size_t i = 0; i < n; i++) {
-        if (phones[i].is_certain && (ways.can_call || on_duty_is_mobile(phones[i].phone))) {
+        char member[CONTENT_ID_SIZE + 2];
+        snprintf(member, sizeof member, " %s ", phones[i].member);
+        if (phones[i].is_certain &&
+            ((phones[i].member[0] != '\0' && strstr(ways.members, member) != NULL) ||
+             (ways.can_call && phone_is_whole(phones[i].phone)) ||
+             (ways.can_text && on_duty_is_mobile(phones[i].phone)))) {
             return true;
         }
     }

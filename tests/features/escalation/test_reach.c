@@ -102,8 +102,10 @@ static void test_the_hour_decides(void)
 
     set_ways(&world, &(struct reach_ways){.can_call = true});
     CHECK(reach_is_possible(kiosk, "demo", at(0, 19)));
-    CHECK(reach_is_possible(kiosk, "demo", at(1, 10)));  /* the desk */
-    CHECK(!reach_is_possible(kiosk, "demo", at(2, 10))); /* the desk on a holiday */
+    CHECK_INT(on_duty_list(store_catalogue(kiosk), "demo", at(1, 10), phones), 1);
+    CHECK_INT(phones[0].kind, ON_DUTY_DESK);
+    CHECK(!reach_is_possible(kiosk, "demo", at(1, 10))); /* Its number cannot be dialled. */
+    CHECK_INT(on_duty_list(store_catalogue(kiosk), "demo", at(2, 10), phones), 0); /* a holiday */
     CHECK(!reach_is_possible(kiosk, "demo", at(2, 19))); /* a weekly duty on a holiday */
     CHECK(!reach_is_possible(kiosk, "far", at(0, 19)));
     world_stop(&world);

@@ -291,6 +291,7 @@ struct duty {
     const char *id, *station;
     struct text name;
     const char *phone;
+    const char *member;       /* the staff account whose own phone an alarm calls, or "" */
     int32_t starts_s, ends_s; /* seconds of the day; past its end where it goes on after midnight;
                                  both 0: a row that makes no sense, and counts for no hour */
     uint32_t weekday_mask;    /* bit 0 Monday … */

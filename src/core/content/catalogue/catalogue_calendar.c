@@ -143,6 +143,7 @@ void read_duty(struct reader *reader, const json_t *row, void *out)
     duty->station = read_string(&own, row, "station");
     duty->name = read_text(&own, row, "name");
     duty->phone = read_string(&own, row, "phone");
+    duty->member = read_string(&own, row, "member");
     duty->weekday_mask = read_word_set(&own, row, "weekdays", words_weekday, "a list of mon … sun");
     duty->dates = read_days(&own, row, "dates", &duty->dates_len);
     duty->starts_s = read_clock(&own, row, "starts");

@@ -446,6 +446,7 @@ static const struct rule duty_rules[] = {
     ID,
     TEXT("name", REQUIRED, TILE),
     PHONE_NUMBER("phone", REQUIRED),
+    {.key = "member", .type = VALUE_ID},
     LIST_OF("weekdays", OPTIONAL, &weekday_item, 1, 7),
     LIST_OF("dates", OPTIONAL, &date_item, 1, MANY),
     CLOCK("starts", REQUIRED),

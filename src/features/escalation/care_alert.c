@@ -1,0 +1,104 @@
+#include "features/escalation/care_alert.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/care/standing.h"
+
+enum { STEWARDS_MAX = 8 };
+
+enum care_alert_change care_alert_check(struct store *store, const char *person, instant now,
+                                        char station[KIOSK_ID_SIZE])
+{
+    struct care_file file;
+    struct care_standing standing = {.alert = CARE_CALM};
+    if (care_file_find(store, person, &file)) {
+        care_stand(store, &file, now, &standing);
+    }
+    struct query *query =
+        db_query(store->db, "SELECT station, at, is_attended FROM care_alert WHERE person = ?1",
+                 "s", person);
+    if (!query_next(query)) {
+        if (standing.alert == CARE_CALM) {
+            return CARE_ALERT_SAME;
+        }
+        str_copy(station, KIOSK_ID_SIZE, file.person.station);
+        db_run(store->db,
+               "INSERT INTO care_alert(person, station, at, is_attended) VALUES(?1, ?2, ?3, 0)",
+               "ssi", person, station, now);
+        return CARE_ALERT_NEW;
+    }
+    str_copy(station, KIOSK_ID_SIZE, query_text(query, 0));
+    instant since = query_int(query, 1);
+    bool was_attended = query_int(query, 2) != 0;
+    query_end(query);
+    if (standing.alert == CARE_CALM) {
+        db_run(store->db, "DELETE FROM care_alert WHERE person = ?1", "s", person);
+        return CARE_ALERT_EASED;
+    }
+    bool is_attended =
+        db_int(store->db, 0,
+               "SELECT 1 FROM care_entry WHERE person = ?1 AND day >= ?2 AND at >= ?3"
+               " AND way = 'visit' AND result = 'no_answer' AND undone = '' LIMIT 1",
+               "sii", person, (int64_t)day_of_instant(since), since) != 0;
+    if (is_attended == was_attended) {
+        return CARE_ALERT_SAME;
+    }
+    db_run(store->db, "UPDATE care_alert SET is_attended = ?2 WHERE person = ?1", "si", person,
+           (int64_t)is_attended);
+    return is_attended ? CARE_ALERT_EASED : CARE_ALERT_NEW;
+}
+
+/* The ids are read first, because checking changes the table. */
+static bool check_each(struct store *store, struct query *query, instant now)
+{
+    struct buf ids = {0};
+    char station[KIOSK_ID_SIZE];
+    bool has_new = false;
+    while (query_next(query)) {
+        buf_puts(&ids, query_text(query, 0));
+        buf_putc(&ids, '\0');
+    }
+    for (size_t at = 0; at < ids.len; at += strlen(ids.data + at) + 1) {
+        has_new = care_alert_check(store, ids.data + at, now, station) == CARE_ALERT_NEW || has_new;
+    }
+    buf_fini(&ids);
+    return has_new;
+}
+
+bool care_alert_scan(struct store *store, const char *station, instant now)
+{
+    /* Somebody who is still not heard of on a later day is a new alert. */
+    db_run(store->db, "DELETE FROM care_alert WHERE station = ?1 AND at < ?2", "si", station,
+           instant_of_day(day_of_instant(now), 0));
+    return check_each(store,
+                      db_query(store->db,
+                               "SELECT person FROM care_file WHERE station = ?1 AND closed_at = 0",
+                               "s", station),
+                      now);
+}
+
+void care_alert_verify(struct store *store, const char *station, instant now)
+{
+    check_each(
+        store,
+        db_query(store->db, "SELECT person FROM care_alert WHERE station = ?1", "s", station), now);
+}
+
+size_t care_alert_list_stewards(struct store *store, const char *station, struct arena *arena,
+                                const char ***out)
+{
+    size_t n = 0;
+    struct query *query = db_query(
+        store->db,
+        "SELECT DISTINCT f.steward FROM care_alert a JOIN care_file f ON f.person = a.person"
+        " WHERE a.station = ?1 AND a.is_attended = 0 AND f.steward <> ''",
+        "s", station);
+    *out = arena_array(arena, STEWARDS_MAX, sizeof **out);
+    while (n < STEWARDS_MAX && query_next(query)) {
+        (*out)[n++] = arena_strdup(arena, query_text(query, 0));
+    }
+    query_end(query);
+    return n;
+}

@@ -1,0 +1,24 @@
+/* The residents of whom there is no sign of life: a curtain that stays shut, or a missed call. All
+ * of a station's alerts are one incident, so that a morning on which nobody made the calls starts
+ * one ladder and not twenty. An alert counts as attended once a visit to the door is recorded. Hub
+ * only, in a batch. */
+#ifndef FEATURES_ESCALATION_CARE_ALERT_H
+#define FEATURES_ESCALATION_CARE_ALERT_H
+
+#include "base/arena.h"
+#include "core/store/store.h"
+
+enum care_alert_change { CARE_ALERT_SAME, CARE_ALERT_EASED, CARE_ALERT_NEW };
+
+/* Looks at one resident, and gives the station unless nothing has changed. */
+enum care_alert_change care_alert_check(struct store *store, const char *person, instant now,
+                                        char station[KIOSK_ID_SIZE]);
+/* Looks at every open care file. Returns whether there is a new alert. */
+bool care_alert_scan(struct store *store, const char *station, instant now);
+/* Drops the station's alerts that have ended. */
+void care_alert_verify(struct store *store, const char *station, instant now);
+/* The members who are paired with the residents whose alert is not attended, in the arena. */
+size_t care_alert_list_stewards(struct store *store, const char *station, struct arena *arena,
+                                const char ***out);
+
+#endif

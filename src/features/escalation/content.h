@@ -1,0 +1,47 @@
+/* How a station's staff are told of alarms and of routine news. Every key has a default, so a
+ * station needs no such object. Part of catalogue.h, whose rules hold. */
+#ifndef FEATURES_ESCALATION_CONTENT_H
+#define FEATURES_ESCALATION_CONTENT_H
+
+#include "core/content/catalogue/catalogue.h"
+
+/* The kinds of routine news, the most pressing first. */
+#define NEWS_KIND_LIST(X)                                                                          \
+    X(OVERDUE, "overdue")                                                                          \
+    X(DUE_SOON, "due_soon")                                                                        \
+    X(KIOSK, "kiosk")                                                                              \
+    X(PASSED, "passed")                                                                            \
+    X(FILED, "filed")                                                                              \
+    X(BAD_RATING, "bad_rating")
+
+#define NEWS_KIND_ENUM(name, word) NEWS_##name,
+enum news_kind { NEWS_KIND_LIST(NEWS_KIND_ENUM) NEWS_KIND_COUNT };
+#undef NEWS_KIND_ENUM
+
+enum { ESCALATION_MINUTES_MAX = 60, ESCALATION_URGENT_MINUTES_MAX = 24 * 60 };
+
+struct escalation {
+    const char *id, *station;
+    enum lang lang; /* of the robots' messages */
+    /* The waits between the rounds of the ladder. */
+    int32_t head_minutes, neighbours_minutes, repeat_minutes;
+    int32_t urgent_minutes; /* A request with at most this time limit is treated as an alarm. */
+    int32_t bundle_minutes;
+    int32_t quiet_from_s, quiet_until_s; /* seconds of the day; equal if there are no quiet hours */
+    uint32_t muted, texted;              /* sets of enum news_kind */
+};
+
+/* Returns the defaults if the station has no such object. The catalogue may be NULL. */
+const struct escalation *catalogue_find_escalation(const struct catalogue *catalogue,
+                                                   const char *station);
+/* Returns `at`, or the end of the quiet hours if it lies within them. */
+instant escalation_after_quiet(const struct escalation *escalation, instant at);
+/* Whether requests with this urgency climb the ladder. */
+bool escalation_is_urgent(const struct escalation *escalation, const struct urgency *urgency);
+
+CATALOGUE_LIST(catalogue_escalations, struct escalation, CONTENT_ESCALATION)
+
+extern const struct schema escalation_schema;
+extern const struct catalogue_part escalation_catalogue;
+
+#endif

@@ -1,0 +1,142 @@
+/* Tells staff who are not looking at a screen of alarms and of routine news. The feature has no ops
+ * of its own: it listens to those of the others. */
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/escalation/care_alert.h"
+#include "features/escalation/incident.h"
+#include "features/escalation/ladder.h"
+#include "features/escalation/news.h"
+#include "features/escalation/pages.h"
+#include "features/escalation/reach.h"
+#include "features/escalation/reach_update.h"
+#include "features/escalation/watch.h"
+
+enum { BAD_RATING_MAX = 2 };
+
+static void hear_alarm(struct application *a)
+{
+    char id[2 * OP_ID_SIZE + 1];
+    bool is_raised = a->kind == OP_SOS || a->kind == OP_WHISTLE;
+    hex_encode(is_raised ? a->op->id.bytes : a->body.op.bytes, OP_ID_SIZE, id);
+    ladder_wake(a->store, REACH_ALARM, id);
+}
+
+/* The request now waits for somebody, or for somebody else. */
+static void hear_waiting(struct application *a, enum news_kind kind, const char *ticket,
+                         instant now)
+{
+    ladder_wake(a->store, REACH_REQUEST, ticket);
+    news_add_request(a->store, kind, ticket, a->turn, a->judged_at, now);
+}
+
+static void hear_each(struct application *a, enum news_kind kind, struct query *tickets,
+                      instant now)
+{
+    while (query_next(tickets)) {
+        hear_waiting(a, kind, query_text(tickets, 0), now);
+    }
+}
+
+/* These ops move any number of requests, each of which gets an event in this turn. */
+static void hear_hand_over(struct application *a, instant now)
+{
+    hear_each(a, NEWS_PASSED,
+              db_query(a->store->db,
+                       "SELECT r.ticket FROM request r WHERE r.closed_at IS NULL AND EXISTS"
+                       " (SELECT 1 FROM ticket_event e WHERE e.ticket = r.ticket AND e.turn = ?1)",
+                       "i", a->turn),
+              now);
+}
+
+static void hear_other(struct application *a, instant now)
+{
+    char station[KIOSK_ID_SIZE];
+    const char *person = row_text(a->body.json, "person");
+    if (a->body.ticket[0] != '\0') {
+        ladder_wake_known(a->store, REACH_REQUEST, a->body.ticket);
+    }
+    if ((a->kind == OP_RATE || a->kind == OP_CONFIRM) && a->body.rating > 0 &&
+        a->body.rating <= BAD_RATING_MAX) {
+        news_add_request(a->store, NEWS_BAD_RATING, a->body.ticket, a->turn, a->judged_at, now);
+    }
+    /* Merely opening a care file changes nothing about it. */
+    enum care_alert_change change = person[0] != '\0' && a->kind != OP_CARE_LOOK
+                                        ? care_alert_check(a->store, person, now, station)
+                                        : CARE_ALERT_SAME;
+    if (change == CARE_ALERT_NEW) {
+        ladder_renew(a->store, INCIDENT_CARE, station);
+    } else if (change == CARE_ALERT_EASED) {
+        ladder_wake(a->store, INCIDENT_CARE, station);
+    }
+}
+
+static void hear(struct application *a)
+{
+    if (!watch_has_channels(a->store)) {
+        return;
+    }
+    instant now = a->store->env->wall(a->store->env->ctx);
+    switch (a->kind) {
+    case OP_SOS:
+    case OP_WHISTLE:
+    case OP_ALARM_AHEAD:
+    case OP_SOS_OFF:
+    case OP_ALARM_TAKE:
+    case OP_ALARM_ARRIVE:
+    case OP_ALARM_CLOSE:
+    case OP_ALARM_TAKE_BY_LINK:
+    case OP_ALARM_LINK_LAPSE:
+        hear_alarm(a);
+        break;
+    case OP_FILE:
+    case OP_CARE_WISH:
+        hear_each(a, NEWS_FILED,
+                  db_query(a->store->db, "SELECT ticket FROM request WHERE op = ?1", "i", a->n),
+                  now);
+        break;
+    case OP_TRANSFER:
+    case OP_REOPEN:
+    case OP_REDO:
+        hear_waiting(a, NEWS_PASSED, a->body.ticket, now);
+        break;
+    case OP_MEMBER:
+    case OP_MEMBER_END:
+        reach_update_ways(a->store);
+        hear_hand_over(a, now);
+        break;
+    case OP_HAND_OVER:
+    case OP_RELEASE:
+        hear_hand_over(a, now);
+        break;
+    case OP_PUBLISH:
+        reach_update_ways(a->store); /* It may have added a station. */
+        break;
+    default:
+        hear_other(a, now);
+    }
+}
+
+static void note_outcome(struct store *store, const char *topic, const char *ref, instant now)
+{
+    reach_update(store, topic, ref, now);
+    ladder_note_outcome(store, topic, ref);
+}
+
+static void note_channels(struct store *store, instant now)
+{
+    reach_update_ways(store);
+    if (watch_has_channels(store)) {
+        watch_start(store, now);
+        ladder_wake_all(store, now);
+    }
+}
+
+static const struct due_kind due[] = {
+    {LADDER_DUE, ladder_run}, {NEWS_DUE, news_run}, {WATCH_DUE, watch_run}, {0}};
+const struct mechanism mechanism_escalation = {.schema = &escalation_schema,
+                                               .catalogue = &escalation_catalogue,
+                                               .due = due,
+                                               .heard = hear,
+                                               .notified = note_outcome,
+                                               .channels_changed = note_channels,
+                                               .describe_alarm = escalation_describe_alarm};

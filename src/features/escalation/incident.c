@@ -1,0 +1,246 @@
+#include "features/escalation/incident.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/domain/number.h"
+#include "core/domain/request.h"
+#include "core/fleet/trouble.h"
+#include "core/i18n/text.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "features/emergency/alarm.h"
+#include "features/escalation/content.h"
+#include "features/escalation/reach.h"
+
+static struct text text_of_message(enum msg msg)
+{
+    return (struct text){text_get(LANG_ZH, msg), text_get(LANG_EN, msg)};
+}
+
+static struct text join(struct arena *arena, struct text first, struct text second)
+{
+    if (text_is_empty(second)) {
+        return first;
+    }
+    return (struct text){
+        arena_printf(arena, "%s %s", text_in(first, LANG_ZH), text_in(second, LANG_ZH)),
+        arena_printf(arena, "%s, %s", text_in(first, LANG_EN), text_in(second, LANG_EN))};
+}
+
+/* ---- alarms ---- */
+
+static struct text place_of_kiosk(struct store *store, const struct alarm *alarm,
+                                  struct arena *arena)
+{
+    const struct station *station =
+        catalogue_find_station(store_catalogue_locked(store), alarm->station);
+    struct text name = station != NULL ? station->name : (struct text){alarm->station, ""};
+    struct text kiosk = {trouble_who(arena, LANG_ZH, text_in(name, LANG_ZH), alarm->kiosk),
+                         trouble_who(arena, LANG_EN, text_in(name, LANG_EN), alarm->kiosk)};
+    return station != NULL ? join(arena, kiosk, station->address) : kiosk;
+}
+
+static bool read_alarm(struct store *store, struct arena *arena, struct incident *out)
+{
+    struct alarm *alarm = arena_alloc(arena, sizeof *alarm);
+    if (!alarm_find(store, out->ref, alarm)) {
+        return false;
+    }
+    bool is_sos = alarm->kind[0] == '\0';
+    out->station = alarm->station;
+    out->state = alarm->closed_at != 0  ? INCIDENT_CLOSED
+                 : alarm->taken_at == 0 ? INCIDENT_WAITING
+                 : alarm->is_by_link    ? INCIDENT_UNCONFIRMED
+                                        : INCIDENT_TAKEN;
+    out->is_urgent = true;
+    out->kind = is_sos ? "sos" : alarm->kind;
+    out->title = is_sos ? text_of_message(MSG_ESCALATION_SOS)
+                        : (struct text){alarm->what[LANG_ZH], alarm->what[LANG_EN]};
+    out->place = is_sos ? place_of_kiosk(store, alarm, arena)
+                        : (struct text){alarm->where[LANG_ZH], alarm->where[LANG_EN]};
+    out->number = alarm->id;
+    out->raised_at = alarm->raised_at;
+    out->due_at = alarm->due_at;
+    out->moved_at = alarm->lapsed_at != 0 ? alarm->lapsed_at : alarm->raised_at;
+    out->staff = alarm->taken_by;
+    out->result = alarm->result;
+    return true;
+}
+
+/* ---- requests ---- */
+
+/* A spot is road/ROAD/LANDMARK/SIDE or estate/ESTATE/BUILDING. Only names from the content are
+ * used, and no building, because the reporter may live there. */
+static struct text place_of_spot(const struct catalogue *catalogue, const char *spot,
+                                 struct arena *arena)
+{
+    char *id = strchr(arena_strdup(arena, spot), '/');
+    char *rest = id != NULL ? strchr(id + 1, '/') : NULL;
+    if (rest == NULL) {
+        return (struct text){"", ""};
+    }
+    id++;
+    *rest++ = '\0';
+    rest[strcspn(rest, "/")] = '\0';
+    const struct road *road = str_starts(spot, "road/") ? catalogue_find_road(catalogue, id) : NULL;
+    for (size_t i = 0; road != NULL && i < road->landmarks_len; i++) {
+        if (str_equal(road->landmarks[i].id, rest)) {
+            return join(arena, road->name, road->landmarks[i].name);
+        }
+    }
+    const struct estate *estate =
+        str_starts(spot, "estate/") ? catalogue_find_estate(catalogue, id) : NULL;
+    return estate != NULL ? estate->name : (struct text){"", ""};
+}
+
+/* What was seen is an option of an open question; kiosks show it to every visitor. */
+static struct text name_of_sight(const struct request_kind *kind, const char *what)
+{
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        const struct field *field = &kind->fields[i];
+        for (size_t k = 0; field->class == FIELD_CLASS_OPEN && k < field->options_len; k++) {
+            if (str_equal(field->options[k].id, what)) {
+                return field->options[k].name;
+            }
+        }
+    }
+    return (struct text){"", ""};
+}
+
+enum {
+    AT_KIND,
+    AT_URGENCY,
+    AT_STATE,
+    AT_OWNER,
+    AT_GRID,
+    AT_FILED,
+    AT_DUE,
+    AT_STATION,
+    AT_SPOT,
+    AT_WHAT
+};
+
+static void describe_request(const struct catalogue *catalogue, const struct request_kind *kind,
+                             struct query *row, struct arena *arena, struct incident *out)
+{
+    char number[NUMBER_SHOWN_SIZE];
+    number_show(out->ref, number);
+    out->kind = kind->id;
+    out->title = join(arena, kind->name, name_of_sight(kind, query_text(row, AT_WHAT)));
+    out->place = place_of_spot(catalogue, query_text(row, AT_SPOT), arena);
+    for (size_t i = 0; text_is_empty(out->place) && i < catalogue->grids_len; i++) {
+        if (str_equal(catalogue->grids[i].id, out->grid)) {
+            out->place = catalogue->grids[i].name;
+        }
+    }
+    out->number = arena_strdup(arena, number);
+    out->raised_at = query_int(row, AT_FILED);
+    out->due_at = query_int(row, AT_DUE);
+    out->staff = out->owner;
+    out->result =
+        out->state == INCIDENT_CLOSED ? arena_strdup(arena, query_text(row, AT_STATE)) : "";
+}
+
+static enum incident_state state_of_request(struct store *store, const char *state,
+                                            const char *owner)
+{
+    struct member member;
+    switch (request_state_parse(state)) {
+    case REQUEST_FILED:
+    case REQUEST_PROVISIONAL:
+        /* A request that was passed to an office outside is nobody's to take here. */
+        return owner[0] == '\0' || member_find(store, owner, &member) ? INCIDENT_WAITING
+                                                                      : INCIDENT_TAKEN;
+    case REQUEST_TAKEN:
+    case REQUEST_WORKING:
+        return INCIDENT_TAKEN;
+    default:
+        return INCIDENT_CLOSED;
+    }
+}
+
+static bool read_request(struct store *store, struct arena *arena, struct incident *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct query *row = db_query(
+        store->db,
+        "SELECT r.kind, r.urgency, r.state, r.owner, r.grid, r.filed_at, r.due_at, k.station,"
+        " coalesce(s.spot, ''), coalesce(s.what, '') FROM request r JOIN kiosk k ON k.id = r.kiosk"
+        " LEFT JOIN sighting s ON s.op = r.op WHERE r.ticket = ?1",
+        "s", out->ref);
+    if (!query_next(row)) {
+        return false;
+    }
+    const struct request_kind *kind = catalogue_find_request(catalogue, query_text(row, AT_KIND));
+    const struct urgency *urgency =
+        kind != NULL ? request_find_urgency(kind, query_text(row, AT_URGENCY)) : NULL;
+    out->station = arena_strdup(arena, query_text(row, AT_STATION));
+    out->owner = arena_strdup(arena, query_text(row, AT_OWNER));
+    out->grid = arena_strdup(arena, query_text(row, AT_GRID));
+    out->moved_at = db_int(
+        store->db, query_int(row, AT_FILED),
+        "SELECT at FROM ticket_event WHERE ticket = ?1 ORDER BY turn DESC LIMIT 1", "s", out->ref);
+    out->state = state_of_request(store, query_text(row, AT_STATE), out->owner);
+    /* If the content has lost the urgency, the time that was promised decides. */
+    struct urgency promised = {
+        .term = {.unit = TERM_MINUTES,
+                 .n = (int32_t)((query_int(row, AT_DUE) - query_int(row, AT_FILED)) / MINUTE_S)}};
+    out->is_urgent = escalation_is_urgent(catalogue_find_escalation(catalogue, out->station),
+                                          urgency != NULL ? urgency : &promised);
+    /* Nobody knows whether a kind that the content has lost was confidential. */
+    out->is_confidential = kind == NULL || request_is_discreet(catalogue, kind);
+    if (out->is_confidential) {
+        out->title = kind != NULL ? kind->shown : text_of_message(MSG_ESCALATION_REQUEST);
+    } else {
+        describe_request(catalogue, kind, row, arena, out);
+    }
+    query_end(row);
+    return true;
+}
+
+/* ---- care alerts ---- */
+
+static void read_care(struct store *store, struct incident *out)
+{
+    struct query *query = db_query(store->db,
+                                   "SELECT count(*), coalesce(sum(1 - is_attended), 0)"
+                                   " FROM care_alert WHERE station = ?1",
+                                   "s", out->ref);
+    out->station = out->ref;
+    out->is_urgent = true;
+    out->kind = INCIDENT_CARE;
+    out->title = text_of_message(MSG_ESCALATION_CARE);
+    out->state = INCIDENT_CLOSED;
+    if (query_next(query)) {
+        out->count = query_int(query, 0);
+        out->state = query_int(query, 1) > 0 ? INCIDENT_WAITING
+                     : out->count > 0        ? INCIDENT_TAKEN
+                                             : INCIDENT_CLOSED;
+        query_end(query);
+    }
+}
+
+bool incident_read(struct store *store, const char *topic, const char *ref, struct arena *arena,
+                   struct incident *out)
+{
+    *out = (struct incident){.topic = topic,
+                             .ref = ref,
+                             .station = "",
+                             .kind = "",
+                             .title = {"", ""},
+                             .place = {"", ""},
+                             .number = "",
+                             .staff = "",
+                             .result = "",
+                             .owner = "",
+                             .grid = ""};
+    if (str_equal(topic, INCIDENT_CARE)) {
+        read_care(store, out);
+        return true;
+    }
+    return str_equal(topic, REACH_ALARM)
+               ? read_alarm(store, arena, out)
+               : str_equal(topic, REACH_REQUEST) && read_request(store, arena, out);
+}

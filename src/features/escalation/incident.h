@@ -1,0 +1,45 @@
+/* An incident is something that staff may be told of outside the product: an alarm, a request, or
+ * a station's care alerts. This is the only place where their records are read for a message. It
+ * opens no envelope, and reads no answer, note or name of a resident, so a message that is made of
+ * a `struct incident` holds nothing personal. Hub only. */
+#ifndef FEATURES_ESCALATION_INCIDENT_H
+#define FEATURES_ESCALATION_INCIDENT_H
+
+#include "core/content/catalogue/catalogue.h"
+#include "core/store/store.h"
+
+#define INCIDENT_CARE "care" /* the topic beside those of reach.h; its ref is a station */
+
+enum incident_state {
+    INCIDENT_WAITING,     /* nobody has taken it */
+    INCIDENT_UNCONFIRMED, /* taken by a link */
+    INCIDENT_TAKEN,
+    INCIDENT_CLOSED
+};
+
+/* Strings are "" and times 0 where they do not apply. */
+struct incident {
+    const char *topic, *ref, *station;
+    enum incident_state state;
+    bool is_urgent; /* It climbs the ladder while it is waiting. */
+
+    /* ---- what may be said; of a confidential request only `title` is filled in ---- */
+    bool is_confidential;
+    const char *kind; /* "sos", or an id from the content */
+    struct text title, place;
+    const char *number; /* the alarm's id, or the ticket's number as it is printed */
+    instant raised_at, due_at;
+    const char *staff;  /* the member who has it */
+    const char *result; /* of a closed alarm, or the state of a closed request */
+    int64_t count;      /* of residents with a care alert */
+
+    /* ---- for deciding who is told; never part of a message ---- */
+    const char *owner, *grid;
+    instant moved_at; /* when it was raised, or last changed hands; 0 for care alerts */
+};
+
+/* Returns false if there is no such record. Everything lies in the arena or in the catalogue. */
+bool incident_read(struct store *store, const char *topic, const char *ref, struct arena *arena,
+                   struct incident *out);
+
+#endif

@@ -1,0 +1,372 @@
+#include "features/escalation/ladder.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/emergency/content.h"
+#include "features/escalation/care_alert.h"
+#include "features/escalation/reach.h"
+#include "features/escalation/reach_update.h"
+#include "features/escalation/recipients.h"
+#include "features/notifications/notification.h"
+
+enum {
+    AT_ONCE = 2, /* a due time before all others, except that of new content */
+    ROUND_MANAGER = 1,
+    ROUND_NEIGHBOURS = 2,
+    ROUND_HOURLY = 8, /* from this round on, the wait is an hour */
+    LADDER_LASTS_S = DAY_S,
+    /* Kiosks get this long to tell a restored hub what has been taken or closed since its copy. */
+    RESTORE_GRACE_S = 20,
+};
+
+#define META_RESTORE_SEEN "ladder_restore_seen"
+#define META_GRACE_UNTIL "ladder_grace_until"
+
+struct ladder {
+    enum incident_state state; /* as staff were last told */
+    struct message_round at;
+    instant next_at, written_at;
+};
+
+static bool read_ladder(struct store *store, const char *topic, const char *ref, struct ladder *out)
+{
+    struct query *query =
+        db_query(store->db,
+                 "SELECT state, round, began_at, is_resumed, has_neighbours, next_at, written_at"
+                 " FROM ladder WHERE topic = ?1 AND ref = ?2",
+                 "ss", topic, ref);
+    *out = (struct ladder){.state = INCIDENT_CLOSED};
+    if (!query_next(query)) {
+        return false;
+    }
+    *out = (struct ladder){.state = (enum incident_state)query_int(query, 0),
+                           .at = {.round = query_int(query, 1),
+                                  .began_at = query_int(query, 2),
+                                  .is_resumed = query_int(query, 3) != 0,
+                                  .has_neighbours = query_int(query, 4) != 0},
+                           .next_at = query_int(query, 5),
+                           .written_at = query_int(query, 6)};
+    query_end(query);
+    return true;
+}
+
+static void write_ladder(struct store *store, const struct incident *incident,
+                         const struct ladder *ladder, instant now)
+{
+    db_run(store->db, "DELETE FROM ladder WHERE topic = ?1 AND ref = ?2", "ss", incident->topic,
+           incident->ref);
+    db_run(store->db,
+           "INSERT INTO ladder(topic, ref, state, round, began_at, is_resumed, has_neighbours,"
+           " next_at, written_at) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
+           "ssiiiiiii", incident->topic, incident->ref, (int64_t)ladder->state, ladder->at.round,
+           ladder->at.began_at, (int64_t)ladder->at.is_resumed, (int64_t)ladder->at.has_neighbours,
+           ladder->next_at, now);
+}
+
+/* ---- sending ---- */
+
+static const char *const *list_neighbours(const struct message_context *context, size_t *n)
+{
+    const struct emergency *emergency =
+        catalogue_find_emergency(context->catalogue, context->station);
+    *n = emergency != NULL ? emergency->neighbours_len : 0;
+    return emergency != NULL ? emergency->neighbours : NULL;
+}
+
+/* A channel that serves several of the stations gets the post once, because the key is the same. */
+static void post(const struct message_context *context, const struct ladder *ladder,
+                 struct message message, struct notification notification)
+{
+    size_t n = 0;
+    const char *const *neighbours = list_neighbours(context, &n);
+    notification.way = MESSAGING_POST;
+    notification.type = message.type;
+    notification.text = message.text;
+    notification.data_json = message.data_json;
+    notification.station = context->station;
+    notification_add(context->store, &notification, context->now);
+    for (size_t i = 0; ladder->at.has_neighbours && i < n; i++) {
+        notification.station = neighbours[i];
+        notification_add(context->store, &notification, context->now);
+    }
+}
+
+static void post_round(const struct recipients *to, const struct ladder *ladder)
+{
+    const struct incident *incident = to->incident;
+    post(to->context, ladder, message_of_round(to->context, incident, &ladder->at),
+         (struct notification){.key = to->key,
+                               .topic = incident->topic,
+                               .ref = incident->ref,
+                               .priority = NOTIFICATION_ALARM,
+                               .link_alarm =
+                                   str_equal(incident->topic, REACH_ALARM) ? incident->ref : NULL,
+                               /* A robot that comes back after hours should not get every round. */
+                               .expires_at = to->context->now + HOUR_S});
+}
+
+/* Whether a message of this round has been accepted, or still may be. */
+static bool is_under_way(const struct recipients *to, bool counts_posts)
+{
+    struct notification_entry *entries = NULL;
+    size_t n = notification_list(to->context->store, to->incident->topic, to->incident->ref,
+                                 to->context->arena, &entries);
+    for (size_t i = 0; i < n; i++) {
+        enum notification_state state = entries[i].state;
+        if (str_starts(entries[i].key, to->key) &&
+            (counts_posts || entries[i].way != MESSAGING_POST) &&
+            (state == NOTIFICATION_QUEUED || state == NOTIFICATION_SENDING ||
+             state == NOTIFICATION_SENT)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void call_stewards(const struct recipients *to)
+{
+    const char **stewards = NULL;
+    size_t n = care_alert_list_stewards(to->context->store, to->context->station,
+                                        to->context->arena, &stewards);
+    for (size_t i = 0; i < n; i++) {
+        recipients_call_member(to, to->context->station, stewards[i]);
+    }
+}
+
+/* Sending a round again adds only what a new channel, number or shift makes possible. */
+static void send_round(const struct message_context *context, const struct incident *incident,
+                       struct ladder *ladder)
+{
+    const char *station = context->station;
+    int64_t round = ladder->at.round;
+    size_t n = 0;
+    const char *const *neighbours = list_neighbours(context, &n);
+    struct recipients to = {
+        .context = context,
+        .incident = incident,
+        .key = arena_printf(context->arena, "%s/%s/%" PRId64 "/%" PRId64 ".", incident->topic,
+                            incident->ref, ladder->at.began_at, round),
+        .variables_json = message_alarm_variables(context, incident, ladder->at.began_at)};
+    ladder->at.has_neighbours = n > 0 && (ladder->at.has_neighbours || round >= ROUND_NEIGHBOURS);
+    post_round(&to, ladder);
+    recipients_call_member(&to, station, incident->owner);
+    if (str_equal(incident->topic, INCIDENT_CARE)) {
+        call_stewards(&to);
+    }
+    bool is_staffed = recipients_call_on_duty(&to, station, round >= ROUND_MANAGER);
+    if (round >= ROUND_MANAGER || !is_staffed || !is_under_way(&to, false)) {
+        recipients_call_managers(&to, station, round >= ROUND_NEIGHBOURS);
+    }
+    if (n > 0 && !ladder->at.has_neighbours && !is_under_way(&to, true)) {
+        ladder->at.has_neighbours = true;
+        post_round(&to, ladder);
+    }
+    for (size_t i = 0; ladder->at.has_neighbours && i < n; i++) {
+        if (!recipients_call_on_duty(&to, neighbours[i], false) || round > ROUND_NEIGHBOURS) {
+            recipients_call_managers(&to, neighbours[i], false);
+        }
+    }
+}
+
+/* Its topic is another, so that it is not withdrawn and does not count as reaching anybody. */
+static void send_end(const struct message_context *context, const struct incident *incident,
+                     const struct ladder *ladder)
+{
+    /* The database that a restored copy replaced has probably said this already. */
+    bool is_from_copy = ladder->written_at <= notification_restored_at(context->store);
+    post(context, ladder, message_of_end(context, incident),
+         (struct notification){.key = arena_printf(context->arena, "%s/%s/%" PRId64 "/end.%d",
+                                                   incident->topic, incident->ref,
+                                                   ladder->at.began_at, (int)incident->state),
+                               .topic = arena_printf(context->arena, "%s_end", incident->topic),
+                               .ref = incident->ref,
+                               .priority = NOTIFICATION_ROUTINE,
+                               .happened_at = is_from_copy ? ladder->written_at : context->now});
+}
+
+/* ---- deciding ---- */
+
+static instant wait_after(const struct escalation *settings, int64_t round)
+{
+    return (instant)MINUTE_S * (round < ROUND_MANAGER      ? settings->head_minutes
+                                : round < ROUND_NEIGHBOURS ? settings->neighbours_minutes
+                                : round < ROUND_HOURLY     ? settings->repeat_minutes
+                                                           : ESCALATION_MINUTES_MAX);
+}
+
+/* The grace begins when a restored hub first looks at something from before the restore. */
+static instant find_grace_end(struct store *store, instant restored_at, instant now)
+{
+    if (store_meta_int(store, META_RESTORE_SEEN, 0) != restored_at) {
+        store_meta_int_set(store, META_RESTORE_SEEN, restored_at);
+        store_meta_int_set(store, META_GRACE_UNTIL, now + RESTORE_GRACE_S);
+    }
+    instant until = store_meta_int(store, META_GRACE_UNTIL, 0);
+    return until <= now + RESTORE_GRACE_S ? until : 0;
+}
+
+static void begin(const struct message_context *context, struct ladder *ladder)
+{
+    bool is_resumed = ladder->state == INCIDENT_UNCONFIRMED;
+    ladder->state = INCIDENT_WAITING;
+    ladder->at = (struct message_round){
+        .round = is_resumed ? ROUND_MANAGER : 0,
+        /* It is part of every key, so it must differ from that of the ladder before. */
+        .began_at = context->now == ladder->at.began_at ? context->now + 1 : context->now,
+        .is_resumed = is_resumed,
+        .has_neighbours = is_resumed && ladder->at.has_neighbours};
+    ladder->next_at = context->now + wait_after(context->settings, ladder->at.round);
+}
+
+/* Returns when to look again, or 0. */
+static instant climb(const struct message_context *context, const struct incident *incident,
+                     struct ladder *ladder)
+{
+    instant now = context->now, restored_at = notification_restored_at(context->store);
+    bool is_new = ladder->state != INCIDENT_WAITING;
+    if (is_new ? incident->moved_at != 0 && incident->moved_at <= restored_at - LADDER_LASTS_S
+               : ladder->next_at == 0) {
+        return 0;
+    }
+    if (restored_at != 0 && incident->moved_at <= restored_at &&
+        find_grace_end(context->store, restored_at, now) > now) {
+        return find_grace_end(context->store, restored_at, now);
+    }
+    if (is_new) {
+        begin(context, ladder);
+    } else if (now >= ladder->at.began_at + LADDER_LASTS_S) {
+        ladder->next_at = 0;
+    } else if (now >= ladder->next_at || now < ladder->written_at - MINUTE_S) {
+        /* The second test is for a clock that was set back. */
+        ladder->at.round++;
+        ladder->at.is_resumed = false;
+        ladder->next_at = now + wait_after(context->settings, ladder->at.round);
+    }
+    if (ladder->next_at != 0) {
+        send_round(context, incident, ladder);
+    }
+    write_ladder(context->store, incident, ladder, now);
+    return ladder->next_at;
+}
+
+static void stop(const struct message_context *context, const struct incident *incident,
+                 struct ladder *ladder)
+{
+    /* How a request goes on after it was taken is no news for the group. */
+    bool is_news = ladder->state == INCIDENT_WAITING || str_equal(incident->topic, REACH_ALARM) ||
+                   (str_equal(incident->topic, INCIDENT_CARE) && ladder->state == INCIDENT_TAKEN);
+    notification_withdraw(context->store, incident->topic, incident->ref);
+    if (is_news) {
+        send_end(context, incident, ladder);
+    }
+    ladder->state = incident->state;
+    ladder->next_at = 0;
+    write_ladder(context->store, incident, ladder, context->now);
+}
+
+static instant look(struct store *store, const char *topic, const char *ref, struct arena *arena,
+                    instant now)
+{
+    struct incident incident;
+    struct ladder ladder;
+    if (str_equal(topic, INCIDENT_CARE)) {
+        care_alert_verify(store, ref, now);
+    }
+    bool is_known = read_ladder(store, topic, ref, &ladder);
+    if (!incident_read(store, topic, ref, arena, &incident) || (!is_known && !incident.is_urgent)) {
+        return 0;
+    }
+    struct message_context context = message_begin(store, arena, incident.station, now);
+    instant next_at = 0;
+    if (incident.state == INCIDENT_WAITING) {
+        next_at = climb(&context, &incident, &ladder);
+    } else if (is_known && ladder.state != incident.state) {
+        stop(&context, &incident, &ladder);
+    }
+    reach_update(store, topic, ref, now);
+    return next_at;
+}
+
+void ladder_run(struct store *store, const struct due_row *due, instant now)
+{
+    struct arena arena = {0};
+    char *topic = arena_strdup(&arena, due->key), *ref = strchr(topic, '/');
+    instant next_at = 0;
+    if (ref != NULL) {
+        *ref++ = '\0';
+        next_at = look(store, topic, ref, &arena, now);
+    }
+    if (next_at != 0) {
+        due_set(store, due->kind, due->key, next_at);
+    } else {
+        db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind,
+               due->key);
+    }
+    arena_fini(&arena);
+}
+
+/* ---- waking ---- */
+
+void ladder_wake(struct store *store, const char *topic, const char *ref)
+{
+    char key[CONTENT_ID_SIZE];
+    snprintf(key, sizeof key, "%s/%s", topic, ref);
+    due_set(store, LADDER_DUE, key, AT_ONCE);
+}
+
+void ladder_wake_known(struct store *store, const char *topic, const char *ref)
+{
+    struct ladder ladder;
+    if (read_ladder(store, topic, ref, &ladder)) {
+        ladder_wake(store, topic, ref);
+    }
+}
+
+void ladder_renew(struct store *store, const char *topic, const char *ref)
+{
+    db_run(store->db,
+           "UPDATE ladder SET state = ?3 WHERE topic = ?1 AND ref = ?2"
+           " AND (round > ?4 OR next_at = 0)",
+           "ssii", topic, ref, (int64_t)INCIDENT_CLOSED, (int64_t)ROUND_NEIGHBOURS);
+    ladder_wake(store, topic, ref);
+}
+
+void ladder_note_outcome(struct store *store, const char *topic, const char *ref)
+{
+    struct ladder ladder;
+    if (read_ladder(store, topic, ref, &ladder) && ladder.next_at != 0 &&
+        ladder.at.round < ROUND_NEIGHBOURS) {
+        ladder_wake(store, topic, ref);
+    }
+}
+
+static void wake_each(struct store *store, struct query *query)
+{
+    while (query_next(query)) {
+        ladder_wake(store, query_text(query, 0), query_text(query, 1));
+    }
+}
+
+void ladder_wake_all(struct store *store, instant now)
+{
+    instant since = now - LADDER_LASTS_S;
+    wake_each(store, db_query(store->db, "SELECT topic, ref FROM ladder WHERE next_at > 0", ""));
+    wake_each(store,
+              db_query(store->db, "SELECT ?1, id FROM alarm WHERE closed_at = 0 AND raised_at > ?2",
+                       "si", REACH_ALARM, since));
+    wake_each(store, db_query(store->db,
+                              "SELECT ?1, ticket FROM request WHERE closed_at IS NULL"
+                              " AND due_at > ?2 AND due_at <= filed_at + ?3 AND filed_at > ?2"
+                              " AND state IN('filed', 'provisional')",
+                              "sii", REACH_REQUEST, since,
+                              (int64_t)ESCALATION_URGENT_MINUTES_MAX * MINUTE_S));
+}
+
+void ladder_forget(struct store *store, instant before)
+{
+    db_run(store->db, "DELETE FROM ladder WHERE written_at < ?1", "i", before);
+}

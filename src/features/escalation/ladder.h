@@ -1,0 +1,33 @@
+/* The ladder calls more and more people to an incident until somebody takes it:
+ *
+ *   round 0   the station's robots and webhooks, and whoever is on duty
+ *   round 1   also the manager
+ *   round 2   also the neighbouring stations
+ *   later     all of them again, for a day
+ *
+ * A round goes further at once if it would reach nobody. Ops only wake the ladder. It then looks at
+ * the incident as it is now, so the order and the number of ops do not matter, and an alarm that
+ * arrives together with its end calls nobody. Hub only, in a batch. */
+#ifndef FEATURES_ESCALATION_LADDER_H
+#define FEATURES_ESCALATION_LADDER_H
+
+#include "core/store/mechanism.h"
+#include "core/store/store.h"
+
+#define LADDER_DUE "ladder"
+
+/* Has the ladder look at the incident before the hub's step ends. */
+void ladder_wake(struct store *store, const char *topic, const char *ref);
+/* The same, but only if staff have been told of this incident. */
+void ladder_wake_known(struct store *store, const char *topic, const char *ref);
+/* The same for an incident that has grown: a ladder past its first rounds begins again. */
+void ladder_renew(struct store *store, const char *topic, const char *ref);
+/* Wakes every running ladder, and begins one for what has been waiting for less than a day. */
+void ladder_wake_all(struct store *store, instant now);
+/* A message about the incident has ended; if it failed, others may have to be called. */
+void ladder_note_outcome(struct store *store, const char *topic, const char *ref);
+
+void ladder_run(struct store *store, const struct due_row *due, instant now);
+void ladder_forget(struct store *store, instant before);
+
+#endif

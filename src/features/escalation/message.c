@@ -1,0 +1,284 @@
+#include "features/escalation/message.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/i18n/text.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "features/emergency/alarm.h"
+#include "features/escalation/reach.h"
+
+enum {
+    VARIABLE_MAX = 6,          /* characters; Tencent Cloud refuses more */
+    LATE_S = 2 * MINUTE_S,     /* An alarm that is older when it is first sent says so. */
+    WAITING_MINUTES_MAX = 120, /* A longer wait is not counted in minutes. */
+};
+
+#define SAY(context, msg) text_get((context)->settings->lang, (msg))
+#define FILL(context, msg, ...)                                                                    \
+    text_fmt((context)->arena, (context)->settings->lang, (msg), __VA_ARGS__)
+
+struct message_context message_begin(struct store *store, struct arena *arena, const char *station,
+                                     instant now)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    return (struct message_context){.store = store,
+                                    .arena = arena,
+                                    .catalogue = catalogue,
+                                    .settings = catalogue_find_escalation(catalogue, station),
+                                    .station = station,
+                                    .now = now};
+}
+
+const char *message_station_name(const struct message_context *context, enum lang lang)
+{
+    const struct station *station = catalogue_find_station(context->catalogue, context->station);
+    return station != NULL ? text_in(station->name, lang) : context->station;
+}
+
+/* ---- words ---- */
+
+static const char *append(const struct message_context *context, const char *text,
+                          const char *between, const char *more)
+{
+    return more[0] == '\0' ? text : arena_printf(context->arena, "%s%s%s", text, between, more);
+}
+
+/* A chat is read on a later day too, so the date is given instead of "today". */
+static const char *say_time(const struct message_context *context, instant at)
+{
+    const char *clock = text_clock(context->arena, at);
+    if (day_of_instant(at) == day_of_instant(context->now)) {
+        return clock;
+    }
+    return append(context, text_date(context->arena, context->settings->lang, at), " ", clock);
+}
+
+static const char *say_what(const struct message_context *context, const struct incident *incident)
+{
+    enum lang lang = context->settings->lang;
+    if (incident->count > 0) {
+        return FILL(context, MSG_CARE_ALERTS_N, text_number(context->arena, incident->count));
+    }
+    const char *text =
+        append(context, text_in(incident->title, lang), " · ", text_in(incident->place, lang));
+    if (str_equal(incident->topic, REACH_REQUEST) && incident->number[0] != '\0') {
+        return append(context, text, " · ", FILL(context, MSG_ESCALATION_NUMBER, incident->number));
+    }
+    return text;
+}
+
+const char *message_line(const struct message_context *context, const struct incident *incident)
+{
+    const char *text = say_what(context, incident);
+    if (incident->due_at == 0 || incident->state == INCIDENT_CLOSED) {
+        return text;
+    }
+    return append(context, text, " · ",
+                  FILL(context, MSG_ESCALATION_DUE, say_time(context, incident->due_at)));
+}
+
+static const char *say_head(const struct message_context *context, enum msg tag)
+{
+    return FILL(context, MSG_ESCALATION_HEAD, SAY(context, tag),
+                message_station_name(context, context->settings->lang));
+}
+
+static bool is_late(const struct incident *incident, const struct message_round *round)
+{
+    return round->round == 0 && str_equal(incident->topic, REACH_ALARM) &&
+           round->began_at - incident->raised_at >= LATE_S;
+}
+
+static const char *say_when(const struct message_context *context, const struct incident *incident,
+                            const struct message_round *round)
+{
+    if (incident->raised_at == 0) {
+        return "";
+    }
+    const char *time = say_time(context, incident->raised_at);
+    int64_t minutes = (context->now - incident->raised_at) / MINUTE_S;
+    if (is_late(incident, round)) {
+        return FILL(context, MSG_ESCALATION_HEARD_LATE, time);
+    }
+    if (round->round == 0 || round->is_resumed || minutes < 1 || minutes > WAITING_MINUTES_MAX) {
+        return FILL(context, MSG_ESCALATION_RAISED_AT, time);
+    }
+    return FILL(context, MSG_ESCALATION_WAITING, time, text_number(context->arena, minutes));
+}
+
+static const char *say_round(const struct message_context *context, const struct incident *incident,
+                             const struct message_round *round)
+{
+    const struct station *station = catalogue_find_station(context->catalogue, context->station);
+    const char *text = say_head(context, round->round == 0 ? MSG_ESCALATION_TAG_RAISED
+                                                           : MSG_ESCALATION_TAG_ESCALATED);
+    text = append(context, text, "\n", message_line(context, incident));
+    text = append(context, text, "\n", say_when(context, incident, round));
+    if (round->is_resumed) {
+        text = append(context, text, "\n", SAY(context, MSG_ESCALATION_LAPSED));
+    }
+    if (round->has_neighbours && station != NULL) {
+        text =
+            append(context, text, "\n", FILL(context, MSG_ESCALATION_NEIGHBOURS, station->phone));
+    }
+    return append(context, text, "\n",
+                  SAY(context, str_equal(incident->topic, INCIDENT_CARE) ? MSG_ESCALATION_DO_CARE
+                                                                         : MSG_ESCALATION_DO_TAKE));
+}
+
+static const char *say_outcome(const struct message_context *context,
+                               const struct incident *incident)
+{
+    struct member member;
+    bool is_alarm = str_equal(incident->topic, REACH_ALARM);
+    if (str_equal(incident->topic, INCIDENT_CARE)) {
+        return SAY(context, incident->state == INCIDENT_CLOSED ? MSG_ESCALATION_CARE_OVER
+                                                               : MSG_ESCALATION_CARE_ATTENDED);
+    }
+    if (incident->state == INCIDENT_CLOSED) {
+        const char *result =
+            is_alarm ? text_word(context->settings->lang, "alarm_result", incident->result) : NULL;
+        return result != NULL ? result : "";
+    }
+    if (!member_find(context->store, incident->staff, &member)) {
+        return "";
+    }
+    if (incident->state == INCIDENT_UNCONFIRMED) {
+        return FILL(context, MSG_ESCALATION_TAKEN_BY_LINK, member.name,
+                    text_number(context->arena, ALARM_CONFIRM_MINUTES));
+    }
+    return FILL(context, is_alarm ? MSG_ALARM_GOING : MSG_ESCALATION_TAKEN_BY, member.name);
+}
+
+/* ---- JSON ---- */
+
+static void set_text(json_t *data, const char *key, struct text text)
+{
+    if (!text_is_empty(text)) {
+        json_object_set_new(
+            data, key,
+            json_pack("{s:s, s:s}", "zh", text_in(text, LANG_ZH), "en", text_in(text, LANG_EN)));
+    }
+}
+
+static void set_string(json_t *data, const char *key, const char *value)
+{
+    if (value[0] != '\0') {
+        json_object_set_new(data, key, json_string(value));
+    }
+}
+
+static void set_time(const struct message_context *context, json_t *data, const char *key,
+                     instant at)
+{
+    char date[DATE_TEXT_SIZE];
+    int32_t second = second_of_instant(at);
+    if (at != 0) {
+        date_write(day_of_instant(at), date);
+        set_string(data, key,
+                   arena_printf(context->arena, "%sT%02d:%02d:%02d+08:00", date, second / HOUR_S,
+                                second % HOUR_S / MINUTE_S, second % MINUTE_S));
+    }
+}
+
+json_t *message_data(const struct message_context *context, const struct incident *incident)
+{
+    json_t *data = json_pack("{s:s}", "station", context->station);
+    if (incident == NULL) {
+        return data;
+    }
+    if (incident->is_confidential) {
+        json_object_set_new(data, "confidential", json_true());
+    }
+    set_string(data, "number", incident->number);
+    set_string(data, "kind", incident->kind);
+    set_text(data, "title", incident->title);
+    set_text(data, "place", incident->place);
+    set_time(context, data, "raised_at", incident->raised_at);
+    set_time(context, data, "due_at", incident->due_at);
+    set_string(data, "result", incident->result);
+    struct member member; /* Staff may type any words for an office outside. */
+    if (member_find(context->store, incident->staff, &member)) {
+        set_string(data, "staff", member.id);
+    }
+    if (str_equal(incident->topic, INCIDENT_CARE)) {
+        json_object_set_new(data, "count", json_integer(incident->count));
+    }
+    return data;
+}
+
+const char *message_dump(const struct message_context *context, json_t *value)
+{
+    size_t size = json_dumpb(value, NULL, 0, JSON_COMPACT);
+    char *text = arena_alloc(context->arena, size + 1);
+    text[json_dumpb(value, text, size, JSON_COMPACT)] = '\0';
+    json_decref(value);
+    return text;
+}
+
+/* ---- whole messages ---- */
+
+struct message message_of_round(const struct message_context *context,
+                                const struct incident *incident, const struct message_round *round)
+{
+    json_t *data = message_data(context, incident);
+    json_object_set_new(data, "round", json_integer(round->round));
+    if (round->is_resumed) {
+        json_object_set_new(data, "resumed", json_true());
+    }
+    return (struct message){.type = arena_printf(context->arena, "%s.%s", incident->topic,
+                                                 round->round == 0 ? "raised" : "escalated"),
+                            .text = say_round(context, incident, round),
+                            .data_json = message_dump(context, data)};
+}
+
+struct message message_of_end(const struct message_context *context,
+                              const struct incident *incident)
+{
+    bool is_closed = incident->state == INCIDENT_CLOSED;
+    json_t *data = message_data(context, incident);
+    if (incident->state == INCIDENT_UNCONFIRMED) {
+        json_object_set_new(data, "by_link", json_true());
+    }
+    const char *text =
+        say_head(context, is_closed ? MSG_ESCALATION_TAG_CLOSED : MSG_ESCALATION_TAG_TAKEN);
+    text = append(context, text, "\n", say_what(context, incident));
+    return (struct message){.type = arena_printf(context->arena, "%s.%s", incident->topic,
+                                                 is_closed ? "closed" : "taken"),
+                            .text = append(context, text, "\n", say_outcome(context, incident)),
+                            .data_json = message_dump(context, data)};
+}
+
+/* ---- templates, which are registered in Chinese ---- */
+
+static const char *shorten(const struct message_context *context, const char *text)
+{
+    char *copy = arena_strdup(context->arena, text);
+    while (utf8_count(copy) > VARIABLE_MAX) {
+        utf8_drop_last(copy);
+    }
+    return copy;
+}
+
+const char *message_alarm_variables(const struct message_context *context,
+                                    const struct incident *incident, instant began_at)
+{
+    instant at = incident->raised_at != 0 ? incident->raised_at : began_at;
+    /* The hour and the date do not fit together. */
+    const char *time = context->now - at < DAY_S / 2 ? text_clock(context->arena, at)
+                                                     : text_date(context->arena, LANG_ZH, at);
+    return message_dump(context, json_pack("[[s, s], [s, s], [s, s]]", "station",
+                                           shorten(context, message_station_name(context, LANG_ZH)),
+                                           "time", shorten(context, time), "what",
+                                           shorten(context, text_in(incident->title, LANG_ZH))));
+}
+
+const char *message_news_variables(const struct message_context *context, int64_t count)
+{
+    return message_dump(context, json_pack("[[s, s], [s, s]]", "station",
+                                           shorten(context, message_station_name(context, LANG_ZH)),
+                                           "count", text_number(context->arena, count)));
+}

@@ -1,0 +1,56 @@
+/* The words and the JSON of messages to staff. They are made of a `struct incident` and of names
+ * from the content, and of nothing else. Results lie in the arena. */
+#ifndef FEATURES_ESCALATION_MESSAGE_H
+#define FEATURES_ESCALATION_MESSAGE_H
+
+#include "features/escalation/content.h"
+#include "features/escalation/incident.h"
+
+struct json_t;
+
+struct message_context {
+    struct store *store;
+    struct arena *arena;
+    const struct catalogue *catalogue;
+    const struct escalation *settings;
+    const char *station;
+    instant now;
+};
+struct message_context message_begin(struct store *store, struct arena *arena, const char *station,
+                                     instant now);
+
+/* Where the ladder is. */
+struct message_round {
+    int64_t round; /* from 0 */
+    instant began_at;
+    bool is_resumed; /* A taking by link has lapsed. */
+    bool has_neighbours;
+};
+
+/* One post for robots and webhooks. */
+struct message {
+    const char *type, *text, *data_json;
+};
+/* Calls somebody to a waiting incident. */
+struct message message_of_round(const struct message_context *context,
+                                const struct incident *incident, const struct message_round *round);
+/* Says that the incident was taken or closed. */
+struct message message_of_end(const struct message_context *context,
+                              const struct incident *incident);
+
+/* The variables of the templates staff_alarm and staff_alarm_call, and of staff_news. */
+const char *message_alarm_variables(const struct message_context *context,
+                                    const struct incident *incident, instant began_at);
+const char *message_news_variables(const struct message_context *context, int64_t count);
+
+/* ---- parts for routine news ---- */
+
+const char *message_station_name(const struct message_context *context, enum lang lang);
+/* The title, place, number and due time in one line. */
+const char *message_line(const struct message_context *context, const struct incident *incident);
+/* The webhook's data, for the caller to extend. Without an incident it names only the station. */
+struct json_t *message_data(const struct message_context *context, const struct incident *incident);
+/* Releases the value. */
+const char *message_dump(const struct message_context *context, struct json_t *value);
+
+#endif

@@ -1,0 +1,353 @@
+#include "features/escalation/news.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/i18n/text.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "features/escalation/on_duty.h"
+#include "features/escalation/reach.h"
+#include "features/escalation/recipients.h"
+#include "features/notifications/notification.h"
+
+enum {
+    BUNDLE_BYTES_MAX = 1700, /* 企业微信 takes 2,048 bytes */
+    NAMES_MAX = 3,
+};
+
+#define TOPIC "staff_news"
+
+#define WORD_OF(name, word) word,
+static const char *const kind_names[] = {NEWS_KIND_LIST(WORD_OF)};
+
+static bool has_kind(uint32_t set, enum news_kind kind)
+{
+    return (set >> kind & 1) != 0;
+}
+
+/* ---- adding ---- */
+
+struct event {
+    enum news_kind kind;
+    const char *ref, *type;
+    int64_t number; /* tells it from others of this kind and ref */
+    instant happened_at;
+    json_t *data;
+};
+
+static void post_event(const struct message_context *context, const struct event *event)
+{
+    notification_add(context->store,
+                     &(struct notification){
+                         .key = arena_printf(context->arena, "news/%s/%s/%" PRId64,
+                                             kind_names[event->kind], event->ref, event->number),
+                         .station = context->station,
+                         .topic = TOPIC,
+                         .ref = event->ref,
+                         .type = event->type,
+                         .priority = NOTIFICATION_ROUTINE,
+                         .way = MESSAGING_POST,
+                         .audience = NOTIFICATION_WEBHOOKS,
+                         .data_json = message_dump(context, event->data),
+                         .happened_at = event->happened_at},
+                     context->now);
+}
+
+static void queue_event(const struct message_context *context, const struct event *event)
+{
+    struct store *store = context->store;
+    db_run(store->db,
+           "INSERT INTO staff_news(station, kind, ref, at) VALUES(?1, ?2, ?3, ?4)"
+           " ON CONFLICT(station, kind, ref) DO UPDATE SET at = excluded.at",
+           "sisi", context->station, (int64_t)event->kind, event->ref, event->happened_at);
+    if (db_int(store->db, 0, "SELECT 1 FROM due WHERE kind = ?1 AND key = ?2", "ss", NEWS_DUE,
+               context->station) == 0) {
+        due_set(store, NEWS_DUE, context->station,
+                context->now + (instant)context->settings->bundle_minutes * MINUTE_S);
+    }
+}
+
+void news_add_request(struct store *store, enum news_kind kind, const char *ticket, int64_t event,
+                      instant happened_at, instant now)
+{
+    struct arena arena = {0};
+    struct incident incident;
+    if (happened_at > notification_restored_at(store) &&
+        incident_read(store, REACH_REQUEST, ticket, &arena, &incident)) {
+        struct message_context context = message_begin(store, &arena, incident.station, now);
+        struct event news = {
+            .kind = kind,
+            .ref = ticket,
+            .type = arena_printf(&arena, "request.%s",
+                                 incident.is_confidential ? "changed" : kind_names[kind]),
+            .number = event,
+            .happened_at = happened_at,
+            .data = message_data(&context, &incident)};
+        post_event(&context, &news);
+        /* The ladder tells people that an urgent request has come. */
+        if (kind != NEWS_FILED || !incident.is_urgent) {
+            queue_event(&context, &news);
+        }
+    }
+    arena_fini(&arena);
+}
+
+void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const char *trouble,
+                      instant now)
+{
+    struct arena arena = {0};
+    struct message_context context = message_begin(store, &arena, kiosk->station, now);
+    struct event news = {.kind = NEWS_KIOSK,
+                         .ref = arena_printf(&arena, "%s/%s", kiosk->id, trouble),
+                         .type = "kiosk.trouble",
+                         .number = now,
+                         .happened_at = now,
+                         .data = message_data(&context, NULL)};
+    json_object_set_new(news.data, "kiosk", json_string(kiosk->id));
+    json_object_set_new(news.data, "trouble", json_string(trouble));
+    post_event(&context, &news);
+    queue_event(&context, &news);
+    arena_fini(&arena);
+}
+
+/* ---- the bundle ---- */
+
+struct bundle {
+    struct message_context context;
+    struct member *staff;
+    size_t staff_len;
+    bool *is_named;  /* for each member: responsible for the item at hand */
+    int64_t *texted; /* for each member: items for which the content wants a text */
+    struct buf lines;
+    int64_t left_out;
+};
+
+static bool name_member(struct bundle *bundle, const char *id)
+{
+    for (size_t i = 0; i < bundle->staff_len; i++) {
+        if (str_equal(bundle->staff[i].id, id)) {
+            bundle->is_named[i] = true;
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool name_officers(struct bundle *bundle, const char *grid)
+{
+    bool has_any = false;
+    for (size_t i = 0; i < bundle->staff_len; i++) {
+        if (member_has_grid(&bundle->staff[i], grid)) {
+            has_any = bundle->is_named[i] = true;
+        }
+    }
+    return has_any;
+}
+
+/* The managers of all stations are named only for a station that has none of its own. */
+static void name_managers(struct bundle *bundle)
+{
+    bool has_any = false;
+    for (int is_own = 1; is_own >= 0 && !has_any; is_own--) {
+        for (size_t i = 0; i < bundle->staff_len; i++) {
+            const struct member *member = &bundle->staff[i];
+            if (member->role == MEMBER_HEAD && (member->station[0] != '\0') == (is_own != 0)) {
+                has_any = bundle->is_named[i] = true;
+            }
+        }
+    }
+}
+
+static void add_item(struct bundle *bundle, enum news_kind kind, const char *line, bool has_names)
+{
+    const struct message_context *context = &bundle->context;
+    enum lang lang = context->settings->lang;
+    const char *names[NAMES_MAX];
+    size_t n = 0;
+    for (size_t i = 0; i < bundle->staff_len; i++) {
+        if (bundle->is_named[i] && has_names && n < NAMES_MAX) {
+            names[n++] = bundle->staff[i].name;
+        }
+        bundle->texted[i] += bundle->is_named[i] && has_kind(context->settings->texted, kind);
+        bundle->is_named[i] = false;
+    }
+    if (has_kind(context->settings->muted, kind)) {
+        return;
+    }
+    if (n > 0) {
+        line = text_fmt(context->arena, lang, MSG_ESCALATION_FOR,
+                        text_join(context->arena, lang, names, n), line);
+    }
+    if (bundle->left_out > 0 || bundle->lines.len + strlen(line) > BUNDLE_BYTES_MAX) {
+        bundle->left_out++;
+    } else {
+        buf_printf(&bundle->lines, "\n• %s", line);
+    }
+}
+
+static bool is_still_news(const struct bundle *bundle, enum news_kind kind,
+                          const struct incident *request)
+{
+    struct store *store = bundle->context.store;
+    instant due_at =
+        db_int(store->db, 0, "SELECT due_at FROM request WHERE ticket = ?1 AND closed_at IS NULL",
+               "s", request->ref);
+    switch (kind) {
+    case NEWS_OVERDUE:
+        return due_at != 0 && due_at < bundle->context.now;
+    case NEWS_DUE_SOON:
+        return due_at >= bundle->context.now && due_at <= bundle->context.now + DAY_S;
+    case NEWS_PASSED:
+        return due_at != 0 && (request->state == INCIDENT_WAITING || request->owner[0] != '\0');
+    case NEWS_FILED:
+        return request->state == INCIDENT_WAITING;
+    default:
+        return true;
+    }
+}
+
+static bool add_request(struct bundle *bundle, enum news_kind kind, const char *ticket)
+{
+    const struct message_context *context = &bundle->context;
+    struct incident request;
+    if (!incident_read(context->store, REACH_REQUEST, ticket, context->arena, &request) ||
+        !is_still_news(bundle, kind, &request)) {
+        return false;
+    }
+    bool has_owner = name_member(bundle, request.owner);
+    if (kind == NEWS_PASSED && !has_owner && request.owner[0] != '\0') {
+        return false; /* It went to an office outside. */
+    }
+    if ((!has_owner && !name_officers(bundle, request.grid)) || kind == NEWS_OVERDUE ||
+        kind == NEWS_BAD_RATING) {
+        name_managers(bundle);
+    }
+    /* Who deals with a confidential request, and how it is going, would hint at what it is. */
+    enum lang lang = context->settings->lang;
+    const char *label = request.is_confidential ? text_get(lang, MSG_ESCALATION_NEWS_CHANGED)
+                                                : text_word(lang, "staff_news", kind_names[kind]);
+    add_item(bundle, kind,
+             arena_printf(context->arena, "%s · %s", label, message_line(context, &request)),
+             !request.is_confidential);
+    return true;
+}
+
+static void add_trouble(struct bundle *bundle, const char *ref)
+{
+    const struct message_context *context = &bundle->context;
+    struct on_duty phones[ON_DUTY_MAX];
+    struct trouble trouble = {
+        .heard_at = db_int(context->store->db, -1,
+                           "SELECT heard_at FROM kiosk_trouble WHERE ref = ?1 AND is_present = 1",
+                           "s", ref)};
+    char *kiosk = arena_strdup(context->arena, ref), *word = strchr(kiosk, '/');
+    if (trouble.heard_at < 0 || word == NULL) {
+        return;
+    }
+    *word++ = '\0';
+    str_copy(trouble.kiosk, sizeof trouble.kiosk, kiosk);
+    str_copy(trouble.word, sizeof trouble.word, word);
+    str_copy(trouble.zh, sizeof trouble.zh, message_station_name(context, LANG_ZH));
+    str_copy(trouble.en, sizeof trouble.en, message_station_name(context, LANG_EN));
+    bool has_any = false;
+    size_t n = on_duty_list(context->catalogue, context->station, context->now, phones);
+    for (size_t i = 0; i < n; i++) {
+        has_any = name_member(bundle, phones[i].member) || has_any;
+    }
+    if (!has_any) {
+        name_managers(bundle);
+    }
+    add_item(bundle, NEWS_KIOSK,
+             trouble_says(context->arena, context->settings->lang, &trouble, context->now), true);
+}
+
+/* A request is listed once, under the most pressing news about it. */
+static void gather(struct bundle *bundle)
+{
+    struct store *store = bundle->context.store;
+    json_t *listed = json_object();
+    struct query *query = db_query(
+        store->db,
+        "SELECT kind, ref FROM staff_news WHERE station = ?1 AND at > ?2 ORDER BY kind, at", "si",
+        bundle->context.station, notification_restored_at(store));
+    while (query_next(query)) {
+        enum news_kind kind = (enum news_kind)query_int(query, 0);
+        const char *ref = arena_strdup(bundle->context.arena, query_text(query, 1));
+        const struct escalation *settings = bundle->context.settings;
+        bool is_muted = has_kind(settings->muted, kind);
+        if (is_muted && !has_kind(settings->texted, kind)) {
+            continue;
+        }
+        if (kind == NEWS_KIOSK) {
+            add_trouble(bundle, ref);
+        } else if (json_object_get(listed, ref) == NULL && add_request(bundle, kind, ref) &&
+                   !is_muted) {
+            json_object_set_new(listed, ref, json_true());
+        }
+    }
+    json_decref(listed);
+}
+
+static void send_bundle(struct bundle *bundle)
+{
+    const struct message_context *context = &bundle->context;
+    enum lang lang = context->settings->lang;
+    struct notification common = {
+        .key = arena_printf(context->arena, "news/%s/%" PRId64, context->station, context->now),
+        .station = context->station,
+        .topic = TOPIC,
+        .ref = context->station,
+        .priority = NOTIFICATION_ROUTINE,
+        .expires_at = context->now + HOUR_S}; /* so that no retry runs far into the quiet hours */
+    if (bundle->left_out > 0) {
+        buf_printf(&bundle->lines, "\n%s",
+                   text_fmt(context->arena, lang, MSG_ESCALATION_NEWS_MORE,
+                            text_number(context->arena, bundle->left_out)));
+    }
+    if (bundle->lines.len > 0) {
+        struct notification post = common;
+        post.way = MESSAGING_POST;
+        post.audience = NOTIFICATION_ROBOTS;
+        post.text = arena_printf(context->arena, "%s%s",
+                                 text_fmt(context->arena, lang, MSG_ESCALATION_HEAD,
+                                          text_get(lang, MSG_ESCALATION_TAG_NEWS),
+                                          message_station_name(context, lang)),
+                                 bundle->lines.data);
+        notification_add(context->store, &post, context->now);
+    }
+    for (size_t i = 0; i < bundle->staff_len; i++) {
+        struct notification text = common;
+        if (bundle->texted[i] > 0) {
+            text.key = arena_printf(context->arena, "%s/%s", common.key, bundle->staff[i].id);
+            text.way = MESSAGING_TEXT;
+            text.member = text.recipient = bundle->staff[i].id;
+            text.template_name = "staff_news";
+            text.variables_json = message_news_variables(context, bundle->texted[i]);
+            notification_add(context->store, &text, context->now);
+        }
+    }
+}
+
+void news_run(struct store *store, const struct due_row *due, instant now)
+{
+    struct arena arena = {0};
+    struct bundle bundle = {.context = message_begin(store, &arena, due->key, now)};
+    instant allowed_at = escalation_after_quiet(bundle.context.settings, now);
+    if (allowed_at > now) {
+        due_set(store, due->kind, due->key, allowed_at);
+        return;
+    }
+    bundle.staff_len = recipients_list_staff(store, due->key, &arena, &bundle.staff);
+    bundle.is_named = arena_array(&arena, bundle.staff_len + 1, sizeof *bundle.is_named);
+    bundle.texted = arena_array(&arena, bundle.staff_len + 1, sizeof *bundle.texted);
+    gather(&bundle);
+    send_bundle(&bundle);
+    db_run(store->db, "DELETE FROM staff_news WHERE station = ?1", "s", due->key);
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    buf_fini(&bundle.lines);
+    arena_fini(&arena);
+}

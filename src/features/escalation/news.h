@@ -1,0 +1,24 @@
+/* Routine news for staff. A webhook gets each event at once. For people the events wait and are
+ * then sent as one bundle, outside the quiet hours: the station's robots name who is responsible,
+ * and those members get a text if the content asks for it. What has been dealt with in the meantime
+ * is left out. Hub only, in a batch. */
+#ifndef FEATURES_ESCALATION_NEWS_H
+#define FEATURES_ESCALATION_NEWS_H
+
+#include "core/fleet/trouble.h"
+#include "core/store/mechanism.h"
+#include "features/escalation/content.h"
+
+#define NEWS_DUE "staff_news"
+
+/* `event` tells this event from others of the same kind and ticket. */
+void news_add_request(struct store *store, enum news_kind kind, const char *ticket, int64_t event,
+                      instant happened_at, instant now);
+/* The trouble stays news while its row in the table kiosk_trouble says that it is present. */
+void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const char *trouble,
+                      instant now);
+
+/* Sends the bundle of the station that the job's key names. */
+void news_run(struct store *store, const struct due_row *due, instant now);
+
+#endif

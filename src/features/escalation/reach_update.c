@@ -1,0 +1,125 @@
+#include "features/escalation/reach_update.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/i18n/text.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "features/escalation/reach.h"
+#include "features/escalation/recipients.h"
+#include "features/notifications/channel.h"
+#include "features/notifications/notification.h"
+
+enum { NAMES_MAX = 3 };
+
+const char *reach_name_recipient(struct store *store, const struct notification_entry *entry,
+                                 enum lang lang, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct channel channel;
+    struct member member;
+    if (entry->way == MESSAGING_POST) {
+        bool is_system =
+            channel_find(store, entry->channel, &channel) && channel.kind == MESSAGING_WEBHOOK;
+        return text_get(lang, is_system ? MSG_ESCALATION_TO_SYSTEM : MSG_ESCALATION_TO_GROUP);
+    }
+    if (member_find(store, entry->member, &member)) {
+        return arena_strdup(arena, member.name);
+    }
+    for (size_t i = 0; i < catalogue->duties_len; i++) {
+        if (str_equal(catalogue->duties[i].id, entry->recipient)) {
+            return text_in(catalogue->duties[i].name, lang);
+        }
+    }
+    return text_get(lang, str_equal(entry->recipient, RECIPIENT_NIGHT) ? MSG_ESCALATION_TO_NIGHT
+                                                                       : MSG_ESCALATION_TO_DUTY);
+}
+
+/* People come before the group, and as many are named as fit. */
+static void put_names(struct store *store, const struct notification_entry *entries, size_t len,
+                      enum lang lang, struct arena *arena, char out[REACH_NAMES_SIZE])
+{
+    const char *names[NAMES_MAX] = {""};
+    size_t n = 0;
+    for (size_t i = 0; i < 2 * len && n < NAMES_MAX; i++) {
+        const struct notification_entry *entry = &entries[i % len];
+        if (entry->state != NOTIFICATION_SENT || (entry->way == MESSAGING_POST) != (i >= len)) {
+            continue;
+        }
+        size_t same = 0;
+        names[n] = reach_name_recipient(store, entry, lang, arena);
+        while (same < n && !str_equal(names[same], names[n])) {
+            same++;
+        }
+        n += same == n;
+    }
+    while (n > 0 && !str_copy(out, REACH_NAMES_SIZE, text_join(arena, lang, names, n))) {
+        n--;
+    }
+}
+
+static enum reach_state sum_up(const struct notification_entry *entries, size_t n)
+{
+    bool is_trying = false, has_failed = false;
+    for (size_t i = 0; i < n; i++) {
+        enum notification_state state = entries[i].state;
+        if (state == NOTIFICATION_SENT) {
+            return REACH_SENT;
+        }
+        is_trying = is_trying || state == NOTIFICATION_QUEUED || state == NOTIFICATION_SENDING;
+        /* A visitor must not wait on a message that only may have arrived. */
+        has_failed = has_failed || state == NOTIFICATION_FAILED || state == NOTIFICATION_UNKNOWN;
+    }
+    return is_trying ? REACH_TRYING : has_failed ? REACH_FAILED : REACH_NOBODY;
+}
+
+void reach_update(struct store *store, const char *topic, const char *ref, instant now)
+{
+    struct arena arena = {0};
+    struct incident incident;
+    if ((str_equal(topic, REACH_ALARM) || str_equal(topic, REACH_REQUEST)) &&
+        incident_read(store, topic, ref, &arena, &incident)) {
+        struct notification_entry *entries = NULL;
+        size_t n = notification_list(store, topic, ref, &arena, &entries);
+        struct reach reach = {.state = sum_up(entries, n), .at = now};
+        for (int lang = 0; lang < LANG_COUNT; lang++) {
+            put_names(store, entries, n, (enum lang)lang, &arena, reach.names[lang]);
+        }
+        reach_set(store, topic, ref, incident.station, &reach);
+    }
+    arena_fini(&arena);
+}
+
+static void update_station(struct store *store, const char *station, struct arena *arena)
+{
+    struct reach_ways ways = {
+        .is_always = notification_can_send(store, station, MESSAGING_POST, NULL),
+        .can_call = notification_can_send(store, station, MESSAGING_CALL, "staff_alarm_call"),
+        .can_text = notification_can_send(store, station, MESSAGING_TEXT, "staff_alarm")};
+    struct member *staff = NULL;
+    size_t n =
+        ways.can_call || ways.can_text ? recipients_list_staff(store, station, arena, &staff) : 0;
+    for (size_t i = 0; i < n; i++) {
+        if (!staff_phone_is_known(store, staff[i].id)) {
+            continue;
+        }
+        size_t len = strlen(ways.members);
+        ways.is_always = ways.is_always || staff[i].role == MEMBER_HEAD;
+        /* A member who does not fit is left out, so the kiosk promises less. */
+        str_copy(ways.members + len, sizeof ways.members - len,
+                 arena_printf(arena, " %s ", staff[i].id));
+    }
+    reach_set_ways(store, station, &ways);
+}
+
+void reach_update_ways(struct store *store)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct arena arena = {0};
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        update_station(store, catalogue->stations[i].id, &arena);
+        arena_reset(&arena);
+    }
+    arena_fini(&arena);
+}

@@ -1,0 +1,18 @@
+/* Finds what no op announces: a request that is due soon or overdue, a daily call that was not made
+ * by its hour, and a kiosk in trouble. It runs every few minutes, but only while the hub has a
+ * channel. Hub only, in a batch. */
+#ifndef FEATURES_ESCALATION_WATCH_H
+#define FEATURES_ESCALATION_WATCH_H
+
+#include "core/store/mechanism.h"
+#include "core/store/store.h"
+
+#define WATCH_DUE "staff_watch"
+
+/* Whether the hub has any channel. Without one, this feature writes nothing. */
+bool watch_has_channels(struct store *store);
+/* Starts watching from now on, unless it is running already. */
+void watch_start(struct store *store, instant now);
+void watch_run(struct store *store, const struct due_row *due, instant now);
+
+#endif

@@ -1,0 +1,413 @@
+/* Who is called to an alarm, an urgent request or a care alert, and when. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/domain/number.h"
+#include "core/store/internal.h"
+#include "features/escalation/reach.h"
+#include "features/escalation/stage.h"
+#include "support/check.h"
+
+#define CHECK_SENT(stage, routes) CHECK_STR(stage_take_routes(stage), routes)
+#define CALL(phone) "call " phone
+#define TEXT(phone) "text " phone
+
+/* A robot and a provider for the station, a robot for its neighbour, and the manager's number. */
+static void start_equipped(struct stage *stage, const char *settings, int day, int hour)
+{
+    stage_start(stage, settings);
+    stage_leap(stage, day, hour);
+    stage_add_channel(stage, "robot", MESSAGING_WECOM, "demo");
+    stage_add_channel(stage, "neighbour", MESSAGING_WECOM, "next");
+    stage_add_channel(stage, "phones", MESSAGING_ALIYUN, "demo");
+    stage_set_phone(stage, "head", HEAD_MOBILE);
+    stage_sync(stage);
+}
+
+static void raise_sos(struct stage *stage, char id[ALARM_ID_SIZE])
+{
+    stage_make(stage, NULL, OP_SOS, "{}", id);
+    stage_sync(stage);
+}
+
+static struct reach reach_at_kiosk(struct stage *stage, const char *topic, const char *ref)
+{
+    struct reach reach;
+    world_settle(&stage->world);
+    reach_find(stage->world.kiosks[0].store, topic, ref, &reach);
+    return reach;
+}
+
+static bool is_possible(struct stage *stage)
+{
+    world_settle(&stage->world);
+    return reach_is_possible(stage->world.kiosks[0].store, "demo", stage->world.clock.wall);
+}
+
+static int64_t count_jobs(struct stage *stage)
+{
+    return world_int(stage->world.hub.store, "SELECT count(*) FROM due WHERE kind = 'ladder'");
+}
+
+static void test_it_climbs_until_it_is_taken(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    start_equipped(&stage, NULL, 0, 23);
+    raise_sos(&stage, id);
+    CHECK_SENT(&stage, CALL(DUTY_MOBILE) ", robot alarm.raised, " TEXT(DUTY_MOBILE));
+    CHECK(stage_has_said(&stage, "time=23:00") && stage_has_said(&stage, "23:10"));
+    CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_SENT);
+    CHECK_STR(reach_at_kiosk(&stage, REACH_ALARM, id).names[LANG_EN],
+              "Night, the staff's group chat");
+
+    stage_pass(&stage, 3 * MINUTE_S - 1);
+    CHECK_SENT(&stage, "");
+    world_restart_hub(&stage.world);
+    stage_pass(&stage, 1);
+    CHECK_SENT(&stage, CALL(DUTY_MOBILE) ", " CALL(HEAD_MOBILE) ", robot alarm.escalated, " TEXT(
+                           DUTY_MOBILE) ", " TEXT(HEAD_MOBILE));
+
+    static const char everybody[] =
+        CALL(DUTY_MOBILE) ", " CALL(NEXT_MOBILE) ", " CALL(HEAD_MOBILE) ", neighbour alarm.escalated, robot alarm.escalated, " TEXT(
+            DUTY_MOBILE) ", " TEXT(NEXT_MOBILE) ", " TEXT(HEAD_MOBILE);
+    stage_pass(&stage, 3 * MINUTE_S);
+    CHECK_SENT(&stage, everybody);
+    stage_pass(&stage, 10 * MINUTE_S);
+    CHECK_SENT(&stage, everybody);
+
+    stage_move(&stage, &stage.liu, OP_ALARM_TAKE, id);
+    stage_sync(&stage);
+    CHECK_SENT(&stage, "neighbour alarm.taken, robot alarm.taken");
+    CHECK(stage_has_said(&stage, "Liu"));
+    stage_pass(&stage, 15 * MINUTE_S);
+    CHECK_SENT(&stage, "");
+    CHECK_INT(count_jobs(&stage), 0);
+    stage_move(&stage, &stage.liu, OP_ALARM_CLOSE, id);
+    stage_sync(&stage);
+    CHECK_SENT(&stage, "neighbour alarm.closed, robot alarm.closed");
+    stage_stop(&stage);
+}
+
+static void test_who_is_called_first(void)
+{
+    static const struct {
+        int day, hour;
+        const char *routes;
+    } cases[] = {
+        /* The desk is open, but its number cannot be dialled. */
+        {0, 10, CALL(HEAD_MOBILE) ", robot alarm.raised, " TEXT(HEAD_MOBILE)},
+        {0, 19, CALL(DUTY_LANDLINE) ", robot alarm.raised"},
+        /* The duty that began yesterday names a member, who has a number of her own. */
+        {1, 5, CALL(LIU_MOBILE) ", robot alarm.raised, " TEXT(LIU_MOBILE)},
+        {1, 7, CALL(HEAD_MOBILE) ", robot alarm.raised, " TEXT(HEAD_MOBILE)},
+        /* A weekly duty on a holiday. */
+        {2, 19,
+         CALL(DUTY_LANDLINE) ", " CALL(HEAD_MOBILE) ", robot alarm.raised, " TEXT(HEAD_MOBILE)},
+    };
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    start_equipped(&stage, NULL, 0, 9);
+    stage_set_phone(&stage, "liu", LIU_MOBILE);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        stage_leap(&stage, cases[i].day, cases[i].hour);
+        raise_sos(&stage, id);
+        CHECK_SENT(&stage, cases[i].routes);
+        stage_move(&stage, NULL, OP_SOS_OFF, id);
+        stage_sync(&stage);
+        CHECK_SENT(&stage, "robot alarm.closed");
+    }
+    stage_stop(&stage);
+}
+
+static void test_the_content_sets_the_waits_and_a_new_shift_is_called(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    start_equipped(&stage, ",'head_minutes':5,'lang':'en'", 0, 21);
+    stage_pass(&stage, 58 * MINUTE_S);
+    stage_make(&stage, &stage.liu, OP_WHISTLE,
+               "{'by':'liu','station':'demo','kind':'water','minutes':30,'what_zh':'w',"
+               "'what_en':'Burst main','where_zh':'p','where_en':'Elms'}",
+               id);
+    stage_sync(&stage);
+    CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", robot alarm.raised");
+    CHECK(stage_has_said(&stage, "[Urgent] S\nBurst main · Elms · due by 22:28\n"));
+    stage_pass(&stage, 4 * MINUTE_S);
+    CHECK_SENT(&stage, "");
+    stage_pass(&stage, MINUTE_S);
+    CHECK_SENT(&stage, CALL(DUTY_MOBILE) ", " CALL(HEAD_MOBILE) ", robot alarm.escalated, " TEXT(
+                           DUTY_MOBILE) ", " TEXT(HEAD_MOBILE));
+    stage_stop(&stage);
+}
+
+static void test_a_failed_call_brings_the_next_people_forward(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    start_equipped(&stage, NULL, 0, 19);
+    stage.failing = CALL(DUTY_LANDLINE);
+    raise_sos(&stage, id);
+    CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", " CALL(HEAD_MOBILE) ", robot alarm.raised, " TEXT(
+                           HEAD_MOBILE));
+    CHECK_STR(reach_at_kiosk(&stage, REACH_ALARM, id).names[LANG_EN],
+              "Boss, the staff's group chat");
+    stage_stop(&stage);
+
+    stage_start(&stage, NULL);
+    stage_add_channel(&stage, "neighbour", MESSAGING_WECOM, "next");
+    stage.failing = "neighbour";
+    raise_sos(&stage, id);
+    CHECK_SENT(&stage, "neighbour alarm.raised");
+    CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_FAILED);
+    stage_stop(&stage);
+}
+
+static void submit_at_hub(struct stage *stage, enum op_kind kind, const char *body)
+{
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = stage->world.clock.wall, .by_staff = true};
+    CHECK_INT(store_submit(stage->world.hub.store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+    stage_sync(stage);
+}
+
+static void test_a_lapsed_link_resumes_it(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE], body[100];
+    start_equipped(&stage, ",'lang':'en'", 0, 19);
+    raise_sos(&stage, id);
+    stage_clear(&stage);
+    snprintf(body, sizeof body, "{\"op\":\"%s\",\"member\":\"liu\"}", id);
+    submit_at_hub(&stage, OP_ALARM_TAKE_BY_LINK, body);
+    stage_pass(&stage, 9 * MINUTE_S);
+    CHECK_SENT(&stage, "robot alarm.taken");
+    CHECK(stage_has_said(&stage, "Liu took it by its link"));
+    stage_pass(&stage, MINUTE_S);
+    CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", " CALL(HEAD_MOBILE) ", robot alarm.escalated, " TEXT(
+                           HEAD_MOBILE));
+    CHECK(stage_has_said(&stage, "nobody signed in"));
+
+    submit_at_hub(&stage, OP_ALARM_TAKE_BY_LINK, body);
+    stage_move(&stage, &stage.liu, OP_ALARM_TAKE, id);
+    stage_sync(&stage);
+    stage_pass(&stage, 15 * MINUTE_S);
+    CHECK_SENT(&stage, "robot alarm.taken, robot alarm.taken");
+    stage_stop(&stage);
+}
+
+static void test_an_alarm_that_is_heard_late(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE], ended[ALARM_ID_SIZE], ticket[TICKET_SIZE];
+    start_equipped(&stage, ",'lang':'en','mute':['filed','kiosk']", 0, 19);
+    stage_make(&stage, NULL, OP_SOS, "{}", ended);
+    stage_move(&stage, NULL, OP_SOS_OFF, ended);
+    for (int i = 0; i < 120; i++) { /* more than one request carries */
+        stage_file(&stage, "flood", "usual", "", ticket);
+    }
+    stage_make(&stage, NULL, OP_SOS, "{}", id);
+    stage_pass(&stage, 20 * MINUTE_S);
+    stage_sync(&stage);
+    CHECK_INT(
+        world_int(stage.world.hub.store, "SELECT count(*) FROM op WHERE kind = 'alarm_ahead'"), 1);
+    CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", robot alarm.raised");
+    CHECK(stage_has_said(&stage, "It was raised at 19:00") && stage_has_said(&stage, "time=19:00"));
+    stage_stop(&stage);
+}
+
+static void test_a_new_channel_gets_what_is_open(void)
+{
+    struct stage stage;
+    char old[ALARM_ID_SIZE], id[ALARM_ID_SIZE], ticket[TICKET_SIZE];
+    stage_start(&stage, NULL);
+    stage_file(&stage, "flood", "now", "", ticket);
+    raise_sos(&stage, old);
+    stage_leap(&stage, 1, 19);
+    raise_sos(&stage, id);
+    CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_NOBODY);
+    CHECK_INT(world_int(stage.world.hub.store,
+                        "SELECT count(*) FROM due WHERE kind IN('ladder', 'staff_watch')"),
+              0);
+    CHECK(!is_possible(&stage));
+
+    /* Yesterday's alarm and request are old news, as after an upgrade. */
+    stage_add_channel(&stage, "robot", MESSAGING_WECOM, "");
+    stage_pass(&stage, 1);
+    CHECK_SENT(&stage, "robot alarm.raised");
+    CHECK(is_possible(&stage));
+    stage_add_channel(&stage, "hook", MESSAGING_WEBHOOK, "demo");
+    stage_pass(&stage, 1);
+    CHECK_SENT(&stage, "hook alarm.raised");
+
+    /* The robot serves the neighbour too, and still gets each round once. */
+    stage_pass(&stage, 6 * MINUTE_S + 30);
+    CHECK_SENT(&stage, "hook alarm.escalated, hook alarm.escalated, robot alarm.escalated, "
+                       "robot alarm.escalated");
+    struct verdict verdict;
+    CHECK_INT(channel_remove(stage.world.hub.store, "robot", &verdict), OK);
+    CHECK_INT(channel_remove(stage.world.hub.store, "hook", &verdict), OK);
+    CHECK(!is_possible(&stage));
+    stage_stop(&stage);
+}
+
+static void test_a_provider_reaches_only_people_with_numbers(void)
+{
+    struct stage stage;
+    stage_start(&stage, NULL);
+    stage_add_channel(&stage, "phones", MESSAGING_ALIYUN, "demo");
+    CHECK(!is_possible(&stage)); /* The desk's number cannot be dialled. */
+    stage_set_phone(&stage, "head", HEAD_MOBILE);
+    CHECK(is_possible(&stage));
+    hire_end(&stage.world, "head");
+    CHECK(!is_possible(&stage));
+    stage_leap(&stage, 0, 19);
+    CHECK(is_possible(&stage));
+    stage_stop(&stage);
+}
+
+static void test_it_gives_up_after_a_day(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    stage_start(&stage, ",'mute':['kiosk']");
+    stage_add_channel(&stage, "robot", MESSAGING_WECOM, "demo");
+    raise_sos(&stage, id);
+    stage_pass(&stage, 66 * MINUTE_S);
+    stage_clear(&stage);
+    stage_pass(&stage, HOUR_S);
+    CHECK_SENT(&stage, "robot alarm.escalated");
+    stage_leap(&stage, 1, 10);
+    CHECK_SENT(&stage, "");
+    CHECK_INT(count_jobs(&stage), 0);
+    stage_stop(&stage);
+}
+
+static void test_a_restore_repeats_only_what_still_waits(void)
+{
+    struct stage stage;
+    char before[ALARM_ID_SIZE], after[ALARM_ID_SIZE], open[ALARM_ID_SIZE], ticket[TICKET_SIZE];
+    stage_start(&stage, NULL);
+    stage_add_channel(&stage, "robot", MESSAGING_WECOM, "demo");
+    stage_add_channel(&stage, "hook", MESSAGING_WEBHOOK, "demo");
+    raise_sos(&stage, before);
+    world_copy(&stage.world, "hub");
+    stage_pass(&stage, MINUTE_S);
+    stage_move(&stage, &stage.liu, OP_ALARM_CLOSE, before);
+    raise_sos(&stage, after);
+    stage_move(&stage, &stage.liu, OP_ALARM_TAKE, after);
+    stage_file(&stage, "flood", "usual", "", ticket);
+    raise_sos(&stage, open);
+    stage_pass(&stage, 5 * MINUTE_S);
+    stage_clear(&stage);
+
+    stage_restore(&stage);
+    stage_pass(&stage, 5); /* The hub is up before its kiosks have resent their ops. */
+    stage_sync(&stage);
+    CHECK_SENT(&stage, "");
+    stage_pass(&stage, 170);
+    CHECK_SENT(&stage, "hook alarm.raised, robot alarm.raised");
+    CHECK(stage_has_said(&stage, open));
+    CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, open).state, REACH_SENT);
+
+    CHECK(world_holds(&stage.world)); /* It rebuilds the tables. */
+    stage_pass(&stage, 1);
+    CHECK_SENT(&stage, "");
+    stage_stop(&stage);
+}
+
+static void test_an_urgent_request(void)
+{
+    struct stage stage;
+    char ticket[TICKET_SIZE], number[NUMBER_SHOWN_SIZE];
+    start_equipped(&stage, ",'lang':'en','mute':['passed']", 0, 19);
+    stage_set_phone(&stage, "liu", LIU_MOBILE);
+    stage_file(&stage, "flood", "usual", "", ticket);
+    work(&stage.world, &stage.liu, OP_TAKE, ticket, "");
+    stage_file(&stage, "flood", "now", "road/r/bank/north", ticket);
+    stage_sync(&stage);
+    number_show(ticket, number);
+    CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", robot request.raised");
+    CHECK(stage_has_said(&stage, "Flood, Deep · High Road, Bank · No. "));
+    CHECK(stage_has_said(&stage, number) && stage_has_said(&stage, "due by 19:30"));
+    CHECK_INT(reach_at_kiosk(&stage, REACH_REQUEST, ticket).state, REACH_SENT);
+    work(&stage.world, &stage.head, OP_TAKE, ticket, "");
+    stage_pass(&stage, 5 * MINUTE_S);
+    CHECK_SENT(&stage, "robot request.taken");
+
+    /* Passed on, it waits again, and its new owner is called too. */
+    work_to(&stage.world, &stage.head, OP_TRANSFER, ticket, MARKER, "liu", 0);
+    stage_sync(&stage);
+    CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", " CALL(LIU_MOBILE) ", robot request.raised, " TEXT(
+                           LIU_MOBILE));
+    world_do(stage.world.hub.store, &stage.world.hub.env, OP_WITHDRAW, ticket, "", PROOF_GENUINE);
+    stage_pass(&stage, 5 * MINUTE_S);
+    CHECK_SENT(&stage, "robot request.closed");
+    stage_stop(&stage);
+}
+
+static void test_missed_calls_are_one_ladder(void)
+{
+    struct stage stage;
+    char first[PERSON_ID_SIZE], second[PERSON_ID_SIZE];
+    stage_start(&stage, ",'lang':'en','mute':['kiosk']");
+    stage_add_resident(&stage, first);
+    stage_add_resident(&stage, second);
+    stage_leap(&stage, 1, 9);
+    stage_add_channel(&stage, "robot", MESSAGING_WECOM, "demo");
+    stage_add_channel(&stage, "phones", MESSAGING_ALIYUN, "demo");
+    stage_set_phone(&stage, "liu", LIU_MOBILE);
+    stage_pass(&stage, HOUR_S - 1);
+    CHECK_SENT(&stage, "");
+    stage_pass(&stage, 1);
+    CHECK_SENT(&stage, CALL(LIU_MOBILE) ", robot care.raised, " TEXT(LIU_MOBILE));
+    CHECK(stage_has_said(&stage, " 2") && !stage_has_said(&stage, "Elms"));
+    CHECK(!stage_has_said(&stage, "77") && !stage_has_said(&stage, first));
+
+    stage_enter_care(&stage, first, "call", "phoned");
+    stage_pass(&stage, 3 * MINUTE_S);
+    CHECK_SENT(&stage, CALL(LIU_MOBILE) ", robot care.escalated, " TEXT(LIU_MOBILE));
+    stage_enter_care(&stage, second, "visit", "no_answer");
+    stage_pass(&stage, 10 * MINUTE_S);
+    CHECK_SENT(&stage, "robot care.taken");
+    stage_enter_care(&stage, second, "visit", "seen");
+    CHECK_SENT(&stage, "robot care.closed");
+    stage_stop(&stage);
+}
+
+static void test_a_curtain_that_stays_shut(void)
+{
+    struct stage stage;
+    char person[PERSON_ID_SIZE], body[200], id[ALARM_ID_SIZE];
+    stage_start(&stage, NULL);
+    stage_add_resident(&stage, person);
+    snprintf(body, sizeof body, "{'by':'liu','person':'%s','care':'ring'}", person);
+    stage_make(&stage, &stage.liu, OP_CARE_STOP, body, id);
+    stage_add_channel(&stage, "hook", MESSAGING_WEBHOOK, "demo");
+    stage_enter_care(&stage, person, "curtain", "shut");
+    stage_leap(&stage, 1, 9);
+    CHECK_SENT(&stage, "");
+    stage_enter_care(&stage, person, "curtain", "shut");
+    CHECK_SENT(&stage, "hook care.raised");
+    CHECK(stage_has_said(&stage, "\"count\":1") && !stage_has_said(&stage, person));
+    stage_stop(&stage);
+}
+
+int main(void)
+{
+    test_it_climbs_until_it_is_taken();
+    test_who_is_called_first();
+    test_the_content_sets_the_waits_and_a_new_shift_is_called();
+    test_a_failed_call_brings_the_next_people_forward();
+    test_a_lapsed_link_resumes_it();
+    test_an_alarm_that_is_heard_late();
+    test_a_new_channel_gets_what_is_open();
+    test_a_provider_reaches_only_people_with_numbers();
+    test_it_gives_up_after_a_day();
+    test_a_restore_repeats_only_what_still_waits();
+    test_an_urgent_request();
+    test_missed_calls_are_one_ladder();
+    test_a_curtain_that_stays_shut();
+    return check_done();
+}

@@ -1,0 +1,245 @@
+/* Routine news for staff, and that nothing personal is in any message. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/fleet/vitals.h"
+#include "features/escalation/content.h"
+#include "features/escalation/stage.h"
+#include "support/check.h"
+
+#define CHECK_SENT(stage, routes) CHECK_STR(stage_take_routes(stage), routes)
+
+static void start(struct stage *stage, const char *settings)
+{
+    stage_start(stage, settings);
+    stage_add_channel(stage, "robot", MESSAGING_FEISHU, "demo");
+    stage_add_channel(stage, "hook", MESSAGING_WEBHOOK, "demo");
+    stage_add_channel(stage, "phones", MESSAGING_ALIYUN, "demo");
+    stage_set_phone(stage, "head", HEAD_MOBILE);
+    stage_set_phone(stage, "liu", LIU_MOBILE);
+}
+
+static bool has_said_number(const struct stage *stage, const char *ticket)
+{
+    char number[NUMBER_SHOWN_SIZE];
+    number_show(ticket, number);
+    return stage_has_said(stage, number) || stage_has_said(stage, ticket);
+}
+
+static void test_news_is_bundled(void)
+{
+    struct stage stage;
+    char first[TICKET_SIZE], second[TICKET_SIZE], taken[TICKET_SIZE];
+    start(&stage, ",'lang':'en'");
+    stage_file(&stage, "flood", "usual", "", first);
+    stage_file(&stage, "flood", "usual", "estate/e/77", second);
+    stage_file(&stage, "flood", "usual", "", taken);
+    stage_sync(&stage);
+    CHECK_SENT(&stage, "hook request.filed, hook request.filed, hook request.filed");
+    CHECK(stage_has_said(&stage, "\"due_at\":\"2026-11-24T17:00:00+08:00\""));
+    stage_clear(&stage);
+    work(&stage.world, &stage.liu, OP_TAKE, taken, "");
+    stage_pass(&stage, 2 * MINUTE_S);
+    CHECK_SENT(&stage, "robot bundle");
+    CHECK(stage_has_said(&stage, "Liu: New · Flood · North · No. "));
+    CHECK(stage_has_said(&stage, "Liu: New · Flood, Deep · Elms · No. "));
+    CHECK(has_said_number(&stage, first) && !has_said_number(&stage, taken));
+    stage_stop(&stage);
+}
+
+static void test_a_long_bundle_fits_a_robot(void)
+{
+    struct stage stage;
+    char ticket[TICKET_SIZE];
+    stage_start(&stage, ",'lang':'en'");
+    stage_add_channel(&stage, "robot", MESSAGING_WECOM, "demo");
+    for (int i = 0; i < 40; i++) {
+        stage_file(&stage, "flood", "usual", "", ticket);
+    }
+    stage_sync(&stage);
+    stage_pass(&stage, 2 * MINUTE_S);
+    CHECK_SENT(&stage, "robot bundle");
+    CHECK(stage.words.len < 2048 && stage_has_said(&stage, "more on the staff page"));
+    stage_stop(&stage);
+}
+
+static void test_quiet_hours(void)
+{
+    struct stage stage;
+    char ticket[TICKET_SIZE];
+    start(&stage, ",'texts':['overdue']");
+    stage_leap(&stage, 0, 22);
+    stage_file(&stage, "flood", "usual", "", ticket);
+    stage_sync(&stage);
+    stage_pass(&stage, 5 * MINUTE_S);
+    CHECK_SENT(&stage, "hook request.filed");
+    stage_leap(&stage, 1, 7);
+    CHECK_SENT(&stage, "hook request.overdue");
+    stage_clear(&stage);
+    stage_leap(&stage, 1, 8);
+    CHECK_SENT(&stage, "robot bundle, text " HEAD_MOBILE ", text " LIU_MOBILE);
+    CHECK(stage_has_said(&stage, "count=1"));
+    const char *item = strstr(stage.words.data, "•");
+    CHECK(item != NULL && strstr(item + 1, "•") == NULL); /* It is not also listed as new. */
+    stage_stop(&stage);
+
+    instant noon = instant_of_day(day_of_instant(TEST_NOW), 12 * HOUR_S);
+    struct escalation nap = {.quiet_from_s = 12 * HOUR_S, .quiet_until_s = 14 * HOUR_S};
+    CHECK_INT(escalation_after_quiet(&nap, noon - 1), noon - 1);
+    CHECK_INT(escalation_after_quiet(&nap, noon), noon + 2 * (instant)HOUR_S);
+    CHECK_INT(escalation_after_quiet(&(struct escalation){.id = ""}, noon), noon);
+}
+
+static void test_the_course_of_a_request(void)
+{
+    struct stage stage;
+    char ticket[TICKET_SIZE];
+    start(&stage, ",'lang':'en','texts':['passed']");
+    stage_file(&stage, "flood", "usual", "", ticket);
+    stage_sync(&stage);
+    work(&stage.world, &stage.liu, OP_TAKE, ticket, "");
+    work_to(&stage.world, &stage.liu, OP_TRANSFER, ticket, MARKER, "head", 0);
+    stage_pass(&stage, 2 * MINUTE_S);
+    CHECK_SENT(&stage, "hook request.filed, hook request.passed, robot bundle, text " HEAD_MOBILE);
+    CHECK(stage_has_said(&stage, "Boss: Passed on") && !stage_has_said(&stage, "New"));
+
+    work(&stage.world, &stage.head, OP_TAKE, ticket, "");
+    work_to(&stage.world, &stage.head, OP_HAND_OVER, "", "", "liu", 0);
+    stage_pass(&stage, 2 * MINUTE_S);
+    CHECK_SENT(&stage, "hook request.passed, robot bundle, text " LIU_MOBILE);
+
+    stage_leap(&stage, 0, 14);
+    CHECK_SENT(&stage, "");
+    stage_leap(&stage, 0, 15);
+    stage_pass(&stage, 20 * MINUTE_S);
+    CHECK_SENT(&stage, "hook request.due_soon, robot bundle");
+    CHECK(stage_has_said(&stage, "Liu: Due soon"));
+    stage_leap(&stage, 0, 18);
+    stage_pass(&stage, 20 * MINUTE_S);
+    CHECK_SENT(&stage, "hook request.overdue, robot bundle");
+    CHECK(stage_has_said(&stage, "Boss, Liu: Overdue"));
+
+    work(&stage.world, &stage.liu, OP_DONE, ticket, MARKER);
+    world_do(stage.world.hub.store, &stage.world.hub.env, OP_RATE, ticket,
+             ",\"rating\":2,\"note\":\"" MARKER "\"", PROOF_GENUINE);
+    stage_pass(&stage, 3 * MINUTE_S);
+    CHECK_SENT(&stage, "hook request.bad_rating, robot bundle");
+    CHECK(stage_has_said(&stage, "Boss, Liu: Rated poorly"));
+    stage_stop(&stage);
+}
+
+static void set_printer(struct stage *stage, const char *state)
+{
+    struct vitals vitals = {.disk_free = INT64_MAX};
+    str_copy(vitals.printer, sizeof vitals.printer, state);
+    CHECK_INT(vitals_keep(stage->world.hub.store, "demo-1", &vitals), OK);
+}
+
+static void test_a_kiosk_in_trouble(void)
+{
+    struct stage stage;
+    start(&stage, ",'lang':'en'");
+    set_printer(&stage, "out");
+    stage_pass(&stage, 15 * MINUTE_S);
+    CHECK_SENT(&stage, "hook kiosk.trouble, robot bundle");
+    CHECK(stage_has_said(&stage, "\"kiosk\":\"demo-1\",\"trouble\":\"paper_out\""));
+    CHECK(stage_has_said(&stage, "Boss: ") && stage_has_said(&stage, "out of paper"));
+
+    /* It is not told again when it comes and goes. */
+    set_printer(&stage, "ready");
+    stage_pass(&stage, 5 * MINUTE_S);
+    set_printer(&stage, "out");
+    stage_pass(&stage, 5 * MINUTE_S);
+    CHECK_SENT(&stage, "");
+    stage_pass(&stage, 30 * MINUTE_S);
+    CHECK_SENT(&stage, "hook kiosk.trouble, robot bundle");
+    CHECK(stage_has_said(&stage, "\"trouble\":\"silent\""));
+    stage_stop(&stage);
+}
+
+/* Takes a request through everything that causes a message, with the marker in every note. */
+static void play_everything(struct stage *stage, const char *kind, const char *spot,
+                            char ticket[TICKET_SIZE])
+{
+    struct world *world = &stage->world;
+    stage_file(stage, kind, "now", spot, ticket);
+    stage_sync(stage);
+    stage_pass(stage, 40 * MINUTE_S);
+    work(world, &stage->liu, OP_TAKE, ticket, MARKER);
+    work_to(world, &stage->liu, OP_DELAY, ticket, MARKER, "", world->clock.wall + HOUR_S);
+    work_to(world, &stage->head, OP_TRANSFER, ticket, MARKER, "liu", 0);
+    stage_pass(stage, 3 * MINUTE_S);
+    work_to(world, &stage->head, OP_TRANSFER, ticket, MARKER, MARKER, 0);
+    stage_pass(stage, 3 * MINUTE_S);
+    work(world, &stage->head, OP_TAKE, ticket, MARKER);
+    work(world, &stage->head, OP_DONE, ticket, MARKER);
+    world_do(world->hub.store, &world->hub.env, OP_RATE, ticket,
+             ",\"rating\":1,\"note\":\"" MARKER "\"", PROOF_GENUINE);
+    stage_pass(stage, 3 * MINUTE_S);
+    world_do(world->hub.store, &world->hub.env, OP_REOPEN, ticket, ",\"note\":\"" MARKER "\"",
+             PROOF_GENUINE);
+    stage_pass(stage, MINUTE_S);
+    world_do(world->hub.store, &world->hub.env, OP_WITHDRAW, ticket, ",\"note\":\"" MARKER "\"",
+             PROOF_GENUINE);
+    stage_pass(stage, 3 * MINUTE_S);
+}
+
+#define EVERY_TEXT ",'lang':'en','texts':['filed','passed','due_soon','overdue','bad_rating']"
+
+/* stage_stop searches all messages for the marker. */
+static void test_nothing_personal_leaves(void)
+{
+    static const char *const types[] = {"raised", "escalated", "taken",   "closed",    "filed",
+                                        "passed", "due_soon",  "overdue", "bad_rating"};
+    struct stage stage;
+    char ticket[TICKET_SIZE], route[64];
+    start(&stage, EVERY_TEXT);
+    play_everything(&stage, "flood", "road/" MARKER "/" MARKER "/north", ticket);
+    const char *routes = stage_take_routes(&stage);
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
+        snprintf(route, sizeof route, "hook request.%s", types[i]);
+        CHECK_STR(strstr(routes, route) != NULL ? route : "", route);
+    }
+    CHECK(strstr(routes, "robot bundle") != NULL && strstr(routes, "call ") != NULL);
+    CHECK(has_said_number(&stage, ticket) && !stage_has_said(&stage, "<@"));
+    stage_stop(&stage);
+}
+
+static void test_a_confidential_request_shows_only_its_neutral_title(void)
+{
+    static const char *const never[] = {"talk",     "North", "Elms",    "Deep",
+                                        "Liu",      "liu",   "Boss",    "due",
+                                        "aised at", "Rated", "Overdue", "withdrawn"};
+    struct stage stage;
+    char ticket[TICKET_SIZE];
+    start(&stage, EVERY_TEXT);
+    stage_set_phone(&stage, "head", "");
+    stage_set_phone(&stage, "liu", "");
+    stage_pass(&stage, 10);
+    play_everything(&stage, "talk", "estate/e/77", ticket);
+    const char *routes = stage_take_routes(&stage);
+    CHECK(strstr(routes, "hook request.changed") != NULL && strstr(routes, "robot bundle") != NULL);
+    CHECK(strstr(routes, "bad_rating") == NULL && strstr(routes, "overdue") == NULL);
+    CHECK(stage_has_said(&stage, "Please look · Appointment\n"));
+    CHECK(stage_has_said(&stage, "{\"station\":\"demo\",\"confidential\":true,"
+                                 "\"title\":{\"zh\":\"Appointment\",\"en\":\"Appointment\"}}\n"));
+    CHECK(!has_said_number(&stage, ticket));
+    for (size_t i = 0; i < sizeof never / sizeof never[0]; i++) {
+        CHECK_STR(stage_has_said(&stage, never[i]) ? never[i] : "", "");
+    }
+    stage_stop(&stage);
+}
+
+int main(void)
+{
+    test_news_is_bundled();
+    test_a_long_bundle_fits_a_robot();
+    test_quiet_hours();
+    test_the_course_of_a_request();
+    test_a_kiosk_in_trouble();
+    test_nothing_personal_leaves();
+    test_a_confidential_request_shows_only_its_neutral_title();
+    return check_done();
+}
