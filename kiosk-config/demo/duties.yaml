@@ -1,6 +1,6 @@
 # 值班表 The duty rota: who is on duty and which phone to call. During these hours, kiosks show that number and
 # name the person on duty to visitors who call for help. The desk printer prints the day's rota.
-# Outside these hours, the station's own phone is shown.
+# Outside these hours, the station's phone is shown while the desk is open, and its night_phone otherwise.
 # A visitor who calls for help sees whether staff are in, or when they are back. Staff count as in during these
 # hours, and during desk hours on working days. On a holiday, only a duty with that date counts.
 #   id         keep it when the hours change
