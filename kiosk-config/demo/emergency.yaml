@@ -1,4 +1,4 @@
-# 应急 This station's emergency plan. It turns on 紧急求助 for visitors and 吹哨 (alarms) for staff.
+# 应急 This station's emergency plan. It turns on 吹哨 (alarms) for staff. Visitors have 紧急求助 without it.
 #   page        the page that 紧急求助 replaces in tiles and search
 #   neighbours  other stations where this station's alarms also ring
 #   alarms      吹哨: the types of alarm that staff can raise, each with a time limit in minutes

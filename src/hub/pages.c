@@ -6,12 +6,14 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/staffing.h"
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
 #include "core/i18n/text.h"
 #include "core/store/query.h"
+#include "features/escalation/promise.h"
 #include "service/staff_api/token.h"
 
 /* One page being written. */
@@ -22,6 +24,7 @@ struct writer {
     const char *number;                        /* as on the slip */
     struct slip_date dates[BOOKING_DATES_MAX]; /* for who holds the slip */
     size_t dates_n;
+    const char *phone_to_ring; /* set if no staff can learn of the request in time */
 };
 
 static const char style[] =
@@ -224,6 +227,16 @@ static void put_request(struct writer *writer, const struct ticket_view *view,
     if (at == 0) {
         return;
     }
+    if (writer->phone_to_ring != NULL) {
+        put_term(writer, MSG_RESULT_UNREACHED);
+        buf_puts(&writer->out, "<a href=\"tel:");
+        buf_put_html(&writer->out, writer->phone_to_ring);
+        buf_puts(&writer->out, "\">");
+        buf_put_html(&writer->out, writer->phone_to_ring);
+        buf_puts(&writer->out, "</a>");
+        put_term_end(writer);
+        return;
+    }
     put_term(writer, is_closed ? MSG_PAGE_CLOSED : MSG_PAGE_DUE);
     if (is_closed) {
         put_both(writer, moment(writer, LANG_ZH, at), moment(writer, LANG_EN, at));
@@ -325,7 +338,8 @@ static void write_ticket(struct writer *writer, const struct catalogue *catalogu
         buf_puts(&writer->out, "</p>\n");
     }
     put_session_why(writer, catalogue, view);
-    if (is_overdue(view, find_promise(catalogue, view), writer->now)) {
+    if (writer->phone_to_ring == NULL &&
+        is_overdue(view, find_promise(catalogue, view), writer->now)) {
         buf_puts(&writer->out, "<p class=\"late\">");
         put_message(writer, MSG_PAGE_OVERDUE);
         buf_puts(&writer->out, "</p>\n");
@@ -380,6 +394,22 @@ static bool read_ticket(struct arena *arena, struct store *reader, const char *n
     return is_known;
 }
 
+static const char *find_phone_to_ring(struct store *reader, const struct ticket_view *view,
+                                      instant now)
+{
+    if (!view->is_request || !str_equal(view->state, request_state_word(REQUEST_FILED))) {
+        return NULL;
+    }
+    const struct catalogue *catalogue = store_catalogue(reader);
+    /* The last event of a request that waits to be taken is what made it wait. */
+    struct untaken_request request = {
+        .number = view->ticket,
+        .since = view->events_len > 0 ? view->events[view->events_len - 1].at : view->created_at,
+        .due_at = view->due_at};
+    const struct station *station = promise_find_unreached(reader, catalogue, &request, now);
+    return station != NULL ? staffing_find_phone(catalogue, station, now).number : NULL;
+}
+
 void page_ticket(struct arena *arena, struct store *reader, const char *reference_text, instant now,
                  struct hub_page *out)
 {
@@ -404,6 +434,7 @@ void page_ticket(struct arena *arena, struct store *reader, const char *referenc
     if (has_token && check == PROOF_FORGED) {
         write_notice(&writer, 403, MSG_PAGE_FORGED, MSG_PAGE_FORGED_HINT, out);
     } else if (is_known) {
+        writer.phone_to_ring = find_phone_to_ring(reader, &view, now);
         write_ticket(&writer, check == PROOF_GENUINE ? store_catalogue(reader) : NULL, &view, out);
     } else if (check == PROOF_GENUINE) {
         write_notice(&writer, 200, MSG_PAGE_ON_ITS_WAY, MSG_PAGE_ON_ITS_WAY_HINT, out);

@@ -75,6 +75,8 @@ static void test_what_is_read_is_marked_and_goes_on_after_a_pause(void)
     begin();
     tap("#nav.speak");
     come_to_line(1);
+    CHECK(is_marked("nav.sos"));
+    come_to_line(2);
     CHECK(is_marked("menu.book"));
     key(EVENT_KEY_PAD_STAR);
     CHECK_STR(heard(), "");
@@ -88,6 +90,17 @@ static void test_what_is_read_is_marked_and_goes_on_after_a_pause(void)
     key(EVENT_KEY_FASTER);
     CHECK(str_starts(heard(), "找服务\n"));
     CHECK_INT(world->app.visit.speaking.pace, 1);
+}
+
+static void test_home_is_read_briefly_and_the_rest_on_request(void)
+{
+    begin();
+    tap("#nav.speak");
+    CHECK(strstr(heard(), "紧急求助") != NULL && strstr(heard(), "查进度") == NULL);
+    CHECK(world->app.visit.speaking.said.lines <= 7);
+    world_end_speech(world);
+    tap("#nav.speak");
+    CHECK(strstr(heard(), "紧急求助") != NULL && strstr(heard(), "查进度") != NULL);
 }
 
 static void test_stop_leaves_the_keys_their_answers(void)
@@ -283,6 +296,7 @@ int main(void)
     text_init();
     world_open(world, content_dir, &world_measure, 1080, 1920);
     test_what_is_read_is_marked_and_goes_on_after_a_pause();
+    test_home_is_read_briefly_and_the_rest_on_request();
     test_stop_leaves_the_keys_their_answers();
     test_news_wait_for_the_voice_and_keep_no_visit_alive();
     test_a_key_that_bounces_submits_nothing();

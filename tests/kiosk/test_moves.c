@@ -137,11 +137,11 @@ static void test_reopened_is_in_time(struct world *world, struct db *db)
     struct intent_answer ticket = file(world);
     instant filed_at = world->now, due_at = ticket.verdict.due_at;
     CHECK(due_at - filed_at < DAY_S);
-    world->now += 5 * DAY_S;
+    world->now += 6 * DAY_S; /* a working day */
     put(db, &ticket, &(struct situation){.state = "done"});
     CHECK(is_accepted(world, &ticket, OP_REOPEN));
     scan(world, &ticket);
-    CHECK_INT(world->app.visit.lookup.ticket.due_at, due_at + 5 * DAY_S);
+    CHECK_INT(world->app.visit.lookup.ticket.due_at, due_at + 6 * DAY_S);
     CHECK(is_drawn(world, "mark-blue"));
     world->now += due_at - filed_at - MINUTE_S;
     scan(world, &ticket);

@@ -424,21 +424,54 @@ static void put_rest(const struct listener *listener, const struct draw_list *li
     }
 }
 
-void narrate_page(const struct listener *listener, const struct draw_list *list,
-                  struct narration *out)
+static void put_head(const struct listener *listener, const struct draw_list *list,
+                     struct narration *out)
 {
-    const struct draw_cmd *title = narrate_title_of(list), *cmd = NULL;
+    const struct draw_cmd *cmd = NULL;
     narrate_title(listener, list, out);
     while ((cmd = draw_next_node(list, cmd)) != NULL) {
         if (cmd->node.role == ROLE_ALERT) {
             put_alone(listener, list, cmd, out);
         }
     }
-    while ((cmd = draw_next_node(list, cmd)) != NULL) {
+    const struct draw_cmd *sos = draw_find_id(list, "nav.sos");
+    if (sos != NULL) {
+        bool is_in_bar = sos->seen.y >= list->window.h - listener->style->bottom_px;
+        put_msg(listener, is_in_bar ? MSG_SPEAK_SOS : MSG_SOS_TITLE, 0, sos->seen, out);
+    }
+}
+
+static void put_tiles(const struct listener *listener, const struct draw_list *list, int most,
+                      struct narration *out)
+{
+    const struct draw_cmd *cmd = NULL;
+    while (most > 0 && (cmd = draw_next_node(list, cmd)) != NULL) {
         if (cmd->node.trait == TRAIT_TILE) {
             put_name(listener, list, cmd, out);
+            most--;
         }
     }
+}
+
+void narrate_brief(const struct listener *listener, const struct draw_list *list,
+                   struct narration *out)
+{
+    enum { BRIEF_TILES = 4 };
+    const struct draw_cmd *resume = draw_find_id(list, "home.resume");
+    put_head(listener, list, out);
+    if (resume != NULL) {
+        put_name(listener, list, resume, out);
+    }
+    put_tiles(listener, list, BRIEF_TILES, out);
+    narrate_msg(listener, MSG_SPEAK_REST, 0, out);
+}
+
+void narrate_page(const struct listener *listener, const struct draw_list *list,
+                  struct narration *out)
+{
+    const struct draw_cmd *title = narrate_title_of(list);
+    put_head(listener, list, out);
+    put_tiles(listener, list, NARRATION_LINES, out);
     put_rest(listener, list, title, false, out);
     put_rest(listener, list, title, true, out);
 }

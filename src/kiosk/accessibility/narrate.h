@@ -40,6 +40,10 @@ const char *narration_from(const struct narration *narration, int line);
  * rest in reading order, tabs last. */
 void narrate_page(const struct listener *listener, const struct draw_list *list,
                   struct narration *out);
+/* The home screen in a few seconds: title, alerts, where 紧急求助 is, the first tiles, and how to
+ * hear the rest. */
+void narrate_brief(const struct listener *listener, const struct draw_list *list,
+                   struct narration *out);
 /* One thing, with what it is about and how it stands. */
 void narrate_node(const struct listener *listener, const struct draw_list *list,
                   const struct draw_cmd *cmd, struct narration *out);

@@ -205,6 +205,11 @@ static void put_offers(const struct telling *telling)
         return;
     }
     narrate_msg(telling->listener, MSG_SPEAK_OFFERS, 0, telling->out);
+    /* The ring comes to it late, among the tools, so it is named first. */
+    const struct draw_cmd *sos = draw_find_id(telling->list, "nav.sos");
+    if (sos != NULL && standing(telling->known, &sos->node) == IS_NEW) {
+        narrate_name(telling->listener, telling->list, sos, telling->out);
+    }
     for (int i = 0; i < n && i < NAMES_MOST; i++) {
         narrate_name(telling->listener, telling->list, offers[i], telling->out);
     }

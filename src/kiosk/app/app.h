@@ -19,6 +19,7 @@
 #include "features/booking/queue.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/response.h"
+#include "features/escalation/reach.h"
 #include "features/lending/loan_item.h"
 #include "features/riders/amenity.h"
 #include "features/riders/concern.h"
@@ -30,6 +31,7 @@
 #include "kiosk/app/finder.h"
 #include "kiosk/app/glance.h"
 #include "kiosk/app/lookup.h"
+#include "kiosk/app/machine_state.h"
 #include "kiosk/app/note.h"
 #include "kiosk/app/staff.h"
 #include "kiosk/app/typing.h"
@@ -149,7 +151,7 @@ struct trail {
 };
 
 /* Where the content of an upright screen stands: LOW brings it down into the hand's reach. */
-enum reach { REACH_NORMAL, REACH_LOW };
+enum reach_mode { REACH_NORMAL, REACH_LOW };
 
 /* One finger, or what may be one (touch.h). */
 enum point_state {
@@ -290,6 +292,7 @@ struct speaking {
     bool is_unasked; /* it keeps no visit alive */
     /* ---- what they know, and what is yet to be said ---- */
     uint64_t page;
+    uint64_t briefed_page; /* the home screen of which only the beginning was read */
     struct known known;
     bool is_prompted, has_news, has_ring_news, is_back;
 };
@@ -313,8 +316,10 @@ struct submission {
     struct intent intent;
     struct intent_answer answer;
     enum intent_link link; /* when it was answered */
-    bool has_phone;        /* somebody can be called about it */
-    instant starts_at;     /* of a booking: by what is in force, which the visit may not know yet */
+    instant answered_at;
+    bool is_unreached; /* as in struct lookup_ticket */
+    bool has_phone;    /* somebody can be called about it */
+    instant starts_at; /* of a booking: by what is in force, which the visit may not know yet */
     instant ends_at, turn_at; /* … the latter 0: it has no time of its own */
     bool is_recalled;         /* made of a ticket that was looked up, for its slip alone */
     int64_t job;              /* of its slip; 0: none */
@@ -356,7 +361,7 @@ struct visit {
     enum visitor visitor;
     enum type_scale type_scale;
     enum theme theme;
-    enum reach reach;
+    enum reach_mode reach;
     int volume;                         /* VOLUME_LEAST … VOLUME_MOST */
     char helper[CONTENT_ID_SIZE];       /* staff member who helps, "" none */
     char helper_name[MEMBER_NAME_SIZE]; /* of a member; others have theirs in content */
@@ -409,12 +414,13 @@ struct boards {
     struct concerns concerns;
 };
 
-/* What every screen tells (kiosk/screens/emergency/alarm.c). */
+/* What every screen tells (alert.h). */
 struct alert {
     const struct response *response; /* that is on; else NULL */
     const struct alarm *ringing;     /* the newest that nobody has yet; else NULL */
-    const struct alarm *own;         /* screen `sos`: what was raised here, if it still matters */
+    const struct alarm *own;         /* what was raised at this kiosk, if it still matters */
     bool is_told;                    /* … others can know of it */
+    struct reach reach;              /* … and whom the hub has told */
     char taker[MEMBER_NAME_SIZE];
 };
 
@@ -432,7 +438,8 @@ struct model {
     const char *unpublished[LANG_COUNT]; /* studio_reminder */
     int64_t open_matters;                /* what nobody has closed, as far as this terminal knows */
     struct alert alert;
-    int64_t charges; /* of who is signed in, for the hand-over (core/staff/owner.h) */
+    bool can_reach_staff; /* promise.h */
+    int64_t charges;      /* of who is signed in, for the hand-over (core/staff/owner.h) */
     const struct posting *postings;
     size_t postings_n;
     const struct photo *photo;  /* of what is shown, if its picture is here */
@@ -458,6 +465,7 @@ struct lasting {
     struct intent call_off;     /* of a call that did not get through; id 0: none is under way */
     struct intent sos;          /* the last one; it outlives who leaves at once */
     int64_t rings_ms;           /* when an alarm is said next; 0: none rings */
+    uint64_t coming_said;       /* whose coming to which alarm was said last, as a hash */
     int64_t touched_ms;         /* by anybody, last */
     bool has_lost_sound;        /* can_speak is false until somebody new asks */
     int64_t speech_id;          /* of what was handed to the voice last, */
@@ -470,50 +478,6 @@ struct lasting {
         instant told_at; /* the call that was said */
     } awaited[AWAITED_MAX];
     size_t awaited_n; /* ever; the oldest makes room */
-};
-
-/* What a code that was scanned to try the scanner is. */
-enum scanned {
-    SCANNED_NOTHING,
-    SCANNED_TICKET,
-    SCANNED_CARD,
-    SCANNED_THING,
-    SCANNED_BADGE,
-    SCANNED_STRANGE
-};
-
-enum trial { TRIAL_NONE, TRIAL_UNDER_WAY, TRIAL_OVER };
-
-/* Where fingers were on the field of screen `fingers`: cells that light up. */
-enum { FINGER_CELLS = 12, DISPUTES_MAX = 8 };
-struct fingers {
-    bool is_marked[FINGER_CELLS][FINGER_CELLS]; /* row, column */
-    int marked;
-    bool is_down;
-    int64_t finger; /* the one whose last point this is */
-    int x, y;
-};
-
-/* What is found of the machine itself while staff look at that, and what they try
- * (src/kiosk/screens/maintenance). */
-struct machine {
-    bool is_open;
-    char kiosk[META_VALUE_MAX]; /* its id; "": it is not enrolled */
-    int64_t look_at_ms;         /* when the disk is looked at again */
-    struct disk_news disk;
-    int64_t waits_s; /* the oldest op without an answer: link.pending says how many there are */
-    struct dispute disputes[DISPUTES_MAX];
-    size_t disputes_n, disputes_more;
-    bool has_offset;
-    int64_t offset_s; /* the hub's clock less this machine's */
-    int64_t slip;     /* the test slip's job; 0: none */
-    int slip_state;   /* enum printer_job_state */
-    bool is_printing; /* it is on its way */
-    enum scanned scanned;
-    char came[CONTENT_ID_SIZE]; /* what was scanned, shortened */
-    struct fingers fingers;
-    enum trial sound, microphone;
-    int64_t recording; /* id of the note that is recorded to be heard again */
 };
 
 /* The day's sheet at the counter (kiosk/screens/staff/sheet.h). */

@@ -12,6 +12,7 @@
 #include "core/domain/request.h"
 #include "core/store/query.h"
 #include "features/riders/sighting.h"
+#include "kiosk/app/promise.h"
 #include "kiosk/app/screen.h"
 #include "service/staff_api/token.h"
 
@@ -158,6 +159,7 @@ static void read_waiting(struct app *app, struct lookup_ticket *ticket)
     ticket->is_taken_back = is_withdrawn || str_equal(kind, op_kind_word(OP_CANCEL));
     ticket->is_untold = ticket->kind == TICKET_REQUEST && (is_told ? is_reopened : !is_withdrawn);
     ticket->due_at = is_told && !is_reopened ? ticket->due_at : 0;
+    promise_check_ticket(app, ticket);
 }
 
 static bool read_here(struct app *app, struct lookup_ticket *ticket)
@@ -571,6 +573,7 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
     } else if (json_is_object(answer)) {
         lookup_take_dates(app, json_object_get(answer, "dates"));
         ticket_answered(lookup, app->setup.now, answer);
+        promise_check_ticket(app, &lookup->ticket);
     } else {
         lookup->ticket.is_latest = false; /* nobody has answered */
     }

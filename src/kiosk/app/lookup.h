@@ -74,6 +74,7 @@ struct lookup_ticket {
     bool is_changeable;           /* the hub knows how a booking is changed */
     bool is_joined;               /* a report with which others were counted in */
     bool is_untold;               /* a request, or its reopening, that the hub cannot know of yet */
+    bool is_unreached;            /* the hub has it, but no staff can learn of it in time */
     bool is_latest;               /* the hub said so just now, or that it knows no more either */
     char shown[INTENT_SHOWN_MAX]; /* a request's open answers, for who holds the slip; or "" */
     struct lookup_event events[LOOKUP_EVENTS_MAX];

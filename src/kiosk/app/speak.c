@@ -192,10 +192,26 @@ static void know(struct app *app)
         false;
 }
 
+/* Home is read briefly. Asking once more on the same page has all of it read. */
+static void put_reading(struct app *app, bool is_asked, struct narration *out)
+{
+    struct speaking *speaking = &app->visit.speaking;
+    struct listener listener = speak_listener(app);
+    bool wants_rest = is_asked && speaking->briefed_page == page_of(app);
+    bool is_brief = app_location(app)->screen == SCREEN_HOME && app->visit.idle.state == IDLE_NO &&
+                    app->visit.scan.news == SCAN_NOTHING && app_location(app)->page == 0 &&
+                    !app->visit.shows_more && !wants_rest;
+    if (is_brief) {
+        speaking->briefed_page = page_of(app);
+        narrate_brief(&listener, app_frame(app), out);
+    } else {
+        narrate_page(&listener, app_frame(app), out);
+    }
+}
+
 void speak_page(struct app *app, struct effects *effects)
 {
-    struct listener listener = speak_listener(app);
-    narrate_page(&listener, app_frame(app), begin(app));
+    put_reading(app, true, begin(app));
     know(app);
     speak_say(app, SAYING_ASKED, 0, effects);
 }
@@ -371,7 +387,7 @@ static void put_page(struct app *app, const struct listener *listener, struct na
     static const struct known nothing;
     const struct ring *ring = &app->visit.ring;
     if (!ring->is_shown) {
-        narrate_page(listener, app_frame(app), out);
+        put_reading(app, false, out);
         return;
     }
     narrate_news(listener, app_frame(app), &nothing,

@@ -8,6 +8,7 @@
 #include "core/domain/request.h"
 #include "core/store/query.h"
 #include "features/lending/hand_out.h"
+#include "kiosk/app/promise.h"
 #include "kiosk/app/screen.h"
 
 bool app_can_send(const struct app *app, enum op_kind kind)
@@ -119,7 +120,8 @@ bool submission_gives_slip(const struct submission *submission)
 bool submission_is_untold(const struct submission *submission)
 {
     return submission->state == SUBMISSION_ANSWERED && submission->intent.kind == OP_FILE &&
-           submission->answer.status == OK && !submission->answer.hub_answered;
+           submission->answer.status == OK &&
+           (!submission->answer.hub_answered || submission->is_unreached);
 }
 
 void submission_print(struct app *app, enum slip_mark mark, struct effects *effects)
@@ -234,6 +236,7 @@ void submission_renew_slip(struct app *app, struct effects *effects)
         .code = recall_code(ticket->state), .rank = ticket->rank, .due_at = ticket->due_at};
     recall_dates(app, &submission->answer);
     submission->answer.hub_answered = !ticket->is_untold;
+    submission->is_unreached = ticket->is_unreached;
     str_copy(submission->answer.ticket, TICKET_SIZE, number);
     str_copy(submission->answer.token, TOKEN_TEXT_SIZE, token);
     /* Who has typed the number gets no code. Staff without a token get a code of the number. */
@@ -329,6 +332,8 @@ void submission_answered(struct app *app, const struct event *event, struct effe
     submission->state = SUBMISSION_ANSWERED;
     submission->link = submission->intent.link;
     submission->has_phone = submission->intent.person.phone[0] != '\0';
+    submission->answered_at = app->setup.now;
+    promise_check_submission(app);
     follow_start(app);
     /* What was sealed is not needed in clear any more. */
     wipe_memory(&submission->intent.person, sizeof submission->intent.person);
@@ -421,16 +426,18 @@ void submission_follow(struct app *app, struct effects *effects)
         app_load(app);
         return;
     }
+    promise_check_submission(app);
     struct intent_answer heard = *answer;
     if (answer->hub_answered || !intent_read_verdict(app->setup.store, &heard)) {
         return;
     }
-    /* A request's slip asks to ring the desk, who know of it now. */
-    if (answer->kind == OP_FILE || heard.verdict.code != answer->verdict.code ||
-        has_other_dates(answer, &heard)) {
+    bool is_other = heard.verdict.code != answer->verdict.code || has_other_dates(answer, &heard);
+    *answer = heard;
+    promise_check_submission(app);
+    /* A request's slip asks to ring the desk, which is needless once staff can know of it. */
+    if (is_other || (answer->kind == OP_FILE && !app->visit.submission.is_unreached)) {
         app->visit.submission.is_slip_old = true;
     }
-    *answer = heard;
     if (answer->kind == OP_HAND_OUT && app->visit.submission.job == 0) {
         app->visit.idle.since_ms = app->setup.at_ms; /* time to read it */
         submission_print(app, SLIP_FIRST, effects);

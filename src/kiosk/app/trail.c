@@ -5,23 +5,9 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "kiosk/app/alert.h"
+#include "kiosk/app/promise.h"
 #include "service/sync/client.h"
-
-static void load_alert(struct app *app)
-{
-    enum { OPEN_MAX = 16 };
-    struct alert *alert = &app->model.alert;
-    *alert = (struct alert){.response = NULL};
-    if (app->setup.store == NULL || !app_is_in_use(app)) {
-        return;
-    }
-    struct alarm *open = arena_array(&app->model.arena, OPEN_MAX, sizeof *open);
-    size_t n = alarm_list(app->setup.store, app->setup.station, 0, open, OPEN_MAX);
-    while (n-- > 0) {
-        alert->ringing = open[n].taken_at == 0 ? &open[n] : alert->ringing;
-    }
-    alert->response = response_find_on(app->setup.store, app->setup.catalogue, app->setup.station);
-}
 
 void app_load(struct app *app)
 {
@@ -35,7 +21,12 @@ void app_load(struct app *app)
         (void)queue_just_called(app->setup.store, app->setup.station, app->setup.now,
                                 &app->model.called);
     }
-    load_alert(app);
+    app->model.alert = (struct alert){.response = NULL};
+    app->model.can_reach_staff = false;
+    if (app->setup.store != NULL && app_is_in_use(app)) {
+        alert_load(app);
+        promise_load(app);
+    }
     app->model.lending = (struct lending){0};
     app->model.boards = (struct boards){0};
     wipe_memory(app->model.unpublished, sizeof app->model.unpublished);

@@ -6,6 +6,7 @@
 #include "base/wipe.h"
 #include "core/domain/number.h"
 #include "core/staff/member.h"
+#include "kiosk/app/alert.h"
 #include "kiosk/app/speak.h"
 
 enum { RING_STEP_MS = 1000 };
@@ -115,8 +116,9 @@ int64_t visit_idle_ms(const struct app *app)
     }
     enum call_state call = call_state_of(app);
     /* Who waits for somebody from the desk is not sent away; nothing personal is shown there. */
-    if ((app_location(app)->screen == SCREEN_CALL && (call == CALL_TOLD || call == CALL_COMING)) ||
-        app->model.alert.own != NULL) {
+    enum screen_id screen = app_location(app)->screen;
+    if ((screen == SCREEN_CALL && (call == CALL_TOLD || call == CALL_COMING)) ||
+        (screen == SCREEN_SOS && app->model.alert.own != NULL)) {
         return IDLE_AFTER_CALL_S * 1000;
     }
     if (clerk_is_in(&app->visit.staff.clerk)) {
@@ -140,6 +142,34 @@ static bool is_busy(const struct app *app)
             app->setup.at_ms - speaking->heard_ms < SENTENCE_MOST_MS);
 }
 
+/* While an alarm from this kiosk is open, no question covers the phone numbers. What the visitor
+ * entered earlier is still wiped, but the screen stays as they need it. False: the usual question
+ * is asked, because the visitor has gone on to something else. */
+static bool wipe_behind_alarm(struct app *app, struct effects *effects)
+{
+    struct visit *visit = &app->visit;
+    enum screen_id screen = app_location(app)->screen;
+    if (!alert_is_waited_for(app) ||
+        (screen != SCREEN_SOS && screen != SCREEN_HOME && screen != SCREEN_RESPONSE)) {
+        return false;
+    }
+    enum lang lang = visit->lang;
+    enum type_scale type_scale = visit->type_scale;
+    enum theme theme = visit->theme;
+    enum reach_mode reach = visit->reach;
+    visit->speaking.is_asked = visit->speaking.is_guiding = false; /* Nothing has ended. */
+    app_wipe(app, screen == SCREEN_SOS ? SCREEN_HOME : SCREEN_ATTRACT, effects);
+    if (screen == SCREEN_SOS) {
+        visit->lang = lang;
+        visit->type_scale = type_scale;
+        visit->theme = theme;
+        visit->reach = reach;
+        app_restyle(app);
+        app_go(app, SCREEN_SOS, "");
+    }
+    return true;
+}
+
 void visit_time(struct app *app, struct effects *effects)
 {
     int64_t idle_ms = app->setup.at_ms - app->visit.idle.since_ms;
@@ -161,6 +191,9 @@ void visit_time(struct app *app, struct effects *effects)
         return;
     }
     if (app->visit.idle.state == IDLE_NO && idle_ms >= visit_idle_ms(app)) {
+        if (wipe_behind_alarm(app, effects)) {
+            return;
+        }
         app->visit.idle = (struct idle){.state = IDLE_WARNING, .since_ms = app->setup.at_ms};
         app->visit.touch = (struct touch){0};
     } else if (app->visit.idle.state == IDLE_WARNING && idle_ms >= IDLE_WARNING_S * 1000) {

@@ -4,7 +4,9 @@
 
 #include "base/buf.h"
 #include "base/str.h"
+#include "kiosk/app/promise.h"
 #include "kiosk/app/scan.h"
+#include "kiosk/layout/promise_text.h"
 #include "service/intent/compose.h"
 
 /* With its road; a crossing by both roads. */
@@ -194,7 +196,7 @@ const char *urgency_due_words(const struct canvas *canvas, const struct urgency 
     const struct app *app = canvas->app;
     const struct catalogue *catalogue = app->setup.catalogue;
     const struct station *station = catalogue_find_station(catalogue, app->setup.station);
-    if (!station || app->link.state == LINK_OFFLINE || app->setup.has_lost_time) {
+    if (!promise_holds(app, urgency) || app->setup.has_lost_time) {
         return NULL;
     }
     instant now = app->setup.now;
@@ -209,13 +211,12 @@ const char *urgency_due_words(const struct canvas *canvas, const struct urgency 
 
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind)
 {
-    const struct app *app = canvas->app;
-    return (struct banner){
-        TONE_BLUE, "clock",
-        app->link.state == LINK_OFFLINE
-            ? T(canvas, MSG_FORM_UNTOLD)
-            : canvas_text(canvas, draft_urgency(&app->visit.draft, kind)->promise),
-        NULL};
+    const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
+    return (struct banner){TONE_BLUE, "clock",
+                           promise_holds(canvas->app, urgency)
+                               ? canvas_text(canvas, urgency->promise)
+                               : promise_text_warning(canvas),
+                           NULL};
 }
 
 /* What the visitor read of a request goes with it. */

@@ -21,10 +21,10 @@ const char *name_words_of(const struct canvas *canvas, const struct draft_contac
 /* What the draft's series or request kind asks of the visitor; never NULL for a draft begun. */
 const struct contact_policy *draft_policy(const struct app *app);
 
-/* The due time of what is sent now, with its date; NULL: none can be promised, for want of a line
- * or of the time. */
+/* The due time of what is sent now, with its date; NULL: none can be promised
+ * (kiosk/app/promise.h). */
 const char *urgency_due_words(const struct canvas *canvas, const struct urgency *urgency);
-/* What happens by when, by the answers so far; without a line, that nobody will have heard. */
+/* What happens by when, by the answers so far; or that nobody would learn of it. */
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind);
 /* WITH_CARD: nobody was asked who they are, and it counts for the rider's card, if there is one. */
 enum answers_sent { SENT_AS_IT_IS, SENT_WITH_CARD };

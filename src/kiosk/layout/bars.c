@@ -1,6 +1,7 @@
 /* The header's tools, the broken network in it, and the bar below it: who helps, or an alert. */
 #include "kiosk/layout/chrome.h"
 
+#include "kiosk/app/alert.h"
 #include "kiosk/app/speak.h"
 
 /* Air beside, and above and below where the window is low. */
@@ -27,8 +28,17 @@ static struct bar alert_bar(const struct canvas *canvas)
     enum screen_id screen = app_location(canvas->app)->screen;
     bool is_there = screen == SCREEN_SOS || screen == SCREEN_RESPONSE || screen == SCREEN_DESK ||
                     screen == SCREEN_LEDGER;
-    if (is_there || (alert->ringing == NULL && alert->response == NULL) ||
-        !has_room_for_alert(&canvas->app->style, screen)) {
+    if (is_there || !has_room_for_alert(&canvas->app->style, screen)) {
+        return (struct bar){0};
+    }
+    if (alert_is_waited_for(canvas->app) && !clerk_is_in(&canvas->app->visit.staff.clerk)) {
+        return (struct bar){.text = TF(canvas, MSG_SOS_BAR, desk_phone(canvas->app).number),
+                            .button = T(canvas, MSG_RESPONSE_LOOK),
+                            .icon = "alert",
+                            .role = ROLE_ALERT,
+                            .alert = SCREEN_SOS};
+    }
+    if (alert->ringing == NULL && alert->response == NULL) {
         return (struct bar){0};
     }
     return (struct bar){alert->ringing != NULL ? T(canvas, MSG_ALARM_BAR)

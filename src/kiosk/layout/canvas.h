@@ -2,6 +2,7 @@
 #ifndef KIOSK_LAYOUT_CANVAS_H
 #define KIOSK_LAYOUT_CANVAS_H
 
+#include "core/content/catalogue/staffing.h"
 #include "core/i18n/text.h"
 #include "kiosk/app/screen.h"
 #include "lib/ui/card.h"
@@ -45,23 +46,18 @@ const struct notice *notice_shown(const struct app *app, size_t i);
 /* What it says in one line; of a session that staff called off, which one. */
 const char *notice_title(const struct canvas *canvas, const struct notice *notice);
 struct banner notice_banner(const struct canvas *canvas, const struct notice *notice);
-/* Whoever answers at this hour: who is on duty by the rota, else the desk, or who has the night.
- * Every station has a phone; "" only while the content has no such station. */
-struct desk_phone {
-    const char *number;
-    bool is_night;
-    const struct duty *duty; /* NULL: the rota says nothing */
-};
+/* The phone that is answered now. Its number is "" only while the content has no such station. */
 struct desk_phone desk_phone(const struct app *app);
 /* What stands beside that number; otherwise, where the day has no name, is the caller's. */
 const char *desk_phone_words(const struct canvas *canvas, const struct desk_phone *phone,
                              enum msg otherwise);
+/* For a slip, which is also read on other days: the phone that is answered now, and below it the
+ * station's own if that is another one. */
+const char *slip_phone_words(const struct canvas *canvas);
 /* What has to be done at once, by what was answered. */
 struct banner warning_banner(const struct canvas *canvas, const struct draft_warning *warning);
 /* What a request's due time is for; known words where content has none. */
 const char *due_words(const struct canvas *canvas, const char *request, const char *urgency);
-/* What stands in a time limit's place while nobody has received what it would be for. */
-struct readout untold_figure(const struct canvas *canvas);
 /* A place on a slip: who reads no Chinese has it in both languages, to show it to somebody. */
 const char *slip_place_words(struct arena *arena, enum lang lang, struct text place);
 /* At a slip's foot; NULL while nobody knows the time. */

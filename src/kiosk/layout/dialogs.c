@@ -2,6 +2,7 @@
  * and what a scan led to. */
 #include "base/str.h"
 #include "features/riders/content.h"
+#include "kiosk/app/alert.h"
 #include "kiosk/layout/chrome.h"
 
 void dialog_idle(const struct app *app, const struct canvas *canvas)
@@ -22,6 +23,9 @@ void dialog_idle(const struct app *app, const struct canvas *canvas)
                 .label = T(canvas, MSG_IDLE_END)},
         .is_who = true,
     };
+    if (alert_is_waited_for(app)) {
+        dialog.line = TF(canvas, MSG_SOS_BAR, desk_phone(app).number);
+    }
     if (app->visit.idle.leaves != LEAVES_NOT) {
         bool is_home = app->visit.idle.leaves == LEAVES_FORM;
         dialog.ring_icon = "pencil";

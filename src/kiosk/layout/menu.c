@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "kiosk/layout/booked.h"
+#include "kiosk/layout/promise_text.h"
 
 /* One without a line of its own says when it is next. */
 static const char *line_of(const struct canvas *canvas, const struct menu_item *item)
@@ -10,7 +11,12 @@ static const char *line_of(const struct canvas *canvas, const struct menu_item *
         item->target == MENU_SERVICE
             ? catalogue_find_service(canvas->app->setup.catalogue, item->ref)
             : NULL;
-    return !text_is_empty(item->line)    ? canvas_text(canvas, item->line)
+    const struct request_kind *kind =
+        item->target == MENU_REQUEST
+            ? catalogue_find_request(canvas->app->setup.catalogue, item->ref)
+            : NULL;
+    return !text_is_empty(item->line)
+               ? promise_text_line(canvas, kind, canvas_text(canvas, item->line))
            : item->target == MENU_SERIES ? series_next_words(canvas, item->ref)
            : service != NULL             ? service_next_words(canvas, service)
                                          : NULL;

@@ -162,26 +162,30 @@ struct desk_phone desk_phone(const struct app *app)
     if (!station) {
         return (struct desk_phone){.number = ""};
     }
-    /* A clock that is wrong names the wrong person. */
-    const struct duty *duty =
-        app->setup.has_lost_time
-            ? NULL
-            : catalogue_find_duty(app->setup.catalogue, station->id, app->setup.now);
-    if (duty) {
-        return (struct desk_phone){.number = duty->phone, .duty = duty};
+    /* A clock that is wrong names the wrong person. The night phone is answered at more hours. */
+    if (app->setup.has_lost_time) {
+        bool has_night = station->night_phone[0] != '\0';
+        return (struct desk_phone){.number = has_night ? station->night_phone : station->phone,
+                                   .is_night = has_night};
     }
-    int32_t second = second_of_instant(app->setup.now);
-    bool is_night = station->night_phone[0] != '\0' &&
-                    (second < station->desk.opens_s || second >= station->desk.closes_s);
-    return (struct desk_phone){.number = is_night ? station->night_phone : station->phone,
-                               .is_night = is_night};
+    return staffing_find_phone(app->setup.catalogue, station, app->setup.now);
 }
 
 const char *desk_phone_words(const struct canvas *canvas, const struct desk_phone *phone,
                              enum msg otherwise)
 {
     return phone->duty ? TF(canvas, MSG_CALL_ON_DUTY, canvas_text(canvas, phone->duty->name))
-                       : T(canvas, phone->is_night ? MSG_CALL_NIGHT_PHONE : otherwise);
+                       : T(canvas, phone->is_night ? MSG_SOS_DUTY_PHONE : otherwise);
+}
+
+const char *slip_phone_words(const struct canvas *canvas)
+{
+    const struct station *station =
+        catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
+    const char *number = desk_phone(canvas->app).number;
+    return station == NULL || str_equal(number, station->phone)
+               ? number
+               : TF(canvas, MSG_SLIP_PHONE_NOW, number, station->phone);
 }
 
 struct banner warning_banner(const struct canvas *canvas, const struct draft_warning *warning)
@@ -193,14 +197,6 @@ const char *due_words(const struct canvas *canvas, const char *request, const ch
 {
     struct text promise = catalogue_promise(canvas->app->setup.catalogue, request, urgency);
     return text_is_empty(promise) ? T(canvas, MSG_RESULT_DUE) : canvas_text(canvas, promise);
-}
-
-struct readout untold_figure(const struct canvas *canvas)
-{
-    return (struct readout){.icon = "phone",
-                            .label = T(canvas, MSG_RESULT_UNTOLD),
-                            .value = desk_phone(canvas->app).number,
-                            .type = TYPE_TITLE};
 }
 
 size_t facts_of(const struct canvas *canvas, const struct facts *facts, struct fact out[FACTS_MAX])

@@ -1,6 +1,7 @@
 #include "kiosk/layout/written.h"
 
 #include "core/content/catalogue/staffing.h"
+#include "kiosk/layout/promise_text.h"
 
 static const struct station *station_of(const struct app *app)
 {
@@ -77,7 +78,8 @@ void written_put_message(const struct canvas *canvas, struct column *column)
                       .icon = kind->icon,
                       .title = canvas_text(canvas, kind->shown),
                       .line =
-                          drops ? T(canvas, MSG_CALL_WRITE_DROPS) : canvas_text(canvas, kind->line),
+                          drops ? T(canvas, MSG_CALL_WRITE_DROPS)
+                                : promise_text_line(canvas, kind, canvas_text(canvas, kind->line)),
                       .end = ROW_CHEVRON},
         1);
 }

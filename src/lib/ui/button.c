@@ -284,3 +284,19 @@ int widget_tile(const struct ui *ui, struct box box, const struct tile *tile)
     part_tap_node(ui, box, ROLE_BUTTON, &tap, tile->title, tile->line);
     return box.h;
 }
+
+void widget_buttons(const struct ui *ui, struct box box, const struct button *buttons, int n)
+{
+    int gap = ui->style->gap_px;
+    if (n > 2 && buttons[n - 1].kind == BUTTON_ALARM) {
+        int least = widget_button_width(ui, &buttons[n - 1]) - part_px(ui, 2 * (32 - 12));
+        if (least > box_column(box, 0, n, gap).w) {
+            widget_button(ui, box_cut_right(&box, least), &buttons[n - 1]);
+            box_cut_right(&box, gap);
+            n--;
+        }
+    }
+    for (int i = 0; i < n; i++) {
+        widget_button(ui, box_column(box, i, n, gap), &buttons[i]);
+    }
+}

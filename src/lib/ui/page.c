@@ -438,10 +438,7 @@ int page_bottom(const struct ui *ui, struct box box, const struct page_bottom *b
     if (inner.w > most) {
         box_cut_left(&inner, inner.w - most);
     }
-    for (size_t i = 0; i < bottom->n_mains; i++) {
-        widget_button(ui, box_column(inner, (int)i, (int)bottom->n_mains, st->gap_px),
-                      &bottom->mains[i]);
-    }
+    widget_buttons(ui, inner, bottom->mains, (int)bottom->n_mains);
     return bar.h;
 }
 

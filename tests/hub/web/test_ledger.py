@@ -20,7 +20,7 @@ class LedgerTest(PageTest):
         kiosk.wait_online()
         kiosk.tap("nav.sos")
         kiosk.tap("sos.call")
-        kiosk.wait(lambda tree: "正在呼叫值班员" in tree.text(), "the hub to have it")
+        kiosk.wait(lambda tree: "还没有人回话" in tree.text(), "the hub to have it")
         browser = self.open_browser()
         self.sign_in(browser, self.head)
         self.check_page(browser, "alarm-rings")

@@ -497,6 +497,7 @@ static const struct {
     {"at", set_clock},
     {"desk", set_desk},
     {"hire", hire},
+    {"hub", player_escalate},
     {"resident", player_resident},
     {"size", play_size},
     {"printer", set_printer},

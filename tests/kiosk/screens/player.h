@@ -36,6 +36,7 @@
  *   resident ESTATE BUILDING DOOR NAME PHONE [born=1941-03] [sex=f] [CLASS…]
  *                   is in the register (features/residents/people.h)
  *   desk WORD       answer, close: what the desk does about the last call
+ *   hub WORD        what the hub or staff do about an alarm (world_escalate)
  *   find WHAT       tap, after turning pages until it is there
  *   more [NAME]     home's second page, where it has one, as show does
  *   today           home's dates and notices come into reach, where the content is low
@@ -66,7 +67,7 @@ struct look {
     enum lang lang;
     enum type_scale type_scale;
     enum theme theme;
-    enum reach reach;
+    enum reach_mode reach;
 };
 
 struct player {

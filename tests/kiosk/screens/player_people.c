@@ -1,4 +1,4 @@
-/* The commands of player.h that fill the register. */
+/* The commands of player.h that fill the register, or act for people elsewhere. */
 #include <stdio.h>
 #include <string.h>
 
@@ -77,4 +77,11 @@ void player_resident(struct player *player, const char *text)
     }
     arena_fini(&arena);
     world_event(world, (struct event){.kind = EVENT_DATA});
+}
+
+void player_escalate(struct player *player, const char *word)
+{
+    if (!world_escalate(player->world, word)) {
+        player_fail(player, "the hub cannot do this:", word);
+    }
 }

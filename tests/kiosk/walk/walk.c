@@ -160,6 +160,7 @@ static void walk_station(struct walk *walk, const char *station, const char *roo
         walk_riders(walk);
         walk_staff(walk);
         walk_studio(walk);
+        walk_alarm(walk);
     }
     world_close(world);
 }

@@ -15,7 +15,7 @@ struct walk_way {
     enum lang lang;
     enum type_scale type_scale;
     enum theme theme;
-    enum reach reach;
+    enum reach_mode reach;
 };
 
 struct walk {
@@ -72,5 +72,10 @@ void walk_staff(struct walk *walk);
 /* For who walk_staff has hired. */
 void walk_studio(struct walk *walk);
 void walk_riders(struct walk *walk);
+/* An alarm in each of its states. */
+void walk_alarm(struct walk *walk);
+/* Reports a home screen on which 紧急求助 cannot be touched, reached by keys or heard, and an
+ * alarm's screen that lacks a phone number or the address. */
+void walk_look_for_help(struct walk *walk, const struct draw_list *list);
 
 #endif

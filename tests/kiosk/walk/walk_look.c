@@ -397,6 +397,7 @@ void walk_look(struct walk *walk)
     }
     look_at_language(walk, list);
     look_for_ways_out(walk, list);
+    walk_look_for_help(walk, list);
     walk_light(walk, list);
     save(walk, list);
     walk_ring(walk);

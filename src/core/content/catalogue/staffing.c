@@ -78,6 +78,28 @@ struct staffing staffing_find(const struct catalogue *catalogue, const struct st
     return (struct staffing){.is_there = true};
 }
 
+bool staffing_is_there_between(const struct catalogue *catalogue, const struct station *station,
+                               instant from, instant until)
+{
+    if (find_end(catalogue, station, from) != 0) {
+        return true;
+    }
+    instant next = find_next(catalogue, station, from);
+    return next != 0 && next < until;
+}
+
+struct desk_phone staffing_find_phone(const struct catalogue *catalogue,
+                                      const struct station *station, instant at)
+{
+    if (find_end(catalogue, station, at) == 0) {
+        bool has_night = station->night_phone[0] != '\0';
+        return (struct desk_phone){.number = has_night ? station->night_phone : station->phone,
+                                   .is_night = has_night};
+    }
+    const struct duty *duty = catalogue_find_duty(catalogue, station->id, at);
+    return (struct desk_phone){.number = duty != NULL ? duty->phone : station->phone, .duty = duty};
+}
+
 /* The station's own goes before that of all. */
 const struct request_kind *staffing_find_message(const struct catalogue *catalogue,
                                                  const char *station)

@@ -14,6 +14,20 @@ enum { STAFFING_DAYS = 21 };
 struct staffing staffing_find(const struct catalogue *catalogue, const struct station *station,
                               instant at);
 
+/* Whether somebody is there at any moment from `from` until before `until`. */
+bool staffing_is_there_between(const struct catalogue *catalogue, const struct station *station,
+                               instant from, instant until);
+
+/* The phone that is answered at that time: that of the duty, or the desk's in its hours. While
+ * nobody is there, which includes days off, it is the night phone if the station has one. */
+struct desk_phone {
+    const char *number;
+    bool is_night;           /* it is the station's night phone */
+    const struct duty *duty; /* NULL: the rota names nobody */
+};
+struct desk_phone staffing_find_phone(const struct catalogue *catalogue,
+                                      const struct station *station, instant at);
+
 /* What a message to staff is filed as there; NULL: content has no such kind. */
 const struct request_kind *staffing_find_message(const struct catalogue *catalogue,
                                                  const char *station);

@@ -6,8 +6,10 @@
 #include "features/lending/content.h"
 #include "features/riders/content.h"
 #include "features/teams/content.h"
+#include "kiosk/app/promise.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/menu.h"
+#include "kiosk/layout/promise_text.h"
 #include "kiosk/layout/sentences.h"
 #include "kiosk/layout/written.h"
 #include "kiosk/screens/booking/sessions.h"
@@ -182,7 +184,8 @@ static void put_promises(const struct canvas *canvas, const struct request_kind 
     struct fact *facts = arena_array(canvas->arena, kind->urgencies_len, sizeof *facts);
     size_t n = 0;
     for (size_t i = 0; i < kind->urgencies_len; i++) {
-        if (text_is_empty(kind->urgencies[i].promise)) {
+        if (text_is_empty(kind->urgencies[i].promise) ||
+            !promise_holds(canvas->app, &kind->urgencies[i])) {
             continue;
         }
         facts[n++] = (struct fact){.icon = "clock",
@@ -203,9 +206,7 @@ static void body_request(const struct canvas *canvas, struct column *column)
     struct fact facts[FACTS_MAX];
     size_t n = facts_of(canvas, &kind->facts, facts);
     column_facts(column, FACTS_BESIDE, facts, n);
-    if (canvas->app->link.state != LINK_OFFLINE) {
-        put_promises(canvas, kind, column);
-    }
+    put_promises(canvas, kind, column);
     concerns_put_row(canvas, column, kind->id);
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_OCCASION); i++) {
         const struct occasion *occasion = &catalogue_occasions(catalogue)[i];
@@ -237,8 +238,8 @@ static void view_request(const struct app *app, struct canvas *canvas)
                 &(struct page_hero){.title = name,
                                     /* What the line promises nobody can hear of now. */
                                     .line = app->link.is_refused ? T(canvas, MSG_REFUSED_LINE)
-                                            : app->link.state == LINK_OFFLINE
-                                                ? T(canvas, MSG_FORM_UNTOLD)
+                                            : !promise_holds_for_kind(app, kind)
+                                                ? promise_text_warning(canvas)
                                                 : canvas_text(canvas, kind->line),
                                     .icon = kind->icon});
     chrome_column(canvas, rest, "list.request", name, body_request);
@@ -409,7 +410,7 @@ static void put_passage(const struct canvas *canvas, struct column *column,
                                 .action = {ACT_GO, SCREEN_REQUEST, kind->id}},
                         .icon = kind->icon,
                         .title = canvas_text(canvas, kind->name),
-                        .line = canvas_text(canvas, kind->line),
+                        .line = promise_text_line(canvas, kind, canvas_text(canvas, kind->line)),
                         .end = ROW_CHEVRON};
     column_rows(column, row, 1);
 }

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/menu.h"
+#include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/riders/riders.h"
 
 /* What can be had and asked for: services and kinds of requests, by category and for whom. Both are
@@ -14,6 +15,7 @@ struct entry {
     struct text name, line;
     struct text side;              /* cost, or the promise */
     const struct service *service; /* NULL: it is a request */
+    const struct request_kind *request;
 };
 
 struct listing {
@@ -71,6 +73,7 @@ static void list_requests(const struct app *app, struct listing *listing)
             .name = kind->name,
             .line = kind->line,
             .side = kind->facts.cost,
+            .request = kind,
         };
     }
 }
@@ -139,7 +142,7 @@ static struct row entry_row(const struct canvas *canvas, const struct listing *l
                 .action = {ACT_GO, (int64_t)listing->leads_to, entry->id}},
         .icon = entry->icon,
         .title = canvas_text(canvas, entry->name),
-        .line = canvas_text(canvas, entry->line),
+        .line = promise_text_line(canvas, entry->request, canvas_text(canvas, entry->line)),
         .end = ROW_CHEVRON,
     };
     const char *next = entry->service ? service_next_words(canvas, entry->service) : NULL;

@@ -173,9 +173,10 @@ static void body_outlook(const struct canvas *canvas, struct column *column)
     const struct station *station =
         catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
     if (station) {
-        column_banner_if_room(column,
-                              &(struct banner){TONE_BLUE, "phone",
-                                               TF(canvas, MSG_POLICY_RING, station->phone), NULL});
+        column_banner_if_room(
+            column,
+            &(struct banner){TONE_BLUE, "phone",
+                             TF(canvas, MSG_POLICY_RING, desk_phone(canvas->app).number), NULL});
     }
 }
 
@@ -225,7 +226,7 @@ static bool prints(const struct app *app, struct arena *arena, struct slip_data 
         .remark = T(&canvas, outlooks[progress.outlook].title),
         .where = {T(&canvas, MSG_POLICY_WHERE), slip_place_words(arena, canvas.lang, card->where)},
         .bring = {T(&canvas, MSG_SLIP_BRING), canvas_text(&canvas, card->bring)},
-        .phone = {T(&canvas, MSG_SLIP_PHONE), station->phone},
+        .phone = {T(&canvas, MSG_SLIP_PHONE), slip_phone_words(&canvas)},
         /* Not the question's `otherwise`: it would tell whoever finds the slip what was answered.
          */
         .uses_title = T(&canvas, outlooks[progress.outlook].next),

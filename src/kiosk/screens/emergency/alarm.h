@@ -1,11 +1,9 @@
-/* Emergencies on the glass: 紧急求助, what rings, and what a response has all screens say. */
+/* What all screens show and say while an alarm rings or an emergency response is on. */
 #ifndef KIOSK_SCREENS_EMERGENCY_ALARM_H
 #define KIOSK_SCREENS_EMERGENCY_ALARM_H
 
 #include "kiosk/layout/chrome.h"
 
-/* The way to 紧急求助; false: the station's content has none. */
-bool sos_button(const struct canvas *canvas, struct button *out);
 /* For the screen that waits for somebody: draws into box, as much as it holds, what rings and what
  * to do. */
 bool alert_is_on(const struct app *app);

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
+#include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"
@@ -179,7 +180,8 @@ static void body(const struct canvas *canvas, struct column *column)
         struct banner banner = warning_banner(canvas, &warning);
         column_banner(column, &banner);
     }
-    if (app->link.state == LINK_OFFLINE && kind->urgencies_len > 1 && !canvas->has_keys) {
+    if (kind->urgencies_len > 1 && !canvas->has_keys &&
+        !promise_holds(app, draft_urgency(&app->visit.draft, kind))) {
         struct banner untold = answers_promise(canvas, kind);
         column_banner_if_room(column, &untold);
     }

@@ -5,6 +5,8 @@
 #include "kiosk/screens/forms/form.h"
 
 #include "base/str.h"
+#include "kiosk/app/promise.h"
+#include "kiosk/layout/promise_text.h"
 
 /* Everything once more before it is sent; each line can be changed. Only here is anything sent. */
 
@@ -206,6 +208,8 @@ static void put_after(const struct canvas *canvas, struct column *column,
     if (kind) {
         if (app->link.state == LINK_OFFLINE) {
             lines[n++] = TF(canvas, MSG_REVIEW_STEP_UNTOLD, desk_phone(app).number);
+        } else if (!promise_holds(app, draft_urgency(&app->visit.draft, kind))) {
+            lines[n++] = promise_text_warning(canvas);
         }
         if (is_called && app->visit.draft.contact.way == NOTIFY_OWN) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_CALL);

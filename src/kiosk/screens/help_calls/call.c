@@ -1,7 +1,7 @@
 /* 叫人帮我: what became of a call, and what may help meanwhile. */
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/written.h"
-#include "kiosk/screens/emergency/alarm.h"
+#include "kiosk/screens/emergency/sos.h"
 #include "service/sync/client.h"
 
 /* Nobody is asked to wait for who is not there. The call is made all the same, and who answers it
@@ -67,16 +67,14 @@ static struct page_hero hero_of(const struct canvas *canvas)
     case CALL_NONE:
         break;
     }
+    enum msg hint = app->link.state == LINK_ONLINE ? MSG_CALL_TITLE_HINT : MSG_CALL_UNTOLD_HINT;
     return (struct page_hero){
-        .title = T(canvas, MSG_CALL_TITLE), .line = T(canvas, MSG_CALL_TITLE_HINT), .icon = "bell"};
+        .title = T(canvas, MSG_CALL_TITLE), .line = T(canvas, hint), .icon = "bell"};
 }
 
 static void put_phone(const struct canvas *canvas, struct column *column)
 {
     struct desk_phone phone = desk_phone(canvas->app);
-    if (written_find_desk(canvas->app) == DESK_EMPTY) {
-        phone.duty = NULL; /* the weekday's, on a holiday */
-    }
     if (phone.number[0] != '\0') {
         column_figure(column,
                       &(struct readout){.label = desk_phone_words(canvas, &phone, MSG_CALL_PHONE),
@@ -157,8 +155,8 @@ static void put_refusal(const struct canvas *canvas, struct column *column)
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct style *style = &canvas->app->style;
-    struct button sos;
-    if (sos_button(canvas, &sos) && !canvas->app->link.is_refused) {
+    struct button sos = sos_button(canvas);
+    if (!canvas->app->link.is_refused) {
         column_space(column);
         column_put(column, widget_button, &sos);
     }

@@ -3,6 +3,7 @@
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/emergency/alarm.h"
+#include "kiosk/screens/emergency/sos.h"
 #include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/screens.h"
 #include "kiosk/screens/site_map/plan.h"
@@ -271,13 +272,11 @@ static int view_start(const struct canvas *canvas, const struct ui *ui, struct b
     int start_h = style_px(style, style->orientation == LANDSCAPE ? 180 : 240);
     struct box row = {box.x, box.y + start_h + style->gap_px, box.w, style->button_px};
     widget_button(ui, (struct box){box.x, box.y, box.w, start_h}, &start);
-    struct button sos;
-    int n = sos_button(canvas, &sos) ? 3 : 2;
+    struct button sos = sos_button(canvas);
+    int n = 3;
     widget_button(ui, box_column(row, 0, n, style->gap_px), &large);
     widget_button(ui, box_column(row, 1, n, style->gap_px), &lang);
-    if (n == 3) {
-        widget_button(ui, box_column(row, 2, n, style->gap_px), &sos);
-    }
+    widget_button(ui, box_column(row, 2, n, style->gap_px), &sos);
     return start_h + style->gap_px + row.h;
 }
 
@@ -356,8 +355,8 @@ static void view_alert(const struct canvas *canvas, struct box window)
                                {.tap = {.id = "nav.alert", .action = {ACT_GO, SCREEN_RESPONSE, ""}},
                                 .label = T(canvas, MSG_RESPONSE_LOOK),
                                 .icon = "info"},
-                               {.label = NULL}};
-    int n = sos_button(canvas, &buttons[2]) ? 3 : 2;
+                               sos_button(canvas)};
+    int n = 3;
     buttons[2].kind = BUTTON_OUTLINE;
     draw_rect(canvas->ui.list, window, 0, style_accent(style, AUDIENCE_ALARM).head);
     box_cut_bottom(&inner, style->gap_px);

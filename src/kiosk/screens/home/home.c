@@ -3,7 +3,7 @@
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/menu.h"
 #include "kiosk/screens/booking/sessions.h"
-#include "kiosk/screens/emergency/alarm.h"
+#include "kiosk/screens/emergency/sos.h"
 #include "kiosk/screens/home/offers.h"
 #include "kiosk/screens/home/today.h"
 #include "kiosk/screens/riders/riders.h"
@@ -13,7 +13,7 @@
 /* Home: what there is today, and the station's menu for whoever stands there. Also the attract
  * screen, which looks like it and leads to it. */
 
-enum { LARGE_TILES = 6, LARGE_ROWS = 3, BAR_MAX = 3 };
+enum { LARGE_TILES = 6, LARGE_ROWS = 3, BAR_MAX = 4 };
 
 /* Where each kind of menu entry leads. */
 static enum screen_id target_screen(enum menu_target target)
@@ -344,8 +344,9 @@ static void view_page_upright(const struct canvas *canvas, struct box box,
     enum { FEW = 2 };
     const struct style *style = &canvas->app->style;
     const struct tiles *tiles = &page->tiles;
-    struct button buttons[2];
-    int n = today_button(canvas, buttons);
+    struct button buttons[3];
+    int n = rider_card_button(canvas, buttons);
+    n += today_button(canvas, &buttons[n]);
     if (page->behind > 0) {
         buttons[n++] = (struct button){
             .tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
@@ -358,6 +359,12 @@ static void view_page_upright(const struct canvas *canvas, struct box box,
         int height = chrome_is_low(canvas) ? style->inline_button_px : style->button_px;
         struct box row = box_cut_bottom(&box, height);
         for (int i = 0; i < n; i++) {
+            buttons[i].line = NULL;
+        }
+        if (n > 2) {
+            put_who_by_words(&canvas->ui, row, buttons, n, style->gap_px);
+        }
+        for (int i = 0; n <= 2 && i < n; i++) {
             widget_button(&canvas->ui, box_column(row, i, n, style->gap_px), &buttons[i]);
         }
         box_cut_bottom(&box, style->gap_px);
@@ -497,14 +504,15 @@ static void view(const struct app *app, struct canvas *canvas)
     struct box rest = chrome_begin(canvas);
     const struct menu *menu = menu_of(app);
     struct button bar[BAR_MAX];
-    size_t n = rider_buttons(canvas, bar, bar_buttons(canvas, menu, bar, 1), BAR_MAX);
+    size_t n = rider_buttons(canvas, bar, bar_buttons(canvas, menu, bar, 1));
     /* Low tiles have no row to spare; a rider's bar has no room. */
     if (app->visit.visitor != VISITOR_RIDER && style->type_scale == SCALE_NORMAL &&
         !today_is_down(canvas) && today_button(canvas, &bar[n])) {
         n++;
     }
-    if (n < 2 && sos_button(canvas, &bar[n])) {
-        n++;
+    bar[n++] = sos_button(canvas);
+    for (size_t i = 0; n > 2 && i < n; i++) {
+        bar[i].icon = NULL; /* the words need the width */
     }
     chrome_bottom_home(canvas, &rest, bar, n);
     today_view(canvas, &rest, menu, tiles_wish(canvas, rest, menu) + offers_height_px(canvas));

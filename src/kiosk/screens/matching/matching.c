@@ -4,6 +4,7 @@
 #include "features/matching/content.h"
 #include "features/matching/offer.h"
 #include "kiosk/layout/chrome.h"
+#include "kiosk/layout/promise_text.h"
 
 static const struct matching *matching_of(const struct app *app)
 {
@@ -45,12 +46,13 @@ static size_t request_row(const struct canvas *canvas, const char *id, struct ro
 {
     const struct request_kind *kind = catalogue_find_request(canvas->app->setup.catalogue, id);
     if (kind) {
-        *out = (struct row){.tap = {.id = arena_printf(canvas->arena, "item.%s", kind->id),
-                                    .action = {ACT_GO, SCREEN_REQUEST, kind->id}},
-                            .icon = kind->icon,
-                            .title = canvas_text(canvas, kind->name),
-                            .line = canvas_text(canvas, kind->line),
-                            .end = ROW_CHEVRON};
+        *out =
+            (struct row){.tap = {.id = arena_printf(canvas->arena, "item.%s", kind->id),
+                                 .action = {ACT_GO, SCREEN_REQUEST, kind->id}},
+                         .icon = kind->icon,
+                         .title = canvas_text(canvas, kind->name),
+                         .line = promise_text_line(canvas, kind, canvas_text(canvas, kind->line)),
+                         .end = ROW_CHEVRON};
     }
     return kind != NULL;
 }

@@ -11,22 +11,28 @@
 
 /* ---- on home ---- */
 
-size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t n, size_t max)
+bool rider_card_button(const struct canvas *canvas, struct button *out)
 {
     const struct app *app = canvas->app;
-    if (app->visit.visitor != VISITOR_RIDER || !rider_is_offered(app) || n + 2 > max) {
+    const struct rider *rider = &app->visit.rider;
+    *out = (struct button){.tap = {.id = "rider.card", .action = {ACT_GO, SCREEN_CARD, ""}},
+                           .label = T(canvas, MSG_CARD_NAME),
+                           .line = T(canvas, MSG_CARD_LINE)};
+    return app->visit.visitor == VISITOR_RIDER && rider_is_offered(app) &&
+           (!rider->has_card || rider->standing != CARD_IN_FORCE);
+}
+
+size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t n)
+{
+    const struct app *app = canvas->app;
+    if (app->visit.visitor != VISITOR_RIDER || !rider_is_offered(app)) {
         return n;
     }
     for (size_t i = 0; i < n; i++) {
         buttons[i].kind = BUTTON_OUTLINE;
-        buttons[i].icon = NULL; /* the words need the width */
     }
-    const struct rider *rider = &app->visit.rider;
-    if (!rider->has_card || rider->standing != CARD_IN_FORCE) {
-        buttons[n++] =
-            (struct button){.tap = {.id = "rider.card", .action = {ACT_GO, SCREEN_CARD, ""}},
-                            .label = T(canvas, MSG_CARD_NAME),
-                            .line = T(canvas, MSG_CARD_LINE)};
+    if (app->style.orientation == LANDSCAPE && rider_card_button(canvas, &buttons[n])) {
+        n++;
     }
     buttons[n++] = (struct button){.tap = {.id = "rider.present", .action = {.kind = ACT_PRESENT}},
                                    .label = T(canvas, MSG_PRESENT_GO),

@@ -6,10 +6,11 @@
 #include "kiosk/layout/chrome.h"
 #include "lib/printer/slip.h"
 
-/* On riders' home, in the bar at the foot, within reach of a hand that holds a phone: their card
- * and the check-in, which comes last. Appends to buttons, at most `max` in all; returns how many
- * there are then. */
-size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t n, size_t max);
+/* The button that leads to a new card. False: the visitor is no rider, or has a card. */
+bool rider_card_button(const struct canvas *canvas, struct button *out);
+/* Appends at most two buttons to the n of a rider's bottom bar: the card, where the window is wide,
+ * and the check-in. Returns how many there are then. */
+size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t n);
 /* What home says to whoever scanned a card; NULL: nothing. */
 const char *rider_greeting(const struct canvas *canvas);
 

@@ -55,14 +55,12 @@ bool plan_slip(const struct app *app, struct arena *arena, struct slip_data *out
     if (!look.plan) {
         return false;
     }
-    const struct station *station =
-        catalogue_find_station(app->setup.catalogue, app->setup.station);
     *out = (struct slip_data){
         .station = slip_place_words(arena, canvas.lang, look.plan->name),
         .title =
             look.point ? plan_name(&canvas, look.point) : T(&canvas, plan_kind_word(look.kind)),
         .plan = fill_plan(&canvas, &look),
-        .phone = {T(&canvas, MSG_SLIP_PHONE), station ? station->phone : NULL},
+        .phone = {T(&canvas, MSG_SLIP_PHONE), slip_phone_words(&canvas)},
     };
     if (look.point) {
         const struct canvas local = {.app = app, .arena = arena, .lang = LANG_ZH};

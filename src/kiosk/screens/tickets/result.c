@@ -7,6 +7,7 @@
 #include "core/domain/number.h"
 #include "kiosk/app/call.h"
 #include "kiosk/layout/booked.h"
+#include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/screens.h"
 #include "kiosk/screens/tickets/refusal.h"
@@ -117,7 +118,7 @@ static void put_when(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     if (submission_is_untold(&app->visit.submission)) {
-        struct readout untold = untold_figure(canvas);
+        struct readout untold = promise_text_figure(canvas, app->visit.submission.is_unreached);
         untold.type = TYPE_DISPLAY;
         column_figure(column, &untold);
         return;

@@ -7,6 +7,7 @@
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
 #include "kiosk/layout/booked.h"
+#include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/lending/lending.h"
 #include "kiosk/screens/riders/riders.h"
@@ -111,7 +112,10 @@ static void fill_request(const struct app *app, const struct intent *intent,
         return;
     }
     if (submission_is_untold(&app->visit.submission)) {
-        out->when = (struct slip_field){text_get(lang, MSG_RESULT_UNTOLD), desk_phone(app).number};
+        struct readout figure =
+            promise_text_figure(&(struct canvas){.app = app, .arena = arena, .lang = lang},
+                                app->visit.submission.is_unreached);
+        out->when = (struct slip_field){figure.label, figure.value};
     } else if (answer->verdict.due_at != 0) {
         const char *due =
             arena_printf(arena, "%s %s", text_day(arena, lang, answer->verdict.due_at),
@@ -205,13 +209,13 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     if (submission->link == INTENT_LINK_OFFLINE && !submission->answer.hub_answered) {
         out->offline = text_get(lang, MSG_SLIP_OFFLINE);
     }
-    /* Of two numbers nobody knows which one to ring: the one above is who answers now. This one is
-     * read on other days, so it is the station's own, whoever is on duty. */
+    /* A slip that asks the visitor to ring has that number already, and a second would confuse. */
     if (station && !submission_is_untold(submission)) {
-        const char *numbers = station->text_phone[0] == '\0'
-                                  ? station->phone
-                                  : text_fmt(arena, lang, MSG_SLIP_PHONE_AND_TEXT, station->phone,
-                                             station->text_phone);
+        const char *numbers =
+            slip_phone_words(&(struct canvas){.app = app, .arena = arena, .lang = lang});
+        if (station->text_phone[0] != '\0') {
+            numbers = text_fmt(arena, lang, MSG_SLIP_PHONE_AND_TEXT, numbers, station->text_phone);
+        }
         out->phone = (struct slip_field){text_get(lang, MSG_SLIP_PHONE), numbers};
     }
     char *number = arena_alloc(arena, NUMBER_SHOWN_SIZE);

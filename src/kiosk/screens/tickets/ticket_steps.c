@@ -6,9 +6,11 @@
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
 #include "core/i18n/helped.h"
+#include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/more.h"
+#include "kiosk/layout/promise_text.h"
 
 enum { STEPS_AHEAD_MAX = 3 };
 
@@ -118,7 +120,7 @@ static enum request_mark mark_of(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
     int state = request_state_parse(ticket->state);
-    if (ticket->kind != TICKET_REQUEST || state < 0) {
+    if (ticket->kind != TICKET_REQUEST || state < 0 || ticket->is_unreached) {
         return MARK_NONE;
     }
     return request_mark((enum request_state)state, began_at(ticket),
@@ -202,8 +204,8 @@ static const char *due_label(const struct canvas *canvas, const struct lookup_ti
 static void put_request_due(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
-    if (ticket->is_untold) {
-        struct readout untold = untold_figure(canvas);
+    if (ticket->is_untold || ticket->is_unreached) {
+        struct readout untold = promise_text_figure(canvas, ticket->is_unreached);
         column_figure(column, &untold);
         return;
     }
@@ -576,8 +578,8 @@ void reopen_put_question(const struct canvas *canvas, struct column *column)
     const struct urgency *urgency = urgency_of(canvas);
     const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
     struct banner anew = {TONE_BLUE, "clock", T(canvas, MSG_REOPEN_ANEW), NULL};
-    if (canvas->app->link.state == LINK_OFFLINE) {
-        anew.title = T(canvas, MSG_FORM_UNTOLD);
+    if (urgency ? !promise_holds(canvas->app, urgency) : canvas->app->link.state == LINK_OFFLINE) {
+        anew.title = promise_text_warning(canvas);
     } else if (due) {
         anew.title = TF(canvas, MSG_REOPEN_DUE, due);
     }

@@ -1,0 +1,26 @@
+#include "features/escalation/promise.h"
+
+#include "core/content/catalogue/staffing.h"
+#include "core/store/query.h"
+#include "features/escalation/reach.h"
+
+const struct station *promise_find_unreached(struct store *store, const struct catalogue *catalogue,
+                                             const struct untaken_request *request, instant now)
+{
+    struct kiosk_row kiosk;
+    struct reach reach;
+    /* A number that no kiosk issued is of a request that staff entered themselves. */
+    if (catalogue == NULL || request->due_at == 0 ||
+        query_ticket_key(store, request->number, &kiosk) == NULL) {
+        return NULL;
+    }
+    const struct station *station = catalogue_find_station(catalogue, kiosk.station);
+    instant until = now < request->due_at ? request->due_at : now + 1;
+    if (station == NULL || staffing_is_there_between(catalogue, station, request->since, until)) {
+        return NULL;
+    }
+    reach_find(store, REACH_REQUEST, request->number, &reach);
+    bool can_learn = reach.state == REACH_SENT ||
+                     (reach.state != REACH_FAILED && reach_is_possible(store, station->id, now));
+    return can_learn ? NULL : station;
+}

@@ -1,0 +1,23 @@
+/* Whether the time limit of a request may be promised. It may be if somebody on duty can learn of
+ * the request before the limit has passed: staff are at the station by then, or the hub can send
+ * them a message. Kiosks and the ticket's page on a phone use the same rule. */
+#ifndef FEATURES_ESCALATION_PROMISE_H
+#define FEATURES_ESCALATION_PROMISE_H
+
+#include "core/content/catalogue/catalogue.h"
+
+struct store;
+
+/* A request that the hub has, and that nobody has taken yet. */
+struct untaken_request {
+    const char *number;
+    instant since; /* when it was filed, or last reopened */
+    instant due_at;
+};
+
+/* Returns the request's station if nobody there can have learned of the request in time, and NULL
+ * otherwise. A request of a station that is not in this catalogue also gives NULL. */
+const struct station *promise_find_unreached(struct store *store, const struct catalogue *catalogue,
+                                             const struct untaken_request *request, instant now);
+
+#endif

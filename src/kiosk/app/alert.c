@@ -1,0 +1,60 @@
+#include "kiosk/app/alert.h"
+
+#include "base/str.h"
+#include "core/staff/member.h"
+
+enum { OPEN_MAX = 16 };
+
+/* An alarm that staff took and forgot to close must not say for days that they are on their way. */
+static bool is_current(const struct alarm *alarm, instant now)
+{
+    return alarm->taken_at == 0 || now < alarm->taken_at + HOUR_S;
+}
+
+/* The visitor's own alarm, even when it is closed; otherwise the newest open one of this kiosk. */
+static const struct alarm *find_own(struct app *app, const struct alarm *open, size_t len)
+{
+    char kiosk[META_VALUE_MAX];
+    if (app->visit.sos.id[0] != '\0') {
+        struct alarm *own = arena_alloc(&app->model.arena, sizeof *own);
+        if (alarm_find(app->setup.store, app->visit.sos.id, own)) {
+            return own;
+        }
+    }
+    if (len == 0 || !store_meta_get(app->setup.store, "kiosk", kiosk, sizeof kiosk)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < len; i++) {
+        if (open[i].kind[0] == '\0' && str_equal(open[i].kiosk, kiosk) &&
+            is_current(&open[i], app->setup.now)) {
+            return &open[i];
+        }
+    }
+    return NULL;
+}
+
+void alert_load(struct app *app)
+{
+    struct alert *alert = &app->model.alert;
+    struct store *store = app->setup.store;
+    struct alarm *open = arena_array(&app->model.arena, OPEN_MAX, sizeof *open);
+    size_t len = alarm_list(store, app->setup.station, 0, open, OPEN_MAX);
+    for (size_t i = 0; i < len && alert->ringing == NULL; i++) {
+        alert->ringing = open[i].taken_at == 0 ? &open[i] : NULL;
+    }
+    alert->response = response_find_on(store, app->setup.catalogue, app->setup.station);
+    alert->own = find_own(app, open, len);
+    if (alert->own != NULL) {
+        alert->is_told = alarm_is_told(store, alert->own) && app->link.state != LINK_NONE;
+        reach_find(store, REACH_ALARM, alert->own->id, &alert->reach);
+        struct member taker;
+        if (alert->own->taken_at != 0 && member_find(store, alert->own->taken_by, &taker)) {
+            (void)str_copy(alert->taker, sizeof alert->taker, taker.name);
+        }
+    }
+}
+
+bool alert_is_waited_for(const struct app *app)
+{
+    return app->model.alert.own != NULL && app->model.alert.own->closed_at == 0;
+}

@@ -1,0 +1,72 @@
+#include "kiosk/app/promise.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/staffing.h"
+#include "core/domain/request.h"
+#include "features/escalation/promise.h"
+#include "features/escalation/reach.h"
+
+void promise_load(struct app *app)
+{
+    app->model.can_reach_staff =
+        app->link.state == LINK_ONLINE &&
+        reach_is_possible(app->setup.store, app->setup.station, app->setup.now);
+}
+
+bool promise_holds(const struct app *app, const struct urgency *urgency)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct station *station = catalogue_find_station(catalogue, app->setup.station);
+    if (station == NULL || app->link.state == LINK_OFFLINE) {
+        return false;
+    }
+    if (app->model.can_reach_staff) {
+        return true;
+    }
+    instant now = app->setup.now;
+    instant due_at = term_due(&urgency->term, &catalogue->calendar, &station->desk, now);
+    return !app->setup.has_lost_time && staffing_is_there_between(catalogue, station, now, due_at);
+}
+
+bool promise_holds_for_kind(const struct app *app, const struct request_kind *kind)
+{
+    for (size_t i = 0; i < kind->urgencies_len; i++) {
+        if (!promise_holds(app, &kind->urgencies[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool is_unreached(const struct app *app, const struct untaken_request *request)
+{
+    return app->setup.store != NULL &&
+           promise_find_unreached(app->setup.store, app->setup.catalogue, request,
+                                  app->setup.now) != NULL;
+}
+
+void promise_check_ticket(const struct app *app, struct lookup_ticket *ticket)
+{
+    /* The last event of a request that waits to be taken is what made it wait. */
+    struct untaken_request request = {.number = ticket->number,
+                                      .since = ticket->events_n > 0
+                                                   ? ticket->events[ticket->events_n - 1].at
+                                                   : ticket->created_at,
+                                      .due_at = ticket->due_at};
+    ticket->is_unreached = ticket->kind == TICKET_REQUEST &&
+                           str_equal(ticket->state, request_state_word(REQUEST_FILED)) &&
+                           is_unreached(app, &request);
+}
+
+void promise_check_submission(struct app *app)
+{
+    struct submission *submission = &app->visit.submission;
+    const struct intent_answer *answer = &submission->answer;
+    if (submission->is_recalled || submission->intent.kind != OP_FILE) {
+        return;
+    }
+    struct untaken_request request = {answer->ticket, submission->answered_at,
+                                      answer->verdict.due_at};
+    submission->is_unreached =
+        answer->status == OK && answer->hub_answered && is_unreached(app, &request);
+}

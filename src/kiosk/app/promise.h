@@ -1,0 +1,17 @@
+/* What the kiosk may promise about a request, by the rule of features/escalation/promise.h. */
+#ifndef KIOSK_APP_PROMISE_H
+#define KIOSK_APP_PROMISE_H
+
+#include "kiosk/app/app.h"
+
+/* Reads whether the hub can send staff a message now. It is called whenever a screen is loaded. */
+void promise_load(struct app *app);
+/* Whether somebody on duty can learn in time of a request that is sent now. Views may call it. */
+bool promise_holds(const struct app *app, const struct urgency *urgency);
+/* The same for all urgencies of a kind. */
+bool promise_holds_for_kind(const struct app *app, const struct request_kind *kind);
+/* These two set `is_unreached` from the database. */
+void promise_check_ticket(const struct app *app, struct lookup_ticket *ticket);
+void promise_check_submission(struct app *app);
+
+#endif

@@ -1,0 +1,292 @@
+#include "kiosk/screens/emergency/sos.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "kiosk/app/speak.h"
+#include "kiosk/layout/chrome.h"
+#include "kiosk/screens/emergency/sos_panel.h"
+
+/* The location's arg. The question whether to cancel goes away if it is not answered. */
+enum { SHOWS_STATE, ASKS_TO_CANCEL };
+enum { QUESTION_MS = 20 * 1000 };
+
+struct button sos_button(const struct canvas *canvas)
+{
+    return (struct button){.tap = {.id = "nav.sos", .action = {ACT_GO, SCREEN_SOS, ""}},
+                           .label = T(canvas, MSG_SOS_TITLE),
+                           .icon = "alert",
+                           .kind = BUTTON_ALARM};
+}
+
+/* ---- what is known ---- */
+
+/* A kiosk without a network does not hear that a taking by link has lapsed. */
+static bool is_taken(const struct app *app, const struct alarm *alarm)
+{
+    return alarm->taken_at != 0 &&
+           (!alarm->is_by_link ||
+            app->setup.now < alarm->taken_at + (instant)ALARM_CONFIRM_MINUTES * MINUTE_S);
+}
+
+static struct banner taken_message(const struct canvas *canvas)
+{
+    const struct alert *alert = &canvas->app->model.alert;
+    bool has_name = alert->taker[0] != '\0';
+    if (alert->own->arrived_at != 0) {
+        const char *who = has_name ? alert->taker : T(canvas, MSG_SOS_STAFF);
+        return (struct banner){.tone = TONE_GOOD,
+                               .title = TF(canvas, MSG_ALARM_THERE, who),
+                               .line = T(canvas, MSG_SOS_THERE_HINT)};
+    }
+    return (struct banner){
+        .tone = TONE_GOOD,
+        .title =
+            has_name ? TF(canvas, MSG_CALL_COMING_BY, alert->taker) : T(canvas, MSG_CALL_COMING),
+        .line = TF(canvas, MSG_SOS_COMING_HINT, text_clock(canvas->arena, alert->own->taken_at))};
+}
+
+static enum msg find_unreached_hint(const struct app *app)
+{
+    const struct alert *alert = &app->model.alert;
+    if (!alert->is_told) {
+        return app->link.state == LINK_OFFLINE ? MSG_SOS_NO_NETWORK : MSG_SOS_ONLY_HERE;
+    }
+    if (app->link.state == LINK_OFFLINE) {
+        return MSG_SOS_CUT_OFF;
+    }
+    switch (alert->reach.state) {
+    case REACH_TRYING:
+        return MSG_SOS_TRYING;
+    case REACH_FAILED:
+        return MSG_SOS_FAILED;
+    default:
+        return MSG_SOS_NO_ANSWER;
+    }
+}
+
+struct banner sos_message(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    const struct alert *alert = &app->model.alert;
+    if (alert->own->closed_at != 0) {
+        return (struct banner){.tone = TONE_BLUE,
+                               .title = T(canvas, MSG_SOS_OVER),
+                               .line = T(canvas, MSG_SOS_OVER_HINT)};
+    }
+    if (is_taken(app, alert->own)) {
+        return taken_message(canvas);
+    }
+    if (alert->reach.state == REACH_SENT) {
+        return (struct banner){
+            .tone = TONE_YELLOW,
+            .title = TF(canvas, MSG_SOS_SENT, alert->reach.names[canvas->lang]),
+            .line =
+                T(canvas, app->link.state == LINK_OFFLINE ? MSG_SOS_CUT_OFF : MSG_SOS_NO_ANSWER)};
+    }
+    return (struct banner){.tone = TONE_RED,
+                           .title = T(canvas, MSG_SOS_UNREACHED),
+                           .line = T(canvas, find_unreached_hint(app))};
+}
+
+/* ---- the screen ---- */
+
+static bool is_mine(const struct app *app)
+{
+    const struct alarm *own = app->model.alert.own;
+    return own != NULL && own->closed_at == 0 && str_equal(own->id, app->visit.sos.id);
+}
+
+static bool is_possible(const struct app *app)
+{
+    return app_can_send(app, OP_SOS) && !app->link.is_refused;
+}
+
+/* Nobody rings twice for one emergency. Once an earlier visitor's alarm is taken or overdue, the
+ * next visitor may have another emergency. */
+static bool can_raise(const struct app *app)
+{
+    const struct alarm *own = app->model.alert.own;
+    bool is_ringing =
+        own != NULL && own->closed_at == 0 && own->taken_at == 0 && app->setup.now < own->due_at;
+    return app_can_send(app, OP_SOS) && !is_mine(app) && !is_ringing;
+}
+
+static bool is_asking(const struct app *app)
+{
+    return is_mine(app) && app_location(app)->arg == ASKS_TO_CANCEL;
+}
+
+static struct banner find_message(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    if (is_asking(app)) {
+        return (struct banner){.tone = TONE_YELLOW,
+                               .title = T(canvas, MSG_SOS_SURE),
+                               .line = T(canvas, MSG_SOS_SURE_HINT)};
+    }
+    if (app->visit.sos.has_failed || !is_possible(app)) {
+        return (struct banner){
+            .tone = TONE_RED, .title = T(canvas, MSG_SOS_FIRST), .line = T(canvas, MSG_SOS_CANNOT)};
+    }
+    if (app->model.alert.own == NULL) {
+        return (struct banner){
+            .tone = TONE_RED, .title = T(canvas, MSG_SOS_FIRST), .line = T(canvas, MSG_SOS_THEN)};
+    }
+    return sos_message(canvas);
+}
+
+/* Only the visitor who raised the alarm can cancel it, and that takes two taps in different places.
+ * Neither is where the alarm was raised, because a frightened finger goes on tapping there. */
+static int find_cancel_buttons(const struct canvas *canvas, struct button out[2])
+{
+    if (!is_asking(canvas->app)) {
+        out[0] = (struct button){.tap = {.id = "sos.off", .action = {.kind = ACT_ASK_CANCEL}},
+                                 .label = T(canvas, MSG_SOS_MISTAKE),
+                                 .size = BUTTON_INLINE};
+        return is_mine(canvas->app) ? 1 : 0;
+    }
+    out[0] = (struct button){.tap = {.id = "sos.keep", .action = {.kind = ACT_KEEP}},
+                             .label = T(canvas, MSG_SOS_KEEP),
+                             .kind = BUTTON_FILLED,
+                             .size = BUTTON_INLINE};
+    out[1] = (struct button){.tap = {.id = "sos.cancel", .action = {.kind = ACT_CALL_OFF}},
+                             .label = T(canvas, MSG_SOS_CANCEL),
+                             .size = BUTTON_INLINE};
+    return 2;
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    canvas->is_tall = true; /* The panel is only read, and its buttons are at its foot. */
+    struct box rest = chrome_begin(canvas);
+    struct button call = {.tap = {.id = "sos.call",
+                                  .action = {.kind = ACT_SOS},
+                                  .state = app->visit.sos.sending != 0 ? TAP_BUSY : TAP_NORMAL},
+                          .label = T(canvas, MSG_SOS_CALL),
+                          .icon = "bell",
+                          .kind = BUTTON_ALARM};
+    struct button cancel[2];
+    chrome_bottom(canvas, &rest, &call, can_raise(app) ? 1 : 0);
+    sos_panel_put(canvas, box_inset(rest, app->style.margin_px, app->style.gap_px),
+                  &(struct sos_panel){.message = find_message(canvas),
+                                      .note = T(canvas, MSG_SOS_DEAF),
+                                      .buttons = cancel,
+                                      .buttons_len = find_cancel_buttons(canvas, cancel)});
+}
+
+static void submit(struct app *app, enum op_kind kind, struct effects *effects)
+{
+    struct intent *intent = &app->lasting.sos;
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    if (app->visit.sos.sending != 0) {
+        return;
+    }
+    memset(intent, 0, sizeof *intent);
+    intent->id = app->visit.sos.sending = app_number(app);
+    intent->kind = kind;
+    intent->is_whole = true;
+    if (kind == OP_SOS_OFF) {
+        snprintf(intent->whole.body, sizeof intent->whole.body, "{\"op\":\"%s\"}",
+                 app->visit.sos.id);
+    } else {
+        (void)str_copy(intent->whole.body, sizeof intent->whole.body, "{}");
+    }
+    app_submit(app, intent, effects);
+    /* The printer behind the counter gets a call for help, with or without a network. */
+    if (kind == OP_SOS && station != NULL && station->desk_printer_uri[0] != '\0') {
+        call_load(app);
+        call_desk(app, app_screen(app)->name, effects);
+    }
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    switch ((enum action_kind)action->kind) {
+    case ACT_SOS:
+        app_location_mutable(app)->arg = SHOWS_STATE;
+        submit(app, OP_SOS, effects);
+        return true;
+    case ACT_ASK_CANCEL:
+        app_location_mutable(app)->arg = ASKS_TO_CANCEL;
+        return true;
+    case ACT_KEEP:
+        app_location_mutable(app)->arg = SHOWS_STATE;
+        return true;
+    case ACT_CALL_OFF:
+        submit(app, OP_SOS_OFF, effects);
+        return true;
+    default:
+        return false;
+    }
+}
+
+static void follow(struct app *app, struct effects *effects)
+{
+    (void)effects;
+    if (is_asking(app) && !app->is_speaking &&
+        app->setup.at_ms - app->visit.idle.since_ms >= QUESTION_MS) {
+        app_location_mutable(app)->arg = SHOWS_STATE;
+        app->is_stale = true;
+    }
+}
+
+static bool stands_for(const struct app *app, const char *page)
+{
+    const struct emergency *emergency =
+        catalogue_find_emergency(app->setup.catalogue, app->setup.station);
+    return emergency != NULL && page[0] != '\0' && str_equal(emergency->page, page);
+}
+
+const struct screen screen_sos = {
+    .name = "sos", .stands_for = stands_for, .view = view, .act = act, .follow = follow};
+
+/* ---- after each event ---- */
+
+static void take_answer(struct app *app, const struct intent_answer *answer)
+{
+    struct sos *sos = &app->visit.sos;
+    if (sos->sending == answer->id) {
+        sos->sending = 0;
+        sos->has_failed = answer->kind == OP_SOS &&
+                          (answer->status != OK || answer->verdict.code != VERDICT_ACCEPTED);
+        if (answer->kind == OP_SOS && !sos->has_failed) {
+            hex_encode(answer->op.bytes, sizeof answer->op.bytes, sos->id);
+        }
+    }
+    app_load(app);
+}
+
+/* A person who sits or lies beside the kiosk cannot read it, so it says once who is coming. */
+static void say_who_comes(struct app *app, struct effects *effects)
+{
+    const struct alarm *own = app->model.alert.own;
+    if (own == NULL || own->closed_at != 0 || own->arrived_at != 0 || !is_taken(app, own)) {
+        app->lasting.coming_said = 0;
+        return;
+    }
+    uint64_t which = hash_text(hash_text(HASH_BEGIN, own->id), own->taken_by);
+    enum screen_id screen = app_location(app)->screen;
+    if (which == app->lasting.coming_said || app->is_speaking || screen == SCREEN_NOTE) {
+        return;
+    }
+    app->lasting.coming_said = which;
+    /* A visitor who has speech on hears it as the page's new title. */
+    if (!(speak_is_on(app) && screen == SCREEN_SOS) && !clerk_is_in(&app->visit.staff.clerk)) {
+        struct arena arena = {0};
+        struct canvas canvas = {.app = app, .arena = &arena, .lang = app->visit.lang};
+        speak_passing(app, taken_message(&canvas).title, canvas.lang, effects);
+        arena_fini(&arena);
+    }
+}
+
+void sos_follow(struct app *app, const struct event *event, struct effects *effects)
+{
+    if (event->kind == EVENT_SUBMITTED && event->answer->id == app->lasting.sos.id) {
+        take_answer(app, event->answer);
+    }
+    say_who_comes(app, effects);
+}

@@ -1,0 +1,245 @@
+#include "kiosk/screens/emergency/sos_panel.h"
+
+/* Type sizes in pixels of a panel 1080 wide. They do not grow with large type: the first row is
+ * larger than that already, and the last is for the smallest screens. */
+static const struct sizes {
+    int title, line, number, phone, label, pad;
+} all_sizes[] = {
+    {88, 54, 150, 132, 48, 32}, {76, 50, 132, 120, 46, 24}, {68, 46, 120, 104, 44, 18},
+    {60, 42, 96, 88, 40, 12},   {52, 36, 80, 72, 34, 8},    {44, 32, 64, 60, 30, 6},
+};
+enum { SIZES_LEN = sizeof all_sizes / sizeof all_sizes[0], LINES_MAX = 2, SIDE_PX = 16 };
+
+struct painter {
+    const struct canvas *canvas;
+    struct ui ui;
+    const struct sizes *sizes;
+};
+
+/* Texts one below the other on a coloured ground. */
+struct card {
+    struct text_block lines[LINES_MAX];
+    colour ground, edge;
+};
+
+static struct text_block text_of(const char *utf8, int px, enum face face, colour ink)
+{
+    return (struct text_block){.utf8 = utf8,
+                               .type = TYPE_BODY,
+                               .px = px,
+                               .face = face,
+                               .line_height = LINES_TITLE,
+                               .align = ALIGN_CENTRE,
+                               .role = ROLE_TEXT,
+                               .ink = ink};
+}
+
+static int put_lines(const struct ui *ui, struct box box, const struct card *card, int gap)
+{
+    int used = 0;
+    for (size_t i = 0; i < LINES_MAX && card->lines[i].utf8 != NULL; i++) {
+        struct text_block text = card->lines[i];
+        text.back = card->ground;
+        used += i > 0 ? gap : 0;
+        used += widget_text(ui, (struct box){box.x, box.y + used, box.w, 0}, &text);
+    }
+    return used;
+}
+
+/* The card is at least as high as box. Returns its height. */
+static int put_card(const struct painter *painter, struct box box, const struct card *card)
+{
+    const struct style *style = painter->ui.style;
+    struct ui dry = widget_dry(&painter->ui);
+    int pad = style_px(style, painter->sizes->pad), side = style_px(style, SIDE_PX);
+    struct box inner = {box.x + side, box.y, box.w - 2 * side, 0};
+    int lines_px = put_lines(&dry, inner, card, pad / 3);
+    box.h = box.h > lines_px + 2 * pad ? box.h : lines_px + 2 * pad;
+    if (painter->ui.list != NULL) {
+        draw_frame(painter->ui.list, box, style->radius_card_px, card->ground, card->edge,
+                   style->edge_px, EDGE_SOLID);
+        inner.y += (box.h - lines_px) / 2;
+        put_lines(&painter->ui, inner, card, pad / 3);
+    }
+    return box.h;
+}
+
+/* Makes a phone number smaller until it fits on one line of the card. */
+static void fit_width(const struct painter *painter, struct box box, struct text_block *number)
+{
+    int room = box.w - 2 * style_px(painter->ui.style, SIDE_PX + 4);
+    while (number->px > painter->sizes->label && widget_text_width(&painter->ui, number) > room) {
+        number->px -= 6;
+    }
+}
+
+static int put_message(const struct painter *painter, struct box box, const struct banner *message)
+{
+    const struct style *style = painter->ui.style;
+    struct status_colour tone = message->tone == TONE_RED      ? style->red
+                                : message->tone == TONE_YELLOW ? style->yellow
+                                : message->tone == TONE_GOOD   ? style->good
+                                                               : style->blue;
+    struct card card = {{text_of(message->title, painter->sizes->title, FACE_BOLD, tone.ink),
+                         text_of(message->line, painter->sizes->line, FACE_REGULAR, style->ink)},
+                        tone.tint,
+                        tone.edge};
+    card.lines[0].role = ROLE_TITLE;
+    card.lines[1].role = ROLE_ALERT;
+    return put_card(painter, box, &card);
+}
+
+static int put_numbers(const struct painter *painter, struct box box)
+{
+    static const struct {
+        const char *number;
+        enum msg what;
+    } all[] = {{"119", MSG_SOS_FIRE}, {"120", MSG_SOS_ILL}, {"110", MSG_SOS_POLICE}};
+    const struct style *style = painter->ui.style;
+    int height = 0;
+    for (int i = 0; i < 3; i++) {
+        const char *what = T(painter->canvas, all[i].what);
+        struct card card = {
+            {text_of(all[i].number, painter->sizes->number, FACE_BOLD, style->red.ink),
+             text_of(what, painter->sizes->label, FACE_BOLD, style->ink)},
+            style->surface,
+            style->hair};
+        struct box at = box_column(box, i, 3, style->gap_px);
+        fit_width(painter, at, &card.lines[0]);
+        int own = put_card(painter, at, &card);
+        height = own > height ? own : height;
+    }
+    return height;
+}
+
+static int put_phone(const struct painter *painter, struct box box)
+{
+    const struct style *style = painter->ui.style;
+    struct desk_phone phone = desk_phone(painter->canvas->app);
+    const char *label = desk_phone_words(painter->canvas, &phone, MSG_SOS_DUTY_PHONE);
+    struct card card = {{text_of(label, painter->sizes->label, FACE_REGULAR, style->ink),
+                         text_of(phone.number, painter->sizes->phone, FACE_BOLD, style->ink)},
+                        style->surface,
+                        style->hair};
+    fit_width(painter, box, &card.lines[1]);
+    return put_card(painter, box, &card);
+}
+
+static int put_address(const struct painter *painter, struct box box)
+{
+    const struct canvas *canvas = painter->canvas;
+    const struct style *style = painter->ui.style;
+    const struct station *station =
+        catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
+    const char *address =
+        station == NULL ? ""
+                        : arena_printf(canvas->arena, "%s\n%s", canvas_text(canvas, station->area),
+                                       canvas_text(canvas, station->address));
+    struct card card = {
+        {text_of(T(canvas, MSG_SOS_ADDRESS), painter->sizes->label, FACE_REGULAR, style->ink),
+         text_of(address, painter->sizes->line, FACE_BOLD, style->ink)},
+        style->surface,
+        style->hair};
+    return put_card(painter, box, &card);
+}
+
+static int put_note(const struct painter *painter, struct box box, const char *note)
+{
+    const struct style *style = painter->ui.style;
+    struct card card = {{text_of(note, painter->sizes->label - 6, FACE_REGULAR, style->ink)},
+                        style->blue.tint,
+                        style->blue.tint};
+    return put_card(painter, box, &card);
+}
+
+enum part { PART_MESSAGE, PART_PHONE, PART_NUMBERS, PART_ADDRESS, PART_NOTE, PART_COUNT };
+
+static int put_part(const struct painter *painter, struct box box, const struct sos_panel *panel,
+                    enum part part)
+{
+    switch (part) {
+    case PART_MESSAGE:
+        return put_message(painter, box, &panel->message);
+    case PART_PHONE:
+        return put_phone(painter, box);
+    case PART_NUMBERS:
+        return put_numbers(painter, box);
+    case PART_ADDRESS:
+        return put_address(painter, box);
+    default:
+        return put_note(painter, box, panel->note);
+    }
+}
+
+/* Some parts, from the top of box to its foot. */
+struct stack {
+    struct box box;
+    enum part parts[PART_COUNT];
+    int len;
+};
+
+/* Returns the height that is left over, which is negative if the parts do not fit. The parts share
+ * spare_px between them. */
+static int put_stack(const struct painter *painter, const struct stack *stack,
+                     const struct sos_panel *panel, int spare_px)
+{
+    struct painter dry = {painter->canvas, widget_dry(&painter->ui), painter->sizes};
+    struct box at = stack->box;
+    int gap = painter->ui.style->gap_px;
+    for (int i = 0; i < stack->len; i++) {
+        at.h = 0;
+        at.h = put_part(&dry, at, panel, stack->parts[i]) + spare_px / stack->len;
+        if (painter->ui.list != NULL) {
+            put_part(painter, at, panel, stack->parts[i]);
+        }
+        at.y += at.h + gap;
+    }
+    return stack->box.y + stack->box.h - (at.y - gap);
+}
+
+/* The buttons have the foot of *box. */
+static void put_buttons(const struct canvas *canvas, struct box *box, const struct sos_panel *panel)
+{
+    const struct style *style = canvas->ui.style;
+    if (panel->buttons_len == 0) {
+        return;
+    }
+    struct box row = box_cut_bottom(box, style->inline_button_px);
+    box_cut_bottom(box, style->gap_px);
+    for (int i = 0; i < panel->buttons_len; i++) {
+        widget_button(&canvas->ui, box_column(row, i, 2, style->gap_px), &panel->buttons[i]);
+    }
+}
+
+void sos_panel_put(const struct canvas *canvas, struct box box, const struct sos_panel *panel)
+{
+    const struct style *own = canvas->ui.style;
+    const struct station *station =
+        catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
+    struct style style;
+    style_init(
+        &style, own->theme, own->audience, SCALE_NORMAL,
+        &(struct panel){own->width_px, own->height_px, station ? station->screen_tenths : 0});
+    struct stack stacks[2] = {
+        {box, {PART_MESSAGE, PART_NUMBERS, PART_PHONE, PART_ADDRESS, PART_NOTE}, PART_COUNT}};
+    int len = 1;
+    if (style.orientation == LANDSCAPE) {
+        stacks[0] =
+            (struct stack){box_column(box, 0, 2, style.gap_px), {PART_MESSAGE, PART_PHONE}, 2};
+        stacks[len++] = (struct stack){
+            box_column(box, 1, 2, style.gap_px), {PART_NUMBERS, PART_ADDRESS, PART_NOTE}, 3};
+    }
+    put_buttons(canvas, &stacks[0].box, panel);
+    for (int i = 0; i < len; i++) {
+        struct painter painter = {canvas, widget_dry(&canvas->ui), all_sizes};
+        painter.ui.style = &style;
+        int spare_px = put_stack(&painter, &stacks[i], panel, 0);
+        while (spare_px < 0 && painter.sizes < &all_sizes[SIZES_LEN - 1]) {
+            painter.sizes++;
+            spare_px = put_stack(&painter, &stacks[i], panel, 0);
+        }
+        painter.ui = canvas->ui;
+        painter.ui.style = &style;
+        put_stack(&painter, &stacks[i], panel, spare_px > 0 ? spare_px : 0);
+    }
+}

@@ -1,0 +1,78 @@
+/* What the hub and staff elsewhere do about alarms and urgent requests. */
+#include <stdio.h>
+
+#include "base/str.h"
+#include "features/escalation/reach.h"
+#include "kiosk/screens/world.h"
+
+static bool submit(struct world *world, enum op_kind kind, const char *fields)
+{
+    const struct alarm *alarm = world->app.model.alert.own;
+    struct apply_context context = {.arrived_at = world->now, .by_staff = true};
+    struct verdict verdict;
+    char body[160];
+    if (alarm == NULL) {
+        return false;
+    }
+    (void)snprintf(body, sizeof body, "{\"op\":\"%s\",%s}", alarm->id, fields);
+    return store_submit(world->store, kind, body, NULL, &context, NULL, &verdict) == OK &&
+           verdict.code == VERDICT_ACCEPTED;
+}
+
+/* It is about the open alarm, or else about the request that was sent last. */
+static bool set_reach(struct world *world, const struct reach *reach)
+{
+    const struct app *app = &world->app;
+    const struct alarm *alarm = app->model.alert.own;
+    if (store_begin(world->store) != OK) {
+        return false;
+    }
+    reach_set(world->store, alarm != NULL ? REACH_ALARM : REACH_REQUEST,
+              alarm != NULL ? alarm->id : app->visit.submission.answer.ticket, app->setup.station,
+              reach);
+    return store_commit(world->store) == OK;
+}
+
+static bool add_channel(struct world *world)
+{
+    if (store_begin(world->store) != OK) {
+        return false;
+    }
+    reach_set_ways(world->store, world->app.setup.station, &(struct reach_ways){.is_always = true});
+    return store_commit(world->store) == OK;
+}
+
+static bool carry_out(struct world *world, const char *word)
+{
+    struct reach reach = {.at = world->now};
+    if (str_equal(word, "channel")) {
+        return add_channel(world);
+    }
+    if (str_equal(word, "trying") || str_equal(word, "failed")) {
+        reach.state = str_equal(word, "trying") ? REACH_TRYING : REACH_FAILED;
+        return set_reach(world, &reach);
+    }
+    if (str_equal(word, "sent")) {
+        return set_reach(
+            world, &(struct reach){
+                       REACH_SENT,
+                       {[LANG_ZH] = "刘姐、工作群", [LANG_EN] = "Ms Liu, the staff's group chat"},
+                       world->now});
+    }
+    if (str_equal(word, "link")) {
+        return submit(world, OP_ALARM_TAKE_BY_LINK, "\"member\":\"officer\"");
+    }
+    if (str_equal(word, "take") || str_equal(word, "arrive")) {
+        return submit(world, str_equal(word, "take") ? OP_ALARM_TAKE : OP_ALARM_ARRIVE,
+                      "\"by\":\"officer\"");
+    }
+    return str_equal(word, "close") &&
+           submit(world, OP_ALARM_CLOSE, "\"by\":\"officer\",\"result\":\"" ALARM_SETTLED "\"");
+}
+
+bool world_escalate(struct world *world, const char *word)
+{
+    bool is_done = carry_out(world, word);
+    world_event(world, (struct event){.kind = EVENT_DATA});
+    return is_done;
+}

@@ -1,0 +1,61 @@
+/* The ticket's page on a phone promises a time limit only if staff can learn of the request. */
+#include <string.h>
+
+#include "core/i18n/text.h"
+#include "hub/pages.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
+#include "support/check.h"
+
+static void file_at_night(struct world *world)
+{
+    static const char *const taps[] = {"#item.go",
+                                       "#place.street",
+                                       "#place.wutong-road",
+                                       "#place.station",
+                                       "#field.what.blocked",
+                                       "#form.next",
+                                       "#contact.none",
+                                       "#submit"};
+    world->now = instant_of_day(day_of_instant(world->now), 23 * HOUR_S);
+    world_event(world, (struct event){.kind = EVENT_TIME});
+    app_go(&world->app, SCREEN_REQUEST, "fire-risk");
+    for (size_t i = 0; i < sizeof taps / sizeof taps[0]; i++) {
+        CHECK(world_tap(world, taps[i]));
+    }
+    CHECK_STR(app_screen_name(&world->app), "result");
+}
+
+static void check_page(struct world *world, instant now, bool is_promised)
+{
+    struct arena arena = {0};
+    struct hub_page page;
+    const struct intent_answer *answer = &world->app.visit.submission.answer;
+    page_ticket(&arena, world->reader, arena_printf(&arena, "%s.%s", answer->ticket, answer->token),
+                now, &page);
+    CHECK_INT(page.status, 200);
+    CHECK_INT(strstr(page.html, "2 小时内") != NULL, is_promised);
+    CHECK_INT(strstr(page.html, "值班员会优先处理") != NULL,
+              is_promised && now > answer->verdict.due_at);
+    CHECK_INT(strstr(page.html, "href=\"tel:000-0102\"") != NULL, !is_promised);
+    arena_fini(&arena);
+}
+
+int main(void)
+{
+    static struct world world;
+    text_init();
+    world_open(&world, "tests/support/station", &world_measure, 1080, 1920);
+    file_at_night(&world);
+    check_page(&world, world.now, false);
+    check_page(&world, world.now + (instant)3 * HOUR_S, false);
+    check_page(&world, world.now + (instant)10 * HOUR_S, true); /* Staff are back. */
+    CHECK(world_escalate(&world, "channel"));
+    check_page(&world, world.now, true);
+    CHECK(world_escalate(&world, "failed"));
+    check_page(&world, world.now, false);
+    CHECK(world_escalate(&world, "sent"));
+    check_page(&world, world.now, true);
+    world_close(&world);
+    return check_done();
+}
