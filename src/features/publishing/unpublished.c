@@ -217,10 +217,9 @@ void unpublished_return(struct store *store, int64_t op)
 size_t unpublished_list(struct store *store, const char *station, struct arena *arena,
                         const struct unpublished **out)
 {
-    enum { LISTED_MOST = 100 };
     char own[META_VALUE_MAX];
-    struct unpublished *list = arena_array(arena, LISTED_MOST, sizeof *list);
-    size_t n = 0;
+    struct unpublished *list = NULL;
+    size_t n = 0, room = 0;
     own_name(store, own);
     struct query *query = db_query(
         store->db,
@@ -228,7 +227,12 @@ size_t unpublished_list(struct store *store, const char *station, struct arena *
         " UNION ALL SELECT member, kiosk, '', '[]', at, '{}', 0 FROM unpublished WHERE station = ?1 AND kiosk <> ?2"
         "  AND kiosk NOT IN (SELECT id FROM kiosk WHERE state <> 'active') ORDER BY 5, 7",
         "ss", station, own);
-    while (n < LISTED_MOST && query_next(query)) {
+    while (query_next(query)) {
+        if (n == room) {
+            room = 2 * room + 8;
+            struct unpublished *larger = arena_array(arena, room, sizeof *list);
+            list = n > 0 ? memcpy(larger, list, n * sizeof *list) : larger;
+        }
         struct unpublished *one = &list[n++];
         *one = (struct unpublished){.member = arena_strdup(arena, query_text(query, 0)),
                                     .kiosk = arena_strdup(arena, query_text(query, 1)),

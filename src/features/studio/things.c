@@ -381,6 +381,23 @@ static const char *path_of_change(struct maker *maker, const char *session)
     return path;
 }
 
+/* The place's `more` is the first day of the page, or empty for today. */
+static day_number first_day_listed(const struct maker *maker)
+{
+    struct date date;
+    day_number today = studio_today(maker->studio);
+    return date_parse(maker->place.more, &date) && day_of_date(date) > today ? day_of_date(date)
+                                                                             : today;
+}
+
+static void put_later_dates(struct maker *maker, day_number first)
+{
+    char date[DATE_TEXT_SIZE];
+    date_write(first, date);
+    put_link(maker, "later", "calendar", T(maker, MSG_LIST_DATES_LATER), NULL,
+             path_make(maker->arena, "move", &maker->place.thing, date));
+}
+
 static size_t put_sessions(struct maker *maker, const struct series *series)
 {
     enum { AHEAD_DAYS = 370, LISTED = 12 };
@@ -388,8 +405,8 @@ static size_t put_sessions(struct maker *maker, const struct series *series)
     struct session_ref ref = {.start_s = -1};
     size_t n = 0;
     (void)str_copy(ref.bookable, sizeof ref.bookable, series->id);
-    for (ref.day = studio_today(studio); ref.day < studio_today(studio) + AHEAD_DAYS && n < LISTED;
-         ref.day++) {
+    day_number first = first_day_listed(maker);
+    for (ref.day = first; ref.day < first + AHEAD_DAYS; ref.day++) {
         char id[CONTENT_ID_SIZE];
         struct session_plan plan;
         session_id_make(series->id, ref.day, -1, id);
@@ -397,6 +414,10 @@ static size_t put_sessions(struct maker *maker, const struct series *series)
         if (!catalogue_plan_session(&studio->catalogue, series, &ref, &plan) || plan.is_withdrawn ||
             plan.ends_at <= studio->now || json_integer_value(seats) < 0) {
             continue;
+        }
+        if (n == LISTED) {
+            put_later_dates(maker, ref.day);
+            break;
         }
         const char *moved = path_of_change(maker, id);
         maker_put(
@@ -424,7 +445,10 @@ bool studio_make_move(struct maker *maker)
 {
     const struct catalogue *catalogue = &maker->studio->catalogue;
     const struct series *series = catalogue_find_series(catalogue, maker->place.thing.id);
-    maker->page.up = series != NULL ? "move" : "list/change";
+    maker->page.up = series == NULL ? "list/change"
+                     : maker->place.more[0] != '\0'
+                         ? path_make(maker->arena, "move", &maker->place.thing, "")
+                         : "move";
     maker->page.title =
         series != NULL ? text_in(series->name, maker->lang) : T(maker, MSG_STUDIO_NEW_CHANGE);
     maker->page.line = T(maker, series != NULL ? MSG_STUDIO_MOVE_WHICH : MSG_STUDIO_MOVE_WHAT);

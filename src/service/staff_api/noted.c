@@ -14,7 +14,7 @@
 #include "lib/sqlite/db.h"
 
 /* As many as a desk has open, and as much as stands on a line. */
-enum { NOTED_MAX = 100, WORDS_POINTS = 24 };
+enum { NOTED_MAX = 300, WORDS_POINTS = 24 };
 
 static bool may_read(const struct desk *desk, const char *ticket, const char *body)
 {
@@ -74,11 +74,12 @@ void noted_put(const struct desk *desk, struct buf *out)
         struct query *query =
             db_query(store_db(desk->store),
                      "SELECT r.ticket, o.body FROM request r JOIN op o ON o.n = r.op"
-                     " WHERE r.kind = ?1 AND r.closed_at IS NULL ORDER BY r.due_at LIMIT ?2",
-                     "si", catalogue->requests[i].id, (int64_t)NOTED_MAX);
-        while (query_next(query)) {
+                     " WHERE r.kind = ?1 AND r.closed_at IS NULL ORDER BY r.due_at",
+                     "s", catalogue->requests[i].id);
+        for (int n = 0; n < NOTED_MAX && query_next(query);) {
             if (may_read(desk, query_text(query, 0), query_text(query, 1))) {
                 put_words(desk, query_text(query, 0), out->len > start ? "," : "", out);
+                n++;
             }
         }
         query_end(query);

@@ -25,6 +25,23 @@ static void put_one(const struct desk *desk, const struct coming_session *sessio
     buf_puts(out, "}}");
 }
 
+/* The studio shows the seats of every session, not only of those on this page. */
+static void put_other_seats(const struct coming_session *all, size_t n, struct list_range range,
+                            struct buf *out)
+{
+    const char *separator = "";
+    buf_puts(out, ",\"other_seats\":{");
+    for (size_t i = 0; i < n; i++) {
+        if ((i < range.from || i >= range.until) && (!all[i].is_partial || all[i].is_off)) {
+            buf_puts(out, separator);
+            buf_put_json(out, all[i].id);
+            buf_printf(out, ":%d", all[i].is_off ? -1 : (int)all[i].seats);
+            separator = ",";
+        }
+    }
+    buf_putc(out, '}');
+}
+
 void sessions_put(const struct desk *desk, const struct json_t *question, struct buf *out)
 {
     struct arena arena = {0};
@@ -43,6 +60,7 @@ void sessions_put(const struct desk *desk, const struct json_t *question, struct
         put_one(desk, &all[i], out);
     }
     buf_putc(out, ']');
+    put_other_seats(all, n, range, out);
     list_page_put(range.page, out);
     buf_putc(out, '}');
     arena_fini(&arena);

@@ -9,7 +9,9 @@
 #include "core/store/query.h"
 #include "core/store/revision.h"
 #include "features/booking/guest.h"
+#include "features/publishing/unpublished.h"
 #include "features/studio/editor.h"
+#include "lib/sqlite/db.h"
 #include "service/registry/features.h"
 #include "support/check.h"
 
@@ -246,6 +248,28 @@ static void test_without_network(void)
     end(&scene);
 }
 
+static void test_long_lists(void)
+{
+    struct scene scene;
+    struct editor *li = begin(&scene, "demo");
+    struct store *hub = scene.world.hub.store;
+    const struct unpublished *drafts;
+    editor_do(li, "@move/series/rider-tea");
+    CHECK(editor_can(li, "session.2026-11-25") && !editor_can(li, "session.2027-03-03"));
+    editor_do(li, "later");
+    CHECK(!editor_can(li, "session.2026-11-25") && editor_can(li, "session.2027-03-03"));
+    for (int64_t i = 0; i < 130; i++) {
+        db_run(store_db(hub),
+               "INSERT INTO unpublished(station, kiosk, member, at)"
+               " VALUES('demo', 'demo-1', 'm' || ?1, ?1)",
+               "i", i);
+    }
+    CHECK_INT((int64_t)unpublished_list(hub, "demo", &li->arena, &drafts), 130);
+    CHECK_STR(drafts[129].member, "m129");
+    db_script(store_db(hub), "DELETE FROM unpublished");
+    end(&scene);
+}
+
 static void test_session_moved(void)
 {
     struct scene scene;
@@ -447,6 +471,7 @@ int main(void)
     test_planned_in_vain();
     test_clock_leaps();
     test_without_network();
+    test_long_lists();
     test_session_moved();
     test_back_is_asked();
     test_advice();

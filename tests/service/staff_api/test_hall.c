@@ -146,6 +146,9 @@ static void test_every_session_can_be_called_off(void)
         desk_answer(&desk, question, &text);
         json_t *answer = json_loads(text.data, 0, NULL);
         seen += json_array_size(json_object_get(answer, "sessions"));
+        CHECK_INT((int64_t)(json_array_size(json_object_get(answer, "sessions")) +
+                            json_object_size(json_object_get(answer, "other_seats"))),
+                  SESSIONS);
         CHECK_INT(json_integer_value(json_object_get(answer, "more")), SESSIONS - (int64_t)seen);
         json_decref(answer);
         json_decref(question);

@@ -2,6 +2,9 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
 
 #include "base/hash.h"
 #include "base/str.h"
@@ -152,6 +155,20 @@ static void take_verdict(struct app *app, const struct intent_answer *answer)
     }
 }
 
+/* The clerk holds one page of sessions, and the answer has the seats of the others beside it. */
+static void take_other_seats(struct studio *studio, const char *text)
+{
+    json_t *answer = json_loads(text, 0, NULL), *seats;
+    json_t *others = json_object_get(answer, "other_seats");
+    const char *session;
+    json_object_foreach(others, session, seats)
+    {
+        int n = (int)json_integer_value(seats);
+        studio_note_seats(studio, session, n, n < 0);
+    }
+    json_decref(answer);
+}
+
 static void take_event(struct app *app, const struct event *event)
 {
     if (event->kind == EVENT_ANSWERED && event->ask_id == app->draft_id) {
@@ -160,6 +177,9 @@ static void take_event(struct app *app, const struct event *event)
             studio_lost_draft(app->editing->studio, app->visit.lang);
             app->is_stale = true;
         }
+    } else if (event->kind == EVENT_ANSWERED && app->editing != NULL && event->text != NULL &&
+               strstr(event->text, "\"other_seats\"") != NULL) {
+        take_other_seats(app->editing->studio, event->text);
     } else if (event->kind == EVENT_SUBMITTED && app->editing != NULL &&
                event->answer->id == app->editing->sent_id) {
         take_verdict(app, event->answer);
