@@ -292,6 +292,10 @@ static void set_link(struct player *player, const char *word)
     if (!news.is_enrolled || is_refused) {
         news.state = LINK_OFFLINE;
     }
+    if (str_equal(word, "repaired") || str_equal(word, "damaged")) {
+        player->world->app.setup.data_state = word[0] == 'r' ? DATA_REPAIRED : DATA_NEEDS_RESTORE;
+        news = (struct link_news){.is_enrolled = true, .pending = word[0] == 'r' ? 3 : 0};
+    }
     player->world->app.setup.is_alone = news.state == LINK_NONE;
     world_event(player->world, (struct event){.kind = EVENT_LINK, .link = news});
 }

@@ -26,7 +26,7 @@
  *   size W H        of the window
  *   printer WORD    ok, out, gone, unknown, none: what becomes of slips
  *   microphone N    there is one, and who speaks does so for N seconds
- *   link WORD       offline, online, none
+ *   link WORD       offline, online, none; repaired, damaged: the database was or is damaged
  *   machine         staff have signed in and open the page about the machine
  *   disk N          megabytes free on it; full: it takes nothing any more
  *   dispute REASON  the hub has refused what was told last
