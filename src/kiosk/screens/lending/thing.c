@@ -88,6 +88,16 @@ static bool is_coming_back(const struct app *app, const struct thing *thing)
     return thing->code[0] != '\0' && (!thing->lendable || app->model.lending.scanned.is_out);
 }
 
+/* Without the hub, the kiosk cannot know whether another kiosk has lent the item meanwhile. The
+ * visitor then chooses between two equal rows, and there is no large button. */
+static bool is_unsure(const struct app *app, const struct thing *thing)
+{
+    const struct draft *draft = &app->visit.draft;
+    bool has_chosen = draft->kind == DRAFT_LOAN && draft->contact.choice == PHONE_CHOICE_GIVEN;
+    return thing->code[0] != '\0' && !is_coming_back(app, thing) && !has_chosen &&
+           app->link.state == LINK_OFFLINE;
+}
+
 static struct row take_row(const struct canvas *canvas)
 {
     struct row row = say_row(canvas, "take", "hand", MSG_LEND_TAKE, MSG_LEND_TAKE_LINE);
@@ -95,19 +105,32 @@ static struct row take_row(const struct canvas *canvas)
     return row;
 }
 
+static void put_both_ways(const struct canvas *canvas, struct column *column)
+{
+    struct row *rows = arena_array(canvas->arena, 2, sizeof *rows);
+    rows[0] = say_row(canvas, "back", "undo", MSG_LEND_RETURN, MSG_LEND_RETURN_LINE);
+    rows[1] = take_row(canvas);
+    rows[1].tap.id = "submit";
+    rows[1].tap.is_submit = true;
+    rows[1].line = T(canvas, MSG_LEND_TAKE_NOW);
+    column_section(column, T(canvas, MSG_LEND_WHICH_WAY), NULL);
+    column_rows(column, rows, 2);
+}
+
 static void put_says(const struct canvas *canvas, struct column *column, const struct thing *thing)
 {
     struct row *rows = arena_array(canvas->arena, 3, sizeof *rows);
     size_t n = 0;
     bool is_scanned = thing->code[0] != '\0', is_back = is_coming_back(canvas->app, thing);
+    bool has_asked = is_unsure(canvas->app, thing);
     /* What has a code is taken and brought back by it. */
     bool needs_code = thing->lendable && thing->lendable->lent == LENT_SCANNED && !is_scanned;
     if (needs_code) {
         column_banner(column, &(struct banner){TONE_BLUE, "scan", T(canvas, MSG_LEND_SCAN),
                                                T(canvas, MSG_LEND_SCAN_LINE)});
-    } else if (!is_back) {
+    } else if (!is_back && !has_asked) {
         rows[n++] = say_row(canvas, "back", "undo", MSG_LEND_RETURN, MSG_LEND_RETURN_LINE);
-    } else if (thing->lendable) {
+    } else if (is_back && thing->lendable) {
         rows[n++] = take_row(canvas);
     }
     if (!needs_code) {
@@ -119,7 +142,7 @@ static void put_says(const struct canvas *canvas, struct column *column, const s
     if (column_left(column) > 0) {
         column_break(column); /* they stand together */
     }
-    column_section(column, T(canvas, is_back ? MSG_LEND_ELSE : MSG_LEND_OR), NULL);
+    column_section(column, T(canvas, is_back || has_asked ? MSG_LEND_ELSE : MSG_LEND_OR), NULL);
     column_rows(column, rows, n);
 }
 
@@ -147,6 +170,9 @@ static void body(const struct canvas *canvas, struct column *column)
     if (is_scanned && thing.lendable && lending->scanned.is_broken) {
         column_banner(
             column, &(struct banner){TONE_YELLOW, "wrench", T(canvas, MSG_LEND_WAS_BROKEN), NULL});
+    }
+    if (is_unsure(canvas->app, &thing)) {
+        put_both_ways(canvas, column);
     }
     if (lending->scanned.is_out) {
         column_banner(column, &(struct banner){TONE_BLUE, "clock",
@@ -213,7 +239,7 @@ static void view(const struct app *app, struct canvas *canvas)
                 &(struct page_hero){
                     .title = thing.name, .line = line_of(canvas, &thing), .icon = thing.icon});
     chrome_column_submit(canvas, rest, "list.thing", thing.name, body, &go,
-                         is_back || can_take(app, &thing) ? 1 : 0);
+                         is_back || (can_take(app, &thing) && !is_unsure(app, &thing)) ? 1 : 0);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

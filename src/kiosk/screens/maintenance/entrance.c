@@ -117,6 +117,7 @@ static void put_damage(const struct canvas *canvas, struct column *column)
                                              .type = TYPE_LEAD,
                                              .role = ROLE_TEXT,
                                              .back = app->style.bg});
+    column_gap(column, 2 * app->style.margin_px);
     column_section(column, T(canvas, MSG_REFUSED_STAFF), "");
     column_banner(
         column,
@@ -124,11 +125,10 @@ static void put_damage(const struct canvas *canvas, struct column *column)
                          T(canvas, is_repaired ? MSG_DAMAGE_REPAIRED : MSG_DAMAGE_RESTORE),
                          T(canvas, is_repaired ? MSG_DAMAGE_REPAIRED_DO : MSG_DAMAGE_RESTORE_DO)});
     if (app->link.pending > 0) {
-        column_space(column);
         column_banner(
-            column,
-            &(struct banner){TONE_YELLOW, "clock",
-                             TF(canvas, MSG_DAMAGE_PENDING, TN(canvas, app->link.pending)), NULL});
+            column, &(struct banner){TONE_YELLOW, "clock",
+                                     TF(canvas, MSG_DAMAGE_PENDING, TN(canvas, app->link.pending)),
+                                     T(canvas, MSG_DAMAGE_PENDING_LINE)});
     }
 }
 
