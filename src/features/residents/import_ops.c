@@ -60,6 +60,9 @@ static void attend(struct application *a)
     }
     if (a->kind != OP_RESIDENT) {
         mark_used(a, row_text(body, "person"));
+    }
+    /* An event that a later import replaces comes back unchanged if that import is undone. */
+    if (a->kind != OP_RESIDENT && !(a->kind == OP_RECAP && json_object_get(body, "was") != NULL)) {
         mark_used(a, row_text(body, "event"));
     }
 }

@@ -214,8 +214,8 @@ bool import_undo_step(struct store *store, const char *id)
     }
     return run.batch[0] != '\0' &&
            people_enter(store, NULL, OP_SUPPLEMENT_DROP,
-                        json_pack("{ss ss ss ss}", "station", run.station, "batch", run.batch,
-                                  "undo", id, "by", run.undone_by),
+                        json_pack("{ss ss ss ss si}", "station", run.station, "batch", run.batch,
+                                  "undo", id, "by", run.undone_by, "restores", 1),
                         NULL, NULL, &verdict) != OK;
 }
 

@@ -11,6 +11,7 @@
  * keeps and no visitor is told of. It needs no date in a calendar, and where it is of no activity
  * or occasion its id begins with RECAP_UNLISTED. The import itself adds "batch", "title" and
  * "grid", and has no "by" where the hub's operator makes it; a correction leaves those as they are.
+ * An import that replaces an event adds "was": its former columns, and the id of its former "op".
  *
  * Each says all anew. `version` is one more than that of what its maker saw; the highest counts,
  * and of equal ones what reached the hub last, so that no clock decides. */
@@ -68,8 +69,11 @@ size_t recap_lately(struct store *store, const struct catalogue *catalogue, enum
                     const char *id, struct arena *arena, struct recap out[RECAP_LATELY]);
 
 struct application;
-/* In an effect: the events that this import brought to the op's station are dropped. */
+/* In an effect: the events that this import brought to the op's station are dropped. With
+ * "restores" in the op, those that replaced an earlier version go back to it. */
 void recap_drop_batch(struct application *a, const char *batch);
+/* In an effect: whether what the op in this row brought with this import has not been dropped. */
+bool recap_batch_stands(struct application *a, const char *batch, int64_t op);
 
 struct query;
 #define RECAP_COLUMNS                                                                              \

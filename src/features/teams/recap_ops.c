@@ -226,20 +226,96 @@ static void effect(struct application *a)
     int64_t was =
         db_int(a->store->db, 0, "SELECT minutes FROM recap WHERE event = ?1", "s", said.event);
     if (keep(a->store, &said, a->body.station, a->body.by, a->n)) {
-        volunteers_follow_event(a->store, said.event, was, said.minutes);
+        volunteers_follow_event(a, said.event, was, said.minutes);
     }
     if (!said.is_imported) {
         feed_mark(a->store, "recap", said.event);
     }
 }
 
-#define OF_BATCH " WHERE event IN (SELECT event FROM recap WHERE station = ?1 AND batch = ?2)"
+/* ---- dropping an import ---- */
+
+/* Returns the member "was" of the op in this row, or NULL. The caller releases it. */
+static json_t *read_replaced(struct store *store, int64_t op)
+{
+    struct query *query = db_query(store->db, "SELECT body FROM op WHERE n = ?1", "i", op);
+    json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    query_end(query);
+    json_t *was = json_incref(json_object_get(body, "was"));
+    json_decref(body);
+    return was;
+}
+
+/* The row of the earlier op that `was` names; 0 if there is none. */
+static int64_t find_former_op(struct store *store, const json_t *was, int64_t before)
+{
+    struct op_id id;
+    return hex_decode(row_text(was, "op"), id.bytes, sizeof id.bytes)
+               ? db_int(store->db, 0, "SELECT n FROM op WHERE id = ?1 AND n < ?2", "bi", id.bytes,
+                        sizeof id.bytes, before)
+               : 0;
+}
+
+/* Brings back the latest replaced version whose own import has not been dropped, if there is one.
+ * `said` names the event, with its day and next version. */
+static bool restore_event(struct application *a, struct said *said, int64_t op)
+{
+    bool is_restored = false;
+    while (op != 0 && !is_restored) {
+        json_t *was = read_replaced(a->store, op);
+        op = find_former_op(a->store, was, op);
+        said->came = row_int(was, "came");
+        said->minutes = row_int(was, "minutes");
+        is_restored = op != 0 && recap_batch_stands(a, row_text(was, "batch"), op) &&
+                      str_copy(said->teams, sizeof said->teams, row_text(was, "teams")) &&
+                      str_copy(said->batch, sizeof said->batch, row_text(was, "batch")) &&
+                      str_copy(said->title, sizeof said->title, row_text(was, "title")) &&
+                      str_copy(said->grid, sizeof said->grid, row_text(was, "grid")) &&
+                      keep(a->store, said, a->body.station, row_text(was, "by"), op);
+        json_decref(was);
+    }
+    return is_restored;
+}
+
+bool recap_batch_stands(struct application *a, const char *batch, int64_t op)
+{
+    return batch[0] == '\0' ||
+           db_int(a->store->db, 0,
+                  "SELECT 1 FROM import_batch b, op o WHERE b.station = ?1 AND b.batch = ?2"
+                  " AND o.n = ?3 AND b.at <= o.judged_at",
+                  "ssi", a->body.station, batch, op) != 0;
+}
 
 void recap_drop_batch(struct application *a, const char *batch)
 {
     struct db *db = a->store->db;
-    db_run(db, "DELETE FROM volunteer_hours" OF_BATCH, "ss", a->body.station, batch);
-    db_run(db, "DELETE FROM recap_team" OF_BATCH, "ss", a->body.station, batch);
+    struct buf events = {0};
+    struct query *query = db_query(db, "SELECT event FROM recap WHERE station = ?1 AND batch = ?2",
+                                   "ss", a->body.station, batch);
+    while (query_next(query)) {
+        buf_append(&events, query_text(query, 0), strlen(query_text(query, 0)) + 1);
+    }
+    for (size_t at = 0; at < events.len; at += strlen(events.data + at) + 1) {
+        struct arena arena = {0};
+        struct recap was;
+        struct said said = {.is_imported = true};
+        if (recap_find(a->store, events.data + at, &arena, &was) &&
+            str_copy(said.event, sizeof said.event, was.event) &&
+            session_id_parse(said.event, &said.ref)) {
+            said.day = was.day;
+            said.version = was.version + 1;
+            int64_t op = db_int(db, 0, "SELECT op FROM recap WHERE event = ?1", "s", said.event);
+            bool is_restored =
+                row_int(a->body.json, "restores") != 0 && restore_event(a, &said, op);
+            volunteers_follow_event(a, said.event, was.minutes, is_restored ? said.minutes : 0);
+        }
+        arena_fini(&arena);
+    }
+    buf_fini(&events);
+    db_run(db,
+           "DELETE FROM recap_team WHERE event IN"
+           " (SELECT event FROM recap WHERE station = ?1 AND batch = ?2)",
+           "ss", a->body.station, batch);
     db_run(db,
            "UPDATE recap SET came = 0, minutes = 0, teams = '', version = version + 1, by = ?3,"
            " op = ?4 WHERE station = ?1 AND batch = ?2",

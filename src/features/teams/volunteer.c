@@ -202,14 +202,28 @@ static void end_effect(struct application *a)
     db_run(a->store->db, "UPDATE volunteer SET op = 0 WHERE id = ?1", "s", id);
 }
 
-void volunteers_follow_event(struct store *store, const char *event, int64_t was, int64_t minutes)
+static bool find_volunteer_of(struct store *store, const char *event, char id[ID_SIZE])
 {
-    if (minutes == 0) {
-        db_run(store->db, "DELETE FROM volunteer_hours WHERE event = ?1", "s", event);
-    } else {
-        db_run(store->db,
-               "UPDATE volunteer_hours SET minutes = ?3 WHERE event = ?1 AND minutes = ?2", "sii",
-               event, was, minutes);
+    struct query *query = db_query(
+        store->db, "SELECT volunteer FROM volunteer_hours WHERE event = ?1 LIMIT 1", "s", event);
+    bool is_found = query_next(query) && str_copy(id, ID_SIZE, query_text(query, 0));
+    query_end(query);
+    return is_found;
+}
+
+void volunteers_follow_event(struct application *a, const char *event, int64_t was, int64_t minutes)
+{
+    struct db *db = a->store->db;
+    char id[ID_SIZE];
+    if (minutes != 0) {
+        db_run(db, "UPDATE volunteer_hours SET minutes = ?3 WHERE event = ?1 AND minutes = ?2",
+               "sii", event, was, minutes);
+        return;
+    }
+    while (db_status(db) == OK && find_volunteer_of(a->store, event, id)) {
+        db_run(db, "DELETE FROM volunteer_hours WHERE volunteer = ?1 AND event = ?2", "ss", id,
+               event);
+        shorten_keeping(a, id);
     }
 }
 

@@ -21,7 +21,10 @@ enum {
 };
 
 /* An event took another time than was noted: so did those who were there all of it. 0: it was
- * dropped, and nobody has hours of it. */
-void volunteers_follow_event(struct store *store, const char *event, int64_t was, int64_t minutes);
+ * dropped, and nobody has hours of it; their names are then kept only as long as their other hours
+ * require. */
+struct application;
+void volunteers_follow_event(struct application *a, const char *event, int64_t was,
+                             int64_t minutes);
 
 #endif

@@ -313,6 +313,23 @@ static void test_names(void)
     end(&stage);
 }
 
+/* A dropped event no longer keeps the names of its volunteers. */
+static void test_names_of_a_dropped_event(void)
+{
+    static const char until[] = "SELECT max(erase_at) FROM envelope";
+    struct stage stage;
+    begin(&stage);
+    const char *zhou = enlist(&stage, "Zhou");
+    int64_t before = world_int(stage.world.hub.store, until);
+    CHECK_INT(note(&stage, YESTERDAY ",'version':1" CAME), REASON_NONE);
+    pass_days(&stage, 3);
+    CHECK_INT(hours(&stage, zhou, EVENT, 60), REASON_NONE);
+    CHECK(world_int(stage.world.hub.store, until) > before);
+    CHECK_INT(send(&stage, &stage.li, OP_RECAP_DROP, YESTERDAY ",'version':2", NULL), REASON_NONE);
+    CHECK_INT(world_int(stage.world.hub.store, until), before);
+    end(&stage);
+}
+
 /* A path that is none shows the page above it. */
 static void test_paths(void)
 {
@@ -337,6 +354,7 @@ int main(void)
     test_what_waits();
     test_hours();
     test_names();
+    test_names_of_a_dropped_event();
     test_paths();
     return check_done();
 }

@@ -241,8 +241,8 @@ static bool show_import(struct ledger_call *call)
     if (str_equal(call->args[2], "drop") && may) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SUPPLEMENT_IMPORT_DROP_SURE),
                     LT(call, MSG_SUPPLEMENT_IMPORT_DROP_LINE));
-        put_drop(call, json_pack("{ss}", "batch", batch.id), MSG_SUPPLEMENT_IMPORT_DROP,
-                 SUPPLEMENT_IMPORTS_PATH);
+        put_drop(call, json_pack("{ss si}", "batch", batch.id, "restores", 1),
+                 MSG_SUPPLEMENT_IMPORT_DROP, SUPPLEMENT_IMPORTS_PATH);
         return true;
     }
     if (may) {

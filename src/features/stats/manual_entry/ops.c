@@ -8,6 +8,7 @@
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "features/stats/manual_entry/pages.h"
+#include "features/stats/manual_entry/restore.h"
 #include "features/stats/manual_entry/sheets.h"
 #include "features/stats/manual_entry/supplement.h"
 #include "features/teams/recap.h"
@@ -150,9 +151,12 @@ static void effect(struct application *a)
                (int64_t)said.last, said.n, said.words, (int64_t)(said.batch[0] != '\0'), said.batch,
                a->body.by, a->judged_at);
     } else if (said.batch[0] != '\0') {
-        db_run(db, "DELETE FROM supplement WHERE station = ?1 AND batch = ?2", "ss", station,
-               said.batch);
         db_run(db, "DELETE FROM import_batch WHERE station = ?1 AND batch = ?2", "ss", station,
+               said.batch);
+        if (row_int(a->body.json, "restores") != 0) {
+            supplement_restore_replaced(a, said.batch);
+        }
+        db_run(db, "DELETE FROM supplement WHERE station = ?1 AND batch = ?2", "ss", station,
                said.batch);
         /* Undoing an import keeps the events that staff have worked on since. */
         db_run(db,

@@ -198,6 +198,20 @@ static bool is_counted(struct import *import, const struct event_row *row,
     return is_told;
 }
 
+/* What an undo of the import needs to restore the event; NULL if the event is new. */
+static json_t *describe_replaced(struct db *db, const char *event)
+{
+    struct query *query = db_query(
+        db,
+        "SELECT json_object('op', lower(hex(o.id)), 'came', r.came, 'minutes', r.minutes,"
+        " 'teams', r.teams, 'batch', r.batch, 'title', r.title, 'grid', r.grid, 'by', r.by)"
+        " FROM recap r JOIN op o ON o.n = r.op WHERE r.event = ?1 AND r.minutes > 0",
+        "s", event);
+    json_t *was = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    query_end(query);
+    return was;
+}
+
 static void plan_step(struct import *import, const struct recap *is)
 {
     char date[DATE_TEXT_SIZE];
@@ -210,11 +224,12 @@ static void plan_step(struct import *import, const struct recap *is)
     int64_t version = db_int(import->request->store->db, 0,
                              "SELECT version FROM recap WHERE event = ?1", "s", is->event);
     import_step(import, OP_RECAP,
-                json_pack("{ss ss ss sI si si so sb ss ss ss}", "event", is->event, "station",
+                json_pack("{ss ss ss sI si si so sb ss ss ss so*}", "event", is->event, "station",
                           import->request->station, "date", date, "version",
                           (json_int_t)version + 1, "came", is->came, "minutes", is->minutes,
                           "teams", teams, "imported", true, "batch", gathered_of(import)->batch,
-                          "title", is->title, "grid", is->grid),
+                          "title", is->title, "grid", is->grid, "was",
+                          describe_replaced(import->request->store->db, is->event)),
                 NULL);
     import->plan.then = SUPPLEMENT_IMPORTS_PATH;
 }

@@ -244,6 +244,7 @@ static void plan_step(const struct planning *p, const struct supplement *was, in
     }
     import_tell(import, was != NULL ? IMPORT_CHANGED : IMPORT_NEW, name_of(import, one), is);
     import_step(import, is_kept ? OP_SUPPLEMENT : OP_SUPPLEMENT_DROP, body, NULL);
+    import->plan.batch = gathered_of(import)->batch; /* A step that removes does not name it. */
     import->plan.then = SUPPLEMENT_IMPORTS_PATH;
 }
 

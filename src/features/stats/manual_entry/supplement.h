@@ -6,7 +6,8 @@
  *                     "by"}. By hand it is of one day, and of a flow. With "batch", which names an
  *                    import, it is of whole months that are over. With "op" it takes the place of
  *                    the one that this op made
- *   supplement_drop  {"station", "by"} and "op"; or "batch": all of that import, its events too
+ *   supplement_drop  {"station", "by"} and "op"; or "batch": all of that import, its events too.
+ *                    With "restores": 1, what that import replaced or removed comes back
  *
  * Officers have those of their grids, heads all. Reads are on the store's thread. */
 #ifndef FEATURES_STATS_MANUAL_ENTRY_SUPPLEMENT_H

@@ -5,6 +5,7 @@
 #include "core/pages/ledger.h"
 #include "core/staff/member.h"
 #include "core/store/query.h"
+#include "features/residents/import_log.h"
 #include "features/residents/import_writer.h"
 #include "features/stats/manual_entry/supplement.h"
 #include "features/teams/recap.h"
@@ -242,10 +243,71 @@ static void test_an_import_is_seen_and_taken_back(void)
     end(&stage);
 }
 
+/* Imports a table a minute later. */
+static void import_next(struct stage *stage, const char *table)
+{
+    stage->world.clock.wall += MINUTE_S;
+    stage->world.clock.mono_ms += MINUTE_S * 1000;
+    CHECK_STR(import(stage, &stage->head, table), "");
+}
+
+/* Undoes one of the imports that stand; 0 is the latest. */
+static void undo(struct stage *stage, size_t age)
+{
+    struct store *hub = stage->world.hub.store;
+    struct import_run *runs;
+    size_t n = import_run_list(hub, "demo", &stage->arena, &runs);
+    const char *id = "";
+    for (size_t i = 0, seen = 0; i < n; i++) {
+        id = runs[i].state < IMPORT_UNDOING && seen++ == age ? runs[i].id : id;
+    }
+    CHECK_INT(
+        send(stage, &stage->head, OP_IMPORT_UNDO, arena_printf(&stage->arena, "'undo':'%s'", id)),
+        REASON_NONE);
+    world_hub_time(&stage->world);
+    CHECK(world_holds(&stage->world));
+}
+
+static void test_undo_restores(const char *form, const char *figure)
+{
+    struct stage stage;
+    begin(&stage);
+    for (int n = 10; n <= 40; n += 10) {
+        import_next(&stage, arena_printf(&stage.arena, "%s%d\n", form, n));
+    }
+    CHECK_INT(counted(&stage, figure, "2026"), 40);
+    undo(&stage, 0);
+    CHECK_INT(counted(&stage, figure, "2026"), 30);
+    undo(&stage, 1); /* The import of 20 was replaced, and must not come back later. */
+    CHECK_INT(counted(&stage, figure, "2026"), 30);
+    CHECK_INT(TOUCH(&stage, &stage.head, "supplement/imports", "import.1", "import.drop",
+                    "supplement.sure"),
+              REASON_NONE);
+    CHECK_INT(counted(&stage, figure, "2026"), 10);
+    undo(&stage, 1);
+    CHECK_INT(counted(&stage, figure, "2026"), 0);
+    end(&stage);
+}
+
+static void test_undo_restores_a_removed_amount(void)
+{
+    struct stage stage;
+    begin(&stage);
+    import_next(&stage, "figure,2026-09\nseen,7\n");
+    import_next(&stage, "figure,2026-09\nseen,0\n");
+    CHECK_INT(counted(&stage, "seen", "2026"), 0);
+    undo(&stage, 0);
+    CHECK_INT(counted(&stage, "seen", "2026"), 7);
+    end(&stage);
+}
+
 int main(void)
 {
     test_by_hand();
     test_nothing_counts_twice();
     test_an_import_is_seen_and_taken_back();
+    test_undo_restores("figure,2026-09\nseen,", "seen");
+    test_undo_restores("event,date,came\nFair,2026-10-06,", "came");
+    test_undo_restores_a_removed_amount();
     return check_done();
 }
