@@ -6,6 +6,7 @@
 #include "base/log.h"
 #include "base/str.h"
 #include "base/version.h"
+#include "core/crypto/json_wipe.h"
 #include "ctl/channel.h"
 #include "ctl/ctl.h"
 
@@ -86,6 +87,7 @@ static int complain(const char *word)
 
 int main(int argc, char **argv)
 {
+    json_wipe_install();
     const char *word = argc > 1 ? argv[1] : NULL;
     log_set_level(LOG_LEVEL_ERROR);
     umask(077); /* databases and copies are nobody else's business */

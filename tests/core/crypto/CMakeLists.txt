@@ -1,3 +1,6 @@
 foreach(subject badge keys member session ticket personal enrolment env_real)
   yizhan_test(test_${subject} SOURCES test_${subject}.c LINKS core PkgConfig::QRENCODE)
 endforeach()
+
+yizhan_test(test_json_wipe SOURCES test_json_wipe.c LINKS core)
+target_link_options(test_json_wipe PRIVATE -Wl,--wrap=free)
