@@ -12,6 +12,7 @@
 #include "base/signals.h"
 #include "base/str.h"
 #include "core/crypto/env_real.h"
+#include "core/crypto/json_wipe.h"
 #include "core/crypto/member.h"
 #include "core/crypto/ticket.h"
 #include "core/store/journal.h"
@@ -438,6 +439,7 @@ out:
 
 int main(int argc, char **argv)
 {
+    json_wipe_install();
     const char *values[VALUES_LEN] = {NULL};
     const char *arguments[1];
     struct settings settings;

@@ -6,11 +6,13 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "core/crypto/json_wipe.h"
 #include "kiosk/options.h"
 #include "kiosk/shell.h"
 
 int main(int argc, char **argv)
 {
+    json_wipe_install();
     struct kiosk_options options;
     int exit_status = 0;
     if (kiosk_options_parse(argc, argv, &options, &exit_status) == KIOSK_OPTIONS_EXIT) {

@@ -1,10 +1,6 @@
 #include "core/pages/privacy.h"
 
-#include <assert.h>
 #include <string.h>
-
-#include "base/str.h"
-#include "core/store/body.h"
 
 enum { ID_LEN = 2 * OP_ID_SIZE };
 
@@ -28,25 +24,16 @@ void privacy_describe_reading(const struct ledger_page *page, const struct membe
     if (!page->has_opened) {
         return;
     }
-    struct buf body = {0};
+    struct access_shown shown = {.n = 0};
     const char *last = "";
-    buf_puts(&body, "{\"by\":");
-    buf_put_json(&body, member->id);
-    put_text(&body, "station", page->station);
-    put_text(&body, "path", page->path);
-    buf_puts(&body, ",\"shown\":\"");
-    for (size_t i = 0, n = 0; i < page->outline.n && n < ACCESS_SHOWN_MAX; i++) {
+    for (size_t i = 0; i < page->outline.n; i++) {
         const char *id = find_subject(&page->outline.parts[i]);
         if (id != NULL && strncmp(id, last, ID_LEN) != 0) {
-            buf_printf(&body, "%s%.*s", n++ > 0 ? " " : "", (int)ID_LEN, id);
+            access_add_shown(&shown, id);
             last = id;
         }
     }
-    buf_puts(&body, "\"}");
-    out->kind = OP_READ;
-    bool fits = str_copy(out->body, sizeof out->body, body.data);
-    assert(fits);
-    buf_fini(&body);
+    access_describe_reading(member->id, page->station, page->path, &shown, out);
 }
 
 void privacy_set_title(struct ledger_call *call, const char *title, const char *line,

@@ -1,7 +1,10 @@
 #include "core/staff/access.h"
 
+#include <assert.h>
 #include <stdio.h>
+#include <string.h>
 
+#include "base/str.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
@@ -10,6 +13,32 @@
 enum { ACCESS_PERIOD_S = 30 * MINUTE_S };
 
 /* ---- recording ---- */
+
+void access_add_shown(struct access_shown *shown, const char *id)
+{
+    size_t len = strlen(shown->ids);
+    if (shown->n < ACCESS_SHOWN_MAX) {
+        (void)snprintf(shown->ids + len, sizeof shown->ids - len, "%s%.*s", len > 0 ? " " : "",
+                       2 * OP_ID_SIZE, id);
+        shown->n++;
+    }
+}
+
+void access_describe_reading(const char *member, const char *station, const char *path,
+                             const struct access_shown *shown, struct access *out)
+{
+    struct buf body = {0};
+    buf_puts(&body, "{\"by\":");
+    buf_put_json(&body, member);
+    put_text(&body, "station", station);
+    put_text(&body, "path", path);
+    buf_printf(&body, ",\"shown\":\"%s\"}", shown->ids);
+    out->kind = OP_READ;
+    bool fits = str_copy(out->body, sizeof out->body, body.data);
+    assert(fits);
+    (void)fits;
+    buf_fini(&body);
+}
 
 void access_describe_reprint(const char *member, const char *ticket, struct access *out)
 {

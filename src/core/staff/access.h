@@ -5,7 +5,7 @@
  *
  *   read     by station path shown     The hub showed a staff page with names on it. `shown` lists
  *                                      the ids of the first people or households on the page,
- *                                      with a space between them.
+ *                                      or their tickets, with a space between them.
  *   reprint  ticket helper             The helper got a new slip for a visitor. */
 #ifndef CORE_STAFF_ACCESS_H
 #define CORE_STAFF_ACCESS_H
@@ -24,6 +24,16 @@ struct access {
     char body[ACCESS_BODY_SIZE];
 };
 
+/* The first ACCESS_SHOWN_MAX ids or tickets whose names an answer has. Zero it at the start. */
+struct access_shown {
+    char ids[ACCESS_SHOWN_MAX * (2 * OP_ID_SIZE + 1)];
+    size_t n;
+};
+
+/* It takes at most the length of an op's id from `id`. */
+void access_add_shown(struct access_shown *shown, const char *id);
+void access_describe_reading(const char *member, const char *station, const char *path,
+                             const struct access_shown *shown, struct access *out);
 void access_describe_reprint(const char *member, const char *ticket, struct access *out);
 /* Whether it still has to be recorded. The store may be read-only. */
 bool access_is_new(struct store *store, const struct access *access);

@@ -486,6 +486,10 @@ static void preview(struct turn *turn, const struct ledger_page *page, size_t mo
     if (!import_is_due(&plan) && !import_hides_rows(&plan, most)) {
         buf_wipe(table);
     }
+    /* The plan's hash tells previews apart. A preview also shows what the register had before. */
+    struct access_shown shown = {.n = 0};
+    access_add_shown(&shown, arena_printf(&arena, "%" PRIx64, plan.digest));
+    access_describe_reading(turn->member.id, page->station, page->path, &shown, &turn->job->access);
     show_import(turn, page, &plan, most);
     arena_wipe(&arena);
     arena_fini(&arena);

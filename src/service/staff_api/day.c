@@ -43,7 +43,8 @@ static bool is_expected(const struct guest_row *row)
     return !str_equal(row->state, "waiting") && !str_equal(row->state, "missed");
 }
 
-static void put_guests(const struct desk *desk, instant now, struct buf *out)
+static void put_guests(const struct desk *desk, instant now, struct access_shown *shown,
+                       struct buf *out)
 {
     struct arena arena = {0};
     size_t room = guest_room(desk->store, now);
@@ -66,7 +67,11 @@ static void put_guests(const struct desk *desk, instant now, struct buf *out)
         buf_putc(out, ',');
         buf_put_json(out, rows[i].programme);
         buf_printf(out, ",%lld,%d,", (long long)rows[i].starts_at, (int)rows[i].seats);
-        buf_put_json(out, read_name(desk, &rows[i], &arena));
+        const char *name = read_name(desk, &rows[i], &arena);
+        if (name[0] != '\0') {
+            access_add_shown(shown, rows[i].ticket);
+        }
+        buf_put_json(out, name);
         buf_putc(out, ']');
         separator = ",";
     }
@@ -127,10 +132,11 @@ static bool is_own(struct store *store)
     return store_meta_get(store, "role", role, sizeof role) && str_equal(role, "kiosk");
 }
 
-static void put_day(const struct desk *desk, instant now, bool is_out, struct buf *out)
+static void put_day(const struct desk *desk, instant now, bool is_out, struct access_shown *shown,
+                    struct buf *out)
 {
     buf_putc(out, '{');
-    put_guests(desk, now, out);
+    put_guests(desk, now, shown, out);
     put_matters(desk, now, out);
     if (is_out) {
         put_int(out, "is_out", 1);
@@ -141,9 +147,9 @@ static void put_day(const struct desk *desk, instant now, bool is_out, struct bu
     buf_putc(out, '}');
 }
 
-void day_put(const struct desk *desk, instant now, struct buf *out)
+void day_put(const struct desk *desk, instant now, struct access_shown *shown, struct buf *out)
 {
-    put_day(desk, now, false, out);
+    put_day(desk, now, false, shown, out);
 }
 
 void day_put_for_kiosk(struct store *store, const struct env *env, const char *kiosk, instant now,
@@ -155,7 +161,7 @@ void day_put_for_kiosk(struct store *store, const struct env *env, const char *k
     if (query_kiosk(store, kiosk, &row)) {
         str_copy(desk.member.station, sizeof desk.member.station, row.station);
         desk_order_of_day(row.station, day_of_instant(now), ref);
-        put_day(&desk, now, desk_order_is_out(store, ref), out);
+        put_day(&desk, now, desk_order_is_out(store, ref), &(struct access_shown){.n = 0}, out);
     }
 }
 

@@ -14,7 +14,7 @@ struct json_t;
  * with guests_more and matters_more, for which there is no room,
  * and is_own where it is a terminal's own word, not its hub's. Names are there for who may open
  * them, never of what is confidential: the sheet lies about. */
-void day_put(const struct desk *desk, instant now, struct buf *out);
+void day_put(const struct desk *desk, instant now, struct access_shown *shown, struct buf *out);
 /* The same for a terminal itself: {"ask":"day"}. Without names, and with is_out where the sheet has
  * come out today. */
 void day_put_for_kiosk(struct store *store, const struct env *env, const char *kiosk, instant now,

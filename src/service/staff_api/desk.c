@@ -218,6 +218,25 @@ static bool may_see(const struct desk *desk, const char *ticket)
            member_may(desk->member.role, RIGHT_LIST, &matter);
 }
 
+/* Answers the questions that give the names of visitors, and describes that reading. */
+static void put_names(const struct desk *desk, const json_t *question, struct access *access,
+                      struct buf *out)
+{
+    const char *what = row_text(question, "what"), *station = desk->member.station;
+    struct access_shown shown = {.n = 0};
+    if (str_equal(what, "guests")) {
+        guests_put_today(desk, row_text(question, "text"), &shown, out);
+    } else if (str_equal(what, "day")) {
+        day_put(desk, desk->now, &shown, out);
+    } else {
+        guests_put_one(desk, row_text(question, "ticket"), &shown, out);
+    }
+    if (shown.n > 0) {
+        access_describe_reading(desk->member.id, station[0] != '\0' ? station : "all", what, &shown,
+                                access);
+    }
+}
+
 static void put_answer(const struct desk *desk, const json_t *question, struct access *access,
                        struct buf *out)
 {
@@ -243,12 +262,8 @@ static void put_answer(const struct desk *desk, const json_t *question, struct a
             buf_puts(out, "null");
         }
         buf_putc(out, '}');
-    } else if (str_equal(what, "guests")) {
-        guests_put_today(desk, row_text(question, "text"), out);
-    } else if (str_equal(what, "day")) {
-        day_put(desk, desk->now, out);
-    } else if (str_equal(what, "guest")) {
-        guests_put_one(desk, ticket, out);
+    } else if (str_equal(what, "guests") || str_equal(what, "day") || str_equal(what, "guest")) {
+        put_names(desk, question, access, out);
     } else if (str_equal(what, "slip")) {
         guests_put_slip(desk, ticket, access, out);
     } else if (str_equal(what, "held")) {

@@ -143,7 +143,8 @@ static void put_extras(const struct desk *desk, const struct guest *guest, struc
 
 /* Name and the end of the number: enough to greet somebody, not to ring them. All but the closing
  * brace. */
-static void put_guest(const struct desk *desk, const struct guest *guest, struct buf *out)
+static void put_guest(const struct desk *desk, const struct guest *guest,
+                      struct access_shown *shown, struct buf *out)
 {
     const struct guest_row *row = guest->row;
     const json_t *person = guest->is_known ? guest->person : NULL;
@@ -165,6 +166,9 @@ static void put_guest(const struct desk *desk, const struct guest *guest, struct
         size_t len = strlen(name);
         (void)str_copy(name + len, sizeof name - len, row_text(person, "address"));
     }
+    if (person != NULL) {
+        access_add_shown(shown, row->ticket);
+    }
     put_text(out, "name", name);
     put_text(out, "phone_end", phone_len > PHONE_END ? phone + phone_len - PHONE_END : "");
     keys_wipe(name, sizeof name);
@@ -172,7 +176,7 @@ static void put_guest(const struct desk *desk, const struct guest *guest, struct
 
 /* Those who are meant, at most `max`; returns how many more there are. */
 static size_t put_guests(const struct desk *desk, const struct guest_row *rows, size_t n,
-                         const char *text, size_t max, struct buf *out)
+                         const char *text, size_t max, struct access_shown *shown, struct buf *out)
 {
     size_t found = 0;
     buf_putc(out, '[');
@@ -184,7 +188,7 @@ static size_t put_guests(const struct desk *desk, const struct guest_row *rows, 
         open_guest(desk, &rows[i], &guest);
         if (fits(&guest, text) && found++ < max) {
             buf_puts(out, found > 1 ? "," : "");
-            put_guest(desk, &guest, out);
+            put_guest(desk, &guest, shown, out);
             buf_putc(out, '}');
         }
         json_decref(guest.person);
@@ -195,7 +199,8 @@ static size_t put_guests(const struct desk *desk, const struct guest_row *rows, 
 
 /* ---- questions ---- */
 
-void guests_put_today(const struct desk *desk, const char *text, struct buf *out)
+void guests_put_today(const struct desk *desk, const char *text, struct access_shown *shown,
+                      struct buf *out)
 {
     struct arena arena = {0};
     size_t room = guest_room(desk->store, desk->now);
@@ -209,20 +214,21 @@ void guests_put_today(const struct desk *desk, const char *text, struct buf *out
     }
     buf_puts(out, "{\"guests\":");
     size_t n = guest_today(desk->store, station, now, &arena, rows, room);
-    size_t more = put_guests(desk, rows, n, text, SHOWN_MAX, out);
+    size_t more = put_guests(desk, rows, n, text, SHOWN_MAX, shown, out);
     put_int(out, "more", (int64_t)more);
     buf_puts(out, ",\"others\":");
     /* Without a name to look for they are of use only where there are no names. */
     bool has_others = text[0] != '\0' || desk->keys == NULL;
     n = has_others ? guest_others(desk->store, station, now, &arena, rows, room) : 0;
-    more = put_guests(desk, rows, n, text, OTHERS_SHOWN_MAX, out);
+    more = put_guests(desk, rows, n, text, OTHERS_SHOWN_MAX, shown, out);
     put_int(out, "others_more", (int64_t)more);
     buf_putc(out, '}');
     free(rows);
     arena_fini(&arena);
 }
 
-void guests_put_one(const struct desk *desk, const char *ticket, struct buf *out)
+void guests_put_one(const struct desk *desk, const char *ticket, struct access_shown *shown,
+                    struct buf *out)
 {
     struct arena arena = {0};
     struct guest_row row;
@@ -230,7 +236,7 @@ void guests_put_one(const struct desk *desk, const char *ticket, struct buf *out
     buf_puts(out, "{\"guest\":");
     if (guest_find(desk->store, ticket, &arena, &row) && guests_may_give_slip(desk, &row)) {
         open_guest(desk, &row, &guest);
-        put_guest(desk, &guest, out);
+        put_guest(desk, &guest, shown, out);
         buf_putc(out, '}');
         json_decref(guest.person);
     } else {

@@ -13,9 +13,11 @@ struct guest_row;
  * phone_end}. is_known 0: whether somebody left a name cannot be read here, or not by this member.
  * others: what else of theirs there is, for who has lost a slip; for "" only where names cannot be
  * read, so that one looks through them. more: how many are left out. */
-void guests_put_today(const struct desk *desk, const char *text, struct buf *out);
+void guests_put_today(const struct desk *desk, const char *text, struct access_shown *shown,
+                      struct buf *out);
 /* {"guest":GUEST or null} */
-void guests_put_one(const struct desk *desk, const char *ticket, struct buf *out);
+void guests_put_one(const struct desk *desk, const char *ticket, struct access_shown *shown,
+                    struct buf *out);
 /* Whoever has lost a slip says what it was for: of what is not confidential any member gives
  * another one, and changes or cancels it for them. */
 bool guests_may_give_slip(const struct desk *desk, const struct guest_row *row);

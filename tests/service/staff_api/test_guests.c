@@ -245,10 +245,34 @@ static void test_without_booking(void)
     world_stop(&world);
 }
 
+static void test_names_are_on_record(void)
+{
+    static const char *const questions[] = {"guests", "day", "guest"};
+    const struct member *members[] = {&greeter,
+                                      &(struct member){.id = "chen", .role = MEMBER_HEAD}};
+    struct world world;
+    char ticket[TICKET_SIZE];
+    world_start(&world, 1);
+    json_decref(ask(&world, NULL, &greeter, "guests", "", ""));
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM report_access"), 0);
+    book(&world, 0, today, ticket);
+    for (size_t i = 0; i < 12; i++) { /* Each question is asked twice by each member. */
+        const struct member *member = members[i % 2];
+        json_decref(ask(&world, NULL, member, questions[i % 3], ticket, ""));
+        CHECK_INT(db_int(store_db(world.hub.store), 0,
+                         "SELECT count(*) FROM report_access WHERE kind = 'read' AND staff = ?1"
+                         " AND subject = ?2 AND shown = ?3",
+                         "sss", member->id, questions[i % 3], ticket),
+                  1);
+    }
+    world_stop(&world);
+}
+
 int main(void)
 {
     test_finding_among_many();
     test_finding();
+    test_names_are_on_record();
     test_lost_slips();
     test_without_booking();
     return check_done();

@@ -1,0 +1,60 @@
+"""What a real hub stores without being asked: repaired contact keys, and who saw a preview."""
+
+import contextlib
+import pathlib
+import shutil
+import sqlite3
+
+from pages import ROOT, PageTest, wait_until
+from plain_client import Client, register, widen_content
+
+import ending
+
+KEYS = "SELECT contact FROM envelope WHERE contact IS NOT NULL ORDER BY op"
+
+
+class Records(PageTest):
+    def sign_in(self) -> Client:
+        content = pathlib.Path(self.stage.folder, "content")
+        widen_content(shutil.copytree(pathlib.Path(ROOT, "kiosk-config"), content))
+        self.hub = self.stage.start_hub(content=str(content))
+        head = Client(self.hub.port)
+        head.sign_in(self.hub.ctl("staff", "add", "--id", "wang", "--name", "王主任",
+                                  "--role", "head", "--station", "demo"))
+        return head
+
+    def test_contact_keys_are_repaired_after_an_upgrade(self) -> None:
+        head = self.sign_in()
+        pathlib.Path(self.stage.folder, "visitor").mkdir()
+        self.file(self.hub.enrol(), 0, "-")  # A noted request takes its number from a kiosk.
+        for phone in ("13800138000", "13900139000"):
+            head.fill(head.get("/counter/jot"), "what", what="路灯", phone=phone)
+        right = self.hub.rows(KEYS)
+        self.assertEqual(len({row["contact"] for row in right}), 2)
+        self.hub.stop()
+        # This is what the upgrade from release 9652cf89 leaves behind.
+        with contextlib.closing(sqlite3.connect(self.hub.db)) as db, db:
+            db.execute("UPDATE envelope SET contact = randomblob(32) WHERE contact IS NOT NULL")
+            db.execute("INSERT OR REPLACE INTO meta(key, value)"
+                       " SELECT 'jot_repair_below', max(n) + 1 FROM op")
+        self.hub.start()
+        log = pathlib.Path(self.hub.log)
+        wait_until(lambda: "repaired the contact keys of 2" in log.read_text("utf-8"), "the repair")
+        self.assertEqual(self.hub.rows(KEYS), right)
+        self.assertEqual(self.hub.rows("SELECT value FROM meta WHERE key = 'jot_repair_below'"),
+                         [{"value": "0"}])
+
+    def test_a_preview_is_on_record(self) -> None:
+        head = self.sign_in()
+        page = head.get("/counter/ledger/people/import")
+        self.assertEqual(self.hub.report("access"), [])
+        preview = head.fill(page, "table", table=register(3))
+        self.assertIn("王伟伟", preview.body.decode())
+        self.assertEqual([(row["staff"], row["subject"]) for row in self.hub.report("access")],
+                         [("wang", "people/import")])
+        head.fill(preview, "plan")
+        self.assertEqual(len(self.hub.rows("SELECT 1 FROM resident")), 3)
+
+
+if __name__ == "__main__":
+    ending.main()
