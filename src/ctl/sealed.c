@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,8 +13,10 @@
 #include "base/str.h"
 
 enum { PART_MAX = 16 * 1024, SEALED_MAX = 8 * PART_MAX, LINE_SIZE = 256 };
+enum { PLAIN_MAX = SEALED_LOCK * (PART_MAX + 1) };
 
-/* What is sealed are the texts of those before the lock, each with its NUL. */
+/* What is sealed are the texts of those before the lock, each with its NUL. For each former address
+ * of the staff web page there follow three more: the address, its key and its certificate. */
 static const struct part {
     bool is_by_key; /* its name begins with the key file's, else with the database's */
     const char *ending, *aside;
@@ -85,6 +88,63 @@ int place_write_file(const struct hub_place *place, const char *path, const char
 
 /* ---- backup ---- */
 
+/* Whether it can be an address. This keeps temporary files out, and paths too. */
+static bool is_address(const char *text)
+{
+    return text[0] != '\0' && text[strspn(text, "0123456789abcdefABCDEF.:[]")] == '\0';
+}
+
+/* The name under which the hub keeps this part for a former address (hub/tls/tls_counter.h). */
+static const char *name_former(const struct hub_place *place, int part, const char *address,
+                               struct arena *arena)
+{
+    char path[PATH_MAX];
+    name_part(place, part, path);
+    return arena_printf(arena, "%s-%s", path, address);
+}
+
+/* It uses only the room that `out` has, because growing would leave keys behind. */
+static void gather_former(const struct hub_place *place, const char *address, struct arena *arena,
+                          struct buf *out)
+{
+    char *key = NULL, *certificate = NULL;
+    size_t len = 0;
+    if (file_read(arena, name_former(place, SEALED_COUNTER_KEY, address, arena), PART_MAX, &key,
+                  &len) != OK ||
+        file_read(arena, name_former(place, SEALED_AUTHORITY, address, arena), PART_MAX,
+                  &certificate, &len) != OK ||
+        out->len + strlen(address) + strlen(key) + strlen(certificate) + 3 >= PLAIN_MAX) {
+        fprintf(stderr,
+                "%s: warning: the backup lacks the certificate of the staff web page's former "
+                "address %s, because its files cannot be read or there are too many addresses\n",
+                place->program->name, address);
+        return;
+    }
+    buf_append(out, address, strlen(address) + 1);
+    buf_append(out, key, strlen(key) + 1);
+    buf_append(out, certificate, strlen(certificate) + 1);
+}
+
+static void gather_formers(const struct hub_place *place, struct arena *arena, struct buf *out)
+{
+    const char *prefix = name_former(place, SEALED_COUNTER_KEY, "", arena);
+    struct buf pattern = {0};
+    glob_t found = {0};
+    for (const char *at = prefix; *at != '\0'; at++) {
+        buf_puts(&pattern, strchr("*?[\\", *at) != NULL ? "\\" : "");
+        buf_putc(&pattern, *at);
+    }
+    buf_putc(&pattern, '*');
+    size_t n = glob(pattern.data, 0, NULL, &found) == 0 ? found.gl_pathc : 0;
+    for (size_t i = 0; i < n; i++) {
+        if (is_address(found.gl_pathv[i] + strlen(prefix))) {
+            gather_former(place, found.gl_pathv[i] + strlen(prefix), arena, out);
+        }
+    }
+    globfree(&found);
+    buf_fini(&pattern);
+}
+
 static int gather(const struct hub_place *place, struct ctl *ctl, const char *copy,
                   struct arena *arena, struct buf *out)
 {
@@ -101,7 +161,7 @@ static int gather(const struct hub_place *place, struct ctl *ctl, const char *co
     if (status != OK) {
         return ctl_fail(place->program, "%s was saved without the hub's keys: %s", copy, why);
     }
-    buf_reserve(out, SEALED_LOCK * (PART_MAX + 1)); /* growing would leave keys behind */
+    buf_reserve(out, PLAIN_MAX); /* growing would leave keys behind */
     for (int i = 0; i < SEALED_LOCK; i++) {
         char *text = NULL;
         size_t len = 0;
@@ -116,6 +176,7 @@ static int gather(const struct hub_place *place, struct ctl *ctl, const char *co
         buf_puts(out, status == OK ? text : "");
         buf_putc(out, '\0');
     }
+    gather_formers(place, arena, out);
     return EXIT_SUCCESS;
 }
 
@@ -204,6 +265,8 @@ static enum status unseal(const struct recovery *recovery, struct sealed *out)
         out->texts[i] = at < len ? plain + at : "";
         at += strlen(out->texts[i]) + 1;
     }
+    out->formers = at < len ? plain + at : "";
+    out->formers_len = at < len ? len - at : 0;
     char *lock = arena_alloc(&out->arena, RECOVERY_LOCK_SIZE);
     recovery_format_lock(recovery->public_key, lock);
     out->texts[SEALED_LOCK] = lock;
@@ -296,12 +359,48 @@ int sealed_set_aside(const struct hub_place *place, const char *aside, bool is_a
     return exit_status;
 }
 
+static int restore_former(const struct hub_place *place, int part, const char *address,
+                          const char *text)
+{
+    struct arena arena = {0};
+    const char *path = name_former(place, part, address, &arena);
+    const char *staged = arena_printf(&arena, "%s.restoring", path);
+    bool is_missing = is_address(address) && text[0] != '\0' && !is_there(path);
+    int exit_status = is_missing ? place_write_file(place, staged, text) : EXIT_SUCCESS;
+    if (is_missing && exit_status == EXIT_SUCCESS && file_move(staged, path) != OK) {
+        exit_status = ctl_fail(place->program,
+                               "%s cannot be put in place: check the disk and restore again", path);
+    }
+    arena_fini(&arena);
+    return exit_status;
+}
+
+static int restore_formers(const struct hub_place *place, const struct sealed *sealed)
+{
+    int exit_status = EXIT_SUCCESS;
+    for (size_t at = 0; at < sealed->formers_len && exit_status == EXIT_SUCCESS;) {
+        const char *texts[3]; /* the address, the key and the certificate */
+        for (size_t i = 0; i < 3; i++) {
+            texts[i] = at < sealed->formers_len ? sealed->formers + at : "";
+            at += strlen(texts[i]) + 1;
+        }
+        exit_status = restore_former(place, SEALED_AUTHORITY, texts[0], texts[2]);
+        if (exit_status == EXIT_SUCCESS) {
+            exit_status = restore_former(place, SEALED_COUNTER_KEY, texts[0], texts[1]);
+        }
+    }
+    return exit_status;
+}
+
 /* The keys come last: until then no hub starts, and the same command goes on where this stopped. */
 int sealed_commit(const struct hub_place *place, const struct sealed *sealed)
 {
     char from[PATH_MAX], to[PATH_MAX];
     if (sealed->texts[SEALED_KEYS] == NULL) {
         return EXIT_SUCCESS;
+    }
+    if (restore_formers(place, sealed) != EXIT_SUCCESS) {
+        return EXIT_FAILED;
     }
     bool had_keys = is_there(place->key);
     if (!had_keys) {

@@ -1,5 +1,6 @@
 /* A hub's keys beside a copy of its database, FILE.key.sealed: written by backup, put back by
- * restore. With them goes the authority of the counter's page, which a PC has installed.
+ * restore. With them goes the authority of the counter's page, which a PC has installed, and
+ * those of the page's former addresses.
  *
  * The key of the hub's own TLS stays behind. Terminals never take one again that was replaced, as
  * it may have been since the copy was made; a new one they take by themselves (hub/tls/tls.h). */
@@ -40,7 +41,9 @@ struct sealed {
     struct arena arena;
     char path[PATH_MAX];
     const char *texts[SEALED_PARTS]; /* "": none */
-    char hub[HUB_KEY_HEX_SIZE];      /* whose they are, once they are staged */
+    const char *formers;             /* the texts of former addresses, as in sealed.c */
+    size_t formers_len;
+    char hub[HUB_KEY_HEX_SIZE]; /* whose they are, once they are staged */
 };
 
 /* code "-": the first line of stdin. Writes nothing. */

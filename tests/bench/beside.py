@@ -71,7 +71,8 @@ def import_register(head, db):
 
 def await_census(db):
     """The hub counts by itself, two minutes after the last resident was imported."""
-    counted = "SELECT sum(entered) = (SELECT count(*) FROM resident) FROM census_note"
+    counted = ("SELECT entered = (SELECT count(*) FROM resident WHERE station = 'demo')"
+               " FROM census_note WHERE station = 'demo'")
     at = read_number(db, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'census_at'")
     if not 0 < at - time.time() <= PATIENCE_S or read_number(db, counted):
         sys.exit("no census is planned after the import")

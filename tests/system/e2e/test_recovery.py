@@ -129,6 +129,20 @@ class RecoveryTest(StageTest):
         self.assertEqual([row["ticket"] for row in new.wait_report("booking")], [booked["ticket"]])
         self.assertIn(".key.sealed", new.ctl("backup", self.path("next.db")))
 
+    def test_the_authority_of_a_former_address(self):
+        old = self.stage.start_hub(counter=True)
+        former, installed = old.counter, pathlib.Path(old.db + ".counter.crt").read_bytes()
+        old.stop()
+        old.counter = "127.0.0.2:%d" % stage.free_port()
+        old.start()
+        self.assertNotEqual(pathlib.Path(old.db + ".counter.crt").read_bytes(), installed)
+        code, copy = self.back_up(old)
+        old.stop()
+        new = self.new_machine(counter=former)
+        self.assertEqual(self.restore(new, copy, code).returncode, 0)
+        new.start()
+        self.assertEqual(pathlib.Path(new.db + ".counter.crt").read_bytes(), installed)
+
     def test_a_restore_without_keys_says_so(self):
         _, copy = self.back_up(self.stage.start_hub())
         new = self.new_machine()

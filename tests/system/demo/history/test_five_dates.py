@@ -31,6 +31,7 @@ class DemoAtDate:
         self.assertEqual(self.count("report_loan", "returned_at IS NULL AND due_at < ?", now), 0)
         self.assertEqual(self.count("report_alarm", "closed_at IS NULL"), 0)
         self.assertEqual(self.hub.rows("SELECT * FROM staff_item"), [])
+        self.assertIn("0 overdue", self.hub.ctl("status"))
         for table, least in (("report_loan", 200), ("resident", 700), ("care_entry", 500),
                              ("posting", 20), ("recap", 200), ("census", 4)):
             self.assertGreaterEqual(self.count(table), least, table)
