@@ -12,6 +12,8 @@
 #include "core/staff/owner.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/riders/concern.h"
+#include "features/riders/sighting.h"
 
 /* The key of this job is a ticket, or "" for all open work. */
 #define DUE_RELEASE "release"
@@ -111,10 +113,25 @@ static void run_release(struct store *store, const struct due_row *due, instant 
     }
 }
 
+/* A request that loses its owner is waiting again, and the public boards must say so. */
+static void mark_boards(struct store *store)
+{
+    struct query *query = db_query(
+        store->db, "SELECT op, ticket FROM request WHERE closed_at IS NULL AND owner = ''", "");
+    while (query_next(query)) {
+        (void)concern_mark_board(store, query_int(query, 0));
+        sighting_mark_boards(store, query_text(query, 1));
+    }
+}
+
 static void after_live_apply(struct application *a)
 {
     char ticket[TICKET_SIZE], owner[CONTENT_ID_SIZE];
     int64_t op = 0;
+    if (a->kind == OP_MEMBER || a->kind == OP_MEMBER_END || a->kind == OP_HAND_OVER ||
+        a->kind == OP_RELEASE) {
+        mark_boards(a->store);
+    }
     if ((a->kind == OP_REOPEN || a->kind == OP_REDO) &&
         is_stranded(a->store, a->body.ticket, owner)) {
         due_set(a->store, DUE_RELEASE, a->body.ticket, a->context->arrived_at);

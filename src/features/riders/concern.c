@@ -26,16 +26,20 @@ void concern_filed(struct application *a)
     board_mark(a->store, &concern_board, station);
 }
 
+bool concern_mark_board(struct store *store, int64_t op)
+{
+    struct query *query = db_query(store->db, "SELECT station FROM concern WHERE op = ?1", "i", op);
+    if (!query_next(query)) {
+        return false;
+    }
+    board_mark(store, &concern_board, query_text(query, 0));
+    query_end(query);
+    return true;
+}
+
 void concern_moved(struct application *a, int64_t op)
 {
-    struct query *query =
-        db_query(a->store->db, "SELECT station FROM concern WHERE op = ?1", "i", op);
-    if (!query_next(query)) {
-        return;
-    }
-    board_mark(a->store, &concern_board, query_text(query, 0));
-    query_end(query);
-    if (op_is_of_staff(a->store, a->kind)) {
+    if (concern_mark_board(a->store, op) && op_is_of_staff(a->store, a->kind)) {
         db_run(a->store->db,
                "UPDATE concern SET answered_at = ?2 WHERE op = ?1 AND answered_at IS NULL", "ii",
                op, a->judged_at);
@@ -55,7 +59,7 @@ static json_t *make_list(struct store *store, const char *station, const char *r
         "  FROM ticket_event e WHERE e.ticket = r.ticket AND e.kind IN('done','refuse')"
         "  AND r.closed_at IS NOT NULL ORDER BY e.turn DESC LIMIT 1)"
         " FROM concern c JOIN request r ON r.op = c.op WHERE c.station = ?1 AND c.kind = ?2"
-        " AND r.state <> 'withdrawn' ORDER BY c.op DESC LIMIT ?3",
+        " AND (r.state <> 'withdrawn' OR r.closed_at > c.settle_by) ORDER BY c.op DESC LIMIT ?3",
         "ssii", station, request, (int64_t)CONCERNS_COUNTED, (int64_t)CONCERN_WORDS_MAX);
     while (query_next(query)) {
         json_t *row = json_pack("{s:[I, I], s:[I, I]}", "answer", (json_int_t)query_int(query, 0),

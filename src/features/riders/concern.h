@@ -23,7 +23,7 @@ struct concern_count {
     int32_t kept, missed;
 };
 struct concerns {
-    int32_t n; /* the last ones that were not withdrawn, CONCERNS_COUNTED at most */
+    int32_t n; /* the last CONCERNS_COUNTED, without those withdrawn before they were due */
     struct concern_count answered, settled;
     struct concern last[CONCERNS_TOLD]; /* the newest first; texts lie in the arena */
     size_t last_n;
@@ -34,6 +34,8 @@ void concern_read(struct store *store, const char *station, const char *request,
 /* Effects of requests, at a hub: one was filed, or that of this op has moved. */
 void concern_filed(struct application *a);
 void concern_moved(struct application *a, int64_t op);
+/* Hub: the board that shows this request may have changed. False: the request is no concern. */
+bool concern_mark_board(struct store *store, int64_t op);
 
 extern const struct board concern_board;
 

@@ -6,15 +6,20 @@
 #include "core/store/internal.h"
 #include "features/riders/amenity.h"
 
-void sighting_moved(struct application *a)
+void sighting_mark_boards(struct store *store, const char *ticket)
 {
-    struct query *query = db_query(
-        a->store->db, "SELECT station, spot FROM sighting WHERE ticket = ?1", "s", a->body.ticket);
+    struct query *query =
+        db_query(store->db, "SELECT station, spot FROM sighting WHERE ticket = ?1", "s", ticket);
     if (query_next(query)) {
         bool is_amenity = str_starts(query_text(query, 1), AMENITY_SPOT);
-        board_mark(a->store, is_amenity ? &amenity_board : &sighting_board, query_text(query, 0));
+        board_mark(store, is_amenity ? &amenity_board : &sighting_board, query_text(query, 0));
         query_end(query);
     }
+}
+
+void sighting_moved(struct application *a)
+{
+    sighting_mark_boards(a->store, a->body.ticket);
 }
 
 void sighting_filed(struct application *a)

@@ -33,6 +33,8 @@ bool sighting_is_shown_joined(struct store *store, const char *station, const ch
 /* Effects of requests, at a hub: one was filed, or has moved. */
 void sighting_filed(struct application *a);
 void sighting_moved(struct application *a);
+/* Hub: the boards that show this request, if any do, may have changed. */
+void sighting_mark_boards(struct store *store, const char *ticket);
 
 extern const struct board sighting_board;
 

@@ -243,6 +243,16 @@ static void test_concerns(struct world *world)
     CHECK_STR(all.last[1].words, "seen to");
     concern_read(world->kiosks[1].store, "demo", "voice", began + 8 * DAY_S, &arena, &all);
     CHECK_INT(all.settled.missed, 1);
+
+    /* A concern that is withdrawn in time leaves the board, but an overdue one still counts. */
+    world->clock.wall = began + 8 * DAY_S;
+    about(world, 0, OP_FILE, 3, ",\"request\":\"voice\",\"urgency\":\"usual\"");
+    about(world, 0, OP_WITHDRAW, 3, "");
+    about(world, 0, OP_WITHDRAW, 2, "");
+    world_settle(world);
+    concern_read(world->kiosks[1].store, "demo", "voice", world->clock.wall, &arena, &all);
+    CHECK(all.n == 2 && all.settled.kept == 1 && all.settled.missed == 1);
+    CHECK_STR(all.last[0].state, "withdrawn");
     arena_fini(&arena);
 }
 

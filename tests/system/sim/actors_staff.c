@@ -6,6 +6,7 @@
 #include "features/help_calls/call.h"
 #include "lib/sqlite/db.h"
 
+#include "departures.h"
 #include "hub_node.h"
 #include "trace.h"
 
@@ -188,7 +189,10 @@ void actors_staff(struct world *world)
         } else {
             staff_moves(world, &rng);
         }
-        hub_stands(world);
+        if (hub_stands(world)) {
+            departures_act(world);
+            hub_stands(world);
+        }
     }
     if (!world->is_calm) {
         queue_push(&world->queue,

@@ -10,6 +10,7 @@
 #include "checker_agree.h"
 #include "checker_things.h"
 #include "community.h"
+#include "departures.h"
 #include "riders.h"
 #include "sightings.h"
 #include "trace.h"
@@ -167,8 +168,8 @@ static void check_contacts(struct world *world, struct db *db)
 static bool is_modelled(const char *kind)
 {
     static const char *const by_machines[] = {
-        "member", "miss",    "publish", "enroll", "retire",      "grant",        "give_back",
-        "erase",  "promote", "change",  "lapse",  "alarm_ahead", "posting_lapse"};
+        "member", "miss",    "publish", "enroll", "retire",      "grant",         "give_back",
+        "erase",  "promote", "change",  "lapse",  "alarm_ahead", "posting_lapse", "release"};
     for (size_t i = 0; i < sizeof by_machines / sizeof by_machines[0]; i++) {
         if (strcmp(kind, by_machines[i]) == 0) {
             return false;
@@ -263,7 +264,7 @@ static void check_promise(struct world *world, struct db *db, const struct told 
     /* Opened again, agreed with the visitor, or put on a wall. */
     bool is_due_anew =
         db_int(db, 0,
-               "SELECT 1 FROM op WHERE ticket = ?1 AND kind IN('reopen', 'agree')"
+               "SELECT 1 FROM op WHERE ticket = ?1 AND kind IN('reopen', 'redo', 'agree')"
                " AND code = 'accepted' UNION ALL SELECT 1 FROM posting WHERE source = ?1",
                "s", told->ticket) != 0;
     if (!is_booking && !is_due_anew && due_at != told->due_at) {
@@ -495,6 +496,7 @@ void checker_conclude(struct world *world)
     riders_check(world, db);
     community_check(world, world->tally);
     sightings_check(world);
+    departures_check(world);
     checker_things(world);
     checker_agree(world);
     scan_disks(world);

@@ -13,6 +13,8 @@
     X(CLAIMS_LAPSED, "claims that lapsed", "kind = 'posting_lapse' AND code = 'accepted'")         \
     X(JOINS, "sightings joined", "kind = 'join' AND code = 'accepted'")                            \
     X(CONCERNS, "concerns", "n IN (SELECT op FROM concern)")                                       \
+    X(DEPARTURES, "staff who left", "kind = 'member_end' AND code = 'accepted'")                   \
+    X(RELEASES, "requests freed afterwards", "kind = 'release' AND code = 'accepted'")             \
     X(VISITS, "care visits", "kind = 'care_enter' AND code = 'accepted'")                          \
     X(HAND_OVERS, "hand-overs that moved files",                                                   \
       "kind = 'hand_over' AND turn IN (SELECT turn FROM care_event)")
