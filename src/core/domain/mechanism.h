@@ -16,6 +16,7 @@ struct derived_row;
 struct due_kind;
 struct ledger;
 struct ledger_call;
+struct message_review;
 struct op_row;
 struct reference_row;
 struct replica_row;
@@ -56,6 +57,8 @@ struct mechanism {
     void (*heard)(struct application *application);
     /* Hub: a message about this record was sent, failed, or has an unknown outcome. */
     void (*notified)(struct store *store, const char *topic, const char *ref, instant now);
+    /* Hub: a message to a resident is about to be sent (features/notifications/review.h). */
+    void (*review_message)(struct store *store, struct message_review *review);
     /* Hub: a channel or a staff phone number was added or removed, or a channel began or stopped
      * failing. */
     void (*channels_changed)(struct store *store, instant now);

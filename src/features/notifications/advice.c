@@ -30,12 +30,14 @@ static const struct {
     CAUSE(THROTTLED, "45009 410100 130101 11232 http_429 Throttling* RequestLimitExceeded* "
                      "LimitExceeded* isv.BUSINESS_LIMIT_CONTROL"),
     CAUSE(SERVICE, "-1 http_5* http_408 isp.* InternalError* ServiceUnavailable"),
-    CAUSE(NUMBER, "no_number not_mobile bad_phone isv.MOBILE_NUMBER_ILLEGAL "
+    CAUSE(NUMBER, "no_number not_mobile not_dialable bad_phone isv.MOBILE_NUMBER_ILLEGAL "
                   "FailedOperation.PhoneNumber* InvalidParameterValue.IncorrectPhoneNumber "
                   "InvalidParameterValue.CalledNumber*"),
     CAUSE(CAP, "daily_cap"),
     CAUSE(INTERRUPTED, "interrupted stopped restored"),
     CAUSE(EXPIRED, "expired"),
+    CAUSE(CHOICE, "cannot_hear confidential other_way"),
+    CAUSE(OUTDATED, "outdated"),
     CAUSE(REMOVED, "removed"),
 #undef CAUSE
 };

@@ -8,6 +8,8 @@
 #include "core/domain/phone.h"
 #include "core/staff/access.h"
 #include "features/notifications/pace.h"
+#include "features/notifications/resident_templates.h"
+#include "features/notifications/review.h"
 #include "features/notifications/sealed.h"
 
 enum {
@@ -220,10 +222,62 @@ static void fill_id(struct claim *claim, const struct channel *channel, struct r
     row->message.id = arena_printf(claim->arena, "msg_%s", hex);
 }
 
+/* The row is read again as a call, by whichever provider has the template for that. */
+static bool turn_into_call(struct claim *claim, const struct channel *channel,
+                           const struct row *row)
+{
+    const char *name = arena_printf(claim->arena, "%s" RESIDENT_CALL_ENDING, row->template_name);
+    db_run(claim->store->db, "UPDATE notification SET way = 'call', template = ?2 WHERE id = ?1",
+           "is", row->id, name);
+    return channel_template_id(claim->store, channel->id, MESSAGING_CALL, name, claim->arena) ==
+               NULL &&
+           reroute_or_fail(claim, row, "not_mobile");
+}
+
+static bool passes_review(struct claim *claim, const struct channel *channel, const struct row *row)
+{
+    struct message_review review = {.keys = claim->keys,
+                                    .arena = claim->arena,
+                                    .now = claim->now,
+                                    .topic = row->topic,
+                                    .ref = row->ref,
+                                    .key = row->key,
+                                    .template_name = row->template_name,
+                                    .variables_json = row->variables,
+                                    .envelope_op = row->envelope_op,
+                                    .way = row->message.way};
+    for (size_t m = 0; claim->store->mechanisms[m] != NULL; m++) {
+        if (claim->store->mechanisms[m]->review_message != NULL) {
+            claim->store->mechanisms[m]->review_message(claim->store, &review);
+        }
+    }
+    if (review.has_decrypted && !record_use(claim, row)) {
+        return fail(claim, row, "not_recorded");
+    }
+    switch (review.action) {
+    case REVIEW_SEND:
+        return true;
+    case REVIEW_WAIT:
+        postpone(claim, row, review.until);
+        return false;
+    case REVIEW_CALL:
+        return turn_into_call(claim, channel, row);
+    case REVIEW_WITHDRAW:
+        rows_finish(claim->store, row->id, NOTIFICATION_WITHDRAWN, review.code, claim->now);
+        return false;
+    case REVIEW_FAIL:
+        break;
+    }
+    return fail(claim, row, review.code);
+}
+
 static bool may_go(struct claim *claim, const struct channel *channel, const struct row *row)
 {
     if (is_old_news(claim, row)) {
         rows_finish(claim->store, row->id, NOTIFICATION_UNKNOWN, "restored", claim->now);
+        return false;
+    }
+    if (row->priority == NOTIFICATION_RESIDENT && !passes_review(claim, channel, row)) {
         return false;
     }
     if (row->priority == NOTIFICATION_RESIDENT &&

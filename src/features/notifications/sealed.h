@@ -1,4 +1,4 @@
-/* Envelopes that hold a channel's account or a phone number. Private to this folder. */
+/* Envelopes that hold a channel's account or a phone number. They are opened only to send. */
 #ifndef FEATURES_NOTIFICATIONS_SEALED_H
 #define FEATURES_NOTIFICATIONS_SEALED_H
 

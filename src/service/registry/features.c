@@ -70,6 +70,7 @@
     X(supplement)                                                                                  \
     X(census)                                                                                      \
     X(release)                                                                                     \
+    X(resident_texts)                                                                              \
     X(overdue)                                                                                     \
     X(correction)                                                                                  \
     X(ticket)                                                                                      \
