@@ -4,17 +4,25 @@
 #ifndef FEATURES_NOTIFICATIONS_RESIDENT_TEMPLATES_H
 #define FEATURES_NOTIFICATIONS_RESIDENT_TEMPLATES_H
 
+/* The template of a call has the name of its text with this ending. */
+#define RESIDENT_CALL_ENDING "_call"
+
+#define RESIDENT_TEMPLATES_WITH(X, SUFFIX, ending)                                                 \
+    X(REQUEST_TAKEN##SUFFIX, "request_taken" ending, "what")                                       \
+    X(VISIT_AGREED##SUFFIX, "visit_agreed" ending, "what date from until")                         \
+    X(REQUEST_DONE##SUFFIX, "request_done" ending, "what")                                         \
+    X(PLACE_GIVEN##SUFFIX, "place_given" ending, "what date time")                                 \
+    X(PLACE_OFFERED##SUFFIX, "place_offered" ending, "what date time")                             \
+    X(SESSION_MOVED##SUFFIX, "session_moved" ending, "what old date time")                         \
+    X(SESSION_OFF##SUFFIX, "session_off" ending, "what date time")                                 \
+    X(SESSION_HELD##SUFFIX, "session_held" ending, "what date time")                               \
+    X(DATES_CHANGED##SUFFIX, "dates_changed" ending, "what")                                       \
+    X(SESSION_REMINDER##SUFFIX, "session_reminder" ending, "what date time")                       \
+    X(LOAN_DUE##SUFFIX, "loan_due" ending, "what date time")                                       \
+    X(NEUTRAL_NEWS##SUFFIX, "neutral_news" ending, "")
+
+#define RESIDENT_TEXT_LIST(X) RESIDENT_TEMPLATES_WITH(X, , "")
 #define RESIDENT_TEMPLATE_LIST(X)                                                                  \
-    X(REQUEST_TAKEN, "request_taken", "what")                                                      \
-    X(VISIT_AGREED, "visit_agreed", "what date from until")                                        \
-    X(REQUEST_DONE, "request_done", "what")                                                        \
-    X(PLACE_GIVEN, "place_given", "what date time")                                                \
-    X(PLACE_OFFERED, "place_offered", "what date time")                                            \
-    X(SESSION_MOVED, "session_moved", "what old date time")                                        \
-    X(SESSION_OFF, "session_off", "what date time")                                                \
-    X(SESSION_HELD, "session_held", "what date time")                                              \
-    X(SESSION_REMINDER, "session_reminder", "what date time")                                      \
-    X(LOAN_DUE, "loan_due", "what date time")                                                      \
-    X(NEUTRAL_NEWS, "neutral_news", "")
+    RESIDENT_TEXT_LIST(X) RESIDENT_TEMPLATES_WITH(X, _CALL, RESIDENT_CALL_ENDING)
 
 #endif

@@ -1,0 +1,415 @@
+#include "features/resident_texts/news.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/i18n/text.h"
+#include "core/store/internal.h"
+#include "features/lending/content.h"
+
+enum {
+    MORNING_S = 8 * HOUR_S,
+    EVENING_S = 20 * HOUR_S,
+    REMINDER_S = 16 * HOUR_S,      /* on the day before */
+    LAST_REMINDER_S = 19 * HOUR_S, /* of a short loan that is due at night */
+    VALUE_MOST = 6,                /* characters, at Tencent */
+    VALUES_MAX = 4,
+};
+
+static const struct {
+    const char *name, *call_name, *variables;
+} templates[] = {
+#define NEWS_ROW(constant, name, variables) {name, name RESIDENT_CALL_ENDING, variables},
+    RESIDENT_TEXT_LIST(NEWS_ROW)
+#undef NEWS_ROW
+};
+
+struct gathering {
+    struct store *store;
+    const struct catalogue *catalogue;
+    struct arena *arena;
+    instant now;
+    const char *slip;
+    const struct news *first;
+};
+
+/* One ticket of the slip. */
+struct subject {
+    const char *ticket, *station;
+    const char *what; /* "" if a message must not say what it is about */
+    int64_t op;
+};
+
+const char *news_template_name(enum news_kind kind, enum messaging_way way)
+{
+    return way == MESSAGING_CALL ? templates[kind].call_name : templates[kind].name;
+}
+
+bool news_replaces_call(enum news_kind kind)
+{
+    return kind == NEWS_PLACE_GIVEN || kind == NEWS_SESSION_MOVED || kind == NEWS_SESSION_OFF ||
+           kind == NEWS_SESSION_HELD;
+}
+
+instant news_daytime_from(instant at)
+{
+    int32_t second = second_of_instant(at);
+    return second >= MORNING_S && second < EVENING_S
+               ? at
+               : instant_of_day(day_of_instant(at) + (second >= EVENING_S), MORNING_S);
+}
+
+/* ---- wording ---- */
+
+/* The first characters and digits of a name. Without punctuation it cannot look like a link. */
+static const char *shorten(struct arena *arena, const char *name)
+{
+    size_t len = strlen(name), kept = 0, count = 0;
+    char *out = arena_alloc(arena, len + 1);
+    for (size_t at = 0, bytes = 0; at < len && count < VALUE_MOST; at += bytes) {
+        uint32_t point = utf8_next(name + at, len - at, &bytes);
+        if (utf8_is_chinese(point) || (point < 0x80 && isalnum((int)point))) {
+            kept += utf8_put(point, out + kept);
+            count++;
+        }
+    }
+    return out;
+}
+
+static const char *date_words(const struct gathering *g, instant at)
+{
+    return shorten(g->arena, text_date(g->arena, LANG_ZH, at));
+}
+
+static const char *write_variables(struct arena *arena, enum news_kind kind,
+                                   const char *const values[VALUES_MAX])
+{
+    struct buf json = {0};
+    const char *name = templates[kind].variables;
+    buf_putc(&json, '[');
+    for (size_t i = 0; i < VALUES_MAX && *name != '\0'; i++) {
+        size_t len = strcspn(name, " ");
+        buf_printf(&json, "%s[\"%.*s\",", i > 0 ? "," : "", (int)len, name);
+        buf_put_json(&json, values[i]);
+        buf_putc(&json, ']');
+        name += len + (name[len] == ' ');
+    }
+    buf_putc(&json, ']');
+    const char *kept = arena_strdup(arena, json.data);
+    buf_fini(&json);
+    return kept;
+}
+
+/* The template takes as many of the three values as it has variables after "what". */
+static void add_news(struct gathering *g, const struct subject *subject, struct news news,
+                     const char *first, const char *second, const char *third)
+{
+    const char *const values[VALUES_MAX] = {subject->what, first, second, third};
+    if (news.useful_until <= g->now) {
+        return;
+    }
+    news.kind = subject->what[0] != '\0' ? news.kind : NEWS_NEUTRAL_NEWS;
+    news.ticket = subject->ticket;
+    news.station = subject->station;
+    news.envelope_op = subject->op;
+    news.variables_json = write_variables(g->arena, news.kind, values);
+    news.next = g->first;
+    g->first = memcpy(arena_alloc(g->arena, sizeof news), &news, sizeof news);
+}
+
+static const char *make_key(const struct gathering *g, const char *event, const char *ticket,
+                            instant at)
+{
+    return arena_printf(g->arena, NEWS_TOPIC "/%s/%s/%" PRId64, event, ticket, at);
+}
+
+/* ---- requests ---- */
+
+/* When the ticket last had an event of this kind; 0 if it had none. */
+static instant last_event_at(const struct gathering *g, const char *ticket, const char *kind)
+{
+    return db_int(g->store->db, 0,
+                  "SELECT at FROM ticket_event WHERE ticket = ?1 AND kind = ?2"
+                  " ORDER BY turn DESC LIMIT 1",
+                  "ss", ticket, kind);
+}
+
+static void gather_request(struct gathering *g, struct subject subject)
+{
+    struct query *query =
+        db_query(g->store->db,
+                 "SELECT kind, state = 'done', state IN('taken', 'working'), closed_at IS NULL,"
+                 " agreed_at, agreed_until FROM request WHERE op = ?1",
+                 "i", subject.op);
+    if (!query_next(query)) {
+        return;
+    }
+    const struct request_kind *kind = catalogue_find_request(g->catalogue, query_text(query, 0));
+    bool is_done = query_int(query, 1) != 0, is_taken = query_int(query, 2) != 0;
+    bool is_open = query_int(query, 3) != 0;
+    instant from = query_int(query, 4), until = query_int(query, 5);
+    query_end(query);
+    if (kind != NULL && !request_is_discreet(g->catalogue, kind)) {
+        subject.what = shorten(g->arena, kind->name.zh);
+    }
+    instant done_at = last_event_at(g, subject.ticket, "done");
+    instant agreed_at = last_event_at(g, subject.ticket, "agree");
+    instant taken_at = last_event_at(g, subject.ticket, "take");
+    struct news news = {.useful_until = INT64_MAX};
+    if (is_done) {
+        news.kind = NEWS_REQUEST_DONE;
+        news.happened_at = done_at;
+        news.key = make_key(g, "done", subject.ticket, done_at);
+    } else if (is_open && from != 0 && subject.what[0] != '\0') {
+        /* The page of a confidential request hides the visit, so a text could point to nothing. */
+        news.kind = NEWS_VISIT_AGREED;
+        news.happened_at = agreed_at;
+        news.useful_until = until;
+        news.key = make_key(g, "agreed", subject.ticket, agreed_at);
+    } else if (is_taken && agreed_at == 0 && done_at == 0) {
+        /* A colleague who takes it over is no news. */
+        news.kind = NEWS_REQUEST_TAKEN;
+        news.happened_at = taken_at;
+        news.key = make_key(g, "taken", subject.ticket, 0);
+    }
+    if (news.happened_at != 0) {
+        add_news(g, &subject, news, date_words(g, from), text_clock(g->arena, from),
+                 text_clock(g->arena, until));
+    }
+}
+
+/* ---- bookings ---- */
+
+/* Of table ticket_event as e: what the station did to a booking. */
+#define IS_CHANGE "e.kind IN('moved', 'called_off', 'held', 'promoted')"
+
+struct booked {
+    struct subject subject;
+    instant created_at, starts_at, ends_at;
+    instant comes_at; /* the start, or the resident's own turn */
+    bool has_place, is_waiting, is_called_off, is_offered;
+    instant changed_at; /* 0 if nothing changed, or if the resident has acted on it since */
+    bool is_held;       /* the last change took a cancellation back */
+    instant told_at, told_about; /* when they last heard, and which start; 0: it was called off */
+};
+
+static void read_history(const struct gathering *g, struct booked *b)
+{
+    struct query *query = db_query(g->store->db,
+                                   "SELECT e.at, e.kind FROM ticket_event e WHERE e.ticket = ?1"
+                                   " AND (" IS_CHANGE " OR e.kind IN('rebook', 'accept'))"
+                                   " ORDER BY e.turn DESC LIMIT 1",
+                                   "s", b->subject.ticket);
+    if (query_next(query)) {
+        const char *kind = query_text(query, 1);
+        bool has_acted = str_equal(kind, "rebook") || str_equal(kind, "accept");
+        b->changed_at = has_acted ? 0 : query_int(query, 0);
+        b->is_held = str_equal(kind, "held");
+        query_end(query);
+    }
+    query =
+        db_query(g->store->db, "SELECT at, about FROM told WHERE ticket = ?1 AND result = 'told'",
+                 "s", b->subject.ticket);
+    if (query_next(query)) {
+        b->told_at = query_int(query, 0);
+        b->told_about = query_int(query, 1);
+        query_end(query);
+    }
+}
+
+/* The start that the slip shows. */
+static instant read_printed_start(const struct gathering *g, const struct booked *b)
+{
+    instant at = 0;
+    struct query *query = db_query(
+        g->store->db,
+        "SELECT detail FROM staff_item WHERE kind = 'changed' AND ref = ?1 ORDER BY n LIMIT 1", "s",
+        b->subject.ticket);
+    bool is_read = query_next(query) && minute_read(query_text(query, 0), &at);
+    query_end(query);
+    return is_read ? at : b->starts_at;
+}
+
+/* Whether a message about an earlier change may have reached the resident. */
+static bool may_have_heard(const struct gathering *g, const struct booked *b)
+{
+    return db_int(g->store->db, 0,
+                  "SELECT 1 FROM notification WHERE topic = ?1 AND ref = ?2 AND happened_at < ?3"
+                  " AND state IN('sending', 'sent', 'unknown') AND key LIKE '%/change/%' LIMIT 1",
+                  "ssi", NEWS_TOPIC, g->slip, b->changed_at) != 0;
+}
+
+static bool has_unheard_place(const struct gathering *g, const struct booked *b)
+{
+    const char *ticket = b->subject.ticket;
+    instant promoted_at = last_event_at(g, ticket, "promoted");
+    return b->has_place && promoted_at > b->told_at &&
+           promoted_at > last_event_at(g, ticket, "accept") &&
+           promoted_at > last_event_at(g, ticket, "rebook");
+}
+
+/* This counts what happened, not what is still open, so the answer does not change later. */
+static bool has_changed_with_others(const struct gathering *g, const struct booked *b)
+{
+    return db_int(g->store->db, 0,
+                  "SELECT count(DISTINCT e.ticket) FROM ticket t JOIN ticket_event e"
+                  " ON e.ticket = t.number WHERE t.op IN " SLIP_OPS_SQL " AND e.at = ?2"
+                  " AND " IS_CHANGE,
+                  "si", g->slip, b->changed_at) > 1;
+}
+
+static void gather_change(struct gathering *g, const struct booked *b)
+{
+    instant about = b->is_called_off ? 0 : b->starts_at;
+    if (b->changed_at == 0 || (b->told_at >= b->changed_at && b->told_about == about)) {
+        return;
+    }
+    instant printed = read_printed_start(g, b);
+    instant known = b->told_about != 0 ? b->told_about : printed;
+    instant shown = b->comes_at;
+    struct news news = {.key = make_key(g, "change", g->slip, b->changed_at),
+                        .happened_at = b->changed_at,
+                        .useful_until = b->ends_at};
+    if (b->is_called_off) {
+        news.kind = NEWS_SESSION_OFF;
+        shown = known;
+    } else if (b->is_offered || has_unheard_place(g, b)) {
+        news.kind = b->is_offered ? NEWS_PLACE_OFFERED : NEWS_PLACE_GIVEN;
+    } else if (printed != b->starts_at && !b->is_held) {
+        news.kind = NEWS_SESSION_MOVED;
+    } else if (printed != b->starts_at || (b->told_at != 0 && b->told_about != about) ||
+               may_have_heard(g, b)) {
+        news.kind = NEWS_SESSION_HELD;
+    } else {
+        return; /* It takes place as the slip says, and nobody has said otherwise. */
+    }
+    if (has_changed_with_others(g, b)) {
+        news.kind = NEWS_DATES_CHANGED;
+    }
+    const char *date = date_words(g, shown), *time = text_clock(g->arena, shown);
+    if (news.kind == NEWS_SESSION_MOVED) {
+        add_news(g, &b->subject, news, date_words(g, known), date, time);
+    } else {
+        add_news(g, &b->subject, news, date, time, "");
+    }
+}
+
+/* A resident who booked, or heard of a change, on the day before needs no reminder. */
+static void gather_reminder(struct gathering *g, const struct booked *b)
+{
+    day_number eve = day_of_instant(b->starts_at) - 1;
+    if (b->has_place && !b->is_offered && day_of_instant(b->created_at) < eve &&
+        b->changed_at < instant_of_day(eve, 0)) {
+        add_news(g, &b->subject,
+                 (struct news){.kind = NEWS_SESSION_REMINDER,
+                               .key = make_key(g, "reminder", b->subject.ticket, b->starts_at),
+                               .happened_at = instant_of_day(eve, REMINDER_S),
+                               .useful_until = b->comes_at},
+                 date_words(g, b->comes_at), text_clock(g->arena, b->comes_at), "");
+    }
+}
+
+static void gather_booking(struct gathering *g, struct subject subject)
+{
+    struct query *query = db_query(
+        g->store->db,
+        "SELECT b.programme, b.created_at, b.starts_at, b.ends_at, b.turn_s, b.state = 'booked',"
+        " b.state IN('waiting', 'provisional'), " BOOKING_IS_CALLED_OFF ", b.is_offered"
+        " FROM booking b WHERE b.op = ?1",
+        "i", subject.op);
+    if (!query_next(query)) {
+        return;
+    }
+    const struct series *series = catalogue_find_bookable(g->catalogue, query_text(query, 0));
+    struct booked b = {.subject = subject,
+                       .created_at = query_int(query, 1),
+                       .starts_at = query_int(query, 2),
+                       .ends_at = query_int(query, 3),
+                       .has_place = query_int(query, 5) != 0,
+                       .is_waiting = query_int(query, 6) != 0,
+                       .is_called_off = query_int(query, 7) != 0,
+                       .is_offered = query_int(query, 8) != 0};
+    b.comes_at = b.starts_at + (query_int(query, 4) > 0 ? query_int(query, 4) : 0);
+    query_end(query);
+    if (!b.has_place && !b.is_waiting && !b.is_called_off) {
+        return;
+    }
+    if (series != NULL) {
+        b.subject.station = series->station[0] != '\0' ? series->station : subject.station;
+        b.subject.what = series->is_confidential ? "" : shorten(g->arena, series->name.zh);
+    }
+    read_history(g, &b);
+    gather_change(g, &b);
+    gather_reminder(g, &b);
+}
+
+/* ---- loans ---- */
+
+static instant loan_reminder_at(instant lent_at, instant due_at)
+{
+    day_number eve = day_of_instant(due_at - 1) - 1;
+    if (day_of_instant(lent_at) < eve) {
+        return instant_of_day(eve, REMINDER_S);
+    }
+    instant at = due_at - HOUR_S;
+    return news_daytime_from(at) == at
+               ? at
+               : instant_of_day(day_of_instant(news_daytime_from(at)) - 1, LAST_REMINDER_S);
+}
+
+/* Only an item with a code has a borrower: nobody knows whose umbrella is still out. */
+static void gather_loan(struct gathering *g, struct subject subject)
+{
+    enum { FRESH_LOAN_S = 30 * MINUTE_S };
+    struct query *query = db_query(g->store->db,
+                                   "SELECT item, lent_at, due_at FROM loan WHERE op = ?1"
+                                   " AND returned_at IS NULL AND is_lost = 0 AND thing <> ''",
+                                   "i", subject.op);
+    if (!query_next(query)) {
+        return;
+    }
+    const struct lendable *item = catalogue_find_lendable(g->catalogue, query_text(query, 0));
+    instant lent_at = query_int(query, 1), due_at = query_int(query, 2);
+    query_end(query);
+    instant at = loan_reminder_at(lent_at, due_at);
+    subject.what = item != NULL ? shorten(g->arena, item->article.name.zh) : "";
+    if (at >= lent_at + FRESH_LOAN_S) {
+        add_news(g, &subject,
+                 (struct news){.kind = NEWS_LOAN_DUE,
+                               .key = make_key(g, "loan", subject.ticket, due_at),
+                               .happened_at = at,
+                               .useful_until = due_at},
+                 date_words(g, due_at - 1),
+                 second_of_instant(due_at) == 0 ? "24:00" : text_clock(g->arena, due_at), "");
+    }
+}
+
+const struct news *news_list(struct store *store, const char *slip, instant now,
+                             struct arena *arena)
+{
+    struct gathering g = {store, store_catalogue_locked(store), arena, now, slip, NULL};
+    if (g.catalogue == NULL) {
+        return NULL;
+    }
+    struct query *query = db_query(store->db,
+                                   "SELECT t.op, t.number, coalesce(k.station, '') FROM ticket t"
+                                   " JOIN envelope e ON e.op = t.op"
+                                   " LEFT JOIN kiosk k ON k.id = t.kiosk"
+                                   " WHERE t.op IN " SLIP_OPS_SQL " AND e.contact IS NOT NULL"
+                                   " ORDER BY t.op",
+                                   "s", slip);
+    while (query_next(query)) {
+        struct subject subject = {.op = query_int(query, 0),
+                                  .ticket = arena_strdup(arena, query_text(query, 1)),
+                                  .station = arena_strdup(arena, query_text(query, 2)),
+                                  .what = ""};
+        gather_request(&g, subject);
+        gather_booking(&g, subject);
+        gather_loan(&g, subject);
+    }
+    return g.first;
+}

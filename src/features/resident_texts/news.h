@@ -1,0 +1,39 @@
+/* What the holder of a slip has to hear. News is computed from the present state of the slip's
+ * tickets, so the same function says what to queue and whether a queued message is still true. */
+#ifndef FEATURES_RESIDENT_TEXTS_NEWS_H
+#define FEATURES_RESIDENT_TEXTS_NEWS_H
+
+#include "core/store/store.h"
+#include "features/notifications/resident_templates.h"
+#include "lib/messaging/messaging.h"
+
+/* The topic of these messages in the outbox. Their ref is the number on the slip. */
+#define NEWS_TOPIC "resident"
+
+enum news_kind {
+#define NEWS_ENUM(constant, name, variables) NEWS_##constant,
+    RESIDENT_TEXT_LIST(NEWS_ENUM)
+#undef NEWS_ENUM
+};
+
+struct news {
+    enum news_kind kind;
+    const char *key; /* names the event, and is the same after a restore */
+    const char *ticket, *station;
+    const char *variables_json;
+    int64_t envelope_op;
+    instant happened_at; /* in the future for a reminder that is not due yet */
+    instant useful_until;
+    const struct news *next;
+};
+
+/* The news of a slip, in the arena; NULL if there is none. A slip without a phone has none. */
+const struct news *news_list(struct store *store, const char *slip, instant now,
+                             struct arena *arena);
+const char *news_template_name(enum news_kind kind, enum messaging_way way);
+/* Whether the text says all that staff would say on the phone. */
+bool news_replaces_call(enum news_kind kind);
+/* `at` itself by day, and the next morning at night. */
+instant news_daytime_from(instant at);
+
+#endif

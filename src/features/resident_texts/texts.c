@@ -1,0 +1,240 @@
+/* Texts and calls to residents. Whatever touches a ticket makes a job for its slip due. The job
+ * queues the slip's news, ticks off what was delivered, and sets itself for the next reminder. */
+#include "base/str.h"
+#include "core/domain/phone.h"
+#include "core/store/internal.h"
+#include "features/notifications/notification.h"
+#include "features/notifications/review.h"
+#include "features/notifications/sealed.h"
+#include "features/resident_texts/news.h"
+
+#define DUE_SLIP "resident_text"
+#define DUE_EVERY_SLIP "resident_texts"
+
+/* News is stale at this time of the day after it could first have been sent. */
+enum { STALE_S = 10 * HOUR_S };
+
+static bool has_provider(struct store *store)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM channel_template WHERE channel > '' LIMIT 1", "") !=
+           0;
+}
+
+static void delete_job(struct store *store, const struct due_row *due)
+{
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+}
+
+/* ---- the job of a slip ---- */
+
+static void queue(struct store *store, const char *slip, const struct news *news, instant now)
+{
+    instant stale_at =
+        instant_of_day(day_of_instant(news_daytime_from(news->happened_at)) + 1, STALE_S);
+    struct notification message = {
+        .key = news->key,
+        .station = news->station,
+        .topic = NEWS_TOPIC,
+        .ref = slip,
+        .priority = NOTIFICATION_RESIDENT,
+        .way = MESSAGING_TEXT,
+        .envelope_op = news->envelope_op,
+        .template_name = news_template_name(news->kind, MESSAGING_TEXT),
+        .variables_json = news->variables_json,
+        .happened_at = news->happened_at,
+        .not_before = news_daytime_from(now),
+        .expires_at = stale_at < news->useful_until ? stale_at : news->useful_until};
+    if (message.not_before < message.expires_at && notification_add(store, &message, now) == 0) {
+        message.way = MESSAGING_CALL; /* The station may have registered only calls. */
+        message.template_name = news_template_name(news->kind, MESSAGING_CALL);
+        (void)notification_add(store, &message, now);
+    }
+}
+
+/* A call does not count, because the provider does not say whether anybody answered it. */
+static void tick_off(struct store *store, const struct news *news, instant now)
+{
+    if (news_replaces_call(news->kind) &&
+        db_int(store->db, 0,
+               "SELECT 1 FROM notification WHERE key = ?1 AND state = 'sent'"
+               " AND template = ?2 AND variables = ?3",
+               "sss", news->key, news_template_name(news->kind, MESSAGING_TEXT),
+               news->variables_json) != 0) {
+        struct buf body = {0};
+        buf_puts(&body, "{\"by\":\"hub\",\"note\":\"told\"");
+        put_text(&body, "ticket", news->ticket);
+        buf_putc(&body, '}');
+        due_submit(store, OP_TELL, news->ticket, news->happened_at, body.data, now);
+        buf_fini(&body);
+    }
+}
+
+/* Queues the news that happened after `since`, and sets the job for what is still to come. */
+static void attend_slip(struct store *store, const char *slip, instant since, instant now)
+{
+    struct arena arena = {0};
+    instant next = 0;
+    for (const struct news *news = news_list(store, slip, now, &arena); news != NULL;
+         news = news->next) {
+        if (news->happened_at > now) {
+            next = next == 0 || news->happened_at < next ? news->happened_at : next;
+        } else if (news->happened_at > since) {
+            queue(store, slip, news, now);
+            tick_off(store, news, now);
+        }
+    }
+    arena_fini(&arena);
+    if (next != 0) {
+        db_run(store->db,
+               "INSERT INTO due(kind, key, at) VALUES(?1, ?2, ?3) ON CONFLICT(kind, key)"
+               " DO UPDATE SET at = excluded.at WHERE excluded.at < due.at",
+               "ssi", DUE_SLIP, slip, next);
+    }
+}
+
+static void run_slip(struct store *store, const struct due_row *due, instant now)
+{
+    delete_job(store, due);
+    if (has_provider(store)) {
+        attend_slip(store, due->key, 0, now);
+    }
+}
+
+/* Bookings and loans from before the provider was added get their reminders too. */
+static void run_every_slip(struct store *store, const struct due_row *due, instant now)
+{
+    delete_job(store, due);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT t.lead FROM booking b JOIN ticket t ON t.op = b.op WHERE b.ends_at > ?1"
+                 " AND b.state = 'booked' UNION SELECT ticket FROM loan WHERE returned_at IS NULL"
+                 " AND station IN (SELECT station FROM kiosk) AND due_at > ?1",
+                 "i", now);
+    while (query_next(query)) {
+        attend_slip(store, query_text(query, 0), now, now);
+    }
+}
+
+/* ---- hooks ---- */
+
+static void wake_slip_of(struct application *a, const char *ticket)
+{
+    struct query *query =
+        db_query(a->store->db, "SELECT lead FROM ticket WHERE number = ?1 LIMIT 1", "s", ticket);
+    if (query_next(query)) {
+        due_set(a->store, DUE_SLIP, query_text(query, 0), a->context->arrived_at);
+        query_end(query);
+    }
+}
+
+static void heard(struct application *a)
+{
+    if ((a->body.ticket[0] == '\0' && a->body.session[0] == '\0') || !has_provider(a->store)) {
+        return;
+    }
+    wake_slip_of(a, a->body.ticket);
+    for (int32_t i = 0; i < a->verdict.promoted_count; i++) {
+        wake_slip_of(a, a->verdict.promoted[i]);
+    }
+    if (a->kind == OP_CHANGE) {
+        struct query *query = db_query(
+            a->store->db,
+            "SELECT ticket FROM booking WHERE op IN (SELECT op FROM booking"
+            " WHERE session = ?1 UNION ALL SELECT op FROM booking_slot WHERE session = ?1)",
+            "s", a->body.session);
+        while (query_next(query)) {
+            wake_slip_of(a, query_text(query, 0));
+        }
+    }
+}
+
+static void notified(struct store *store, const char *topic, const char *ref, instant now)
+{
+    if (str_equal(topic, NEWS_TOPIC)) {
+        due_set(store, DUE_SLIP, ref, now);
+    }
+}
+
+static void channels_changed(struct store *store, instant now)
+{
+    if (has_provider(store)) {
+        due_set(store, DUE_EVERY_SLIP, "", now);
+    }
+}
+
+/* ---- the last look before sending ---- */
+
+static bool is_still_true(struct store *store, const struct message_review *review)
+{
+    for (const struct news *news = news_list(store, review->ref, review->now, review->arena);
+         news != NULL; news = news->next) {
+        if (str_equal(news->key, review->key) &&
+            str_equal(news_template_name(news->kind, review->way), review->template_name) &&
+            str_equal(news->variables_json, review->variables_json)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Why this resident gets no such message, or NULL. `choice` is the envelope's "notify". */
+static const char *find_obstacle(const struct message_review *review, const char *choice,
+                                 const char *dialled)
+{
+    bool is_mobile = phone_is_mobile(dialled);
+    bool is_neutral =
+        str_equal(review->template_name, news_template_name(NEWS_NEUTRAL_NEWS, review->way));
+    if (str_equal(choice, "text")) {
+        return is_mobile && review->way == MESSAGING_TEXT ? NULL : "cannot_hear";
+    }
+    if (str_equal(choice, "family") && is_neutral) {
+        return "confidential";
+    }
+    if (choice[0] != '\0' && !str_equal(choice, "family")) {
+        return "other_way"; /* a neighbour, or a way that a later kiosk offers */
+    }
+    /* The providers reach neither other countries nor a landline without its area code. */
+    return is_mobile || (dialled[0] == '0' && dialled[1] != '0') ? NULL : "not_dialable";
+}
+
+static void review_way(struct store *store, struct message_review *review)
+{
+    static const char *const names[] = {"phone", "notify"};
+    const char *values[2] = {"", ""};
+    char *dialled = arena_alloc(review->arena, PHONE_SIZE);
+    if (sealed_read(store, review->keys, review->envelope_op, names, 2, review->arena, values) !=
+        SEALED_OPENED) {
+        return; /* The outbox finds the same, and waits for the envelope or gives up. */
+    }
+    review->has_decrypted = true;
+    review->code =
+        phone_dial(values[0], dialled) ? find_obstacle(review, values[1], dialled) : "no_number";
+    if (review->code != NULL) {
+        review->action = REVIEW_FAIL;
+    } else if (review->way == MESSAGING_TEXT && !phone_is_mobile(dialled)) {
+        review->action = REVIEW_CALL;
+    }
+}
+
+static void review_message(struct store *store, struct message_review *review)
+{
+    if (!str_equal(review->topic, NEWS_TOPIC)) {
+        return;
+    }
+    review->until = news_daytime_from(review->now);
+    if (!is_still_true(store, review)) {
+        review->action = REVIEW_WITHDRAW;
+        review->code = "outdated";
+    } else if (review->until > review->now) {
+        review->action = REVIEW_WAIT;
+    } else {
+        review_way(store, review);
+    }
+}
+
+static const struct due_kind due[] = {{DUE_SLIP, run_slip}, {DUE_EVERY_SLIP, run_every_slip}, {0}};
+const struct mechanism mechanism_resident_texts = {.due = due,
+                                                   .heard = heard,
+                                                   .notified = notified,
+                                                   .channels_changed = channels_changed,
+                                                   .review_message = review_message};

@@ -1,0 +1,505 @@
+/* What residents are sent, with a virtual clock and a provider whose answers the test makes up.
+ * The clock begins on Tuesday 24 November at 9:00, and every session starts at 10:00. */
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/domain/number.h"
+#include "core/staff/envelope.h"
+#include "core/store/internal.h"
+#include "features/booking/guest.h"
+#include "features/notifications/channel.h"
+#include "features/notifications/notification.h"
+#include "features/notifications/templates.h"
+#include "support/check.h"
+#include "support/hire.h"
+
+#define MOBILE "13800000001"
+#define LANDLINE "02885550101"
+#define YOGA "yoga.2026-11-27"
+#define REQUEST(id, more)                                                                          \
+    ",[\"request\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"fields\":[],"              \
+    "\"urgencies\":[{\"id\":\"u\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":2}}],"       \
+    "\"contact\":{\"phone\":\"optional\"}," more "}]"
+#define LENDABLE(id, more)                                                                         \
+    ",[\"lendable\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"group\":\"" id "\","      \
+    "\"name\":\"轮椅\",\"count\":4,\"contact\":{\"phone\":\"required\"}," more "}]"
+
+enum { TEXTS = 1, CALLS = 2, DELIVERIES_MAX = 8, TEMPLATES_MAX = 64 };
+
+struct stage {
+    struct world world;
+    struct store *store;
+    struct arena arena;
+    int64_t revision;
+    uint32_t tickets;
+};
+
+static const char *series(struct stage *s, const char *id, const char *starts, const char *more)
+{
+    return arena_printf(
+        &s->arena,
+        ",[\"series\",\"%s\",{\"id\":\"%s\",\"station\":\"demo\",\"capacity\":1,"
+        "\"repeat\":{\"every\":\"day\"},\"starts\":\"%s\",\"ends\":\"18:00\",\"opens_days\":14,"
+        "\"party_max\":1,\"waiting_max\":6,\"contact\":{\"phone\":\"optional\"},%s}]",
+        id, id, starts, more);
+}
+
+static void publish(struct stage *s, const char *starts)
+{
+    const char *const parts[] = {
+        series(s, "yoga", starts, "\"name\":\"微课堂：防诈骗入门\""),
+        series(s, "asked", starts, "\"name\":\"书法\",\"answer_hours\":4"),
+        series(s, "talk", starts, "\"name\":\"心理\",\"confidential\":true,\"shown\":\"S\""),
+        REQUEST("repair", "\"name\":\"报修\""),
+        REQUEST("harm", "\"name\":\"家暴\",\"confidential\":true,\"shown\":\"约个时间\""),
+        REQUEST("meet", "\"name\":\"约个时间\""),
+        LENDABLE("chair", "\"lent\":\"scanned\",\"days\":3"),
+        LENDABLE("bank", "\"lent\":\"scanned\",\"hours\":4")};
+    const char *rows = "";
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        rows = arena_printf(&s->arena, "%s%s", rows, parts[i]);
+    }
+    s->world.clock.wall++;
+    fixture_publish_changed(s->store, ++s->revision, NULL, NULL, rows);
+    world_hub_time(&s->world);
+}
+
+static void add_provider(struct stage *s, int ways)
+{
+    struct channel_template chosen[TEMPLATES_MAX];
+    const struct message_template *template = NULL;
+    struct verdict verdict;
+    struct channel_setup setup = {.id = "sms",
+                                  .account = {.kind = MESSAGING_ALIYUN,
+                                              .url = "http://127.0.0.1/",
+                                              .key_id = "id",
+                                              .secret = "secret",
+                                              .sign_name = "sign"},
+                                  .templates = chosen};
+    for (size_t i = 0; i < TEMPLATES_MAX && (template = template_at(i)) != NULL; i++) {
+        enum messaging_way way = template_way(template);
+        if ((ways & (way == MESSAGING_TEXT ? TEXTS : CALLS)) != 0) {
+            chosen[setup.templates_len++] =
+                (struct channel_template){way, template->name, template->name};
+        }
+    }
+    CHECK_INT(channel_add(s->store, &setup, &verdict), OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+}
+
+static void start(struct stage *s, int ways)
+{
+    struct clerk clerk;
+    *s = (struct stage){.revision = 1};
+    world_start(&s->world, 1);
+    s->store = s->world.hub.store;
+    hire_alone(&s->world, "wang", MEMBER_HEAD, "demo", &clerk);
+    publish(s, "10:00");
+    if (ways != 0) {
+        add_provider(s, ways);
+    }
+}
+
+static void stop(struct stage *s)
+{
+    world_stop(&s->world);
+    arena_fini(&s->arena);
+}
+
+static instant at(int days, int hour)
+{
+    return instant_of_day(day_of_instant(TEST_NOW) + days, hour * HOUR_S);
+}
+
+/* ---- ops ---- */
+
+static void submit(struct stage *s, enum op_kind kind, const char *body,
+                   const struct envelope *envelope)
+{
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = ++s->world.clock.wall,
+                                    .by_staff = !op_is_of_kiosks(s->store, kind),
+                                    .proof = PROOF_GENUINE};
+    bool is_at_kiosk = envelope != NULL || kind == OP_RETURN;
+    struct store *store = is_at_kiosk ? s->world.kiosks[0].store : s->store;
+    if (is_at_kiosk) {
+        world_settle(&s->world);
+    }
+    CHECK_INT(store_submit(store, kind, body, envelope, &context, NULL, &verdict), OK);
+    CHECK_STR(verdict.code == VERDICT_REFUSED || verdict.code == VERDICT_PARKED
+                  ? reason_word(verdict.reason)
+                  : "",
+              "");
+    if (is_at_kiosk) {
+        world_settle(&s->world);
+    }
+    world_hub_time(&s->world);
+}
+
+/* A visitor at the kiosk gets a ticket. `choice` is how they want to be notified. */
+static const char *visit(struct stage *s, enum op_kind kind, const char *members, const char *phone,
+                         const char *choice)
+{
+    struct buf personal = {0};
+    struct envelope envelope = {0};
+    unsigned char *box = NULL;
+    char *ticket = arena_alloc(&s->arena, TICKET_SIZE);
+    number_make(1, ++s->tickets, ticket);
+    buf_printf(&personal, "{\"phone\":\"%s\",\"notify\":\"%s\"}", phone, choice);
+    CHECK_INT(envelope_seal(s->store, &s->world.hub.env, &contact_cost_least, &personal, phone,
+                            &box, &envelope),
+              OK);
+    envelope.erase_days = 30;
+    submit(s, kind, arena_printf(&s->arena, "{\"ticket\":\"%s\",%s}", ticket, members), &envelope);
+    free(box);
+    buf_fini(&personal);
+    return ticket;
+}
+
+static const char *book(struct stage *s, const char *session, const char *phone, const char *choice)
+{
+    return visit(
+        s, OP_BOOK,
+        arena_printf(&s->arena, "\"session\":\"%s\",\"seats\":1,\"pool\":\"hub\"", session), phone,
+        choice);
+}
+
+static const char *request(struct stage *s, const char *kind, const char *phone, const char *choice)
+{
+    return visit(
+        s, OP_FILE,
+        arena_printf(&s->arena, "\"request\":\"%s\",\"urgency\":\"u\",\"fields\":{}", kind), phone,
+        choice);
+}
+
+static void act(struct stage *s, enum op_kind kind, const char *ticket, const char *more)
+{
+    submit(s, kind, arena_printf(&s->arena, "{\"ticket\":\"%s\",\"by\":\"wang\"%s}", ticket, more),
+           NULL);
+}
+
+static void set_session(struct stage *s, enum op_kind kind, const char *session)
+{
+    submit(s, kind,
+           arena_printf(&s->arena, "{\"session\":\"%s\",\"by\":\"wang\",\"note\":\"x\"}", session),
+           NULL);
+}
+
+/* ---- what goes out ---- */
+
+/* Sends what is due, gives each message this outcome, and describes them one to a line. */
+static const char *send_as(struct stage *s, enum messaging_outcome outcome)
+{
+    struct delivery out[DELIVERIES_MAX];
+    const char *said = "";
+    world_hub_time(&s->world);
+    instant now = s->world.clock.wall;
+    size_t n =
+        notification_claim(s->store, &s->world.hub.keys, &s->arena, now, out, DELIVERIES_MAX);
+    for (size_t i = 0; i < n; i++) {
+        const struct messaging_message *message = &out[i].message;
+        said =
+            arena_printf(&s->arena, "%s%s%s %s %s", said, i > 0 ? "\n" : "",
+                         notification_way_name(message->way), message->phone, message->template_id);
+        for (size_t k = 0; k < message->variables_len; k++) {
+            CHECK(utf8_count(message->variables[k].value) <= 6);
+            said = arena_printf(&s->arena, "%s %s", said, message->variables[k].value);
+        }
+        notification_settle(s->store, out[i].row, &(struct messaging_result){.outcome = outcome},
+                            now);
+    }
+    world_hub_time(&s->world);
+    return said;
+}
+
+static const char *send_now(struct stage *s)
+{
+    return send_as(s, MESSAGING_SENT);
+}
+
+static const char *send_at(struct stage *s, instant when)
+{
+    s->world.clock.wall = when;
+    return send_now(s);
+}
+
+static size_t to_phone(struct stage *s)
+{
+    struct concerned_row rows[DELIVERIES_MAX];
+    return guest_concerned(s->store, "demo", s->world.clock.wall, rows, DELIVERIES_MAX);
+}
+
+static int64_t queued_ever(struct stage *s)
+{
+    return world_int(s->store, "SELECT count(*) FROM notification");
+}
+
+/* ---- requests ---- */
+
+static void test_a_request_from_taken_to_done(struct stage *s)
+{
+    const char *ticket = request(s, "repair", MOBILE, "");
+    CHECK_STR(send_now(s), "");
+    act(s, OP_TAKE, ticket, "");
+    CHECK_STR(send_now(s), "text " MOBILE " request_taken 报修");
+    CHECK_INT(world_int(s->store, "SELECT count(*) FROM op WHERE kind = 'read'"), 1);
+    act(s, OP_WORK, ticket, "");
+    CHECK_STR(send_now(s), "");
+    act(s, OP_AGREE, ticket,
+        arena_printf(&s->arena, ",\"number\":%lld,\"until\":%lld,\"word\":\"1234\"",
+                     (long long)at(1, 14), (long long)at(1, 16)));
+    CHECK_STR(send_now(s), "text " MOBILE " visit_agreed 报修 11月25日 14:00 16:00");
+    act(s, OP_DONE, ticket, ",\"note\":\"ok\"");
+    CHECK_STR(send_now(s), "text " MOBILE " request_done 报修");
+    CHECK(world_holds(&s->world)); /* It rebuilds the tables. */
+    CHECK_STR(send_now(s), "");
+}
+
+static void test_only_the_latest_step_is_sent_in_the_morning(struct stage *s)
+{
+    const char *ticket = request(s, "repair", MOBILE, "");
+    s->world.clock.wall = at(0, 21);
+    act(s, OP_TAKE, ticket, "");
+    act(s, OP_DONE, ticket, ",\"note\":\"ok\"");
+    CHECK_STR(send_at(s, at(1, 8) - 1), "");
+    CHECK_STR(send_at(s, at(1, 8)), "text " MOBILE " request_done 报修");
+}
+
+static void test_a_retry_waits_for_the_morning(struct stage *s)
+{
+    const char *ticket = request(s, "repair", MOBILE, "");
+    s->world.clock.wall = at(0, 20) - 3;
+    act(s, OP_TAKE, ticket, "");
+    CHECK_STR(send_as(s, MESSAGING_RETRY), "text " MOBILE " request_taken 报修");
+    CHECK_STR(send_at(s, at(0, 21)), "");
+    CHECK_STR(send_at(s, at(1, 8)), "text " MOBILE " request_taken 报修");
+}
+
+static const char *take_and_send(struct stage *s, const char *kind, const char *phone,
+                                 const char *choice)
+{
+    s->world.clock.wall += 3L * MINUTE_S;
+    const char *ticket = request(s, kind, phone, choice);
+    act(s, OP_TAKE, ticket, "");
+    const char *said = send_now(s);
+    act(s, OP_REFUSE, ticket, ",\"note\":\"no\"");
+    return said;
+}
+
+static void test_each_way_of_being_notified(struct stage *s)
+{
+    CHECK_STR(take_and_send(s, "repair", LANDLINE, ""),
+              "call " LANDLINE " request_taken_call 报修");
+    CHECK_STR(take_and_send(s, "repair", MOBILE, "text"), "text " MOBILE " request_taken 报修");
+    CHECK_STR(take_and_send(s, "repair", MOBILE, "family"), "text " MOBILE " request_taken 报修");
+    CHECK_STR(take_and_send(s, "harm", MOBILE, ""), "text " MOBILE " neutral_news");
+    CHECK_STR(take_and_send(s, "meet", MOBILE, ""), "text " MOBILE " neutral_news");
+    CHECK_STR(take_and_send(s, "harm", MOBILE, "family"), "");
+    CHECK_STR(take_and_send(s, "repair", LANDLINE, "text"), "");
+    CHECK_STR(take_and_send(s, "repair", MOBILE, "neighbour"), "");
+    CHECK_STR(take_and_send(s, "repair", "85550101", ""), "");
+    CHECK_STR(take_and_send(s, "repair", "0014155550101", ""), "");
+    int64_t before = queued_ever(s);
+    CHECK_STR(take_and_send(s, "repair", "", "neighbour"), "");
+    CHECK_INT(queued_ever(s), before);
+}
+
+static void test_with_calls_alone(struct stage *s)
+{
+    CHECK_STR(take_and_send(s, "repair", MOBILE, ""), "call " MOBILE " request_taken_call 报修");
+    CHECK_STR(take_and_send(s, "repair", MOBILE, "text"), "");
+}
+
+static void test_with_texts_alone(struct stage *s)
+{
+    CHECK_STR(take_and_send(s, "repair", LANDLINE, ""), "");
+    CHECK_INT(world_int(s->store, "SELECT count(*) FROM notification WHERE state = 'failed'"), 1);
+}
+
+static void test_a_kiosk_that_was_offline_sends_no_old_news(struct stage *s)
+{
+    struct clerk clerk;
+    struct verdict there;
+    const char *ticket = request(s, "repair", MOBILE, "");
+    hire(&s->world, "li", MEMBER_HEAD, "demo", &clerk);
+    struct op_id op = work_there(&s->world, &clerk, OP_TAKE, ticket, "", &there);
+    s->world.clock.wall = at(1, 11);
+    s->world.clock.mono_ms += (at(1, 11) - TEST_NOW) * 1000;
+    world_settle(&s->world);
+    CHECK_INT(work_verdict(&s->world, &op).code, VERDICT_ACCEPTED);
+    CHECK_STR(send_now(s), "");
+    CHECK_INT(queued_ever(s), 0);
+}
+
+/* ---- bookings ---- */
+
+static void test_delivered_texts_are_ticked_off(struct stage *s)
+{
+    book(s, YOGA, MOBILE, "");
+    publish(s, "15:00");
+    CHECK_INT(to_phone(s), 1);
+    CHECK_STR(send_now(s), "text " MOBILE " session_moved 微课堂防诈骗 11月27日 11月27日 15:00");
+    CHECK_INT(to_phone(s), 0);
+    set_session(s, OP_SESSION_OFF, YOGA);
+    CHECK_INT(to_phone(s), 1);
+    CHECK_STR(send_now(s), "text " MOBILE " session_off 微课堂防诈骗 11月27日 15:00");
+    CHECK_INT(to_phone(s), 0);
+    set_session(s, OP_SESSION_ON, YOGA);
+    CHECK_STR(send_now(s), "text " MOBILE " session_held 微课堂防诈骗 11月27日 15:00");
+    CHECK_INT(to_phone(s), 0);
+    CHECK_STR(send_now(s), "");
+}
+
+static void test_everybody_else_stays_on_the_list(struct stage *s)
+{
+    const enum messaging_outcome outcomes[] = {MESSAGING_UNKNOWN, MESSAGING_REJECTED};
+    const char *const sessions[] = {YOGA, "yoga.2026-11-28"};
+    for (size_t i = 0; i < 2; i++) {
+        book(s, sessions[i], MOBILE, "");
+        set_session(s, OP_SESSION_OFF, sessions[i]);
+        CHECK(str_starts(send_as(s, outcomes[i]), "text " MOBILE " session_off"));
+    }
+    book(s, "yoga.2026-11-29", LANDLINE, "");
+    set_session(s, OP_SESSION_OFF, "yoga.2026-11-29");
+    CHECK(str_starts(send_now(s), "call " LANDLINE " session_off"));
+    book(s, "talk.2026-11-29", MOBILE, "");
+    set_session(s, OP_SESSION_OFF, "talk.2026-11-29");
+    CHECK_STR(send_now(s), "text " MOBILE " neutral_news");
+    CHECK_INT(to_phone(s), 4);
+    CHECK_STR(send_at(s, at(0, 12)), "");
+    /* The first text may have arrived, so it has to be taken back. */
+    set_session(s, OP_SESSION_ON, YOGA);
+    CHECK_STR(send_now(s), "text " MOBILE " session_held 微课堂防诈骗 11月27日 10:00");
+}
+
+static void test_what_became_untrue_is_not_sent(struct stage *s)
+{
+    const char *ticket = book(s, YOGA, MOBILE, "");
+    set_session(s, OP_SESSION_OFF, YOGA);
+    set_session(s, OP_SESSION_ON, YOGA);
+    CHECK_STR(send_now(s), "");
+    publish(s, "14:00");
+    publish(s, "15:00");
+    CHECK_STR(send_now(s), "text " MOBILE " session_moved 微课堂防诈骗 11月27日 11月27日 15:00");
+    publish(s, "16:00");
+    act(s, OP_TELL, ticket, ",\"note\":\"told\"");
+    CHECK_STR(send_now(s), "");
+    publish(s, "17:00");
+    act(s, OP_CANCEL, ticket, "");
+    CHECK_STR(send_now(s), "");
+    CHECK_STR(send_at(s, at(2, 16)), "");
+}
+
+static void test_places_from_the_waiting_list(struct stage *s)
+{
+    const char *first = book(s, YOGA, "13800000002", "");
+    book(s, YOGA, MOBILE, "");
+    act(s, OP_CANCEL, first, "");
+    publish(s, "15:00"); /* The resident has not heard of the place yet. */
+    CHECK_STR(send_now(s), "text " MOBILE " place_given 微课堂防诈骗 11月27日 15:00");
+    CHECK_INT(to_phone(s), 0);
+    first = book(s, "asked.2026-11-27", "13800000002", "");
+    book(s, "asked.2026-11-27", MOBILE, "");
+    act(s, OP_CANCEL, first, "");
+    CHECK_STR(send_now(s), "text " MOBILE " place_offered 书法 11月27日 15:00");
+    CHECK_INT(to_phone(s), 1);
+    CHECK_INT(world_int(s->store, "SELECT max(answer_by) FROM booking"), 0);
+}
+
+static void test_one_text_for_a_slip_with_several_dates(struct stage *s)
+{
+    const char *lead = book(s, YOGA, MOBILE, "");
+    visit(s, OP_BOOK,
+          arena_printf(
+              &s->arena,
+              "\"session\":\"yoga.2026-11-28\",\"seats\":1,\"pool\":\"hub\",\"lead\":\"%s\"", lead),
+          MOBILE, "");
+    publish(s, "15:00");
+    CHECK_STR(send_now(s), "text " MOBILE " dates_changed 微课堂防诈骗");
+    CHECK_INT(to_phone(s), 2);
+    act(s, OP_TELL, lead, ",\"note\":\"told\"");
+    CHECK_STR(send_now(s), "");
+    CHECK_STR(send_at(s, at(2, 16)),
+              "text " MOBILE " session_reminder 微课堂防诈骗 11月27日 15:00");
+    CHECK_STR(send_at(s, at(3, 16)),
+              "text " MOBILE " session_reminder 微课堂防诈骗 11月28日 15:00");
+}
+
+static void test_without_a_channel_and_after_adding_one(struct stage *s)
+{
+    book(s, YOGA, MOBILE, "");
+    book(s, YOGA, "13800000002", "");              /* This resident only waits. */
+    book(s, "yoga.2026-11-25", "13800000003", ""); /* This one is for tomorrow. */
+    book(s, "yoga.2026-11-28", "13800000004", "");
+    set_session(s, OP_SESSION_OFF, "yoga.2026-11-28");
+    CHECK_INT(to_phone(s), 1);
+    CHECK_INT(world_int(s->store, "SELECT count(*) FROM due WHERE kind LIKE 'resident%'"), 0);
+    add_provider(s, TEXTS);
+    CHECK_STR(send_now(s), "");
+    CHECK_STR(send_at(s, at(0, 16)), "");
+    CHECK_STR(send_at(s, at(2, 16) - 1), "");
+    CHECK_INT(queued_ever(s), 0);
+    CHECK_STR(send_at(s, at(2, 16)),
+              "text " MOBILE " session_reminder 微课堂防诈骗 11月27日 10:00");
+}
+
+static void test_a_restored_hub_repeats_nothing(struct stage *s)
+{
+    book(s, YOGA, MOBILE, "");
+    world_copy(&s->world, "hub");
+    CHECK(str_starts(send_at(s, at(2, 16)), "text " MOBILE " session_reminder"));
+    link_hub_stop(&s->world.hub);
+    world_put_back(&s->world, "hub");
+    link_hub_start(&s->world.hub, s->world.folder, &s->world.clock);
+    s->store = s->world.hub.store;
+    CHECK_INT(notification_note_restore(s->store, at(2, 17)), OK);
+    CHECK_STR(send_at(s, at(2, 17)), "");
+    CHECK_INT(world_int(s->store, "SELECT count(*) FROM notification WHERE state = 'unknown'"), 1);
+}
+
+/* ---- loans ---- */
+
+static void test_loans_that_fall_due(struct stage *s)
+{
+    visit(s, OP_LEND, "\"item\":\"bank\",\"group\":\"bank\",\"thing\":\"BANK1\"", MOBILE, "");
+    visit(s, OP_LEND, "\"item\":\"chair\",\"group\":\"chair\",\"thing\":\"CHAIR1\"", MOBILE, "");
+    visit(s, OP_LEND, "\"item\":\"chair\",\"group\":\"chair\",\"thing\":\"CHAIR2\"", "13800000002",
+          "");
+    CHECK_STR(send_at(s, at(0, 12)), "");
+    CHECK_STR(send_at(s, at(0, 13)), "text " MOBILE " loan_due 轮椅 11月24日 13:30");
+    s->world.clock.wall = at(2, 16);
+    world_hub_time(&s->world);
+    CHECK_INT(queued_ever(s), 3);
+    submit(s, OP_RETURN, "{\"group\":\"chair\",\"thing\":\"CHAIR2\"}", NULL);
+    CHECK_STR(send_now(s), "text " MOBILE " loan_due 轮椅 11月27日 23:59");
+}
+
+int main(void)
+{
+    static const struct {
+        void (*run)(struct stage *s);
+        int ways;
+    } tests[] = {{test_a_request_from_taken_to_done, TEXTS},
+                 {test_only_the_latest_step_is_sent_in_the_morning, TEXTS},
+                 {test_a_retry_waits_for_the_morning, TEXTS},
+                 {test_each_way_of_being_notified, TEXTS | CALLS},
+                 {test_with_calls_alone, CALLS},
+                 {test_with_texts_alone, TEXTS},
+                 {test_a_kiosk_that_was_offline_sends_no_old_news, TEXTS},
+                 {test_delivered_texts_are_ticked_off, TEXTS},
+                 {test_everybody_else_stays_on_the_list, TEXTS | CALLS},
+                 {test_what_became_untrue_is_not_sent, TEXTS},
+                 {test_places_from_the_waiting_list, TEXTS},
+                 {test_one_text_for_a_slip_with_several_dates, TEXTS},
+                 {test_without_a_channel_and_after_adding_one, 0},
+                 {test_a_restored_hub_repeats_nothing, TEXTS},
+                 {test_loans_that_fall_due, TEXTS}};
+    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        struct stage stage;
+        start(&stage, tests[i].ways);
+        tests[i].run(&stage);
+        stop(&stage);
+    }
+    return check_done();
+}
