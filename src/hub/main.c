@@ -328,7 +328,8 @@ static enum status running_start(struct hub_data *data, const struct settings *s
         snprintf(why, why_size, "no more files can be opened");
         return status;
     }
-    routes_init(out->hub, out->shell, out->readers, out->sender, data->reader, env, &out->routes);
+    routes_init(out->hub, out->shell, out->readers, out->sender, data->reader, &data->keys, env,
+                &out->routes);
     /* Before the writer's thread has the store. */
     if (settings->has_tls) {
         status = open_tls(data, settings, env, out, why, why_size);

@@ -6,6 +6,7 @@
  *   GET  /v1/tls                       the hub's word for its TLS key; by TLS only, as it speaks of
  *                                      that line and not of a proxy's
  *   GET  /T/NUMBER[.TOKEN]             a ticket's page for people (hub/pages.h)
+ *   …    /A/ALARM.MAC                  the page that takes an alarm (hub/alarm_page.h)
  *   …    /counter…                      the page for staff at the counter (hub/door.h), where the
  *                                      operator or content says so; by plain HTTP only to this
  *                                      machine and its proxy
@@ -33,8 +34,8 @@ struct routes;
 
 /* All outlive the routes; reader is a STORE_READ_ONLY store for the HTTP shims' threads alone. */
 void routes_init(struct hub *hub, struct shell *shell, struct readers *readers,
-                 struct sender *sender, struct store *reader, const struct env *env,
-                 struct routes **out);
+                 struct sender *sender, struct store *reader, const struct hub_keys *keys,
+                 const struct env *env, struct routes **out);
 /* What /v1/tls answers (service/sync/line.h); outlives the routes. Before anybody asks. */
 void routes_set_tls_word(struct routes *routes, const char *word);
 /* While this is set, /healthz answers 503. Any thread. */

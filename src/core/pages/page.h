@@ -12,6 +12,7 @@
 #include "base/buf.h"
 #include "base/lang.h"
 #include "base/status.h"
+#include "core/content/catalogue/text.h"
 #include "core/domain/op.h"
 #include "core/pages/outline.h"
 
@@ -87,9 +88,10 @@ struct ledger_page {
     struct outline outline;          /* its deeds are struct ledger_deed */
     struct ledger_input input;
     struct ledger_paper paper;
-    bool keeps_typed; /* it is a step of an entry; else what was typed is wiped here */
-    const char *form_title, *form_subject; /* see ledger_form; they are not sent to kiosks */
-    bool has_opened; /* an envelope was opened to make it; a kiosk is not told */
+    bool keeps_typed;         /* it is a step of an entry; else what was typed is wiped here */
+    struct text form_title;   /* see ledger_form; it is not sent to kiosks */
+    const char *form_subject; /* likewise */
+    bool has_opened;          /* an envelope was opened to make it; a kiosk is not told */
 };
 
 bool ledger_path_is_good(const char *path);

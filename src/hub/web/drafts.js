@@ -2,12 +2,58 @@
    a copy waits in this tab, so that a reload loses nothing while the hub cannot be reached. */
 "use strict";
 
-const SAVE_AFTER_MS = 800, RETRY_AFTER_MS = 5000;
+const SAVE_AFTER_MS = 800, RETRY_AFTER_MS = 5000, CLAIM_MS = 1500;
 const KEPT_MS = 24 * 60 * 60 * 1000;
 const editable = "textarea, select, input:not([type=hidden])";
 const unsaved = new Set();
 const refused = new Set(); /* their permits have expired, so only this tab has their text */
-let saving = Promise.resolve(), saveTimer = 0;
+
+/* ---- one tab for each new record ---- */
+
+/* The draft of a new record is named by an id in the address, which a duplicated tab has too. So a
+   tab holds a lock on its id, and a second tab with that id starts an empty form under a new one.
+   The promise is fulfilled once this tab has the lock, and nothing is sent before that. */
+function claimTab() {
+  const field = document.querySelector("main input[name=tab]");
+  const id = member && (field ? field.value : new URLSearchParams(location.search).get("tab"));
+  if (!id || !navigator.locks) return Promise.resolve();
+  const main = document.querySelector("main"), name = own + "tab-" + id;
+  return new Promise(claimed => {
+    const hold = () => {
+      main.inert = false;
+      claimed();
+      return new Promise(() => {});
+    };
+    navigator.locks.request(name, {ifAvailable: true}, lock => {
+      if (lock) return hold();
+      /* The previous page of this very tab may not have let go yet. */
+      const control = new AbortController();
+      main.inert = true;
+      setTimeout(() => control.abort(), CLAIM_MS);
+      navigator.locks.request(name, {signal: control.signal}, hold).catch(startAfresh);
+    });
+  });
+}
+
+function startAfresh() {
+  const query = new URLSearchParams(location.search);
+  const bytes = [...crypto.getRandomValues(new Uint8Array(8))];
+  query.set("tab", bytes.map(byte => byte.toString(16).padStart(2, "0")).join(""));
+  sessionStorage.setItem(own + "afresh", "yes");
+  location.replace(location.pathname + "?" + query + location.hash);
+}
+
+if (sessionStorage.getItem(own + "afresh")) {
+  sessionStorage.removeItem(own + "afresh");
+  const line = Object.assign(document.createElement("p"),
+                             {className: "notice afresh", textContent: document.body.dataset.elsewhere});
+  line.setAttribute("role", "status");
+  (document.getElementById("matter") || document.querySelector("main")).prepend(line);
+}
+
+/* ---- saving ---- */
+
+let saving = claimTab(), saveTimer = 0;
 
 const permitOf = form => form && form.querySelector("input[name=draft][data-key]");
 const copyName = form => own + "draft-" + permitOf(form).dataset.key + permitOf(form).dataset.link;

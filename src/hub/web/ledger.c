@@ -26,11 +26,31 @@ static bool takes_digits(const struct ledger_input *input)
     return input->kind == LEDGER_NUMBER || input->kind == LEDGER_PHONE;
 }
 
+/* Stands for the answers of the earlier steps, leaving out the one that this page asks for. */
+static const char *mark_answers(struct arena *arena, const struct web_draft *draft,
+                                const char *input)
+{
+    json_t *typed = json_loads(draft->typed, 0, NULL), *value = NULL;
+    const char *name = NULL;
+    uint64_t sum = 0;
+    json_object_foreach(typed, name, value)
+    {
+        if (!str_equal(name, input) && json_is_string(value)) {
+            sum += hash_part(hash_part(HASH_BEGIN, name), json_string_value(value));
+        }
+    }
+    json_decref(typed);
+    return arena_printf(arena, "%" PRIx64, sum & 0xffffff); /* too little to tell of anybody */
+}
+
 static void put_input(struct html *html, const struct studio_view *view,
                       const struct ledger_input *input)
 {
     part_begin_form(html, view, takes_digits(input) ? "write short" : "write");
     html_hidden(html, "input", input->name);
+    if (view->tab != NULL) {
+        html_hidden(html, "answers", mark_answers(html->arena, view->draft, input->name));
+    }
     buf_printf(&html->out, "<input name=\"text\" autofocus%s%s",
                input->is_optional ? "" : " required",
                takes_digits(input) ? " inputmode=\"numeric\"" : "");
@@ -284,6 +304,18 @@ const char *ledger_deed_mark(struct arena *arena, const struct outline_part *par
     return arena_printf(arena, "%" PRIx64, hash & 0xffffff); /* too little to tell of anybody */
 }
 
+/* Whether another window has changed the draft of a new record since this form was shown. The draft
+ * may then be about somebody else. Tabs of one browser never share one (drafts.js), but two
+ * browsers can. */
+static bool has_other_answers(struct turn *turn, const struct ledger_page *page)
+{
+    char shown[20];
+    struct web_draft draft = ledger_draft(turn, page);
+    form_take(turn->request->form, "answers", shown, sizeof shown);
+    return shown[0] != '\0' &&
+           !str_equal(shown, mark_answers(turn->arena, &draft, page->input.name));
+}
+
 /* What will not do stays in its field. */
 static void take_written(struct turn *turn, struct ledger_page *page)
 {
@@ -301,7 +333,9 @@ static void take_written(struct turn *turn, struct ledger_page *page)
     text[len] = '\0';
     text += strspn(text, " ");
     const char *wrong = NULL;
-    if (is_number && text[strspn(text, "0123456789")] != '\0') {
+    if (has_other_answers(turn, page)) {
+        wrong = text_get(turn->lang, MSG_COUNTER_DRAFT_CHANGED);
+    } else if (is_number && text[strspn(text, "0123456789")] != '\0') {
         wrong = text_get(turn->lang, MSG_LEDGER_DIGITS);
     } else if (utf8_count(text) > (size_t)page->input.most) {
         wrong = text_fmt(turn->arena, turn->lang, MSG_COUNTER_STUDIO_MOST,
