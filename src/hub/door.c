@@ -321,6 +321,7 @@ static const struct counter_file *find_file(const struct http_request *request)
 bool door_is_light(const struct http_request *request)
 {
     return find_file(request) != NULL || str_equal(request->path, COUNTER_ROOT "/here") ||
+           str_equal(request->path, COUNTER_ROOT COUNTER_ALERTS) ||
            str_equal(request->path, COUNTER_ROOT COUNTER_DRAFT) ||
            str_equal(request->path, COUNTER_ROOT COUNTER_STUDIO_DRAFT) ||
            str_equal(request->path, COUNTER_ROOT COUNTER_STUDIO_TRY);

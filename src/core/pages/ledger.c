@@ -94,7 +94,7 @@ struct ledger_deed *ledger_deed(struct ledger_call *call, enum op_kind kind, jso
 
 void ledger_form(struct ledger_call *call, enum msg title, const char *subject)
 {
-    call->page.form_title = LT(call, title);
+    call->page.form_title = (struct text){text_get(LANG_ZH, title), text_get(LANG_EN, title)};
     call->page.form_subject = subject;
 }
 

@@ -309,9 +309,10 @@ static bool news_of_move(struct application *a, struct alarm *out)
     *out = (struct alarm){.raised_at = 0};
     hex_encode(a->body.op.bytes, sizeof a->body.op.bytes, out->id);
     if (a->kind == OP_ALARM_TAKE || a->kind == OP_ALARM_ARRIVE) {
-        out->taken_at = at;
         out->arrived_at = a->kind == OP_ALARM_ARRIVE ? at : 0;
         bool is_confirming = a->kind == OP_ALARM_TAKE && a->body.to[0] != '\0';
+        instant link_at = is_confirming ? row_int(a->body.json, "link_at") : 0;
+        out->taken_at = link_at > 0 && link_at < at ? link_at : at;
         TAKE(out->taken_by, is_confirming ? a->body.to : a->body.by);
         TAKE(out->confirmed_by, is_confirming ? a->body.by : "");
         return true;
@@ -344,9 +345,9 @@ static enum reason against_move(struct application *a)
     if (a->kind == OP_ALARM_TAKE && alarm.taken_at != 0 && !alarm.is_by_link) {
         return REASON_TAKEN;
     }
-    bool is_confirming = news.confirmed_by[0] != '\0';
-    return is_confirming && !str_equal(news.taken_by, alarm.link_by) ? REASON_NOT_ALLOWED_NOW
-                                                                     : REASON_NONE;
+    bool is_that_link = str_equal(news.taken_by, alarm.link_by) &&
+                        row_int(a->body.json, "link_at") == alarm.link_at;
+    return news.confirmed_by[0] != '\0' && !is_that_link ? REASON_NOT_ALLOWED_NOW : REASON_NONE;
 }
 
 static void move_judge(struct application *a)

@@ -6,15 +6,15 @@
  *   sos_off       op                          … pressed it by mistake
  *   whistle       by station kind minutes what_zh what_en where_zh where_en
  *                                             (the words go along: neighbours lack the content)
- *   alarm_take    op by [to]   alarm_arrive  op by      alarm_close  op by result
+ *   alarm_take    op by [to link_at]   alarm_arrive  op by      alarm_close  op by result
  *   alarm_ahead   op kiosk kind at due_at what_zh …   (the hub's: alarm_hear_ahead)
  *   alarm_take_by_link  op member             (the hub's: the holder of a link chose this name)
  *   alarm_link_lapse    op                    (the hub's: nobody confirmed that in time)
  *
  * A taking by link counts until it lapses, or until a signed-in member takes the alarm or confirms
- * the taking (alarm_take with `to`, the member who is going). A lapse also only adds knowledge: the
- * latest taking by link and its lapse are kept apart from what signed-in members did, and
- * `taken_at`, `taken_by` and `is_by_link` are computed from both. */
+ * the taking (alarm_take with `to`, the member who is going, and the time of that taking). A lapse
+ * also only adds knowledge: the latest taking by link and its lapse are kept apart from what
+ * signed-in members did, and `taken_at`, `taken_by` and `is_by_link` are computed from both. */
 #ifndef FEATURES_EMERGENCY_ALARM_H
 #define FEATURES_EMERGENCY_ALARM_H
 
@@ -55,6 +55,12 @@ struct alarm {
     char link_by[CONTENT_ID_SIZE];
     char confirmed_by[CONTENT_ID_SIZE]; /* the member who confirmed that taken_by is going */
 };
+
+/* When its taking by link lapses. */
+static inline instant alarm_confirm_by(const struct alarm *alarm)
+{
+    return alarm->link_at + ALARM_CONFIRM_MINUTES * (instant)MINUTE_S;
+}
 
 bool alarm_find(struct store *store, const char *id, struct alarm *out);
 /* Whether what is raised at `origin` rings at that station. */

@@ -2,6 +2,7 @@
  *
  *   alarm                              what is open, what to raise, the last month's
  *   alarm/one/ID                       one of them, with its moves
+ *   alarm/one/ID/RESULT                asks before it is closed with that result
  *   alarm/new/KIND[/AREA[/SPOT[/MINUTES]]]   AREA: here, e.ESTATE or r.ROAD */
 #include <string.h>
 
@@ -48,10 +49,12 @@ static const char *standing(struct ledger_call *call, const struct alarm *alarm)
     if (alarm->closed_at != 0) {
         return text_word(call->lang, "alarm_result", alarm->result);
     }
-    const char *who = alarm->taken_at == 0
-                          ? LT(call, MSG_ALARM_NOBODY)
-                          : LF(call, alarm->arrived_at != 0 ? MSG_ALARM_THERE : MSG_ALARM_GOING,
-                               ledger_member_name(call, alarm->taken_by));
+    const char *who = alarm->taken_at == 0 ? LT(call, MSG_ALARM_NOBODY)
+                                           : LF(call,
+                                                alarm->arrived_at != 0 ? MSG_ALARM_THERE
+                                                : alarm->is_by_link    ? MSG_ALARM_GOING_BY_LINK
+                                                                       : MSG_ALARM_GOING,
+                                                ledger_member_name(call, alarm->taken_by));
     return LP(call, "%s · %s", who,
               LF(call, call->now > alarm->due_at ? MSG_ALARM_WAS_DUE : MSG_ALARM_DUE,
                  moment(call, alarm->due_at)));
@@ -67,8 +70,10 @@ static struct outline_part row_of(struct ledger_call *call, const struct alarm *
         .icon = "whistle",
         .label = alarm_words(alarm, call->catalogue, call->station, call->lang, call->arena),
         .line = is_open ? standing(call, alarm) : moment(call, alarm->raised_at),
-        .tag = is_open ? LT(call, MSG_LEDGER_URGENT) : standing(call, alarm),
+        .tag = is_open ? LT(call, alarm->is_by_link ? MSG_ALARM_TO_CONFIRM : MSG_LEDGER_URGENT)
+                       : standing(call, alarm),
         .tone = is_open ? OUTLINE_WRONG : OUTLINE_INFO,
+        .mark = is_open && alarm->is_by_link ? OUTLINE_YELLOW : OUTLINE_UNMARKED,
         .state = is_open && alarm->taken_at == 0 ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
         .go = LP(call, "alarm/one/%s", alarm->id)};
 }
@@ -89,9 +94,10 @@ static size_t put_open(struct ledger_call *call, size_t most)
 {
     struct alarm *open = NULL;
     size_t n = list_alarms(call, 0, &open), shown = 0;
-    for (int is_taken = 0; is_taken <= 1; is_taken++) {
+    /* First those that nobody has taken, then those that wait for a confirmation. */
+    for (int rank = 0; rank <= 2; rank++) {
         for (size_t i = 0; i < n && shown < most; i++) {
-            if ((open[i].taken_at != 0) == (is_taken != 0)) {
+            if (rank == (open[i].taken_at == 0 ? 0 : open[i].is_by_link ? 1 : 2)) {
                 ledger_add(call, row_of(call, &open[i], LP(call, "alarm.%zu", ++shown)));
             }
         }
@@ -126,20 +132,97 @@ static void show_all(struct ledger_call *call, const struct emergency *emergency
 
 /* ---- one ---- */
 
+static const char *const results[] = {ALARM_SETTLED, ALARM_PASSED, ALARM_FALSE};
+enum { RESULTS = sizeof results / sizeof results[0] };
+
 static void put_closings(struct ledger_call *call, const struct alarm *alarm)
 {
-    static const char *const results[] = {ALARM_SETTLED, ALARM_PASSED, ALARM_FALSE};
     ledger_heading(call, LT(call, MSG_ALARM_END));
-    for (size_t i = 0; i < sizeof results / sizeof results[0]; i++) {
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_TOOL,
-                             .id = LP(call, "alarm.%s", results[i]),
-                             .label = text_word(call->lang, "alarm_result", results[i]),
-                             .deed = ledger_deed(
-                                 call, OP_ALARM_CLOSE,
-                                 json_pack("{s:s, s:s}", "op", alarm->id, "result", results[i]),
-                                 NULL, NULL, LT(call, MSG_ALARM_CLOSED))});
+    for (size_t i = 0; i < RESULTS; i++) {
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_TOOL,
+                                         .id = LP(call, "alarm.%s", results[i]),
+                                         .label = text_word(call->lang, "alarm_result", results[i]),
+                                         .go = LP(call, "alarm/one/%s/%s", alarm->id, results[i])});
     }
+}
+
+/* Closing silences the alarm for everybody and cannot be undone, so it has a page of its own. */
+static bool show_closing(struct ledger_call *call, const struct alarm *alarm, const char *result)
+{
+    size_t i = 0;
+    while (i < RESULTS && !str_equal(results[i], result)) {
+        i++;
+    }
+    if (i == RESULTS || alarm->closed_at != 0) {
+        return false;
+    }
+    const char *back = LP(call, "alarm/one/%s", alarm->id);
+    ledger_title(call, LT(call, MSG_ALARM_END_ASK),
+                 alarm_words(alarm, call->catalogue, call->station, call->lang, call->arena));
+    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_ALARM_END_NOTE),
+                alarm->taken_at == 0 ? LT(call, MSG_ALARM_END_UNTAKEN) : NULL);
+    ledger_fact(call, LT(call, MSG_ALARM_END_RESULT),
+                text_word(call->lang, "alarm_result", result));
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                           .id = "alarm.keep",
+                                           .label = LT(call, MSG_ALARM_END_NOT),
+                                           .go = back});
+    ledger_add(call,
+               (struct outline_part){
+                   .kind = OUTLINE_MAIN,
+                   .id = "alarm.end",
+                   .icon = "check",
+                   .label = LT(call, MSG_ALARM_END_DO),
+                   .deed = ledger_deed(call, OP_ALARM_CLOSE,
+                                       json_pack("{s:s, s:s}", "op", alarm->id, "result", result),
+                                       NULL, back, LT(call, MSG_ALARM_CLOSED))});
+    return true;
+}
+
+static void put_confirming(struct ledger_call *call, const struct alarm *alarm)
+{
+    bool is_own = str_equal(alarm->link_by, call->member->id);
+    json_t *body = json_pack("{s:s, s:s, s:I}", "op", alarm->id, "to", alarm->link_by, "link_at",
+                             (json_int_t)alarm->link_at);
+    ledger_add(call,
+               (struct outline_part){.kind = OUTLINE_MAIN,
+                                     .id = "alarm.confirm",
+                                     .icon = "check",
+                                     .label = is_own ? LT(call, MSG_ALARM_CONFIRM_OWN)
+                                                     : LF(call, MSG_ALARM_CONFIRM,
+                                                          ledger_member_name(call, alarm->link_by)),
+                                     .deed = ledger_deed(call, OP_ALARM_TAKE, body, NULL, NULL,
+                                                         LT(call, MSG_ALARM_CONFIRMED))});
+}
+
+static void put_link_note(struct ledger_call *call, const struct alarm *alarm)
+{
+    const char *name = ledger_member_name(call, alarm->link_by);
+    if (alarm->is_by_link) {
+        ledger_note(
+            call, OUTLINE_CAUTION, LF(call, MSG_ALARM_CONFIRM_NOTE, name),
+            LF(call, MSG_ALARM_CONFIRM_HINT, text_clock(call->arena, alarm_confirm_by(alarm))));
+    } else if (alarm->taken_at == 0 && alarm->lapsed_at != 0) {
+        ledger_note(call, OUTLINE_WRONG, LF(call, MSG_ALARM_LAPSED, name), NULL);
+    }
+}
+
+static void put_facts(struct ledger_call *call, const struct alarm *alarm)
+{
+    bool is_confirmed = alarm->confirmed_by[0] != '\0';
+    ledger_fact(call, LT(call, MSG_ALARM_RAISED),
+                by_whom(call, alarm->raised_by, alarm->raised_at));
+    ledger_fact(call, LT(call, MSG_ALARM_KIOSK), alarm->kind[0] == '\0' ? alarm->kiosk : NULL);
+    ledger_fact(call, LT(call, MSG_ALARM_BY_LINK), by_whom(call, alarm->link_by, alarm->link_at));
+    if (!alarm->is_by_link && !(is_confirmed && alarm->taken_at == alarm->link_at)) {
+        ledger_fact(call, LT(call, MSG_ALARM_TAKEN),
+                    by_whom(call, alarm->taken_by, alarm->taken_at));
+    }
+    ledger_fact(call, LT(call, MSG_ALARM_CONFIRMED_BY),
+                is_confirmed ? ledger_member_name(call, alarm->confirmed_by) : NULL);
+    ledger_fact(call, LT(call, MSG_ALARM_ARRIVED), moment(call, alarm->arrived_at));
+    ledger_fact(call, LT(call, MSG_ALARM_END), by_whom(call, alarm->closed_by, alarm->closed_at));
 }
 
 /* Only what concerns this station is shown. */
@@ -155,24 +238,36 @@ static bool show_one(struct ledger_call *call)
     if (!find_concerning(call, call->args[1], alarm)) {
         return false;
     }
+    if (call->args[2][0] != '\0') {
+        return show_closing(call, alarm, call->args[2]);
+    }
     call->page.up = "alarm";
     ledger_title(call, alarm_words(alarm, call->catalogue, call->station, call->lang, call->arena),
                  standing(call, alarm));
     if (alarm->closed_at == 0 && !alarm_is_told(call->store, alarm)) {
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_ALARM_UNTOLD), NULL);
     }
-    ledger_fact(call, LT(call, MSG_ALARM_RAISED),
-                by_whom(call, alarm->raised_by, alarm->raised_at));
-    ledger_fact(call, LT(call, MSG_ALARM_KIOSK), alarm->kind[0] == '\0' ? alarm->kiosk : NULL);
-    ledger_fact(call, LT(call, MSG_ALARM_TAKEN), by_whom(call, alarm->taken_by, alarm->taken_at));
-    ledger_fact(call, LT(call, MSG_ALARM_ARRIVED), moment(call, alarm->arrived_at));
-    ledger_fact(call, LT(call, MSG_ALARM_END), by_whom(call, alarm->closed_by, alarm->closed_at));
+    if (alarm->closed_at == 0) {
+        put_link_note(call, alarm);
+    }
+    put_facts(call, alarm);
     if (alarm->closed_at != 0) {
         return true;
     }
+    if (alarm->is_by_link && !str_equal(alarm->link_by, call->member->id)) {
+        ledger_add(call,
+                   (struct outline_part){
+                       .kind = OUTLINE_TOOL,
+                       .id = "alarm.take",
+                       .label = LT(call, MSG_ALARM_TAKE_INSTEAD),
+                       .deed = ledger_deed(call, OP_ALARM_TAKE, json_pack("{s:s}", "op", alarm->id),
+                                           NULL, NULL, LT(call, MSG_ALARM_YOURS))});
+    }
     put_closings(call, alarm);
     bool is_taken = alarm->taken_at != 0;
-    if (alarm->arrived_at == 0) {
+    if (alarm->is_by_link) {
+        put_confirming(call, alarm);
+    } else if (alarm->arrived_at == 0) {
         ledger_add(
             call, (struct outline_part){
                       .kind = OUTLINE_MAIN,

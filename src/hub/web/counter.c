@@ -126,7 +126,7 @@ static void find_out_who(struct turn *turn)
     if (request->lang != NULL) {
         turn->lang = str_equal(request->lang, "en") ? LANG_EN : LANG_ZH;
     }
-    if (turn->found == SESSION_IN) {
+    if (turn->found == SESSION_IN && !request->is_by_itself) {
         turn->session->lang = turn->lang;
     }
 }
@@ -472,6 +472,10 @@ static enum counter_next route(struct turn *turn)
     const char *path = turn->request->path;
     if (turn->request->form != NULL) {
         return str_equal(path, COUNTER_IMPORT) ? counter_import_take(turn) : take(turn);
+    }
+    if (str_equal(path, COUNTER_ALERTS)) {
+        counter_answer_alerts(turn);
+        return COUNTER_ANSWERS;
     }
     if (turn->found == SESSION_IN &&
         (str_equal(path, COUNTER_STUDIO) || str_starts(path, COUNTER_STUDIO "/"))) {

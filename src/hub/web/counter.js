@@ -28,7 +28,7 @@ const isAnother = now => member && now && now !== member;
 async function reach() {
   const control = new AbortController();
   const timer = setTimeout(() => control.abort(), 8000);
-  const answer = await fetch(root + "/here", {signal: control.signal});
+  const answer = await fetch(root + "/here", {headers: {"Yizhan-Refresh": "1"}, signal: control.signal});
   clearTimeout(timer);
   if (!answer.ok) throw new Error(answer.status);
   return (await answer.text()).split(" ")[1];
@@ -105,9 +105,18 @@ if (done && done.dataset.move === "rebook" && document.querySelector(".slip")) {
 
 /* ---- the list is of now ---- */
 
+/* The login is over, so nothing may stay on the screen. What was typed is kept. This is no reload,
+   because that would send a form again, and browsers then forget that the page may sound. */
+async function lock() {
+  await saveDrafts();
+  const address = location.pathname + location.search;
+  history.replaceState(null, "", address + "#locked");
+  location.replace(address);
+}
+
 async function refresh() {
   const live = document.getElementById("live");
-  if (!live) return member && refreshAlarms().catch(() => {});
+  if (!live) return member && reach().then(now => now || lock(), () => {});
   try {
     const answer = await fetch(location.pathname + location.search,
                                {headers: {"Yizhan-Refresh": "1"}});
@@ -115,12 +124,7 @@ async function refresh() {
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
     const fresh = page.getElementById("live");
     if (isAnother(page.body.dataset.member)) return;
-    if (!fresh) {
-      /* The session is over. What was typed is kept, so nothing is lost by saying so. */
-      await saveDrafts();
-      location.reload();
-      return;
-    }
+    if (!fresh) return lock();
     const at = live.contains(document.activeElement) ? document.activeElement : null;
     const href = at && at.getAttribute("href");
     live.replaceWith(fresh);
@@ -133,53 +137,13 @@ async function refresh() {
   }
 }
 
-/* Pages without the list show what rings above all else, but for its own page. */
-async function refreshAlarms() {
-  const answer = await fetch(root, {headers: {"Yizhan-Refresh": "1"}});
-  if (!answer.ok) return;
-  const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-  if (isAnother(page.body.dataset.member)) return;
-  const [old, fresh] = [document, page].map(one => [...one.querySelectorAll(".rings")]
-    .filter(line => line.firstChild.getAttribute("href") !== location.pathname));
-  if (old.map(one => one.outerHTML).join() === fresh.map(one => one.outerHTML).join()) return;
-  for (const one of old) one.remove();
-  document.querySelector("main").prepend(...fresh);
-}
-
-/* Also behind other windows: an alarm must be heard. There browsers run setInterval, and timers set
-   by timers, once a minute, but not one that is set when an answer has come. */
 function watch() {
   const later = () => {
     clearTimeout(watch.timer);
     watch.timer = setTimeout(watch, 20000);
   };
   later(); /* for an answer that never comes */
-  sessionStorage.removeItem(unwatched);
-  refresh().then(later).then(ring);
+  refresh().then(later);
 }
-/* Who goes quickly from one page without the list to the next is told as soon. */
-const unwatched = own + "unwatched";
-const since = Number(sessionStorage.getItem(unwatched)) || Date.now();
-const isUnwatched = member && !document.getElementById("live");
-if (isUnwatched) sessionStorage.setItem(unwatched, since);
-else sessionStorage.removeItem(unwatched);
-watch.timer = setTimeout(watch, isUnwatched ? Math.min(20000, since + 20000 - Date.now()) : 20000);
+watch.timer = setTimeout(watch, 20000);
 document.addEventListener("visibilitychange", refresh);
-
-/* Chrome lets a page sound that was reached by a click on this site; others want a click on the page
-   itself, and until then resume() does not end. */
-let sound = null, rungAt = -Infinity;
-async function ring() {
-  if (!document.querySelector(".rings")) return;
-  sound = sound || new AudioContext();
-  await sound.resume();
-  const now = sound.currentTime;
-  if (now < rungAt + 2 || !document.querySelector(".rings")) return;
-  rungAt = now;
-  const tone = new OscillatorNode(sound, {type: "square"});
-  for (let i = 0; i < 6; i++) tone.frequency.setValueAtTime(i % 2 ? 660 : 880, now + i / 4);
-  tone.connect(new GainNode(sound, {gain: 0.2})).connect(sound.destination);
-  tone.start();
-  tone.stop(now + 1.5);
-}
-setInterval(ring, 5000);

@@ -95,6 +95,9 @@ void counter_search(struct turn *turn);
 void counter_begin_page(const struct turn *turn, struct html *html);
 void counter_answer_page(struct counter_answer *answer, int status, const char *text);
 
+/* Answers COUNTER_ALERTS with the lines of hub/web/alerts.h alone. */
+void counter_answer_alerts(struct turn *turn);
+
 /* A page that only says why not. */
 void counter_refuse(struct turn *turn, int status, enum msg msg);
 

@@ -8,6 +8,7 @@
 #include "hub/web/html.h"
 
 #define PERMIT_PURPOSE "yizhan draft permit 1|"
+#define TITLE_BREAK "||"
 
 /* A permit is its signature and these texts, with a | before each. Only the title can contain one.
  */
@@ -51,14 +52,44 @@ bool draft_link_is_good(const char *link)
 
 /* ---- pages ---- */
 
-struct web_draft draft_for_page(const struct draft_author *author, const char *key,
-                                const char *link, const char *title)
+struct text draft_title_of(enum msg msg)
+{
+    return (struct text){text_get(LANG_ZH, msg), text_get(LANG_EN, msg)};
+}
+
+/* A title is stored in Chinese and then in English, with TITLE_BREAK between them. */
+static const char *pack_title(struct arena *arena, struct text title)
+{
+    return text_is_empty(title) ? ""
+                                : arena_printf(arena, "%s" TITLE_BREAK "%s",
+                                               text_in(title, LANG_ZH), text_in(title, LANG_EN));
+}
+
+/* A draft from before an upgrade has only one language. */
+static const char *unpack_title(const struct html *html, const char *packed)
+{
+    const char *at = strstr(packed, TITLE_BREAK);
+    if (at == NULL) {
+        return packed;
+    }
+    return html->lang == LANG_EN ? at + strlen(TITLE_BREAK)
+                                 : arena_strndup(html->arena, packed, (size_t)(at - packed));
+}
+
+static struct web_draft find_for_page(const struct draft_author *author, const char *key,
+                                      const char *link, const char *title)
 {
     struct web_draft draft = drafts_find(author, key);
     draft.fields = str_equal(draft.link, link) ? draft.fields : "";
     draft.link = link;
     draft.title = title;
     return draft;
+}
+
+struct web_draft draft_for_page(const struct draft_author *author, const char *key,
+                                const char *link, struct text title)
+{
+    return find_for_page(author, key, link, pack_title(author->arena, title));
 }
 
 const char *draft_permit(const struct draft_author *author, const struct web_draft *draft)
@@ -129,7 +160,7 @@ void draft_put_list(struct html *html)
     for (size_t i = 0; i < n; i++) {
         if (all[i].title[0] != '\0' && has_text(&all[i])) {
             html_wrap(html, "<div class=\"draft\"><p><a href=\"" COUNTER_ROOT, all[i].link, "\">");
-            html_msg_with(html, MSG_COUNTER_DRAFT_UNFINISHED, all[i].title);
+            html_msg_with(html, MSG_COUNTER_DRAFT_UNFINISHED, unpack_title(html, all[i].title));
             html_put(html, "</a> ");
             html_time(html, all[i].saved_at);
             html_put(html, "</p>");
@@ -193,7 +224,7 @@ bool draft_take(struct draft_author *author, const char *form, struct web_draft 
         return false;
     }
     author->member = texts[PERMIT_MEMBER];
-    *out = draft_for_page(author, texts[PERMIT_KEY], texts[PERMIT_LINK], texts[PERMIT_TITLE]);
+    *out = find_for_page(author, texts[PERMIT_KEY], texts[PERMIT_LINK], texts[PERMIT_TITLE]);
     const char *fields = pick_fields(form, author->arena);
     out->fields = fields != NULL ? fields : out->fields;
     return true;

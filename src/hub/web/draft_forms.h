@@ -5,6 +5,7 @@
 #ifndef HUB_WEB_DRAFT_FORMS_H
 #define HUB_WEB_DRAFT_FORMS_H
 
+#include "core/content/catalogue/text.h"
 #include "core/pages/html.h"
 #include "hub/web/drafts.h"
 
@@ -22,9 +23,11 @@ const char *draft_tab_id(const struct draft_author *author, const char *given);
 bool draft_link_is_good(const char *link);
 
 /* The draft for a form on the page at `link`. Fields that were typed on another page are left out.
- */
+ * A draft with an empty title is not listed. */
 struct web_draft draft_for_page(const struct draft_author *author, const char *key,
-                                const char *link, const char *title);
+                                const char *link, struct text title);
+/* A message in both languages, as such a title. */
+struct text draft_title_of(enum msg msg);
 const char *draft_permit(const struct draft_author *author, const struct web_draft *draft);
 /* Writes the permit into the open form. */
 void draft_put_permit(struct html *html, const struct web_draft *draft);

@@ -45,9 +45,10 @@ struct draft_author {
 };
 
 struct web_draft {
-    const char *key;    /* names the form and its subject, by ids only */
-    const char *link;   /* the page that continues it, as the part after COUNTER_ROOT */
-    const char *title;  /* without anything personal; "": the draft is not listed */
+    const char *key;  /* names the form and its subject, by ids only */
+    const char *link; /* the page that continues it, as the part after COUNTER_ROOT */
+    const char
+        *title; /* in both languages, without anything personal; "": the draft is not listed */
     const char *fields; /* of the form on that page, as a browser sends them */
     const char *typed;  /* the answers from earlier steps, as a JSON object; "": none */
     instant saved_at;   /* 0: there is no such draft, and the texts are empty */

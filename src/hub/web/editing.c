@@ -118,7 +118,7 @@ static void show_page(struct turn *turn, struct sitting *sitting, struct address
     struct html html;
     const char *link = link_of(address, turn->arena);
     struct web_draft draft =
-        draft_for_page(&turn->author, link + 1, link, text_get(turn->lang, MSG_STUDIO_TITLE));
+        draft_for_page(&turn->author, link + 1, link, draft_title_of(MSG_STUDIO_TITLE));
     struct studio_page page = studio_page(sitting->studio, address.path, turn->lang, turn->arena);
     struct studio_view view = {
         .studio = sitting->studio,

@@ -6,9 +6,23 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/keys.h"
 #include "core/fleet/trouble.h"
+#include "core/pages/page.h"
 #include "core/store/damage.h"
 #include "features/publishing/publication.h"
 #include "features/requests/jot.h"
+
+const char *ledger_link(struct arena *arena, const char *path)
+{
+    if (str_starts(path, LEDGER_TO_MATTER)) {
+        return arena_printf(arena, COUNTER_ROOT "/matter/%s#matter",
+                            path + strlen(LEDGER_TO_MATTER));
+    }
+    return str_equal(path, LEDGER_TO_JOT)         ? COUNTER_ROOT "/jot"
+           : str_equal(path, LEDGER_TO_HAND_OVER) ? COUNTER_ROOT "/hand_over"
+           : str_equal(path, LEDGER_TO_DESK)
+               ? COUNTER_ROOT
+               : arena_printf(arena, COUNTER_ROOT COUNTER_LEDGER "/%s", path);
+}
 
 void html_hidden(struct html *html, const char *name, const char *value)
 {
@@ -174,11 +188,14 @@ void html_begin(struct html *html, const struct member *member)
                    "<link rel=\"stylesheet\" href=\"" COUNTER_ROOT "/studio.css\">"
                    "<script src=\"" COUNTER_ROOT "/counter.js\" defer></script>"
                    "<script src=\"" COUNTER_ROOT "/drafts.js\" defer></script>"
+                   "<script src=\"" COUNTER_ROOT "/alerts.js\" defer></script>"
                    "<script src=\"" COUNTER_ROOT "/studio.js\" defer></script></head>\n"
                    "<body data-member=\"");
     html_text(html, member != NULL ? member->id : "");
     html_put(html, "\" data-lost=\"");
     html_msg(html, MSG_COUNTER_LOST);
+    html_put(html, "\" data-elsewhere=\"");
+    html_msg(html, MSG_COUNTER_DRAFT_ELSEWHERE);
     html_put(html, "\" data-other=\"");
     html_msg(html, MSG_COUNTER_OTHER_MEMBER);
     html_put(html, "\">");

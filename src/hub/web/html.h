@@ -20,6 +20,8 @@ struct session;
 #define COUNTER_STUDIO "/studio"
 #define COUNTER_STUDIO_TRY COUNTER_STUDIO ".try"
 #define COUNTER_LEDGER "/ledger"
+/* Behind the root: where the script asks for the lines of hub/web/alerts.c. */
+#define COUNTER_ALERTS "/alerts"
 /* Of a form that goes to the studio. The longest notice is 25 KB in both languages, each byte sent
  * as three; a whole article that was pasted instead must still arrive, to be refused and not lost.
  */
@@ -36,6 +38,8 @@ static inline enum msg open_why(int why)
     return why == OPEN_WHY_TO_RING ? MSG_STAFF_WHY_TO_RING : (enum msg)(MSG_STAFF_WHY_1 + why - 1);
 }
 
+/* The address of a ledger's path. */
+const char *ledger_link(struct arena *arena, const char *path);
 /* <input type="hidden"> */
 void html_hidden(struct html *html, const char *name, const char *value);
 /* One of the reasons or results to choose from; 0 is one's own, in the field `note`. */

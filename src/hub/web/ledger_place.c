@@ -75,8 +75,7 @@ struct web_draft ledger_draft(struct turn *turn, const struct ledger_page *page)
     const char *link = arena_printf(turn->arena, COUNTER_LEDGER "/%s%s", page->path,
                                     ledger_query(turn, page, true));
     const char *key = key_of(turn, page->form_subject);
-    struct web_draft draft =
-        draft_for_page(&turn->author, key, link, page->form_title != NULL ? page->form_title : "");
+    struct web_draft draft = draft_for_page(&turn->author, key, link, page->form_title);
     /* The path changes with the form's choices, but it is still the same input. */
     if (page->input.kind != LEDGER_NO_INPUT && draft.fields[0] == '\0') {
         struct web_draft stored = drafts_find(&turn->author, key);

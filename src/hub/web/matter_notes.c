@@ -9,9 +9,10 @@
 struct web_draft matter_draft(struct html *html, const struct json_t *matter, const char *move)
 {
     const char *ticket = row_text(matter, "ticket");
-    return draft_for_page(html->author, arena_printf(html->arena, "matter/%s/%s", ticket, move),
-                          arena_printf(html->arena, "/matter/%s", ticket),
-                          matter_title(matter, html->lang));
+    return draft_for_page(
+        html->author, arena_printf(html->arena, "matter/%s/%s", ticket, move),
+        arena_printf(html->arena, "/matter/%s", ticket),
+        (struct text){matter_title(matter, LANG_ZH), matter_title(matter, LANG_EN)});
 }
 
 void matter_put_note_field(struct html *html, const char *move, const struct web_draft *draft)

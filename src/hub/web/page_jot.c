@@ -39,9 +39,9 @@ void page_jot(struct html *html, const struct session *session, const char *tab)
         html_put(html, "<h1 id=\"title\">");
         html_text(html, text_in(form.kind->name, html->lang));
         html_put(html, "</h1>\n");
-        struct web_draft draft = draft_for_page(
-            html->author, arena_printf(html->arena, "jot/%s", tab),
-            arena_printf(html->arena, "/jot?tab=%s", tab), text_in(form.kind->name, html->lang));
+        struct web_draft draft =
+            draft_for_page(html->author, arena_printf(html->arena, "jot/%s", tab),
+                           arena_printf(html->arena, "/jot?tab=%s", tab), form.kind->name);
         html_form(html, "/jot", "jot");
         draft_put_permit(html, &draft);
         html_hidden(html, "tab", tab);

@@ -48,7 +48,7 @@ static void put_open(struct html *html, const json_t *session)
 {
     struct web_draft draft = draft_for_page(
         html->author, arena_printf(html->arena, "session/%s", row_text(session, "session")),
-        "/sessions", text_get(html->lang, MSG_STAFF_OFF));
+        "/sessions", draft_title_of(MSG_STAFF_OFF));
     const char *note = draft_field(&draft, "note", html->arena);
     html_put(html, note[0] != '\0' ? "<li><details open><summary>" : "<li><details><summary>");
     put_name(html, session);

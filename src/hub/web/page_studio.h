@@ -46,9 +46,7 @@ void part_put_note(struct html *html, const struct studio_view *view,
 /* Those whose kind has its bit in `kinds`, one after the other. */
 void parts_put(struct html *html, const struct studio_view *view, unsigned kinds);
 
-/* … the address of a ledger's path; and, in the list, what the ledgers remind of. */
-const char *ledger_link(struct arena *arena, const char *path);
-/* The same with a query, which is left out if the path leads out of the ledgers; it may be NULL. */
+/* ledger_link with a query, which may be NULL. It is left out if the path leaves the ledgers. */
 const char *ledger_link_with(struct arena *arena, const char *path, const char *query);
 /* What the form of a ledger's deed bears. The page is made anew when that comes, and the same id
  * may be somebody else's row by then. */

@@ -9,6 +9,7 @@
 #include "core/pages/page.h"
 #include "core/store/parts.h"
 #include "features/stats/map/picture.h"
+#include "hub/web/alerts.h"
 #include "hub/web/draft_forms.h"
 #include "hub/web/files.h"
 #include "hub/web/page_studio.h"
@@ -24,19 +25,6 @@ const char *studio_link(struct arena *arena, const char *station, const char *pa
                : arena_printf(arena, COUNTER_ROOT COUNTER_STUDIO "/%s/%s", station, path);
 }
 
-const char *ledger_link(struct arena *arena, const char *path)
-{
-    if (str_starts(path, LEDGER_TO_MATTER)) {
-        return arena_printf(arena, COUNTER_ROOT "/matter/%s#matter",
-                            path + strlen(LEDGER_TO_MATTER));
-    }
-    return str_equal(path, LEDGER_TO_JOT)         ? COUNTER_ROOT "/jot"
-           : str_equal(path, LEDGER_TO_HAND_OVER) ? COUNTER_ROOT "/hand_over"
-           : str_equal(path, LEDGER_TO_DESK)
-               ? COUNTER_ROOT
-               : arena_printf(arena, COUNTER_ROOT COUNTER_LEDGER "/%s", path);
-}
-
 const char *ledger_link_with(struct arena *arena, const char *path, const char *query)
 {
     const char *link = ledger_link(arena, path);
@@ -49,12 +37,11 @@ void page_reminders(struct html *html, const json_t *list, bool is_urgent)
     struct outline all = ledger_page_take(json_object_get(list, "reminders"), html->arena).outline;
     for (size_t i = 0; i < all.n; i++) {
         const struct outline_part *part = &all.parts[i];
-        if ((part->tone == OUTLINE_WRONG) == is_urgent && part->go != NULL) {
+        if ((part->tone == OUTLINE_WRONG) == is_urgent && part->go != NULL &&
+            !alerts_has_reminder(part)) {
             html_wrap(html,
-                      is_urgent && part->state == OUTLINE_CHOSEN
-                          ? "<p class=\"reminder urgent rings\" role=\"alert\"><a href=\""
-                      : is_urgent ? "<p class=\"reminder urgent\" role=\"alert\"><a href=\""
-                                  : "<p class=\"reminder\"><a href=\"",
+                      is_urgent ? "<p class=\"reminder urgent\" role=\"alert\"><a href=\""
+                                : "<p class=\"reminder\"><a href=\"",
                       ledger_link(html->arena, part->go), "\">");
             html_wrap(html, "<b>", part->label, "</b>");
             html_wrap(html, " ", part->line, "");

@@ -5,8 +5,10 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "hub/web/alerts.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/form.h"
+#include "hub/web/watch_cookie.h"
 #include "service/staff_api/desk.h"
 #include "service/staff_api/noted.h"
 
@@ -65,6 +67,40 @@ void counter_answer_page(struct counter_answer *answer, int status, const char *
                                       .cookie = answer->cookie};
 }
 
+static void put_alerts(const struct turn *turn, struct html *html)
+{
+    struct member member;
+    struct watcher watcher = {.html = html, .is_signed_in = turn->found == SESSION_IN};
+    if (watcher.is_signed_in) {
+        watcher.member = &turn->member;
+        watcher.station = turn->session->station;
+    } else if (watch_cookie_read(html, turn->counter->keys, turn->request->cookies, &member,
+                                 &watcher.station)) {
+        watcher.member = &member;
+    }
+    alerts_put(&watcher);
+}
+
+void counter_answer_alerts(struct turn *turn)
+{
+    const struct env *env = turn->counter->env;
+    struct html html = {
+        .arena = turn->arena, .store = turn->store, .lang = turn->lang, .now = env->wall(env->ctx)};
+    put_alerts(turn, &html);
+    /* A guest's new cookie must not replace the one that a page has just been given. */
+    turn->answer->cookie = NULL;
+    if (turn->found == SESSION_IN) {
+        const char *value =
+            watch_cookie_make(&html, turn->counter->keys, &turn->member, turn->session->station);
+        turn->answer->cookie = arena_printf(
+            turn->arena, "%s; Max-Age=%d",
+            counter_set_cookie(turn->arena, WATCH_COOKIE, value, turn->request->is_secure),
+            WATCH_COOKIE_S);
+    }
+    counter_answer_page(turn->answer, 200, arena_strndup(turn->arena, html.out.data, html.out.len));
+    buf_fini(&html.out);
+}
+
 void counter_begin_page(const struct turn *turn, struct html *html)
 {
     *html = (struct html){.arena = turn->arena,
@@ -75,6 +111,8 @@ void counter_begin_page(const struct turn *turn, struct html *html)
                           .now = turn->counter->env->wall(turn->counter->env->ctx)};
     counter_make_token(turn, html->token);
     html_begin(html, turn->found == SESSION_IN ? &turn->member : NULL);
+    put_alerts(turn, html);
+    alerts_put_silence(html);
     if (turn->found == SESSION_IN && turn->session->is_unsent && !turn->request->is_by_itself) {
         html_wrap(html, "<p class=\"notice bad unsent\" role=\"alert\">",
                   text_get(turn->lang, MSG_COUNTER_DRAFT_UNSENT), "</p>\n");

@@ -271,8 +271,8 @@ static enum reason confirm(struct test_kiosk *kiosk, const struct clerk *clerk, 
                            const char *to)
 {
     char body[200];
-    snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"%s\",\"to\":\"%s\"}", id, clerk->member.id,
-             to);
+    snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"%s\",\"to\":\"%s\",\"link_at\":%lld}", id,
+             clerk->member.id, to, (long long)known(kiosk->store, id).link_at);
     return make(kiosk, clerk, OP_ALARM_TAKE, body).verdict.reason;
 }
 
@@ -322,12 +322,14 @@ static void test_a_taking_by_link_lapses_unless_confirmed(void)
     CHECK_INT(take_by_link(&world, sos.id, "zhao"), REASON_NONE);
     check_everywhere(&world, sos.id, "zhao", true);
     CHECK_INT(confirm(&world.kiosks[1], &wang, sos.id, "far"), REASON_NOT_ALLOWED_NOW);
+    world.clock.wall += MINUTE_S;
     /* The confirmation is made offline, and reaches the hub only after the lapse. */
     CHECK_INT(confirm(&world.kiosks[1], &wang, sos.id, "zhao"), REASON_NONE);
     pass_time(&world, ALARM_CONFIRM_MINUTES * MINUTE_S);
     CHECK_INT(known(world.hub.store, sos.id).taken_at, 0);
     check_everywhere(&world, sos.id, "zhao", false);
     CHECK_STR(known(world.kiosks[0].store, sos.id).confirmed_by, "wang");
+    CHECK_INT(known(world.hub.store, sos.id).taken_at, known(world.hub.store, sos.id).link_at);
     world_stop(&world);
 }
 

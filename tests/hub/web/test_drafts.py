@@ -138,14 +138,61 @@ class DraftsTest(PageTest):
         self.assertIn("还没有提交", browser.text())
         self.check_page(browser, "draft-visit")
         browser.open(self.page + "/counter?lang=en")
+        browser.wait_for(".draft a")
+        self.assertTrue(browser.value("document.querySelector('.draft a').innerText").isascii())
         self.check_page(browser, "draft-list")
         browser.follow(".draft button")
         self.assertEqual(self.drafts(), 0)
+        return browser
+
+    def a_second_browser_changes_the_draft(self):
+        first = Tab(self.client, "/counter/ledger/people/join/" + self.her)
+        second = Tab(self.client, "/counter" + re.search(r'data-link="([^"]*)"', first.page)[1])
+        first.write("孙小满")
+        second.write("李小寒")
+        first.write("13900000103")
+        self.assertIn("在另一个窗口里改过", first.page)
+        self.assertIn('value="13900000103"', first.page)
+        second.write("13900000104")
+        second.submit('value="people.save"')
+        self.assertIn("李小寒", second.page)
+        self.assertNotIn("0103", second.page)
+
+    def a_duplicated_tab_starts_afresh(self, browser):
+        original, = browser.tabs()
+        for path, field in (("/jot", "[name=what]"),
+                            ("/ledger/people/join/" + self.her, "[name=text]")):
+            before = self.drafts()
+            browser.open(self.page + "/counter" + path)
+            browser.click(field)
+            browser.type("孙大雪")
+            wait_until(lambda before=before: self.drafts() == before + 1, "the draft")
+            address = browser.value("location.search")
+            # Like a duplicate, the new tab gets the address and a copy of the session storage.
+            browser.ask("Runtime.evaluate", expression="window.open(location.href)",
+                        userGesture=True)
+            new, = wait_until(lambda: set(browser.tabs()) - {original}, "the new tab")
+            browser.use_tab(new)
+            browser.wait_for(".afresh")
+            self.assertEqual(browser.value("document.querySelector('%s').value" % field), "")
+            browser.click(field)
+            browser.type("李冬至")
+            wait_until(lambda before=before: self.drafts() == before + 2, "the second draft")
+            self.check_page(browser, "draft-afresh")
+            browser.ask("Page.close")
+            browser.use_tab(original)
+            wait_until(lambda: len(browser.tabs()) == 1, "the new tab to close")
+            browser.run("window.isLeft = true; location.reload()")
+            browser.wait("!window.isLeft")
+            browser.run("saving")
+            self.assertEqual(browser.value("location.search"), address)
+            self.assertEqual(browser.value("document.querySelector('%s').value" % field), "孙大雪")
 
     def test_drafts(self):
         self.two_visits()
         self.two_new_residents()
-        self.typed_but_not_sent()
+        self.a_second_browser_changes_the_draft()
+        self.a_duplicated_tab_starts_afresh(self.typed_but_not_sent())
 
 
 if __name__ == "__main__":

@@ -1,7 +1,8 @@
 /* A terminal without a screen at which visitors file requests, so that a test of the counter's page
  * need not tap them:  counter-visitor FOLDER PORT TOKEN COUNT WORDS [RECORDING]
  * FOLDER keeps its identity; TOKEN of yizhanctl enroll, or - when it has one. WORDS stand wherever
- * a visitor can type: answers, name, phone. Prints a line NUMBER NUMBER.TOKEN for each. */
+ * a visitor can type: answers, name, phone. Prints a line NUMBER NUMBER.TOKEN for each.
+ * With COUNT 0 the visitor calls the desk instead, or raises an alarm if WORDS is "sos". */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -97,7 +98,14 @@ int main(int argc, char **argv)
         kiosk_slip(&kiosk, answer.ticket, TICKET_REQUEST, slip);
         printf("%s %s\n", answer.ticket, slip);
     }
-    if (is_good && count == 0) {
+    if (is_good && count == 0 && str_equal(argv[5], "sos")) {
+        struct intent_answer answer;
+        intent.kind = OP_SOS;
+        intent.is_whole = true;
+        str_copy(intent.whole.body, sizeof intent.whole.body, "{}");
+        intent_submit(&maker, &intent, &answer);
+        is_good = answer.status == OK;
+    } else if (is_good && count == 0) {
         is_good = kiosk_call(&kiosk).code != VERDICT_REFUSED;
     }
     is_good = is_good && kiosk_settle(&kiosk);

@@ -85,7 +85,7 @@ static void run_errand(struct monkey *monkey)
         {"staff.studio", "seasons", "ready.3", "preview"},
         {"staff.studio", "daily", "list.change", "new", "item.rider-tea"},
         {"staff.ledgers", "ledger.alarm", "kind.water", "place.here", "alarm.whistle"},
-        {"alarm.1", "alarm.take", "alarm.settled"},
+        {"alarm.1", "alarm.take", "alarm.settled", "alarm.end"},
         {"staff.ledgers", "ledger.response", "response.rainstorm", "response.on"},
         {"response.is-on", "response.rainstorm", "response.off"},
         {"staff.ledgers"},

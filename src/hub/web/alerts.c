@@ -1,0 +1,180 @@
+#include "hub/web/alerts.h"
+
+#include <inttypes.h>
+
+#include <jansson.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "features/escalation/content.h"
+#include "features/help_calls/call.h"
+#include "features/help_calls/rules.h"
+#include "features/requests/untaken.h"
+#include "hub/web/html.h"
+
+enum { URGENT_NEW_S = 16 * HOUR_S };
+
+/* From the most pressing to the least. */
+enum alert_kind { ALERT_ALARM, ALERT_CALL, ALERT_CONFIRM, ALERT_URGENT };
+static const struct {
+    const char *classes;
+    enum msg title, line;
+} kinds[] = {
+    [ALERT_ALARM] = {"alarm rings", MSG_COUNTER_ALERT_ALARM, MSG_COUNTER_ALERT_ALARM_LINE},
+    [ALERT_CALL] = {"call", MSG_COUNTER_ALERT_CALL, MSG_COUNTER_ALERT_CALL_LINE},
+    [ALERT_CONFIRM] = {"confirm", MSG_COUNTER_ALERT_CONFIRM, MSG_COUNTER_ALERT_CONFIRM_LINE},
+    [ALERT_URGENT] = {"urgent", MSG_COUNTER_ALERT_URGENT, MSG_COUNTER_ALERT_URGENT_LINE},
+};
+
+/* The things of one kind that share a line. */
+struct bundle {
+    int64_t count;
+    const char *marks; /* One for each thing, so that the script can tell which are new. */
+    const char *link;
+};
+
+/* A mark is too short to give away a ticket's number. */
+static void bundle_add(struct bundle *bundle, struct arena *arena, const char *id, const char *link)
+{
+    enum { MARKS_MAX = 40, MARK_MASK = 0xffff };
+    if (bundle->count++ == 0) {
+        *bundle = (struct bundle){.count = 1, .marks = "", .link = link};
+    }
+    if (bundle->count <= MARKS_MAX) {
+        bundle->marks =
+            arena_printf(arena, "%s%s%" PRIx64, bundle->marks, bundle->count > 1 ? " " : "",
+                         hash_text(HASH_BEGIN, id) & MARK_MASK);
+    }
+}
+
+static void put_line(const struct watcher *watcher, enum alert_kind kind,
+                     const struct bundle *bundle, const char *label, const char *more)
+{
+    struct html *html = watcher->html;
+    buf_printf(&html->out, "<p class=\"%s\" data-marks=\"%s\"", kinds[kind].classes, bundle->marks);
+    html_wrap(html, " data-title=\"", text_get(html->lang, kinds[kind].title), "\">");
+    html_wrap(html, "<a href=\"", watcher->is_signed_in ? bundle->link : "#badge", "\">");
+    html_wrap(html, "<b>", label, "</b>");
+    html_wrap(html, " ", more, "");
+    html_put(html, "</a></p>\n");
+}
+
+static void put_bundle(const struct watcher *watcher, enum alert_kind kind,
+                       const struct bundle *bundle)
+{
+    struct html *html = watcher->html;
+    const char *label = text_get(html->lang, kinds[kind].line);
+    if (bundle->count > 1) {
+        label = text_fmt(html->arena, html->lang, MSG_COUNTER_ALERT_COUNT, label,
+                         text_number(html->arena, bundle->count));
+    }
+    if (bundle->count > 0) {
+        put_line(watcher, kind, bundle, label,
+                 watcher->is_signed_in ? "" : text_get(html->lang, MSG_COUNTER_ALERT_SIGN_IN));
+    }
+}
+
+bool alerts_has_reminder(const struct outline_part *part)
+{
+    return part->tone == OUTLINE_WRONG && part->go != NULL &&
+           (part->state == OUTLINE_CHOSEN || part->mark == OUTLINE_YELLOW);
+}
+
+static struct outline list_reminders(const struct watcher *watcher)
+{
+    struct html *html = watcher->html;
+    struct ledger_asker asker = {
+        .store = html->store, .member = watcher->member, .now = html->now, .lang = html->lang};
+    struct buf text = {0};
+    buf_puts(&text, "{\"list\":0");
+    ledger_put_reminders(&asker, watcher->station, &text);
+    buf_putc(&text, '}');
+    json_t *list = json_loadb(text.data, text.len, 0, NULL);
+    struct outline all = ledger_page_take(json_object_get(list, "reminders"), html->arena).outline;
+    json_decref(list);
+    buf_fini(&text);
+    return all;
+}
+
+static void put_reminders(const struct watcher *watcher, const struct outline *all,
+                          enum alert_kind kind)
+{
+    struct arena *arena = watcher->html->arena;
+    struct bundle bundle = {0};
+    for (size_t i = 0; i < all->n; i++) {
+        const struct outline_part *part = &all->parts[i];
+        if (!alerts_has_reminder(part) ||
+            (part->state == OUTLINE_CHOSEN) != (kind == ALERT_ALARM)) {
+            continue;
+        }
+        bundle_add(&bundle, arena, part->go, ledger_link(arena, part->go));
+        if (watcher->is_signed_in) {
+            put_line(watcher, kind, &bundle, part->label, part->line);
+            bundle.count = 0;
+        }
+    }
+    put_bundle(watcher, kind, &bundle);
+}
+
+static void put_calls(const struct watcher *watcher)
+{
+    struct html *html = watcher->html;
+    struct bundle bundle = {0};
+    size_t room = call_count_open(html->store);
+    struct call_row *calls = arena_array(html->arena, room + 1, sizeof *calls);
+    size_t n = call_open(html->store, watcher->member->station, calls, room);
+    for (size_t i = 0; i < n; i++) {
+        char id[2 * OP_ID_SIZE + 1];
+        hex_encode(calls[i].id.bytes, sizeof calls[i].id.bytes, id);
+        if (calls[i].answered_at == 0 && html->now - calls[i].called_at <= CALL_LATE_S) {
+            bundle_add(&bundle, html->arena, id, COUNTER_ROOT);
+        }
+    }
+    put_bundle(watcher, ALERT_CALL, &bundle);
+}
+
+static void put_urgent(const struct watcher *watcher)
+{
+    struct html *html = watcher->html;
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    struct bundle bundle = {0};
+    struct untaken *rows = NULL;
+    size_t n = untaken_list(html->store, watcher->member->station, html->now - URGENT_NEW_S,
+                            html->arena, &rows);
+    for (size_t i = 0; catalogue != NULL && i < n; i++) {
+        const struct request_kind *kind = catalogue_find_request(catalogue, rows[i].kind);
+        const struct urgency *urgency =
+            kind != NULL ? request_find_urgency(kind, rows[i].urgency) : NULL;
+        if (urgency != NULL &&
+            escalation_is_urgent(catalogue_find_escalation(catalogue, rows[i].station), urgency)) {
+            bundle_add(&bundle, html->arena, rows[i].ticket,
+                       arena_printf(html->arena, COUNTER_ROOT "/matter/%s#matter", rows[i].ticket));
+        }
+    }
+    put_bundle(watcher, ALERT_URGENT, &bundle);
+}
+
+void alerts_put(const struct watcher *watcher)
+{
+    bool is_watching = watcher->member != NULL;
+    buf_printf(&watcher->html->out, "<div id=\"alerts\" role=\"alert\"%s>",
+               is_watching ? "" : " data-unwatched");
+    if (is_watching) {
+        struct outline reminders = list_reminders(watcher);
+        put_reminders(watcher, &reminders, ALERT_ALARM);
+        put_calls(watcher);
+        put_reminders(watcher, &reminders, ALERT_CONFIRM);
+        put_urgent(watcher);
+    }
+    html_put(watcher->html, "</div>\n");
+}
+
+void alerts_put_silence(struct html *html)
+{
+    html_put(html, "<p id=\"silence\" role=\"status\" hidden");
+    html_wrap(html, " data-muted=\"", text_get(html->lang, MSG_COUNTER_ALERT_MUTED), "\"");
+    html_wrap(html, " data-unwatched=\"", text_get(html->lang, MSG_COUNTER_ALERT_UNWATCHED), "\"");
+    html_wrap(html, " data-offline=\"", text_get(html->lang, MSG_COUNTER_ALERT_OFFLINE), "\"");
+    html_put(html, "></p>\n");
+}

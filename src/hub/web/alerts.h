@@ -1,0 +1,25 @@
+/* What must be noticed on every staff page: alarms, visitors who call, and urgent requests. Each is
+ * a line under the header. alerts.js fetches the lines again every few seconds, and makes the sound
+ * and the tab's title from them. */
+#ifndef HUB_WEB_ALERTS_H
+#define HUB_WEB_ALERTS_H
+
+#include "core/domain/member.h"
+#include "core/pages/html.h"
+#include "core/pages/outline.h"
+
+struct watcher {
+    struct html *html;
+    const struct member *member; /* NULL: this browser is told nothing */
+    const char *station;         /* the one that a member of all stations has chosen */
+    /* Otherwise the lines say only which kinds of thing wait, and how many. */
+    bool is_signed_in;
+};
+
+void alerts_put(const struct watcher *watcher);
+/* Writes the note in which the script says why the page cannot sound. */
+void alerts_put_silence(struct html *html);
+/* Whether this reminder of a ledger is one of the lines, so that the list leaves it out. */
+bool alerts_has_reminder(const struct outline_part *part);
+
+#endif

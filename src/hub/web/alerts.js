@@ -1,0 +1,132 @@
+/* Makes the sound and the tab's title from the lines under the header (hub/web/alerts.c), and keeps
+   those lines up to date. It also runs on the sign-in page, so a locked PC goes on sounding. */
+"use strict";
+
+const POLL_MS = 4000, POLL_TIMEOUT_MS = 8000, FAILURES_TO_TELL = 3, SOUND_START_MS = 500;
+/* For each kind of line: the notes in Hz, the seconds of each, and when they are played again. */
+const TUNES = {
+  alarm: {notes: [880, 660, 880, 660, 880, 660], step: 0.25, wave: "square", again: 3000},
+  call: {notes: [784, 622], step: 0.45, wave: "triangle", again: 15000},
+  confirm: {notes: [660, 880], step: 0.25, wave: "triangle", again: 60000},
+  urgent: {notes: [523, 659, 784], step: 0.25, wave: "triangle", again: 180000},
+};
+const alerts = document.getElementById("alerts");
+const silence = document.getElementById("silence");
+const plainTitle = document.title;
+let shownAlerts = alerts.innerHTML, failures = 0, isMuted = false, isRinging = false;
+let sound = null, soundTimer = 0;
+
+const alertLines = () => [...alerts.children];
+
+function showState() {
+  const titles = [...new Set(alertLines().map(line => line.dataset.title))];
+  document.title = titles.length ? "⚠ " + titles.join(" · ") + " | " + plainTitle : plainTitle;
+  /* A line need not lead to the page that is open. */
+  for (const line of alertLines()) {
+    line.hidden = line.firstChild.getAttribute("href").startsWith(root + "/ledger/") &&
+      location.pathname.startsWith(line.firstChild.pathname);
+  }
+  const why = failures >= FAILURES_TO_TELL ? "offline"
+    : "unwatched" in alerts.dataset ? "unwatched" : isMuted ? "muted" : "";
+  silence.hidden = !why;
+  if (silence.className !== why) silence.textContent = why && silence.dataset[why];
+  silence.className = why;
+}
+
+/* ---- sound ---- */
+
+/* A browser allows sound only after a click or a key on this site. Until then, resume() never ends. */
+async function startSound() {
+  clearTimeout(soundTimer);
+  sound = sound || new AudioContext();
+  await Promise.race([sound.resume(), new Promise(end => setTimeout(end, SOUND_START_MS))]);
+  isMuted = sound.state !== "running";
+  showState();
+  if (!isMuted) soundTimer = setTimeout(() => sound.suspend(), 2500);
+  return !isMuted;
+}
+
+function play({notes, step, wave}) {
+  const start = sound.currentTime;
+  const tone = new OscillatorNode(sound, {type: wave});
+  notes.forEach((note, i) => tone.frequency.setValueAtTime(note, start + i * step));
+  tone.connect(new GainNode(sound, {gain: wave === "square" ? 0.25 : 0.6})).connect(sound.destination);
+  tone.start();
+  tone.stop(start + notes.length * step);
+}
+
+/* All tabs share the record of what was played, so that one of them sounds and not each. Returns the
+   most pressing kind that has something new or is due again. */
+function findDue() {
+  for (const [kind, tune] of Object.entries(TUNES)) {
+    const marks = alertLines().filter(line => line.classList.contains(kind))
+      .flatMap(line => line.dataset.marks.split(" "));
+    const last = JSON.parse(localStorage.getItem("yizhan.rang." + kind)) || {at: 0, marks: []};
+    const isNew = marks.some(mark => !last.marks.includes(mark));
+    if (isNew || (marks.length && Math.abs(Date.now() - last.at) >= tune.again)) return {kind, marks};
+  }
+  return null;
+}
+
+async function ring() {
+  if (isRinging || !findDue()) return;
+  isRinging = true;
+  try {
+    const due = await startSound() && findDue();
+    if (due) {
+      localStorage.setItem("yizhan.rang." + due.kind, JSON.stringify({at: Date.now(), marks: due.marks}));
+      play(TUNES[due.kind]);
+    }
+  } finally {
+    isRinging = false;
+  }
+}
+
+for (const kind of ["click", "keydown", "touchend"]) {
+  addEventListener(kind, () => isMuted && startSound().then(ring), true);
+}
+
+/* ---- asking the hub ---- */
+
+async function fetchAlerts() {
+  const lang = document.documentElement.lang === "en" ? "en" : "zh";
+  const control = new AbortController();
+  const timer = setTimeout(() => control.abort(), POLL_TIMEOUT_MS);
+  const answer = await fetch(root + "/alerts?lang=" + lang,
+                             {headers: {"Yizhan-Refresh": "1"}, signal: control.signal});
+  const text = await answer.text();
+  clearTimeout(timer);
+  const fresh = answer.ok && new DOMParser().parseFromString(text, "text/html").getElementById("alerts");
+  if (!fresh) throw new Error(answer.status);
+  return fresh;
+}
+
+/* While the hub cannot be reached, the last lines stay and go on sounding. */
+async function checkAlerts() {
+  try {
+    const fresh = await fetchAlerts();
+    failures = 0;
+    alerts.toggleAttribute("data-unwatched", "unwatched" in fresh.dataset);
+    if (fresh.innerHTML !== shownAlerts) {
+      alerts.innerHTML = shownAlerts = fresh.innerHTML;
+      refresh(); /* The list has the buttons for them. */
+    }
+  } catch {
+    failures++;
+  }
+  showState();
+  await ring();
+}
+
+/* In a background tab, browsers run setInterval and timers set by timers only once a minute. They do
+   not delay a timer that is set when an answer has come. */
+function poll() {
+  checkAlerts().finally(() => setTimeout(poll, POLL_MS));
+}
+
+/* Edge and Chrome put idle tabs to sleep, but spare those that hold a lock. */
+if (navigator.locks) navigator.locks.request("yizhan-alerts", {mode: "shared"}, () => new Promise(() => {}));
+
+showState();
+poll();
+startSound();

@@ -1,0 +1,92 @@
+"""The PC sounds and changes its title, also in a background tab and after the login locks."""
+
+import os
+
+from pages import Form, PageTest
+
+import ending
+from stage import ROOT
+
+# Notes the waveform of each tone that is started while the browser really plays sound.
+LISTEN = """window.tones = [];
+const start = OscillatorNode.prototype.start;
+OscillatorNode.prototype.start = function () {
+  if (this.context.state === "running") tones.push(this.type);
+  start.call(this);
+};"""
+
+
+class AlertsTest(PageTest):
+    def expect(self, browser, title):
+        """Asks the hub at once, instead of waiting for the page's timer."""
+        browser.run("tones.length = 0; checkAlerts()")
+        browser.wait("document.title.includes('%s') && tones.length" % title)
+
+    def test_the_pc_sounds(self):
+        self.begin(count=0, words="", content=os.path.join(ROOT, "kiosk-config"))
+        browser = self.open_browser()
+        browser.ask("Page.enable")
+        browser.ask("Page.addScriptToEvaluateOnNewDocument", source=LISTEN)
+
+        # A visitor is calling, but a browser in which nobody has signed in is told nothing.
+        browser.wait("document.body.innerText.includes('登录一次后')")
+        self.assertEqual(browser.value("document.title"), "值班台")
+        self.sign_in(browser, self.head)
+        browser.wait("document.title.includes('有人叫') && tones.length")
+        browser.follow(".calls button")
+        self.assertEqual(browser.value("document.title"), "值班台")
+
+        # A page that was opened without a click says that it cannot sound, and does so after one.
+        browser.open(self.page + "/counter/ledger/")
+        browser.wait("document.body.innerText.includes('提醒声还没开')")
+        self.file("-", 8, "灯不亮")
+        urgent = self.hub.rows("SELECT ticket FROM request WHERE due_at - filed_at <= 4 * 3600")
+        self.assertIn(len(urgent), range(2, 8))
+        browser.run("checkAlerts()")
+        self.assertEqual(browser.value("document.querySelector('#alerts').innerText").strip(),
+                         "有急事，还没人接（%d 件）" % len(urgent))
+        self.assertIn("有急事", browser.value("document.title"))
+        self.assertEqual(browser.value("tones"), [])
+        self.check_page(browser, "alerts-muted")
+        browser.click("h1")
+        browser.wait("tones.length === 1 && document.getElementById('silence').hidden")
+        browser.run("checkAlerts()")
+        self.assertEqual(browser.value("tones.length"), 1)
+
+        # The page locks by itself in a background tab, and its own timer then finds an alarm.
+        browser.ask("Target.createTarget", url="about:blank")
+        browser.wait("document.hidden")
+        self.stage.clocks.pass_s(31 * 60)
+        browser.wait_for("#badge")
+        self.file("-", 0, "sos")
+        browser.wait("document.title.includes('有险情') && tones.includes('square')")
+        self.assertTrue(browser.value("document.hidden"))
+        self.assertEqual(browser.value("document.querySelector('.alarm').innerText").strip(),
+                         "有险情，等人接 请登录查看")
+        self.assertNotIn("/counter", browser.value("document.getElementById('alerts').innerHTML"))
+
+        browser.ask("Page.bringToFront")
+        self.hub.stop()
+        browser.run("checkAlerts().then(checkAlerts).then(checkAlerts)")
+        self.assertIn("连不上服务器", browser.text())
+        self.check_page(browser, "alerts-locked")
+        self.hub.start()
+        self.expect(browser, "有险情")
+        self.assertNotIn("连不上服务器", browser.text())
+        self.only_a_genuine_cookie_of_a_current_badge_counts(browser)
+
+    def only_a_genuine_cookie_of_a_current_badge_counts(self, browser):
+        cookie, = (one["value"] for one in browser.ask("Network.getCookies")["cookies"]
+                   if one["name"] == "yizhan_watch")
+
+        def lines(value):
+            return Form(self.hub.url).ask("/counter/alerts", Cookie="yizhan_watch=" + value)[1]
+        self.assertIn("有险情", lines(cookie))
+        for wrong in (cookie.replace("|wang|", "|li|"), "9" + cookie, cookie[:-2], "|||", ""):
+            self.assertIn("data-unwatched></div>", lines(wrong))
+        self.hub.ctl("staff", "renew", "--id", "wang")
+        self.assertIn("data-unwatched></div>", lines(cookie))
+
+
+if __name__ == "__main__":
+    ending.main()
