@@ -289,9 +289,7 @@ static void set_link(struct player *player, const char *word)
                              .is_enrolled = !str_equal(word, "enrolling"),
                              .has_content = true,
                              .pending = is_refused || str_equal(word, "offline") ? 3 : 0};
-    if (!news.is_enrolled || is_refused) {
-        news.state = LINK_OFFLINE;
-    }
+    news.state = !news.is_enrolled || is_refused ? LINK_OFFLINE : news.state;
     if (str_equal(word, "repaired") || str_equal(word, "damaged")) {
         player->world->app.setup.data_state = word[0] == 'r' ? DATA_REPAIRED : DATA_NEEDS_RESTORE;
         news = (struct link_news){.is_enrolled = true, .pending = word[0] == 'r' ? 3 : 0};
