@@ -36,7 +36,7 @@ const char format_13_notifications[] =
     "  id INTEGER PRIMARY KEY,"
     "  key TEXT NOT NULL, channel TEXT NOT NULL, station TEXT NOT NULL,"
     "  topic TEXT NOT NULL, ref TEXT NOT NULL, type TEXT NOT NULL,"
-    "  priority INTEGER NOT NULL," /* 0: an alarm; 1: routine news; 2: to a resident */
+    "  priority INTEGER NOT NULL," /* 0: an alarm; 1: routine news; 2: to a resident; 3: urgent */
     "  way TEXT NOT NULL,"
     "  member TEXT NOT NULL, public_phone TEXT NOT NULL,"
     "  envelope_op INTEGER NOT NULL, phone_field TEXT NOT NULL,"

@@ -98,13 +98,13 @@ static void post(const struct message_context *context, const struct ladder *lad
 static void post_round(const struct recipients *to, const struct ladder *ladder)
 {
     const struct incident *incident = to->incident;
+    bool is_alarm = str_equal(incident->topic, REACH_ALARM);
     post(to->context, ladder, message_of_round(to->context, incident, &ladder->at),
          (struct notification){.key = to->key,
                                .topic = incident->topic,
                                .ref = incident->ref,
-                               .priority = NOTIFICATION_ALARM,
-                               .link_alarm =
-                                   str_equal(incident->topic, REACH_ALARM) ? incident->ref : NULL,
+                               .priority = is_alarm ? NOTIFICATION_ALARM : NOTIFICATION_URGENT,
+                               .link_alarm = is_alarm ? incident->ref : NULL,
                                /* A robot that comes back after hours should not get every round. */
                                .expires_at = to->context->now + HOUR_S});
 }

@@ -109,7 +109,7 @@ static bool is_old_news(const struct claim *claim, const struct row *row)
 {
     bool was_held =
         row->message.created_at < claim->restored_at && row->not_before > claim->restored_at;
-    return row->priority != NOTIFICATION_ALARM && row->happened_at <= claim->restored_at &&
+    return !notification_is_pressing(row->priority) && row->happened_at <= claim->restored_at &&
            !was_held;
 }
 
@@ -398,6 +398,7 @@ size_t notification_claim(struct store *store, const struct hub_keys *keys, stru
     struct channel *channels = NULL;
     size_t n = channel_list(store, NULL, arena, &channels);
     claim_priority(&claim, channels, n, NOTIFICATION_ALARM);
+    claim_priority(&claim, channels, n, NOTIFICATION_URGENT);
     claim_priority(&claim, channels, n, NOTIFICATION_ROUTINE);
     claim_priority(&claim, channels, n, NOTIFICATION_RESIDENT);
     return batch_end(store, is_own, db_status(store->db)) == OK ? claim.n : 0;
@@ -414,7 +415,7 @@ instant notification_next_due(struct store *store)
     struct channel *channels = NULL;
     size_t n = channel_list(store, NULL, &arena, &channels);
     for (size_t i = 0; i < n; i++) {
-        for (int priority = NOTIFICATION_ALARM; priority <= NOTIFICATION_RESIDENT; priority++) {
+        for (int priority = NOTIFICATION_ALARM; priority <= NOTIFICATION_URGENT; priority++) {
             instant at = db_int(store->db, 0,
                                 "SELECT min(next_at) FROM notification WHERE state = 'queued'"
                                 " AND channel = ?1 AND priority = ?2",

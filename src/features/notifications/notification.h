@@ -16,7 +16,13 @@
 #include "lib/messaging/messaging.h"
 
 /* The numbers are stored. */
-enum notification_priority { NOTIFICATION_ALARM, NOTIFICATION_ROUTINE, NOTIFICATION_RESIDENT };
+enum notification_priority {
+    NOTIFICATION_ALARM,
+    NOTIFICATION_ROUTINE,
+    NOTIFICATION_RESIDENT,
+    /* It is treated like an alarm, but goes after alarms and leaves them room in the rate limit. */
+    NOTIFICATION_URGENT,
+};
 /* Which channels get a post. */
 enum notification_audience { NOTIFICATION_ALL, NOTIFICATION_ROBOTS, NOTIFICATION_WEBHOOKS };
 enum notification_state {
@@ -27,6 +33,11 @@ enum notification_state {
     NOTIFICATION_FAILED,
     NOTIFICATION_WITHDRAWN,
 };
+
+static inline bool notification_is_pressing(enum notification_priority priority)
+{
+    return priority == NOTIFICATION_ALARM || priority == NOTIFICATION_URGENT;
+}
 
 enum {
     NOTIFICATION_KEPT_DAYS = 90,

@@ -7,7 +7,8 @@ enum {
      * so both windows are longer than the service's own. */
     MINUTE_WINDOW_S = 65,
     SECOND_WINDOW_S = 2,
-    /* The share of each rate limit that is open to everything but alarms. */
+    /* The shares of each rate limit that are open to urgent messages, and to routine ones. */
+    URGENT_PERCENT = 80,
     ROUTINE_PERCENT = 60,
     /* Requests under way. These limits keep a service that does not answer from using up the
      * sender's connections. */
@@ -38,12 +39,14 @@ static instant window_opens(struct store *store, const char *channel, int limit,
                   now + PAUSE_MAX_S);
 }
 
-static bool is_busy(struct store *store, const struct channel *channel, bool is_alarm)
+static bool is_busy(struct store *store, const struct channel *channel,
+                    enum notification_priority priority)
 {
+    bool is_alarm = notification_is_pressing(priority);
     int64_t under_way = db_int(store->db, 0,
                                "SELECT count(*) FROM notification WHERE state = 'sending'"
-                               " AND channel = ?1 AND (?2 = 0 OR priority = 0)",
-                               "si", channel->id, (int64_t)is_alarm);
+                               " AND channel = ?1 AND (?2 = 0 OR priority = ?3)",
+                               "sii", channel->id, (int64_t)is_alarm, (int64_t)priority);
     if (is_alarm) {
         return under_way >= ALARMS_AT_ONCE;
     }
@@ -60,12 +63,14 @@ static bool is_busy(struct store *store, const struct channel *channel, bool is_
 instant pace_channel_ready(struct store *store, const struct channel *channel,
                            enum notification_priority priority, instant now)
 {
-    bool is_alarm = priority == NOTIFICATION_ALARM;
-    if (is_busy(store, channel, is_alarm)) {
+    bool is_alarm = notification_is_pressing(priority);
+    if (is_busy(store, channel, priority)) {
         return PACE_NEVER;
     }
     struct messaging_rate rate = messaging_rate_of(channel->kind);
-    int percent = is_alarm ? 100 : ROUTINE_PERCENT;
+    int percent = priority == NOTIFICATION_ALARM ? 100
+                  : is_alarm                     ? URGENT_PERCENT
+                                                 : ROUTINE_PERCENT;
     instant pause = is_alarm ? channel->alarms_paused_until : channel->paused_until;
     instant minute =
         window_opens(store, channel->id, rate.per_minute * percent / 100, MINUTE_WINDOW_S, now);
@@ -89,7 +94,7 @@ instant pace_phone_ready(struct store *store, const struct channel *channel, con
     if (way == MESSAGING_CALL) {
         return phone_window_opens(store, target, 1, CALL_GAP_S, now);
     }
-    if (way == MESSAGING_POST || priority == NOTIFICATION_ALARM) {
+    if (way == MESSAGING_POST || notification_is_pressing(priority)) {
         return 0;
     }
     instant gap = channel->kind == MESSAGING_TENCENT

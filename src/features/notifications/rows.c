@@ -102,7 +102,7 @@ void rows_insert(struct store *store, const struct notification *n, const char *
     instant happened_at = n->happened_at != 0 ? n->happened_at : now;
     instant not_before = n->not_before > now ? n->not_before : now;
     instant expires_at = n->expires_at != 0 ? n->expires_at : not_before + DAY_S;
-    if (n->priority != NOTIFICATION_ALARM && happened_at <= now - NOTIFICATION_STALE_S) {
+    if (!notification_is_pressing(n->priority) && happened_at <= now - NOTIFICATION_STALE_S) {
         expires_at = now;
     }
     db_run(

@@ -137,7 +137,7 @@ static bool may_send_again(const struct attempt *attempt, enum messaging_outcome
         return false;
     }
     return outcome != MESSAGING_UNKNOWN || attempt->is_webhook ||
-           (attempt->priority == NOTIFICATION_ALARM &&
+           (notification_is_pressing(attempt->priority) &&
             attempt->unknown_tries + 1 < UNKNOWN_TRIES_MAX);
 }
 
@@ -146,7 +146,7 @@ static void settle_failure(struct store *store, const struct attempt *attempt,
 {
     bool is_unknown = result->outcome == MESSAGING_UNKNOWN;
     bool needs_person = result->outcome == MESSAGING_BROKEN || result->outcome == MESSAGING_GONE;
-    int pause_s = back_off_s(attempt->priority == NOTIFICATION_ALARM, attempt->tries);
+    int pause_s = back_off_s(notification_is_pressing(attempt->priority), attempt->tries);
     if (result->outcome == MESSAGING_RETRY && result->retry_after_s > pause_s) {
         pause_s = result->retry_after_s;
     }
