@@ -1,0 +1,185 @@
+"""A real hub sends to servers that check its requests, and that refuse, hang and talk nonsense."""
+
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path += [str(TESTS / "system/e2e"), str(TESTS / "support")]
+
+import ending  # noqa: E402
+from idle import wait_quiet  # noqa: E402
+from messaging_server import (  # noqa: E402
+    ACCEPT, DROP, GARBAGE, HANG, KINDS, Http, MessagingServer, Refuse)
+from paths import BIN  # noqa: E402
+from stage import PATIENCE_S, StageTest, wait_until  # noqa: E402
+
+# The options of yizhanctl channel add, which are named like the attributes of a test account.
+OPTIONS = {"wecom": "url", "aliyun": "url secret key-id sign-name",
+           "tencent": "url secret key-id sign-name app-id voice-app-id"}
+
+
+def is_alarm(message):
+    return "紧急求助" in message.text
+
+
+class SenderTest(StageTest):
+    def setUp(self):
+        self.server = self.enterContext(MessagingServer(now=self.stage.clocks.now))
+        self.hub = self.stage.start_hub()
+
+    def tearDown(self):
+        self.assertEqual(self.hub.stop(), 0)
+        self.assertEqual(self.server.faults, [])
+        log = pathlib.Path(self.hub.log).read_text(encoding="utf-8")
+        for account in self.server.accounts.values():
+            for secret in filter(None, (account.secret, account.path, "13800138000")):
+                self.assertNotIn(secret, log)
+
+    def add(self, kind, name=None, **settings):
+        account = self.server.add(kind, **settings)
+        options = [word for option in OPTIONS.get(kind, "url secret").split()
+                   for word in ("--" + option, getattr(account, option.replace("-", "_")))]
+        if kind in ("aliyun", "tencent"):
+            options += ["--templates", "staff_alarm=T1,staff_alarm_call=T2"]
+        self.hub.ctl("channel", "add", "--id", name or kind, "--kind", kind, *options)
+        return account
+
+    def run_program(self, name, *arguments):
+        subprocess.run([os.path.join(BIN, name), *map(str, arguments)], check=True,
+                       timeout=PATIENCE_S, stdout=subprocess.DEVNULL)
+
+    def queue(self, ref, priority="routine", way="post", count=1):
+        self.run_program("queue_messages", self.hub.db, priority, way, count, ref)
+
+    def visit(self, count, words):
+        folder = tempfile.mkdtemp(dir=self.stage.folder)
+        self.run_program("counter-visitor", folder, self.hub.port, self.hub.enrol(), count, words)
+
+    def press_sos(self):
+        self.visit(0, "sos")
+
+    def outbox(self, ref):
+        """Each channel's "STATE CODE" for a message."""
+        rows = self.hub.rows("SELECT channel, state, code FROM notification WHERE ref = ?", ref)
+        return {row["channel"]: f"{row['state']} {row['code']}".strip() for row in rows}
+
+    def expect(self, ref, **expected):
+        try:
+            wait_until(lambda: self.outbox(ref) == expected, "the outbox")
+        except TimeoutError:
+            self.assertEqual(self.outbox(ref), expected)
+
+    def metric(self, name):
+        return int(re.search(rf"^yizhan_{re.escape(name)} (\d+)$", self.hub.get("/metrics")[1],
+                             re.MULTILINE)[1])
+
+    def pass_time(self, seconds):
+        """A command of yizhanctl wakes the hub, which then sees the new time."""
+        self.stage.clocks.pass_s(seconds)
+        self.hub.enrol()
+
+    def has_loaded_curl(self):
+        return "libcurl" in pathlib.Path(f"/proc/{self.hub.process.pid}/maps").read_text()
+
+    def test_all_six_kinds_deliver_and_then_the_hub_is_idle(self):
+        self.assertFalse(self.has_loaded_curl())
+        posts = [self.add(kind) for kind in KINDS[:4]]
+        self.queue("post")
+        self.expect("post", wecom="sent", dingtalk="sent", feishu="sent", webhook="sent")
+        self.assertEqual([[m.text for m in account.tries] for account in posts], [["post 0"]] * 4)
+        self.assertTrue(self.has_loaded_curl())
+        for kind, variables in (("aliyun", {"station": "驿站", "time": "23:01", "what": "求助"}),
+                                ("tencent", ["驿站", "23:01", "求助"])):
+            provider = self.add(kind)
+            for way in "text", "call":
+                self.queue(kind + way, "alarm", way)
+                self.expect(kind + way, **{kind: "sent"})
+            self.assertEqual([(m.way, m.phone, m.template, m.variables) for m in provider.tries],
+                             [("text", "13800138000", "T1", variables),
+                              ("call", "13800138000", "T2", variables)])
+            self.hub.ctl("channel", "remove", kind)
+            self.pass_time(61)  # One phone gets only one call a minute.
+        self.assertEqual(self.metric('message_tries_total{kind="tencent",outcome="sent"}'), 2)
+        wait_quiet(self.hub.process.pid, 1.5, PATIENCE_S)
+
+    def test_each_kind_of_bad_answer(self):
+        scripts = {"busy": ("dingtalk", Refuse(-1)), "throttled": ("wecom", Refuse(45009)),
+                   "rejected": ("feishu", Refuse(9499, 400)), "broken": ("wecom", Refuse(93000)),
+                   "gone": ("webhook", Http(410)), "garbled": ("dingtalk", GARBAGE),
+                   "dropped": ("webhook", DROP)}
+        accounts = {name: self.add(kind, name, usual=answer)
+                    for name, (kind, answer) in scripts.items()}
+        self.queue("news")
+        final = {"rejected": "failed 9499", "broken": "failed 93000", "gone": "failed http_410",
+                 "garbled": "unknown garbage"}
+        self.expect("news", busy="queued -1", throttled="queued 45009",
+                    dropped="queued connection_lost", **final)
+        self.assertEqual(self.metric('channel_failing{channel="broken",kind="wecom"}'), 1)
+        self.assertEqual(self.metric('channel_failing{channel="rejected",kind="feishu"}'), 0)
+        for account in accounts.values():
+            account.usual = ACCEPT
+        self.pass_time(200)
+        self.expect("news", busy="sent", throttled="sent", dropped="sent", **final)
+        self.assertEqual({len(accounts[name].tries) for name in final}, {1})
+        self.assertEqual(len({message.id for message in accounts["dropped"].tries}), 1)
+
+    def test_a_hanging_service_holds_up_nothing_and_survives_restarts(self):
+        dead, robot = self.add("webhook", usual=HANG), self.add("wecom")
+        self.queue("first")
+        dead.wait_for(1)
+        wait_until(lambda: self.outbox("first")["wecom"] == "sent", "the robot's answer")
+        self.press_sos()
+        robot.wait_for(1, is_alarm)
+        dead.wait_for(1, is_alarm)
+        self.stage.clocks.pass_s(20)
+        self.queue("second")
+        wait_until(lambda: self.metric('message_tries_total{kind="webhook",outcome="unknown"}'),
+                   "the time-out")
+        self.pass_time(10)
+        dead.wait_for(2, is_alarm)
+
+        self.assertEqual(self.hub.stop(), 0)
+        self.assertEqual(self.hub.rows("SELECT id FROM notification WHERE state = 'sending'"), [])
+        count = len(dead.wait_for(2, is_alarm))
+        self.stage.clocks.pass_s(30)
+        self.hub.start()
+        dead.wait_for(count + 1, is_alarm)
+
+        self.hub.kill9()
+        dead.usual = ACCEPT
+        self.hub.start()
+        wait_until(lambda: not self.hub.rows("SELECT id FROM notification WHERE state = 'sending'"),
+                   "the recovery")
+        self.pass_time(1000)
+        self.expect("first", wecom="sent", webhook="sent")
+        self.assertEqual([m.text for m in robot.messages].count("first 0"), 1)
+
+    def test_routine_news_leaves_room_for_an_alarm(self):
+        accounts = [self.add(kind) for kind in KINDS[:4]]
+        self.queue("flood", count=300)
+        for account, count in zip(accounts, (12, 12, 3, 12)):
+            account.wait_for(count)
+        self.press_sos()
+        for account in accounts:
+            account.wait_for(1, is_alarm)
+            # The alarm did not have to wait for the rest, nor for the next minute.
+            self.assertLess([is_alarm(m) for m in account.messages].index(True),
+                            20 if account.kind in ("wecom", "dingtalk") else 300)
+
+    def test_many_urgent_requests_leave_room_for_an_alarm(self):
+        robot = self.add("dingtalk")
+        self.visit(150, "积水")
+        self.assertGreater(len(self.hub.rows(
+            "SELECT id FROM notification WHERE type = 'request.raised'")), 20)
+        robot.wait_for(16)
+        self.press_sos()
+        robot.wait_for(1, is_alarm)
+        self.assertLess([is_alarm(message) for message in robot.messages].index(True), 20)
+
+
+if __name__ == "__main__":
+    ending.main()
