@@ -42,6 +42,7 @@ foreach(pair
 endforeach()
 pkg_check_modules(PANGO REQUIRED IMPORTED_TARGET pangocairo pangofc cairo-pdf fontconfig)
 find_library(UNIBREAK_LIBRARY unibreak REQUIRED)
+find_library(STEMMER_LIBRARY stemmer REQUIRED)
 
 # The time of the commit follows the version, so that apt knows which of two packages is the later one
 # and the hub which terminal has it. Builds for tests go without: each commit would link them all anew.

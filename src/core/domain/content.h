@@ -65,7 +65,8 @@ enum { CONTENT_NAME_MAX = 32 };
     X(OVERVIEW, "overview")     /* tables of figures that belong together */                       \
     X(REPORT, "report")         /* 报表: the street's own form, mapped to figures */             \
     X(MAP, "map")               /* a picture that figures colour */                                \
-    X(ESCALATION, "escalation") /* how a station's staff are told of alarms and news */
+    X(ESCALATION, "escalation") /* how a station's staff are told of alarms and news */            \
+    X(SUBJECT, "subject")       /* a trouble or need, with the words that people search for it by */
 
 #define CONTENT_KIND_ENUM(name, word) CONTENT_##name,
 enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };

@@ -90,7 +90,7 @@ static const struct {
     {"[[[[[[[[[[[[[1]]]]]]]]]]]]]\n",
      "s/x.yaml:1:13: nested too deeply; expected at most 12 levels"},
     {"just words\n",
-     "s/x.yaml:1:1: the file does not start with a section; expected a first line such as \"services:\", one of: station, grids, categories, services, series, rooms, queues, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, notices, changes, calendar, limits, names, sounds, readings, staff, duties, texts, emergency, hardships, care, walls, photos, helps, partners, matching, teams, occasions, broadcasts, roster, figures, overviews, reports, maps, escalation"},
+     "s/x.yaml:1:1: the file does not start with a section; expected a first line such as \"services:\", one of: station, grids, categories, services, series, rooms, queues, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, notices, changes, calendar, limits, names, sounds, readings, staff, duties, texts, emergency, hardships, care, walls, photos, helps, partners, matching, teams, occasions, broadcasts, roster, figures, overviews, reports, maps, escalation, vocabulary"},
     {"lendables: [{id: a, icon: cup, group: rain-1, name: {zh: 伞, en: U}, line: {zh: 架, en: R},"
      " lent: counted, count: 3, hours: 2, days: 1, pause_days: 7, contact: {phone: required}}]\n",
      "s/x.yaml:1:39: \"rain-1\" is not a valid code prefix; expected 2 to 8 lowercase letters and digits\n"
@@ -122,7 +122,7 @@ static const struct {
      "s/x.yaml:10:37: its request has no answer \"f.o\"; expected FIELD.OPTION of a choice"},
     {"servces: []\n", "s/x.yaml:1:1: unknown key \"servces\"; expected \"services\""},
     {"services: x\n",
-     "s/x.yaml:1:11: not a map; expected a service with: id, category, icon, audiences, special, name, line, found_by, whom, when, where, cost, who, bring, not_done, target, ref, settles, ways"},
+     "s/x.yaml:1:11: not a map; expected a service with: id, category, icon, audiences, special, name, line, found_by, subjects, whom, when, where, cost, who, bring, not_done, target, ref, settles, ways"},
     {"limits: {id: limits, open_per_contact: 3, per_kiosk_10_min: 6}\n",
      "s/x.yaml:1:1: \"limits\" is shared by all stations; expected it outside the station folders"},
     {"staff: [{id: a, name: {zh: 王, en: W}, badge: YZB-0123}]\n",
@@ -158,14 +158,14 @@ static const struct {
     {"amenities: [{id: a, icon: cup, name: \"a\\nb\", line: L}]\n",
      "s/x.yaml:1:38: the text contains a line break or control character; expected a single line of text"},
     {"amenities: [{id: a, icon: cup, colour: red, name: N, line: L}]\n",
-     "s/x.yaml:1:32: unknown key \"colour\" in an amenity; expected one of: id, icon, name, line, found_by, things, places, minutes, percent, broken_until"},
+     "s/x.yaml:1:32: unknown key \"colour\" in an amenity; expected one of: id, icon, name, line, found_by, subjects, things, places, minutes, percent, broken_until"},
     {"amenities:\n- {id: a, icon: cup, name: N}\n",
      "s/x.yaml:2:3: \"line\" is missing in an amenity; expected a text of at most 28 characters, "
      "or {zh: …, en: …}"},
     {"amenities:\n- {id: a, icon: cup, name: N, line: L}\n- {id: a, icon: cup, name: N, line: L}\n",
      "s/x.yaml:3:8: \"a\" is already used in s/x.yaml:2; expected a unique id"},
     {"amenities: [3]\n",
-     "s/x.yaml:1:13: not a map; expected an amenity with: id, icon, name, line, found_by, things, places, minutes, percent, broken_until"},
+     "s/x.yaml:1:13: not a map; expected an amenity with: id, icon, name, line, found_by, subjects, things, places, minutes, percent, broken_until"},
     /* Activities. */
     {SERIES TIMES DAILY "    capacity: many\n",
      "s/x.yaml:11:15: \"many\" is not valid; expected a whole number from 0 to 100000"},

@@ -315,6 +315,12 @@ struct recording {
     enum lang lang;
 };
 
+/* One entry of an item's `subjects`. */
+struct subject_reference {
+    enum content_kind kind;
+    const char *id, *subject;
+};
+
 struct catalogue {
     int64_t revision;
     int64_t edition; /* another one where a terminal got other content of the same revision */
@@ -373,6 +379,11 @@ struct catalogue {
         struct text text;
     } * texts;
     size_t texts_len;
+    /* The search's vocabulary is large and rarely needed, so it is kept as JSON (subjects.h). */
+    const char **subject_rows;
+    size_t subject_rows_len;
+    const struct subject_reference *subject_references;
+    size_t subject_references_len;
     /* The objects of the kinds that features own. Each feature's content.h has typed accessors. */
     struct catalogue_list {
         const void *items;
