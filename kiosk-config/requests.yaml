@@ -177,6 +177,7 @@ requests:
     icon: trash
     name: {zh: 脏乱吵, en: Litter and noise}
     line: {zh: 垃圾、乱停、噪音，24 小时内处理, en: "Litter, parking, noise: within 24 hours"}
+    subjects: [noise, bad-parking, litter, animals]
     found_by: {zh: 市容 卫生 扰民, en: rubbish}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 随时, en: Any time}

@@ -191,6 +191,7 @@ pages:
     icon: pin
     name: {zh: 附近有什么, en: Around here}
     line: {zh: 公厕、换电、停车、修车, en: "Toilets, batteries, parking, repair"}
+    subjects: [vehicle-repair, meals]
     found_by: {zh: 吃饭 食堂 厕所, en: food eat canteen}
     sections:
       - heading: {zh: 公厕, en: Toilets}

@@ -187,6 +187,7 @@ requests:
     icon: stamp
     name: {zh: 代办, en: Paperwork}
     line: {zh: 1 个工作日内联系您, en: Contact within 1 working day}
+    subjects: [paperwork, identity-papers, school-places]
     found_by: {zh: 居住证 社保 上学 办证 开证明, en: permits school documents}
     whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, riders"}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
@@ -228,6 +229,7 @@ requests:
     icon: visit
     name: {zh: 上门服务, en: Home visits}
     line: {zh: 理发、修甲、量血压、洗澡, en: "Haircuts, nails, blood pressure, baths"}
+    subjects: [haircut-at-home, bathing, nursing-care, home-doctor, cleaning, company]
     found_by: {zh: 护理 陪聊天 家政 保洁 打扫, en: baths}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 1 个工作日内联系，5 个工作日内上门, en: "Contact in 1 working day, a visit in 5"}
@@ -298,6 +300,7 @@ requests:
     icon: hand
     name: {zh: 请人搭把手, en: Ask for a hand}
     line: {zh: 再小的事，也给您回话, en: No job is too small to ask}
+    subjects: [carrying, spare-key, light-bulb]
     whom: {zh: 所有居民, en: All residents}
     when: {zh: 1 个工作日内联系, en: Contact within 1 working day}
     cost: {zh: 免费, en: Free}
@@ -442,6 +445,7 @@ requests:
     icon: building
     name: {zh: 楼里院里的问题, en: Building problems}
     line: {zh: 楼道灯、门禁、扶手，3 个工作日, en: "Lights, gates, rails: 3 working days"}
+    subjects: [building, heating, outage]
     found_by: {zh: 报修 物业 电梯 码上提 随手拍, en: lift stairs}
     whom: {zh: 居民, en: Residents}
     when: {zh: 随时, en: Any time}
@@ -545,6 +549,7 @@ requests:
     icon: scales
     name: {zh: 法律问题, en: Legal question}
     line: {zh: 周四和律师当面聊，替您保密, en: "See a lawyer on a Thursday, in confidence"}
+    subjects: [wages, tenancy, family-law]
     found_by: {zh: 律师 欠薪, en: lawyer}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 周四 14:00–17:00 当面, en: "Thursdays 14:00–17:00"}
@@ -602,6 +607,7 @@ requests:
     icon: clock
     name: {zh: 约个时间, en: An appointment}
     line: {zh: 填表、学手机、问事情，来了不用等, en: "Forms, phones or questions, without waiting"}
+    subjects: [smartphone, forms]
     found_by: {zh: 预约 面谈, en: book meet}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 1 个工作日内和您约好, en: Arranged within 1 working day}

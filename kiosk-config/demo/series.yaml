@@ -74,6 +74,7 @@ series:
     audiences: [family, resident]
     name: {zh: 四点半课堂, en: After-school class}
     line: {zh: 写作业、读书，接孩子时请说一声, en: Homework and reading until pickup}
+    subjects: [after-school]
     found_by: {zh: 放学 托管, en: childcare}
     whom: {zh: 小学 1–4 年级, en: Grades 1 to 4}
     when: {zh: 上学日 16:30–18:00, en: "School days, 16:30–18:00"}
@@ -257,6 +258,7 @@ series:
     icon: board
     name: {zh: 微课堂, en: Short talks}
     line: {zh: 防诈骗、用火用电、医保怎么报, en: "Fraud, fire safety, health claims"}
+    subjects: [talks, fraud]
     found_by: {zh: 上课 讲座, en: classes scams}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 每周三 19:00–19:40, en: "Wednesdays 19:00–19:40"}

@@ -239,6 +239,7 @@ teams:
     icon: lock
     name: {zh: 防诈骗队, en: Anti-fraud team}
     line: {zh: 民警和银行职员, en: Police and bank staff}
+    subjects: [fraud]
     members: 8
     works: {zh: 讲新骗局，帮您看看可疑的短信, en: "New scams, suspicious messages"}
     meet: {series: [fair-25]}

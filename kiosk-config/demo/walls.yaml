@@ -107,6 +107,7 @@ requests:
     icon: bench
     name: {zh: 给小区添点什么, en: Small improvements}
     line: {zh: 加盏灯、装扶手，7 个工作日内回话, en: "A lamp, a rail: reply in 7 working days"}
+    subjects: [improvements]
     whom: {zh: 居民，邻居也能跟着提, en: "Residents; neighbours can add their voice"}
     when: {zh: 7 个工作日内告诉您能不能办, en: Decided within 7 working days}
     cost: {zh: 不用您出钱，钱从哪来会告诉大家, en: "Free, and we say who pays"}

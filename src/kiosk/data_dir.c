@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/lock.h"
 #include "base/str.h"
@@ -262,6 +263,17 @@ static enum status renew_key(const struct kiosk_options *options, const struct e
     return status;
 }
 
+/* Earlier releases kept a search index in a file; they make it again if they miss it. */
+static void remove_old_index(const char *dir)
+{
+    static const char *const names[] = {"search.db", "search.db-wal", "search.db-shm"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        char path[PATH_MAX];
+        path_in(dir, names[i], path);
+        (void)unlink(path);
+    }
+}
+
 enum status kiosk_data_open(const struct kiosk_options *options, const struct env *env,
                             struct kiosk_data *out, char *why, size_t why_size)
 {
@@ -293,7 +305,7 @@ enum status kiosk_data_open(const struct kiosk_options *options, const struct en
     }
     *out = data;
     path_in(options->data, is_alone ? "yizhan.db" : "kiosk.db", out->db);
-    path_in(options->data, "search.db", out->search);
+    remove_old_index(options->data);
     return OK;
 }
 

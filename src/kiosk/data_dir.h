@@ -19,7 +19,6 @@
 struct kiosk_data {
     int lock; /* -1: not taken */
     char db[PATH_MAX];
-    char search[PATH_MAX]; /* the search index beside it; made when needed, lost without harm */
     struct kiosk_keys keys;
     struct store *reader; /* the main thread's */
     struct store *writer; /* the worker's */

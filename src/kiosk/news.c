@@ -39,7 +39,6 @@ void shell_look_at_data(struct shell *shell)
                    catalogue->edition == shell->edition && is_in_force == shell->is_in_force;
     if (!catalogue || is_same) {
         shell_update(shell, &(struct event){.kind = EVENT_DATA});
-        index_want_again(shell->index);
         return;
     }
     shell->revision = catalogue->revision;
@@ -49,7 +48,6 @@ void shell_look_at_data(struct shell *shell)
     if (is_in_force && shell->worker) {
         worker_note_shown(shell->worker, catalogue->revision);
     }
-    index_want(shell->index);
     shell_prepare_speech(shell);
     desk_follow_content(shell);
 }
@@ -178,12 +176,6 @@ void shell_take_news(struct shell *shell, const SDL_UserEvent *user)
     case NEWS_NOTE:
         shell_update(shell, &(struct event){.kind = EVENT_NOTE, .note = user->data1});
         post_wipe_note(user->data1);
-        break;
-    case NEWS_INDEXED:
-        index_take(shell->index);
-        if (user->data1) {
-            shell_update(shell, &(struct event){.kind = EVENT_DATA});
-        }
         break;
     case NEWS_INSPECT:
         take_inspection(shell, user->data1);

@@ -24,7 +24,6 @@ enum news {
     NEWS_MERGED,
     NEWS_PRINTER,
     NEWS_DESK_PRINTER,
-    NEWS_INDEXED, /* data1 not NULL: the index is a new one */
     NEWS_ENTRY,
     NEWS_SIGNED_IN,
     NEWS_SPEECH, /* an event as the application takes it */
@@ -64,7 +63,6 @@ void post_asked(void *ctx, int64_t ask_id, const char *answer);
 void post_signed_in(void *ctx, const struct signed_in *found);
 void post_printer(void *ctx, const struct printer_notice *notice);
 void post_desk_printer(void *ctx, const struct printer_notice *notice);
-void post_indexed(void *ctx, bool is_new);
 void post_entry(void *ctx, const struct entry_news *news);
 void post_speech(void *ctx, int64_t id, enum speech_state state, int line);
 void post_headphones(void *ctx, bool is_in);

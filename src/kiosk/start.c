@@ -110,7 +110,7 @@ static enum status start_app(struct shell *shell, char *why, size_t why_size)
         snprintf(why, why_size, "--station %s: the content has no such station", station);
         return ERR_NOT_FOUND;
     }
-    search_create(shell->data.search, &shell->search);
+    search_create(&shell->search);
     shell_take_offset(shell);
     struct app_setup setup = {
         .screens = &all_screens,
@@ -215,12 +215,6 @@ static enum status start_threads(struct shell *shell, char *why, size_t why_size
     }
     if (status != OK) {
         snprintf(why, why_size, "the kiosk's threads cannot be started: %s", status_text(status));
-    }
-    struct index_setup index = {kiosk_data_store(&shell->data, &shell->env), shell->data.search,
-                                shell->station};
-    index_create(&index, &(struct index_calls){&shell->post, post_indexed}, &shell->index);
-    if (!shell->data.needs_restore) {
-        index_want(shell->index);
     }
     return status;
 }
@@ -374,7 +368,6 @@ void shell_end(struct shell *shell)
     desk_join(shell);
     entry_thread_join(shell->entry);
     speak_thread_join(shell->speak);
-    index_destroy(shell->index);
     ending_stop(&shell->ending);
     if (shell->window.sdl) {
         SDL_Event sdl;

@@ -19,7 +19,6 @@
 #include "kiosk/link.h"
 #include "kiosk/options.h"
 #include "kiosk/post.h"
-#include "kiosk/precompute/index_thread.h"
 #include "kiosk/screens/foresight.h"
 #include "kiosk/window.h"
 #include "kiosk/worker.h"
@@ -66,7 +65,6 @@ struct shell {
     struct printer *printer;
     struct desk desk;
     struct search *search;
-    struct index_thread *index;
     struct entry_thread *entry;     /* NULL until something is written */
     struct inspect_thread *inspect; /* NULL: not asked for */
     struct post post;

@@ -5,7 +5,7 @@
 
 #include "base/arena.h"
 #include "base/str.h"
-#include "kiosk/app/screen.h"
+#include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/world.h"
 #include "support/check.h"
 
@@ -33,8 +33,8 @@ static void test_order(struct world *world)
     finder_set(app, "lfsm");
     CHECK_INT(place_of(app, "haircut-home"), 0);
     finder_set(app, "l");
-    CHECK(place_of(app, "clay-time") >= 0);
-    CHECK(place_of(app, "clay-time") < place_of(app, "property"));
+    int before = place_of(app, "clay-time");
+    CHECK(before >= 0);
     for (size_t i = 0; i < catalogue.series_len; i++) {
         if (str_equal(list[i].id, "clay-time")) {
             list[i].bookable.recurrence.until = day_of_instant(world->now) - 1;
@@ -43,9 +43,7 @@ static void test_order(struct world *world)
     catalogue.series = list;
     world_event(world, (struct event){.kind = EVENT_CONTENT, .catalogue = &catalogue});
     finder_refresh(app);
-    int after = place_of(app, "clay-time");
-    CHECK(place_of(app, "property") >= 0);
-    CHECK(after < 0 || after > place_of(app, "property"));
+    CHECK(place_of(app, "clay-time") > before);
     world_event(world,
                 (struct event){.kind = EVENT_CONTENT, .catalogue = store_catalogue(world->reader)});
     free(list);
@@ -76,15 +74,25 @@ static void test_forgets(struct world *world)
     CHECK(world_end(world));
     static const struct finder none;
     CHECK_MEM(&world->app.visit.finder, &none, sizeof none);
-    /* Without an index the screen says so and leads on. */
-    world->app.setup.search = NULL;
+}
+
+/* The visitor sends the words as a message, or calls somebody. */
+static void test_nothing_found(struct world *world)
+{
     CHECK(world_tap(world, "#home.search"));
-    world_type(world, "lf", 100);
+    world_type(world, "qqvv", 100);
     world_wait(world, 1000);
-    CHECK_INT(world->app.visit.finder.state, FINDER_NOT_READY);
-    CHECK(world_tap(world, "#search.services"));
-    CHECK_STR(app_screen_name(&world->app), "services");
+    CHECK_INT(world->app.visit.finder.state, FINDER_NOTHING);
+    CHECK(world_tap(world, "#search.send"));
+    CHECK_STR(app_screen_name(&world->app), "form");
+    CHECK_STR(world->app.visit.draft.ref, "message");
+    CHECK_STR(world->app.visit.draft.answers[0].text, "qqvv");
     CHECK(world_end(world));
+    CHECK(world_tap(world, "#home.search"));
+    world_type(world, "qqvv", 100);
+    world_wait(world, 1000);
+    CHECK(world_tap(world, "#search.call"));
+    CHECK_STR(app_screen_name(&world->app), "call");
 }
 
 int main(void)
@@ -94,6 +102,7 @@ int main(void)
     test_order(&world);
     test_next_after_the_last(&world);
     test_forgets(&world);
+    test_nothing_found(&world);
     world_close(&world);
     return check_done();
 }

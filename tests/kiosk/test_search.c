@@ -1,22 +1,36 @@
-/* Search over a station's content: what is typed and what must come first; an index that is lost,
- * damaged, of other content or without pinyin; and typing that is meant to do harm. */
-#include <stdlib.h>
+/* The search on a small station, with a small vocabulary of its own: what is typed and what must
+ * come first. */
 #include <string.h>
-#include <unistd.h>
 
-#include "base/file.h"
+#include "base/str.h"
 #include "core/content/load/content.h"
-#include "kiosk/precompute/index.h"
+#include "kiosk/search/search.h"
 #include "service/registry/features.h"
 #include "support/check.h"
-#include "support/folder.h"
 
-enum { HITS_MAX = 40 };
+/* Items that no vocabulary was written for, and subjects that the station's content lacks. */
+static const struct content_row extra[] = {
+    {"subject", "pets",
+     "{\"id\":\"pets\",\"offered_as\":\"寄养\",\"zh\":\"喂猫 遛狗\",\"en\":\"walk-dog kennel\","
+     "\"pairs\":[\"猫 cat + 出差 holiday\"]}"},
+    {"subject", "kites", "{\"id\":\"kites\",\"zh\":\"风筝 纸鸢\",\"hints\":\"春游\"}"},
+    {"subject", "bees", "{\"id\":\"bees\",\"zh\":\"蜂蜜\"}"},
+    {"subject", "theirs",
+     "{\"id\":\"theirs\",\"station\":\"other\",\"offered_as\":\"寄养\",\"zh\":\"鹦鹉\"}"},
+    {"subject", "broken", "{\"id\":\"broken\",\"offered_as\":\"寄养\",\"zh\":\"仓鼠\",\"en\":7}"},
+    {"page", "boarding",
+     "{\"id\":\"boarding\",\"icon\":\"bone\",\"name\":{\"zh\":\"宠物寄养\",\"en\":\"Boarding\"}}"},
+    {"page", "kite-making",
+     "{\"id\":\"kite-making\",\"icon\":\"fan\",\"name\":{\"zh\":\"扎风筝\",\"en\":\"Workshop\"}}"},
+    {"page", "roof",
+     "{\"id\":\"roof\",\"icon\":\"sun\",\"name\":{\"zh\":\"天台\",\"en\":\"Terrace\"},\"subjects\":[\"bees\"]}"},
+};
+enum { EXTRA = sizeof extra / sizeof extra[0] };
 
 struct fixture {
     struct arena arena;
     struct catalogue catalogue;
-    char dir[FOLDER_SIZE], path[FOLDER_SIZE + 16];
+    struct search *search;
 };
 
 static bool open_fixture(struct fixture *fixture)
@@ -25,226 +39,157 @@ static bool open_fixture(struct fixture *fixture)
     const struct content_row *rows = NULL;
     size_t n = 0;
     char why[256] = "";
-    *fixture = (struct fixture){0};
-    folder_make(fixture->dir);
     day_number today = day_of_date((struct date){2026, 11, 24});
-    bool is_open = content_read(mechanisms, "tests/support/station", today, &fixture->arena,
-                                &report, &rows, &n) == OK &&
-                   catalogue_load(mechanisms, rows, n, 1, &fixture->arena, &fixture->catalogue, why,
-                                  sizeof why) == OK;
-    (void)snprintf(fixture->path, sizeof fixture->path, "%s/search.db", fixture->dir);
-    CHECK(is_open);
-    return is_open;
-}
-
-static void close_fixture(struct fixture *fixture)
-{
-    static const char *const ends[] = {"", "-wal", "-shm"};
-    for (size_t i = 0; i < 3; i++) {
-        char name[FOLDER_SIZE + 32];
-        (void)snprintf(name, sizeof name, "%s%s", fixture->path, ends[i]);
-        unlink(name);
-    }
-    CHECK_INT(rmdir(fixture->dir), 0);
-    arena_fini(&fixture->arena);
-}
-
-static enum index_outcome make(struct fixture *fixture)
-{
-    char why[256] = "";
-    enum index_outcome outcome = INDEX_WAS_THERE;
-    CHECK_INT(index_make(fixture->path, &fixture->catalogue, "demo", &outcome, why, sizeof why),
+    CHECK_INT(content_read(mechanisms, "tests/support/station", today, &fixture->arena, &report,
+                           &rows, &n),
               OK);
+    struct content_row *all = arena_array(&fixture->arena, n + EXTRA, sizeof *all);
+    memcpy(all, extra, sizeof extra);
+    for (size_t i = 0; i < n; i++) {
+        all[EXTRA + i] = rows[i];
+    }
+    enum status status = catalogue_load(mechanisms, all, n + EXTRA, 1, &fixture->arena,
+                                        &fixture->catalogue, why, sizeof why);
     CHECK_STR(why, "");
-    return outcome;
+    return status == OK;
 }
 
-/* "service.haircut-home series.…", as many as there are. */
-static char *found(struct search *search, struct arena *arena, enum lang lang, const char *typed)
+/* Returns "service.haircut series.haircut-day …", at most `most` of them. */
+static const char *found(struct fixture *fixture, enum lang lang, const char *typed, size_t most)
 {
-    struct search_hit hits[HITS_MAX];
-    size_t n = 0;
-    char *line = arena_strdup(arena, "");
-    CHECK_INT(search_ask(search, lang, typed, hits, HITS_MAX, &n), OK);
-    for (size_t i = 0; i < n; i++) {
-        line = arena_printf(arena, "%s%s%s.%s", line, i > 0 ? " " : "",
-                            content_kind_word(hits[i].kind), hits[i].id);
+    size_t n;
+    const char *line = "";
+    const struct search_hit *hits = search_ask(
+        fixture->search, &(struct search_question){&fixture->catalogue, "demo", lang, typed},
+        &fixture->arena, &n);
+    for (size_t i = 0; i < n && i < most; i++) {
+        line = arena_printf(&fixture->arena, "%s%s%s.%s", line, i > 0 ? " " : "",
+                            search_hit_kind(&hits[i]), hits[i].id);
     }
     return line;
 }
 
-#define HAIRCUTS "service.haircut-home service.haircut series.haircut-nails series.haircut-day"
-
-static void test_table(struct search *search)
+/* Each of the texts, which have | between them, finds `first` first. */
+static void expect(struct fixture *fixture, enum lang lang, const char *texts, const char *first)
 {
-    static const struct {
-        enum lang lang;
-        const char *typed, *first;
-    } rows[] = {
-        {LANG_ZH, "lf", HAIRCUTS},
-        {LANG_ZH, "LF", HAIRCUTS},
-        {LANG_ZH, "lif", HAIRCUTS},
-        {LANG_ZH, "lifa", HAIRCUTS},
-        {LANG_ZH, "li'fa", HAIRCUTS},
-        {LANG_ZH, "理发", HAIRCUTS},
-        {LANG_ZH, "理f", HAIRCUTS},
-        {LANG_ZH, "理fa", HAIRCUTS},
-        {LANG_ZH, " 理发  ", HAIRCUTS},
-        {LANG_ZH, "lfsm", "service.haircut-home"},
-        {LANG_ZH, "xuey", "service.bp-sugar"},
-        {LANG_ZH, "血压", "service.bp-sugar"},
-        {LANG_ZH, "量血压", "service.bp-sugar"},
-        {LANG_EN, "blood pressure", "service.bp-sugar"},
-        {LANG_ZH, "头晕", "service.bp-sugar"}, /* words that the content says it is found by */
-        {LANG_ZH, "touyun", "service.bp-sugar"},
-        {LANG_ZH, "头y", "service.bp-sugar"},
-        {LANG_EN, "dizzy", "service.bp-sugar"},
-        {LANG_ZH, "理发 上门", "service.haircut-home"},
-        {LANG_ZH, "haircut", "service.haircut"},
-        {LANG_ZH, "zzzz", ""},
-        {LANG_ZH, "", ""},
-        {LANG_ZH, "，。", ""},
-        {LANG_EN, "haircut", "service.haircut"},
-        {LANG_EN, "HAIR", "service.haircut"},
-        {LANG_EN, "sugar", "service.bp-sugar"},
-        {LANG_EN, "sugar pres", "service.bp-sugar"},
-        {LANG_EN, "lifa", HAIRCUTS},
-    };
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct arena arena = {0};
-        char *got = found(search, &arena, rows[i].lang, rows[i].typed);
-        size_t wanted = strlen(rows[i].first);
-        if (wanted > 0 && strlen(got) > wanted) {
-            got[wanted] = '\0';
-        }
-        CHECK_STR(got, rows[i].first);
-        arena_fini(&arena);
+    for (const char *at = texts; *at != '\0'; at += *at == '|') {
+        const char *typed = arena_strndup(&fixture->arena, at, strcspn(at, "|"));
+        CHECK_STR(arena_printf(&fixture->arena, "%s: %s", typed, found(fixture, lang, typed, 1)),
+                  arena_printf(&fixture->arena, "%s: %s", typed, first));
+        at += strlen(typed);
     }
 }
 
-/* Every item is found by its whole title, by each character of it, and by its pinyin. */
-static void test_every_title(const struct fixture *fixture, struct search *search)
+static void test_spellings(struct fixture *fixture)
+{
+    expect(fixture, LANG_ZH, "lf|LF|lif|lifa|li'fa|li fa|理发|理f|理fa| 理发  |ｌｉｆａ|haircut",
+           "service.haircut");
+    expect(fixture, LANG_ZH, "lfsm|lifashangmen|理发 上门", "service.haircut-home");
+    expect(fixture, LANG_ZH, "xuey|血压|liangxueya|liangxieya|头晕|touyun|头y|头有点晕",
+           "service.bp-sugar");
+    expect(fixture, LANG_ZH, "我想给宠物找个寄养的地方|woxianggeichongwuzhaogejiyangdedifang",
+           "page.boarding");
+    /* Accents, a neighbouring key, a wrong, a missing, an extra and a swapped letter, and the wrong
+     * character for the right sound. */
+    expect(fixture, LANG_ZH, "congwu|jiyan|niugou", "page.boarding");
+    expect(fixture, LANG_ZH, "fenzen|fengzhrng|fengzhpng|fngzheng|fengzhheng|fengzhneg|风争",
+           "page.kite-making");
+    expect(fixture, LANG_ZH, "zzzz|，。|qwrtqwrt", "");
+    CHECK_STR(found(fixture, LANG_ZH, "", 1), "");
+}
+
+static void test_english(struct fixture *fixture)
+{
+    expect(fixture, LANG_EN, "haircut|HAIRCUTS|I would like a haircut please|hairc|haircot|lifa",
+           "service.haircut");
+    expect(fixture, LANG_EN, "blood pressure|sugar pres|dizzy|blood presure", "service.bp-sugar");
+    expect(fixture, LANG_EN, "kennels|walking my dog|kenel", "page.boarding");
+    expect(fixture, LANG_EN, "where is the xylophone", "");
+}
+
+static void test_vocabulary(struct fixture *fixture)
+{
+    expect(fixture, LANG_ZH, "喂猫|liugou|我要出差猫怎么办|maomeirenguanwochuchai",
+           "page.boarding");
+    expect(fixture, LANG_EN, "holiday without my cat", "page.boarding");
+    expect(fixture, LANG_ZH, "纸鸢|春游", "page.kite-making"); /* by a word in its name */
+    expect(fixture, LANG_ZH, "蜂蜜", "page.roof");             /* which names the subject */
+    /* Half of a pair, another station's subject, and one that cannot be read. */
+    expect(fixture, LANG_ZH, "出差|鹦鹉|仓鼠", "");
+}
+
+static void test_functions(struct fixture *fixture)
+{
+    expect(fixture, LANG_ZH, "小票丢了|xiaopiaodiule|取消预约", "function.tickets");
+    expect(fixture, LANG_ZH, "字太小", "function.large");
+    expect(fixture, LANG_EN, "I lost my receipt", "function.tickets");
+}
+
+static void test_every_name(struct fixture *fixture)
 {
     for (size_t i = 0; i < fixture->catalogue.services_len; i++) {
         const struct service *service = &fixture->catalogue.services[i];
-        struct arena arena = {0};
-        const char *wanted = arena_printf(&arena, "service.%s", service->id);
+        const char *wanted = arena_printf(&fixture->arena, "service.%s", service->id);
         if (catalogue_is_for(service->station, "demo")) {
-            CHECK(strstr(found(search, &arena, LANG_ZH, service->name.zh), wanted) != NULL);
-            CHECK(strstr(found(search, &arena, LANG_EN, service->name.en), wanted) != NULL);
+            CHECK(strstr(found(fixture, LANG_ZH, service->name.zh, 3), wanted) != NULL);
+            CHECK(strstr(found(fixture, LANG_EN, service->name.en, 3), wanted) != NULL);
         }
-        arena_fini(&arena);
     }
 }
 
 /* The common words on the screen all lead somewhere. */
-static void test_common_words(const struct fixture *fixture, struct search *search)
+static void test_common_words(struct fixture *fixture)
 {
     for (int lang = 0; lang < LANG_COUNT; lang++) {
         const char *at = text_in(catalogue_text(&fixture->catalogue, "search"), (enum lang)lang);
-        struct arena arena = {0};
         CHECK(at[0] != '\0');
         while (*at != '\0') {
             size_t len = strcspn(at, "\n");
-            const char *word = arena_strndup(&arena, at, len);
-            if (len > 0 && found(search, &arena, (enum lang)lang, word)[0] == '\0') {
+            const char *word = arena_strndup(&fixture->arena, at, len);
+            if (len > 0 && found(fixture, (enum lang)lang, word, 1)[0] == '\0') {
                 CHECK_STR(word, "a word that finds something");
             }
             at += len + (at[len] == '\n');
         }
-        arena_fini(&arena);
     }
 }
 
-/* Nothing that is typed is grammar; nothing fails, nothing is found that should not be. */
-static void test_hostile(struct search *search)
+static void test_bad_input(struct fixture *fixture)
 {
-    static const char *const typed[] = {
-        "\"",          "\" OR \"a",
-        "lf\" OR \"x", "NEAR(lf)",
-        "title:lf",    "^lf",
-        "lf*",         "-lf",
-        "{title}",     "(lf",
-        "lf)",         "lf AND",
-        "NOT lf",      "a\nb",
-        "\x01\x02",    "\xFF\xFE",
-        "理\xE5\x8F",  "'; DROP",
-        "%",           "_",
-        "\\",          "\xF0\xA0\x80\x80",
-        "ａｂｃ",      "🙂",
-        "'''''",       "l'",
-        "ü",           "\xC3\x97",
-    };
-    struct arena arena = {0};
-    for (size_t i = 0; i < sizeof typed / sizeof typed[0]; i++) {
-        (void)found(search, &arena, LANG_ZH, typed[i]);
-        (void)found(search, &arena, LANG_EN, typed[i]);
-    }
-    CHECK_STR(found(search, &arena, LANG_ZH, "title:zzzz"), "");
-    CHECK_STR(found(search, &arena, LANG_ZH, "zzzz\" * \"zzzy"), "");
-    char long_text[4000];
-    memset(long_text, 'l', sizeof long_text - 1);
-    long_text[sizeof long_text - 1] = '\0';
-    CHECK_STR(found(search, &arena, LANG_ZH, long_text), "");
-    arena_fini(&arena);
+    char text[4000] = "";
+    expect(fixture, LANG_ZH, "\"|\x01\x02|\xFF\xFE|%|\\|\xF0\xA0\x80\x80|🙂|'''''|\xC3\x97", "");
+    expect(fixture, LANG_ZH, "理发\xE5\x8F|\"理发\"*|\xFF理发", "service.haircut");
+    memset(text, 'v', sizeof text - 1);
+    CHECK_STR(found(fixture, LANG_ZH, text, 1), "");
+    memcpy(text + SEARCH_TYPED_MAX, " haircut ", 9); /* beyond what is looked at */
+    CHECK_STR(found(fixture, LANG_EN, text, 1), "");
 }
 
-static void test_states(struct fixture *fixture)
+static void test_new_content(struct fixture *fixture)
 {
-    struct search *search = NULL;
-    struct search_hit hits[HITS_MAX];
-    size_t n = 0;
-    search_create(fixture->path, &search);
-    CHECK_INT(search_ask(search, LANG_ZH, "lf", hits, HITS_MAX, &n), ERR_NOT_FOUND);
-    CHECK_INT(make(fixture), INDEX_MADE);
-    CHECK_INT(search_ask(search, LANG_ZH, "lf", hits, HITS_MAX, &n), OK);
-    CHECK(n >= 4);
-    CHECK_INT(make(fixture), INDEX_WAS_THERE);
-    CHECK_INT(search_check(fixture->path, &fixture->catalogue, "demo"), SEARCH_WHOLE);
-    CHECK_INT(search_check(fixture->path, &fixture->catalogue, "riverside"), SEARCH_MISSING);
-    /* Nothing but a word that something is found by has changed. */
-    struct catalogue worded = fixture->catalogue;
-    struct service first = worded.services[0];
-    worded.services = &first;
-    worded.services_len = 1;
-    char why[256] = "";
-    CHECK_INT(search_build(fixture->path, &worded, "demo", NULL, why, sizeof why), OK);
-    first.found_by.zh = "别名";
-    CHECK_INT(search_check(fixture->path, &worded, "demo"), SEARCH_MISSING);
-    /* Other content, while somebody looks at the old index. */
-    struct catalogue less = fixture->catalogue;
-    less.services_len = 0;
-    CHECK_INT(search_build(fixture->path, &less, "demo", NULL, why, sizeof why), OK);
-    CHECK_INT(search_check(fixture->path, &less, "demo"), SEARCH_WITHOUT_PINYIN);
-    CHECK_INT(search_check(fixture->path, &fixture->catalogue, "demo"), SEARCH_MISSING);
-    CHECK_INT(search_ask(search, LANG_ZH, "理发", hits, HITS_MAX, &n), OK);
-    CHECK(n > 0 && hits[0].kind == CONTENT_SERIES);
-    CHECK_INT(search_ask(search, LANG_ZH, "lf", hits, HITS_MAX, &n), OK);
-    CHECK_INT((int)n, 0);
-    search_rest(search);
-    /* No database at all. */
-    CHECK_INT(file_replace(fixture->path, "rubbish, and enough of it", 25, 0600), OK);
-    CHECK_INT(search_check(fixture->path, &fixture->catalogue, "demo"), SEARCH_MISSING);
-    CHECK_INT(make(fixture), INDEX_MADE);
-    CHECK_INT(search_ask(search, LANG_ZH, "lf", hits, HITS_MAX, &n), OK);
-    CHECK(n >= 4);
-    search_destroy(search);
+    expect(fixture, LANG_ZH, "天台", "page.roof");
+    fixture->catalogue.pages_len = 0;
+    fixture->catalogue.revision++;
+    CHECK(strstr(found(fixture, LANG_ZH, "天台", 10), "page.roof") == NULL);
+    search_rest(fixture->search);
+    expect(fixture, LANG_ZH, "lf", "service.haircut");
 }
 
 int main(void)
 {
-    struct fixture fixture;
+    static struct fixture fixture;
+    search_create(&fixture.search);
     if (open_fixture(&fixture)) {
-        test_states(&fixture);
-        struct search *search = NULL;
-        search_create(fixture.path, &search);
-        test_table(search);
-        test_every_title(&fixture, search);
-        test_common_words(&fixture, search);
-        test_hostile(search);
-        search_destroy(search);
-        search_destroy(NULL);
-        close_fixture(&fixture);
+        test_spellings(&fixture);
+        test_english(&fixture);
+        test_vocabulary(&fixture);
+        test_functions(&fixture);
+        test_every_name(&fixture);
+        test_common_words(&fixture);
+        test_bad_input(&fixture);
+        test_new_content(&fixture);
     }
+    search_destroy(fixture.search);
+    arena_fini(&fixture.arena);
     return check_done();
 }

@@ -3,24 +3,27 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "kiosk/app/screen.h"
-#include "kiosk/precompute/index.h"
+#include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/world.h"
 #include "support/check.h"
 
 /* What is further down nobody sees above the keys. */
-enum { HITS_MAX = 40, FIRST_FEW = 4 };
+enum { FIRST_FEW = 4 };
 
 struct finds {
     const struct catalogue *catalogue;
     struct search *search;
-    struct search_hit hits[HITS_MAX];
+    const char *station;
+    struct arena arena;
+    const struct search_hit *hits;
     size_t n;
 };
 
 static void ask(struct finds *finds, enum lang lang, const char *typed)
 {
-    CHECK_INT(search_ask(finds->search, lang, typed, finds->hits, HITS_MAX, &finds->n), OK);
+    finds->hits = search_ask(
+        finds->search, &(struct search_question){finds->catalogue, finds->station, lang, typed},
+        &finds->arena, &finds->n);
 }
 
 static bool is_in(const struct menu_item *tile, const char *category)
@@ -134,6 +137,12 @@ static const struct {
     {"demo", LANG_ZH, "家政", "home-service"},
     {"demo", LANG_ZH, "回放", "live-friday"},
     {"demo", LANG_ZH, "民意", "topics"},
+    {"demo", LANG_ZH, "厨房水管一直在滴", "home-repair"},
+    {"demo", LANG_ZH, "yourenzailoudaogeidianpingchongdian", "fire-risk"},
+    {"demo", LANG_ZH, "老板三个月没给钱", "legal"},
+    {"demo", LANG_ZH, "fanliangle", "microwave"},
+    {"demo", LANG_EN, "my mother lives alone", "solo-care"},
+    {"riverside", LANG_ZH, "kouke", "rs-water"},
     {"demo", LANG_EN, "doctor", "doctor-day"},
     {"demo", LANG_EN, "restroom", "toilet"},
     {"demo", LANG_EN, "plumber", "home-repair"},
@@ -158,13 +167,11 @@ static void test_everyday_words(struct finds *finds, const char *station)
 
 static void test_station(struct world *world, const char *station)
 {
-    char path[FOLDER_SIZE + 16], why[256] = "";
-    enum index_outcome outcome;
-    struct finds finds = {.catalogue = world->app.setup.catalogue, .search = world->search};
-    (void)snprintf(path, sizeof path, "%s/search.db", world->dir);
-    CHECK_INT(index_make(path, finds.catalogue, station, &outcome, why, sizeof why), OK);
+    struct finds finds = {
+        .catalogue = world->app.setup.catalogue, .search = world->search, .station = station};
     test_tiles(&finds, station);
     test_everyday_words(&finds, station);
+    arena_fini(&finds.arena);
 }
 
 static void test_plan_opens(struct world *world)
@@ -175,6 +182,35 @@ static void test_plan_opens(struct world *world)
     CHECK_STR(app_screen_name(&world->app), "plan");
 }
 
+/* A list that is too long to be shown whole says how many more there are. */
+static void test_long_list(struct world *world)
+{
+    const struct finder *finder = &world->app.visit.finder;
+    finder_set(&world->app, "y");
+    CHECK_INT(finder->n, FINDER_HITS_MAX);
+    CHECK(finder->more > 0);
+    finder_set(&world->app, "lf");
+    CHECK_INT(finder->more, 0);
+}
+
+static void test_notice_opens(struct world *world)
+{
+    CHECK(world_end(world));
+    CHECK(world_tap(world, "#home.search"));
+    world_type(world, "yiyanghuatan", 200);
+    CHECK(world_tap(world, "#found.notice.gas-warning"));
+    CHECK_STR(app_screen_name(&world->app), "notices");
+    CHECK(world_tap(world, "#share.gas-warning"));
+    CHECK(world_end(world));
+    /* In June it is no longer shown, and so it is not found. */
+    world->now += 200 * DAY_S;
+    world_wait(world, 1000);
+    app_go(&world->app, SCREEN_SEARCH, "");
+    world_type(world, "yiyanghuatan", 200);
+    CHECK(!world_tap(world, "#found.notice.gas-warning"));
+    CHECK(world_tap(world, "#found.page.urgent-help"));
+}
+
 int main(void)
 {
     static struct world world;
@@ -183,6 +219,8 @@ int main(void)
     test_station(&world, "demo");
     test_plan_opens(&world);
     test_station(&world, "riverside");
+    test_long_list(&world);
+    test_notice_opens(&world);
     world_close(&world);
     return check_done();
 }

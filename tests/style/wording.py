@@ -53,6 +53,8 @@ def wording(tree):
     for file in tree.files("kiosk-config/**/*.yaml"):
         if file.name == "reports.yaml":  # the street's forms keep its words; no visitor reads them
             continue
+        if file.name == "vocabulary.yaml":  # people may search by any word; none of these is shown
+            continue
         problems += said(tree, file, EVERYWHERE | IN_CONTENT, lambda line: re.sub(UNSEEN, "", line))
     for file in tree.files("assets/lang/*.po"):
         problems += said(tree, file, EVERYWHERE, lambda line: "" if line.startswith("#") else line)

@@ -516,7 +516,8 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     /* Before the rows: what another connection brings meanwhile is then noticed. */
     int64_t revision = revision_in_force(store), edition = store_edition(store);
     struct content_row *rows = NULL;
-    size_t n = store_content(store, "", &store->catalogue_arena, &rows);
+    struct arena rows_arena = {0};
+    size_t n = store_content(store, "", &rows_arena, &rows);
     struct catalogue *catalogue = arena_alloc(&store->catalogue_arena, sizeof *catalogue);
     char why[256] = "";
     enum status status = catalogue_load(store->mechanisms, rows, n, revision,
@@ -529,6 +530,7 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     /* What is in the table was checked before it was published; anything else is a bug. */
     assert(status == OK);
     (void)status;
+    arena_fini(&rows_arena);
     add_called_off(store, catalogue);
     catalogue->edition = store_failures(store) == failures ? edition : STORE_EDITION_TORN;
     store->catalogue = catalogue;

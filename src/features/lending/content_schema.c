@@ -86,7 +86,7 @@ VOCABULARY(period, PERIOD_LIST);
 
 #define ARTICLE                                                                                    \
     ID, ICON(REQUIRED), {.key = "group", .type = VALUE_ID, .presence = REQUIRED},                  \
-        TEXT("name", REQUIRED, TILE), TEXT("line", REQUIRED, LINE), FOUND_BY,                      \
+        TEXT("name", REQUIRED, TILE), TEXT("line", REQUIRED, LINE), FOUND_BY, SUBJECTS,            \
         INT("count", REQUIRED, 0, SEATS), {.key = "unit", .type = VALUE_STRING, .max = 2},         \
         TEXT("instead", OPTIONAL, LINE)
 

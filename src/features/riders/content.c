@@ -72,7 +72,7 @@ static void add_amenities(struct search_list *items)
                                   .id = amenity->id,
                                   .title = search_title(items, amenity->name, amenity->found_by),
                                   .line = "",
-                                  .more = ""});
+                                  .more = search_text_of(items, amenity->line)});
     }
 }
 

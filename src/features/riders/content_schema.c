@@ -8,6 +8,7 @@ static const struct rule amenity_rules[] = {
     TEXT("name", REQUIRED, TILE),
     TEXT("line", REQUIRED, LINE),
     FOUND_BY,
+    SUBJECTS,
     {.key = "things", .type = VALUE_ID},
     INT("places", OPTIONAL, 1, 999),
     INT("minutes", OPTIONAL, 1, AMENITY_MINUTES_MAX),

@@ -21,6 +21,7 @@ static const struct rule team_rules[] = {
     ICON(REQUIRED),
     TEXT("name", REQUIRED, NAME),
     TEXT("line", OPTIONAL, LINE),
+    SUBJECTS,
     FLAG("performs"),
     INT("members", OPTIONAL, 1, SEATS),
     TEXT("works", OPTIONAL, FACT),

@@ -1,5 +1,5 @@
-/* How Chinese text is read aloud: one pinyin syllable with its tone for every character, for the
- * search index (`lf` finds 理发) and for speech. libpinyin divides a run of Chinese characters into
+/* How Chinese text is read aloud: one pinyin syllable with its tone for every character, for
+ * speech. libpinyin divides a run of Chinese characters into
  * the likeliest words, and the word decides which syllable a character has. Its data has no tones:
  * those come from Unihan (lib/ime/tones.h), the most frequent one of that syllable, and so does the
  * whole reading of a character that stands alone. What this gets wrong stands in the list the

@@ -17,5 +17,6 @@ struct tone_row {
 extern const struct tone_row tone_rows[]; /* by point */
 extern const size_t tone_rows_len;
 extern const char tone_names[][TONE_NAME_SIZE]; /* syllables; ü is v */
+extern const size_t tone_names_len;
 
 #endif

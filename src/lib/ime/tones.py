@@ -71,7 +71,8 @@ def main():
                    '#include "lib/ime/tones.h"\n\n')
         file.write('const char tone_names[][TONE_NAME_SIZE] = {\n')
         file.writelines(f'    "{name}",\n' for name in names)
-        file.write('};\nconst struct tone_row tone_rows[] = {\n')
+        file.write('};\nconst size_t tone_names_len = sizeof tone_names / sizeof *tone_names;\n')
+        file.write('const struct tone_row tone_rows[] = {\n')
         for point, found in rows.items():
             codes = ', '.join(str(place[name] * 8 + tone) for name, tone in found)
             file.write(f'    {{0x{point:x}, {{{codes}}}}},\n')

@@ -17,7 +17,6 @@
 #include "core/store/revision.h"
 #include "features/booking/advice.h"
 #include "kiosk/app/screen.h"
-#include "kiosk/precompute/index.h"
 #include "kiosk/screens/screens.h"
 #include "lib/sqlite/db.h"
 
@@ -163,17 +162,6 @@ static void enroll(struct world *world)
     must(store_meta_set(world->store, "kiosk", kiosk), "enrolling");
 }
 
-/* The index is made at once, where a terminal leaves that to a thread. */
-static void open_search(struct world *world)
-{
-    char path[FOLDER_SIZE + 16], why[256] = "";
-    enum index_outcome outcome;
-    (void)snprintf(path, sizeof path, "%s/search.db", world->dir);
-    must(index_make(path, store_catalogue(world->reader), "demo", &outcome, why, sizeof why),
-         "making the search index");
-    search_create(path, &world->search);
-}
-
 void world_open(struct world *world, const char *content_dir, const struct text_measure *measure,
                 int width_px, int height_px)
 {
@@ -200,7 +188,7 @@ void world_open(struct world *world, const char *content_dir, const struct text_
                                      .cost = &contact_cost_least};
     world->prints = PRINTER_JOB_CONFIRMED;
     world->disk = (struct disk_news){DISK_READ, INT64_C(52) << 30, INT64_C(18) << 20};
-    open_search(world);
+    search_create(&world->search);
     struct app_setup setup = {
         .screens = &all_screens,
         .station = "demo",
@@ -237,8 +225,7 @@ void world_set_screens(struct world *world, int32_t tenths)
 
 void world_close(struct world *world)
 {
-    static const char *const files[] = {"yizhan.db", "yizhan.db-wal", "yizhan.db-shm",
-                                        "search.db", "search.db-wal", "search.db-shm"};
+    static const char *const files[] = {"yizhan.db", "yizhan.db-wal", "yizhan.db-shm"};
     app_destroy(&world->app);
     orders_clear(&world->orders);
     entry_destroy(world->entry);

@@ -1,32 +1,24 @@
-"""Looking for something on the real terminal: by initials, key by key, and on a lost index."""
+"""Looking for something on the real terminal: by initials, key by key."""
 
 import os
 
 import ending
-from stage import StageTest, wait_until
+from stage import StageTest
 
 
 class SearchTest(StageTest):
     def found(self, kiosk):
         return [node.id for node in kiosk.settled().nodes if node.id.startswith("found.")]
 
-    def index_of(self, kiosk):
-        return os.path.join(kiosk.data, "search.db")
-
     def type(self, kiosk, letters):
         for letter in letters:
             kiosk.tap("key." + letter)
-
-    def wait_found(self, kiosk):
-        """The index is made beside the first screens; what was typed is asked again then."""
-        wait_until(lambda: self.found(kiosk), "the search index")
 
     def test_by_initials_there_and_back(self):
         self.stage.start_hub()
         kiosk = self.stage.start_kiosk()
         self.assertEqual(kiosk.tap("home.search").screen, "search")
         self.type(kiosk, "lf")
-        self.wait_found(kiosk)
         found = self.found(kiosk)
         self.assertEqual(found[0], "found.service.haircut")
         self.assertNotIn("found.series.haircut-nails", found)
@@ -47,34 +39,17 @@ class SearchTest(StageTest):
         self.assertEqual(english.lang, "en")
         self.assertTrue(english.has("Haircut"), str(english))
 
-    def test_a_damaged_index_is_made_again(self):
-        kiosk = self.stage.start_kiosk()
-        kiosk.tap("home.search")
-        self.type(kiosk, "lf")
-        self.wait_found(kiosk)
-        kiosk.stop()
-        with open(self.index_of(kiosk), "wb") as file:
-            file.write(b"not a database at all, and longer than one page" * 200)
-        kiosk.start()
-        kiosk.tap("home.search")
-        self.type(kiosk, "lf")
-        self.wait_found(kiosk)
-        self.assertEqual(self.found(kiosk)[0], "found.service.haircut")
-
-    def test_a_disk_that_was_full(self):
-        """What could not be made is made later, without anybody's help."""
+    def test_the_index_of_an_earlier_release_is_removed(self):
         kiosk = self.stage.start_kiosk(hub=None)
         kiosk.stop()
-        for name in os.listdir(kiosk.data):
-            if name.startswith("search.db"):
-                os.unlink(os.path.join(kiosk.data, name))
-        os.mkdir(self.index_of(kiosk))  # stands for a place that cannot be written to
+        index = os.path.join(kiosk.data, "search.db")
+        with open(index, "wb") as file:
+            file.write(b"an index")
         kiosk.start()
-        wait_until(lambda: "cannot build the search index" in self.stage.tail(kiosk.log), "the failure")
-        os.rmdir(self.index_of(kiosk))
         kiosk.tap("home.search")
         self.type(kiosk, "lf")
-        self.wait_found(kiosk)
+        self.assertEqual(self.found(kiosk)[0], "found.service.haircut")
+        self.assertFalse(os.path.exists(index))
 
 
 if __name__ == "__main__":

@@ -30,7 +30,7 @@ STATION = "demo"
 ROWS = [row for row in range(0xB0, 0xD7) if row != 0xCD]  # of GB 2312; not that of 王, whom scripts look for
 WAYS = ("1366 768 156 en large light high", "1080 1920 215 zh large contrast low")
 # Programs ask for these by their ids: years, the station they stand in, the texts of screens.
-FIXED_KINDS = {"station", "calendar", "text"}
+FIXED_KINDS = {"station", "calendar", "text", "subject"}
 NAMING_KEYS = {"id", "ref", "category", "grid", "room", "during", "answers", "service", "series",
                "crossing", "gate", "session", "sessions", "urgency", "asked_if", "asked_unless",
                "settles", "request", "requests", "page", "pages", "team", "teams", "partner", "partners",

@@ -67,7 +67,7 @@ static size_t parse_rows(struct reader *reader, const struct content_row *rows, 
     size_t len = 0;
     for (size_t i = 0; i < n; i++) {
         int kind = content_kind_parse(rows[i].kind);
-        if (kind < 0 || kind == CONTENT_PICTURE) {
+        if (kind < 0 || kind == CONTENT_PICTURE || kind == CONTENT_SUBJECT) {
             continue;
         }
         reader->kind = rows[i].kind;
@@ -225,6 +225,39 @@ static void mark_used_photos(const struct parsed *parsed, size_t len, struct cat
     }
 }
 
+static void keep_subjects(struct arena *arena, const struct content_row *rows, size_t n,
+                          struct catalogue *out)
+{
+    out->subject_rows = arena_array(arena, n, sizeof *out->subject_rows);
+    for (size_t i = 0; i < n; i++) {
+        if (strcmp(rows[i].kind, content_kind_word(CONTENT_SUBJECT)) == 0) {
+            out->subject_rows[out->subject_rows_len++] = arena_strdup(arena, rows[i].json);
+        }
+    }
+}
+
+static void read_subject_references(struct reader *reader, const struct parsed *parsed, size_t len,
+                                    struct catalogue *out)
+{
+    size_t room = 0;
+    for (size_t i = 0; i < len; i++) {
+        room += json_array_size(json_object_get(parsed[i].object, "subjects"));
+    }
+    struct subject_reference *list = arena_array(reader->arena, room, sizeof *list);
+    for (size_t i = 0; i < len; i++) {
+        const json_t *subjects = json_object_get(parsed[i].object, "subjects");
+        for (size_t k = 0; k < json_array_size(subjects); k++) {
+            const char *subject = json_string_value(json_array_get(subjects, k));
+            if (subject != NULL) {
+                list[out->subject_references_len++] = (struct subject_reference){
+                    (enum content_kind)parsed[i].kind, arena_strdup(reader->arena, parsed[i].id),
+                    arena_strdup(reader->arena, subject)};
+            }
+        }
+    }
+    out->subject_references = list;
+}
+
 static void check_ids(struct reader *reader, const struct parsed *parsed, size_t len)
 {
     for (size_t i = 0; i < len; i++) {
@@ -249,6 +282,8 @@ enum status catalogue_load(const struct mechanism *const *features, const struct
     check_ids(&reader, parsed, len);
     read_lists(&reader, parsed, len, &catalogue);
     mark_used_photos(parsed, len, &catalogue);
+    keep_subjects(arena, rows, n, &catalogue);
+    read_subject_references(&reader, parsed, len, &catalogue);
     size_t count;
     const struct parsed *run = rows_of(parsed, len, CONTENT_LIMITS, &count);
     read_limits(&reader, run, count, &catalogue);

@@ -77,6 +77,65 @@ static void add_services(struct search_list *items)
     }
 }
 
+/* The first question with answers to tap says what a request is for. */
+static const char *choices_of(const struct search_list *items, const struct request_kind *kind)
+{
+    const char *all = "";
+    for (size_t i = 0; i < kind->fields_len && all[0] == '\0'; i++) {
+        for (size_t k = 0; k < kind->fields[i].options_len; k++) {
+            all = search_join(items, all, search_text_of(items, kind->fields[i].options[k].name));
+        }
+    }
+    return all;
+}
+
+static void add_requests(struct search_list *items)
+{
+    for (size_t i = 0; i < items->catalogue->requests_len; i++) {
+        const struct request_kind *kind = &items->catalogue->requests[i];
+        if (kind->visitors == 0) {
+            continue; /* staff's */
+        }
+        search_add(items, kind->station,
+                   &(struct search_item){.kind = CONTENT_REQUEST,
+                                         .id = kind->id,
+                                         .title = search_title(items, kind->name, kind->found_by),
+                                         .line = line_of(items, kind->line, kind->category),
+                                         .choices = choices_of(items, kind),
+                                         .more = facts_of(items, &kind->facts)});
+    }
+}
+
+static void add_queues(struct search_list *items)
+{
+    for (size_t i = 0; i < items->catalogue->queues_len; i++) {
+        const struct queue *queue = &items->catalogue->queues[i];
+        search_add(items, queue->station,
+                   &(struct search_item){.kind = CONTENT_QUEUE,
+                                         .id = queue->id,
+                                         .title = search_text_of(items, queue->name),
+                                         .line = "",
+                                         .more = search_text_of(items, queue->line)});
+    }
+}
+
+/* A notice's title is a sentence and not a name, so it counts as a line. */
+static void add_notices(struct search_list *items)
+{
+    for (size_t i = 0; i < items->catalogue->notices_len; i++) {
+        const struct notice *notice = &items->catalogue->notices[i];
+        if (catalogue_is_for(notice->station, items->station)) {
+            assert(items->n < items->room);
+            items->list[items->n++] =
+                (struct search_item){.kind = CONTENT_NOTICE,
+                                     .id = notice->id,
+                                     .title = "",
+                                     .line = search_text_of(items, notice->title),
+                                     .more = search_text_of(items, notice->body)};
+        }
+    }
+}
+
 /* What a page lists counts as its line. */
 static const char *listed(const struct search_list *items, const struct page *page)
 {
@@ -94,16 +153,18 @@ static void add_pages(struct search_list *items)
 {
     for (size_t i = 0; i < items->catalogue->pages_len; i++) {
         const struct page *page = &items->catalogue->pages[i];
-        const char *headings = "";
+        const char *headings = "", *bodies = "";
         for (size_t k = 0; k < page->sections_len; k++) {
             headings =
                 search_join(items, headings, search_text_of(items, page->sections[k].heading));
+            bodies = search_join(items, bodies, search_text_of(items, page->sections[k].body));
         }
         struct search_item item = {.kind = CONTENT_PAGE,
                                    .id = page->id,
                                    .title = search_title(items, page->name, page->found_by),
                                    .line = listed(items, page),
-                                   .more = headings};
+                                   .choices = headings,
+                                   .more = bodies};
         for (const struct mechanism *const *one = items->catalogue->features; *one != NULL; one++) {
             if ((*one)->catalogue != NULL && (*one)->catalogue->describe_page != NULL) {
                 (*one)->catalogue->describe_page(items, page, &item);
@@ -140,7 +201,8 @@ struct search_item *search_items(struct arena *arena, const struct catalogue *ca
                                  const char *station, enum lang lang, size_t *n)
 {
     size_t most = catalogue->services_len + catalogue->series_len + catalogue->rooms_len +
-                  catalogue->requests_len + catalogue->pages_len + catalogue->plans_len;
+                  catalogue->requests_len + catalogue->pages_len + catalogue->plans_len +
+                  catalogue->queues_len + catalogue->notices_len;
     for (int kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
         most += catalogue_len(catalogue, (enum content_kind)kind);
     }
@@ -153,23 +215,14 @@ struct search_item *search_items(struct arena *arena, const struct catalogue *ca
     add_services(&items);
     add_bookables(&items, CONTENT_SERIES, catalogue->series, catalogue->series_len);
     add_bookables(&items, CONTENT_ROOM, catalogue->rooms, catalogue->rooms_len);
-    for (size_t i = 0; i < catalogue->requests_len; i++) {
-        const struct request_kind *kind = &catalogue->requests[i];
-        if (kind->visitors == 0) {
-            continue; /* staff's */
-        }
-        search_add(&items, kind->station,
-                   &(struct search_item){.kind = CONTENT_REQUEST,
-                                         .id = kind->id,
-                                         .title = search_title(&items, kind->name, kind->found_by),
-                                         .line = line_of(&items, kind->line, kind->category),
-                                         .more = facts_of(&items, &kind->facts)});
-    }
+    add_requests(&items);
     add_features(&items, SEARCH_BEFORE_PAGES);
     add_pages(&items);
     add_features(&items, SEARCH_AFTER_PAGES);
     add_plan(&items);
     add_features(&items, SEARCH_LAST);
+    add_queues(&items);
+    add_notices(&items);
     *n = items.n;
     return items.list;
 }

@@ -9,7 +9,9 @@
 struct search_item {
     enum content_kind kind;
     const char *id;
-    const char *title, *line, *more;
+    const char *title; /* the name, and in a second line the words of `found_by` */
+    const char *line, *more;
+    const char *choices; /* a form's first answers, or a page's headings; may be NULL */
 };
 /* Of this station, in the content's order; in arena. */
 struct search_item *search_items(struct arena *arena, const struct catalogue *catalogue,

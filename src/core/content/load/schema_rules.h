@@ -97,12 +97,14 @@ enum {
         TEXT("not_done", OPTIONAL, FACT)
 /* What people type who look for it and do not know its name; never shown. */
 #define FOUND_BY TEXT("found_by", OPTIONAL, FACT)
+/* The subjects of the search's vocabulary that an item serves. */
+#define SUBJECTS LIST_OF("subjects", OPTIONAL, &subject_item, 1, 20)
 #define AUDIENCES LIST_OF("audiences", OPTIONAL, &visitor_item, 1, 4)
 
 /* Shapes and items that several files name. */
 #define SHARED_SHAPE(name, noun, check, daily)                                                     \
     const struct shape name##_shape = {#name, noun, name##_rules, LEN(name##_rules), check, daily}
-extern const struct rule visitor_item, weekday_item, date_item;
-extern const struct shape contact_shape, series_shape, room_shape, queue_shape;
+extern const struct rule visitor_item, weekday_item, date_item, subject_item;
+extern const struct shape contact_shape, series_shape, room_shape, queue_shape, subject_shape;
 
 #endif

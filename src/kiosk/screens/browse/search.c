@@ -1,13 +1,14 @@
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"
+#include "kiosk/screens/browse/found.h"
+#include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/forms/flow.h"
 
 #include <string.h>
 
 #include "base/str.h"
-#include "features/lending/content.h"
-#include "features/riders/content.h"
-#include "features/teams/content.h"
+#include "base/utf8.h"
+#include "core/content/catalogue/staffing.h"
 
 /* Looking for something: the field, what was found while it is typed, and the keyboard. */
 
@@ -16,94 +17,6 @@ enum { CHIPS_MAX = 12, PLACE_OPENED = 1 };
 enum { FOUND_LEAST_PX = 480, FOUND_LEAST_LARGE_PX = 640 };
 
 /* ---- what was found ---- */
-
-static enum screen_id screen_of(enum content_kind kind)
-{
-    switch (kind) {
-    case CONTENT_SERVICE:
-        return SCREEN_SERVICE;
-    case CONTENT_SERIES:
-        return SCREEN_SERIES;
-    case CONTENT_ROOM:
-        return SCREEN_ROOM;
-    case CONTENT_REQUEST:
-        return SCREEN_REQUEST;
-    case CONTENT_SUPPLY:
-        return SCREEN_SUPPLY;
-    case CONTENT_LENDABLE:
-        return SCREEN_THING;
-    case CONTENT_AMENITY:
-        return SCREEN_AMENITY;
-    case CONTENT_PLAN:
-        return SCREEN_PLAN;
-    case CONTENT_TEAM:
-        return SCREEN_TEAM;
-    default:
-        return SCREEN_PAGE;
-    }
-}
-
-static struct tag kind_tag(const struct canvas *canvas, enum content_kind kind)
-{
-    enum msg msg = kind == CONTENT_SERVICE    ? MSG_SEARCH_KIND_SERVICE
-                   : kind == CONTENT_SERIES   ? MSG_SEARCH_KIND_SERIES
-                   : kind == CONTENT_ROOM     ? MSG_SEARCH_KIND_ROOM
-                   : kind == CONTENT_REQUEST  ? MSG_SEARCH_KIND_REQUEST
-                   : kind == CONTENT_SUPPLY   ? MSG_SUPPLY_TITLE
-                   : kind == CONTENT_AMENITY  ? MSG_SEARCH_KIND_AMENITY
-                   : kind == CONTENT_TEAM     ? MSG_SEARCH_KIND_TEAM
-                   : kind == CONTENT_LENDABLE ? MSG_SEARCH_KIND_THING
-                                              : MSG_SEARCH_KIND_PAGE;
-    return (struct tag){.label = T(canvas, msg), .tone = TONE_ACCENT};
-}
-
-/* The texts of a hit; false: the content has no such thing any more. */
-static bool hit_texts(const struct app *app, const struct search_hit *hit, const char **icon,
-                      struct text *title, struct text *line)
-{
-    const struct catalogue *catalogue = app->setup.catalogue;
-    const struct ground_plan *plan = NULL;
-    const struct service *service = NULL;
-    const struct series *bookable = NULL;
-    const struct request_kind *request = NULL;
-    const struct lendable *lendable = NULL;
-    const struct supply *supply = NULL;
-    const struct page *page = NULL;
-    const struct amenity *amenity = NULL;
-    const struct team *team = NULL;
-    if (hit->kind == CONTENT_SERVICE &&
-        (service = catalogue_find_service(catalogue, hit->id)) != NULL) {
-        *icon = service->icon, *title = service->name, *line = service->line;
-    } else if ((hit->kind == CONTENT_SERIES || hit->kind == CONTENT_ROOM) &&
-               (bookable = catalogue_find_bookable(catalogue, hit->id)) != NULL) {
-        *icon = bookable->icon, *title = bookable->name, *line = bookable->line;
-    } else if (hit->kind == CONTENT_REQUEST &&
-               (request = catalogue_find_request(catalogue, hit->id)) != NULL) {
-        *icon = request->icon, *title = request->name, *line = request->line;
-    } else if (hit->kind == CONTENT_LENDABLE &&
-               (lendable = catalogue_find_lendable(catalogue, hit->id)) != NULL) {
-        *icon = lendable->article.icon, *title = lendable->article.name,
-        *line = lendable->article.line;
-    } else if (hit->kind == CONTENT_SUPPLY &&
-               (supply = catalogue_find_supply(catalogue, hit->id)) != NULL) {
-        *icon = supply->article.icon, *title = supply->article.name, *line = supply->article.line;
-    } else if (hit->kind == CONTENT_AMENITY &&
-               (amenity = catalogue_find_amenity(catalogue, hit->id)) != NULL) {
-        *icon = amenity->icon, *title = amenity->name, *line = amenity->line;
-    } else if (hit->kind == CONTENT_PAGE &&
-               (page = catalogue_find_page(catalogue, hit->id)) != NULL) {
-        *icon = page->icon, *title = page->name, *line = page->line;
-    } else if (hit->kind == CONTENT_TEAM &&
-               (team = catalogue_find_team(catalogue, hit->id)) != NULL) {
-        *icon = team->icon, *title = team->name, *line = team->line;
-    } else if (hit->kind == CONTENT_PLAN &&
-               (plan = catalogue_find_plan(catalogue, app->setup.station)) != NULL) {
-        *icon = "map", *title = plan->name, *line = (struct text){"", ""};
-    } else {
-        return false;
-    }
-    return true;
-}
 
 static int rows_px(const struct canvas *canvas, const struct column *column, const struct row *rows,
                    size_t n)
@@ -128,31 +41,72 @@ static bool has_room_for_lines(const struct canvas *canvas, const struct column 
     return whole <= room || (brief > room && 2 * whole <= (int)n * room);
 }
 
-static size_t found_rows(const struct canvas *canvas, struct row **out)
+/* ---- asking a person instead ---- */
+
+/* The form for messages and its question; false: no message can be sent from here. */
+static bool find_message(const struct app *app, const struct request_kind **kind, size_t *field)
 {
-    const struct finder *finder = &canvas->app->visit.finder;
-    struct row *rows = *out = arena_array(canvas->arena, finder->n, sizeof *rows);
-    size_t n = 0;
-    for (size_t i = 0; i < finder->n; i++) {
-        const struct search_hit *hit = &finder->hits[i];
-        const char *icon = "";
-        struct text title, line;
-        if (!hit_texts(canvas->app, hit, &icon, &title, &line)) {
-            continue;
+    *kind = staffing_find_message(app->setup.catalogue, app->setup.station);
+    if (*kind == NULL || app->link.is_refused) {
+        return false;
+    }
+    for (*field = 0; *field < (*kind)->fields_len && *field < DRAFT_ANSWERS_MAX; (*field)++) {
+        if ((*kind)->fields[*field].kind == FIELD_TEXT) {
+            return true;
         }
-        rows[n++] = (struct row){
-            .tap = {.id = arena_printf(canvas->arena, "found.%s.%s", content_kind_word(hit->kind),
-                                       hit->id),
-                    .action = {ACT_GO, (int64_t)screen_of(hit->kind), hit->id}},
-            .icon = icon,
-            .title = canvas_text(canvas, title),
-            .line = canvas_text(canvas, line),
-            .tag = kind_tag(canvas, hit->kind),
-            .end = ROW_CHEVRON,
-        };
+    }
+    return false;
+}
+
+/* Opens that form with the words of the search in it, as the field shows them. */
+static void send_words(struct app *app)
+{
+    const struct request_kind *kind;
+    size_t field;
+    if (!find_message(app, &kind, &field)) {
+        return;
+    }
+    struct draft *draft = &app->visit.draft;
+    draft_begin_request(draft, kind);
+    char *text = draft->answers[field].text;
+    const char *asked = app->visit.finder.asked;
+    for (size_t left = strlen(asked), bytes; left > 0; asked += bytes, left -= bytes) {
+        text_type(text, DRAFT_TEXT_SIZE, (size_t)kind->fields[field].max,
+                  utf8_next(asked, left, &bytes));
+    }
+    app_go(app, SCREEN_FORM, kind->id);
+}
+
+static bool can_send(const struct app *app)
+{
+    const struct request_kind *kind;
+    size_t field;
+    return find_message(app, &kind, &field);
+}
+
+static struct button send_button(const struct canvas *canvas)
+{
+    return (struct button){.tap = {.id = "search.send", .action = {.kind = ACT_WRITE}},
+                           .label = T(canvas, MSG_SEARCH_SEND_OTHER),
+                           .icon = "letter"};
+}
+
+/* Fills at most two. */
+static size_t ask_chips(const struct canvas *canvas, struct chip *chips)
+{
+    size_t n = 0;
+    if (can_send(canvas->app)) {
+        chips[n++] = (struct chip){send_button(canvas).tap, T(canvas, MSG_SEARCH_SEND), "letter"};
+    }
+    if (call_is_offered(canvas->app)) {
+        chips[n++] = (struct chip){{.id = "search.call", .action = {.kind = ACT_CALL}},
+                                   T(canvas, MSG_SEARCH_CALL),
+                                   "bell"};
     }
     return n;
 }
+
+/* ---- the list ---- */
 
 static void put_found(const struct canvas *canvas, struct column *column)
 {
@@ -164,6 +118,14 @@ static void put_found(const struct canvas *canvas, struct column *column)
         rows[i].line = NULL;
     }
     column_rows(column, rows, n);
+    size_t more = canvas->app->visit.finder.more;
+    if (more > 0) {
+        column_text(column, &(struct text_block){
+                                .utf8 = TF(canvas, MSG_SEARCH_MORE, TN(canvas, (int64_t)more)),
+                                .type = TYPE_BODY,
+                                .role = ROLE_TEXT,
+                                .back = canvas->app->style.bg});
+    }
 }
 
 /* ---- before and instead ---- */
@@ -218,39 +180,34 @@ static void put_empty(const struct canvas *canvas, struct column *column)
 
 static void put_ways_on(const struct canvas *canvas, struct column *column)
 {
-    struct row *rows = arena_array(canvas->arena, 3, sizeof *rows);
-    rows[0] = (struct row){
-        .tap = {.id = "search.services", .action = {ACT_GO, SCREEN_SERVICES, ""}},
-        .icon = "list",
-        .title = T(canvas, MSG_CATALOGUE_TITLE),
-        .end = ROW_CHEVRON,
+    const struct chip ways[] = {
+        {{.id = "search.services", .action = {ACT_GO, SCREEN_SERVICES, ""}},
+         T(canvas, MSG_CATALOGUE_TITLE),
+         "list"},
+        {{.id = "search.activities", .action = {ACT_GO, SCREEN_ACTIVITIES, ""}},
+         T(canvas, MSG_ACTIVITIES_TITLE),
+         "calendar"},
+        {{.id = "search.requests", .action = {ACT_GO, SCREEN_REQUESTS, ""}},
+         T(canvas, MSG_REQUESTS_TITLE),
+         "doc"},
     };
-    rows[1] = (struct row){
-        .tap = {.id = "search.activities", .action = {ACT_GO, SCREEN_ACTIVITIES, ""}},
-        .icon = "calendar",
-        .title = T(canvas, MSG_ACTIVITIES_TITLE),
-        .end = ROW_CHEVRON,
-    };
-    rows[2] = (struct row){
-        .tap = {.id = "search.requests", .action = {ACT_GO, SCREEN_REQUESTS, ""}},
-        .icon = "doc",
-        .title = T(canvas, MSG_REQUESTS_TITLE),
-        .end = ROW_CHEVRON,
-    };
-    column_rows(column, rows, 3);
+    struct chip ask[2];
+    size_t n = ask_chips(canvas, ask);
+    if (n > 0) {
+        column_chips(column, ask, n);
+    }
+    column_chips_above_keys(column, ways, sizeof ways / sizeof ways[0]);
 }
 
 static void put_nothing(const struct canvas *canvas, struct column *column)
 {
-    bool is_ready = canvas->app->visit.finder.state == FINDER_NOTHING;
     /* In large type there is room above the pad for what it is, and for the ways on. */
     bool is_brief = canvas->app->visit.type_scale == SCALE_LARGE;
-    const char *line = T(canvas, is_ready ? MSG_SEARCH_NONE_LINE : MSG_SEARCH_NOT_READY_LINE);
-    column_banner(column, &(struct banner){
-                              .tone = is_ready ? TONE_BLUE : TONE_YELLOW,
-                              .icon = is_ready ? "search" : "clock",
-                              .title = T(canvas, is_ready ? MSG_SEARCH_NONE : MSG_SEARCH_NOT_READY),
-                              .line = is_brief ? NULL : line});
+    column_banner(column,
+                  &(struct banner){.tone = TONE_BLUE,
+                                   .icon = "search",
+                                   .title = T(canvas, MSG_SEARCH_NONE),
+                                   .line = is_brief ? NULL : T(canvas, MSG_SEARCH_NONE_LINE)});
     put_ways_on(canvas, column);
 }
 
@@ -264,7 +221,6 @@ static void body(const struct canvas *canvas, struct column *column)
         put_found(canvas, column);
         break;
     case FINDER_NOTHING:
-    case FINDER_NOT_READY:
         put_nothing(canvas, column);
         break;
     }
@@ -306,9 +262,7 @@ static void put_reading(const struct canvas *canvas)
     struct box room = box_inset(chrome_reading_room(canvas), style->margin_px, style->gap_px);
     if (state != FINDER_FOUND) {
         chrome_title(canvas, &room,
-                     T(canvas, state == FINDER_EMPTY     ? MSG_SEARCH_TITLE
-                               : state == FINDER_NOTHING ? MSG_SEARCH_NONE
-                                                         : MSG_SEARCH_NOT_READY),
+                     T(canvas, state == FINDER_EMPTY ? MSG_SEARCH_TITLE : MSG_SEARCH_NONE),
                      state == FINDER_EMPTY ? T(canvas, MSG_SEARCH_WHAT) : NULL);
         return;
     }
@@ -330,6 +284,11 @@ static void put_reading(const struct canvas *canvas)
 static void body_low(const struct canvas *canvas, struct column *column)
 {
     struct row *rows;
+    struct chip ask[2];
+    if (canvas->app->visit.finder.state == FINDER_NOTHING && ask_chips(canvas, ask) > 0) {
+        column_chips(column, ask, 1);
+        return;
+    }
     if (canvas->app->visit.finder.state != FINDER_FOUND || found_rows(canvas, &rows) == 0) {
         put_words(canvas, column);
         return;
@@ -356,7 +315,10 @@ static void view(const struct app *app, struct canvas *canvas)
         .kind = BUTTON_FILLED,
     };
     bool is_found = app->visit.finder.state == FINDER_FOUND;
-    chrome_bottom(canvas, &rest, is_above && is_found ? &list : &all, 1);
+    /* If none of the results is right, the words can still be sent. */
+    struct button send = send_button(canvas);
+    const struct button *main = !is_found ? &all : is_above ? &list : can_send(app) ? &send : &all;
+    chrome_bottom(canvas, &rest, main, 1);
     if (is_above) {
         put_reading(canvas);
     }
@@ -418,6 +380,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     case ACT_FOCUS:
         turn_to(app, "");
         return false;
+    case ACT_WRITE:
+        send_words(app);
+        return true;
     case ACT_CHOOSE:
         choose(app, (size_t)action->arg);
         return true;

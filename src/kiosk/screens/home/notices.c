@@ -66,6 +66,15 @@ static void put_notice(const struct canvas *canvas, struct column *column,
     column_put(column, put_button, &button);
 }
 
+static const struct notice *notice_of(const struct app *app)
+{
+    const struct notice *notice = notice_shown(app, 0);
+    for (size_t i = 1; notice && !str_equal(notice->id, app_location(app)->ref); i++) {
+        notice = notice_shown(app, i);
+    }
+    return notice;
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     column_title(column, T(canvas, MSG_NOTICES_TITLE), NULL);
@@ -74,8 +83,14 @@ static void body(const struct canvas *canvas, struct column *column)
         column_banner(column,
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_NOTICES_NONE), NULL});
     }
+    const struct notice *asked_for = notice_of(canvas->app); /* by a search */
+    if (asked_for) {
+        put_notice(canvas, column, asked_for);
+    }
     for (size_t i = 1; notice; i++) {
-        put_notice(canvas, column, notice);
+        if (notice != asked_for) {
+            put_notice(canvas, column, notice);
+        }
         notice = notice_shown(canvas->app, i);
     }
 }
@@ -91,15 +106,6 @@ static void view(const struct app *app, struct canvas *canvas)
 const struct screen screen_notices = {.name = "notices", .view = view};
 
 /* ---- one of them for the group chat ---- */
-
-static const struct notice *notice_of(const struct app *app)
-{
-    const struct notice *notice = notice_shown(app, 0);
-    for (size_t i = 1; notice && !str_equal(notice->id, app_location(app)->ref); i++) {
-        notice = notice_shown(app, i);
-    }
-    return notice;
-}
 
 /* It is read on another day and far from here, so it says whose it is, and has no “tomorrow”. */
 static const char *message_of(const struct canvas *canvas, const struct notice *notice)

@@ -1,0 +1,180 @@
+#include "kiosk/screens/browse/found.h"
+
+#include "base/str.h"
+#include "features/lending/content.h"
+#include "features/riders/content.h"
+#include "features/teams/content.h"
+#include "kiosk/app/scan.h"
+#include "kiosk/app/speak.h"
+
+static const struct notice *find_notice(const struct app *app, const char *id)
+{
+    const struct notice *notice = notice_shown(app, 0);
+    for (size_t i = 1; notice != NULL && !str_equal(notice->id, id); i++) {
+        notice = notice_shown(app, i);
+    }
+    return notice;
+}
+
+static bool has_supplies(const struct app *app)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
+        if (catalogue_is_for(catalogue_supplies(catalogue)[i].article.station,
+                             app->setup.station)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool found_is_offered(const struct app *app, const struct search_hit *hit)
+{
+    switch (hit->function) {
+    case FUNCTION_NONE:
+        return hit->kind != CONTENT_NOTICE || find_notice(app, hit->id) != NULL;
+    case FUNCTION_CALL:
+        return call_is_offered(app);
+    case FUNCTION_SPEAK:
+        return app->setup.can_speak && !speak_is_on(app);
+    case FUNCTION_LARGE:
+        return app->visit.type_scale != SCALE_LARGE;
+    case FUNCTION_CARD:
+        return rider_is_offered(app);
+    case FUNCTION_LENDING:
+        return catalogue_lends(app->setup.catalogue, app->setup.station);
+    case FUNCTION_SUPPLIES:
+        return has_supplies(app);
+    default:
+        return true;
+    }
+}
+
+static struct row function_row(const struct canvas *canvas, enum search_function function)
+{
+#define FUNCTION_FACE(name, id, title, icon) [FUNCTION_##name] = {title, icon},
+    static const struct {
+        enum msg title;
+        const char *icon;
+    } faces[FUNCTION_COUNT] = {FUNCTION_LIST(FUNCTION_FACE)};
+#undef FUNCTION_FACE
+    static const struct action actions[FUNCTION_COUNT] = {
+        [FUNCTION_TICKETS] = {ACT_GO, SCREEN_TICKETS, ""},
+        [FUNCTION_CALL] = {ACT_CALL, 0, NULL},
+        [FUNCTION_LARGE] = {ACT_LARGE, 0, NULL},
+        [FUNCTION_SPEAK] = {ACT_SPEAK, 0, NULL},
+        [FUNCTION_LANG] = {ACT_LANG, 0, NULL},
+        [FUNCTION_CARD] = {ACT_GO, SCREEN_CARD, ""},
+        [FUNCTION_NOTICES] = {ACT_GO, SCREEN_NOTICES, ""},
+        [FUNCTION_ACTIVITIES] = {ACT_GO, SCREEN_ACTIVITIES, ""},
+        [FUNCTION_LENDING] = {ACT_GO, SCREEN_LENDING, ""},
+        [FUNCTION_SUPPLIES] = {ACT_GO, SCREEN_SUPPLIES, ""},
+    };
+    return (struct row){.tap.action = actions[function],
+                        .icon = faces[function].icon,
+                        .title = T(canvas, faces[function].title),
+                        .line =
+                            function == FUNCTION_TICKETS ? T(canvas, MSG_SEARCH_TICKETS_LINE) : "",
+                        .tag.label = T(canvas, MSG_SEARCH_KIND_FUNCTION)};
+}
+
+/* The texts of an item of the content. Its icon is NULL if the content no longer has it. */
+struct looks {
+    const char *icon;
+    struct text name, line;
+};
+
+#define LOOKS_OF(item)                                                                             \
+    ((item) != NULL ? (struct looks){(item)->icon, (item)->name, (item)->line} : (struct looks){0})
+
+static struct looks looks_of(const struct app *app, const struct search_hit *hit)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct ground_plan *plan = catalogue_find_plan(catalogue, app->setup.station);
+    switch (hit->kind) {
+    case CONTENT_SERVICE:
+        return LOOKS_OF(catalogue_find_service(catalogue, hit->id));
+    case CONTENT_SERIES:
+    case CONTENT_ROOM:
+        return LOOKS_OF(catalogue_find_bookable(catalogue, hit->id));
+    case CONTENT_REQUEST:
+        return LOOKS_OF(catalogue_find_request(catalogue, hit->id));
+    case CONTENT_LENDABLE: {
+        const struct lendable *lendable = catalogue_find_lendable(catalogue, hit->id);
+        const struct article *article = lendable != NULL ? &lendable->article : NULL;
+        return LOOKS_OF(article);
+    }
+    case CONTENT_SUPPLY: {
+        const struct supply *supply = catalogue_find_supply(catalogue, hit->id);
+        const struct article *article = supply != NULL ? &supply->article : NULL;
+        return LOOKS_OF(article);
+    }
+    case CONTENT_AMENITY:
+        return LOOKS_OF(catalogue_find_amenity(catalogue, hit->id));
+    case CONTENT_PAGE:
+        return LOOKS_OF(catalogue_find_page(catalogue, hit->id));
+    case CONTENT_TEAM:
+        return LOOKS_OF(catalogue_find_team(catalogue, hit->id));
+    case CONTENT_QUEUE:
+        return LOOKS_OF(catalogue_find_queue(catalogue, hit->id));
+    case CONTENT_PLAN:
+        return plan != NULL ? (struct looks){"map", plan->name, {"", ""}} : (struct looks){0};
+    default:
+        return (struct looks){0};
+    }
+}
+
+/* The row has no icon if the content no longer has the item. */
+static struct row item_row(const struct canvas *canvas, const struct search_hit *hit)
+{
+    static const struct {
+        enum screen_id screen;
+        enum msg tag;
+    } kinds[CONTENT_KIND_COUNT] = {
+        [CONTENT_SERVICE] = {SCREEN_SERVICE, MSG_SEARCH_KIND_SERVICE},
+        [CONTENT_SERIES] = {SCREEN_SERIES, MSG_SEARCH_KIND_SERIES},
+        [CONTENT_ROOM] = {SCREEN_ROOM, MSG_SEARCH_KIND_ROOM},
+        [CONTENT_REQUEST] = {SCREEN_REQUEST, MSG_SEARCH_KIND_REQUEST},
+        [CONTENT_SUPPLY] = {SCREEN_SUPPLY, MSG_SUPPLY_TITLE},
+        [CONTENT_LENDABLE] = {SCREEN_THING, MSG_SEARCH_KIND_THING},
+        [CONTENT_AMENITY] = {SCREEN_AMENITY, MSG_SEARCH_KIND_AMENITY},
+        [CONTENT_PAGE] = {SCREEN_PAGE, MSG_SEARCH_KIND_PAGE},
+        [CONTENT_PLAN] = {SCREEN_PLAN, MSG_SEARCH_KIND_PAGE},
+        [CONTENT_TEAM] = {SCREEN_TEAM, MSG_SEARCH_KIND_TEAM},
+        [CONTENT_QUEUE] = {SCREEN_QUEUES, MSG_SEARCH_KIND_QUEUE},
+        [CONTENT_NOTICE] = {SCREEN_NOTICES, MSG_SEARCH_KIND_NOTICE},
+    };
+    struct row row = {.tap.action = {ACT_GO, kinds[hit->kind].screen, hit->id},
+                      .tag.label = T(canvas, kinds[hit->kind].tag)};
+    const struct notice *notice =
+        hit->kind == CONTENT_NOTICE ? find_notice(canvas->app, hit->id) : NULL;
+    struct looks looks = looks_of(canvas->app, hit);
+    if (notice != NULL) {
+        row.icon = "megaphone";
+        row.title = notice_title(canvas, notice);
+    } else if (looks.icon != NULL) {
+        row.icon = looks.icon;
+        row.title = canvas_text(canvas, looks.name);
+        row.line = canvas_text(canvas, looks.line);
+    }
+    return row;
+}
+
+size_t found_rows(const struct canvas *canvas, struct row **out)
+{
+    const struct finder *finder = &canvas->app->visit.finder;
+    struct row *rows = *out = arena_array(canvas->arena, finder->n, sizeof *rows);
+    size_t n = 0;
+    for (size_t i = 0; i < finder->n; i++) {
+        const struct search_hit *hit = &finder->hits[i];
+        struct row row = hit->function != FUNCTION_NONE ? function_row(canvas, hit->function)
+                                                        : item_row(canvas, hit);
+        row.tap.id = arena_printf(canvas->arena, "found.%s.%s", search_hit_kind(hit), hit->id);
+        row.tag.tone = TONE_ACCENT;
+        row.end = ROW_CHEVRON;
+        if (row.icon != NULL) {
+            rows[n++] = row;
+        }
+    }
+    return n;
+}

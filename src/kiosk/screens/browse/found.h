@@ -1,0 +1,12 @@
+/* How the results of a search are shown, and where they lead. */
+#ifndef KIOSK_SCREENS_BROWSE_FOUND_H
+#define KIOSK_SCREENS_BROWSE_FOUND_H
+
+#include "kiosk/layout/chrome.h"
+
+/* False for a notice that is not shown today, and for a function that this kiosk lacks. */
+bool found_is_offered(const struct app *app, const struct search_hit *hit);
+/* Makes a row for each of the finder's hits that the content still has. Returns how many. */
+size_t found_rows(const struct canvas *canvas, struct row **out);
+
+#endif

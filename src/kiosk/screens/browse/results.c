@@ -1,0 +1,147 @@
+#include "kiosk/screens/browse/results.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "base/wipe.h"
+#include "kiosk/screens/browse/found.h"
+
+/* The share of its score that is left to an activity without free places, and to an item that
+ * leads to the same form, page or dates as a better one. */
+static const float closed_share = 0.7F, repeated_share = 0.6F;
+/* One way to a service is listed by itself only if it fits clearly better than the service. */
+static const float way_lead = 1.1F;
+
+/* Whether a visitor could do nothing but read: the next session, if any, takes nobody. */
+static bool is_closed(const struct app *app, struct arena *arena, const struct search_hit *hit)
+{
+    if (hit->kind != CONTENT_SERIES) {
+        return false;
+    }
+    struct agenda_source source = app_agenda_source(app);
+    struct agenda next = agenda_next(&source, hit->id, 1, arena);
+    if (next.n == 0) {
+        return true;
+    }
+    enum session_mark mark = next.items[0].mark;
+    return mark == SESSION_FULL || mark == SESSION_CLOSED || mark == SESSION_WITHDRAWN;
+}
+
+static bool is_covered(const struct app *app, const struct search_hit *hit,
+                       const struct search_hit *hits, size_t n)
+{
+    bool is_series = hit->kind == CONTENT_SERIES;
+    const struct service *need = is_series || hit->kind == CONTENT_SERVICE
+                                     ? catalogue_find_need(app->setup.catalogue, hit->id, is_series)
+                                     : NULL;
+    for (size_t i = 0; need != NULL && i < n; i++) {
+        if (hits[i].kind == CONTENT_SERVICE && str_equal(hits[i].id, need->id)) {
+            return hit->score < way_lead * hits[i].score;
+        }
+    }
+    return false;
+}
+
+static bool leads_to(const struct app *app, const struct search_hit *from,
+                     const struct search_hit *to)
+{
+    const struct service *service = from->kind == CONTENT_SERVICE
+                                        ? catalogue_find_service(app->setup.catalogue, from->id)
+                                        : NULL;
+    return service != NULL && str_equal(service->action_ref, to->id) &&
+           ((service->action == SERVICE_ACTION_REQUEST && to->kind == CONTENT_REQUEST) ||
+            (service->action == SERVICE_ACTION_SERIES && to->kind == CONTENT_SERIES) ||
+            (service->action == SERVICE_ACTION_PAGE && to->kind == CONTENT_PAGE));
+}
+
+static bool is_repeated(const struct app *app, const struct search_hit *hit)
+{
+    const struct finder *finder = &app->visit.finder;
+    for (size_t i = 0; i < finder->n; i++) {
+        if (leads_to(app, &finder->hits[i], hit) || leads_to(app, hit, &finder->hits[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Puts a hit behind those that score as well. The list has room for it. */
+static void insert(struct finder *finder, struct search_hit hit)
+{
+    size_t at = finder->n++;
+    for (; at > 0 && finder->hits[at - 1].score < hit.score; at--) {
+        finder->hits[at] = finder->hits[at - 1];
+    }
+    finder->hits[at] = hit;
+}
+
+static void ask(struct app *app)
+{
+    struct finder *finder = &app->visit.finder;
+    struct arena arena = {0};
+    size_t n;
+    const struct search_hit *hits =
+        search_ask(app->setup.search,
+                   &(struct search_question){app->setup.catalogue, app->setup.station, finder->lang,
+                                             finder->asked},
+                   &arena, &n);
+    for (size_t i = 0; i < n; i++) {
+        struct search_hit hit = hits[i];
+        if (!found_is_offered(app, &hit) || is_covered(app, &hit, hits, n)) {
+            continue;
+        }
+        if (finder->n == FINDER_HITS_MAX) {
+            finder->more++;
+            continue;
+        }
+        hit.score *= is_closed(app, &arena, &hit) ? closed_share : 1;
+        hit.score *= is_repeated(app, &hit) ? repeated_share : 1;
+        insert(finder, hit);
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+/* What is typed, and behind it the letters that are to become characters. */
+static void whole(const struct app *app, char out[FINDER_ASKED_SIZE])
+{
+    memset(out, 0, FINDER_ASKED_SIZE);
+    (void)snprintf(out, FINDER_ASKED_SIZE, "%s%s", app->visit.finder.typed, typing_composed(app));
+}
+
+void finder_refresh(struct app *app)
+{
+    struct finder *finder = &app->visit.finder;
+    whole(app, finder->asked);
+    finder->lang = app->visit.lang;
+    finder->n = finder->more = 0;
+    finder->state = FINDER_EMPTY;
+    app->is_stale = true;
+    if (finder->asked[strspn(finder->asked, " ")] == '\0') {
+        return;
+    }
+    if (app->setup.search != NULL && app->setup.catalogue != NULL) {
+        ask(app);
+    }
+    finder->state = finder->n == 0 ? FINDER_NOTHING : FINDER_FOUND;
+}
+
+void finder_follow(struct app *app, struct effects *effects)
+{
+    (void)effects;
+    const struct finder *finder = &app->visit.finder;
+    char now[FINDER_ASKED_SIZE];
+    whole(app, now);
+    if (!str_equal(now, finder->asked) || finder->lang != app->visit.lang) {
+        finder_refresh(app);
+    }
+    wipe_memory(now, sizeof now);
+}
+
+void finder_set(struct app *app, const char *text)
+{
+    wipe_memory(app->visit.finder.typed, sizeof app->visit.finder.typed);
+    (void)str_copy(app->visit.finder.typed, sizeof app->visit.finder.typed, text);
+    finder_refresh(app);
+}
