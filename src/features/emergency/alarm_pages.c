@@ -232,6 +232,16 @@ static bool find_concerning(struct ledger_call *call, const char *id, struct ala
            alarm_concerns(call->store, out->station, call->station);
 }
 
+/* This comes after the buttons, so that a long list does not push them onto a second page. */
+static void put_other_features(struct ledger_call *call, const struct alarm *alarm)
+{
+    for (const struct mechanism *const *one = call->catalogue->features; *one != NULL; one++) {
+        if ((*one)->describe_alarm != NULL) {
+            (*one)->describe_alarm(call, alarm->id);
+        }
+    }
+}
+
 static bool show_one(struct ledger_call *call)
 {
     struct alarm *alarm = arena_alloc(call->arena, sizeof *alarm);
@@ -252,6 +262,7 @@ static bool show_one(struct ledger_call *call)
     }
     put_facts(call, alarm);
     if (alarm->closed_at != 0) {
+        put_other_features(call, alarm);
         return true;
     }
     if (alarm->is_by_link && !str_equal(alarm->link_by, call->member->id)) {
@@ -278,6 +289,7 @@ static bool show_one(struct ledger_call *call)
                                           json_pack("{s:s}", "op", alarm->id), NULL, NULL,
                                           LT(call, is_taken ? MSG_ALARM_NOTED : MSG_ALARM_YOURS))});
     }
+    put_other_features(call, alarm);
     return true;
 }
 
