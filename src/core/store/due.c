@@ -72,10 +72,12 @@ static void come_back(struct store *store, instant now)
            " OVER (ORDER BY first_seq, started_at, id) AS place FROM run WHERE started_at > ?1)"
            " ahead WHERE ahead.which = run.id",
            "i", now);
+    db_run(store->db, "UPDATE due SET at = ?1 WHERE at > ?1 + ?2 AND kind IN('lend','tidy')", "ii",
+           now, (int64_t)DAY_S);
+    /* An alarm cannot wait even for an hour. These jobs find their next time themselves. */
     db_run(store->db,
-           "UPDATE due SET at = ?1 WHERE at > ?1 + ?2"
-           " AND kind IN('lend','tidy','ladder','staff_watch','staff_news')",
-           "ii", now, (int64_t)DAY_S);
+           "UPDATE due SET at = ?1 WHERE at > ?1 AND kind IN('ladder','staff_watch','staff_news')",
+           "i", now);
 }
 
 static bool next_due(struct store *store, const struct due_time *time, struct due_row *out)

@@ -1,5 +1,7 @@
 #include "features/escalation/message.h"
 
+#include <string.h>
+
 #include <jansson.h>
 
 #include "base/str.h"
@@ -254,9 +256,13 @@ struct message message_of_end(const struct message_context *context,
 
 /* ---- templates, which are registered in Chinese ---- */
 
+/* A name that is too long is cut at its first space, and only then within a word. */
 static const char *shorten(const struct message_context *context, const char *text)
 {
     char *copy = arena_strdup(context->arena, text);
+    if (utf8_count(copy) > VARIABLE_MAX) {
+        copy[strcspn(copy, " ")] = '\0';
+    }
     while (utf8_count(copy) > VARIABLE_MAX) {
         utf8_drop_last(copy);
     }

@@ -7,6 +7,8 @@
 #include "base/str.h"
 #include "core/store/query.h"
 #include "core/store/spare.h"
+#include "features/emergency/alarm.h"
+#include "lib/sqlite/db.h"
 #include "service/staff_api/copy.h"
 #include "service/sync/exchange.h"
 #include "service/sync/standing.h"
@@ -17,6 +19,7 @@
 enum {
     BACKOFF_BASE_MS = 500,
     BACKOFF_MAX_MS = 30000,
+    BACKOFF_ALARM_MS = 2000, /* the most while the hub has not heard of an alarm */
     REFUSED_MS = 60000, /* between two hellos to a hub that refuses, at most; at least half of it */
     ANSWER_BEGINS_MS = 15000, /* after the request is through: two round trips and a lost packet */
     LEAST_SPEED = 500,        /* bytes a second, of a line that is worth the wait */
@@ -63,6 +66,15 @@ void sync_client_close(struct sync_client *client)
 
 /* ---- what to send next ---- */
 
+static bool has_untold_alarm(struct sync_client *client)
+{
+    struct buf ahead = {0};
+    bool has = alarm_put_ahead(client->store, &ahead);
+    buf_fini(&ahead);
+    db_clear(store_db(client->store)); /* The next request reads the same, and reports a failure. */
+    return has;
+}
+
 /* Full jitter: anywhere between nothing and the doubled limit, so that kiosks do not come back all
  * at once. */
 static void back_off(struct sync_client *client, int retry_after_s)
@@ -74,6 +86,7 @@ static void back_off(struct sync_client *client, int retry_after_s)
         limit *= 2;
     }
     limit = limit > BACKOFF_MAX_MS ? BACKOFF_MAX_MS : limit;
+    limit = limit > BACKOFF_ALARM_MS && has_untold_alarm(client) ? BACKOFF_ALARM_MS : limit;
     client->env->random(client->env->ctx, &random, sizeof random);
     client->next_try_ms = client->env->mono_ms(client->env->ctx) + retry_after_s * 1000 +
                           (int64_t)(random % (uint32_t)(limit + 1));
@@ -313,6 +326,12 @@ void sync_client_set_vitals(struct sync_client *client, const struct vitals *vit
 void sync_client_kick(struct sync_client *client)
 {
     client->is_kicked = true;
+    /* An alarm does not sit out a pause that began before it was raised. */
+    if (client->state == SYNC_OFFLINE &&
+        client->next_try_ms > client->env->mono_ms(client->env->ctx) + BACKOFF_ALARM_MS &&
+        has_untold_alarm(client)) {
+        client->next_try_ms = 0;
+    }
 }
 
 void sync_client_retry_now(struct sync_client *client)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/domain/number.h"
+#include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/escalation/reach.h"
 #include "features/escalation/stage.h"
@@ -217,6 +218,41 @@ static void test_an_alarm_that_is_heard_late(void)
     stage_stop(&stage);
 }
 
+/* Lets 30 tries of the kiosk fail, and returns its longest pause in milliseconds. */
+static int64_t fail_tries(struct stage *stage)
+{
+    struct sync_client *client = stage->world.kiosks[0].client;
+    struct sync_request request;
+    int64_t longest = 0, until = 0;
+    for (int i = 0; i < 30; i++) {
+        if (!sync_client_next(client, &request, &until)) {
+            int64_t pause = until - stage->world.clock.mono_ms;
+            longest = pause > longest ? pause : longest;
+            sync_client_retry_now(client);
+            CHECK(sync_client_next(client, &request, &until));
+        }
+        sync_client_failed(client, false);
+    }
+    return longest;
+}
+
+static void test_an_offline_kiosk_with_an_alarm_tries_often(void)
+{
+    struct stage stage;
+    struct sync_request request;
+    char id[ALARM_ID_SIZE];
+    int64_t until = 0;
+    stage_start(&stage, NULL);
+    struct sync_client *client = stage.world.kiosks[0].client;
+    CHECK(fail_tries(&stage) > 2000);
+    sync_client_kick(client);
+    CHECK(!sync_client_next(client, &request, &until) && until > stage.world.clock.mono_ms + 2000);
+    stage_make(&stage, NULL, OP_SOS, "{}", id);
+    sync_client_kick(client);
+    CHECK(fail_tries(&stage) <= 2000);
+    stage_stop(&stage);
+}
+
 static void test_a_new_channel_gets_what_is_open(void)
 {
     struct stage stage;
@@ -284,6 +320,54 @@ static void test_it_gives_up_after_a_day(void)
     stage_stop(&stage);
 }
 
+static void test_a_clock_that_is_set_back_does_not_stall_it(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    start_equipped(&stage, NULL, 0, 21);
+    raise_sos(&stage, id);
+    stage_clear(&stage);
+    stage.world.clock.wall -= 2 * (instant)HOUR_S;
+    stage_pass(&stage, 4 * MINUTE_S);
+    CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != NULL);
+    stage_stop(&stage);
+}
+
+/* Whether the alarm's page, as this store makes it, has the text. */
+static bool page_shows(struct stage *stage, struct store *store, const char *id, const char *text)
+{
+    static struct ledger_place place;
+    struct arena arena = {0};
+    struct buf out = {0};
+    struct ledger_asker asker = {store, is_hub(store) ? &stage->world.hub.keys : NULL,
+                                 &stage->liu.member, stage->world.clock.wall, LANG_EN};
+    snprintf(place.path, sizeof place.path, "alarm/one/%s", id);
+    struct ledger_page page = ledger_make(&asker, &place, &arena);
+    bool has = ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
+    buf_fini(&out);
+    arena_fini(&arena);
+    return has;
+}
+
+static void test_the_page_says_who_was_told(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    start_equipped(&stage, NULL, 0, 19);
+    struct store *hub = stage.world.hub.store;
+    stage.failing = TEXT(HEAD_MOBILE);
+    raise_sos(&stage, id);
+    CHECK(page_shows(&stage, hub, id, "Evening · call") && !page_shows(&stage, hub, id, "Boss"));
+    stage_pass(&stage, 3 * MINUTE_S);
+    stage_sync(&stage);
+    CHECK(page_shows(&stage, hub, id, "Sent · Today 19:00, 2 times in all"));
+    CHECK(page_shows(&stage, hub, id, "Boss · text"));
+    CHECK(page_shows(&stage, hub, id, "Failed · Today 19:03"));
+    CHECK(!page_shows(&stage, hub, id, HEAD_MOBILE));
+    CHECK(page_shows(&stage, stage.world.kiosks[0].store, id, "Evening, Boss, the staff"));
+    stage_stop(&stage);
+}
+
 static void test_a_restore_repeats_only_what_still_waits(void)
 {
     struct stage stage;
@@ -330,6 +414,7 @@ static void test_an_urgent_request(void)
     number_show(ticket, number);
     CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", robot request.raised");
     CHECK(stage_has_said(&stage, "Flood, Deep · High Road, Bank · No. "));
+    CHECK(stage_has_said(&stage, "what=Flood\n"));
     CHECK(stage_has_said(&stage, number) && stage_has_said(&stage, "due by 19:30"));
     CHECK_INT(reach_at_kiosk(&stage, REACH_REQUEST, ticket).state, REACH_SENT);
     work(&stage.world, &stage.head, OP_TAKE, ticket, "");
@@ -402,9 +487,12 @@ int main(void)
     test_a_failed_call_brings_the_next_people_forward();
     test_a_lapsed_link_resumes_it();
     test_an_alarm_that_is_heard_late();
+    test_an_offline_kiosk_with_an_alarm_tries_often();
     test_a_new_channel_gets_what_is_open();
     test_a_provider_reaches_only_people_with_numbers();
     test_it_gives_up_after_a_day();
+    test_a_clock_that_is_set_back_does_not_stall_it();
+    test_the_page_says_who_was_told();
     test_a_restore_repeats_only_what_still_waits();
     test_an_urgent_request();
     test_missed_calls_are_one_ladder();
