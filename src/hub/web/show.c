@@ -443,6 +443,9 @@ static void show_import(struct turn *turn, const struct ledger_page *page,
     if (plan == NULL) {
         html_wrap(&html, "<p class=\"hint\">", text_get(turn->lang, MSG_IMPORT_RULES), "</p>");
     }
+    if (is_due) { /* The clerk comes to the doubtful rows before the button that imports them. */
+        parts_put(&html, &view, ~(1U << OUTLINE_NOTE));
+    }
     begin_upload(&html, ledger_link(turn->arena, page->path));
     html_hidden(&html, "at", page->path);
     html_hidden(&html, "station", page->station);
@@ -456,7 +459,9 @@ static void show_import(struct turn *turn, const struct ledger_page *page,
         html_wrap(&html, "<p class=\"hint\">", text_get(turn->lang, MSG_IMPORT_FILE), "</p>");
     }
     end_upload(&html, is_due ? MSG_IMPORT_CONFIRM : MSG_IMPORT_PREVIEW);
-    parts_put(&html, &view, ~(1U << OUTLINE_NOTE));
+    if (!is_due) {
+        parts_put(&html, &view, ~(1U << OUTLINE_NOTE));
+    }
     if (plan != NULL && import_hides_rows(plan, most)) {
         put_show_all(&html, page);
     }
