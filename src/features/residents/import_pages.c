@@ -169,7 +169,7 @@ static void show_run(struct ledger_call *call, const struct import_run *run)
 {
     const char *path = LP(call, IMPORTS_PATH "/%s", run->id);
     bool may = import_undo_why_not(call->store, run, call->member, call->now) == REASON_NONE;
-    ledger_title(call, LT(call, MSG_IMPORT_TITLE), import_words_origin(call, run));
+    ledger_title(call, LT(call, MSG_IMPORTS_TITLE), import_words_origin(call, run));
     if (may && str_equal(call->args[1], "undo")) {
         json_t *body = json_pack("{ss ss}", "station", run->station, "undo", run->id);
         ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_IMPORTS_UNDO_SURE, LN(call, run->done)),

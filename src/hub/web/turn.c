@@ -124,7 +124,7 @@ void counter_refuse(struct turn *turn, int status, enum msg msg)
 {
     struct html html;
     counter_begin_page(turn, &html);
-    html_put(&html, "<main class=\"sign-in\"><h1>");
+    html_put(&html, "<main class=\"sign-in\"><h1 class=\"why\">");
     html_msg(&html, msg);
     html_put(&html, "</h1><p><a href=\"" COUNTER_ROOT "\">");
     html_msg(&html, MSG_COUNTER_TO_DESK);
