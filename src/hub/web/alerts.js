@@ -109,7 +109,8 @@ async function checkAlerts() {
     alerts.toggleAttribute("data-unwatched", "unwatched" in fresh.dataset);
     if (fresh.innerHTML !== shownAlerts) {
       alerts.innerHTML = shownAlerts = fresh.innerHTML;
-      refresh(); /* The list has the buttons for them. */
+      /* The list has the buttons for them. Lines for a locked PC lead to the badge field instead. */
+      if (!alerts.querySelector("[href='#badge']")) refresh();
     }
   } catch {
     failures++;
