@@ -17,6 +17,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))  # for src.kiosk.remot
 import loopback  # noqa: E402
 from panel import Panel  # noqa: E402
 from panel_network import NetworkPanel  # noqa: E402
+from panel_phone import PhonePanel  # noqa: E402
 from panel_printer import PrinterPanel  # noqa: E402
 from panel_scanner import ScannerPanel  # noqa: E402
 from panel_screen import ScreenPanel  # noqa: E402
@@ -50,6 +51,8 @@ class Demo:
         say("starting the hub and the kiosk")
         page = loopback.listen(PAGE_PORT)
         hub_port = self._start_hub(public_port=loopback.port_of(page))
+        phone = PhonePanel()
+        phone.connect(self.station)  # Only a database whose hub has run has the keys for this.
         network = NetworkPanel(hub_port)
         receipts = self.station.folder / "slips.bin"
         printer = PrinterPanel(receipts, desk_printer)
@@ -58,7 +61,7 @@ class Demo:
 
         # The page shows the panels of each column in this order.
         panels = [Panel("guide"), Panel("links"), ScreenPanel(is_in_page=bridge is not None),
-                  printer, network, ScannerPanel(samples, kiosk.pid, env)]
+                  printer, phone, network, ScannerPanel(samples, kiosk.pid, env)]
         site = Site(self._folders(), panels, hub_port, bridge, self.options.lang)
         serve(page, site)
         say(f"the demo station runs; Ctrl-C ends it (its hub has port {hub_port}, "

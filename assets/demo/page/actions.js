@@ -16,8 +16,8 @@ export function phonePath(code) {
   return ticket && "/T/" + ticket[1];
 }
 
-export function showPhone(demo, path) {
-  const title = demo.text("用手机扫小票看到的页面", "The slip's page on a phone");
+export function showPhone(demo, path,
+                          title = demo.text("用手机扫小票看到的页面", "The slip's page on a phone")) {
   const dialog = el("dialog", { class: "phone", "aria-label": title, onclose: () => dialog.remove(),
                                 onclick: event => event.target === dialog && dialog.close() },
     el("header", {}, el("h2", {}, title),

@@ -21,7 +21,8 @@ from pages import AXE  # noqa: E402
 
 SIZES = {"laptop": LAPTOP, "large": (2560, 1440), "tablet": (960, 900), "phone": (390, 844)}
 NEW_NAME = "借房间"
-TOO_WIDE = """[...document.querySelectorAll("html, .column, .card, .tray, .groups, button")]
+TOO_WIDE = """[...document.querySelectorAll(
+    "html, .column, .card, .tray, .groups, .messages, button")]
     .filter(box => box.scrollWidth > box.clientWidth + 1).map(box => box.innerText)"""
 
 
@@ -177,6 +178,7 @@ class PageTest(DemoBrowserTest):
         self.browser.use_tab(self.demo_tab)
         self.begin_visit()
         self.wait_kiosk(lambda tree: tree.has(NEW_NAME), "the renamed tile")
+        self.take_an_alarm()
         self.check_looks()
 
         self.stop_demo()
@@ -189,6 +191,26 @@ class PageTest(DemoBrowserTest):
         self.wait_kiosk(lambda tree: tree.has(NEW_NAME), "the renamed tile, weeks later")
 
     # ---- the rest of the page ----
+
+    def take_an_alarm(self):
+        """The phone gets the post, the call and the text, and the post's link takes the alarm."""
+        self.tap("nav.sos", "sos.call")
+        for way in ("robot", "call", "text"):
+            self.browser.wait("[...document.querySelectorAll('#phone [data-way=%s]')]"
+                              ".some(message => message.innerText.includes('紧急求助'))" % way)
+        self.keep_picture("alarm")
+        self.browser.click("#phone .alarm-link")
+        page = "document.querySelector('dialog iframe')?.contentDocument"
+        self.browser.wait(page + "?.querySelector('input[name=member]')")
+        self.keep_picture("alarm-link")
+        name = self.browser.value("""(() => {
+            const choice = %s.querySelector("input[name=member]");
+            choice.click();
+            choice.form.querySelector("button").click();
+            return choice.value; })()""" % page)
+        (name,), = self.rows("SELECT name FROM member WHERE id = ?", name)
+        self.wait_kiosk(lambda tree: name + "马上来" in tree.text(), "who is coming")
+        self.browser.click("dialog button")
 
     def check_looks(self):
         """In both languages and at each size, nothing is cut off and axe-core finds no fault."""

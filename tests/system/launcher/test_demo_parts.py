@@ -1,4 +1,4 @@
-"""The parts of the demo that need no program: content merge, ESC/POS decoder and guide."""
+"""The parts of the demo that need no program: content merge, ESC/POS decoder, guide and phone."""
 
 import pathlib
 import re
@@ -11,6 +11,7 @@ sys.path += [str(ROOT / "assets/demo"), str(ROOT / "tests/system/e2e")]
 
 import ending  # noqa: E402
 from merge import merge_folders, merge_text  # noqa: E402
+from panel_phone import TEMPLATES  # noqa: E402
 from slip_decoder import SlipDecoder, UnknownCommand  # noqa: E402
 
 # 16 by 2 dots. The second row looks like the command to cut.
@@ -55,6 +56,14 @@ class GuideTest(unittest.TestCase):
         texts = "".join(file.read_text(encoding="utf-8") for file in files)
         self.assertEqual([label for label in labels if not re.search(
             r'(msgstr|zh:|en:) "?%s[",}]' % re.escape(label), texts)], [])
+
+
+class PhoneTest(unittest.TestCase):
+    def test_the_wording_is_the_manuals(self):
+        manual = "".join((ROOT / "assets/manual" / name).read_text(encoding="utf-8")
+                         for name in ("alarms.md", "resident-texts.md"))
+        self.assertEqual(TEMPLATES, dict(re.findall(r"^\| `(\w+)` \|(?: \w+ \|)? `([^`]*。)` \|",
+                                                    manual, re.MULTILINE)))
 
 
 class DecoderTest(unittest.TestCase):

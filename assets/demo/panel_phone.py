@@ -1,0 +1,126 @@
+"""A phone that shows what the hub sends. The hub's channels lead here instead of to WeCom and
+Aliyun, so no message leaves this machine."""
+
+import collections
+import datetime
+import json
+import re
+import secrets
+import socket
+import threading
+from http.server import BaseHTTPRequestHandler
+from urllib.parse import parse_qsl, urlsplit
+
+import loopback
+from panel import Json, Panel
+from station import STATION_ID, Station
+
+MESSAGES_KEPT = 30
+BODY_MAX = 1 << 16
+BEIJING = datetime.timezone(datetime.timedelta(hours=8))
+SIGN_NAME = "社区驿站"
+# The hub texts only mobile numbers. This is a carrier's service number, not a person's.
+MANAGER_PHONE = "13800138000"
+# A provider keeps the wording of each template. This is the manual's, and the names serve as ids.
+TEMPLATES = {
+    "staff_alarm": "${station}在${time}有紧急情况：${what}。还没有人接，请马上到工作群或值班台接单。",
+    "staff_alarm_call": "${station}在${time}有紧急情况，${what}。请马上到工作群或值班台接单。",
+    "staff_news": "${station}有${count}条待办需要您处理，请到值班台查看。",
+    "request_taken": "您在驿站登记的“${what}”已有工作人员受理，进度可凭小票查询。",
+    "visit_agreed": "您在驿站登记的“${what}”已约好时间：${date}${from}至${until}。",
+    "request_done": "您在驿站登记的“${what}”已办结。如果还没办好，请凭小票告诉我们。",
+    "place_given": "您候补的“${what}”有位子了，时间是${date}${time}。来不了请凭小票取消。",
+    "place_offered": "您候补的“${what}”（${date}${time}）有位子了。来不来，请凭小票告诉驿站。",
+    "session_moved": "您报名的“${what}”原定${old}，现改到${date}${time}。来不了请凭小票取消。",
+    "session_off": "您报名的“${what}”（${date}${time}）这一场取消了，请不要前来，很抱歉。",
+    "session_held": "您报名的“${what}”照常举行，时间是${date}${time}，请以这条通知为准。",
+    "dates_changed": "您报名的“${what}”有几个日子的安排变了，请凭小票查看，或到驿站询问。",
+    "session_reminder": "您报名的“${what}”在${date}${time}开始。来不了请凭小票取消。",
+    "loan_due": "您在驿站借的“${what}”请在${date}${time}前归还，谢谢。",
+    "neutral_news": "您在驿站登记的事项有一条新消息或提醒，请凭小票查看，或到驿站询问。",
+}
+
+
+class PhonePanel(Panel):
+    def __init__(self) -> None:
+        super().__init__("phone")
+        self._lock = threading.Lock()
+        self._count = 0
+        self._messages = collections.deque[Json](maxlen=MESSAGES_KEPT)
+        # A web page in the user's browser can reach this port too, but cannot know this path.
+        self._path = "/" + secrets.token_hex(16)
+        listener = loopback.listen()
+        self._url = f"http://{loopback.HOST}:{loopback.port_of(listener)}{self._path}"
+        loopback.serve_own_user(listener, self._talk)
+
+    def connect(self, station: Station) -> None:
+        """Points the hub's two demo channels at this phone, and gives the managers its number."""
+        common = ("channel", "add", "--replace", "--url", self._url)
+        station.ctl(*common, "--id", "demo-group", "--kind", "wecom", "--station", STATION_ID)
+        station.ctl(*common, "--id", "demo-texts", "--kind", "aliyun", "--key-id", "demo",
+                    "--secret", "demo", "--sign-name", SIGN_NAME,
+                    "--templates", ",".join(f"{name}={name}" for name in TEMPLATES))
+        for line in station.ctl("staff", "list", "--station", STATION_ID).splitlines():
+            if re.search(r", head of [^,]+(, grids [^,]+)?$", line):  # active, without a number
+                station.ctl("staff", "phone", "--id", line.split()[0], "--phone", MANAGER_PHONE)
+
+    def state(self) -> Json:
+        with self._lock:
+            return {"messages": list(self._messages)}
+
+    def receive(self, target: str, body: bytes) -> Json:
+        """Returns the service's answer. Raises ValueError or LookupError for a bad request."""
+        url = urlsplit(target)
+        if url.path != self._path:
+            raise LookupError(url.path)
+        query = dict(parse_qsl(url.query))
+        if not query:
+            self._add("robot", "", json.loads(body)["text"]["content"])
+            return {"errcode": 0, "errmsg": "ok"}
+        if "TtsCode" in query:
+            self._add("call", query["CalledNumber"], fill(query["TtsCode"], query["TtsParam"]))
+        else:
+            text = fill(query["TemplateCode"], query["TemplateParam"])
+            self._add("text", query["PhoneNumbers"], f"【{query['SignName']}】{text}")
+        return {"Code": "OK"}
+
+    def _add(self, way: str, phone: str, text: str) -> None:
+        with self._lock:
+            self._count += 1
+            self._messages.appendleft({
+                "number": self._count, "way": way, "phone": phone, "text": text,
+                "is_manager": phone == MANAGER_PHONE,
+                "time": datetime.datetime.now(BEIJING).strftime("%H:%M")})
+
+    def _talk(self, hub: socket.socket) -> None:
+        Receiver(self, hub)
+
+
+def fill(template: str, variables_json: str) -> str:
+    variables = json.loads(variables_json)
+    return re.sub(r"\$\{(\w+)\}", lambda name: str(variables[name[1]]), TEMPLATES[template])
+
+
+class Receiver(BaseHTTPRequestHandler):
+    timeout = 30
+
+    def __init__(self, phone: PhonePanel, connection: socket.socket) -> None:
+        self.phone = phone
+        super().__init__(connection, connection.getpeername(), None)  # type: ignore[arg-type]
+
+    def log_message(self, format: str, *args: object) -> None:
+        """Logs nothing, because the page shows the messages."""
+
+    def do_POST(self) -> None:
+        try:
+            length = int(self.headers.get("Content-Length", "0"))
+            if not 0 <= length <= BODY_MAX:
+                raise ValueError(length)
+            answer = json.dumps(self.phone.receive(self.path, self.rfile.read(length))).encode()
+        except (ValueError, LookupError, TypeError):
+            self.send_error(400)
+            return
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(answer)))
+        self.end_headers()
+        self.wfile.write(answer)
