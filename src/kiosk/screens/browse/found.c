@@ -6,6 +6,7 @@
 #include "features/teams/content.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/speak.h"
+#include "kiosk/layout/promise_text.h"
 
 static const struct notice *find_notice(const struct app *app, const char *id)
 {
@@ -155,7 +156,11 @@ static struct row item_row(const struct canvas *canvas, const struct search_hit 
     } else if (looks.icon != NULL) {
         row.icon = looks.icon;
         row.title = canvas_text(canvas, looks.name);
-        row.line = canvas_text(canvas, looks.line);
+        const struct request_kind *kind =
+            hit->kind == CONTENT_REQUEST
+                ? catalogue_find_request(canvas->app->setup.catalogue, hit->id)
+                : NULL;
+        row.line = promise_text_line(canvas, kind, canvas_text(canvas, looks.line));
     }
     return row;
 }
