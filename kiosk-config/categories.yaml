@@ -21,9 +21,9 @@ categories:
   - {id: council, of: activities, icon: table, name: {zh: 议事, en: Meetings}}
   - {id: together, of: activities, icon: lantern, name: {zh: 集市和节庆, en: Fairs and festivals}}
 
-  - {id: report, of: requests, icon: trouble, name: {zh: 反映问题, en: Report}}
   - {id: home, of: requests, icon: visit, name: {zh: 上门帮忙, en: Help at home}}
   - {id: errand, of: requests, icon: bag, name: {zh: 代买代办, en: Errands}}
   - {id: talks, of: requests, icon: talk, name: {zh: 找人聊聊, en: Advice}}
   - {id: voice, of: requests, icon: megaphone, name: {zh: 有话要说, en: Have your say}}
   - {id: give, of: requests, icon: raise, name: {zh: 出份力, en: Lend a hand}}
+  - {id: report, of: requests, icon: trouble, name: {zh: 反映问题, en: Report}}

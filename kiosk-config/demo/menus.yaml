@@ -18,13 +18,13 @@ menus:
     audience: resident
     items:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 上课、演出、议事, en: "Classes, shows, talks"}, target: activities}
-      - {id: services, size: large, icon: search, name: {zh: 找服务, en: Services}, line: {zh: 理发、体检、代办, en: "Haircuts, check-ups"}, target: services}
-      - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 路灯、积水、垃圾, en: "Lights, litter"}, target: requests, ref: report}
-      - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 代买、找人聊聊, en: "Errands, advice"}, target: requests}
+      - {id: services, size: large, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
+      - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Broken or dirty}, target: requests, ref: report}
+      - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 请人代办、上门, en: Get a helper}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 社保、医保、养老, en: "Pensions, health"}, target: page, ref: policies}
       - {id: community, icon: steward, name: {zh: 找网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
-      - {id: together, icon: users, name: {zh: 邻里一起, en: Neighbours}, line: {zh: 心愿墙、议事、队伍, en: "Wishes, teams"}, target: page, ref: together}
+      - {id: together, icon: users, name: {zh: 邻里一起, en: Neighbours}, line: {zh: 心愿墙、议事, en: "Wishes, teams"}, target: page, ref: together}
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
       - {id: fair, icon: stall, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
       - {id: queue, icon: queue, name: {zh: 窗口取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
@@ -57,10 +57,11 @@ menus:
       - {id: play, icon: sprout, name: {zh: 去哪儿玩, en: Where to play}, line: {zh: 屋里、屋外, en: Indoors and out}, target: page, ref: for-children}
       - {id: reading, icon: book, name: {zh: 空间和阅读, en: Reading}, line: {zh: 书院、共享空间, en: "Library, rooms"}, target: services, ref: spaces}
       - {id: talk, icon: heart, name: {zh: 找人聊聊, en: Have a chat}, line: {zh: 免费，保密, en: "Free, in confidence"}, target: request, ref: heart-talk}
-      - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 报修、找人聊聊, en: "Repairs, advice"}, target: requests}
+      - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 请人代办、上门, en: Get a helper}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、厨房, en: "Meetings, kitchen"}, target: rooms}
-      - {id: together, icon: users, name: {zh: 邻里一起, en: Neighbours}, line: {zh: 心愿墙、议事、队伍, en: "Wishes, teams"}, target: page, ref: together}
+      - {id: together, icon: users, name: {zh: 邻里一起, en: Neighbours}, line: {zh: 心愿墙、议事, en: "Wishes, teams"}, target: page, ref: together}
       - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 母婴室、饮水, en: "Nursing room"}, target: page, ref: facilities}
+      - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Broken or dirty}, target: requests, ref: report}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 
   - id: demo-rider

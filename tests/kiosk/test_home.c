@@ -70,6 +70,14 @@ static void test_a_new_audience_begins_on_its_first_page(const struct size *size
     finish(world);
 }
 
+static void test_large_type_shows_the_seniors_menu_at_once(const struct size *size)
+{
+    struct world *world = begin(size);
+    CHECK(shown(world, "home.more") != NULL && world_tap(world, "#visitor.elder"));
+    CHECK_INT(world->app.visit.visitor, VISITOR_ELDER);
+    finish(world);
+}
+
 static void press(struct world *world, uint32_t key)
 {
     world_wait(world, 2 * BURST_HOLD_MS);
@@ -186,6 +194,16 @@ static void test_greeting_beside_the_tiles(void)
     finish(world);
 }
 
+static void test_requests_do_not_begin_with_hazards(void)
+{
+    struct world *world = begin(&sizes[0]);
+    CHECK(world_tap(world, "#menu.request"));
+    CHECK(shown(world, "item.fire-risk") == NULL);
+    CHECK(world_tap(world, "#kind.report"));
+    CHECK(shown(world, "item.fire-risk") != NULL);
+    finish(world);
+}
+
 int main(void)
 {
     text_init();
@@ -193,7 +211,9 @@ int main(void)
         test_a_new_audience_begins_on_its_first_page(&sizes[i]);
         test_keys_begin_on_the_first_page(&sizes[i]);
         test_the_way_between_the_pages_stays(&sizes[i]);
+        test_large_type_shows_the_seniors_menu_at_once(&sizes[i]);
     }
+    test_requests_do_not_begin_with_hazards();
     test_tomorrow_takes_place();
     test_long_notice_is_seen_from_afar();
     test_greeting_beside_the_tiles();

@@ -166,29 +166,38 @@ static bool has_room_beside(const struct ui *ui, struct box inner, const struct 
     return width > part_px(ui, 180) && words_keep_size(ui, width, &form->texts.first);
 }
 
-/* The badge beside the texts, if it has room there. */
+/* What all tiles of one grid have in common. */
+struct tile_plan {
+    enum { BADGE_ABOVE, BADGE_BESIDE, BADGE_NONE } badge;
+    bool has_lines;
+    bool has_arrows;
+    int badge_px, pad_y, texts_px; /* with BADGE_ABOVE */
+    int title_px;                  /* of main tiles in large type */
+};
+
+static int badge_beside_px(struct box box, const struct tile_form *form)
+{
+    int room = box.h - 2 * form->pad_y;
+    return form->badge_px < room ? form->badge_px : room;
+}
+
 static void tile_content_low(const struct ui *ui, struct box box, const struct tile *tile,
-                             const struct tile_form *form)
+                             const struct tile_form *form, const struct tile_plan *plan)
 {
     struct box inner = box_inset(box, form->pad_x, form->pad_y);
-    int badge = form->badge_px < inner.h ? form->badge_px : inner.h, gap = part_px(ui, 20);
-    if (part_has(tile->icon) && has_room_beside(ui, inner, form, badge + gap)) {
+    int badge = badge_beside_px(box, form);
+    if (part_has(tile->icon) && plan->badge == BADGE_BESIDE) {
         struct box at = box_cut_left(&inner, badge);
-        box_cut_left(&inner, gap);
+        box_cut_left(&inner, part_px(ui, 20));
         at.y += (at.h - badge) / 2;
         at.h = badge;
         part_badge(ui, at, tile->icon, form->badge_ground, form->badge_line, form->badge_fill);
     }
-    if (is_row_like(ui, box, form)) {
+    if (plan->has_arrows) {
         int arrow = part_px(ui, ARROW_PX);
         part_icon(ui, box_cut_right(&inner, arrow), arrow, "next", form->texts.second.ink, 0);
     }
-    struct pair words = form->texts;
-    /* What is said in smaller words stays away where there is no height for it. */
-    if (words_pair_height(ui, inner.w, &words) > box.h - 2 * part_px(ui, 6)) {
-        words.second.utf8 = NULL;
-    }
-    words_pair(ui, inner, &words);
+    words_pair(ui, inner, &form->texts);
 }
 
 enum { BADGE_LEAST_PX = 52 };
@@ -209,24 +218,18 @@ static int badge_above_px(const struct ui *ui, struct box box, const struct tile
     return form->badge_px < left ? form->badge_px : left;
 }
 
-/* Badge above the texts where there is height for it, smaller if need be; else, and in a tile like
- * a row, beside them; where there is no room for it at all the words stand alone. */
-static void tile_content(const struct ui *ui, struct box box, const struct tile *tile,
-                         const struct tile_form *form)
+static void tile_content_high(const struct ui *ui, struct box box, const struct tile *tile,
+                              const struct tile_form *form, const struct tile_plan *plan)
 {
-    struct box inner;
-    int badge = badge_above_px(ui, box, form, &inner);
-    int texts = words_pair_height(ui, inner.w, &form->texts);
-    if (part_has(tile->icon) &&
-        (badge < part_px(ui, BADGE_LEAST_PX) || is_row_like(ui, box, form))) {
-        tile_content_low(ui, box, tile, form);
-        return;
-    }
+    struct box inner = box_inset(box, form->pad_x, plan->pad_y);
     if (part_has(tile->icon)) {
-        part_badge(ui, (struct box){inner.x, inner.y, badge, badge}, tile->icon, form->badge_ground,
-                   form->badge_line, form->badge_fill);
+        part_badge(ui, (struct box){inner.x, inner.y, plan->badge_px, plan->badge_px}, tile->icon,
+                   form->badge_ground, form->badge_line, form->badge_fill);
     }
-    words_pair(ui, box_cut_bottom(&inner, texts), &form->texts);
+    /* The titles of a row are on one level, however long the lines below them are. */
+    struct box texts = box_cut_bottom(&inner, plan->texts_px);
+    texts.h = words_pair_height(ui, texts.w, &form->texts);
+    words_pair(ui, texts, &form->texts);
 }
 
 /* What the badge leaves of the width when it stands beside the texts. */
@@ -242,46 +245,109 @@ int widget_tile_least_px(const struct ui *ui, int width_px, const struct tile *t
            2 * part_px(ui, 6);
 }
 
-/* In large type a main tile's title grows as far as it leaves the badge and the line their room. */
-static void grow_title(const struct ui *ui, struct box box, struct tile_form *form)
+static struct tile_form planned_form(const struct ui *ui, const struct tile *tile,
+                                     const struct tile_plan *plan)
 {
-    struct tile_form grown = *form;
-    for (int px = MAIN_LARGE_PX; px > form->texts.first.px; px -= 2) {
-        struct box inner;
-        grown.texts.first.px = px;
-        bool is_above = badge_above_px(ui, box, &grown, &inner) >= part_px(ui, BADGE_LEAST_PX);
-        int width = is_above ? inner.w : tile_text_px(ui, box.w, &grown);
-        if (words_keep_size(ui, width, &grown.texts.first) &&
-            words_pair_height(ui, width, &grown.texts) + 2 * part_px(ui, 6) <= box.h) {
-            *form = grown;
-            return;
+    struct tile_form form = tile_form(ui, tile);
+    form.texts.second.utf8 = plan->has_lines ? tile->line : NULL;
+    if (tile->kind == TILE_FILLED && plan->title_px > 0) {
+        form.texts.first.px = plan->title_px;
+    }
+    return form;
+}
+
+/* Whether every tile has room for what the plan says. It fills in the plan's sizes. */
+static bool try_plan(const struct ui *ui, const struct box *boxes, const struct tile *tiles,
+                     size_t n, struct tile_plan *plan)
+{
+    bool fits = true, has_icons = false;
+    plan->has_arrows = true;
+    plan->badge_px = plan->pad_y = boxes[0].h;
+    plan->texts_px = 0;
+    for (size_t i = 0; i < n; i++) {
+        struct tile_form form = planned_form(ui, &tiles[i], plan);
+        struct box inner = box_inset(boxes[i], form.pad_x, form.pad_y);
+        int taken = badge_beside_px(boxes[i], &form) + part_px(ui, 20);
+        has_icons = has_icons || part_has(tiles[i].icon);
+        plan->has_arrows = plan->has_arrows && is_row_like(ui, boxes[i], &form);
+        if (plan->badge == BADGE_ABOVE) {
+            int badge = badge_above_px(ui, boxes[i], &form, &inner);
+            plan->badge_px = badge < plan->badge_px ? badge : plan->badge_px;
+            plan->pad_y = inner.y - boxes[i].y < plan->pad_y ? inner.y - boxes[i].y : plan->pad_y;
+        } else if (plan->badge == BADGE_BESIDE && part_has(tiles[i].icon)) {
+            fits = fits && has_room_beside(ui, inner, &form, taken);
+            inner.w -= taken;
         }
+        int texts = words_pair_height(ui, inner.w, &form.texts);
+        plan->texts_px = texts > plan->texts_px ? texts : plan->texts_px;
+        fits = fits && texts <= boxes[i].h - 2 * part_px(ui, 6);
+    }
+    bool has_height = plan->badge_px >= part_px(ui, BADGE_LEAST_PX) && !plan->has_arrows;
+    return fits && (plan->badge != BADGE_ABOVE || has_height || !has_icons);
+}
+
+/* Visitors who do not read know a tile by its icon, so the lines are given up before the icons. */
+static struct tile_plan plan_tiles(const struct ui *ui, const struct box *boxes,
+                                   const struct tile *tiles, size_t n)
+{
+    static const struct tile_plan plans[] = {
+        {.badge = BADGE_ABOVE, .has_lines = true},
+        {.badge = BADGE_BESIDE, .has_lines = true},
+        {.badge = BADGE_BESIDE},
+        {.badge = BADGE_ABOVE},
+        {.badge = BADGE_NONE, .has_lines = true},
+        {.badge = BADGE_NONE},
+    };
+    struct tile_plan plan = plans[0];
+    for (size_t i = 0; i < sizeof plans / sizeof plans[0]; i++) {
+        plan = plans[i];
+        if (try_plan(ui, boxes, tiles, n, &plan)) {
+            break;
+        }
+    }
+    /* In large type the titles of main tiles grow as far as the same plan still fits. */
+    for (int px = MAIN_LARGE_PX; part_is_large(ui) && px > PLAIN_LARGE_PX; px -= 2) {
+        struct tile_plan grown = plan;
+        grown.title_px = px;
+        if (try_plan(ui, boxes, tiles, n, &grown)) {
+            return grown;
+        }
+    }
+    return plan;
+}
+
+void widget_tiles(const struct ui *ui, const struct box *boxes, const struct tile *tiles, size_t n)
+{
+    if (n == 0) {
+        return;
+    }
+    struct tile_plan plan = plan_tiles(ui, boxes, tiles, n);
+    for (size_t i = 0; i < n; i++) {
+        const struct tile *tile = &tiles[i];
+        struct tile_form form = planned_form(ui, tile, &plan);
+        part_surface(ui, boxes[i], ui->style->radius_card_px, &tile->tap, &form.look);
+        if (plan.badge == BADGE_ABOVE) {
+            tile_content_high(ui, boxes[i], tile, &form, &plan);
+        } else {
+            tile_content_low(ui, boxes[i], tile, &form, &plan);
+        }
+        struct tap tap = tile->tap;
+        tap.trait = TRAIT_TILE;
+        part_tap_node(ui, boxes[i], ROLE_BUTTON, &tap, tile->title, tile->line);
     }
 }
 
 int widget_tile(const struct ui *ui, struct box box, const struct tile *tile)
 {
-    struct tile_form form = tile_form(ui, tile);
-    struct box inner;
-    if (box.h > 0 && box.h < widget_tile_least_px(ui, box.w, tile) &&
-        badge_above_px(ui, box, &form, &inner) < part_px(ui, BADGE_LEAST_PX)) {
-        form.texts.second.utf8 = NULL;
-    }
     if (box.h <= 0) {
+        struct tile_form form = tile_form(ui, tile);
         box.h = 2 * form.pad_y + form.badge_px + part_px(ui, 16) +
                 words_pair_height(ui, box.w - 2 * form.pad_x, &form.texts);
         if (box.h < part_px(ui, 200)) {
             box.h = part_px(ui, 200);
         }
     }
-    if (tile->kind == TILE_FILLED && part_is_large(ui)) {
-        grow_title(ui, box, &form);
-    }
-    part_surface(ui, box, ui->style->radius_card_px, &tile->tap, &form.look);
-    tile_content(ui, box, tile, &form);
-    struct tap tap = tile->tap;
-    tap.trait = TRAIT_TILE;
-    part_tap_node(ui, box, ROLE_BUTTON, &tap, tile->title, tile->line);
+    widget_tiles(ui, &box, tile, 1);
     return box.h;
 }
 

@@ -94,6 +94,9 @@ struct tile {
 };
 /* Where box is too low for both texts the title stands alone. */
 int widget_tile(const struct ui *ui, struct box box, const struct tile *tile);
+/* The tiles of one grid, each in its box. They look alike: all have their icon in the same place,
+ * and either all or none show their line. */
+void widget_tiles(const struct ui *ui, const struct box *boxes, const struct tile *tiles, size_t n);
 /* The least height in which title and line stand whole, beside the badge. */
 int widget_tile_least_px(const struct ui *ui, int width_px, const struct tile *tile);
 

@@ -162,12 +162,22 @@ static const char *category_icon(const struct app *app, const char *id)
     return category ? category->icon : NULL;
 }
 
-/* Those made for whoever stands there come first, then those for everybody. */
+/* Entries for the visitor's audience come first, then those for everybody. Reports of what was seen
+ * in the street have a tile of their own, so in the list of all requests they come last. */
+enum { RANKS = 6 };
+static int rank_of(const struct app *app, const struct entry *entry)
+{
+    uint32_t visitor = 1u << app->visit.visitor, everybody = (1u << VISITOR_COUNT) - 1;
+    bool is_all = (entry->visitors & everybody) == everybody;
+    int rank = is_all ? 1 : entry->visitors & visitor ? 0 : 2;
+    bool is_report = entry->request != NULL && sighting_is_offered(app, entry->category);
+    return is_report ? rank + RANKS / 2 : rank;
+}
+
 static void put_entries(const struct canvas *canvas, const struct listing *listing,
                         struct column *column)
 {
     const char *filter = app_location(canvas->app)->filter;
-    uint32_t visitor = 1u << canvas->app->visit.visitor, everybody = (1u << VISITOR_COUNT) - 1;
     struct row *rows = arena_array(canvas->arena, listing->n + 1, sizeof *rows);
     size_t n = 0;
     if (listing->of == CATEGORY_OF_REQUESTS && filter[0] != '\0' &&
@@ -179,13 +189,11 @@ static void put_entries(const struct canvas *canvas, const struct listing *listi
                          .line = T(canvas, MSG_SIGHTING_LINE),
                          .end = ROW_CHEVRON};
     }
-    for (int turn = 0; turn < 3; turn++) {
+    for (int turn = 0; turn < RANKS; turn++) {
         for (size_t i = 0; i < listing->n; i++) {
             const struct entry *entry = &listing->entries[i];
-            bool is_all = (entry->visitors & everybody) == everybody;
-            bool is_mine = !is_all && (entry->visitors & visitor);
-            int rank = is_mine ? 0 : is_all ? 1 : 2;
-            if (rank == turn && (filter[0] == '\0' || str_equal(entry->category, filter))) {
+            if ((filter[0] == '\0' || str_equal(entry->category, filter)) &&
+                rank_of(canvas->app, entry) == turn) {
                 rows[n++] = entry_row(canvas, listing, entry);
             }
         }

@@ -4,6 +4,7 @@
 #include "kiosk/layout/menu.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/emergency/sos.h"
+#include "kiosk/screens/home/audience.h"
 #include "kiosk/screens/home/offers.h"
 #include "kiosk/screens/home/today.h"
 #include "kiosk/screens/riders/riders.h"
@@ -109,162 +110,15 @@ static void view_grid(const struct canvas *canvas, struct box box, const struct 
                       int columns, int rows)
 {
     int gap = canvas->app->style.gap_px;
-    for (size_t i = 0; i < tiles->n && i < (size_t)(columns * rows); i++) {
-        struct box line = box_row(box, (int)i / columns, rows, gap);
-        struct tile tile = menu_tile(canvas, tiles->items[i]);
-        widget_tile(&canvas->ui, box_column(line, (int)i % columns, columns, gap), &tile);
+    struct tile *grid = arena_array(canvas->arena, tiles->n + 1, sizeof *grid);
+    struct box *boxes = arena_array(canvas->arena, tiles->n + 1, sizeof *boxes);
+    size_t n = 0;
+    for (; n < tiles->n && n < (size_t)(columns * rows); n++) {
+        struct box line = box_row(box, (int)n / columns, rows, gap);
+        grid[n] = menu_tile(canvas, tiles->items[n]);
+        boxes[n] = box_column(line, (int)n % columns, columns, gap);
     }
-}
-
-/* ---- who is there ---- */
-
-static bool has_choice_of_visitor(const struct app *app)
-{
-    for (int i = 0; i < VISITOR_COUNT; i++) {
-        if ((enum visitor)i != app->visit.visitor && visit_has_menu(app, (enum visitor)i)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static const struct {
-    enum visitor visitor;
-    enum msg label;
-    const char *icon, *id;
-} visitors[VISITOR_COUNT] = {
-    {VISITOR_RESIDENT, MSG_VISITOR_RESIDENT, "user", "visitor.resident"},
-    {VISITOR_ELDER, MSG_VISITOR_ELDER, "elder", "visitor.elder"},
-    {VISITOR_FAMILY, MSG_VISITOR_FAMILY, "child", "visitor.family"},
-    {VISITOR_RIDER, MSG_VISITOR_RIDER, "scooter", "visitor.rider"},
-};
-
-/* Those this station has a menu for; accents[] must outlive the buttons. */
-static int visitor_buttons(const struct canvas *canvas, struct accent accents[VISITOR_COUNT],
-                           struct button buttons[VISITOR_COUNT])
-{
-    const struct style *style = &canvas->app->style;
-    int n = 0;
-    for (int i = 0; i < VISITOR_COUNT; i++) {
-        enum visitor visitor = visitors[i].visitor;
-        if (!visit_has_menu(canvas->app, visitor)) {
-            continue;
-        }
-        accents[n] = style_accent(style, visitor_audience(visitor));
-        bool is_chosen = canvas->app->visit.visitor == visitor;
-        buttons[n] = (struct button){
-            .tap = {.id = visitors[i].id, .action = {ACT_VISITOR, visitor, NULL}},
-            .label = T(canvas, visitors[i].label),
-            .icon = style->type_scale == SCALE_LARGE ? NULL : visitors[i].icon,
-            .kind = is_chosen ? BUTTON_FILLED : BUTTON_OUTLINE,
-            .accent = &accents[n],
-        };
-        n++;
-    }
-    return n;
-}
-
-/* All as large as the longest word among them allows. */
-static enum button_size visitor_size(const struct ui *ui, int width_px,
-                                     const struct button *buttons, int n)
-{
-    int spare = style_px(ui->style, 2 * (32 - 12));
-    for (int i = 0; i < n; i++) {
-        if (widget_button_width(ui, &buttons[i]) - spare > width_px) {
-            return BUTTON_INLINE;
-        }
-    }
-    return BUTTON_BIG;
-}
-
-static struct text_block who_label(const struct canvas *canvas)
-{
-    return (struct text_block){.utf8 = T(canvas, MSG_HOME_AUDIENCE),
-                               .type = TYPE_LEAD,
-                               .px = 36,
-                               .face = FACE_BOLD,
-                               .role = ROLE_TEXT,
-                               .back = canvas->app->style.bg};
-}
-
-/* The label above the buttons. */
-static int who_head_px(const struct canvas *canvas)
-{
-    struct ui dry = widget_dry(&canvas->ui);
-    struct text_block label = who_label(canvas);
-    int width = canvas->app->style.width_px;
-    return widget_text(&dry, (struct box){0, 0, width, 0}, &label) +
-           style_px(&canvas->app->style, 12);
-}
-
-static bool who_fits_stacked(const struct canvas *canvas, struct box box)
-{
-    return box.h >= who_head_px(canvas) + canvas->app->style.button_px;
-}
-
-/* What a row of buttons has to spare, or lacks, with the padding that they ask for. */
-static int who_spare_px(const struct ui *ui, int width_px, const struct button *buttons, int n)
-{
-    for (int i = 0; i < n; i++) {
-        width_px -= widget_button_width(ui, &buttons[i]);
-    }
-    return width_px;
-}
-
-/* Where equal parts would break a word, each button is as wide as its words; the pictures go before
- * the words do. */
-static void put_who_by_words(const struct ui *ui, struct box box, struct button *buttons, int n,
-                             int gap)
-{
-    int width = box.w - (n - 1) * gap;
-    for (int i = 0; i < n; i++) {
-        buttons[i].size = BUTTON_INLINE;
-    }
-    bool is_tight = who_spare_px(ui, width, buttons, n) < -n * style_px(ui->style, 2 * (28 - 10));
-    for (int i = 0; is_tight && i < n; i++) {
-        buttons[i].icon = NULL;
-    }
-    int spare = who_spare_px(ui, width, buttons, n) / n;
-    for (int i = 0; i < n; i++) {
-        int own = i == n - 1 ? box.w : widget_button_width(ui, &buttons[i]) + spare;
-        widget_button(ui, box_cut_left(&box, own), &buttons[i]);
-        box_cut_left(&box, i == n - 1 ? 0 : gap);
-    }
-}
-
-/* A row with its label in front; where there is height for it the label above, and the buttons
- * below share what is left, in two rows where one is too narrow. */
-static void view_who(const struct canvas *canvas, struct box box)
-{
-    const struct style *style = &canvas->app->style;
-    struct text_block label = who_label(canvas);
-    bool is_stacked = who_fits_stacked(canvas, box);
-    struct box head = is_stacked ? box_cut_top(&box, who_head_px(canvas))
-                                 : box_cut_left(&box, widget_text_width(&canvas->ui, &label));
-    head.w += 1;
-    head.h -= is_stacked ? style_px(style, 12) : 0;
-    widget_text(&canvas->ui, head, &label);
-    if (!is_stacked) {
-        box_cut_left(&box, style_px(style, style->type_scale == SCALE_LARGE ? 8 : 16));
-    }
-    struct accent accents[VISITOR_COUNT];
-    struct button buttons[VISITOR_COUNT];
-    int n = visitor_buttons(canvas, accents, buttons), gap = style_px(style, 12);
-    int columns = n;
-    enum button_size size = visitor_size(&canvas->ui, box_column(box, 0, n, gap).w, buttons, n);
-    if (size == BUTTON_INLINE && box.h >= 2 * style->inline_button_px + gap) {
-        columns = (n + 1) / 2;
-        size = visitor_size(&canvas->ui, box_column(box, 0, columns, gap).w, buttons, n);
-    }
-    if (size == BUTTON_INLINE && columns == n) {
-        put_who_by_words(&canvas->ui, box, buttons, n, gap);
-        return;
-    }
-    for (int i = 0; i < n; i++) {
-        struct box line = box_row(box, i / columns, (n + columns - 1) / columns, gap);
-        buttons[i].size = size;
-        widget_button(&canvas->ui, box_column(line, i % columns, columns, gap), &buttons[i]);
-    }
+    widget_tiles(&canvas->ui, boxes, grid, n);
 }
 
 /* ---- the menu in large type ---- */
@@ -281,7 +135,7 @@ static struct large_page large_page_of(const struct app *app, const struct menu 
                                        bool is_second, size_t first_holds)
 {
     struct tiles all = all_tiles(app, menu);
-    struct large_page page = {.has_who = has_choice_of_visitor(app)};
+    struct large_page page = {.has_who = audience_can_be_chosen(app)};
     if (all.n <= LARGE_TILES) {
         page.tiles = all;
         return page;
@@ -293,6 +147,22 @@ static struct large_page large_page_of(const struct app *app, const struct menu 
     page.behind = is_second ? first_holds : all.n - first_holds;
     page.has_who = page.has_who && is_second;
     return page;
+}
+
+/* Those who most need large type must not have to turn the page to find their own menu. */
+static bool elder_button(const struct canvas *canvas, const struct large_page *page,
+                         struct button *out)
+{
+    const struct app *app = canvas->app;
+    struct accent *accent = arena_alloc(canvas->arena, sizeof *accent);
+    *accent = style_accent(&app->style, AUDIENCE_ELDER);
+    *out = (struct button){
+        .tap = {.id = "visitor.elder", .action = {ACT_VISITOR, VISITOR_ELDER, NULL}},
+        .label = T(canvas, MSG_VISITOR_ELDER),
+        .icon = "elder",
+        .accent = accent};
+    return page->behind > 0 && !page->has_who && app->visit.visitor != VISITOR_ELDER &&
+           app->visit.visitor == visit_first(app) && visit_has_menu(app, VISITOR_ELDER);
 }
 
 /* The least height in which every tile has all its words. */
@@ -330,12 +200,58 @@ static void view_few(const struct canvas *canvas, struct box box, const struct t
     int gap = canvas->app->style.gap_px;
     struct box foot = box_row(box, LARGE_ROWS - 1, LARGE_ROWS, gap);
     box.h = foot.y - gap - box.y;
-    if (has_who && who_fits_stacked(canvas, foot)) {
-        view_who(canvas, foot);
+    if (has_who && audience_fits_stacked(canvas, foot)) {
+        audience_view(canvas, foot);
     } else if (has_who) {
-        view_who(canvas, box_cut_bottom(&foot, canvas->app->style.inline_button_px));
+        audience_view(canvas, box_cut_bottom(&foot, canvas->app->style.inline_button_px));
     }
     view_grid(canvas, box, tiles, 1, (int)tiles->n);
+}
+
+static void view_buttons(const struct canvas *canvas, struct box row, struct button *buttons, int n)
+{
+    for (int i = 0; i < n; i++) {
+        buttons[i].line = NULL;
+    }
+    if (n == 1) {
+        widget_button(&canvas->ui, row, buttons);
+    } else if (n > 1) {
+        audience_put_buttons(&canvas->ui, row, buttons, n, canvas->app->style.gap_px);
+    }
+}
+
+/* Takes its row off the foot of *box. The way to the other page is at the same place on both. */
+static void view_page_buttons(const struct canvas *canvas, struct box *box,
+                              const struct large_page *page, bool is_second)
+{
+    const struct style *style = &canvas->app->style;
+    struct button buttons[4];
+    int n = elder_button(canvas, page, buttons);
+    n += rider_card_button(canvas, &buttons[n]);
+    n += today_button(canvas, &buttons[n]);
+    if (n == 0 && page->behind == 0) {
+        return;
+    }
+    struct box row =
+        box_cut_bottom(box, chrome_is_low(canvas) ? style->inline_button_px : style->button_px);
+    box_cut_bottom(box, style->gap_px);
+    if (page->behind > 0) {
+        struct button more = {
+            .tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
+            .label = is_second ? T(canvas, MSG_NAV_FIRST_PAGE)
+                               : TF(canvas, MSG_NAV_MORE, TN(canvas, (int64_t)page->behind)),
+            .icon = chrome_is_low(canvas) ? NULL
+                    : is_second           ? "up"
+                                          : "down",
+        };
+        int width = chrome_is_low(canvas) ? row.w * 2 / 5 : (row.w - style->gap_px) / 2;
+        struct box at = box_cut_right(&row, width);
+        box_cut_right(&row, style->gap_px);
+        view_buttons(canvas, row, buttons, n);
+        widget_button(&canvas->ui, at, &more);
+    } else {
+        view_buttons(canvas, row, buttons, n);
+    }
 }
 
 static void view_page_upright(const struct canvas *canvas, struct box box,
@@ -344,37 +260,13 @@ static void view_page_upright(const struct canvas *canvas, struct box box,
     enum { FEW = 2 };
     const struct style *style = &canvas->app->style;
     const struct tiles *tiles = &page->tiles;
-    struct button buttons[3];
-    int n = rider_card_button(canvas, buttons);
-    n += today_button(canvas, &buttons[n]);
-    if (page->behind > 0) {
-        buttons[n++] = (struct button){
-            .tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
-            .label = is_second ? T(canvas, MSG_NAV_FIRST_PAGE)
-                               : TF(canvas, MSG_NAV_MORE, TN(canvas, (int64_t)page->behind)),
-            .icon = is_second ? "up" : "down",
-        };
-    }
-    if (n > 0) {
-        int height = chrome_is_low(canvas) ? style->inline_button_px : style->button_px;
-        struct box row = box_cut_bottom(&box, height);
-        for (int i = 0; i < n; i++) {
-            buttons[i].line = NULL;
-        }
-        if (n > 2) {
-            put_who_by_words(&canvas->ui, row, buttons, n, style->gap_px);
-        }
-        for (int i = 0; n <= 2 && i < n; i++) {
-            widget_button(&canvas->ui, box_column(row, i, n, style->gap_px), &buttons[i]);
-        }
-        box_cut_bottom(&box, style->gap_px);
-    }
+    view_page_buttons(canvas, &box, page, is_second);
     if (is_second && tiles->n <= FEW) {
         view_few(canvas, box, tiles, page->has_who);
         return;
     }
     if (page->has_who) {
-        view_who(canvas, box_cut_bottom(&box, style->inline_button_px));
+        audience_view(canvas, box_cut_bottom(&box, style->inline_button_px));
         box_cut_bottom(&box, style->gap_px);
     }
     bool is_first_of_two = page->behind > 0 && !is_second;
@@ -393,7 +285,7 @@ static void view_page_low(const struct canvas *canvas, struct box box,
     int rows = page->behind > 0 && n <= LARGE_TILES ? LARGE_ROWS : (n + 1) / COLUMNS;
     bool is_few = is_second && page->has_who && n <= LARGE_ROWS + 1;
     if (page->has_who && !is_few) {
-        view_who(canvas, box_cut_bottom(&box, style->inline_button_px));
+        audience_view(canvas, box_cut_bottom(&box, style->inline_button_px));
         box_cut_bottom(&box, gap);
     }
     struct box foot = box_column(box_row(box, rows - 1, rows, gap), 1, COLUMNS, gap);
@@ -401,19 +293,28 @@ static void view_page_low(const struct canvas *canvas, struct box box,
         struct box right = box_column(box, 1, COLUMNS, gap);
         right.h = foot.y - gap - right.y;
         view_grid(canvas, box_column(box, 0, COLUMNS, gap), tiles, 1, rows);
-        view_who(canvas, right);
+        audience_view(canvas, right);
     } else {
         view_grid(canvas, box, tiles, COLUMNS, rows);
     }
-    if (page->behind > 0) {
-        struct tile more = {
-            .tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
-            .title = is_second ? T(canvas, MSG_NAV_FIRST_PAGE)
-                               : TF(canvas, MSG_NAV_MORE, TN(canvas, (int64_t)page->behind)),
-            .icon = is_second ? "up" : "down",
-        };
-        widget_tile(&canvas->ui, foot, &more);
+    struct button elder;
+    if (page->behind == 0) {
+        return;
     }
+    /* The way to the other page is at the same place on both. */
+    if (elder_button(canvas, &(struct large_page){.behind = page->behind}, &elder)) {
+        struct box at = box_cut_left(&foot, (foot.w - gap) * 2 / 5);
+        box_cut_left(&foot, gap);
+        elder.icon = NULL;
+        if (!page->has_who) {
+            widget_button(&canvas->ui, at, &elder);
+        }
+    }
+    widget_button(&canvas->ui, foot,
+                  &(struct button){.tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
+                                   .label = is_second ? T(canvas, MSG_NAV_FIRST_PAGE)
+                                                      : TF(canvas, MSG_NAV_MORE,
+                                                           TN(canvas, (int64_t)page->behind))});
 }
 
 static void view_menu_large(const struct canvas *canvas, struct box box, const struct menu *menu)
@@ -441,16 +342,14 @@ static void view_menu(const struct canvas *canvas, struct box box, const struct 
     }
     struct tiles all = all_tiles(canvas->app, menu);
     size_t large = tiles_of(canvas->app, menu, MENU_SIZE_LARGE).n;
+    struct tile *tiles = arena_array(canvas->arena, all.n + 1, sizeof *tiles);
+    struct box *boxes = arena_array(canvas->arena, all.n + 1, sizeof *boxes);
     for (size_t i = 0; i < all.n; i++) {
-        struct tile tile = menu_tile(canvas, all.items[i]);
-        struct box at = menu_box(style, box, large, all.n, i);
-        /* Low and three abreast they hold icon or line: all keep the same, which needs no reading.
-         */
-        if (chrome_is_low(canvas) && 3 * at.w <= box.w) {
-            tile.line = NULL;
-        }
-        widget_tile(&canvas->ui, at, &tile);
+        tiles[i] = menu_tile(canvas, all.items[i]);
+        boxes[i] = menu_box(style, box, large, all.n, i);
     }
+    widget_tiles(&canvas->ui, boxes, tiles, large);
+    widget_tiles(&canvas->ui, boxes + large, tiles + large, all.n - large);
 }
 
 /* What tiles of their usual height and the row of visitors take; in large type, at least. */
@@ -471,7 +370,7 @@ static int tiles_wish(const struct canvas *canvas, struct box rest, const struct
     if (large.n > 0) {
         wish += style_px(style, LARGE_PX) + style->gap_px;
     }
-    if (has_choice_of_visitor(canvas->app)) {
+    if (audience_can_be_chosen(canvas->app)) {
         wish += style->inline_button_px + style->gap_px;
     }
     return wish;
@@ -523,8 +422,8 @@ static void view(const struct app *app, struct canvas *canvas)
     }
     offers_view(canvas, &rest);
     /* In large type who is there has its place among the tiles. */
-    if (style->type_scale != SCALE_LARGE && has_choice_of_visitor(app)) {
-        view_who(canvas, box_cut_bottom(&rest, style->inline_button_px));
+    if (style->type_scale != SCALE_LARGE && audience_can_be_chosen(app)) {
+        audience_view(canvas, box_cut_bottom(&rest, style->inline_button_px));
         box_cut_bottom(&rest, style->gap_px);
     }
     if (menu) {
