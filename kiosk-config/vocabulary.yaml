@@ -50,8 +50,8 @@ vocabulary:
     hints: 养老
   - id: company
     offered_as: 陪您聊天 陪聊 陪伴 聊聊 常来看看 有人惦记
-    zh: 孤单 孤独 寂寞 无聊 闷得慌 太闷 没人说话 没人陪 没人聊 说说话 说话的人 聊天 聊聊天 唠嗑 唠唠 拉家常 摆龙门阵 解闷 陪陪 陪我 作伴 做伴 冷清 读报 念报 陪老人 老伴走了 老伴去世 没意思 没伴 没人理我 说会话 聊会 闲得慌 闷 心里空 念念报 读读报 解解闷 陪下棋
-    en: lonely loneliness company companion chat bored nobody-talk no-one-talk befriend isolated widow visitor friend
+    zh: 孤单 孤独 寂寞 无聊 闷得慌 太闷 没人说话 没人陪 没人聊 说说话 说话的人 聊天 聊聊天 唠嗑 唠唠 拉家常 摆龙门阵 解闷 陪陪 陪我 作伴 做伴 冷清 读报 念报 陪老人 老伴走了 老伴去世 没意思 没伴 没人理我 说会话 聊会 闲得慌 闷 心里空 念念报 读读报 解解闷 陪下棋 找个伴 老来伴 没有伴
+    en: lonely loneliness company companion chat bored nobody-talk no-one-talk befriend isolated widow visitor friend sit-father sit-mother
     hints: 陪 说话 talk
     pairs:
       - 陪 找人 没人 有人 想找 someone nobody + 说话 聊 唠 下棋 talk
@@ -98,12 +98,12 @@ vocabulary:
     hints: 检查 健康 health
   - id: illness
     offered_as: 坐诊 看医生 医生上门 问诊 陪您看病 卫生站
-    zh: 看病 生病 病了 医生 大夫 门诊 诊所 卫生站 不舒服 难受 感冒 发烧 发热 咳嗽 嗓子疼 喉咙痛 流鼻涕 头疼 头痛 肚子疼 肚子痛 胃疼 胃痛 拉肚子 腹泻 便秘 恶心 呕吐 过敏 皮疹 发痒 牙疼 牙痛 心慌 乏力 没力气 哮喘 流感 上火 慢性病 全科 着凉 受凉 鼻塞 打喷嚏 嗓子 胃 肠胃 胀气 发炎 浮肿 肿 不得劲 瞧病 问诊 坐诊 开方 看大夫 身体不好 低烧 高烧 发高烧 牙
-    en: doctor gp physician clinic sick ill unwell fever cough flu sore-throat headache stomach stomachache diarrhoea diarrhea rash allergy toothache nausea caught-cold symptom infection vomiting
+    zh: 看病 生病 病了 医生 大夫 门诊 诊所 卫生站 不舒服 难受 感冒 发烧 发热 咳嗽 嗓子疼 喉咙痛 流鼻涕 头疼 头痛 肚子疼 肚子痛 胃疼 胃痛 拉肚子 腹泻 便秘 恶心 呕吐 过敏 皮疹 发痒 牙疼 牙痛 心慌 乏力 没力气 哮喘 流感 上火 慢性病 全科 着凉 受凉 鼻塞 打喷嚏 嗓子 胃 肠胃 胀气 发炎 浮肿 肿 不得劲 瞧病 问诊 坐诊 开方 看大夫 身体不好 低烧 高烧 发高烧 牙 没胃口 吃不下 胃口 闹肚子 浑身疼 浑身没劲 咳 血脂高 皮肤
+    en: doctor gp physician clinic sick ill unwell fever cough flu sore-throat headache stomach stomachache diarrhoea diarrhea rash allergy toothache nausea caught-cold symptom infection vomiting sneezing
     hints: 疼 痛 病 pain hurts ache medical
   - id: aches
     offered_as: 中医 理疗 坐诊 骨密度
-    zh: 腰疼 腰痛 腰酸 腿疼 腿痛 膝盖 关节 关节炎 风湿 颈椎 肩膀疼 肩周炎 脖子疼 背疼 腰椎 手麻 脚麻 中医 针灸 推拿 按摩 拔罐 艾灸 理疗 把脉 号脉 中药 调理 腿酸 酸痛 酸疼 腰 肩膀 脖子 腿麻 落枕 老寒腿 刮痧
+    zh: 腰疼 腰痛 腰酸 腿疼 腿痛 膝盖 关节 关节炎 风湿 颈椎 肩膀疼 肩周炎 脖子疼 背疼 腰椎 手麻 脚麻 中医 针灸 推拿 按摩 拔罐 艾灸 理疗 把脉 号脉 中药 调理 腿酸 酸痛 酸疼 腰 肩膀 脖子 腿麻 落枕 老寒腿 刮痧 火罐 腰间盘 腰椎间盘 扎针 贴膏药
     en: back-pain backache knee joint arthritis massage acupuncture physio chinese-medicine tcm herbal sore stiff legs
   - id: bones
     offered_as: 骨密度 体检
@@ -144,8 +144,8 @@ vocabulary:
     en: pharmacy chemist buy-medicine pick-up-medicine pick-up-prescription refill
   - id: first-aid
     offered_as: 急救药箱 药箱 创可贴
-    zh: 创可贴 创口贴 药箱 擦伤 划伤 割伤 烫伤 扭伤 崴脚 破皮 擦破 划破 割破 磕破 蹭破 手破 破了皮 流血 出血 伤口 包扎 纱布 绷带 碘伏 酒精 消毒 止血 体温计 中暑 藿香正气 红花油 云南白药
-    en: first-aid bandage plaster band-aid bandaid bleeding cut-finger cut-hand scraped graze sprain antiseptic heatstroke thermometer
+    zh: 创可贴 创口贴 药箱 擦伤 划伤 割伤 烫伤 扭伤 崴脚 破皮 擦破 划破 割破 磕破 蹭破 手破 破了皮 流血 出血 伤口 包扎 纱布 绷带 碘伏 酒精 消毒 止血 体温计 中暑 藿香正气 红花油 云南白药 擦破皮 划伤了 碰伤 磕伤 夹伤 起泡 磨破 蚊子咬 风油精
+    en: first-aid bandage plaster band-aid bandaid bleeding cut-finger cut-hand scraped graze sprain antiseptic heatstroke thermometer twisted ankle blister wound
     hints: 受伤 cut burn hurt
     pairs:
       - 手 手指 脚 腿 膝盖 胳膊 皮 hand finger knee leg arm + 划 割 破 擦 烫 磕 扎 口子 cut burn scrape scratch
@@ -191,8 +191,8 @@ vocabulary:
     en: lock locksmith
   - id: paperwork
     offered_as: 代办 办证 开证明
-    zh: 代办 办证 办手续 手续 证明 开证明 盖章 证件 材料 交材料 居住证明 介绍信 老年证 老年卡 优待证 公交卡 敬老卡 残疾证 准生证 生育登记 结婚证 死亡证明 无犯罪 房产证 补办 跑手续 社保卡 医保卡 退役军人
-    en: paperwork document certificate stamp official-letter proof-address application senior-card bus-pass
+    zh: 代办 办证 办手续 手续 证明 开证明 盖章 证件 材料 交材料 居住证明 介绍信 老年证 老年卡 优待证 公交卡 敬老卡 残疾证 准生证 生育登记 结婚证 死亡证明 无犯罪 房产证 补办 跑手续 社保卡 医保卡 退役军人 怀孕 生孩子 生育 退伍 办事 办理 开介绍信
+    en: paperwork document certificate stamp official-letter proof-address application senior-card bus-pass pregnant register
     hints: 申请 permit
   - id: identity-papers
     offered_as: 身份证 户籍 代办 民警 居住证
@@ -239,7 +239,7 @@ vocabulary:
   # Repairs at home
   - id: plumbing
     offered_as: 小修 水管 维修
-    zh: 水管 漏水 滴水 水龙头 龙头 马桶 马桶堵 厕所堵 冲不下去 不冲水 水箱 地漏 水槽 洗手池 洗菜池 水池 下水 不下水 疏通 通下水道 管道 管子 爆管 阀门 花洒 淋浴头 角阀 反味 返水 水管工 水工 关不紧 关不严 下水慢 堵塞 堵住 渗漏 喷水 跑水 滴答 软管 浴缸 蹲坑 便池 坐便器 堵马桶
+    zh: 水管 漏水 滴水 水龙头 龙头 马桶 马桶堵 厕所堵 冲不下去 不冲水 水箱 地漏 水槽 洗手池 洗菜池 水池 下水 不下水 疏通 通下水道 管道 管子 爆管 阀门 花洒 淋浴头 角阀 反味 返水 水管工 水工 关不紧 关不严 下水慢 堵塞 堵住 渗漏 喷水 跑水 滴答 软管 浴缸 蹲坑 便池 坐便器 堵马桶 水表 太阳能漏 净水管
     en: plumber plumbing leak pipe tap faucet drip sink clogged toilet-blocked blocked-toilet toilet-clogged toilet-flush flush drain running-toilet toilet-running burst
     hints: 漏 堵 blocked
     pairs:
@@ -257,7 +257,7 @@ vocabulary:
     en: change-bulb light-bulb bulb
   - id: appliances
     offered_as: 家电 小修 维修
-    zh: 家电 电器 洗衣机 电视 电视机 热水器 电饭锅 电饭煲 油烟机 抽油烟机 燃气灶 煤气灶 灶台 打不着火 电风扇 风扇 电磁炉 烧水壶 遥控器 机顶盒 收音机 不制冷 不制热 不脱水 不转 没图像 冰箱坏 冰箱不 空调坏 空调不 空调漏水 修空调 修冰箱 微波炉坏 不出热水 没热水 不通电 开不了机 不启动 不工作 没声音 没画面 不加热 点不着 点不着火 电热水壶 电暖器 电热毯 净水器 路由器
+    zh: 家电 电器 洗衣机 电视 电视机 热水器 电饭锅 电饭煲 油烟机 抽油烟机 燃气灶 煤气灶 灶台 打不着火 电风扇 风扇 电磁炉 烧水壶 遥控器 机顶盒 收音机 不制冷 不制热 不脱水 不转 没图像 冰箱坏 冰箱不 空调坏 空调不 空调漏水 修空调 修冰箱 微波炉坏 不出热水 没热水 不通电 开不了机 不启动 不工作 没声音 没画面 不加热 点不着 点不着火 电热水壶 电暖器 电热毯 净水器 路由器 不转了 甩不干 雪花屏 不出风
     en: appliance washing-machine washer tv television water-heater boiler stove cooker fan fridge-broken fridge-not refrigerator-broken broken-fridge air-conditioner-broken ac-broken aircon-not not-cooling no-hot-water dryer kettle rice-cooker
     hints: 冰箱 空调 fridge
     pairs:
@@ -281,7 +281,7 @@ vocabulary:
   # The building and the street
   - id: building
     offered_as: 楼里院里 物业
-    zh: 物业 楼道 楼梯 楼梯间 走廊 单元门 楼门 门禁 门禁卡 对讲机 门铃 楼道灯 声控灯 感应灯 楼梯灯 楼道黑 电梯 电梯坏 外墙 墙皮 脱落 屋顶 楼顶 房顶 漏雨 渗水 天花板 墙裂 裂缝 发霉 地下室 车棚 栏杆 信箱 监控 摄像头 公共设施 健身器材 化粪池 楼上漏水 楼里 公共区域 管道井 水箱间 防盗门 刷卡 刷不开 瓷砖掉 墙砖 雨棚 落水管 路面脏 楼下门 地库 车库
+    zh: 物业 楼道 楼梯 楼梯间 走廊 单元门 楼门 门禁 门禁卡 对讲机 门铃 楼道灯 声控灯 感应灯 楼梯灯 楼道黑 电梯 电梯坏 外墙 墙皮 脱落 屋顶 楼顶 房顶 漏雨 渗水 天花板 墙裂 裂缝 发霉 地下室 车棚 栏杆 信箱 监控 摄像头 公共设施 健身器材 化粪池 楼上漏水 楼里 公共区域 管道井 水箱间 防盗门 刷卡 刷不开 瓷砖掉 墙砖 雨棚 落水管 路面脏 楼下门 地库 车库 小区大门 大门坏 道闸 广告牌 外墙砖 阳台 围墙 公告栏坏
     en: elevator lift stairwell staircase hallway corridor intercom entrance-door door-entry roof ceiling mould mold property-management cctv landing buzzer
     hints: 小区 院里 stairs building
     pairs:
@@ -292,8 +292,8 @@ vocabulary:
     en: install-elevator install-lift add-elevator no-elevator
   - id: street-light
     offered_as: 路灯 太阳能灯
-    zh: 路灯 街灯 路上黑 路太黑 路黑 黑漆漆 黑乎乎 漆黑 太黑 摸黑 没灯 照明 灯杆 看不见路 看不清路 巷子黑 没路灯 灯不亮 灯灭 灯不着 晚上黑 晚上太黑 夜路 走夜路 太暗 光线暗 黑灯瞎火
-    en: streetlight street-light street-lamp streetlamp lamppost lamp dark flickering lighting lights-out
+    zh: 路灯 街灯 路上黑 路太黑 路黑 黑漆漆 黑乎乎 漆黑 太黑 摸黑 没灯 照明 灯杆 看不见路 看不清路 巷子黑 没路灯 灯不亮 灯灭 灯不着 晚上黑 晚上太黑 夜路 走夜路 太暗 光线暗 黑灯瞎火 红绿灯 信号灯
+    en: streetlight street-light street-lamp streetlamp lamppost lamp dark flickering lighting lights-out traffic-light
     hints: 灯 不亮 灯坏 黑 闪 light
     pairs:
       - 路 路上 街 路口 巷子 外面 小区 院里 street road lane alley path outside + 灯 黑 暗 看不见 看不清 light lamp dark
@@ -322,7 +322,7 @@ vocabulary:
     en: rat mice mouse cockroach mosquito pest wasp
   - id: greenery
     offered_as: 绿化 楼里院里 脏乱 添点什么
-    zh: 绿化 树枝 树倒 大树 修剪 杂草 草坪 挡光 花坛 毁绿 枯树
+    zh: 绿化 树枝 树倒 大树 修剪 杂草 草坪 挡光 花坛 毁绿 枯树 绿化带 绿地 占绿地
     en: tree branch weeds lawn overgrown
     hints: 树
   - id: noise
@@ -334,8 +334,8 @@ vocabulary:
       - 楼上 楼下 隔壁 邻居 广场舞 音乐 工地 狗 upstairs neighbour neighbor music dog + 吵 闹 响 声音 动静 蹦 loud noise bark
   - id: bad-parking
     offered_as: 乱停 脏乱 消防通道 提件事
-    zh: 乱停 乱停车 违停 乱放 占车位 车位被占 占用车位 挡路 挡道 堵路 堵门 堵门口 僵尸车 共享单车 挪车 车堵 车挡 地锁
-    en: illegal-parking illegally-parked parked blocking abandoned-car double-parked
+    zh: 乱停 乱停车 违停 乱放 占车位 车位被占 占用车位 挡路 挡道 堵路 堵门 堵门口 僵尸车 共享单车 挪车 车堵 车挡 地锁 没地方停车 停车难 车位不够 停人行道
+    en: illegal-parking illegally-parked parked blocking abandoned-car double-parked park-pavement park-sidewalk
     hints: 车位
     pairs:
       - 车 car cars bikes scooters + 堵 挡 占 乱 block parked
@@ -425,18 +425,18 @@ vocabulary:
   # Disputes and law
   - id: neighbour-dispute
     offered_as: 调解 矛盾 纠纷
-    zh: 调解 矛盾 纠纷 吵架 闹矛盾 闹别扭 闹翻 不和 争执 争吵 说和 劝架 评理 邻里关系 不讲理 楼上漏水 楼上太吵 邻居吵 邻居太吵 婆媳 两口子 夫妻 家庭矛盾 扯皮 协调 闹意见 起冲突 冲突 有过节 合不来 骂人 对骂 占我家 闹僵 闹纠纷 处不好 讲和
+    zh: 调解 矛盾 纠纷 吵架 闹矛盾 闹别扭 闹翻 不和 争执 争吵 说和 劝架 评理 邻里关系 不讲理 楼上漏水 楼上太吵 邻居吵 邻居太吵 婆媳 两口子 夫妻 家庭矛盾 扯皮 协调 闹意见 起冲突 冲突 有过节 合不来 骂人 对骂 占我家 闹僵 闹纠纷 处不好 讲和 赶出来 儿媳 儿媳妇 媳妇 兄弟不和
     en: dispute mediation mediate mediator quarrel argument argue conflict fight disagreement
     hints: 邻居 楼上 隔壁 楼下 neighbour neighbor upstairs
     pairs:
       - 楼上 楼下 隔壁 邻居 对门 儿媳 婆婆 儿子 物业 upstairs neighbour neighbor + 吵 闹 骂 漏水 占 矛盾 不讲理 noise noisy loud leak argue fight
   - id: legal-advice
     offered_as: 法律咨询 法律问题 律师 法律
-    zh: 律师 法律 打官司 官司 起诉 诉讼 告他 法院 法律援助 维权 合同 违约 赔偿 索赔 仲裁 公证 欠钱 借钱 不还钱 欠债 借条 欠条 讨债 侵权 退款 假货 要不回来 欠的钱 赖账 不还 讨说法 判决 传票 被告 违法 合法 担保 协议
-    en: lawyer legal law solicitor attorney sue court lawsuit contract compensation debt owes rights refund
+    zh: 律师 法律 打官司 官司 起诉 诉讼 告他 法院 法律援助 维权 合同 违约 赔偿 索赔 仲裁 公证 欠钱 借钱 不还钱 欠债 借条 欠条 讨债 侵权 退款 假货 要不回来 欠的钱 赖账 不还 讨说法 判决 传票 被告 违法 合法 担保 协议 欠款 借出去 债务 信用卡 网贷 被坑 消费纠纷
+    en: lawyer legal law solicitor attorney sue court lawsuit contract compensation debt owes rights refund loan
   - id: family-law
     offered_as: 法律咨询 法律问题 律师 调解
-    zh: 离婚 遗嘱 遗产 继承 分家 财产 房产 过户 赡养 不养老人 抚养 抚养费 彩礼 监护 立遗嘱
+    zh: 离婚 遗嘱 遗产 继承 分家 财产 房产 过户 赡养 不养老人 抚养 抚养费 彩礼 监护 立遗嘱 不给生活费 不赡养 不管我 赶出来 不孝 争房子 分房子 房子留给
     en: divorce inheritance inherit make-will write-will testament custody alimony
   - id: wages
     offered_as: 欠薪 法律问题 法律咨询 劳动
@@ -458,8 +458,8 @@ vocabulary:
   # Benefits
   - id: benefits
     offered_as: 问政策 看政策 讲政策
-    zh: 政策 补贴 补助 福利 待遇 能领 领钱 优惠 减免 惠民 符合条件 资格 育儿补贴 生育津贴 公积金
-    en: benefit policy subsidy allowance entitled eligible welfare
+    zh: 政策 补贴 补助 福利 待遇 能领 领钱 优惠 减免 惠民 符合条件 资格 育儿补贴 生育津贴 公积金 怀孕 退伍 军人 优抚 独生子女 二孩 三孩
+    en: benefit policy subsidy allowance entitled eligible welfare veteran maternity
   - id: health-insurance
     offered_as: 医保 问政策
     zh: 医保 医疗保险 报销 医药费 医疗费 住院费 看病贵 新农合 合作医疗 居民医保 大病 门诊报销 慢病 医保卡 医保缴费
@@ -555,11 +555,11 @@ vocabulary:
     hints: 水 喝 water
   - id: toilet
     offered_as: 厕所 洗手间 公厕
-    zh: 厕所 上厕所 洗手间 卫生间 公厕 茅房 茅厕 解手 方便一下 尿急 内急 憋不住 小便 大便 撒尿 拉屎 洗手 洗脸 wc 尿尿 拉肚 蹲坑 上个厕所 想方便 去方便 大号 小号 解个手
+    zh: 厕所 上厕所 洗手间 卫生间 公厕 茅房 茅厕 解手 方便一下 尿急 内急 憋不住 小便 大便 撒尿 拉屎 洗手 洗脸 wc 尿尿 拉肚 蹲坑 上个厕所 想方便 去方便 大号 小号 解个手 洗把脸 擦把脸
     en: toilet restroom bathroom loo lavatory washroom pee wash-hands
   - id: rest
     offered_as: 座位 休息 歇脚
-    zh: 休息 歇脚 歇会 歇一会 歇歇 歇一下 坐会 坐一会 坐一下 坐坐 累 累了 好累 太累 困了 犯困 午休 午睡 打盹 眯一会 躺一会 躺会 躺椅 睡一会 睡觉 等单 椅子 腿酸 乏了 累死 累坏 跑累 走累 歇口气 喘口气 缓一缓 缓缓 坐下 趴一会 歇息 落脚 小睡 好困 太困
+    zh: 休息 歇脚 歇会 歇一会 歇歇 歇一下 坐会 坐一会 坐一下 坐坐 累 累了 好累 太累 困了 犯困 午休 午睡 打盹 眯一会 躺一会 躺会 躺椅 睡一会 睡觉 等单 椅子 腿酸 乏了 累死 累坏 跑累 走累 歇口气 喘口气 缓一缓 缓缓 坐下 趴一会 歇息 落脚 小睡 好困 太困 待一会 待会 待着 过夜 有地方待
     en: rest sit seat tired nap take-break lie-down chair relax exhausted
     hints: 歇 坐 break
     pairs:
@@ -587,8 +587,8 @@ vocabulary:
       - 车 轮胎 轮子 bike bicycle scooter wheel + 气 瘪 胎 flat air
   - id: vehicle-repair
     offered_as: 修车 充气筒 工具箱
-    zh: 修车 车坏 车子坏 电动车坏 电瓶车坏 自行车坏 修电动车 修自行车 刹车 链条 掉链子 补胎 爆胎 扎胎
-    en: bike-repair fix-bike repair-bike fix-scooter scooter-broke bike-broke brake chain mechanic
+    zh: 修车 车坏 车子坏 电动车坏 电瓶车坏 自行车坏 修电动车 修自行车 刹车 链条 掉链子 补胎 爆胎 扎胎 头盔 后座 车灯 车把 挡泥板 脚撑
+    en: bike-repair fix-bike repair-bike fix-scooter scooter-broke bike-broke brake chain mechanic helmet
   - id: tools
     offered_as: 工具箱 工具
     zh: 工具 借工具 螺丝刀 改锥 起子 扳手 锤子 榔头 钳子 卷尺 尺子 借电钻 梯子 螺丝 钉子
@@ -613,12 +613,12 @@ vocabulary:
   - id: too-cold
     offered_as: 取暖 暖贴 手套 姜茶
     zh: 太冷 好冷 天冷 冷死 很冷 冻死 冻僵 取暖 暖和 暖暖 保暖 防寒 御寒 烤火 姜茶 暖宝宝 暖贴 脚冷 冻脚 暖一暖 暖身 避寒 避风 冻得 冷得 冻坏
-    en: warm-up keep-warm get-warm freezing feel-cold cold-outside warmer heat-pack ginger-tea
+    en: warm-up keep-warm get-warm freezing feel-cold cold-outside warmer heat-pack ginger-tea frozen
     hints: 冷 冻 cold warm
   - id: cold-hands
     offered_as: 手套 暖贴
     zh: 手套 手冷 冻手 手冻 暖手 冻疮
-    en: gloves mittens cold-hands hands-cold hands-freezing hand-warmer
+    en: gloves mittens cold-hands hands-cold hands-freezing hand-warmer frozen-hands hands-frozen frozen-fingers
     pairs:
       - 手 hands fingers + 冷 冻 凉 cold freezing numb
   - id: rain
@@ -649,8 +649,8 @@ vocabulary:
       - 借 推 borrow + 轮椅 老人 wheelchair
   - id: walking-aid
     offered_as: 拐杖 助行 轮椅
-    zh: 拐杖 拐棍 手杖 拄拐 双拐 助行器 崴脚 脚崴 脚扭 腿骨折 腿摔 走路不稳 瘸
-    en: crutch cane walking-stick walker sprained-ankle broken-leg
+    zh: 拐杖 拐棍 手杖 拄拐 双拐 助行器 崴脚 脚崴 脚扭 腿骨折 腿摔 走路不稳 瘸 腿伤 脚伤 打石膏 石膏
+    en: crutch cane walking-stick walker sprained-ankle broken-leg twisted-ankle
   - id: wifi
     offered_as: wifi 无线网 驿站设施
     zh: wifi 无线网 上网 网络 蹭网 流量
@@ -688,7 +688,7 @@ vocabulary:
     hints: 外卖 送餐
   - id: rider-concerns
     offered_as: 骑手有话说 骑手茶话会
-    zh: 不让进 不让骑手进 保安不让 保安拦 门卫 进不去小区 进不了小区 超时 罚款 差评 派单 平台 封号 申诉 单价 骑手意见 骑手建议 取餐 外卖柜 外卖被偷 被投诉 被罚 扣款 被扣钱 不给进 拦着 拦住 不让骑 不让送 门难进
+    zh: 不让进 不让骑手进 保安不让 保安拦 门卫 进不去小区 进不了小区 超时 罚款 差评 派单 平台 封号 申诉 单价 骑手意见 骑手建议 取餐 外卖柜 外卖被偷 被投诉 被罚 扣款 被扣钱 不给进 拦着 拦住 不让骑 不让送 门难进 送不进去 送不进 进不了门
     en: guard wont-let platform fined penalty bad-review late-delivery
     hints: 保安 骑手 rider
     pairs:
@@ -751,13 +751,13 @@ vocabulary:
   # Learning and leisure
   - id: reading
     offered_as: 书院 图书 阅读
-    zh: 看书 借书 还书 读书 图书 图书馆 图书室 阅览室 书屋 小说 杂志 报纸 看报 阅读 自习 自习室 本书 安静的地方 复习
-    en: library read reading novel magazine newspaper borrow-book return-book books study quiet-place
+    zh: 看书 借书 还书 读书 图书 图书馆 图书室 阅览室 书屋 小说 杂志 报纸 看报 阅读 自习 自习室 本书 安静的地方 复习 书到期 续借 图书到期 借阅
+    en: library read reading novel magazine newspaper borrow-book return-book books study quiet-place overdue
     hints: 书
   - id: senior-classes
     offered_as: 老年大学 上课
-    zh: 老年大学 老年课 老年班 老年人上课 兴趣班 学点东西 学东西 退休生活 退休没事 老年活动 老年人活动 课程 学拍照 摄影 学摄影 老有所学 上大学 退休后
-    en: senior-class senior-university elderly-class course lessons hobby photography
+    zh: 老年大学 老年课 老年班 老年人上课 兴趣班 学点东西 学东西 退休生活 退休没事 老年活动 老年人活动 课程 学拍照 摄影 学摄影 老有所学 上大学 退休后 学英语 学外语 学点啥
+    en: senior-class senior-university elderly-class course lessons hobby photography learn-english learn-chinese
     hints: 学 上课 class learn
     pairs:
       - 老人 老年人 老年 退休 seniors elderly retired + 学 课 班 活动 class learn activities
@@ -870,8 +870,8 @@ vocabulary:
   # Taking part
   - id: volunteering
     offered_as: 我能帮忙 我有特长 志愿者 入队 志愿
-    zh: 志愿者 志愿 义工 做志愿 当志愿者 做公益 公益 做好事 做贡献 出份力 出点力 发挥余热 想帮忙 帮助别人 帮别人 特长 我会修 我会理发 手艺 献爱心 找点事做 闲着 闲不住 帮得上 能帮上 想出力 服务社区 做点贡献 义务
-    en: volunteer volunteering help-others help-out give-back offer-skills
+    zh: 志愿者 志愿 义工 做志愿 当志愿者 做公益 公益 做好事 做贡献 出份力 出点力 发挥余热 想帮忙 帮助别人 帮别人 特长 我会修 我会理发 手艺 献爱心 找点事做 闲着 闲不住 帮得上 能帮上 想出力 服务社区 做点贡献 义务 我是医生 我是老师 我是护士 我是电工 想教 可以教 愿意教 义务教
+    en: volunteer volunteering help-others help-out give-back offer-skills teach
     hints: skill
     pairs:
       - 我会 我能 我想 愿意 退休 有空 want can like + 帮帮 帮别人 帮大家 帮邻居 帮老人 服务大家 出力 做点事 others community
@@ -902,7 +902,7 @@ vocabulary:
     hints: 去向
   - id: sponsoring
     offered_as: 我能出场地 赞助 合伙
-    zh: 赞助 合作 提供场地 出场地 提供设备 共建 合伙 空房 空场地
+    zh: 赞助 合作 提供场地 出场地 提供设备 共建 合伙 空房 空场地 有空房间 有场地 有间空 可以借给
     en: sponsor partner partnership offer-space offer-venue
     hints: 提供
   - id: resources
@@ -945,7 +945,7 @@ vocabulary:
     en: come-see home-visit
   - id: message
     offered_as: 留言
-    zh: 留言 留话 捎话 留个言 带个话 写给 听不见 耳背 耳朵不好 聋
+    zh: 留言 留话 捎话 留个言 带个话 写给 听不见 耳背 耳朵不好 聋 听不清
     en: message leave-note deaf
 
   # The kiosk itself

@@ -116,6 +116,7 @@ static void test_vocabulary(struct fixture *fixture)
     expect(fixture, LANG_ZH, "蜂蜜", "page.roof");             /* which names the subject */
     /* Half of a pair, another station's subject, and one that cannot be read. */
     expect(fixture, LANG_ZH, "出差|鹦鹉|仓鼠", "");
+    expect(fixture, LANG_EN, "cat", "");
 }
 
 static void test_functions(struct fixture *fixture)

@@ -140,6 +140,7 @@ static const struct {
     {"demo", LANG_ZH, "厨房水管一直在滴", "home-repair"},
     {"demo", LANG_ZH, "yourenzailoudaogeidianpingchongdian", "fire-risk"},
     {"demo", LANG_ZH, "老板三个月没给钱", "legal"},
+    {"demo", LANG_ZH, "chesuo", "toilet"},
     {"demo", LANG_ZH, "fanliangle", "microwave"},
     {"demo", LANG_EN, "my mother lives alone", "solo-care"},
     {"riverside", LANG_ZH, "kouke", "rs-water"},

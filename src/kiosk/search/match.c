@@ -8,7 +8,7 @@ static const struct {
 } slips[SLIP_COUNT] = {
     [SLIP_NONE] = {0, 1},
     [SLIP_RARE_READING] = {1.2F, 0.9F},
-    [SLIP_ACCENT] = {1.5F, 0.85F},
+    [SLIP_ACCENT] = {1.1F, 0.85F},
     [SLIP_UNFINISHED] = {0.7F, 0.85F},
     [SLIP_LONGER] = {2, 0.55F},
     [SLIP_INITIAL] = {0.7F, 0.9F},

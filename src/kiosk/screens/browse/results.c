@@ -59,7 +59,10 @@ static bool is_repeated(const struct app *app, const struct search_hit *hit)
 {
     const struct finder *finder = &app->visit.finder;
     for (size_t i = 0; i < finder->n; i++) {
-        if (leads_to(app, &finder->hits[i], hit) || leads_to(app, hit, &finder->hits[i])) {
+        const struct search_hit *better = &finder->hits[i];
+        /* A service that shares a general form with other services says more than that form. */
+        if (leads_to(app, better, hit) ||
+            (leads_to(app, hit, better) && str_equal(hit->id, better->id))) {
             return true;
         }
     }
