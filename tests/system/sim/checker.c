@@ -11,6 +11,7 @@
 #include "checker_things.h"
 #include "community.h"
 #include "departures.h"
+#include "messages.h"
 #include "riders.h"
 #include "sightings.h"
 #include "trace.h"
@@ -168,8 +169,9 @@ static void check_contacts(struct world *world, struct db *db)
 static bool is_modelled(const char *kind)
 {
     static const char *const by_machines[] = {
-        "member", "miss",    "publish", "enroll", "retire",      "grant",         "give_back",
-        "erase",  "promote", "change",  "lapse",  "alarm_ahead", "posting_lapse", "release"};
+        "member",        "miss",    "publish",     "enroll",      "retire", "grant",
+        "give_back",     "erase",   "promote",     "change",      "lapse",  "alarm_ahead",
+        "posting_lapse", "release", "channel_add", "staff_phone", "read"};
     for (size_t i = 0; i < sizeof by_machines / sizeof by_machines[0]; i++) {
         if (strcmp(kind, by_machines[i]) == 0) {
             return false;
@@ -181,7 +183,11 @@ static bool is_modelled(const char *kind)
 /* Each op of the hub was made by somebody, and its verdict is what that one was told. */
 static void check_ops(struct world *world, struct db *db)
 {
-    struct query *query = db_query(db, "SELECT id, kiosk, kind, ticket, code FROM op", "");
+    /* The hub itself notes that a resident was told by a text. */
+    struct query *query = db_query(db,
+                                   "SELECT id, kiosk, kind, ticket, code FROM op"
+                                   " WHERE kind <> 'tell' OR body ->> 'by' IS NOT 'hub'",
+                                   "");
     while (query_next(query)) {
         size_t len = 0;
         char id[OP_SHORT_SIZE];
@@ -497,6 +503,7 @@ void checker_conclude(struct world *world)
     community_check(world, world->tally);
     sightings_check(world);
     departures_check(world);
+    messages_check(world);
     checker_things(world);
     checker_agree(world);
     scan_disks(world);

@@ -8,6 +8,10 @@
     X(ALARMS_LATE, "of them without a line",                                                       \
       "kind IN('sos', 'whistle') AND arrived_at > judged_at + 30")                                 \
     X(ALARMS_ENDED, "alarms ended", "kind IN('sos_off', 'alarm_close') AND code = 'accepted'")     \
+    X(ALARMS_SENT, "alarms sent",                                                                  \
+      "lower(hex(id)) IN (SELECT ref FROM notification WHERE state = 'sent')")                     \
+    X(TEXTED, "tickets with a text",                                                               \
+      "n IN (SELECT envelope_op FROM notification WHERE state = 'sent')")                          \
     X(CLAIMS, "claims", "kind = 'file' AND body ->> 'posting' <> '' AND code = 'accepted'")        \
     X(CLAIMS_SECOND, "claims that came second", "reason = 'posting_claimed'")                      \
     X(CLAIMS_LAPSED, "claims that lapsed", "kind = 'posting_lapse' AND code = 'accepted'")         \
