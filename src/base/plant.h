@@ -19,6 +19,8 @@
     X(NOT_OFFERED_AGAIN, "not-offered-again")     /* a restored hub gets only what is new */       \
     X(EFFECT_BY_CLOCK, "effect-by-clock")         /* an effect takes the time of its doing */      \
     X(NOT_IN_FEED, "not-in-feed")                 /* a change of a ticket is not replicated */     \
+    X(REFUSAL_AS_SENT, "refusal-as-sent")         /* a throttled message counts as sent */         \
+    X(OLD_NEWS, "old-news")                       /* a restored hub sends old news again */        \
     X(PHONE_IN_BODY, "phone-in-body")             /* a phone number outside its envelope */
 
 enum plant {

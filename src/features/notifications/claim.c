@@ -41,7 +41,8 @@ static const char *name_target(struct claim *claim, const struct row *row)
 {
     enum { MARK_SIZE = 3 };
     const char *way = notification_way_name(row->message.way);
-    if (row->message.way == MESSAGING_POST) {
+    /* A test neither waits for a phone nor makes an alarm wait. */
+    if (row->message.way == MESSAGING_POST || str_equal(row->topic, CHANNEL_TEST_TOPIC)) {
         return "";
     }
     if (row->envelope_op == 0) {
@@ -273,9 +274,13 @@ static bool passes_review(struct claim *claim, const struct channel *channel, co
 
 static bool may_go(struct claim *claim, const struct channel *channel, const struct row *row)
 {
-    if (is_old_news(claim, row)) {
+    if (is_old_news(claim, row) && !plant_is(claim->store->env, PLANT_OLD_NEWS)) {
         rows_finish(claim->store, row->id, NOTIFICATION_UNKNOWN, "restored", claim->now);
         return false;
+    }
+    if (channel->last_failure.outcome == MESSAGING_GONE &&
+        !str_equal(row->topic, CHANNEL_TEST_TOPIC)) {
+        return reroute_or_fail(claim, row, channel->last_failure.code);
     }
     if (row->priority == NOTIFICATION_RESIDENT && !passes_review(claim, channel, row)) {
         return false;

@@ -189,7 +189,8 @@ void notification_settle(struct store *store, int64_t row, const struct messagin
     if (read_attempt(store, row, &attempt)) {
         channel_note_result(store, attempt.channel, result, now);
         /* A feature's hook may have withdrawn it just now. */
-        if (result->outcome == MESSAGING_SENT) {
+        if (result->outcome == MESSAGING_SENT || (plant_is(store->env, PLANT_REFUSAL_AS_SENT) &&
+                                                  result->outcome == MESSAGING_THROTTLED)) {
             rows_finish(store, row, NOTIFICATION_SENT, "", now);
         } else if (read_attempt(store, row, &attempt)) {
             settle_failure(store, &attempt, result, now);

@@ -1,36 +1,362 @@
 /* The outbox, with a virtual clock and answers that the test makes up. */
 #include "base/str.h"
-#include "features/notifications/channel.h"
-#include "features/notifications/notification.h"
 #include "support/check.h"
-#include "support/hire.h"
 
-static void test_an_alarm_goes_out_once(void)
+#include "post_office.h"
+
+#define ALARM(name) ((struct notification){.key = (name)})
+#define NEWS(name) ((struct notification){.key = (name), .priority = NOTIFICATION_ROUTINE})
+#define TEXT(name, op)                                                                             \
+    ((struct notification){.key = (name),                                                          \
+                           .priority = NOTIFICATION_RESIDENT,                                      \
+                           .way = MESSAGING_TEXT,                                                  \
+                           .envelope_op = (op)})
+#define TO_LI(name, how) ((struct notification){.key = (name), .way = (how), .member = "li"})
+
+static void test_a_post_goes_to_each_channel_of_its_station(struct office *office)
 {
-    struct world world;
+    CHECK_INT(office_add(office, ALARM("a")), 0);
+    CHECK_INT(notification_next_due(office->store), 0);
+    office_add_channel(office, "all", MESSAGING_WEBHOOK, "", 0);
+    office_add_channel(office, "ours", MESSAGING_WECOM, "demo", 0);
+    office_add_channel(office, "texts", MESSAGING_ALIYUN, "demo", 0);
+    office_add_channel(office, "theirs", MESSAGING_WECOM, "west", 0);
+    CHECK_INT(store_begin(office->store), OK);
+    CHECK_INT(notification_add(office->store, &(struct notification){.key = "b", .station = "demo"},
+                               TEST_NOW),
+              2);
+    store_rollback(office->store);
+    CHECK_INT(notification_next_due(office->store), 0);
+
+    CHECK_INT(office_add(office, ALARM("a")), 2);
+    CHECK_INT(office_add(office, ALARM("a")), 0);
+    CHECK_INT(office_claim(office), 2);
+    CHECK_STR(office->out[1].channel, "ours");
+    CHECK_STR(office->out[1].account.url, "http://127.0.0.1/SECRET-URL");
+    CHECK_STR(office->out[1].message.text, "a");
+    office_settle(office, 0, MESSAGING_SENT, 0);
+    office_settle(office, 1, MESSAGING_REJECTED, 0);
+    CHECK_STR(office_states(office, "a"), "failed:no sent:");
+    CHECK_INT(notification_next_due(office->store), 0);
+    CHECK(notification_can_send(office->store, "demo", MESSAGING_POST, NULL));
+}
+
+static void test_a_flood_of_news_leaves_room_for_alarms(struct office *office)
+{
+    enum { NEWS_COUNT = 300, SECONDS = 180, SENT_MAX = 100 };
+    instant sent[SENT_MAX];
+    size_t n = 0;
+    office_add_channel(office, "robot", MESSAGING_DINGTALK, "", 0);
+    for (int second = 0, added = 0; second < SECONDS; second++, office->world.clock.wall++) {
+        for (int i = 0; i < NEWS_COUNT / MINUTE_S && added < NEWS_COUNT; i++) {
+            office_add(office, NEWS(arena_printf(&office->arena, "n%d", added++)));
+        }
+        const char *alarm = second % 10 == 9 ? arena_printf(&office->arena, "a%d", second) : NULL;
+        if (alarm != NULL) {
+            office_add(office, ALARM(alarm));
+        }
+        size_t claimed = office_claim(office);
+        if (alarm != NULL) {
+            CHECK_STR(claimed > 0 ? office->out[0].message.text : "nothing", alarm);
+        }
+        for (size_t i = 0; i < claimed && n < SENT_MAX; i++) {
+            sent[n++] = office->world.clock.wall;
+            office_settle(office, i, MESSAGING_SENT, 0);
+        }
+    }
+    CHECK(n > SECONDS / 10 + 20);
+    for (size_t i = 20; i < n; i++) {
+        CHECK(sent[i] - sent[i - 20] > MINUTE_S);
+    }
+}
+
+static void test_alarms_keep_the_rate_limit_too(struct office *office)
+{
+    size_t sent = 0;
+    office_add_channel(office, "robot", MESSAGING_WECOM, "", 0);
+    for (int i = 0; i < 21; i++) {
+        office_add(office, ALARM(arena_printf(&office->arena, "a%d", i)));
+        if (office_claim(office) == 1) {
+            office_settle(office, 0, MESSAGING_SENT, 0);
+            sent++;
+        }
+    }
+    CHECK_INT(sent, 20);
+    CHECK_INT(office_wait(office), 65);
+    CHECK_INT(office_claim(office), 1);
+}
+
+static void test_a_dead_channel_delays_no_other(struct office *office)
+{
+    office_add_channel(office, "dead", MESSAGING_WEBHOOK, "", 0);
+    office_add_channel(office, "live", MESSAGING_WEBHOOK, "", 0);
+    for (int i = 0; i < 30; i++, office->world.clock.wall++) {
+        office_add(office, NEWS(arena_printf(&office->arena, "n%d", i)));
+        size_t n = office_claim(office);
+        CHECK_INT(n, i < 4 ? 2 : 1);
+        CHECK_STR(office->out[n - 1].channel, "live");
+        office_settle(office, n - 1, MESSAGING_SENT, 0);
+    }
+    /* The hub sleeps until an answer comes, and an alarm passes the requests that hang. */
+    CHECK(notification_next_due(office->store) > office->world.clock.wall + HOUR_S);
+    office_add(office, ALARM("a"));
+    CHECK_INT(office_claim(office), 2);
+}
+
+static void test_back_off_failing_and_recovery(struct office *office)
+{
+    static const instant pauses[] = {2, 5, 10, 20, 30, 30};
+    office_add_channel(office, "robot", MESSAGING_FEISHU, "", 0);
+    office_add(office, ALARM("a"));
+    CHECK_INT(office_claim(office), 1);
+    const char *id = office->out[0].message.id;
+    for (size_t i = 0; i < sizeof pauses / sizeof pauses[0]; i++) {
+        office_settle(office, 0, MESSAGING_RETRY, 0);
+        CHECK_INT(notification_can_send(office->store, "demo", MESSAGING_POST, NULL), i < 2);
+        CHECK_INT(office_claim(office), 0);
+        CHECK_INT(office_wait(office), pauses[i]);
+        CHECK_INT(office_claim(office), 1);
+        CHECK_STR(office->out[0].message.id, id);
+    }
+    office_settle(office, 0, MESSAGING_SENT, 0);
+    CHECK(notification_can_send(office->store, "demo", MESSAGING_POST, NULL));
+}
+
+static void test_a_block_is_waited_out(struct office *office)
+{
+    office_add_channel(office, "robot", MESSAGING_DINGTALK, "", 0);
+    office_add(office, NEWS("n"));
+    office_claim(office);
+    office_settle(office, 0, MESSAGING_THROTTLED, 10 * MINUTE_S);
+    office_add(office, (struct notification){.key = "brief", .expires_at = TEST_NOW + MINUTE_S});
+    office_add(office, ALARM("a"));
+    office_wait(office);
+    CHECK_INT(office_claim(office), 0);
+    CHECK_STR(office_states(office, "brief"), "failed:expired");
+    office_wait(office);
+    CHECK_INT(office->world.clock.wall, TEST_NOW + 10 * MINUTE_S);
+    CHECK(office_claim(office) > 0);
+    CHECK_STR(office->out[0].message.text, "a");
+}
+
+static void test_unknown_outcomes(struct office *office)
+{
+    int64_t op = office_file(office);
+    office_add_channel(office, "texts", MESSAGING_ALIYUN, "", 0);
+    office_add(office, TEXT("slow", op));
+    office_claim(office);
+    CHECK_STR(office->out[0].message.phone, "13800005678");
+    CHECK_INT(world_int(office->store, "SELECT count(*) FROM report_access WHERE staff = 'hub'"
+                                       " AND subject = 'messages/about/test/slow'"),
+              1);
+    office_settle(office, 0, MESSAGING_UNKNOWN, 0);
+    CHECK_STR(office_states(office, "slow"), "unknown:no");
+
+    office_add(office, TEXT("cut", op));
+    office_wait(office);
+    CHECK_INT(office_claim(office), 1);
+    office_add(office, TO_LI("a", MESSAGING_TEXT));
+    CHECK_INT(office_claim(office), 1);
+    world_restart_hub(&office->world);
+    office->store = office->world.hub.store;
+    notification_recover(office->store, office->world.clock.wall);
+    CHECK_STR(office_states(office, "cut"), "unknown:interrupted");
+    for (int i = 0; i < 3; i++) {
+        office_wait(office);
+        CHECK_INT(office_claim(office), 1);
+        CHECK_STR(office->out[0].message.phone, "13900000001");
+        office_settle(office, 0, MESSAGING_UNKNOWN, 0);
+    }
+    CHECK_STR(office_states(office, "a"), "unknown:no");
+}
+
+static void test_the_daily_cap(struct office *office)
+{
+    int64_t op = office_file(office);
+    office_add_channel(office, "texts", MESSAGING_ALIYUN, "", 2);
+    static const enum messaging_outcome answers[] = {MESSAGING_REJECTED, MESSAGING_SENT,
+                                                     MESSAGING_SENT};
+    for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++) {
+        office_add(office, TEXT(arena_printf(&office->arena, "t%zu", i), op));
+        CHECK_INT(office_claim(office), 1);
+        office_settle(office, 0, answers[i], 0);
+    }
+    office_add(office, TEXT("over", op));
+    office_add(office, TO_LI("a", MESSAGING_TEXT));
+    CHECK_INT(office_claim(office), 1);
+    CHECK_STR(office_states(office, "a"), "sending:");
+    CHECK_STR(office_states(office, "over"), "failed:daily_cap");
+    office->world.clock.wall += DAY_S;
+    office_add(office, TEXT("tomorrow", op));
+    CHECK_INT(office_claim(office), 1);
+}
+
+static void test_limits_for_one_phone(struct office *office)
+{
+    int64_t first = office_file(office), second = office_file(office);
+    office_add_channel(office, "texts", MESSAGING_TENCENT, "", 0);
+    office_add(office, TEXT("one", first));
+    office_add(office, TEXT("two", second));
+    office_add(office, TO_LI("ring", MESSAGING_CALL));
+    office_add(office, TO_LI("again", MESSAGING_CALL));
+    CHECK_INT(office_claim(office), 2);
+    office_settle(office, 0, MESSAGING_SENT, 0);
+    office_settle(office, 1, MESSAGING_SENT, 0);
+    CHECK_INT(office_wait(office), 31);
+    CHECK_INT(office_claim(office), 1);
+    office_settle(office, 0, MESSAGING_RETRY, HOUR_S); /* the provider's own limit for that phone */
+    CHECK_INT(office_wait(office), 29);
+    CHECK_INT(office_claim(office), 1);
+    CHECK_STR(office->out[0].message.template_id, "TTS_1");
+    CHECK_INT(world_int(office->store, "SELECT failures FROM channel_health"), 0);
+}
+
+static void test_another_provider_takes_over(struct office *office)
+{
+    office_add_channel(office, "ours", MESSAGING_ALIYUN, "demo", 0);
+    office_add_channel(office, "district", MESSAGING_TENCENT, "", 0);
+    CHECK_INT(office_add(office, TO_LI("a", MESSAGING_CALL)), 1);
+    office_claim(office);
+    CHECK_STR(office->out[0].channel, "ours");
+    office_settle(office, 0, MESSAGING_BROKEN, 0);
+    CHECK_INT(office_claim(office), 1);
+    CHECK_STR(office->out[0].channel, "district");
+    office_settle(office, 0, MESSAGING_BROKEN, 0);
+    CHECK_STR(office_states(office, "a"), "failed:no");
+    CHECK(!notification_can_send(office->store, "demo", MESSAGING_CALL, "c"));
+}
+
+static void test_a_receiver_that_is_gone(struct office *office)
+{
+    office_add_channel(office, "hook", MESSAGING_WEBHOOK, "", 0);
+    office_add(office, ALARM("a"));
+    office_add(office, (struct notification){.key = "b", .not_before = TEST_NOW + 1});
+    office_claim(office);
+    office_settle(office, 0, MESSAGING_GONE, 0);
+    CHECK_INT(office_add(office, ALARM("c")), 0);
+    office_wait(office);
+    CHECK_INT(office_claim(office), 0);
+    CHECK_STR(office_states(office, "b"), "failed:no");
+    channel_note_result(office->store, "hook", &(struct messaging_result){0}, TEST_NOW);
+    CHECK_INT(office_add(office, ALARM("c")), 1);
+}
+
+static void test_withdrawing(struct office *office)
+{
+    office_add_channel(office, "one", MESSAGING_WECOM, "", 0);
+    office_add_channel(office, "two", MESSAGING_WECOM, "", 0);
+    office_add(office, ALARM("a"));
+    office_claim(office);
+    office_settle(office, 0, MESSAGING_RETRY, 0);
+    notification_withdraw(office->store, "test", "a");
+    office_settle(office, 1, MESSAGING_RETRY, 0);
+    CHECK_STR(office_states(office, "a"), "withdrawn:no withdrawn:no");
+    CHECK_INT(notification_next_due(office->store), 0);
+}
+
+static void test_old_news_is_not_sent(struct office *office)
+{
+    office_add_channel(office, "robot", MESSAGING_WECOM, "", 0);
+    struct notification late = NEWS("backlog"), held = NEWS("held"), again = NEWS("again");
+    late.happened_at = TEST_NOW - 7 * DAY_S;
+    held.not_before = TEST_NOW + 2 * HOUR_S;
+    again.happened_at = TEST_NOW + MINUTE_S;
+    office_add(office, late);
+    office_add(office, held);
+    office_add(office, NEWS("copied"));
+    office_add(office, ALARM("open"));
+    office->world.clock.wall += HOUR_S;
+    CHECK_INT(notification_note_restore(office->store, office->world.clock.wall++), OK);
+    office_add(office, again);
+    office_add(office, NEWS("new"));
+    CHECK_INT(office_claim(office), 2);
+    CHECK_STR(office_states(office, "open"), "sending:");
+    CHECK_STR(office_states(office, "new"), "sending:");
+    CHECK_STR(office_states(office, "backlog"), "failed:expired");
+    CHECK_STR(office_states(office, "copied"), "unknown:restored");
+    CHECK_STR(office_states(office, "again"), "unknown:restored");
+    office_wait(office);
+    CHECK_INT(office_claim(office), 1);
+    CHECK(world_holds(&office->world)); /* It rebuilds. */
+    CHECK_STR(office_states(office, "held"), "sending:");
+    CHECK_INT(notification_next_due(office->store), 0);
+}
+
+static void test_what_was_removed(struct office *office)
+{
     struct verdict verdict;
-    struct arena arena = {0};
-    struct delivery out[4];
-    world_start(&world, 1);
-    struct store *store = world.hub.store;
-    struct channel_setup setup = {
-        .id = "chat", .account = {.kind = MESSAGING_WECOM, .url = "http://127.0.0.1/x"}};
-    CHECK_INT(channel_add(store, &setup, &verdict), OK);
-    struct notification alarm = {.key = "a", .station = "demo", .text = "help"};
-    CHECK_INT(notification_add(store, &alarm, world.clock.wall), 1);
-    CHECK_INT(notification_add(store, &alarm, world.clock.wall), 0);
-    CHECK_INT(notification_next_due(store), world.clock.wall);
-    CHECK_INT(notification_claim(store, &world.hub.keys, &arena, world.clock.wall, out, 4), 1);
-    CHECK_STR(out[0].account.url, setup.account.url);
-    CHECK_STR(out[0].message.text, "help");
-    notification_settle(store, out[0].row, &(struct messaging_result){0}, world.clock.wall);
-    CHECK_INT(notification_next_due(store), 0);
-    arena_fini(&arena);
-    world_stop(&world);
+    int64_t op = office_file(office);
+    office_add_channel(office, "robot", MESSAGING_WECOM, "", 0);
+    office_add_channel(office, "texts", MESSAGING_ALIYUN, "", 0);
+    office_add(office, ALARM("sending"));
+    office_claim(office);
+    office_add(office, ALARM("queued"));
+    office_add(office, TO_LI("left", MESSAGING_TEXT));
+    CHECK_INT(channel_remove(office->store, "robot", &verdict), OK);
+    hire_end(&office->world, "li");
+    office_settle(office, 0, MESSAGING_RETRY, 0);
+    CHECK_INT(office_claim(office), 0);
+    CHECK_STR(office_states(office, "sending"), "failed:no");
+    CHECK_STR(office_states(office, "queued"), "failed:removed");
+    CHECK_STR(office_states(office, "left"), "failed:no_number");
+    CHECK_INT(office_add(office, TO_LI("gone", MESSAGING_TEXT)), 0);
+    world_hub_time(&office->world);
+    CHECK_INT(world_int(office->store, "SELECT count(*) FROM envelope WHERE box IS NOT NULL"), 2);
+
+    struct notification text = TEXT("erased", op);
+    text.not_before = TEST_NOW + 40 * (instant)DAY_S;
+    office_add(office, text);
+    for (int day = 0; day < 100; day += 20) {
+        office->world.clock.wall += 20 * (instant)DAY_S;
+        world_hub_time(&office->world);
+        CHECK_INT(office_claim(office), 0);
+        CHECK_STR(office_states(office, "erased"), day < 20   ? "queued:"
+                                                   : day < 80 ? "failed:no_number"
+                                                              : "");
+    }
+    CHECK_INT(office_add(office, TEXT("later", op)), 0);
+    CHECK_INT(world_int(office->store, "SELECT count(*) FROM channel_try"), 0);
+    CHECK_INT(world_int(office->store, "SELECT count(*) FROM due WHERE kind = 'notifications'"), 0);
+    CHECK_INT(world_int(office->store, "SELECT count(*) FROM envelope WHERE box IS NOT NULL"), 1);
+}
+
+/* The staff page refuses such a URL, but an op can be made without the page. */
+static void test_staff_reach_only_official_hosts(struct office *office)
+{
+    struct channel channel;
+    struct messaging_account account;
+    office_add_channel(office, "robot", MESSAGING_WECOM, "", 0);
+    CHECK(channel_find(office->store, "robot", &channel));
+    str_copy(channel.added_by, sizeof channel.added_by, "wang");
+    CHECK_STR(
+        channel_open(office->store, &office->world.hub.keys, &channel, &office->arena, &account),
+        "not_official");
 }
 
 int main(void)
 {
-    test_an_alarm_goes_out_once();
+    static void (*const tests[])(struct office *) = {
+        test_a_post_goes_to_each_channel_of_its_station,
+        test_a_flood_of_news_leaves_room_for_alarms,
+        test_alarms_keep_the_rate_limit_too,
+        test_a_dead_channel_delays_no_other,
+        test_back_off_failing_and_recovery,
+        test_a_block_is_waited_out,
+        test_unknown_outcomes,
+        test_the_daily_cap,
+        test_limits_for_one_phone,
+        test_another_provider_takes_over,
+        test_a_receiver_that_is_gone,
+        test_withdrawing,
+        test_old_news_is_not_sent,
+        test_what_was_removed,
+        test_staff_reach_only_official_hosts,
+    };
+    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        struct office office;
+        office_open(&office);
+        tests[i](&office);
+        office_close(&office);
+    }
     return check_done();
 }

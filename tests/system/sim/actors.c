@@ -28,7 +28,7 @@ enum {
 };
 
 /* Messages carry ciphertext in hexadecimal, where eight plain digits turn up by chance. */
-const char personal_phone_mark[] = "138-0138";
+const char personal_phone_mark[] = "138-00138";
 const char personal_name_mark[] = "欧阳某";
 
 /* One visitor's act on its way. */
@@ -55,7 +55,7 @@ static void seal(struct act *act)
 {
     char plain[BOX_MAX - SEAL_OVERHEAD], key_hex[META_VALUE_MAX], salt_hex[META_VALUE_MAX];
     unsigned char box_key[KEY_SIZE], salt[SALT_SIZE];
-    char phone[12];
+    char phone[16];
     struct store *store = act->kiosk->app;
     if (!store_setting_get(store, "box_key", key_hex, sizeof key_hex) ||
         !hex_decode(key_hex, box_key, sizeof box_key) ||

@@ -6,6 +6,7 @@
 #include "community.h"
 #include "hub_node.h"
 #include "kiosk_node.h"
+#include "messages.h"
 #include "sightings.h"
 #include "trace.h"
 #include "troubles.h"
@@ -102,6 +103,7 @@ static void begin(struct world *world)
                               .event_answer = EVENT_ANSWER};
     hub_init(world, tokens, world->kiosks_len);
     hub_boot(world);
+    messages_begin(world);
     for (int i = 0; i < world->kiosks_len; i++) {
         kiosk_init(world, i, &tokens[i]);
         kiosk_boot(world, &world->kiosks[i]);
@@ -150,6 +152,7 @@ static void end(struct world *world)
         kiosk_fini(&world->kiosks[i]);
     }
     hub_fini(&world->hub);
+    messages_end(world);
     queue_fini(&world->queue);
     model_fini(&world->model);
 }

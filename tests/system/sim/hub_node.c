@@ -7,8 +7,10 @@
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "core/store/fleet.h"
+#include "features/notifications/notification.h"
 #include "service/registry/features.h"
 
+#include "messages.h"
 #include "programme.h"
 #include "trace.h"
 
@@ -148,6 +150,7 @@ void hub_stop(struct world *world, int64_t down_ms)
 {
     trace(world, label, "stops for %lld ms", (long long)down_ms);
     close_all(&world->hub);
+    messages_lose_answers(world);
     queue_push(&world->queue,
                (struct event){.at_ms = world->now_ms + down_ms, .kind = EVENT_HUB_BOOT});
 }
@@ -175,6 +178,10 @@ void hub_boot(struct world *world)
     if (status == OK) {
         status = open_store(hub, &hub->ctl);
     }
+    if (status == OK && hub->must_note_restore) {
+        status = notification_note_restore(hub->store, hub->env.env.wall(hub->env.env.ctx));
+        hub->must_note_restore = status != OK;
+    }
     if (status == OK) {
         status =
             hub_open(hub->store, &hub->keys, &hub->env.env, public_url, &hub->hub, why, sizeof why);
@@ -185,6 +192,7 @@ void hub_boot(struct world *world)
         return;
     }
     hub->is_up = true;
+    hub->sender_ms = world->now_ms;
     trace(world, label, "is up");
     if (hub_stands(world)) {
         hub_step_at(world, world->now_ms + 1);
@@ -257,8 +265,8 @@ enum { BATCH_MAX = 64 };
 /* What this step answers: everything new, and what was held if there may be news for it. */
 struct batch {
     struct packet *packets[BATCH_MAX];
-    struct hub_request requests[BATCH_MAX];
-    struct hub_answer answers[BATCH_MAX];
+    struct hub_request requests[BATCH_MAX + 1]; /* and the sender's job */
+    struct hub_answer answers[BATCH_MAX + 1];
     int64_t until_ms[BATCH_MAX]; /* of held ones; -1 for new ones */
     size_t len;
 };
@@ -339,6 +347,10 @@ static void next_step(struct world *world, instant next_due)
     for (size_t i = 0; i < hub->held_len; i++) {
         hub_step_at(world, hub->held[i].until_ms);
     }
+    hub->sender_ms = messages_next_ms(world);
+    if (hub->sender_ms >= 0) {
+        hub_step_at(world, hub->sender_ms > world->now_ms ? hub->sender_ms : world->now_ms + 200);
+    }
     if (next_due != 0) {
         int64_t in_s = next_due - env->wall(env->ctx);
         hub_step_at(world, world->now_ms + (in_s > 0 ? in_s * 1000 : 1000));
@@ -356,7 +368,12 @@ void hub_run_step(struct world *world)
     instant next_due = 0;
     hub->is_stepping = false;
     batch_fill(world, &batch);
-    hub_step(hub->hub, &hub->arena, batch.requests, batch.len, batch.answers, &changed, &next_due);
+    bool has_job = messages_make_job(world, &batch.requests[batch.len]);
+    hub_step(hub->hub, &hub->arena, batch.requests, batch.len + has_job, batch.answers, &changed,
+             &next_due);
+    if (has_job && batch.answers[batch.len].http_status == 200) {
+        messages_send(world);
+    }
     batch_answer(world, &batch);
     arena_reset(&hub->arena);
     if (!hub_stands(world)) {
@@ -422,7 +439,8 @@ bool hub_restore(struct world *world)
     }
     vfs_remove(hub->vfs, "hub.db-wal");
     vfs_remove(hub->vfs, "hub.db-journal");
-    hub->was_restored = world->has_old_copies = true;
+    hub->was_restored = hub->must_note_restore = world->has_old_copies = true;
+    hub->restored_ms = world->now_ms;
     forget_own_ops(world);
     trace(world, label, "is restored to %lld", (long long)hub->backup_ms);
     return true;

@@ -103,6 +103,9 @@ struct hub_node {
     bool has_changed;
     int backups;
     bool was_restored;
+    bool must_note_restore; /* yizhanctl restore does that; here the next start does */
+    int64_t restored_ms;
+    int64_t sender_ms; /* when the sender next needs a step; -1: it does not */
     int64_t backup_ms; /* when the last backup was made */
 };
 
@@ -129,6 +132,7 @@ struct world {
     struct kiosk_node kiosks[KIOSKS_MAX];
     int kiosks_len;
     struct colleague staff[STAFF];
+    struct messages *messages; /* messages.h */
     struct model model;
     bool has_old_copies; /* a hub or kiosk was set back: excess may happen, but must be told */
     bool is_calm;        /* faults have stopped, people have gone home */

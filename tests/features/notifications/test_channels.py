@@ -1,0 +1,216 @@
+"""Channels and staff phones through yizhanctl and the staff page, with a local service."""
+
+import base64
+import glob
+import hmac
+import http.server
+import json
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import threading
+import urllib.parse
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
+
+from pages import Clerk, Form, PageTest  # noqa: E402
+
+import ending  # noqa: E402
+from stage import BIN, PATIENCE_S, wait_until  # noqa: E402
+
+SECRET = "hush-7c1f9e"
+
+
+def part(name):
+    return '[data-part="%s"]' % name
+
+
+class Service(http.server.BaseHTTPRequestHandler):
+    """Keeps each request, and gives the answer that its server holds."""
+
+    def do_POST(self):
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        answer = json.dumps(self.server.answer).encode()
+        self.server.requests.append((self.path, self.headers, body))
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(answer)))
+        self.end_headers()
+        self.wfile.write(answer)
+
+    def log_message(self, *_):
+        pass
+
+
+class ChannelTest(PageTest):
+    def setUp(self):
+        self.hub = self.stage.start_hub(counter=True)
+        self.li, self.head = Clerk(self.hub, "li", "greeter"), Clerk(self.hub, "wang", "head")
+        self.service = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Service)
+        self.service.requests, self.service.answer = [], {"errcode": 0, "Code": "OK"}
+        threading.Thread(target=self.service.serve_forever, daemon=True).start()
+        self.addCleanup(self.service.server_close)
+        self.addCleanup(self.service.shutdown)
+        self.url = "http://127.0.0.1:%d/" % self.service.server_port
+
+    def refusal(self, *words):
+        result = self.hub.ctl(*words, check=False)
+        self.assertNotEqual(result.returncode, 0, words)
+        self.assertNotIn(SECRET, result.stdout + result.stderr)
+        return result.stderr
+
+    def check_nothing_is_stored_in_plain(self, *words):
+        files = glob.glob(self.hub.db + "*") + glob.glob(self.stage.folder + "/hub*.log")
+        self.assertGreater(len(files), 3)
+        for path in files:
+            for word in words:
+                self.assertNotIn(word.encode(), pathlib.Path(path).read_bytes(), path)
+
+    def test_the_commands(self):
+        add = ["channel", "add", "--id", "chat", "--kind"]
+        for words, said in ((["wecom"], "needs --url"),
+                            (["wechat", "--url", self.url], "--kind"),
+                            (["wecom", "--url", "file:///" + SECRET], "expected http"),
+                            (["wecom", "--url", self.url, "--secret", SECRET], "takes no --secret"),
+                            (["wecom", "--url-file", "missing"], "readable file"),
+                            (["wecom", "--url", self.url, "--station", "moon"], "no station"),
+                            (["webhook", "--url", self.url, "--secret", SECRET], "whsec_")):
+            self.assertIn(said, self.refusal(*add, *words))
+        self.assertIn("none", self.hub.ctl("channel", "list"))
+
+        subprocess.run([os.path.join(BIN, "yizhanctl"), *add, "dingtalk", "--station", "demo",
+                        "--url-file", "-", "--secret-file", "-", "--db", self.hub.db],
+                       input=f"{self.url}{SECRET}\r\nSEC{SECRET}\n", text=True, capture_output=True,
+                       check=True, timeout=PATIENCE_S, env={**os.environ, **self.stage.env})
+        self.assertIn("--replace", self.refusal(*add, "wecom", "--url", self.url))
+        self.assertIn("accepted", self.hub.ctl("channel", "test", "chat"))
+        self.assertRegex(self.service.requests[-1][0], "^/%s.*sign=" % SECRET)
+        self.service.answer = {"errcode": 310000}
+        self.assertIn("(310000). Check the signing secret", self.refusal("channel", "test", "chat"))
+        self.assertRegex(self.hub.ctl("status"), "needs a person: failing since.*signing secret")
+        self.service.answer = {"errcode": 0, "Code": "OK"}
+
+        # A new address keeps the station, and ends the failure.
+        said = self.hub.ctl(*add, "webhook", "--url", self.url, "--replace")
+        key = base64.b64decode(said.split("whsec_")[1])
+        self.assertRegex(self.hub.ctl("channel", "list"),
+                         r"^channel chat +webhook +station demo.*\n$")
+        self.hub.ctl("channel", "test", "chat")
+        _, headers, body = self.service.requests[-1]
+        signed = f"{headers['webhook-id']}.{headers['webhook-timestamp']}.".encode() + body
+        self.assertEqual(headers["webhook-signature"],
+                         "v1," + base64.b64encode(hmac.digest(key, signed, "sha256")).decode())
+
+        self.hub.ctl("channel", "add", "--id", "texts", "--kind", "aliyun", "--url", self.url,
+                     "--key-id", SECRET,
+                     "--secret", SECRET, "--sign-name", "驿站")
+        self.assertIn("no id for",
+                      self.refusal("channel", "test", "texts", "--phone", "13900000001"))
+        self.assertIn("staff_alarm",
+                      self.refusal("channel", "set", "texts", "--templates", "alarm=SMS_1"))
+        self.hub.ctl("channel", "set", "texts", "--templates", "staff_alarm_call=TTS_1",
+                     "--daily-cap", "7")
+        self.hub.ctl("channel", "test", "texts", "--phone", "139 0000 0001")
+        query = urllib.parse.parse_qs(urllib.parse.urlsplit(self.service.requests[-1][0]).query)
+        self.assertEqual((query["CalledNumber"], query["TtsCode"]), (["13900000001"], ["TTS_1"]))
+        self.assertIn("whole phone number",
+                      self.refusal("staff", "phone", "--id", "li", "--phone", "139"))
+        self.hub.ctl("staff", "phone", "--id", "li", "--phone", "13900000001")
+        self.assertRegex(self.hub.ctl("staff", "list"), "li .*has a phone number")
+        listed = self.hub.ctl("channel", "list")
+        self.assertIn("at most 7 texts", listed)
+        self.assertNotIn(SECRET, listed)
+
+        # A restore replays the channels from the journal, and marks earlier news as possibly sent.
+        copy = os.path.join(self.stage.folder, "copy.db")
+        self.hub.ctl("backup", copy)
+        self.hub.ctl("channel", "remove", "chat")
+        self.assertIn("no channel chat", self.refusal("channel", "test", "chat"))
+        self.check_nothing_is_stored_in_plain(SECRET, "13900000001")
+        self.hub.stop()
+        self.hub.ctl("restore", copy)
+        self.assertEqual(self.hub.rows("SELECT id FROM channel"), [{"id": "texts"}])
+        self.assertEqual(len(self.hub.rows("SELECT 1 FROM meta WHERE key = 'restored_at'")), 1)
+        self.hub.ctl("rebuild")
+
+    def enter(self, browser, text):
+        browser.run("document.querySelector('[name=text]').value = ''")
+        browser.click("[name=text]")
+        browser.type(text)
+        self.assertNotIn(SECRET, browser.value("JSON.stringify({...sessionStorage})"))
+        browser.follow(".write button")
+        self.assertNotIn(SECRET, browser.value("document.documentElement.outerHTML"))
+
+    def test_the_pages(self):
+        browser = self.open_browser()
+        self.sign_in(browser, self.head)
+        browser.follow('header a[href$="/ledger/"]')
+        for name in ("ledger.messages", "tab.phones", "phone.wang"):
+            browser.follow(part(name))
+        self.enter(browser, "1390000")
+        self.assertIn("不完整", browser.text())
+        self.enter(browser, "139 0000 0002")
+        browser.follow(part("phone.confirm"))
+        self.show(browser, "staff-phones")
+
+        self.hub.ctl("channel", "add", "--id", "texts", "--kind", "aliyun", "--url", self.url,
+                     "--key-id", "id",
+                     "--secret", SECRET, "--sign-name", "驿站", "--station", "demo")
+        for name in ("tab.channels", "channel.texts", "template.staff_alarm_call"):
+            browser.follow(part(name))
+        self.enter(browser, "TTS_1")
+        browser.follow(part("channel.confirm"))
+        self.service.answer = {"Code": "isv.AMOUNT_NOT_ENOUGH"}
+        browser.follow(part("test.call"))
+        wait_until(lambda: self.hub.rows("SELECT 1 FROM channel_health WHERE failing_since > 0"),
+                   "the refusal")
+        self.assertIn("13900000002", self.service.requests[0][0])
+        browser.open(self.page + "/counter")
+        browser.wait_for("main.desk")
+        self.assertIn("账户余额不足", browser.text())
+        self.show(browser, "channel-reminder")
+        browser.follow('a[href*="messages/channels/texts"]')
+        self.check_page(browser, "channel-failing")
+        browser.open(self.page + "/counter/ledger/messages")
+        browser.wait_for(part("tab.log"))
+        self.assertRegex(browser.text(), r"打电话给wang · 账户余额不足\s+没发出")
+        self.show(browser, "messages")
+
+        # The page takes only the service's own address. The provider that is then added has no
+        # templates, so it sends nothing and no request leaves this machine.
+        for name in ("tab.channels", "add.wecom"):
+            browser.follow(part(name))
+        self.enter(browser, self.url + SECRET)
+        self.assertIn("https://qyapi.weixin.qq.com/", browser.text())
+        self.check_page(browser, "channel-address")
+        browser.open(self.page + "/counter/ledger/messages/add/aliyun")
+        browser.wait_for("[name=text]")
+        for text in (SECRET, SECRET, "驿站"):
+            self.enter(browser, text)
+        self.check_nothing_is_stored_in_plain(SECRET)
+        browser.follow(part("channel.save"))
+        added = self.hub.rows("SELECT station, added_by FROM channel WHERE id = 'aliyun-1'")
+        self.assertEqual(added, [{"station": "demo", "added_by": "wang"}])
+
+        greeter = Form(self.page, browser_authority(self.hub))
+        greeter.sign_in(self.li)
+        for path, absent in (("channels", "add.wecom"), ("add/wecom", 'name="text"'),
+                             ("channels/texts/remove", "channel.confirm"),
+                             ("phones/wang", "0000 0002")):
+            status, page = greeter.ask("/counter/ledger/messages/" + path)
+            self.assertEqual(status, 200)
+            self.assertNotIn(absent, page)
+
+        browser.follow(part("channel.remove"))
+        browser.follow(part("channel.confirm"))
+        self.assertEqual(self.hub.rows("SELECT id FROM channel"), [{"id": "texts"}])
+        self.check_nothing_is_stored_in_plain(SECRET, "13900000002")
+
+
+def browser_authority(hub):
+    return re.findall(r"^    (/\S+)$", hub.ctl("counter"), re.MULTILINE)[0]
+
+
+if __name__ == "__main__":
+    ending.main()

@@ -1,0 +1,289 @@
+#include "messages.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "features/escalation/reach.h"
+#include "features/notifications/channel.h"
+#include "features/notifications/notification.h"
+#include "features/notifications/templates.h"
+#include "lib/sqlite/db.h"
+
+#include "trace.h"
+
+enum { CLAIM_MAX = 16, TEMPLATES_MAX = 64, KEY_MAX = 160, TIMEOUT_MS = 15000 };
+
+static const char label[] = "M";
+static const char robot[] = "robot";
+
+/* One request that reached a service. */
+struct request {
+    int64_t row, at_ms, answer_ms;
+    char key[KEY_MAX], ref[CONTENT_ID_SIZE], channel[CHANNEL_ID_MAX + 1];
+    enum notification_priority priority;
+    struct messaging_result result;
+    bool is_new_event; /* It happened after the last restore. */
+    bool is_delivered;
+    bool is_open; /* The hub has not yet committed its answer. */
+};
+
+struct messages {
+    struct rng rng;
+    struct request *requests;
+    size_t len, room;
+    size_t first_open;
+    struct request claimed[CLAIM_MAX];
+    size_t claimed_len;
+    bool is_recovered;
+};
+
+static instant hub_wall(const struct world *world)
+{
+    return world->hub.env.env.wall(world->hub.env.env.ctx);
+}
+
+void messages_begin(struct world *world)
+{
+    struct store *store = world->hub.store;
+    struct channel_template templates[TEMPLATES_MAX];
+    struct channel_setup setups[] = {
+        {.id = robot, .account = {.kind = MESSAGING_DINGTALK, .url = "http://robot.invalid/"}},
+        {.id = "texts", .account = {.kind = MESSAGING_ALIYUN}, .templates = templates}};
+    struct verdict verdict;
+    world->messages = xalloc(sizeof *world->messages);
+    world->messages->rng = rng_fork(&world->rng, 37);
+    for (size_t i = 0; i < TEMPLATES_MAX && template_at(i) != NULL; i++) {
+        templates[setups[1].templates_len++] =
+            (struct channel_template){template_way(template_at(i)), template_at(i)->name, "T1"};
+    }
+    for (size_t i = 0; i < sizeof setups / sizeof setups[0]; i++) {
+        enum status status = channel_add(store, &setups[i], &verdict);
+        assert(status == OK && verdict.code == VERDICT_ACCEPTED);
+    }
+    enum status status = staff_phone_set(store, world->staff[0].member.id, "13900000001", &verdict);
+    assert(status == OK && verdict.code == VERDICT_ACCEPTED);
+}
+
+void messages_end(struct world *world)
+{
+    free(world->messages->requests);
+    free(world->messages);
+}
+
+void messages_lose_answers(struct world *world)
+{
+    if (world->messages != NULL) {
+        world->messages->first_open = world->messages->len;
+        world->messages->is_recovered = false;
+    }
+}
+
+/* ---- the sender ---- */
+
+static bool has_answer(const struct world *world, const struct request *request)
+{
+    return request->is_open && request->answer_ms <= world->now_ms;
+}
+
+static void describe(struct store *store, const struct delivery *delivery, struct request *out)
+{
+    *out = (struct request){.row = delivery->row};
+    str_copy(out->channel, sizeof out->channel, delivery->channel);
+    struct query *query = db_query(
+        store_db(store), "SELECT key, ref, priority, happened_at FROM notification WHERE id = ?1",
+        "i", out->row);
+    if (query_next(query)) {
+        bool fits = str_copy(out->key, sizeof out->key, query_text(query, 0));
+        assert(fits);
+        str_copy(out->ref, sizeof out->ref, query_text(query, 1));
+        out->priority = (enum notification_priority)query_int(query, 2);
+        out->is_new_event = query_int(query, 3) > notification_restored_at(store);
+        query_end(query);
+    }
+}
+
+/* As in hub/sender.c. */
+static void settle_and_claim(void *ctx, struct store *store)
+{
+    struct world *world = ctx;
+    struct messages *messages = world->messages;
+    struct delivery deliveries[CLAIM_MAX];
+    instant now = hub_wall(world);
+    if (!messages->is_recovered) {
+        notification_recover(store, now);
+    }
+    for (size_t i = messages->first_open; i < messages->len; i++) {
+        if (has_answer(world, &messages->requests[i])) {
+            notification_settle(store, messages->requests[i].row, &messages->requests[i].result,
+                                now);
+        }
+    }
+    messages->claimed_len =
+        notification_claim(store, &world->hub.keys, &world->hub.arena, now, deliveries, CLAIM_MAX);
+    for (size_t i = 0; i < messages->claimed_len; i++) {
+        describe(store, &deliveries[i], &messages->claimed[i]);
+    }
+}
+
+int64_t messages_next_ms(struct world *world)
+{
+    const struct messages *messages = world->messages;
+    if (!messages->is_recovered) {
+        return world->now_ms;
+    }
+    instant due = notification_next_due(world->hub.store), now = hub_wall(world);
+    int64_t next_ms = due == 0 ? -1 : world->now_ms + (due > now ? (due - now) * 1000 : 0);
+    for (size_t i = messages->first_open; i < messages->len; i++) {
+        const struct request *request = &messages->requests[i];
+        if (request->is_open && (next_ms < 0 || request->answer_ms < next_ms)) {
+            next_ms = request->answer_ms;
+        }
+    }
+    return next_ms;
+}
+
+bool messages_make_job(struct world *world, struct hub_request *out)
+{
+    *out = (struct hub_request){.change = settle_and_claim, .change_ctx = world};
+    world->messages->claimed_len = 0;
+    return world->hub.sender_ms >= 0 && world->hub.sender_ms <= world->now_ms;
+}
+
+/* ---- the services ---- */
+
+static void answer(struct world *world, struct request *request)
+{
+    static const struct {
+        int per_mille;
+        struct messaging_result result;
+    } faults[] = {{90, {MESSAGING_RETRY, 0, "no_connection"}},
+                  {90, {MESSAGING_UNKNOWN, 0, "timeout"}},
+                  {20, {MESSAGING_THROTTLED, 20, "http_429"}},
+                  {30, {MESSAGING_BROKEN, 0, "http_403"}},
+                  {20, {MESSAGING_REJECTED, 0, "http_413"}}};
+    struct rng *rng = &world->messages->rng;
+    request->result = (struct messaging_result){.outcome = MESSAGING_SENT};
+    for (size_t i = 0; !world->is_calm && i < sizeof faults / sizeof faults[0]; i++) {
+        if (rng_chance(rng, faults[i].per_mille)) {
+            request->result = faults[i].result;
+        }
+    }
+    bool times_out = request->result.outcome == MESSAGING_UNKNOWN;
+    request->is_delivered =
+        times_out ? rng_chance(rng, 500) : request->result.outcome == MESSAGING_SENT;
+    request->at_ms = world->now_ms;
+    request->answer_ms = world->now_ms + (times_out ? TIMEOUT_MS : rng_range(rng, 50, 3000));
+    request->is_open = true;
+    world->faults += request->result.outcome != MESSAGING_SENT;
+    trace(world, label, "%s gets %s: %s", request->channel, request->key,
+          messaging_outcome_name(request->result.outcome));
+}
+
+/* The outbox never repeats a resident's text, even after a time-out or a power cut. But a restore
+ * may lose that staff took a request, and taking it once more is a new event with the same key. */
+static void check_request(struct world *world, const struct request *request)
+{
+    const struct messages *messages = world->messages;
+    int within_minute = 1;
+    for (const struct request *old = messages->requests; old < request; old++) {
+        if (request->priority == NOTIFICATION_RESIDENT && request->is_delivered &&
+            old->is_delivered && str_equal(old->key, request->key) &&
+            !(request->is_new_event && old->at_ms <= world->hub.restored_ms)) {
+            violation(world, label, "a resident is texted twice for %s", request->key);
+        }
+        /* A restored hub cannot know what its predecessor has just sent. */
+        within_minute += str_equal(old->channel, request->channel) &&
+                         old->at_ms > request->at_ms - 60000 && old->at_ms > world->hub.restored_ms;
+    }
+    if (str_equal(request->channel, robot) &&
+        within_minute > messaging_rate_of(MESSAGING_DINGTALK).per_minute) {
+        violation(world, label, "the robot gets %d messages in a minute", within_minute);
+    }
+}
+
+void messages_send(struct world *world)
+{
+    struct messages *messages = world->messages;
+    messages->is_recovered = true;
+    for (size_t i = messages->first_open; i < messages->len; i++) {
+        messages->requests[i].is_open &= !has_answer(world, &messages->requests[i]);
+    }
+    while (messages->first_open < messages->len &&
+           !messages->requests[messages->first_open].is_open) {
+        messages->first_open++;
+    }
+    for (size_t i = 0; i < messages->claimed_len; i++) {
+        if (messages->len == messages->room) {
+            messages->room = 2 * messages->room + CLAIM_MAX;
+            messages->requests =
+                xrealloc(messages->requests, messages->room * sizeof *messages->requests);
+        }
+        struct request *request = &messages->requests[messages->len++];
+        *request = messages->claimed[i];
+        answer(world, request);
+        check_request(world, request);
+    }
+}
+
+/* ---- what must hold in the end ---- */
+
+static bool was_delivered(const struct world *world, const char *key, const char *alarm)
+{
+    for (size_t i = 0; i < world->messages->len; i++) {
+        const struct request *request = &world->messages->requests[i];
+        bool matches =
+            key != NULL ? str_equal(request->key, key)
+                        : request->priority == NOTIFICATION_ALARM && str_equal(request->ref, alarm);
+        if (matches && request->is_delivered) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void check_rows(struct world *world, struct db *db)
+{
+    struct query *query =
+        db_query(db, "SELECT key, state, state_at, next_at FROM notification", "");
+    while (query_next(query)) {
+        const char *key = query_text(query, 0), *state = query_text(query, 1);
+        instant long_ago = hub_wall(world) - 10 * (instant)MINUTE_S;
+        if (str_equal(state, "sent") && !was_delivered(world, key, NULL)) {
+            violation(world, label, "%s is shown as sent, but no service delivered it", key);
+        }
+        if ((str_equal(state, "sending") && query_int(query, 2) < long_ago) ||
+            (str_equal(state, "queued") && query_int(query, 3) < long_ago)) {
+            violation(world, label, "%s is still %s", key, state);
+        }
+    }
+}
+
+/* An alarm that staff took or closed before any service delivered it needs no message. */
+static void check_alarms(struct world *world, struct db *db)
+{
+    struct query *query = db_query(
+        db, "SELECT id, taken_at = 0 AND closed_at = 0 FROM alarm WHERE raised_at <> 0", "");
+    while (query_next(query)) {
+        struct reach reach;
+        const char *id = query_text(query, 0);
+        reach_find(world->hub.ctl, REACH_ALARM, id, &reach);
+        if (was_delivered(world, NULL, id)) {
+            continue;
+        }
+        if (reach.state == REACH_SENT) {
+            violation(world, label, "the alarm %s is shown as sent, but was not delivered", id);
+        } else if (query_int(query, 1) != 0 && reach.state != REACH_FAILED) {
+            violation(world, label, "the open alarm %s was neither delivered nor shown as failed",
+                      id);
+        }
+    }
+}
+
+void messages_check(struct world *world)
+{
+    struct db *db = store_db(world->hub.ctl);
+    check_rows(world, db);
+    check_alarms(world, db);
+    db_clear(db);
+}
