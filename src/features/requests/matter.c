@@ -248,7 +248,7 @@ static void put_value(const struct field *field, const json_t *value, struct buf
                           : plain != NULL ? plain
                                           : "");
     }
-    free(plain);
+    xfree_wiped(plain, plain != NULL ? strlen(plain) : 0);
 }
 
 /* Terminals of the first release send no words, only what the program makes of them. */
