@@ -23,14 +23,16 @@ enum {
 };
 
 struct cell {
-    const char *text;    /* UTF-8 in one line, without blanks at its ends; never NULL */
-    bool is_number;      /* xlsx: it was saved as one, of which 15 digits are kept */
-    bool is_date;        /* … and its format shows it as a day */
-    bool is_merged;      /* it lies under another, whose text it has */
-    bool has_two_places; /* its format shows the number 1945.1 as 1945.10 */
-    bool is_struck;      /* xlsx: all of its text is struck through */
-    bool has_struck;     /* xlsx: all or part of its text is struck through */
-    bool has_comment;    /* xlsx: a comment is attached to it */
+    const char *text;     /* UTF-8 in one line, without blanks at its ends; never NULL */
+    bool is_number;       /* xlsx: it was saved as one, of which 15 digits are kept */
+    bool is_date;         /* … and its format shows it as a day */
+    bool is_merged;       /* it lies under another, whose text it has */
+    bool has_two_places;  /* its format shows the number 1945.1 as 1945.10 */
+    bool is_struck : 1;   /* xlsx: all of its text is struck through */
+    bool has_struck : 1;  /* xlsx: all or part of its text is struck through */
+    bool has_comment : 1; /* xlsx: a comment is attached to it */
+    bool is_hidden : 1;   /* xlsx: it is the first text of a hidden row */
+    uint8_t colour; /* xlsx: a number for its fill and font colour; 0 is black without a fill */
 };
 
 struct sheet {
@@ -45,6 +47,7 @@ struct sheet {
     /* The cells that conditional formatting may strike through, such as A2:D9. It is "" if the
      * file does not say which, and NULL if there is no such rule. Rules are not evaluated. */
     const char *struck_by_rule;
+    bool has_drawing; /* pictures, shapes or text boxes, which are not read */
     bool is_column_hidden[SPREADSHEET_COLUMNS_MAX];
 };
 

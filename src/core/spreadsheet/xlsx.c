@@ -6,6 +6,7 @@
 #include <expat.h>
 #include <zip.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "core/spreadsheet/gather.h"
 #include "core/spreadsheet/shown.h"
@@ -31,6 +32,8 @@ struct xlsx {
     struct buf styles;            /* enum shown in a byte, by the number that cells name */
     struct buf struck_fonts, struck_styles; /* a byte each: 1 if it strikes text through */
     struct buf struck_rules;                /* the same for the formats of conditional rules */
+    struct buf font_colours, style_colours; /* a byte each, as in struct cell */
+    uint8_t colour;
     bool is_in_formats, is_in_fonts, is_in_styles, is_in_rule_formats;
     struct buf string_runs; /* a byte for each shared string: the kinds of run it has */
     struct buf strings;     /* const char *: those that cells share */
@@ -232,6 +235,19 @@ static void end_in_strings(struct xlsx *x, const char *name)
     }
 }
 
+/* 0 for black, and otherwise a number from 1 to 15. */
+static char font_colour(const char **attributes)
+{
+    const char *rgb = attribute(attributes, "rgb"), *theme = attribute(attributes, "theme");
+    const char *indexed = attribute(attributes, "indexed");
+    if (str_equal(theme, "1") || str_equal(indexed, "8") || str_equal(indexed, "64") ||
+        (strlen(rgb) == 8 && str_equal(rgb + 2, "000000")) ||
+        is_true(attribute(attributes, "auto"))) {
+        return 0;
+    }
+    return (char)(1 + hash_part(hash_part(hash_part(HASH_BEGIN, rgb), theme), indexed) % 15);
+}
+
 /* Conditional formats and named styles have elements of the same names. */
 static void begin_in_styles(struct xlsx *x, const char *name, const char **attributes)
 {
@@ -248,6 +264,9 @@ static void begin_in_styles(struct xlsx *x, const char *name, const char **attri
         x->struck_rules.data[x->struck_rules.len - 1] = 1;
     } else if (x->is_in_fonts && str_equal(name, "font")) {
         buf_putc(&x->struck_fonts, 0);
+        buf_putc(&x->font_colours, 0);
+    } else if (x->is_in_fonts && x->font_colours.len > 0 && str_equal(name, "color")) {
+        x->font_colours.data[x->font_colours.len - 1] = font_colour(attributes);
     } else if (x->is_in_fonts && x->struck_fonts.len > 0 && is_strike(name, attributes)) {
         x->struck_fonts.data[x->struck_fonts.len - 1] = 1;
     } else if (x->is_in_formats && has_id && str_equal(name, "numFmt")) {
@@ -257,6 +276,11 @@ static void begin_in_styles(struct xlsx *x, const char *name, const char **attri
         bool has_font =
             str_to_int(attribute(attributes, "fontId"), 0, (int64_t)x->struck_fonts.len - 1, &id);
         buf_putc(&x->struck_styles, (char)(has_font && x->struck_fonts.data[id] != 0));
+        int64_t colour = has_font ? (uint8_t)x->font_colours.data[id] : 0;
+        /* The first two fills are reserved, and mean that there is none. */
+        colour +=
+            str_to_int(attribute(attributes, "fillId"), 2, INT32_MAX, &id) ? 16 * (1 + id % 15) : 0;
+        buf_putc(&x->style_colours, (char)colour);
     }
 }
 
@@ -333,6 +357,8 @@ static void begin_in_sheet(struct xlsx *x, const char *name, const char **attrib
         x->is_hidden_row = is_true(attribute(attributes, "hidden"));
     } else if (str_equal(name, "col") && is_true(attribute(attributes, "hidden"))) {
         hide_columns(x->sheet, attributes);
+    } else if (str_equal(name, "drawing")) {
+        x->sheet->has_drawing = true;
     } else if (str_equal(name, "f")) {
         x->is_formula = true;
     } else if (str_equal(name, "c")) {
@@ -344,6 +370,7 @@ static void begin_in_sheet(struct xlsx *x, const char *name, const char **attrib
             str_to_int(attribute(attributes, "s"), 0, (int64_t)x->styles.len - 1, &number);
         x->shown = has_style ? (enum shown)x->styles.data[number] : SHOWN_PLAIN;
         x->is_struck_style = has_style && x->struck_styles.data[number] != 0;
+        x->colour = has_style ? (uint8_t)x->style_colours.data[number] : 0;
         x->runs = 0;
         x->is_formula = false;
         buf_clear(&x->text);
@@ -376,6 +403,7 @@ static void end_in_sheet(struct xlsx *x, const char *name)
                sizeof cell.text);
         runs = (unsigned char)x->string_runs.data[index];
     }
+    bool is_hidden = x->is_hidden_row;
     if (cell.text[0] != '\0') {
         x->sheet->hidden_rows += x->is_hidden_row;
         x->is_hidden_row = false;
@@ -384,6 +412,8 @@ static void end_in_sheet(struct xlsx *x, const char *name)
     }
     unsigned struck = RUN_STRUCK | (x->is_struck_style ? RUN_AS_CELL : 0);
     cell = shown_cell(cell, x->shown, x->gather->arena);
+    cell.is_hidden = is_hidden;
+    cell.colour = x->colour;
     cell.has_struck = cell.text[0] != '\0' && (runs & struck) != 0;
     cell.is_struck = cell.has_struck && (runs & ~struck) == 0;
     x->sheet->struck += cell.has_struck;
@@ -420,9 +450,14 @@ static void begin_in_comments(struct xlsx *x, const char *name, const char **att
 {
     struct sheet *sheet = x->sheet;
     size_t row = 0, column = 0;
-    if (str_equal(name, "comment") && take_place(attribute(attributes, "ref"), &row, &column) &&
-        row < sheet->rows && column < sheet->columns) {
+    if (!str_equal(name, "comment")) {
+        return;
+    }
+    if (take_place(attribute(attributes, "ref"), &row, &column) && row < sheet->rows &&
+        column < sheet->columns) {
         sheet->cells[row * sheet->columns + column].has_comment = true;
+    } else {
+        sheet->strays++;
     }
 }
 
@@ -507,6 +542,8 @@ void xlsx_read(struct gather *gather, const void *bytes, size_t len, struct work
     buf_fini(&x.strings);
     buf_fini(&x.string_runs);
     buf_fini(&x.styles);
+    buf_fini(&x.font_colours);
+    buf_fini(&x.style_colours);
     buf_fini(&x.struck_fonts);
     buf_fini(&x.struck_styles);
     buf_fini(&x.struck_rules);

@@ -6,7 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/str.h"
+#include "features/residents/account.h"
+#include "features/residents/grammar.h"
 #include "features/residents/people.h"
 #include "features/residents/sheet.h"
 
@@ -186,7 +189,14 @@ static const struct estate *estate_in(struct import *import, const char *word, c
     return found;
 }
 
-/* The same, but *is_alone tells whether the word names no other estate. */
+size_t address_estate_begins(struct import *import, const char *word)
+{
+    const char *first = NULL, *rest = NULL;
+    return estate_in(import, word, &first, &rest) != NULL && first == word ? (size_t)(rest - word)
+                                                                           : 0;
+}
+
+/* The same as estate_in, but *is_alone tells whether the word names no other estate. */
 static const struct estate *only_estate_in(struct import *import, const char *word,
                                            const char **rest, bool *is_alone)
 {
@@ -398,6 +408,24 @@ static void tell_expected(const struct door *door, int column)
                          text_number(import->arena, of->buildings[of->buildings_len - 1].last)));
 }
 
+/* Whether the words before the estate only say where the estate is. */
+static bool is_plain_before(struct import *import, const char *word, const char *estate)
+{
+    struct cell_text before;
+    (void)snprintf(before.word, sizeof before.word, "%.*s", (int)(estate - word), word);
+    uint64_t key = hash_part(HASH_BEGIN, before.word);
+    if (estate == word || (import->account != NULL && account_recalls(import, key))) {
+        return true;
+    }
+    bool is_plain = sheet_find(before.word, MSG_ADDRESS_BUILDING) == NULL &&
+                    sheet_ends(before.word, MSG_CELL_PLACE_ENDS) > 0 &&
+                    grammar_is_place(import, before.word);
+    if (is_plain && import->account != NULL) {
+        account_remember(import, key);
+    }
+    return is_plain;
+}
+
 /* Adds one cell to the door. A single number is the part that the column's heading names. */
 static bool take_cell(struct door *door, int column)
 {
@@ -434,7 +462,7 @@ static bool take_cell(struct door *door, int column)
         str_copy(known, PART_SIZE, token->text);
         door->columns[token->part] = column;
     }
-    if (tokens.has_more) {
+    if (tokens.has_more || !is_plain_before(door->row->import, word.word, first)) {
         row_remark(door->row, column, MSG_CELL_ADDRESS_WORDS);
     }
     return true;
@@ -475,9 +503,7 @@ static void check_door(const struct door *door, const struct building *building,
         row_remark(door->row, door->columns[ROOM], MSG_CELL_ODD_DOOR);
     } else if (door->parts[FLOOR][0] != '\0' && door->parts[ROOM][0] == '\0') {
         row_remark(door->row, door->columns[FLOOR], MSG_CELL_ADDRESS_WORDS);
-    } else if (run.units > 0 && address->unit[0] == '\0' && address->room[0] != '\0' &&
-               !door->row->import->has_told_no_unit) {
-        door->row->import->has_told_no_unit = true;
+    } else if (run.units > 0 && address->unit[0] == '\0' && address->room[0] != '\0') {
         row_remark(door->row, door->columns[ROOM], MSG_CELL_NO_UNIT);
     }
 }

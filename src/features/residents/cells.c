@@ -7,11 +7,12 @@
 #include "base/utf8.h"
 #include "core/parse/sign.h"
 #include "core/parse/value.h"
-#include "features/residents/sheet.h"
+#include "features/residents/account.h"
+#include "features/residents/grammar.h"
 
 #define DIGITS "0123456789"
 enum { PHONE_CELL_MOST = 120 /* bytes */ };
-enum { NAME_MOST = 30, QUOTED_MOST = 24, OLDEST_YEARS = 120, SURELY_ROUNDED = 5 /* zeros */ };
+enum { NAME_MOST = 30, QUOTED_MOST = 60, OLDEST_YEARS = 120, SURELY_ROUNDED = 5 /* zeros */ };
 
 static const char *write_word(const char *text, size_t len, char *word)
 {
@@ -148,20 +149,25 @@ const char *row_place(const struct sheet_row *row, int column)
 
 static void tell(const struct sheet_row *row, int column, const char *text)
 {
+    account_mark(row->import, row->row, row->at[column], MARK_NAMED);
     import_tell(row->import, IMPORT_MISTAKE, row_place(row, column), text);
 }
 
-static const char *quote(const struct sheet_row *row, int column)
+const char *sheet_quote(const char *text, struct arena *arena)
 {
     enum { IDENTITY_DIGITS = 15 };
-    const char *text = cell_of(row, column).text;
     size_t len = 0, bytes = 0;
     for (int i = 0;
          i < QUOTED_MOST && text[len] != '\0' && strspn(text + len, DIGITS) < IDENTITY_DIGITS;
          i++, len += bytes) {
         utf8_next(text + len, strlen(text + len), &bytes);
     }
-    return arena_printf(row->import->arena, "%.*s%s", (int)len, text, text[len] != '\0' ? "…" : "");
+    return arena_printf(arena, "%.*s%s", (int)len, text, text[len] != '\0' ? "…" : "");
+}
+
+static const char *quote(const struct sheet_row *row, int column)
+{
+    return sheet_quote(cell_of(row, column).text, row->import->arena);
 }
 
 void row_mistake(const struct sheet_row *row, int column, const char *expected)
@@ -174,6 +180,10 @@ void row_mistake(const struct sheet_row *row, int column, const char *expected)
 
 void row_remark(const struct sheet_row *row, int column, enum msg remark)
 {
+    if (row->import->account != NULL && row->at[column] >= 0) {
+        account_remark(row->import, row->row, row->at[column], remark);
+        return;
+    }
     import_tell(row->import, IMPORT_REMARK, row_place(row, column),
                 IF(row->import, remark, quote(row, column)));
 }
@@ -227,16 +237,18 @@ static size_t phone_length(const char *text)
 }
 
 /* The first number of a cell, without the words around it; `doubt` is set if there was more. */
-static const char *first_phone(const char *word, struct arena *arena, enum msg *doubt)
+static const char *first_phone(struct import *import, const char *word, enum msg *doubt)
 {
+    struct arena *arena = import->arena;
     const char *from = word + strcspn(word, DIGITS "+");
     const char *rest = from + phone_length(from);
     const char *others = arena_printf(arena, "%.*s%s", (int)(from - word), word, rest);
-    others += strspn(others, " ()");
-    if (sheet_longest_number(rest) >= 7) {
-        *doubt = MSG_CELL_FIRST_PHONE;
-    } else if (others[0] != '\0' && sheet_begins(others, MSG_ROLE_RESIDENT) == 0) {
+    bool has_second = sheet_longest_number(rest) >= 7;
+    if (!WORD_IS_MADE_OF(import, sheet_word(arena, others), has_second ? GRAMMAR_NUMBERS : 0,
+                         MSG_ROLE_RESIDENT, MSG_CELL_PLAIN_PHONE)) {
         *doubt = MSG_CELL_PHONE_WORDS;
+    } else if (has_second) {
+        *doubt = MSG_CELL_FIRST_PHONE;
     }
     return arena_strndup(arena, from, (size_t)(rest - from));
 }
@@ -254,10 +266,13 @@ const char *row_phone(const struct sheet_row *row, int column)
     word = word[0] != '\0' ? typed_word(arena, word) : word;
     if (word[0] == '\0' ||
         (sheet_longest_number(word) == 0 && sheet_find(word, MSG_CELL_NO_PHONE) != NULL)) {
+        if (!WORD_IS_MADE_OF(row->import, word, 0, MSG_CELL_NO_PHONE, MSG_CELL_PLAIN_PHONE)) {
+            row_remark(row, column, MSG_CELL_UNKNOWN);
+        }
         return "";
     }
     if (word[strspn(word, DIGITS)] != '\0') {
-        word = spreadsheet_digits(first_phone(word, arena, &doubt), arena, &zeros);
+        word = spreadsheet_digits(first_phone(row->import, word, &doubt), arena, &zeros);
     }
     bool is_number = cell_of(row, column).is_number;
     if (is_number ? strlen(word) > SURELY_ROUNDED &&
@@ -380,6 +395,9 @@ void row_identity(const struct sheet_row *row, int column, const char **born, co
     size_t len = strlen(word), digits = strspn(word, DIGITS);
     const char *date = NULL;
     *born = *sex = "";
+    if (word[strspn(word, DIGITS "*x")] == '\0') {
+        account_mark(import, row->row, row->at[column], MARK_UNDERSTOOD);
+    }
     if (len == 0 || strchr(word, '*') != NULL) {
         return;
     }

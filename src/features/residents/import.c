@@ -250,6 +250,9 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
                     arena_printf(import->arena, "%s %s", sheet->name, sheet->struck_by_rule),
                     IT(import, MSG_IMPORT_STRUCK_BY_RULE));
     }
+    if (sheet->has_drawing) {
+        import_tell(import, IMPORT_REMARK, sheet->name, IT(import, MSG_CELL_DRAWING));
+    }
     tell_count(import, sheet, MSG_IMPORT_UNSAVED, sheet->unsaved);
     tell_count(import, sheet, MSG_IMPORT_STRAYS, sheet->strays);
     if (rows[kind].kind->take != NULL) {

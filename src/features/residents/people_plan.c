@@ -24,6 +24,7 @@ struct one {
     const char *household;       /* NULL: not known yet */
     const struct sheet_row *row; /* of the file: the last that has them */
     int name_column;
+    const char *doubt;
     const struct person *person; /* of the register */
     uint64_t name_hash;
     bool is_unsure;    /* several could be meant */
@@ -220,6 +221,24 @@ static void tell_differences(const struct one *first, const struct one *later)
     }
 }
 
+/* Only the latest row with that name and birth, or name and phone, is compared. */
+static void tell_two_doors(struct planner *p, struct one *one)
+{
+    const char *marks[] = {one->details.born, one->details.phone};
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
+        const struct lookup_link *link =
+            lookup_next(&p->in_file, hash_part(one->name_hash, marks[i]), NULL);
+        const struct one *other = link != NULL ? link->item : NULL;
+        if (other != NULL && has_moved(one, other)) {
+            const char *place = row_place(other->row, other->name_column);
+            import_tell(p->import, IMPORT_REMARK, row_place(one->row, one->name_column),
+                        IF(p->import, MSG_CELL_TWO_DOORS, one->details.name, place));
+            one->doubt = IF(p->import, MSG_CELL_DOUBT, place);
+            return;
+        }
+    }
+}
+
 /* A person who is listed on several sheets becomes one resident. */
 static void add_to_file(struct planner *p, struct one one)
 {
@@ -241,13 +260,15 @@ static void add_to_file(struct planner *p, struct one one)
     if (same != NULL) {
         tell_differences(same, &one);
         add_details(import, &same->details, &one.details);
+        same->doubt = one.doubt != NULL ? one.doubt : same->doubt;
         same->row = one.row;
         same->name_column = one.name_column;
     } else if (one.is_unsure) {
         tell_unsure(&one);
     } else {
+        tell_two_doors(p, &one);
         p->file[p->n] = one;
-        lookup_add(&p->in_file, namesake_key(&one), &p->file[p->n++]);
+        add_identity(&p->in_file, &p->file[p->n++]);
     }
 }
 
@@ -257,9 +278,10 @@ static void merge_listed(struct planner *p, const struct listed_person *listed, 
     for (size_t k = 0; k < 2 * n && !import_gives_up(p->import); k++) {
         const struct listed_person *next = &listed[k < n ? k : k - n];
         if ((next->details.room[0] == '\0') == (k >= n)) {
-            add_to_file(p, (struct one){next->estate, next->building, next->details,
-                                        .row = next->row, .name_column = next->name_column,
-                                        .name_hash = hash_part(HASH_BEGIN, next->details.name)});
+            add_to_file(p,
+                        (struct one){next->estate, next->building, next->details, .row = next->row,
+                                     .name_column = next->name_column, .doubt = next->doubt,
+                                     .name_hash = hash_part(HASH_BEGIN, next->details.name)});
         }
     }
 }
@@ -503,8 +525,9 @@ static void plan_one(struct planner *p, struct one *one)
     }
     enum import_news news = was != NULL ? IMPORT_CHANGED : IMPORT_NEW;
     one->household = one->household != NULL ? one->household : find_household(p, one);
+    const char *doubt = doubt_of(p, one);
     import_tell(import, news, one->details.name, changes);
-    import->plan.lines[news].last->doubt = doubt_of(p, one);
+    import->plan.lines[news].last->doubt = doubt != NULL ? doubt : one->doubt;
     import_step(import, OP_RESIDENT, resident_body(one->estate, one->building, one->household, was),
                 person_details_json(&one->details));
     import->plan.last_step->details = &one->details;
@@ -515,7 +538,7 @@ void people_plan(struct import *import, const struct listed_person *listed, size
 {
     struct store *store = import->request->store;
     struct planner p = {.import = import, .file = arena_array(import->arena, n, sizeof *p.file)};
-    p.in_file = lookup_make(&p.arena, n);
+    p.in_file = lookup_make(&p.arena, 3 * n);
     p.in_register = lookup_make(&p.arena, 3 * n);
     p.homes = lookup_make(&p.arena, n);
     p.gone = lookup_make(&p.arena, n);

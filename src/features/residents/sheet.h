@@ -23,8 +23,8 @@ struct import {
     struct import_plan plan;
     void *left;                    /* by a kind for the later ones of its mechanism */
     struct people_reading *people; /* what sheet_people.c has read so far */
+    struct account *account;       /* of the sheet of people that is being read, or NULL */
     const char **estate_words;     /* the estates' names as words, which address.c fills in */
-    bool has_told_no_unit;         /* address.c remarks on only the first such door */
 };
 
 struct sheet_row {
@@ -100,6 +100,8 @@ const char *row_place(const struct sheet_row *row, int column);
 void row_mistake(const struct sheet_row *row, int column, const char *expected);
 /* A remark that quotes the cell as the first argument of the message. */
 void row_remark(const struct sheet_row *row, int column, enum msg remark);
+/* The text of a cell as a message quotes it: shortened, and without an ID number. */
+const char *sheet_quote(const char *text, struct arena *arena);
 
 const char *row_name(const struct sheet_row *row, int column);
 const char *row_phone(const struct sheet_row *row, int column);
@@ -140,6 +142,8 @@ struct whereabouts {
 bool whereabouts_read(struct import *import, const char *word, struct whereabouts *out);
 /* A later title replaces what it names, and everything that lies within that. */
 void whereabouts_follow(struct whereabouts *now, const struct whereabouts *later);
+/* The length of the name of one of the station's estates with which the word begins, or 0. */
+size_t address_estate_begins(struct import *import, const char *word);
 /* A building of the station, in a grid of who imports. */
 bool row_address(const struct sheet_row *row, const struct whereabouts *titles,
                  struct address *out);

@@ -1,222 +1,10 @@
 /* Finds out what the columns of a sheet of people hold. A heading names a field (电话) and may name
  * a person (子女电话). If it names none, the column belongs to the person named above it, or else
  * to the person named last before it. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
-#include "features/residents/content.h"
-#include "features/residents/sheet_people.h"
-
-enum { PHONE_DIGITS_LEAST = 7 };
-
-static const enum msg role_words[PARTY_ROLES] = {
-    [PARTY_RESIDENT] = MSG_ROLE_RESIDENT, [PARTY_HEAD] = MSG_ROLE_HEAD,
-    [PARTY_OWNER] = MSG_ROLE_OWNER,       [PARTY_MEMBER] = MSG_ROLE_MEMBER,
-    [PARTY_TENANT] = MSG_ROLE_TENANT,     [PARTY_CONTACT] = MSG_ROLE_CONTACT,
-    [PARTY_OTHER] = MSG_ROLE_OTHER};
-
-static const struct {
-    int field;
-    enum msg words;
-} field_words[] = {{COLUMN_ADDRESS, MSG_COLUMN_ADDRESS},   {COLUMN_ESTATE, MSG_COLUMN_ESTATE},
-                   {COLUMN_BUILDING, MSG_COLUMN_BUILDING}, {COLUMN_UNIT, MSG_COLUMN_UNIT},
-                   {COLUMN_FLOOR, MSG_COLUMN_FLOOR},       {COLUMN_ROOM, MSG_COLUMN_ROOM},
-                   {FIELD_NAME, MSG_COLUMN_NAME},          {FIELD_PHONE, MSG_COLUMN_PHONE},
-                   {FIELD_BORN, MSG_COLUMN_BORN},          {FIELD_SEX, MSG_COLUMN_SEX},
-                   {FIELD_IDENTITY, MSG_COLUMN_IDENTITY},  {FIELD_CLASSES, MSG_COLUMN_CLASSES},
-                   {FIELD_RELATION, MSG_COLUMN_RELATION},  {FIELD_NOTE, MSG_COLUMN_NOTE},
-                   {FIELD_DOOR, MSG_COLUMN_DOOR}};
-
-struct heading {
-    const char *text, *word;
-    size_t row;
-    int field;
-    struct party whose; /* without columns */
-    bool is_grouped;    /* the person is named in the row above */
-    bool is_role_only;  /* 监护人, which is a column of names */
-    bool is_read;
-    const char *class_id;
-};
-
-struct finding {
-    struct import *import;
-    const struct sheet *sheet;
-    struct arena *scratch;
-    bool tells;
-    struct heading headings[SPREADSHEET_COLUMNS_MAX];
-};
-
-/* ---- one heading ---- */
-
-/* The person who is named last in the words counts: 老人子女 is a child of the resident. */
-static bool read_role(const char *word, struct arena *arena, struct party *out)
-{
-    const char *end = NULL;
-    for (const char *at = word; *at != '\0'; at++) {
-        for (enum party_role role = PARTY_RESIDENT; role < PARTY_ROLES; role++) {
-            size_t len = sheet_begins(at, role_words[role]);
-            if (len > 0 && (end == NULL || at + len > end)) {
-                *out = (struct party){.role = role, .word = arena_strndup(arena, at, len)};
-                end = at + len;
-            }
-        }
-    }
-    if (end != NULL) {
-        const char *number = end;
-        out->number = sheet_take_numerals(&number);
-        out->number = out->number > 0 ? out->number : (int)(strtol(end, NULL, 10) % 100);
-    }
-    return end != NULL;
-}
-
-/* Passes a number at the end of the word: 电话2 is a phone. */
-static const char *without_number(const char *word, struct arena *arena)
-{
-    size_t len = strlen(word);
-    while (len > 0 && word[len - 1] >= '0' && word[len - 1] <= '9') {
-        len--;
-    }
-    for (size_t at = 1; at < len; at++) {
-        const char *rest = word + at;
-        len = sheet_take_numerals(&rest) > 0 && *rest == '\0' ? at : len;
-    }
-    return arena_strndup(arena, word, len);
-}
-
-/* A heading without a field: a class to tick, a date of death, or a person alone. */
-static void read_other_heading(struct finding *f, const char *word, struct heading *out)
-{
-    const struct hardship *hardship =
-        people_class_called(f->import, word + sheet_begins(word, MSG_COLUMN_WHETHER));
-    struct party whose;
-    if (hardship != NULL) {
-        out->field = FIELD_TICK;
-        out->class_id = hardship->id;
-    } else if (sheet_is_among(word, MSG_COLUMN_SERVED)) {
-        out->field = FIELD_NAME;
-        out->is_role_only = true;
-    } else if (sheet_begins(word + sheet_begins(word, MSG_COLUMN_WHETHER), MSG_CELL_DEPARTED) > 0) {
-        out->field = FIELD_DEPARTED;
-    } else if (sheet_begins(word, MSG_COLUMN_WHETHER) > 0 &&
-               sheet_is_among(word + sheet_begins(word, MSG_COLUMN_WHETHER), MSG_COLUMN_PRESENT)) {
-        out->field = FIELD_PRESENT;
-    } else if (sheet_begins(word, MSG_COLUMN_WHETHER) == 0 &&
-               read_role(out->word, f->scratch, &whose) && whose.role != PARTY_RESIDENT &&
-               sheet_ends(word, role_words[whose.role]) > 0 &&
-               sheet_ends(word, MSG_ROLE_INSTITUTION) == 0) {
-        out->field = FIELD_NAME;
-        out->whose = whose;
-        out->is_role_only = true;
-    }
-}
-
-static struct heading read_heading(struct finding *f, const char *text)
-{
-    const char *whole = sheet_word(f->scratch, text);
-    whole += *whole == '*';
-    struct heading heading = {.text = text,
-                              .field = FIELD_NONE,
-                              .word = arena_strndup(f->scratch, whole, strcspn(whole, "(*:"))};
-    const char *word = without_number(heading.word, f->scratch);
-    size_t longest = 0;
-    for (size_t i = 0; i < sizeof field_words / sizeof field_words[0]; i++) {
-        size_t len = sheet_ends(word, field_words[i].words);
-        heading.field = len > longest ? field_words[i].field : heading.field;
-        longest = len > longest ? len : longest;
-    }
-    const char *before = arena_strndup(f->scratch, word, strlen(word) - longest);
-    before = sheet_is_among(before, MSG_COLUMN_FILLER) ? "" : before;
-    if (longest == 0) {
-        read_other_heading(f, word, &heading);
-    } else if (heading.field == FIELD_RELATION) {
-        heading.field = before[0] == '\0' ? FIELD_RELATION : FIELD_NONE;
-    } else if (before[0] == '\0' && (heading.field == FIELD_NAME || heading.field == FIELD_PHONE)) {
-        read_role(whole + strlen(heading.word), f->scratch, &heading.whose); /* 电话(子女) */
-    } else if (before[0] != '\0' && !read_role(before, f->scratch, &heading.whose)) {
-        /* 户籍地址 is no address of ours, and an unknown person is no resident. */
-        heading.whose = (struct party){.role = PARTY_OTHER, .word = before};
-        heading.field = heading.field == FIELD_NAME ? FIELD_NAME : FIELD_NONE;
-    }
-    return heading;
-}
-
-/* ---- one or two rows ---- */
-
-static bool has_own_text(struct cell cell)
-{
-    return cell.text[0] != '\0' && !cell.is_merged;
-}
-
-/* Whether the row has headings that group those of the next row. */
-static bool is_upper_row(struct finding *f, size_t row)
-{
-    size_t own = 0, known = 0, below = 0;
-    for (size_t i = 0; i < f->sheet->columns; i++) {
-        struct cell upper = sheet_cell(f->sheet, row, i), lower = sheet_cell(f->sheet, row + 1, i);
-        const char *word = sheet_word(f->scratch, upper.text);
-        struct party unused;
-        if (strchr(word, ':') != NULL ||
-            (word[0] != '\0' && sheet_longest_number(word) == strlen(word)) ||
-            sheet_longest_number(word) >= PHONE_DIGITS_LEAST ||
-            sheet_longest_number(sheet_word(f->scratch, lower.text)) > 1) {
-            return false;
-        }
-        if (has_own_text(upper)) {
-            own++;
-            known += read_heading(f, upper.text).field != FIELD_NONE ||
-                     sheet_is_among(word, MSG_COLUMN_SERIAL) ||
-                     read_role(word, f->scratch, &unused);
-        }
-        if (has_own_text(lower)) {
-            struct heading heading = read_heading(f, lower.text);
-            bool is_plain = heading.field != FIELD_NONE && heading.field != FIELD_DEPARTED &&
-                            !heading.is_role_only && sheet_longest_number(heading.word) == 0 &&
-                            heading.whose.role != PARTY_OTHER;
-            below += is_plain && (heading.field != FIELD_TICK || !has_own_text(upper));
-        }
-    }
-    return own > 1 && known > 0 && below > 0;
-}
-
-/* Under 联系方式, the headings 本人 and 子女 say whose phone a column holds. */
-static bool is_phone_of(struct finding *f, const char *group, const char *word)
-{
-    return (sheet_is_among(word, MSG_ROLE_RESIDENT) || sheet_is_among(word, MSG_ROLE_CONTACT)) &&
-           !sheet_is_among(word, MSG_ROLE_ANY_CONTACT) &&
-           read_heading(f, group).field == FIELD_PHONE;
-}
-
-static void read_two_rows(struct finding *f, size_t row)
-{
-    const char *group = "";
-    for (size_t i = 0; i < f->sheet->columns; i++) {
-        struct cell upper = sheet_cell(f->sheet, row, i), lower = sheet_cell(f->sheet, row + 1, i);
-        struct heading *heading = &f->headings[i];
-        bool is_single = lower.text[0] == '\0' || lower.text == upper.text;
-        /* A CSV has no merged cells, so there a group reaches over the empty cells to its right. */
-        group = is_single ? "" : upper.text[0] != '\0' ? upper.text : group;
-        *heading = read_heading(f, is_single ? upper.text : lower.text);
-        if (is_phone_of(f, group, heading->word)) {
-            *heading = read_heading(f, arena_printf(f->scratch, "%s%s", heading->word, group));
-        } else if (heading->field == FIELD_NONE && !is_single &&
-                   read_heading(f, group).field == FIELD_NONE) {
-            *heading = read_heading(f, arena_printf(f->scratch, "%s%s", group, lower.text));
-            heading->text = lower.text;
-        }
-        heading->row = is_single ? row : row + 1;
-        if (heading->whose.role == PARTY_UNSAID) {
-            heading->is_grouped =
-                read_role(sheet_word(f->scratch, group), f->scratch, &heading->whose);
-        }
-        if (heading->is_grouped) {
-            heading->text = arena_printf(f->scratch, "%s %s", group, lower.text);
-        }
-        if (heading->field < ADDRESS_COLUMNS && sheet_find(group, MSG_COLUMN_REGISTERED) != NULL) {
-            heading->field = FIELD_NONE;
-        }
-    }
-}
+#include "features/residents/sheet_heading.h"
 
 /* ---- whose a column is ---- */
 
@@ -304,14 +92,16 @@ static struct party *party_named(struct people_table *table, struct party *main,
 static void give_column(struct finding *f, struct party *party, int field, size_t column)
 {
     int *at = &party->at[field];
+    /* A column that is not understood may name a person, whose 电话 then follows. */
+    if (party->role < PARTY_CONTACT && f->headings[column].whose.role == PARTY_UNSAID &&
+        field > FIELD_NAME && field < FIELD_CLASSES && column > 0 &&
+        f->headings[column - 1].word[0] != '\0' &&
+        heading_form(f, &f->headings[column - 1]) == FORM_UNKNOWN) {
+        tell_about(f, column, MSG_CELL_WHOSE_COLUMN);
+    }
     if (field == FIELD_PHONE && *at >= 0 && party->at[FIELD_SPARE_PHONE] < 0) {
         bool is_own = f->headings[column].whose.role == PARTY_RESIDENT &&
                       f->headings[*at].whose.role != PARTY_RESIDENT;
-        /* After a column that is not understood, a second 电话 may be somebody else's. */
-        if (party->role < PARTY_CONTACT && f->headings[column].whose.role == PARTY_UNSAID &&
-            f->headings[column - 1].field == FIELD_NONE) {
-            tell_about(f, column, MSG_CELL_WHOSE_COLUMN);
-        }
         party->at[FIELD_SPARE_PHONE] = is_own ? -1 : (int)column;
         *at = is_own ? (int)column : *at;
     } else if (*at < 0 || (field == COLUMN_ADDRESS &&
@@ -347,18 +137,6 @@ static struct party *party_implied(struct finding *f, struct party *main, struct
     return last;
 }
 
-static bool is_unknown(const struct heading *heading)
-{
-    return heading->field == FIELD_NONE && heading->whose.role != PARTY_CONTACT &&
-           !sheet_is_among(heading->word, MSG_COLUMN_SERIAL);
-}
-
-static bool is_registered_address(const struct heading *heading)
-{
-    return sheet_begins(heading->word, MSG_COLUMN_REGISTERED) > 0 &&
-           sheet_ends(heading->word, MSG_COLUMN_REGISTERED_PLACE) > 0;
-}
-
 static void share_columns(struct finding *f, struct people_table *table, struct party *main)
 {
     struct party *last = main, *next = table->parties;
@@ -368,9 +146,9 @@ static void share_columns(struct finding *f, struct people_table *table, struct 
         const struct heading *heading = &f->headings[i];
         last = was_grouped && !heading->is_grouped ? main : last;
         was_grouped = heading->is_grouped;
-        table->columns[i] =
-            (struct table_column){FIELD_NONE, heading->class_id, is_unknown(heading)};
-        if (table->registered < 0 && is_registered_address(heading)) {
+        table->columns[i] = (struct table_column){
+            FIELD_NONE, heading->class_id, f->tells ? heading_form(f, heading) : FORM_UNKNOWN};
+        if (table->registered < 0 && heading_is_registered_address(heading)) {
             table->registered = (int)i;
         }
         if (next < table->parties + table->n && next->at[FIELD_NAME] == (int)i) {
@@ -425,18 +203,21 @@ static bool is_field_read(const struct people_table *table, const struct party *
     return field >= FIELD_NAME && (party->role == PARTY_MEMBER || party->role == PARTY_TENANT);
 }
 
-static void tell_table(struct finding *f, const struct people_table *table)
+static void tell_table(struct finding *f, struct people_table *table)
 {
     size_t contacts = 0;
     for (const struct party *party = table->parties; party < table->parties + table->n; party++) {
-        int name = party->at[FIELD_NAME];
+        int name = party->at[FIELD_NAME], first = name >= 0 ? name : party->at[FIELD_PHONE];
         for (int field = 0; field < FIELDS; field++) {
             if (party->at[field] >= 0 && is_field_read(table, party, field)) {
                 f->headings[party->at[field]].is_read = true;
+                if (party->role != PARTY_CONTACT && field != FIELD_RELATION) {
+                    table->columns[party->at[field]].form = FORM_READ;
+                }
             }
         }
-        if (party->role == PARTY_CONTACT && contacts++ > 0 && name >= 0) {
-            tell_about(f, (size_t)name, MSG_CELL_ONE_CONTACT);
+        if (party->role == PARTY_CONTACT && contacts++ > 0 && first >= 0) {
+            tell_about(f, (size_t)first, MSG_CELL_ONE_CONTACT);
         }
         if (party != table->main && party->role == table->main->role &&
             party->role <= PARTY_RESIDENT) {
@@ -451,10 +232,14 @@ static void tell_table(struct finding *f, const struct people_table *table)
     size_t n = 0;
     for (size_t i = table->left; i < table->right; i++) {
         const struct heading *heading = &f->headings[i];
+        if (heading->is_unclear && heading->is_read) {
+            tell_about(f, i, MSG_CELL_UNKNOWN_HEADING);
+        }
         if (!heading->is_read && heading->text[0] != '\0' &&
             table->columns[i].field != FIELD_TICK &&
-            !sheet_is_among(heading->word, MSG_COLUMN_SERIAL)) {
-            words[n++] = arena_strdup(f->import->arena, heading->text);
+            !sheet_is_among(sheet_word(f->scratch, heading->text), MSG_COLUMN_SERIAL)) {
+            words[n++] = arena_printf(f->import->arena, "%s (%s)", heading->text,
+                                      sheet_cell_name(heading->row, i, f->scratch));
         }
     }
     if (n > 0) {
@@ -483,17 +268,18 @@ bool people_header_read(struct import *import, const struct sheet *sheet, size_t
     struct arena scratch = {0};
     struct finding f = {.import = import, .sheet = sheet, .scratch = &scratch};
     struct people_table trial;
-    bool has_two_rows = is_upper_row(&f, row);
+    bool has_two_rows = headings_have_two_rows(&f, row);
     size_t left = 0, right = sheet->columns, n = 0;
     for (size_t i = 0; i < sheet->columns && !has_two_rows; i++) {
         struct cell cell = sheet_cell(sheet, row, i);
-        f.headings[i] = read_heading(
+        f.headings[i] = heading_read(
             &f, i > 0 && cell.text == sheet_cell(sheet, row, i - 1).text ? "" : cell.text);
         f.headings[i].row = row;
     }
     if (has_two_rows) {
-        read_two_rows(&f, row);
+        headings_read_two_rows(&f, row);
     }
+    headings_read_short(&f);
     while (left < right && f.headings[left].word[0] == '\0') {
         left++;
     }

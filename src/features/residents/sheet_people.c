@@ -7,7 +7,9 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "features/residents/account.h"
 #include "features/residents/content.h"
+#include "features/residents/grammar.h"
 
 enum { HEADER_WITHIN = 20 /* rows */, NAME_USUAL_MOST = 4 /* characters */ };
 
@@ -117,6 +119,7 @@ static bool read_title_row(struct walk *walk, size_t row)
         const char *next = sheet_cell(walk->sheet, row, (size_t)i + 1).text;
         if (cell.text[0] != '\0' && !cell.is_merged) {
             struct sheet_row view = row_at(walk, row, &i);
+            account_mark(walk->import, row, i, MARK_TITLE);
             walk->import->people->titles++;
             bool is_counted = next != cell.text && next[0] >= '0' && next[0] <= '9' &&
                               sheet_longest_number(next) < 4;
@@ -179,7 +182,7 @@ static void apply_titles(struct walk *walk)
 
 /* ---- what a line is ---- */
 
-enum line { LINE_IGNORED, LINE_TITLE, LINE_EXAMPLE, LINE_ENTRY };
+enum line { LINE_IGNORED, LINE_TOTAL, LINE_TITLE, LINE_EXAMPLE, LINE_ENTRY };
 
 static bool has_number(const char *word)
 {
@@ -205,10 +208,14 @@ static bool has_door_number(const struct sheet_row *row)
     return false;
 }
 
-static bool is_total(const char *text)
+/* 合计 begins a line of totals, and so do 3栋小计 and 本页合计. */
+static bool is_total(struct import *import, const char *text)
 {
     struct cell_text to;
-    sheet_word_in(&to, text);
+    if (sheet_find(sheet_word_in(&to, text), MSG_COLUMN_SUM) != NULL &&
+        grammar_is_title(import, to.word)) {
+        return true;
+    }
     to.word[strcspn(to.word, "(:0123456789")] = '\0';
     return sheet_is_among(to.word, MSG_COLUMN_TOTAL);
 }
@@ -275,8 +282,8 @@ static enum line line_of(struct walk *walk, const struct sheet_row *row,
     }
     const char *text = sheet_cell(row->sheet, row->row, (size_t)*first).text,
                *name = row_cell(row, FIELD_NAME);
-    if (is_total(text) || is_total(name)) {
-        return LINE_IGNORED;
+    if (is_total(walk->import, text) || is_total(walk->import, name)) {
+        return LINE_TOTAL;
     }
     if (sheet_is_among(sheet_word_in(&word, text), MSG_CELL_EXAMPLE)) {
         return LINE_EXAMPLE;
@@ -408,6 +415,14 @@ static size_t take_header(struct walk *walk, size_t row)
         walk->above = 0;
         memset(walk->abreast, 0, sizeof walk->abreast);
     }
+    /* people_header_read has named the headings that it does not understand. */
+    for (size_t i = row * walk->sheet->columns; i < (header.row + 1) * walk->sheet->columns; i++) {
+        size_t column = i % walk->sheet->columns;
+        if (column >= walk->header.tables[0]->left &&
+            column < walk->header.tables[walk->header.n - 1]->right) {
+            account_mark(walk->import, i / walk->sheet->columns, (int)column, MARK_NAMED);
+        }
+    }
     for (size_t title = walk->first_title; title < row; title++) {
         read_titles_abreast(walk, title);
     }
@@ -429,6 +444,12 @@ static bool read_line(struct walk *walk, size_t line)
         if (kind == LINE_EXAMPLE || (kind == LINE_TITLE && !read_title_row(walk, line))) {
             row_remark(&lone, 0, MSG_CELL_LINE_SKIPPED);
         }
+        for (int column = 0; kind == LINE_TOTAL && column < (int)table->right; column++) {
+            account_mark(walk->import, line, column, MARK_TITLE);
+        }
+        if (kind == LINE_EXAMPLE) {
+            people_row_settle(&row, table, true);
+        }
         if (kind == LINE_TITLE) {
             walk->above = 0;
             read_titles_abreast(walk, line);
@@ -446,6 +467,8 @@ static bool read_line(struct walk *walk, size_t line)
             resolve_registered(&row, table);
             fill_address(walk, &row, table);
             people_row_read(&row, table, &titles);
+        } else {
+            people_row_settle(&row, table, true);
         }
     }
     walk->above = is_entry ? line : walk->above;
@@ -456,11 +479,25 @@ static bool read_line(struct walk *walk, size_t line)
 /* Headers, titles and remarks take memory too, so they have limits like the people. */
 static bool is_too_large(const struct import *import)
 {
-    enum { HEADERS_MOST = 2000, TITLES_MOST = 20000, REMARKS_MOST = 150000 };
+    enum { HEADERS_MOST = 2000, TITLES_MOST = 20000 };
     const struct people_reading *people = import->people;
     return people->rows > IMPORT_PEOPLE_MAX || people->n > IMPORT_PEOPLE_MAX ||
            people->headers > HEADERS_MOST || people->titles > TITLES_MOST ||
-           import->plan.lines[IMPORT_REMARK].n > REMARKS_MOST;
+           import->plan.lines[IMPORT_REMARK].n > IMPORT_REMARKS_MOST;
+}
+
+/* Tells what is left over, and gives the people from `first` on the doubts about their rows. */
+static void close_sheet(struct import *import, const struct sheet *sheet, size_t first,
+                        bool is_read)
+{
+    struct people_reading *people = import->people;
+    if (is_read && !people->has_given_up && !is_too_large(import)) {
+        people_rest_tell(import, sheet);
+    }
+    const char **doubts = account_close(import, people->n - first);
+    for (size_t i = first; i < people->n; i++) {
+        people->all[i].doubt = doubts[people->all[i].row->row];
+    }
 }
 
 static bool take(struct import *import, const struct sheet *sheet)
@@ -476,8 +513,11 @@ static bool take(struct import *import, const struct sheet *sheet)
     }
     if (import->people == NULL) {
         import->people = arena_alloc(import->arena, sizeof *import->people);
+        import->people->left_out = lookup_make(import->arena, IMPORT_ROWS_MAX);
     }
     struct people_reading *people = import->people;
+    size_t first = people->n;
+    account_open(import, sheet);
     read_title(&walk, sheet->name, sheet->name, false);
     walk.of_name.is_skipped = walk.pending.skipped_at != NULL;
     walk.of_name.class_id = walk.pending.hardship != NULL && !walk.pending.is_class_unclear
@@ -494,6 +534,7 @@ static bool take(struct import *import, const struct sheet *sheet)
             people->has_given_up = import_gives_up(import);
         }
     }
+    close_sheet(import, sheet, first, has_entries);
     return has_entries || row < sheet->rows;
 }
 
@@ -503,6 +544,7 @@ static void finish(struct import *import)
     if (is_too_large(import)) {
         import_tell(import, IMPORT_MISTAKE, "", IT(import, MSG_IMPORT_TOO_LARGE));
     } else if (!people->has_given_up) {
+        people_left_out_tell(import);
         people_plan(import, people->all, people->n);
     }
 }

@@ -3,6 +3,7 @@
 #ifndef FEATURES_RESIDENTS_SHEET_PEOPLE_H
 #define FEATURES_RESIDENTS_SHEET_PEOPLE_H
 
+#include "features/residents/lookup.h"
 #include "features/residents/people_plan.h"
 
 /* These follow the columns of the address, which all people of a row share. */
@@ -45,6 +46,17 @@ struct party {
     int at[FIELDS];   /* the sheet's column for each field, or -1 */
 };
 
+/* What the cells of a column may hold without a remark, although they are not imported. */
+enum column_form {
+    FORM_UNKNOWN, /* nothing, because the heading is not understood */
+    FORM_READ,    /* only what a reader has taken */
+    FORM_NOTE,
+    FORM_FACT, /* an age, an amount, 汉族 */
+    FORM_KIN,
+    FORM_NAME,
+    FORM_PLACE,
+};
+
 enum { TABLE_PARTIES_MAX = 24, TABLES_ABREAST_MAX = 4 };
 
 struct people_table {
@@ -56,7 +68,7 @@ struct people_table {
     struct table_column {
         enum people_field field;
         const char *class_id; /* of FIELD_TICK */
-        bool is_unknown;      /* nothing is known of it but that it is not about a relative */
+        enum column_form form;
     } columns[SPREADSHEET_COLUMNS_MAX];
 };
 
@@ -79,7 +91,9 @@ struct people_reading {
     struct listed_person *all;
     size_t n, room;
     size_t rows, headers, titles;
+    struct lookup left_out; /* by name: a struct sheet_row of somebody who is not imported */
     bool has_given_up;
+    bool has_sought_legend, has_legend; /* whether any text of the file speaks of colours */
 };
 
 /* ---- sheet_header.c ---- */
@@ -88,7 +102,21 @@ struct people_reading {
 bool people_header_read(struct import *import, const struct sheet *sheet, size_t row, bool tells,
                         struct people_header *out);
 
-/* ---- sheet_person.c ---- */
+/* ---- sheet_rest.c ---- */
+
+/* Records a cell of the row as understood if it has this form. `column` is the sheet's. */
+void people_cell_settle(const struct sheet_row *row, int column, enum column_form form);
+/* Does so for each column. If the clerk was told that the row is left out, its cells need no more.
+ */
+void people_row_settle(const struct sheet_row *row, const struct people_table *table,
+                       bool is_left_out);
+/* Names all that is not accounted for: texts, comments, hidden rows, colours and the sheet's name.
+ */
+void people_rest_tell(struct import *import, const struct sheet *sheet);
+/* After the last sheet, names the people whom another row lists as dead or moved away. */
+void people_left_out_tell(struct import *import);
+
+/* ---- sheet_classes.c ---- */
 
 /* The station's class of need that is called by this word, or NULL. */
 const struct hardship *people_class_called(const struct import *import, const char *word);
@@ -97,6 +125,11 @@ const char *people_class_within(const struct import *import, const struct hardsh
                                 const char *word, bool *is_full_name);
 /* The class whose short English name is a whole word of the text, or NULL. */
 const struct hardship *people_class_among_words(const struct import *import, const char *text);
+/* Whether the text names a class anywhere. */
+bool people_class_is_mentioned(const struct import *import, const char *text);
+
+/* ---- sheet_person.c ---- */
+
 /* Adds the residents of a row to import->people. */
 void people_row_read(const struct sheet_row *row, const struct people_table *table,
                      const struct people_titles *titles);

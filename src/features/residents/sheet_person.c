@@ -1,13 +1,14 @@
 /* Reads the residents of one row. A row can list a whole household, and it can list people who do
  * not live there: an owner who lets the flat, or someone who has died. */
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "features/residents/account.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
+#include "features/residents/grammar.h"
 #include "features/residents/sheet_people.h"
 
 /* The row as it looks for one of its people, or for one of its columns. */
@@ -23,93 +24,13 @@ static struct cell cell_at(const struct sheet_row *row, int column)
     return sheet_cell(row->sheet, row->row, (size_t)column);
 }
 
+/* A reader calls this once it has accounted for every character of a cell. */
+static void understand(const struct sheet_row *row, int field)
+{
+    account_mark(row->import, row->row, row->at[field], MARK_UNDERSTOOD);
+}
+
 /* ---- classes ---- */
-
-const struct hardship *people_class_called(const struct import *import, const char *word)
-{
-    struct cell_text name;
-    for (size_t i = 0; word[0] != '\0' && i < catalogue_len(import->catalogue, CONTENT_HARDSHIP);
-         i++) {
-        const struct hardship *one = &catalogue_hardships(import->catalogue)[i];
-        for (int lang = 0;
-             lang < LANG_COUNT && catalogue_is_for(one->station, import->request->station);
-             lang++) {
-            if (str_equal(word, sheet_word_in(&name, text_in(one->name, (enum lang)lang))) ||
-                classes_have(text_in(one->found_by, (enum lang)lang), word)) {
-                return one;
-            }
-        }
-    }
-    return NULL;
-}
-
-/* The short English names are not searched for, because "old" also occurs in "household". */
-const char *people_class_within(const struct import *import, const struct hardship *hardship,
-                                const char *word, bool *is_full_name)
-{
-    struct cell_text name;
-    const char *rest = NULL;
-    size_t longest = 0;
-    if (word[0] == '\0' || !catalogue_is_for(hardship->station, import->request->station)) {
-        return NULL;
-    }
-    for (int lang = 0; lang < LANG_COUNT; lang++) {
-        const char *at =
-            strstr(word, sheet_word_in(&name, text_in(hardship->name, (enum lang)lang)));
-        if (at != NULL && name.word[0] != '\0') {
-            *is_full_name = true;
-            return at + strlen(name.word);
-        }
-    }
-    *is_full_name = false;
-    for (const char *next = text_in(hardship->found_by, LANG_ZH);
-         next != NULL && *(next += strspn(next, " ")) != '\0';) {
-        size_t len = strcspn(next, " ");
-        (void)snprintf(name.word, sizeof name.word, "%.*s", (int)len, next);
-        const char *at = strstr(word, name.word);
-        if (at != NULL && len > longest) {
-            rest = at + strlen(name.word);
-            longest = len;
-        }
-        next += len;
-    }
-    return rest;
-}
-
-const struct hardship *people_class_among_words(const struct import *import, const char *text)
-{
-    enum { WORD_SIZE = 40 };
-    while (*text != '\0') {
-        char word[WORD_SIZE];
-        size_t len = 0;
-        for (; (unsigned char)*text < 0x80 && isalpha((unsigned char)*text); text++) {
-            word[len] = (char)tolower((unsigned char)*text);
-            len += len + 1 < sizeof word;
-        }
-        word[len] = '\0';
-        const struct hardship *hardship = people_class_called(import, word);
-        if (hardship != NULL) {
-            return hardship;
-        }
-        text += len == 0;
-    }
-    return NULL;
-}
-
-static bool mentions_class(const struct import *import, const char *text)
-{
-    struct cell_text to;
-    const char *word = sheet_word_in(&to, text);
-    bool unused = false;
-    for (size_t i = 0; i < catalogue_len(import->catalogue, CONTENT_HARDSHIP); i++) {
-        if (people_class_within(import, &catalogue_hardships(import->catalogue)[i], word,
-                                &unused) != NULL) {
-            return true;
-        }
-    }
-    return people_class_called(import, word) != NULL ||
-           people_class_among_words(import, text) != NULL;
-}
 
 static const char *classes_expected(struct import *import)
 {
@@ -146,6 +67,7 @@ static const char *take_classes(const struct sheet_row *row)
         }
         at += strlen(word);
     }
+    understand(row, FIELD_CLASSES);
     return classes;
 }
 
@@ -162,15 +84,19 @@ static const char *add_ticks(const struct sheet_row *row, const struct people_ta
     for (int i = (int)table->left; i < (int)table->right; i++) {
         struct sheet_row view = row_with(row, &i);
         struct cell_text text;
-        if (table->columns[i].field != FIELD_TICK || says_no(&view)) {
+        if (table->columns[i].field != FIELD_TICK) {
+            continue;
+        }
+        understand(&view, 0);
+        if (says_no(&view)) {
             continue;
         }
         const char *word = sheet_word_in(&text, row_cell(&view, 0));
         const struct hardship *named = people_class_called(row->import, word);
         bool is_grade = sheet_ends(word, MSG_CELL_GRADES) > 0 &&
-                        sheet_find(word, MSG_TITLE_NOT_NOW) == NULL &&
                         sheet_find(word, MSG_TITLE_NOT_ALL) == NULL &&
-                        sheet_find(word, MSG_CELL_RELATIVES) == NULL;
+                        WORD_IS_MADE_OF(row->import, word, GRAMMAR_NUMBERS, MSG_CELL_GRADES,
+                                        MSG_CELL_PLAIN_FACTS);
         if (is_grade || sheet_is_among(word, MSG_CELL_YES) || str_equal(word, "1") ||
             (named != NULL && str_equal(named->id, table->columns[i].class_id))) {
             classes = classes_with(classes, table->columns[i].class_id, true, row->import->arena);
@@ -232,7 +158,11 @@ static const char *take_name(const struct sheet_row *row)
         return "";
     }
     const char *name = row_name(row, FIELD_NAME);
+    if (name[0] != '\0' && !grammar_is_name(word)) {
+        row_remark(row, FIELD_NAME, MSG_CELL_ODD_NAME);
+    }
     if (bracket == NULL || name[0] == '\0') {
+        understand(row, FIELD_NAME);
         return name;
     }
     row_remark(row, FIELD_NAME, MSG_CELL_NAME_WORDS);
@@ -267,6 +197,7 @@ static const char *take_sex(const struct sheet_row *row)
     struct cell_text text;
     const char *word = decode_sex(row, sheet_word_in(&text, row_cell(row, FIELD_SEX)));
     if (sheet_is_among(word, MSG_CELL_FEMALE) || sheet_is_among(word, MSG_CELL_MALE)) {
+        understand(row, FIELD_SEX);
         return sheet_is_among(word, MSG_CELL_MALE) ? "m" : "f";
     }
     if (word[0] != '\0') {
@@ -278,7 +209,16 @@ static const char *take_sex(const struct sheet_row *row)
 static const char *take_phone(const struct sheet_row *row)
 {
     const char *phone = row_phone(row, FIELD_PHONE);
-    return phone[0] != '\0' ? phone : row_phone(row, FIELD_SPARE_PHONE);
+    const char *spare = row_cell(row, FIELD_SPARE_PHONE);
+    understand(row, FIELD_PHONE);
+    if (phone[0] == '\0' || str_equal(spare, phone)) {
+        understand(row, FIELD_SPARE_PHONE);
+        return phone[0] != '\0' ? phone : row_phone(row, FIELD_SPARE_PHONE);
+    }
+    if (spare[0] != '\0' && spare[strspn(spare, "0123456789- ")] == '\0') {
+        row_remark(row, FIELD_SPARE_PHONE, MSG_CELL_SECOND_PHONE);
+    }
+    return phone;
 }
 
 /* An ID number that is merged over a household is that of its first person only. */
@@ -289,6 +229,7 @@ static void take_birth_and_sex(const struct sheet_row *row, struct person_detail
         row_identity(row, FIELD_IDENTITY, &born, &sex);
     }
     out->born = cell_at(row, row->at[FIELD_BORN]).is_merged ? "" : row_birth(row, FIELD_BORN);
+    understand(row, FIELD_BORN);
     out->sex = take_sex(row);
     if (born[0] != '\0' && !str_starts(born, out->born)) {
         row_mistake(row, FIELD_BORN, IT(row->import, MSG_CELL_UNLIKE_IDENTITY));
@@ -317,6 +258,9 @@ static void take_contact(const struct sheet_row *row, const struct people_table 
         } else {
             out->contact = row_name(&view, FIELD_NAME);
             out->contact_phone = take_phone(&view);
+            if (out->contact[0] != '\0' && !grammar_is_contact(row->import, name)) {
+                row_remark(&view, FIELD_NAME, MSG_CELL_ODD_NAME);
+            }
         }
     }
 }
@@ -384,37 +328,18 @@ static enum use read_note(const struct sheet_row *view, const struct people_tabl
     if (has_departed || sheet_find(word, MSG_CELL_AWAY) != NULL ||
         (is_let && table->main->role != PARTY_OWNER)) {
         row_remark(view, 0, MSG_CELL_NOTE_DOUBT);
-    } else if (mentions_class(view->import, row_cell(view, 0))) {
+    } else if (people_class_is_mentioned(view->import, row_cell(view, 0))) {
         row_remark(view, 0, MSG_CELL_NOTE_CLASS);
+    }
+    if (is_let) {
+        understand(view, 0);
     }
     return is_let ? USE_LET : USE_LIVED_IN;
 }
 
-/* A column with an unknown heading, such as 停发原因, can still say that the person has gone. */
-static void tell_unknown(const struct sheet_row *view)
-{
-    struct cell_text text;
-    const char *word = sheet_word_in(&text, cell_at(view, view->at[0]).text);
-    if (sheet_find(word, MSG_CELL_DEPARTED) != NULL || sheet_find(word, MSG_CELL_AWAY) != NULL) {
-        row_remark(view, 0, MSG_CELL_NOTE_DOUBT);
-    }
-}
-
-static void tell_unread_cells(const struct sheet_row *row, const struct people_table *table)
-{
-    for (int i = (int)table->left; i < (int)table->right; i++) {
-        struct sheet_row view = row_with(row, &i);
-        if (cell_at(row, i).has_comment) {
-            row_remark(&view, 0, MSG_CELL_COMMENT);
-        }
-        if (table->columns[i].is_unknown) {
-            tell_unknown(&view);
-        }
-    }
-}
-
 static enum use read_notes(const struct sheet_row *row, const struct people_table *table)
 {
+    struct cell_text word;
     enum use use = USE_LIVED_IN;
     for (int i = (int)table->left; i < (int)table->right && use != USE_NOBODY; i++) {
         struct sheet_row view = row_with(row, &i);
@@ -425,6 +350,10 @@ static enum use read_notes(const struct sheet_row *row, const struct people_tabl
                    says_no(&view)) {
             row_remark(&view, 0, MSG_CELL_NOT_PRESENT);
             use = USE_NOBODY;
+        } else if (table->columns[i].field == FIELD_DEPARTED ||
+                   (table->columns[i].field == FIELD_PRESENT &&
+                    sheet_is_among(sheet_word_in(&word, row_cell(&view, 0)), MSG_CELL_YES))) {
+            understand(&view, 0);
         } else if (table->columns[i].field == FIELD_NOTE ||
                    table->columns[i].field == FIELD_PRESENT) {
             enum use said = read_note(&view, table);
@@ -487,6 +416,19 @@ static const int *joined(const struct sheet_row *row, const struct party *party,
     return at;
 }
 
+/* The details of an owner who lives elsewhere, or of a head who is repeated from the row above. */
+static void settle_unread(const struct sheet_row *row, const struct party *party)
+{
+    for (int field = FIELD_NAME; field < FIELDS; field++) {
+        int column = party->at[field];
+        if (field == FIELD_NAME || party->role == PARTY_OWNER ||
+            str_equal(cell_at(row, column).text,
+                      sheet_cell(row->sheet, row->row - 1, (size_t)column).text)) {
+            people_cell_settle(row, column, field == FIELD_NAME ? FORM_NAME : FORM_FACT);
+        }
+    }
+}
+
 /* The columns of a resident in this row, or NULL if the party is none here. */
 static const int *resident_columns(const struct sheet_row *row, const struct people_table *table,
                                    const struct party *party, enum use use)
@@ -499,14 +441,15 @@ static const int *resident_columns(const struct sheet_row *row, const struct peo
     }
     if (party->role == PARTY_OWNER && use == USE_LET) {
         row_remark(&view, FIELD_NAME, MSG_CELL_OWNER_AWAY);
+        settle_unread(row, party);
         return NULL;
     }
     if (party == main && member != NULL && is_head_a_label(row, main, member)) {
+        settle_unread(row, party);
         return NULL;
     }
     if (cell_at(row, party->at[FIELD_NAME]).is_merged) {
-        import_tell(row->import, IMPORT_REMARK, row_place(&view, FIELD_NAME),
-                    IT(row->import, MSG_CELL_MERGED));
+        row_remark(&view, FIELD_NAME, MSG_CELL_MERGED);
         return NULL;
     }
     if (party == main && member != NULL && cell_at(row, member->at[FIELD_NAME]).text[0] == '\0') {
@@ -542,16 +485,54 @@ static bool tell_nameless(const struct sheet_row *row, const struct people_table
     return true;
 }
 
+/* A class that stands once for several people may belong to only one of them. */
+static void tell_shared_classes(const struct sheet_row *row, const struct people_table *table,
+                                size_t people)
+{
+    for (int i = (int)table->left; i < (int)table->right; i++) {
+        struct sheet_row view = row_with(row, &i);
+        bool is_tick = table->columns[i].field == FIELD_TICK;
+        if ((!is_tick && i != row->at[FIELD_CLASSES]) || says_no(&view)) {
+            continue;
+        }
+        if (cell_at(row, i).is_merged) {
+            row_remark(&view, 0, MSG_CELL_SHARED);
+        } else if (people > 1 && is_tick) {
+            row_remark(&view, 0, MSG_CELL_FIRST_PERSON);
+        }
+    }
+}
+
+/* `has_name` tells whether the name of a resident was read, and `listed` how many were added. */
+static void settle_row(const struct sheet_row *row, const struct people_table *table, bool has_name,
+                       size_t listed)
+{
+    /* A mistake in the address, or a remark on a name, has said why nobody was taken. */
+    bool is_explained = has_name;
+    for (const struct party *party = table->parties; party < table->parties + table->n; party++) {
+        is_explained =
+            is_explained || account_has(row->import, row->row, party->at[FIELD_NAME], MARK_NAMED);
+    }
+    if (listed > 0) {
+        for (int field = 0; field < ADDRESS_COLUMNS; field++) {
+            understand(row, field);
+        }
+        tell_shared_classes(row, table, listed);
+    }
+    people_row_settle(row, table, listed == 0 && is_explained);
+}
+
 void people_row_read(const struct sheet_row *row, const struct people_table *table,
                      const struct people_titles *titles)
 {
     struct address address = {0};
     enum use use = read_notes(row, table);
+    size_t before = row->import->people->n;
     bool is_first = true, is_placed = false;
     if (use == USE_NOBODY || tell_nameless(row, table)) {
+        people_row_settle(row, table, true);
         return;
     }
-    tell_unread_cells(row, table);
     for (const struct party *party = table->parties; party < table->parties + table->n; party++) {
         struct sheet_row view = row_with(row, resident_columns(row, table, party, use));
         struct person_details details = details_none;
@@ -580,4 +561,5 @@ void people_row_read(const struct sheet_row *row, const struct people_table *tab
         }
         is_first = false;
     }
+    settle_row(row, table, !is_first, row->import->people->n - before);
 }

@@ -60,6 +60,11 @@ static void import(struct import_request request, const char *path, struct arena
                    line->text);
         }
     }
+    for (const struct import_line *line = plan.lines[IMPORT_NEW].first; line; line = line->next) {
+        if (line->doubt != NULL) {
+            printf("doubt\t%s\t%s\n", line->label, line->doubt);
+        }
+    }
     if (import_is_due(&plan)) {
         must(import_carry_out(&request, &plan), path);
     }

@@ -10,7 +10,7 @@ from pathlib import Path
 from openpyxl import Workbook
 from openpyxl.comments import Comment
 from openpyxl.formatting.rule import FormulaRule
-from openpyxl.styles import Font
+from openpyxl.styles import Font, PatternFill
 
 HERE = Path(__file__).parent
 
@@ -341,3 +341,19 @@ for month, phone in (("1月", "13900000101"), ("2月", "13900000111")):
         钱桂香|纺机新村3-2-302|13900000102
         """)
 book.save(HERE / "34-sheets-that-differ.xlsx")
+
+book = new_book()
+sheet = add_sheet(book, "Sheet1", """
+    姓名|住址
+    赵松柏|纺机新村3-2-101
+    钱桂香|纺机新村3-2-102
+    孙立秋|纺机新村3-2-201
+    李腊梅|纺机新村3-2-202
+    吴冬至|纺机新村3-2-301
+    |
+    黄色为不再享受
+    """)
+for cell in sheet[3]:
+    cell.fill = PatternFill("solid", fgColor="FFFF00")
+sheet["B5"].font = Font(color="FF0000")
+book.save(HERE / "35-colours.xlsx")

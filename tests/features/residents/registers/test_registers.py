@@ -3,6 +3,7 @@
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -34,36 +35,102 @@ def read_expected():
     return expected, tables
 
 
+def cells_alike(text):
+    """The further cells of a grouped remark, which ends like this: 格：C5, C8–C20."""
+    runs = re.findall(r"([A-Z]+)(\d+)(?:–[A-Z]+(\d+))?", text.partition(" 格：")[2])
+    return [f"{column}{row}" for column, first, last in runs
+            for row in range(int(first), int(last or first) + 1)]
+
+
 def read_result(lines):
     result = {"mistakes": [], "remarks": [], "stored": []}
     for line in lines:
-        kind, label, *_ = line.split("\t")
+        kind, label, *text = line.split("\t")
         cell = re.search(r"(?:^| )([A-Z]+\d+)$", label)
         if kind == "stored":
             result[kind].append(label.rstrip("|"))
-        elif cell or kind == "mistakes":
+        elif kind == "mistakes" or (cell and kind == "remarks"):
             result[kind].append(cell[1] if cell else "file")
+            result[kind] += cells_alike(text[0])
     return {kind: sorted(found) for kind, found in result.items()}
+
+
+# Registers without a doubtful cell. The third has a header of two rows.
+GOOD = ("""纺机新村居民名册,,,,,,,,,,
+序号,姓名,性别,民族,出生日期,住址,联系电话,类别,紧急联系人,联系人电话,备注
+1,赵松柏,男,汉族,1941-03-08,3栋2单元301,13900000101,独居,赵立冬,13900000109,党员
+合计,1人,,,,,,,,,
+填表人：周晓风,,,,,,,,,,""", """\
+小区,楼栋,单元,房号,户主,姓名,与户主关系,身份证号,是否低保,是否健在,户籍地址,网格员
+学府苑,2,1,101,李梅,李梅,户主,990101********0020,否,是,梧桐街道,周晓风""", """\
+老人姓名,家庭住址,电话,紧急联系人,
+,,,姓名,电话
+孙立秋,梧桐街道纺机新村3-2-302,没有手机,孙小雪,13900000109""")
+UNKNOWN = "魑魅"
+
+
+def spoil(table):
+    """Yields a cell's name, whether its row is a header or total, and the spoilt table."""
+    rows = [line.split(",") for line in table.splitlines()]
+    for y, row in enumerate(rows):
+        for x, text in enumerate(row):
+            for new in sorted({UNKNOWN, text + UNKNOWN, UNKNOWN + text, f"{text}（{UNKNOWN}）"}):
+                lines = rows[:y] + [row[:x] + [new] + row[x + 1:]] + rows[y + 1:]
+                yield (f"{chr(ord('A') + x)}{y + 1}", bool(re.search("姓名|合计", "".join(row))),
+                       "\n".join(map(",".join, lines)))
 
 
 class RegistersTest(unittest.TestCase):
     maxDiff = None
 
+    @classmethod
+    def setUpClass(cls):
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.folder = pathlib.Path(folder.name)
+        cls.db = cls.folder / "hub.db"
+        run(BIN / "yizhanctl", "load", HERE.parents[3] / "kiosk-config", "--db", cls.db, "--yes")
+
+    def write(self, tables):
+        files = [self.folder / f"{n}.csv" for n in range(len(tables))]
+        for file, table in zip(files, tables):
+            file.write_text(table, "utf-8")
+        return files
+
+    def read(self, files):
+        copy = shutil.copy(self.db, self.folder / "copy.db")  # Each run makes keys of its own.
+        blocks = run(BIN / "import_registers", copy, *files).split("file\t")[1:]
+        self.assertEqual(len(blocks), len(files))
+        return blocks
+
+    def test_an_unknown_word_is_named_wherever_it_is(self):
+        for block in self.read(self.write(GOOD)):
+            result = read_result(block.splitlines()[1:])
+            self.assertEqual((result["mistakes"], result["remarks"], len(result["stored"])),
+                             ([], [], 1), block)
+        cases = [case for table in GOOD for case in spoil(table)]
+        blocks = self.read(self.write([table for _, _, table in cases]))
+        for (cell, is_frame, table), block in zip(cases, blocks):
+            with self.subTest(table):
+                # Where a header or total is no longer recognised, the refusal names another cell.
+                if not (is_frame and "\nmistakes\t" in block):
+                    self.assertRegex(block.partition("\n")[2], rf"\b{cell}\b")
+
+    def test_a_long_register_has_few_questions(self):
+        rows = [f"{n},赵{chr(0x5F00 + n // 12)}松,纺机新村{n % 12 + 1}-1-101,汉,A{n},"
+                + ("在外甥家" if n == 200 else "党员") for n in range(300)]
+        said, = self.read(self.write(["序号,姓名,住址,民族,卷宗,备注\n" + "\n".join(rows)]))
+        self.assertEqual(re.findall(r"remarks\t(\w*)", said), ["", "E2", "F202"])
+        self.assertIn("还有 299 格：E3–E301", said)
+        self.assertEqual(re.findall(r"doubt\t.*\t(.*)", said), ["请看 F202"])
+
     def test_registers(self):
         expected, tables = read_expected()
         files = sorted(HERE.glob("[0-9][0-9]-*"))
         self.assertEqual([file.name for file in files] + list(tables), list(expected))
-        with tempfile.TemporaryDirectory() as folder:
-            for name, table in tables.items():
-                files.append(pathlib.Path(folder, name))
-                files[-1].write_text(table, "utf-8")
-            db = pathlib.Path(folder, "hub.db")
-            run(BIN / "yizhanctl", "load", HERE.parents[3] / "kiosk-config", "--db", db, "--yes")
-            blocks = run(BIN / "import_registers", db, *files).split("file\t")[1:]
-        self.assertEqual(len(blocks), len(files))
-        for file, block in zip(files, blocks):
-            with self.subTest(file.name):
-                self.assertEqual(read_result(block.splitlines()[1:]), expected[file.name], block)
+        for name, block in zip(expected, self.read(files + self.write(list(tables.values())))):
+            with self.subTest(name):
+                self.assertEqual(read_result(block.splitlines()[1:]), expected[name], block)
 
 
 if __name__ == "__main__":
