@@ -55,7 +55,7 @@ struct mechanism {
     void (*attend)(struct application *application);
     /* Hub: an op of anybody's has just had its effect; not when tables are rebuilt. */
     void (*heard)(struct application *application);
-    /* Hub: a message about this record was sent, failed, or has an unknown outcome. */
+    /* Hub: a message about this record has ended, or a try of an urgent one has failed. */
     void (*notified)(struct store *store, const char *topic, const char *ref, instant now);
     /* Hub: a message to a resident is about to be sent (features/notifications/review.h). */
     void (*review_message)(struct store *store, struct message_review *review);
