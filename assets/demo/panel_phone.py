@@ -19,7 +19,7 @@ MESSAGES_KEPT = 30
 BODY_MAX = 1 << 16
 BEIJING = datetime.timezone(datetime.timedelta(hours=8))
 SIGN_NAME = "社区驿站"
-# The hub texts only mobile numbers. This is a carrier's service number, not a person's.
+# The hub texts only mobile numbers. It never gives this example number to a real provider.
 MANAGER_PHONE = "13800138000"
 # A provider keeps the wording of each template. This is the manual's, and the names serve as ids.
 TEMPLATES = {

@@ -107,7 +107,8 @@ static int send_and_report(struct test *test, const struct hub_keys *keys)
     } else {
         str_copy(result.code, sizeof result.code, problem);
     }
-    channel_note_result(test->ctl->store, test->channel.id, &result, env->wall(env->ctx));
+    channel_note_result(test->ctl->store, test->channel.id, test->message.way, &result,
+                        env->wall(env->ctx));
     if (result.outcome == MESSAGING_SENT) {
         printf("%s accepted the test message; check that it has arrived\n", test->channel.id);
         return EXIT_SUCCESS;

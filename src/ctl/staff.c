@@ -286,9 +286,12 @@ int ctl_staff(int argc, char **argv)
                                 "%s needs --id ID, made of a-z, 0-9 and -, at most %d characters",
                                 words[what], CONTENT_NAME_MAX);
     }
-    if (values[PHONE] != NULL ? !str_equal(values[PHONE], "none") && !phone_is_whole(values[PHONE])
-                              : str_equal(words[what], "phone")) {
-        return options_complain(&program, "--phone: expected a whole phone number, or none");
+    if (values[PHONE] != NULL
+            ? !str_equal(values[PHONE], "none") && !phone_is_national(values[PHONE])
+            : str_equal(words[what], "phone")) {
+        return options_complain(
+            &program,
+            "--phone: expected a whole phone number in China, with its area code, or none");
     }
     int exit_status = ctl_open(&ctl, &program, values[DB], CTL_MUST_EXIST,
                                what == 0 ? STORE_READ_ONLY : STORE_READ_WRITE);

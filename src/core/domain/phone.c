@@ -74,6 +74,13 @@ bool phone_dial(const char *typed, char out[PHONE_SIZE])
            put_dialled("0", number + has_trunk, out);
 }
 
+bool phone_is_national(const char *typed)
+{
+    char dialled[PHONE_SIZE];
+    return phone_dial(typed, dialled) &&
+           (phone_is_mobile(dialled) || (dialled[0] == '0' && dialled[1] != '0'));
+}
+
 bool phone_is_whole(const char *typed)
 {
     char dialled[PHONE_SIZE];

@@ -21,5 +21,8 @@ size_t phone_most(const char *typed);
 /* How many digits a mobile number still lacks; 0 also where it is another kind, whose length
  * nobody knows. */
 size_t phone_lacks(const char *typed);
+/* Whether the number can be rung from anywhere in China. Providers of texts and calls
+ * reach neither other countries nor a landline without its area code. */
+bool phone_is_national(const char *typed);
 
 #endif

@@ -22,8 +22,8 @@ const char format_13_escalation[] =
     "  state INTEGER NOT NULL," /* enum incident_state, as staff were last told */
     "  began_at INTEGER NOT NULL,"
     "  round INTEGER NOT NULL,"
-    "  next_at INTEGER NOT NULL," /* of the next round; 0: there is none */
-    "  is_resumed INTEGER NOT NULL,"
+    "  next_at INTEGER NOT NULL,"        /* of the next round; 0: there is none */
+    "  has_lapsed INTEGER NOT NULL,"     /* a taking by link was not confirmed */
     "  has_neighbours INTEGER NOT NULL," /* they have been told */
     "  written_at INTEGER NOT NULL,"
     "  PRIMARY KEY(topic, ref)"

@@ -27,6 +27,7 @@ const char format_13_notifications[] =
     "  failures INTEGER NOT NULL DEFAULT 0," /* in a row */
     "  failing_since INTEGER NOT NULL DEFAULT 0,"
     "  outcome TEXT NOT NULL DEFAULT '', code TEXT NOT NULL DEFAULT ''," /* of the last failure */
+    "  has_broken_calls INTEGER NOT NULL DEFAULT 0,"
     "  paused_until INTEGER NOT NULL DEFAULT 0,"
     "  alarms_paused_until INTEGER NOT NULL DEFAULT 0"
     ") STRICT, WITHOUT ROWID;"
@@ -50,6 +51,7 @@ const char format_13_notifications[] =
     "  state_at INTEGER NOT NULL,"
     "  tries INTEGER NOT NULL DEFAULT 0,"
     "  unknown_tries INTEGER NOT NULL DEFAULT 0," /* those that may have delivered it */
+    "  carrier INTEGER NOT NULL DEFAULT 0," /* the row in whose post its last try went, or 0 */
     "  is_withdrawn INTEGER NOT NULL DEFAULT 0,"
     "  code TEXT NOT NULL DEFAULT ''"
     ") STRICT;"

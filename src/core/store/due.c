@@ -78,6 +78,8 @@ static void come_back(struct store *store, instant now)
     db_run(store->db,
            "UPDATE due SET at = ?1 WHERE at > ?1 AND kind IN('ladder','staff_watch','staff_news')",
            "i", now);
+    /* Nobody knows how long a taking by link has been unconfirmed, so it lapses. */
+    db_run(store->db, "UPDATE due SET at = ?1 WHERE at > ?1 AND kind = 'alarm_link'", "i", now);
 }
 
 static bool next_due(struct store *store, const struct due_time *time, struct due_row *out)

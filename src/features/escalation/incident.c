@@ -222,6 +222,11 @@ static void read_care(struct store *store, struct incident *out)
     }
 }
 
+enum notification_priority incident_priority(const struct incident *incident)
+{
+    return str_equal(incident->topic, REACH_ALARM) ? NOTIFICATION_ALARM : NOTIFICATION_URGENT;
+}
+
 bool incident_read(struct store *store, const char *topic, const char *ref, struct arena *arena,
                    struct incident *out)
 {

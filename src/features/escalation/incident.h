@@ -7,6 +7,7 @@
 
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/store.h"
+#include "features/notifications/notification.h"
 
 #define INCIDENT_CARE "care" /* the topic beside those of reach.h; its ref is a station */
 
@@ -41,5 +42,7 @@ struct incident {
 /* Returns false if there is no such record. Everything lies in the arena or in the catalogue. */
 bool incident_read(struct store *store, const char *topic, const char *ref, struct arena *arena,
                    struct incident *out);
+/* Only an alarm may use the room that the rate limits keep for alarms. */
+enum notification_priority incident_priority(const struct incident *incident);
 
 #endif

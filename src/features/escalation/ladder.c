@@ -36,7 +36,7 @@ static bool read_ladder(struct store *store, const char *topic, const char *ref,
 {
     struct query *query =
         db_query(store->db,
-                 "SELECT state, round, began_at, is_resumed, has_neighbours, next_at, written_at"
+                 "SELECT state, round, began_at, has_lapsed, has_neighbours, next_at, written_at"
                  " FROM ladder WHERE topic = ?1 AND ref = ?2",
                  "ss", topic, ref);
     *out = (struct ladder){.state = INCIDENT_CLOSED};
@@ -46,7 +46,7 @@ static bool read_ladder(struct store *store, const char *topic, const char *ref,
     *out = (struct ladder){.state = (enum incident_state)query_int(query, 0),
                            .at = {.round = query_int(query, 1),
                                   .began_at = query_int(query, 2),
-                                  .is_resumed = query_int(query, 3) != 0,
+                                  .has_lapsed = query_int(query, 3) != 0,
                                   .has_neighbours = query_int(query, 4) != 0},
                            .next_at = query_int(query, 5),
                            .written_at = query_int(query, 6)};
@@ -60,10 +60,10 @@ static void write_ladder(struct store *store, const struct incident *incident,
     db_run(store->db, "DELETE FROM ladder WHERE topic = ?1 AND ref = ?2", "ss", incident->topic,
            incident->ref);
     db_run(store->db,
-           "INSERT INTO ladder(topic, ref, state, round, began_at, is_resumed, has_neighbours,"
+           "INSERT INTO ladder(topic, ref, state, round, began_at, has_lapsed, has_neighbours,"
            " next_at, written_at) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
            "ssiiiiiii", incident->topic, incident->ref, (int64_t)ladder->state, ladder->at.round,
-           ladder->at.began_at, (int64_t)ladder->at.is_resumed, (int64_t)ladder->at.has_neighbours,
+           ladder->at.began_at, (int64_t)ladder->at.has_lapsed, (int64_t)ladder->at.has_neighbours,
            ladder->next_at, now);
 }
 
@@ -103,13 +103,12 @@ static void post_round(const struct recipients *to, const struct ladder *ladder)
          (struct notification){.key = to->key,
                                .topic = incident->topic,
                                .ref = incident->ref,
-                               .priority = is_alarm ? NOTIFICATION_ALARM : NOTIFICATION_URGENT,
+                               .priority = incident_priority(incident),
                                .link_alarm = is_alarm ? incident->ref : NULL,
-                               /* A robot that comes back after hours should not get every round. */
                                .expires_at = to->context->now + HOUR_S});
 }
 
-/* Whether a message of this round has been accepted, or still may be. */
+/* Whether a message of this round has been accepted, or is likely to be soon. */
 static bool is_under_way(const struct recipients *to, bool counts_posts)
 {
     struct notification_entry *entries = NULL;
@@ -117,7 +116,7 @@ static bool is_under_way(const struct recipients *to, bool counts_posts)
                                  to->context->arena, &entries);
     for (size_t i = 0; i < n; i++) {
         enum notification_state state = entries[i].state;
-        if (str_starts(entries[i].key, to->key) &&
+        if (str_starts(entries[i].key, to->key) && !entries[i].is_stalled &&
             (counts_posts || entries[i].way != MESSAGING_POST) &&
             (state == NOTIFICATION_QUEUED || state == NOTIFICATION_SENDING ||
              state == NOTIFICATION_SENT)) {
@@ -152,6 +151,7 @@ static void send_round(const struct message_context *context, const struct incid
                             incident->ref, ladder->at.began_at, round),
         .variables_json = message_alarm_variables(context, incident, ladder->at.began_at)};
     ladder->at.has_neighbours = n > 0 && (ladder->at.has_neighbours || round >= ROUND_NEIGHBOURS);
+    notification_supersede(context->store, incident->topic, incident->ref, to.key);
     post_round(&to, ladder);
     recipients_call_member(&to, station, incident->owner);
     if (str_equal(incident->topic, INCIDENT_CARE)) {
@@ -178,14 +178,15 @@ static void send_end(const struct message_context *context, const struct inciden
 {
     /* The database that a restored copy replaced has probably said this already. */
     bool is_from_copy = ladder->written_at <= notification_restored_at(context->store);
-    post(context, ladder, message_of_end(context, incident),
-         (struct notification){.key = arena_printf(context->arena, "%s/%s/%" PRId64 "/end.%d",
-                                                   incident->topic, incident->ref,
-                                                   ladder->at.began_at, (int)incident->state),
-                               .topic = arena_printf(context->arena, "%s_end", incident->topic),
-                               .ref = incident->ref,
-                               .priority = NOTIFICATION_ROUTINE,
-                               .happened_at = is_from_copy ? ladder->written_at : context->now});
+    post(context, ladder, message_of_end(context, incident, &ladder->at),
+         (struct notification){
+             .key = arena_printf(context->arena, "%s/%s/%" PRId64 "/end.%d.%s", incident->topic,
+                                 incident->ref, ladder->at.began_at, (int)incident->state,
+                                 incident->state == INCIDENT_UNCONFIRMED ? incident->staff : ""),
+             .topic = arena_printf(context->arena, "%s_end", incident->topic),
+             .ref = incident->ref,
+             .priority = NOTIFICATION_ROUTINE,
+             .happened_at = is_from_copy ? ladder->written_at : context->now});
 }
 
 /* ---- deciding ---- */
@@ -217,7 +218,7 @@ static void begin(const struct message_context *context, struct ladder *ladder)
         .round = is_resumed ? ROUND_MANAGER : 0,
         /* It is part of every key, so it must differ from that of the ladder before. */
         .began_at = context->now == ladder->at.began_at ? context->now + 1 : context->now,
-        .is_resumed = is_resumed,
+        .has_lapsed = is_resumed,
         .has_neighbours = is_resumed && ladder->at.has_neighbours};
     ladder->next_at = context->now + wait_after(context->settings, ladder->at.round);
 }
@@ -243,7 +244,6 @@ static instant climb(const struct message_context *context, const struct inciden
     } else if (now >= ladder->next_at || now < ladder->written_at - MINUTE_S) {
         /* The second test is for a clock that was set back. */
         ladder->at.round++;
-        ladder->at.is_resumed = false;
         ladder->next_at = now + wait_after(context->settings, ladder->at.round);
     }
     if (ladder->next_at != 0) {
@@ -283,6 +283,11 @@ static instant look(struct store *store, const char *topic, const char *ref, str
     struct message_context context = message_begin(store, arena, incident.station, now);
     instant next_at = 0;
     if (incident.state == INCIDENT_WAITING) {
+        next_at = climb(&context, &incident, &ladder);
+    } else if (incident.state == INCIDENT_UNCONFIRMED && ladder.at.has_lapsed &&
+               ladder.state == INCIDENT_WAITING) {
+        /* Anybody may hold the link, so it pauses the ladder only once. */
+        send_end(&context, &incident, &ladder);
         next_at = climb(&context, &incident, &ladder);
     } else if (is_known && ladder.state != incident.state) {
         stop(&context, &incident, &ladder);

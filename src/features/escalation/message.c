@@ -88,6 +88,22 @@ static const char *say_head(const struct message_context *context, enum msg tag)
                 message_station_name(context, context->settings->lang));
 }
 
+/* Such a ladder begins with round 1. */
+static bool is_resumed(const struct message_round *round)
+{
+    return round->has_lapsed && round->round == 1;
+}
+
+static const char *say_unconfirmed(const struct message_context *context,
+                                   const struct incident *incident)
+{
+    struct member member;
+    return incident->state == INCIDENT_UNCONFIRMED &&
+                   member_find(context->store, incident->staff, &member)
+               ? FILL(context, MSG_ESCALATION_STILL_UNCONFIRMED, member.name)
+               : "";
+}
+
 static bool is_late(const struct incident *incident, const struct message_round *round)
 {
     return round->round == 0 && str_equal(incident->topic, REACH_ALARM) &&
@@ -105,7 +121,7 @@ static const char *say_when(const struct message_context *context, const struct 
     if (is_late(incident, round)) {
         return FILL(context, MSG_ESCALATION_HEARD_LATE, time);
     }
-    if (round->round == 0 || round->is_resumed || minutes < 1 || minutes > WAITING_MINUTES_MAX) {
+    if (round->round == 0 || is_resumed(round) || minutes < 1 || minutes > WAITING_MINUTES_MAX) {
         return FILL(context, MSG_ESCALATION_RAISED_AT, time);
     }
     return FILL(context, MSG_ESCALATION_WAITING, time, text_number(context->arena, minutes));
@@ -119,9 +135,10 @@ static const char *say_round(const struct message_context *context, const struct
                                                            : MSG_ESCALATION_TAG_ESCALATED);
     text = append(context, text, "\n", message_line(context, incident));
     text = append(context, text, "\n", say_when(context, incident, round));
-    if (round->is_resumed) {
+    if (is_resumed(round)) {
         text = append(context, text, "\n", SAY(context, MSG_ESCALATION_LAPSED));
     }
+    text = append(context, text, "\n", say_unconfirmed(context, incident));
     if (round->has_neighbours && station != NULL) {
         text =
             append(context, text, "\n", FILL(context, MSG_ESCALATION_NEIGHBOURS, station->phone));
@@ -132,7 +149,7 @@ static const char *say_round(const struct message_context *context, const struct
 }
 
 static const char *say_outcome(const struct message_context *context,
-                               const struct incident *incident)
+                               const struct incident *incident, const struct message_round *round)
 {
     struct member member;
     bool is_alarm = str_equal(incident->topic, REACH_ALARM);
@@ -147,6 +164,9 @@ static const char *say_outcome(const struct message_context *context,
     }
     if (!member_find(context->store, incident->staff, &member)) {
         return "";
+    }
+    if (incident->state == INCIDENT_UNCONFIRMED && round->has_lapsed) {
+        return say_unconfirmed(context, incident);
     }
     if (incident->state == INCIDENT_UNCONFIRMED) {
         return FILL(context, MSG_ESCALATION_TAKEN_BY_LINK, member.name,
@@ -206,6 +226,9 @@ json_t *message_data(const struct message_context *context, const struct inciden
     if (member_find(context->store, incident->staff, &member)) {
         set_string(data, "staff", member.id);
     }
+    if (incident->state == INCIDENT_UNCONFIRMED) {
+        json_object_set_new(data, "by_link", json_true());
+    }
     if (str_equal(incident->topic, INCIDENT_CARE)) {
         json_object_set_new(data, "count", json_integer(incident->count));
     }
@@ -228,7 +251,7 @@ struct message message_of_round(const struct message_context *context,
 {
     json_t *data = message_data(context, incident);
     json_object_set_new(data, "round", json_integer(round->round));
-    if (round->is_resumed) {
+    if (is_resumed(round)) {
         json_object_set_new(data, "resumed", json_true());
     }
     return (struct message){.type = arena_printf(context->arena, "%s.%s", incident->topic,
@@ -238,20 +261,18 @@ struct message message_of_round(const struct message_context *context,
 }
 
 struct message message_of_end(const struct message_context *context,
-                              const struct incident *incident)
+                              const struct incident *incident, const struct message_round *round)
 {
     bool is_closed = incident->state == INCIDENT_CLOSED;
     json_t *data = message_data(context, incident);
-    if (incident->state == INCIDENT_UNCONFIRMED) {
-        json_object_set_new(data, "by_link", json_true());
-    }
     const char *text =
         say_head(context, is_closed ? MSG_ESCALATION_TAG_CLOSED : MSG_ESCALATION_TAG_TAKEN);
     text = append(context, text, "\n", say_what(context, incident));
-    return (struct message){.type = arena_printf(context->arena, "%s.%s", incident->topic,
-                                                 is_closed ? "closed" : "taken"),
-                            .text = append(context, text, "\n", say_outcome(context, incident)),
-                            .data_json = message_dump(context, data)};
+    return (struct message){
+        .type =
+            arena_printf(context->arena, "%s.%s", incident->topic, is_closed ? "closed" : "taken"),
+        .text = append(context, text, "\n", say_outcome(context, incident, round)),
+        .data_json = message_dump(context, data)};
 }
 
 /* ---- templates, which are registered in Chinese ---- */

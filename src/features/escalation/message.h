@@ -23,7 +23,7 @@ struct message_context message_begin(struct store *store, struct arena *arena, c
 struct message_round {
     int64_t round; /* from 0 */
     instant began_at;
-    bool is_resumed; /* A taking by link has lapsed. */
+    bool has_lapsed; /* The ladder began again because a taking by link lapsed. */
     bool has_neighbours;
 };
 
@@ -36,7 +36,7 @@ struct message message_of_round(const struct message_context *context,
                                 const struct incident *incident, const struct message_round *round);
 /* Says that the incident was taken or closed. */
 struct message message_of_end(const struct message_context *context,
-                              const struct incident *incident);
+                              const struct incident *incident, const struct message_round *round);
 
 /* The variables of the templates staff_alarm and staff_alarm_call, and of staff_news. */
 const char *message_alarm_variables(const struct message_context *context,

@@ -154,7 +154,7 @@ bool reach_is_possible(struct store *store, const char *station, instant now)
         snprintf(member, sizeof member, " %s ", phones[i].member);
         if (phones[i].is_certain &&
             ((phones[i].member[0] != '\0' && strstr(ways.members, member) != NULL) ||
-             (ways.can_call && phone_is_whole(phones[i].phone)) ||
+             (ways.can_call && phone_is_national(phones[i].phone)) ||
              (ways.can_text && on_duty_is_mobile(phones[i].phone)))) {
             return true;
         }

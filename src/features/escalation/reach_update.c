@@ -1,5 +1,6 @@
 #include "features/escalation/reach_update.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -67,11 +68,31 @@ static enum reach_state sum_up(const struct notification_entry *entries, size_t 
         if (state == NOTIFICATION_SENT) {
             return REACH_SENT;
         }
-        is_trying = is_trying || state == NOTIFICATION_QUEUED || state == NOTIFICATION_SENDING;
+        is_trying = is_trying || (!entries[i].is_stalled &&
+                                  (state == NOTIFICATION_QUEUED || state == NOTIFICATION_SENDING));
         /* A visitor must not wait on a message that only may have arrived. */
-        has_failed = has_failed || state == NOTIFICATION_FAILED || state == NOTIFICATION_UNKNOWN;
+        has_failed = has_failed || entries[i].is_stalled || state == NOTIFICATION_FAILED ||
+                     state == NOTIFICATION_UNKNOWN;
     }
     return is_trying ? REACH_TRYING : has_failed ? REACH_FAILED : REACH_NOBODY;
+}
+
+/* What was sent before a request was reopened or passed on has told nobody that it waits again. */
+static size_t list_of_last_ladder(struct store *store, const char *topic, const char *ref,
+                                  struct arena *arena, struct notification_entry **out)
+{
+    instant began_at =
+        db_int(store->db, 0, "SELECT began_at FROM ladder WHERE topic = ?1 AND ref = ?2", "ss",
+               topic, ref);
+    const char *start =
+        began_at != 0 ? arena_printf(arena, "%s/%s/%" PRId64 "/", topic, ref, began_at) : "";
+    size_t listed = notification_list(store, topic, ref, arena, out), n = 0;
+    for (size_t i = 0; i < listed; i++) {
+        if (str_starts((*out)[i].key, start)) {
+            (*out)[n++] = (*out)[i];
+        }
+    }
+    return n;
 }
 
 void reach_update(struct store *store, const char *topic, const char *ref, instant now)
@@ -81,7 +102,7 @@ void reach_update(struct store *store, const char *topic, const char *ref, insta
     if ((str_equal(topic, REACH_ALARM) || str_equal(topic, REACH_REQUEST)) &&
         incident_read(store, topic, ref, &arena, &incident)) {
         struct notification_entry *entries = NULL;
-        size_t n = notification_list(store, topic, ref, &arena, &entries);
+        size_t n = list_of_last_ladder(store, topic, ref, &arena, &entries);
         struct reach reach = {.state = sum_up(entries, n), .at = now};
         for (int lang = 0; lang < LANG_COUNT; lang++) {
             put_names(store, entries, n, (enum lang)lang, &arena, reach.names[lang]);

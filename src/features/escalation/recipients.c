@@ -33,17 +33,20 @@ static void send(const struct recipients *recipients, const char *station, enum 
     to.key = arena_printf(context->arena, "%s/%s/%s", recipients->key, notification_way_name(way),
                           to.member != NULL ? to.member : dialled);
     to.template_name = way == MESSAGING_CALL ? "staff_alarm_call" : "staff_alarm";
-    /* A neighbour without a provider is reached through that of the station in need. */
-    to.station = notification_can_send(context->store, station, way, to.template_name)
-                     ? station
-                     : context->station;
     to.topic = recipients->incident->topic;
     to.ref = recipients->incident->ref;
-    to.priority = NOTIFICATION_ALARM;
+    to.priority = incident_priority(recipients->incident);
     to.way = way;
     to.variables_json = recipients->variables_json;
     to.expires_at = context->now + (way == MESSAGING_CALL ? CALL_EXPIRES_S : TEXT_EXPIRES_S);
-    notification_add(context->store, &to, context->now);
+    /* A neighbour without a working provider is reached through that of the station in need. If
+     * that has none, the neighbour's failing one is still better than nothing. */
+    bool has_own = notification_can_send(context->store, station, way, to.template_name);
+    to.station = has_own ? station : context->station;
+    if (notification_add(context->store, &to, context->now) == 0 && !has_own) {
+        to.station = station;
+        notification_add(context->store, &to, context->now);
+    }
 }
 
 static bool has_phone(struct store *store, const char *id)

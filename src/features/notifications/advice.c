@@ -1,11 +1,10 @@
 #include "features/notifications/advice.h"
 
-#include <string.h>
-
 #include "core/i18n/text.h"
+#include "lib/messaging/messaging.h"
 
-/* A code that ends with a star matches every code that begins like it. The first match counts. The
- * services' codes do not collide, except for -1, which means the same in both that have it. */
+/* The first match counts. The services' codes do not collide, except for -1, which means the same
+ * in both that have it. */
 static const struct {
     enum msg problem, remedy;
     const char *codes;
@@ -28,7 +27,7 @@ static const struct {
     CAUSE(TEMPLATE, "no_template isv.TEMPLATE_* isv.SMS_* isv.PARAM_* FailedOperation.Template* "
                     "FailedOperation.Signature* InvalidParameterValue.Template*"),
     CAUSE(THROTTLED, "45009 410100 130101 11232 http_429 Throttling* RequestLimitExceeded* "
-                     "LimitExceeded* isv.BUSINESS_LIMIT_CONTROL"),
+                     "LimitExceeded* isv.BUSINESS_LIMIT_CONTROL phone_limit"),
     CAUSE(SERVICE, "-1 http_5* http_408 isp.* InternalError* ServiceUnavailable"),
     CAUSE(NUMBER, "no_number not_mobile not_dialable bad_phone isv.MOBILE_NUMBER_ILLEGAL "
                   "FailedOperation.PhoneNumber* InvalidParameterValue.IncorrectPhoneNumber "
@@ -42,22 +41,10 @@ static const struct {
 #undef CAUSE
 };
 
-static bool has_code(const char *codes, const char *code)
-{
-    for (const char *at = codes; *at != '\0'; at += strspn(at, " ")) {
-        size_t len = strcspn(at, "* ");
-        if (strncmp(at, code, len) == 0 && (at[len] == '*' || code[len] == '\0')) {
-            return true;
-        }
-        at += strcspn(at, " ");
-    }
-    return false;
-}
-
 struct advice advice_for(enum lang lang, const char *code)
 {
     for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
-        if (has_code(causes[i].codes, code)) {
+        if (messaging_code_is_in(causes[i].codes, code)) {
             return (struct advice){text_get(lang, causes[i].problem),
                                    text_get(lang, causes[i].remedy)};
         }

@@ -39,8 +39,8 @@ bool channel_may_manage(const struct member *member, const char *station)
 
 #define CHANNEL_COLUMNS                                                                            \
     "SELECT c.id, c.station, c.added_by, c.kind, c.op, c.daily_cap, c.added_at, h.sent_at,"        \
-    " h.failing_since, h.failures, h.outcome, h.code, h.paused_until, h.alarms_paused_until"       \
-    " FROM channel c LEFT JOIN channel_health h ON h.channel = c.id"
+    " h.failing_since, h.failures, h.outcome, h.code, h.paused_until, h.alarms_paused_until,"      \
+    " h.has_broken_calls FROM channel c LEFT JOIN channel_health h ON h.channel = c.id"
 
 /* Returns false for a kind that only a later release knows. */
 static bool read_channel(struct query *query, struct channel *out)
@@ -52,7 +52,8 @@ static bool read_channel(struct query *query, struct channel *out)
                             .failing_since = query_int(query, 8),
                             .failures = (int)query_int(query, 9),
                             .paused_until = query_int(query, 12),
-                            .alarms_paused_until = query_int(query, 13)};
+                            .alarms_paused_until = query_int(query, 13),
+                            .has_broken_calls = query_int(query, 14) != 0};
     str_copy(out->id, sizeof out->id, query_text(query, 0));
     str_copy(out->station, sizeof out->station, query_text(query, 1));
     str_copy(out->added_by, sizeof out->added_by, query_text(query, 2));

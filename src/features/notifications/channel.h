@@ -34,6 +34,7 @@ struct channel {
     instant added_at, sent_at;
     instant failing_since; /* 0: it is not known to fail */
     int failures;          /* in a row */
+    bool has_broken_calls; /* Texts may work meanwhile, but only a call ends the warning. */
     struct messaging_result last_failure;
     instant paused_until, alarms_paused_until;
 };
@@ -57,8 +58,8 @@ bool channel_template_id_is_valid(const char *id);
 bool channel_may_manage(const struct member *member, const char *station);
 
 /* Notes a service's answer in the channel's health. Inside a batch it joins it. */
-void channel_note_result(struct store *store, const char *id, const struct messaging_result *result,
-                         instant now);
+void channel_note_result(struct store *store, const char *id, enum messaging_way way,
+                         const struct messaging_result *result, instant now);
 
 /* ---- changes by the hub's operator ---- */
 

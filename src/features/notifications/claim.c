@@ -1,5 +1,5 @@
 /* Choosing the messages that go out now, and preparing each for its service. */
-#include <stdio.h>
+#include <string.h>
 
 #include <jansson.h>
 
@@ -11,10 +11,13 @@
 #include "features/notifications/resident_templates.h"
 #include "features/notifications/review.h"
 #include "features/notifications/sealed.h"
+#include "lib/messaging/chat_text.h"
 
 enum {
     ROUND_MAX = 200, /* rows looked at for one priority, because kiosks wait behind this */
     INCOMPLETE_WAIT_S = 20,
+    BUNDLE_ROWS_MAX = 12,
+    BUNDLE_BYTES_MAX = 1780, /* 企业微信 takes 2,048 bytes, with the robot's keyword */
 };
 
 struct claim {
@@ -31,7 +34,7 @@ struct row {
     const char *key, *station, *topic, *ref, *member, *public_phone, *phone_field, *link_alarm;
     const char *template_name, *variables, *target;
     enum notification_priority priority;
-    instant happened_at, not_before;
+    instant happened_at, not_before, expires_at;
     struct messaging_message message;
 };
 
@@ -68,8 +71,8 @@ static bool read_next(struct claim *claim, const struct channel *channel,
     struct query *query = db_query(
         claim->store->db,
         "SELECT key, station, topic, ref, member, public_phone, phone_field, link_alarm, template,"
-        " variables, text, type, data, id, envelope_op, way, happened_at, created_at, not_before"
-        " FROM notification WHERE state = 'queued' AND channel = ?1 AND priority = ?2"
+        " variables, text, type, data, id, envelope_op, way, happened_at, created_at, not_before,"
+        " expires_at FROM notification WHERE state = 'queued' AND channel = ?1 AND priority = ?2"
         " AND next_at <= ?3 AND expires_at > ?3 ORDER BY next_at, id LIMIT 1",
         "sii", channel->id, (int64_t)priority, claim->now);
     if (!query_next(query)) {
@@ -98,7 +101,8 @@ static bool read_next(struct claim *claim, const struct channel *channel,
     out->message.way = rows_find_way(query_text(query, column++));
     out->happened_at = query_int(query, column++);
     out->message.created_at = query_int(query, column++);
-    out->not_before = query_int(query, column);
+    out->not_before = query_int(query, column++);
+    out->expires_at = query_int(query, column);
     query_end(query);
     out->target = name_target(claim, out);
     return true;
@@ -172,6 +176,9 @@ static bool fill_phone(struct claim *claim, struct row *row)
     if (!phone_dial(typed, dialled)) {
         return fail(claim, row, "no_number");
     }
+    if (!phone_is_national(dialled)) {
+        return fail(claim, row, "not_dialable");
+    }
     return row->message.way != MESSAGING_TEXT || phone_is_mobile(dialled) ||
            fail(claim, row, "not_mobile");
 }
@@ -192,11 +199,13 @@ static void fill_variables(struct claim *claim, struct row *row)
     row->message.variables_len = n;
 }
 
-/* A robot gets the link as the last line of its text, and a webhook as the field "link". */
+/* A robot gets the link as the last line of its text, and a webhook as the field "link". No
+ * other web address in the text can be tapped. */
 static void fill_link(struct claim *claim, struct row *row)
 {
     char public_url[META_VALUE_MAX];
     struct buf link = {0};
+    row->message.text = chat_text_disarm_links(claim->arena, row->message.text);
     if (row->link_alarm[0] != '\0' &&
         store_setting_get(claim->store, "public_url", public_url, sizeof public_url) &&
         alarm_link_put(claim->keys, public_url, row->link_alarm, &link)) {
@@ -291,6 +300,9 @@ static bool may_go(struct claim *claim, const struct channel *channel, const str
     }
     instant ready = pace_phone_ready(claim->store, channel, row->target, row->message.way,
                                      row->priority, claim->now);
+    if (ready >= row->expires_at) {
+        return fail(claim, row, "phone_limit");
+    }
     if (ready > claim->now) {
         postpone(claim, row, ready);
     }
@@ -304,7 +316,9 @@ static bool prepare(struct claim *claim, const struct channel *channel, struct r
     if (problem != NULL) {
         struct messaging_result result = {.outcome = MESSAGING_BROKEN};
         str_copy(result.code, sizeof result.code, problem);
-        channel_note_result(claim->store, channel->id, &result, claim->now);
+        channel_note_result(claim->store, channel->id, row->message.way, &result, claim->now);
+        /* It counts as tried, so that two such channels do not pass it back and forth. */
+        pace_note_try(claim->store, channel->id, row->id, "", NOTIFICATION_ROUTINE, claim->now);
         return reroute_or_fail(claim, row, problem);
     }
     fill_id(claim, channel, row);
@@ -321,6 +335,36 @@ static bool prepare(struct claim *claim, const struct channel *channel, struct r
     return fill_phone(claim, row);
 }
 
+static void mark_sending(struct claim *claim, const struct row *row, int64_t carrier)
+{
+    db_run(claim->store->db,
+           "UPDATE notification SET state = 'sending', state_at = ?2, tries = tries + 1,"
+           " carrier = ?3 WHERE id = ?1",
+           "iii", row->id, claim->now, carrier);
+}
+
+/* Adds to a robot's post the messages that would otherwise have to wait for its rate limit. */
+static void bundle(struct claim *claim, const struct channel *channel, struct row *first)
+{
+    struct row next;
+    for (int i = 1; i < BUNDLE_ROWS_MAX &&
+                    pace_is_crowded(claim->store, channel, first->priority, claim->now) &&
+                    read_next(claim, channel, first->priority, &next);
+         i++) {
+        if (!may_go(claim, channel, &next)) {
+            continue;
+        }
+        fill_link(claim, &next);
+        const char *text =
+            arena_printf(claim->arena, "%s\n\n%s", first->message.text, next.message.text);
+        if (strlen(chat_text_make(claim->arena, text, SIZE_MAX)) > BUNDLE_BYTES_MAX) {
+            return;
+        }
+        first->message.text = text;
+        mark_sending(claim, &next, first->id);
+    }
+}
+
 /* Deals with one row of the channel. Returns false if it has none that is ready. */
 static bool claim_one(struct claim *claim, const struct channel *channel,
                       enum notification_priority priority)
@@ -332,11 +376,11 @@ static bool claim_one(struct claim *claim, const struct channel *channel,
         return false;
     }
     if (may_go(claim, channel, &row) && prepare(claim, channel, &row, &account)) {
-        db_run(claim->store->db,
-               "UPDATE notification SET state = 'sending', state_at = ?2, tries = tries + 1"
-               " WHERE id = ?1",
-               "ii", row.id, claim->now);
+        mark_sending(claim, &row, 0);
         pace_note_try(claim->store, channel->id, row.id, row.target, priority, claim->now);
+        if (messaging_kind_is_robot(channel->kind)) {
+            bundle(claim, channel, &row);
+        }
         claim->out[claim->n++] = (struct delivery){row.id, channel->id, account, row.message};
     }
     return true;
@@ -384,8 +428,13 @@ size_t notification_claim(struct store *store, const struct hub_keys *keys, stru
                           instant now, struct delivery *out, size_t max)
 {
     bool is_own = false;
-    if (first_expiry(store) == 0 || !rows_begin(store, &is_own)) {
+    instant setback_s = pace_find_setback(store, now);
+    if ((first_expiry(store) == 0 && setback_s == 0) || !rows_begin(store, &is_own)) {
         return 0;
+    }
+    if (setback_s != 0) {
+        pace_follow_setback(store, setback_s, now);
+        rows_announce_channels(store, now); /* The features look again at what they have planned. */
     }
     struct claim claim = {.store = store,
                           .keys = keys,
@@ -411,11 +460,13 @@ size_t notification_claim(struct store *store, const struct hub_keys *keys, stru
 
 instant notification_next_due(struct store *store)
 {
-    instant next = first_expiry(store);
+    instant next = first_expiry(store), now = store->env->wall(store->env->ctx);
+    if (pace_find_setback(store, now) != 0) {
+        return now;
+    }
     if (next == 0) {
         return 0;
     }
-    instant now = store->env->wall(store->env->ctx);
     struct arena arena = {0};
     struct channel *channels = NULL;
     size_t n = channel_list(store, NULL, &arena, &channels);

@@ -81,6 +81,10 @@ struct notification {
 int notification_add(struct store *store, const struct notification *notification, instant now);
 /* In a batch. Queued messages are withdrawn, and one that is being sent is not tried again. */
 void notification_withdraw(struct store *store, const char *topic, const char *ref);
+/* In a batch. Withdraws the queued messages whose key does not begin with `kept`, because newer
+ * ones say the same. A webhook still gets every event. */
+void notification_supersede(struct store *store, const char *topic, const char *ref,
+                            const char *kept);
 /* Whether the station has such a channel that is not failing. Use it to decide what to promise.
  * Add the message either way, because a failing channel recovers by delivering one. */
 bool notification_can_send(struct store *store, const char *station, enum messaging_way way,
@@ -98,6 +102,9 @@ struct notification_entry {
     enum messaging_way way;
     int64_t envelope_op;
     int tries;
+    /* It has not ended, but its channel keeps failing or is blocked, so nobody should wait for it.
+     */
+    bool is_stalled;
     instant created_at, state_at;
 };
 
@@ -115,7 +122,8 @@ const char *notification_way_name(enum messaging_way way);
 /* ---- sending ----
  * These run on the writer's thread. Inside a batch they join it; otherwise they commit. */
 
-/* The texts lie in the arena, which must be wiped: they hold secrets and phone numbers. */
+/* One request to a service. A robot's post may carry further rows, which are settled with it. The
+ * texts lie in the arena, which must be wiped: they hold secrets and phone numbers. */
 struct delivery {
     int64_t row;
     const char *channel;

@@ -10,6 +10,9 @@ enum {
     /* The shares of each rate limit that are open to urgent messages, and to routine ones. */
     URGENT_PERCENT = 80,
     ROUTINE_PERCENT = 60,
+    /* However low the limit is, they leave this many requests of a minute unused. */
+    URGENT_LEAVES = 10,
+    ROUTINE_LEAVES = 12,
     /* Requests under way. These limits keep a service that does not answer from using up the
      * sender's connections. */
     ALARMS_AT_ONCE = 8,
@@ -19,6 +22,8 @@ enum {
     CALL_GAP_S = 60,
     TENCENT_TEXT_GAP_S = 31,
     ROUTINE_TEXTS_A_DAY = 20,
+    URGENT_TEXTS_A_DAY = 35,
+    CLOCK_SLACK_S = 2,
     /* A time further ahead than this was written by a wrong clock. */
     PAUSE_MAX_S = HOUR_S,
 };
@@ -39,13 +44,27 @@ static instant window_opens(struct store *store, const char *channel, int limit,
                   now + PAUSE_MAX_S);
 }
 
+static struct messaging_rate share_of(const struct channel *channel,
+                                      enum notification_priority priority)
+{
+    struct messaging_rate rate = messaging_rate_of(channel->kind);
+    if (priority == NOTIFICATION_ALARM) {
+        return rate;
+    }
+    bool is_urgent = priority == NOTIFICATION_URGENT;
+    int percent = is_urgent ? URGENT_PERCENT : ROUTINE_PERCENT;
+    int share = rate.per_minute * percent / 100;
+    int most = rate.per_minute - (is_urgent ? URGENT_LEAVES : ROUTINE_LEAVES);
+    return (struct messaging_rate){share < most ? share : most, rate.per_second * percent / 100};
+}
+
 static bool is_busy(struct store *store, const struct channel *channel,
                     enum notification_priority priority)
 {
     bool is_alarm = notification_is_pressing(priority);
     int64_t under_way = db_int(store->db, 0,
                                "SELECT count(*) FROM notification WHERE state = 'sending'"
-                               " AND channel = ?1 AND (?2 = 0 OR priority = ?3)",
+                               " AND channel = ?1 AND carrier = 0 AND (?2 = 0 OR priority = ?3)",
                                "sii", channel->id, (int64_t)is_alarm, (int64_t)priority);
     if (is_alarm) {
         return under_way >= ALARMS_AT_ONCE;
@@ -56,8 +75,9 @@ static bool is_busy(struct store *store, const struct channel *channel,
     /* Each channel may always have one, or dead channels could still lock a healthy one out. */
     return under_way >= OTHERS_AT_ONCE ||
            (under_way > 0 &&
-            db_int(store->db, 0, "SELECT count(*) FROM notification WHERE state = 'sending'", "") >=
-                OTHERS_AT_ONCE_IN_ALL);
+            db_int(store->db, 0,
+                   "SELECT count(*) FROM notification WHERE state = 'sending' AND carrier = 0",
+                   "") >= OTHERS_AT_ONCE_IN_ALL);
 }
 
 instant pace_channel_ready(struct store *store, const struct channel *channel,
@@ -67,16 +87,45 @@ instant pace_channel_ready(struct store *store, const struct channel *channel,
     if (is_busy(store, channel, priority)) {
         return PACE_NEVER;
     }
-    struct messaging_rate rate = messaging_rate_of(channel->kind);
-    int percent = priority == NOTIFICATION_ALARM ? 100
-                  : is_alarm                     ? URGENT_PERCENT
-                                                 : ROUTINE_PERCENT;
+    struct messaging_rate rate = share_of(channel, priority);
     instant pause = is_alarm ? channel->alarms_paused_until : channel->paused_until;
-    instant minute =
-        window_opens(store, channel->id, rate.per_minute * percent / 100, MINUTE_WINDOW_S, now);
-    instant second =
-        window_opens(store, channel->id, rate.per_second * percent / 100, SECOND_WINDOW_S, now);
+    instant minute = window_opens(store, channel->id, rate.per_minute, MINUTE_WINDOW_S, now);
+    instant second = window_opens(store, channel->id, rate.per_second, SECOND_WINDOW_S, now);
     return later_of(pause > now + PAUSE_MAX_S ? 0 : pause, later_of(minute, second));
+}
+
+bool pace_is_crowded(struct store *store, const struct channel *channel,
+                     enum notification_priority priority, instant now)
+{
+    int64_t used =
+        db_int(store->db, 0, "SELECT count(*) FROM channel_try WHERE channel = ?1 AND at > ?2",
+               "si", channel->id, now - MINUTE_WINDOW_S);
+    int64_t room = share_of(channel, priority).per_minute - used;
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM notification WHERE state = 'queued' AND channel = ?1"
+                  " AND priority = ?2 AND next_at <= ?3 LIMIT 1 OFFSET ?4",
+                  "siii", channel->id, (int64_t)priority, now, room > 0 ? room : 0) != 0;
+}
+
+instant pace_find_setback(struct store *store, instant now)
+{
+    instant latest =
+        db_int(store->db, 0,
+               "SELECT at FROM channel_try WHERE id = (SELECT max(id) FROM channel_try)", "");
+    return latest > now + CLOCK_SLACK_S ? latest - now : 0;
+}
+
+void pace_follow_setback(struct store *store, instant setback_s, instant now)
+{
+    db_run(store->db, "UPDATE channel_try SET at = at - ?2 WHERE at > ?1", "ii", now, setback_s);
+    db_run(store->db,
+           "UPDATE channel_health SET paused_until = paused_until - ?1,"
+           " alarms_paused_until = alarms_paused_until - ?1",
+           "i", setback_s);
+    db_run(store->db,
+           "UPDATE notification SET next_at = next_at - ?2, expires_at = expires_at - ?2"
+           " WHERE state = 'queued' AND created_at > ?1 AND not_before = created_at",
+           "ii", now, setback_s);
 }
 
 static instant phone_window_opens(struct store *store, const char *target, int limit, int window_s,
@@ -94,8 +143,11 @@ instant pace_phone_ready(struct store *store, const struct channel *channel, con
     if (way == MESSAGING_CALL) {
         return phone_window_opens(store, target, 1, CALL_GAP_S, now);
     }
-    if (way == MESSAGING_POST || notification_is_pressing(priority)) {
+    if (way == MESSAGING_POST || priority == NOTIFICATION_ALARM) {
         return 0;
+    }
+    if (priority == NOTIFICATION_URGENT) {
+        return phone_window_opens(store, target, URGENT_TEXTS_A_DAY, DAY_S, now);
     }
     instant gap = channel->kind == MESSAGING_TENCENT
                       ? phone_window_opens(store, target, 1, TENCENT_TEXT_GAP_S, now)

@@ -10,9 +10,16 @@
 /* When the channel can take its next message of this priority; it may be in the past. */
 instant pace_channel_ready(struct store *store, const struct channel *channel,
                            enum notification_priority priority, instant now);
-/* The same for one phone. `target` names the way and the recipient. */
+/* When one phone can. `target` names the way and the recipient. */
 instant pace_phone_ready(struct store *store, const struct channel *channel, const char *target,
                          enum messaging_way way, enum notification_priority priority, instant now);
+/* Whether more messages of this priority are waiting than the channel's minute has room for. */
+bool pace_is_crowded(struct store *store, const struct channel *channel,
+                     enum notification_priority priority, instant now);
+/* By how many seconds the clock is behind the last request; 0 unless it has been set back. */
+instant pace_find_setback(struct store *store, instant now);
+/* Moves the stored times back too, or the limits would hold everything up for that long. */
+void pace_follow_setback(struct store *store, instant setback_s, instant now);
 /* Whether the channel has sent as many texts to residents today as it may. */
 bool pace_is_capped(struct store *store, const struct channel *channel, instant now);
 void pace_note_try(struct store *store, const char *channel, int64_t row, const char *target,

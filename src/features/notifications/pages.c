@@ -98,6 +98,9 @@ static void remind(struct ledger_call *call)
             first = &channels[i];
         }
     }
+    if (n > 0 && call->member->role == MEMBER_HEAD) {
+        phone_pages_add_unknown_duties(call, MESSAGES_PHONES);
+    }
     if (first == NULL) {
         return;
     }

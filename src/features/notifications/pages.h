@@ -26,6 +26,8 @@ const char *message_pages_kind(const struct ledger_call *call, enum messaging_ki
 const char *message_pages_template(const struct ledger_call *call, const char *name);
 /* Finds a channel that serves the call's station. */
 bool message_pages_find(struct ledger_call *call, const char *id, struct channel *out);
+/* A row for each duty whose `member` is not an active account; with `go`, only for the first. */
+void phone_pages_add_unknown_duties(struct ledger_call *call, const char *go);
 
 /* Each returns false if there is no such page for this staff member. */
 bool channel_pages_show(struct ledger_call *call);

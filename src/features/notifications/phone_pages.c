@@ -21,6 +21,32 @@ static void add_member(struct ledger_call *call, const struct member *member)
                          .go = may_change ? LP(call, MESSAGES_PHONES "/%s", member->id) : NULL});
 }
 
+void phone_pages_add_unknown_duties(struct ledger_call *call, const char *go)
+{
+    for (size_t i = 0; i < call->catalogue->duties_len; i++) {
+        const struct duty *duty = &call->catalogue->duties[i];
+        struct member member;
+        bool is_past = duty->weekday_mask == 0 && duty->dates_len > 0 &&
+                       duty->dates[duty->dates_len - 1] < day_of_instant(call->now) - 1;
+        if (duty->member[0] == '\0' || is_past || !catalogue_is_for(duty->station, call->station) ||
+            (member_find(call->store, duty->member, &member) && member.is_active)) {
+            continue;
+        }
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_ROW,
+                                         .id = LP(call, "duty.unknown.%.48s", duty->id),
+                                         .icon = "alert",
+                                         .tone = OUTLINE_CAUTION,
+                                         .label = LF(call, MSG_STAFF_PHONE_DUTY_UNKNOWN,
+                                                     text_in(duty->name, call->lang), duty->member),
+                                         .line = LT(call, MSG_STAFF_PHONE_DUTY_UNKNOWN_REMEDY),
+                                         .go = go});
+        if (go != NULL) {
+            return;
+        }
+    }
+}
+
 static void show_list(struct ledger_call *call)
 {
     size_t room = member_list(call->store, call->station, NULL, 0);
@@ -28,6 +54,7 @@ static void show_list(struct ledger_call *call)
     size_t n = member_list(call->store, call->station, members, room);
     message_pages_begin(call, MESSAGES_PHONES);
     ledger_note(call, OUTLINE_INFO, LT(call, MSG_STAFF_PHONE_WHY), LT(call, MSG_STAFF_PHONE_KEPT));
+    phone_pages_add_unknown_duties(call, NULL);
     add_member(call, call->member);
     for (size_t i = 0; i < n && i < room; i++) {
         if (members[i].is_active && !str_equal(members[i].id, call->member->id)) {
@@ -82,7 +109,8 @@ static void show_form(struct ledger_call *call, const struct member *member, con
     char *dialled = arena_alloc(call->arena, PHONE_SIZE);
     bool is_entered = str_equal(call->args[2], "check");
     ledger_form(call, MSG_MESSAGES_PHONES, path);
-    if (is_entered && phone_dial(ledger_typed(call, "phone"), dialled)) {
+    if (is_entered && phone_dial(ledger_typed(call, "phone"), dialled) &&
+        phone_is_national(dialled)) {
         call->page.up = LP(call, "%s/enter", path);
         confirm(call, member, dialled);
         return;

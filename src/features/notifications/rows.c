@@ -38,6 +38,9 @@ bool rows_begin(struct store *store, bool *is_own)
 
 /* ---- choosing channels ---- */
 
+/* Of the table channel_health as h. Without a failure since the last text, only calls fail. */
+#define IS_FAILING_FOR(way) "h.failing_since > 0 AND (h.failures > 0 OR " way " = 'call')"
+
 /* The channels that can carry a message of station ?1, way ?2 and template ?3, the best first. A
  * receiver that has answered 410 gets nothing more until a test reaches it. */
 static struct query *query_routes(struct store *store, const char *station, enum messaging_way way,
@@ -45,13 +48,14 @@ static struct query *query_routes(struct store *store, const char *station, enum
 {
     return db_query(
         store->db,
-        "SELECT c.id, CASE WHEN h.failing_since > 0 THEN 1 ELSE 0 END AS is_failing, c.kind"
-        " FROM channel c"
-        " LEFT JOIN channel_health h ON h.channel = c.id WHERE c.station IN('', ?1)"
-        " AND coalesce(h.outcome, '') <> 'gone'"
-        " AND ((?2 = 'post' AND c.kind NOT IN('aliyun', 'tencent'))"
-        "  OR EXISTS (SELECT 1 FROM channel_template t WHERE t.channel = c.id AND t.way = ?2"
-        "   AND t.name = ?3)) ORDER BY is_failing, c.station DESC, c.id",
+        "SELECT c.id, CASE WHEN " IS_FAILING_FOR(
+            "?2") " THEN 1 ELSE 0 END AS is_failing, c.kind,"
+                  " coalesce(h.outcome, '') FROM channel c"
+                  " LEFT JOIN channel_health h ON h.channel = c.id WHERE c.station IN('', ?1)"
+                  " AND coalesce(h.outcome, '') <> 'gone'"
+                  " AND ((?2 = 'post' AND c.kind NOT IN('aliyun', 'tencent'))"
+                  "  OR EXISTS (SELECT 1 FROM channel_template t WHERE t.channel = c.id AND t.way = ?2"
+                  "   AND t.name = ?3)) ORDER BY is_failing, c.station DESC, c.id",
         "sss", or_empty(station), way_names[way], or_empty(template_name));
 }
 
@@ -64,13 +68,29 @@ bool notification_can_send(struct store *store, const char *station, enum messag
     return can_send;
 }
 
+/* A provider may be failing because of another template, or of a fault that has long passed. An
+ * alarm therefore tries it too, but only once if it needs a person. `route` is a row of
+ * query_routes. */
+static bool is_worth_trying(struct store *store, int64_t row, enum notification_priority priority,
+                            struct query *route)
+{
+    if (query_int(route, 1) == 0 || !notification_is_pressing(priority)) {
+        return query_int(route, 1) == 0;
+    }
+    return !str_equal(query_text(route, 3), messaging_outcome_name(MESSAGING_BROKEN)) ||
+           db_int(store->db, 0,
+                  "SELECT 1 FROM channel_try WHERE notification = ?1 AND channel = ?2 LIMIT 1",
+                  "is", row, query_text(route, 0)) == 0;
+}
+
 bool rows_reroute(struct store *store, int64_t row, instant now)
 {
     char other[CHANNEL_ID_MAX + 1] = "";
-    struct query *message = db_query(store->db,
-                                     "SELECT station, way, template, channel FROM notification"
-                                     " WHERE id = ?1 AND way <> 'post' AND topic <> ?2",
-                                     "is", row, CHANNEL_TEST_TOPIC);
+    struct query *message =
+        db_query(store->db,
+                 "SELECT station, way, template, channel, priority"
+                 " FROM notification WHERE id = ?1 AND way <> 'post' AND topic <> ?2",
+                 "is", row, CHANNEL_TEST_TOPIC);
     if (!query_next(message)) {
         return false;
     }
@@ -78,8 +98,9 @@ bool rows_reroute(struct store *store, int64_t row, instant now)
         query_routes(store, query_text(message, 0), rows_find_way(query_text(message, 1)),
                      query_text(message, 2));
     while (other[0] == '\0' && query_next(routes)) {
-        if (query_int(routes, 1) == 0 &&
-            !str_equal(query_text(routes, 0), query_text(message, 3))) {
+        if (!str_equal(query_text(routes, 0), query_text(message, 3)) &&
+            is_worth_trying(store, row, (enum notification_priority)query_int(message, 4),
+                            routes)) {
             str_copy(other, sizeof other, query_text(routes, 0));
         }
     }
@@ -136,7 +157,7 @@ static bool has_number(struct store *store, const struct notification *n)
         return db_int(store->db, 0, "SELECT 1 FROM envelope WHERE op = ?1 AND box IS NULL", "i",
                       n->envelope_op) == 0;
     }
-    return phone_is_whole(or_empty(n->public_phone));
+    return phone_is_national(or_empty(n->public_phone));
 }
 
 /* `route` is a row of query_routes. */
@@ -187,6 +208,18 @@ void notification_withdraw(struct store *store, const char *topic, const char *r
            "ssi", topic, ref, store->env->wall(store->env->ctx));
 }
 
+void notification_supersede(struct store *store, const char *topic, const char *ref,
+                            const char *kept)
+{
+    db_run(
+        store->db,
+        "UPDATE notification SET is_withdrawn = 1, state_at = ?4, state = 'withdrawn'"
+        " WHERE topic = ?1 AND ref = ?2 AND state = 'queued' AND substr(key, 1, length(?3)) <> ?3"
+        " AND NOT EXISTS (SELECT 1 FROM channel c WHERE c.id = notification.channel"
+        "  AND c.kind = 'webhook')",
+        "sssi", topic, ref, kept, store->env->wall(store->env->ctx));
+}
+
 void rows_finish(struct store *store, int64_t row, enum notification_state state, const char *code,
                  instant now)
 {
@@ -195,10 +228,16 @@ void rows_finish(struct store *store, int64_t row, enum notification_state state
            " state = CASE WHEN ?2 = 'failed' AND unknown_tries > 0 THEN 'unknown' ELSE ?2 END"
            " WHERE id = ?1",
            "issi", row, state_names[state], code, now);
+    if (state != NOTIFICATION_WITHDRAWN) {
+        rows_announce(store, row, now);
+    }
+}
+
+void rows_announce(struct store *store, int64_t row, instant now)
+{
     struct query *query =
         db_query(store->db, "SELECT topic, ref FROM notification WHERE id = ?1", "i", row);
-    if (state == NOTIFICATION_WITHDRAWN || !query_next(query)) {
-        query_end(query);
+    if (!query_next(query)) {
         return;
     }
     struct arena arena = {0};
@@ -242,7 +281,12 @@ void rows_tidy(struct store *store, const struct due_row *due, instant now)
 
 #define ENTRY_COLUMNS                                                                              \
     "SELECT id, key, station, topic, ref, type, channel, member, recipient, template, text, code," \
-    " priority, state, way, envelope_op, tries, created_at, state_at FROM notification"
+    " priority, state, way, envelope_op, tries, created_at, state_at,"                             \
+    " (SELECT count(*) FROM channel_health h WHERE h.channel = n.channel"                          \
+    "  AND n.state IN('queued', 'sending') AND ((n.code <> '' AND " IS_FAILING_FOR(                \
+        "n.way") ")"                                                                               \
+                 "   OR (n.state = 'queued' AND h.alarms_paused_until > n.state_at + 60)))"        \
+                 " FROM notification n"
 
 static void read_entry(struct query *query, struct arena *arena, struct notification_entry *out)
 {
@@ -265,6 +309,7 @@ static void read_entry(struct query *query, struct arena *arena, struct notifica
     out->tries = (int)query_int(query, ++column);
     out->created_at = query_int(query, ++column);
     out->state_at = query_int(query, ++column);
+    out->is_stalled = query_int(query, ++column) != 0;
 }
 
 static size_t read_entries(struct query *query, size_t max, struct arena *arena,

@@ -17,7 +17,9 @@ void rows_insert(struct store *store, const struct notification *notification, c
  * that may have been delivered by an earlier try ends as UNKNOWN instead of FAILED. */
 void rows_finish(struct store *store, int64_t row, enum notification_state state, const char *code,
                  instant now);
-/* Queues a text or call with another provider that is not failing, if there is one. */
+/* Calls every feature's `notified` for the row's record. */
+void rows_announce(struct store *store, int64_t row, instant now);
+/* Queues a text or call with another provider, if there is one that may accept it. */
 bool rows_reroute(struct store *store, int64_t row, instant now);
 /* Calls every feature's `channels_changed`. */
 void rows_announce_channels(struct store *store, instant now);

@@ -13,11 +13,17 @@ enum {
     ALARM_THROTTLE_MAX_S = 10 * MINUTE_S + 10,
     /* A slow service may deliver every try that timed out, so those are limited. */
     UNKNOWN_TRIES_MAX = 4,
+    REFUSED_TRIES_MAX = 4, /* of an alarm, after a refusal that may or may not pass */
 };
 
 static int smaller_of(int a, int b)
 {
     return a < b ? a : b;
+}
+
+static bool needs_person(const struct messaging_result *result)
+{
+    return result->outcome == MESSAGING_BROKEN || result->outcome == MESSAGING_GONE;
 }
 
 /* The pause after so many failures, which are at least one. */
@@ -40,54 +46,82 @@ static void finish_batch(struct store *store, bool is_own)
 
 /* ---- the channel ---- */
 
-static void apply_result(struct channel *channel, const struct messaging_result *result,
-                         instant now)
+static void apply_success(struct channel *channel, enum messaging_way way, instant now)
 {
-    if (result->outcome == MESSAGING_SENT) {
-        /* A throttle stays, because this request may have begun before it. */
-        channel->paused_until = channel->alarms_paused_until > now ? channel->paused_until : 0;
-        channel->sent_at = now;
-        channel->failures = 0;
+    /* A throttle stays, because this request may have begun before it. */
+    channel->paused_until = channel->alarms_paused_until > now ? channel->paused_until : 0;
+    channel->sent_at = now;
+    channel->failures = 0;
+    /* Calls are a service of their own, and every alarm's text would hide that they fail. */
+    if (way == MESSAGING_CALL || !channel->has_broken_calls) {
+        channel->has_broken_calls = false;
         channel->failing_since = 0;
-        return;
+        channel->last_failure = (struct messaging_result){.outcome = MESSAGING_SENT};
     }
-    bool needs_person = result->outcome == MESSAGING_BROKEN || result->outcome == MESSAGING_GONE;
+}
+
+static void apply_failure(struct channel *channel, enum messaging_way way,
+                          const struct messaging_result *result, instant now)
+{
     channel->failures++;
-    if (channel->failing_since == 0 && (needs_person || channel->failures >= FAILING_AFTER)) {
+    if (needs_person(result) || !channel->has_broken_calls) {
+        channel->last_failure = *result;
+    }
+    if (way == MESSAGING_CALL && result->outcome == MESSAGING_BROKEN) {
+        channel->has_broken_calls = true;
+    }
+    if (channel->failing_since == 0 &&
+        (needs_person(result) || channel->failures >= FAILING_AFTER)) {
         channel->failing_since = now;
     }
     if (result->outcome == MESSAGING_THROTTLED) {
         int pause_s = result->retry_after_s > 0 ? result->retry_after_s : THROTTLE_USUAL_S;
         channel->paused_until = now + smaller_of(pause_s, THROTTLE_MAX_S);
         channel->alarms_paused_until = now + smaller_of(pause_s, ALARM_THROTTLE_MAX_S);
-    } else if (!needs_person && channel->alarms_paused_until <= now) {
+    } else if (!needs_person(result) && result->outcome != MESSAGING_REJECTED &&
+               channel->alarms_paused_until <= now) {
         channel->paused_until = now + back_off_s(true, channel->failures);
     }
 }
 
-void channel_note_result(struct store *store, const char *id, const struct messaging_result *result,
-                         instant now)
+static void write_health(struct store *store, const struct channel *channel)
 {
-    struct channel channel;
-    bool is_own = false;
-    /* A retry with a pause of its own is a provider's limit for one phone. */
-    bool is_about_message = result->outcome == MESSAGING_REJECTED ||
-                            (result->outcome == MESSAGING_RETRY && result->retry_after_s > 0);
-    if (is_about_message || !channel_find(store, id, &channel) || !rows_begin(store, &is_own)) {
-        return;
-    }
-    bool was_failing = channel.failing_since != 0, is_sent = result->outcome == MESSAGING_SENT;
-    apply_result(&channel, result, now);
-    db_run(store->db, "DELETE FROM channel_health WHERE channel = ?1", "s", id);
+    db_run(store->db, "DELETE FROM channel_health WHERE channel = ?1", "s", channel->id);
     db_run(store->db,
            "INSERT INTO channel_health(channel, sent_at, failures, failing_since, outcome, code,"
-           " paused_until, alarms_paused_until) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
-           "siiissii", id, channel.sent_at, (int64_t)channel.failures, channel.failing_since,
-           messaging_outcome_name(result->outcome), is_sent ? "" : result->code,
-           channel.paused_until, channel.alarms_paused_until);
-    if (was_failing != (channel.failing_since != 0)) {
+           " paused_until, alarms_paused_until, has_broken_calls)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
+           "siiissiii", channel->id, channel->sent_at, (int64_t)channel->failures,
+           channel->failing_since, messaging_outcome_name(channel->last_failure.outcome),
+           channel->last_failure.code, channel->paused_until, channel->alarms_paused_until,
+           (int64_t)channel->has_broken_calls);
+}
+
+void channel_note_result(struct store *store, const char *id, enum messaging_way way,
+                         const struct messaging_result *result, instant now)
+{
+    struct channel old;
+    bool is_own = false, is_sent = result->outcome == MESSAGING_SENT;
+    /* A retry with a pause of its own is a provider's limit for one phone. */
+    bool is_about_phone = way != MESSAGING_POST &&
+                          (result->outcome == MESSAGING_REJECTED ||
+                           (result->outcome == MESSAGING_RETRY && result->retry_after_s > 0));
+    if (is_about_phone || !channel_find(store, id, &old) || !rows_begin(store, &is_own)) {
+        return;
+    }
+    struct channel channel = old;
+    if (is_sent) {
+        apply_success(&channel, way, now);
+    } else {
+        apply_failure(&channel, way, result, now);
+    }
+    write_health(store, &channel);
+    bool has_turned = (old.failing_since != 0) != (channel.failing_since != 0);
+    if (has_turned) {
         LOG_WARN("the channel %s %s%s", id,
                  is_sent ? "works again" : "is failing: ", is_sent ? "" : result->code);
+    }
+    if (has_turned || (channel.has_broken_calls && (old.failures > 0) != (channel.failures > 0))) {
         rows_announce_channels(store, now);
     }
     finish_batch(store, is_own);
@@ -99,18 +133,20 @@ struct attempt {
     int64_t row;
     char channel[CHANNEL_ID_MAX + 1];
     enum notification_priority priority;
+    enum messaging_way way;
+    instant expires_at;
     int tries, unknown_tries;
     bool is_withdrawn, is_test;
     bool has_channel; /* it was not removed meanwhile */
-    bool is_webhook;
+    bool is_webhook, has_link;
 };
 
 static bool read_attempt(struct store *store, int64_t row, struct attempt *out)
 {
     struct query *query = db_query(
         store->db,
-        "SELECT n.channel, n.priority, n.tries, n.unknown_tries, n.is_withdrawn, n.topic, c.kind"
-        " FROM notification n LEFT JOIN channel c ON c.id = n.channel"
+        "SELECT n.channel, n.priority, n.tries, n.unknown_tries, n.is_withdrawn, n.topic, c.kind,"
+        " n.way, n.expires_at, n.link_alarm FROM notification n LEFT JOIN channel c ON c.id = n.channel"
         " WHERE n.id = ?1 AND n.state = 'sending'",
         "i", row);
     if (!query_next(query)) {
@@ -119,6 +155,9 @@ static bool read_attempt(struct store *store, int64_t row, struct attempt *out)
     *out = (struct attempt){
         .row = row,
         .priority = (enum notification_priority)query_int(query, 1),
+        .way = rows_find_way(query_text(query, 7)),
+        .expires_at = query_int(query, 8),
+        .has_link = query_text(query, 9)[0] != '\0',
         .tries = (int)query_int(query, 2),
         .unknown_tries = (int)query_int(query, 3),
         .is_withdrawn = query_int(query, 4) != 0,
@@ -133,23 +172,31 @@ static bool read_attempt(struct store *store, int64_t row, struct attempt *out)
 /* A second alarm is better than none, and a webhook's receiver recognises a repeat by its id. */
 static bool may_send_again(const struct attempt *attempt, enum messaging_outcome outcome)
 {
-    if (attempt->is_test || outcome == MESSAGING_REJECTED) {
+    if (attempt->is_test) {
         return false;
+    }
+    if (outcome == MESSAGING_REJECTED) {
+        return attempt->has_link && !attempt->is_webhook;
+    }
+    if (outcome == MESSAGING_REFUSED) {
+        return attempt->tries <
+               (notification_is_pressing(attempt->priority) ? REFUSED_TRIES_MAX : 2);
     }
     return outcome != MESSAGING_UNKNOWN || attempt->is_webhook ||
            (notification_is_pressing(attempt->priority) &&
             attempt->unknown_tries + 1 < UNKNOWN_TRIES_MAX);
 }
 
-static void settle_failure(struct store *store, const struct attempt *attempt,
-                           const struct messaging_result *result, instant now)
+/* Records the try, and returns when the next one would be made. */
+static instant note_failure(struct store *store, const struct attempt *attempt,
+                            const struct messaging_result *result, instant now)
 {
     bool is_unknown = result->outcome == MESSAGING_UNKNOWN;
-    bool needs_person = result->outcome == MESSAGING_BROKEN || result->outcome == MESSAGING_GONE;
-    int pause_s = back_off_s(notification_is_pressing(attempt->priority), attempt->tries);
-    if (result->outcome == MESSAGING_RETRY && result->retry_after_s > pause_s) {
-        pause_s = result->retry_after_s;
-    }
+    bool is_rejected = result->outcome == MESSAGING_REJECTED;
+    instant next_at =
+        needs_person(result) || is_rejected
+            ? now
+            : now + back_off_s(notification_is_pressing(attempt->priority), attempt->tries);
     if (!is_unknown) {
         /* It cost nothing and no phone rang, but the service has counted the request. */
         db_run(store->db,
@@ -157,42 +204,73 @@ static void settle_failure(struct store *store, const struct attempt *attempt,
                " (SELECT max(id) FROM channel_try WHERE notification = ?1)",
                "i", attempt->row);
     }
+    /* A chat may reject the hub's address as an unsafe link, so the alarm goes again without it. */
     db_run(store->db,
-           "UPDATE notification SET unknown_tries = unknown_tries + ?2, code = ?3, next_at = ?4"
-           " WHERE id = ?1",
-           "iisi", attempt->row, (int64_t)is_unknown, result->code,
-           needs_person ? now : now + pause_s);
-    if (attempt->is_withdrawn && !is_unknown) {
+           "UPDATE notification SET unknown_tries = unknown_tries + ?2, code = ?3, next_at = ?4,"
+           " link_alarm = CASE WHEN ?5 = 1 THEN '' ELSE link_alarm END WHERE id = ?1",
+           "iisii", attempt->row, (int64_t)is_unknown, result->code, next_at, (int64_t)is_rejected);
+    return next_at;
+}
+
+static void settle_failure(struct store *store, const struct attempt *attempt,
+                           const struct messaging_result *result, instant now)
+{
+    instant next_at = note_failure(store, attempt, result, now);
+    if (attempt->is_withdrawn && result->outcome != MESSAGING_UNKNOWN) {
         rows_finish(store, attempt->row, NOTIFICATION_WITHDRAWN, result->code, now);
         return;
     }
     bool may_repeat = !attempt->is_withdrawn && may_send_again(attempt, result->outcome);
-    if (may_repeat && rows_reroute(store, attempt->row, now)) {
-        return;
+    if (!may_repeat || !rows_reroute(store, attempt->row, now)) {
+        /* The pause that this provider asks for does not bind another one. */
+        if (result->outcome == MESSAGING_RETRY && now + result->retry_after_s > next_at) {
+            next_at = now + result->retry_after_s;
+        }
+        if (!may_repeat || !attempt->has_channel || needs_person(result) ||
+            next_at >= attempt->expires_at) {
+            rows_finish(store, attempt->row, NOTIFICATION_FAILED, result->code, now);
+            return;
+        }
+        db_run(
+            store->db,
+            "UPDATE notification SET state = 'queued', state_at = ?2, next_at = ?3 WHERE id = ?1",
+            "iii", attempt->row, now, next_at);
     }
-    if (may_repeat && attempt->has_channel && !needs_person) {
-        db_run(store->db, "UPDATE notification SET state = 'queued', state_at = ?2 WHERE id = ?1",
-               "ii", attempt->row, now);
-    } else {
-        rows_finish(store, attempt->row, NOTIFICATION_FAILED, result->code, now);
+    if (notification_is_pressing(attempt->priority)) {
+        rows_announce(store, attempt->row, now); /* It may be stalled now. */
     }
+}
+
+/* The next row that is waiting for the answer to this request, or 0. */
+static int64_t find_carried(struct store *store, const char *channel, int64_t row)
+{
+    return db_int(store->db, 0,
+                  "SELECT id FROM notification WHERE state = 'sending' AND channel = ?1"
+                  " AND (id = ?2 OR carrier = ?2) LIMIT 1",
+                  "si", channel, row);
 }
 
 void notification_settle(struct store *store, int64_t row, const struct messaging_result *result,
                          instant now)
 {
-    struct attempt attempt;
+    struct attempt first, attempt;
     bool is_own = false;
     if (!rows_begin(store, &is_own)) {
         return;
     }
-    if (read_attempt(store, row, &attempt)) {
-        channel_note_result(store, attempt.channel, result, now);
-        /* A feature's hook may have withdrawn it just now. */
-        if (result->outcome == MESSAGING_SENT || (plant_is(store->env, PLANT_REFUSAL_AS_SENT) &&
-                                                  result->outcome == MESSAGING_THROTTLED)) {
-            rows_finish(store, row, NOTIFICATION_SENT, "", now);
-        } else if (read_attempt(store, row, &attempt)) {
+    bool is_sent =
+        result->outcome == MESSAGING_SENT ||
+        (plant_is(store->env, PLANT_REFUSAL_AS_SENT) && result->outcome == MESSAGING_THROTTLED);
+    bool is_found = read_attempt(store, row, &first);
+    /* An unknown refusal may be about one phone, whose further tries say nothing of the channel. */
+    if (is_found &&
+        (result->outcome != MESSAGING_REFUSED || first.way == MESSAGING_POST || first.tries == 1)) {
+        channel_note_result(store, first.channel, first.way, result, now);
+    }
+    while (is_found && read_attempt(store, find_carried(store, first.channel, row), &attempt)) {
+        if (is_sent) {
+            rows_finish(store, attempt.row, NOTIFICATION_SENT, "", now);
+        } else {
             settle_failure(store, &attempt, result, now);
         }
     }

@@ -28,7 +28,7 @@ enum status staff_phone_set(struct store *store, const char *member, const char 
                             struct verdict *out)
 {
     char dialled[PHONE_SIZE] = "";
-    if (phone[0] != '\0' && !phone_dial(phone, dialled)) {
+    if (phone[0] != '\0' && !(phone_is_national(phone) && phone_dial(phone, dialled))) {
         return ERR_PARSE;
     }
     json_t *secret = phone[0] != '\0' ? json_pack("{ss}", "phone", dialled) : NULL;

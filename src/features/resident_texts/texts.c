@@ -8,6 +8,7 @@
 #include "features/notifications/sealed.h"
 #include "features/resident_texts/news.h"
 
+#define META_IS_ON "resident_texts_on"
 #define DUE_SLIP "resident_text"
 #define DUE_EVERY_SLIP "resident_texts"
 
@@ -157,9 +158,12 @@ static void notified(struct store *store, const char *topic, const char *ref, in
 
 static void channels_changed(struct store *store, instant now)
 {
-    if (has_provider(store)) {
+    /* This is also called whenever a channel fails, which is no time to go through every slip. */
+    bool is_on = has_provider(store);
+    if (is_on && store_meta_int(store, META_IS_ON, 0) == 0) {
         due_set(store, DUE_EVERY_SLIP, "", now);
     }
+    store_meta_int_set(store, META_IS_ON, is_on);
 }
 
 /* ---- the last look before sending ---- */
@@ -193,8 +197,7 @@ static const char *find_obstacle(const struct message_review *review, const char
     if (choice[0] != '\0' && !str_equal(choice, "family")) {
         return "other_way"; /* a neighbour, or a way that a later kiosk offers */
     }
-    /* The providers reach neither other countries nor a landline without its area code. */
-    return is_mobile || (dialled[0] == '0' && dialled[1] != '0') ? NULL : "not_dialable";
+    return phone_is_national(dialled) ? NULL : "not_dialable";
 }
 
 static void review_way(struct store *store, struct message_review *review)

@@ -10,30 +10,28 @@
 
 enum { CODE_DIGITS_MAX = 6, CODE_NUMBER_MAX = 999999999 };
 
-/* A code that ends with a star matches all codes that begin like it, and the first match counts.
- * A refusal that is not listed needs a person. That includes every wrong key, signature, clock,
- * keyword and template, an empty account, and a robot that was removed. */
+/* The first match counts. A code that is not listed may be about one message or about all, so the
+ * outbox has to find that out. */
 static const struct known_code {
     enum messaging_kind kind;
-    const char *code;
+    const char *codes;
     enum messaging_outcome outcome;
     int pause_s;
 } known_codes[] = {
     {MESSAGING_WECOM, "-1", MESSAGING_RETRY, 0},
     {MESSAGING_WECOM, "45009", MESSAGING_THROTTLED, MINUTE_S},
     {MESSAGING_WECOM, "40058", MESSAGING_REJECTED, 0}, /* too long */
+    {MESSAGING_WECOM, "93000", MESSAGING_BROKEN, 0},
 
     {MESSAGING_DINGTALK, "-1", MESSAGING_RETRY, 0},
-    {MESSAGING_DINGTALK, "410100", MESSAGING_THROTTLED, 10 * MINUTE_S},
-    {MESSAGING_DINGTALK, "130101", MESSAGING_THROTTLED, 10 * MINUTE_S},
-    {MESSAGING_DINGTALK, "430101", MESSAGING_REJECTED, 0}, /* these four: a link or the content */
-    {MESSAGING_DINGTALK, "430102", MESSAGING_REJECTED, 0},
-    {MESSAGING_DINGTALK, "430103", MESSAGING_REJECTED, 0},
-    {MESSAGING_DINGTALK, "430104", MESSAGING_REJECTED, 0},
-    {MESSAGING_DINGTALK, "460101", MESSAGING_REJECTED, 0}, /* too long */
+    {MESSAGING_DINGTALK, "410100 130101", MESSAGING_THROTTLED, 10 * MINUTE_S},
+    /* A link, the content or the length. */
+    {MESSAGING_DINGTALK, "430101 430102 430103 430104 460101", MESSAGING_REJECTED, 0},
+    {MESSAGING_DINGTALK, "310000 300005 400101 400102 400106 400013", MESSAGING_BROKEN, 0},
 
     {MESSAGING_FEISHU, "11232", MESSAGING_THROTTLED, 5},
     {MESSAGING_FEISHU, "9499", MESSAGING_REJECTED, 0}, /* the body */
+    {MESSAGING_FEISHU, "19001 19021 19022 19024", MESSAGING_BROKEN, 0},
 
     /* A limit for one phone must not pause the messages to all others. */
     {MESSAGING_ALIYUN, "isv.BUSINESS_LIMIT_CONTROL", MESSAGING_RETRY, MINUTE_S},
@@ -44,6 +42,12 @@ static const struct known_code {
     {MESSAGING_ALIYUN, "isv.MOBILE_NUMBER_ILLEGAL", MESSAGING_REJECTED, 0},
     {MESSAGING_ALIYUN, "isv.PARAM_LENGTH_LIMIT", MESSAGING_REJECTED, 0},
     {MESSAGING_ALIYUN, "isv.PARAM_NOT_SUPPORT_URL", MESSAGING_REJECTED, 0},
+    {MESSAGING_ALIYUN, "isv.BLACK_KEY_CONTROL_LIMIT", MESSAGING_REJECTED, 0},
+    {MESSAGING_ALIYUN,
+     "isv.AMOUNT_NOT_ENOUGH isv.OUT_OF_SERVICE isv.ACCOUNT_* isv.PRODUCT_* isv.SMS_TEMPLATE_* "
+     "isv.SMS_SIGNATURE_* isv.TEMPLATE_MISSING_PARAMETERS SignatureDoesNotMatch "
+     "InvalidAccessKeyId* InvalidTimeStamp*",
+     MESSAGING_BROKEN, 0},
 
     {MESSAGING_TENCENT, "LimitExceeded.PhoneNumberThirtySecondLimit", MESSAGING_RETRY, 30},
     {MESSAGING_TENCENT, "LimitExceeded.PhoneNumber*", MESSAGING_RETRY, HOUR_S},
@@ -60,6 +64,10 @@ static const struct known_code {
      0},
     {MESSAGING_TENCENT, "InvalidParameterValue.ProhibitedUseUrlInTemplateParameter",
      MESSAGING_REJECTED, 0},
+    {MESSAGING_TENCENT,
+     "AuthFailure* Unauthorized* FailedOperation.InsufficientBalance* FailedOperation.Signature* "
+     "FailedOperation.Template*",
+     MESSAGING_BROKEN, 0},
 };
 
 struct messaging_result messaging_result_make(enum messaging_outcome outcome, const char *code)
@@ -72,12 +80,10 @@ struct messaging_result messaging_result_make(enum messaging_outcome outcome, co
 
 static struct messaging_result look_up_refusal(enum messaging_kind kind, const char *code)
 {
-    struct messaging_result result = messaging_result_make(MESSAGING_BROKEN, code);
+    struct messaging_result result = messaging_result_make(MESSAGING_REFUSED, code);
     for (size_t i = 0; i < sizeof known_codes / sizeof known_codes[0]; i++) {
         const struct known_code *known = &known_codes[i];
-        size_t len = strcspn(known->code, "*");
-        if (known->kind == kind && strncmp(code, known->code, len) == 0 &&
-            (code[len] == '\0' || known->code[len] == '*')) {
+        if (known->kind == kind && messaging_code_is_in(known->codes, code)) {
             result.outcome = known->outcome;
             result.retry_after_s = known->pause_s;
             break;
@@ -199,9 +205,11 @@ struct messaging_result messaging_answer_read(enum messaging_kind kind, enum mes
     }
     struct messaging_result result = {.outcome = outcome_of_status(kind, answer->status)};
     snprintf(result.code, sizeof result.code, "http_%d", answer->status);
-    /* The body's refusal says more than the status, unless it is one that the table lacks. */
+    /* The body's refusal says more than the status, unless the table lacks it. Status 400 says
+     * no more than that the request was refused. */
     if (has_code && told.outcome != MESSAGING_SENT) {
-        told.outcome = told.outcome == MESSAGING_BROKEN ? result.outcome : told.outcome;
+        bool is_unlisted = told.outcome == MESSAGING_REFUSED && answer->status != 400;
+        told.outcome = is_unlisted ? result.outcome : told.outcome;
         result = told;
     }
     if (answer->retry_after_s > result.retry_after_s) {

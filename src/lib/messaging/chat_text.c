@@ -28,6 +28,39 @@ char *chat_text_clean(struct arena *arena, const char *text)
     return rewrite(arena, text, "");
 }
 
+static bool is_letter(char c)
+{
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+/* The colon of a scheme, the dot before a domain's ending, or the first dot of an IP address. */
+static bool makes_link(const char *at)
+{
+    if (*at != '.') {
+        return strncmp(at, "://", 3) == 0;
+    }
+    int numbers = 0;
+    for (const char *c = at; numbers < 3 && *c == '.' && strspn(c + 1, "0123456789") > 0;) {
+        c += 1 + strspn(c + 1, "0123456789");
+        numbers++;
+    }
+    return numbers == 3 || (is_letter(at[1]) && is_letter(at[2]));
+}
+
+const char *chat_text_disarm_links(struct arena *arena, const char *text)
+{
+    char *out = arena_array(arena, strlen(text) + 1, GROWTH_MAX);
+    char *end = out;
+    for (const char *at = text; *at != '\0'; at++) {
+        if (makes_link(at)) {
+            end += utf8_put((uint32_t)*at + FULL_WIDTH_OFFSET, end);
+        } else {
+            *end++ = *at;
+        }
+    }
+    return out;
+}
+
 const char *chat_text_make(struct arena *arena, const char *text, size_t size_max)
 {
     static const char ellipsis[] = "…";

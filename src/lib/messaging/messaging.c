@@ -1,6 +1,7 @@
 #include "lib/messaging/messaging.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "base/str.h"
 
@@ -49,13 +50,30 @@ bool messaging_kind_is_provider(enum messaging_kind kind)
     return kind == MESSAGING_ALIYUN || kind == MESSAGING_TENCENT;
 }
 
+bool messaging_kind_is_robot(enum messaging_kind kind)
+{
+    return kind != MESSAGING_WEBHOOK && !messaging_kind_is_provider(kind);
+}
+
+bool messaging_code_is_in(const char *codes, const char *code)
+{
+    for (const char *at = codes; *at != '\0'; at += strspn(at, " ")) {
+        size_t len = strcspn(at, "* ");
+        if (strncmp(at, code, len) == 0 && (at[len] == '*' || code[len] == '\0')) {
+            return true;
+        }
+        at += strcspn(at, " ");
+    }
+    return false;
+}
+
 const char *messaging_outcome_name(enum messaging_outcome outcome)
 {
     static const char *const names[MESSAGING_OUTCOME_COUNT] = {
         [MESSAGING_SENT] = "sent",           [MESSAGING_RETRY] = "retry",
         [MESSAGING_THROTTLED] = "throttled", [MESSAGING_UNKNOWN] = "unknown",
         [MESSAGING_REJECTED] = "rejected",   [MESSAGING_BROKEN] = "broken",
-        [MESSAGING_GONE] = "gone",
+        [MESSAGING_GONE] = "gone",           [MESSAGING_REFUSED] = "refused",
     };
     return names[outcome];
 }

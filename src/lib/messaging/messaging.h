@@ -61,6 +61,7 @@ enum messaging_outcome {
     MESSAGING_THROTTLED, /* The same, and the whole channel should pause. */
     MESSAGING_UNKNOWN,   /* It may have been delivered. */
     MESSAGING_REJECTED,  /* This message or this number will never be accepted. */
+    MESSAGING_REFUSED,   /* It was not delivered, for a reason that this release does not know. */
     MESSAGING_BROKEN,    /* The channel needs a person. */
     MESSAGING_GONE,      /* HTTP 410: the receiver wants no more messages. */
 };
@@ -79,8 +80,14 @@ const char *messaging_kind_name(enum messaging_kind kind);
 bool messaging_kind_find(const char *name, enum messaging_kind *out);
 /* Whether the kind sends texts and calls, instead of posts. */
 bool messaging_kind_is_provider(enum messaging_kind kind);
+/* Whether the kind posts into a group chat. */
+bool messaging_kind_is_robot(enum messaging_kind kind);
 /* "sent", "retry" and so on. */
 const char *messaging_outcome_name(enum messaging_outcome outcome);
+
+/* Whether the code is in a list that is separated by spaces. An entry that ends with a star matches
+ * every code that begins like it. */
+bool messaging_code_is_in(const char *codes, const char *code);
 
 /* How many messages one account may send in any minute and in any second. Both are above zero. */
 struct messaging_rate {

@@ -14,6 +14,8 @@
 enum { WECOM_TEXT_MAX = 2048, TEXT_MAX = 9000, BODY_MAX = 20000, KEYWORD_MAX = 256 };
 enum { PHONE_DIGITS_MIN = 5, PHONE_DIGITS_MAX = 15, ALIYUN_CALL_ID_MAX = 15, PLAY_TIMES = 2 };
 
+/* Examples and the demo use this number, which is a carrier's. No real provider is given it. */
+static const char example_phone[] = "13800138000";
 static const char json_type[] = "content-type:application/json; charset=utf-8";
 
 struct builder {
@@ -291,7 +293,10 @@ static bool prepare_for_provider(struct builder *builder)
         return refuse(builder, MESSAGING_REJECTED, "no_template");
     }
     builder->message.phone = national_digits(builder->arena, builder->message.phone);
-    return builder->message.phone != NULL || refuse(builder, MESSAGING_REJECTED, "bad_phone");
+    bool is_live = messaging_url_is_official(builder->account.kind, builder->out->url);
+    return (builder->message.phone != NULL &&
+            !(is_live && str_equal(builder->message.phone, example_phone))) ||
+           refuse(builder, MESSAGING_REJECTED, "bad_phone");
 }
 
 /* ---- all kinds ---- */

@@ -191,6 +191,10 @@ static void set_options(const struct transport *transport, struct transfer *tran
     if (is_loopback(url)) {
         lib->easy_setopt(easy, CURLOPT_NOPROXY, "*");
     }
+    const char *trusted = getenv("SSL_CERT_FILE"); /* libcurl itself does not read it. */
+    if (trusted != NULL && trusted[0] != '\0') {
+        lib->easy_setopt(easy, CURLOPT_CAINFO, trusted);
+    }
     /* If a reused connection breaks, libcurl silently sends again, which could text twice. */
     lib->easy_setopt(easy, CURLOPT_FORBID_REUSE, 1L);
     /* Otherwise ending one transfer waits for its name lookup, and holds up all the others. */

@@ -1,7 +1,7 @@
 /* Sends messages (lib/messaging) with libcurl, many at once and without blocking. It speaks only
  * HTTP and HTTPS, checks certificates, follows no redirect and reads at most 64 KB of an answer.
  * The variables https_proxy, http_proxy and no_proxy are obeyed, except for loopback addresses.
- * One thread uses a transport. */
+ * SSL_CERT_FILE names a file of certificates to trust. One thread uses a transport. */
 #ifndef LIB_TRANSPORT_TRANSPORT_H
 #define LIB_TRANSPORT_TRANSPORT_H
 

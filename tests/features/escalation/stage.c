@@ -139,10 +139,12 @@ static void deliver(struct stage *stage, const struct delivery *delivery)
         printf("%s\n\n", is_webhook ? message->data_json : message->text);
     }
     bool fails = stage->failing != NULL && str_starts(stage->routes.data + start, stage->failing);
-    notification_settle(
-        stage->world.hub.store, delivery->row,
-        &(struct messaging_result){.outcome = fails ? MESSAGING_REJECTED : MESSAGING_SENT},
-        stage->world.clock.wall);
+    struct messaging_result result = {.outcome = MESSAGING_SENT};
+    if (fails) {
+        result = (struct messaging_result){
+            .outcome = stage->is_unreachable ? MESSAGING_RETRY : MESSAGING_REJECTED, .code = "no"};
+    }
+    notification_settle(stage->world.hub.store, delivery->row, &result, stage->world.clock.wall);
 }
 
 static void send_due(struct stage *stage)

@@ -27,6 +27,7 @@ struct stage {
     struct buf routes;      /* "CHANNEL TYPE", "call PHONE" or "text PHONE", one line a message */
     struct buf words;       /* all that those messages said */
     const char *failing;    /* A message whose route begins with this is rejected. May be NULL. */
+    bool is_unreachable;    /* Such a message gets no connection instead. */
 };
 
 /* `settings` are more keys of the station's escalation, each after a comma; NULL: it has none. */

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/str.h"
 #include "core/domain/number.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
@@ -159,7 +160,8 @@ static void test_a_failed_call_brings_the_next_people_forward(void)
     stage_add_channel(&stage, "neighbour", MESSAGING_WECOM, "next");
     stage.failing = "neighbour";
     raise_sos(&stage, id);
-    CHECK_SENT(&stage, "neighbour alarm.raised");
+    CHECK_SENT(&stage,
+               "neighbour alarm.raised, neighbour alarm.raised"); /* once without its link */
     CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_FAILED);
     stage_stop(&stage);
 }
@@ -190,11 +192,87 @@ static void test_a_lapsed_link_resumes_it(void)
                            HEAD_MOBILE));
     CHECK(stage_has_said(&stage, "nobody signed in"));
 
+    /* The link does not stop it a second time. */
     submit_at_hub(&stage, OP_ALARM_TAKE_BY_LINK, body);
+    CHECK_SENT(&stage, "robot alarm.taken");
+    stage_clear(&stage);
+    stage_pass(&stage, 3 * MINUTE_S);
+    CHECK(strstr(stage_take_routes(&stage), CALL(NEXT_MOBILE)) != NULL);
+    CHECK(stage_has_said(&stage, "Liu took it by its link. The calls go on"));
     stage_move(&stage, &stage.liu, OP_ALARM_TAKE, id);
     stage_sync(&stage);
     stage_pass(&stage, 15 * MINUTE_S);
-    CHECK_SENT(&stage, "robot alarm.taken, robot alarm.taken");
+    CHECK_SENT(&stage, "neighbour alarm.taken, robot alarm.taken");
+    stage_stop(&stage);
+}
+
+static void test_urgent_requests_do_not_keep_the_duty_phone_busy(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE], ticket[TICKET_SIZE];
+    start_equipped(&stage, NULL, 0, 19);
+    for (int i = 0; i < 5; i++) {
+        stage_file(&stage, "flood", "now", "", ticket);
+    }
+    stage_sync(&stage);
+    raise_sos(&stage, id);
+    stage_pass(&stage, MINUTE_S);
+    CHECK(str_starts(reach_at_kiosk(&stage, REACH_ALARM, id).names[LANG_EN], "Evening"));
+    stage_stop(&stage);
+}
+
+static void test_services_that_cannot_be_reached(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    start_equipped(&stage, ",'mute':['kiosk']", 0, 19);
+    stage.failing = "";
+    stage.is_unreachable = true;
+    raise_sos(&stage, id);
+    CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_TRYING);
+    stage_pass(&stage, 2 * MINUTE_S);
+    CHECK(strstr(stage_take_routes(&stage), "neighbour alarm.raised") != NULL);
+    CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_FAILED);
+
+    /* When they come back, only the latest round is sent. */
+    stage_pass(&stage, 6 * MINUTE_S);
+    stage_clear(&stage);
+    stage.failing = NULL;
+    stage_pass(&stage, 2 * MINUTE_S);
+    CHECK_SENT(
+        &stage,
+        CALL(DUTY_LANDLINE) ", " CALL(NEXT_MOBILE) ", " CALL(HEAD_MOBILE) ", neighbour alarm.escalated, robot alarm.escalated, " TEXT(
+            NEXT_MOBILE) ", " TEXT(HEAD_MOBILE));
+    CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_SENT);
+    stage_stop(&stage);
+}
+
+static void test_a_neighbours_failing_provider_is_still_tried(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    stage_start(&stage, NULL);
+    stage_add_channel(&stage, "theirs", MESSAGING_ALIYUN, "next");
+    channel_note_result(stage.world.hub.store, "theirs", MESSAGING_TEXT,
+                        &(struct messaging_result){.outcome = MESSAGING_BROKEN}, TEST_NOW);
+    raise_sos(&stage, id);
+    CHECK_SENT(&stage, CALL(NEXT_MOBILE) ", " TEXT(NEXT_MOBILE));
+    stage_stop(&stage);
+}
+
+static void test_a_request_that_waits_again_has_not_been_sent_yet(void)
+{
+    struct stage stage;
+    char ticket[TICKET_SIZE];
+    start_equipped(&stage, NULL, 0, 19);
+    stage_file(&stage, "flood", "now", "", ticket);
+    stage_sync(&stage);
+    work(&stage.world, &stage.head, OP_TAKE, ticket, "");
+    stage_pass(&stage, 5 * MINUTE_S);
+    stage.failing = "";
+    work_to(&stage.world, &stage.head, OP_TRANSFER, ticket, MARKER, "liu", 0);
+    stage_sync(&stage);
+    CHECK_INT(reach_at_kiosk(&stage, REACH_REQUEST, ticket).state, REACH_FAILED);
     stage_stop(&stage);
 }
 
@@ -320,14 +398,15 @@ static void test_it_gives_up_after_a_day(void)
     stage_stop(&stage);
 }
 
-static void test_a_clock_that_is_set_back_does_not_stall_it(void)
+static void test_a_clock_that_is_set_back_does_not_stall_it(int seconds)
 {
     struct stage stage;
     char id[ALARM_ID_SIZE];
     start_equipped(&stage, NULL, 0, 21);
+    stage_pass(&stage, 40 * MINUTE_S);
     raise_sos(&stage, id);
     stage_clear(&stage);
-    stage.world.clock.wall -= 2 * (instant)HOUR_S;
+    stage.world.clock.wall -= seconds;
     stage_pass(&stage, 4 * MINUTE_S);
     CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != NULL);
     stage_stop(&stage);
@@ -486,12 +565,17 @@ int main(void)
     test_the_content_sets_the_waits_and_a_new_shift_is_called();
     test_a_failed_call_brings_the_next_people_forward();
     test_a_lapsed_link_resumes_it();
+    test_urgent_requests_do_not_keep_the_duty_phone_busy();
+    test_services_that_cannot_be_reached();
+    test_a_neighbours_failing_provider_is_still_tried();
+    test_a_request_that_waits_again_has_not_been_sent_yet();
     test_an_alarm_that_is_heard_late();
     test_an_offline_kiosk_with_an_alarm_tries_often();
     test_a_new_channel_gets_what_is_open();
     test_a_provider_reaches_only_people_with_numbers();
     test_it_gives_up_after_a_day();
-    test_a_clock_that_is_set_back_does_not_stall_it();
+    test_a_clock_that_is_set_back_does_not_stall_it(2 * HOUR_S);
+    test_a_clock_that_is_set_back_does_not_stall_it(30 * MINUTE_S);
     test_the_page_says_who_was_told();
     test_a_restore_repeats_only_what_still_waits();
     test_an_urgent_request();

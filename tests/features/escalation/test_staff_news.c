@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/fleet/vitals.h"
+#include "core/pages/ledger.h"
 #include "features/escalation/content.h"
 #include "features/escalation/stage.h"
 #include "support/check.h"
@@ -232,6 +233,28 @@ static void test_a_confidential_request_shows_only_its_neutral_title(void)
     stage_stop(&stage);
 }
 
+static bool start_page_warns(struct stage *stage)
+{
+    struct buf out = {0};
+    struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys,
+                                 &stage->head.member, stage->world.clock.wall, LANG_EN};
+    ledger_put_reminders(&asker, "demo", &out);
+    bool warns = strstr(out.data, "names the account liu") != NULL;
+    buf_fini(&out);
+    return warns;
+}
+
+static void test_the_manager_learns_of_a_duty_whose_member_has_left(void)
+{
+    struct stage stage;
+    stage_start(&stage, NULL);
+    stage_add_channel(&stage, "phones", MESSAGING_ALIYUN, "demo");
+    CHECK(!start_page_warns(&stage));
+    hire_end(&stage.world, "liu");
+    CHECK(start_page_warns(&stage));
+    stage_stop(&stage);
+}
+
 int main(void)
 {
     test_news_is_bundled();
@@ -241,5 +264,6 @@ int main(void)
     test_a_kiosk_in_trouble();
     test_nothing_personal_leaves();
     test_a_confidential_request_shows_only_its_neutral_title();
+    test_the_manager_learns_of_a_duty_whose_member_has_left();
     return check_done();
 }

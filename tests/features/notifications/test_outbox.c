@@ -1,4 +1,6 @@
 /* The outbox, with a virtual clock and answers that the test makes up. */
+#include <string.h>
+
 #include "base/str.h"
 #include "support/check.h"
 
@@ -64,7 +66,7 @@ static void test_a_flood_of_news_leaves_room_for_alarms(struct office *office)
             office_settle(office, i, MESSAGING_SENT, 0);
         }
     }
-    CHECK(n > SECONDS / 10 + 20);
+    CHECK(n > SECONDS / 10 + 5);
     for (size_t i = 20; i < n; i++) {
         CHECK(sent[i] - sent[i - 20] > MINUTE_S);
     }
@@ -84,6 +86,137 @@ static void test_alarms_keep_the_rate_limit_too(struct office *office)
     CHECK_INT(sent, 20);
     CHECK_INT(office_wait(office), 65);
     CHECK_INT(office_claim(office), 1);
+}
+
+static void test_what_must_wait_goes_in_one_post(struct office *office)
+{
+    office_add_channel(office, "robot", MESSAGING_WECOM, "", 0);
+    for (int i = 0; i < 20; i++) { /* Urgent requests take all that they may. */
+        const char *key = arena_printf(&office->arena, "u%d", i);
+        office_add(office, (struct notification){.key = key, .priority = NOTIFICATION_URGENT});
+        CHECK_INT(office_claim(office), i < 10);
+        office_settle(office, 0, MESSAGING_SENT, 0);
+    }
+    for (int i = 0; i < 30; i++) {
+        office_add(office, ALARM(arena_printf(&office->arena, "a%d", i)));
+    }
+    for (size_t n = office_claim(office); n > 0; n = office_claim(office)) {
+        while (n-- > 0) {
+            office_settle(office, n, MESSAGING_SENT, 0);
+        }
+    }
+    CHECK_INT(world_int(office->store, "SELECT count(*) FROM channel_try"), 20);
+    CHECK_INT(world_int(office->store,
+                        "SELECT count(*) FROM notification WHERE state = 'sent' AND priority = 0"),
+              30);
+
+    /* The rows of a post fail together, and are tried again. */
+    office_wait(office);
+    office_add(office, (struct notification){.key = "last", .priority = NOTIFICATION_URGENT});
+    CHECK(office_claim(office) > 0);
+    CHECK_STR(office->out[0].message.text, "u10\n\nu11");
+    office_settle(office, 0, MESSAGING_RETRY, 0);
+    CHECK_STR(office_states(office, "u11"), "queued:no");
+}
+
+static void test_a_clock_that_is_set_back_holds_nothing_up(struct office *office)
+{
+    office_add_channel(office, "robot", MESSAGING_WECOM, "", 0);
+    for (int i = 0; i < 21; i++, office->world.clock.wall += MINUTE_S) {
+        office_add(office, ALARM(arena_printf(&office->arena, "a%d", i)));
+        CHECK_INT(office_claim(office), 1);
+        office_settle(office, 0, i < 20 ? MESSAGING_SENT : MESSAGING_RETRY, 0);
+    }
+    office->world.clock.wall -= 30 * (instant)MINUTE_S;
+    office_add(office, ALARM("new"));
+    CHECK_INT(office_wait(office), 0);
+    CHECK_INT(office_claim(office), 1);
+    CHECK_INT(office_wait(office), 2);
+    CHECK_INT(office_claim(office), 1);
+}
+
+static void test_a_rejected_link_is_left_out(struct office *office)
+{
+    struct notification alarm = ALARM("see http://a.example");
+    alarm.link_alarm = "000102030405060708090a0b0c0d0e0f";
+    office_add_channel(office, "robot", MESSAGING_DINGTALK, "", 0);
+    CHECK_INT(store_setting_set(office->store, "public_url", "HTTPS://HUB.EXAMPLE"), OK);
+    office_add(office, alarm);
+    CHECK_INT(office_claim(office), 1);
+    CHECK(str_starts(office->out[0].message.text, "see http：//a．example\n"));
+    CHECK(strstr(office->out[0].message.text, "://") != NULL);
+    office_settle(office, 0, MESSAGING_REJECTED, 0);
+    CHECK_INT(office_claim(office), 1);
+    CHECK_STR(office->out[0].message.text, "see http：//a．example");
+    office_settle(office, 0, MESSAGING_REJECTED, 0);
+    CHECK_STR(office_states(office, alarm.key), "failed:no");
+
+    /* A robot that rejects everything is failing. */
+    CHECK(notification_can_send(office->store, "demo", MESSAGING_POST, NULL));
+    office_add(office, NEWS("n"));
+    CHECK_INT(office_claim(office), 1);
+    office_settle(office, 0, MESSAGING_REJECTED, 0);
+    CHECK(!notification_can_send(office->store, "demo", MESSAGING_POST, NULL));
+}
+
+static void test_an_unknown_refusal_of_one_call_breaks_nothing(struct office *office)
+{
+    office_add_channel(office, "texts", MESSAGING_ALIYUN, "", 0);
+    office_add(office, TO_LI("a", MESSAGING_CALL));
+    for (int i = 0; i < 4; i++) {
+        office_wait(office);
+        CHECK_INT(office_claim(office), 1);
+        office_settle(office, 0, MESSAGING_REFUSED, 0);
+    }
+    CHECK_STR(office_states(office, "a"), "failed:no");
+    CHECK(notification_can_send(office->store, "demo", MESSAGING_CALL, "c"));
+}
+
+static void send_to_li(struct office *office, const char *key, enum messaging_way way,
+                       enum messaging_outcome outcome)
+{
+    office_add(office, TO_LI(key, way));
+    CHECK_INT(office_claim(office), 1);
+    office_settle(office, 0, outcome, 0);
+}
+
+static void test_a_text_does_not_hide_that_calls_fail(struct office *office)
+{
+    struct channel channel;
+    office_add_channel(office, "texts", MESSAGING_ALIYUN, "", 0);
+    send_to_li(office, "a", MESSAGING_CALL, MESSAGING_BROKEN);
+    send_to_li(office, "b", MESSAGING_TEXT, MESSAGING_SENT);
+    CHECK(channel_find(office->store, "texts", &channel) && channel.failing_since != 0);
+    CHECK_STR(channel.last_failure.code, "no");
+    CHECK(notification_can_send(office->store, "demo", MESSAGING_TEXT, "t"));
+    CHECK(!notification_can_send(office->store, "demo", MESSAGING_CALL, "c"));
+    send_to_li(office, "c", MESSAGING_CALL, MESSAGING_SENT);
+    CHECK(channel_find(office->store, "texts", &channel) && channel.failing_since == 0);
+}
+
+static void test_an_alarm_tries_a_failing_provider_too(struct office *office)
+{
+    office_add_channel(office, "district", MESSAGING_TENCENT, "", 0);
+    send_to_li(office, "old", MESSAGING_TEXT, MESSAGING_BROKEN);
+    office_add_channel(office, "ours", MESSAGING_ALIYUN, "demo", 0);
+    send_to_li(office, "a", MESSAGING_CALL, MESSAGING_BROKEN);
+    CHECK_INT(office_claim(office), 1);
+    CHECK_STR(office->out[0].channel, "district");
+}
+
+static void test_urgent_texts_leave_room_in_a_phones_day(struct office *office)
+{
+    office_add_channel(office, "texts", MESSAGING_ALIYUN, "", 0);
+    for (int i = 0; i < 36; i++, office->world.clock.wall += MINUTE_S) {
+        struct notification text = TO_LI(arena_printf(&office->arena, "u%d", i), MESSAGING_TEXT);
+        text.priority = NOTIFICATION_URGENT;
+        text.expires_at = office->world.clock.wall + HOUR_S;
+        office_add(office, text);
+        CHECK_INT(office_claim(office), i < 35);
+        office_settle(office, 0, MESSAGING_SENT, 0);
+    }
+    CHECK_STR(office_states(office, "u35"), "failed:phone_limit");
+    send_to_li(office, "a", MESSAGING_TEXT, MESSAGING_SENT);
 }
 
 static void test_a_dead_channel_delays_no_other(struct office *office)
@@ -237,7 +370,8 @@ static void test_a_receiver_that_is_gone(struct office *office)
     office_wait(office);
     CHECK_INT(office_claim(office), 0);
     CHECK_STR(office_states(office, "b"), "failed:no");
-    channel_note_result(office->store, "hook", &(struct messaging_result){0}, TEST_NOW);
+    channel_note_result(office->store, "hook", MESSAGING_POST, &(struct messaging_result){0},
+                        TEST_NOW);
     CHECK_INT(office_add(office, ALARM("c")), 1);
 }
 
@@ -339,6 +473,13 @@ int main(void)
         test_a_post_goes_to_each_channel_of_its_station,
         test_a_flood_of_news_leaves_room_for_alarms,
         test_alarms_keep_the_rate_limit_too,
+        test_what_must_wait_goes_in_one_post,
+        test_a_clock_that_is_set_back_holds_nothing_up,
+        test_a_rejected_link_is_left_out,
+        test_an_unknown_refusal_of_one_call_breaks_nothing,
+        test_a_text_does_not_hide_that_calls_fail,
+        test_an_alarm_tries_a_failing_provider_too,
+        test_urgent_texts_leave_room_in_a_phones_day,
         test_a_dead_channel_delays_no_other,
         test_back_off_failing_and_recovery,
         test_a_block_is_waited_out,

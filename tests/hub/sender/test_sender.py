@@ -161,7 +161,7 @@ class SenderTest(StageTest):
     def test_routine_news_leaves_room_for_an_alarm(self):
         accounts = [self.add(kind) for kind in KINDS[:4]]
         self.queue("flood", count=300)
-        for account, count in zip(accounts, (12, 12, 3, 12)):
+        for account, count in zip(accounts, (8, 8, 3, 12)):
             account.wait_for(count)
         self.press_sos()
         for account in accounts:
@@ -175,7 +175,7 @@ class SenderTest(StageTest):
         self.visit(150, "积水")
         self.assertGreater(len(self.hub.rows(
             "SELECT id FROM notification WHERE type = 'request.raised'")), 20)
-        robot.wait_for(16)
+        robot.wait_for(10)
         self.press_sos()
         robot.wait_for(1, is_alarm)
         self.assertLess([is_alarm(message) for message in robot.messages].index(True), 20)

@@ -206,12 +206,22 @@ static void test_refusals(struct arena *arena)
     struct messaging_message post = {.id = "a"};
     struct messaging_message text = {MESSAGING_TEXT, .phone = "138,139", .template_id = "1"};
     CHECK_STR(refusal_of(arena, aliyun, text), "rejected bad_phone");
+    text.phone = "138 0013 8000"; /* the example number, at the real provider */
+    CHECK_STR(refusal_of(arena, aliyun, text), "rejected bad_phone");
     CHECK_STR(refusal_of(arena, aliyun, post), "rejected wrong_way");
     CHECK_STR(refusal_of(arena, webhook, post), "broken bad_secret");
     post.id = "a\r\nb: c";
     CHECK_STR(refusal_of(arena, webhook, post), "rejected bad_id");
     aliyun.key_id = "ID\r\nb: c";
     CHECK_STR(refusal_of(arena, aliyun, text), "broken bad_secret");
+}
+
+static void test_web_addresses(struct arena *arena)
+{
+    static const char plain[] = "No. 12.5 at 23:01. Go on.";
+    CHECK_STR(chat_text_disarm_links(arena, plain), plain);
+    CHECK_STR(chat_text_disarm_links(arena, "https://www.a.example/ 例.cn 10.0.0.1."),
+              "https：//www.a．example/ 例．cn 10．0.0.1.");
 }
 
 int main(void)
@@ -222,6 +232,7 @@ int main(void)
     test_official_urls();
     test_valid_urls();
     test_chat_text(&arena);
+    test_web_addresses(&arena);
     test_no_kind_mentions(&arena);
     test_provider_hosts(&arena);
     test_refusals(&arena);

@@ -18,7 +18,8 @@ static const struct {
     const char *expected, *codes;
 } refusals[] = {
     {MESSAGING_WECOM, "throttled 60", "45009"},
-    {MESSAGING_WECOM, "broken 0", "93000 450090 410100"},
+    {MESSAGING_WECOM, "broken 0", "93000"},
+    {MESSAGING_WECOM, "refused 0", "450090 410100"},
     {MESSAGING_WECOM, "rejected 0", "40058"},
     {MESSAGING_DINGTALK, "retry 0", "-1"},
     {MESSAGING_DINGTALK, "throttled 600", "410100 130101"},
@@ -115,6 +116,8 @@ static void test_statuses(struct arena *arena)
     CHECK_STR(read_answer(arena, MESSAGING_ALIYUN, 400, "{\"Code\":\"Throttling\"}"),
               "throttled 5 Throttling");
     CHECK_STR(read_answer(arena, MESSAGING_WECOM, 503, "{\"errcode\":0}"), "retry 0 http_503");
+    CHECK_STR(read_answer(arena, MESSAGING_ALIYUN, 400, "{\"Code\":\"New\"}"), "refused 0 New");
+    CHECK_STR(read_answer(arena, MESSAGING_ALIYUN, 403, "{\"Code\":\"New\"}"), "broken 0 New");
     struct messaging_answer busy = {.status = 503, .retry_after_s = INT64_MAX};
     struct messaging_result result =
         messaging_answer_read(MESSAGING_WEBHOOK, MESSAGING_POST, &busy);

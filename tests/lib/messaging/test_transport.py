@@ -114,14 +114,17 @@ class Transport(unittest.TestCase):
         robot = self.server.add("wecom")
         self.assertEqual(send(item(robot), http_proxy=self.closed_url(), no_proxy=""), ["sent 0"])
 
-    def test_an_untrusted_certificate_is_refused(self):
+    def test_https_needs_a_trusted_certificate(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())
         subprocess.run("openssl req -x509 -newkey ed25519 -nodes -keyout key -out certificate "
-                       "-subj /CN=127.0.0.1".split(), cwd=folder, check=True, capture_output=True)
+                       "-subj /CN=127.0.0.1 -addext subjectAltName=IP:127.0.0.1".split(),
+                       cwd=folder, check=True, capture_output=True)
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(f"{folder}/certificate", f"{folder}/key")
         account = self.enterContext(MessagingServer(tls=context)).add("wecom")
         self.assertEqual((send(item(account)), account.tries), (["retry 0 bad_certificate"], []))
+        self.assertEqual(send(item(account), SSL_CERT_FILE=f"{folder}/certificate"), ["sent 0"])
+        self.assertEqual(len(account.messages), 1)
 
 
 if __name__ == "__main__":

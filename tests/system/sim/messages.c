@@ -1,7 +1,9 @@
 #include "messages.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "features/escalation/reach.h"
@@ -12,7 +14,13 @@
 
 #include "trace.h"
 
-enum { CLAIM_MAX = 16, TEMPLATES_MAX = 64, KEY_MAX = 160, TIMEOUT_MS = 15000 };
+enum {
+    CLAIM_MAX = 16,
+    TEMPLATES_MAX = 64,
+    KEY_MAX = 160,
+    KEYS_MAX = 12 * KEY_MAX,
+    TIMEOUT_MS = 15000
+};
 
 static const char label[] = "M";
 static const char robot[] = "robot";
@@ -20,7 +28,8 @@ static const char robot[] = "robot";
 /* One request that reached a service. */
 struct request {
     int64_t row, at_ms, answer_ms;
-    char key[KEY_MAX], ref[CONTENT_ID_SIZE], channel[CHANNEL_ID_MAX + 1];
+    char key[KEY_MAX], channel[CHANNEL_ID_MAX + 1];
+    char keys[KEYS_MAX]; /* of all rows that it carries, each in square brackets */
     enum notification_priority priority;
     struct messaging_result result;
     bool is_new_event; /* It happened after the last restore. */
@@ -91,15 +100,21 @@ static void describe(struct store *store, const struct delivery *delivery, struc
     *out = (struct request){.row = delivery->row};
     str_copy(out->channel, sizeof out->channel, delivery->channel);
     struct query *query = db_query(
-        store_db(store), "SELECT key, ref, priority, happened_at FROM notification WHERE id = ?1",
-        "i", out->row);
+        store_db(store), "SELECT key, priority, happened_at FROM notification WHERE id = ?1", "i",
+        out->row);
     if (query_next(query)) {
         bool fits = str_copy(out->key, sizeof out->key, query_text(query, 0));
         assert(fits);
-        str_copy(out->ref, sizeof out->ref, query_text(query, 1));
-        out->priority = (enum notification_priority)query_int(query, 2);
-        out->is_new_event = query_int(query, 3) > notification_restored_at(store);
+        out->priority = (enum notification_priority)query_int(query, 1);
+        out->is_new_event = query_int(query, 2) > notification_restored_at(store);
         query_end(query);
+    }
+    query = db_query(store_db(store),
+                     "SELECT key FROM notification WHERE state = 'sending' AND ?1 IN(id, carrier)",
+                     "i", out->row);
+    while (query_next(query)) {
+        size_t len = strlen(out->keys);
+        snprintf(out->keys + len, sizeof out->keys - len, "[%s]", query_text(query, 0));
     }
 }
 
@@ -230,12 +245,12 @@ void messages_send(struct world *world)
 
 static bool was_delivered(const struct world *world, const char *key, const char *alarm)
 {
+    char wanted[KEY_MAX + 2];
+    snprintf(wanted, sizeof wanted, key != NULL ? "[%s]" : "[alarm/%s/", key != NULL ? key : alarm);
     for (size_t i = 0; i < world->messages->len; i++) {
         const struct request *request = &world->messages->requests[i];
-        bool matches =
-            key != NULL ? str_equal(request->key, key)
-                        : request->priority == NOTIFICATION_ALARM && str_equal(request->ref, alarm);
-        if (matches && request->is_delivered) {
+        if (request->is_delivered && (key != NULL || request->priority == NOTIFICATION_ALARM) &&
+            strstr(request->keys, wanted) != NULL) {
             return true;
         }
     }
