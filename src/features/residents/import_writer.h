@@ -13,7 +13,7 @@
 #include "features/residents/import.h"
 #include "features/residents/import_log.h"
 
-enum { IMPORT_SLICE_ROWS = 100 };
+enum { IMPORT_SLICE_ROWS = 20 };
 
 struct import_writer {
     char id[IMPORT_ID_SIZE]; /* of the import, once a slice was written */

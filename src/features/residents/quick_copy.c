@@ -153,10 +153,11 @@ bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys)
 {
     int64_t copied = store_meta_int(store, META_COPIED, 0);
     int looked_at = 0, opened = 0;
+    /* SQLite starts at the first of two lower bounds; the second only selects the partial index. */
     struct query *query =
         db_query(store->db,
                  "SELECT r.op, EXISTS (SELECT 1 FROM resident_copy c WHERE c.op = r.op), r.id"
-                 " FROM resident r WHERE r.op > 0 AND r.op > ?1 ORDER BY r.op",
+                 " FROM resident r WHERE r.op > ?1 AND r.op > 0 ORDER BY r.op",
                  "i", copied);
     for (; looked_at < LOOKED_AT_MOST && opened < OPENED_MOST && query_next(query); looked_at++) {
         copied = query_int(query, 0);

@@ -6,6 +6,7 @@
 #include "features/residents/enter.h"
 #include "features/residents/import_pages.h"
 #include "features/residents/import_writer.h"
+#include "features/residents/quick_copy.h"
 #include "support/check.h"
 #include "support/hire.h"
 
@@ -167,7 +168,7 @@ static void test_interrupted_import(void)
     CHECK_INT(write_plan(&s, 2), OK);
     CHECK_INT(s.writer.skipped, 1);
     pass(&s, MINUTE_S);
-    CHECK(import_run_find(s.hub, s.writer.id, &run) && run.done == 199 &&
+    CHECK(import_run_find(s.hub, s.writer.id, &run) && run.done == 2 * IMPORT_SLICE_ROWS - 1 &&
           import_run_is_unfinished(&run, s.world.clock.wall));
     /* A second tab still has the plan from before. */
     CHECK_INT(write_plan(&s, 99), ERR_CONFLICT);
@@ -203,8 +204,39 @@ static void test_the_dead_do_not_come_back(void)
     end(&s);
 }
 
+static int64_t count_idle_steps(struct scene *s)
+{
+    static const char sql[] = "SELECT sum(nstep) FROM sqlite_stmt WHERE busy = 0";
+    while (quick_copy_catch_up(s->hub, &s->world.hub.keys)) {
+    }
+    int64_t before = world_int(s->hub, sql);
+    CHECK(!quick_copy_catch_up(s->hub, &s->world.hub.keys));
+    return world_int(s->hub, sql) - before;
+}
+
+/* The hub looks for missing quick copies in every step, and so before it answers any sync. */
+static void test_a_step_does_not_read_the_register(void)
+{
+    enum { ROWS = 200 };
+    struct scene s = {0};
+    struct buf table = {0};
+    begin(&s);
+    import(&s, HEADER "Ann,east 1\n");
+    int64_t few = count_idle_steps(&s);
+    buf_puts(&table, HEADER);
+    for (int i = 0; i < ROWS; i++) {
+        buf_printf(&table, "Bo%c%c,east 2\n", 'a' + i / 26, 'a' + i % 26);
+    }
+    import(&s, table.data);
+    CHECK_INT(world_int(s.hub, RESIDENTS), ROWS + 1);
+    CHECK(few > 0 && count_idle_steps(&s) < few + ROWS);
+    buf_fini(&table);
+    end(&s);
+}
+
 int main(void)
 {
+    test_a_step_does_not_read_the_register();
     test_undo_keeps_the_work_of_staff();
     test_interrupted_import();
     test_the_dead_do_not_come_back();
