@@ -223,6 +223,19 @@ static void begin(const struct message_context *context, struct ladder *ladder)
     ladder->next_at = context->now + wait_after(context->settings, ladder->at.round);
 }
 
+/* A day may pass in a moment, when a clock that started wrong after a power cut is corrected. A
+ * young ladder that has reached nobody therefore goes on, unless it comes from a restored copy. */
+static bool has_run_out(const struct message_context *context, const struct incident *incident,
+                        const struct ladder *ladder)
+{
+    struct reach reach;
+    reach_find(context->store, incident->topic, incident->ref, &reach);
+    return context->now >= ladder->at.began_at + LADDER_LASTS_S &&
+           (ladder->at.round >= ROUND_HOURLY || reach.state == REACH_SENT ||
+            reach.state == REACH_NOBODY ||
+            ladder->written_at <= notification_restored_at(context->store));
+}
+
 /* Returns when to look again, or 0. */
 static instant climb(const struct message_context *context, const struct incident *incident,
                      struct ladder *ladder)
@@ -230,7 +243,7 @@ static instant climb(const struct message_context *context, const struct inciden
     instant now = context->now, restored_at = notification_restored_at(context->store);
     bool is_new = ladder->state != INCIDENT_WAITING;
     if (is_new ? incident->moved_at != 0 && incident->moved_at <= restored_at - LADDER_LASTS_S
-               : ladder->next_at == 0) {
+               : ladder->next_at == 0 && now >= ladder->at.began_at + LADDER_LASTS_S) {
         return 0;
     }
     if (restored_at != 0 && incident->moved_at <= restored_at &&
@@ -239,7 +252,7 @@ static instant climb(const struct message_context *context, const struct inciden
     }
     if (is_new) {
         begin(context, ladder);
-    } else if (now >= ladder->at.began_at + LADDER_LASTS_S) {
+    } else if (has_run_out(context, incident, ladder)) {
         ladder->next_at = 0;
     } else if (now >= ladder->next_at || now < ladder->written_at - MINUTE_S) {
         /* The second test is for a clock that was set back. */

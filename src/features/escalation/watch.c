@@ -143,6 +143,9 @@ void watch_run(struct store *store, const struct due_row *due, instant now)
     instant watched_at = store_meta_int(store, META_WATCHED, now);
     instant restored_at = notification_restored_at(store), next_at = now + PERIOD_S;
     struct window window = {store, watched_at > now - DAY_S ? watched_at : now - DAY_S, now};
+    if (watched_at > now) {
+        ladder_wake_all(store, now); /* The clock was ahead, and may have ended them. */
+    }
     /* A resident who is still not heard of matters after a restore too; a reminder does not. */
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_CARE); i++) {
         next_at = watch_calls(&window, &catalogue_care_plans(catalogue)[i], next_at);

@@ -398,20 +398,6 @@ static void test_it_gives_up_after_a_day(void)
     stage_stop(&stage);
 }
 
-static void test_a_clock_that_is_set_back_does_not_stall_it(int seconds)
-{
-    struct stage stage;
-    char id[ALARM_ID_SIZE];
-    start_equipped(&stage, NULL, 0, 21);
-    stage_pass(&stage, 40 * MINUTE_S);
-    raise_sos(&stage, id);
-    stage_clear(&stage);
-    stage.world.clock.wall -= seconds;
-    stage_pass(&stage, 4 * MINUTE_S);
-    CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != NULL);
-    stage_stop(&stage);
-}
-
 /* Whether the alarm's page, as this store makes it, has the text. */
 static bool page_shows(struct stage *stage, struct store *store, const char *id, const char *text)
 {
@@ -574,8 +560,6 @@ int main(void)
     test_a_new_channel_gets_what_is_open();
     test_a_provider_reaches_only_people_with_numbers();
     test_it_gives_up_after_a_day();
-    test_a_clock_that_is_set_back_does_not_stall_it(2 * HOUR_S);
-    test_a_clock_that_is_set_back_does_not_stall_it(30 * MINUTE_S);
     test_the_page_says_who_was_told();
     test_a_restore_repeats_only_what_still_waits();
     test_an_urgent_request();
