@@ -52,6 +52,13 @@ static instant hub_wall(const struct world *world)
     return world->hub.env.env.wall(world->hub.env.env.ctx);
 }
 
+/* Sending doubles the cost of a history, and many hubs have no channel. */
+static bool has_channels(const struct world *world)
+{
+    return world->options.seed % 4 == 0 || world->options.plant == PLANT_REFUSAL_AS_SENT ||
+           world->options.plant == PLANT_OLD_NEWS;
+}
+
 void messages_begin(struct world *world)
 {
     struct store *store = world->hub.store;
@@ -62,6 +69,9 @@ void messages_begin(struct world *world)
     struct verdict verdict;
     world->messages = xalloc(sizeof *world->messages);
     world->messages->rng = rng_fork(&world->rng, 37);
+    if (!has_channels(world)) {
+        return;
+    }
     for (size_t i = 0; i < TEMPLATES_MAX && template_at(i) != NULL; i++) {
         templates[setups[1].templates_len++] =
             (struct channel_template){template_way(template_at(i)), template_at(i)->name, "T1"};
@@ -298,7 +308,11 @@ static void check_alarms(struct world *world, struct db *db)
 void messages_check(struct world *world)
 {
     struct db *db = store_db(world->hub.ctl);
-    check_rows(world, db);
-    check_alarms(world, db);
+    if (has_channels(world)) {
+        check_rows(world, db);
+        check_alarms(world, db);
+    } else if (db_int(db, 0, "SELECT count(*) FROM notification", "") != 0) {
+        violation(world, label, "a hub without a channel has queued a message");
+    }
     db_clear(db);
 }
