@@ -28,7 +28,7 @@ TEMPLATES = {
     "staff_news": "${station}有${count}条待办需要您处理，请到值班台查看。",
     "request_taken": "您在驿站登记的“${what}”已有工作人员受理，进度可凭小票查询。",
     "visit_agreed": "您在驿站登记的“${what}”已约好时间：${date}${from}至${until}。",
-    "request_done": "您在驿站登记的“${what}”已办结。如果还没办好，请凭小票告诉我们。",
+    "request_done": "您在驿站登记的“${what}”已办完。如果还没办好，请凭小票告诉我们。",
     "place_given": "您候补的“${what}”有位子了，时间是${date}${time}。来不了请凭小票取消。",
     "place_offered": "您候补的“${what}”（${date}${time}）有位子了。来不来，请凭小票告诉驿站。",
     "session_moved": "您报名的“${what}”原定${old}，现改到${date}${time}。来不了请凭小票取消。",

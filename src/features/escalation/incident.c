@@ -36,10 +36,9 @@ static struct text place_of_kiosk(struct store *store, const struct alarm *alarm
 {
     const struct station *station =
         catalogue_find_station(store_catalogue_locked(store), alarm->station);
-    struct text name = station != NULL ? station->name : (struct text){alarm->station, ""};
-    struct text kiosk = {trouble_who(arena, LANG_ZH, text_in(name, LANG_ZH), alarm->kiosk),
-                         trouble_who(arena, LANG_EN, text_in(name, LANG_EN), alarm->kiosk)};
-    return station != NULL ? join(arena, kiosk, station->address) : kiosk;
+    struct text at = station != NULL ? station->address : (struct text){alarm->station, ""};
+    return (struct text){trouble_who(arena, LANG_ZH, text_in(at, LANG_ZH), alarm->kiosk),
+                         trouble_who(arena, LANG_EN, text_in(at, LANG_EN), alarm->kiosk)};
 }
 
 static bool read_alarm(struct store *store, struct arena *arena, struct incident *out)

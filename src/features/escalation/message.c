@@ -1,19 +1,17 @@
 #include "features/escalation/message.h"
 
-#include <string.h>
-
 #include <jansson.h>
 
 #include "base/str.h"
-#include "base/utf8.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
+#include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"
+#include "lib/messaging/variable.h"
 
 enum {
-    VARIABLE_MAX = 6,          /* characters; Tencent Cloud refuses more */
     LATE_S = 2 * MINUTE_S,     /* An alarm that is older when it is first sent says so. */
     WAITING_MINUTES_MAX = 120, /* A longer wait is not counted in minutes. */
 };
@@ -78,8 +76,10 @@ const char *message_line(const struct message_context *context, const struct inc
     if (incident->due_at == 0 || incident->state == INCIDENT_CLOSED) {
         return text;
     }
-    return append(context, text, " · ",
-                  FILL(context, MSG_ESCALATION_DUE, say_time(context, incident->due_at)));
+    enum msg due = !str_equal(incident->topic, REACH_ALARM) ? MSG_ESCALATION_DUE
+                   : context->now > incident->due_at        ? MSG_ALARM_WAS_DUE
+                                                            : MSG_ALARM_DUE;
+    return append(context, text, " · ", FILL(context, due, say_time(context, incident->due_at)));
 }
 
 static const char *say_head(const struct message_context *context, enum msg tag)
@@ -127,10 +127,22 @@ static const char *say_when(const struct message_context *context, const struct 
     return FILL(context, MSG_ESCALATION_WAITING, time, text_number(context->arena, minutes));
 }
 
+/* The outbox adds an alarm's link as the next line, unless the robot refuses links. */
+static enum msg find_advice(const struct message_context *context, const struct incident *incident)
+{
+    char url[META_VALUE_MAX];
+    if (str_equal(incident->topic, INCIDENT_CARE)) {
+        return MSG_ESCALATION_DO_CARE;
+    }
+    bool has_link = str_equal(incident->topic, REACH_ALARM) &&
+                    store_setting_get(context->store, "public_url", url, sizeof url) &&
+                    url[0] != '\0';
+    return has_link ? MSG_ESCALATION_DO_LINK : MSG_ESCALATION_DO_TAKE;
+}
+
 static const char *say_round(const struct message_context *context, const struct incident *incident,
                              const struct message_round *round)
 {
-    const struct station *station = catalogue_find_station(context->catalogue, context->station);
     const char *text = say_head(context, round->round == 0 ? MSG_ESCALATION_TAG_RAISED
                                                            : MSG_ESCALATION_TAG_ESCALATED);
     text = append(context, text, "\n", message_line(context, incident));
@@ -139,13 +151,17 @@ static const char *say_round(const struct message_context *context, const struct
         text = append(context, text, "\n", SAY(context, MSG_ESCALATION_LAPSED));
     }
     text = append(context, text, "\n", say_unconfirmed(context, incident));
-    if (round->has_neighbours && station != NULL) {
-        text =
-            append(context, text, "\n", FILL(context, MSG_ESCALATION_NEIGHBOURS, station->phone));
+    if (round->has_neighbours) {
+        const char *phone = on_duty_phone(context->catalogue, context->station, context->now);
+        /* Neighbours can take an alarm, but cannot open another station's requests or files. */
+        bool is_alarm = str_equal(incident->topic, REACH_ALARM);
+        text = append(
+            context, text, "\n",
+            SAY(context, is_alarm ? MSG_ESCALATION_NEIGHBOURS : MSG_ESCALATION_NEIGHBOURS_CALL));
+        text = append(context, text, "\n",
+                      phone[0] != '\0' ? FILL(context, MSG_ESCALATION_PHONE, phone) : "");
     }
-    return append(context, text, "\n",
-                  SAY(context, str_equal(incident->topic, INCIDENT_CARE) ? MSG_ESCALATION_DO_CARE
-                                                                         : MSG_ESCALATION_DO_TAKE));
+    return append(context, text, "\n", SAY(context, find_advice(context, incident)));
 }
 
 static const char *say_outcome(const struct message_context *context,
@@ -277,17 +293,9 @@ struct message message_of_end(const struct message_context *context,
 
 /* ---- templates, which are registered in Chinese ---- */
 
-/* A name that is too long is cut at its first space, and only then within a word. */
 static const char *shorten(const struct message_context *context, const char *text)
 {
-    char *copy = arena_strdup(context->arena, text);
-    if (utf8_count(copy) > VARIABLE_MAX) {
-        copy[strcspn(copy, " ")] = '\0';
-    }
-    while (utf8_count(copy) > VARIABLE_MAX) {
-        utf8_drop_last(copy);
-    }
-    return copy;
+    return variable_shorten(context->arena, text, VARIABLE_NAME_MAX);
 }
 
 const char *message_alarm_variables(const struct message_context *context,
@@ -299,7 +307,7 @@ const char *message_alarm_variables(const struct message_context *context,
                                                      : text_date(context->arena, LANG_ZH, at);
     return message_dump(context, json_pack("[[s, s], [s, s], [s, s]]", "station",
                                            shorten(context, message_station_name(context, LANG_ZH)),
-                                           "time", shorten(context, time), "what",
+                                           "time", time, "what",
                                            shorten(context, text_in(incident->title, LANG_ZH))));
 }
 

@@ -9,6 +9,7 @@
 #include "lib/messaging/chat_text.h"
 #include "lib/messaging/signature.h"
 #include "lib/messaging/url.h"
+#include "lib/messaging/variable.h"
 
 /* WeCom limits the text. The others limit the body to 20,000 bytes, and JSON may double a text. */
 enum { WECOM_TEXT_MAX = 2048, TEXT_MAX = 9000, BODY_MAX = 20000, KEYWORD_MAX = 256 };
@@ -170,12 +171,17 @@ static const char *national_digits(struct arena *arena, const char *phone)
 static const char *quote_variables(struct builder *builder, bool is_named)
 {
     struct arena *arena = builder->arena;
+    bool is_limited =
+        builder->account.kind == MESSAGING_TENCENT && builder->message.way == MESSAGING_TEXT;
     const char *list = "";
     for (size_t i = 0; i < builder->message.variables_len; i++) {
         const struct messaging_variable *variable = &builder->message.variables[i];
+        const char *value =
+            is_limited ? variable_shorten(arena, variable->value, VARIABLE_TENCENT_TEXT_MAX)
+                       : variable->value;
         list = arena_printf(arena, "%s%s%s%s%s", list, i > 0 ? "," : "",
                             is_named ? quote(arena, variable->name) : "", is_named ? ":" : "",
-                            quote(arena, variable->value));
+                            quote(arena, value));
     }
     return arena_printf(arena, "%c%s%c", is_named ? '{' : '[', list, is_named ? '}' : ']');
 }

@@ -75,6 +75,7 @@ static void test_it_climbs_until_it_is_taken(void)
             DUTY_MOBILE) ", " TEXT(NEXT_MOBILE) ", " TEXT(HEAD_MOBILE);
     stage_pass(&stage, 3 * MINUTE_S);
     CHECK_SENT(&stage, everybody);
+    CHECK(stage_has_said(&stage, "值班电话：" DUTY_MOBILE)); /* not the closed desk's */
     stage_pass(&stage, 10 * MINUTE_S);
     CHECK_SENT(&stage, everybody);
 
@@ -134,7 +135,7 @@ static void test_the_content_sets_the_waits_and_a_new_shift_is_called(void)
                id);
     stage_sync(&stage);
     CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", robot alarm.raised");
-    CHECK(stage_has_said(&stage, "[Urgent] S\nBurst main · Elms · due by 22:28\n"));
+    CHECK(stage_has_said(&stage, "[Urgent] S\nBurst main · Elms · be there by 22:28\n"));
     stage_pass(&stage, 4 * MINUTE_S);
     CHECK_SENT(&stage, "");
     stage_pass(&stage, MINUTE_S);
@@ -479,7 +480,7 @@ static void test_an_urgent_request(void)
     number_show(ticket, number);
     CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", robot request.raised");
     CHECK(stage_has_said(&stage, "Flood, Deep · High Road, Bank · No. "));
-    CHECK(stage_has_said(&stage, "what=Flood\n"));
+    CHECK(stage_has_said(&stage, "what=Flood Deep\n"));
     CHECK(stage_has_said(&stage, number) && stage_has_said(&stage, "due by 19:30"));
     CHECK_INT(reach_at_kiosk(&stage, REACH_REQUEST, ticket).state, REACH_SENT);
     work(&stage.world, &stage.head, OP_TAKE, ticket, "");

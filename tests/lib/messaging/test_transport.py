@@ -55,6 +55,17 @@ class Transport(unittest.TestCase):
             self.assertEqual((message.way, message.phone, message.template),
                              ("text", "13800000001", "T_1"))
 
+    def test_only_a_text_by_tencent_cuts_a_name(self):
+        aliyun, tencent = self.server.add("aliyun"), self.server.add("tencent")
+        name = "梧桐里演示驿站"
+        for account, more in ((aliyun, {"place": name}), (tencent, {"place": name}),
+                              (tencent, {"place": name, "way": CALL}),
+                              (tencent, {"place": "梧桐里 · 暖新驿家"})):
+            self.assertEqual(send({**item(account), **more}), ["sent 0"], self.server.faults)
+        self.assertEqual(aliyun.messages[0].variables["place"], name)
+        self.assertEqual([message.variables[0] for message in tencent.messages],
+                         ["梧桐里演示驿", name, "梧桐里"])
+
     def test_calls_reach_landlines(self):
         accounts = [self.server.add("aliyun"), self.server.add("tencent")]
         results = send(*(item(account, way=CALL, phone="0571-8800 0001") for account in accounts))
