@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/fleet/trouble.h"
 #include "core/pages/html.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
@@ -169,35 +170,33 @@ static void put_facts(struct link_page *page)
              text_in(is_sos && station != NULL ? station->address : where, html->lang));
     const char *name = station_name(page, alarm->station);
     put_fact(page, MSG_ALARM_LINK_STATION,
-             is_sos ? FMT(page, MSG_ALARM_LINK_KIOSK, name, alarm->kiosk) : name);
+             is_sos ? trouble_who(html->arena, html->lang, name, alarm->kiosk) : name);
     put_fact(page, MSG_ALARM_RAISED,
              text_moment(html->arena, html->lang, alarm->raised_at, html->now));
     put_fact(page, MSG_ALARM_LINK_TOLD, alarm->taken_at == 0 ? reach.names[html->lang] : "");
     html_put(html, "</dl>\n");
 }
 
-static void put_call(struct link_page *page, const char *number, const char *label, bool is_wide)
+static void put_call(struct link_page *page, const char *number, enum msg label)
 {
+    bool is_wide = label == MSG_ALARM_LINK_DUTY_PHONE;
     char dialled[PHONE_SIZE];
     html_wrap(&page->html, "<a href=\"tel:", phone_dial(number, dialled) ? dialled : number,
               is_wide ? "\" class=\"wide\">" : "\">");
     part_put_icon(&page->html, "phone");
-    html_text(&page->html, FMT(page, MSG_ALARM_LINK_CALL, label));
+    html_text(&page->html, FMT(page, label, number));
     html_put(&page->html, "</a>");
 }
 
 static void put_calls(struct link_page *page)
 {
     html_put(&page->html, "<div class=\"calls\">");
-    for (size_t i = 0; i < page->duties_len; i++) {
-        const char *phone = page->duties[i].phone;
-        if (page->duties[i].is_certain && phone[0] != '\0') {
-            put_call(page, phone, FMT(page, MSG_ALARM_LINK_DUTY_PHONE, phone), true);
-            break;
-        }
+    const char *phone = on_duty_phone(page->catalogue, page->alarm.station, page->html.now);
+    if (phone[0] != '\0') {
+        put_call(page, phone, MSG_ALARM_LINK_DUTY_PHONE);
     }
-    put_call(page, "120", "120", false);
-    put_call(page, "119", "119", false);
+    put_call(page, "120", MSG_ALARM_LINK_CALL);
+    put_call(page, "119", MSG_ALARM_LINK_CALL);
     html_put(&page->html, "</div>\n");
 }
 
@@ -337,6 +336,11 @@ static void write_taken(struct link_page *page)
     if (alarm->is_by_link) {
         put_notice(page, FMT(page, MSG_ALARM_LINK_CONFIRM_BY,
                              text_clock(html->arena, alarm_confirm_by(alarm))));
+        struct member taker;
+        if (is_own && member_find(html->store, alarm->taken_by, &taker) &&
+            group_of(page, &taker) == GROUP_NEIGHBOUR) {
+            put_notice(page, TEXT(page, MSG_ALARM_LINK_OWN_STATION));
+        }
     }
     put_facts(page);
 }

@@ -12,6 +12,7 @@
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "core/store/replica.h"
+#include "features/emergency/alarm_names.h"
 #include "features/emergency/content.h"
 #include "features/emergency/pages.h"
 #include "features/emergency/response.h"
@@ -501,6 +502,7 @@ static void put_alarm(struct store *store, const char *key)
         put_int(&body, "lapsed_at", alarm.lapsed_at);
         put_text(&body, "confirmed_by", alarm.confirmed_by);
     }
+    alarm_names_put(store, &alarm, &body);
     buf_putc(&body, '}');
     snprintf(scope, sizeof scope, "station:%s", key + ALARM_ID_SIZE);
     feed_put(store, "alarm", key, scope, body.data);
@@ -527,6 +529,7 @@ static void merge_alarm(struct store *store, const char *key, const char *text, 
     news.lapsed_at = row_int(body, "lapsed_at");
     TAKE(news.link_by, row_text(body, "link_by"));
     TAKE(news.confirmed_by, row_text(body, "confirmed_by"));
+    alarm_names_merge(store, body);
     add(store, &news);
 }
 

@@ -9,6 +9,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/fleet/trouble.h"
+#include "features/emergency/alarm_names.h"
 #include "features/emergency/content.h"
 #include "features/emergency/pages.h"
 
@@ -31,17 +33,35 @@ const char *alarm_words(const struct alarm *alarm, const struct catalogue *catal
                : text_fmt(arena, lang, MSG_ALARM_NEXT_DOOR, name, words);
 }
 
+size_t alarm_list_all(struct store *store, const char *station, instant since, struct arena *arena,
+                      struct alarm **out)
+{
+    for (size_t room = 16;; room *= 4) {
+        *out = arena_array(arena, room, sizeof **out);
+        size_t n = alarm_list(store, station, since, *out, room);
+        if (n < room) {
+            return n;
+        }
+    }
+}
+
+static const char *name_of(struct ledger_call *call, const char *member)
+{
+    char name[MEMBER_NAME_SIZE];
+    return LP(call, "%s", alarm_names_find(call->store, member, name) ? name : member);
+}
+
 static const char *moment(struct ledger_call *call, instant at)
 {
     return at != 0 ? text_moment(call->arena, call->lang, at, call->now) : NULL;
 }
 
-/* “李姐 · 今天 14:32”; staff of another station are not known here by name. */
+/* “李姐 · 今天 14:32” */
 static const char *by_whom(struct ledger_call *call, const char *member, instant at)
 {
     return at == 0 || member[0] == '\0'
                ? moment(call, at)
-               : LP(call, "%s · %s", ledger_member_name(call, member), moment(call, at));
+               : LP(call, "%s · %s", name_of(call, member), moment(call, at));
 }
 
 static const char *standing(struct ledger_call *call, const struct alarm *alarm)
@@ -54,7 +74,10 @@ static const char *standing(struct ledger_call *call, const struct alarm *alarm)
                                                 alarm->arrived_at != 0 ? MSG_ALARM_THERE
                                                 : alarm->is_by_link    ? MSG_ALARM_GOING_BY_LINK
                                                                        : MSG_ALARM_GOING,
-                                                ledger_member_name(call, alarm->taken_by));
+                                                name_of(call, alarm->taken_by));
+    if (alarm->arrived_at != 0) {
+        return who;
+    }
     return LP(call, "%s · %s", who,
               LF(call, call->now > alarm->due_at ? MSG_ALARM_WAS_DUE : MSG_ALARM_DUE,
                  moment(call, alarm->due_at)));
@@ -78,22 +101,10 @@ static struct outline_part row_of(struct ledger_call *call, const struct alarm *
         .go = LP(call, "alarm/one/%s", alarm->id)};
 }
 
-/* All that alarm_list finds, in the call's arena. */
-static size_t list_alarms(struct ledger_call *call, instant since, struct alarm **out)
-{
-    for (size_t room = 16;; room *= 4) {
-        *out = arena_array(call->arena, room, sizeof **out);
-        size_t n = alarm_list(call->store, call->station, since, *out, room);
-        if (n < room) {
-            return n;
-        }
-    }
-}
-
 static size_t put_open(struct ledger_call *call, size_t most)
 {
     struct alarm *open = NULL;
-    size_t n = list_alarms(call, 0, &open), shown = 0;
+    size_t n = alarm_list_all(call->store, call->station, 0, call->arena, &open), shown = 0;
     /* First those that nobody has taken, then those that wait for a confirmation. */
     for (int rank = 0; rank <= 2; rank++) {
         for (size_t i = 0; i < n && shown < most; i++) {
@@ -121,7 +132,8 @@ static void show_all(struct ledger_call *call, const struct emergency *emergency
                                                .label = text_in(kind->name, call->lang),
                                                .go = LP(call, "alarm/new/%s", kind->id)});
     }
-    size_t n = list_alarms(call, call->now - PAST_DAYS * (instant)DAY_S, &past);
+    size_t n = alarm_list_all(call->store, call->station, call->now - PAST_DAYS * (instant)DAY_S,
+                              call->arena, &past);
     for (size_t i = 0; i < n; i++) {
         if (i == 0) {
             ledger_heading(call, LT(call, MSG_ALARM_PAST));
@@ -186,19 +198,19 @@ static void put_confirming(struct ledger_call *call, const struct alarm *alarm)
     json_t *body = json_pack("{s:s, s:s, s:I}", "op", alarm->id, "to", alarm->link_by, "link_at",
                              (json_int_t)alarm->link_at);
     ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_MAIN,
-                                     .id = "alarm.confirm",
-                                     .icon = "check",
-                                     .label = is_own ? LT(call, MSG_ALARM_CONFIRM_OWN)
-                                                     : LF(call, MSG_ALARM_CONFIRM,
-                                                          ledger_member_name(call, alarm->link_by)),
-                                     .deed = ledger_deed(call, OP_ALARM_TAKE, body, NULL, NULL,
-                                                         LT(call, MSG_ALARM_CONFIRMED))});
+               (struct outline_part){
+                   .kind = OUTLINE_MAIN,
+                   .id = "alarm.confirm",
+                   .icon = "check",
+                   .label = is_own ? LT(call, MSG_ALARM_CONFIRM_OWN)
+                                   : LF(call, MSG_ALARM_CONFIRM, name_of(call, alarm->link_by)),
+                   .deed = ledger_deed(call, OP_ALARM_TAKE, body, NULL, NULL,
+                                       LT(call, MSG_ALARM_CONFIRMED))});
 }
 
 static void put_link_note(struct ledger_call *call, const struct alarm *alarm)
 {
-    const char *name = ledger_member_name(call, alarm->link_by);
+    const char *name = name_of(call, alarm->link_by);
     if (alarm->is_by_link) {
         ledger_note(
             call, OUTLINE_CAUTION, LF(call, MSG_ALARM_CONFIRM_NOTE, name),
@@ -213,14 +225,20 @@ static void put_facts(struct ledger_call *call, const struct alarm *alarm)
     bool is_confirmed = alarm->confirmed_by[0] != '\0';
     ledger_fact(call, LT(call, MSG_ALARM_RAISED),
                 by_whom(call, alarm->raised_by, alarm->raised_at));
-    ledger_fact(call, LT(call, MSG_ALARM_KIOSK), alarm->kind[0] == '\0' ? alarm->kiosk : NULL);
+    const struct station *station = catalogue_find_station(call->catalogue, alarm->station);
+    if (alarm->kind[0] == '\0') {
+        const char *address =
+            station != NULL ? text_in(station->address, call->lang) : alarm->station;
+        ledger_fact(call, LT(call, MSG_ALARM_LINK_WHERE),
+                    trouble_who(call->arena, call->lang, address, alarm->kiosk));
+    }
     ledger_fact(call, LT(call, MSG_ALARM_BY_LINK), by_whom(call, alarm->link_by, alarm->link_at));
     if (!alarm->is_by_link && !(is_confirmed && alarm->taken_at == alarm->link_at)) {
         ledger_fact(call, LT(call, MSG_ALARM_TAKEN),
                     by_whom(call, alarm->taken_by, alarm->taken_at));
     }
     ledger_fact(call, LT(call, MSG_ALARM_CONFIRMED_BY),
-                is_confirmed ? ledger_member_name(call, alarm->confirmed_by) : NULL);
+                is_confirmed ? name_of(call, alarm->confirmed_by) : NULL);
     ledger_fact(call, LT(call, MSG_ALARM_ARRIVED), moment(call, alarm->arrived_at));
     ledger_fact(call, LT(call, MSG_ALARM_END), by_whom(call, alarm->closed_by, alarm->closed_at));
 }

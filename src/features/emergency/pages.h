@@ -11,5 +11,8 @@ extern const struct ledger alarm_ledger, response_ledger;
 /* “积水 · 纺机新村 3 号楼”, and before it the station where that is not `here`. */
 const char *alarm_words(const struct alarm *alarm, const struct catalogue *catalogue,
                         const char *here, enum lang lang, struct arena *arena);
+/* All that alarm_list finds, however many there are. */
+size_t alarm_list_all(struct store *store, const char *station, instant since, struct arena *arena,
+                      struct alarm **out);
 
 #endif

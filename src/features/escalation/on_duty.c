@@ -53,6 +53,18 @@ size_t on_duty_list(const struct catalogue *catalogue, const char *station, inst
     return n;
 }
 
+const char *on_duty_phone(const struct catalogue *catalogue, const char *station, instant at)
+{
+    struct on_duty duties[ON_DUTY_MAX];
+    size_t n = on_duty_list(catalogue, station, at, duties);
+    for (size_t i = 0; i < n; i++) {
+        if (duties[i].is_certain && duties[i].phone[0] != '\0') {
+            return duties[i].phone;
+        }
+    }
+    return "";
+}
+
 bool on_duty_is_mobile(const char *phone)
 {
     char dialled[PHONE_SIZE];

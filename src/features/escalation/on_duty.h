@@ -22,6 +22,8 @@ struct on_duty {
  * during its hours on a working day, and otherwise the night phone. Returns how many there are. */
 size_t on_duty_list(const struct catalogue *catalogue, const char *station, instant at,
                     struct on_duty out[ON_DUTY_MAX]);
+/* The first phone of that list on which one can rely, or "" if there is none. */
+const char *on_duty_phone(const struct catalogue *catalogue, const char *station, instant at);
 /* Whether a phone number from the content can receive a text, which a landline cannot. */
 bool on_duty_is_mobile(const char *phone);
 

@@ -152,19 +152,23 @@ static void add_tests(struct ledger_call *call, const struct channel *channel)
     }
 }
 
-static void add_templates(struct ledger_call *call, const struct channel *channel, bool may_change)
+enum group { GROUP_STAFF, GROUP_RESIDENT_TEXTS, GROUP_RESIDENT_CALLS };
+
+static enum group group_of(const struct message_template *template)
+{
+    return template_is_for_staff(template)            ? GROUP_STAFF
+           : template_way(template) == MESSAGING_TEXT ? GROUP_RESIDENT_TEXTS
+                                                      : GROUP_RESIDENT_CALLS;
+}
+
+static void add_templates(struct ledger_call *call, const struct channel *channel, enum group group)
 {
     const struct message_template *template = NULL;
-    ledger_heading(call, LT(call, MSG_CHANNEL_COST));
-    ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_ROW,
-                                     .id = "channel.cap",
-                                     .label = LT(call, MSG_CHANNEL_CAP),
-                                     .line = LT(call, MSG_CHANNEL_CAP_LINE),
-                                     .tag = LN(call, channel->daily_cap),
-                                     .go = may_change ? path_of(call, channel, "/cap") : NULL});
-    ledger_heading(call, LT(call, MSG_CHANNEL_TEMPLATES));
+    bool may_change = channel_may_manage(call->member, channel->station);
     for (size_t i = 0; (template = template_at(i)) != NULL; i++) {
+        if (group_of(template) != group) {
+            continue;
+        }
         const char *id = channel_template_id(call->store, channel->id, template_way(template),
                                              template->name, call->arena);
         const char *go = path_of(call, channel, LP(call, "/%s", template->name));
@@ -178,6 +182,31 @@ static void add_templates(struct ledger_call *call, const struct channel *channe
                       .tone = id != NULL ? OUTLINE_GOOD : OUTLINE_INFO,
                       .go = may_change ? go : NULL});
     }
+}
+
+static void add_settings(struct ledger_call *call, const struct channel *channel, bool may_change)
+{
+    ledger_heading(call, LT(call, MSG_CHANNEL_TEMPLATES));
+    add_templates(call, channel, GROUP_STAFF);
+    ledger_heading(call, LT(call, MSG_CHANNEL_COST));
+    ledger_add(call,
+               (struct outline_part){.kind = OUTLINE_ROW,
+                                     .id = "channel.cap",
+                                     .label = LT(call, MSG_CHANNEL_CAP),
+                                     .line = LT(call, MSG_CHANNEL_CAP_LINE),
+                                     .tag = LN(call, channel->daily_cap),
+                                     .go = may_change ? path_of(call, channel, "/cap") : NULL});
+    ledger_heading(call, LT(call, MSG_CHANNEL_RESIDENT_TEMPLATES));
+    add_templates(call, channel, GROUP_RESIDENT_TEXTS);
+    add_tool(call, "channel.calls", "phone", MSG_CHANNEL_CALL_TEMPLATES,
+             path_of(call, channel, "/calls"));
+}
+
+static void show_call_templates(struct ledger_call *call, const struct channel *channel)
+{
+    ledger_title(call, LT(call, MSG_CHANNEL_CALL_TEMPLATES),
+                 LT(call, MSG_CHANNEL_CALL_TEMPLATES_LINE));
+    add_templates(call, channel, GROUP_RESIDENT_CALLS);
 }
 
 static void show_one(struct ledger_call *call, const struct channel *channel)
@@ -208,7 +237,7 @@ static void show_one(struct ledger_call *call, const struct channel *channel)
     }
     add_tests(call, channel);
     if (is_provider) {
-        add_templates(call, channel, may_change);
+        add_settings(call, channel, may_change);
     }
 }
 
@@ -241,6 +270,8 @@ static void show_setting(struct ledger_call *call, const struct channel *channel
     const char *name = call->args[2], *path = path_of(call, channel, LP(call, "/%s", name));
     const char *title =
         template != NULL ? message_pages_template(call, name) : LT(call, MSG_CHANNEL_CAP);
+    bool is_call = template != NULL && group_of(template) == GROUP_RESIDENT_CALLS;
+    const char *list = path_of(call, channel, is_call ? "/calls" : "");
     ledger_form(call, MSG_MESSAGES_CHANNELS, LP(call, "channel/%s/%s", channel->id, name));
     const char *typed = ledger_typed(call, "value");
     int64_t cap = 0;
@@ -248,7 +279,11 @@ static void show_setting(struct ledger_call *call, const struct channel *channel
                                      : str_to_int(typed, 1, CHANNEL_CAP_MAX, &cap);
     ledger_title(call, title, LT(call, template ? MSG_CHANNEL_TEMPLATE_ASK : MSG_CHANNEL_CAP_LINE));
     if (call->args[3][0] == '\0' || !is_valid) {
-        call->page.up = path_of(call, channel, "");
+        call->page.up = list;
+        if (template != NULL) {
+            ledger_note(call, OUTLINE_INFO, LT(call, MSG_CHANNEL_WORDING),
+                        template_wording(template, channel->kind, call->arena));
+        }
         if (call->args[3][0] != '\0') {
             ledger_note(call, OUTLINE_WRONG,
                         template != NULL
@@ -275,9 +310,9 @@ static void show_setting(struct ledger_call *call, const struct channel *channel
                        : json_pack("{ss sI}", "channel", channel->id, "cap", (json_int_t)cap);
     ledger_title(call, LT(call, MSG_CHANNEL_CHECK), NULL);
     ledger_fact(call, title, typed[0] != '\0' ? typed : LT(call, MSG_MESSAGES_NOT_SET));
-    add_main(call, "check", MSG_MESSAGES_SAVE,
-             ledger_deed(call, OP_CHANNEL_TEMPLATES, body, NULL, path_of(call, channel, ""),
-                         LT(call, MSG_MESSAGES_SAVED)));
+    add_main(
+        call, "check", MSG_MESSAGES_SAVE,
+        ledger_deed(call, OP_CHANNEL_TEMPLATES, body, NULL, list, LT(call, MSG_MESSAGES_SAVED)));
 }
 
 bool channel_pages_show(struct ledger_call *call)
@@ -288,12 +323,15 @@ bool channel_pages_show(struct ledger_call *call)
         show_list(call);
         return true;
     }
+    bool is_reading = action[0] == '\0' || str_equal(action, "calls");
     if (!message_pages_find(call, call->args[1], &channel) ||
-        (action[0] != '\0' && !channel_may_manage(call->member, channel.station))) {
+        (!is_reading && !channel_may_manage(call->member, channel.station))) {
         return false;
     }
     if (action[0] == '\0') {
         show_one(call, &channel);
+    } else if (str_equal(action, "calls") && messaging_kind_is_provider(channel.kind)) {
+        show_call_templates(call, &channel);
     } else if (str_equal(action, "remove")) {
         ask_to_remove(call, &channel);
     } else if (messaging_kind_is_provider(channel.kind) &&

@@ -5,6 +5,7 @@
 
 #include <stddef.h>
 
+#include "base/arena.h"
 #include "features/notifications/resident_templates.h"
 #include "features/notifications/staff_templates.h"
 #include "lib/messaging/messaging.h"
@@ -21,5 +22,9 @@ const struct message_template *template_at(size_t index);
 const struct message_template *template_find(const char *name);
 /* A template whose name ends with "_call" is spoken; the others are texts. */
 enum messaging_way template_way(const struct message_template *template);
+bool template_is_for_staff(const struct message_template *template);
+/* The wording to register, with the variables written as this provider wants them. */
+const char *template_wording(const struct message_template *template, enum messaging_kind provider,
+                             struct arena *arena);
 
 #endif

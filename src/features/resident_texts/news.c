@@ -10,13 +10,13 @@
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/lending/content.h"
+#include "lib/messaging/variable.h"
 
 enum {
     MORNING_S = 8 * HOUR_S,
     EVENING_S = 20 * HOUR_S,
     REMINDER_S = 16 * HOUR_S,      /* on the day before */
     LAST_REMINDER_S = 19 * HOUR_S, /* of a short loan that is due at night */
-    VALUE_MOST = 6,                /* characters, at Tencent */
     VALUES_MAX = 4,
 };
 
@@ -70,7 +70,7 @@ static const char *shorten(struct arena *arena, const char *name)
 {
     size_t len = strlen(name), kept = 0, count = 0;
     char *out = arena_alloc(arena, len + 1);
-    for (size_t at = 0, bytes = 0; at < len && count < VALUE_MOST; at += bytes) {
+    for (size_t at = 0, bytes = 0; at < len && count < VARIABLE_NAME_MAX; at += bytes) {
         uint32_t point = utf8_next(name + at, len - at, &bytes);
         if (utf8_is_chinese(point) || (point < 0x80 && isalnum((int)point))) {
             kept += utf8_put(point, out + kept);
@@ -292,7 +292,9 @@ static void gather_change(struct gathering *g, const struct booked *b)
     }
     const char *date = date_words(g, shown), *time = text_clock(g->arena, shown);
     if (news.kind == NEWS_SESSION_MOVED) {
-        add_news(g, &b->subject, news, date_words(g, known), date, time);
+        bool is_same_day = day_of_instant(known) == day_of_instant(shown);
+        add_news(g, &b->subject, news,
+                 is_same_day ? text_clock(g->arena, known) : date_words(g, known), date, time);
     } else {
         add_news(g, &b->subject, news, date, time, "");
     }

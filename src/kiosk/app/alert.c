@@ -1,9 +1,8 @@
 #include "kiosk/app/alert.h"
 
 #include "base/str.h"
-#include "core/staff/member.h"
-
-enum { OPEN_MAX = 16 };
+#include "features/emergency/alarm_names.h"
+#include "features/emergency/pages.h"
 
 /* An alarm that staff took and forgot to close must not say for days that they are on their way. */
 static bool is_current(const struct alarm *alarm, instant now)
@@ -37,8 +36,8 @@ void alert_load(struct app *app)
 {
     struct alert *alert = &app->model.alert;
     struct store *store = app->setup.store;
-    struct alarm *open = arena_array(&app->model.arena, OPEN_MAX, sizeof *open);
-    size_t len = alarm_list(store, app->setup.station, 0, open, OPEN_MAX);
+    struct alarm *open = NULL;
+    size_t len = alarm_list_all(store, app->setup.station, 0, &app->model.arena, &open);
     for (size_t i = 0; i < len && alert->ringing == NULL; i++) {
         alert->ringing = open[i].taken_at == 0 ? &open[i] : NULL;
     }
@@ -47,9 +46,8 @@ void alert_load(struct app *app)
     if (alert->own != NULL) {
         alert->is_told = alarm_is_told(store, alert->own) && app->link.state != LINK_NONE;
         reach_find(store, REACH_ALARM, alert->own->id, &alert->reach);
-        struct member taker;
-        if (alert->own->taken_at != 0 && member_find(store, alert->own->taken_by, &taker)) {
-            (void)str_copy(alert->taker, sizeof alert->taker, taker.name);
+        if (alert->own->taken_at != 0) {
+            (void)alarm_names_find(store, alert->own->taken_by, alert->taker);
         }
     }
 }

@@ -7,6 +7,7 @@
 #include "core/crypto/badge.h"
 #include "core/staff/member.h"
 #include "core/store/query.h"
+#include "kiosk/app/alert.h"
 #include "kiosk/app/screen.h"
 
 static bool is_locked(const struct app *app)
@@ -93,6 +94,15 @@ static void begin_helping(struct app *app, const char *badge, const struct membe
     (void)badge_parse(badge, visit->staff.helper_badge);
 }
 
+/* A member who comes to an alarm's page must sign in to take it, unless that would lose a form. */
+static bool is_answering_alarm(const struct app *app)
+{
+    enum screen_id screen = app_location(app)->screen;
+    return (screen == SCREEN_SOS || screen == SCREEN_RESPONSE) &&
+           (app->model.alert.ringing != NULL || alert_is_waited_for(app)) &&
+           app->visit.draft.kind == DRAFT_NONE;
+}
+
 /* Beside a visitor one helps; else, and on a second scan, one signs in. */
 static void take_member(struct app *app, const char *text, const struct member *member)
 {
@@ -102,7 +112,8 @@ static void take_member(struct app *app, const char *text, const struct member *
         take_receiver(app, text, member);
         return;
     }
-    bool is_served = visit->trail.n > 1 && visit->staff.clerk.state == CLERK_NOBODY;
+    bool is_served =
+        visit->trail.n > 1 && visit->staff.clerk.state == CLERK_NOBODY && !is_answering_alarm(app);
     bool was_asked = visit->badge == BADGE_ASKED;
     app->visit.badge = BADGE_QUIET;
     if (is_served && !str_equal(visit->helper, member->id)) {

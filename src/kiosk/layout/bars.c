@@ -22,6 +22,19 @@ static bool has_room_for_alert(const struct style *style, enum screen_id screen)
            style->height_px * 1000 / style->px_per_m >= LOW_GLASS_MM;
 }
 
+/* What a visitor needs for a phone call. A wide window has the width for it on one line. */
+static const char *own_alarm_words(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    const char *numbers = TF(canvas, MSG_SOS_BAR, desk_phone(app).number);
+    return station == NULL ? numbers
+                           : arena_printf(canvas->arena, "%s%s%s", numbers,
+                                          app->style.orientation == LANDSCAPE ? " · " : "\n",
+                                          canvas_text(canvas, station->address));
+}
+
 static struct bar alert_bar(const struct canvas *canvas)
 {
     const struct alert *alert = &canvas->app->model.alert;
@@ -32,7 +45,7 @@ static struct bar alert_bar(const struct canvas *canvas)
         return (struct bar){0};
     }
     if (alert_is_waited_for(canvas->app) && !clerk_is_in(&canvas->app->visit.staff.clerk)) {
-        return (struct bar){.text = TF(canvas, MSG_SOS_BAR, desk_phone(canvas->app).number),
+        return (struct bar){.text = own_alarm_words(canvas),
                             .button = T(canvas, MSG_RESPONSE_LOOK),
                             .icon = "alert",
                             .role = ROLE_ALERT,

@@ -27,16 +27,44 @@ static bool has_number(const char *text, long number)
     return false;
 }
 
+/* Content that has no English is shown in Chinese, so the words of both languages are tried. */
+static bool has_time_word(const struct canvas *canvas, const char *line)
+{
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        const char *at = text_get((enum lang)lang, MSG_FORM_TIME_WORDS);
+        for (size_t len = 0; *at != '\0'; at += len + (at[len] == ',')) {
+            len = strcspn(at, ",");
+            if (strstr(line, arena_strndup(canvas->arena, at, len)) != NULL) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* A number tells which urgency the line is about. A time in words may be about any of them. */
+static bool promises_too_much(const struct canvas *canvas, const struct request_kind *kind,
+                              const char *line)
+{
+    bool names_urgency = false;
+    for (size_t i = 0; i < kind->urgencies_len; i++) {
+        if (has_number(line, kind->urgencies[i].term.n)) {
+            names_urgency = true;
+            if (!promise_holds(canvas->app, &kind->urgencies[i])) {
+                return true;
+            }
+        }
+    }
+    return !names_urgency && has_time_word(canvas, line) &&
+           !promise_holds_for_kind(canvas->app, kind);
+}
+
 const char *promise_text_line(const struct canvas *canvas, const struct request_kind *kind,
                               const char *line)
 {
-    for (size_t i = 0; kind != NULL && i < kind->urgencies_len; i++) {
-        const struct urgency *urgency = &kind->urgencies[i];
-        if (has_number(line, urgency->term.n) && !promise_holds(canvas->app, urgency)) {
-            return TF(canvas, MSG_FORM_RING, desk_phone(canvas->app).number);
-        }
-    }
-    return line;
+    return kind != NULL && promises_too_much(canvas, kind, line)
+               ? TF(canvas, MSG_FORM_RING, desk_phone(canvas->app).number)
+               : line;
 }
 
 struct readout promise_text_figure(const struct canvas *canvas, bool is_unreached)

@@ -126,8 +126,8 @@ static void row_place_start(const struct ui *ui, const struct rows_form *shared,
     box_cut_left(left, gap);
 }
 
-static struct row_form row_form(const struct ui *ui, const struct rows_form *shared, struct box box,
-                                const struct row *row)
+static struct row_form row_place_parts(const struct ui *ui, const struct rows_form *shared,
+                                       struct box box, const struct row *row)
 {
     struct row_form form = {0};
     int gap = part_px(ui, 22);
@@ -157,6 +157,20 @@ static struct row_form row_form(const struct ui *ui, const struct rows_form *sha
         part_line(row->line2, TYPE_SMALL, 28, FACE_BOLD, ui->style->ink, back);
     row_place_whom(ui, row, &form);
     return form;
+}
+
+/* A row gives up its icon rather than break a word of its title. */
+static struct row_form row_form(const struct ui *ui, const struct rows_form *shared, struct box box,
+                                const struct row *row)
+{
+    struct row_form form = row_place_parts(ui, shared, box, row);
+    if (!part_has(row->icon) || !part_has(row->title) ||
+        !widget_text_lines(ui, form.text.w, &form.lines[LINE_TITLE]).is_torn) {
+        return form;
+    }
+    struct row bare = *row;
+    bare.icon = NULL;
+    return row_place_parts(ui, shared, box, &bare);
 }
 
 static int row_height(const struct ui *ui, const struct rows_form *shared, struct box box,
@@ -249,7 +263,7 @@ static void row_paint(const struct ui *ui, const struct rows_form *shared, struc
     }
     if (part_has(row->mark)) {
         part_icon(ui, form.icon, part_px(ui, 56), row->mark, st->ink, 0);
-    } else if (part_has(row->icon)) {
+    } else if (part_has(row->icon) && form.icon.w > 0) {
         struct box badge = form.icon;
         badge.y += (badge.h - badge.w) / 2;
         badge.h = badge.w;

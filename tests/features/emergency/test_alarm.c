@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/alarm_names.h"
 #include "features/emergency/response.h"
 #include "support/check.h"
 #include "support/hire.h"
@@ -107,6 +108,12 @@ static void test_neighbours_hear_and_help(void)
     world_settle(&world);
     CHECK_STR(known(world.hub.store, done.id).taken_by, "zhao");
     CHECK_STR(known(world.kiosks[1].store, done.id).taken_by, "zhao");
+    /* Neither station's kiosks hold the other's accounts, but both learn the names. */
+    char name[MEMBER_NAME_SIZE];
+    CHECK(alarm_names_find(world.kiosks[1].store, "zhao", name));
+    CHECK_STR(name, zhao.member.name);
+    CHECK(alarm_names_find(next.store, "wang", name));
+    CHECK(!alarm_names_find(far.store, "wang", name));
     CHECK_INT(move(&world.kiosks[0], &wang, OP_ALARM_TAKE, done.id, ""), REASON_TAKEN);
     CHECK_INT(move(&world.kiosks[0], &wang, OP_ALARM_CLOSE, done.id, "what"), REASON_BAD_BODY);
     CHECK_INT(move(&world.kiosks[0], NULL, OP_SOS_OFF, done.id, ""), REASON_NO_RIGHT);

@@ -159,8 +159,13 @@ class ChannelTest(PageTest):
                      "--secret", SECRET, "--sign-name", "驿站", "--station", "demo")
         for name in ("tab.channels", "channel.texts", "template.staff_alarm_call"):
             browser.follow(part(name))
+        self.assertIn("${station}在${time}有紧急情况，${what}。", browser.text())
         self.enter(browser, "TTS_1")
         browser.follow(part("channel.confirm"))
+        for name in ("channel.calls", "template.loan_due_call"):
+            browser.follow(part(name))
+        self.assertIn("“${what}”请在${date}${time}前归还", browser.text())
+        browser.open(self.page + "/counter/ledger/messages/channels/texts")
         self.service.answer = {"Code": "isv.AMOUNT_NOT_ENOUGH"}
         browser.follow(part("test.call"))
         wait_until(lambda: self.hub.rows("SELECT 1 FROM channel_health WHERE failing_since > 0"),

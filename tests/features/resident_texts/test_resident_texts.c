@@ -203,7 +203,7 @@ static const char *send_as(struct stage *s, enum messaging_outcome outcome)
             arena_printf(&s->arena, "%s%s%s %s %s", said, i > 0 ? "\n" : "",
                          notification_way_name(message->way), message->phone, message->template_id);
         for (size_t k = 0; k < message->variables_len; k++) {
-            CHECK(utf8_count(message->variables[k].value) <= 6);
+            CHECK(utf8_count(message->variables[k].value) <= 12);
             said = arena_printf(&s->arena, "%s %s", said, message->variables[k].value);
         }
         notification_settle(s->store, out[i].row, &(struct messaging_result){.outcome = outcome},
@@ -339,14 +339,14 @@ static void test_delivered_texts_are_ticked_off(struct stage *s)
     book(s, YOGA, MOBILE, "");
     publish(s, "15:00");
     CHECK_INT(to_phone(s), 1);
-    CHECK_STR(send_now(s), "text " MOBILE " session_moved 微课堂防诈骗 11月27日 11月27日 15:00");
+    CHECK_STR(send_now(s), "text " MOBILE " session_moved 微课堂防诈骗入门 10:00 11月27日 15:00");
     CHECK_INT(to_phone(s), 0);
     set_session(s, OP_SESSION_OFF, YOGA);
     CHECK_INT(to_phone(s), 1);
-    CHECK_STR(send_now(s), "text " MOBILE " session_off 微课堂防诈骗 11月27日 15:00");
+    CHECK_STR(send_now(s), "text " MOBILE " session_off 微课堂防诈骗入门 11月27日 15:00");
     CHECK_INT(to_phone(s), 0);
     set_session(s, OP_SESSION_ON, YOGA);
-    CHECK_STR(send_now(s), "text " MOBILE " session_held 微课堂防诈骗 11月27日 15:00");
+    CHECK_STR(send_now(s), "text " MOBILE " session_held 微课堂防诈骗入门 11月27日 15:00");
     CHECK_INT(to_phone(s), 0);
     CHECK_STR(send_now(s), "");
 }
@@ -370,7 +370,7 @@ static void test_everybody_else_stays_on_the_list(struct stage *s)
     CHECK_STR(send_at(s, at(0, 12)), "");
     /* The first text may have arrived, so it has to be taken back. */
     set_session(s, OP_SESSION_ON, YOGA);
-    CHECK_STR(send_now(s), "text " MOBILE " session_held 微课堂防诈骗 11月27日 10:00");
+    CHECK_STR(send_now(s), "text " MOBILE " session_held 微课堂防诈骗入门 11月27日 10:00");
 }
 
 static void test_what_became_untrue_is_not_sent(struct stage *s)
@@ -381,7 +381,7 @@ static void test_what_became_untrue_is_not_sent(struct stage *s)
     CHECK_STR(send_now(s), "");
     publish(s, "14:00");
     publish(s, "15:00");
-    CHECK_STR(send_now(s), "text " MOBILE " session_moved 微课堂防诈骗 11月27日 11月27日 15:00");
+    CHECK_STR(send_now(s), "text " MOBILE " session_moved 微课堂防诈骗入门 10:00 11月27日 15:00");
     publish(s, "16:00");
     act(s, OP_TELL, ticket, ",\"note\":\"told\"");
     CHECK_STR(send_now(s), "");
@@ -397,7 +397,7 @@ static void test_places_from_the_waiting_list(struct stage *s)
     book(s, YOGA, MOBILE, "");
     act(s, OP_CANCEL, first, "");
     publish(s, "15:00"); /* The resident has not heard of the place yet. */
-    CHECK_STR(send_now(s), "text " MOBILE " place_given 微课堂防诈骗 11月27日 15:00");
+    CHECK_STR(send_now(s), "text " MOBILE " place_given 微课堂防诈骗入门 11月27日 15:00");
     CHECK_INT(to_phone(s), 0);
     first = book(s, "asked.2026-11-27", "13800000002", "");
     book(s, "asked.2026-11-27", MOBILE, "");
@@ -416,14 +416,14 @@ static void test_one_text_for_a_slip_with_several_dates(struct stage *s)
               "\"session\":\"yoga.2026-11-28\",\"seats\":1,\"pool\":\"hub\",\"lead\":\"%s\"", lead),
           MOBILE, "");
     publish(s, "15:00");
-    CHECK_STR(send_now(s), "text " MOBILE " dates_changed 微课堂防诈骗");
+    CHECK_STR(send_now(s), "text " MOBILE " dates_changed 微课堂防诈骗入门");
     CHECK_INT(to_phone(s), 2);
     act(s, OP_TELL, lead, ",\"note\":\"told\"");
     CHECK_STR(send_now(s), "");
     CHECK_STR(send_at(s, at(2, 16)),
-              "text " MOBILE " session_reminder 微课堂防诈骗 11月27日 15:00");
+              "text " MOBILE " session_reminder 微课堂防诈骗入门 11月27日 15:00");
     CHECK_STR(send_at(s, at(3, 16)),
-              "text " MOBILE " session_reminder 微课堂防诈骗 11月28日 15:00");
+              "text " MOBILE " session_reminder 微课堂防诈骗入门 11月28日 15:00");
 }
 
 static void test_without_a_channel_and_after_adding_one(struct stage *s)
@@ -441,7 +441,7 @@ static void test_without_a_channel_and_after_adding_one(struct stage *s)
     CHECK_STR(send_at(s, at(2, 16) - 1), "");
     CHECK_INT(queued_ever(s), 0);
     CHECK_STR(send_at(s, at(2, 16)),
-              "text " MOBILE " session_reminder 微课堂防诈骗 11月27日 10:00");
+              "text " MOBILE " session_reminder 微课堂防诈骗入门 11月27日 10:00");
 }
 
 static void test_a_restored_hub_repeats_nothing(struct stage *s)

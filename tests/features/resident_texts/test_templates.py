@@ -25,9 +25,18 @@ class TemplatesTest(unittest.TestCase):
                 aliyun = aliyun.replace("${%s}" % variable, "{%d}" % number)
             self.assertEqual(tencent, aliyun)
 
+    def test_the_staff_page_has_the_same_wording(self):
+        staff = (ROOT / "assets/manual/alarms.md").read_text("utf-8")
+        rows = re.findall(r"^\| `(staff_\w+)` \| \w+ \| `(.+)` \|$", staff, re.M)
+        rows += [row[:2] for row in ROWS]
+        texts = (ROOT / "assets/lang/zh.po").read_text("utf-8")
+        self.assertEqual(re.findall(r'"template_wording\.(\w+)"\nmsgstr "(.+)"', texts),
+                         [(name, re.sub(VARIABLE, "$", wording)) for name, wording in rows])
+
     def test_each_is_one_message_without_contact_details(self):
         for name, aliyun, _ in ROWS:
-            longest = "【" + "签" * 8 + "】" + re.sub(VARIABLE, "值" * 6, aliyun)
+            longest = "【" + "签" * 8 + "】" + re.sub(
+                VARIABLE, lambda found: "值" * (12 if found[1] == "what" else 6), aliyun)
             self.assertLessEqual(len(longest), 70, name)
             self.assertNotRegex(longest, r"[ -~]", name)
 

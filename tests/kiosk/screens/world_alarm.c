@@ -42,11 +42,38 @@ static bool add_channel(struct world *world)
     return store_commit(world->store) == OK;
 }
 
+/* Staff raise many alarms and take each, but close none. */
+static bool add_crowd(struct world *world)
+{
+    enum { CROWD = 20 };
+    struct apply_context context = {.arrived_at = world->now, .by_staff = true};
+    bool is_done = true;
+    for (int i = 0; i < CROWD && is_done; i++) {
+        struct op_id op;
+        struct verdict verdict;
+        char id[ALARM_ID_SIZE], body[160];
+        (void)snprintf(body, sizeof body,
+                       "{\"by\":\"officer\",\"station\":\"%s\",\"kind\":\"water\",\"minutes\":30}",
+                       world->app.setup.station);
+        is_done = store_submit(world->store, OP_WHISTLE, body, NULL, &context, &op, &verdict) == OK;
+        hex_encode(op.bytes, sizeof op.bytes, id);
+        (void)snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"officer\"}", id);
+        is_done =
+            is_done &&
+            store_submit(world->store, OP_ALARM_TAKE, body, NULL, &context, NULL, &verdict) == OK &&
+            verdict.code == VERDICT_ACCEPTED;
+    }
+    return is_done;
+}
+
 static bool carry_out(struct world *world, const char *word)
 {
     struct reach reach = {.at = world->now};
     if (str_equal(word, "channel")) {
         return add_channel(world);
+    }
+    if (str_equal(word, "crowd")) {
+        return add_crowd(world);
     }
     if (str_equal(word, "trying") || str_equal(word, "failed")) {
         reach.state = str_equal(word, "trying") ? REACH_TRYING : REACH_FAILED;

@@ -103,6 +103,7 @@ class AlarmTest(StageTest):
         post = self.wait_post("还没人接")
         self.wait_phone("call", MANAGER_PHONE)
 
+        self.assertIn("接单：点链接", post.text)
         self.assertIn("我去", self.open_link(post))
         self.assertIsNone(self.hub.report("alarm")[0]["taken_at"], "opening it changes nothing")
         self.kiosk.wait_online()
