@@ -25,7 +25,7 @@ hardships:
     in_public: true
   - id: very-old
     name: {zh: 高龄老人, en: Over 80}
-    found_by: {zh: 高龄, en: old}
+    found_by: {zh: 高龄 80岁以上 80周岁以上, en: old}
     in_public: true
   - id: disabled
     name: {zh: 残疾人, en: Disabled}

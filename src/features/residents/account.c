@@ -101,8 +101,8 @@ static struct group *group_for(struct account *account, size_t row, int column, 
 {
     uint64_t kind = hash_word(hash_word(HASH_BEGIN, (uint64_t)column), (uint64_t)remark),
              key = kind;
-    bool is_any_text =
-        is_about_looks(remark) || remark == MSG_CELL_OWNER_AWAY || remark == MSG_CELL_NO_UNIT;
+    bool is_any_text = is_about_looks(remark) || remark == MSG_CELL_OWNER_AWAY ||
+                       remark == MSG_CELL_NO_UNIT || remark == MSG_CELL_CLASS_NOT_SHARED;
     const char *text = is_any_text ? "" : sheet_cell(account->sheet, row, (size_t)column).text;
     size_t *texts = find(&account->texts, kind);
     if (texts == NULL) {

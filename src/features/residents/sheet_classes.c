@@ -26,6 +26,13 @@ const struct hardship *people_class_called(const struct import *import, const ch
     return NULL;
 }
 
+/* 80岁以上 can name a class, but in 80岁以上独居老人 it only narrows another. */
+static bool is_only_an_age(const char *name, const char *rest)
+{
+    return isdigit((unsigned char)name[0]) && rest[0] != '\0' &&
+           sheet_begins(rest, MSG_TITLE_AFTER_CLASS) == 0;
+}
+
 /* The short English names are not searched for, because "old" also occurs in "household". */
 const char *people_class_within(const struct import *import, const struct hardship *hardship,
                                 const char *word, bool *is_full_name)
@@ -50,7 +57,7 @@ const char *people_class_within(const struct import *import, const struct hardsh
         size_t len = strcspn(next, " ");
         (void)snprintf(name.word, sizeof name.word, "%.*s", (int)len, next);
         const char *at = strstr(word, name.word);
-        if (at != NULL && len > longest) {
+        if (at != NULL && len > longest && !is_only_an_age(name.word, at + len)) {
             rest = at + strlen(name.word);
             longest = len;
         }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/residents/grammar.h"
 #include "features/residents/sheet_heading.h"
 
 /* ---- whose a column is ---- */
@@ -89,14 +90,52 @@ static struct party *party_named(struct people_table *table, struct party *main,
     return best != NULL ? best : add_party(table, *whose);
 }
 
-static void give_column(struct finding *f, struct party *party, int field, size_t column)
+static bool is_unknown(struct finding *f, size_t column)
 {
+    return f->headings[column].word[0] != '\0' &&
+           heading_form(f, &f->headings[column]) == FORM_UNKNOWN;
+}
+
+static bool holds_names(const struct finding *f, size_t column)
+{
+    enum { ROWS_SAMPLED = 20 };
+    struct cell_text word;
+    for (size_t i = 1; i <= ROWS_SAMPLED; i++) {
+        const char *text = sheet_cell(f->sheet, f->headings[column].row + i, column).text;
+        if (grammar_is_name(sheet_word_in(&word, text))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a column of names with an unknown heading comes between this one and the last known
+ * person: 护工, 关系, 电话. */
+static bool follows_stranger(struct finding *f, size_t column)
+{
+    for (size_t i = column; i-- > 0 && f->headings[i].field != FIELD_NAME;) {
+        if (is_unknown(f, i) && holds_names(f, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void give_column(struct finding *f, struct people_table *table, struct party *party,
+                        size_t column)
+{
+    int field = f->headings[column].field;
     int *at = &party->at[field];
-    /* A column that is not understood may name a person, whose 电话 then follows. */
-    if (party->role < PARTY_CONTACT && f->headings[column].whose.role == PARTY_UNSAID &&
-        field > FIELD_NAME && field < FIELD_CLASSES && column > 0 &&
-        f->headings[column - 1].word[0] != '\0' &&
-        heading_form(f, &f->headings[column - 1]) == FORM_UNKNOWN) {
+    bool is_unowned = f->tells && f->headings[column].whose.role == PARTY_UNSAID &&
+                      field > FIELD_NAME && field < FIELD_CLASSES && column > 0;
+    if (is_unowned && *at >= 0 && follows_stranger(f, column)) {
+        /* The party has such a column already, so this one is the stranger's. */
+        table->columns[column].form = FORM_UNKNOWN;
+        return;
+    }
+    /* Any column that is not understood may name a person, whose 电话 then follows. */
+    if (is_unowned && party->role < PARTY_CONTACT &&
+        (is_unknown(f, column - 1) || follows_stranger(f, column))) {
         tell_about(f, column, MSG_CELL_WHOSE_COLUMN);
     }
     if (field == FIELD_PHONE && *at >= 0 && party->at[FIELD_SPARE_PHONE] < 0) {
@@ -164,7 +203,7 @@ static void share_columns(struct finding *f, struct people_table *table, struct 
                                       ? party_implied(f, main, last, i)
                                       : party_named(table, main, &heading->whose, i);
             if (party != NULL) {
-                give_column(f, party, heading->field, i);
+                give_column(f, table, party, i);
                 last = heading->whose.role == PARTY_RESIDENT && heading->field >= ADDRESS_COLUMNS
                            ? main
                            : last;
@@ -177,6 +216,23 @@ static void share_columns(struct finding *f, struct people_table *table, struct 
     }
 }
 
+static bool is_described(const struct party *party)
+{
+    return party->at[FIELD_BORN] >= 0 || party->at[FIELD_IDENTITY] >= 0;
+}
+
+/* A table that gives a spouse's birth lists a couple, and not somebody to phone. */
+static void admit_spouses(struct people_table *table)
+{
+    for (struct party *party = table->parties; party < table->parties + table->n; party++) {
+        if (party->role == PARTY_CONTACT && sheet_is_among(party->word, MSG_ROLE_SPOUSE) &&
+            party->at[FIELD_NAME] >= 0 && is_described(party)) {
+            party->role = PARTY_MEMBER;
+            party->is_spouse = true;
+        }
+    }
+}
+
 static bool read_table(struct finding *f, size_t left, size_t right, struct people_table *table)
 {
     *table = (struct people_table){.left = left, .right = right, .registered = -1};
@@ -185,6 +241,7 @@ static bool read_table(struct finding *f, size_t left, size_t right, struct peop
         return false;
     }
     share_columns(f, table, main);
+    admit_spouses(table);
     table->main = main;
     return main->at[COLUMN_ADDRESS] >= 0 || main->at[COLUMN_BUILDING] >= 0 ||
            main->at[COLUMN_ROOM] >= 0;
@@ -203,6 +260,20 @@ static bool is_field_read(const struct people_table *table, const struct party *
     return field >= FIELD_NAME && (party->role == PARTY_MEMBER || party->role == PARTY_TENANT);
 }
 
+/* A relative may or may not live in the home, so the clerk is told which was assumed. */
+static void tell_residence(const struct finding *f, const struct people_table *table,
+                           const struct party *party)
+{
+    int name = party->at[FIELD_NAME];
+    if (party->is_spouse) {
+        tell_about(f, (size_t)name, MSG_CELL_SPOUSE_RESIDENT);
+    } else if (party->role == PARTY_CONTACT && name >= 0 &&
+               (is_described(party) || sheet_is_among(party->word, MSG_ROLE_SPOUSE) ||
+                (table->main->role == PARTY_HEAD && party->at[FIELD_PHONE] < 0))) {
+        tell_about(f, (size_t)name, MSG_CELL_ONLY_CONTACT);
+    }
+}
+
 static void tell_table(struct finding *f, struct people_table *table)
 {
     size_t contacts = 0;
@@ -216,6 +287,7 @@ static void tell_table(struct finding *f, struct people_table *table)
                 }
             }
         }
+        tell_residence(f, table, party);
         if (party->role == PARTY_CONTACT && contacts++ > 0 && first >= 0) {
             tell_about(f, (size_t)first, MSG_CELL_ONE_CONTACT);
         }

@@ -63,6 +63,15 @@ static const char *without_number(const char *word, struct arena *arena)
     return arena_strndup(arena, word, len);
 }
 
+/* Online forms export their questions as headings: 1、您的姓名. */
+static const char *without_question_number(const char *word)
+{
+    const char *rest = word + strspn(word, "0123456789");
+    return rest > word && (*rest == ',' || *rest == '.') && sheet_longest_number(rest) == 0
+               ? rest + 1
+               : word;
+}
+
 /* A heading without a field: a class to tick, a date of death, or a person alone. */
 static void read_other_heading(struct finding *f, const char *word, struct heading *out)
 {
@@ -115,7 +124,7 @@ static void set_unclear(struct heading *heading)
 struct heading heading_read(struct finding *f, const char *text)
 {
     const char *whole = sheet_word(f->scratch, text);
-    whole += *whole == '*';
+    whole = without_question_number(whole + (*whole == '*'));
     struct heading heading = {.text = text,
                               .field = FIELD_NONE,
                               .word = arena_strndup(f->scratch, whole, strcspn(whole, "(*:"))};

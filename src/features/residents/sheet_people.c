@@ -3,6 +3,7 @@
  * compares the people with the register. */
 #include "features/residents/sheet_people.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -89,6 +90,38 @@ static bool read_title_class(struct walk *walk, const char *text, const char *pl
     return true;
 }
 
+/* A stamp says who made the table, so a place in it is not that of the rows. */
+static bool is_stamp(const char *word)
+{
+    return strchr(word, ':') != NULL && (sheet_find(word, MSG_SHEET_MADE_ON) != NULL ||
+                                         sheet_find(word, MSG_ROLE_OTHER) != NULL);
+}
+
+/* One cell can hold a place beside a stamp: 小区：学府苑 网格员：周晓风. The place counts if it
+ * comes first, or if its label is the heading of an estate, a building or a unit. */
+static bool read_title_place(struct walk *walk, const char *text)
+{
+    struct cell_text piece, to;
+    bool says_place = false, is_first = true;
+    if (!is_stamp(sheet_word_in(&to, text))) {
+        return whereabouts_read(walk->import, to.word, &walk->pending.place);
+    }
+    for (const char *at = text; *at != '\0'; at += strspn(at, " ")) {
+        size_t len = strcspn(at, " ");
+        (void)snprintf(piece.word, sizeof piece.word, "%.*s", (int)len, at);
+        const char *word = sheet_word_in(&to, piece.word);
+        size_t label = sheet_begins(word, MSG_COLUMN_ESTATE) +
+                       sheet_begins(word, MSG_COLUMN_BUILDING) +
+                       sheet_begins(word, MSG_COLUMN_UNIT);
+        is_first = is_first && !is_stamp(word);
+        if (is_first || (label > 0 && word[label] == ':' && !is_stamp(word))) {
+            says_place = whereabouts_read(walk->import, word, &walk->pending.place) || says_place;
+        }
+        at += len;
+    }
+    return says_place;
+}
+
 /* Returns whether the title was understood. `is_counted` means that a number follows it. */
 static bool read_title(struct walk *walk, const char *text, const char *place, bool is_counted)
 {
@@ -96,9 +129,7 @@ static bool read_title(struct walk *walk, const char *text, const char *place, b
     struct pending *pending = &walk->pending;
     const char *word = sheet_word_in(&to, text);
     bool is_label = strchr(word, ':') != NULL;
-    bool is_stamp = is_label && (sheet_find(word, MSG_SHEET_MADE_ON) != NULL ||
-                                 sheet_find(word, MSG_ROLE_OTHER) != NULL);
-    bool says_place = !is_stamp && whereabouts_read(walk->import, word, &pending->place);
+    bool says_place = read_title_place(walk, text);
     bool says_class = read_title_class(walk, text, place, is_counted);
     bool is_skipped =
         !is_label && !is_counted && sheet_find(word, MSG_TITLE_NOT_ALL) == NULL &&
@@ -243,10 +274,12 @@ static bool is_lone_title(struct walk *walk, const struct sheet_row *row,
         word[strspn(word, "0123456789-")] == '\0') {
         return false;
     }
+    bool is_no_name = utf8_count(word) > NAME_USUAL_MOST ||
+                      (sheet_ends(word, MSG_TITLE_AFTER_CLASS) > 0 && !grammar_is_name(word));
     return whereabouts_read(walk->import, word, &place) ||
            people_class_called(walk->import, word) != NULL ||
            ((int)column == row->at[FIELD_NAME]
-                ? utf8_count(word) > NAME_USUAL_MOST && !has_door_number(row)
+                ? is_no_name && !has_door_number(row)
                 : sheet_longest_number(word) != 4 || utf8_count(word) > 8);
 }
 

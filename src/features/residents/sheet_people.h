@@ -43,6 +43,7 @@ struct party {
     enum party_role role;
     const char *word; /* what the header calls the person */
     int number;       /* the 2 of 联系人2, or 0 */
+    bool is_spouse;   /* a member who is never the head under another heading */
     int at[FIELDS];   /* the sheet's column for each field, or -1 */
 };
 
@@ -110,6 +111,8 @@ void people_cell_settle(const struct sheet_row *row, int column, enum column_for
  */
 void people_row_settle(const struct sheet_row *row, const struct people_table *table,
                        bool is_left_out);
+/* Names the people under unknown headings, who may live where the row's own person does not. */
+void people_strangers_tell(const struct sheet_row *row, const struct people_table *table);
 /* Names all that is not accounted for: texts, comments, hidden rows, colours and the sheet's name.
  */
 void people_rest_tell(struct import *import, const struct sheet *sheet);

@@ -148,7 +148,7 @@ static const char *take_name(const struct sheet_row *row)
     /* The English words also occur within names. */
     has_departed = has_departed && (bracket != NULL || (unsigned char)word[0] >= 0x80);
     if (has_departed || word[0] == '\0' || sheet_is_among(word, MSG_CELL_VACANT) ||
-        sheet_is_among(word, MSG_CELL_LET)) {
+        sheet_is_among(word, MSG_CELL_LET) || sheet_is_among(word, MSG_CELL_NO_SPOUSE)) {
         row_remark(row, FIELD_NAME, MSG_CELL_NO_RESIDENT);
         return "";
     }
@@ -377,7 +377,8 @@ static bool is_resident_role(const struct people_table *table, const struct part
 static const struct party *first_member(const struct people_table *table)
 {
     for (size_t i = 0; i < table->n; i++) {
-        if (table->parties[i].role == PARTY_MEMBER && &table->parties[i] != table->main) {
+        if (table->parties[i].role == PARTY_MEMBER && !table->parties[i].is_spouse &&
+            &table->parties[i] != table->main) {
             return &table->parties[i];
         }
     }
@@ -439,7 +440,7 @@ static const int *resident_columns(const struct sheet_row *row, const struct peo
     if (name[0] == '\0' || !is_resident_role(table, party)) {
         return NULL;
     }
-    if (party->role == PARTY_OWNER && use == USE_LET) {
+    if (use == USE_LET && (party->is_spouse ? main : party)->role == PARTY_OWNER) {
         row_remark(&view, FIELD_NAME, MSG_CELL_OWNER_AWAY);
         settle_unread(row, party);
         return NULL;
@@ -519,6 +520,9 @@ static void settle_row(const struct sheet_row *row, const struct people_table *t
         }
         tell_shared_classes(row, table, listed);
     }
+    if (listed == 0 && is_explained) {
+        people_strangers_tell(row, table);
+    }
     people_row_settle(row, table, listed == 0 && is_explained);
 }
 
@@ -542,6 +546,9 @@ void people_row_read(const struct sheet_row *row, const struct people_table *tab
         is_placed = is_first ? row_address(row, &titles->place, &address) : is_placed;
         tell_struck(&view, table, is_first);
         details.phone = take_phone(&view);
+        if (details.phone[0] != '\0' && cell_at(row, view.at[FIELD_PHONE]).is_merged) {
+            row_remark(&view, FIELD_PHONE, MSG_CELL_SHARED);
+        }
         take_birth_and_sex(&view, &details);
         details.classes = take_classes(&view);
         /* What the row says without naming anyone is about its first resident. */
@@ -551,6 +558,9 @@ void people_row_read(const struct sheet_row *row, const struct people_table *tab
             (party == table->main || table->main->role == PARTY_HEAD)) {
             details.classes =
                 classes_with(details.classes, titles->class_id, true, row->import->arena);
+        } else if (titles->class_id != NULL &&
+                   cell_at(row, view.at[FIELD_CLASSES]).text[0] == '\0') {
+            row_remark(&view, FIELD_NAME, MSG_CELL_CLASS_NOT_SHARED);
         }
         if (is_first) {
             details.classes = add_ticks(row, table, details.classes);

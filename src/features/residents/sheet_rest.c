@@ -89,6 +89,17 @@ void people_left_out_tell(struct import *import)
     }
 }
 
+void people_strangers_tell(const struct sheet_row *row, const struct people_table *table)
+{
+    struct cell_text word;
+    for (int i = (int)table->left; i < (int)table->right; i++) {
+        const char *text = sheet_cell(row->sheet, row->row, (size_t)i).text;
+        if (table->columns[i].form == FORM_UNKNOWN && grammar_is_name(sheet_word_in(&word, text))) {
+            account_remark(row->import, row->row, i, MSG_CELL_UNKNOWN);
+        }
+    }
+}
+
 void people_row_settle(const struct sheet_row *row, const struct people_table *table,
                        bool is_left_out)
 {

@@ -357,3 +357,9 @@ for cell in sheet[3]:
     cell.fill = PatternFill("solid", fgColor="FFFF00")
 sheet["B5"].font = Font(color="FF0000")
 book.save(HERE / "35-colours.xlsx")
+
+write_xlsx("36-phone-of-a-household.xlsx", """
+    姓名|住址|电话
+    赵松柏|纺机新村3-2-301|13900000101
+    赵小满||
+    """, "B2:B3 C2:C3")
