@@ -29,10 +29,15 @@ static const char *own_alarm_words(const struct canvas *canvas)
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
     const char *numbers = TF(canvas, MSG_SOS_BAR, desk_phone(app).number);
-    return station == NULL ? numbers
-                           : arena_printf(canvas->arena, "%s%s%s", numbers,
-                                          app->style.orientation == LANDSCAPE ? " · " : "\n",
-                                          canvas_text(canvas, station->address));
+    /* In large type, a form cannot spare the line. */
+    bool has_room =
+        app->style.type_scale != SCALE_LARGE || app_location(app)->screen == SCREEN_HOME;
+    if (station == NULL || !has_room) {
+        return numbers;
+    }
+    return arena_printf(canvas->arena, "%s%s%s", numbers,
+                        app->style.orientation == LANDSCAPE ? " · " : "\n",
+                        canvas_text(canvas, station->address));
 }
 
 static struct bar alert_bar(const struct canvas *canvas)
