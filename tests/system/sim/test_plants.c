@@ -24,7 +24,7 @@ static void test_plant(enum plant plant)
 
 static void test_no_plant(void)
 {
-    struct run_options options = {.histories = 6, .first_seed = 7000, .length_ms = LENGTH_MS};
+    struct run_options options = {.histories = 9, .first_seed = 7000, .length_ms = LENGTH_MS};
     struct run_result result;
     run_histories(&options, &result);
     if (result.violations > 0) {
@@ -35,7 +35,9 @@ static void test_no_plant(void)
     CHECK(result.operations > 1000);
     CHECK(result.faults > 100);
     for (size_t i = 0; i < TALLY_COUNT; i++) {
-        CHECK(result.tally[i] > 0);
+        if (result.tally[i] == 0) {
+            check_fail("no history had what row %zu of TALLY_LIST counts", i);
+        }
     }
 }
 
