@@ -34,8 +34,10 @@ STEPS = ["", ".", "..", "-", "0", "-1", "1", "7", "255", "65536", "2147483647", 
 TEXTS = ["", " ", "王", "王秀英", "13800000001", "8:30", "2400", "\"'<b>&\\", "%s%n", "\n\r\t", "\0",
          b"\xff\xfe", b"\xe7\x8e", "\u202e\u200b", "😀" * 200, "王" * 200, "王" * 1700, "9" * 300,
          "a" * 5000, "{1}{9}", "a" * 20000]
-# libmicrohttpd closes the connection if a head leaves no room for the answer in its 16 KiB buffer.
-NEARLY_TOO_LONG = 15000
+# A head that fills libmicrohttpd's 16 KiB buffer never reaches the routes. The library refuses it, or
+# closes the connection without an answer. Each argument of the query takes room there too.
+NEARLY_TOO_LONG = 14000
+ARGUMENT_BYTES = 64
 PLAUSIBLE = ["王", "楼道的灯不亮", "13800000001", "1", "3", "12", "830", "19410308"]
 
 
@@ -114,12 +116,9 @@ class Fuzzer:
                 offer = self.mutate_path(offer)
             target = "/" + urllib.parse.quote(offer, safe="/%?=&").lstrip("/")
             self.recent.append("%s: GET %.400s" % (name, target))
-            try:
-                page = client.get(target)
-            except ConnectionError:
-                if len(target) < NEARLY_TOO_LONG:
-                    raise
-                return  # If the hub has ended, the next step fails.
+            if len(target) + ARGUMENT_BYTES * target.count("&") > NEARLY_TOO_LONG:
+                return
+            page = client.get(target)
         else:
             values = self.fill(offer)
             self.recent.append("%s: %s %s %.600r" % (name, offer.method, offer.action, values))

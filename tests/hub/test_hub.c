@@ -252,7 +252,8 @@ static void test_staff(struct kiosk *a)
     CHECK_INT(kiosk_file(a, ticket).code, VERDICT_ACCEPTED);
     CHECK(kiosk_settle(a));
     get_page(ticket);
-    CHECK(shows("等待接单") && shows("最晚时间"));
+    /* This hub has the real clock. If nobody is on duty in time, a phone replaces the promise. */
+    CHECK(shows("等待接单") && shows("最晚时间") != shows("href=\"tel:"));
     /* Another program's change reaches the kiosk that waits. */
     RUN(&ran, CTL, "request", ticket, "take", "--db", db, "--by", "staff-1", "--note", "ok");
     EXPECT(0, "");

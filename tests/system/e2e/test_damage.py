@@ -63,6 +63,7 @@ class DamageTest(StageTest):
 
     def check_damaged_hub(self, hub, backup):
         hub.start(health=503)
+        wait_until(lambda: "is starting" not in hub.get("/healthz")[1], "the hub to start")
         self.assertIn("damaged; restore", hub.get("/healthz")[1])
         self.assertIn("中心的数据库损坏了", hub.get("/counter")[1])
         for command in (["status"], ["backup", backup + "2"]):
