@@ -34,8 +34,8 @@ STEPS = ["", ".", "..", "-", "0", "-1", "1", "7", "255", "65536", "2147483647", 
 TEXTS = ["", " ", "王", "王秀英", "13800000001", "8:30", "2400", "\"'<b>&\\", "%s%n", "\n\r\t", "\0",
          b"\xff\xfe", b"\xe7\x8e", "\u202e\u200b", "😀" * 200, "王" * 200, "王" * 1700, "9" * 300,
          "a" * 5000, "{1}{9}", "a" * 20000]
-# A head that fills libmicrohttpd's 16 KiB buffer never reaches the routes. The library refuses it, or
-# closes the connection without an answer. Each argument of the query takes room there too.
+# A head that fills libmicrohttpd's 16 KiB buffer never reaches the routes. The library refuses it,
+# or drops the connection without an answer. Each argument of the query takes room there too.
 NEARLY_TOO_LONG = 14000
 ARGUMENT_BYTES = 64
 PLAUSIBLE = ["王", "楼道的灯不亮", "13800000001", "1", "3", "12", "830", "19410308"]
