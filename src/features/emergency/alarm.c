@@ -543,6 +543,7 @@ static void drop_alarms(struct store *store, const char *own)
            "DELETE FROM alarm WHERE kiosk <> ?1"
            " AND id NOT IN (SELECT substr(key, 1, 32) FROM stage WHERE tbl = 'alarm')",
            "s", own);
+    alarm_drop_lost(store);
     /* A restored hub may have lost what was done elsewhere. Then it rings here as it does there. */
     instant since = store->env->wall(store->env->ctx) - LOST_DAYS * (instant)DAY_S;
     db_run(store->db,

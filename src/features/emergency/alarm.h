@@ -74,6 +74,9 @@ bool alarm_may_answer(struct store *store, const struct alarm *alarm, const stru
 /* Whether other terminals and the counter can know of it. */
 bool alarm_is_told(struct store *store, const struct alarm *alarm);
 
+/* Kiosk, before a snapshot is merged: deletes the alarms that it lacks and that have no op here. */
+void alarm_drop_lost(struct store *store);
+
 /* For effects. What a terminal has accepted keeps the time of its clock; where that cannot be
  * right, the hub takes the arrival. */
 instant alarm_time_of(const struct application *application, instant told);

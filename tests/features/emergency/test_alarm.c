@@ -387,8 +387,31 @@ static void test_a_restore_loses_a_taking_by_link_everywhere(void)
     world_stop(&world);
 }
 
+static void test_an_alarm_that_kiosk_and_hub_both_lost_stops_ringing(void)
+{
+    struct world world;
+    world_start_with(&world, 1, content);
+    world_copy(&world, "hub");
+    world_copy(&world, "k0");
+    (void)make(&world.kiosks[0], NULL, OP_SOS, "{}");
+    world_settle(&world);
+    link_kiosk_stop(&world.kiosks[0]);
+    world_put_back(&world, "k0");
+    link_kiosk_start(&world.kiosks[0], world.folder, "k0.db", &world.clock, NULL);
+    world_settle(&world);
+    CHECK_INT(ringing(world.kiosks[0].store, "demo"), 1);
+    link_hub_stop(&world.hub);
+    world_put_back(&world, "hub");
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    world_settle(&world);
+    CHECK_INT(ringing(world.hub.store, "demo"), 0);
+    CHECK_INT(ringing(world.kiosks[0].store, "demo"), 0);
+    world_stop(&world);
+}
+
 int main(void)
 {
+    test_an_alarm_that_kiosk_and_hub_both_lost_stops_ringing();
     test_neighbours_hear_and_help();
     test_it_goes_first();
     test_a_taking_by_link_lapses_unless_confirmed();
