@@ -15,8 +15,8 @@
 enum { PART_MAX = 16 * 1024, SEALED_MAX = 8 * PART_MAX, LINE_SIZE = 256 };
 enum { PLAIN_MAX = SEALED_LOCK * (PART_MAX + 1) };
 
-/* What is sealed are the texts of those before the lock, each with its NUL. For each former address
- * of the staff web page there follow three more: the address, its key and its certificate. */
+/* The encrypted data holds the texts of the parts listed before the lock, each ending in NUL. Each
+ * former address of the staff web page adds three texts: the address, its key and certificate. */
 static const struct part {
     bool is_by_key; /* its name begins with the key file's, else with the database's */
     const char *ending, *aside;

@@ -55,6 +55,15 @@ void ledger_note(struct ledger_call *call, enum outline_tone tone, const char *l
     ledger_add(call, (struct outline_part){.tone = tone, .label = label, .line = line});
 }
 
+void ledger_tool(struct ledger_call *call, const char *id, const char *icon, enum msg label,
+                 const char *go)
+{
+    ledger_add(
+        call,
+        (struct outline_part){
+            .kind = OUTLINE_TOOL, .id = id, .icon = icon, .label = LT(call, label), .go = go});
+}
+
 void ledger_heading(struct ledger_call *call, const char *label)
 {
     ledger_add(call, (struct outline_part){.kind = OUTLINE_HEADING, .label = label});

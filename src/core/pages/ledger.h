@@ -101,6 +101,9 @@ void ledger_clear(struct ledger_call *call);
 void ledger_note(struct ledger_call *call, enum outline_tone tone, const char *label,
                  const char *line);
 void ledger_heading(struct ledger_call *call, const char *label);
+/* Adds a toolbar button that leads to the page `go`. */
+void ledger_tool(struct ledger_call *call, const char *id, const char *icon, enum msg label,
+                 const char *go);
 /* Nothing where the value is NULL or "". Never said aloud. */
 void ledger_fact(struct ledger_call *call, const char *label, const char *value);
 

@@ -94,7 +94,7 @@ static struct text place_of_spot(const struct catalogue *catalogue, const char *
     return estate != NULL ? estate->name : (struct text){"", ""};
 }
 
-/* What was seen is an option of an open question; kiosks show it to every visitor. */
+/* The kind of hazard is not personal: it is a fixed option that kiosks show to every visitor. */
 static struct text name_of_sight(const struct request_kind *kind, const char *what)
 {
     for (size_t i = 0; i < kind->fields_len; i++) {

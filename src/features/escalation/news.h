@@ -1,7 +1,7 @@
 /* Routine news for staff. A webhook gets each event at once. For people the events wait and are
  * then sent as one bundle, outside the quiet hours: the station's robots name who is responsible,
- * and those members get a text if the content asks for it. What has been dealt with in the meantime
- * is left out. Hub only, in a batch. */
+ * and those members get a text if the content asks for it. Events that staff have handled meanwhile
+ * are left out. Hub only, in a batch. */
 #ifndef FEATURES_ESCALATION_NEWS_H
 #define FEATURES_ESCALATION_NEWS_H
 

@@ -77,7 +77,7 @@ static enum reach_state sum_up(const struct notification_entry *entries, size_t 
     return is_trying ? REACH_TRYING : has_failed ? REACH_FAILED : REACH_NOBODY;
 }
 
-/* What was sent before a request was reopened or passed on has told nobody that it waits again. */
+/* Messages from before a request was reopened or passed on do not say that it is waiting again. */
 static size_t list_of_last_ladder(struct store *store, const char *topic, const char *ref,
                                   struct arena *arena, struct notification_entry **out)
 {

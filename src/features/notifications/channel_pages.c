@@ -82,15 +82,6 @@ static void show_list(struct ledger_call *call)
 
 /* ---- one channel ---- */
 
-static void add_tool(struct ledger_call *call, const char *id, const char *icon, enum msg label,
-                     const char *go)
-{
-    ledger_add(
-        call,
-        (struct outline_part){
-            .kind = OUTLINE_TOOL, .id = id, .icon = icon, .label = LT(call, label), .go = go});
-}
-
 static void add_test_tool(struct ledger_call *call, const struct channel *channel,
                           enum messaging_way way)
 {
@@ -118,15 +109,15 @@ static void add_tools(struct ledger_call *call, const struct channel *channel)
         add_test_tool(call, channel, MESSAGING_TEXT);
         add_test_tool(call, channel, MESSAGING_CALL);
     } else {
-        add_tool(call, "channel.phone", "phone", MSG_CHANNEL_TEST_NEEDS_PHONE,
-                 LP(call, MESSAGES_PHONES "/%s", call->member->id));
+        ledger_tool(call, "channel.phone", "phone", MSG_CHANNEL_TEST_NEEDS_PHONE,
+                    LP(call, MESSAGES_PHONES "/%s", call->member->id));
     }
     if (call->memory != NULL && channel->kind != MESSAGING_WEBHOOK) {
-        add_tool(call, "channel.renew", "key", MSG_CHANNEL_RENEW,
-                 LP(call, "messages/renew/%s", channel->id));
+        ledger_tool(call, "channel.renew", "key", MSG_CHANNEL_RENEW,
+                    LP(call, "messages/renew/%s", channel->id));
     }
-    add_tool(call, "channel.remove", "trash", MSG_CHANNEL_REMOVE,
-             path_of(call, channel, "/remove"));
+    ledger_tool(call, "channel.remove", "trash", MSG_CHANNEL_REMOVE,
+                path_of(call, channel, "/remove"));
 }
 
 static void add_tests(struct ledger_call *call, const struct channel *channel)
@@ -143,8 +134,8 @@ static void add_tests(struct ledger_call *call, const struct channel *channel)
         message_pages_add_entry(call, &tests[n - 1 - shown++]);
     }
     if (shown > 0 && tests[n - 1].state <= NOTIFICATION_SENDING) {
-        add_tool(call, "channel.result", "redo", MSG_CHANNEL_TEST_RESULT,
-                 path_of(call, channel, ""));
+        ledger_tool(call, "channel.result", "redo", MSG_CHANNEL_TEST_RESULT,
+                    path_of(call, channel, ""));
     } else if (shown > 0 && tests[n - 1].code[0] != '\0' && channel->failing_since == 0) {
         struct advice advice = advice_for(call->lang, tests[n - 1].code);
         ledger_note(call, OUTLINE_CAUTION, LP(call, "%s (%s)", advice.problem, tests[n - 1].code),
@@ -198,8 +189,8 @@ static void add_settings(struct ledger_call *call, const struct channel *channel
                                      .go = may_change ? path_of(call, channel, "/cap") : NULL});
     ledger_heading(call, LT(call, MSG_CHANNEL_RESIDENT_TEMPLATES));
     add_templates(call, channel, GROUP_RESIDENT_TEXTS);
-    add_tool(call, "channel.calls", "phone", MSG_CHANNEL_CALL_TEMPLATES,
-             path_of(call, channel, "/calls"));
+    ledger_tool(call, "channel.calls", "phone", MSG_CHANNEL_CALL_TEMPLATES,
+                path_of(call, channel, "/calls"));
 }
 
 static void show_call_templates(struct ledger_call *call, const struct channel *channel)

@@ -9,15 +9,6 @@
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
 
-static void add_tool(struct ledger_call *call, const char *id, const char *icon, enum msg label,
-                     const char *go)
-{
-    ledger_add(
-        call,
-        (struct outline_part){
-            .kind = OUTLINE_TOOL, .id = id, .icon = icon, .label = LT(call, label), .go = go});
-}
-
 static const char *building_path(struct ledger_call *call, const struct person *person)
 {
     return LP(call, "people/at/%s/%d", person->estate, (int)person->building);
@@ -37,10 +28,10 @@ static bool show_first(struct ledger_call *call)
 {
     ledger_title(call, LT(call, MSG_PEOPLE_TITLE), LT(call, MSG_PEOPLE_PICK_LINE));
     pick_search_tool(call, "people");
-    add_tool(call, "people.import", "doc", MSG_IMPORT_TITLE, PEOPLE_IMPORT_PATH);
+    ledger_tool(call, "people.import", "doc", MSG_IMPORT_TITLE, PEOPLE_IMPORT_PATH);
     struct import_run *runs = NULL;
     if (import_run_list(call->store, call->station, call->arena, &runs) > 0) {
-        add_tool(call, "people.imports", "list", MSG_IMPORTS_TITLE, IMPORTS_PATH);
+        ledger_tool(call, "people.imports", "list", MSG_IMPORTS_TITLE, IMPORTS_PATH);
     }
     pick_estates(call, "people/at");
     return true;
@@ -112,8 +103,8 @@ static void show_building(struct ledger_call *call, const struct estate *estate,
     ledger_title(
         call, people_building_words(call->catalogue, call->lang, estate->id, number, call->arena),
         building_facts(&building, call->lang, call->arena));
-    add_tool(call, "people.new", "plus", MSG_PEOPLE_NEW, LP(call, "people/new/%s", here));
-    add_tool(call, "people.lift", "lift", MSG_PEOPLE_LIFT_ASK, LP(call, "people/lift/%s", here));
+    ledger_tool(call, "people.new", "plus", MSG_PEOPLE_NEW, LP(call, "people/new/%s", here));
+    ledger_tool(call, "people.lift", "lift", MSG_PEOPLE_LIFT_ASK, LP(call, "people/lift/%s", here));
     struct slice slice = pick_slice(call, n, LP(call, "people/at/%s", here), call->args[3]);
     for (size_t i = slice.from; i < slice.to; i++) {
         add_household(call, &entries, firsts[i], i);
@@ -178,8 +169,8 @@ static bool show_home(struct ledger_call *call)
                  people_building_words(call->catalogue, call->lang, entries.all[0].person->estate,
                                        entries.all[0].person->building, call->arena));
     if (entries.all[0].details != NULL) {
-        add_tool(call, "people.join", "plus", MSG_PEOPLE_JOIN,
-                 LP(call, "people/join/%s", entries.all[0].person->id));
+        ledger_tool(call, "people.join", "plus", MSG_PEOPLE_JOIN,
+                    LP(call, "people/join/%s", entries.all[0].person->id));
     }
     for (size_t i = 0; i < entries.n; i++) {
         pick_row(call, &entries.all[i], PEOPLE_PERSON);
@@ -240,7 +231,8 @@ static bool show_person(struct ledger_call *call)
                   LT(call, has_ended ? MSG_PEOPLE_STILL_HERE : MSG_PEOPLE_BACK_HOME));
     }
     if (!has_ended) {
-        add_tool(call, "people.end", "exit", MSG_PEOPLE_END, LP(call, "people/end/%s", person.id));
+        ledger_tool(call, "people.end", "exit", MSG_PEOPLE_END,
+                    LP(call, "people/end/%s", person.id));
     }
     const char *address = pick_address(call, &(struct entry){&person, details});
     if (details == NULL) {

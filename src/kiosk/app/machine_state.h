@@ -27,7 +27,7 @@ struct fingers {
     int x, y;
 };
 
-/* What is found of the machine itself while staff look at that, and what they try
+/* The state of the kiosk's hardware, and the tests that staff run on the maintenance screens
  * (src/kiosk/screens/maintenance). */
 struct machine {
     bool is_open;

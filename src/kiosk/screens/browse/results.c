@@ -106,7 +106,7 @@ static void ask(struct app *app)
     arena_fini(&arena);
 }
 
-/* What is typed, and behind it the letters that are to become characters. */
+/* Writes the typed text, followed by the pinyin that is not yet converted to characters. */
 static void whole(const struct app *app, char out[FINDER_ASKED_SIZE])
 {
     memset(out, 0, FINDER_ASKED_SIZE);

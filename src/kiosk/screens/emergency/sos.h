@@ -6,7 +6,7 @@
 
 /* The button that leads to the screen. Every station has it, whatever its content says. */
 struct button sos_button(const struct canvas *canvas);
-/* What is known about model.alert.own, which must not be NULL. */
+/* Returns the status message for the alarm model.alert.own, which must not be NULL. */
 struct banner sos_message(const struct canvas *canvas);
 /* Called after each event. It takes the answer to an alarm, and says good news aloud. */
 void sos_follow(struct app *app, const struct event *event, struct effects *effects);
