@@ -40,6 +40,9 @@ install(FILES hub/tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME yizhan-hub.con
 
 install_programs(kiosk yizhan-kiosk)
 install(FILES ${built}/icons.bin ${built}/strokes.bin DESTINATION lib/yizhan-kiosk COMPONENT kiosk)
+install(TARGETS pinyin_module DESTINATION lib/yizhan-kiosk COMPONENT kiosk)
+install(FILES ${built}/pinyin-words.txt ${built}/pinyin-names.txt DESTINATION lib/yizhan-kiosk
+  COMPONENT kiosk)
 install(DIRECTORY ${built}/pinyin-empty DESTINATION lib/yizhan-kiosk COMPONENT kiosk
   FILE_PERMISSIONS OWNER_READ GROUP_READ WORLD_READ)
 install(FILES ../strokes/ARPHICPL.TXT DESTINATION share/doc/yizhan-kiosk COMPONENT kiosk)
@@ -80,7 +83,7 @@ set(CPACK_DEBIAN_KIOSK_DESCRIPTION "The terminal, alone on the first console fro
 string(JOIN ", " CPACK_DEBIAN_KIOSK_PACKAGE_DEPENDS
   systemd udev cage xwayland seatd kbd
   "default-dbus-system-bus | dbus-system-bus" # without it five more consoles ask for a login
-  libcurl3-gnutls ca-certificates libespeak-ng1 libopusenc0
+  libcurl3-gnutls ca-certificates libespeak-ng1 libopusenc0 libimepinyin0 libime-data-language-model
   fonts-noto-cjk fonts-hanazono libpinyin-data tegaki-zinnia-simplified-chinese)
 set(CPACK_DEBIAN_KIOSK_PACKAGE_RECOMMENDS "systemd-timesyncd | time-daemon, alsa-utils")
 

@@ -28,14 +28,42 @@ endforeach()
 file(CONFIGURE OUTPUT ${generated}/unoffered.h
   CONTENT "#define UNOFFERED_WORDS @never@\n#define OFFERED_WORDS @still@\n" @ONLY)
 
+# libime is C++, and only a module that is loaded at the first typing links it. Its own CMake files
+# ask for tools and Boost libraries that the module does not need, so its parts are found one by one.
+find_path(IME_INCLUDE libime/pinyin/pinyinime.h PATH_SUFFIXES LibIME REQUIRED)
+find_path(FCITX_INCLUDE fcitx-utils/flags.h PATH_SUFFIXES Fcitx5/Utils REQUIRED)
+find_library(IME_CORE IMECore REQUIRED)
+find_library(IME_PINYIN IMEPinyin REQUIRED)
+find_library(FCITX_UTILS Fcitx5Utils REQUIRED)
+get_filename_component(ime_libraries ${IME_CORE} DIRECTORY)
+find_file(IME_DICTIONARY sc.dict PATHS /usr/share/libime REQUIRED)
+find_file(IME_MODEL zh_CN.lm PATHS ${ime_libraries}/libime REQUIRED)
+add_library(pinyin_module MODULE decoder.cpp)
+set_target_properties(pinyin_module PROPERTIES PREFIX "" OUTPUT_NAME pinyin CXX_STANDARD 17
+  LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+target_include_directories(pinyin_module PRIVATE ${PROJECT_SOURCE_DIR}/src)
+target_include_directories(pinyin_module SYSTEM PRIVATE ${IME_INCLUDE} ${FCITX_INCLUDE})
+target_compile_options(pinyin_module PRIVATE -O2 -Wall -Wextra -Wconversion -Werror)
+# libime's libraries cannot be unloaded, so neither is the module. Its data is freed after a visit.
+target_link_options(pinyin_module PRIVATE -Wl,-z,nodelete)
+target_link_libraries(pinyin_module PRIVATE ${IME_PINYIN} ${IME_CORE} ${FCITX_UTILS})
+foreach(list words names)
+  configure_file(${PROJECT_SOURCE_DIR}/assets/entry/${list}.txt
+    ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/pinyin-${list}.txt COPYONLY)
+endforeach()
+
 yizhan_library(ime EXCEPT "^(compose|empty|strokes_pack).c$" SOURCES ${generated}/tones.c
   LINKS base PkgConfig::PINYIN PkgConfig::ZINNIA m)
 # Comparing gains from vector code that -O2 leaves out, and needs no more of a minimum than this;
 # in a debug build, too, for a question compares with thousands of characters.
 set_source_files_properties(cloud.c grid.c PROPERTIES COMPILE_OPTIONS
   "-O3;-fno-math-errno;-ffinite-math-only;-fno-signed-zeros")
+# One key asks this model many thousand times.
+set_source_files_properties(wording.c PROPERTIES COMPILE_OPTIONS -O2)
 target_compile_definitions(ime PRIVATE
   YIZHAN_PINYIN_DIR="${pinyin_data}"
+  YIZHAN_IME_DICTIONARY="${IME_DICTIONARY}"
+  YIZHAN_IME_MODEL="${IME_MODEL}"
   YIZHAN_ZINNIA_FILE="/usr/share/tegaki/models/zinnia/handwriting-zh_CN.model"
   YIZHAN_BUILT_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
@@ -68,4 +96,4 @@ add_custom_command(OUTPUT ${strokes_file}
   COMMENT "Packing the strokes" VERBATIM)
 
 add_custom_target(entry_data ALL DEPENDS ${pinyin_empty}/user.conf ${strokes_file})
-add_dependencies(ime entry_data)
+add_dependencies(ime entry_data pinyin_module)
