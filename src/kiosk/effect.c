@@ -34,10 +34,12 @@ static void do_print(struct shell *shell, enum paper paper, int64_t job)
 
 static void do_entry(struct shell *shell, const struct entry_query *query)
 {
-    if (!shell->entry && entry_thread_start(NULL, post_entry, &shell->post, &shell->entry) != OK) {
+    const struct store_options store = kiosk_data_store(&shell->data, &shell->env);
+    if (!shell->entry &&
+        entry_thread_start(&store, post_entry, &shell->post, &shell->entry) != OK) {
         post_entry(&shell->post, &(struct entry_news){.serial = query->serial, .status = ERR_IO});
     } else {
-        entry_thread_ask(shell->entry, query);
+        entry_thread_ask(shell->entry, shell->station, query);
     }
 }
 

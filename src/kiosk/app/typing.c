@@ -74,6 +74,7 @@ static void ask(struct app *app, enum entry_ask what, struct effects *effects)
     typing->now.ask = what;
     typing->now.serial = app_number(app);
     typing->now.fuzzy = fuzzy_of(app);
+    typing->now.purpose = app_screen(app)->takes_name ? ENTRY_NAME : ENTRY_TEXT;
     typing->was_asked = true;
     effects_add(effects, &(struct effect){.kind = EFFECT_ENTRY, .entry = &typing->now});
 }

@@ -30,6 +30,7 @@ struct entry_query {
     enum entry_ask ask; /* CLOSE: the visit is over, nothing is answered */
     int64_t serial;
     enum entry_fuzzy fuzzy; /* as the station says */
+    enum entry_purpose purpose;
     char letters[ENTRY_LETTERS_MAX + 1];
     struct ink ink; /* 0 … PAD_INK_SPAN across the pad */
 };

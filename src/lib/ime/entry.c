@@ -14,8 +14,11 @@
 #include "lib/ime/strokes.h"
 
 struct entry {
-    char *pinyin_dir, *zinnia_file, *strokes_file;
+    char *pinyin_file, *zinnia_file, *strokes_file;
     enum entry_fuzzy fuzzy;
+    enum entry_purpose purpose;
+    entry_gather *gather;
+    void *gather_ctx;
     /* NULL while closed. Not OK: the log says why, and it is not tried again. */
     struct spelling *spelling;
     struct strokes *strokes;
@@ -38,10 +41,12 @@ void entry_create(const struct entry_options *options, struct entry **out)
     file_beside_program("strokes.bin", YIZHAN_BUILT_DIR, strokes);
     struct entry *entry = xalloc(sizeof *entry);
     *entry = (struct entry){
-        .pinyin_dir = options->pinyin_dir != NULL ? xstrdup(options->pinyin_dir) : NULL,
+        .pinyin_file = options->pinyin_file != NULL ? xstrdup(options->pinyin_file) : NULL,
         .zinnia_file = path_copy(options->zinnia_file, YIZHAN_ZINNIA_FILE),
         .strokes_file = path_copy(options->strokes_file, strokes),
         .fuzzy = options->fuzzy,
+        .gather = options->gather,
+        .gather_ctx = options->gather_ctx,
     };
     *out = entry;
 }
@@ -52,7 +57,7 @@ void entry_destroy(struct entry *entry)
         return;
     }
     entry_close_models(entry);
-    free(entry->pinyin_dir);
+    free(entry->pinyin_file);
     free(entry->zinnia_file);
     free(entry->strokes_file);
     free(entry);
@@ -71,9 +76,11 @@ void entry_close_models(struct entry *entry)
 void entry_set_fuzzy(struct entry *entry, enum entry_fuzzy fuzzy)
 {
     entry->fuzzy = fuzzy;
-    if (entry->spelling != NULL) {
-        spelling_set_fuzzy(entry->spelling, fuzzy);
-    }
+}
+
+void entry_set_purpose(struct entry *entry, enum entry_purpose purpose)
+{
+    entry->purpose = purpose;
 }
 
 enum status entry_pinyin(struct entry *entry, const char *letters, struct entry_answer *out)
@@ -82,13 +89,15 @@ enum status entry_pinyin(struct entry *entry, const char *letters, struct entry_
         return ERR_LIMIT;
     }
     if (entry->spelling == NULL && entry->spelling_failed == OK) {
-        entry->spelling_failed = spelling_create(entry->pinyin_dir, entry->fuzzy, &entry->spelling);
+        const struct entry_options options = {.pinyin_file = entry->pinyin_file,
+                                              .gather = entry->gather,
+                                              .gather_ctx = entry->gather_ctx};
+        entry->spelling_failed = spelling_create(&options, &entry->spelling);
     }
     if (entry->spelling == NULL) {
         return ERR_NOT_FOUND;
     }
-    spelling_ask(entry->spelling, letters, out);
-    return OK;
+    return spelling_ask(entry->spelling, letters, entry->fuzzy, entry->purpose, out);
 }
 
 /* The promise of struct ink. */

@@ -1,7 +1,7 @@
 /* Chinese text entry: pinyin letters or strokes of a finger in, candidates out. What is asked is
  * personal: nothing of it is logged, kept or learned from; every question stands alone.
  *
- * Models are opened by the first question that needs them (pinyin: 2 ms and some 7 MB; handwriting:
+ * Models are opened by the first question that needs them (pinyin: some 30 MB; handwriting:
  * 30 ms and some 8 MB beside a mapped file) and closed by entry_close_models when a visit ends. One
  * thread at a time; it may be another one each time. A question takes 1 to 20 ms, so it is none for
  * the thread that draws.
@@ -14,6 +14,7 @@
 
 #include <stdint.h>
 
+#include "base/buf.h"
 #include "base/status.h"
 
 enum {
@@ -57,12 +58,21 @@ enum entry_fuzzy {
     ENTRY_FUZZY_ALL = (1 << 7) - 1,
 };
 
+/* What the visitor is writing. It decides which words are preferred. */
+enum entry_purpose { ENTRY_TEXT, ENTRY_NAME, ENTRY_PURPOSE_COUNT };
+
+/* Appends the station's own texts, whose Chinese wording is then preferred. It is called by the
+ * first pinyin question of each purpose after the models were closed. */
+typedef void entry_gather(void *ctx, enum entry_purpose purpose, struct buf *out);
+
 /* NULL stands for the place where this build's packages and programs have it. */
 struct entry_options {
-    const char *pinyin_dir;   /* libpinyin's data */
+    const char *pinyin_file;  /* libime's dictionary */
     const char *zinnia_file;  /* a model of zinnia's */
     const char *strokes_file; /* strokes.bin, packed by the build */
     enum entry_fuzzy fuzzy;
+    entry_gather *gather; /* may be NULL */
+    void *gather_ctx;
 };
 
 struct entry;
@@ -71,6 +81,7 @@ struct entry;
 void entry_create(const struct entry_options *options, struct entry **out);
 /* From the next question on. */
 void entry_set_fuzzy(struct entry *entry, enum entry_fuzzy fuzzy);
+void entry_set_purpose(struct entry *entry, enum entry_purpose purpose);
 /* letters: a to z, v for ü, ' between syllables where they are in doubt; what follows anything else
  * is not understood and no candidate stands for it. Whole sentences first, then phrases and
  * characters for the beginning, longest first and most frequent first among equals. The caller

@@ -28,8 +28,9 @@ static enum status files_check(const char *dir)
         char path[1024];
         int len = snprintf(path, sizeof path, "%s/%s", dir, names[i]);
         if (len < 0 || (size_t)len >= sizeof path || access(path, R_OK) != 0) {
-            LOG_ERR("%s/%s cannot be read, so pinyin is unavailable (install libpinyin-data)", dir,
-                    names[i]);
+            LOG_ERR(
+                "%s/%s cannot be read, so Chinese texts cannot be read as pinyin (install libpinyin-data)",
+                dir, names[i]);
             return ERR_NOT_FOUND;
         }
     }
@@ -49,7 +50,8 @@ enum status pinyin_data_open(const char *dir, pinyin_context_t **out)
     bool has_empty = access(conf, R_OK) == 0;
     pinyin_context_t *context = pinyin_init(dir, has_empty ? empty : NULL);
     if (context == NULL) {
-        LOG_ERR("libpinyin cannot load the data in %s, so pinyin is unavailable", dir);
+        LOG_ERR("libpinyin cannot load the data in %s, so Chinese texts cannot be read as pinyin",
+                dir);
         return ERR_PARSE;
     }
     *out = context;

@@ -1,5 +1,5 @@
-/* Opening libpinyin, one way for all who use it (spelling.c, reading.c): from Debian's data, with
- * an empty user dictionary that is never written, so nothing that a visitor types is kept. */
+/* Opens libpinyin, which tells reading.c how words are pronounced. It uses Debian's data, and an
+ * empty user dictionary that is never written. */
 #ifndef LIB_IME_PINYIN_DATA_H
 #define LIB_IME_PINYIN_DATA_H
 

@@ -1,77 +1,145 @@
 #include "lib/ime/spelling.h"
 
 #include <assert.h>
+#include <limits.h>
+#include <math.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/file.h"
+#include "base/library.h"
+#include "base/log.h"
 #include "base/str.h"
-#include "lib/ime/pinyin_data.h"
+#include "base/wipe.h"
+#include "lib/ime/decoder.h"
 #include "lib/ime/unoffered.h"
+#include "lib/ime/wording.h"
 
-struct spelling {
-    pinyin_context_t *context;
-    pinyin_instance_t *instance;
+#define LOG_MODULE "entry"
+
+enum { WHY_SIZE = 600, LIST_BYTES_MAX = 1 << 20 };
+
+/* The share of the local wording in a word's probability. The rest is the general model's. */
+static const float LOCAL_SHARE = 0.2F;
+
+struct calls {
+    struct decoder *(*open)(const char *, const char *, char *, size_t);
+    bool (*ask)(struct decoder *, const struct decoder_question *);
+    void (*close)(struct decoder *);
 };
 
-/* The letters as libpinyin gets them: small, no separator at the beginning or beside another one,
- * for it stops the program at those; at[i] is where letter i stood. */
+static const struct library_function functions[] = {
+    LIBRARY_FUNCTION("decoder_open", struct calls, open),
+    LIBRARY_FUNCTION("decoder_ask", struct calls, ask),
+    LIBRARY_FUNCTION("decoder_close", struct calls, close),
+};
+
+struct spelling {
+    void *module;
+    struct calls calls;
+    struct decoder *decoder;
+    struct wording
+        *wordings[ENTRY_PURPOSE_COUNT]; /* NULL until the first question of that purpose */
+    entry_gather *gather;
+    void *gather_ctx;
+};
+
+/* The letters as the decoder gets them: small, with no separator at the beginning or beside another
+ * one. at[i] is where letter i was typed. */
 struct letters {
     char text[ENTRY_LETTERS_MAX + 1];
     int at[ENTRY_LETTERS_MAX + 1];
     int n;
 };
 
-static pinyin_option_t options_of(enum entry_fuzzy fuzzy)
-{
-    static const struct {
-        enum entry_fuzzy fuzzy;
-        pinyin_option_t option;
-    } pairs[] = {
-        {ENTRY_FUZZY_ZH_Z, PINYIN_AMB_Z_ZH},     {ENTRY_FUZZY_CH_C, PINYIN_AMB_C_CH},
-        {ENTRY_FUZZY_SH_S, PINYIN_AMB_S_SH},     {ENTRY_FUZZY_N_L, PINYIN_AMB_L_N},
-        {ENTRY_FUZZY_AN_ANG, PINYIN_AMB_AN_ANG}, {ENTRY_FUZZY_EN_ENG, PINYIN_AMB_EN_ENG},
-        {ENTRY_FUZZY_IN_ING, PINYIN_AMB_IN_ING},
-    };
-    pinyin_option_t options =
-        PINYIN_INCOMPLETE | PINYIN_CORRECT_ALL | USE_DIVIDED_TABLE | USE_RESPLIT_TABLE;
-    for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
-        if (((unsigned)fuzzy & (unsigned)pairs[i].fuzzy) != 0) {
-            options |= pairs[i].option;
-        }
-    }
-    return options;
-}
+struct rank {
+    bool is_sentence;
+    int letters;
+    float score;
+};
 
-enum status spelling_create(const char *dir, enum entry_fuzzy fuzzy, struct spelling **out)
+/* One question while it is answered. */
+struct asking {
+    const struct wording *wording;
+    struct letters letters;
+    bool syllable_ends[ENTRY_LETTERS_MAX + 1];
+    struct rank ranks[ENTRY_CANDIDATES_MAX];
+    struct entry_answer *answer;
+};
+
+/* ---- life ---- */
+
+enum status spelling_create(const struct entry_options *options, struct spelling **out)
 {
-    pinyin_context_t *context = NULL;
-    enum status status = pinyin_data_open(dir, &context);
-    if (status != OK) {
-        return status;
+    char path[PATH_MAX], why[WHY_SIZE] = "";
+    struct spelling *self = xalloc(sizeof *self);
+    *self = (struct spelling){.gather = options->gather, .gather_ctx = options->gather_ctx};
+    file_beside_program("pinyin.so", YIZHAN_BUILT_DIR, path);
+    if (library_open(path, functions, sizeof functions / sizeof functions[0], &self->calls, why,
+                     sizeof why, &self->module) == OK) {
+        self->decoder =
+            self->calls.open(options->pinyin_file ? options->pinyin_file : YIZHAN_IME_DICTIONARY,
+                             YIZHAN_IME_MODEL, why, sizeof why);
     }
-    pinyin_set_options(context, options_of(fuzzy));
-    struct spelling *spelling = xalloc(sizeof *spelling);
-    *spelling = (struct spelling){context, pinyin_alloc_instance(context)};
-    *out = spelling;
+    if (self->decoder == NULL) {
+        LOG_ERR("pinyin is unavailable (install libimepinyin0 and libime-data-language-model): %s",
+                why);
+        spelling_destroy(self);
+        return ERR_NOT_FOUND;
+    }
+    *out = self;
     return OK;
 }
 
-void spelling_set_fuzzy(struct spelling *spelling, enum entry_fuzzy fuzzy)
+void spelling_destroy(struct spelling *self)
 {
-    pinyin_set_options(spelling->context, options_of(fuzzy));
-}
-
-void spelling_destroy(struct spelling *spelling)
-{
-    if (spelling == NULL) {
+    if (self == NULL) {
         return;
     }
-    pinyin_free_instance(spelling->instance);
-    pinyin_fini(spelling->context);
-    free(spelling);
+    if (self->decoder != NULL) {
+        self->calls.close(self->decoder);
+    }
+    for (int i = 0; i < ENTRY_PURPOSE_COUNT; i++) {
+        wording_destroy(self->wordings[i]);
+    }
+    library_close(self->module);
+    free(self);
 }
+
+/* Appends one of the lists in assets/entry, without its comments. */
+static void append_list(const char *name, struct buf *out)
+{
+    struct arena arena = {0};
+    char path[PATH_MAX], *text = NULL, *rest = NULL;
+    size_t len = 0;
+    file_beside_program(name, YIZHAN_BUILT_DIR, path);
+    if (file_read(&arena, path, LIST_BYTES_MAX, &text, &len) != OK) {
+        LOG_WARN("%s cannot be read, so pinyin suggests its words less readily", path);
+    } else {
+        for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+            buf_printf(out, "%s\n", line[0] == '#' ? "" : line);
+        }
+    }
+    arena_fini(&arena);
+}
+
+static const struct wording *wording_for(struct spelling *self, enum entry_purpose purpose)
+{
+    if (self->wordings[purpose] == NULL) {
+        struct buf text = {0};
+        append_list(purpose == ENTRY_NAME ? "pinyin-names.txt" : "pinyin-words.txt", &text);
+        if (self->gather != NULL) {
+            self->gather(self->gather_ctx, purpose, &text);
+        }
+        wording_create(text.data, text.len, &self->wordings[purpose]);
+        buf_fini(&text);
+    }
+    return self->wordings[purpose];
+}
+
+/* ---- letters ---- */
 
 static void letters_clean(const char *typed, struct letters *out)
 {
@@ -101,40 +169,40 @@ static int letters_typed(const struct letters *letters, int n)
     return letters->at[n];
 }
 
-/* Copies the letters with a separator wherever a syllable ends. */
-static void divide(struct spelling *spelling, const struct letters *letters, int parsed, char *out)
+static void note_syllable_end(void *ctx, size_t end)
 {
-    bool ends[ENTRY_LETTERS_MAX + 1] = {false};
-    for (int i = 0; i < parsed;) {
-        ChewingKeyRest *rest = NULL;
-        guint16 begin = 0, end = 0;
-        if (!pinyin_get_pinyin_key_rest(spelling->instance, (size_t)i, &rest) || rest == NULL ||
-            !pinyin_get_pinyin_key_rest_positions(spelling->instance, rest, &begin, &end) ||
-            end <= i || end > parsed) {
-            break;
-        }
-        i = end;
-        ends[i] = true;
-    }
+    struct asking *asking = ctx;
+    assert(end <= (size_t)asking->letters.n);
+    asking->syllable_ends[end] = true;
+}
+
+/* Copies the letters with a separator wherever a syllable ends. */
+static void divide(const struct asking *asking, char *out)
+{
     int n = 0;
-    for (int i = 0; i < letters->n; i++) {
-        bool is_mark = letters->text[i] == '\'';
-        if ((ends[i] || i == parsed) && !is_mark && n > 0 && out[n - 1] != '\'') {
+    for (int i = 0; i < asking->letters.n; i++) {
+        char letter = asking->letters.text[i];
+        if (asking->syllable_ends[i] && letter != '\'' && n > 0 && out[n - 1] != '\'') {
             out[n++] = '\'';
         }
-        out[n++] = letters->text[i];
+        out[n++] = letter;
     }
     out[n] = '\0';
 }
 
-static bool answer_has(const struct entry_answer *answer, const char *text)
+/* ---- candidates ---- */
+
+static float weigh(void *ctx, uint32_t *history, const char *word, size_t len, float general)
 {
-    for (int i = 0; i < answer->n; i++) {
-        if (str_equal(answer->items[i].text, text)) {
-            return true;
-        }
-    }
-    return false;
+    const struct asking *asking = ctx;
+    float local = wording_follow(asking->wording, history, word, len);
+    return log10f((1 - LOCAL_SHARE) * powf(10, general) + LOCAL_SHARE * local);
+}
+
+static bool knows(void *ctx, const char *word, size_t len)
+{
+    const struct asking *asking = ctx;
+    return wording_has(asking->wording, word, len);
 }
 
 static bool has_part(const char *text, const char *const *parts)
@@ -155,55 +223,73 @@ static bool is_offered(const char *text)
     return !has_part(text, never) || has_part(text, still);
 }
 
-/* The library tells how far a candidate reaches only by choosing it; that is forgotten again with
- * the next question. */
-static void take_candidate(struct spelling *spelling, guint index, const struct letters *letters,
-                           struct entry_answer *out)
+static bool is_before(struct rank a, struct rank b)
 {
-    lookup_candidate_t *candidate = NULL;
-    lookup_candidate_type_t type = ZOMBIE_CANDIDATE;
-    const char *text = NULL;
-    if (!pinyin_get_candidate(spelling->instance, index, &candidate) ||
-        !pinyin_get_candidate_type(spelling->instance, candidate, &type) ||
-        (type != NBEST_MATCH_CANDIDATE && type != NORMAL_CANDIDATE) ||
-        !pinyin_get_candidate_string(spelling->instance, candidate, &text) || text == NULL ||
-        text[0] == '\0' || !is_offered(text) || answer_has(out, text)) {
-        return;
+    if (a.is_sentence != b.is_sentence) {
+        return a.is_sentence;
     }
-    struct entry_candidate *item = &out->items[out->n];
-    if (!str_copy(item->text, sizeof item->text, text)) {
-        return;
-    }
-    int reach = pinyin_choose_candidate(spelling->instance, 0, candidate);
-    if (reach > 0 && reach <= letters->n) {
-        item->letters = letters_typed(letters, reach);
-        out->n++;
-    }
+    return a.letters != b.letters ? a.letters > b.letters : a.score > b.score;
 }
 
-void spelling_ask(struct spelling *spelling, const char *letters, struct entry_answer *out)
+/* Keeps the answer in order, with each text once and at its best place. */
+static void insert(struct asking *asking, const char *text, struct rank rank)
+{
+    struct entry_answer *answer = asking->answer;
+    int at = 0;
+    for (; at < answer->n && !is_before(rank, asking->ranks[at]); at++) {
+        if (str_equal(answer->items[at].text, text)) {
+            return;
+        }
+    }
+    if (at == ENTRY_CANDIDATES_MAX) {
+        return;
+    }
+    int freed = at;
+    while (freed < answer->n && freed < ENTRY_CANDIDATES_MAX - 1 &&
+           !str_equal(answer->items[freed].text, text)) {
+        freed++;
+    }
+    answer->n += freed == answer->n;
+    size_t moved = (size_t)(freed - at);
+    memmove(answer->items + at + 1, answer->items + at, moved * sizeof *answer->items);
+    memmove(asking->ranks + at + 1, asking->ranks + at, moved * sizeof *asking->ranks);
+    answer->items[at] = (struct entry_candidate){.letters = rank.letters};
+    (void)str_copy(answer->items[at].text, ENTRY_CANDIDATE_SIZE, text);
+    asking->ranks[at] = rank;
+}
+
+static void take_candidate(void *ctx, enum decoder_find kind, const char *text, size_t end,
+                           float score)
+{
+    struct asking *asking = ctx;
+    size_t len = strlen(text);
+    /* Several words are offered together only where they are a local term, such as a place. */
+    if (len == 0 || len >= ENTRY_CANDIDATE_SIZE || !is_offered(text) ||
+        (kind == DECODER_PREFIX && !wording_has(asking->wording, text, len))) {
+        return;
+    }
+    insert(
+        asking, text,
+        (struct rank){kind == DECODER_SENTENCE, letters_typed(&asking->letters, (int)end), score});
+}
+
+enum status spelling_ask(struct spelling *self, const char *letters, enum entry_fuzzy fuzzy,
+                         enum entry_purpose purpose, struct entry_answer *out)
 {
     assert(strlen(letters) <= ENTRY_LETTERS_MAX);
-    struct letters clean;
-    letters_clean(letters, &clean);
+    struct asking asking = {.wording = wording_for(self, purpose), .answer = out};
+    letters_clean(letters, &asking.letters);
+    const struct decoder_question question = {.letters = asking.letters.text,
+                                              .fuzzy = (unsigned)fuzzy,
+                                              .ctx = &asking,
+                                              .weigh = weigh,
+                                              .start = wording_start(asking.wording),
+                                              .knows = knows,
+                                              .found = take_candidate,
+                                              .divided = note_syllable_end};
     out->n = 0;
-    out->divided[0] = '\0';
-    pinyin_reset(spelling->instance);
-    size_t parsed =
-        clean.n > 0 ? pinyin_parse_more_full_pinyins(spelling->instance, clean.text) : 0;
-    assert(parsed <= (size_t)clean.n);
-    divide(spelling, &clean, (int)parsed, out->divided);
-    if (parsed == 0) {
-        return;
-    }
-    pinyin_guess_sentence(spelling->instance);
-    guint n = 0;
-    if (!pinyin_guess_candidates(spelling->instance, 0,
-                                 SORT_BY_PHRASE_LENGTH_AND_PINYIN_LENGTH_AND_FREQUENCY) ||
-        !pinyin_get_n_candidate(spelling->instance, &n)) {
-        return;
-    }
-    for (guint i = 0; i < n && out->n < ENTRY_CANDIDATES_MAX; i++) {
-        take_candidate(spelling, i, &clean, out);
-    }
+    bool is_answered = asking.letters.n == 0 || self->calls.ask(self->decoder, &question);
+    divide(&asking, out->divided);
+    wipe_memory(&asking, sizeof asking);
+    return is_answered ? OK : ERR_IO;
 }

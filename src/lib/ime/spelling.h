@@ -1,4 +1,5 @@
-/* From letters to candidates with libpinyin; nothing is trained or saved. One thread. */
+/* Turns letters into candidates. libime's general language model (decoder.h) is mixed with a model
+ * of the local wording (wording.h). Nothing is learned from questions or saved. One thread. */
 #ifndef LIB_IME_SPELLING_H
 #define LIB_IME_SPELLING_H
 
@@ -6,12 +7,11 @@
 
 struct spelling;
 
-/* Fails as pinyin_data_open does. */
-enum status spelling_create(const char *dir, enum entry_fuzzy fuzzy,
-                            struct spelling **out) MUST_CHECK;
-void spelling_set_fuzzy(struct spelling *spelling, enum entry_fuzzy fuzzy);
-/* letters has at most ENTRY_LETTERS_MAX bytes. */
-void spelling_ask(struct spelling *spelling, const char *letters, struct entry_answer *out);
+/* ERR_NOT_FOUND: the module or its data cannot be loaded, and the log says why. */
+enum status spelling_create(const struct entry_options *options, struct spelling **out) MUST_CHECK;
+/* letters has at most ENTRY_LETTERS_MAX bytes. ERR_IO: the library failed. */
+enum status spelling_ask(struct spelling *spelling, const char *letters, enum entry_fuzzy fuzzy,
+                         enum entry_purpose purpose, struct entry_answer *out) MUST_CHECK;
 void spelling_destroy(struct spelling *spelling);
 
 #endif

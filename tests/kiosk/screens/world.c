@@ -1,5 +1,6 @@
 #include "kiosk/screens/world.h"
 #include "features/order_slips/desk_slip.h"
+#include "kiosk/station_words.h"
 #include "service/registry/features.h"
 
 #include <stdio.h>
@@ -326,19 +327,27 @@ static void submit(struct world *world, const struct intent *intent)
     world_event(world, (struct event){.kind = EVENT_SUBMITTED, .answer = &answer});
 }
 
+void world_gather_words(void *ctx, enum entry_purpose purpose, struct buf *out)
+{
+    struct world *world = ctx;
+    station_words_append(world->reader, world->app.setup.station, purpose, out);
+}
+
 /* The real engines, without their thread. */
 static void look_up(struct world *world, const struct entry_query *asked)
 {
     struct entry_query query = *asked;
     struct entry_news news = {.serial = query.serial};
     if (!world->entry) {
-        entry_create(NULL, &world->entry);
+        entry_create(&(struct entry_options){.gather = world_gather_words, .gather_ctx = world},
+                     &world->entry);
     }
     if (query.ask == ENTRY_ASK_CLOSE) {
         entry_close_models(world->entry);
         return;
     }
     entry_set_fuzzy(world->entry, query.fuzzy);
+    entry_set_purpose(world->entry, query.purpose);
     news.status = query.ask == ENTRY_ASK_INK
                       ? entry_ink(world->entry, &query.ink, &news.answer)
                       : entry_pinyin(world->entry, query.letters, &news.answer);

@@ -51,6 +51,8 @@ enum { WORLD_NOW = 1795501920 };
 
 void world_open(struct world *world, const char *content_dir, const struct text_measure *measure,
                 int width_px, int height_px);
+/* An entry_gather whose ctx is the world. */
+void world_gather_words(void *ctx, enum entry_purpose purpose, struct buf *out);
 void world_close(struct world *world);
 
 /* The file of a picture that the content names, for whoever paints the screens (render.h). */

@@ -38,7 +38,7 @@ static void test_table(struct entry *entry)
         const char *divided;
     } rows[] = {
         {"nihao", "你好", 1, 5, "ni'hao"},
-        {"nihao", "你", 2, 2, "ni'hao"},
+        {"nihao", "你", 3, 2, "ni'hao"},
         {"zhangwei", "张伟", 3, 8, "zhang'wei"},
         {"zhangwei", "张", 5, 5, "zhang'wei"},
         {"zhongguorenmin", "中国人民", 1, 14, "zhong'guo'ren'min"},
@@ -46,7 +46,7 @@ static void test_table(struct entry *entry)
         {"xian", "现", 9, 4, "xian"},
         {"xi'an", "西安", 1, 5, "xi'an"},
         {"xi'an", "西", 9, 3, "xi'an"},
-        {"fangan", "方案", 1, 6, "fan'gan"},
+        {"fangan", "方案", 1, 6, "fang'an"},
         {"lf", "理发", 100, 2, "l'f"},
         {"lifa", "理发", 9, 4, "li'fa"},
         {"zh", "中", 9, 2, "zh"},
@@ -95,11 +95,13 @@ static void test_names(struct entry *entry)
     static const char *const rows[][2] = {{"yi", "熠"},   {"yi", "懿"},  {"yi", "奕"},
                                           {"li", "骊"},   {"yu", "煜"},  {"yu", "瑜"},
                                           {"xuan", "璇"}, {"zhan", "湛"}};
+    entry_set_purpose(entry, ENTRY_NAME);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct entry_answer answer;
         CHECK_INT(entry_pinyin(entry, rows[i][0], &answer), OK);
         CHECK(place_of(&answer, rows[i][1]) >= 0);
     }
+    entry_set_purpose(entry, ENTRY_TEXT);
 }
 
 /* The same question has the same answer, whatever was asked between. */
@@ -174,7 +176,7 @@ static void test_fuzzy(struct entry *strict)
 
 static void test_missing(void)
 {
-    struct entry_options options = {.pinyin_dir = "/nonexistent"};
+    struct entry_options options = {.pinyin_file = "/nonexistent"};
     struct entry_answer answer = {.n = -7};
     struct entry *entry = NULL;
     entry_create(&options, &entry);

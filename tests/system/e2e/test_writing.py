@@ -142,7 +142,7 @@ class WritingTest(StageTest):
         """How much of the pinyin dictionaries the terminal holds."""
         maps = pathlib.Path("/proc/%d/maps" % kiosk.process.pid).read_text(encoding="utf-8")
         return sum(int(to, 16) - int(start, 16) for start, to in
-                   re.findall(r"^(\w+)-(\w+) .*libpinyin/data", maps, re.MULTILINE))
+                   re.findall(r"^(\w+)-(\w+) .*libime/zh_CN", maps, re.MULTILINE))
 
 
 if __name__ == "__main__":
