@@ -3,6 +3,7 @@
 #ifndef CORE_DOMAIN_VERDICT_H
 #define CORE_DOMAIN_VERDICT_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/instant.h"
@@ -95,7 +96,9 @@ struct verdict {
     int32_t left;    /* places left for others afterwards, when it matters; else -1 */
     instant until;   /* NOT_OPEN, CLOSED: when; else 0 */
     instant turn_at; /* book, rebook: their own time within the session (turn.h); else 0 */
-    instant due_at;  /* file, reopen: when it will be settled; else 0 */
+    /* A party that was given its places found no free turns in a row, and so has no turn. */
+    bool has_no_turn;
+    instant due_at;             /* file, reopen: when it will be settled; else 0 */
     char next[CONTENT_ID_SIZE]; /* FULL: the next session of the series with room, or ""; TO_…, of
                                    all at once: the first ticket that cannot go; card: the one that
                                    is in force no more by this, perhaps itself, or "" */
