@@ -38,17 +38,30 @@ static bool fits(const struct turns *turns, int32_t turn, int32_t seats)
     return seats <= 0;
 }
 
+static int32_t first_from(const struct turns *turns, int32_t earliest_s)
+{
+    return turn_of(turns, earliest_s + turns->turn_s - 1);
+}
+
 int32_t turns_choose(const struct turns *turns, int32_t seats, int32_t wanted_s, int32_t earliest_s)
 {
     assert(turns->n > 0);
     if (wanted_s != TURN_NONE && fits(turns, turn_of(turns, wanted_s), seats)) {
         return turn_of(turns, wanted_s) * turns->turn_s;
     }
-    int32_t emptiest = turn_of(turns, earliest_s + turns->turn_s - 1);
-    for (int32_t turn = emptiest; turn < turns->n; turn++) {
+    for (int32_t turn = first_from(turns, earliest_s); turn < turns->n; turn++) {
         if (fits(turns, turn, seats)) {
             return turn * turns->turn_s;
         }
+    }
+    return TURN_NONE;
+}
+
+int32_t turns_find_emptiest(const struct turns *turns, int32_t earliest_s)
+{
+    assert(turns->n > 0);
+    int32_t emptiest = first_from(turns, earliest_s);
+    for (int32_t turn = emptiest; turn < turns->n; turn++) {
         emptiest = turns->load[turn] < turns->load[emptiest] ? turn : emptiest;
     }
     return emptiest * turns->turn_s;

@@ -22,8 +22,12 @@ void turns_begin(struct turns *turns, const struct bookable *bookable, int32_t l
  * The earlier parties first. */
 void turns_take(struct turns *turns, int32_t after_s, int32_t seats);
 /* Seconds after the start for one more party: `wanted_s` (or TURN_NONE) if they fit there, else the
- * first turn from `earliest_s` on at which they follow each other, else the emptiest of those. */
+ * first turn from `earliest_s` on at which they follow each other. If there is none, the result is
+ * TURN_NONE, because any time would run into another party's. */
 int32_t turns_choose(const struct turns *turns, int32_t seats, int32_t wanted_s,
                      int32_t earliest_s);
+/* The turn from `earliest_s` on that has the fewest people. Hubs up to release 9652cf89 gave it to
+ * a party that did not fit, so a rebuild needs it to replay their verdicts. */
+int32_t turns_find_emptiest(const struct turns *turns, int32_t earliest_s);
 
 #endif

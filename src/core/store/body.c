@@ -218,6 +218,9 @@ void verdict_to_json(const struct verdict *v, struct buf *out)
     if (v->turn_at != 0) {
         put_int(out, "turn_at", v->turn_at);
     }
+    if (v->has_no_turn) {
+        put_int(out, "no_turn", 1);
+    }
     if (v->due_at != 0) {
         buf_printf(out, ",\"due_at\":%lld", (long long)v->due_at);
     }
@@ -279,6 +282,7 @@ enum status verdict_from_object(const json_t *object, struct verdict *out)
         return ERR_PARSE;
     }
     v.left = (int32_t)left;
+    v.has_no_turn = row_int(object, "no_turn") != 0;
     *out = v;
     return OK;
 }

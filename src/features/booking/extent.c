@@ -97,25 +97,41 @@ static void read_turns(struct application *a, const char *ticket, const char *se
     }
 }
 
+/* A party that does not fit has no turn, and the verdict records that. Promotions record no turns,
+ * so a rebuild tells by this mark whether the hub of that day followed the same rule. */
+static int32_t turn_find(struct application *a, const char *ticket, const struct booking_row *row,
+                         const struct session_plan *plan)
+{
+    struct turns turns;
+    instant late_s = a->judged_at - plan->starts_at;
+    int32_t earliest_s = late_s > 0 && late_s < DAY_S ? (int32_t)late_s : 0;
+    turns_begin(&turns, &plan->series->bookable, (int32_t)(plan->ends_at - plan->starts_at));
+    read_turns(a, ticket, row->session, &turns);
+    int32_t turn_s = turns_choose(&turns, row->seats, row->turn_s, earliest_s);
+    if (turn_s != TURN_NONE) {
+        return turn_s;
+    }
+    if (a->store->is_rebuilding && !a->verdict.has_no_turn) {
+        return turns_find_emptiest(&turns, earliest_s);
+    }
+    a->verdict.has_no_turn = true;
+    return TURN_NONE;
+}
+
 /* Who had one keeps it if they can; what a verdict has told stands, as it does on a slip. */
 static void turn_give(struct application *a, const char *ticket, const struct booking_row *row)
 {
     struct session_plan plan;
-    struct turns turns;
     if (!session_lookup(a->store, row->session, &plan) || plan.series->bookable.turn_s == 0) {
         return;
     }
     bool is_own = (a->kind == OP_BOOK || a->kind == OP_REBOOK) && str_equal(ticket, a->body.ticket);
     instant turn_s = a->verdict.turn_at - plan.starts_at;
     if (!is_own || turn_s < 0 || a->verdict.turn_at >= plan.ends_at) {
-        instant late_s = a->judged_at - plan.starts_at;
-        turns_begin(&turns, &plan.series->bookable, (int32_t)(plan.ends_at - plan.starts_at));
-        read_turns(a, ticket, row->session, &turns);
-        turn_s = turns_choose(&turns, row->seats, row->turn_s,
-                              late_s > 0 && late_s < DAY_S ? (int32_t)late_s : 0);
+        turn_s = turn_find(a, ticket, row, &plan);
     }
     if (is_own) {
-        a->verdict.turn_at = plan.starts_at + turn_s;
+        a->verdict.turn_at = turn_s == TURN_NONE ? 0 : plan.starts_at + turn_s;
     }
     db_run(a->store->db, "UPDATE booking SET turn_s = ?2 WHERE ticket = ?1", "si", ticket, turn_s);
 }

@@ -268,8 +268,9 @@ static void take_rebooked(struct app *app, struct effects *effects)
     ticket->starts_at = plan.starts_at;
     ticket->ends_at = plan.ends_at;
     ticket->is_offered = false; /* who changes it comes */
-    ticket->turn_at = submission->answer.verdict.turn_at != 0 ? submission->answer.verdict.turn_at
-                                                              : ticket->turn_at;
+    if (submission->answer.verdict.turn_at != 0 || submission->answer.verdict.has_no_turn) {
+        ticket->turn_at = submission->answer.verdict.turn_at;
+    }
     submission->is_changed = true;
     if (app->visit.lookup.dates_n > 1) {
         return; /* one date of many is not worth a new slip unasked */

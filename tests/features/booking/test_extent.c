@@ -162,6 +162,34 @@ static void test_turns(void)
     world_stop(&world);
 }
 
+/* Two places are free, but not in a row. A party that books them, or moves up into them, gets no
+ * turn, because either time would run into another party's. */
+static void test_turns_never_overlap(void)
+{
+    struct world world;
+    char t[4][TICKET_SIZE], pair[TICKET_SIZE];
+    start(&world);
+    publish(&world, "[\"series\",\"hair\",{\"id\":\"hair\"," DAILY
+                    "\"starts\":\"08:30\",\"ends\":\"09:30\",\"capacity\":4,\"party_max\":2,"
+                    "\"waiting_max\":2,\"turn_minutes\":15}]");
+    for (int i = 0; i < 4; i++) {
+        book(&world, hair, 1, i + 1, "", t[i]);
+    }
+    book(&world, hair, 2, 5, "", pair);
+    move(&world, OP_CANCEL, t[0], "");
+    move(&world, OP_CANCEL, t[2], "");
+    CHECK_STR(world_state(world.hub.store, pair), "booked");
+    CHECK_INT(world_int(world.hub.store, "SELECT turn_s FROM booking WHERE seats = 2"), -1);
+    move(&world, OP_CANCEL, pair, "");
+    struct verdict verdict = book(&world, hair, 2, 6, "", pair);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+    CHECK_INT(verdict.turn_at, 0);
+    CHECK(verdict.has_no_turn);
+    CHECK_INT(turn_of(&world, t[1]), 15);
+    CHECK_INT(turn_of(&world, t[3]), 45);
+    world_stop(&world);
+}
+
 static void test_other_lengths(void)
 {
     struct world world;
@@ -243,6 +271,7 @@ int main(void)
     test_hours_are_all_or_none();
     test_an_event_needs_the_room();
     test_turns();
+    test_turns_never_overlap();
     test_other_lengths();
     test_nobody_is_absent_without_a_check_in();
     test_limits_count_slips();
