@@ -1,7 +1,18 @@
 # Each folder is a library of its own, so that a program links only the outside libraries it uses.
 yizhan_library(sqlite FOLDER sqlite LINKS base PkgConfig::SQLITE)
 yizhan_library(fonts FOLDER fonts LINKS base)
-yizhan_library(ui FOLDER ui LINKS base ${UNIBREAK_LIBRARY})
+
+# The Chinese words that a line break does not part. The dictionary is needed only for the build.
+set(dictionary /usr/lib/python3/dist-packages/jieba/dict.txt)
+set(own_words ${PROJECT_SOURCE_DIR}/assets/lang/unbroken.txt)
+set(word_table ${PROJECT_BINARY_DIR}/generated/lib/ui/segment_table.c)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/generated/lib/ui)
+add_custom_command(OUTPUT ${word_table}
+  COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/ui/segment_table.py
+    ${dictionary} ${own_words} ${word_table}
+  DEPENDS ui/segment_table.py ${dictionary} ${own_words}
+  VERBATIM)
+yizhan_library(ui FOLDER ui SOURCES ${word_table} LINKS base ${UNIBREAK_LIBRARY})
 yizhan_library(printer FOLDER printer LINKS ui PkgConfig::QRENCODE)
 yizhan_library(messaging FOLDER messaging LINKS base PkgConfig::SODIUM PkgConfig::JANSSON)
 
