@@ -14,7 +14,8 @@ struct bar {
     enum screen_id alert; /* where its button leads; SCREEN_HOME: it is no alert's */
 };
 
-/* Large type on a glass as low as one of 15.6 inches leaves forms and slips no line to spare. */
+/* Large type on a glass as low as one of 15.6 inches leaves forms and slips no line to spare.
+ * The header then has the alarm's numbers. */
 static bool has_room_for_alert(const struct style *style, enum screen_id screen)
 {
     enum { LOW_GLASS_MM = 230 };
@@ -40,16 +41,26 @@ static const char *own_alarm_words(const struct canvas *canvas)
                         canvas_text(canvas, station->address));
 }
 
+/* These screens tell of an alarm themselves. */
+static bool shows_alerts(enum screen_id screen)
+{
+    return screen == SCREEN_SOS || screen == SCREEN_RESPONSE || screen == SCREEN_DESK ||
+           screen == SCREEN_LEDGER;
+}
+
+static bool needs_alarm_numbers(const struct app *app)
+{
+    return alert_is_waited_for(app) && !clerk_is_in(&app->visit.staff.clerk);
+}
+
 static struct bar alert_bar(const struct canvas *canvas)
 {
     const struct alert *alert = &canvas->app->model.alert;
     enum screen_id screen = app_location(canvas->app)->screen;
-    bool is_there = screen == SCREEN_SOS || screen == SCREEN_RESPONSE || screen == SCREEN_DESK ||
-                    screen == SCREEN_LEDGER;
-    if (is_there || !has_room_for_alert(&canvas->app->style, screen)) {
+    if (shows_alerts(screen) || !has_room_for_alert(&canvas->app->style, screen)) {
         return (struct bar){0};
     }
-    if (alert_is_waited_for(canvas->app) && !clerk_is_in(&canvas->app->visit.staff.clerk)) {
+    if (needs_alarm_numbers(canvas->app)) {
         return (struct bar){.text = own_alarm_words(canvas),
                             .button = T(canvas, MSG_RESPONSE_LOOK),
                             .icon = "alert",
@@ -214,6 +225,15 @@ void chrome_offline(const struct canvas *canvas, struct page_header *header)
     }
     header->offline = T(canvas, MSG_LINK_OFFLINE);
     header->offline_more = text_join(canvas->arena, canvas->lang, more, n);
+}
+
+void chrome_alarm(const struct canvas *canvas, struct page_header *header)
+{
+    const struct app *app = canvas->app;
+    if (needs_alarm_numbers(app) && app_location(app)->screen != SCREEN_SOS &&
+        bar_of(canvas).alert != SCREEN_SOS) {
+        header->alarm = TF(canvas, MSG_SOS_BAR, desk_phone(app).number);
+    }
 }
 
 int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest)

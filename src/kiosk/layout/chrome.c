@@ -74,6 +74,7 @@ struct box chrome_begin(const struct canvas *canvas)
     } else {
         chrome_offline(canvas, &header);
     }
+    chrome_alarm(canvas, &header);
     box_cut_top(&rest, page_header(&canvas->ui, rest, &header));
     box_cut_top(&rest, chrome_bar(canvas, &canvas->ui, rest));
     if (chrome_is_low(canvas)) {

@@ -27,6 +27,8 @@ size_t chrome_tools(const struct canvas *canvas, struct tool tools[TOOLS_MAX]);
 const char *chrome_volume_words(const struct canvas *canvas);
 /* That there is no network, in the header. */
 void chrome_offline(const struct canvas *canvas, struct page_header *header);
+/* Puts the phone numbers of this kiosk's open alarm into the header while the bar lacks them. */
+void chrome_alarm(const struct canvas *canvas, struct page_header *header);
 /* Who helps, or what is wrong with a badge, below the header; returns its height, 0 when there is
  * nothing to say, and measures only with ui->list NULL. Where the tools are low its button is one
  * of them. */
@@ -72,16 +74,18 @@ struct box chrome_pad(const struct canvas *canvas, struct box *box, int above_px
  * page half empty its lines and gaps are wider. In large type a wide window is too low for a head
  * of title and filters to flow with the rest: it stays on every page. */
 enum column_plan {
-    COLUMN_FLOW,  /* block after block, through the columns of a page */
-    COLUMN_ABOVE, /* the head, and what follows in columns below it */
-    COLUMN_BESIDE /* the head, and what follows in one column at its right */
+    COLUMN_FLOW,   /* block after block, through the columns of a page */
+    COLUMN_ABOVE,  /* the head, and what follows in columns below it */
+    COLUMN_BESIDE, /* the head, and what follows in one column at its right */
+    COLUMN_AROUND  /* the head, and what follows first below it and then at its right */
 };
 enum column_air { AIR_CLOSE, AIR_WIDE };
 struct column {
     const struct canvas *canvas;
-    struct ui ui;   /* draws only on the wanted page */
-    struct box box; /* of the chunk being filled */
-    int left_px, y;
+    struct ui ui;    /* draws only on the wanted page */
+    struct box box;  /* of the chunk being filled */
+    struct box area; /* of the columns of a page, with the pager's room */
+    int y;
     int columns; /* side by side on a page */
     int chunk;   /* chunk / columns is the page */
     int wanted;  /* page */
@@ -90,7 +94,8 @@ struct column {
     bool is_measuring;
     bool is_changing; /* the body says so: it grows and shrinks under a finger, so no wide gaps */
     enum column_plan plan;
-    struct box whole; /* head and content; the pager, pager_px high, is at the content's foot */
+    struct box whole; /* head and content; the pager, pager_px high, is at the last column's foot */
+    bool is_pager_elsewhere; /* it is below a head that is beside the content */
     int pager_px, head_px;
     bool is_head, is_over;    /* not past column_content; something is higher than its room */
     int matter_page;          /* the last with something on it that would be submitted */
@@ -108,6 +113,10 @@ void chrome_column(const struct canvas *canvas, struct box rest, const char *id,
 void chrome_column_submit(const struct canvas *canvas, struct box rest, const char *id,
                           const char *name, column_body *body, const struct button *mains,
                           size_t n);
+/* A page that tells how something ended: its hero and its column (outcome.c). Where the body is
+ * short, the hero grows into the room that would stay blank. */
+void chrome_outcome(const struct canvas *canvas, struct box rest, const struct page_hero *hero,
+                    const char *id, column_body *body);
 /* What was put last is such a fact. */
 void column_note_matter(struct column *column);
 /* Ends the head: what comes now is what it is about. */

@@ -1,37 +1,59 @@
-#include "kiosk/layout/chrome.h"
+#include "kiosk/layout/column.h"
 
 /* Of a panel 1080 wide: a column in which things are stacked; with much room, the gap between
  * blocks and the least heights of choices and words. So many choices then make a list. */
 enum { NARROW_PX = 760, WIDE_GAP_PX = 28, WIDE_CHOICE_PX = 132, LIST_CHOICES = 5 };
 
-/* A wide window has room for two columns side by side before anything needs a second page. */
-static bool is_broad(const struct style *style, struct box box)
+bool column_box_is_broad(const struct style *style, struct box box)
 {
     return style->orientation == LANDSCAPE && box.w > style_type_px(style, TYPE_BODY, 1000);
+}
+
+/* The height that the head takes from the first column of every page. */
+static int around_px(const struct column *column)
+{
+    return column->plan == COLUMN_AROUND ? column->head_px : 0;
+}
+
+/* Sets the box of the current chunk. The pager takes height only from the last column of a page,
+ * and a head that the content flows around takes height only from the first. */
+static void enter_chunk(struct column *column)
+{
+    int beside = column->chunk % column->columns;
+    bool is_above_pager = beside == column->columns - 1 && !column->is_pager_elsewhere;
+    column->box.x =
+        column->area.x + beside * (column->box.w + column->canvas->app->style.margin_px);
+    column->box.h = column->area.h - (is_above_pager ? column->pager_px : 0);
+    column->y = column->box.y + (beside == 0 ? around_px(column) : 0);
 }
 
 /* Where the next block goes when this chunk is full: the column beside, else the next page. */
 static void next_chunk(struct column *column)
 {
-    column->y = column->box.y;
     if (column->is_head && column->plan != COLUMN_FLOW) {
+        column->y = column->box.y;
         column->is_over = true;
         return;
     }
     column->chunk++;
-    int gap = column->canvas->app->style.margin_px;
-    int beside = column->chunk % column->columns;
-    column->box.x = column->left_px + beside * (column->box.w + gap);
+    enter_chunk(column);
+}
+
+/* Whether the block has to go to a later chunk. One that is too high for every chunk stays at the
+ * top of an empty one. */
+static bool must_move_on(const struct column *column, int height_px)
+{
+    bool fits_first = column->columns > 1 && height_px <= column->area.h - around_px(column);
+    return height_px > column_room(column) && (column->y > column->box.y || fits_first);
 }
 
 struct box column_take(struct column *column, int height_px)
 {
-    int bottom = column->box.y + column->box.h;
-    if (column->y + height_px > bottom && column->y > column->box.y) {
+    for (int i = 0; i < 2 && must_move_on(column, height_px); i++) {
         next_chunk(column);
     }
     struct box box = {column->box.x, column->y, column->box.w, height_px};
-    if (column->plan != COLUMN_FLOW && height_px > column->box.h) {
+    if (column->plan != COLUMN_FLOW && height_px > column_room(column)) {
         column->is_over = true;
     }
     column->y += height_px;
@@ -45,23 +67,17 @@ struct box column_take(struct column *column, int height_px)
 static void fill(struct column *column, struct box box, int columns)
 {
     int gap = column->canvas->app->style.margin_px;
-    column->box = box;
+    column->area = column->box = box;
     column->box.w = (box.w - (columns - 1) * gap) / columns;
-    column->left_px = box.x;
-    column->y = box.y;
     column->columns = columns;
     column->chunk = 0;
+    enter_chunk(column);
 }
 
-/* The list's node and its clip go around what is turned, not around the head. */
+/* The list's node and its clip go around what is turned. */
 static void begin_list(struct column *column)
 {
-    struct box box = column->plan == COLUMN_FLOW ? column->whole : column->box;
-    if (column->plan == COLUMN_FLOW) {
-        box_cut_bottom(&box, column->pager_px);
-    } else {
-        box.w = column->whole.x + column->whole.w - box.x;
-    }
+    struct box box = column->columns == 1 ? column->box : column->area;
     if (column->id && !column->is_measuring) {
         page_scroll_begin(&column->canvas->ui, box,
                           &(struct page_scroll){column->id, column->name, column->wanted * box.h,
@@ -80,23 +96,29 @@ void column_content(struct column *column)
     column->head_px = column->y - column->whole.y;
     struct box rest = column->whole;
     if (column->plan == COLUMN_ABOVE) {
-        box_cut_top(&rest, column->y + style->gap_px - rest.y);
-    } else {
+        box_cut_top(&rest, column->head_px + style->gap_px);
+    } else if (column->plan == COLUMN_BESIDE) {
         rest = box_column(rest, 1, 2, style->margin_px);
     }
-    box_cut_bottom(&rest, column->pager_px);
-    fill(column, rest, column->plan == COLUMN_ABOVE && is_broad(style, rest) ? 2 : 1);
+    column->is_pager_elsewhere =
+        column->plan == COLUMN_BESIDE && column->head_px + column->pager_px <= rest.h;
+    fill(column, rest, column_box_is_broad(style, rest) && column->plan != COLUMN_BESIDE ? 2 : 1);
     begin_list(column);
+    if (column->plan == COLUMN_AROUND) {
+        column->head_px += style->gap_px;
+        column->y += style->gap_px;
+    }
 }
 
 bool column_is_aside(const struct column *column)
 {
-    return column->plan == COLUMN_BESIDE;
+    return column->plan == COLUMN_BESIDE || column->plan == COLUMN_AROUND;
 }
 
 void column_gap(struct column *column, int height_px)
 {
-    if (column->y > column->box.y) {
+    int top = column->box.y + (column->chunk % column->columns == 0 ? around_px(column) : 0);
+    if (column->y > top) {
         column->y += height_px;
     }
 }
@@ -334,16 +356,8 @@ void column_words(struct column *column, const struct word_key *words, size_t n,
     }
 }
 
-/* One way to lay a body out. */
-struct layout {
-    struct box box;
-    enum column_plan plan;
-    int columns, pager_px;
-    enum column_air air;
-};
-
-static struct column column_run(const struct canvas *canvas, const struct layout *layout,
-                                const struct column *how, column_body *body)
+struct column column_run(const struct canvas *canvas, const struct layout *layout,
+                         const struct column *how, column_body *body)
 {
     struct column column = *how;
     column.canvas = canvas;
@@ -355,9 +369,9 @@ static struct column column_run(const struct canvas *canvas, const struct layout
     column.pager_px = layout->pager_px;
     column.is_head = true;
     struct box box = layout->box;
-    if (layout->plan == COLUMN_FLOW) {
-        box_cut_bottom(&box, layout->pager_px);
-    } else if (layout->plan == COLUMN_BESIDE) {
+    /* The head may use the whole height. */
+    column.is_pager_elsewhere = layout->plan != COLUMN_FLOW;
+    if (column_is_aside(&column)) {
         box = box_column(box, 0, 2, canvas->app->style.margin_px);
     }
     fill(&column, box, layout->plan == COLUMN_FLOW ? layout->columns : 1);
@@ -366,193 +380,4 @@ static struct column column_run(const struct canvas *canvas, const struct layout
     }
     body(canvas, &column);
     return column;
-}
-
-/* How many pages the body takes like that; 0: it cannot be laid out so. */
-static int count_pages(const struct canvas *canvas, const struct layout *layout, column_body *body,
-                       struct column *out)
-{
-    *out = column_run(canvas, layout, &(struct column){.is_measuring = true}, body);
-    if (layout->plan != COLUMN_FLOW && (out->is_head || out->is_over)) {
-        return 0;
-    }
-    return column_page(out) + 1;
-}
-
-/* Whether one page holds the body with wide gaps, too. */
-static enum column_air air_of(const struct canvas *canvas, struct layout layout, column_body *body)
-{
-    layout.air = AIR_WIDE;
-    struct column column =
-        column_run(canvas, &layout, &(struct column){.is_measuring = true}, body);
-    bool fits = column.chunk < column.columns && column_room(&column) >= 0 && !column.is_over;
-    return fits && !column.is_changing ? AIR_WIDE : AIR_CLOSE;
-}
-
-/* The ways there are, the one to try first first. */
-enum { LAYOUTS_MAX = 4 };
-
-static size_t layouts_of(const struct canvas *canvas, struct box box, int pager_px,
-                         struct layout out[LAYOUTS_MAX])
-{
-    const struct style *style = &canvas->app->style;
-    bool is_large = style->type_scale == SCALE_LARGE;
-    size_t n = 0;
-    if (!is_broad(style, box) || canvas->is_one_column) {
-        out[n++] = (struct layout){box, COLUMN_FLOW, 1, pager_px, AIR_CLOSE};
-        return n;
-    }
-    if (is_large) {
-        out[n++] = (struct layout){box, COLUMN_BESIDE, 1, pager_px, AIR_CLOSE};
-        out[n++] = (struct layout){box, COLUMN_ABOVE, 2, pager_px, AIR_CLOSE};
-    }
-    out[n++] = (struct layout){box, COLUMN_FLOW, 2, pager_px, AIR_CLOSE};
-    return n;
-}
-
-/* The first that needs the fewest pages; but a head that would leave no room below it stays, and
- * what it is about is turned beside it. Before that counts how soon all that is submitted was
- * shown. Returns the pages. */
-static int choose_layout(const struct canvas *canvas, const struct layout *layouts, size_t n,
-                         column_body *body, struct layout *out)
-{
-    int fewest = 0, soonest = 0;
-    for (size_t i = 0; i < n; i++) {
-        struct column run;
-        int pages = count_pages(canvas, &layouts[i], body, &run);
-        int matter = canvas->is_submitting ? run.matter_page : 0;
-        bool is_high = layouts[i].plan == COLUMN_BESIDE && 2 * run.head_px > layouts[i].box.h;
-        bool is_better = fewest == 0 || matter < soonest || (matter == soonest && pages < fewest);
-        if (pages == 0 || !is_better) {
-            continue;
-        }
-        fewest = pages;
-        soonest = matter;
-        *out = layouts[i];
-        if (is_high && matter == 0) {
-            break;
-        }
-    }
-    return fewest;
-}
-
-/* A question stays on every page of its answers, wherever they have room beside or below it. */
-static int choose_paged(const struct canvas *canvas, struct box box, column_body *body,
-                        struct layout *out)
-{
-    const struct style *style = &canvas->app->style;
-    int pager_px = style->inline_button_px + style->gap_px, pages = 0;
-    struct layout layouts[LAYOUTS_MAX] = {{box, COLUMN_BESIDE, 1, pager_px, AIR_CLOSE},
-                                          {box, COLUMN_ABOVE, 2, pager_px, AIR_CLOSE}};
-    size_t n = is_broad(style, box) ? 2 : 1;
-    if (canvas->is_asking && !chrome_is_low(canvas)) {
-        pages = choose_layout(canvas, layouts + 2 - n, n, body, out);
-    }
-    return pages > 0 ? pages
-                     : choose_layout(canvas, layouts, layouts_of(canvas, box, pager_px, layouts),
-                                     body, out);
-}
-
-/* Outside the pages' clip: it stands above them. */
-static void view_title(struct column column)
-{
-    struct box none = {0};
-    if (column.title) {
-        chrome_title(column.canvas, &none, column.title, column.line);
-    }
-}
-
-static struct button pager_button(const struct canvas *canvas, const char *id, enum msg label,
-                                  const char *icon, int page, bool is_there)
-{
-    return (struct button){
-        .tap = {.id = id,
-                .action = {.kind = ACT_PAGE, .arg = page},
-                .state = is_there ? TAP_NORMAL : TAP_DISABLED},
-        .label = T(canvas, label),
-        .icon = icon,
-        .size = BUTTON_INLINE,
-    };
-}
-
-static void view_pager(const struct canvas *canvas, struct box box, int page, int pages)
-{
-    struct page_pager pager = {
-        .line = TF(canvas, MSG_NAV_PAGE, TN(canvas, page + 1), TN(canvas, pages)),
-        .up = pager_button(canvas, "nav.previous", MSG_NAV_PREVIOUS, "up", page - 1, page > 0),
-        .down = pager_button(canvas, "nav.next", MSG_NAV_NEXT, "down", page + 1, page + 1 < pages),
-    };
-    page_pager(&canvas->ui, box, &pager);
-}
-
-/* Returns the next page while something that is submitted is still to come, else 0. */
-static int view_column(const struct canvas *canvas, struct box rest, const char *id,
-                       const char *name, column_body *body)
-{
-    const struct style *style = &canvas->app->style;
-    struct box box = box_inset(rest, style->margin_px, style->gap_px);
-    draw_name(canvas->ui.list, name);
-    struct layout layouts[LAYOUTS_MAX], layout = {box, COLUMN_FLOW, 1, 0, AIR_CLOSE};
-    size_t n = layouts_of(canvas, box, 0, layouts);
-    if (choose_layout(canvas, &layout, 1, body, &layout) == 1 ||
-        choose_layout(canvas, layouts, n, body, &layout) == 1) {
-        layout.air = air_of(canvas, layout, body);
-        view_title(column_run(canvas, &layout, &(struct column){0}, body));
-        return 0;
-    }
-    int pages = choose_paged(canvas, box, body, &layout);
-    int page = app_location(canvas->app)->page;
-    page = page < 0 ? 0 : page >= pages ? pages - 1 : page;
-    struct column column =
-        column_run(canvas, &layout,
-                   &(struct column){.wanted = page, .pages = pages, .id = id, .name = name}, body);
-    page_scroll_end(&canvas->ui);
-    view_title(column);
-    struct box foot = box_cut_bottom(&box, style->inline_button_px);
-    if (layout.plan == COLUMN_BESIDE) {
-        foot = box_column(foot, 1, 2, style->margin_px);
-    }
-    view_pager(canvas, foot, page, pages);
-    return column.matter_page > page ? page + 1 : 0;
-}
-
-void chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
-                   column_body *body)
-{
-    (void)view_column(canvas, rest, id, name, body);
-}
-
-void chrome_column_submit(const struct canvas *canvas, struct box rest, const char *id,
-                          const char *name, column_body *body, const struct button *mains, size_t n)
-{
-    struct canvas own = *canvas;
-    struct button *shown = arena_array(canvas->arena, n + 1, sizeof *shown);
-    struct box whole = rest;
-    size_t k = 0;
-    for (size_t i = 0; i < n; i++) {
-        if (mains[i].tap.is_submit && mains[i].tap.action.kind != ACT_REPRINT) {
-            own.is_submitting = true;
-        } else {
-            shown[k++] = mains[i];
-        }
-    }
-    own.ui = widget_dry(&canvas->ui);
-    chrome_bottom(&own, &rest, NULL, 0);
-    own.ui = canvas->ui;
-    int next = view_column(&own, rest, id, name, body);
-    bool is_early = own.is_submitting && next > 0;
-    shown[k++] = (struct button){.tap = {.id = "nav.on", .action = {ACT_PAGE, next, NULL}},
-                                 .label = T(canvas, MSG_NAV_READ_ON),
-                                 .icon = "down",
-                                 .kind = BUTTON_FILLED};
-    chrome_bottom(canvas, &whole, is_early ? shown : mains, is_early ? k : n);
-}
-
-void chrome_gone(const struct canvas *canvas, struct box rest)
-{
-    draw_name(canvas->ui.list, T(canvas, MSG_CATALOGUE_GONE));
-    chrome_bottom(canvas, &rest, NULL, 0);
-    int margin = canvas->app->style.margin_px;
-    widget_banner(&canvas->ui, box_inset(rest, margin, margin),
-                  &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_CATALOGUE_GONE), NULL});
 }

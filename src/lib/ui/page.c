@@ -123,11 +123,40 @@ static int header_offline(const struct ui *ui, struct box box, const struct page
     return pill.h;
 }
 
+/* The alarm's numbers on a red ground, as large as the box allows. */
+static void header_alarm(const struct ui *ui, struct box box, const char *numbers)
+{
+    enum { MOST_PX = 32, LEAST_PX = 16 };
+    const struct style *st = ui->style;
+    struct accent accent = style_accent(st, AUDIENCE_ALARM);
+    struct text_block words = {.utf8 = numbers,
+                               .type = TYPE_TAG,
+                               .px = MOST_PX,
+                               .face = FACE_BOLD,
+                               .line_height = LINES_TITLE,
+                               .role = ROLE_ALERT,
+                               .ink = accent.deep,
+                               .back = accent.tint};
+    struct ui dry = widget_dry(ui);
+    int pad = part_px(ui, 10);
+    struct box inner = box_inset(box, pad, 0), natural = {0, 0, inner.w, 0};
+    while (words.px > LEAST_PX && widget_text(&dry, natural, &words) > box.h) {
+        words.px -= 2;
+    }
+    box.w = widget_text_lines(ui, inner.w, &words).width_px + 2 * pad;
+    draw_rect(ui->list, box, st->radius_tag_px, accent.tint);
+    widget_text(ui, inner, &words);
+}
+
 /* The station's name, or that there is no network: that comes and goes while somebody aims at what
  * stands below, so it has its place where none is taken from anything. */
 static void header_texts(const struct ui *ui, struct box box, const struct page_header *header)
 {
     const struct accent *accent = &ui->style->accent;
+    if (part_has(header->alarm)) {
+        header_alarm(ui, box_inset(box, 0, part_px(ui, 4)), header->alarm);
+        return;
+    }
     struct pair texts = {.first = {.utf8 = header->title,
                                    .type = TYPE_LEAD,
                                    .face = FACE_BOLD,
@@ -464,6 +493,13 @@ int page_pager(const struct ui *ui, struct box box, const struct page_pager *pag
     /* The buttons say enough where there is no room for the count. */
     if (widget_text_width(ui, &line) <= inner.w) {
         widget_text(ui, inner, &line);
+        return height;
+    }
+    line.utf8 = pager->brief;
+    line.is_part = true;
+    if (part_has(line.utf8) && widget_text_width(ui, &line) <= inner.w) {
+        part_plain_node(ui, inner, ROLE_TEXT, pager->line, NULL);
+        widget_text(ui, inner, &line);
     }
     return height;
 }
@@ -482,108 +518,4 @@ void page_scroll_begin(const struct ui *ui, struct box box, const struct page_sc
 void page_scroll_end(const struct ui *ui)
 {
     draw_clip_pop(ui->list);
-}
-
-static struct text_block dialog_text(const struct ui *ui, const char *utf8, enum type type, int px,
-                                     enum face face)
-{
-    return (struct text_block){.utf8 = utf8,
-                               .type = type,
-                               .px = px,
-                               .face = face,
-                               .line_height = face == FACE_BOLD ? LINES_TITLE : LINES_TEXT,
-                               .align = ALIGN_CENTRE,
-                               .role = face == FACE_BOLD ? ROLE_ALERT : ROLE_TEXT,
-                               .back = ui->style->surface};
-}
-
-/* The size of the big buttons' words: each on one line. */
-static int answer_px(const struct ui *ui, int width_px, const struct page_dialog *dialog)
-{
-    int px = 76;
-    struct text_block go_on = dialog_text(ui, dialog->go_on.label, TYPE_DISPLAY, px, FACE_BOLD);
-    struct text_block end = dialog_text(ui, dialog->end.label, TYPE_DISPLAY, px, FACE_BOLD);
-    while (px > 44 && (widget_text_width(ui, &go_on) > width_px ||
-                       (dialog->is_who && widget_text_width(ui, &end) > width_px))) {
-        go_on.px = end.px = px -= 4;
-    }
-    return px;
-}
-
-/* The dialog's big button: the same words, larger. */
-static void dialog_answer(const struct ui *ui, struct box box, const struct button *button, int px)
-{
-    const struct style *st = ui->style;
-    struct look look = button->kind == BUTTON_FILLED
-                           ? part_look_filled(ui, &button->tap, &st->accent)
-                           : part_look(ui, &button->tap, st->accent.deep, st->edge_px);
-    if (button->kind != BUTTON_FILLED) {
-        look.ink = st->accent.deep;
-    }
-    part_surface(ui, box, part_px(ui, 28), &button->tap, &look);
-    struct group group = {
-        .label = button->label, .label_px = px, .face = FACE_BOLD, .type = TYPE_DISPLAY};
-    words_group(ui, box, &group, &look);
-    part_tap_node(ui, box, ROLE_BUTTON, &button->tap, button->label, NULL);
-}
-
-/* Everything in the dialog from y down (or only its height, with ui->list NULL). */
-static int dialog_content(const struct ui *ui, struct box inner, const struct page_dialog *dialog)
-{
-    const struct style *st = ui->style;
-    int y = inner.y;
-    bool is_low = st->orientation == LANDSCAPE;
-    if (dialog->ring_permille >= 0) {
-        int ring = part_px(ui, is_low ? 160 : 280);
-        draw_ring(ui->list, (struct box){inner.x + (inner.w - ring) / 2, y, ring, ring}, ring / 11,
-                  dialog->ring_permille, st->accent.deep, st->sunk);
-        part_icon(ui, (struct box){inner.x, y, inner.w, ring}, ring * 45 / 100, dialog->ring_icon,
-                  st->accent.deep, st->accent.mid);
-        y += ring + part_px(ui, is_low ? 16 : 32);
-    }
-    struct text_block title =
-        dialog_text(ui, dialog->title, TYPE_DISPLAY, is_low ? 60 : 72, FACE_BOLD);
-    struct text_block line = dialog_text(ui, dialog->line, TYPE_BUTTON, 40, FACE_REGULAR);
-    y += widget_text(ui, (struct box){inner.x, y, inner.w, 0}, &title) + part_px(ui, 12);
-    y += widget_text(ui, (struct box){inner.x, y, inner.w, 0}, &line) + part_px(ui, 40);
-    int go_on = part_px(ui, is_low ? 180 : 220);
-    int label = answer_px(ui, inner.w - 2 * part_px(ui, 16), dialog);
-    dialog_answer(ui, (struct box){inner.x, y, inner.w, go_on}, &dialog->go_on, label);
-    y += go_on;
-    if (dialog->is_who) {
-        y += part_px(ui, 28);
-        dialog_answer(ui, (struct box){inner.x, y, inner.w, go_on}, &dialog->end, label);
-        y += go_on;
-    } else if (part_has(dialog->end.label)) {
-        int end = part_px(ui, is_low ? 110 : 136);
-        end = end < st->touch_px ? st->touch_px : end;
-        y += part_px(ui, 28);
-        widget_button(ui, (struct box){inner.x, y, inner.w, end}, &dialog->end);
-        y += end;
-    }
-    return y - inner.y;
-}
-
-void page_dialog(const struct ui *ui, const struct page_dialog *dialog)
-{
-    const struct style *st = ui->style;
-    struct box window = {0, 0, st->width_px, st->height_px};
-    draw_dim(ui->list, window, dialog->is_who ? 0xFF17211D : 0xB817211D);
-    int pad = part_px(ui, 56), width = part_px(ui, 936);
-    if (width > window.w - 2 * part_px(ui, 40)) {
-        width = window.w - 2 * part_px(ui, 40);
-    }
-    struct box inner = {(window.w - width) / 2 + pad, 0, width - 2 * pad, 0};
-    struct ui dry = widget_dry(ui);
-    int height = dialog_content(&dry, inner, dialog) + 2 * pad;
-    /* Portrait: low, in reach. */
-    int y = window.h - height - part_px(ui, st->orientation == LANDSCAPE ? 60 : 236);
-    y = y < (window.h - height) / 2 ? (window.h - height) / 2 : y;
-    struct box panel = {(window.w - width) / 2, y, width, height};
-    draw_shadow(ui->list, panel, st->radius_panel_px, part_px(ui, 6), part_px(ui, 20), st->shadow);
-    draw_frame(ui->list, panel, st->radius_panel_px, st->surface,
-               st->theme == THEME_CONTRAST ? st->line : 0,
-               st->theme == THEME_CONTRAST ? st->line_px : 0, EDGE_SOLID);
-    inner.y = y + pad;
-    dialog_content(ui, inner, dialog);
 }

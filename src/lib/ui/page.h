@@ -19,6 +19,8 @@ struct page_header {
     /* In the title's place while there is no network, role alert; since when and what waits. */
     const char *offline, *offline_more;
     const char *offline_icon; /* NULL: a broken network's */
+    /* The phone numbers of an open alarm, role alert. They take the place of all these texts. */
+    const char *alarm;
     const struct tool *tools;
     size_t n_tools;
 };
@@ -46,6 +48,9 @@ struct page_hero {
 int page_hero(const struct ui *ui, struct box box, const struct page_hero *hero);
 /* The same as one low band across a wide window: the other words stand beside the title. */
 int page_band(const struct ui *ui, struct box box, const struct page_hero *hero);
+/* The hero as a poster that fills the box: a large icon above centred words. It needs an icon. */
+bool page_poster_fits(const struct ui *ui, struct box box, const struct page_hero *hero);
+void page_poster(const struct ui *ui, struct box box, const struct page_hero *hero);
 
 /* A plain page title with a line, a tag or chips at its right being drawn by the caller. */
 int page_title(const struct ui *ui, struct box box, const char *title, const char *line);
@@ -71,6 +76,7 @@ int page_bottom(const struct ui *ui, struct box box, const struct page_bottom *b
 /* Buttons to the screen before and after, with a line at the left that counts them. */
 struct page_pager {
     const char *line;
+    const char *brief; /* shown where the line does not fit; may be NULL */
     struct button up, down;
 };
 int page_pager(const struct ui *ui, struct box box, const struct page_pager *pager);

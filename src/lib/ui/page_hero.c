@@ -181,3 +181,61 @@ int page_band(const struct ui *ui, struct box box, const struct page_hero *hero)
     widget_text(ui, rest, &others[1]);
     return height + foot;
 }
+
+/* ---- the poster ---- */
+
+/* Of a panel 1080 wide. */
+enum { POSTER_ICON_LEAST_PX = 140, POSTER_ICON_MOST_PX = 340, POSTER_GAP_PX = 28 };
+
+struct poster_form {
+    struct text_block texts[3];
+    struct box inner;
+    int texts_px, icon_px; /* the icon takes the height that the texts leave */
+};
+
+static struct poster_form poster_form(const struct ui *ui, struct box box,
+                                      const struct page_hero *hero)
+{
+    bool is_wide = ui->style->orientation == LANDSCAPE;
+    struct ui dry = widget_dry(ui);
+    struct poster_form form = {
+        .texts = {head_text(ui, hero->eyebrow, TYPE_LEAD, 36, FACE_BOLD),
+                  head_text(ui, hero->title, TYPE_DISPLAY, is_wide ? 68 : 88, FACE_BOLD),
+                  head_text(ui, hero->line, TYPE_LEAD, is_wide ? 36 : 42, FACE_REGULAR)},
+        .inner = box_inset(box, ui->style->margin_px, part_px(ui, POSTER_GAP_PX)),
+    };
+    for (int i = 0; i < 3; i++) {
+        form.texts[i].align = ALIGN_CENTRE;
+        form.texts_px += widget_text(&dry, (struct box){0, 0, form.inner.w, 0}, &form.texts[i]);
+    }
+    int room = (form.inner.h - form.texts_px - part_px(ui, POSTER_GAP_PX)) * 3 / 4;
+    int most = part_px(ui, is_wide ? POSTER_ICON_MOST_PX * 3 / 4 : POSTER_ICON_MOST_PX);
+    form.icon_px = room < most ? room : most;
+    return form;
+}
+
+bool page_poster_fits(const struct ui *ui, struct box box, const struct page_hero *hero)
+{
+    return poster_form(ui, box, hero).icon_px >= part_px(ui, POSTER_ICON_LEAST_PX);
+}
+
+void page_poster(const struct ui *ui, struct box box, const struct page_hero *hero)
+{
+    const struct style *st = ui->style;
+    struct poster_form form = poster_form(ui, box, hero);
+    draw_rect(ui->list, box, 0, st->accent.head);
+    if (st->theme == THEME_CONTRAST) {
+        struct box edge = box.w < st->width_px ? box_cut_right(&box, st->line_px)
+                                               : box_cut_bottom(&box, st->line_px);
+        draw_rect(ui->list, edge, 0, st->line);
+    }
+    int above = form.icon_px + part_px(ui, POSTER_GAP_PX);
+    struct box at = {form.inner.x, form.inner.y + (form.inner.h - above - form.texts_px) / 2,
+                     form.inner.w, 0};
+    hero_icon(ui, (struct box){at.x + (at.w - form.icon_px) / 2, at.y, form.icon_px, form.icon_px},
+              hero);
+    at.y += above;
+    for (int i = 0; i < 3; i++) {
+        at.y += widget_text(ui, at, &form.texts[i]);
+    }
+}

@@ -6,6 +6,7 @@
 #include <linebreak.h>
 
 #include "base/utf8.h"
+#include "lib/ui/segment.h"
 
 static const char ellipsis[] = "\xE2\x80\xA6";
 
@@ -20,6 +21,9 @@ struct breaker {
     int width_px;
     bool is_torn; /* so far: a word was wider than a line */
 };
+
+/* One more verdict: Unicode allows a break here, but it would part a Chinese word. */
+enum { BREAK_IN_WORD = 'w' };
 
 /* Whether a paragraph may end in a line that holds next to nothing. */
 enum last_line { LAST_AS_IT_COMES, LAST_HELD };
@@ -100,6 +104,18 @@ static size_t fit_characters(const struct breaker *b, size_t from, size_t to)
     return best;
 }
 
+/* A Chinese word that is wider than a line is parted at its last character that fits. Returns from
+ * if [from, stop) has no such place. */
+static size_t fit_word(const struct breaker *b, size_t from, size_t stop)
+{
+    for (size_t at = stop; at-- > from + 1;) {
+        if (b->breaks[at - 1] == BREAK_IN_WORD && span_width(b, from, at) <= b->width_px) {
+            return at;
+        }
+    }
+    return from;
+}
+
 /* Where the line that starts at from ends. Whole candidates are measured, by halving. */
 static size_t line_end(struct breaker *b, size_t from)
 {
@@ -126,7 +142,11 @@ static size_t line_end(struct breaker *b, size_t from)
     if (low > 0) {
         return stops[low - 1];
     }
-    size_t stop = n > 0 ? stops[0] : end, torn = fit_characters(b, from, stop);
+    size_t stop = n > 0 ? stops[0] : end, parted = fit_word(b, from, stop);
+    if (parted > from) {
+        return parted;
+    }
+    size_t torn = fit_characters(b, from, stop);
     b->is_torn = b->is_torn || torn < stop;
     return torn;
 }
@@ -247,6 +267,16 @@ static void keep_numbers(const struct breaker *b)
     }
 }
 
+static void keep_words(const struct breaker *b)
+{
+    const bool *is_joined = segment_text(b->arena, b->text, b->len);
+    for (size_t at = 0; at < b->len; at++) {
+        if (is_joined[at] && b->breaks[at] == LINEBREAK_ALLOWBREAK) {
+            b->breaks[at] = BREAK_IN_WORD;
+        }
+    }
+}
+
 /* Whether a line must end somewhere in the text: a control character, U+0085, U+2028, U+2029. */
 static bool has_must_break(const struct breaker *b)
 {
@@ -316,7 +346,7 @@ static size_t count_pieces(const struct breaker *b, size_t from, size_t to)
 {
     size_t n = 1, end = trim_end(b, from, to);
     for (size_t at = from; at + 1 < end; at++) {
-        n += b->breaks[at] == LINEBREAK_ALLOWBREAK;
+        n += b->breaks[at] == LINEBREAK_ALLOWBREAK || b->breaks[at] == BREAK_IN_WORD;
     }
     return n;
 }
@@ -339,13 +369,16 @@ static size_t enough_below(const struct breaker *b, size_t from, size_t to)
     enum { ENOUGH_CHARACTERS = 3, ENOUGH_WORDS = 2 };
     size_t enough = char_before(b, to) < 0x2E80 ? ENOUGH_WORDS : ENOUGH_CHARACTERS;
     size_t above = count_pieces(b, from, to), below = 1, best = to;
-    for (size_t at = to - 1; at-- > from && below < enough && above > below + 1;) {
-        if (b->breaks[at] != LINEBREAK_ALLOWBREAK) {
+    for (size_t at = to - 1; at-- > from && above > below + 1;) {
+        if (b->breaks[at] != LINEBREAK_ALLOWBREAK && b->breaks[at] != BREAK_IN_WORD) {
             continue;
         }
-        best = at + 1;
         below++;
         above--;
+        best = b->breaks[at] == LINEBREAK_ALLOWBREAK ? at + 1 : best;
+        if (best == at + 1 && below >= enough) {
+            break;
+        }
     }
     return best;
 }
@@ -462,7 +495,14 @@ static struct text_lines layout(struct arena *arena, const struct text_measure *
     set_linebreaks_utf8((const utf8_t *)b.text, b.len, "zh", b.breaks);
     keep_numbers(&b);
     lines_break(&b, last_line, max_lines, &out);
-    return out;
+    if (last_line != LAST_HELD || out.n < 2) {
+        return out;
+    }
+    /* Whole words must not cost a line or the end of the text: a line more can be a page more. */
+    struct text_lines worded = {0};
+    keep_words(&b);
+    lines_break(&b, last_line, max_lines, &worded);
+    return worded.n <= out.n && (out.is_cut || !worded.is_cut) ? worded : out;
 }
 
 struct text_lines text_layout(struct arena *arena, const struct text_measure *measure,

@@ -1,6 +1,7 @@
 /* walk ROOT ICONS WIDTH HEIGHT TENTHS zh|en normal|large light|contrast high|low [PICTURES]:
  * through every screen of the demo station and of the second one, or through the script that
- * WALK_SCRIPT in the environment names. */
+ * WALK_SCRIPT in the environment names. With WALK_PICTURES, a picture is written only if the way
+ * to its screen begins with that text. */
 #include "kiosk/walk/walk.h"
 
 #include <stdio.h>

@@ -38,7 +38,11 @@ void walk_look(struct walk *walk);
 /* What is needed and lies too high in reach mode, a submit button on a page before what it
  * submits, answers on a page without their question. */
 void walk_reach(struct walk *walk);
-/* Both of these. */
+/* The highest row of pixels that the visitor reaches; 0 unless the screen is lowered. */
+int walk_reach_top(const struct walk *walk);
+/* Reports a page that has room for the next one. */
+void walk_room(struct walk *walk);
+/* All of these. Some screens still fail walk_room, so it runs only if WALK_ROOM is set. */
 void walk_see(struct walk *walk);
 /* Sees, and calls somebody from here and comes back. */
 void walk_visit(struct walk *walk);
@@ -74,8 +78,8 @@ void walk_studio(struct walk *walk);
 void walk_riders(struct walk *walk);
 /* An alarm in each of its states. */
 void walk_alarm(struct walk *walk);
-/* Reports a home screen on which 紧急求助 cannot be touched, reached by keys or heard, and an
- * alarm's screen that lacks a phone number or the address. */
+/* Reports a home screen on which 紧急求助 cannot be touched, reached by keys or heard, a
+ * screen that lacks an open alarm's phone numbers, and an alarm's screen without the address. */
 void walk_look_for_help(struct walk *walk, const struct draw_list *list);
 
 #endif

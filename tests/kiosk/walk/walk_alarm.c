@@ -1,6 +1,7 @@
 /* Takes the kiosk through each state of an alarm. */
 #include <stdio.h>
 
+#include "base/str.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/walk/walk.h"
 
@@ -23,6 +24,22 @@ static void see_homes(struct walk *walk)
             see(walk, "home");
         }
     }
+}
+
+/* The numbers stay where a page has no room for their bar, and where a helper's bar replaces it. */
+static void see_other_pages(struct walk *walk)
+{
+    struct app *app = &walk->world->app;
+    for (int i = 0; i < 4; i++) {
+        walk_start(walk);
+        app->link.state = i & 1 ? LINK_OFFLINE : LINK_ONLINE;
+        str_copy(app->visit.helper, sizeof app->visit.helper, i & 2 ? "officer" : "");
+        str_copy(app->visit.helper_name, sizeof app->visit.helper_name, i & 2 ? "Liu" : "");
+        app_go(app, SCREEN_TICKETS, "");
+        app->is_stale = true;
+        see(walk, i & 2 ? "assisted" : "another page");
+    }
+    app->link.state = LINK_ONLINE;
 }
 
 void walk_alarm(struct walk *walk)
@@ -52,6 +69,7 @@ void walk_alarm(struct walk *walk)
     world_wait(world, (IDLE_AFTER_CALL_S + 1) * 1000LL);
     see(walk, "untouched");
     see_homes(walk);
+    see_other_pages(walk);
     walk_start(walk);
     world_wait(world, (IDLE_AFTER_LONG_S + 1) * 1000LL);
     see(walk, "nobody is there");

@@ -55,12 +55,15 @@ void walk_look_for_help(struct walk *walk, const struct draw_list *list)
         look_for_button(walk, list);
     }
     bool is_waiting = alert_is_waited_for(app);
-    if (screen == SCREEN_SOS ? is_waiting || !is_covered : screen == SCREEN_ATTRACT && is_waiting) {
+    bool is_visitor = !is_covered && !clerk_is_in(&app->visit.staff.clerk);
+    bool has_address =
+        screen == SCREEN_SOS ? is_waiting || !is_covered : screen == SCREEN_ATTRACT && is_waiting;
+    if (has_address || (is_waiting && is_visitor)) {
         const struct station *station =
             catalogue_find_station(app->setup.catalogue, app->setup.station);
         const char *texts[] = {"119", "120", "110", desk_phone(app).number,
                                text_in(station->address, app->visit.lang)};
-        for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        for (size_t i = 0; i < sizeof texts / sizeof texts[0] - !has_address; i++) {
             look_for_text(walk, list, texts[i]);
         }
     }

@@ -1,6 +1,7 @@
 #include "kiosk/walk/walk.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -368,7 +369,8 @@ static void look_for_ways_out(struct walk *walk, const struct draw_list *list)
 static void save(struct walk *walk, const struct draw_list *list)
 {
     char path[512];
-    if (!walk->pictures) {
+    const char *wanted = getenv("WALK_PICTURES");
+    if (!walk->pictures || (wanted != NULL && !str_starts(walk->way, wanted))) {
         return;
     }
     (void)snprintf(path, sizeof path, "%s/%04d-%s.png", walk->pictures, walk->looks,

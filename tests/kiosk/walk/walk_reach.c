@@ -26,15 +26,19 @@ static bool is_needed(const struct app *app, const struct draw_node *node)
     return strstr(node->name, shown) || strstr(node->value, shown);
 }
 
+int walk_reach_top(const struct walk *walk)
+{
+    const struct app *app = &walk->world->app;
+    /* Who has not begun cannot have asked for it. */
+    bool is_asked = app->visit.reach == REACH_LOW || app_location(app)->screen == SCREEN_ATTRACT;
+    int top = app->style.height_px - (REACH_MM - EDGE_MM) * app->style.px_per_m / 1000;
+    return is_asked && app->style.orientation == PORTRAIT && top > 0 ? top : 0;
+}
+
 static void look_at_heights(struct walk *walk)
 {
     struct app *app = &walk->world->app;
-    /* Who has not begun cannot have asked for it. */
-    bool is_asked = app->visit.reach == REACH_LOW || app_location(app)->screen == SCREEN_ATTRACT;
-    if (!is_asked || app->style.orientation != PORTRAIT) {
-        return;
-    }
-    int limit = app->style.height_px - (REACH_MM - EDGE_MM) * app->style.px_per_m / 1000;
+    int limit = walk_reach_top(walk);
     const struct draw_list *list = app_frame(app);
     for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
         if (cmd->seen.y < limit && is_needed(app, &cmd->node)) {

@@ -14,7 +14,8 @@ static const char *broken(struct arena *arena, const char *utf8, int width_px, s
     return joined;
 }
 
-/* An em is 20 px: width 100 holds five Chinese characters or ten letters. */
+/* An em is 20 px: width 100 holds five Chinese characters or ten letters. Wide letters stand for
+ * characters that form no words. */
 static void test_breaks(struct arena *arena)
 {
     static const struct {
@@ -24,16 +25,22 @@ static void test_breaks(struct arena *arena)
     } cases[] = {
         {"", 100, ""},
         {"驿站", 100, "驿站"},
-        {"一二三四五六七", 100, "一二三四五|六七"},
-        {"一二三四五六七八九十十一", 100, "一二三四五|六七八九十|十一"},
+        {"ＡＢＣＤＥＦＧ", 100, "ＡＢＣＤＥ|ＦＧ"},
+        {"ＡＢＣＤＥＦＧＨＩＪＪＡ", 100, "ＡＢＣＤＥ|ＦＧＨＩＪ|ＪＡ"},
         /* Closing punctuation stays with what it closes; opening with what it opens. */
-        {"一二三四五，六七", 100, "一二三四|五，六七"},
-        {"一二三四五。", 100, "一二三|四五。"},
-        {"一二三四（五六）", 100, "一二三四|（五六）"},
-        {"一二三四五！”六", 100, "一二三四|五！”六"},
-        {"请在今天十八点前归还，谢谢！", 200, "请在今天十八点前归|还，谢谢！"},
-        {"一二三四五、六、七", 100, "一二三四|五、六、七"},
-        {"一二三《四五》六", 80, "一二三|《四五》|六"},
+        {"ＡＢＣＤＥ，ＦＧ", 100, "ＡＢＣＤ|Ｅ，ＦＧ"},
+        {"ＡＢＣＤＥ。", 100, "ＡＢＣ|ＤＥ。"},
+        {"ＡＢＣＤ（ＥＦ）", 100, "ＡＢＣＤ|（ＥＦ）"},
+        {"ＡＢＣＤＥ！”Ｆ", 100, "ＡＢＣＤ|Ｅ！”Ｆ"},
+        {"请在今天十八点前归还，谢谢！", 200, "请在今天十八点前|归还，谢谢！"},
+        /* A Chinese word stays whole, unless it is wider than a line or that costs a line. */
+        {"上课、演出、议事、聊天", 140, "上课、演出、|议事、聊天"},
+        {"免费领取暖贴和姜茶", 100, "免费领取|暖贴和姜茶"},
+        {"请联系网格员帮忙", 100, "请联系|网格员帮忙"},
+        {"网格员", 40, "网格|员"},
+        {"社区服务中心", 60, "社区服|务中心"},
+        {"ＡＢＣＤＥ、Ｆ、Ｇ", 100, "ＡＢＣＤ|Ｅ、Ｆ、Ｇ"},
+        {"ＡＢＣ《ＤＥ》Ｆ", 80, "ＡＢＣ|《ＤＥ》|Ｆ"},
         /* Words and numbers are not torn; the space at the break is not drawn. */
         {"hello big world", 100, "hello big|world"},
         {"还有 120 room", 100, "还有|120 room"},
@@ -47,7 +54,7 @@ static void test_breaks(struct arena *arena)
         {"周一至周五 9:00–11:30 开", 140, "周一至周五|9:00–11:30 开"},
         /* So does a weekday. */
         {"12月19日 周六 9:30", 165, "12月19日|周六 9:30"},
-        {"上课每周日来", 90, "上课每|周日来"},
+        {"上课每周日来", 90, "上课|每周日来"},
         /* What is wider than a line is torn between characters rather than lost. */
         {"abcdefghijklmnop", 100, "abcdefghij|klmnop"},
         {"一", 5, "一"},
@@ -77,18 +84,18 @@ static void test_last_lines(struct arena *arena)
         int width_px;
         const char *expected;
     } cases[] = {
-        {"一二三四五六七八九十停一次", 240, "一二三四五六七八九十|停一次"},
-        {"一二三四五六七八九十停一次。", 240, "一二三四五六七八九十|停一次。"},
-        {"一二三四五六", 100, "一二三|四五六"},
-        {"一二三四", 60, "一二|三四"},
-        {"一二三", 40, "一二|三"}, /* where there is little, it stays */
+        {"ＡＢＣＤＥＦＧＨＩＪ停Ａ次", 240, "ＡＢＣＤＥＦＧＨＩＪ|停Ａ次"},
+        {"ＡＢＣＤＥＦＧＨＩＪ停Ａ次。", 240, "ＡＢＣＤＥＦＧＨＩＪ|停Ａ次。"},
+        {"ＡＢＣＤＥＦ", 100, "ＡＢＣ|ＤＥＦ"},
+        {"ＡＢＣＤ", 60, "ＡＢ|ＣＤ"},
+        {"ＡＢＣ", 40, "ＡＢ|Ｃ"}, /* where there is little, it stays */
         {"每天一杯，暖贴每天 2 片。", 190, "每天一杯，|暖贴每天 2 片。"},
         {"到一楼窗口领暖贴每天 2 片。", 220, "到一楼窗口领暖贴|每天 2 片。"},
         /* A pause too far back would leave half a line empty. */
-        {"是，一二三四五六七八", 180, "是，一二三四五|六七八"},
+        {"是，ＡＢＣＤＥＦＧＨ", 180, "是，ＡＢＣＤＥ|ＦＧＨ"},
         /* The last line of each paragraph, and only that. */
-        {"一二三四五六\n一二三四五六七八", 100, "一二三|四五六|一二三四五|六七八"},
-        {"一二三四五六七八九十一", 100, "一二三四五|六七八|九十一"},
+        {"ＡＢＣＤＥＦ\nＡＢＣＤＥＦＧＨ", 100, "ＡＢＣ|ＤＥＦ|ＡＢＣＤＥ|ＦＧＨ"},
+        {"ＡＢＣＤＥＦＧＨＩＪＡ", 100, "ＡＢＣＤＥ|ＦＧＨ|ＩＪＡ"},
         {"please choose a name", 160, "please choose|a name"},
         {"please choose", 100, "please|choose"},
         {"two words here", 100, "two words|here"},
@@ -104,8 +111,8 @@ static void test_last_lines(struct arena *arena)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         CHECK_STR(broken(arena, cases[i].text, cases[i].width_px, 0), cases[i].expected);
     }
-    CHECK_STR(broken(arena, "一二三四五六", 100, 2), "一二三|四五六");
-    CHECK_STR(broken(arena, "一二三四五六\n七", 100, 2), "一二三四五|六…");
+    CHECK_STR(broken(arena, "ＡＢＣＤＥＦ", 100, 2), "ＡＢＣ|ＤＥＦ");
+    CHECK_STR(broken(arena, "ＡＢＣＤＥＦ\nＧ", 100, 2), "ＡＢＣＤＥ|Ｆ…");
 }
 
 /* Whoever writes sees each line fill up, and nothing that is written moves. */
@@ -113,10 +120,10 @@ static void test_typed(struct arena *arena)
 {
     static const struct text_measure measure = {.width_px = measure_em};
     struct font font = {FACE_REGULAR, 20};
-    struct text_lines lines = text_layout_typed(arena, &measure, font, "一二三四五六", 100);
+    struct text_lines lines = text_layout_typed(arena, &measure, font, "ＡＢＣＤＥＦ", 100);
     CHECK_INT(lines.n, 2);
-    CHECK_STR(lines.lines[0].utf8, "一二三四五");
-    CHECK_STR(lines.lines[1].utf8, "六");
+    CHECK_STR(lines.lines[0].utf8, "ＡＢＣＤＥ");
+    CHECK_STR(lines.lines[1].utf8, "Ｆ");
 }
 
 static void test_torn(struct arena *arena)
@@ -126,15 +133,15 @@ static void test_torn(struct arena *arena)
     CHECK(text_layout(arena, &measure, font, "neighbourhood", 100, 0).is_torn);
     CHECK(text_layout(arena, &measure, font, "the neighbourhood", 100, 0).is_torn);
     CHECK(!text_layout(arena, &measure, font, "the neighbourhood", 130, 0).is_torn);
-    CHECK(!text_layout(arena, &measure, font, "一二三四五六七", 100, 0).is_torn);
+    CHECK(!text_layout(arena, &measure, font, "ＡＢＣＤＥＦＧ", 100, 0).is_torn);
 }
 
 static void test_limit(struct arena *arena)
 {
-    CHECK_STR(broken(arena, "一二三四五六七", 100, 1), "一二三四…");
-    CHECK_STR(broken(arena, "一二三四五", 100, 1), "一二三四五");
-    CHECK_STR(broken(arena, "一二三四五六七八九十十一", 100, 2), "一二三四五|六七八九…");
-    CHECK_STR(broken(arena, "一二三四五六七", 100, 2), "一二三四五|六七");
+    CHECK_STR(broken(arena, "ＡＢＣＤＥＦＧ", 100, 1), "ＡＢＣＤ…");
+    CHECK_STR(broken(arena, "ＡＢＣＤＥ", 100, 1), "ＡＢＣＤＥ");
+    CHECK_STR(broken(arena, "ＡＢＣＤＥＦＧＨＩＪＪＡ", 100, 2), "ＡＢＣＤＥ|ＦＧＨＩ…");
+    CHECK_STR(broken(arena, "ＡＢＣＤＥＦＧ", 100, 2), "ＡＢＣＤＥ|ＦＧ");
     CHECK_STR(broken(arena, "hello big world", 100, 1), "hello big…");
     CHECK_STR(broken(arena, "一\n二\n三", 100, 2), "一|二…");
     CHECK_STR(broken(arena, "一二", 5, 1), "…");
@@ -146,11 +153,11 @@ static void test_headings(struct arena *arena)
         const char *text, *expected;
     } cases[] = {
         {"下午好，今天想办什么", "下午好，|今天想办什么"}, /* not …今天|想办什么 */
-        {"一二三四五六七八", "一二三四五六|七八"},         /* no pause */
-        {"好，一二三四五六七八", "好，一二三四|五六七八"}, /* the rest would not fit */
-        {"好，好，一二三四五六", "好，好，|一二三四五六"},
+        {"ＡＢＣＤＥＦＧＨ", "ＡＢＣＤＥＦ|ＧＨ"},         /* no pause */
+        {"好，ＡＢＣＤＥＦＧＨ", "好，ＡＢＣＤ|ＥＦＧＨ"}, /* the rest would not fit */
+        {"好，好，ＡＢＣＤＥＦ", "好，好，|ＡＢＣＤＥＦ"},
         {"今天 9:30 来，一起", "今天 9:30|来，一起"},
-        {"一二三四五，六", "一二三|四五，六"},
+        {"ＡＢＣＤＥ，Ｆ", "ＡＢＣ|ＤＥ，Ｆ"},
         {"一，\n二", "一，|二"},
     };
     static const struct text_measure measure = {.width_px = measure_em};
@@ -170,13 +177,13 @@ static void test_widths(struct arena *arena)
     int calls = 0;
     struct text_measure measure = {.ctx = &calls, .width_px = measure_em};
     struct font font = {FACE_REGULAR, 20};
-    struct text_lines lines = text_layout(arena, &measure, font, "一二三 ab", 1000, 0);
+    struct text_lines lines = text_layout(arena, &measure, font, "ＡＢＣ ab", 1000, 0);
     CHECK_INT(lines.n, 1);
     CHECK_INT(lines.width_px, 90);
-    CHECK_INT(lines.lines[0].len, strlen("一二三 ab"));
+    CHECK_INT(lines.lines[0].len, strlen("ＡＢＣ ab"));
     CHECK(!lines.is_cut);
     CHECK(calls <= 2);
-    CHECK(text_layout(arena, &measure, font, "一二三四五六", 100, 1).is_cut);
+    CHECK(text_layout(arena, &measure, font, "ＡＢＣＤＥＦ", 100, 1).is_cut);
 }
 
 /* Whatever the text, no line is wider than allowed (but for single characters), none begins with

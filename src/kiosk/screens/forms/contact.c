@@ -251,11 +251,11 @@ static int body_height(const struct canvas *canvas, struct box box)
                             .ui = canvas->ui,
                             .box = box,
                             .y = box.y,
-                            .left_px = box.x,
+                            .area = box,
                             .columns = 1,
                             .is_measuring = true};
     column.ui.list = NULL;
-    column.box.h = canvas->app->setup.height_px;
+    column.area.h = column.box.h = canvas->app->setup.height_px;
     body(canvas, &column);
     return column.y - box.y;
 }

@@ -119,15 +119,15 @@ static void view(const struct app *app, struct canvas *canvas)
          .kind = BUTTON_FILLED},
     };
     chrome_bottom(canvas, &rest, buttons, 2);
-    chrome_hero(canvas, &rest,
-                &(struct page_hero){.title = T(canvas, outcome),
-                                    .line = is_good ? what_of(canvas, supply)
-                                                    : canvas_text(canvas, supply->article.name),
-                                    .icon = is_good                    ? "check"
-                                            : outcome == MSG_NOTE_WAIT ? "clock"
-                                                                       : "info",
-                                    .icon_kind = HERO_SEAL});
-    chrome_column(canvas, rest, "list.given", T(canvas, outcome), body);
+    chrome_outcome(canvas, rest,
+                   &(struct page_hero){.title = T(canvas, outcome),
+                                       .line = is_good ? what_of(canvas, supply)
+                                                       : canvas_text(canvas, supply->article.name),
+                                       .icon = is_good                    ? "check"
+                                               : outcome == MSG_NOTE_WAIT ? "clock"
+                                                                          : "info",
+                                       .icon_kind = HERO_SEAL},
+                   "list.given", body);
 }
 
 const struct screen screen_given = {.name = "given", .load = load, .view = view};

@@ -82,14 +82,15 @@ static void view(const struct app *app, struct canvas *canvas)
                           .label = T(canvas, MSG_LEND_MORE),
                           .icon = "list"};
     chrome_bottom(canvas, &rest, &more, 1);
-    chrome_hero(canvas, &rest,
-                &(struct page_hero){.title = T(canvas, outcome.title),
-                                    .line = outcome.line != MSG_COUNT ? T(canvas, outcome.line)
-                                            : lendable ? canvas_text(canvas, lendable->article.name)
-                                                       : NULL,
-                                    .icon = outcome.is_good ? "check" : "close",
-                                    .icon_kind = HERO_SEAL});
-    chrome_column(canvas, rest, "list.lent", T(canvas, outcome.title), body);
+    chrome_outcome(canvas, rest,
+                   &(struct page_hero){.title = T(canvas, outcome.title),
+                                       .line = outcome.line != MSG_COUNT ? T(canvas, outcome.line)
+                                               : lendable
+                                                   ? canvas_text(canvas, lendable->article.name)
+                                                   : NULL,
+                                       .icon = outcome.is_good ? "check" : "close",
+                                       .icon_kind = HERO_SEAL},
+                   "list.lent", body);
 }
 
 const struct screen screen_lent = {.name = "lent", .view = view};

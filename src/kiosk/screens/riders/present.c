@@ -174,8 +174,7 @@ static void view(const struct app *app, struct canvas *canvas)
                                      : title == MSG_PRESENT_SENDING ? "clock"
                                                                     : "check"};
     chrome_bottom(canvas, &rest, buttons, n);
-    chrome_hero(canvas, &rest, &hero);
-    chrome_column(canvas, rest, "list.present", T(canvas, title), body);
+    chrome_outcome(canvas, rest, &hero, "list.present", body);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

@@ -296,8 +296,7 @@ static void view_joined(const struct app *app, struct canvas *canvas)
                                   .icon = "info"};
     }
     chrome_bottom(canvas, &rest, &done, 1);
-    chrome_hero(canvas, &rest, &hero);
-    chrome_column(canvas, rest, "list.joined", hero.title, body_joined);
+    chrome_outcome(canvas, rest, &hero, "list.joined", body_joined);
 }
 
 const struct screen screen_joined = {

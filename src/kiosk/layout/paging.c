@@ -1,0 +1,197 @@
+/* Chooses the plan that shows a column's body on the fewest pages, and draws the pager. */
+#include "kiosk/layout/column.h"
+
+/* How many pages the body takes like that; 0: it cannot be laid out so. */
+static int count_pages(const struct canvas *canvas, const struct layout *layout, column_body *body,
+                       struct column *out)
+{
+    *out = column_run(canvas, layout, &(struct column){.is_measuring = true}, body);
+    if (layout->plan != COLUMN_FLOW && (out->is_head || out->is_over)) {
+        return 0;
+    }
+    return column_page(out) + 1;
+}
+
+/* Whether one page holds the body with wide gaps, too. */
+static enum column_air air_of(const struct canvas *canvas, struct layout layout, column_body *body)
+{
+    layout.air = AIR_WIDE;
+    struct column column =
+        column_run(canvas, &layout, &(struct column){.is_measuring = true}, body);
+    bool fits = column.chunk < column.columns && column_room(&column) >= 0 && !column.is_over;
+    return fits && !column.is_changing ? AIR_WIDE : AIR_CLOSE;
+}
+
+/* The ways there are, the one to try first first. */
+enum { LAYOUTS_MAX = 4 };
+
+static size_t layouts_of(const struct canvas *canvas, struct box box, int pager_px,
+                         struct layout out[LAYOUTS_MAX])
+{
+    const struct style *style = &canvas->app->style;
+    bool is_large = style->type_scale == SCALE_LARGE;
+    size_t n = 0;
+    if (!column_box_is_broad(style, box) || canvas->is_one_column) {
+        out[n++] = (struct layout){box, COLUMN_FLOW, 1, pager_px, AIR_CLOSE};
+        return n;
+    }
+    if (is_large) {
+        out[n++] = (struct layout){box, COLUMN_BESIDE, 1, pager_px, AIR_CLOSE};
+        out[n++] = (struct layout){box, COLUMN_ABOVE, 2, pager_px, AIR_CLOSE};
+        out[n++] = (struct layout){box, COLUMN_AROUND, 2, pager_px, AIR_CLOSE};
+    }
+    out[n++] = (struct layout){box, COLUMN_FLOW, 2, pager_px, AIR_CLOSE};
+    return n;
+}
+
+/* Chooses the first layout that needs the fewest pages, and returns their number. Before that
+ * counts how soon all that is submitted was shown. A high head, such as a list's filters, stays on
+ * every page even if that costs a page. */
+static int choose_layout(const struct canvas *canvas, const struct layout *layouts, size_t n,
+                         column_body *body, struct layout *out)
+{
+    int fewest = 0, soonest = 0;
+    bool keeps_head = false;
+    for (size_t i = 0; i < n && fewest != 1; i++) {
+        if (keeps_head && layouts[i].plan != COLUMN_AROUND) {
+            continue;
+        }
+        struct column run;
+        int pages = count_pages(canvas, &layouts[i], body, &run);
+        int matter = canvas->is_submitting ? run.matter_page : 0;
+        bool is_high = layouts[i].plan == COLUMN_BESIDE && 2 * run.head_px > layouts[i].box.h;
+        bool is_better = fewest == 0 || matter < soonest || (matter == soonest && pages < fewest);
+        if (pages == 0 || !is_better) {
+            continue;
+        }
+        fewest = pages;
+        soonest = matter;
+        *out = layouts[i];
+        keeps_head = keeps_head || (is_high && matter == 0 && layouts[i].pager_px > 0);
+    }
+    return fewest;
+}
+
+/* A question stays on every page of its answers, wherever they have room beside or below it. */
+static int choose_paged(const struct canvas *canvas, struct box box, column_body *body,
+                        struct layout *out)
+{
+    const struct style *style = &canvas->app->style;
+    int pager_px = style->inline_button_px + style->gap_px, pages = 0;
+    struct layout layouts[LAYOUTS_MAX] = {{box, COLUMN_BESIDE, 1, pager_px, AIR_CLOSE},
+                                          {box, COLUMN_ABOVE, 2, pager_px, AIR_CLOSE},
+                                          {box, COLUMN_AROUND, 2, pager_px, AIR_CLOSE}};
+    bool is_broad = column_box_is_broad(style, box);
+    if (canvas->is_asking && !chrome_is_low(canvas)) {
+        pages =
+            choose_layout(canvas, is_broad ? layouts : layouts + 1, is_broad ? 3 : 1, body, out);
+    }
+    return pages > 0 ? pages
+                     : choose_layout(canvas, layouts, layouts_of(canvas, box, pager_px, layouts),
+                                     body, out);
+}
+
+/* Outside the pages' clip: it stands above them. */
+static void view_title(struct column column)
+{
+    struct box none = {0};
+    if (column.title) {
+        chrome_title(column.canvas, &none, column.title, column.line);
+    }
+}
+
+static struct button pager_button(const struct canvas *canvas, const char *id, enum msg label,
+                                  const char *icon, int page, bool is_there)
+{
+    return (struct button){
+        .tap = {.id = id,
+                .action = {.kind = ACT_PAGE, .arg = page},
+                .state = is_there ? TAP_NORMAL : TAP_DISABLED},
+        .label = T(canvas, label),
+        .icon = icon,
+        .size = BUTTON_INLINE,
+    };
+}
+
+static void view_pager(const struct canvas *canvas, struct box box, int page, int pages)
+{
+    struct page_pager pager = {
+        .line = TF(canvas, MSG_NAV_PAGE, TN(canvas, page + 1), TN(canvas, pages)),
+        .brief = arena_printf(canvas->arena, "%d/%d", page + 1, pages),
+        .up = pager_button(canvas, "nav.previous", MSG_NAV_PREVIOUS, "up", page - 1, page > 0),
+        .down = pager_button(canvas, "nav.next", MSG_NAV_NEXT, "down", page + 1, page + 1 < pages),
+    };
+    page_pager(&canvas->ui, box, &pager);
+}
+
+/* Returns the next page while something that is submitted is still to come, else 0. */
+static int view_column(const struct canvas *canvas, struct box rest, const char *id,
+                       const char *name, column_body *body)
+{
+    const struct style *style = &canvas->app->style;
+    struct box box = box_inset(rest, style->margin_px, style->gap_px);
+    draw_name(canvas->ui.list, name);
+    struct layout layouts[LAYOUTS_MAX], layout = {box, COLUMN_FLOW, 1, 0, AIR_CLOSE};
+    size_t n = layouts_of(canvas, box, 0, layouts);
+    if (choose_layout(canvas, &layout, 1, body, &layout) == 1 ||
+        choose_layout(canvas, layouts, n, body, &layout) == 1) {
+        layout.air = air_of(canvas, layout, body);
+        view_title(column_run(canvas, &layout, &(struct column){0}, body));
+        return 0;
+    }
+    int pages = choose_paged(canvas, box, body, &layout);
+    int page = app_location(canvas->app)->page;
+    page = page < 0 ? 0 : page >= pages ? pages - 1 : page;
+    struct column column =
+        column_run(canvas, &layout,
+                   &(struct column){.wanted = page, .pages = pages, .id = id, .name = name}, body);
+    page_scroll_end(&canvas->ui);
+    view_title(column);
+    struct box foot = box_cut_bottom(&box, style->inline_button_px);
+    if (layout.plan == COLUMN_BESIDE || column.columns > 1) {
+        foot = box_column(foot, column.is_pager_elsewhere ? 0 : 1, 2, style->margin_px);
+    }
+    view_pager(canvas, foot, page, pages);
+    return column.matter_page > page ? page + 1 : 0;
+}
+
+void chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
+                   column_body *body)
+{
+    (void)view_column(canvas, rest, id, name, body);
+}
+
+void chrome_column_submit(const struct canvas *canvas, struct box rest, const char *id,
+                          const char *name, column_body *body, const struct button *mains, size_t n)
+{
+    struct canvas own = *canvas;
+    struct button *shown = arena_array(canvas->arena, n + 1, sizeof *shown);
+    struct box whole = rest;
+    size_t k = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (mains[i].tap.is_submit && mains[i].tap.action.kind != ACT_REPRINT) {
+            own.is_submitting = true;
+        } else {
+            shown[k++] = mains[i];
+        }
+    }
+    own.ui = widget_dry(&canvas->ui);
+    chrome_bottom(&own, &rest, NULL, 0);
+    own.ui = canvas->ui;
+    int next = view_column(&own, rest, id, name, body);
+    bool is_early = own.is_submitting && next > 0;
+    shown[k++] = (struct button){.tap = {.id = "nav.on", .action = {ACT_PAGE, next, NULL}},
+                                 .label = T(canvas, MSG_NAV_READ_ON),
+                                 .icon = "down",
+                                 .kind = BUTTON_FILLED};
+    chrome_bottom(canvas, &whole, is_early ? shown : mains, is_early ? k : n);
+}
+
+void chrome_gone(const struct canvas *canvas, struct box rest)
+{
+    draw_name(canvas->ui.list, T(canvas, MSG_CATALOGUE_GONE));
+    chrome_bottom(canvas, &rest, NULL, 0);
+    int margin = canvas->app->style.margin_px;
+    widget_banner(&canvas->ui, box_inset(rest, margin, margin),
+                  &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_CATALOGUE_GONE), NULL});
+}

@@ -1,0 +1,138 @@
+/* Checks that no visitor's screen pages while its next page would fit into its free area.
+ *
+ * The free area is every place of the window on which nothing but the background is painted. On a
+ * lowered screen it ends at the height that a seated visitor reaches. If there are only two pages,
+ * the pager's own place is free too, because one page would need no pager. The next page fits if
+ * one free rectangle holds its columns, one below the other, with the usual gap to its neighbours.
+ * The check reads only the display lists, and knows nothing of the plans of the layout. */
+#include "kiosk/walk/walk.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+
+struct size {
+    int w, h;
+};
+
+static struct box box_around(struct box a, struct box b)
+{
+    if (box_is_empty(a)) {
+        return b;
+    }
+    int x = a.x < b.x ? a.x : b.x, y = a.y < b.y ? a.y : b.y;
+    int right = a.x + a.w > b.x + b.w ? a.x + a.w : b.x + b.w;
+    int bottom = a.y + a.h > b.y + b.h ? a.y + a.h : b.y + b.h;
+    return (struct box){x, y, right - x, bottom - y};
+}
+
+static bool is_paint(const struct draw_list *list, const struct draw_cmd *cmd)
+{
+    bool is_background = cmd->kind == DRAW_RECT && cmd->box.h == list->window.h;
+    return cmd->kind != DRAW_NODE && cmd->kind != DRAW_SHADOW && !is_background &&
+           !box_is_empty(cmd->seen);
+}
+
+static const struct draw_cmd *find_turned(const struct draw_list *list)
+{
+    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+        if (cmd->node.has_scroll) {
+            return cmd;
+        }
+    }
+    return NULL;
+}
+
+/* The pager is drawn after the list that it turns, and begins with the button to the next page. */
+static const struct draw_cmd *find_pager(const struct draw_list *list)
+{
+    const struct draw_cmd *next = draw_find_id(list, "nav.next"), *cmd = find_turned(list);
+    while (!is_paint(list, cmd) || box_is_empty(box_intersect(cmd->seen, next->seen))) {
+        cmd++;
+    }
+    return cmd;
+}
+
+/* What the page shows of the list, with two columns put one below the other. */
+static struct size measure_page(const struct app *app, const struct draw_list *list)
+{
+    const struct draw_cmd *turned = find_turned(list), *pager = find_pager(list);
+    struct box halves[2] = {{0}};
+    int middle = turned->box.x + turned->box.w / 2;
+    for (const struct draw_cmd *cmd = turned; cmd < pager; cmd++) {
+        if (is_paint(list, cmd) && !box_is_empty(box_intersect(cmd->seen, turned->box))) {
+            struct box *half = &halves[cmd->seen.x >= middle];
+            *half = box_around(*half, cmd->seen);
+        }
+    }
+    if (box_is_empty(halves[0]) || box_is_empty(halves[1]) || halves[0].x + halves[0].w > middle) {
+        struct box all = box_is_empty(halves[1]) ? halves[0] : box_around(halves[0], halves[1]);
+        return (struct size){all.w, all.h};
+    }
+    return (struct size){halves[0].w > halves[1].w ? halves[0].w : halves[1].w,
+                         halves[0].h + app->style.gap_px + halves[1].h};
+}
+
+/* The highest free rectangle within the strip. What is painted in `ignored` does not count. */
+static struct box find_free(const struct draw_list *list, struct box strip, struct box ignored)
+{
+    const struct draw_cmd *pager = find_pager(list);
+    bool *is_taken = xalloc((size_t)list->window.h + 1);
+    for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
+        struct box both = box_intersect(cmd->seen, strip);
+        bool is_ignored = cmd >= pager && box_contains(ignored, cmd->seen.x, cmd->seen.y);
+        if (is_paint(list, cmd) && !box_is_empty(both) && !is_ignored) {
+            memset(is_taken + both.y, true, (size_t)both.h);
+        }
+    }
+    struct box best = {strip.x, 0, strip.w, 0};
+    for (int y = strip.y, height = 0; y < strip.y + strip.h; y++) {
+        height = is_taken[y] ? 0 : height + 1;
+        if (height > best.h) {
+            best.y = y + 1 - height;
+            best.h = height;
+        }
+    }
+    free(is_taken);
+    return best;
+}
+
+static void turn_page(struct app *app, int page)
+{
+    app_location_mutable(app)->page = page;
+    app->is_stale = true;
+}
+
+void walk_room(struct walk *walk)
+{
+    struct app *app = &walk->world->app;
+    const struct style *style = &app->style;
+    const struct draw_cmd *next = draw_find_id(app_frame(app), "nav.next");
+    if (next == NULL || next->node.enabled != NODE_ENABLED ||
+        clerk_is_in(&app->visit.staff.clerk)) {
+        return;
+    }
+    int page = app_location(app)->page, following = (int)next->node.action.arg;
+    turn_page(app, following);
+    struct size needed = measure_page(app, app_frame(app));
+    bool is_last = draw_find_id(app_frame(app), "nav.next")->node.enabled != NODE_ENABLED;
+    turn_page(app, page);
+
+    const struct draw_list *list = app_frame(app);
+    struct box pager = draw_find_id(list, "nav.next")->seen, turned = find_turned(list)->box;
+    struct box ignored = {0, pager.y, list->window.w, is_last && following == 1 ? pager.h : 0};
+    int top = walk_reach_top(walk);
+    /* Columns begin at the left margin, at the list, or in the middle of either. */
+    const int starts[] = {style->margin_px, turned.x, turned.x + (turned.w + style->margin_px) / 2,
+                          (list->window.w + style->margin_px) / 2};
+    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
+        struct box strip = {starts[i], top, needed.w, list->window.h - top};
+        struct box room = find_free(list, strip, ignored);
+        bool is_inside = strip.x + strip.w <= list->window.w - style->margin_px;
+        if (is_inside && room.h >= needed.h + 2 * style->gap_px) {
+            walk_tell(walk, "the next page would fit here", find_turned(list)->node.id, room);
+            return;
+        }
+    }
+}
