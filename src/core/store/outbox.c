@@ -123,6 +123,29 @@ int64_t outbox_acked_until(struct store *store)
     return seq;
 }
 
+#define UNDECIDED_AFTER                                                                            \
+    "kiosk = ?1 AND incarnation = (SELECT incarnation FROM kiosk WHERE id = ?1) AND seq > ?2"      \
+    " AND acked = 1 AND code = 'provisional'"
+
+enum status outbox_ask_again(struct store *store, int64_t hub_seq)
+{
+    char kiosk[META_VALUE_MAX] = "";
+    int64_t failures = store_failures(store);
+    store_meta_get(store, "kiosk", kiosk, sizeof kiosk);
+    bool has_any = db_int(store->db, 0, "SELECT 1 FROM op WHERE " UNDECIDED_AFTER " LIMIT 1", "si",
+                          kiosk, hub_seq) != 0;
+    if (!has_any) {
+        db_clear(store->db);
+        return store_failures(store) == failures ? OK : ERR_IO;
+    }
+    enum status status = store_begin(store);
+    if (status != OK) {
+        return status;
+    }
+    db_run(store->db, "UPDATE op SET acked = 0 WHERE " UNDECIDED_AFTER, "si", kiosk, hub_seq);
+    return store_commit(store);
+}
+
 int64_t outbox_head(struct store *store, int64_t *seq, unsigned char chain[HASH_SIZE])
 {
     char kiosk[META_VALUE_MAX] = "";

@@ -32,6 +32,9 @@ enum status outbox_read(struct store *store, int64_t after_seq, int max, size_t 
                         int64_t *remaining) MUST_CHECK;
 /* The seq before the first op without an answer. */
 int64_t outbox_acked_until(struct store *store);
+/* The hub has this kiosk's ops only up to hub_seq. Later ops that a hub has left undecided count as
+ * unanswered again, so that the kiosk offers them until it has heard their new verdict. */
+enum status outbox_ask_again(struct store *store, int64_t hub_seq) MUST_CHECK;
 /* Seq and chain of this kiosk's newest op; returns its incarnation. */
 int64_t outbox_head(struct store *store, int64_t *seq, unsigned char chain[HASH_SIZE]);
 /* The chain at one of its ops of this incarnation; false and zeros when there is none. */

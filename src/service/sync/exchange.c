@@ -228,7 +228,8 @@ bool exchange_new_life(struct sync_client *client)
     int64_t life = 0;
     client->env->random(client->env->ctx, &life, sizeof life);
     client->hub_seq = 0;
-    return outbox_new_life(client->store, (life & INT64_MAX) | 1) == OK;
+    return outbox_ask_again(client->store, 0) == OK &&
+           outbox_new_life(client->store, (life & INT64_MAX) | 1) == OK;
 }
 
 /* Whether the hub's newest op of ours is not the one that stands there with us, or the one after it
@@ -271,7 +272,7 @@ static bool check_life(struct sync_client *client, const json_t *answer)
         return exchange_new_life(client);
     }
     client->hub_seq = last_seq;
-    return true;
+    return outbox_ask_again(client->store, last_seq) == OK;
 }
 
 /* Only the hub this kiosk belongs to can refuse it, and only by an answer to this very hello: else
@@ -450,6 +451,7 @@ static void note_vitals_told(struct sync_client *client)
 enum status exchange_sync(struct sync_client *client, bool *is_poll)
 {
     struct buf *body = &client->body;
+    int64_t failures = store_failures(client->store);
     int64_t acked = outbox_acked_until(client->store);
     int64_t after = client->hub_seq < acked ? client->hub_seq : acked;
     int64_t last = after;
@@ -470,6 +472,9 @@ enum status exchange_sync(struct sync_client *client, bool *is_poll)
     buf_putc(body, ']');
     if (last > after) {
         put_head(client, incarnation, last);
+    }
+    if (store_failures(client->store) != failures) {
+        return ERR_IO; /* With a misread incarnation or chain, the hub would park genuine ops. */
     }
     bool has_part = last == after && client->is_part_wanted;
     if (has_part && (status = put_part(client)) != OK) {

@@ -3,6 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <sqlite3.h>
+
+#include "core/crypto/ticket.h"
 #include "core/store/fleet.h"
 #include "core/store/gauges.h"
 #include "core/store/query.h"
@@ -370,35 +373,126 @@ static void test_own_pool(void)
     world_stop(&world);
 }
 
+static void back_up(struct world *world)
+{
+    char copy[300];
+    char why[200] = "";
+    snprintf(copy, sizeof copy, "%s/copy.db", world->folder);
+    CHECK_INT(store_backup(world->hub.store, copy, why, sizeof why), OK);
+}
+
+static void restore(struct world *world)
+{
+    char copy[300];
+    char live[300];
+    link_hub_stop(&world->hub);
+    snprintf(copy, sizeof copy, "%s/copy.db", world->folder);
+    snprintf(live, sizeof live, "%s/hub.db", world->folder);
+    CHECK_INT(rename(copy, live), 0);
+    snprintf(live, sizeof live, "%s/hub.db-wal", world->folder);
+    remove(live);
+    link_hub_start(&world->hub, world->folder, &world->clock);
+}
+
 /* The hub goes back to a backup: kiosks offer what it has forgotten, verdicts stand. */
 static void test_restored_hub(void)
 {
     struct world world;
     char before[TICKET_SIZE];
     char after[TICKET_SIZE];
-    char copy[300];
-    char live[300];
-    char why[200] = "";
     world_start(&world);
     link_book(&world.a, small, 1, "hub", 1, before);
     CHECK(link_settle(&world.a, &world.hub));
-    snprintf(copy, sizeof copy, "%s/copy.db", world.folder);
-    CHECK_INT(store_backup(world.hub.store, copy, why, sizeof why), OK);
+    back_up(&world);
     link_book(&world.a, small, 1, "hub", 2, after);
     CHECK(link_settle(&world.a, &world.hub));
     check_state(world.a.store, after, "booked");
-    link_hub_stop(&world.hub);
-    snprintf(live, sizeof live, "%s/hub.db", world.folder);
-    CHECK_INT(rename(copy, live), 0);
-    snprintf(live, sizeof live, "%s/hub.db-wal", world.folder);
-    remove(live);
-    link_hub_start(&world.hub, world.folder, &world.clock);
+    restore(&world);
     for (int i = 0; i < 6; i++) {
         link_exchange(&world.a, &world.hub, false);
     }
     check_state(world.hub.store, after, "booked");
     CHECK_INT(query_session_counts(world.hub.store, small, 2).left, 0);
     CHECK(link_settle(&world.b, &world.hub) || link_settle(&world.b, &world.hub));
+    world_stop(&world);
+}
+
+static int64_t count_ops(struct store *store, const char *kind, const char *code)
+{
+    return db_int(store_db(store), -1, "SELECT count(*) FROM op WHERE kind = ?1 AND code = ?2",
+                  "ss", kind, code);
+}
+
+/* A cancellation waited at the hub for its booking. The restored hub has the booking first and
+ * decides at once, but its answer is lost. */
+static void test_undecided_op_after_restore(void)
+{
+    struct world world;
+    struct ticket slip = {.kind = TICKET_BOOKING, .issued_at = TEST_NOW};
+    char token[TOKEN_TEXT_SIZE];
+    char body[256];
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = TEST_NOW, .proof = PROOF_GENUINE};
+    world_start(&world);
+    back_up(&world);
+    link_book(&world.b, small, 1, "hub", 1, slip.number);
+    ticket_sign(&slip, &world.b.keys, token);
+    snprintf(body, sizeof body, "{\"ticket\":\"%s\",\"token\":\"%s\"}", slip.number, token);
+    CHECK_INT(store_submit(world.a.store, OP_CANCEL, body, NULL, &context, NULL, &verdict), OK);
+    CHECK(link_settle(&world.a, &world.hub));
+    CHECK_INT(count_ops(world.hub.store, "cancel", "provisional"), 1);
+    restore(&world);
+    CHECK(link_settle(&world.b, &world.hub) || link_settle(&world.b, &world.hub));
+    link_exchange(&world.a, &world.hub, false); /* The hub knows no session. */
+    link_exchange(&world.a, &world.hub, false); /* The kiosk says hello. */
+    link_exchange(&world.a, &world.hub, true);
+    CHECK_INT(count_ops(world.hub.store, "cancel", "accepted"), 1);
+    link_hub_stop(&world.hub);
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    CHECK(link_settle(&world.a, &world.hub) || link_settle(&world.a, &world.hub));
+    CHECK_INT(count_ops(world.a.store, "cancel", "accepted"), 1);
+    world_stop(&world);
+}
+
+/* An SQL function that fails like a disk when its countdown reaches zero. */
+static void read_disk(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    int *countdown = sqlite3_user_data(context);
+    (void)count;
+    (void)values;
+    if (--*countdown == 0) {
+        sqlite3_result_error_code(context, SQLITE_IOERR);
+    } else {
+        sqlite3_result_int(context, 1);
+    }
+}
+
+/* Each read of the kiosk's own row fails in turn while the request is made. */
+static void test_failed_read_parks_nothing(void)
+{
+    struct world world;
+    char ticket[TICKET_SIZE];
+    int countdown = 0;
+    world_start(&world);
+    struct db *db = store_db(world.a.store);
+    sqlite3_create_function(db_handle(db), "read_disk", 0, SQLITE_UTF8, &countdown, read_disk, NULL,
+                            NULL);
+    for (int read = 1; read <= 3; read++) {
+        struct sync_request request;
+        int64_t wait = 0;
+        link_book(&world.a, large, 1, "hub", read, ticket);
+        db_script(db, "CREATE TEMP VIEW kiosk AS SELECT * FROM main.kiosk WHERE read_disk()");
+        countdown = read;
+        bool is_sent = sync_client_next(world.a.client, &request, &wait);
+        CHECK(!is_sent);
+        if (is_sent) {
+            break;
+        }
+        db_clear(db);
+        db_script(db, "DROP VIEW temp.kiosk");
+        CHECK(link_settle(&world.a, &world.hub));
+        check_state(world.hub.store, ticket, "booked");
+    }
     world_stop(&world);
 }
 
@@ -417,5 +511,7 @@ int main(void)
     test_envelope_does_not_fit();
     test_own_pool();
     test_restored_hub();
+    test_undecided_op_after_restore();
+    test_failed_read_parks_nothing();
     return check_done();
 }

@@ -129,6 +129,13 @@ static const struct subject subjects[] = {
      true},
 };
 
+/* Long rows mostly differ at their ends. */
+static const char *end_of(const char *row)
+{
+    size_t len = strlen(row);
+    return row + (len > 30 ? len - 30 : 0);
+}
+
 static void compare(struct world *world, const struct kiosk_node *kiosk, const char *kiosk_id,
                     const struct subject *subject)
 {
@@ -145,8 +152,8 @@ static void compare(struct world *world, const struct kiosk_node *kiosk, const c
         if (strcmp(theirs, ours) == 0) {
             continue;
         }
-        violation(world, kiosk->label, "disagrees on %s: hub %.90s, kiosk %.90s", subject->what,
-                  theirs, ours);
+        violation(world, kiosk->label, "disagrees on %s: hub %.60s … %s, kiosk %.60s … %s",
+                  subject->what, theirs, end_of(theirs), ours, end_of(ours));
         break;
     }
     query_end(hub);
