@@ -32,7 +32,7 @@
  * Any of a visitor's kinds may name the staff member who helped: helper (帮办). on_paper says that
  * the kiosk prints the order at the counter itself.
  *   publish   revision objects[[kind,id,object]…]     (hub only)
- *   edit      station by edits[…] [stations[…]] [starts_at] [ends_at]
+ *   edit      station by edits[…] [stations[…]] [starts_at] [ends_at] [keeps_draft]
  *                                   (staff publish: core/content/diff/edit.h,
  *                                   features/publishing/publication.h)
  *   edit_back op station by         (… and take that back)
@@ -211,7 +211,9 @@
     X(CHANNEL_TEMPLATES, "channel_templates")                                                      \
     X(CHANNEL_TEST, "channel_test")                                                                \
     X(CHANNEL_REMOVE, "channel_remove")                                                            \
-    X(STAFF_PHONE, "staff_phone")
+    X(STAFF_PHONE, "staff_phone")                                                                  \
+    X(SEARCH_MISS, "search_miss")                                                                  \
+    X(SEARCH_DISMISS, "search_dismiss")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

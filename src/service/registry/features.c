@@ -72,6 +72,7 @@
     X(release)                                                                                     \
     X(resident_texts)                                                                              \
     X(overdue)                                                                                     \
+    X(missed_words)                                                                                \
     X(correction)                                                                                  \
     X(ticket)                                                                                      \
     X(erasure)                                                                                     \
