@@ -11,6 +11,7 @@
 #include "base/wipe.h"
 #include "core/store/erasure.h"
 #include "core/store/replica.h"
+#include "features/missed_words/missed_words.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/unpublished.h"
 #include "features/stats/snapshots/census.h"
@@ -19,7 +20,7 @@
 #define LOG_MODULE "worker"
 #include "base/log.h"
 
-enum { QUEUE_MAX = 4, SLIPS_MAX = 16 };
+enum { QUEUE_MAX = 5, SLIPS_MAX = 16 };
 /* What is due goes by the wall clock, which may be set meanwhile: it is looked at again within a
  * minute. */
 enum { DUE_SLEEP_MAX_MS = 60 * 1000 };
@@ -193,6 +194,7 @@ static int64_t run_due(struct worker *self)
     if (store_data_version(self->maker.store) != before) {
         self->calls.changed(self->calls.ctx);
     }
+    missed_words_erase_unsent(self->maker.store, at, &next_at);
     erasure_empty_log(self->maker.store, &next_at);
     if (next_at == 0) {
         return -1;

@@ -185,12 +185,19 @@ enum status unpublished_keep(struct store *store, const char *draft)
     return status;
 }
 
+/* What a staff page publishes outside the studio never was a draft. */
+static bool was_draft(const json_t *body)
+{
+    return !json_is_true(json_object_get(body, "keeps_draft"));
+}
+
 void unpublished_end(struct application *a)
 {
     /* What the hub's operator publishes in somebody's name is not their draft. */
     bool is_made_here =
         !is_hub(a->store) || (str_equal(a->op->kiosk, "hub") && a->context->member != NULL);
-    if (is_made_here && !a->store->is_rebuilding && a->context->recorded == NULL) {
+    if (is_made_here && was_draft(a->body.json) && !a->store->is_rebuilding &&
+        a->context->recorded == NULL) {
         db_run(a->store->db, "DELETE FROM draft WHERE id = ?1 AND station = ?2", "ss", a->body.by,
                a->body.station);
         note_at_hub(a->store);
@@ -205,6 +212,10 @@ void unpublished_return(struct store *store, int64_t op)
     struct query *query = db_query(store->db, "SELECT body FROM op WHERE n = ?1", "i", op);
     json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
     query_end(query);
+    if (!was_draft(body)) {
+        json_decref(body);
+        return;
+    }
     char *plan = plan_of(body);
     db_run(store->db,
            "INSERT INTO draft(id, station, member, at, edits, plan) SELECT op, station, ?2, at,"

@@ -384,6 +384,7 @@ struct visit {
     struct typing typing;
     struct note note;
     struct finder finder;
+    struct missed_visit missed;
     struct lookup lookup;
     struct call call;
     struct submission submission;
@@ -462,8 +463,9 @@ struct lasting {
     int64_t number;                             /* given last (app_number) */
     int64_t tries_ms[TRIES_KINDS][LOOKUPS_MAX]; /* when they were made */
     int64_t wrong_badges_ms[BADGE_TRIES_MAX];   /* in the order they came */
-    struct intent call_off;     /* of a call that did not get through; id 0: none is under way */
-    struct intent sos;          /* the last one; it outlives who leaves at once */
+    struct intent call_off; /* of a call that did not get through; id 0: none is under way */
+    struct intent sos;      /* the last one; it outlives who leaves at once */
+    struct missed_report missed;
     int64_t rings_ms;           /* when an alarm is said next; 0: none rings */
     uint64_t coming_said;       /* whose coming to which alarm was said last, as a hash */
     int64_t touched_ms;         /* by anybody, last */

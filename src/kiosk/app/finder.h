@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "kiosk/app/missed.h"
 #include "kiosk/search/search.h"
 
 struct app;
@@ -30,9 +31,10 @@ struct finder {
     struct search_hit hits[FINDER_HITS_MAX];
     size_t n;
     size_t more; /* how many further items fit, less well */
+    struct missed_search missed;
 };
 
-/* Forgets everything and frees the index. */
+/* Ends the search, forgets everything and frees the index. */
 void finder_wipe(struct app *app);
 
 #endif

@@ -30,6 +30,7 @@ void app_destroy(struct app *app)
         app->setup.screens->destroy(app);
     }
     arena_fini(&app->model.arena);
+    missed_drop_report(app);
     note_destroy(&app->visit.note);
     arena_fini(&app->frame_arenas[0]);
     arena_fini(&app->frame_arenas[1]);
@@ -106,7 +107,8 @@ static void follow_printers(struct app *app, const struct event *event)
 
 static void follow_answer(struct app *app, const struct event *event, struct effects *effects)
 {
-    if (staff_submitted(app, event, effects) || event->answer->id == app->lasting.sos.id) {
+    if (missed_answered(app, event) || staff_submitted(app, event, effects) ||
+        event->answer->id == app->lasting.sos.id) {
         return;
     }
     if (event->answer->kind == OP_CALL || event->answer->kind == OP_CALL_OFF) {
@@ -144,6 +146,7 @@ static void follow_all(struct app *app, const struct event *event, struct effect
         app_screen(app)->follow(app, effects);
     }
     app->setup.screens->follow(app, event, effects);
+    missed_follow(app, effects);
     ring_follow(app);
     speak_follow(app, event, effects);
 }
@@ -258,10 +261,11 @@ bool app_is_settled(const struct app *app)
                   is_printing(app->visit.page_job, app->visit.page_job_state);
     return app->visit.burst.len == 0 && app->visit.ring.up_ms == 0 &&
            app->visit.submission.state != SUBMISSION_SENT && !app->visit.call.is_sending &&
-           app->visit.sos.sending == 0 && app->lasting.call_off.id == 0 && !prints &&
-           !app->visit.lookup.is_asking && app->visit.rider.ask_id == 0 && staff_is_settled(app) &&
-           app->draft_id == 0 && !app->link.is_busy && typing_is_settled(app) &&
-           !app->machine.is_printing && app->visit.note.state != NOTE_WAITS;
+           app->visit.sos.sending == 0 && app->lasting.call_off.id == 0 &&
+           app->lasting.missed.intent == NULL && !prints && !app->visit.lookup.is_asking &&
+           app->visit.rider.ask_id == 0 && staff_is_settled(app) && app->draft_id == 0 &&
+           !app->link.is_busy && typing_is_settled(app) && !app->machine.is_printing &&
+           app->visit.note.state != NOTE_WAITS;
 }
 
 const char *app_screen_name(const struct app *app)

@@ -254,7 +254,8 @@ static void add_subjects(struct build *build, const struct catalogue *catalogue,
     index->subjects = arena_array(&index->arena, index->subjects_n, sizeof *index->subjects);
     for (size_t i = 0; i < index->subjects_n; i++) {
         index->subjects[i] =
-            (struct index_subject){.id = arena_strdup(&index->arena, subjects[i].id)};
+            (struct index_subject){.id = arena_strdup(&index->arena, subjects[i].id),
+                                   .leads_to = arena_strdup(&index->arena, subjects[i].leads_to)};
         add_text(build, subjects[i].offered_as, SOURCE_OFFERED_AS, i);
         add_text(build, subjects[i].words.zh, SOURCE_WORD, i);
         add_text(build, subjects[i].words.en, SOURCE_WORD, i);

@@ -56,7 +56,7 @@ struct subject_link {
 };
 
 struct index_subject {
-    const char *id;
+    const char *id, *leads_to;
     const struct subject_link *links;
     size_t links_n;
 };

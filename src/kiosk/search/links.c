@@ -7,6 +7,8 @@
 #include "kiosk/search/index.h"
 
 static const float named_weight = 1.05F;
+/* Staff chose the item for these very words, because what they found before was wrong. */
+static const float lead_weight = 2;
 /* Each entry of `offered_as` counts this much less than the one before it, down to the least. */
 static const float offered_step = 0.07F, offered_least = 0.5F;
 /* A word that visitors say is weaker evidence than one by which offers are named. */
@@ -97,6 +99,16 @@ static void follow_references(struct linker *linker, const struct catalogue *cat
     }
 }
 
+static void follow_lead(struct linker *linker, const char *id)
+{
+    const struct search_index *index = linker->index;
+    for (size_t item = 0; id[0] != '\0' && item < index->items_n; item++) {
+        if (index->items[item].function == FUNCTION_NONE && str_equal(index->items[item].id, id)) {
+            note(linker, item, lead_weight);
+        }
+    }
+}
+
 static void keep_links(struct linker *linker, struct index_subject *subject)
 {
     struct search_index *index = linker->index;
@@ -139,6 +151,7 @@ void links_make(struct search_index *index, const struct catalogue *catalogue)
             }
         }
         follow_references(&linker, catalogue, index->subjects[i].id);
+        follow_lead(&linker, index->subjects[i].leads_to);
         keep_links(&linker, &index->subjects[i]);
     }
     arena_fini(&scratch);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/missed_words/missed_words.h"
 #include "service/sync/server_private.h"
 
 /* Of a body without a good MAC; a hello has 1 KiB. A larger one counts as empty: reading a MiB of
@@ -62,7 +63,7 @@ static bool envelope_fits(const struct env *env, const struct wire_op *op)
 {
     unsigned char hash[HASH_SIZE];
     if (op->op.has_envelope != op->has_envelope) {
-        return op->is_recorded && op->op.has_envelope;
+        return op->op.has_envelope && (op->is_recorded || missed_words_may_be_erased(&op->op));
     }
     if (!op->has_envelope || op->envelope.later_len > 0 ||
         (op->is_recorded && !op->envelope.has_contact)) {

@@ -21,6 +21,7 @@ struct subject *subjects_read(const struct catalogue *catalogue, const char *sta
         struct subject *subject = &list[*n];
         reader.id = subject->id = read_string(&reader, row, "id");
         subject->offered_as = read_string(&reader, row, "offered_as");
+        subject->leads_to = read_string(&reader, row, "leads_to");
         subject->words.zh = read_string(&reader, row, "zh");
         subject->words.en = read_string(&reader, row, "en");
         subject->hints = read_string(&reader, row, "hints");

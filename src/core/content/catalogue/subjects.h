@@ -8,6 +8,7 @@
 struct subject {
     const char *id;
     const char *offered_as; /* words in the names of items that serve it, the best first */
+    const char *leads_to;   /* the id of items that serve it whatever their names are, or "" */
     struct text words;      /* what people say who mean it */
     const char *hints;      /* what people say who may mean it, in any language */
     /* Two lists with + between them. A word of each, anywhere in the text, means the subject. */

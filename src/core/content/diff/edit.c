@@ -58,7 +58,7 @@ static bool is_order(const struct thing *thing)
 bool edit_comes_and_goes(enum content_kind kind)
 {
     return kind == CONTENT_NOTICE || kind == CONTENT_CHANGE || kind == CONTENT_SEASON ||
-           kind == CONTENT_GIFT;
+           kind == CONTENT_GIFT || kind == CONTENT_SUBJECT;
 }
 
 static bool is_named(const json_t *value, const char *id)

@@ -67,6 +67,10 @@ const char *words_of_object(const struct wording *wording, const char *kind, con
         return SAY(wording, MSG_EDIT_OF_SEASON, name_of(wording, object, "name"), audience);
     case CONTENT_NOTICE:
         return SAY(wording, MSG_EDIT_OF_NOTICE, name_of(wording, object, "title"));
+    case CONTENT_SUBJECT:
+        return json_object_get(object, "leads_to") != NULL
+                   ? SAY(wording, MSG_EDIT_OF_SEARCH_WORDS, name_of(wording, object, "zh"))
+                   : name_of(wording, object, "name");
     case CONTENT_CHANGE:
         return words_of_session(wording, json_word(object, "session"));
     case CONTENT_CALENDAR:

@@ -33,6 +33,9 @@ static void check_subject(struct checker *checker, const struct node *node)
 static const struct rule subject_rules[] = {
     ID,
     WORD_LIST("offered_as"),
+    REF("leads_to", OPTIONAL,
+        KIND(SERVICE) | KIND(SERIES) | KIND(ROOM) | KIND(REQUEST) | KIND(LENDABLE) | KIND(SUPPLY) |
+            KIND(AMENITY) | KIND(PAGE) | KIND(TEAM)),
     WORD_LIST("zh"),
     WORD_LIST("en"),
     WORD_LIST("hints"),

@@ -51,6 +51,33 @@ bool found_is_offered(const struct app *app, const struct search_hit *hit)
     }
 }
 
+static const struct action function_actions[FUNCTION_COUNT] = {
+    [FUNCTION_TICKETS] = {ACT_GO, SCREEN_TICKETS, ""},
+    [FUNCTION_CALL] = {ACT_CALL, 0, NULL},
+    [FUNCTION_LARGE] = {ACT_LARGE, 0, NULL},
+    [FUNCTION_SPEAK] = {ACT_SPEAK, 0, NULL},
+    [FUNCTION_LANG] = {ACT_LANG, 0, NULL},
+    [FUNCTION_CARD] = {ACT_GO, SCREEN_CARD, ""},
+    [FUNCTION_NOTICES] = {ACT_GO, SCREEN_NOTICES, ""},
+    [FUNCTION_ACTIVITIES] = {ACT_GO, SCREEN_ACTIVITIES, ""},
+    [FUNCTION_LENDING] = {ACT_GO, SCREEN_LENDING, ""},
+    [FUNCTION_SUPPLIES] = {ACT_GO, SCREEN_SUPPLIES, ""},
+};
+
+bool found_is_opened_by(const struct app *app, const struct action *action)
+{
+    const struct finder *finder = &app->visit.finder;
+    for (const struct search_hit *hit = finder->hits; hit < finder->hits + finder->n; hit++) {
+        const struct action *own = &function_actions[hit->function];
+        if (hit->function != FUNCTION_NONE ? action->kind == own->kind && action->arg == own->arg
+                                           : action->kind == ACT_GO && action->ref != NULL &&
+                                                 str_equal(action->ref, hit->id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct row function_row(const struct canvas *canvas, enum search_function function)
 {
 #define FUNCTION_FACE(name, id, title, icon) [FUNCTION_##name] = {title, icon},
@@ -59,19 +86,7 @@ static struct row function_row(const struct canvas *canvas, enum search_function
         const char *icon;
     } faces[FUNCTION_COUNT] = {FUNCTION_LIST(FUNCTION_FACE)};
 #undef FUNCTION_FACE
-    static const struct action actions[FUNCTION_COUNT] = {
-        [FUNCTION_TICKETS] = {ACT_GO, SCREEN_TICKETS, ""},
-        [FUNCTION_CALL] = {ACT_CALL, 0, NULL},
-        [FUNCTION_LARGE] = {ACT_LARGE, 0, NULL},
-        [FUNCTION_SPEAK] = {ACT_SPEAK, 0, NULL},
-        [FUNCTION_LANG] = {ACT_LANG, 0, NULL},
-        [FUNCTION_CARD] = {ACT_GO, SCREEN_CARD, ""},
-        [FUNCTION_NOTICES] = {ACT_GO, SCREEN_NOTICES, ""},
-        [FUNCTION_ACTIVITIES] = {ACT_GO, SCREEN_ACTIVITIES, ""},
-        [FUNCTION_LENDING] = {ACT_GO, SCREEN_LENDING, ""},
-        [FUNCTION_SUPPLIES] = {ACT_GO, SCREEN_SUPPLIES, ""},
-    };
-    return (struct row){.tap.action = actions[function],
+    return (struct row){.tap.action = function_actions[function],
                         .icon = faces[function].icon,
                         .title = T(canvas, faces[function].title),
                         .line =

@@ -8,5 +8,7 @@
 bool found_is_offered(const struct app *app, const struct search_hit *hit);
 /* Makes a row for each of the finder's hits that the content still has. Returns how many. */
 size_t found_rows(const struct canvas *canvas, struct row **out);
+/* Whether the action is that of one of the rows. */
+bool found_is_opened_by(const struct app *app, const struct action *action);
 
 #endif

@@ -136,8 +136,13 @@ void finder_follow(struct app *app, struct effects *effects)
     const struct finder *finder = &app->visit.finder;
     char now[FINDER_ASKED_SIZE];
     whole(app, now);
+    /* What the visitor deletes was searched for all the same, and its beginning was not. */
+    bool is_new_text = !str_starts(finder->asked, now);
     if (!str_equal(now, finder->asked) || finder->lang != app->visit.lang) {
         finder_refresh(app);
+    }
+    if (is_new_text) {
+        missed_note_text(app);
     }
     wipe_memory(now, sizeof now);
 }
@@ -147,4 +152,5 @@ void finder_set(struct app *app, const char *text)
     wipe_memory(app->visit.finder.typed, sizeof app->visit.finder.typed);
     (void)str_copy(app->visit.finder.typed, sizeof app->visit.finder.typed, text);
     finder_refresh(app);
+    missed_note_text(app);
 }

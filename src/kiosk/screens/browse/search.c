@@ -74,6 +74,7 @@ static void send_words(struct app *app)
         text_type(text, DRAFT_TEXT_SIZE, (size_t)kind->fields[field].max,
                   utf8_next(asked, left, &bytes));
     }
+    missed_note_form(app, kind->id);
     app_go(app, SCREEN_FORM, kind->id);
 }
 
@@ -338,6 +339,7 @@ static void load(struct app *app)
     struct location *location = app_location_mutable(app);
     if (location->arg != PLACE_OPENED) {
         location->arg = PLACE_OPENED;
+        missed_end_search(app);
         finder_set(app, "");
     } else {
         finder_refresh(app);
@@ -370,6 +372,9 @@ static void choose(struct app *app, size_t i)
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
+    if (found_is_opened_by(app, action)) {
+        missed_note_opened(app);
+    }
     switch ((enum action_kind)action->kind) {
     case ACT_KEY:
         key(app, (uint32_t)action->arg, effects);

@@ -1,0 +1,1 @@
+yizhan_test(test_missed_words SOURCES test_missed_words.c LINKS studio_fixture)
