@@ -36,6 +36,7 @@ yizhan_test(test_clerk SOURCES test_clerk.c LINKS screens_world)
 yizhan_test(test_machine SOURCES test_machine.c LINKS screens_world)
 yizhan_test(test_pause SOURCES test_pause.c LINKS screens_world)
 yizhan_test(test_entrance SOURCES test_entrance.c LINKS screens_world)
+yizhan_test(test_station_voice SOURCES test_station_voice.c LINKS screens_world)
 
 yizhan_test_seconds(14 test_discreet)
 yizhan_test_seconds(5 test_home)
