@@ -241,9 +241,12 @@ void shell_prepare_speech(struct shell *shell)
         (void)snprintf(path, sizeof path, "%s/sayings.db", shell->options->data);
         const struct recording_places recordings = {kiosk_data_store(&shell->data, &shell->env),
                                                     shell->options->content};
-        speak_thread_create(path, &recordings,
-                            &(struct speak_calls){&shell->post, post_speech, &shell->audio},
-                            &shell->speak);
+        speak_thread_create(
+            path, &recordings,
+            &(struct speak_calls){&shell->post, post_speech, &shell->audio, post_voice},
+            &shell->speak);
+        speak_thread_plug_in(shell->speak, shell->options->voices, shell->options->data,
+                             &shell->env);
     }
     speak_thread_load(shell->speak, shell->app.setup.catalogue, shell->station);
 }

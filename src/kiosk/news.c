@@ -173,6 +173,10 @@ void shell_take_news(struct shell *shell, const SDL_UserEvent *user)
     case NEWS_SPEECH:
         shell_update(shell, user->data1);
         break;
+    case NEWS_VOICE:
+        shell->app.setup.has_voice_failed = speak_thread_has_voice_failed(shell->speak);
+        shell_update(shell, &(struct event){.kind = EVENT_DATA});
+        break;
     case NEWS_NOTE:
         shell_update(shell, &(struct event){.kind = EVENT_NOTE, .note = user->data1});
         post_wipe_note(user->data1);

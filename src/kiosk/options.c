@@ -24,6 +24,8 @@ enum value {
     VALUE_INSPECT,
     VALUE_LANG,
     VALUE_JACK,
+    VALUE_VOICE,
+    VALUE_VOICE_EN,
     VALUE_SWITCHES,
     VALUE_RESUME,
     VALUES_LEN
@@ -54,6 +56,11 @@ static const struct program_option options[VALUES_LEN] = {
     [VALUE_JACK] = {"--jack", "DEVICE",
                     "the input device that detects headphones (default: all such devices)",
                     OPTION_OPTIONAL},
+    [VALUE_VOICE] = {"--voice", "COMMAND",
+                     "a program and its arguments, which reads Chinese text from standard input "
+                     "and writes WAV to standard output (default: eSpeak NG)",
+                     OPTION_OPTIONAL},
+    [VALUE_VOICE_EN] = {"--voice-en", "COMMAND", "the same for English", OPTION_OPTIONAL},
     [VALUE_SWITCHES] = {"--switches", "1|2",
                         "the number of accessibility switches; with 2, the first only moves the "
                         "focus (default: 1)",
@@ -171,6 +178,12 @@ static int check(const char *const *values, struct kiosk_options *out)
     if (switches && !str_equal(switches, "1") && !str_equal(switches, "2")) {
         return options_complain(&program, "--switches “%s”: expected 1 or 2", switches);
     }
+    for (int i = VALUE_VOICE; i <= VALUE_VOICE_EN; i++) {
+        if (values[i] && values[i][strspn(values[i], " ")] == '\0') {
+            return options_complain(&program, "%s: expected a program and its arguments",
+                                    options[i].name);
+        }
+    }
     out->has_two_switches = switches && str_equal(switches, "2");
     out->lang = lang && str_equal(lang, "en") ? LANG_EN : LANG_ZH;
     return 0;
@@ -205,6 +218,7 @@ enum kiosk_options_result kiosk_options_parse(int argc, char **argv, struct kios
         .printer = values[VALUE_PRINTER] ? values[VALUE_PRINTER] : "none:",
         .inspect = values[VALUE_INSPECT],
         .jack = values[VALUE_JACK],
+        .voices = {[LANG_ZH] = values[VALUE_VOICE], [LANG_EN] = values[VALUE_VOICE_EN]},
     };
     *exit_status = check(values, &taken);
     if (*exit_status != 0) {

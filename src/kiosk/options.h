@@ -8,13 +8,14 @@
 
 struct kiosk_options {
     const char *data, *content;
-    const char *station;     /* "": as the hub says */
-    const char *hub;         /* NULL: alone; "": as an enrolment code says */
-    const char *enroll;      /* token, or NULL */
-    int width_px, height_px; /* 0: full screen */
-    const char *printer;     /* URI, "none:" by default */
-    const char *inspect;     /* NULL: no inspection */
-    const char *jack;        /* NULL: it is looked for */
+    const char *station;            /* "": as the hub says */
+    const char *hub;                /* NULL: alone; "": as an enrolment code says */
+    const char *enroll;             /* token, or NULL */
+    int width_px, height_px;        /* 0: full screen */
+    const char *printer;            /* URI, "none:" by default */
+    const char *inspect;            /* NULL: no inspection */
+    const char *jack;               /* NULL: it is looked for */
+    const char *voices[LANG_COUNT]; /* commands; NULL: the built-in voice */
     bool has_two_switches;
     enum lang lang;
 };

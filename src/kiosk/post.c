@@ -102,6 +102,11 @@ void post_speech(void *ctx, int64_t id, enum speech_state state, int line)
     post(ctx, NEWS_SPEECH, copy(&event, sizeof event));
 }
 
+void post_voice(void *ctx)
+{
+    post(ctx, NEWS_VOICE, NULL);
+}
+
 void post_headphones(void *ctx, bool is_in)
 {
     struct event event = {.kind = EVENT_HEADPHONES, .is_plugged = is_in};

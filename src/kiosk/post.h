@@ -27,6 +27,7 @@ enum news {
     NEWS_ENTRY,
     NEWS_SIGNED_IN,
     NEWS_SPEECH, /* an event as the application takes it */
+    NEWS_VOICE,  /* the station's own voice has failed, or works again */
     NEWS_NOTE,
     NEWS_INSPECT
 };
@@ -65,6 +66,7 @@ void post_printer(void *ctx, const struct printer_notice *notice);
 void post_desk_printer(void *ctx, const struct printer_notice *notice);
 void post_entry(void *ctx, const struct entry_news *news);
 void post_speech(void *ctx, int64_t id, enum speech_state state, int line);
+void post_voice(void *ctx);
 void post_headphones(void *ctx, bool is_in);
 /* With the file behind it in the same copy. */
 void post_note(void *ctx, const struct note_news *news);

@@ -178,6 +178,7 @@ static struct vitals vitals_of(const struct shell *shell)
     (void)str_copy(vitals.printer, sizeof vitals.printer,
                    printer_state_name((enum printer_state)shell->app.printer));
     (void)str_copy(vitals.desk_printer, sizeof vitals.desk_printer, printer_state_name(at_desk));
+    vitals.has_voice_failed = shell->app.setup.has_voice_failed;
     return vitals;
 }
 

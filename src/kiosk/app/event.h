@@ -223,7 +223,8 @@ struct effect {
     enum lang lang;
     enum note_command note;
     int volume;
-    int pace; /* SPEAK */
+    int pace;      /* SPEAK */
+    bool can_wait; /* SPEAK: a moment may pass while the station's own voice makes the sound */
     const struct pause *pause;
     bool is_here; /* ASK_DESK: only this terminal can answer */
 };

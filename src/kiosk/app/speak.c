@@ -61,7 +61,15 @@ static struct narration *begin(struct app *app)
     return &speaking->said;
 }
 
-static void hand_over(struct app *app, const char *text, enum lang lang, struct effects *effects)
+/* Nothing that is said during an emergency waits for a slow voice. */
+static bool is_emergency(const struct app *app)
+{
+    return app->model.alert.ringing != NULL || app->model.alert.own != NULL ||
+           app->model.alert.response != NULL || app_location(app)->screen == SCREEN_SOS;
+}
+
+static void hand_over(struct app *app, const char *text, enum lang lang, bool can_wait,
+                      struct effects *effects)
 {
     app->lasting.speech = text;
     app->lasting.speech_id = app_number(app);
@@ -69,11 +77,12 @@ static void hand_over(struct app *app, const char *text, enum lang lang, struct 
                                           .arg = app->lasting.speech_id,
                                           .text = text,
                                           .lang = lang,
+                                          .can_wait = can_wait && !is_emergency(app),
                                           .pace = app->visit.speaking.pace});
 }
 
 /* False: there is nothing to say, or no voice. */
-static bool say(struct app *app, const char *text, struct effects *effects)
+static bool say(struct app *app, const char *text, enum saying what, struct effects *effects)
 {
     struct speaking *speaking = &app->visit.speaking;
     if (!app->setup.can_speak || text[0] == '\0') {
@@ -88,7 +97,7 @@ static bool say(struct app *app, const char *text, struct effects *effects)
     }
     app->is_speaking = true;
     app->is_stale = true;
-    hand_over(app, text, app->visit.lang, effects);
+    hand_over(app, text, app->visit.lang, what != SAYING_ANSWER, effects);
     speaking->id = app->lasting.speech_id;
     return true;
 }
@@ -96,7 +105,7 @@ static bool say(struct app *app, const char *text, struct effects *effects)
 void speak_say(struct app *app, enum saying what, int line, struct effects *effects)
 {
     struct speaking *speaking = &app->visit.speaking;
-    if (say(app, narration_from(&speaking->said, line), effects)) {
+    if (say(app, narration_from(&speaking->said, line), what, effects)) {
         speaking->what = what;
         speaking->first_line = speaking->line = line;
         speaking->is_paused = false;
@@ -113,13 +122,13 @@ void speak_aside(struct app *app, const enum msg *msgs, size_t n, int number,
     for (size_t i = 0; i < n; i++) {
         narrate_msg(&listener, msgs[i], number, &speaking->aside);
     }
-    speaking->is_aside = say(app, speaking->aside.text, effects);
+    speaking->is_aside = say(app, speaking->aside.text, SAYING_ANSWER, effects);
 }
 
 void speak_passing(struct app *app, const char *text, enum lang lang, struct effects *effects)
 {
     if (app->setup.can_speak && str_copy(app->lasting.passing, sizeof app->lasting.passing, text)) {
-        hand_over(app, app->lasting.passing, lang, effects);
+        hand_over(app, app->lasting.passing, lang, false, effects);
     }
 }
 

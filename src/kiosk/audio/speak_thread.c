@@ -1,5 +1,6 @@
 #include "kiosk/audio/speak_thread.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,7 +8,9 @@
 #include "base/arena.h"
 #include "base/thread.h"
 #include "core/crypto/keys.h"
+#include "core/fleet/vitals.h"
 #include "kiosk/audio/sound.h"
+#include "kiosk/audio/station_voice.h"
 #include "kiosk/precompute/speak_reader.h"
 #include "lib/speech/said.h"
 #include "lib/speech/voice.h"
@@ -18,15 +21,19 @@
 /* Pinyin takes no more room than this for a byte of text, so nothing is left behind by growing. */
 enum { SAID_PER_BYTE = 8 };
 enum { WHY_SIZE = 300, PAUSE_MS = 220, PAUSE_SAMPLES = VOICE_RATE_HZ * PAUSE_MS / 1000 };
+enum { CLIPS_MOST_BYTES = 256 * 1024 * 1024 };
 
 struct speak_thread {
     struct speak_calls calls;
     struct thread thread;
     struct recording_places recordings;
+    struct station_voice *own_voices[LANG_COUNT]; /* NULL: the built-in one only */
     /* ---- the thread's ---- */
     struct voice *voice;
     struct speak_reader *reader;
     int words_a_minute; /* of what is being said */
+    bool is_patient;    /* what is being said can wait for the station's own voice */
+    int64_t said_id;    /* of what is being said */
     bool has_work;      /* texts to be prepared */
     /* ---- protected by the thread's mutex ---- */
     bool rests;
@@ -35,6 +42,7 @@ struct speak_thread {
     int64_t text_id;
     enum lang lang;
     int pace;
+    bool can_wait;
     int64_t saying;      /* id of what is being said and was not stopped; 0: nothing */
     struct sound *sound; /* open */
     int volume;
@@ -87,13 +95,42 @@ static bool play_recording(struct speak_thread *self, struct sound *sound, enum 
     return is_here;
 }
 
+static bool goes_on(void *ctx)
+{
+    struct speak_thread *self = ctx;
+    thread_lock(&self->thread);
+    bool is_same = self->saying == self->said_id && !self->thread.is_stopping;
+    thread_unlock(&self->thread);
+    return is_same;
+}
+
+/* False: the built-in voice has to say it. Only that one can speak at another pace. */
+static bool play_own_voice(struct speak_thread *self, struct sound *sound, enum lang lang,
+                           const char *line)
+{
+    if (!self->own_voices[lang] || self->words_a_minute != VOICE_WORDS_A_MINUTE) {
+        return false;
+    }
+    struct arena arena = {0};
+    size_t n = 0;
+    const int16_t *samples = station_voice_say(self->own_voices[lang], line,
+                                               self->is_patient ? goes_on : NULL, self, &arena, &n);
+    bool is_here = samples != NULL;
+    if (is_here) {
+        (void)sound_write(sound, samples, n);
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return is_here;
+}
+
 static enum status say_line(struct speak_thread *self, struct sound *sound, enum lang lang,
                             const char *line)
 {
     static const int16_t silence[PAUSE_SAMPLES];
     size_t pause = self->words_a_minute > VOICE_WORDS_A_MINUTE ? PAUSE_SAMPLES / 2 : PAUSE_SAMPLES;
     struct buf said = {0};
-    if (play_recording(self, sound, lang, line)) {
+    if (play_recording(self, sound, lang, line) || play_own_voice(self, sound, lang, line)) {
         (void)sound_write(sound, silence, pause);
         return OK;
     }
@@ -107,20 +144,12 @@ static enum status say_line(struct speak_thread *self, struct sound *sound, enum
     return status;
 }
 
-static bool goes_on(struct speak_thread *self, int64_t id)
-{
-    thread_lock(&self->thread);
-    bool is_same = self->saying == id && !self->thread.is_stopping;
-    thread_unlock(&self->thread);
-    return is_same;
-}
-
 static enum status say_lines(struct speak_thread *self, struct sound *sound, int64_t id,
                              enum lang lang, char *text)
 {
     enum status status = OK;
     char *rest = text;
-    for (int n = 0; status == OK && *rest && goes_on(self, id); n++) {
+    for (int n = 0; status == OK && *rest && goes_on(self); n++) {
         self->calls.tell(self->calls.ctx, id, SPEECH_LINE, n);
         char *line = rest;
         size_t len = strcspn(rest, "\n");
@@ -217,6 +246,8 @@ static struct task wait_for_task(struct speak_thread *self)
                         self->thread.is_stopping,
                         self->rests && !self->text};
     self->words_a_minute = words_a_minute(self->pace);
+    self->is_patient = self->can_wait;
+    self->said_id = self->text_id;
     self->text = NULL;
     self->content = NULL;
     self->rests = self->rests && task.text;
@@ -264,6 +295,39 @@ void speak_thread_create(const char *path, const struct recording_places *record
     *out = self;
 }
 
+void speak_thread_plug_in(struct speak_thread *self, const char *const commands[LANG_COUNT],
+                          const char *data, const struct env *env)
+{
+    for (enum lang lang = LANG_ZH; lang < LANG_COUNT; lang++) {
+        char folder[PATH_MAX];
+        snprintf(folder, sizeof folder, "%s/voice-%s", data, lang == LANG_ZH ? "zh" : "en");
+        if (commands[lang] == NULL) {
+            clip_folder_remove(folder);
+            continue;
+        }
+        /* Clips never bring the disk to where staff are warned of it. */
+        station_voice_create(&(struct station_voice_setup){.command = commands[lang],
+                                                           .lang = lang,
+                                                           .folder = folder,
+                                                           .most_bytes = CLIPS_MOST_BYTES,
+                                                           .spare_bytes = 2 * DISK_LOW_BYTES,
+                                                           .env = env,
+                                                           .changed = self->calls.voice_changed,
+                                                           .ctx = self->calls.ctx},
+                             &self->own_voices[lang]);
+    }
+}
+
+bool speak_thread_has_voice_failed(struct speak_thread *self)
+{
+    for (enum lang lang = LANG_ZH; lang < LANG_COUNT; lang++) {
+        if (self->own_voices[lang] && station_voice_has_failed(self->own_voices[lang])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* With the mutex held. */
 static void hush(struct speak_thread *self)
 {
@@ -288,7 +352,13 @@ void speak_thread_load(struct speak_thread *self, const struct catalogue *catalo
                        const char *station)
 {
     struct speak_texts *made = NULL;
-    speak_texts_make(catalogue, station, &made);
+    for (enum lang lang = LANG_ZH; lang < LANG_COUNT; lang++) {
+        if (self->own_voices[lang]) {
+            speak_texts_make(catalogue, station, lang, &made);
+            station_voice_load(self->own_voices[lang], made);
+        }
+    }
+    speak_texts_make(catalogue, station, LANG_ZH, &made);
     thread_lock(&self->thread);
     speak_texts_destroy(self->content);
     self->content = made;
@@ -313,10 +383,17 @@ void speak_thread_do(struct speak_thread *self, const struct effect *effect)
         self->text_id = self->saying = effect->arg;
         self->lang = effect->lang;
         self->pace = effect->pace;
+        self->can_wait = effect->can_wait;
     }
-    self->rests = self->rests || (effect->kind == EFFECT_HUSH && effect->arg == 1);
+    bool is_visit_over = effect->kind == EFFECT_HUSH && effect->arg == 1;
+    self->rests = self->rests || is_visit_over;
     thread_wake(&self->thread);
     thread_unlock(&self->thread);
+    for (enum lang lang = LANG_ZH; is_visit_over && lang < LANG_COUNT; lang++) {
+        if (self->own_voices[lang]) {
+            station_voice_rest(self->own_voices[lang]);
+        }
+    }
     if (effect->kind == EFFECT_SPEAK && !start(self)) {
         self->calls.tell(self->calls.ctx, effect->arg, SPEECH_FAILED, 0);
     }
@@ -340,6 +417,9 @@ void speak_thread_join(struct speak_thread *self)
     }
     thread_join(&self->thread);
     thread_fini(&self->thread);
+    for (enum lang lang = LANG_ZH; lang < LANG_COUNT; lang++) {
+        station_voice_destroy(self->own_voices[lang]);
+    }
     speak_reader_destroy(self->reader);
     speak_texts_destroy(self->content);
     voice_close(self->voice);

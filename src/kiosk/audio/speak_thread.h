@@ -21,6 +21,8 @@ struct speak_calls {
     void (*tell)(void *ctx, int64_t id, enum speech_state state, int line);
     /* Held by whoever starts or ends the audio system. */
     pthread_mutex_t *audio;
+    /* speak_thread_has_voice_failed may have changed. It is called on yet another thread. */
+    void (*voice_changed)(void *ctx);
 };
 
 /* Whether there is a voice and probably a loudspeaker; says on the log what is missing. Opens
@@ -30,6 +32,11 @@ bool speak_is_possible(void);
 /* path: where what is prepared is kept. */
 void speak_thread_create(const char *path, const struct recording_places *recordings,
                          const struct speak_calls *calls, struct speak_thread **out);
+/* Before the first load: the commands of the station's own voices (station_voice.h), or NULL for a
+ * language without one. Their clips are kept in the folder `data`. */
+void speak_thread_plug_in(struct speak_thread *thread, const char *const commands[LANG_COUNT],
+                          const char *data, const struct env *env);
+bool speak_thread_has_voice_failed(struct speak_thread *thread);
 /* There is content, or another one; NULL: none yet. Copies what it needs. */
 void speak_thread_load(struct speak_thread *thread, const struct catalogue *catalogue,
                        const char *station);

@@ -28,7 +28,7 @@ static void add_string(struct speak_texts *out, const char *text)
 
 static void add(struct speak_texts *out, struct text text)
 {
-    add_string(out, text_in(text, LANG_ZH));
+    add_string(out, text_in(text, out->lang));
 }
 
 static void add_facts(struct speak_texts *out, const struct facts *facts)
@@ -201,15 +201,17 @@ const struct recording *speak_texts_recording(const struct speak_texts *texts, e
     return NULL;
 }
 
-void speak_texts_make(const struct catalogue *catalogue, const char *station,
+void speak_texts_make(const struct catalogue *catalogue, const char *station, enum lang lang,
                       struct speak_texts **out)
 {
     struct speak_texts *made = xalloc(sizeof *made);
-    *made = (struct speak_texts){.cap = FIRST_CAP, .stamp = HASH_BEGIN + PREPARED_FORM};
+    *made =
+        (struct speak_texts){.lang = lang, .cap = FIRST_CAP, .stamp = HASH_BEGIN + PREPARED_FORM};
     made->texts = arena_array(&made->arena, made->cap, sizeof *made->texts);
     for (int i = 0; i < MSG_COUNT; i++) {
-        add_string(made, text_get(LANG_ZH, (enum msg)i));
+        add_string(made, text_get(lang, (enum msg)i));
     }
+    made->messages_n = made->n;
     if (catalogue) {
         add_offers(made, catalogue);
         add_pages(made, catalogue);

@@ -153,7 +153,7 @@ void wave_pack(const struct wave *wave, struct buf *out)
     }
 }
 
-static bool is_silent(const struct wave *wave)
+bool wave_is_silent(const struct wave *wave)
 {
     enum { QUIET = 32 }; /* -60 dB */
     size_t i = 0;
@@ -176,7 +176,7 @@ enum status wave_pack_file(const char *path, struct buf *out, struct wave_found 
     }
     if (status == OK) {
         found->is_cut = wave.is_cut;
-        found->is_silent = is_silent(&wave);
+        found->is_silent = wave_is_silent(&wave);
         wave_pack(&wave, out);
         status = out->len - before <= WAVE_PACKED_MAX ? OK : ERR_LIMIT;
     }

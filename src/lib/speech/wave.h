@@ -37,6 +37,7 @@ const char *wave_name_format(const void *bytes, size_t len);
 /* Appends a WAV file with no more than is heard: one channel, VOICE_RATE_HZ at most, nothing about
  * who recorded it. Packed again, it stays byte for byte what it is. */
 void wave_pack(const struct wave *wave, struct buf *out);
+bool wave_is_silent(const struct wave *wave);
 struct wave_found {
     const char *format; /* as wave_name_format says */
     bool is_cut, is_silent;

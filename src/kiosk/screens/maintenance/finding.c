@@ -108,10 +108,11 @@ static enum finding find_touch(const struct fingers *fingers)
 static enum finding find_sound(const struct app *app)
 {
     enum trial sound = app->machine.sound;
-    return !app->setup.can_speak      ? FINDING_SOUND_NONE
-           : sound == TRIAL_NONE      ? FINDING_SOUND_UNTRIED
-           : sound == TRIAL_UNDER_WAY ? FINDING_SOUND_PLAYS
-                                      : FINDING_SOUND_PLAYED;
+    return !app->setup.can_speak                                     ? FINDING_SOUND_NONE
+           : app->setup.has_voice_failed && sound != TRIAL_UNDER_WAY ? FINDING_SOUND_BUILT_IN
+           : sound == TRIAL_NONE                                     ? FINDING_SOUND_UNTRIED
+           : sound == TRIAL_UNDER_WAY                                ? FINDING_SOUND_PLAYS
+                                                                     : FINDING_SOUND_PLAYED;
 }
 
 static enum finding find_microphone(const struct app *app)
