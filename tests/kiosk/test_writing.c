@@ -237,6 +237,31 @@ static void test_space_is_quicker_than_the_engine(void)
     desk_close(desk);
 }
 
+static void press(struct desk *desk, const char *keys)
+{
+    for (; *keys != '\0'; keys++) {
+        send(desk, (struct event){.kind = EVENT_KEY, .key = (uint32_t)*keys});
+        pass(desk, 200);
+    }
+}
+
+/* The first answer of a visit comes late, because the dictionary is loaded for it. */
+static void test_keys_during_the_first_load(void)
+{
+    struct desk *desk = desk_open();
+    press(desk, "lou dengx\b2huai,le");
+    CHECK_STR(desk->asked.letters, "lou");
+    answer(desk, desk->asked.serial, "楼", NULL, 0);
+    CHECK_STR(desk->asked.letters, "deng");
+    answer(desk, desk->asked.serial, "等", "灯", 4);
+    answer(desk, desk->asked.serial, "坏", NULL, 0);
+    CHECK_STR(shown(desk), "楼灯坏,le");
+    /* If the answer never comes, the keys are kept as they were typed. */
+    press(desk, " abcdefghijklmnopqrstuvwxyzabcdefg");
+    CHECK_STR(shown(desk), "楼灯坏,leabcdefghijklmnopqrstuvwxyzabcdefg");
+    desk_close(desk);
+}
+
 static void test_without_an_engine(void)
 {
     struct desk *desk = desk_open();
@@ -472,6 +497,7 @@ int main(void)
     test_a_candidate_for_the_beginning();
     test_pages_of_candidates();
     test_space_is_quicker_than_the_engine();
+    test_keys_during_the_first_load();
     test_without_an_engine();
     test_what_goes_with_whom();
     test_too_much();

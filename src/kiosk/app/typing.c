@@ -54,7 +54,7 @@ static void forget_answer(struct typing *typing)
 {
     wipe_memory(&typing->news, sizeof typing->news);
     typing->now.serial++;
-    typing->takes_first = typing->is_open = false;
+    typing->is_open = false;
     typing->page = 0;
 }
 
@@ -83,7 +83,6 @@ static void ask(struct app *app, enum entry_ask what, struct effects *effects)
 static void ask_letters(struct app *app, struct effects *effects)
 {
     app->visit.typing.page = 0;
-    app->visit.typing.takes_first = false;
     if (has_letters(app)) {
         ask(app, ENTRY_ASK_PINYIN, effects);
     } else {
@@ -188,9 +187,7 @@ static void settle(struct app *app, struct effects *effects)
 static void take_first(struct app *app, struct effects *effects)
 {
     struct typing *typing = &app->visit.typing;
-    if (!is_answered(typing)) {
-        typing->takes_first = true;
-    } else if (typing->news.answer.n > 0) {
+    if (is_answered(typing) && typing->news.answer.n > 0) {
         choose(app, 0, effects);
     } else {
         give_letters(app, effects);
@@ -222,6 +219,8 @@ static void prefer_surname(struct app *app)
     }
 }
 
+static void release_keys(struct app *app, bool can_wait, struct effects *effects);
+
 void typing_answered(struct app *app, const struct event *event, struct effects *effects)
 {
     struct typing *typing = &app->visit.typing;
@@ -233,10 +232,7 @@ void typing_answered(struct app *app, const struct event *event, struct effects 
         prefer_surname(app);
     }
     app->is_stale = true;
-    if (typing->takes_first) {
-        typing->takes_first = false;
-        take_first(app, effects);
-    }
+    release_keys(app, true, effects);
 }
 
 /* ---- keys ---- */
@@ -295,11 +291,8 @@ static bool key_composing(struct app *app, uint32_t key, struct effects *effects
     return false;
 }
 
-bool typing_key(struct app *app, uint32_t key, struct effects *effects)
+static bool take_key(struct app *app, uint32_t key, struct effects *effects)
 {
-    if (!typing_is_on(app)) {
-        return false;
-    }
     if (typing_mode(app) == PAD_PINYIN && key >= 'a' && key <= 'z') {
         return add_letter(app, (char)key, effects);
     }
@@ -313,6 +306,50 @@ bool typing_key(struct app *app, uint32_t key, struct effects *effects)
         return false;
     }
     return has_letters(app) && key_composing(app, key, effects);
+}
+
+/* A space, a digit or a sign chooses a candidate, so it waits until the candidates are there. */
+static bool hold_key(struct app *app, uint32_t key)
+{
+    struct typing *typing = &app->visit.typing;
+    bool is_character = key >= KEY_SPACE && key < EVENT_KEY_FIRST;
+    bool chooses = is_character && key != '\'' && (key < 'a' || key > 'z');
+    bool must_wait = typing->held_n > 0 ? is_character || key == KEY_DELETE
+                                        : chooses && has_letters(app) && !is_answered(typing);
+    if (!must_wait || typing->held_n == KEYS_HELD_MAX) {
+        return false;
+    }
+    typing->held[typing->held_n++] = key;
+    return true;
+}
+
+/* Types the keys that were held. If they cannot wait, letters without an answer stay letters. */
+static void release_keys(struct app *app, bool can_wait, struct effects *effects)
+{
+    struct typing *typing = &app->visit.typing;
+    uint32_t keys[KEYS_HELD_MAX];
+    int n = typing->held_n;
+    memcpy(keys, typing->held, sizeof keys);
+    wipe_memory(typing->held, sizeof typing->held);
+    typing->held_n = 0;
+    for (int i = 0; i < n; i++) {
+        if (!(can_wait && hold_key(app, keys[i])) && !take_key(app, keys[i], effects)) {
+            give_point(app, keys[i], effects);
+        }
+    }
+    wipe_memory(keys, sizeof keys);
+}
+
+bool typing_key(struct app *app, uint32_t key, struct effects *effects)
+{
+    if (!typing_is_on(app)) {
+        return false;
+    }
+    if (hold_key(app, key)) {
+        return true;
+    }
+    release_keys(app, false, effects);
+    return take_key(app, key, effects);
 }
 
 /* ---- commands ---- */
@@ -415,6 +452,9 @@ bool typing_act(struct app *app, const struct action *action, struct effects *ef
     }
     if (!typing_is_on(app)) {
         return false;
+    }
+    if (action->kind != ACT_KEY) {
+        release_keys(app, false, effects);
     }
     if (ends_writing(action->kind)) {
         settle(app, effects);

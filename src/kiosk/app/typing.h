@@ -40,7 +40,7 @@ struct entry_news {
     struct entry_answer answer;
 };
 
-enum { INK_WAIT_MS = 400, REPEAT_FIRST_MS = 500, REPEAT_MS = 120 };
+enum { INK_WAIT_MS = 400, REPEAT_FIRST_MS = 500, REPEAT_MS = 120, KEYS_HELD_MAX = 32 };
 
 struct typing {
     enum pad_mode mode, letters_mode; /* as chosen; signs lead back to letters_mode */
@@ -48,8 +48,11 @@ struct typing {
     enum key_case key_case;
     struct entry_query now; /* letters and ink as they stand, and the newest question's serial */
     struct entry_news news; /* the newest answer; its candidates stay until the next one */
-    bool takes_first;       /* once the answer is there: space was quicker than the engine */
-    bool is_open;           /* the list of candidates */
+    /* Keys that were quicker than the engine. The first one needs its answer, and the others keep
+     * their order behind it. */
+    uint32_t held[KEYS_HELD_MAX];
+    int held_n;
+    bool is_open; /* the list of candidates */
     int page;
     bool was_asked; /* in this visit: there is something to close */
     bool is_drawing;

@@ -6,7 +6,7 @@ import re
 import time
 
 import ending
-from stage import StageTest
+from stage import StageTest, wait_until
 
 PHONE = "13800376029"
 # Strokes across the pad, from 0 to 1000.
@@ -94,6 +94,23 @@ class WritingTest(StageTest):
                     for text in texts:
                         self.assertFalse(text.encode() in data, "%s in %s" % (text, path))
         self.assertGreater(looked_at, 3)
+
+    def test_new_content_reaches_the_candidates(self):
+        content = self.stage.content_with_small_series()
+        hub = self.stage.start_hub(content=content)
+        kiosk = self.stage.start_kiosk(content=content)
+
+        def first_candidate():
+            self.to_text(kiosk)
+            name = self.keys(kiosk, "xilanhui").node("candidate.0").name
+            kiosk.end_visit()
+            return name
+
+        self.assertNotEqual(first_candidate(), "汐岚荟")
+        series = pathlib.Path(content, "demo", "small.yaml")
+        series.write_text(series.read_text(encoding="utf-8").replace("小桌会", "汐岚荟"), encoding="utf-8")
+        hub.ctl("load", content)
+        wait_until(lambda: first_candidate() == "汐岚荟", "the new name as the first candidate")
 
     def test_a_keyboard_and_a_scanner_on_a_written_page(self):
         kiosk = self.stage.start_kiosk(hub=None)
