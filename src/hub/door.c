@@ -327,6 +327,15 @@ bool door_is_light(const struct http_request *request)
            str_equal(request->path, COUNTER_ROOT COUNTER_STUDIO_TRY);
 }
 
+static void add_query(void *ctx, const char *name, const char *value)
+{
+    struct counter_request *asked = ctx;
+    if (asked->query_len < COUNTER_QUERY_MAX) {
+        asked->query[asked->query_len] = (struct counter_query){name, value};
+    }
+    asked->query_len++;
+}
+
 static struct counter_request read_request(struct http_request *request, bool is_for_all)
 {
     const char *scheme = http_header(request, "X-Forwarded-Proto");
@@ -337,12 +346,6 @@ static struct counter_request read_request(struct http_request *request, bool is
         .cookies = http_header(request, "Cookie"),
         .form = is_form ? body : NULL,
         .form_len = request->body != NULL ? request->body_len : 0,
-        .view = http_query(request, "view"),
-        .find = http_query(request, "find"),
-        .lang = http_query(request, "lang"),
-        .why = http_query(request, "why"),
-        .tab = http_query(request, "tab"),
-        .station = http_query(request, "station"),
         .is_secure = request->is_tls || (scheme != NULL && str_equal(scheme, "https")),
         .is_by_itself = http_header(request, "Yizhan-Refresh") != NULL,
         .is_for_all = is_for_all,
@@ -405,6 +408,7 @@ void door_handle(struct door *door, struct http_request *request, bool is_for_al
     caller->request = request;
     caller->since_ms = now_of(door);
     caller->asked = read_request(request, is_for_all);
+    http_each_query(request, add_query, &caller->asked);
     caller->lane = counter_find_member(door->counter, caller->asked.cookies, member)
                        ? readers_lane("member", member)
                        : readers_lane("guest", "") + http_peer(request);

@@ -19,6 +19,7 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "core/crypto/keys.h"
+#include "hub/http/http_fields.h"
 #include "hub/http/http_listen.h"
 #include "hub/http/http_pack.h"
 #include "hub/http/http_watch.h"
@@ -426,14 +427,9 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
 
 /* ---- for the handler ---- */
 
-const char *http_header(struct http_request *request, const char *name)
+struct MHD_Connection *http_connection_of(struct http_request *request)
 {
-    return MHD_lookup_connection_value(state_of(request)->connection, MHD_HEADER_KIND, name);
-}
-
-const char *http_query(struct http_request *request, const char *name)
-{
-    return MHD_lookup_connection_value(state_of(request)->connection, MHD_GET_ARGUMENT_KIND, name);
+    return state_of(request)->connection;
 }
 
 void *http_memory(struct http_request *request, size_t size)

@@ -106,6 +106,9 @@ void http_destroy(struct http *http);
 const char *http_header(struct http_request *request, const char *name);
 /* The same of what stands behind the ? of its address, decoded. */
 const char *http_query(struct http_request *request, const char *name);
+/* Calls `take` for each of those values in order. A name without = has the value "". */
+void http_each_query(struct http_request *request,
+                     void (*take)(void *ctx, const char *name, const char *value), void *ctx);
 /* Zeroed memory that lives as long as the request; once per request. */
 void *http_memory(struct http_request *request, size_t size);
 /* The client's address as a number to count by: all of IPv4, also where it comes by a socket of

@@ -123,8 +123,8 @@ static void find_out_who(struct turn *turn)
         turn->session->seen_ms = turn->counter->env->mono_ms(turn->counter->env->ctx);
     }
     turn->lang = turn->found == SESSION_IN ? turn->session->lang : LANG_ZH;
-    if (request->lang != NULL) {
-        turn->lang = str_equal(request->lang, "en") ? LANG_EN : LANG_ZH;
+    if (turn_query(turn, "lang") != NULL) {
+        turn->lang = str_equal(turn_query(turn, "lang"), "en") ? LANG_EN : LANG_ZH;
     }
     if (turn->found == SESSION_IN && !request->is_by_itself) {
         turn->session->lang = turn->lang;
@@ -132,19 +132,20 @@ static void find_out_who(struct turn *turn)
 }
 
 /* A page has its tab and station in its address, and a form has them in its fields. */
-static void find_out_where(struct turn *turn)
+void counter_find_place(struct turn *turn)
 {
     const struct counter_request *request = turn->request;
+    const char *station = turn_query(turn, "station");
     char tab[DRAFT_TAB_SIZE];
     turn->author = (struct draft_author){&turn->counter->drafts, turn->store, turn->arena,
                                          turn->found == SESSION_IN ? turn->member.id : ""};
     if (request->form != NULL) {
         form_take(request->form, "tab", tab, sizeof tab);
         form_take(request->form, "station", turn->station, sizeof turn->station);
-    } else if (request->station != NULL && strlen(request->station) < sizeof turn->station) {
-        str_copy(turn->station, sizeof turn->station, request->station);
+    } else if (station != NULL && strlen(station) < sizeof turn->station) {
+        str_copy(turn->station, sizeof turn->station, station);
     }
-    turn->tab = draft_tab_id(&turn->author, request->form != NULL ? tab : request->tab);
+    turn->tab = draft_tab_id(&turn->author, request->form != NULL ? tab : turn_query(turn, "tab"));
 }
 
 /* ---- forms ---- */
@@ -183,7 +184,7 @@ static void take_badge(struct turn *turn)
     keys_wipe(typed, sizeof typed);
 }
 
-static enum counter_next begin_sign_in(struct turn *turn)
+enum counter_next counter_take_sign_in(struct turn *turn)
 {
     struct counter_job *job = turn->job;
     char typed[NUMBER_SHOWN_SIZE], lang[4];
@@ -203,24 +204,23 @@ static enum counter_next begin_sign_in(struct turn *turn)
 }
 
 /* To whom all is to go. */
-static enum counter_next choose_receiver(struct turn *turn)
+enum counter_next counter_take_receiver(struct turn *turn)
 {
     struct member to;
     char id[CONTENT_ID_SIZE];
-    bool is_in = turn->found == SESSION_IN;
-    if (is_in && form_take(turn->request->form, "to", id, sizeof id) &&
-        member_find(turn->store, id, &to) && !str_equal(id, turn->member.id)) {
+    if (form_take(turn->request->form, "to", id, sizeof id) && member_find(turn->store, id, &to) &&
+        !str_equal(id, turn->member.id)) {
         str_copy(turn->session->receiver, sizeof turn->session->receiver, id);
     }
-    counter_go_to(turn->arena, turn->answer, "", is_in ? COUNTER_RECEIVES : "");
+    counter_go_to(turn->arena, turn->answer, "", COUNTER_RECEIVES);
     return COUNTER_ANSWERS;
 }
 
 /* That colleague says yes. */
-static enum counter_next begin_hand_over(struct turn *turn)
+enum counter_next counter_take_hand_over(struct turn *turn)
 {
-    if (turn->found != SESSION_IN || turn->session->receiver[0] == '\0') {
-        counter_go_to(turn->arena, turn->answer, "", turn->found == SESSION_IN ? "/hand_over" : "");
+    if (turn->session->receiver[0] == '\0') {
+        counter_go_to(turn->arena, turn->answer, "", "/hand_over");
         return COUNTER_ANSWERS;
     }
     take_badge(turn);
@@ -230,7 +230,7 @@ static enum counter_next begin_hand_over(struct turn *turn)
     return COUNTER_UNLOCKS;
 }
 
-static enum counter_next sign_out(struct turn *turn)
+enum counter_next counter_take_sign_out(struct turn *turn)
 {
     if (turn->found == SESSION_IN) {
         pthread_mutex_lock(&turn->counter->mutex);
@@ -242,12 +242,6 @@ static enum counter_next sign_out(struct turn *turn)
                   turn->lang == LANG_EN ? "?why=out&lang=en" : "?why=out");
     turn->answer->cookie =
         counter_set_cookie(turn->arena, SESSION_COOKIE, "", turn->request->is_secure);
-    return COUNTER_ANSWERS;
-}
-
-static enum counter_next search(struct turn *turn)
-{
-    counter_search(turn);
     return COUNTER_ANSWERS;
 }
 
@@ -310,13 +304,9 @@ static bool take_draft(struct turn *turn, struct draft *out, char call[2 * OP_ID
 }
 
 /* A session is called off, or takes place after all. */
-static enum counter_next begin_session(struct turn *turn)
+enum counter_next counter_take_session(struct turn *turn)
 {
     turn->job->page = "/sessions";
-    if (turn->found != SESSION_IN) {
-        counter_go_to(turn->arena, turn->answer, "", "");
-        return COUNTER_ANSWERS;
-    }
     if (!signed_session(turn)) {
         counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
         return COUNTER_ANSWERS;
@@ -324,18 +314,16 @@ static enum counter_next begin_session(struct turn *turn)
     return COUNTER_CHANGES;
 }
 
-static enum counter_next begin_there(struct turn *turn)
+enum counter_next counter_take_there(struct turn *turn)
 {
     turn->job->page = "/guests";
-    if (turn->found == SESSION_IN && signed_there(turn)) {
+    if (signed_there(turn)) {
         return COUNTER_CHANGES;
     }
-    if (turn->found == SESSION_IN) {
-        turn->session->outcome = OUTCOME_REFUSED;
-        str_copy(turn->session->outcome_word, sizeof turn->session->outcome_word,
-                 reason_word(REASON_NOT_ALLOWED_NOW));
-    }
-    counter_go_to(turn->arena, turn->answer, "", turn->found == SESSION_IN ? "/guests" : "");
+    turn->session->outcome = OUTCOME_REFUSED;
+    str_copy(turn->session->outcome_word, sizeof turn->session->outcome_word,
+             reason_word(REASON_NOT_ALLOWED_NOW));
+    counter_go_to(turn->arena, turn->answer, "", "/guests");
     return COUNTER_ANSWERS;
 }
 
@@ -345,23 +333,22 @@ static enum counter_next begin_on_slip(struct turn *turn, bool (*sign)(struct tu
     char typed[NUMBER_SHOWN_SIZE];
     bool has_ticket = form_take(turn->request->form, "ticket", typed, sizeof typed) &&
                       number_parse(typed, turn->job->ticket);
-    if (has_ticket && turn->found == SESSION_IN && sign(turn)) {
+    if (has_ticket && sign(turn)) {
         return COUNTER_CHANGES;
     }
-    bool is_in = has_ticket && turn->found == SESSION_IN;
     counter_go_to(turn->arena, turn->answer, "",
-                  is_in ? arena_printf(turn->arena, "/slip/%s", turn->job->ticket) : "");
+                  has_ticket ? arena_printf(turn->arena, "/slip/%s", turn->job->ticket) : "");
     return COUNTER_ANSWERS;
 }
 
 /* Somebody cannot come, or does not want it any more. */
-static enum counter_next begin_cancel(struct turn *turn)
+enum counter_next counter_take_cancel(struct turn *turn)
 {
     return begin_on_slip(turn, signed_cancel);
 }
 
 /* Somebody comes on another day, or with more or fewer people. */
-static enum counter_next begin_rebook(struct turn *turn)
+enum counter_next counter_take_rebook(struct turn *turn)
 {
     return begin_on_slip(turn, signed_rebook);
 }
@@ -390,7 +377,7 @@ static bool take_jot(const struct turn *turn, struct draft *out)
 }
 
 /* Somebody rang. */
-static enum counter_next begin_jot(struct turn *turn)
+enum counter_next counter_take_jot(struct turn *turn)
 {
     struct draft typed = {.ticket = ""};
     struct jot_form asked;
@@ -399,7 +386,7 @@ static enum counter_next begin_jot(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     (void)snprintf(turn->job->onward, sizeof turn->job->onward, "/jot?tab=%s", turn->tab);
-    if (turn->found != SESSION_IN || !jot_find(turn->store, turn->member.id, &asked)) {
+    if (!jot_find(turn->store, turn->member.id, &asked)) {
         counter_go_to(turn->arena, turn->answer, "", "");
     } else if (signed_jot(turn, &asked, &typed)) {
         return COUNTER_CHANGES;
@@ -409,121 +396,53 @@ static enum counter_next begin_jot(struct turn *turn)
     return COUNTER_ANSWERS;
 }
 
-static const struct {
-    const char *path;
-    enum counter_next (*begin)(struct turn *turn);
-} forms[] = {
-    {"/in", begin_sign_in},
-    {"/out", sign_out},
-    {"/find", search},
-    {"/guests", search},
-    {"/lost", search},
-    {"/session", begin_session},
-    {"/jot", begin_jot},
-    {"/there", begin_there},
-    {"/cancel", begin_cancel},
-    {"/rebook", begin_rebook},
-    {"/hand_over", choose_receiver},
-    {"/receive", begin_hand_over},
-    {COUNTER_LEDGER, ledger_take},
-    {COUNTER_STUDIO, editing_take},
-    {COUNTER_STUDIO_TRY, editing_try},
-};
-
-static enum counter_next take(struct turn *turn)
+enum counter_next counter_take_move(struct turn *turn)
 {
-    char token[COUNTER_TOKEN_SIZE], expected[COUNTER_TOKEN_SIZE], call[2 * OP_ID_SIZE + 1] = "";
+    char call[2 * OP_ID_SIZE + 1] = "";
     struct draft draft = {.ticket = ""};
-    counter_make_token(turn, expected);
-    bool has_token =
-        form_take(turn->request->form, "token", token, sizeof token) && str_equal(token, expected);
-    if (!str_equal(turn->request->path, COUNTER_STUDIO_TRY) &&
-        counter_take_draft(turn, has_token)) {
-        return COUNTER_ANSWERS;
-    }
-    if (!has_token) {
-        counter_refuse(turn, 403, MSG_COUNTER_OLD_PAGE);
-        return COUNTER_ANSWERS;
-    }
-    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
-        if (str_equal(turn->request->path, forms[i].path)) {
-            return forms[i].begin(turn);
-        }
-    }
     if (!take_draft(turn, &draft, call)) {
         counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
         return COUNTER_ANSWERS;
     }
-    if (turn->found != SESSION_IN) {
-        counter_go_to(turn->arena, turn->answer, draft.ticket, "");
-        return COUNTER_ANSWERS;
-    }
     if (turn->job->kind == OP_OPEN) {
         signed_question(turn, &draft);
-        return COUNTER_CHANGES;
+    } else {
+        signed_move(turn, &draft, call);
     }
-    signed_move(turn, &draft, call);
     return COUNTER_CHANGES;
 }
 
-static enum counter_next route(struct turn *turn)
+enum counter_next counter_run(struct turn *turn, turn_handler *route)
 {
-    find_out_where(turn);
-    const char *path = turn->request->path;
-    if (turn->request->form != NULL) {
-        return str_equal(path, COUNTER_IMPORT) ? counter_import_take(turn) : take(turn);
-    }
-    if (str_equal(path, COUNTER_ALERTS)) {
-        counter_answer_alerts(turn);
-        return COUNTER_ANSWERS;
-    }
-    if (turn->found == SESSION_IN &&
-        (str_equal(path, COUNTER_STUDIO) || str_starts(path, COUNTER_STUDIO "/"))) {
-        return editing_show(turn);
-    }
-    if (turn->found == SESSION_IN && ledger_is_file(path)) {
-        return ledger_make_file(turn);
-    }
-    counter_show(turn);
-    return COUNTER_ANSWERS;
-}
-
-enum counter_next counter_ask(struct counter *counter, struct store *store, struct arena *arena,
-                              const struct counter_request *request, struct counter_job *job,
-                              struct counter_answer *answer)
-{
-    struct turn turn = {.counter = counter,
-                        .store = store,
-                        .arena = arena,
-                        .request = request,
-                        .job = job,
-                        .answer = answer};
+    struct counter *counter = turn->counter;
+    struct counter_job *job = turn->job;
+    struct counter_answer *answer = turn->answer;
     pthread_mutex_lock(&counter->mutex);
     *answer = (struct counter_answer){.status = 0};
-    find_out_who(&turn);
-    bool is_signed_in = turn.found == SESSION_IN;
+    find_out_who(turn);
+    bool is_signed_in = turn->found == SESSION_IN;
     if (is_signed_in) { /* only the pages of a member can be slow */
-        turn.session->is_in_use = true;
+        turn->session->is_in_use = true;
         pthread_mutex_unlock(&counter->mutex);
     }
     job->counter = counter;
-    job->lang = turn.lang;
-    job->is_secure = request->is_secure;
-    str_copy(job->cookie, sizeof job->cookie, turn.cookie);
-    enum counter_next next = turn_run(&turn, route);
+    job->lang = turn->lang;
+    job->is_secure = turn->request->is_secure;
+    str_copy(job->cookie, sizeof job->cookie, turn->cookie);
+    enum counter_next next = turn_run(turn, route);
     if (next != COUNTER_ANSWERS || answer->location != NULL ||
-        !access_is_new(store, &job->access)) {
+        !access_is_new(turn->store, &job->access)) {
         job->access.body[0] = '\0';
     }
     if (next == COUNTER_ANSWERS && (job->kept.serial != 0 || job->access.body[0] != '\0')) {
-        next = counter_store_draft(&turn);
+        next = counter_store_draft(turn);
     }
     job->next = next;
     if (is_signed_in) {
         pthread_mutex_lock(&counter->mutex);
     }
-    if (is_signed_in && turn.session != NULL) {
-        turn.session->is_in_use = false;
+    if (is_signed_in && turn->session != NULL) {
+        turn->session->is_in_use = false;
     }
     pthread_mutex_unlock(&counter->mutex);
     return next;

@@ -34,20 +34,23 @@ struct counter;
 /* Behind the root: where a table is sent, in a form of at most so many bytes. */
 #define COUNTER_IMPORT "/import"
 /* Of a path or a value of the query, in bytes. No link of these pages comes near it. */
-enum { COUNTER_ADDRESS_MAX = 1024 };
+enum { COUNTER_ADDRESS_MAX = 1024, COUNTER_QUERY_MAX = 32 };
 enum { COUNTER_IMPORT_FORM_MAX = 17 * 1024 * 1024 };
 
 struct counter_request {
-    const char *path;                     /* behind /counter: "", "/matter/NUMBER" */
-    const char *cookies;                  /* the header Cookie, or NULL */
-    const char *form;                     /* what a form sent; NULL: a page is asked for */
-    size_t form_len;                      /* of one that has a file, which may hold any bytes */
-    const char *view, *find, *lang, *why; /* of the query, or NULL */
-    const char *tab, *station;            /* likewise (hub/web/ledger_place.c) */
-    bool is_secure;                       /* by TLS, the hub's own or a proxy's */
-    bool is_by_itself;                    /* the page refreshes itself: no sign of life */
-    size_t memory_most;                   /* for the page; 0: ARENA_BUDGET_USUAL */
-    bool is_for_all; /* else for members of stations whose content has the page (counter_page) */
+    const char *path;    /* behind /counter: "", "/matter/NUMBER" */
+    const char *cookies; /* the header Cookie, or NULL */
+    const char *form;    /* what a form sent; NULL: a page is asked for */
+    size_t form_len;     /* of one that has a file, which may hold any bytes */
+    /* Every value of the address's query, decoded. Pages read them with turn_query. */
+    struct counter_query {
+        const char *name, *value;
+    } query[COUNTER_QUERY_MAX];
+    size_t query_len;   /* more than COUNTER_QUERY_MAX: the address is refused */
+    bool is_secure;     /* by TLS, the hub's own or a proxy's */
+    bool is_by_itself;  /* the page refreshes itself: no sign of life */
+    size_t memory_most; /* for the page; 0: ARENA_BUDGET_USUAL */
+    bool is_for_all;    /* else for members of stations whose content has the page (counter_page) */
 };
 
 /* Texts live in the arena. */

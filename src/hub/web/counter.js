@@ -56,7 +56,7 @@ document.addEventListener("submit", async event => {
 
 /* The same with a page that is asked for: what a browser says of itself then helps nobody on. */
 document.addEventListener("click", async event => {
-  const link = event.target.closest("main a[href], header a[href]");
+  const link = event.target.closest("a[href]:not([href^='#'], [href^='tel:'])");
   if (!member || !link || event.button || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
   try {
@@ -64,7 +64,7 @@ document.addEventListener("click", async event => {
     await saveDrafts();
     location.href = link.getAttribute("href"); // of a link in an SVG, .href is no string
   } catch {
-    complain(document.querySelector(".list .find, .studio"), document.body.dataset.lost);
+    complain(document.querySelector("main"), document.body.dataset.lost);
   }
 });
 
@@ -102,48 +102,3 @@ for (const button of document.querySelectorAll(".print")) {
 if (done && done.dataset.move === "rebook" && document.querySelector(".slip")) {
   addEventListener("load", () => window.print());
 }
-
-/* ---- the list is of now ---- */
-
-/* The login is over, so nothing may stay on the screen. What was typed is kept. This is no reload,
-   because that would send a form again, and browsers then forget that the page may sound. */
-async function lock() {
-  await saveDrafts();
-  const address = location.pathname + location.search;
-  history.replaceState(null, "", address + "#locked");
-  location.replace(address);
-}
-
-async function refresh() {
-  const live = document.getElementById("live");
-  if (!live) return member && reach().then(now => now || lock(), () => {});
-  try {
-    const answer = await fetch(location.pathname + location.search,
-                               {headers: {"Yizhan-Refresh": "1"}});
-    if (!answer.ok) throw new Error(answer.status);
-    const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-    const fresh = page.getElementById("live");
-    if (isAnother(page.body.dataset.member)) return;
-    if (!fresh) return lock();
-    const at = live.contains(document.activeElement) ? document.activeElement : null;
-    const href = at && at.getAttribute("href");
-    live.replaceWith(fresh);
-    if (href) {
-      const same = [...fresh.querySelectorAll("a")].find(link => link.getAttribute("href") === href);
-      if (same) same.focus({preventScroll: true});
-    }
-  } catch {
-    live.classList.add("old");
-  }
-}
-
-function watch() {
-  const later = () => {
-    clearTimeout(watch.timer);
-    watch.timer = setTimeout(watch, 20000);
-  };
-  later(); /* for an answer that never comes */
-  refresh().then(later);
-}
-watch.timer = setTimeout(watch, 20000);
-document.addEventListener("visibilitychange", refresh);

@@ -9,6 +9,7 @@
 #include "hub/web/counter.h"
 #include "hub/web/draft_forms.h"
 #include "hub/web/html.h"
+#include "hub/web/navigation.h"
 #include "hub/web/session.h"
 
 #define SESSION_COOKIE "yizhan_counter"
@@ -54,7 +55,30 @@ struct turn {
     const char *tab;             /* of the address or form, else a new one (draft_tab_id) */
     char station[KIOSK_ID_SIZE]; /* of the address or form, or "" */
     const char *query;           /* for the next page that is begun (struct html) */
+    const char *rest;            /* the part of the path that the route's * stands for, or "" */
+    enum nav_entry entry;        /* that the navigation marks */
+    const char *path;            /* of the page, if that is not the request's; else NULL */
+    const char *title;           /* see frame_begin */
 };
+
+/* Shows a page or takes a form. routes/routes.c has the table of them. */
+typedef enum counter_next turn_handler(struct turn *turn);
+
+/* The value of that name in the address's query, as valid UTF-8; NULL: it has none. */
+const char *turn_query(const struct turn *turn, const char *name);
+/* Answers with a redirect to the link, which follows COUNTER_ROOT and outlasts the answer. */
+enum counter_next turn_go(struct turn *turn, const char *link);
+
+/* counter.c: finds out who asks, and lets `route` make the answer or the job. */
+enum counter_next counter_run(struct turn *turn, turn_handler *route);
+/* … sets the turn's author, tab and station. */
+void counter_find_place(struct turn *turn);
+/* … takes the forms. */
+turn_handler counter_take_sign_in, counter_take_sign_out;
+turn_handler counter_take_move;
+turn_handler counter_take_jot;
+turn_handler counter_take_receiver, counter_take_hand_over, counter_take_session,
+    counter_take_there, counter_take_cancel, counter_take_rebook;
 
 /* limits.c: calls `route`, unless the request is none that a browser would send. If the page
  * outgrows its memory, a refusal takes the place of the answer and of the job. */
@@ -84,19 +108,31 @@ void counter_answer_later(struct counter_job *job, bool is_stored, struct arena 
 /* … appends NAME=VALUE to a link, with ? or & before it. */
 const char *counter_add_query(struct arena *arena, const char *link, const char *query);
 
-/* show.c: the page that is asked for. */
-void counter_show(struct turn *turn);
-/* 导入表格: its page, and its forms, which bear their token in a way of their own. */
+/* show.c: the sign-in page, which goes on to the address that was asked for. */
+turn_handler counter_show_sign_in;
+/* … the list of requests, and one of them. */
+turn_handler counter_show_requests, counter_show_matter;
+/* … the form for a phone call. */
+turn_handler counter_show_jot;
+/* … the pages of the front desk. */
+turn_handler counter_show_guests, counter_show_lost, counter_show_slip, counter_show_tell,
+    counter_show_shelf, counter_show_receipts, counter_show_sessions, counter_show_hand_over;
+/* … a ledger's page or file. */
+turn_handler counter_show_ledger;
+/* import_page.c: the page that imports a table, and its forms. */
 void counter_import_show(struct turn *turn);
 enum counter_next counter_import_take(struct turn *turn);
 /* What somebody looks for, and where the answer is. */
-void counter_search(struct turn *turn);
+turn_handler counter_search;
 /* A page's beginning, and the whole as the answer. */
 void counter_begin_page(const struct turn *turn, struct html *html);
 void counter_answer_page(struct counter_answer *answer, int status, const char *text);
 
 /* Answers COUNTER_ALERTS with the lines of hub/web/alerts.h alone. */
-void counter_answer_alerts(struct turn *turn);
+turn_handler counter_answer_alerts;
+void counter_put_alerts(const struct turn *turn, struct html *html);
+/* Tells a script whether a form would arrive, and in whose name. */
+turn_handler counter_answer_here;
 
 /* A page that only says why not. */
 void counter_refuse(struct turn *turn, int status, enum msg msg);

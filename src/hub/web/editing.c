@@ -232,10 +232,6 @@ enum counter_next editing_take(struct turn *turn)
 {
     struct sent sent = take_sent(turn);
     turn->job->uses_kept = false; /* `act` decides when a text is used */
-    if (turn->found != SESSION_IN) {
-        counter_go_to(turn->arena, turn->answer, "", "");
-        return COUNTER_ANSWERS;
-    }
     struct sitting *sitting = enter(turn, sent.address);
     uint64_t form = hash_text(HASH_BEGIN, turn->request->form);
     if (sitting == NULL) {

@@ -11,7 +11,7 @@ extern const struct counter_file {
 
 /* Those of the terminal (assets/icons), to stand inside a page; the last one has no name. */
 struct counter_icon {
-    const char *name, *shapes;
+    const char *name, *view_box, *shapes;
 };
 extern const struct counter_icon counter_icons[];
 

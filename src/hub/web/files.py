@@ -1,31 +1,39 @@
-"""Turns the files that the counter's pages load into a C table, and icons into another:
-files.py OUT FILE…"""
+"""Turns the stylesheets, scripts and icons of the staff web page into C tables: files.py OUT FILE…
+
+All stylesheets are joined as web.css, and all scripts as web.js. The files in FIRST come first,
+because the others build on them. The scripts share one scope, so a script keeps its own names
+inside a block."""
 import json
 import pathlib
 import re
 import sys
 
 TYPES = {".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8"}
+FIRST = ["web.css", "frame.css", "counter.js", "drafts.js", "alerts.js", "live.js"]
 
 
-def shapes(path):
-    """What is inside an icon, in the colours of the text around it."""
-    inside = re.search(r"<svg[^>]*>(.*)</svg>", path.read_text(encoding="utf-8"), re.DOTALL)[1]
-    return re.sub(r'"#\w+"', '"currentColor"', inside.replace('fill="#B9DBCC"', 'class="soft"'))
+def icon_row(path):
+    """An icon takes the colour of the text around it. The marks of urgency keep their own."""
+    box, inside = re.findall(r'<svg[^>]*viewBox="([^"]*)"[^>]*>(.*)</svg>',
+                             path.read_text(encoding="utf-8"), re.DOTALL)[0]
+    if not path.stem.startswith("mark-"):
+        inside = re.sub(r'"#\w+"', '"currentColor"', inside.replace('fill="#B9DBCC"', 'class="soft"'))
+    return '    {"%s", "%s", %s},\n' % (path.stem, box, json.dumps(inside))
 
 
 out, *names = sys.argv[1:]
-parts, rows, icons = [], [], []
-for number, path in enumerate(map(pathlib.Path, names)):
-    if path.suffix == ".svg":
-        icons.append('    {"%s", %s},\n' % (path.stem, json.dumps(shapes(path))))
-        continue
-    data = path.read_bytes()
+paths = sorted(map(pathlib.Path, names),
+               key=lambda path: (FIRST.index(path.name) if path.name in FIRST else len(FIRST), path))
+icons = [icon_row(path) for path in paths if path.suffix == ".svg"]
+parts, rows = [], []
+for number, (suffix, media_type) in enumerate(TYPES.items()):
+    data = b"\n".join(path.read_bytes() for path in paths if path.suffix == suffix)
     parts.append("static const char file_%d[] = {%s};\n"
                  % (number, ",".join("'\\x%02x'" % byte for byte in data)))
-    rows.append('    {"%s", "%s", file_%d, sizeof file_%d},\n'
-                % (path.name, TYPES[path.suffix], number, number))
+    rows.append('    {"web%s", "%s", file_%d, sizeof file_%d},\n'
+                % (suffix, media_type, number, number))
 pathlib.Path(out).write_text(
     '#include "hub/web/files.h"\n\n%s\nconst struct counter_file counter_files[] = {\n%s'
     "    {NULL, NULL, NULL, 0},\n};\n\nconst struct counter_icon counter_icons[] = {\n%s"
-    "    {NULL, NULL},\n};\n" % ("".join(parts), "".join(rows), "".join(icons)), encoding="utf-8")
+    "    {NULL, NULL, NULL},\n};\n" % ("".join(parts), "".join(rows), "".join(icons)),
+    encoding="utf-8")

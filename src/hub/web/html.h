@@ -52,8 +52,10 @@ void html_badge_fields(struct html *html);
 /* "Today 14:40" as <time>. */
 void html_time(struct html *html, instant at);
 
-/* member NULL: nobody is signed in. */
-void html_begin(struct html *html, const struct member *member);
+/* An icon of assets/icons by its name, with the class "i" or with these classes. */
+void html_icon(struct html *html, const char *name);
+void html_icon_as(struct html *html, const char *name, const char *classes);
+
 /* The whole text, in the arena. */
 const char *html_end(struct html *html);
 

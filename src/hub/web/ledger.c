@@ -16,6 +16,7 @@
 #include "features/stats/writers/paper.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/form.h"
+#include "hub/web/frame.h"
 #include "hub/web/page_studio.h"
 #include "service/staff_api/desk.h"
 
@@ -108,9 +109,10 @@ static void show(struct turn *turn, const struct ledger_page *page, const struct
                                .query = turn->query,
                                .station = page->station,
                                .tab = ledger_needs_tab(page) ? turn->tab : NULL};
+    turn->path = arena_printf(turn->arena, COUNTER_LEDGER "/%s", page->path);
     privacy_describe_reading(page, &turn->member, &turn->job->access);
     counter_begin_page(turn, &html);
-    html_put(&html, "<main class=\"studio ledger\">\n");
+    html_put(&html, "<main id=\"main\" class=\"studio ledger\">\n");
     page_put_top(&html, ledger_link_with(turn->arena, page->up, turn->query), page->outline.title,
                  page->outline.line);
     if (page->paper.title != NULL) {
@@ -193,9 +195,13 @@ void ledger_show(struct turn *turn)
     struct outline_part news = ledger_news(turn->lang, deed->status, &deed->verdict, deed->said);
     /* The address gets its tab first, so that the back button finds the same draft. */
     if (ledger_needs_tab(&page) &&
-        (turn->request->tab == NULL || !str_equal(turn->request->tab, turn->tab))) {
+        (turn_query(turn, "tab") == NULL || !str_equal(turn_query(turn, "tab"), turn->tab))) {
         counter_redirect(turn->answer,
                          ledger_link_with(turn->arena, page.path, ledger_query(turn, &page, true)));
+        return;
+    }
+    if (page.path[0] == '\0' && !deed->is_there) {
+        (void)frame_show_more(turn);
         return;
     }
     offer_files(turn, &page);
@@ -382,12 +388,6 @@ enum counter_next ledger_take(struct turn *turn)
     form_take(turn->request->form, "at", at, sizeof at);
     form_take(turn->request->form, "part", id, sizeof id);
     form_take(turn->request->form, "deed", mark, sizeof mark);
-    if (turn->found != SESSION_IN) {
-        counter_redirect(turn->answer, ledger_path_is_good(at) && at[0] != '\0'
-                                           ? ledger_link(turn->arena, at)
-                                           : COUNTER_ROOT);
-        return COUNTER_ANSWERS;
-    }
     struct session *session = turn->session;
     turn->job->form = hash_text(HASH_BEGIN, turn->request->form);
     if (turn->job->form == session->deed.form) {

@@ -9,21 +9,23 @@
 
 enum { BAD_REQUEST = 400, ADDRESS_TOO_LONG = 414, TOO_LARGE = 422 };
 
+static int judge_part(const char *part)
+{
+    size_t len = strlen(part);
+    return len > COUNTER_ADDRESS_MAX              ? ADDRESS_TOO_LONG
+           : len > 0 && !utf8_is_valid(part, len) ? BAD_REQUEST
+                                                  : 0;
+}
+
 /* The status to refuse it with, or 0. */
 static int judge_address(const struct counter_request *request)
 {
-    const char *const parts[] = {request->path, request->view, request->find, request->lang,
-                                 request->why};
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        size_t len = parts[i] != NULL ? strlen(parts[i]) : 0;
-        if (len > COUNTER_ADDRESS_MAX) {
-            return ADDRESS_TOO_LONG;
-        }
-        if (len > 0 && !utf8_is_valid(parts[i], len)) {
-            return BAD_REQUEST;
-        }
+    int refusal =
+        request->query_len > COUNTER_QUERY_MAX ? ADDRESS_TOO_LONG : judge_part(request->path);
+    for (size_t i = 0; refusal == 0 && i < request->query_len; i++) {
+        refusal = judge_part(request->query[i].value);
     }
-    return 0;
+    return refusal;
 }
 
 /* Nothing may be shown or done that rests on lists which were cut short. */
@@ -38,7 +40,7 @@ static void refuse_too_large(struct turn *turn)
     if (turn->session != NULL && turn->found == SESSION_IN) {
         sitting_close(&turn->session->sittings, NULL); /* the studio keeps what it has read */
     }
-    turn->query = NULL; /* it was in the arena */
+    turn->query = turn->path = NULL; /* they were in the arena */
     counter_refuse(turn, TOO_LARGE, MSG_COUNTER_TOO_LARGE);
 }
 

@@ -275,16 +275,31 @@ static void put_troubles(struct html *html, const json_t *answer)
     }
 }
 
+/* The marks of the due time: an octagon, a triangle, a circle. */
+static const char marks[] =
+    "<svg width=\"0\" height=\"0\" aria-hidden=\"true\" class=\"defs\"><defs>"
+    "<symbol id=\"red\" viewBox=\"0 0 24 24\"><path class=\"fill\" d=\"M8 2h8l6 6v8l-6 6H8l-6-6V8z\"/>"
+    "<path class=\"sign\" d=\"M12 7v6M12 16.5v.5\"/></symbol>"
+    "<symbol id=\"yellow\" viewBox=\"0 0 24 24\"><path class=\"fill\" d=\"M12 2.5 22.5 21h-21z\"/>"
+    "<path class=\"sign\" d=\"M12 9.5v5M12 17.5v.5\"/></symbol>"
+    "<symbol id=\"blue\" viewBox=\"0 0 24 24\"><circle class=\"fill\" cx=\"12\" cy=\"12\" r=\"10\"/>"
+    "<path class=\"sign\" d=\"M6.5 13c2-3 4-3 5.500-1s3.500 2 5.500-1\"/></symbol>"
+    "</defs></svg>";
+
 void page_overview(struct html *html, const struct session *session, const json_t *answer,
                    const char *chosen)
 {
     const json_t *matters = json_object_get(answer, "matters");
+    html_put(html, marks);
     html_put(html, "<section class=\"list\" aria-labelledby=\"list\"><h1 id=\"list\">");
     html_msg(html, MSG_STAFF_TITLE);
     html_put(html, "</h1>\n");
+    if (chosen[0] == '\0') {
+        page_outcome(html, session, NULL);
+    }
     put_search(html, session);
     /* What a script refreshes. */
-    html_put(html, "<div id=\"live\">\n");
+    html_put(html, "<div id=\"live\" data-live>\n");
     page_reminders(html, answer, true);
     put_calls(html, json_object_get(answer, "calls"), chosen);
     put_to_tell(html, row_int(answer, "to_tell"));

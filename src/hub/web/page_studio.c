@@ -118,8 +118,8 @@ void page_studio(struct html *html, const struct studio_view *view)
     const struct station *station =
         catalogue_find_station(store_catalogue(html->store), view->station);
     html_put(html, page->look != STUDIO_LIST || page->input.kind == STUDIO_LINES
-                       ? "<main class=\"studio wide\">\n"
-                       : "<main class=\"studio\">\n");
+                       ? "<main id=\"main\" class=\"studio wide\">\n"
+                       : "<main id=\"main\" class=\"studio\">\n");
     page_put_top(html, studio_link(html->arena, view->station, page->up), page->title, page->line);
     if (view->names_station && station != NULL) {
         html_put(html, "<a class=\"chip\" href=\"" COUNTER_ROOT COUNTER_STUDIO "\">");
@@ -150,7 +150,7 @@ void page_studio(struct html *html, const struct studio_view *view)
 void page_stations(struct html *html)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
-    html_put(html, "<main class=\"studio\">\n");
+    html_put(html, "<main id=\"main\" class=\"studio\">\n");
     page_put_top(html, COUNTER_ROOT, text_get(html->lang, MSG_STUDIO_TITLE),
                  text_get(html->lang, MSG_COUNTER_STUDIO_WHICH));
     html_put(html, "</div><ul class=\"lines\">\n");

@@ -11,7 +11,6 @@
 #include "features/stats/map/picture.h"
 #include "hub/web/alerts.h"
 #include "hub/web/draft_forms.h"
-#include "hub/web/files.h"
 #include "hub/web/page_studio.h"
 
 enum { WEEK_DAYS = 7 };
@@ -52,13 +51,7 @@ void page_reminders(struct html *html, const json_t *list, bool is_urgent)
 
 void part_put_icon(struct html *html, const char *name)
 {
-    for (const struct counter_icon *icon = counter_icons; name && icon->name != NULL; icon++) {
-        if (str_equal(icon->name, name)) {
-            buf_printf(&html->out,
-                       "<svg class=\"icon\" viewBox=\"0 0 48 48\" aria-hidden=\"true\">%s</svg>",
-                       icon->shapes);
-        }
-    }
+    html_icon_as(html, name, "icon");
 }
 
 void part_begin_form(struct html *html, const struct studio_view *view, const char *classes)

@@ -20,6 +20,23 @@ void counter_redirect(struct counter_answer *answer, const char *location)
     answer->location = location;
 }
 
+const char *turn_query(const struct turn *turn, const char *name)
+{
+    const struct counter_request *request = turn->request;
+    for (size_t i = 0; i < request->query_len && i < COUNTER_QUERY_MAX; i++) {
+        if (str_equal(request->query[i].name, name)) {
+            return request->query[i].value;
+        }
+    }
+    return NULL;
+}
+
+enum counter_next turn_go(struct turn *turn, const char *link)
+{
+    counter_redirect(turn->answer, arena_printf(turn->arena, COUNTER_ROOT "%s", link));
+    return COUNTER_ANSWERS;
+}
+
 void counter_go_to(struct arena *arena, struct counter_answer *answer, const char *ticket,
                    const char *query)
 {
@@ -67,7 +84,7 @@ void counter_answer_page(struct counter_answer *answer, int status, const char *
                                       .cookie = answer->cookie};
 }
 
-static void put_alerts(const struct turn *turn, struct html *html)
+void counter_put_alerts(const struct turn *turn, struct html *html)
 {
     struct member member;
     struct watcher watcher = {.html = html, .is_signed_in = turn->found == SESSION_IN};
@@ -81,12 +98,12 @@ static void put_alerts(const struct turn *turn, struct html *html)
     alerts_put(&watcher);
 }
 
-void counter_answer_alerts(struct turn *turn)
+enum counter_next counter_answer_alerts(struct turn *turn)
 {
     const struct env *env = turn->counter->env;
     struct html html = {
         .arena = turn->arena, .store = turn->store, .lang = turn->lang, .now = env->wall(env->ctx)};
-    put_alerts(turn, &html);
+    counter_put_alerts(turn, &html);
     /* A guest's new cookie must not replace the one that a page has just been given. */
     turn->answer->cookie = NULL;
     if (turn->found == SESSION_IN) {
@@ -99,37 +116,16 @@ void counter_answer_alerts(struct turn *turn)
     }
     counter_answer_page(turn->answer, 200, arena_strndup(turn->arena, html.out.data, html.out.len));
     buf_fini(&html.out);
+    return COUNTER_ANSWERS;
 }
 
-void counter_begin_page(const struct turn *turn, struct html *html)
+enum counter_next counter_answer_here(struct turn *turn)
 {
-    *html = (struct html){.arena = turn->arena,
-                          .store = turn->store,
-                          .lang = turn->lang,
-                          .author = &turn->author,
-                          .query = turn->query,
-                          .now = turn->counter->env->wall(turn->counter->env->ctx)};
-    counter_make_token(turn, html->token);
-    html_begin(html, turn->found == SESSION_IN ? &turn->member : NULL);
-    put_alerts(turn, html);
-    alerts_put_silence(html);
-    if (turn->found == SESSION_IN && turn->session->is_unsent && !turn->request->is_by_itself) {
-        html_wrap(html, "<p class=\"notice bad unsent\" role=\"alert\">",
-                  text_get(turn->lang, MSG_COUNTER_DRAFT_UNSENT), "</p>\n");
-        turn->session->is_unsent = false;
-    }
-}
-
-void counter_refuse(struct turn *turn, int status, enum msg msg)
-{
-    struct html html;
-    counter_begin_page(turn, &html);
-    html_put(&html, "<main class=\"sign-in\"><h1 class=\"why\">");
-    html_msg(&html, msg);
-    html_put(&html, "</h1><p><a href=\"" COUNTER_ROOT "\">");
-    html_msg(&html, MSG_COUNTER_TO_DESK);
-    html_put(&html, "</a></p></main>\n");
-    counter_answer_page(turn->answer, status, html_end(&html));
+    const char *who =
+        turn->found == SESSION_IN ? arena_printf(turn->arena, "in %s", turn->member.id) : "out";
+    *turn->answer = (struct counter_answer){
+        .status = 200, .type = "text/plain", .body = who, .body_len = strlen(who)};
+    return COUNTER_ANSWERS;
 }
 
 json_t *counter_ask_desk(const struct turn *turn, const char *what, const char *ticket,

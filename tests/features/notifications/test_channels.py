@@ -145,7 +145,7 @@ class ChannelTest(PageTest):
     def test_the_pages(self):
         browser = self.open_browser()
         self.sign_in(browser, self.head)
-        browser.follow('header a[href$="/ledger/"]')
+        browser.list_pages()
         for name in ("ledger.messages", "tab.phones", "phone.wang"):
             browser.follow(part(name))
         self.enter(browser, "1390000")
@@ -172,7 +172,7 @@ class ChannelTest(PageTest):
                    "the refusal")
         self.assertIn("13900000002", self.service.requests[0][0])
         browser.open(self.page + "/counter")
-        browser.wait_for("main.desk")
+        browser.wait_for("body.staff")
         self.assertIn("账户余额不足", browser.text())
         self.show(browser, "channel-reminder")
         browser.follow('a[href*="messages/channels/texts"]')

@@ -17,7 +17,7 @@ class CertificateTest(PageTest):
         self.begin(count=0, content=os.path.join(ROOT, "kiosk-config"))
         browser = self.open_browser()
         self.sign_in(browser, self.head)
-        browser.follow('header a[href$="/ledger/"]')
+        browser.list_pages()
         for name in ("volunteers", "volunteers.add"):
             browser.follow(part(name))
         browser.click("form.write input[name=text]")

@@ -119,10 +119,11 @@ static void read_and_change(struct counter_job *job, struct store *hub)
     }
 }
 
-static const char *query_value(const char *query, const char *name, struct arena *arena)
+static void add_query(struct counter_request *request, const char *name, const char *value)
 {
-    const char *value = form_take_pasted(query, name, false, arena);
-    return value[0] != '\0' ? value : NULL;
+    if (value != NULL) {
+        request->query[request->query_len++] = (struct counter_query){name, value};
+    }
 }
 
 static void take_query(struct counter_request *request, struct arena *arena)
@@ -130,9 +131,10 @@ static void take_query(struct counter_request *request, struct arena *arena)
     const char *query = strchr(request->path, '?');
     if (query != NULL) {
         request->path = arena_strndup(arena, request->path, (size_t)(query - request->path));
-        request->why = query_value(query + 1, "why", arena);
-        request->tab = query_value(query + 1, "tab", arena);
-        request->station = query_value(query + 1, "station", arena);
+    }
+    for (; query != NULL; query = strchr(query + 1, '&')) {
+        const char *name = arena_strndup(arena, query + 1, strcspn(query + 1, "=&"));
+        add_query(request, name, form_take_pasted(query + 1, name, false, arena));
     }
 }
 
@@ -145,12 +147,12 @@ void ask(struct browser *browser, const char *path, const char *form, const char
     struct counter_request request = {.path = path,
                                       .cookies = browser->cookies,
                                       .form = form,
-                                      .find = find,
-                                      .lang = browser->is_english ? "en" : NULL,
                                       .is_secure = true,
                                       .memory_most = browser->memory_most,
                                       .is_by_itself = browser->is_by_itself,
                                       .is_for_all = true};
+    add_query(&request, "find", find);
+    add_query(&request, "lang", browser->is_english ? "en" : NULL);
     if (form == NULL) {
         str_copy(browser->address, sizeof browser->address, path);
         take_query(&request, &arena);
@@ -279,7 +281,7 @@ bool says(const struct browser *browser, const char *text)
 
 bool is_at_desk(const struct browser *browser)
 {
-    return strstr(browser->html, "<main class=\"desk\">") != NULL;
+    return strstr(browser->html, "<body class=\"staff\"") != NULL;
 }
 
 void pass(struct counter_world *home, int64_t ms)

@@ -70,6 +70,21 @@ class Browser(Chromium):
         self.click(link)
         self.wait("!window.isLeft")
 
+    def go(self, path):
+        """Clicks through the frame to the page at that path below /counter."""
+        if path == "/hand_over":
+            self.click(".own summary")
+        self.follow(":is(.side, .sections, .pinned) a[href='/counter%s']" % path)
+
+    def switch_language(self):
+        self.click(".own summary")
+        self.follow(".own .language")
+
+    def list_pages(self):
+        """Opens the list of all pages, to which a phone's last tab leads."""
+        self.open(self.value("location.origin") + "/counter/more")
+        self.wait_for("main.more")
+
     def type(self, text):
         self.ask("Input.insertText", text=text)
 
@@ -171,7 +186,7 @@ class PageTest(StageTest):
         browser.wait("document.activeElement.id === 'pin'")
         browser.type(clerk.pin)
         browser.press("Enter", 13, "\r")
-        browser.wait_for("main.desk")
+        browser.wait_for("body.staff")
 
     def show(self, browser, name):
         folder = os.environ.get("YIZHAN_SHOTS")

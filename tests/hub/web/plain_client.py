@@ -136,6 +136,6 @@ class Client:
         self.cookies.clear()
         page = self.fill(self.get("/counter"), "badge", badge=re.search(r"YZB-\S+", hired)[0],
                          pin=re.search(r"^\s+(\d{6})$", hired, re.MULTILINE)[1])
-        if b'class="desk' not in page.body and b'class="studio' not in page.body:
+        if b'<body class="staff"' not in page.body:
             raise AssertionError("signing in failed:\n" + page.body.decode())
         return page

@@ -34,7 +34,7 @@ class AlertsTest(PageTest):
         self.sign_in(browser, self.head)
         browser.wait("document.title.includes('有人叫') && tones.length")
         browser.follow(".calls button")
-        self.assertEqual(browser.value("document.title"), "值班台")
+        self.assertEqual(browser.value("document.title"), "今天 · 值班台")
 
         # A page that was opened without a click says that it cannot sound, and does so after one.
         browser.open(self.page + "/counter/ledger/")

@@ -35,7 +35,7 @@ class HallTest(PageTest):
 
         browser = self.open_browser()
         self.sign_in(browser, self.li)
-        browser.follow("header [href$='/guests']")
+        browser.go("/guests")
         self.check_page(browser, "hall")
         browser.click("[value=queue_call] ~ button")
         kiosk.wait(lambda tree: "请 Z101 到夜间窗口" in tree.text(), "the number to be called")

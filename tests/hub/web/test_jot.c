@@ -58,7 +58,7 @@ static void begin(struct counter_world *home, struct browser *li)
     CHECK_INT(li->status, 303);
     fixture_publish_changed(home->world.hub.store, 2, NULL, NULL, form);
     look(li, "/jot");
-    CHECK(says(li, "<a class=\"tool\" href=\"/counter/jot\">JOT</a>"));
+    CHECK(says(li, "href=\"/counter/jot\">"));
     CHECK(says(li, "请先问一声对方"));
 }
 

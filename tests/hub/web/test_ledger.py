@@ -25,7 +25,7 @@ class LedgerTest(PageTest):
         self.sign_in(browser, self.head)
         self.check_page(browser, "alarm-rings")
         # It rings on pages without the list, too.
-        browser.follow('header a[href$="/ledger/"]')
+        browser.list_pages()
         browser.wait("localStorage.getItem('yizhan.rang.alarm')")
         self.check_page(browser, "ledgers-ring")
         browser.follow(".rings a")
@@ -46,7 +46,7 @@ class LedgerTest(PageTest):
         kiosk.wait(lambda tree: "已经结束" in tree.text(), "its end")
         kiosk.end_visit()
 
-        browser.follow('header a[href$="/ledger/"]')
+        browser.list_pages()
         browser.follow(part("ledger.people"))
         browser.follow('a[href$="/people/import"]')
         browser.run("""{const field = document.querySelector("[type=file]"), files = new DataTransfer();
@@ -55,7 +55,7 @@ class LedgerTest(PageTest):
             field.dispatchEvent(new Event("change"))}""")
         self.assertIn("表格太大", browser.text())
 
-        browser.follow('header a[href$="/ledger/"]')
+        browser.list_pages()
         self.check_page(browser, "ledgers")
         for name in ("ledger.response", "response.rainstorm", "response.on"):
             browser.follow(part(name))

@@ -34,7 +34,7 @@ class RebookTest(PageTest):
         return "small.%s" % (day + datetime.timedelta(days=days))
 
     def find(self, browser):
-        browser.follow("header [href$='/lost']")
+        browser.go("/lost")
         browser.wait("document.activeElement.id === 'guest'")
         browser.type(self.ticket)
         browser.press("Enter", 13, "\r")
@@ -71,7 +71,7 @@ class RebookTest(PageTest):
         browser.ask("Page.reload")
         browser.wait("document.querySelector('.slip') && !document.querySelector('.notice')")
         self.assertEqual(browser.value("window.printed"), 0)
-        browser.follow("header .tool")
+        browser.switch_language()
         browser.wait("document.documentElement.lang === 'en' && document.querySelector('.slip')")
         browser.run("document.querySelectorAll('.rebook').forEach(part => { part.open = true; })")
         self.check_page(browser, "rebook-english")

@@ -77,7 +77,8 @@ static void test_slip(void)
     (void)snprintf(path, sizeof path, "/slip/%s", booked);
     (void)snprintf(fields, sizeof fields, "turn=1&ticket=%s", booked);
     look(&stranger, path);
-    CHECK_INT(stranger.status, 303);
+    CHECK_INT(stranger.status, 200);
+    CHECK(says(&stranger, "action=\"/counter/in\"") && !is_at_desk(&stranger));
     look(&stranger, "");
     post(&stranger, "/cancel", fields);
     CHECK_STR(world_state(home.world.hub.store, booked), "booked");

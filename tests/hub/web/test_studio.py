@@ -49,7 +49,7 @@ class StudioTest(PageTest):
 
     def arrange(self):
         browser = self.browser
-        browser.follow("header a[href$='/studio']")
+        browser.go("/studio")
         self.drag("tile.about", "tile.report")
         self.press("tile.rooms", "later")
         self.assertEqual(browser.value("document.activeElement.dataset.part"), "later")
@@ -97,7 +97,7 @@ class StudioTest(PageTest):
         self.assertIn(MEANT, browser.text())
         self.assertNotIn("借房间", browser.text())
         self.check_page(browser, "studio-preview")
-        browser.follow("header a[lang=en]")
+        browser.switch_language()
         self.press("up")
         self.show(browser, "studio-english")
         self.assertEqual((self.content("menu"), self.content("notice")), before)

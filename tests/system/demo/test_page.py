@@ -65,7 +65,7 @@ class PageTest(DemoBrowserTest):
         tab, = self.wait_until(lambda: set(self.browser.tabs()) - {self.demo_tab}, "the staff tab")
         self.browser.use_tab(tab)
         self.browser.resize(LAPTOP)
-        self.browser.wait("!window.isOld && document.querySelector('main.desk')")
+        self.browser.wait("!window.isOld && document.querySelector('body.staff')")
         self.browser.value("window.isOld = true")
         self.assertEqual(len(self.browser.tabs()), 2)
         return tab
@@ -138,6 +138,7 @@ class PageTest(DemoBrowserTest):
 
     def handle_request(self, code):
         self.keep_picture("staff")
+        self.browser.go("/requests")
         self.browser.follow(".rows a[href*='%s']" % ticket_of(code))
         self.browser.follow("[value=take] ~ .main")
         self.assertEqual(self.request_state(code), "taken")
@@ -153,7 +154,7 @@ class PageTest(DemoBrowserTest):
         self.wait_kiosk(lambda tree: "灯泡换好了" in tree.text(), "what staff have done")
 
     def change_menu(self):
-        self.browser.follow("header a[href$='/studio']")
+        self.browser.go("/studio")
         for part in ("tile.rooms", "rename"):
             self.browser.follow("[data-part='%s']" % part)
         self.browser.click("#zh")

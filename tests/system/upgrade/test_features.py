@@ -53,7 +53,7 @@ class FeaturesTest(KeptTest):
         for name, is_valid in (("lost_badge", False), ("badge", True)):
             clerk.ask("/counter")
             _, page = clerk.ask("/counter/in", dict(zip(("badge", "pin"), FACTS[name])))
-            self.assertEqual('main class="desk"' in page, is_valid, name)
+            self.assertEqual('body class="staff"' in page, is_valid, name)
         clerk.ask("/counter/move", {"ticket": FILED_ONLINE, "move": "take"})
         self.assert_personal(clerk.ask("/counter/open", {"ticket": FILED_ONLINE})[1])
 

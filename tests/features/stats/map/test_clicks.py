@@ -33,7 +33,7 @@ class MapTest(PageTest):
         kiosk = self.stage.start_kiosk(content=demo)
         browser = self.open_browser()
         self.sign_in(browser, self.head)
-        browser.follow('header a[href$="/ledger/"]')
+        browser.list_pages()
         for name in ("ledger.map", "map.figures", "figure.buildings"):
             browser.follow(part(name))
         self.assertEqual(browser.value("document.querySelectorAll('a.map-pin').length"), 12)
@@ -77,7 +77,7 @@ class MapTest(PageTest):
         self.check_pin("theatre", 880, 125)
         kiosk.wait(lambda tree: "剧团巷平房在哪" in tree.text(), "the one after it")
 
-        browser.follow('header a[href$="/ledger/"]')
+        browser.list_pages()
         for name in ("ledger.map", "maps.whole-map", "map.figures", "figure.posts"):
             browser.follow(part(name))
         self.check_page(browser, "map-whole")

@@ -20,7 +20,7 @@ class PapersTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.head)
         browser.ask("Page.setDownloadBehavior", behavior="allow", downloadPath=str(downloads))
-        browser.follow('header a[href$="/ledger/"]')
+        browser.list_pages()
         browser.follow(part("reports"))
         self.check_page(browser, "papers")
         browser.follow(part("paper.form.street-monthly"))
@@ -29,7 +29,7 @@ class PapersTest(PageTest):
             browser.click(part("paper." + ending_))
             file, = wait_until(lambda: list(downloads.glob("*社区网格工作报表*." + ending_)), ending_)
             self.assertTrue(file.read_bytes().startswith(magic))
-        browser.follow('header a[href$="/ledger/"]')
+        browser.list_pages()
         for name in ("reports", "paper.coming", "paper.event.1"):
             browser.follow(part(name))
         self.check_page(browser, "paper-event")

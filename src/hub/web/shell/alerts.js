@@ -12,6 +12,7 @@ const TUNES = {
 };
 const alerts = document.getElementById("alerts");
 const silence = document.getElementById("silence");
+const soundButton = document.getElementById("sound");
 const plainTitle = document.title;
 let shownAlerts = alerts.innerHTML, failures = 0, isMuted = false, isRinging = false;
 let sound = null, soundTimer = 0;
@@ -28,6 +29,10 @@ function showState() {
   }
   const why = failures >= FAILURES_TO_TELL ? "offline"
     : "unwatched" in alerts.dataset ? "unwatched" : isMuted ? "muted" : "";
+  if (soundButton) {
+    soundButton.hidden = false;
+    soundButton.lastChild.textContent = soundButton.dataset[isMuted ? "off" : "on"];
+  }
   silence.hidden = !why;
   if (silence.className !== why) silence.textContent = why && silence.dataset[why];
   silence.className = why;

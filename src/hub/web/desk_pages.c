@@ -1,0 +1,122 @@
+/* The pages of the front desk: each asks the staff API, and hands the answers to its page_*.c. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "features/lending/pages_html.h"
+#include "hub/web/frame.h"
+
+/* What was searched for is forgotten when the page is opened afresh. */
+static const char *recall_search(struct turn *turn, const char *fresh_path)
+{
+    if (str_equal(turn->request->path, fresh_path) && !turn->request->is_by_itself) {
+        keys_wipe(turn->session->guest, sizeof turn->session->guest);
+    }
+    return turn->session->guest;
+}
+
+enum counter_next counter_show_guests(struct turn *turn)
+{
+    struct html html;
+    const char *find = recall_search(turn, "/guests");
+    json_t *guests = counter_ask_desk(turn, "guests", "", find);
+    json_t *there = find[0] == '\0' ? counter_ask_desk(turn, "there", "", "") : NULL;
+    frame_begin(turn, &html, NULL, "desk");
+    page_guests(&html, turn->session, guests, find, there, turn->member.station);
+    json_decref(guests);
+    json_decref(there);
+    return frame_end(turn, &html);
+}
+
+enum counter_next counter_show_lost(struct turn *turn)
+{
+    struct html html;
+    const char *find = recall_search(turn, "/lost");
+    json_t *guests = find[0] != '\0' ? counter_ask_desk(turn, "guests", "", find) : NULL;
+    frame_begin(turn, &html, text_get(turn->lang, MSG_STAFF_LOST), "desk");
+    page_lost(&html, turn->session, guests, find);
+    json_decref(guests);
+    return frame_end(turn, &html);
+}
+
+enum counter_next counter_show_slip(struct turn *turn)
+{
+    struct html html;
+    char ticket[TICKET_SIZE];
+    if (!number_parse(turn->rest, ticket)) {
+        return turn_go(turn, "");
+    }
+    json_t *guest = counter_ask_desk(turn, "guest", ticket, "");
+    json_t *slip = counter_ask_desk(turn, "slip", ticket, "");
+    json_t *matter = counter_ask_desk(turn, "matter", ticket, "");
+    json_t *held = counter_ask_desk(turn, "held", ticket, "");
+    struct slip_answers answers = {.guest = json_object_get(guest, "guest"),
+                                   .slip = json_object_get(slip, "slip"),
+                                   .matter = json_object_get(matter, "matter"),
+                                   .held = json_object_get(held, "held")};
+    frame_begin(turn, &html, NULL, "desk at-slip");
+    page_slip(&html, turn->session, &turn->member, &answers, ticket);
+    json_decref(guest);
+    json_decref(slip);
+    json_decref(matter);
+    json_decref(held);
+    return frame_end(turn, &html);
+}
+
+enum counter_next counter_show_hand_over(struct turn *turn)
+{
+    struct html html;
+    if (!str_equal(turn->request->path, COUNTER_RECEIVES) && !turn->request->is_by_itself) {
+        turn->session->receiver[0] = '\0';
+    }
+    json_t *answer = counter_ask_desk(turn, "hand_over", "", turn->session->receiver);
+    frame_begin(turn, &html, text_get(turn->lang, MSG_STAFF_HAND_OVER), "desk");
+    page_hand_over(&html, turn->session, &turn->member, answer);
+    json_decref(answer);
+    return frame_end(turn, &html);
+}
+
+enum counter_next counter_show_tell(struct turn *turn)
+{
+    struct html html;
+    json_t *answer = counter_ask_desk(turn, "concerned", "", "");
+    frame_begin(turn, &html, NULL, "desk");
+    page_tell(&html, turn->session, answer);
+    json_decref(answer);
+    return frame_end(turn, &html);
+}
+
+enum counter_next counter_show_sessions(struct turn *turn)
+{
+    struct html html;
+    if (!page_has_sessions(&turn->member)) {
+        return turn_go(turn, "");
+    }
+    json_t *answer = counter_ask_desk(turn, "sessions", "", "all");
+    frame_begin(turn, &html, NULL, "desk");
+    page_sessions(&html, turn->session, answer);
+    json_decref(answer);
+    return frame_end(turn, &html);
+}
+
+enum counter_next counter_show_shelf(struct turn *turn)
+{
+    struct html html;
+    json_t *answer = counter_ask_desk(turn, "shelf", "", "all");
+    frame_begin(turn, &html, NULL, "desk");
+    page_shelf(&html, answer);
+    json_decref(answer);
+    return frame_end(turn, &html);
+}
+
+enum counter_next counter_show_receipts(struct turn *turn)
+{
+    struct html html;
+    json_t *answer = counter_ask_desk(turn, "receipts", "", turn->rest);
+    frame_begin(turn, &html, NULL, "desk");
+    if (!page_receipts(&html, answer)) {
+        page_nothing_chosen(&html, turn->session);
+    }
+    json_decref(answer);
+    return frame_end(turn, &html);
+}

@@ -1,0 +1,18 @@
+/* The frame around every page: the side navigation, the top bar, the alerts and the phone's tabs.
+ *
+ * An element with an id and the attribute data-live is kept up to date by shell/live.js. */
+#ifndef HUB_WEB_FRAME_H
+#define HUB_WEB_FRAME_H
+
+#include "hub/web/counter_private.h"
+
+/* Writes the frame and opens <main> with these classes. The title is for the browser's tab, and
+ * must hold nothing personal; NULL: the name of the navigation's entry. */
+void frame_begin(struct turn *turn, struct html *html, const char *title, const char *classes);
+/* Closes <main>, and makes the page the answer. */
+enum counter_next frame_end(struct turn *turn, struct html *html);
+
+/* The whole navigation and the member's own menu as a page, for phones. */
+enum counter_next frame_show_more(struct turn *turn);
+
+#endif

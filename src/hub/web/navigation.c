@@ -1,0 +1,171 @@
+#include "hub/web/navigation.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "features/publishing/publication.h"
+#include "hub/web/counter_private.h"
+
+const struct nav_label nav_labels[NAV_ENTRIES] = {
+    [NAV_NONE] = {MSG_WEB_GROUP_DUTY, MSG_COUNTER_TITLE, ""},
+    [NAV_TODAY] = {MSG_WEB_GROUP_DUTY, MSG_WEB_NAV_TODAY, "sun"},
+    [NAV_REQUESTS] = {MSG_WEB_GROUP_DUTY, MSG_WEB_NAV_REQUESTS, "list"},
+    [NAV_ARRIVALS] = {MSG_WEB_GROUP_DUTY, MSG_WEB_NAV_ARRIVALS, "queue"},
+    [NAV_TELL] = {MSG_WEB_GROUP_DUTY, MSG_WEB_NAV_TELL, "phone"},
+    [NAV_LENDING] = {MSG_WEB_GROUP_DUTY, MSG_WEB_NAV_LENDING, "umbrella"},
+    [NAV_RESIDENTS] = {MSG_WEB_GROUP_RESIDENTS, MSG_WEB_NAV_RESIDENTS, "users"},
+    [NAV_CARE] = {MSG_WEB_GROUP_RESIDENTS, MSG_WEB_NAV_CARE, "heart"},
+    [NAV_EMERGENCY] = {MSG_WEB_GROUP_RESIDENTS, MSG_WEB_NAV_EMERGENCY, "whistle"},
+    [NAV_ACTIVITIES] = {MSG_WEB_GROUP_COMMUNITY, MSG_WEB_NAV_ACTIVITIES, "calendar"},
+    [NAV_WISHES] = {MSG_WEB_GROUP_COMMUNITY, MSG_WEB_NAV_WISHES, "talk"},
+    [NAV_MATCHING] = {MSG_WEB_GROUP_COMMUNITY, MSG_WEB_NAV_MATCHING, "puzzle"},
+    [NAV_TEAMS] = {MSG_WEB_GROUP_COMMUNITY, MSG_WEB_NAV_TEAMS, "hand"},
+    [NAV_FIGURES] = {MSG_WEB_GROUP_MANAGE, MSG_WEB_NAV_FIGURES, "chart"},
+    [NAV_CONTENT] = {MSG_WEB_GROUP_MANAGE, MSG_WEB_NAV_CONTENT, "board"},
+    [NAV_ADMIN] = {MSG_WEB_GROUP_MANAGE, MSG_WEB_NAV_ADMIN, "key"},
+};
+
+static bool may_call_off(const struct turn *turn)
+{
+    return page_has_sessions(&turn->member);
+}
+
+static bool may_edit(const struct turn *turn)
+{
+    return publication_may(turn->store, &turn->member, turn->member.station);
+}
+
+/* The hand-written pages. Within an entry they come before the ledgers, in this order. */
+static const struct {
+    enum nav_entry entry;
+    enum msg label;
+    const char *path;
+    bool (*may_open)(const struct turn *turn); /* NULL: everybody may */
+} written_pages[] = {
+    {NAV_TODAY, MSG_WEB_NAV_TODAY, "", NULL},
+    {NAV_REQUESTS, MSG_WEB_NAV_REQUESTS, "/requests", NULL},
+    {NAV_ARRIVALS, MSG_WEB_NAV_ARRIVALS, "/guests", NULL},
+    {NAV_ARRIVALS, MSG_STAFF_LOST, "/lost", NULL},
+    {NAV_TELL, MSG_WEB_NAV_TELL, "/tell", NULL},
+    {NAV_LENDING, MSG_WEB_NAV_LENDING, "/shelf", NULL},
+    {NAV_ACTIVITIES, MSG_STAFF_OFF, "/sessions", may_call_off},
+    {NAV_CONTENT, MSG_WEB_NAV_CONTENT, COUNTER_STUDIO, may_edit},
+};
+
+/* The entry of each ledger, by the first step of its paths. Within an entry they come in this
+ * order. The last row takes every other ledger, so that a new one cannot be out of reach. */
+static const struct {
+    const char *word;
+    enum nav_entry entry;
+} ledgers[] = {
+    {"corrections", NAV_ARRIVALS}, {"loans", NAV_LENDING},      {"people", NAV_RESIDENTS},
+    {"imports", NAV_RESIDENTS},    {"care", NAV_CARE},          {"alarm", NAV_EMERGENCY},
+    {"response", NAV_EMERGENCY},   {"messages", NAV_EMERGENCY}, {"events", NAV_ACTIVITIES},
+    {"walls", NAV_WISHES},         {"matching", NAV_MATCHING},  {"volunteers", NAV_TEAMS},
+    {"roster", NAV_TEAMS},         {"expiry", NAV_CONTENT},     {"figures", NAV_FIGURES},
+    {"map", NAV_FIGURES},          {"reports", NAV_FIGURES},    {NULL, NAV_FIGURES},
+};
+
+enum {
+    WRITTEN_PAGES = sizeof written_pages / sizeof written_pages[0],
+    LEDGERS = sizeof ledgers / sizeof ledgers[0],
+};
+
+static bool is_at_or_below(const char *path, const char *top)
+{
+    return str_starts(path, top) && (path[strlen(top)] == '\0' || path[strlen(top)] == '/');
+}
+
+static size_t find_ledger(const char *path)
+{
+    size_t row = 0;
+    while (ledgers[row].word != NULL && !is_at_or_below(path, ledgers[row].word)) {
+        row++;
+    }
+    return row;
+}
+
+static struct ledger_page list_ledgers(const struct turn *turn)
+{
+    const struct env *env = turn->counter->env;
+    struct ledger_place *place = arena_alloc(turn->arena, sizeof *place);
+    (void)str_copy(place->station, sizeof place->station,
+                   turn->station[0] != '\0' ? turn->station : turn->session->station);
+    struct ledger_asker asker = {.store = turn->store,
+                                 .keys = turn->counter->keys,
+                                 .member = &turn->member,
+                                 .now = env->wall(env->ctx),
+                                 .lang = turn->lang};
+    /* Some ledgers are offered only to browsers, which they know by the memory. */
+    return ledger_make_with(&asker, place, &(struct ledger_memory){0}, turn->arena);
+}
+
+static void add_ledgers(struct navigation *navigation, const struct outline *offered,
+                        struct arena *arena)
+{
+    for (size_t row = 0; row < LEDGERS; row++) {
+        for (size_t i = 0; i < offered->n; i++) {
+            const struct outline_part *part = &offered->parts[i];
+            if (part->kind == OUTLINE_ROW && find_ledger(part->go) == row) {
+                navigation->pages[navigation->n++] =
+                    (struct nav_page){.entry = ledgers[row].entry,
+                                      .path = arena_printf(arena, COUNTER_LEDGER "/%s", part->go),
+                                      .id = part->id,
+                                      .icon = part->icon,
+                                      .label = part->label,
+                                      .line = part->line};
+            }
+        }
+    }
+}
+
+static void mark_current(struct navigation *navigation, const struct turn *turn)
+{
+    const char *path = turn->path != NULL ? turn->path : turn->request->path;
+    navigation->entry = turn->entry;
+    if (turn->entry == NAV_NONE && str_starts(path, COUNTER_LEDGER "/")) {
+        navigation->entry = ledgers[find_ledger(path + strlen(COUNTER_LEDGER "/"))].entry;
+    }
+    for (size_t i = 0; i < navigation->n; i++) {
+        const struct nav_page *page = &navigation->pages[i];
+        if (page->entry == navigation->entry && is_at_or_below(path, page->path) &&
+            (navigation->current == NULL ||
+             strlen(page->path) > strlen(navigation->current->path))) {
+            navigation->current = page;
+        }
+    }
+}
+
+struct navigation navigation_make(const struct turn *turn)
+{
+    struct ledger_page offered = list_ledgers(turn);
+    struct navigation navigation = {.station = offered.station};
+    navigation.pages =
+        arena_array(turn->arena, WRITTEN_PAGES + offered.outline.n, sizeof *navigation.pages);
+    for (size_t i = 0; i < WRITTEN_PAGES; i++) {
+        const char *path = written_pages[i].path;
+        if (written_pages[i].may_open == NULL || written_pages[i].may_open(turn)) {
+            navigation.pages[navigation.n++] =
+                (struct nav_page){.entry = written_pages[i].entry,
+                                  .path = path,
+                                  .id = arena_printf(turn->arena, "page%s", path),
+                                  .icon = nav_labels[written_pages[i].entry].icon,
+                                  .label = text_get(turn->lang, written_pages[i].label)};
+        }
+    }
+    add_ledgers(&navigation, &offered.outline, turn->arena);
+    mark_current(&navigation, turn);
+    return navigation;
+}
+
+const struct nav_page *navigation_find_first(const struct navigation *navigation,
+                                             enum nav_entry entry)
+{
+    for (size_t i = 0; i < navigation->n; i++) {
+        if (navigation->pages[i].entry == entry) {
+            return &navigation->pages[i];
+        }
+    }
+    return NULL;
+}

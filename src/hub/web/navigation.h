@@ -1,0 +1,62 @@
+/* The navigation of the staff web page: its entries, and the pages of each that a member may open.
+ */
+#ifndef HUB_WEB_NAVIGATION_H
+#define HUB_WEB_NAVIGATION_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/i18n/text.h"
+
+struct turn;
+
+enum nav_entry {
+    NAV_NONE,
+    NAV_TODAY,
+    NAV_REQUESTS,
+    NAV_ARRIVALS,
+    NAV_TELL,
+    NAV_LENDING,
+    NAV_RESIDENTS,
+    NAV_CARE,
+    NAV_EMERGENCY,
+    NAV_ACTIVITIES,
+    NAV_WISHES,
+    NAV_MATCHING,
+    NAV_TEAMS,
+    NAV_FIGURES,
+    NAV_CONTENT,
+    NAV_ADMIN,
+    NAV_ENTRIES
+};
+
+extern const struct nav_label {
+    enum msg group, name;
+    const char *icon;
+} nav_labels[NAV_ENTRIES];
+
+struct nav_page {
+    enum nav_entry entry;
+    const char *path; /* after COUNTER_ROOT */
+    const char *id, *icon, *label;
+    const char *line; /* may be NULL */
+};
+
+/* An entry leads to the first of its pages, and is left out if it has none. */
+struct navigation {
+    struct nav_page *pages;
+    size_t n;
+    enum nav_entry entry;           /* of the page that is shown */
+    const struct nav_page *current; /* the one that it is or lies below; NULL: none */
+    const char *station;            /* that the member works at or has chosen; "": no content */
+    int64_t counts[NAV_ENTRIES];    /* of work that waits */
+};
+
+/* For the signed-in member. It lies in the turn's arena. */
+struct navigation navigation_make(const struct turn *turn);
+/* NULL: the member may open none of its pages. */
+const struct nav_page *navigation_find_first(const struct navigation *navigation,
+                                             enum nav_entry entry);
+
+#endif

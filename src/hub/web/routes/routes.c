@@ -1,0 +1,172 @@
+/* The addresses of the staff web page. A new page is one row here and its own files. The checks of
+ * login and token are made here, so a handler runs only for a signed-in member with a valid form.
+ * This folder may use every folder of hub/web, and those may use only hub/web itself. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "features/residents/upload.h"
+#include "hub/web/counter_private.h"
+#include "hub/web/form.h"
+#include "hub/web/frame.h"
+
+enum route_flag {
+    ROUTE_PUBLIC = 1,    /* The handler also runs when nobody is signed in. */
+    ROUTE_MULTIPART = 2, /* The form has a file, and is read with upload_field. */
+    ROUTE_NO_DRAFT = 4,  /* The form's draft is left as it is. */
+};
+
+/* The first row that fits the path and has a handler for the method is taken. */
+static const struct route {
+    const char *path;   /* after COUNTER_ROOT; a final * fits anything, which is turn->rest */
+    turn_handler *show; /* GET */
+    turn_handler *take; /* POST */
+    enum nav_entry entry;
+    unsigned flags;
+} routes[] = {
+    /* The frame */
+    {"", counter_show_requests, NULL, NAV_TODAY, 0},
+    {"/", counter_show_requests, NULL, NAV_TODAY, 0},
+    {"/more", frame_show_more, NULL, NAV_NONE, 0},
+    {"/here", counter_answer_here, NULL, NAV_NONE, ROUTE_PUBLIC},
+    {COUNTER_ALERTS, counter_answer_alerts, NULL, NAV_NONE, ROUTE_PUBLIC},
+
+    /* Logins */
+    {"/in", NULL, counter_take_sign_in, NAV_NONE, ROUTE_PUBLIC},
+    {"/out", NULL, counter_take_sign_out, NAV_NONE, ROUTE_PUBLIC},
+
+    /* Requests */
+    {"/requests", counter_show_requests, NULL, NAV_REQUESTS, 0},
+    {"/matter/*", counter_show_matter, NULL, NAV_REQUESTS, 0},
+    {"/move", NULL, counter_take_move, NAV_REQUESTS, 0},
+    {"/open", NULL, counter_take_move, NAV_REQUESTS, 0},
+
+    /* Searching */
+    {"/find", NULL, counter_search, NAV_NONE, 0},
+    {"/lost", counter_show_lost, counter_search, NAV_ARRIVALS, 0},
+    {"/lost/found", counter_show_lost, NULL, NAV_ARRIVALS, 0},
+
+    /* Telephone intake */
+    {"/jot", counter_show_jot, counter_take_jot, NAV_NONE, 0},
+
+    /* The front desk */
+    {"/call", NULL, counter_take_move, NAV_TODAY, 0},
+    {"/guests", counter_show_guests, counter_search, NAV_ARRIVALS, 0},
+    {"/guests/found", counter_show_guests, NULL, NAV_ARRIVALS, 0},
+    {"/there", NULL, counter_take_there, NAV_ARRIVALS, 0},
+    {"/slip/*", counter_show_slip, NULL, NAV_ARRIVALS, 0},
+    {"/cancel", NULL, counter_take_cancel, NAV_ARRIVALS, 0},
+    {"/rebook", NULL, counter_take_rebook, NAV_ARRIVALS, 0},
+    {"/tell", counter_show_tell, NULL, NAV_TELL, 0},
+    {"/shelf", counter_show_shelf, NULL, NAV_LENDING, 0},
+    {"/receipts/*", counter_show_receipts, NULL, NAV_LENDING, 0},
+    {"/sessions", counter_show_sessions, NULL, NAV_ACTIVITIES, 0},
+    {"/session", NULL, counter_take_session, NAV_ACTIVITIES, 0},
+    {"/hand_over", counter_show_hand_over, counter_take_receiver, NAV_NONE, 0},
+    {COUNTER_RECEIVES, counter_show_hand_over, NULL, NAV_NONE, 0},
+    {"/receive", NULL, counter_take_hand_over, NAV_NONE, 0},
+
+    /* Residents */
+    {COUNTER_IMPORT, NULL, counter_import_take, NAV_RESIDENTS, ROUTE_MULTIPART},
+
+    /* Administration */
+
+    /* Figures */
+
+    /* Pages that are data. navigation.c knows the entry of each ledger. */
+    {COUNTER_LEDGER "/*", counter_show_ledger, NULL, NAV_NONE, 0},
+    {COUNTER_LEDGER, NULL, ledger_take, NAV_NONE, 0},
+    {COUNTER_STUDIO, editing_show, editing_take, NAV_CONTENT, 0},
+    {COUNTER_STUDIO "/*", editing_show, NULL, NAV_CONTENT, 0},
+    {COUNTER_STUDIO_TRY, NULL, editing_try, NAV_CONTENT, ROUTE_PUBLIC | ROUTE_NO_DRAFT},
+};
+
+/* Sets turn->rest. NULL: there is no such address. */
+static const struct route *find_route(struct turn *turn)
+{
+    const char *path = turn->request->path;
+    for (size_t i = 0; i < sizeof routes / sizeof routes[0]; i++) {
+        const struct route *route = &routes[i];
+        size_t len = strcspn(route->path, "*");
+        bool fits =
+            strncmp(path, route->path, len) == 0 && (route->path[len] == '*' || path[len] == '\0');
+        if (fits && (turn->request->form != NULL ? route->take : route->show) != NULL) {
+            turn->rest = path + len;
+            return route;
+        }
+    }
+    return NULL;
+}
+
+static bool has_token(const struct turn *turn, unsigned flags)
+{
+    const struct counter_request *request = turn->request;
+    char token[COUNTER_TOKEN_SIZE], expected[COUNTER_TOKEN_SIZE];
+    counter_make_token(turn, expected);
+    if ((flags & ROUTE_MULTIPART) != 0) {
+        struct upload field = upload_field(request->form, request->form_len, "token");
+        return field.len == strlen(expected) && memcmp(field.data, expected, field.len) == 0;
+    }
+    return form_take(request->form, "token", token, sizeof token) && str_equal(token, expected);
+}
+
+/* The login has ended, so the browser goes back to the form's page, which asks to sign in. */
+static enum counter_next send_to_sign_in(struct turn *turn)
+{
+    char typed[NUMBER_SHOWN_SIZE], ticket[TICKET_SIZE], at[LEDGER_PATH_SIZE];
+    const char *form = turn->request->form;
+    if (str_equal(turn->request->path, COUNTER_LEDGER) && form_take(form, "at", at, sizeof at) &&
+        at[0] != '\0' && ledger_path_is_good(at)) {
+        return turn_go(turn, ledger_link(turn->arena, at) + strlen(COUNTER_ROOT));
+    }
+    if (turn->entry == NAV_REQUESTS && form_take(form, "ticket", typed, sizeof typed) &&
+        number_parse(typed, ticket)) {
+        counter_go_to(turn->arena, turn->answer, ticket, "");
+        return COUNTER_ANSWERS;
+    }
+    return turn_go(turn, "");
+}
+
+static enum counter_next take_form(struct turn *turn, const struct route *route)
+{
+    unsigned flags = route != NULL ? route->flags : 0;
+    bool is_valid = has_token(turn, flags);
+    if ((flags & (ROUTE_MULTIPART | ROUTE_NO_DRAFT)) == 0 && counter_take_draft(turn, is_valid)) {
+        return COUNTER_ANSWERS;
+    }
+    if (!is_valid || route == NULL) {
+        counter_refuse(turn, is_valid ? 400 : 403,
+                       is_valid ? MSG_COUNTER_BAD_ADDRESS : MSG_COUNTER_OLD_PAGE);
+        return COUNTER_ANSWERS;
+    }
+    bool may_run = turn->found == SESSION_IN || (flags & ROUTE_PUBLIC) != 0;
+    return may_run ? route->take(turn) : send_to_sign_in(turn);
+}
+
+static enum counter_next dispatch(struct turn *turn)
+{
+    counter_find_place(turn);
+    const struct route *route = find_route(turn);
+    turn->entry = route != NULL ? route->entry : NAV_NONE;
+    if (turn->request->form != NULL) {
+        return take_form(turn, route);
+    }
+    if (route == NULL) {
+        return turn_go(turn, "");
+    }
+    bool may_run = turn->found == SESSION_IN || (route->flags & ROUTE_PUBLIC) != 0;
+    return may_run ? route->show(turn) : counter_show_sign_in(turn);
+}
+
+enum counter_next counter_ask(struct counter *counter, struct store *store, struct arena *arena,
+                              const struct counter_request *request, struct counter_job *job,
+                              struct counter_answer *answer)
+{
+    struct turn turn = {.counter = counter,
+                        .store = store,
+                        .arena = arena,
+                        .request = request,
+                        .job = job,
+                        .answer = answer};
+    return counter_run(&turn, dispatch);
+}
