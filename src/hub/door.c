@@ -17,7 +17,7 @@
 #define LOG_MODULE "door"
 #include "base/log.h"
 
-enum { TIDY_MS = 60000 };
+enum { TIDY_MS = 60000, SIGN_IN_COST = 10 };
 
 static const char policy[] =
     "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; media-src data:; "
@@ -44,14 +44,18 @@ struct callers {
 };
 
 struct door {
+    struct shell_job save; /* of the logins; first, so that one leads to the other */
+    atomic_bool is_saving;
     struct shell *shell;
     struct readers *readers;
     struct counter *counter;
     const struct env *env;
     atomic_ullong *answers; /* by HTTP_CLASSES, or NULL */
     struct thread thread;
-    struct callers queue;   /* protected by the thread's mutex */
-    struct callers refused; /* the thread's own: who waits for a no, the first one first */
+    struct callers queue;   /* protected by the thread's mutex, as are the next three */
+    struct callers refused; /* who waits for a no, the first one first */
+    struct callers writes;  /* changes that wait for a place in the writer's queue */
+    size_t writing;         /* changes that have one */
 };
 
 static void callers_clear(struct callers *callers)
@@ -103,6 +107,7 @@ static void send_answer(struct door *door, struct http_request *request,
                                                .body_len = answer->body_len,
                                                .location = answer->location,
                                                .cookie = answer->cookie,
+                                               .second_cookie = answer->phone_cookie,
                                                .disposition = answer->disposition,
                                                .policy = policy});
 }
@@ -135,6 +140,38 @@ static void write_file(struct counter_job *job, bool is_stored, struct arena *ar
     counter_write(job, true, arena, answer);
 }
 
+/* ---- the stored logins ---- */
+
+static void save_logins(struct door *door, enum sessions_unsaved least);
+
+static void run_save(void *ctx, struct store *store)
+{
+    counter_save_logins(((struct door *)ctx)->counter, store);
+}
+
+static void on_saved(struct shell_job *job, const struct hub_answer *answer)
+{
+    struct door *door = (struct door *)job;
+    if (answer->http_status != 200) {
+        counter_note_unsaved(door->counter);
+    }
+    atomic_store(&door->is_saving, false);
+    save_logins(door, UNSAVED_LOGINS);
+}
+
+/* What cannot be stored now is tried again with the next tidying. */
+static void save_logins(struct door *door, enum sessions_unsaved least)
+{
+    if (counter_unsaved(door->counter) < least || atomic_exchange(&door->is_saving, true)) {
+        return;
+    }
+    door->save =
+        (struct shell_job){.request = {.change = run_save, .change_ctx = door}, .done = on_saved};
+    if (shell_submit(door->shell, &door->save) != SHELL_TAKEN) {
+        atomic_store(&door->is_saving, false);
+    }
+}
+
 /* ---- steps on the readers ---- */
 
 static void begin_change(struct caller *caller);
@@ -147,7 +184,9 @@ static struct caller *caller_of(struct reader_job *step)
 static void run_finish(struct reader_job *step, struct store *reader)
 {
     (void)reader;
+    struct door *door = caller_of(step)->door;
     end_with(caller_of(step), counter_finish);
+    save_logins(door, UNSAVED_LOGINS);
 }
 
 static void run_file(struct reader_job *step, struct store *reader)
@@ -212,10 +251,12 @@ static void begin_file(struct caller *caller)
 static void work_on(struct door *door, struct caller *caller)
 {
     counter_unlock(&caller->work);
-    if (caller->work.status == ERR_AUTH) {
-        callers_add(&door->refused, caller);
-    } else if (caller->work.next == COUNTER_CHANGES) {
+    if (caller->work.next == COUNTER_CHANGES) {
         begin_change(caller);
+    } else if (caller->work.status == ERR_AUTH) {
+        thread_lock(&door->thread);
+        callers_add(&door->refused, caller);
+        thread_unlock(&door->thread);
     } else {
         finish(caller);
     }
@@ -223,50 +264,89 @@ static void work_on(struct door *door, struct caller *caller)
 
 /* Under the mutex: sleeps until there is something to do; NULL: it is time to look at the refused
  * and at sessions that are over. */
-static struct caller *wait_for_caller(struct door *door)
+static struct caller *wait_for_caller(struct door *door, int64_t tidy_ms)
 {
     const struct caller *refused = door->refused.first;
-    int64_t wait_ms = TIDY_MS;
-    if (refused != NULL) {
-        wait_ms = refused->since_ms + DOOR_WAIT_MS - now_of(door);
-    }
+    int64_t wait_ms = (refused != NULL ? refused->since_ms + DOOR_WAIT_MS : tidy_ms) - now_of(door);
     if (door->queue.first == NULL && !door->thread.is_stopping && wait_ms > 0) {
         (void)thread_sleep_ms(&door->thread, wait_ms);
     }
     return callers_take(&door->queue);
 }
 
+static struct caller *take_refused(struct door *door)
+{
+    thread_lock(&door->thread);
+    const struct caller *first = door->refused.first;
+    bool is_due = first != NULL &&
+                  (door->thread.is_stopping || now_of(door) - first->since_ms >= DOOR_WAIT_MS);
+    struct caller *caller = is_due ? callers_take(&door->refused) : NULL;
+    thread_unlock(&door->thread);
+    return caller;
+}
+
 static void *run(void *ctx)
 {
     struct door *door = ctx;
+    int64_t tidy_ms = now_of(door);
     bool is_over = false;
     while (!is_over) {
         thread_lock(&door->thread);
-        struct caller *caller = wait_for_caller(door);
+        struct caller *caller = wait_for_caller(door, tidy_ms);
         bool is_stopping = door->thread.is_stopping;
         is_over = is_stopping && caller == NULL;
         thread_unlock(&door->thread);
-        if (caller != NULL) {
+        if (caller != NULL && is_stopping) {
+            give_up(caller); /* Hundreds of PINs may wait, and the hub must stop soon. */
+        } else if (caller != NULL) {
             work_on(door, caller);
         }
-        while (door->refused.first != NULL &&
-               (is_stopping || now_of(door) - door->refused.first->since_ms >= DOOR_WAIT_MS)) {
-            finish(callers_take(&door->refused));
+        while ((caller = take_refused(door)) != NULL) {
+            finish(caller);
         }
-        counter_tidy(door->counter);
+        if (now_of(door) >= tidy_ms) {
+            tidy_ms = now_of(door) + TIDY_MS;
+            counter_tidy(door->counter);
+            save_logins(door, UNSAVED_CLICKS);
+        }
     }
     return NULL;
 }
 
-static void begin_unlock(struct door *door, struct caller *caller)
+/* The thread's mutex is held. */
+static bool start_thread(struct door *door)
+{
+    return !door->thread.is_stopping &&
+           (door->thread.is_started || thread_start(&door->thread, run, door) == OK);
+}
+
+void door_begin_tidying(struct door *door)
 {
     thread_lock(&door->thread);
-    bool is_taken = !door->thread.is_stopping && door->queue.len < DOOR_QUEUE_MAX;
-    if (is_taken && !door->thread.is_started) {
-        is_taken = thread_start(&door->thread, run, door) == OK;
+    if (!start_thread(door)) {
+        LOG_WARN("cannot start the thread that ends unused logins");
     }
+    thread_unlock(&door->thread);
+}
+
+static size_t count_pins_of(const struct door *door, const char *member)
+{
+    size_t n = 0;
+    for (const struct caller *caller = door->queue.first; caller != NULL; caller = caller->next) {
+        n += str_equal(caller->work.member.id, member);
+    }
+    return n;
+}
+
+/* An unknown badge has no PIN to check, so it takes no place in the queue. */
+static void begin_unlock(struct door *door, struct caller *caller)
+{
+    bool is_known = caller->work.is_known;
+    thread_lock(&door->thread);
+    bool is_taken = start_thread(door) &&
+                    (!is_known || count_pins_of(door, caller->work.member.id) < DOOR_PINS_EACH_MAX);
     if (is_taken) {
-        callers_add(&door->queue, caller);
+        callers_add(is_known ? &door->queue : &door->refused, caller);
         thread_wake(&door->thread);
     }
     thread_unlock(&door->thread);
@@ -284,10 +364,29 @@ static void change(void *ctx, struct store *store)
     counter_change(&caller->work, store);
 }
 
+/* A change gives up its place in the writer's queue. Returns the one that gets it, or NULL. */
+static struct caller *pass_place_on(struct door *door)
+{
+    thread_lock(&door->thread);
+    struct caller *next = callers_take(&door->writes);
+    door->writing -= next == NULL ? 1 : 0;
+    thread_unlock(&door->thread);
+    return next;
+}
+
+static void submit_change(struct door *door, struct caller *caller)
+{
+    while (caller != NULL && shell_submit(door->shell, &caller->job) != SHELL_TAKEN) {
+        give_up(caller);
+        caller = pass_place_on(door);
+    }
+}
+
 /* On the writer thread, which waits for nobody who reads pages. */
 static void on_done(struct shell_job *job, const struct hub_answer *answer)
 {
     struct caller *caller = (struct caller *)job;
+    submit_change(caller->door, pass_place_on(caller->door));
     caller->is_stored = answer->http_status == 200;
     if (caller->is_stored && caller->work.next == COUNTER_READS) {
         begin_read(caller);
@@ -298,10 +397,19 @@ static void on_done(struct shell_job *job, const struct hub_answer *answer)
 
 static void begin_change(struct caller *caller)
 {
+    struct door *door = caller->door;
     caller->job =
         (struct shell_job){.request = {.change = change, .change_ctx = caller}, .done = on_done};
-    if (shell_submit(caller->door->shell, &caller->job) != SHELL_TAKEN) {
-        give_up(caller);
+    thread_lock(&door->thread);
+    bool has_place = door->writing < DOOR_WRITES_MAX;
+    if (has_place) {
+        door->writing++;
+    } else {
+        callers_add(&door->writes, caller);
+    }
+    thread_unlock(&door->thread);
+    if (has_place) {
+        submit_change(door, caller);
     }
 }
 
@@ -316,15 +424,6 @@ static const struct counter_file *find_file(const struct http_request *request)
         }
     }
     return NULL;
-}
-
-bool door_is_light(const struct http_request *request)
-{
-    return find_file(request) != NULL || str_equal(request->path, COUNTER_ROOT "/here") ||
-           str_equal(request->path, COUNTER_ROOT COUNTER_ALERTS) ||
-           str_equal(request->path, COUNTER_ROOT COUNTER_DRAFT) ||
-           str_equal(request->path, COUNTER_ROOT COUNTER_STUDIO_DRAFT) ||
-           str_equal(request->path, COUNTER_ROOT COUNTER_STUDIO_TRY);
 }
 
 static void add_query(void *ctx, const char *name, const char *value)
@@ -344,6 +443,9 @@ static struct counter_request read_request(struct http_request *request, bool is
     return (struct counter_request){
         .path = request->path + strlen(COUNTER_ROOT),
         .cookies = http_header(request, "Cookie"),
+        .host = http_header(request, "Host"),
+        .agent = http_header(request, "User-Agent"),
+        .has_own_certificate = request->is_tls,
         .form = is_form ? body : NULL,
         .form_len = request->body != NULL ? request->body_len : 0,
         .is_secure = request->is_tls || (scheme != NULL && str_equal(scheme, "https")),
@@ -382,16 +484,38 @@ static void run_ask(struct reader_job *step, struct store *reader)
     arena_fini(&arena);
 }
 
-static void answer_busy(struct door *door, struct http_request *request)
+static void answer_busy(struct door *door, struct http_request *request, int status)
 {
     char text[256];
     snprintf(text, sizeof text, "%s\n%s\n", text_get(LANG_ZH, MSG_COUNTER_TOO_OFTEN),
              text_get(LANG_EN, MSG_COUNTER_TOO_OFTEN));
-    count(door, 503);
-    http_answer_text(request, 503, text);
+    count(door, status);
+    http_answer(request, &(struct http_answer){.status = status,
+                                               .type = "text/plain; charset=utf-8",
+                                               .body = text,
+                                               .body_len = strlen(text),
+                                               .retry_after_s = RATE_BURST / 2});
 }
 
-void door_handle(struct door *door, struct http_request *request, bool is_for_all)
+/* Returns whether the request is a stranger's. */
+static bool choose_lane(struct caller *caller, const struct door_arrival *arrival)
+{
+    char member[CONTENT_ID_SIZE];
+    struct counter *counter = caller->door->counter;
+    if (counter_find_member(counter, caller->asked.cookies, member)) {
+        caller->lane = readers_lane("member", member);
+        return false;
+    }
+    if (counter_find_colleague(counter, arrival->reader, &caller->asked, member)) {
+        caller->lane = readers_lane("signing in", member);
+        return false;
+    }
+    caller->lane = readers_lane("guest", "") + arrival->client;
+    return true;
+}
+
+void door_handle(struct door *door, struct http_request *request,
+                 const struct door_arrival *arrival)
 {
     const struct counter_file *file = find_file(request);
     if (file != NULL) {
@@ -402,20 +526,23 @@ void door_handle(struct door *door, struct http_request *request, bool is_for_al
                                                    .body_len = file->len});
         return;
     }
-    char member[CONTENT_ID_SIZE];
     struct caller *caller = http_memory(request, sizeof *caller);
     caller->door = door;
     caller->request = request;
     caller->since_ms = now_of(door);
-    caller->asked = read_request(request, is_for_all);
+    caller->asked = read_request(request, arrival->is_for_all);
     http_each_query(request, add_query, &caller->asked);
-    caller->lane = counter_find_member(door->counter, caller->asked.cookies, member)
-                       ? readers_lane("member", member)
-                       : readers_lane("guest", "") + http_peer(request);
-    caller->step = (struct reader_job){.lane = caller->lane, .run = run_ask};
+    bool is_strangers = choose_lane(caller, arrival);
+    if (is_strangers && caller->asked.form != NULL && str_equal(caller->asked.path, "/in") &&
+        !rate_take(arrival->rate, arrival->client, SIGN_IN_COST, caller->since_ms)) {
+        answer_busy(door, request, 429);
+        return;
+    }
+    caller->step =
+        (struct reader_job){.lane = caller->lane, .is_strangers = is_strangers, .run = run_ask};
     http_defer(request);
     if (!readers_submit(door->readers, &caller->step)) {
-        answer_busy(door, request);
+        answer_busy(door, request, 503);
     }
 }
 
@@ -432,6 +559,7 @@ void door_init(struct shell *shell, struct readers *readers, struct counter *cou
     thread_init(&door->thread);
     callers_clear(&door->queue);
     callers_clear(&door->refused);
+    callers_clear(&door->writes);
     *out = door;
 }
 

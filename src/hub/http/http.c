@@ -78,7 +78,7 @@ struct exchange_state {
     struct http_answer answer; /* its pointers are not used but for those below */
     char *answer_body;         /* the library reads it until the request is completed */
     char mac[MAC_TEXT_SIZE];
-    char *location, *cookie, *disposition;
+    char *location, *cookies[2], *disposition;
 };
 
 static struct exchange_state *state_of(struct http_request *request)
@@ -144,7 +144,9 @@ static void state_end(struct exchange_state *state)
     wipe_and_free(state->answer_body, state->answer.body_len);
     free(state->location);
     free(state->disposition);
-    wipe_and_free(state->cookie, state->cookie != NULL ? strlen(state->cookie) : 0);
+    for (size_t i = 0; i < 2; i++) {
+        wipe_and_free(state->cookies[i], state->cookies[i] != NULL ? strlen(state->cookies[i]) : 0);
+    }
     free(state);
     pthread_mutex_lock(&http->mutex);
     http->under_way--;
@@ -175,6 +177,9 @@ static void on_connection(void *ctx, struct MHD_Connection *connection, void **w
     if (what == MHD_CONNECTION_NOTIFY_STARTED) {
         const union MHD_ConnectionInfo *info =
             MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD);
+        if (http->limits.sheds_idle && http_connections(http) + 1 >= http->limits.connections_max) {
+            http_watch_shed(http->watch);
+        }
         *watched = http_watch_add(http->watch, info->connect_fd, http->limits.head_ms);
         if (http->tls != NULL) {
             info = MHD_get_connection_info(connection, MHD_CONNECTION_INFO_GNUTLS_SESSION);
@@ -225,8 +230,8 @@ static void add_headers(struct MHD_Response *response, const struct exchange_sta
     if (state->disposition != NULL) {
         add_header(response, MHD_HTTP_HEADER_CONTENT_DISPOSITION, state->disposition);
     }
-    if (state->cookie != NULL) {
-        add_header(response, MHD_HTTP_HEADER_SET_COOKIE, state->cookie);
+    for (size_t i = 0; i < 2 && state->cookies[i] != NULL; i++) {
+        add_header(response, MHD_HTTP_HEADER_SET_COOKIE, state->cookies[i]);
     }
     if (state->refusal != 0 || atomic_load(&state->http->is_stopping)) {
         add_header(response, MHD_HTTP_HEADER_CONNECTION, "close");
@@ -273,7 +278,8 @@ void http_answer(struct http_request *request, const struct http_answer *answer)
     }
     state->location = answer->location != NULL ? xstrdup(answer->location) : NULL;
     state->disposition = answer->disposition != NULL ? xstrdup(answer->disposition) : NULL;
-    state->cookie = answer->cookie != NULL ? xstrdup(answer->cookie) : NULL;
+    state->cookies[0] = answer->cookie != NULL ? xstrdup(answer->cookie) : NULL;
+    state->cookies[1] = answer->second_cookie != NULL ? xstrdup(answer->second_cookie) : NULL;
     /* From here on another thread may finish the request and free it. */
     struct MHD_Connection *connection = state->connection;
     bool is_deferred = state->is_deferred;

@@ -38,7 +38,8 @@ struct http_answer {
     const char *mac;    /* Yizhan-Mac; goes gzipped to a client that takes that */
     const char *policy; /* Content-Security-Policy */
     const char *location;
-    const char *cookie;      /* Set-Cookie */
+    const char *cookie; /* Set-Cookie */
+    const char *second_cookie;
     const char *disposition; /* Content-Disposition */
 };
 
@@ -52,6 +53,7 @@ struct http_handler {
 
 struct http_limits {
     unsigned connections_max;
+    bool sheds_idle;     /* at that limit, the connection nearest to its time-out is closed early */
     size_t head_max;     /* request line and headers, bytes */
     size_t bodies_max;   /* bodies of all requests together, bytes */
     int64_t head_ms;     /* from the connection or the last answer to the end of the headers */

@@ -18,6 +18,7 @@
 #include "hub/web/counter_private.h"
 #include "hub/web/form.h"
 #include "hub/web/html.h"
+#include "hub/web/identity.h"
 #include "service/staff_api/desk.h"
 #include "service/staff_api/times.h"
 
@@ -33,7 +34,7 @@ void counter_init(const struct env *env, const struct hub_keys *keys,
     counter->costs = costs;
     drafts_init(&counter->drafts, env, keys);
     pthread_mutex_init(&counter->mutex, NULL);
-    sessions_init(&counter->sessions, env);
+    sessions_init(&counter->sessions, env, keys);
     *out = counter;
 }
 
@@ -54,81 +55,6 @@ void counter_tidy(struct counter *counter)
     sessions_tidy(&counter->sessions);
     pthread_mutex_unlock(&counter->mutex);
     drafts_tidy(&counter->drafts);
-}
-
-/* ---- who asks ---- */
-
-static bool take_cookie(const char *cookies, const char *name, char out[COOKIE_SIZE])
-{
-    size_t len = strlen(name);
-    for (const char *at = cookies; at != NULL && *at != '\0'; at += strspn(at, "; ")) {
-        size_t whole = strcspn(at, ";");
-        if (strncmp(at, name, len) == 0 && at[len] == '=' &&
-            whole == len + COOKIE_SIZE) { /* the sign, and the value without its NUL */
-            memcpy(out, at + len + 1, COOKIE_SIZE - 1);
-            out[COOKIE_SIZE - 1] = '\0';
-            if (session_cookie_is_good(out)) {
-                return true;
-            }
-        }
-        at += whole;
-    }
-    out[0] = '\0';
-    return false;
-}
-
-static bool take_any_cookie(const char *cookies, char out[COOKIE_SIZE])
-{
-    return take_cookie(cookies, SESSION_COOKIE, out) || take_cookie(cookies, GUEST_COOKIE, out);
-}
-
-bool counter_find_member(struct counter *counter, const char *cookies, char out[CONTENT_ID_SIZE])
-{
-    char cookie[COOKIE_SIZE];
-    struct session *session = NULL;
-    pthread_mutex_lock(&counter->mutex);
-    bool is_in = take_any_cookie(cookies, cookie) &&
-                 session_find(&counter->sessions, cookie, &session) == SESSION_IN;
-    str_copy(out, CONTENT_ID_SIZE, is_in ? session->member : "");
-    pthread_mutex_unlock(&counter->mutex);
-    keys_wipe(cookie, sizeof cookie);
-    return is_in;
-}
-
-/* Whether the member is who signed in: not ended, and with the same badge. */
-static bool is_still(const struct turn *turn)
-{
-    return turn->member.is_active &&
-           memcmp(turn->member.sign_public, turn->session->sign_public, HASH_SIZE) == 0;
-}
-
-static void find_out_who(struct turn *turn)
-{
-    static const enum sign_in_why whys[] = {
-        [SESSION_OVER] = WHY_OVER, [SESSION_RESTARTED] = WHY_RESTARTED};
-    const struct counter_request *request = turn->request;
-    if (!take_any_cookie(request->cookies, turn->cookie)) {
-        session_make_cookie(&turn->counter->sessions, false, turn->cookie);
-        turn->answer->cookie =
-            counter_set_cookie(turn->arena, GUEST_COOKIE, turn->cookie, request->is_secure);
-    }
-    turn->found = session_find(&turn->counter->sessions, turn->cookie, &turn->session);
-    if (turn->found != SESSION_IN) {
-        turn->why = whys[turn->found];
-    } else if (!member_find(turn->store, turn->session->member, &turn->member) || !is_still(turn)) {
-        session_end(turn->session);
-        turn->found = SESSION_OVER;
-        turn->why = WHY_CHANGED;
-    } else if (!request->is_by_itself) {
-        turn->session->seen_ms = turn->counter->env->mono_ms(turn->counter->env->ctx);
-    }
-    turn->lang = turn->found == SESSION_IN ? turn->session->lang : LANG_ZH;
-    if (turn_query(turn, "lang") != NULL) {
-        turn->lang = str_equal(turn_query(turn, "lang"), "en") ? LANG_EN : LANG_ZH;
-    }
-    if (turn->found == SESSION_IN && !request->is_by_itself) {
-        turn->session->lang = turn->lang;
-    }
 }
 
 /* A page has its tab and station in its address, and a form has them in its fields. */
@@ -162,47 +88,6 @@ bool counter_is_in_content(struct store *store, const char *station)
     return false;
 }
 
-/* Badge and PIN of the form, for counter_unlock; of who has neither, what costs as much. */
-static void take_badge(struct turn *turn)
-{
-    struct counter_job *job = turn->job;
-    char typed[128], hash[BADGE_HASH_SIZE];
-    bool is_badge =
-        counter_take_typed(turn, "badge", typed, sizeof typed) && badge_parse(typed, job->code);
-    bool is_pin = counter_take_typed(turn, "pin", typed, sizeof typed) &&
-                  strlen(typed) == PIN_SIZE - 1 && str_copy(job->pin, sizeof job->pin, typed);
-    if (is_badge) {
-        badge_hash(job->code, hash);
-        job->is_known =
-            is_pin && member_find_badge(turn->store, hash, &job->member) && job->member.is_active;
-        job->has_page =
-            turn->request->is_for_all || counter_is_in_content(turn->store, job->member.station);
-    }
-    if (!is_pin) {
-        str_copy(job->pin, sizeof job->pin, "000000");
-    }
-    keys_wipe(typed, sizeof typed);
-}
-
-enum counter_next counter_take_sign_in(struct turn *turn)
-{
-    struct counter_job *job = turn->job;
-    char typed[NUMBER_SHOWN_SIZE], lang[4];
-    if (!form_take(turn->request->form, "ticket", typed, sizeof typed) ||
-        !number_parse(typed, job->ticket)) {
-        job->ticket[0] = '\0';
-    }
-    if (!form_take(turn->request->form, "onward", job->onward, sizeof job->onward) ||
-        !draft_link_is_good(job->onward)) {
-        job->onward[0] = '\0';
-    }
-    take_badge(turn);
-    if (form_take(turn->request->form, "lang", lang, sizeof lang) && str_equal(lang, "en")) {
-        job->lang = LANG_EN;
-    }
-    return COUNTER_UNLOCKS;
-}
-
 /* To whom all is to go. */
 enum counter_next counter_take_receiver(struct turn *turn)
 {
@@ -223,26 +108,11 @@ enum counter_next counter_take_hand_over(struct turn *turn)
         counter_go_to(turn->arena, turn->answer, "", "/hand_over");
         return COUNTER_ANSWERS;
     }
-    take_badge(turn);
+    identity_take_badge(turn);
     turn->job->is_known =
         turn->job->is_known && str_equal(turn->job->member.id, turn->session->receiver);
     signed_hand_over(turn);
     return COUNTER_UNLOCKS;
-}
-
-enum counter_next counter_take_sign_out(struct turn *turn)
-{
-    if (turn->found == SESSION_IN) {
-        pthread_mutex_lock(&turn->counter->mutex);
-        session_end(turn->session);
-        turn->session = NULL;
-        pthread_mutex_unlock(&turn->counter->mutex);
-    }
-    counter_go_to(turn->arena, turn->answer, "",
-                  turn->lang == LANG_EN ? "?why=out&lang=en" : "?why=out");
-    turn->answer->cookie =
-        counter_set_cookie(turn->arena, SESSION_COOKIE, "", turn->request->is_secure);
-    return COUNTER_ANSWERS;
 }
 
 /* Why something is opened: a ready reason by its number, or what was typed. */
@@ -419,12 +289,12 @@ enum counter_next counter_run(struct turn *turn, turn_handler *route)
     struct counter_answer *answer = turn->answer;
     pthread_mutex_lock(&counter->mutex);
     *answer = (struct counter_answer){.status = 0};
-    find_out_who(turn);
+    identity_find(turn);
     bool is_signed_in = turn->found == SESSION_IN;
-    if (is_signed_in) { /* only the pages of a member can be slow */
+    if (is_signed_in) {
         turn->session->is_in_use = true;
-        pthread_mutex_unlock(&counter->mutex);
     }
+    pthread_mutex_unlock(&counter->mutex);
     job->counter = counter;
     job->lang = turn->lang;
     job->is_secure = turn->request->is_secure;
@@ -438,9 +308,7 @@ enum counter_next counter_run(struct turn *turn, turn_handler *route)
         next = counter_store_draft(turn);
     }
     job->next = next;
-    if (is_signed_in) {
-        pthread_mutex_lock(&counter->mutex);
-    }
+    pthread_mutex_lock(&counter->mutex);
     if (is_signed_in && turn->session != NULL) {
         turn->session->is_in_use = false;
     }

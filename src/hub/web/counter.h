@@ -38,19 +38,21 @@ enum { COUNTER_ADDRESS_MAX = 1024, COUNTER_QUERY_MAX = 32 };
 enum { COUNTER_IMPORT_FORM_MAX = 17 * 1024 * 1024 };
 
 struct counter_request {
-    const char *path;    /* behind /counter: "", "/matter/NUMBER" */
-    const char *cookies; /* the header Cookie, or NULL */
-    const char *form;    /* what a form sent; NULL: a page is asked for */
-    size_t form_len;     /* of one that has a file, which may hold any bytes */
+    const char *path;         /* behind /counter: "", "/matter/NUMBER" */
+    const char *cookies;      /* the header Cookie, or NULL */
+    const char *host, *agent; /* the headers Host and User-Agent, or NULL */
+    const char *form;         /* what a form sent; NULL: a page is asked for */
+    size_t form_len;          /* of one that has a file, which may hold any bytes */
     /* Every value of the address's query, decoded. Pages read them with turn_query. */
     struct counter_query {
         const char *name, *value;
     } query[COUNTER_QUERY_MAX];
-    size_t query_len;   /* more than COUNTER_QUERY_MAX: the address is refused */
-    bool is_secure;     /* by TLS, the hub's own or a proxy's */
-    bool is_by_itself;  /* the page refreshes itself: no sign of life */
-    size_t memory_most; /* for the page; 0: ARENA_BUDGET_USUAL */
-    bool is_for_all;    /* else for members of stations whose content has the page (counter_page) */
+    size_t query_len;         /* more than COUNTER_QUERY_MAX: the address is refused */
+    bool is_secure;           /* by TLS, the hub's own or a proxy's */
+    bool has_own_certificate; /* by the hub's own TLS, which phones do not trust */
+    bool is_by_itself;        /* the page refreshes itself: no sign of life */
+    size_t memory_most;       /* for the page; 0: ARENA_BUDGET_USUAL */
+    bool is_for_all; /* else for members of stations whose content has the page (counter_page) */
 };
 
 /* Texts live in the arena. */
@@ -59,9 +61,10 @@ struct counter_answer {
     const char *type;
     const char *body;
     size_t body_len;
-    const char *location;    /* NULL: none, as is the next */
-    const char *cookie;      /* Set-Cookie */
-    const char *disposition; /* Content-Disposition */
+    const char *location;     /* NULL: none, as is the next */
+    const char *cookie;       /* Set-Cookie */
+    const char *phone_cookie; /* a second one */
+    const char *disposition;  /* Content-Disposition */
 };
 
 enum counter_next {
@@ -72,10 +75,24 @@ enum counter_next {
     COUNTER_WRITES,  /* counter_write, which may take seconds */
 };
 
+struct counter_job;
+
+/* The steps of a job that brings its own. A step that the job never reaches may be NULL. */
+struct job_steps {
+    void (*unlock)(struct counter_job *job);
+    void (*change)(struct counter_job *job, struct store *store);
+    /* The counter's mutex is held. */
+    void (*finish)(struct counter_job *job, bool is_stored, struct arena *arena,
+                   struct counter_answer *answer);
+};
+
+enum login_way { LOGIN_BY_BADGE, LOGIN_BY_PHONE, LOGIN_BY_LINK };
+
 /* Zeroed by the caller; counter_finish or counter_drop ends it. */
 struct counter_job {
     struct counter *counter;
     enum counter_next next;
+    const struct job_steps *steps; /* NULL: those of jobs.c */
     /* A step of a long job. It runs on a reader, holds up nobody, and must not touch a session.
      * It returns COUNTER_CHANGES for a slice of writing, or COUNTER_ANSWERS for counter_finish.
      * counter_change sets `next` to COUNTER_READS to have it called again after the commit; if
@@ -93,6 +110,14 @@ struct counter_job {
     char code[BADGE_CODE_SIZE], pin[PIN_SIZE];
     enum status status; /* also of the change */
     struct member_keys keys;
+    struct login_job { /* login/sign_in.c */
+        enum login_way way;
+        char phone[COOKIE_ID_SIZE], phone_cookie[COOKIE_SIZE];
+        char offer[LINK_CODE_SIZE];
+        const char *kind; /* of the phone */
+        bool is_linked;
+        bool has_phone; /* a badge is used on a linked phone */
+    } login;
     char onward[DRAFT_LINK_SIZE]; /* the page after signing in, or after a ledger's refusal */
     /* The form's draft is stored with the change, or erased if `uses_kept` and the op is accepted.
      */
@@ -150,9 +175,21 @@ void counter_destroy(struct counter *counter);
 /* Ends sessions that are over; at least once in a few minutes. From any thread. */
 void counter_tidy(struct counter *counter);
 
+/* Reads the stored logins, before anybody asks. Returns how many there were. */
+size_t counter_load_logins(struct counter *counter, struct store *store);
+/* What the stored logins lack. Any thread. */
+enum sessions_unsaved counter_unsaved(struct counter *counter);
+/* Stores the logins within the writer's transaction. If that fails, call counter_note_unsaved. */
+void counter_save_logins(struct counter *counter, struct store *store);
+void counter_note_unsaved(struct counter *counter);
+
 /* The id of the member who is signed in with these cookies, which may be NULL. False: nobody is.
  * It waits for no page. Any thread. */
 bool counter_find_member(struct counter *counter, const char *cookies, char out[CONTENT_ID_SIZE]);
+/* For a request without a login: the member whose badge, code, linked phone or former login it
+ * brings. False: it comes from a stranger. It is quick, and `store` only reads. */
+bool counter_find_colleague(struct counter *counter, struct store *store,
+                            const struct counter_request *request, char out[CONTENT_ID_SIZE]);
 /* store only reads and belongs to the caller during the call. Any thread. */
 enum counter_next counter_ask(struct counter *counter, struct store *store, struct arena *arena,
                               const struct counter_request *request, struct counter_job *job,

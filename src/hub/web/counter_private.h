@@ -29,7 +29,7 @@ struct counter {
     const struct counter_costs *costs;
     struct drafts drafts;
     struct press press; /* counter_write's */
-    /* Protects what follows. A signed-in member's turn runs without it, on a session that is marked
+    /* Protects what follows. A turn runs without it, on a session that is marked
      * `is_in_use`, and must take it to touch anything else here or to end that session. */
     pthread_mutex_t mutex;
     struct sessions sessions;
@@ -74,7 +74,6 @@ enum counter_next counter_run(struct turn *turn, turn_handler *route);
 /* … sets the turn's author, tab and station. */
 void counter_find_place(struct turn *turn);
 /* … takes the forms. */
-turn_handler counter_take_sign_in, counter_take_sign_out;
 turn_handler counter_take_move;
 turn_handler counter_take_jot;
 turn_handler counter_take_receiver, counter_take_hand_over, counter_take_session,
@@ -108,9 +107,7 @@ void counter_answer_later(struct counter_job *job, bool is_stored, struct arena 
 /* … appends NAME=VALUE to a link, with ? or & before it. */
 const char *counter_add_query(struct arena *arena, const char *link, const char *query);
 
-/* show.c: the sign-in page, which goes on to the address that was asked for. */
-turn_handler counter_show_sign_in;
-/* … the list of requests, and one of them. */
+/* show.c: the list of requests, and one of them. */
 turn_handler counter_show_requests, counter_show_matter;
 /* … the form for a phone call. */
 turn_handler counter_show_jot;

@@ -45,7 +45,7 @@ static const char *turn_of(const struct sitting *sitting, struct arena *arena)
  * other's; so it goes with them, and the browser they return to reads it anew. */
 static void close_elsewhere(struct turn *turn, const char *station)
 {
-    for (size_t i = 0; i < SESSIONS_MAX; i++) {
+    for (size_t i = 0; i < turn->counter->sessions.len; i++) {
         struct session *other = &turn->counter->sessions.all[i];
         if (other != turn->session && str_equal(other->member, turn->member.id)) {
             sitting_close(&other->sittings, station);

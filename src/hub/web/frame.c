@@ -215,6 +215,8 @@ static void put_own_menu(const struct turn *turn, struct html *html)
     html_icon_as(html, "down", "i caret");
     html_put(html, "</summary><ul><li>");
     put_link(html, "", "/hand_over", NULL, MSG_STAFF_HAND_OVER);
+    html_put(html, "</li><li>");
+    put_link(html, "", "/link", NULL, MSG_LINK_TITLE);
     if (chooses_station(turn)) {
         html_put(html, "</li><li>");
         put_link(html, "", "/more", NULL, MSG_WEB_STATIONS);
@@ -404,6 +406,7 @@ enum counter_next frame_show_more(struct turn *turn)
     html_wrap(&html, "<div class=\"head\"><h1>", title, "</h1></div><div class=\"stack\">");
     html_put(&html, "<div class=\"line\">");
     put_link(&html, " class=\"btn\"", "/hand_over", "swap", MSG_STAFF_HAND_OVER);
+    put_link(&html, " class=\"btn\"", "/link", "phone", MSG_LINK_TITLE);
     put_language(&html, "btn");
     put_sign_out(&html, "btn");
     html_put(&html, "</div>\n");

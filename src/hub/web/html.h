@@ -66,16 +66,13 @@ enum sign_in_why {
     WHY_WRONG,
     WHY_BUSY,
     WHY_OVER,
-    WHY_RESTARTED,
     WHY_CHANGED,
     WHY_OUT,
     WHY_STATION,
+    WHY_UNLINKED,
+    WHY_LINK_OVER,
 };
 
-/* It goes on to the ticket's page, or else to `onward`; both may be "". has_draft: something typed
- * waits there. */
-void page_sign_in(struct html *html, enum sign_in_why why, const char *ticket, const char *onward,
-                  bool has_draft);
 /* The list at the left; chosen is the ticket that is open at the right, or "". */
 void page_overview(struct html *html, const struct session *session, const struct json_t *answer,
                    const char *chosen);

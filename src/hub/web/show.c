@@ -19,50 +19,6 @@
 #define FOUND_GUESTS "/guests/found"
 #define FOUND_LOST "/lost/found"
 
-/* The address that was asked for, after COUNTER_ROOT; "": the list. */
-static const char *onward_of(struct turn *turn)
-{
-    const struct counter_request *request = turn->request;
-    const char *query = "";
-    if (turn->station[0] != '\0') {
-        query = arena_printf(turn->arena, "?station=%s", turn->station);
-    }
-    if (turn_query(turn, "tab") != NULL) {
-        query =
-            counter_add_query(turn->arena, query, arena_printf(turn->arena, "tab=%s", turn->tab));
-    }
-    const char *link = arena_printf(turn->arena, "%s%s", request->path, query);
-    if (!draft_link_is_good(link)) {
-        return "";
-    }
-    turn->query = query;
-    return link;
-}
-
-enum counter_next counter_show_sign_in(struct turn *turn)
-{
-    static const struct {
-        const char *word;
-        enum sign_in_why why;
-    } words[] = {
-        {"wrong", WHY_WRONG}, {"busy", WHY_BUSY}, {"out", WHY_OUT}, {"station", WHY_STATION}};
-    struct html html;
-    char ticket[TICKET_SIZE];
-    const char *path = turn->request->path;
-    const char *said = turn_query(turn, "why") != NULL ? turn_query(turn, "why") : "";
-    if (!str_starts(path, "/matter/") || !number_parse(turn->rest, ticket)) {
-        ticket[0] = '\0';
-    }
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        turn->why = str_equal(words[i].word, said) ? words[i].why : turn->why;
-    }
-    const char *onward = ticket[0] == '\0' && !ledger_is_file(path) ? onward_of(turn) : "";
-    counter_begin_page(turn, &html);
-    page_sign_in(&html, turn->why, ticket, onward, str_equal(said, "kept"));
-    counter_answer_page(turn->answer, 200, html_end(&html));
-    return COUNTER_ANSWERS;
-}
-
 static void show_desk(struct turn *turn, const char *ticket)
 {
     struct html html;

@@ -6,11 +6,12 @@ target_link_libraries(counter-visitor PRIVATE flags service)
 yizhan_test(test_counter SOURCES test_counter.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_jot SOURCES test_jot.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_limits SOURCES test_limits.c browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_logins SOURCES test_logins.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_stead SOURCES test_stead.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_studio SOURCES test_studio.c browser.c LINKS store_fixture hub)
 
 # In a real browser.
-foreach(name IN ITEMS alarm_link alerts page day drafts hall ledger rebook records sheet shelf staying_up studio trouble)
+foreach(name IN ITEMS alarm_link alerts page day drafts hall ledger link proxy rebook records sheet shelf staying_up studio trouble)
   add_test(NAME counter_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

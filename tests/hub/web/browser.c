@@ -65,7 +65,9 @@ static void keep_cookie(struct browser *browser, const char *cookie)
 {
     struct buf kept = {0};
     size_t name_len = strcspn(cookie, "="), len = strcspn(cookie, ";");
-    CHECK(strstr(cookie, "; HttpOnly; SameSite=Strict") != NULL);
+    CHECK(strstr(cookie, str_starts(cookie, "yizhan_phone=")
+                             ? "; HttpOnly; SameSite=Lax"
+                             : "; HttpOnly; SameSite=Strict") != NULL);
     for (const char *at = browser->cookies; *at != '\0'; at += strspn(at, "; ")) {
         size_t one = strcspn(at, ";");
         if (strncmp(at, cookie, name_len + 1) != 0) {
@@ -88,6 +90,9 @@ static void take_answer(struct browser *browser, const struct counter_answer *an
              answer->location != NULL ? answer->location : "");
     if (answer->cookie != NULL) {
         keep_cookie(browser, answer->cookie);
+    }
+    if (answer->phone_cookie != NULL) {
+        keep_cookie(browser, answer->phone_cookie);
     }
     free(browser->html);
     browser->html = xstrdup(answer->body);
@@ -163,6 +168,10 @@ void ask(struct browser *browser, const char *path, const char *form, const char
         break;
     case COUNTER_UNLOCKS:
         counter_unlock(&job);
+        if (job.next == COUNTER_CHANGES && browser->is_writer_busy) {
+            counter_drop(&job, &arena, &answer);
+            break;
+        }
         if (job.next == COUNTER_CHANGES) {
             change(&job, hub);
         }

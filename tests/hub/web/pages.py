@@ -188,6 +188,14 @@ class PageTest(StageTest):
         browser.press("Enter", 13, "\r")
         browser.wait_for("body.staff")
 
+    def end_login(self, browser):
+        """Ends the browser's login behind its back, so it keeps its cookie and its page."""
+        cookies = browser.ask("Network.getCookies")["cookies"]
+        cookie = "; ".join("%s=%s" % (one["name"], one["value"]) for one in cookies)
+        token = browser.value("document.querySelector('[name=token]').value")
+        Form("http://127.0.0.1:%d" % self.hub.port).ask("/counter/out", {"token": token},
+                                                        Cookie=cookie)
+
     def show(self, browser, name):
         folder = os.environ.get("YIZHAN_SHOTS")
         if folder:

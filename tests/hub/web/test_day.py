@@ -222,10 +222,11 @@ class DayTest(PageTest):
         browser.wait_for(".receive .lost")
         self.assertEqual(browser.value("document.querySelector('#badge').value"), self.head.badge)
         self.show(browser, "hand-over-lost")
-        # The hub is there again and knows nobody: nothing has changed hands.
+        # The hub is there again, but the login has ended: nothing has changed hands.
         self.hub.start()
+        self.end_login(browser)
         browser.press("Enter", 13, "\r")
-        browser.wait("document.body.innerText.includes('中心刚刚重新启动')")
+        browser.wait("document.body.innerText.includes('登录到时间了')")
         self.assertEqual(self.hub.rows("SELECT owner FROM request"), [{"owner": "li"}])
         self.sign_in(browser, self.li)
         browser.go("/lost")

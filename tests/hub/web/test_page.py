@@ -120,6 +120,7 @@ class CounterTest(PageTest):
         with contextlib.closing(sqlite3.connect(self.hub.db)) as db, db:
             db.execute("UPDATE request SET closed_at = closed_at - 4 * 86400 WHERE closed_at > 0")
         self.hub.start()
+        self.end_login(browser)
         browser.open(self.page + "/counter?view=ring")
         self.sign_in(browser, self.li)
         browser.open(self.page + "/counter?view=ring")
@@ -411,12 +412,13 @@ class CounterTest(PageTest):
         self.assertIn("您写的字还在", browser.text())
         self.assertEqual(browser.value("document.querySelector('#done').value"), "写了很久的结果")
         self.show(browser, "lost")
-        # The hub is there again and knows nobody; the words come along.
+        # The hub is there again, but the login has ended; the words come along.
         self.hub.start()
+        self.end_login(browser)
         browser.click(".moves .main")
         browser.wait_for("#badge")
         browser.wait("document.activeElement.id === 'badge'")
-        self.assertIn("中心刚刚重新启动", browser.text())
+        self.assertIn("登录到时间了", browser.text())
         self.assertIn("您刚才写的字还在", browser.text())
         self.show(browser, "restarted")
         self.sign_in(browser, self.li)

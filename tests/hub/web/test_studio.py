@@ -88,6 +88,7 @@ class StudioTest(PageTest):
 
         self.hub.stop()
         self.hub.start()
+        self.end_login(browser)
         browser.open(self.page)
         self.sign_in(browser, self.head)
         self.show(browser, "studio-reminder")

@@ -47,6 +47,7 @@ class TroubleTest(PageTest):
         self.assertIn("急事先在驿站的终端上办", browser.text())
         self.show(browser, "page-lost")
         self.hub.start()
+        self.end_login(browser)
         browser.go("/guests")
         browser.wait_for("#badge")
 

@@ -9,6 +9,7 @@
 #include "hub/web/counter_private.h"
 #include "hub/web/form.h"
 #include "hub/web/frame.h"
+#include "hub/web/login/login.h"
 
 enum route_flag {
     ROUTE_PUBLIC = 1,    /* The handler also runs when nobody is signed in. */
@@ -32,8 +33,11 @@ static const struct route {
     {COUNTER_ALERTS, counter_answer_alerts, NULL, NAV_NONE, ROUTE_PUBLIC},
 
     /* Logins */
-    {"/in", NULL, counter_take_sign_in, NAV_NONE, ROUTE_PUBLIC},
-    {"/out", NULL, counter_take_sign_out, NAV_NONE, ROUTE_PUBLIC},
+    {"/in", NULL, login_take_sign_in, NAV_NONE, ROUTE_PUBLIC},
+    {"/out", NULL, login_take_sign_out, NAV_NONE, ROUTE_PUBLIC},
+    {COUNTER_LINK, login_show_phones, login_take_offer, NAV_NONE, 0},
+    {COUNTER_LINK "/*", login_show_link, login_take_link, NAV_NONE, ROUTE_PUBLIC},
+    {COUNTER_UNLINK, NULL, login_take_unlink, NAV_NONE, 0},
 
     /* Requests */
     {"/requests", counter_show_requests, NULL, NAV_REQUESTS, 0},
@@ -155,7 +159,7 @@ static enum counter_next dispatch(struct turn *turn)
         return turn_go(turn, "");
     }
     bool may_run = turn->found == SESSION_IN || (route->flags & ROUTE_PUBLIC) != 0;
-    return may_run ? route->show(turn) : counter_show_sign_in(turn);
+    return may_run ? route->show(turn) : login_show_sign_in(turn);
 }
 
 enum counter_next counter_ask(struct counter *counter, struct store *store, struct arena *arena,
