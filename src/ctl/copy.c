@@ -14,6 +14,7 @@
 #include "core/crypto/env_real.h"
 #include "core/crypto/hub_data.h"
 #include "core/domain/calendar.h"
+#include "core/staff/login.h"
 #include "core/store/damage.h"
 #include "core/store/feed.h"
 #include "core/store/fleet.h"
@@ -318,8 +319,14 @@ static int catch_up(struct restoring *r, struct store *store)
     } else {
         buf_puts(&r->said, "there is no journal of the hub's later changes\n");
     }
-    if (notification_note_restore(store, now) != OK) {
+    int64_t unlinked = 0;
+    if (notification_note_restore(store, now) != OK ||
+        login_note_restore(store, live, &unlinked) != OK) {
         return ctl_fail(r->place.program, "%s cannot be written: make room for it", r->fresh);
+    }
+    if (unlinked > 0) {
+        buf_puts(&r->said, "staff phones that may have been unlinked since the copy was made are "
+                           "unlinked; their owners can link them again\n");
     }
     bool goes_on = false;
     int exit_status = take_notes(r, store, now, &goes_on);

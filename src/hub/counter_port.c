@@ -11,9 +11,6 @@
 #define LOG_MODULE "hub"
 #include "base/log.h"
 
-/* A few browsers, each with a few connections. */
-enum { CONNECTIONS_MAX = 64 };
-
 /* The certificate names the address and the counter's PC keeps it, so it must be a fixed one. */
 static bool parse_address(const char *text, struct http_address *out)
 {
@@ -55,7 +52,8 @@ static enum status start(struct counter_port *port, char *why, size_t why_size)
 {
     struct http_address address;
     struct http_limits limits = http_limits_usual;
-    limits.connections_max = CONNECTIONS_MAX;
+    limits.connections_max = port->connections_max;
+    limits.sheds_idle = true; /* so that a stranger's idle connections keep nobody out */
     if (!parse_address(port->option, &address)) {
         snprintf(why, why_size,
                  "--counter “%.80s”: expected the numeric address and the port that the counter's "

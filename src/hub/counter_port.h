@@ -13,12 +13,13 @@
 
 enum { COUNTER_PORT_RETRY_S = 5 };
 
-/* The caller sets the first five members and zeroes the rest. */
+/* The caller sets the first six members and zeroes the rest. */
 struct counter_port {
     const char *option;   /* as it was typed; NULL: the page has no address of its own */
     const char *db, *key; /* key NULL: DB.key */
     const struct env *env;
     struct http_handler handler;
+    unsigned connections_max;
     struct http *http; /* NULL: it does not listen */
     struct tls_counter *tls;
     char authority[2 * PATH_MAX + 32];

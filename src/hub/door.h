@@ -2,7 +2,11 @@
  * time goes on after the request's own thread has left it. Pages and files are made by the readers
  * (hub/readers.h), where each member of staff has a lane; changes are made by the writer thread.
  * Signing in has a thread of its own, which also waits before it says no, so that nobody learns
- * anything from how long that took. */
+ * anything from how long that took. The door also stores the logins: at once when one begins or
+ * ends, and otherwise once a minute if anybody has clicked.
+ *
+ * Staff may share one address with each other and with strangers, so nothing is limited by address
+ * for a request that brings a login, a real badge or another proof of a colleague. */
 #ifndef HUB_DOOR_H
 #define HUB_DOOR_H
 
@@ -10,6 +14,7 @@
 
 #include "base/env.h"
 #include "hub/http/http.h"
+#include "hub/rate.h"
 #include "hub/readers.h"
 #include "hub/shell.h"
 #include "hub/web/counter.h"
@@ -17,7 +22,8 @@
 enum {
     DOOR_FORM_MAX = 16 * 1024, /* a note of NOTE_MAX bytes, each sent as three */
     DOOR_WAIT_MS = 1000,       /* a sign-in that fails is answered after so long */
-    DOOR_QUEUE_MAX = 32,
+    DOOR_PINS_EACH_MAX = 8,    /* PINs of one member that wait to be checked */
+    DOOR_WRITES_MAX = 32,      /* of the writer's queue; the rest of it is left to the kiosks */
 };
 
 struct door;
@@ -33,10 +39,18 @@ void door_count_in(struct door *door, atomic_ullong *answers);
 void door_end(struct door *door);
 void door_destroy(struct door *door);
 
-/* Whether this request loads a part of a page, asks whether the hub is there, or has a text checked
- * while it is typed: such are free. */
-bool door_is_light(const struct http_request *request);
-/* is_for_all: by the operator's word and not by content. */
-void door_handle(struct door *door, struct http_request *request, bool is_for_all);
+/* Starts the thread at once, so that logins from before a restart end on time. */
+void door_begin_tidying(struct door *door);
+
+/* The reader and the rate belong to the door during door_handle. */
+struct door_arrival {
+    struct store *reader;
+    struct rate *rate;
+    uint64_t client; /* the address, also behind a proxy */
+    bool is_for_all; /* by the operator's word and not by content */
+};
+
+void door_handle(struct door *door, struct http_request *request,
+                 const struct door_arrival *arrival);
 
 #endif

@@ -168,6 +168,8 @@ struct running {
     struct sender *sender;
     struct repairer *repairer; /* NULL if there is nothing to repair */
     struct examiner *examiner;
+    struct store *store; /* the writer's */
+    bool has_logins;     /* from before this start */
     bool is_shell_running;
 };
 
@@ -190,6 +192,8 @@ static void open_counter(struct hub_data *data, const struct settings *settings,
 {
     counter_init(env, &data->keys, &counter_costs_real, &out->counter);
     door_init(out->shell, out->readers, out->counter, env, &out->door);
+    out->store = data->store;
+    out->has_logins = counter_load_logins(out->counter, data->store) > 0;
     routes_set_door(out->routes, out->door, settings->counter != NULL);
     out->port = (struct counter_port){.option = settings->counter,
                                       .db = settings->db,
@@ -258,9 +262,10 @@ static enum status listen_everywhere(const struct settings *settings, struct run
     struct http_address tls = settings->tls_address;
     struct http_limits limits = http_limits_usual;
     tls.tls = &out->tls.pem;
-    if (settings->has_tls) {
-        limits.connections_max = http_connections_fit(2 * limits.connections_max) / 2;
-    }
+    /* Each listener gets the same share of the files that this process may open. */
+    unsigned listeners = 1U + (settings->has_tls ? 1U : 0U) + (settings->counter != NULL ? 1U : 0U);
+    limits.connections_max = http_connections_fit(listeners * limits.connections_max) / listeners;
+    out->port.connections_max = limits.connections_max;
     enum status status =
         http_start(&settings->address, &limits, &handler, &out->http, why, why_size);
     if (status == OK && settings->has_tls) {
@@ -283,6 +288,9 @@ static enum status start_threads(struct hub_data *data, const struct settings *s
         return status;
     }
     out->is_shell_running = true;
+    if (out->has_logins) {
+        door_begin_tidying(out->door);
+    }
     status = sender_start(out->sender);
     if (status != OK) {
         snprintf(why, why_size, "the sender's thread cannot be started");
@@ -342,6 +350,22 @@ static enum status running_start(struct hub_data *data, const struct settings *s
     return status == OK ? listen_everywhere(settings, out, why, why_size) : status;
 }
 
+/* The writer has ended, so its store is free. */
+static void save_logins(struct running *running)
+{
+    if (running->counter == NULL || counter_unsaved(running->counter) == UNSAVED_NOTHING) {
+        return;
+    }
+    enum status status = store_begin(running->store);
+    if (status == OK) {
+        counter_save_logins(running->counter, running->store);
+        status = store_commit(running->store);
+    }
+    if (status != OK) {
+        LOG_WARN("cannot store the staff web page's logins, so some staff must sign in again");
+    }
+}
+
 /* What is queued is done, what is held answered, and the answers are out before the end. */
 static void running_end(struct running *running)
 {
@@ -362,6 +386,7 @@ static void running_end(struct running *running)
         door_end(running->door);
     }
     readers_end(running->readers);
+    save_logins(running);
     for (size_t i = 0; i < LISTENERS; i++) {
         if (listeners[i] != NULL) {
             http_join(listeners[i]);

@@ -14,7 +14,8 @@ struct reader {
     struct readers *readers;
     pthread_t id;
     struct store *store;
-    bool is_busy; /* protected by the mutex, as is the lane */
+    bool is_busy; /* protected by the mutex, as are the next two */
+    bool is_strangers;
     uint64_t lane;
 };
 
@@ -34,10 +35,12 @@ uint64_t readers_lane(const char *kind, const char *name)
     return hash_part(hash_part(HASH_BEGIN, kind), name);
 }
 
-static bool is_lane_busy(const struct readers *readers, uint64_t lane)
+static bool must_wait(const struct readers *readers, const struct reader_job *job)
 {
     for (size_t i = 0; i < readers->started; i++) {
-        if (readers->all[i].is_busy && readers->all[i].lane == lane) {
+        const struct reader *reader = &readers->all[i];
+        if (reader->is_busy &&
+            (reader->lane == job->lane || (reader->is_strangers && job->is_strangers))) {
             return true;
         }
     }
@@ -48,7 +51,7 @@ static bool is_lane_busy(const struct readers *readers, uint64_t lane)
 static struct reader_job *find_ready(const struct readers *readers)
 {
     struct reader_job *job = TAILQ_FIRST(&readers->queue);
-    while (job != NULL && is_lane_busy(readers, job->lane)) {
+    while (job != NULL && must_wait(readers, job)) {
         job = TAILQ_NEXT(job, queue);
     }
     return job;
@@ -107,6 +110,7 @@ static void *run(void *ctx)
         TAILQ_REMOVE(&readers->queue, job, queue);
         reader->is_busy = true;
         reader->lane = job->lane;
+        reader->is_strangers = job->is_strangers;
         readers->available--;
         dispatch(readers);
         pthread_mutex_unlock(&readers->mutex);

@@ -22,6 +22,7 @@ struct readers;
 /* Embedded in what the submitter keeps for the request. */
 struct reader_job {
     uint64_t lane;
+    bool is_strangers; /* All such jobs together occupy at most one thread, whatever their lanes. */
     /* Called once, on a reader thread. The job may be freed or submitted again during the call. */
     void (*run)(struct reader_job *job, struct store *reader);
     TAILQ_ENTRY(reader_job) queue; /* private */

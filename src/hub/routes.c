@@ -24,7 +24,7 @@
 #include "base/log.h"
 
 /* A guess at a ticket's number costs more than a look at one's own. */
-enum { PAGE_COST = 1, MISS_COST = 5, SIGN_IN_COST = 10, RETRY_LEAST_S = 1, RETRY_SPREAD_S = 4 };
+enum { PAGE_COST = 1, MISS_COST = 5, RETRY_LEAST_S = 1, RETRY_SPREAD_S = 4 };
 
 struct routes {
     atomic_bool is_starting;
@@ -369,34 +369,17 @@ static bool has_counter(struct routes *routes)
            (routes->is_door_for_all || counter_is_in_content(routes->reader, ""));
 }
 
-static void answer_too_often(struct routes *routes, struct http_request *request)
-{
-    const char *text =
-        arena_printf(&routes->arena, "%s\n%s\n", text_get(LANG_ZH, MSG_COUNTER_TOO_OFTEN),
-                     text_get(LANG_EN, MSG_COUNTER_TOO_OFTEN));
-    answer(routes, request,
-           &(struct http_answer){.status = 429,
-                                 .type = "text/plain; charset=utf-8",
-                                 .body = text,
-                                 .body_len = strlen(text),
-                                 .retry_after_s = RATE_BURST / 2});
-}
-
 static void handle_counter(struct routes *routes, struct http_request *request)
 {
-    int64_t now_ms = routes->env->mono_ms(routes->env->ctx);
-    bool is_sign_in =
-        str_equal(request->method, "POST") && (str_equal(request->path, COUNTER_ROOT "/in") ||
-                                               str_equal(request->path, COUNTER_ROOT "/receive"));
     if (!has_counter(routes) || (!request->is_tls && !is_loopback(http_peer(request)))) {
         answer_text(routes, request, 404, "there is nothing here\n");
-    } else if (!door_is_light(request) &&
-               !rate_take(&routes->rate, client_of(request), is_sign_in ? SIGN_IN_COST : PAGE_COST,
-                          now_ms)) {
-        answer_too_often(routes, request);
-    } else {
-        door_handle(routes->door, request, routes->is_door_for_all);
+        return;
     }
+    struct door_arrival arrival = {.reader = routes->reader,
+                                   .rate = &routes->rate,
+                                   .client = client_of(request),
+                                   .is_for_all = routes->is_door_for_all};
+    door_handle(routes->door, request, &arrival);
 }
 
 /* ---- the table ---- */

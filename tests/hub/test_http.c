@@ -441,22 +441,22 @@ static void test_steady(void)
     server_end(&server);
 }
 
-static void test_connection_limit(void)
+static void test_connection_limit(bool sheds_idle)
 {
     static struct server server;
     static struct client clients[6];
     static struct reply reply;
     struct http_limits limits = http_limits_usual;
     limits.connections_max = 4;
+    limits.sheds_idle = sheds_idle;
     server_start(&server, &limits);
     for (int i = 0; i < 6; i++) {
         CHECK(client_open(&clients[i], server.port));
         client_send_text(&clients[i], "GET /peer HTTP/1.1\r\nHost: a\r\n\r\n");
+        bool is_served = sheds_idle || i < 4;
+        CHECK(client_has_answer(&clients[i], is_served ? PATIENCE_MS : 100) == is_served);
     }
-    for (int i = 0; i < 6; i++) {
-        CHECK(client_has_answer(&clients[i], i < 4 ? PATIENCE_MS : 100) == (i < 4));
-    }
-    CHECK_INT(http_connections(server.http), 4);
+    CHECK(sheds_idle || http_connections(server.http) == 4);
     /* The others had only to wait. */
     client_close(&clients[0]);
     client_close(&clients[1]);
@@ -583,7 +583,8 @@ int main(void)
     server_end(&server);
     test_slow();
     test_steady();
-    test_connection_limit();
+    test_connection_limit(false);
+    test_connection_limit(true);
     test_fleet_of_connections();
     test_bodies_limit();
     test_end();

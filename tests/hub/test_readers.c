@@ -71,6 +71,30 @@ static void test_lanes(const struct store_options *options)
     sem_destroy(&gate);
 }
 
+static void test_strangers_share_a_thread(const struct store_options *options)
+{
+    static struct task strangers[READERS_MAX], colleague;
+    struct readers *readers = NULL;
+    atomic_int clock = 0;
+    char why[256];
+    sem_t gate;
+    sem_init(&gate, 0, 0);
+    CHECK_INT(readers_start(options, &readers, why, sizeof why), OK);
+    strangers[0].gate = &gate;
+    for (size_t i = 0; i < READERS_MAX; i++) {
+        strangers[i].job = (struct reader_job){.lane = i, .is_strangers = true, .run = run_task};
+        strangers[i].clock = &clock;
+        CHECK(readers_submit(readers, &strangers[i].job));
+    }
+    CHECK(submit(readers, &colleague, "li", &clock) && comes(&colleague.ended));
+    sem_post(&gate);
+    readers_end(readers);
+    for (size_t i = 1; i < READERS_MAX; i++) {
+        CHECK(strangers[i].began > strangers[i - 1].ended);
+    }
+    sem_destroy(&gate);
+}
+
 int main(void)
 {
     char folder[FOLDER_SIZE], path[FOLDER_SIZE + 16], why[256];
@@ -83,6 +107,7 @@ int main(void)
         .path = path, .role = STORE_HUB, .env = &env, .mechanisms = mechanisms};
     CHECK_INT(store_open(&options, &writer, why, sizeof why), OK);
     test_lanes(&options);
+    test_strangers_share_a_thread(&options);
     store_close(writer);
     folder_remove(folder);
     return check_done();

@@ -279,6 +279,14 @@ bool member_leaves_matters(const struct member *before, const struct member *now
                      !member_may(now->role, RIGHT_OPEN_REQUEST, &secret));
 }
 
+/* A rebuild replays old ops, which must not end the links that were made since. */
+static void forget_phones(struct application *a)
+{
+    if (!a->store->is_rebuilding) {
+        db_run(a->store->db, "DELETE FROM linked_phone WHERE member = ?1", "s", a->body.member);
+    }
+}
+
 static void member_effect(struct application *a)
 {
     struct member member = {.is_active = true};
@@ -289,6 +297,7 @@ static void member_effect(struct application *a)
         bool moves = is_known && !str_equal(before.station, member.station);
         if (is_known && memcmp(before.sign_public, member.sign_public, HASH_SIZE) != 0) {
             keep_key(a, &before, false); /* of one who was ended it is there already */
+            forget_phones(a);
         }
         write_row(a->store, &member);
         if (is_known && member_leaves_matters(&before, &member)) {
@@ -315,6 +324,7 @@ static void end_effect(struct application *a)
     struct member member;
     if (member_find(a->store, a->body.member, &member)) {
         keep_key(a, &member, true);
+        forget_phones(a);
     }
     /* Of what lies about at terminals nothing opens any more. */
     db_run(a->store->db, "UPDATE member SET is_active = 0, secret = ?2 WHERE id = ?1", "sb",

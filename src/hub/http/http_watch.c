@@ -147,6 +147,23 @@ void http_watch_set(struct http_watch *watch, struct http_watched *watched, int6
     thread_unlock(&watch->thread);
 }
 
+void http_watch_shed(struct http_watch *watch)
+{
+    struct http_watched *nearest = NULL;
+    thread_lock(&watch->thread);
+    for (struct http_watched *w = watch->first; w != NULL; w = w->next) {
+        if (w->deadline_ms != NEVER &&
+            (nearest == NULL || w->deadline_ms <= nearest->deadline_ms)) {
+            nearest = w;
+        }
+    }
+    if (nearest != NULL) {
+        shutdown(nearest->fd, SHUT_RDWR);
+        nearest->deadline_ms = NEVER;
+    }
+    thread_unlock(&watch->thread);
+}
+
 unsigned http_watch_count(struct http_watch *watch)
 {
     thread_lock(&watch->thread);

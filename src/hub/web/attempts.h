@@ -2,7 +2,7 @@
  * up to ten minutes, in which no PIN of that badge is looked at: a million PINs take 19 years. It
  * never locks for good, and what is tried in a pause does not lengthen it, so whoever found a badge
  * cannot keep its owner out for longer. Only badges that exist are counted here, so that made-up
- * ones push none out; whoever tries those is slowed by address. One thread at a time. */
+ * ones push none out; a badge has 80 random bits, so nobody guesses one. One thread at a time. */
 #ifndef HUB_WEB_ATTEMPTS_H
 #define HUB_WEB_ATTEMPTS_H
 
@@ -11,7 +11,7 @@
 
 #include "core/domain/member.h"
 
-enum { ATTEMPTS_MAX = 256, ATTEMPTS_FREE = 3, PAUSE_FIRST_MS = 5000, PAUSE_MAX_MS = 600000 };
+enum { ATTEMPTS_MAX = 2048, ATTEMPTS_FREE = 3, PAUSE_FIRST_MS = 5000, PAUSE_MAX_MS = 600000 };
 
 struct attempts {
     struct attempt {

@@ -8,11 +8,12 @@
 #include "core/store/body.h"
 #include "features/publishing/unpublished.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/identity.h"
 #include "hub/web/import_job.h"
 #include "hub/web/page_studio.h"
 #include "service/staff_api/desk.h"
 
-/* ---- signing in ---- */
+/* ---- checking a PIN ---- */
 
 /* Who takes over signs first, and who gives signs that, too. False: the one who gives is signed in
  * no more. */
@@ -30,60 +31,16 @@ static bool sign_both(struct counter_job *job)
     return is_in;
 }
 
-/* A badge that nobody has costs the same as one with a wrong PIN. */
 void counter_unlock(struct counter_job *job)
 {
-    static const struct member nobody;
-    struct counter *counter = job->counter;
-    pthread_mutex_lock(&counter->mutex);
-    bool is_allowed = job->is_known && attempts_allow(&counter->attempts, job->member.id,
-                                                      counter->env->mono_ms(counter->env->ctx));
-    pthread_mutex_unlock(&counter->mutex);
-    job->status = member_unlock(job->is_known ? &job->member : &nobody, job->code, job->pin,
-                                counter->costs->pin, &job->keys);
-    if (is_allowed) {
-        pthread_mutex_lock(&counter->mutex);
-        if (job->status == OK) {
-            attempts_note_success(&counter->attempts, job->member.id);
-        } else if (job->status == ERR_AUTH) {
-            attempts_note_failure(&counter->attempts, job->member.id,
-                                  counter->env->mono_ms(counter->env->ctx));
-        }
-        pthread_mutex_unlock(&counter->mutex);
-    } else if (job->status == OK) {
-        job->status = ERR_AUTH;
-    }
-    if (job->status == OK && job->kind == OP_HAND_OVER && sign_both(job)) {
-        job->next = COUNTER_CHANGES;
-    }
-}
-
-static void finish_sign_in(struct counter_job *job, struct arena *arena,
-                           struct counter_answer *answer)
-{
-    char cookie[COOKIE_SIZE];
-    struct sessions *sessions = &job->counter->sessions;
-    const char *page = job->ticket[0] != '\0'
-                           ? arena_printf(arena, COUNTER_ROOT "/matter/%s", job->ticket)
-                           : arena_printf(arena, COUNTER_ROOT "%s", job->onward);
-    if (job->status != OK || !job->has_page) {
-        const char *why = arena_printf(arena, "why=%s%s",
-                                       job->status == OK         ? "station"
-                                       : job->status == ERR_AUTH ? "wrong"
-                                                                 : "busy",
-                                       job->lang == LANG_EN ? "&lang=en" : "");
-        counter_redirect(answer, counter_add_query(arena, page, why));
+    if (job->steps != NULL) {
+        job->steps->unlock(job);
         return;
     }
-    session_make_cookie(sessions, true, cookie);
-    struct session *session =
-        session_begin(sessions, job->cookie, cookie, &job->member, &job->keys);
-    session->lang = job->lang;
-    bool is_beside_list = job->ticket[0] != '\0' || str_starts(job->onward, "/jot") ||
-                          str_starts(job->onward, "/sessions");
-    counter_redirect(answer, arena_printf(arena, "%s%s", page, is_beside_list ? "#matter" : ""));
-    answer->cookie = counter_set_cookie(arena, SESSION_COOKIE, cookie, job->is_secure);
-    keys_wipe(cookie, sizeof cookie);
+    identity_check_pin(job);
+    if (job->status == OK && sign_both(job)) {
+        job->next = COUNTER_CHANGES;
+    }
 }
 
 /* ---- changes ---- */
@@ -124,7 +81,9 @@ static void change_content(struct counter_job *job, struct store *store)
 
 static void apply_change(struct counter_job *job, struct store *store)
 {
-    if (job->is_deed) {
+    if (job->steps != NULL) {
+        job->steps->change(job, store);
+    } else if (job->is_deed) {
         ledger_change(job, store);
     } else if (job->is_import) {
         import_job_change(job, store);
@@ -268,8 +227,8 @@ void counter_finish(struct counter_job *job, bool is_stored, struct arena *arena
         counter_answer_page(answer, 503, text_get(job->lang, MSG_COUNTER_NOT_RECORDED));
     } else if (job->later.status != 0) {
         counter_answer_later(job, is_stored, arena, answer);
-    } else if (job->next == COUNTER_UNLOCKS && job->kind != OP_HAND_OVER) {
-        finish_sign_in(job, arena, answer);
+    } else if (job->steps != NULL) {
+        job->steps->finish(job, is_stored, arena, answer);
     } else if (job->is_deed) {
         ledger_finish(job, is_stored, arena, answer);
     } else if (job->is_import) {

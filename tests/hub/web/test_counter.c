@@ -102,12 +102,6 @@ static void test_sessions(void)
     post(&browser, "/out", "");
     look(&thief, "");
     CHECK(!is_at_desk(&thief));
-    /* The hub is started again. */
-    sign_in(&browser, home.badge, pin);
-    counter_destroy(home.counter);
-    counter_init(&home.world.hub.env, &home.world.hub.keys, &counter_costs_least, &home.counter);
-    look(&browser, "");
-    CHECK(says(&browser, "中心刚刚重新启动"));
     close_browser(&browser);
     close_browser(&thief);
     stop(&home);

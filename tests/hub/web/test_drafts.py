@@ -65,6 +65,11 @@ class DraftsTest(PageTest):
         return len(self.hub.rows("SELECT form FROM form_draft"))
 
     def restart(self):
+        """The login ends too, while the client keeps its cookie."""
+        cookie = "; ".join("%s=%s" % (one.name, one.value)
+                           for handler in self.client.opener.handlers
+                           for one in getattr(handler, "cookiejar", ()))
+        Form(self.hub.url).ask("/counter/out", {"token": self.client.token}, Cookie=cookie)
         self.hub.stop()
         self.hub.start()
 
@@ -125,6 +130,7 @@ class DraftsTest(PageTest):
         self.hub.stop()
         browser.type("，量了血压")
         self.hub.start()
+        self.end_login(browser)
         browser.run("location.reload()")
         browser.wait_for("#badge")
         browser.click("#badge")

@@ -1,0 +1,233 @@
+#include "hub/web/identity.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/staff/member.h"
+#include "hub/web/form.h"
+#include "hub/web/watch_cookie.h"
+
+bool identity_take_cookie(const char *cookies, const char *name, char out[COOKIE_SIZE])
+{
+    size_t len = strlen(name);
+    for (const char *at = cookies; at != NULL && *at != '\0'; at += strspn(at, "; ")) {
+        size_t whole = strcspn(at, ";");
+        if (strncmp(at, name, len) == 0 && at[len] == '=' &&
+            whole == len + COOKIE_SIZE) { /* the sign, and the value without its NUL */
+            memcpy(out, at + len + 1, COOKIE_SIZE - 1);
+            out[COOKIE_SIZE - 1] = '\0';
+            if (session_cookie_is_good(out)) {
+                return true;
+            }
+        }
+        at += whole;
+    }
+    out[0] = '\0';
+    return false;
+}
+
+bool identity_find_phone(const struct counter *counter, struct store *store, const char *cookies,
+                         struct linked_phone *out)
+{
+    char cookie[COOKIE_SIZE], id[COOKIE_ID_SIZE];
+    if (!identity_take_cookie(cookies, PHONE_COOKIE, cookie)) {
+        return false;
+    }
+    cookie_id(counter->keys, cookie, id);
+    keys_wipe(cookie, sizeof cookie);
+    return linked_phone_find(store, id, out);
+}
+
+bool identity_find_offer(struct counter *counter, const char *path, char member[CONTENT_ID_SIZE],
+                         char badge[BADGE_CODE_SIZE])
+{
+    if (!str_starts(path, COUNTER_LINK "/")) {
+        return false;
+    }
+    pthread_mutex_lock(&counter->mutex);
+    const struct session *session =
+        session_find_offer(&counter->sessions, path + strlen(COUNTER_LINK "/"));
+    if (session != NULL) {
+        memcpy(member, session->member, CONTENT_ID_SIZE);
+    }
+    if (session != NULL && badge != NULL) {
+        memcpy(badge, session->badge, BADGE_CODE_SIZE);
+    }
+    pthread_mutex_unlock(&counter->mutex);
+    return session != NULL;
+}
+
+/* ---- before a request is queued ---- */
+
+bool counter_find_member(struct counter *counter, const char *cookies, char out[CONTENT_ID_SIZE])
+{
+    char cookie[COOKIE_SIZE];
+    struct session *session = NULL;
+    pthread_mutex_lock(&counter->mutex);
+    bool is_in = identity_take_cookie(cookies, SESSION_COOKIE, cookie) &&
+                 session_find(&counter->sessions, cookie, &session) == SESSION_IN;
+    str_copy(out, CONTENT_ID_SIZE, is_in ? session->member : "");
+    pthread_mutex_unlock(&counter->mutex);
+    keys_wipe(cookie, sizeof cookie);
+    return is_in;
+}
+
+static bool find_by_badge(struct store *store, const struct counter_request *request,
+                          struct member *out)
+{
+    char typed[128], code[BADGE_CODE_SIZE], hash[BADGE_HASH_SIZE];
+    bool is_badge = request->form != NULL && str_equal(request->path, "/in") &&
+                    form_take(request->form, "badge", typed, sizeof typed);
+    if (is_badge) {
+        utf8_tidy_typed(typed);
+        is_badge = badge_parse(typed, code);
+    }
+    if (is_badge) {
+        badge_hash(code, hash);
+    }
+    keys_wipe(typed, sizeof typed);
+    keys_wipe(code, sizeof code);
+    return is_badge && member_find_badge(store, hash, out) && out->is_active;
+}
+
+static bool find_by_watch_cookie(const struct counter *counter, struct store *store,
+                                 const char *cookies, struct member *out)
+{
+    struct arena arena = {0};
+    const char *station = NULL;
+    struct html page = {
+        .arena = &arena, .store = store, .now = counter->env->wall(counter->env->ctx)};
+    bool is_found = watch_cookie_read(&page, counter->keys, cookies, out, &station);
+    arena_fini(&arena);
+    return is_found;
+}
+
+bool counter_find_colleague(struct counter *counter, struct store *store,
+                            const struct counter_request *request, char out[CONTENT_ID_SIZE])
+{
+    struct member member;
+    struct linked_phone phone;
+    if (find_by_badge(store, request, &member)) {
+        return str_copy(out, CONTENT_ID_SIZE, member.id);
+    }
+    if (identity_find_offer(counter, request->path, out, NULL)) {
+        return true;
+    }
+    if (identity_find_phone(counter, store, request->cookies, &phone)) {
+        return str_copy(out, CONTENT_ID_SIZE, phone.member);
+    }
+    return find_by_watch_cookie(counter, store, request->cookies, &member) &&
+           str_copy(out, CONTENT_ID_SIZE, member.id);
+}
+
+/* ---- in its turn ---- */
+
+/* A link from another site, such as WeChat's warning page, is followed without the login's cookie.
+ * The sign-in form then has the token of a guest's cookie, but is sent with both cookies. */
+static bool is_guests_form(struct turn *turn)
+{
+    const struct counter_request *request = turn->request;
+    char token[COUNTER_TOKEN_SIZE], expected[COUNTER_TOKEN_SIZE];
+    bool signs_in = str_equal(request->path, "/in") || str_starts(request->path, COUNTER_LINK "/");
+    if (request->form == NULL || !signs_in ||
+        !identity_take_cookie(request->cookies, GUEST_COOKIE, turn->cookie)) {
+        return false;
+    }
+    counter_make_token(turn, expected);
+    return form_take(request->form, "token", token, sizeof token) && str_equal(token, expected);
+}
+
+/* Why the turn's login must end, or WHY_NOTHING. It also reads the member. */
+static enum sign_in_why check_login(struct turn *turn)
+{
+    const struct session *session = turn->session;
+    struct linked_phone phone;
+    if (!member_find(turn->store, session->member, &turn->member) || !turn->member.is_active ||
+        memcmp(turn->member.sign_public, session->sign_public, HASH_SIZE) != 0) {
+        return WHY_CHANGED;
+    }
+    return session->phone[0] == '\0' || linked_phone_find(turn->store, session->phone, &phone)
+               ? WHY_NOTHING
+               : WHY_UNLINKED;
+}
+
+void identity_find(struct turn *turn)
+{
+    const struct counter_request *request = turn->request;
+    struct sessions *sessions = &turn->counter->sessions;
+    if (!is_guests_form(turn) &&
+        !identity_take_cookie(request->cookies, SESSION_COOKIE, turn->cookie) &&
+        !identity_take_cookie(request->cookies, GUEST_COOKIE, turn->cookie)) {
+        session_make_cookie(sessions, false, turn->cookie);
+        turn->answer->cookie =
+            counter_set_cookie(turn->arena, GUEST_COOKIE, turn->cookie, request->is_secure);
+    }
+    turn->found = session_find(sessions, turn->cookie, &turn->session);
+    turn->why = turn->found == SESSION_IN     ? check_login(turn)
+                : turn->found == SESSION_OVER ? WHY_OVER
+                                              : WHY_NOTHING;
+    if (turn->found == SESSION_IN && turn->why != WHY_NOTHING) {
+        session_end(sessions, turn->session);
+        turn->session = NULL;
+        turn->found = SESSION_OVER;
+    }
+    turn->lang = turn->found == SESSION_IN ? turn->session->lang : LANG_ZH;
+    if (turn_query(turn, "lang") != NULL) {
+        turn->lang = str_equal(turn_query(turn, "lang"), "en") ? LANG_EN : LANG_ZH;
+    }
+    if (turn->found == SESSION_IN && !request->is_by_itself) {
+        turn->session->lang = turn->lang;
+        session_note_click(sessions, turn->session);
+    }
+}
+
+/* ---- badge and PIN ---- */
+
+void identity_take_pin(struct turn *turn, bool is_found)
+{
+    struct counter_job *job = turn->job;
+    char typed[128];
+    bool is_pin = counter_take_typed(turn, "pin", typed, sizeof typed) &&
+                  strlen(typed) == PIN_SIZE - 1 && str_copy(job->pin, sizeof job->pin, typed);
+    keys_wipe(typed, sizeof typed);
+    job->is_known = is_found && is_pin && job->member.is_active;
+    job->has_page = is_found && (turn->request->is_for_all ||
+                                 counter_is_in_content(turn->store, job->member.station));
+    job->status = ERR_AUTH;
+}
+
+void identity_take_badge(struct turn *turn)
+{
+    struct counter_job *job = turn->job;
+    char typed[128], hash[BADGE_HASH_SIZE];
+    bool is_badge =
+        counter_take_typed(turn, "badge", typed, sizeof typed) && badge_parse(typed, job->code);
+    if (is_badge) {
+        badge_hash(job->code, hash);
+    }
+    identity_take_pin(turn, is_badge && member_find_badge(turn->store, hash, &job->member));
+    keys_wipe(typed, sizeof typed);
+}
+
+void identity_check_pin(struct counter_job *job)
+{
+    struct counter *counter = job->counter;
+    const struct env *env = counter->env;
+    pthread_mutex_lock(&counter->mutex);
+    bool is_allowed =
+        job->is_known && attempts_allow(&counter->attempts, job->member.id, env->mono_ms(env->ctx));
+    pthread_mutex_unlock(&counter->mutex);
+    if (!is_allowed) {
+        job->status = ERR_AUTH;
+        return;
+    }
+    job->status = member_unlock(&job->member, job->code, job->pin, counter->costs->pin, &job->keys);
+    pthread_mutex_lock(&counter->mutex);
+    if (job->status == OK) {
+        attempts_note_success(&counter->attempts, job->member.id);
+    } else if (job->status == ERR_AUTH) {
+        attempts_note_failure(&counter->attempts, job->member.id, env->mono_ms(env->ctx));
+    }
+    pthread_mutex_unlock(&counter->mutex);
+}

@@ -1,0 +1,188 @@
+/* The pages that ask for a PIN: with a badge, on a linked phone, and after scanning a code. */
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/staff/member.h"
+#include "hub/web/frame.h"
+#include "hub/web/login/login.h"
+
+static const struct {
+    const char *word; /* in the address; NULL: only the cookies give this reason */
+    enum msg msg;
+    bool is_ordinary;
+} reasons[] = {
+    [WHY_WRONG] = {"wrong", MSG_COUNTER_WRONG, false},
+    [WHY_BUSY] = {"busy", MSG_COUNTER_BUSY, false},
+    [WHY_OVER] = {NULL, MSG_COUNTER_OVER, true},
+    [WHY_CHANGED] = {NULL, MSG_COUNTER_CHANGED, false},
+    [WHY_OUT] = {"out", MSG_COUNTER_SIGNED_OUT, true},
+    [WHY_STATION] = {"station", MSG_COUNTER_NOT_HERE, false},
+    [WHY_UNLINKED] = {"unlinked", MSG_LINK_UNLINKED, false},
+    [WHY_LINK_OVER] = {"link_over", MSG_LINK_OVER, false},
+};
+
+static bool query_is(const struct turn *turn, const char *name, const char *value)
+{
+    const char *found = turn_query(turn, name);
+    return found != NULL && value != NULL && str_equal(found, value);
+}
+
+static enum sign_in_why find_reason(const struct turn *turn, enum sign_in_why otherwise)
+{
+    for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++) {
+        if (query_is(turn, "why", reasons[i].word)) {
+            return (enum sign_in_why)i;
+        }
+    }
+    return otherwise;
+}
+
+static void put_notice(struct html *html, const char *text, bool is_ordinary)
+{
+    html_wrap(html,
+              is_ordinary ? "<p class=\"notice\" role=\"status\">"
+                          : "<p class=\"notice bad\" role=\"alert\">",
+              text, "</p>\n");
+}
+
+static void put_reason(struct html *html, enum sign_in_why why)
+{
+    if (why != WHY_NOTHING) {
+        put_notice(html, text_get(html->lang, reasons[why].msg), reasons[why].is_ordinary);
+    }
+}
+
+static void begin_card(struct turn *turn, struct html *html, const char *icon, const char *title,
+                       enum msg subtitle)
+{
+    frame_begin(turn, html, NULL, "login");
+    html_put(html, "<div class=\"card\"><div class=\"login-head\">");
+    html_icon(html, icon);
+    html_wrap(html, "<h1>", title, "</h1>");
+    html_wrap(html, "<p class=\"muted\">", text_get(html->lang, subtitle), "</p></div>\n");
+}
+
+static void begin_form(struct html *html, const char *path)
+{
+    html_form(html, path, "stack");
+    html_hidden(html, "lang", html->lang == LANG_EN ? "en" : "zh");
+}
+
+/* The field is not of type password, because browsers offer to keep those. */
+static void end_form_with_pin(struct html *html, bool has_focus, enum msg button)
+{
+    const char *label = text_get(html->lang, MSG_COUNTER_PIN);
+    html_wrap(html, "<label class=\"field\"><span>", label, "</span>");
+    html_wrap(html,
+              "<input id=\"pin\" name=\"pin\" class=\"pin\" maxlength=\"6\" required"
+              " inputmode=\"numeric\" pattern=\"\\p{Nd}{6}\" title=\"",
+              label, has_focus ? "\" autofocus></label>\n" : "\"></label>\n");
+    html_wrap(html, "<button class=\"btn primary large full\">", text_get(html->lang, button),
+              "</button></form>\n");
+}
+
+static void put_badge_field(struct html *html)
+{
+    html_wrap(html, "<div class=\"field\"><span><label for=\"badge\">",
+              text_get(html->lang, MSG_COUNTER_BADGE), "</label></span>");
+    html_put(html, "<input id=\"badge\" name=\"badge\" maxlength=\"40\" required autofocus"
+                   " spellcheck=\"false\" autocapitalize=\"characters\""
+                   " aria-describedby=\"badge-hint\">");
+    html_wrap(html, "<small id=\"badge-hint\">", text_get(html->lang, MSG_COUNTER_BADGE_HINT),
+              "</small></div>\n");
+}
+
+/* The address that was asked for, after COUNTER_ROOT; "": the start page. */
+static const char *onward_of(struct turn *turn)
+{
+    const char *query = "";
+    if (turn->station[0] != '\0') {
+        query = arena_printf(turn->arena, "?station=%s", turn->station);
+    }
+    if (turn_query(turn, "tab") != NULL) {
+        query =
+            counter_add_query(turn->arena, query, arena_printf(turn->arena, "tab=%s", turn->tab));
+    }
+    const char *link = arena_printf(turn->arena, "%s%s", turn->request->path, query);
+    if (!draft_link_is_good(link)) {
+        return "";
+    }
+    turn->query = query;
+    return link;
+}
+
+static void put_phone_reason(struct html *html, const struct linked_phone *phone,
+                             enum sign_in_why why)
+{
+    if (phone->wrong_pins > 0 && why != WHY_BUSY) {
+        const char *left = text_number(html->arena, LINKED_PHONE_TRIES - phone->wrong_pins);
+        put_notice(html, text_fill(html->arena, html->lang, MSG_LINK_TRIES_LEFT, &left, 1), false);
+    } else if (why == WHY_WRONG) {
+        put_notice(html, text_get(html->lang, MSG_LINK_WRONG_PIN), false);
+    } else if (why != WHY_OVER) { /* On a phone, being asked for the PIN again is usual. */
+        put_reason(html, why);
+    }
+}
+
+enum counter_next login_show_sign_in(struct turn *turn)
+{
+    struct html html;
+    struct linked_phone phone;
+    struct member owner;
+    char ticket[TICKET_SIZE], cookie[COOKIE_SIZE];
+    const char *path = turn->request->path, *cookies = turn->request->cookies;
+    if (!str_starts(path, "/matter/") || !number_parse(turn->rest, ticket)) {
+        ticket[0] = '\0';
+    }
+    const char *onward = ticket[0] == '\0' && !ledger_is_file(path) ? onward_of(turn) : "";
+    bool is_linked = identity_find_phone(turn->counter, turn->store, cookies, &phone) &&
+                     member_find(turn->store, phone.member, &owner);
+    bool was_linked = !is_linked && identity_take_cookie(cookies, PHONE_COOKIE, cookie);
+    bool asks_pin = is_linked && !query_is(turn, "by", "badge");
+    enum sign_in_why why = find_reason(turn, was_linked ? WHY_UNLINKED : turn->why);
+    keys_wipe(cookie, sizeof cookie);
+    if (asks_pin) {
+        begin_card(turn, &html, "lock", owner.name, MSG_LINK_ENTER_PIN);
+        put_phone_reason(&html, &phone, why);
+    } else {
+        begin_card(turn, &html, "home", text_get(turn->lang, MSG_COUNTER_SIGN_IN),
+                   MSG_COUNTER_SIGN_IN_HOW);
+        put_reason(&html, why);
+    }
+    if (query_is(turn, "why", "kept")) {
+        put_notice(&html, text_get(turn->lang, MSG_COUNTER_DRAFT_KEPT), true);
+    }
+    begin_form(&html, "/in");
+    html_hidden(&html, "ticket", ticket);
+    html_hidden(&html, "onward", onward);
+    if (asks_pin) {
+        html_hidden(&html, "by", "phone");
+    } else {
+        put_badge_field(&html);
+    }
+    end_form_with_pin(&html, asks_pin, MSG_COUNTER_SIGN_IN);
+    if (asks_pin) {
+        html_wrap(&html, "<a class=\"btn plain\" href=\"" COUNTER_ROOT "?by=badge\">",
+                  text_get(turn->lang, MSG_LINK_USE_BADGE), "</a>");
+    }
+    html_put(&html, "</div>");
+    return frame_end(turn, &html);
+}
+
+/* It names nobody, because a chat's link preview may show it to others. */
+enum counter_next login_show_link(struct turn *turn)
+{
+    struct html html;
+    char member[CONTENT_ID_SIZE];
+    if (!identity_find_offer(turn->counter, turn->request->path, member, NULL)) {
+        return turn_go(turn, turn->found == SESSION_IN ? COUNTER_LINK : "?why=link_over");
+    }
+    begin_card(turn, &html, "phone", text_get(turn->lang, MSG_LINK_THIS_PHONE), MSG_LINK_CONFIRM);
+    enum sign_in_why why = find_reason(turn, WHY_NOTHING);
+    if (why == WHY_WRONG) {
+        put_notice(&html, text_get(turn->lang, MSG_LINK_WRONG_PIN), false);
+    }
+    begin_form(&html, turn->request->path); /* The path is a code that was found: only hex. */
+    end_form_with_pin(&html, true, MSG_LINK_DO);
+    html_put(&html, "</div>");
+    return frame_end(turn, &html);
+}

@@ -1,0 +1,139 @@
+"""The manual's nginx configuration in Debian's nginx, with a real hub behind it."""
+
+import concurrent.futures
+import contextlib
+import http.client
+import os
+import pathlib
+import re
+import socket
+import ssl
+import subprocess
+import unittest
+
+from pages import PATIENCE_S, ROOT, Clerk, Form, PageTest, wait_until
+from stage import end, free_port, spawn
+
+MAIN = """daemon off; master_process off; pid {0}/nginx.pid; events {{}}
+http {{ client_body_temp_path {0}/t1; proxy_temp_path {0}/t2; fastcgi_temp_path {0}/t3;
+uwsgi_temp_path {0}/t4; scgi_temp_path {0}/t5; access_log {0}/access.log;
+include {0}/yizhan.conf; }}"""
+
+
+def is_listening(port):
+    with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", port), PATIENCE_S):
+        return True
+    return False
+
+
+class Proxy(PageTest):
+    def start_nginx(self):
+        folder, port = pathlib.Path(self.stage.folder, "nginx"), free_port()
+        folder.mkdir()
+        self.certificate = str(folder / "fullchain.pem")
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048",
+                        "-nodes", "-subj", "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1",
+                        "-keyout", folder / "key.pem", "-out", self.certificate],
+                       check=True, capture_output=True, timeout=PATIENCE_S)
+        manual = pathlib.Path(ROOT, "assets/manual/install.md").read_text("utf-8")
+        text = re.search(r"```nginx\n(.*?)```", manual, re.DOTALL)[1]
+        for there, here in (("127.0.0.1:8080", "127.0.0.1:%d" % self.hub.port),
+                            ("listen 443", "listen 127.0.0.1:%d" % port),
+                            ("/etc/ssl/yizhan", str(folder)), ("/var/log/nginx", str(folder))):
+            self.assertIn(there, text)
+            text = text.replace(there, here)
+        (folder / "yizhan.conf").write_text(text)
+        (folder / "nginx.conf").write_text(MAIN.format(folder))
+        nginx = spawn(["/usr/sbin/nginx", "-e", "stderr", "-c", str(folder / "nginx.conf")],
+                      str(folder / "nginx.log"))
+        self.addCleanup(end, nginx)
+        wait_until(lambda: nginx.poll() is not None or is_listening(port), "nginx")
+        self.assertIsNone(nginx.poll(), (folder / "nginx.log").read_text())
+        self.address = "https://127.0.0.1:%d" % port
+
+    def begin_behind_nginx(self):
+        content = self.stage.content_with_small_series()
+        station = pathlib.Path(content, "demo", "station.yaml")
+        station.write_text(station.read_text("utf-8") + "  counter_page: true\n", "utf-8")
+        self.hub = self.stage.start_hub(content=content)
+        self.li = Clerk(self.hub, "li", "officer")
+        self.start_nginx()
+
+    def browser(self):
+        return Form(self.address, self.certificate)
+
+    def signed_in(self):
+        browser = self.browser()
+        self.assertIn('data-member="li"', browser.sign_in(self.li)[1])
+        return browser
+
+    def link(self, pc):
+        address = re.search(r'data-address="([^"]+)"', pc.ask("/counter/link", {})[1])[1]
+        self.assertTrue(address.startswith(self.address + "/counter/link/"), address)
+        phone, path = self.browser(), address[len(self.address):]
+        phone.ask(path)
+        self.assertIn("就是这部", phone.ask(path, {"pin": self.li.pin})[1])
+        return phone
+
+    def test_one_address(self):
+        self.begin_behind_nginx()
+        stranger = self.browser()
+        self.assertEqual(stranger.ask("/metrics")[0], 404)
+        self.assertEqual(stranger.ask("/v1/sync")[0], 405)
+        self.assertIn('id="badge"', stranger.ask("/")[1])
+        # A stranger uses up the address's tries, whatever address he claims to have.
+        with concurrent.futures.ThreadPoolExecutor(12) as pool:
+            statuses = list(pool.map(
+                lambda n: stranger.ask("/counter/in", {"badge": "x", "pin": "1"},
+                                       **{"X-Forwarded-For": "pc-%d" % n})[0], range(12)))
+        self.assertIn(429, statuses)
+        clerks = [self.signed_in() for _ in range(8)]
+        for _ in range(20):
+            self.assertEqual({clerk.ask("/counter/more")[0] for clerk in clerks}, {200})
+        cookies = [cookie for handler in clerks[0].opener.handlers
+                   for cookie in getattr(handler, "cookiejar", ())]
+        self.assertEqual({cookie.secure for cookie in cookies}, {True})
+        # nginx lets a large table through to the hub, which finds no token in it.
+        self.assertEqual(clerks[0].ask("/counter/import", {"table": "x" * 16_000_000})[0], 403)
+        # The logins outlast a crash.
+        wait_until(lambda: len(self.hub.rows("SELECT id FROM login")) == 8, "the stored logins")
+        clerks[0].ask("/counter/out", {})
+        self.assertEqual(len(self.hub.rows("SELECT id FROM login")), 7)
+        self.hub.kill9()
+        self.hub.start()
+        self.assertEqual([clerk.ask("/counter/here")[1] for clerk in clerks],
+                         ["out"] + ["in li"] * 7)
+
+    def test_restore(self):
+        self.begin_behind_nginx()
+        pc = self.signed_in()
+        lost = self.link(pc)
+        lost_id = self.hub.rows("SELECT id FROM linked_phone")[0]["id"]
+        kept = self.link(pc)
+        backup = os.path.join(self.stage.folder, "backup.db")
+        self.hub.ctl("backup", backup)
+        pc.ask("/counter/unlink", {"phone": lost_id})
+        self.hub.stop()
+        self.assertIn("unlinked", self.hub.ctl("restore", backup))
+        self.hub.start()
+        self.assertEqual({one.ask("/counter/here")[1] for one in (pc, lost, kept)}, {"out"})
+        for phone, expected in ((lost, "out"), (kept, "in li")):
+            phone.ask("/counter")
+            phone.ask("/counter/in", {"by": "phone", "pin": self.li.pin})
+            self.assertEqual(phone.ask("/counter/here")[1], expected)
+
+    def test_many_connections_without_a_proxy(self):
+        self.hub = self.stage.start_hub(counter=True)
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        with contextlib.ExitStack() as stack:
+            for _ in range(200):
+                connection = http.client.HTTPSConnection(self.hub.counter, timeout=PATIENCE_S,
+                                                         context=context)
+                stack.callback(connection.close)
+                connection.request("GET", "/counter/here")
+                self.assertEqual(connection.getresponse().read(), b"out")
+
+
+if __name__ == "__main__":
+    unittest.main()
