@@ -34,7 +34,7 @@ foreach(pair
     "QRENCODE:libqrencode" "CURL:libcurl" "MICROHTTPD:libmicrohttpd" "SODIUM:libsodium"
     "GNUTLS:gnutls" "JANSSON:jansson" "YAML:yaml-0.1" "PINYIN:libpinyin" "ZINNIA:zinnia"
     "ESPEAK:espeak-ng" "OPUSENC:libopusenc" "ZLIB:zlib" "JPEG:libjpeg" "PNG:libpng"
-    "ZIP:libzip" "EXPAT:expat" "XLSXWRITER:xlsxwriter")
+    "ZIP:libzip" "EXPAT:expat" "GLIB:glib-2.0" "XLSXWRITER:xlsxwriter")
   string(REPLACE ":" ";" pair "${pair}")
   list(GET pair 0 name)
   list(GET pair 1 module)

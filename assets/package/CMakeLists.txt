@@ -84,6 +84,7 @@ string(JOIN ", " CPACK_DEBIAN_KIOSK_PACKAGE_DEPENDS
   systemd udev cage xwayland seatd kbd
   "default-dbus-system-bus | dbus-system-bus" # without it five more consoles ask for a login
   libcurl3-gnutls ca-certificates libespeak-ng1 libopusenc0 libimepinyin0 libime-data-language-model
+  libpinyin15 libzinnia0
   fonts-noto-cjk fonts-hanazono libpinyin-data tegaki-zinnia-simplified-chinese)
 set(CPACK_DEBIAN_KIOSK_PACKAGE_RECOMMENDS "systemd-timesyncd | time-daemon, alsa-utils")
 

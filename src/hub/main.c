@@ -385,6 +385,7 @@ static void running_end(struct running *running)
     if (running->door != NULL) {
         door_end(running->door);
     }
+    routes_stop(running->routes);
     readers_end(running->readers);
     save_logins(running);
     for (size_t i = 0; i < LISTENERS; i++) {

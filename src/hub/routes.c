@@ -37,11 +37,11 @@ struct routes {
     const char *tls_word; /* NULL: no TLS of our own */
     struct door *door;    /* NULL: no pages for the counter */
     bool is_door_for_all;
-    pthread_mutex_t pages; /* protects what follows, up to the tally */
+    pthread_mutex_t pages; /* protects what follows, up to the rate */
     struct store *reader;
     struct arena arena; /* of one page */
     struct rate rate;
-    struct op_tally tally;
+    struct op_count *ops;
     atomic_ullong answers[HTTP_CLASSES];
 };
 
@@ -204,7 +204,7 @@ static void handle_metrics(struct routes *routes, struct http_request *request)
     shell_read_figures(routes->shell, &figures);
     struct sender_figures sent;
     sender_read_figures(routes->sender, &sent);
-    const char *text = metrics_text(&routes->arena, routes->reader, &routes->tally, &figures, &sent,
+    const char *text = metrics_text(&routes->arena, routes->reader, routes->ops, &figures, &sent,
                                     &counts, routes->env->wall(routes->env->ctx));
     if (text == NULL) {
         answer_text(routes, request, 503, "the database does not answer\n");
@@ -518,11 +518,15 @@ void routes_init(struct hub *hub, struct shell *shell, struct readers *readers,
     routes->env = env;
     routes->keys = keys;
     pthread_mutex_init(&routes->pages, NULL);
-    /* The long count, before anybody waits for it. */
-    if (gauges_tally_ops(reader, &routes->tally) != OK) {
-        LOG_WARN("cannot count the ops for the metrics");
-    }
+    op_count_create(readers, &routes->ops);
     *out = routes;
+}
+
+void routes_stop(struct routes *routes)
+{
+    if (routes != NULL) {
+        op_count_stop(routes->ops);
+    }
 }
 
 void routes_destroy(struct routes *routes)
@@ -530,6 +534,7 @@ void routes_destroy(struct routes *routes)
     if (routes == NULL) {
         return;
     }
+    op_count_destroy(routes->ops);
     arena_fini(&routes->arena);
     pthread_mutex_destroy(&routes->pages);
     free(routes);

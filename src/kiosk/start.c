@@ -1,6 +1,7 @@
 #include "kiosk/state.h"
 
 #include <limits.h>
+#include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -347,7 +348,11 @@ enum status shell_start(struct shell *shell, char *why, size_t why_size)
     }
     shell_show(shell);
     shell_prepare_speech(shell);
-    return start_rest(shell, why, why_size);
+    status = start_rest(shell, why, why_size);
+    /* Opening the fonts and checking the content take megabytes that are not needed again. */
+    render_trim(shell->render);
+    (void)malloc_trim(0);
+    return status;
 }
 
 void shell_end(struct shell *shell)

@@ -1,4 +1,4 @@
-# Measurements (./yizhan bench); times are no promises, so the one test here asserts none.
+# Measurements (./yizhan bench); times are no promises, so the tests here assert none.
 set(storm crowd.c speaker.c storm.c storm_terminals.c tls_line.c)
 set(storm_links hub PkgConfig::GNUTLS PkgConfig::ZLIB Threads::Threads)
 add_executable(yizhan-bench
@@ -30,3 +30,10 @@ target_compile_definitions(test_storm PRIVATE
   BENCH_HUB="$<TARGET_FILE:yizhan-hub>")
 add_dependencies(test_storm yizhan-hub)
 yizhan_long_tests(test_storm)
+
+add_test(NAME instructions
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/instructions.py)
+set_tests_properties(instructions PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}" SKIP_RETURN_CODE 77)
+yizhan_long_tests(instructions)
+yizhan_test_seconds(20 instructions)

@@ -1,6 +1,7 @@
 yizhan_test(test_http SOURCES test_http.c client.c LINKS hub)
 yizhan_test(test_shell SOURCES test_shell.c fake_hub.c client.c LINKS hub)
 yizhan_test(test_readers SOURCES test_readers.c client.c process.c LINKS hub)
+yizhan_test(test_start SOURCES test_start.c client.c process.c LINKS hub)
 yizhan_test(test_parts SOURCES test_parts.c client.c LINKS hub)
 yizhan_test(test_tls SOURCES test_tls.c client.c LINKS store_fixture hub)
 yizhan_test(test_hub SOURCES test_hub.c kiosk.c process.c client.c LINKS service)

@@ -53,7 +53,9 @@ foreach(list words names)
 endforeach()
 
 yizhan_library(ime EXCEPT "^(compose|empty|strokes_pack).c$" SOURCES ${generated}/tones.c
-  LINKS base PkgConfig::PINYIN PkgConfig::ZINNIA m)
+  LINKS base PkgConfig::GLIB m)
+# libpinyin and zinnia are loaded on first use, so only their headers are needed here.
+target_include_directories(ime SYSTEM PUBLIC ${PINYIN_INCLUDE_DIRS} ${ZINNIA_INCLUDE_DIRS})
 # Comparing gains from vector code that -O2 leaves out, and needs no more of a minimum than this;
 # in a debug build, too, for a question compares with thousands of characters.
 set_source_files_properties(cloud.c grid.c PROPERTIES COMPILE_OPTIONS

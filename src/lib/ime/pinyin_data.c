@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "base/file.h"
+#include "base/library.h"
 #include "base/log.h"
 
 #define LOG_MODULE "entry"
@@ -37,10 +38,41 @@ static enum status files_check(const char *dir)
     return OK;
 }
 
-enum status pinyin_data_open(const char *dir, pinyin_context_t **out)
+#define FUNCTION(member) LIBRARY_FUNCTION("pinyin_" #member, struct pinyin_calls, member)
+
+static enum status load_library(struct pinyin_calls *calls)
+{
+    static const struct library_function functions[] = {
+        FUNCTION(init),
+        FUNCTION(fini),
+        FUNCTION(alloc_instance),
+        FUNCTION(free_instance),
+        FUNCTION(phrase_segment),
+        FUNCTION(get_phrase_token),
+        FUNCTION(get_pinyin_string),
+        FUNCTION(token_get_phrase),
+        FUNCTION(token_get_n_pronunciation),
+        FUNCTION(token_get_nth_pronunciation),
+    };
+    char why[300];
+    void *library = NULL;
+    enum status status =
+        library_open("libpinyin.so.15", functions, sizeof functions / sizeof functions[0], calls,
+                     why, sizeof why, &library);
+    if (status != OK) {
+        LOG_ERR("Chinese texts cannot be read as pinyin, because libpinyin cannot be loaded: %s",
+                why);
+    }
+    return status;
+}
+
+enum status pinyin_data_open(const char *dir, struct pinyin_calls *calls, pinyin_context_t **out)
 {
     dir = dir != NULL ? dir : YIZHAN_PINYIN_DIR;
     enum status status = files_check(dir);
+    if (status == OK) {
+        status = load_library(calls);
+    }
     if (status != OK) {
         return status;
     }
@@ -48,7 +80,7 @@ enum status pinyin_data_open(const char *dir, pinyin_context_t **out)
     file_beside_program("pinyin-empty", YIZHAN_BUILT_DIR, empty);
     snprintf(conf, sizeof conf, "%s/user.conf", empty);
     bool has_empty = access(conf, R_OK) == 0;
-    pinyin_context_t *context = pinyin_init(dir, has_empty ? empty : NULL);
+    pinyin_context_t *context = calls->init(dir, has_empty ? empty : NULL);
     if (context == NULL) {
         LOG_ERR("libpinyin cannot load the data in %s, so Chinese texts cannot be read as pinyin",
                 dir);

@@ -18,8 +18,24 @@
 
 #include "base/status.h"
 
-/* dir NULL: this build's. 2 ms, some 7 MB; pinyin_fini gives them back. ERR_NOT_FOUND: a file is
+/* The library is loaded when it is first needed, because it and the libraries behind it would slow
+ * every start. It then stays loaded. */
+struct pinyin_calls {
+    __typeof__(pinyin_init) *init;
+    __typeof__(pinyin_fini) *fini;
+    __typeof__(pinyin_alloc_instance) *alloc_instance;
+    __typeof__(pinyin_free_instance) *free_instance;
+    __typeof__(pinyin_phrase_segment) *phrase_segment;
+    __typeof__(pinyin_get_phrase_token) *get_phrase_token;
+    __typeof__(pinyin_get_pinyin_string) *get_pinyin_string;
+    __typeof__(pinyin_token_get_phrase) *token_get_phrase;
+    __typeof__(pinyin_token_get_n_pronunciation) *token_get_n_pronunciation;
+    __typeof__(pinyin_token_get_nth_pronunciation) *token_get_nth_pronunciation;
+};
+
+/* dir NULL: this build's. 2 ms, some 7 MB; calls->fini gives them back. ERR_NOT_FOUND: a file is
  * missing, its path is on the log; ERR_PARSE: libpinyin does not take the data, said likewise. */
-enum status pinyin_data_open(const char *dir, pinyin_context_t **out) MUST_CHECK;
+enum status pinyin_data_open(const char *dir, struct pinyin_calls *calls,
+                             pinyin_context_t **out) MUST_CHECK;
 
 #endif
