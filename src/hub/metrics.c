@@ -197,16 +197,22 @@ static void put_kiosks(struct buf *out, struct arena *arena, struct store *reade
     }
 }
 
-const char *metrics_text(struct arena *arena, struct store *reader, struct op_tally *tally,
+const char *metrics_text(struct arena *arena, struct store *reader, struct op_count *ops,
                          const struct shell_figures *shell, const struct sender_figures *sender,
                          const struct http_counts *counts, instant now)
 {
     struct gauges figures;
-    if (gauges_tally_ops(reader, tally) != OK || gauges_read(reader, now, &figures) != OK) {
+    struct op_tally tally;
+    enum status counted = op_count_read(ops, reader, &tally);
+    if ((counted != OK && counted != ERR_BUSY) || gauges_read(reader, now, &figures) != OK) {
         return NULL;
     }
     struct buf out = {0};
-    put_ops(&out, tally);
+    if (counted == OK) {
+        put_ops(&out, &tally);
+    } else {
+        buf_printf(&out, "# The ops are still being counted; ask again in a few seconds.\n");
+    }
     put_answers(&out, counts);
     put_shell(&out, shell);
     put_sender(&out, sender);

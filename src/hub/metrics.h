@@ -7,8 +7,8 @@
 
 #include "base/arena.h"
 #include "base/instant.h"
-#include "core/store/gauges.h"
 #include "core/store/store.h"
+#include "hub/op_count.h"
 #include "hub/sender.h"
 #include "hub/shell.h"
 
@@ -18,9 +18,8 @@ struct http_counts {
     uint64_t answers[HTTP_CLASSES];
 };
 
-/* tally is carried from one call to the next, so that each goes over new ops only. NULL when the
- * database does not answer. */
-const char *metrics_text(struct arena *arena, struct store *reader, struct op_tally *tally,
+/* The count of ops is left out until it is complete. NULL when the database does not answer. */
+const char *metrics_text(struct arena *arena, struct store *reader, struct op_count *ops,
                          const struct shell_figures *shell, const struct sender_figures *sender,
                          const struct http_counts *counts, instant now);
 

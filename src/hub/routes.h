@@ -44,6 +44,8 @@ void routes_set_starting(struct routes *routes, bool is_starting);
  * Before anybody asks. */
 struct door;
 void routes_set_door(struct routes *routes, struct door *door, bool is_for_all);
+/* Ends the work that the routes began by themselves. Call it before readers_end. */
+void routes_stop(struct routes *routes);
 void routes_destroy(struct routes *routes);
 /* For any number of shims. */
 struct http_handler routes_handler(struct routes *routes);

@@ -23,6 +23,9 @@ static void set_hints(void)
     SDL_SetHint(SDL_HINT_MOUSE_TOUCH_EVENTS, "0");
     SDL_SetHint(SDL_HINT_VIDEO_ALLOW_SCREENSAVER, "0");
     SDL_SetHint(SDL_HINT_MOUSE_FOCUS_CLICKTHROUGH, "1");
+    /* Capturing the mouse makes each release wait for the X server three times. The server reports
+     * a release outside the window without it, too. */
+    SDL_SetHint(SDL_HINT_MOUSE_AUTO_CAPTURE, "0");
 }
 
 /* Shared memory instead of a texture on X11; Wayland has nothing but textures. Which of them it is
@@ -130,6 +133,10 @@ static int mouse(struct window *window, const SDL_Event *sdl, struct event *out)
     bool is_down = sdl->type == SDL_MOUSEBUTTONDOWN;
     if (is_down) {
         take_focus(window);
+    }
+    /* SDL places a release outside the window on its edge, where a button may be. */
+    if (!is_down && sdl->button.windowID != SDL_GetWindowID(window->sdl)) {
+        return touch(out, EVENT_TOUCH_LOST, 0, 0);
     }
     return touch(out, is_down ? EVENT_TOUCH_DOWN : EVENT_TOUCH_UP, sdl->button.x, sdl->button.y);
 }

@@ -43,6 +43,7 @@ json_t *bench_storm(void);
 /* Kiosk sync alone and during a year's PDFs, an import of 60,000 rows and a name search. */
 json_t *bench_beside(void);
 json_t *bench_screen(void);
+json_t *bench_screen_against(const char *checkout);
 json_t *bench_tap(void);
 json_t *bench_idle(void);
 /* From a touch at one terminal to the other menu on the next one. */

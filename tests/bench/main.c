@@ -26,13 +26,15 @@ enum { MEASUREMENTS = sizeof measurements / sizeof measurements[0] };
 static const struct program_option options[] = {
     {"--json", "FILE", "where the figures go; those of other measurements in it stay",
      OPTION_OPTIONAL},
+    {"--against", "CHECKOUT",
+     "screen compares with the kiosk built there, not with Qt and Chromium", OPTION_OPTIONAL},
 };
 
 static const struct program program = {
     .name = "yizhan-bench",
     .purpose = "Measures. Tables go to stdout.",
     .options = options,
-    .options_len = 1,
+    .options_len = 2,
     .arguments =
         "[hub] [storm] [beside] [screen] [tap] [idle] [entry] [entry-all] [publish] [badge] [growth] [figures]",
     .arguments_max = MEASUREMENTS,
@@ -64,9 +66,20 @@ static int write_figures(const char *path, json_t *figures)
     return failed;
 }
 
+static int compare_screens(const char *const *names, const char *checkout, const char *json_path)
+{
+    if (names[0] == NULL || strcmp(names[0], "screen") != 0 || names[1] != NULL) {
+        return options_complain(&program, "--against goes with the measurement screen alone");
+    }
+    json_t *figures = json_pack("{s:o}", "screen-against", bench_screen_against(checkout));
+    int failed = json_path != NULL ? write_figures(json_path, figures) : 0;
+    json_decref(figures);
+    return failed == 0 ? EXIT_SUCCESS : EXIT_FAILED;
+}
+
 int main(int argc, char **argv)
 {
-    const char *values[1] = {NULL};
+    const char *values[2] = {NULL};
     const char *names[MEASUREMENTS + 1] = {NULL};
     enum options_result parsed = options_parse(&program, argc, argv, values, names);
     if (parsed != OPTIONS_OK) {
@@ -79,6 +92,9 @@ int main(int argc, char **argv)
                 "“%s”: expected hub, storm, beside, screen, tap, idle, entry, entry-all, publish, badge, growth or figures",
                 names[i]);
         }
+    }
+    if (values[1] != NULL) {
+        return compare_screens(names, values[1], values[0]);
     }
     json_t *figures = json_object();
     for (size_t i = 0; i < (names[0] == NULL ? MEASUREMENTS : MEASUREMENTS + 1); i++) {

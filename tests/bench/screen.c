@@ -22,7 +22,7 @@ static json_t *listen_to(pid_t pid, int from)
     return said;
 }
 
-static json_t *run_script(const char *name)
+static json_t *run_script(const char *name, const char *argument)
 {
     int ends[2];
     if (pipe(ends) != 0) {
@@ -30,7 +30,7 @@ static json_t *run_script(const char *name)
     }
     pid_t pid = fork();
     if (pid == 0) {
-        char *argv[] = {"python3", "-B", BENCH_SCRIPT, (char *)name, NULL};
+        char *argv[] = {"python3", "-B", BENCH_SCRIPT, (char *)name, (char *)argument, NULL};
         if (dup2(ends[1], STDOUT_FILENO) < 0 || setenv("YIZHAN_BIN", BENCH_PROGRAMS, 1) != 0) {
             _exit(126);
         }
@@ -46,10 +46,10 @@ static json_t *run_script(const char *name)
     return listen_to(pid, ends[0]);
 }
 
-static json_t *measure(const char *name)
+static json_t *measure(const char *name, const char *argument)
 {
     bench_say("%s", name);
-    json_t *said = run_script(name);
+    json_t *said = run_script(name, argument);
     json_t *figures = json_incref(json_object_get(said, "figures"));
     const char *text = json_string_value(json_object_get(said, "text"));
     printf("%s", text != NULL ? text : "");
@@ -59,20 +59,25 @@ static json_t *measure(const char *name)
 
 json_t *bench_screen(void)
 {
-    return measure("screen");
+    return measure("screen", NULL);
+}
+
+json_t *bench_screen_against(const char *checkout)
+{
+    return measure("against", checkout);
 }
 
 json_t *bench_tap(void)
 {
-    return measure("tap");
+    return measure("tap", NULL);
 }
 
 json_t *bench_idle(void)
 {
-    return measure("idle");
+    return measure("idle", NULL);
 }
 
 json_t *bench_publish(void)
 {
-    return measure("publish");
+    return measure("publish", NULL);
 }

@@ -1,6 +1,7 @@
 """The terminal's screen: how fast it follows a finger, and how quiet it is untouched.
 
     screen.py screen|tap|idle|publish     prints {"text": tables in Markdown, "figures": {...}}
+    screen.py against CHECKOUT            the same for our kiosk, that checkout's and the floor
 
 Screen and tap are measured from outside by the harness in uibench/, which is built when it is
 needed: start to content, button release to changed pixels, CPU and memory. Tap stands beside the
@@ -34,6 +35,8 @@ IDLE_S = 5
 PUBLICATIONS = 10
 IDLE_TABLE_S = 20
 OURS, FLOOR, FLOORS = "yizhan", "xshm", ("yizhan", "xshm", "xrect")
+OTHER = "other"
+AGAINST_ROUNDS, AGAINST_TAPS, AGAINST_IDLE_S = 5, 50, 10
 ITEMS_FEWEST = 4  # what a list has at least
 REGION = (120, 24)
 # From home to a text that is written, in the demo content.
@@ -85,10 +88,11 @@ def changing_region(home, tile, shown):
     raise SystemExit("home and list have no place that changes between them")
 
 
-def find_places(data):
+def find_places(data, programs, content):
     """Where to tap and to look; leaves the data of a terminal that was used in the folder `data`."""
     with Stage() as stage:
-        kiosk = stage.start_kiosk(hub=None, size=SIZE, printer="none:")
+        stage.programs = programs
+        kiosk = stage.start_kiosk(hub=None, size=SIZE, printer="none:", content=content)
         home, tile, shown = list_behind(kiosk)
         region = changing_region(home, tile, shown)
         kiosk.stop()
@@ -110,25 +114,29 @@ class Bench:
         self.work = work
         subprocess.run(["cmake", "--build", os.path.dirname(BIN), "--target", "uibench",
                         "uibench-floor"], check=True, stdout=sys.stderr)
-        data = os.path.join(work, "data")
-        self.places, self.region = find_places(data)
-        self.ours = shlex.join([os.path.join(BIN, "yizhan-kiosk"), "--data", data, "--content",
-                                CONTENT, "--station", "demo", "--printer", "none:"])
+        self.targets = {}
+        self.ours = self.add_kiosk(OURS, BIN, CONTENT)
         self.peers = peers.commands(os.path.join(BIN, "uibench-floor"), work)
 
+    def add_kiosk(self, name, programs, content):
+        """Finds where to tap the kiosk in the folder `programs`, and returns its command."""
+        data = os.path.join(self.work, name + "-data")
+        self.targets[name] = find_places(data, programs, content)
+        return shlex.join([os.path.join(programs, "yizhan-kiosk"), "--data", data, "--content",
+                           content, "--station", "demo", "--printer", "none:"])
+
     def start(self, name, command, *options):
-        """Ours is tapped where it is asked to be, and peers where peers.py says."""
-        (there, back), region = ((self.places, self.region) if name == OURS
-                                 else (peers.PLACES, peers.REGION))
+        """A kiosk is tapped where it is asked to be, and peers where peers.py says."""
+        (there, back), region = self.targets.get(name, (peers.PLACES, peers.REGION))
         return subprocess.Popen(
             [os.path.join(BIN, "uibench"), "--size", commas(SIZE), "--region", commas(region),
              "--places", commas((*there, *back)), *options, command],
             env={**os.environ, "FRESH": tempfile.mkdtemp(dir=self.work)},
             stdout=subprocess.PIPE, text=True)
 
-    def run(self, name, command):
+    def run(self, name, command, taps=TAPS, cpu_taps=CPU_TAPS):
         return figures_of(name, self.start(
-            name, command, "--taps", str(TAPS), "--cpu-taps", str(CPU_TAPS), "--settle", "1500",
+            name, command, "--taps", str(taps), "--cpu-taps", str(cpu_taps), "--settle", "1500",
             # Harness, X server and program alike before whatever else the machine does.
             *(["--nice", "-15"] if os.geteuid() == 0 else [])))
 
@@ -155,22 +163,22 @@ def medians(runs):
     return {key: statistics.median(run[key] for run in runs) for key in runs[0]}
 
 
-def rounds_of(bench, commands, count):
+def rounds_of(bench, commands, count, **taps):
     """Every program once a round, each round beginning with another one: {name: [figures]}."""
     runs = {name: [] for name in commands}
     names = list(commands)
     for turn in range(count):
         for name in names[turn % len(names):] + names[:turn % len(names)]:
-            runs[name].append(bench.run(name, commands[name]))
+            runs[name].append(bench.run(name, commands[name], **taps))
         say("round %d: start %.0f ms, p50 %.2f ms; floor %.0f and %.2f" % (
             turn + 1, runs[OURS][-1]["start_ms"], runs[OURS][-1]["p50_ms"],
             runs[FLOOR][-1]["start_ms"], runs[FLOOR][-1]["p50_ms"]))
     return runs
 
 
-def ratio(runs, key):
+def ratio(runs, key, name=OURS):
     """Ours to the floor, taken within each round: the machine is the same for both there."""
-    return [k[key] / f[key] for k, f in zip(runs[OURS], runs[FLOOR])]
+    return [k[key] / f[key] for k, f in zip(runs[name], runs[FLOOR])]
 
 
 def is_here(command):
@@ -260,6 +268,45 @@ def screen():
                        TAPS, ROUNDS))
     text += screen_table(found, absent) + screen_goals(found, ratios)
     return text, {**found, "absent": absent, "of_floor": ratios}
+
+
+# ---- against another kiosk ----
+
+def find_in(checkout, what, *paths):
+    for path in paths:
+        if os.path.exists(os.path.join(checkout, path)):
+            return os.path.abspath(os.path.join(checkout, path))
+    raise SystemExit("%s has no %s (%s); give a checkout in which ./yizhan build was run" % (
+        checkout, what, " or ".join(paths)))
+
+
+def against(checkout):
+    """Each kiosk shows the test station of its own checkout."""
+    program = find_in(checkout, "kiosk", "build/release/bin/yizhan-kiosk")
+    content = find_in(checkout, "test station", "tests/support/station", "tests/station")
+    with tempfile.TemporaryDirectory(prefix="yz-against-") as work:
+        bench = Bench(work)
+        commands = {OURS: bench.ours,
+                    OTHER: bench.add_kiosk(OTHER, os.path.dirname(program), content),
+                    FLOOR: bench.peers[FLOOR]}
+        runs = rounds_of(bench, commands, AGAINST_ROUNDS, taps=AGAINST_TAPS, cpu_taps=0)
+        idle_of = bench.idle(commands, AGAINST_IDLE_S)
+    text = ("\n## Screen: ours, the kiosk of %s and the floor at %d×%d under Xvfb\n\n"
+            "Medians of %d rounds with %d taps each. Ratios are taken within a round.\n\n"
+            "| | start, ms | ÷ floor | tap p50, ms | ÷ floor | missed | PSS at start, MB |"
+            " after the taps | idle: CPU s in %d s | wake-ups |\n|---|%s\n" % (
+                checkout, *SIZE, AGAINST_ROUNDS, AGAINST_TAPS, AGAINST_IDLE_S, "---:|" * 9))
+    found = {}
+    for name in commands:
+        of = found[name] = {**medians(runs[name]), "idle": idle_of[name],
+                            "missed": sum(run["missed"] for run in runs[name]),
+                            "start_of_floor": statistics.median(ratio(runs, "start_ms", name)),
+                            "tap_of_floor": statistics.median(ratio(runs, "p50_ms", name))}
+        text += "| %s | %.0f | %.2f | %.2f | %.2f | %d | %.1f | %.1f | %.4f | %d |\n" % (
+            name, of["start_ms"], of["start_of_floor"], of["p50_ms"], of["tap_of_floor"],
+            of["missed"], of["pss_start_mb"], of["pss_mb"], of["idle"]["cpu_s"],
+            of["idle"]["wakeups"])
+    return text + "| aim | | ≤ 1.8 | | ≤ 1.3 | 0 | ≤ 42 | ≤ 42 | 0 | 0 |\n", found
 
 
 # ---- idle ----
@@ -376,9 +423,12 @@ def publish():
 
 def main(arguments):
     parts = {"screen": screen, "tap": tap, "idle": idle, "publish": publish}
-    if len(arguments) != 1 or arguments[0] not in parts:
-        raise SystemExit("usage: screen.py screen|tap|idle|publish")
-    text, figures = parts[arguments[0]]()
+    if len(arguments) == 2 and arguments[0] == "against":
+        text, figures = against(arguments[1])
+    elif len(arguments) == 1 and arguments[0] in parts:
+        text, figures = parts[arguments[0]]()
+    else:
+        raise SystemExit("usage: screen.py screen|tap|idle|publish, or screen.py against CHECKOUT")
     json.dump({"text": text, "figures": figures}, sys.stdout, ensure_ascii=False)
 
 

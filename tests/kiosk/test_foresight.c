@@ -52,6 +52,7 @@ static void test_ways(struct world *world, struct foresight *foresight)
         const struct draw_list *list = press(world, foresight, steps[i]);
         CHECK(list != NULL);
         CHECK(draw_find_id(app_frame(&world->app), steps[i]) != NULL); /* nothing has happened */
+        world->mono_ms += 80;                                          /* a real press takes time */
         release(world, steps[i]);
         /* What was foreseen becomes the frame, and is the one that would have been drawn. */
         CHECK(foresight_fulfil(foresight, &world->app));

@@ -121,6 +121,15 @@ static void test_a_mouse_is_not_a_finger_too(void)
                                   .button = SDL_BUTTON_LEFT,
                                   .x = cmd->seen.x + 9,
                                   .y = cmd->seen.y + 9}};
+    /* A release outside the window names no window, and is no tap. */
+    SDL_Event outside = mouse;
+    outside.type = SDL_MOUSEBUTTONUP;
+    mouse.button.windowID = SDL_GetWindowID(window.sdl);
+    push(mouse);
+    push(outside);
+    handle_all();
+    CHECK_STR(screen(), "home");
+    CHECK(!world->app.visit.touch.is_down);
     push(mouse);
     mouse.type = SDL_MOUSEBUTTONUP;
     push(mouse);

@@ -57,29 +57,37 @@ enum status gauges_note_backup(struct store *store, instant at)
     return store_meta_set(store, META_BACKED_UP_AT, text);
 }
 
-enum status gauges_tally_ops(struct store *store, struct op_tally *tally)
+enum status gauges_tally_round(struct store *store, struct op_tally *tally, int64_t most,
+                               bool *is_complete)
 {
     struct db *db = store->db;
     struct op_tally more = *tally;
     db_clear(db);
+    int64_t last = db_int(db, 0, "SELECT max(n) FROM op", "");
+    more.upto = last - tally->upto > most ? tally->upto + most : last;
     struct query *query = db_query(db,
-                                   "SELECT kind, code, count(*), max(n) FROM op WHERE n > ?1"
+                                   "SELECT kind, code, count(*) FROM op WHERE n > ?1 AND n <= ?2"
                                    " GROUP BY kind, code",
-                                   "i", tally->upto);
+                                   "ii", tally->upto, more.upto);
     while (query_next(query)) {
         int kind = op_kind_parse(query_text(query, 0));
         int code = verdict_code_parse(query_text(query, 1));
-        int64_t last = query_int(query, 3);
         if (code >= 0) {
             more.counts[kind >= 0 ? kind : OP_KIND_COUNT][code] += query_int(query, 2);
         }
-        more.upto = last > more.upto ? last : more.upto;
     }
     query_end(query);
     enum status status = db_status(db);
     db_clear(db);
     if (status == OK) {
         *tally = more;
+        *is_complete = more.upto == last;
     }
     return status;
+}
+
+enum status gauges_tally_ops(struct store *store, struct op_tally *tally)
+{
+    bool is_complete = false;
+    return gauges_tally_round(store, tally, INT64_MAX, &is_complete);
 }

@@ -40,5 +40,8 @@ struct op_tally {
 };
 /* Adds what came since. */
 enum status gauges_tally_ops(struct store *store, struct op_tally *tally) MUST_CHECK;
+/* Adds only the next `most` ops. *is_complete says whether those were the last ones. */
+enum status gauges_tally_round(struct store *store, struct op_tally *tally, int64_t most,
+                               bool *is_complete) MUST_CHECK;
 
 #endif

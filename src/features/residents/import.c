@@ -9,42 +9,6 @@
 
 enum { HEADER_WITHIN = 20 }; /* rows */
 
-/* ---- kinds ---- */
-
-const struct sheet_kind *sheet_kind_at(const struct store *store, size_t n)
-{
-    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
-        for (size_t i = 0; (*one)->sheets != NULL && (*one)->sheets[i] != NULL; i++) {
-            if (n-- == 0) {
-                return (*one)->sheets[i];
-            }
-        }
-    }
-    return NULL;
-}
-
-static size_t count_kinds(const struct store *store)
-{
-    size_t n = 0;
-    while (sheet_kind_at(store, n) != NULL) {
-        n++;
-    }
-    return n;
-}
-
-struct outline import_help(const struct store *store, enum lang lang, struct arena *arena)
-{
-    size_t kinds = count_kinds(store), n = 0;
-    struct outline_part *parts = arena_array(arena, kinds, sizeof *parts);
-    for (size_t i = 0; i < kinds; i++) {
-        enum msg help = sheet_kind_at(store, i)->help;
-        if (i == 0 || help != sheet_kind_at(store, i - 1)->help) {
-            parts[n++].label = text_get(lang, help);
-        }
-    }
-    return (struct outline){.parts = parts, .n = n};
-}
-
 /* ---- headers ---- */
 
 struct header {
@@ -278,7 +242,7 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
 
 static void plan_book(struct import *import)
 {
-    size_t kinds = count_kinds(import->request->store), n = 0;
+    size_t kinds = sheet_count_kinds(import->request->store), n = 0;
     struct rows *rows = arena_array(import->arena, kinds, sizeof *rows);
     for (size_t kind = 0; kind < kinds; kind++) {
         rows[kind].kind = sheet_kind_at(import->request->store, kind);

@@ -59,6 +59,7 @@ extern const struct sheet_kind sheet_of_people, sheet_of_buildings;
 
 /* The n-th of all mechanisms' kinds; NULL past the last. */
 const struct sheet_kind *sheet_kind_at(const struct store *store, size_t n);
+size_t sheet_count_kinds(const struct store *store);
 
 /* ---- plan.c ---- */
 

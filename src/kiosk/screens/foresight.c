@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/wipe.h"
 #include "kiosk/app/screen.h"
 
 struct foresight {
@@ -11,7 +12,6 @@ struct foresight {
     struct draw_list list;
     bool is_fresh;        /* the list is for that state, and not yet taken */
     int64_t data_version; /* of the data it was made from */
-    struct app real;      /* to compare with */
 };
 
 void foresight_create(struct foresight **out)
@@ -98,21 +98,22 @@ const struct draw_list *foresight_list(struct foresight *foresight, const struct
     return &foresight->list;
 }
 
-/* Takes out what no view looks at, or what is compared otherwise: the model, which is made from the
+/* Copies what no view looks at, or what is compared otherwise: the model, which is made from the
  * data, the frames, the finger and the clocks. */
-static void blank(struct app *app)
+static void copy_ignored(struct app *to, const struct app *from)
 {
-    memset(&app->model, 0, sizeof app->model);
-    memset(&app->visit.touch, 0, sizeof app->visit.touch);
-    memset(&app->glance, 0, sizeof app->glance);
-    memset(app->frame_arenas, 0, sizeof app->frame_arenas);
-    memset(app->frames, 0, sizeof app->frames);
-    app->is_stale = false;
-    app->frame_no = 0;
-    app->frame_index = 0;
-    app->visit.idle.since_ms = 0;
-    app->setup.at_ms = 0;
-    app->setup.now = app->setup.now / 60;
+    memcpy(&to->model, &from->model, sizeof to->model);
+    memcpy(&to->visit.touch, &from->visit.touch, sizeof to->visit.touch);
+    memcpy(&to->glance, &from->glance, sizeof to->glance);
+    memcpy(to->frame_arenas, from->frame_arenas, sizeof to->frame_arenas);
+    memcpy(to->frames, from->frames, sizeof to->frames);
+    to->is_stale = from->is_stale;
+    to->frame_no = from->frame_no;
+    to->frame_index = from->frame_index;
+    to->visit.idle.since_ms = from->visit.idle.since_ms;
+    to->lasting.touched_ms = from->lasting.touched_ms;
+    to->setup.at_ms = from->setup.at_ms;
+    to->setup.now = from->setup.now;
 }
 
 static bool is_touched(const struct app *app)
@@ -129,12 +130,12 @@ static bool is_touched(const struct app *app)
  */
 static bool has_come(struct foresight *foresight, const struct app *app)
 {
-    memcpy(&foresight->real, app, sizeof *app);
-    blank(&foresight->real);
-    struct arena model = foresight->app.model.arena;
-    blank(&foresight->app);
-    bool is_same = memcmp(&foresight->real, &foresight->app, sizeof foresight->real) == 0;
-    foresight->app.model.arena = model;
+    struct app *next = &foresight->app;
+    bool is_same_minute = next->setup.now / 60 == app->setup.now / 60;
+    copy_ignored(next, app);
+    bool is_same = is_same_minute && memcmp(next, app, sizeof *app) == 0;
+    wipe_memory(&next->model, sizeof next->model);
+    wipe_memory(&next->visit.touch, sizeof next->visit.touch);
     return is_same && data_version_of(app) == foresight->data_version;
 }
 

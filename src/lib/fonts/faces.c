@@ -1,3 +1,4 @@
+#define _DEFAULT_SOURCE /* madvise */
 #include "lib/fonts/faces.h"
 
 #include <errno.h>
@@ -167,6 +168,15 @@ void faces_close(struct faces *faces)
         }
     }
     free(faces);
+}
+
+void faces_trim(struct faces *faces)
+{
+    for (size_t i = 0; i < faces->n; i++) {
+        if (faces->faces[i].bytes != NULL) {
+            (void)madvise(faces->faces[i].bytes, faces->faces[i].len, MADV_DONTNEED);
+        }
+    }
 }
 
 enum face_weight faces_weight(const struct faces *faces, size_t at)

@@ -37,6 +37,9 @@ void faces_close(struct faces *faces);
 enum status faces_list(const char *path, void (*each)(void *ctx, const char *file, long index),
                        void *ctx) MUST_CHECK;
 
+/* Lets go of the pages of the font files. The kernel maps them again when they are read. */
+void faces_trim(struct faces *faces);
+
 /* Faces are called by their place in the list, from 0. */
 enum face_weight faces_weight(const struct faces *faces, size_t at);
 /* The main face of a weight. */

@@ -17,6 +17,7 @@ enum {
 };
 
 struct reading {
+    struct pinyin_calls calls;
     pinyin_context_t *context;
     pinyin_instance_t *instance;
     struct arena arena; /* of the words */
@@ -123,11 +124,11 @@ enum status reading_create(const char *data_dir, const struct reading_word *word
                                   arena_strdup(&reading->arena, words[i].pinyin)};
     }
     *bad = n;
-    status = pinyin_data_open(data_dir, &reading->context);
+    status = pinyin_data_open(data_dir, &reading->calls, &reading->context);
     if (status != OK) {
         goto out;
     }
-    reading->instance = pinyin_alloc_instance(reading->context);
+    reading->instance = reading->calls.alloc_instance(reading->context);
     *out = reading;
     reading = NULL;
 out:
@@ -141,10 +142,10 @@ void reading_destroy(struct reading *reading)
         return;
     }
     if (reading->instance != NULL) {
-        pinyin_free_instance(reading->instance);
+        reading->calls.free_instance(reading->instance);
     }
     if (reading->context != NULL) {
-        pinyin_fini(reading->context);
+        reading->calls.fini(reading->context);
     }
     arena_fini(&reading->arena);
     free(reading);
@@ -200,13 +201,13 @@ static bool nth_pronunciation(struct reading *reading, phrase_token_t token, gui
                               struct names *names)
 {
     ChewingKeyVector keys = g_array_new(FALSE, FALSE, sizeof(guint16));
-    bool is_whole = pinyin_token_get_nth_pronunciation(reading->instance, token, i, keys) &&
+    bool is_whole = reading->calls.token_get_nth_pronunciation(reading->instance, token, i, keys) &&
                     keys->len == (guint)len;
     for (int j = 0; is_whole && j < len; j++) {
         gchar *name = NULL;
         ChewingKey *key = (ChewingKey *)(void *)(keys->data + (size_t)j * sizeof(guint16));
-        is_whole = pinyin_get_pinyin_string(reading->instance, key, &name) && name != NULL &&
-                   str_copy(names->of[j], READING_SIZE - 1, name);
+        is_whole = reading->calls.get_pinyin_string(reading->instance, key, &name) &&
+                   name != NULL && str_copy(names->of[j], READING_SIZE - 1, name);
         g_free(name);
     }
     g_array_free(keys, TRUE);
@@ -219,7 +220,7 @@ static bool best_pronunciation(struct reading *reading, phrase_token_t token,
 {
     guint n = 0;
     int least = -1;
-    if (!pinyin_token_get_n_pronunciation(reading->instance, token, &n)) {
+    if (!reading->calls.token_get_n_pronunciation(reading->instance, token, &n)) {
         return false;
     }
     for (guint i = 0; i < n; i++) {
@@ -257,8 +258,9 @@ static int word_len(struct reading *reading, int i, int left, phrase_token_t *to
 {
     guint len = 0;
     gchar *phrase = NULL;
-    bool is_word = pinyin_get_phrase_token(reading->instance, (guint)i, token) && *token != 0 &&
-                   pinyin_token_get_phrase(reading->instance, *token, &len, &phrase);
+    bool is_word = reading->calls.get_phrase_token(reading->instance, (guint)i, token) &&
+                   *token != 0 &&
+                   reading->calls.token_get_phrase(reading->instance, *token, &len, &phrase);
     g_free(phrase);
     return is_word && len >= 1 && len <= (guint)left && len <= WORD_MAX ? (int)len : 1;
 }
@@ -272,7 +274,7 @@ static void read_run(struct reading *reading, const char *text, const struct cha
     size_t bytes = run[n - 1].at + run[n - 1].len - run[0].at;
     memcpy(sentence, text + run[0].at, bytes);
     sentence[bytes] = '\0';
-    bool is_divided = pinyin_phrase_segment(reading->instance, sentence);
+    bool is_divided = reading->calls.phrase_segment(reading->instance, sentence);
     for (int i = 0, len = 1; i < n; i += len) {
         phrase_token_t token = 0;
         if (is_divided) {

@@ -1,3 +1,4 @@
+#define _DEFAULT_SOURCE /* madvise */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -101,6 +102,13 @@ void icons_destroy(struct icons *icons)
     free(icons->scaled);
     munmap(icons->bytes, icons->len);
     free(icons);
+}
+
+void icons_trim(struct icons *icons)
+{
+    if (icons != NULL) {
+        (void)madvise(icons->bytes, icons->len, MADV_DONTNEED);
+    }
 }
 
 static int compare_name(const void *name, const void *entry)

@@ -66,6 +66,7 @@ bool type_has(struct type *type, uint32_t point);
 int type_line_width(struct type *type, struct font font, const char *utf8, size_t len);
 /* The last text that was set. */
 void type_forget(struct type *type);
+void type_trim(struct type *type);
 struct cover type_cover(struct type *type, struct font font, const char *utf8, size_t len);
 
 struct fonts;
@@ -79,11 +80,13 @@ void fonts_mark_entered(struct fonts *fonts, const struct draw_cmd *cmd);
 /* How many lines were made so far, and forgetting those made since and what was marked. */
 size_t fonts_made(const struct fonts *fonts);
 void fonts_forget(struct fonts *fonts, size_t made);
+void fonts_trim(struct fonts *fonts);
 void fonts_stats(const struct fonts *fonts, struct render_stats *stats);
 
 struct icons;
 enum status icons_create(const char *path, struct icons **out) MUST_CHECK;
 void icons_destroy(struct icons *icons);
+void icons_trim(struct icons *icons);
 /* icons NULL: plain marks instead of them. */
 void icons_paint(struct icons *icons, const struct canvas *canvas, const struct draw_cmd *cmd);
 struct icon_entry;

@@ -297,6 +297,12 @@ enum status render_show(struct render *render, struct SDL_Window *window,
     return OK;
 }
 
+void render_trim(struct render *render)
+{
+    fonts_trim(render->fonts);
+    icons_trim(render->icons);
+}
+
 void render_expose(struct render *render)
 {
     damage_grid_forget(&render->shown);

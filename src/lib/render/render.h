@@ -50,6 +50,9 @@ enum status render_prepare(struct render *render, struct SDL_Window *window,
                            const struct draw_list *list) MUST_CHECK;
 /* Forgets the texts of what visitors have entered: their visit is over. */
 void render_forget_entered(struct render *render);
+/* Lets go of the pages of the font and icon files. Drawn glyphs and scaled icons are kept, so most
+ * of those pages are never read again. */
+void render_trim(struct render *render);
 /* The window lost its pixels (exposed, moved between outputs): the next show presents all. */
 void render_expose(struct render *render);
 /* How many rectangles the last show presented, and their pixels. */

@@ -76,6 +76,11 @@ void fonts_destroy(struct fonts *fonts)
     free(fonts);
 }
 
+void fonts_trim(struct fonts *fonts)
+{
+    type_trim(fonts->type);
+}
+
 bool fonts_has(struct fonts *fonts, uint32_t point)
 {
     return type_has(fonts->type, point);

@@ -96,6 +96,11 @@ void type_destroy(struct type *type)
     free(type);
 }
 
+void type_trim(struct type *type)
+{
+    faces_trim(type->faces);
+}
+
 bool type_has(struct type *type, uint32_t point)
 {
     return faces_have(type->faces, point);

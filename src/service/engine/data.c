@@ -110,8 +110,7 @@ static void print_errors(struct arena *arena, const struct content_report *repor
 
 bool hub_data_is_empty(struct hub_data *data)
 {
-    int64_t revision = 0;
-    return revision_compare(data->store, NULL, 0, &revision) == REVISION_NONE;
+    return revision_in_force(data->store) == 0;
 }
 
 enum status hub_data_content(struct hub_data *data, const char *content_dir, const char *db_path,
@@ -121,9 +120,9 @@ enum status hub_data_content(struct hub_data *data, const char *content_dir, con
     struct content_report report = {0};
     const struct content_row *rows = NULL;
     size_t rows_len = 0;
-    int64_t revision = 0;
+    int64_t revision = revision_in_force(data->store);
     day_number today = day_of_instant(env->wall(env->ctx));
-    bool is_empty = revision_compare(data->store, NULL, 0, &revision) == REVISION_NONE;
+    bool is_empty = revision == 0;
     enum status status =
         content_read(mechanisms, content_dir, today, &arena, &report, &rows, &rows_len);
     if (status != OK && is_empty) {

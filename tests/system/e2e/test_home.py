@@ -2,7 +2,7 @@
 
 
 import ending
-from stage import StageTest
+from stage import StageTest, wait_until
 
 
 class HomeTest(StageTest):
@@ -32,6 +32,26 @@ class HomeTest(StageTest):
         self.assertEqual(kiosk.stop(), 0)
         with open(kiosk.log, encoding="utf-8") as log:
             self.assertNotIn("Sanitizer", log.read())
+
+    def test_a_press_that_is_dragged_out_of_the_window_ends_without_a_tap(self):
+        kiosk = self.stage.start_kiosk(hub=None, size=(1400, 2100))
+        kiosk.stop()
+        kiosk.display.size = (1080, 1920)
+        kiosk.start()
+        tile = kiosk.settled().ids("menu.")[0]
+        shown = kiosk.tap(tile)
+        hand, home = kiosk.display.hand, shown.node("nav.home")
+        x, y = home.centre
+        corner = (home.rect[0] + home.rect[2] // 10, y)
+        at_rest = hand.colour(*corner)
+        hand.press(x, y)
+        wait_until(lambda: hand.colour(*corner) != at_rest, "the button to look pressed")
+        hand.move(x, 2050)
+        hand.release()
+        hand.move(x, y)
+        self.assertEqual(kiosk.settled().screen, shown.screen)
+        self.assertEqual(hand.colour(*corner), at_rest)
+        self.assertEqual(kiosk.tap("nav.home").screen, "home")
 
     def test_every_tile_leads_somewhere_and_back(self):
         kiosk = self.stage.start_kiosk(hub=None)

@@ -1,0 +1,143 @@
+"""Counts the kiosk's instructions for a start and a tap, and compares them with a budget.
+
+    instructions.py [--record]
+
+Valgrind's callgrind counts, so the speed and the load of the machine do not matter. The budget in
+instructions.json holds for the optimised build on one architecture and one release of Debian.
+"""
+import glob
+import json
+import os
+import platform
+import re
+import sys
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path.insert(0, os.path.join(HERE, "..", "system", "e2e"))
+
+from clocks import MORNING  # noqa: E402
+from stage import Stage, wait_until  # noqa: E402
+
+BUDGET = os.path.join(HERE, "instructions.json")
+MARGIN = 0.15
+SKIPPED = 77
+TAPS = 3
+RECORD = "YIZHAN_BIN=build/release/bin python3 -B tests/bench/instructions.py --record"
+# libc picks its string functions by the processor. These settings leave it the SSE2 ones, which
+# every x86-64 has, and fix the sizes at which those change their method.
+TUNABLES = ":".join((
+    "glibc.cpu.hwcaps=-AVX,-AVX2,-AVX512F,-AVX512VL,-AVX_Fast_Unaligned_Load,-BMI2,-ERMS,-FMA,"
+    "-FMA4,-FSRM,-SSSE3,-SSE4_1,-SSE4_2",
+    "glibc.cpu.x86_non_temporal_threshold=0x1000000",
+    "glibc.cpu.x86_rep_movsb_threshold=0x1000000",
+    "glibc.cpu.x86_rep_stosb_threshold=0x1000000"))
+# At each of these, callgrind writes what the thread has done since its previous mark.
+SHOWN, PREPARED, TOUCHED = "after=render_show", "after=render_prepare", "before=touch_take"
+OPENED, STARTED = "after=kiosk_data_open", "after=shell_start"
+
+
+class Counter:
+    """Reads the files that callgrind writes into a folder."""
+
+    def __init__(self, folder):
+        self.prefix = os.path.join(folder, "callgrind")
+        self.command = ["valgrind", "--tool=callgrind", "--separate-threads=yes", "--vgdb=no",
+                        "--dump-line=no", "--callgrind-out-file=" + self.prefix,
+                        *("--dump-" + mark for mark in (SHOWN, PREPARED, TOUCHED, OPENED, STARTED))]
+
+    def parts(self):
+        """The mark and the instructions of each finished file, in order."""
+        found = []
+        for path in glob.glob(self.prefix + ".*-*"):
+            with open(path, encoding="utf-8", errors="replace") as file:
+                part = re.search(r"^part: (\d+)$.*^desc: Trigger: --dump-(\S+)$.*^totals: (\d+)\n",
+                                 file.read(), re.MULTILINE | re.DOTALL)
+            if part:
+                found.append((int(part[1]), part[2], int(part[3])))
+        return [(mark, count) for _, mark, count in sorted(found)]
+
+    def after_touch(self, first, last_mark):
+        """Waits for a touch in the parts from `first` on, and counts from it up to that mark."""
+        def count():
+            parts = self.parts()[first:]
+            marks = [mark for mark, _ in parts]
+            begin = marks.index(TOUCHED) + 1 if TOUCHED in marks else len(marks)
+            if last_mark not in marks[begin:]:
+                return None
+            return sum(count for _, count in parts[begin:marks.index(last_mark, begin) + 1])
+        return wait_until(count, "callgrind's mark " + last_mark)
+
+
+def count_start(counter):
+    parts = counter.parts()
+    main = [part for part in parts if part[0] != OPENED]
+    end = [mark for mark, _ in main].index(STARTED)
+    return {"start, up to the first screen": main[0][1] + dict(parts)[OPENED],
+            "start, after the first screen": sum(count for _, count in main[1:end + 1])}
+
+
+def count_tap(kiosk, counter):
+    """Taps the back button of a list. A tile would be read aloud if it were held for long."""
+    back = kiosk.tap("menu.book").node("nav.back")
+    first = len(counter.parts())
+    kiosk.display.hand.press(*back.centre)
+    press = counter.after_touch(first, PREPARED)
+    first = len(counter.parts())
+    kiosk.display.hand.release()
+    release = counter.after_touch(first, SHOWN)
+    if kiosk.settled().screen != "home":
+        raise SystemExit("the back button did not lead home")
+    return {"tap, the press": press, "tap, the release": release}
+
+
+def measure():
+    with Stage(MORNING) as stage:
+        kiosk = stage.start_kiosk(hub=None, printer="none:")  # the first start loads the content
+        kiosk.stop()
+        counter = Counter(stage.folder)
+        kiosk.inside, kiosk.env = counter.command, {"GLIBC_TUNABLES": TUNABLES}
+        stage.clocks.set(MORNING)
+        kiosk.start().settled()
+        counts = count_start(counter)
+        # The least counts, because the clock on the screen may turn during one tap.
+        taps = [count_tap(kiosk, counter) for _ in range(TAPS)]
+        return {**counts, **{name: min(tap[name] for tap in taps) for name in taps[0]}}
+
+
+def compare(counts, recorded):
+    """Prints the table, and returns whether every count is within its budget."""
+    is_within = True
+    for name, count in counts.items():
+        change = count / recorded[name] - 1
+        # A count that has halved no longer measures the same thing, or leaves too much room.
+        verdict = "TOO MANY" if change > MARGIN else "TOO FEW" if change < -0.5 else "ok"
+        print(f"{name:30} {count:12,} of {recorded[name]:12,} {change:+7.1%}  {verdict}")
+        is_within = is_within and verdict == "ok"
+    return is_within
+
+
+def main(arguments):
+    if arguments not in ([], ["--record"]):
+        raise SystemExit("usage: instructions.py [--record]")
+    release = platform.freedesktop_os_release()
+    system = " ".join((release["ID"], release.get("VERSION_ID", ""), platform.machine()))
+    with open(BUDGET, encoding="utf-8") as file:
+        budgets = json.load(file)
+    if arguments:
+        budgets[system] = measure()
+        with open(BUDGET, "w", encoding="utf-8") as file:
+            print(json.dumps(budgets, indent=2), file=file)
+        print(json.dumps(budgets[system], indent=2))
+        return 0
+    if system not in budgets:
+        print(f"There is no budget for {system}. Record one with\n    {RECORD}")
+        return SKIPPED
+    if compare(measure(), budgets[system]):
+        return 0
+    print(f"A count may be {MARGIN:.0%} above its record, or half of it. Find the cause with "
+          f"callgrind. If the change is intended, record the budget again with\n    {RECORD}")
+    return 1
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))
