@@ -11,8 +11,8 @@ vocabulary:
   # Personal care
   - id: haircut
     offered_as: 理发 剪发 美发
-    zh: 理发 剪发 头发 剪头 理头 剃头 推头 剃光头 平头 刘海 染发 烫发 烫头 白头发 洗剪吹 刮胡子 胡子 刮脸 修面 义剪 发型 美发 理发师 理发店 理个发 剪个头 剃个头 推个头 头发长 修头发 板寸 焗油 剪短
-    en: haircut hair barber hairdresser trim shave beard fringe bangs salon hair-cut hairstyle
+    zh: 理发 剪发 头发 剪头 理头 剃头 推头 剃光头 平头 刘海 染发 烫发 烫头 白头发 洗剪吹 刮胡子 胡子 刮脸 修面 义剪 发型 美发 理发师 理发店 理个发 剪个头 剃个头 推个头 头发长 修头发 板寸 焗油 剪短 剪个发 头发乱 光头 寸头 烫个头 染头 剃胡子 剃须 剃个胡子 剃脑袋 胎毛
+    en: haircut hair barber hairdresser trim shave beard fringe bangs salon hair-cut hairstyle buzz-cut perm
     hints: 剪
   - id: haircut-at-home
     offered_as: 理发上门 上门理发 上门服务
@@ -22,27 +22,28 @@ vocabulary:
       - 头发 理发 剪头 剃头 hair haircut barber + 上门 到家 来家 家里 卧床 出不了门 下不了楼 home housebound
   - id: nails
     offered_as: 修甲 修脚 指甲
-    zh: 指甲 趾甲 脚趾甲 脚指甲 剪指甲 修脚 灰指甲 甲沟炎 鸡眼 老茧 脚垫 嵌甲 足疗 趾甲厚 剪不动 脚气 手指甲
-    en: nail toenail fingernail pedicure manicure callus podiatrist chiropodist
+    zh: 指甲 趾甲 脚趾甲 脚指甲 剪指甲 修脚 灰指甲 甲沟炎 鸡眼 老茧 脚垫 嵌甲 足疗 趾甲厚 剪不动 脚气 手指甲 脚茧 脚底板 修指甲 指甲刀 长到肉里
+    en: nail toenail fingernail pedicure manicure callus podiatrist chiropodist ingrown corns
     hints: 脚 feet
   - id: bathing
     offered_as: 洗澡 助浴 浴室
-    zh: 洗澡 洗不了澡 冲澡 擦澡 搓澡 擦身 擦身子 洗头 助浴 沐浴 冲凉 泡脚 洗浴
-    en: bath bathe shower wash-myself wash-hair bathing
+    zh: 洗澡 洗不了澡 冲澡 擦澡 搓澡 擦身 擦身子 洗头 助浴 沐浴 冲凉 泡脚 洗浴 洗个澡 洗不动 澡堂 洗身子 擦背 搓背 洗头发 自己洗不了
+    en: bath bathe shower wash-myself wash-hair bathing showering bathtub sponge-bath
     hints: wash
     pairs:
       - 帮 没人 不方便 困难 不了 help + 洗澡 澡 wash
+      - 洗澡 洗头 冲凉 shower bath bathe + 不了 不能 不敢 没法 自己 一个人 cannot cant unable alone herself himself
   - id: nursing-care
     offered_as: 护理 护工 照护 要人照顾
-    zh: 护理 护工 卧床 瘫痪 瘫了 偏瘫 半身不遂 瘫在床上 躺在床上 起不来床 下不了床 褥疮 压疮 翻身 换药 导尿 尿管 胃管 鼻饲 失禁 纸尿裤 不能自理 自理 失能 出院 术后 手术后 伺候 陪护 喂饭 看护 没人照顾 照顾老人 保姆 照料 中风 脑梗 康复 尿袋 拆线 换纱布 吸痰 擦洗 大小便失禁 半瘫 长期卧床 请护工 找护工 护士
-    en: nurse nursing bedridden bedsore carer caregiver paralysed stroke wound dressing catheter incontinence discharged after-surgery rehab home-care bed-bound bedbound
+    zh: 护理 护工 卧床 瘫痪 瘫了 偏瘫 半身不遂 瘫在床上 躺在床上 起不来床 下不了床 褥疮 压疮 翻身 换药 导尿 尿管 胃管 鼻饲 失禁 纸尿裤 不能自理 自理 失能 出院 术后 手术后 伺候 陪护 喂饭 看护 没人照顾 照顾老人 保姆 照料 中风 脑梗 康复 尿袋 拆线 换纱布 吸痰 擦洗 大小便失禁 半瘫 长期卧床 请护工 找护工 护士 卧病 瘫在家 植物人 帕金森 脑血栓 脑溢血 喂药 拍背 照护 住家阿姨 护理床 临终 喘息服务
+    en: nurse nursing bedridden bedsore carer caregiver paralysed stroke wound dressing catheter incontinence discharged after-surgery rehab home-care bed-bound bedbound parkinson respite palliative paralyzed adult-diaper
     hints: 照顾 care
     pairs:
       - 老人 老伴 我妈 我爸 母亲 父亲 奶奶 爷爷 婆婆 病人 mother father mum mom dad husband wife elderly + 照顾 照料 伺候 床上 care look-after
   - id: dementia
     offered_as: 认知 失智 护理 看窗帘 要人照顾 养老院 坐诊
-    zh: 痴呆 老年痴呆 失智 阿尔茨海默 糊涂 记性 健忘 忘事 不认人 认知症 记不住
-    en: dementia alzheimer forgetful memory confused
+    zh: 痴呆 老年痴呆 失智 阿尔茨海默 糊涂 记性 健忘 忘事 不认人 认知症 记不住 记不得 认不得人 老忘 脑子不清 脑萎缩 犯迷糊
+    en: dementia alzheimer forgetful memory confused forgets senile
   - id: care-home
     offered_as: 养老院 敬老院 日间照料 床位
     zh: 养老院 敬老院 福利院 老年公寓 护理院 养老机构 养老床位 床位 托老 日托 日间照料 颐养院 送养老 住养老院
@@ -50,16 +51,17 @@ vocabulary:
     hints: 养老
   - id: company
     offered_as: 陪您聊天 陪聊 陪伴 聊聊 常来看看 有人惦记
-    zh: 孤单 孤独 寂寞 无聊 闷得慌 太闷 没人说话 没人陪 没人聊 说说话 说话的人 聊天 聊聊天 唠嗑 唠唠 拉家常 摆龙门阵 解闷 陪陪 陪我 作伴 做伴 冷清 读报 念报 陪老人 老伴走了 老伴去世 没意思 没伴 没人理我 说会话 聊会 闲得慌 闷 心里空 念念报 读读报 解解闷 陪下棋 找个伴 老来伴 没有伴
-    en: lonely loneliness company companion chat bored nobody-talk no-one-talk befriend isolated widow visitor friend sit-father sit-mother
+    zh: 孤单 孤独 寂寞 无聊 闷得慌 太闷 没人说话 没人陪 没人聊 说说话 说话的人 聊天 聊聊天 唠嗑 唠唠 拉家常 摆龙门阵 解闷 陪陪 陪我 作伴 做伴 冷清 读报 念报 陪老人 老伴走了 老伴去世 没意思 没伴 没人理我 说会话 聊会 闲得慌 闷 心里空 念念报 读读报 解解闷 陪下棋 找个伴 老来伴 没有伴 拉呱 扯闲篇 闲聊 谈心 聊天的人 孤零零 没人来看 一个人太闷 丧偶 憋得慌
+    en: lonely loneliness company companion chat bored nobody-talk no-one-talk befriend isolated widow visitor friend sit-father sit-mother conversation lonesome natter
     hints: 陪 说话 talk
     pairs:
       - 陪 找人 没人 有人 想找 someone nobody + 说话 聊 唠 下棋 talk
+      - 老人 我妈 我爸 老伴 mother father mum mom dad + 闷 孤单 说话 聊 lonely talk
   - id: living-alone
     offered_as: 一个人住 常来看看 看窗帘 独居 报平安
-    zh: 独居 空巢 孤寡 一个人住 一个人在家 独自在家 自己住 独自住 一个人过 一个人生活 不放心 放心不下 子女不在 儿女不在 不在身边 子女在外地 儿女在外地 没人照应 照应 探望 探访 看望 看看老人 看看我妈 看看我爸 定期上门 报平安 平安电话 出事没人知道 联系不上 不接电话 敲门没人 几天没见 没出门 留守老人 每天打电话 儿女 子女 在国外 不在家 窗帘没拉 没拉窗帘 窗帘 没动静 没见着 好几天没见 惦记 有人看看 常来
-    en: live-alone lives-alone living-alone welfare-check daily-call not-answering home-alone widowed
-    hints: 一个人 老人 老母亲 老父亲 alone elderly mother father mum mom dad
+    zh: 独居 空巢 孤寡 一个人住 一个人在家 独自在家 自己住 独自住 一个人过 一个人生活 不放心 放心不下 子女不在 儿女不在 不在身边 子女在外地 儿女在外地 没人照应 照应 探望 探访 看望 看看老人 看看我妈 看看我爸 定期上门 报平安 平安电话 出事没人知道 联系不上 不接电话 敲门没人 几天没见 没出门 留守老人 每天打电话 在国外 窗帘没拉 没拉窗帘 没动静 没见着 好几天没见 惦记 有人看看 常来 独自一人 无儿无女 鳏寡 失独 隔三差五 照看一眼
+    en: live-alone lives-alone living-alone welfare-check daily-call not-answering home-alone widowed check-on check-in-on keep-eye
+    hints: 儿女 子女 不在家 窗帘 一个人 老人 老母亲 老父亲 alone elderly mother father mum mom dad
     pairs:
       - 老人 我妈 我爸 母亲 父亲 爸妈 父母 奶奶 爷爷 老太太 大爷 mother father mum mom dad parents grandma grandpa elderly + 一个人 独自 担心 没人 看看 看一眼 外地 出差 alone worried check visit
   - id: housebound
@@ -69,55 +71,56 @@ vocabulary:
     hints: 到家 来家里 上门
   - id: home-safety
     offered_as: 适老化 家里更安全 安不安全 扶手 防滑
-    zh: 适老化 扶手 防滑 地滑 太滑 打滑 滑倒 怕摔 怕滑 防摔 防跌倒 容易摔 老摔 怕跌倒 卫生间滑 厕所滑 浴室滑 起夜 夜灯 门槛 抓手 把手 坐便椅 洗澡椅 蹲不下 无障碍改造 居家安全 防滑垫
-    en: grab-bar handrail slippery slip-bathroom non-slip fall-prevention afraid-falling home-safety night-light adaptation
+    zh: 适老化 扶手 防滑 地滑 太滑 打滑 滑倒 怕摔 怕滑 防摔 防跌倒 容易摔 老摔 怕跌倒 卫生间滑 厕所滑 浴室滑 起夜 夜灯 门槛 抓手 把手 坐便椅 洗澡椅 蹲不下 无障碍改造 居家安全 防滑垫 马桶扶手 安扶手 装扶手 滑一跤 摔跤 坐浴椅 床边护栏 紧急呼叫器 一键呼叫
+    en: grab-bar handrail slippery slip-bathroom non-slip fall-prevention afraid-falling home-safety night-light adaptation grab-rail shower-seat trip-hazard
     hints: 滑 摔 rail falling
     pairs:
       - 卫生间 厕所 浴室 洗澡 马桶 家里 床边 bathroom shower toilet bath + 滑 摔 扶 跌 slip fall rail bar
+      - 装 安 加 install fit + 扶手 把手 抓手 rail handle
   - id: cleaning
     offered_as: 家政 保洁 打扫家务
-    zh: 打扫 保洁 家政 钟点工 小时工 做家务 家务 擦玻璃 擦窗户 拖地 扫地 大扫除 搞卫生 做卫生 收拾屋子 收拾房间 洗衣服 洗被子 洗窗帘 清洗油烟机 家里脏 屋里乱
-    en: cleaner cleaning housework housekeeping maid chores laundry tidy clean-house clean-flat clean-apartment
+    zh: 打扫 保洁 家政 钟点工 小时工 做家务 家务 擦玻璃 擦窗户 拖地 扫地 大扫除 搞卫生 做卫生 收拾屋子 收拾房间 洗衣服 洗被子 洗窗帘 清洗油烟机 家里脏 屋里乱 擦窗 清洁 洗床单 除尘 收拾家 家里太乱 洗衣 干洗
+    en: cleaner cleaning housework housekeeping maid chores laundry tidy clean-house clean-flat clean-apartment vacuum mop housekeeper
     hints: clean
   - id: meals
     offered_as: 助餐 食堂 吃饭 送饭 代买
-    zh: 吃饭 食堂 饿 肚子饿 午饭 晚饭 早饭 早餐 午餐 晚餐 盒饭 快餐 饭馆 饭店 餐馆 小吃 便宜的饭 老年餐 助餐 送饭 做不了饭 没人做饭 吃的
-    en: eat hungry lunch dinner breakfast canteen restaurant meal cheap-food meals-wheels
+    zh: 吃饭 食堂 饿 肚子饿 午饭 晚饭 早饭 早餐 午餐 晚餐 盒饭 快餐 饭馆 饭店 餐馆 小吃 便宜的饭 老年餐 助餐 送饭 做不了饭 没人做饭 吃的 饭堂 餐厅 伙食 填肚子 吃点啥 吃顿饭 饭点 夜饭 面馆 包子铺 订餐 长者餐
+    en: eat hungry lunch dinner breakfast canteen restaurant meal cheap-food meals-wheels cafeteria diner snack starving supper
     hints: 饭 food
 
   # Health
   - id: blood-pressure
     offered_as: 量血压 血压 体检
-    zh: 血压 量血压 测血压 高血压 低血压 血压计 高压 低压 血糖 测血糖 糖尿病 扎手指 三高 血脂 心率 脉搏 头晕 头昏 发晕 眩晕
-    en: blood-pressure bp hypertension blood-sugar glucose diabetes diabetic pulse dizzy cholesterol
+    zh: 血压 量血压 测血压 高血压 低血压 血压计 高压 低压 血糖 测血糖 糖尿病 扎手指 三高 血脂 心率 脉搏 头晕 头昏 发晕 眩晕 血压高 血压低 血糖高 血糖仪 空腹血糖 尿酸 血氧 心跳 晕乎 天旋地转
+    en: blood-pressure bp hypertension blood-sugar glucose diabetes diabetic pulse dizzy cholesterol lightheaded glucometer
     hints: 晕
   - id: check-up
     offered_as: 体检 义诊 量血压
-    zh: 体检 查体 检查身体 身体检查 查身体 健康检查 免费检查 义诊 筛查 验血 化验 心电图 量体重 称体重
-    en: checkup check-up health-check screening physical medical-exam blood-test
+    zh: 体检 查体 检查身体 身体检查 查身体 健康检查 免费检查 义诊 筛查 验血 化验 心电图 量体重 称体重 抽血 查血 老年体检 两癌 拍片 胸片
+    en: checkup check-up health-check screening physical medical-exam blood-test x-ray bloodwork
     hints: 检查 健康 health
   - id: illness
     offered_as: 坐诊 看医生 医生上门 问诊 陪您看病 卫生站
-    zh: 看病 生病 病了 医生 大夫 门诊 诊所 卫生站 不舒服 难受 感冒 发烧 发热 咳嗽 嗓子疼 喉咙痛 流鼻涕 头疼 头痛 肚子疼 肚子痛 胃疼 胃痛 拉肚子 腹泻 便秘 恶心 呕吐 过敏 皮疹 发痒 牙疼 牙痛 心慌 乏力 没力气 哮喘 流感 上火 慢性病 全科 着凉 受凉 鼻塞 打喷嚏 嗓子 胃 肠胃 胀气 发炎 浮肿 肿 不得劲 瞧病 问诊 坐诊 开方 看大夫 身体不好 低烧 高烧 发高烧 牙 没胃口 吃不下 胃口 闹肚子 浑身疼 浑身没劲 咳 血脂高 皮肤
-    en: doctor gp physician clinic sick ill unwell fever cough flu sore-throat headache stomach stomachache diarrhoea diarrhea rash allergy toothache nausea caught-cold symptom infection vomiting sneezing
+    zh: 看病 生病 病了 医生 大夫 门诊 诊所 卫生站 不舒服 难受 感冒 发烧 发热 咳嗽 嗓子疼 喉咙痛 流鼻涕 头疼 头痛 肚子疼 肚子痛 胃疼 胃痛 拉肚子 腹泻 便秘 恶心 呕吐 过敏 皮疹 发痒 牙疼 牙痛 心慌 乏力 没力气 哮喘 流感 上火 慢性病 全科 着凉 受凉 鼻塞 打喷嚏 嗓子 胃 肠胃 胀气 发炎 浮肿 肿 不得劲 瞧病 问诊 坐诊 开方 看大夫 身体不好 低烧 高烧 发高烧 牙 没胃口 吃不下 胃口 闹肚子 浑身疼 浑身没劲 咳 血脂高 皮肤 头晕脑胀 拉稀 肚子胀 反胃 反酸 烧心 痛风 湿疹 荨麻疹 长疙瘩 起疹子 痔疮 耳鸣 鼻炎 咽炎 肺炎 支气管 气短 打摆子 发冷 出虚汗 尿频 喉咙 咽喉 牙龈 口腔溃疡 社区医院 卫生院 卫生所 医务室 看诊 瞧瞧病
+    en: doctor gp physician clinic sick ill unwell fever cough flu sore-throat headache stomach stomachache diarrhoea diarrhea rash allergy toothache nausea caught-cold symptom infection vomiting sneezing migraine eczema gout asthma itchy constipation runny-nose dentist chills
     hints: 疼 痛 病 pain hurts ache medical
   - id: aches
     offered_as: 中医 理疗 坐诊 骨密度
-    zh: 腰疼 腰痛 腰酸 腿疼 腿痛 膝盖 关节 关节炎 风湿 颈椎 肩膀疼 肩周炎 脖子疼 背疼 腰椎 手麻 脚麻 中医 针灸 推拿 按摩 拔罐 艾灸 理疗 把脉 号脉 中药 调理 腿酸 酸痛 酸疼 腰 肩膀 脖子 腿麻 落枕 老寒腿 刮痧 火罐 腰间盘 腰椎间盘 扎针 贴膏药
-    en: back-pain backache knee joint arthritis massage acupuncture physio chinese-medicine tcm herbal sore stiff legs
+    zh: 腰疼 腰痛 腰酸 腿疼 腿痛 膝盖 关节 关节炎 风湿 颈椎 肩膀疼 肩周炎 脖子疼 背疼 腰椎 手麻 脚麻 中医 针灸 推拿 按摩 拔罐 艾灸 理疗 把脉 号脉 中药 调理 腿酸 酸痛 酸疼 腰 肩膀 脖子 腿麻 落枕 老寒腿 刮痧 火罐 腰间盘 腰椎间盘 扎针 贴膏药 腰不好 闪了腰 腰扭 胳膊疼 脚疼 脚后跟 坐骨神经 骨刺 五十肩 颈肩 正骨 敷药 三伏贴 体质 胳膊抬不起
+    en: back-pain backache knee joint arthritis massage acupuncture physio chinese-medicine tcm herbal sore stiff legs sciatica rheumatism cupping shoulder neck hip
   - id: bones
     offered_as: 骨密度 体检
     zh: 骨密度 骨质疏松 缺钙 骨头 抽筋
     en: bone osteoporosis calcium
   - id: eyes
     offered_as: 查眼底 视力 坐诊 老花镜
-    zh: 眼睛 眼底 视力 眼花 白内障 青光眼 看东西模糊 查眼 老花 老花镜 眼镜 验光 近视 眼科
-    en: eye eyesight vision cataract glasses optician blurry
+    zh: 眼睛 眼底 视力 眼花 白内障 青光眼 看东西模糊 查眼 老花 老花镜 眼镜 验光 近视 眼科 眼干 流眼泪 飞蚊 眼病 重影 眼睛花 配眼镜
+    en: eye eyesight vision cataract glasses optician blurry glaucoma spectacles
     hints: 看不清
   - id: vaccination
     offered_as: 疫苗 接种 坐诊
-    zh: 疫苗 打疫苗 预防针 接种 打针 输液
-    en: vaccine vaccination jab injection immunisation
+    zh: 疫苗 打疫苗 预防针 接种 打针 输液 流感针 防疫针 狂犬 肺炎针 带状疱疹
+    en: vaccine vaccination jab injection immunisation flu-shot booster
   - id: home-doctor
     offered_as: 医生上门 上门看病 家庭医生
     zh: 医生上门 大夫上门 上门看病 家庭医生 出诊 医生来家 大夫来家 医生到家 在家看病 上门打针 上门输液 去不了医院 家庭病床
@@ -126,57 +129,60 @@ vocabulary:
       - 医生 大夫 看病 生病 护士 doctor + 上门 到家 来家 家里 下不了楼 出不了门 home house
   - id: hospital-escort
     offered_as: 陪您看病 陪诊
-    zh: 陪诊 陪看病 陪我看病 陪我去医院 去医院 上医院 陪同就医 就医 挂号 复查 复诊 取报告 做检查 住院 透析 医院 没人陪看病 陪着去 陪着看病 不会挂号 看病没人陪 跑医院 大医院 做手术
-    en: hospital escort accompany outpatient hospital-appointment
+    zh: 陪诊 陪看病 陪我看病 陪我去医院 去医院 上医院 陪同就医 就医 挂号 复查 复诊 取报告 做检查 住院 透析 医院 没人陪看病 陪着去 陪着看病 不会挂号 看病没人陪 跑医院 大医院 做手术 胃镜 肠镜 做胃镜 做肠镜 核磁 彩超 化疗 放疗 专家号 取片子 办住院 办出院 陪检 陪床 陪同看病
+    en: hospital escort accompany outpatient hospital-appointment gastroscopy colonoscopy dialysis chemo mri specialist
     hints: 陪
     pairs:
       - 陪 带我 送我 一个人 没人 accompany take come go + 医院 看病 检查 hospital doctor
   - id: medicines
     offered_as: 吃药 用药 家里的药
-    zh: 吃药 用药 服药 药怎么吃 药太多 药多 一起吃 混着吃 副作用 剂量 吃几片 说明书 过期药 药过期 药品 药物 降压药 降糖药 胰岛素 药师 忘吃药 吃错药 饭前饭后 保健品 处方 中药西药 药盒 药量 漏服 停药 能不能一起 药名 止痛药 感冒药 安眠药
-    en: medicine medication pill tablet drug dose dosage prescription pharmacist side-effect meds
+    zh: 吃药 用药 服药 药怎么吃 药太多 药多 一起吃 混着吃 副作用 剂量 吃几片 说明书 过期药 药过期 药品 药物 降压药 降糖药 胰岛素 药师 忘吃药 吃错药 饭前饭后 保健品 处方 中药西药 药盒 药量 漏服 停药 能不能一起 药名 止痛药 感冒药 安眠药 几种药 药片 胶囊 药丸 吃重 相克 药效 用量 忌口 消炎药 抗生素 退烧药 分药
+    en: medicine medication pill tablet drug dose dosage prescription pharmacist side-effect meds antibiotic painkiller insulin capsule
     hints: 药
     pairs:
       - 药 pills medicine tablets + 怎么吃 咋吃 吃法 一起 搞不清 分不清 弄不清 记不住 能不能吃 how together
   - id: fetch-medicine
     offered_as: 买药 取药 代买 代办 吃药
-    zh: 买药 取药 拿药 开药 配药 抓药 送药 药吃完 没药 药店
-    en: pharmacy chemist buy-medicine pick-up-medicine pick-up-prescription refill
+    zh: 买药 取药 拿药 开药 配药 抓药 送药 药吃完 没药 药店 药房 续方 续药 带药 捎药 断药 药快没 代配药
+    en: pharmacy chemist buy-medicine pick-up-medicine pick-up-prescription refill drugstore
+    pairs:
+      - 药 medicine pills prescription + 买 取 拿 捎 代 没了 吃完 buy fetch collect ran-out
   - id: first-aid
     offered_as: 急救药箱 药箱 创可贴
-    zh: 创可贴 创口贴 药箱 擦伤 划伤 割伤 烫伤 扭伤 崴脚 破皮 擦破 划破 割破 磕破 蹭破 手破 破了皮 流血 出血 伤口 包扎 纱布 绷带 碘伏 酒精 消毒 止血 体温计 中暑 藿香正气 红花油 云南白药 擦破皮 划伤了 碰伤 磕伤 夹伤 起泡 磨破 蚊子咬 风油精
-    en: first-aid bandage plaster band-aid bandaid bleeding cut-finger cut-hand scraped graze sprain antiseptic heatstroke thermometer twisted ankle blister wound
+    zh: 创可贴 创口贴 药箱 擦伤 划伤 割伤 烫伤 扭伤 崴脚 破皮 擦破 划破 割破 磕破 蹭破 手破 破了皮 流血 出血 伤口 包扎 纱布 绷带 碘伏 酒精 消毒 止血 体温计 中暑 藿香正气 红花油 云南白药 擦破皮 划伤了 碰伤 磕伤 夹伤 起泡 磨破 蚊子咬 风油精 烫了 烫到 烫着 烫了一下 切到手 切了手 割了 划了 扎了 磕了 磕到 夹到 扎刺 水泡 淤青 出鼻血 流鼻血 棉签 棉球 酒精棉 膏药 冰袋 烫伤膏 清凉油 蜇了 蛰了 挂彩 掉皮 量体温
+    en: first-aid bandage plaster band-aid bandaid bleeding cut-finger cut-hand scraped graze sprain antiseptic heatstroke thermometer twisted ankle blister wound scald nosebleed gauze bruise splinter sting ice-pack disinfectant
     hints: 受伤 cut burn hurt
     pairs:
       - 手 手指 脚 腿 膝盖 胳膊 皮 hand finger knee leg arm + 划 割 破 擦 烫 磕 扎 口子 cut burn scrape scratch
+      - 开水 热水 油 排气管 刀 玻璃 钉子 knife glass + 烫 割 划 扎 切 cut scalded
   - id: distress
     offered_as: 心里话 舒心 心理 聊聊
-    zh: 心烦 烦躁 烦心 郁闷 抑郁 焦虑 压力 心情 心里难受 心里堵 心里苦 心里不舒服 憋屈 委屈 难过 伤心 想哭 不开心 不高兴 想不开 不想活 活着没意思 自杀 崩溃 情绪 失眠 睡不着 睡不好 心事 倾诉 诉苦 开导 疏导 心理 心理咨询 心理医生 失恋 心累 发愁 害怕 减压
-    en: depressed depression anxious anxiety stress stressed sad unhappy upset insomnia cant-sleep cannot-sleep counselling counseling counsellor therapist therapy mental psychologist suicidal grief overwhelmed feeling-down feel-down feel-low panic
+    zh: 心烦 烦躁 烦心 郁闷 抑郁 焦虑 压力 心情 心里难受 心里堵 心里苦 心里不舒服 憋屈 委屈 难过 伤心 想哭 不开心 不高兴 想不开 不想活 活着没意思 自杀 崩溃 情绪 失眠 睡不着 睡不好 心事 倾诉 诉苦 开导 疏导 心理 心理咨询 心理医生 失恋 心累 发愁 害怕 减压 压抑 烦死 心慌意乱 提不起劲 没盼头 熬不住 撑不住 想死 轻生 产后抑郁 心结 憋闷 做噩梦 睡眠 整夜不睡 生闷气 闹心 糟心
+    en: depressed depression anxious anxiety stress stressed sad unhappy upset insomnia cant-sleep cannot-sleep counselling counseling counsellor therapist therapy mental psychologist suicidal grief overwhelmed feeling-down feel-down feel-low panic burnout hopeless crying miserable bereavement
     hints: 烦 心里 worried sleep talk
     pairs:
       - 心里 心 mood feel + 烦 堵 闷 慌 苦 乱 难受 不好 不痛快 bad awful terrible hopeless
   - id: parenting
     offered_as: 家庭教育 心里话 心理 护苗
-    zh: 叛逆 厌学 不想上学 不听话 沉迷 网瘾 打游戏 青春期 亲子关系 管不住 霸凌 被欺负 育儿 教育孩子 不爱上学 不肯上学 不爱学习 玩手机上瘾 顶嘴
-    en: parenting teenager bullied bullying gaming rebellious
+    zh: 叛逆 厌学 不想上学 不听话 沉迷 网瘾 打游戏 青春期 亲子关系 管不住 霸凌 被欺负 育儿 教育孩子 不爱上学 不肯上学 不爱学习 玩手机上瘾 顶嘴 逃学 早恋 不写作业 沉迷游戏 管教 不跟我说话 孩子脾气 青少年
+    en: parenting teenager bullied bullying gaming rebellious teen truancy screen-time
 
   # Errands
   - id: shopping
     offered_as: 代买 代购 跑腿
-    zh: 代买 代购 买菜 买米 买面 买油 买盐 买肉 买鸡蛋 买水果 买东西 捎菜 带菜 送菜 捎东西 带东西 帮买 帮我买 跑腿 超市 菜市场 菜场 日用品 生活用品 柴米油盐 米面 没米 没菜 没油 蔬菜 采购 购物 酱油 鸡蛋 牛奶 大米 卫生纸 没盐 没面 买点 带点 捎点 捎带 买瓶 买袋 买个菜 菜没了 米没了 油没了 送货 送上门 买不了
-    en: groceries grocery shopping buy supermarket vegetables rice milk eggs errand
+    zh: 代买 代购 买菜 买米 买面 买油 买盐 买肉 买鸡蛋 买水果 买东西 捎菜 带菜 送菜 捎东西 带东西 帮买 帮我买 跑腿 超市 菜市场 菜场 日用品 生活用品 柴米油盐 米面 没米 没菜 没油 蔬菜 采购 购物 酱油 鸡蛋 牛奶 大米 卫生纸 没盐 没面 买点 带点 捎点 捎带 买瓶 买袋 买个菜 菜没了 米没了 油没了 送货 送上门 买不了 买米面 买馒头 买粮 粮油 口粮 油盐 调料 洗衣粉 桶装水 捎个 捎瓶 带瓶 代采 买不动 买早点 买生活
+    en: groceries grocery shopping buy supermarket vegetables rice milk eggs errand supplies toiletries
     hints: 买 捎 菜 deliver
     pairs:
       - 买 捎 带 送 没 缺 buy bring deliver out need + 菜 米 油 盐 鸡蛋 水果 肉 馒头 面条 牛奶 food bread rice fruit oil eggs
   - id: parcels
     offered_as: 快递代 代收 代取 搭把手 代办
-    zh: 取快递 拿快递 寄快递 收快递 代收 包裹 寄东西 寄信 取件
-    en: parcel package post-office
+    zh: 取快递 拿快递 寄快递 收快递 代收 包裹 寄东西 寄信 取件 快递柜 快递点 菜鸟 邮局 邮寄 取个快递 大件快递
+    en: parcel package post-office mail
   - id: carrying
     offered_as: 搭把手 搬
-    zh: 搬东西 搬家 搬家具 搬不动 抬不动 拎不动 提不动 扛不动 拿不动 太重 太沉 重物 搬上楼 扛上楼 抬上楼 搬下楼 挪柜子 搭把手 帮把手 帮个忙 小忙 扶我 扶下楼 背下楼 够不着 挂窗帘 浇花 搬不了 搬一下 抬一下 搬运 扛米 提东西 拎东西 煤气罐 下楼梯
-    en: carry heavy lift-box move-furniture moving helping-hand favour favor upstairs sofa
+    zh: 搬东西 搬家 搬家具 搬不动 抬不动 拎不动 提不动 扛不动 拿不动 太重 太沉 重物 搬上楼 扛上楼 抬上楼 搬下楼 挪柜子 搭把手 帮把手 帮个忙 小忙 扶我 扶下楼 背下楼 够不着 挂窗帘 浇花 搬不了 搬一下 抬一下 搬运 扛米 提东西 拎东西 煤气罐 下楼梯 扛不上 搬不上 抬不了 提不了 拎不了 挪一挪 挪床 抬床 抬轮椅 换桶水 扛水 卸货
+    en: carry heavy lift-box move-furniture moving helping-hand favour favor upstairs sofa haul lug luggage
     hints: 搬 抬 扛 挪 帮忙 move
     pairs:
       - 搬 抬 扛 挪 拎 move lift bring + 柜子 沙发 床 箱子 米 家具 冰箱 东西 楼上 上楼 box bed wardrobe fridge bags table
@@ -187,21 +193,21 @@ vocabulary:
     hints: 寄存 保管
   - id: locks
     offered_as: 开锁 小修 钥匙 物业
-    zh: 开锁 换锁 门锁 锁坏 锁芯 配钥匙 锁打不开
-    en: lock locksmith
+    zh: 开锁 换锁 门锁 锁坏 锁芯 配钥匙 锁打不开 钥匙断 锁眼 锁匠 门打不开 撬不开 指纹锁
+    en: lock locksmith padlock
   - id: paperwork
     offered_as: 代办 办证 开证明
-    zh: 代办 办证 办手续 手续 证明 开证明 盖章 证件 材料 交材料 居住证明 介绍信 老年证 老年卡 优待证 公交卡 敬老卡 残疾证 准生证 生育登记 结婚证 死亡证明 无犯罪 房产证 补办 跑手续 社保卡 医保卡 退役军人 怀孕 生孩子 生育 退伍 办事 办理 开介绍信
-    en: paperwork document certificate stamp official-letter proof-address application senior-card bus-pass pregnant register
+    zh: 代办 办证 办手续 手续 证明 开证明 盖章 证件 材料 交材料 居住证明 介绍信 老年证 老年卡 优待证 公交卡 敬老卡 残疾证 准生证 生育登记 结婚证 死亡证明 无犯罪 房产证 补办 跑手续 社保卡 医保卡 退役军人 怀孕 生孩子 生育 退伍 办事 办理 开介绍信 开个证明 出证明 亲属关系 收入证明 贫困证明 政审 党组织关系 档案 独生子女证 乘车卡 老人卡 办卡 换证 领证 盖个章 公章 复印件
+    en: paperwork document certificate stamp official-letter proof-address application senior-card bus-pass pregnant register notarise affidavit
     hints: 申请 permit
   - id: identity-papers
     offered_as: 身份证 户籍 代办 民警 居住证
-    zh: 身份证 户口 户口本 落户 迁户口 上户口 户籍 护照 签证 通行证
-    en: identity identity-card passport visa hukou household-registration
+    zh: 身份证 户口 户口本 落户 迁户口 上户口 户籍 护照 签证 通行证 换身份证 临时身份证 改名字 户口页
+    en: identity identity-card passport visa hukou household-registration id-card
   - id: bills
     offered_as: 缴费 代办 学手机
-    zh: 交电费 交水费 电费 水费 燃气费 话费 缴费 交费 暖气费 取暖费 充话费
-    en: bill pay-bill utility
+    zh: 交电费 交水费 电费 水费 燃气费 话费 缴费 交费 暖气费 取暖费 充话费 物业费 煤气费 网费 有线电视费 充电卡 欠费
+    en: bill pay-bill utility top-up
   - id: forms
     offered_as: 填表 约个时间 代办
     zh: 填表 填表格 表格 不会填 不识字 不会写字 写材料 写申请 代写 写信
@@ -212,8 +218,8 @@ vocabulary:
     en: print printer photocopy copy scanner
   - id: smartphone
     offered_as: 学手机 学用手机 智能手机
-    zh: 学手机 用手机 智能手机 智能机 手机不会 不会用手机 玩手机 教手机 微信 视频通话 视频聊天 发朋友圈 支付宝 扫码 手机支付 网上挂号 网购 打车 抖音 下载 手机拍照 学电脑 电脑 手机课 学拍照 不会发 发照片 发语音 健康码 二维码 手机卡顿 字体调大 手机设置
-    en: smartphone wechat alipay app video-call use-phone learn-phone computer
+    zh: 学手机 用手机 智能手机 智能机 手机不会 不会用手机 玩手机 教手机 微信 视频通话 视频聊天 发朋友圈 支付宝 扫码 手机支付 网上挂号 网购 打车 抖音 下载 手机拍照 学电脑 电脑 手机课 学拍照 不会发 发照片 发语音 健康码 二维码 手机卡顿 字体调大 手机设置 手机不懂 发红包 网上买 网上缴费 扫一扫 小程序 手机内存 连不上网 打视频 快手 拼多多 淘宝 平板 老人机 忘了密码
+    en: smartphone wechat alipay app video-call use-phone learn-phone computer tablet-computer ipad password texting
     hints: 手机 不会用 phone
     pairs:
       - 手机 phone mobile + 不会 教 学 不懂 弄不 怎么用 设置 teach learn how-use
@@ -228,8 +234,8 @@ vocabulary:
     en: queue take-number counter front-desk line-up
   - id: mending
     offered_as: 缝补 缝缝补补 裁缝 大集
-    zh: 缝补 补衣服 改衣服 改裤脚 裤脚 扦边 拉链 扣子 裁缝 缝纫 修鞋 补鞋 修伞 修表
-    en: sewing mend tailor zip zipper hem shoe-repair
+    zh: 缝补 补衣服 改衣服 改裤脚 裤脚 扦边 拉链 扣子 裁缝 缝纫 修鞋 补鞋 修伞 修表 补裤子 裤子破 衣服破 开线 钉扣子 换拉链 锁边 裤子长 鞋开胶 鞋底 针线
+    en: sewing mend tailor zip zipper hem shoe-repair stitch alteration cobbler
   - id: sharpening
     offered_as: 磨刀
     zh: 磨刀 菜刀 刀钝 刀不快 磨剪子 磨剪刀 剪子
@@ -239,15 +245,15 @@ vocabulary:
   # Repairs at home
   - id: plumbing
     offered_as: 小修 水管 维修
-    zh: 水管 漏水 滴水 水龙头 龙头 马桶 马桶堵 厕所堵 冲不下去 不冲水 水箱 地漏 水槽 洗手池 洗菜池 水池 下水 不下水 疏通 通下水道 管道 管子 爆管 阀门 花洒 淋浴头 角阀 反味 返水 水管工 水工 关不紧 关不严 下水慢 堵塞 堵住 渗漏 喷水 跑水 滴答 软管 浴缸 蹲坑 便池 坐便器 堵马桶 水表 太阳能漏 净水管
-    en: plumber plumbing leak pipe tap faucet drip sink clogged toilet-blocked blocked-toilet toilet-clogged toilet-flush flush drain running-toilet toilet-running burst
+    zh: 水管 漏水 滴水 水龙头 龙头 马桶 马桶堵 厕所堵 冲不下去 不冲水 水箱 地漏 水槽 洗手池 洗菜池 水池 下水 不下水 疏通 通下水道 管道 管子 爆管 阀门 花洒 淋浴头 角阀 反味 返水 水管工 水工 关不紧 关不严 下水慢 堵塞 堵住 渗漏 喷水 跑水 滴答 软管 浴缸 蹲坑 便池 坐便器 堵马桶 水表 太阳能漏 净水管 下水管 水阀 混水阀 洗脸盆 面盆 洗碗池 菜盆 马桶盖 马桶漏 抽水 通马桶 水漫 上水管 水嘴 漏个不停
+    en: plumber plumbing leak pipe tap faucet drip sink clogged toilet-blocked blocked-toilet toilet-clogged toilet-flush flush drain running-toilet toilet-running burst unclog plunger basin cistern
     hints: 漏 堵 blocked
     pairs:
       - 厕所 马桶 卫生间 厨房 水池 下水道 管 toilet kitchen bathroom sink shower + 堵 漏 滴 不通 坏 blocked clogged leak broken overflow
   - id: electrics
     offered_as: 小修 水电 电工 维修
-    zh: 跳闸 插座 开关 电线 线路 短路 保险丝 电闸 电表 电工 家里没电 家里停电 插头 插排 接触不良 灯管 灯泡 换灯 吸顶灯 家里灯 厨房灯 卧室灯 客厅灯 屋里灯 突然黑 全黑 冒火花 打火花 接线 灯座 镇流器 浴霸
-    en: electrician socket outlet fuse wiring breaker tripped switch bulb lightbulb ceiling-light sparks
+    zh: 跳闸 插座 开关 电线 线路 短路 保险丝 电闸 电表 电工 家里没电 家里停电 插头 插排 接触不良 灯管 灯泡 换灯 吸顶灯 家里灯 厨房灯 卧室灯 客厅灯 屋里灯 突然黑 全黑 冒火花 打火花 接线 灯座 镇流器 浴霸 空开 空气开关 漏保 电灯 日光灯 节能灯 灯闪 灯憋 灯烧 插板 插线板 合不上闸 烧保险
+    en: electrician socket outlet fuse wiring breaker tripped switch bulb lightbulb ceiling-light sparks short-circuit plug power-point
     hints: 灯 不亮
     pairs:
       - 家里 我家 屋里 厨房 卧室 客厅 厕所 卫生间 home flat apartment kitchen bedroom bathroom + 灯 没电 黑 断电 light lamp power
@@ -257,22 +263,22 @@ vocabulary:
     en: change-bulb light-bulb bulb
   - id: appliances
     offered_as: 家电 小修 维修
-    zh: 家电 电器 洗衣机 电视 电视机 热水器 电饭锅 电饭煲 油烟机 抽油烟机 燃气灶 煤气灶 灶台 打不着火 电风扇 风扇 电磁炉 烧水壶 遥控器 机顶盒 收音机 不制冷 不制热 不脱水 不转 没图像 冰箱坏 冰箱不 空调坏 空调不 空调漏水 修空调 修冰箱 微波炉坏 不出热水 没热水 不通电 开不了机 不启动 不工作 没声音 没画面 不加热 点不着 点不着火 电热水壶 电暖器 电热毯 净水器 路由器 不转了 甩不干 雪花屏 不出风
-    en: appliance washing-machine washer tv television water-heater boiler stove cooker fan fridge-broken fridge-not refrigerator-broken broken-fridge air-conditioner-broken ac-broken aircon-not not-cooling no-hot-water dryer kettle rice-cooker
+    zh: 家电 电器 洗衣机 电视 电视机 热水器 电饭锅 电饭煲 油烟机 抽油烟机 燃气灶 煤气灶 灶台 打不着火 电风扇 风扇 电磁炉 烧水壶 遥控器 机顶盒 收音机 不制冷 不制热 不脱水 不转 没图像 冰箱坏 冰箱不 空调坏 空调不 空调漏水 修空调 修冰箱 微波炉坏 不出热水 没热水 不通电 开不了机 不启动 不工作 没声音 没画面 不加热 点不着 点不着火 电热水壶 电暖器 电热毯 净水器 路由器 不转了 甩不干 雪花屏 不出风 冰柜 电视没台 电压力锅 豆浆机 洗碗机 抽烟机 煤气炉 排气扇 电暖气 空调不冷 加氟
+    en: appliance washing-machine washer tv television water-heater boiler stove cooker fan fridge-broken fridge-not refrigerator-broken broken-fridge air-conditioner-broken ac-broken aircon-not not-cooling no-hot-water dryer kettle rice-cooker freezer dishwasher oven remote-control
     hints: 冰箱 空调 fridge
     pairs:
       - 冰箱 空调 微波炉 电视 洗衣机 热水器 fridge refrigerator air-conditioner aircon ac microwave + 坏 不制冷 不凉 不冷 不转 不响 不动 不工作 漏水 修 异响 broken working repair fix stopped
   - id: small-repairs
     offered_as: 小修 维修 报修
-    zh: 维修 修理 报修 修东西 修一下 修修 师傅 修理工 维修工 门坏 窗户 纱窗 门窗 门把手 柜门 抽屉 合页 椅子坏 桌子 家具 关不上 打孔 安装 玻璃碎
-    en: repair fix handyman repairman window hinge furniture cupboard install
+    zh: 维修 修理 报修 修东西 修一下 修修 师傅 修理工 维修工 门坏 窗户 纱窗 门窗 门把手 柜门 抽屉 合页 椅子坏 桌子 家具 关不上 打孔 安装 玻璃碎 修修补补 修门 修窗 修纱窗 换玻璃 晾衣架坏 窗帘杆 床板 挂画 钉个 装架子 门轴 推拉门 门吱
+    en: repair fix handyman repairman window hinge furniture cupboard install shelf drawer doorknob curtain-rail
     hints: 修 坏 坏了 不好使 失灵 故障 不能用 broken broke not-working stopped-working
     pairs:
       - 门 窗 锁 柜子 椅子 床 抽屉 door window + 坏 松 掉 关不 打不开 卡住 broken stuck jammed
   - id: heating
     offered_as: 供暖 暖气 楼里院里 小修 停暖
-    zh: 暖气 暖气片 供暖 供热 地暖 不热 停暖 没暖气 屋里冷 家里冷
-    en: heating radiator heater no-heat
+    zh: 暖气 暖气片 供暖 供热 地暖 不热 停暖 没暖气 屋里冷 家里冷 暖气不热 暖气漏 放气 室温 试水
+    en: heating radiator heater no-heat central-heating
   - id: outage
     offered_as: 停水 停电 楼里院里 小修 公告
     zh: 停水 停电 停气 断水 断电 没水了 水压 水发黄 来水 来电 没信号 断网
@@ -281,8 +287,8 @@ vocabulary:
   # The building and the street
   - id: building
     offered_as: 楼里院里 物业
-    zh: 物业 楼道 楼梯 楼梯间 走廊 单元门 楼门 门禁 门禁卡 对讲机 门铃 楼道灯 声控灯 感应灯 楼梯灯 楼道黑 电梯 电梯坏 外墙 墙皮 脱落 屋顶 楼顶 房顶 漏雨 渗水 天花板 墙裂 裂缝 发霉 地下室 车棚 栏杆 信箱 监控 摄像头 公共设施 健身器材 化粪池 楼上漏水 楼里 公共区域 管道井 水箱间 防盗门 刷卡 刷不开 瓷砖掉 墙砖 雨棚 落水管 路面脏 楼下门 地库 车库 小区大门 大门坏 道闸 广告牌 外墙砖 阳台 围墙 公告栏坏
-    en: elevator lift stairwell staircase hallway corridor intercom entrance-door door-entry roof ceiling mould mold property-management cctv landing buzzer
+    zh: 物业 楼道 楼梯 楼梯间 走廊 单元门 楼门 门禁 门禁卡 对讲机 门铃 楼道灯 声控灯 感应灯 楼梯灯 楼道黑 电梯 电梯坏 外墙 墙皮 脱落 屋顶 楼顶 房顶 漏雨 渗水 天花板 墙裂 裂缝 发霉 地下室 车棚 栏杆 信箱 监控 摄像头 公共设施 健身器材 化粪池 楼上漏水 楼里 公共区域 管道井 水箱间 防盗门 刷卡 刷不开 瓷砖掉 墙砖 雨棚 落水管 路面脏 楼下门 地库 车库 小区大门 大门坏 道闸 广告牌 外墙砖 阳台 围墙 公告栏坏 楼道窗 楼道门 单元楼 电梯停 电梯按钮 可视门铃 楼梯扶手 墙面 洇水 阴水 楼板 排水管 雨水管 天台 门岗 物业公司 物业不管
+    en: elevator lift stairwell staircase hallway corridor intercom entrance-door door-entry roof ceiling mould mold property-management cctv landing buzzer lobby gutter
     hints: 小区 院里 stairs building
     pairs:
       - 楼道 楼梯 走廊 单元 楼里 hallway stairs stairwell corridor building + 灯 黑 门 脏 扶手 漏 坏 light dark door dirty rail broken
@@ -292,57 +298,57 @@ vocabulary:
     en: install-elevator install-lift add-elevator no-elevator
   - id: street-light
     offered_as: 路灯 太阳能灯
-    zh: 路灯 街灯 路上黑 路太黑 路黑 黑漆漆 黑乎乎 漆黑 太黑 摸黑 没灯 照明 灯杆 看不见路 看不清路 巷子黑 没路灯 灯不亮 灯灭 灯不着 晚上黑 晚上太黑 夜路 走夜路 太暗 光线暗 黑灯瞎火 红绿灯 信号灯
-    en: streetlight street-light street-lamp streetlamp lamppost lamp dark flickering lighting lights-out traffic-light
+    zh: 路灯 街灯 路上黑 路太黑 路黑 黑漆漆 黑乎乎 漆黑 太黑 摸黑 没灯 照明 灯杆 看不见路 看不清路 巷子黑 没路灯 灯不亮 灯灭 灯不着 晚上黑 晚上太黑 夜路 走夜路 太暗 光线暗 黑灯瞎火 红绿灯 信号灯 路灯坏 路灯不亮 伸手不见五指 黑咕隆咚 乌漆嘛黑 黢黑 庭院灯 院子黑
+    en: streetlight street-light street-lamp streetlamp lamppost lamp dark flickering lighting lights-out traffic-light unlit pitch-black
     hints: 灯 不亮 灯坏 黑 闪 light
     pairs:
       - 路 路上 街 路口 巷子 外面 小区 院里 street road lane alley path outside + 灯 黑 暗 看不见 看不清 light lamp dark
   - id: road-damage
     offered_as: 路坏 路面 井盖
-    zh: 路面 路坏 路烂 路不平 坑 大坑 坑洼 坑坑洼洼 有坑 井盖 窨井 下水道盖 地砖 砖松 翘起 塌陷 路塌 人行道 盲道 马路 台阶 绊倒 绊脚 护栏 减速带 修路 破损 开裂 裂开 凹 陷下去 坑多 颠 硌 路面烂 地砖松 砖翘 洞 盖子没了 沙井
-    en: pothole manhole pavement sidewalk road hole paving uneven kerb curb
+    zh: 路面 路坏 路烂 路不平 坑 大坑 坑洼 坑坑洼洼 有坑 井盖 窨井 下水道盖 地砖 砖松 翘起 塌陷 路塌 人行道 盲道 马路 台阶 绊倒 绊脚 护栏 减速带 修路 破损 开裂 裂开 凹 陷下去 坑多 颠 硌 路面烂 地砖松 砖翘 洞 盖子没了 沙井 路沿 马路牙子 路砖 水泥路 柏油 鼓包 井口 箅子 雨水篦 绊人 绊了 路不好走
+    en: pothole manhole pavement sidewalk road hole paving uneven kerb curb cobbles drain-cover
     hints: 路 道路 cracked
     pairs:
       - 路 路上 地上 地面 街 road street path + 坑 洞 烂 裂 塌 不平 坏 破 broken damaged cracked hole
   - id: flooding
     offered_as: 积水 淹水 内涝
-    zh: 积水 淹 淹水 水淹 被淹 进水 内涝 涨水 倒灌 排水 下水道 污水 冒水 雨水 水坑 水太深 趟水 发大水 洪水
-    en: flood flooded waterlogged puddle sewer sewage standing-water storm-drain overflowing
+    zh: 积水 淹 淹水 水淹 被淹 进水 内涝 涨水 倒灌 排水 下水道 污水 冒水 雨水 水坑 水太深 趟水 发大水 洪水 漫水 排不出 排不掉 泡水 汪水 蹚水 没过脚 下水道冒 返污
+    en: flood flooded waterlogged puddle sewer sewage standing-water storm-drain overflowing pooling
     hints: drain
     pairs:
       - 路 路上 门口 院里 地下室 车库 小区 街 road street basement + 积水 都是水 全是水 淹 一片水 water
   - id: litter
     offered_as: 脏乱 垃圾 保洁
-    zh: 垃圾 垃圾桶 垃圾堆 没人收 没人清 没人扫 乱扔 乱倒 乱丢 臭 臭味 异味 太脏 很脏 脏乱 环境卫生 建筑垃圾 大件垃圾 狗屎 狗粪 粪便 大小便 小广告 乱贴 涂鸦 油烟 扬尘 占道 乱摆摊 违建 乱搭 垃圾分类 垃圾满 满了没人 溢出 没清 清运 烟头 痰 落叶 渣土 废家具 泔水 招苍蝇 臭烘烘 难闻 熏人 脏兮兮 乱七八糟 乱堆
-    en: rubbish trash garbage litter bin dumping dirty smell stink graffiti dog-poo dog-poop dog-mess waste dumped fly-tipping overflowing-bin flyers
+    zh: 垃圾 垃圾桶 垃圾堆 没人收 没人清 没人扫 乱扔 乱倒 乱丢 臭 臭味 异味 太脏 很脏 脏乱 环境卫生 建筑垃圾 大件垃圾 狗屎 狗粪 粪便 大小便 小广告 乱贴 涂鸦 油烟 扬尘 占道 乱摆摊 违建 乱搭 垃圾分类 垃圾满 满了没人 溢出 没清 清运 烟头 痰 落叶 渣土 废家具 泔水 招苍蝇 臭烘烘 难闻 熏人 脏兮兮 乱七八糟 乱堆 垃圾站 垃圾箱 垃圾房 果皮箱 厨余 臭水 恶臭 臭气 发臭 猫屎 狗尿 随地 牛皮癣 旧沙发 旧床垫 没人打扫 堆成山
+    en: rubbish trash garbage litter bin dumping dirty smell stink graffiti dog-poo dog-poop dog-mess waste dumped fly-tipping overflowing-bin flyers dumpster filthy mattress stench
     hints: 脏 卫生 mess
   - id: pests
     offered_as: 灭鼠 消杀 脏乱 楼里院里
-    zh: 老鼠 耗子 蟑螂 蚊子 苍蝇 虫子 白蚁 马蜂窝 马蜂 消杀 灭鼠
-    en: rat mice mouse cockroach mosquito pest wasp
+    zh: 老鼠 耗子 蟑螂 蚊子 苍蝇 虫子 白蚁 马蜂窝 马蜂 消杀 灭鼠 臭虫 跳蚤 蚂蚁 飞虫 蚊虫 蜂窝 黄蜂 打药 除虫 灭蚊 有蛇
+    en: rat mice mouse cockroach mosquito pest wasp bedbug ant termite hornet vermin roach
   - id: greenery
     offered_as: 绿化 楼里院里 脏乱 添点什么
-    zh: 绿化 树枝 树倒 大树 修剪 杂草 草坪 挡光 花坛 毁绿 枯树 绿化带 绿地 占绿地
-    en: tree branch weeds lawn overgrown
+    zh: 绿化 树枝 树倒 大树 修剪 杂草 草坪 挡光 花坛 毁绿 枯树 绿化带 绿地 占绿地 树枝挡 树杈 树太高 枯枝 草太高 除草 灌木 剪枝 砍树 树叶
+    en: tree branch weeds lawn overgrown hedge bush prune
     hints: 树
   - id: noise
     offered_as: 噪音 扰民 调解
-    zh: 噪音 噪声 太吵 很吵 好吵 吵死 吵得 吵人 吵闹 扰民 声音大 声音太大 动静大 装修 电钻 施工 半夜 喇叭 狗叫 鸣笛 广场舞吵 广场舞太吵 广场舞声音 广场舞扰民 楼上吵 闹腾 吵醒 吵得睡不着 吵到 咚咚 蹦跳 跺脚 砸墙 敲墙 轰鸣 放音乐 外放 鞭炮 闹哄哄 嗡嗡
-    en: noise noisy loud barking drilling construction renovation racket
+    zh: 噪音 噪声 太吵 很吵 好吵 吵死 吵得 吵人 吵闹 扰民 声音大 声音太大 动静大 装修 电钻 施工 半夜 喇叭 狗叫 鸣笛 广场舞吵 广场舞太吵 广场舞声音 广场舞扰民 楼上吵 闹腾 吵醒 吵得睡不着 吵到 咚咚 蹦跳 跺脚 砸墙 敲墙 轰鸣 放音乐 外放 鞭炮 闹哄哄 嗡嗡 太闹 好闹 震天响 吵翻天 音响太大 大喇叭 叫个不停 狂叫 拖椅子 弹琴吵 唱歌吵 打孔声 低频 噪声大 没法睡 不消停
+    en: noise noisy loud barking drilling construction renovation racket stomping honking din
     hints: 吵
     pairs:
       - 楼上 楼下 隔壁 邻居 广场舞 音乐 工地 狗 upstairs neighbour neighbor music dog + 吵 闹 响 声音 动静 蹦 loud noise bark
   - id: bad-parking
     offered_as: 乱停 脏乱 消防通道 提件事
-    zh: 乱停 乱停车 违停 乱放 占车位 车位被占 占用车位 挡路 挡道 堵路 堵门 堵门口 僵尸车 共享单车 挪车 车堵 车挡 地锁 没地方停车 停车难 车位不够 停人行道
-    en: illegal-parking illegally-parked parked blocking abandoned-car double-parked park-pavement park-sidewalk
+    zh: 乱停 乱停车 违停 乱放 占车位 车位被占 占用车位 挡路 挡道 堵路 堵门 堵门口 僵尸车 共享单车 挪车 车堵 车挡 地锁 没地方停车 停车难 车位不够 停人行道 挡住门 堵车位 压线 占道停 乱停乱放 横着停 占盲道 出不去车
+    en: illegal-parking illegally-parked parked blocking abandoned-car double-parked park-pavement park-sidewalk blocked-driveway
     hints: 车位
     pairs:
       - 车 car cars bikes scooters + 堵 挡 占 乱 block parked
   - id: animals
     offered_as: 宠物 流浪 脏乱 养狗 调解
-    zh: 流浪狗 流浪猫 野狗 野猫 遛狗 不拴绳 不牵绳 不栓绳 没拴绳 养狗 狗咬 大狗 宠物 养鸡 狗证
-    en: dog stray cat leash pet
+    zh: 流浪狗 流浪猫 野狗 野猫 遛狗 不拴绳 不牵绳 不栓绳 没拴绳 养狗 狗咬 大狗 宠物 养鸡 狗证 恶犬 狗追 追着咬 咬人 猫叫 狗没绳 不牵狗 烈性犬 鸽子
+    en: dog stray cat leash pet unleashed
     hints: 狗 猫
   - id: pet-care
     offered_as: 宠物 寄养 搭把手
@@ -350,8 +356,8 @@ vocabulary:
     en: pet-sitting feed-cat walk-dog vet
   - id: fire-hazard
     offered_as: 消防隐患 消防
-    zh: 消防 消防通道 消防栓 消火栓 灭火器 烟感 报警器 安全出口 逃生通道 飞线 拉线 私拉 拉电线 楼道充电 楼道里充电 电动车上楼 电瓶车上楼 进电梯 进楼道 电池上楼 杂物 堆杂物 堆东西 堆满 堆放 纸箱 易燃 隐患 火灾隐患 电线老化 电线裸露 楼道堵 通道堵 堵死 堵着 充电隐患 电线乱 乱拉 乱接 甩线 吊线 应急灯 防火门 没水带
-    en: fire-hazard fire-exit fire-escape fire-lane extinguisher smoke-alarm smoke-detector hydrant clutter junk flammable exit-blocked blocked-exit charging-hallway charging-stairwell charging-corridor
+    zh: 消防 消防通道 消防栓 消火栓 灭火器 烟感 报警器 安全出口 逃生通道 飞线 拉线 私拉 拉电线 楼道充电 楼道里充电 电动车上楼 电瓶车上楼 进电梯 进楼道 电池上楼 杂物 堆杂物 堆东西 堆满 堆放 纸箱 易燃 隐患 火灾隐患 电线老化 电线裸露 楼道堵 通道堵 堵死 堵着 充电隐患 电线乱 乱拉 乱接 甩线 吊线 应急灯 防火门 没水带 入户充电 拖线板 从窗户拉 纸壳 废纸箱 堆破烂 堆废品 灭火器过期 消防门 疏散通道 消防车进不 烧纸 焚烧
+    en: fire-hazard fire-exit fire-escape fire-lane extinguisher smoke-alarm smoke-detector hydrant clutter junk flammable exit-blocked blocked-exit charging-hallway charging-stairwell charging-corridor fire-door sprinkler fire-risk
     hints: 堆 hazard
     pairs:
       - 楼道 楼梯 走廊 楼里 屋里 楼上 窗户 电梯 hallway stairs stairwell corridor indoors window inside + 充电 电动车 电瓶 电线 堆 堵 charging ebike e-bike scooter cable boxes piled blocked
@@ -362,35 +368,35 @@ vocabulary:
     en: falling-objects throwing
   - id: improvements
     offered_as: 添点什么 微实事
-    zh: 长椅 凳子 座椅 加个 装个 添个 加装 增设 加盏灯 装灯 凉亭 晾衣杆 晾衣架 晒被子 充电桩 坡道 无障碍 儿童设施 没地方坐 改造 小区改善 晾衣服 晒衣服 安个 建个 修个 多装 多放 添置 歇脚的椅子 健身设施 晾晒
-    en: bench improvement ramp add-bench more-benches shelter-bikes clothesline
+    zh: 长椅 凳子 座椅 加个 装个 添个 加装 增设 加盏灯 装灯 凉亭 晾衣杆 晾衣架 晒被子 充电桩 坡道 无障碍 儿童设施 没地方坐 改造 小区改善 晾衣服 晒衣服 安个 建个 修个 多装 多放 添置 歇脚的椅子 健身设施 晾晒 加把椅子 加几个 安几个 装几个 斜坡 遮阳棚 充电棚 宣传栏 篮球架 乒乓球台 想添 能不能装 能不能加
+    en: bench improvement ramp add-bench more-benches shelter-bikes clothesline playground-equipment
     pairs:
       - 装 加 添 安 建 多放 希望 install add more + 椅子 长椅 凳子 灯 扶手 器材 车棚 垃圾桶 bench seats lights equipment
 
   # Emergencies
   - id: fire
     offered_as: 紧急求助 着火
-    zh: 着火 起火 失火 火灾 冒烟 烧起来 烧焦 爆炸 救火 火警
+    zh: 着火 起火 失火 火灾 冒烟 烧起来 烧焦 爆炸 救火 火警 烧着 火苗 浓烟 焦味 糊味 燃起来 起火了
     en: fire smoke burning explosion flames
   - id: gas
     offered_as: 紧急求助 煤气 一氧化碳
-    zh: 煤气味 燃气味 煤气泄漏 燃气泄漏 漏气味 煤气 燃气 天然气 一氧化碳 中毒 烧炭 漏电 触电
-    en: gas gas-leak smell-gas carbon-monoxide poisoning electric-shock
+    zh: 煤气味 燃气味 煤气泄漏 燃气泄漏 漏气味 煤气 燃气 天然气 一氧化碳 中毒 烧炭 漏电 触电 瓦斯 液化气 臭鸡蛋味 煤气漏 电到
+    en: gas gas-leak smell-gas carbon-monoxide poisoning electric-shock electrocuted
   - id: collapse
     offered_as: 紧急求助 急救
-    zh: 救命 急救 救护车 叫救护车 晕倒 昏倒 昏迷 晕过去 倒地 摔倒 跌倒 起不来 爬不起来 叫不醒 没呼吸 喘不上气 呼吸困难 胸口疼 胸痛 胸闷 心脏病 心梗 抽搐 噎住 溺水 大出血 紧急 急事 出事 被困 困在电梯 困电梯 电梯困人 除颤 不省人事 没反应了 吐血 休克 犯病 突发 发病 摔地上 倒下 120 110 119
-    en: emergency ambulance collapsed fainted unconscious heart-attack chest-pain choking not-breathing cant-breathe fell fallen trapped stuck-elevator stuck-lift sos urgent aed
+    zh: 救命 急救 救护车 叫救护车 晕倒 昏倒 昏迷 晕过去 倒地 摔倒 跌倒 起不来 爬不起来 叫不醒 没呼吸 喘不上气 呼吸困难 胸口疼 胸痛 胸闷 心脏病 心梗 抽搐 噎住 溺水 大出血 紧急 急事 出事 被困 困在电梯 困电梯 电梯困人 除颤 不省人事 没反应了 吐血 休克 犯病 突发 发病 摔地上 倒下 120 110 119 中风了 嘴歪 口吐白沫 癫痫 羊角风 上不来气 憋气 心口疼 心绞痛 卡住喉咙 没意识 快来人 猝死 心肺复苏
+    en: emergency ambulance collapsed fainted unconscious heart-attack chest-pain choking not-breathing cant-breathe fell fallen trapped stuck-elevator stuck-lift sos urgent aed seizure unresponsive cpr defibrillator
     pairs:
       - 老人 有人 老伴 大爷 奶奶 我妈 我爸 someone man woman grandma grandpa + 摔倒 摔了 摔地 倒了 倒在 晕 躺在地 不动了 fell collapsed
   - id: missing-person
     offered_as: 走失 紧急求助 民警
-    zh: 走失 走丢 失踪 孩子丢 老人丢 孩子不见 老人不见 找不到孩子 找不到老人 找不到家 寻人 孩子找不到 孩子找不着 老人找不到 老人找不着 人不见 没回家 走散
+    zh: 走失 走丢 失踪 孩子丢 老人丢 孩子不见 老人不见 找不到孩子 找不到老人 找不到家 寻人 孩子找不到 孩子找不着 老人找不到 老人找不着 人不见 没回家 走散 找不到人 迷路老人 走迷 不知去向 离家出走 失联
     en: missing missing-child lost-child wandered
     hints: 不见了
   - id: crime
     offered_as: 民警 警察 紧急求助 巡逻
-    zh: 警察 民警 片警 派出所 公安 报警 报案 小偷 被偷 偷了 被盗 失窃 盗窃 车丢 电瓶被偷 撬 抢劫 打人 被打 打架 家暴 威胁 骚扰 跟踪 可疑 陌生人 治安 赌博 吸毒
-    en: police cop officer theft stolen stole thief burglary robbed crime violence harassment suspicious abuse threatened
+    zh: 警察 民警 片警 派出所 公安 报警 报案 小偷 被偷 偷了 被盗 失窃 盗窃 车丢 电瓶被偷 撬 抢劫 打人 被打 打架 家暴 威胁 骚扰 跟踪 可疑 陌生人 治安 赌博 吸毒 贼 进贼 扒手 被抢 被撬 划车 砸车 闹事 耍酒疯 醉汉 尾随 偷窥 恐吓 警务室 警官
+    en: police cop officer theft stolen stole thief burglary robbed crime violence harassment suspicious abuse threatened burglar vandalism stalker
     hints: 偷
     pairs:
       - 车 电瓶 手机 钱包 快递 外卖 bike phone wallet scooter + 偷 盗 不见了 stolen
@@ -400,13 +406,15 @@ vocabulary:
     en: patrol security unsafe
   - id: fraud
     offered_as: 诈骗 反诈 民警
-    zh: 诈骗 被骗 骗子 骗钱 骗了 上当 受骗 反诈 防骗 电诈 陌生电话 可疑电话 可疑短信 中奖 转账 刷单 冒充 传销 非法集资 理财 推销 验证码 卖保健品 上门推销 假冒 骗人 骗局 套路 骗走 是不是骗 真的假的 要我转钱 汇款 高利息 投资
-    en: scam scammed scammer fraud cheated phishing swindled conned suspicious-call fake
+    zh: 诈骗 被骗 骗子 骗钱 骗了 上当 受骗 反诈 防骗 电诈 陌生电话 可疑电话 可疑短信 中奖 转账 刷单 冒充 传销 非法集资 理财 推销 验证码 卖保健品 上门推销 假冒 骗人 骗局 套路 骗走 是不是骗 真的假的 要我转钱 汇款 高利息 投资 骗保 假警察 假客服 公检法 杀猪盘 钓鱼 退款电话 养老骗局 银行卡号 被忽悠 忽悠 被套路 可疑链接
+    en: scam scammed scammer fraud cheated phishing swindled conned suspicious-call fake swindle con-artist
     hints: 骗
+    pairs:
+      - 电话 短信 微信 陌生人 call text message stranger + 转钱 打钱 要钱 密码 银行卡 money password transfer
   - id: lost-property
     offered_as: 失物 留言 民警 服务窗口
-    zh: 失物招领 丢东西 东西丢 捡到 钱包 手机丢 遗失
-    en: lost-found lost-property wallet lost-phone
+    zh: 失物招领 丢东西 东西丢 捡到 钱包 手机丢 遗失 落下了 捡了 拾到 丢了东西 招领
+    en: lost-found lost-property wallet lost-phone left-behind
     hints: 丢 丢了 lost
   - id: severe-weather
     offered_as: 避险 避难 暴雨
@@ -425,30 +433,30 @@ vocabulary:
   # Disputes and law
   - id: neighbour-dispute
     offered_as: 调解 矛盾 纠纷
-    zh: 调解 矛盾 纠纷 吵架 闹矛盾 闹别扭 闹翻 不和 争执 争吵 说和 劝架 评理 邻里关系 不讲理 楼上漏水 楼上太吵 邻居吵 邻居太吵 婆媳 两口子 夫妻 家庭矛盾 扯皮 协调 闹意见 起冲突 冲突 有过节 合不来 骂人 对骂 占我家 闹僵 闹纠纷 处不好 讲和 赶出来 儿媳 儿媳妇 媳妇 兄弟不和
-    en: dispute mediation mediate mediator quarrel argument argue conflict fight disagreement
+    zh: 调解 矛盾 纠纷 吵架 闹矛盾 闹别扭 闹翻 不和 争执 争吵 说和 劝架 评理 邻里关系 不讲理 楼上漏水 楼上太吵 邻居吵 邻居太吵 婆媳 两口子 夫妻 家庭矛盾 扯皮 协调 闹意见 起冲突 冲突 有过节 合不来 骂人 对骂 占我家 闹僵 闹纠纷 处不好 讲和 赶出来 儿媳 儿媳妇 媳妇 兄弟不和 闹不和 斗气 拌嘴 干仗 吵嘴 翻脸 说理 说道说道 中间人 和事佬 占楼道 不赔 邻里纠纷
+    en: dispute mediation mediate mediator quarrel argument argue conflict fight disagreement feud
     hints: 邻居 楼上 隔壁 楼下 neighbour neighbor upstairs
     pairs:
       - 楼上 楼下 隔壁 邻居 对门 儿媳 婆婆 儿子 物业 upstairs neighbour neighbor + 吵 闹 骂 漏水 占 矛盾 不讲理 noise noisy loud leak argue fight
   - id: legal-advice
     offered_as: 法律咨询 法律问题 律师 法律
-    zh: 律师 法律 打官司 官司 起诉 诉讼 告他 法院 法律援助 维权 合同 违约 赔偿 索赔 仲裁 公证 欠钱 借钱 不还钱 欠债 借条 欠条 讨债 侵权 退款 假货 要不回来 欠的钱 赖账 不还 讨说法 判决 传票 被告 违法 合法 担保 协议 欠款 借出去 债务 信用卡 网贷 被坑 消费纠纷
+    zh: 律师 法律 打官司 官司 起诉 诉讼 告他 法院 法律援助 维权 合同 违约 赔偿 索赔 仲裁 公证 欠钱 借钱 不还钱 欠债 借条 欠条 讨债 侵权 退款 假货 要不回来 欠的钱 赖账 不还 讨说法 判决 传票 被告 违法 合法 担保 协议 欠款 借出去 债务 信用卡 网贷 被坑 消费纠纷 法务 普法 诉状 状子 立案 应诉 上诉 强制执行 老赖 追债 要账 被起诉 律师函 签字画押 霸王条款
     en: lawyer legal law solicitor attorney sue court lawsuit contract compensation debt owes rights refund loan
   - id: family-law
     offered_as: 法律咨询 法律问题 律师 调解
-    zh: 离婚 遗嘱 遗产 继承 分家 财产 房产 过户 赡养 不养老人 抚养 抚养费 彩礼 监护 立遗嘱 不给生活费 不赡养 不管我 赶出来 不孝 争房子 分房子 房子留给
+    zh: 离婚 遗嘱 遗产 继承 分家 财产 房产 过户 赡养 不养老人 抚养 抚养费 彩礼 监护 立遗嘱 不给生活费 不赡养 不管我 赶出来 不孝 争房子 分房子 房子留给 分遗产 遗赠 房本 加名 婚前 探视 分居 前夫 前妻 争家产
     en: divorce inheritance inherit make-will write-will testament custody alimony
   - id: wages
     offered_as: 欠薪 法律问题 法律咨询 劳动
-    zh: 欠薪 工资 拖欠 讨薪 欠工资 不发工资 不给钱 扣钱 扣工资 克扣 工钱 加班费 辞退 开除 裁员 劳动合同 劳动仲裁 劳动纠纷 没发钱 没给钱 不结账 要工资 血汗钱 被炒 不交社保 工资没
-    en: wage salary unpaid not-paid fired dismissed overtime employer boss labour labor
+    zh: 欠薪 工资 拖欠 讨薪 欠工资 不发工资 不给钱 扣钱 扣工资 克扣 工钱 加班费 辞退 开除 裁员 劳动合同 劳动仲裁 劳动纠纷 没发钱 没给钱 不结账 要工资 血汗钱 被炒 不交社保 工资没 压工资 不结工钱 跑路 试用期 赔偿金 无故开除 被辞 被裁 工资条 包工头
+    en: wage salary unpaid not-paid fired dismissed overtime employer boss labour labor severance sacked
     hints: 老板
     pairs:
       - 老板 公司 单位 站长 工头 厂 平台 boss employer company + 钱 工资 欠 不给 不发 扣 pay paid owe money
   - id: tenancy
     offered_as: 法律咨询 法律问题 调解 租房
-    zh: 房东 租客 房租 押金 不退押金 退租 涨租 租房 中介 二房东
-    en: landlord tenant rent deposit lease eviction
+    zh: 房东 租客 房租 押金 不退押金 退租 涨租 租房 中介 二房东 租约 租房合同 合租 赶我走 不退租金 续租
+    en: landlord tenant rent deposit lease eviction evict
   - id: traffic-accident
     offered_as: 工伤 法律问题 法律咨询 紧急求助
     zh: 车祸 交通事故 撞车 被撞 撞了 撞人 剐蹭 追尾 肇事
@@ -462,8 +470,8 @@ vocabulary:
     en: benefit policy subsidy allowance entitled eligible welfare veteran maternity
   - id: health-insurance
     offered_as: 医保 问政策
-    zh: 医保 医疗保险 报销 医药费 医疗费 住院费 看病贵 新农合 合作医疗 居民医保 大病 门诊报销 慢病 医保卡 医保缴费
-    en: health-insurance medical-insurance reimbursement reimburse medical-bill medical-costs claim
+    zh: 医保 医疗保险 报销 医药费 医疗费 住院费 看病贵 新农合 合作医疗 居民医保 大病 门诊报销 慢病 医保卡 医保缴费 医保报 自费 报多少 统筹 门特 慢特病 大病保险 职工医保 惠民保 医保断
+    en: health-insurance medical-insurance reimbursement reimburse medical-bill medical-costs claim copay
     hints: insurance
     pairs:
       - 看病 住院 医院 药费 手术 门诊 hospital medical doctor + 报 费用 花钱 花了 cost bill pay claim
@@ -476,7 +484,7 @@ vocabulary:
       - 看病 住院 医保 报销 就医 hospital doctor insurance treatment + 外地 老家 那边 外省 北京 上海 别的城市 another other hometown
   - id: pension
     offered_as: 退休金 养老金 社保 问政策
-    zh: 养老金 退休金 退休 养老保险 社保 交社保 断缴 补缴 五险 灵活就业 资格认证 认证 年审 工龄 缴费年限 失业金 失业保险 丧葬费 抚恤金 养老钱 领退休 退休手续 退休工资 社保卡 人脸认证 生存认证
+    zh: 养老金 退休金 退休 养老保险 社保 交社保 断缴 补缴 五险 灵活就业 资格认证 认证 年审 工龄 缴费年限 失业金 失业保险 丧葬费 抚恤金 养老钱 领退休 退休手续 退休工资 社保卡 人脸认证 生存认证 社保断 社保转移 退休年龄 延迟退休 退休证 养老金没到 老保 劳保 几岁退
     en: pension retirement retire social-security social-insurance contributions unemployment-benefit
   - id: old-age-allowance
     offered_as: 高龄津贴 高龄 问政策
@@ -486,24 +494,24 @@ vocabulary:
       - 八十 九十 80 85 90 岁 老人 老年人 eighty elderly senior + 补贴 津贴 补助 领 钱 allowance money subsidy
   - id: hardship
     offered_as: 低保 救助 问政策
-    zh: 低保 困难 困难户 贫困 没钱 缺钱 穷 揭不开锅 过不下去 日子紧 没收入 收入低 低收入 救助 救济 特困 五保 生活费 吃不起 看不起病 交不起 经济困难 困难补助 日子难 没钱治 没钱看病 没钱吃饭 吃低保 负担不起 生活难 困难家庭 日子不好过 拮据 断了收入
+    zh: 低保 困难 困难户 贫困 没钱 缺钱 穷 揭不开锅 过不下去 日子紧 没收入 收入低 低收入 救助 救济 特困 五保 生活费 吃不起 看不起病 交不起 经济困难 困难补助 日子难 没钱治 没钱看病 没钱吃饭 吃低保 负担不起 生活难 困难家庭 日子不好过 拮据 断了收入 生活困难 吃不上饭 没饭吃 临时救助 低保户 边缘户 因病致贫 欠一屁股 没经济来源 手头紧
     en: poor poverty low-income hardship no-money cant-afford cannot-afford financial dibao struggling income broke
     hints: money
   - id: disability
     offered_as: 残疾 问政策 代办
-    zh: 残疾 残疾人 残联 残障 残疾补贴 盲人 聋哑 助听器 辅具 长护险 长期护理
-    en: disability disabled hearing-aid blind
+    zh: 残疾 残疾人 残联 残障 残疾补贴 盲人 聋哑 助听器 辅具 长护险 长期护理 残疾证 评残 失明 聋人 肢残 智障 自闭症 假肢 两项补贴
+    en: disability disabled hearing-aid blind autism prosthetic
   - id: residence
     offered_as: 居住证 代办
     zh: 居住证 暂住证 暂住 居住登记 外地人 外来人口 流动人口 刚搬来 新搬来 外地户口 住宿登记 积分入学 外国人 登记住址
     en: residence-permit residency residence-card register-address migrant newcomer foreigner
   - id: housing
     offered_as: 公租房 住房 问政策
-    zh: 公租房 廉租房 保障房 住房补贴 租房补贴 拆迁 危房 找房
+    zh: 公租房 廉租房 保障房 住房补贴 租房补贴 拆迁 危房 找房 经适房 人才房 安置房 申请房子 住不起
     en: housing public-housing
   - id: school-places
     offered_as: 入学 上学 代办 问政策
-    zh: 入学 上学 学区 转学 报名上学 上小学 幼儿园 入园 学位 助学金 学费
+    zh: 入学 上学 学区 转学 报名上学 上小学 幼儿园 入园 学位 助学金 学费 上初中 幼升小 小升初 划片 入托 随迁 借读
     en: enrol enroll enrolment kindergarten school-place school-admission
     hints: school
   - id: work-injury
@@ -521,15 +529,15 @@ vocabulary:
   # Work and business
   - id: jobs
     offered_as: 岗位 找工作 招聘 就业
-    zh: 找工作 工作机会 求职 应聘 招聘 招工 岗位 就业 再就业 失业 下岗 没工作 没活 找活 活干 活儿 打工 零工 兼职 临时工 日结 挣钱 赚钱 找份工 换工作 简历 想上班 找事做 找点活 找个活 找份 找点事干 找事干 招人吗 有活 缺不缺人 上岗 钟点活 丢了工作 待业 打份工 贴补家用
+    zh: 找工作 工作机会 求职 应聘 招聘 招工 岗位 就业 再就业 失业 下岗 没工作 没活 找活 活干 活儿 打工 零工 兼职 临时工 日结 挣钱 赚钱 找份工 换工作 简历 想上班 找事做 找点活 找个活 找份 找点事干 找事干 招人吗 有活 缺不缺人 上岗 钟点活 丢了工作 待业 打份工 贴补家用 找差事 谋生 糊口 就业登记 招聘会 公益岗 找班上 有班上 零活 散工 小工 宝妈兼职 手工活 想干活 没班上
     en: job employment unemployed vacancy part-time hiring looking-work find-work career earn resume
     hints: 工作 上班 work
     pairs:
       - 找 想干 有没有 缺 looking find need want + 活 工作 事做 差事 work
   - id: business
     offered_as: 开店 助企 商户
-    zh: 开店 创业 营业执照 执照 个体户 做生意 小生意 店铺 门面 商铺 铺面 摆摊 招人 缺人 招员工 招服务员 招厨师 雇人 人手 许可证 贷款 我的店 店里 企业 招两个 招个 招几个 招帮工 招店员 开张 办执照 开个店 摊位申请
-    en: business licence license open-shop hire recruit startup employees storefront
+    zh: 开店 创业 营业执照 执照 个体户 做生意 小生意 店铺 门面 商铺 铺面 摆摊 招人 缺人 招员工 招服务员 招厨师 雇人 人手 许可证 贷款 我的店 店里 企业 招两个 招个 招几个 招帮工 招店员 开张 办执照 开个店 摊位申请 开小卖部 开超市 摆个摊 小本生意 工商 注册公司 报税 卫生许可 招牌 转让 创业贷
+    en: business licence license open-shop hire recruit startup employees storefront entrepreneur
     hints: shop
     pairs:
       - 开 办 open start + 店 铺 公司 摊 饭馆 shop store restaurant cafe stall
@@ -550,54 +558,56 @@ vocabulary:
   # At the station
   - id: drinking-water
     offered_as: 饮水 喝水 瓶装水
-    zh: 喝水 口渴 渴 口干 接水 打水 倒水 灌水 开水 热水 凉水 温水 冰水 饮水机 饮用水 矿泉水 纯净水 水杯 杯水 喝口水 水喝 泡茶 泡面 喝的 渴死 好渴 很渴 口好渴 讨口水 要杯水 加水 续水 白开水
-    en: thirsty drink drinking-water water-bottle refill-bottle hot-water dispenser water-fountain
+    zh: 喝水 口渴 渴 口干 接水 打水 倒水 灌水 开水 热水 凉水 温水 冰水 饮水机 饮用水 矿泉水 纯净水 水杯 杯水 喝口水 水喝 泡茶 泡面 喝的 渴死 好渴 很渴 口好渴 讨口水 要杯水 加水 续水 白开水 喝点水 灌点水 接点水 接杯水 续杯 保温杯 水壶 凉白开 茶水 口干舌燥 嗓子干 嗓子冒烟 渴得 解渴 喝杯 直饮
+    en: thirsty drink drinking-water water-bottle refill-bottle hot-water dispenser water-fountain hydrate parched
     hints: 水 喝 water
   - id: toilet
     offered_as: 厕所 洗手间 公厕
-    zh: 厕所 上厕所 洗手间 卫生间 公厕 茅房 茅厕 解手 方便一下 尿急 内急 憋不住 小便 大便 撒尿 拉屎 洗手 洗脸 wc 尿尿 拉肚 蹲坑 上个厕所 想方便 去方便 大号 小号 解个手 洗把脸 擦把脸
+    zh: 厕所 上厕所 洗手间 卫生间 公厕 茅房 茅厕 解手 方便一下 尿急 内急 憋不住 小便 大便 撒尿 拉屎 洗手 洗脸 wc 尿尿 拉肚 蹲坑 上个厕所 想方便 去方便 大号 小号 解个手 洗把脸 擦把脸 如厕 蹲厕 憋尿 拉粑粑 上大号 茅坑 盥洗 洗个手 手纸
     en: toilet restroom bathroom loo lavatory washroom pee wash-hands
   - id: rest
     offered_as: 座位 休息 歇脚
-    zh: 休息 歇脚 歇会 歇一会 歇歇 歇一下 坐会 坐一会 坐一下 坐坐 累 累了 好累 太累 困了 犯困 午休 午睡 打盹 眯一会 躺一会 躺会 躺椅 睡一会 睡觉 等单 椅子 腿酸 乏了 累死 累坏 跑累 走累 歇口气 喘口气 缓一缓 缓缓 坐下 趴一会 歇息 落脚 小睡 好困 太困 待一会 待会 待着 过夜 有地方待
-    en: rest sit seat tired nap take-break lie-down chair relax exhausted
+    zh: 休息 歇脚 歇会 歇一会 歇歇 歇一下 坐会 坐一会 坐一下 坐坐 累 累了 好累 太累 困了 犯困 午休 午睡 打盹 眯一会 躺一会 躺会 躺椅 睡一会 睡觉 等单 椅子 腿酸 乏了 累死 累坏 跑累 走累 歇口气 喘口气 缓一缓 缓缓 坐下 趴一会 歇息 落脚 小睡 好困 太困 待一会 待会 待着 过夜 有地方待 歇歇脚 坐一坐 歇一歇 靠一会 打个盹 眯会 躺下 沙发 腿软 站不住 累瘫 疲惫 疲劳 没单 歇腿
+    en: rest sit seat tired nap take-break lie-down chair relax exhausted weary recliner
     hints: 歇 坐 break
     pairs:
       - 找 想 能 somewhere place + 坐 歇 躺 睡 眯 sit sleep
   - id: phone-charging
     offered_as: 手机充电 充电宝
-    zh: 手机没电 手机快没电 手机充电 充手机 充电 充电器 充电线 数据线 充电宝 电量 快没电 没电 关机 充个电 移动电源
+    zh: 手机没电 手机快没电 手机充电 充手机 充电 充电器 充电线 数据线 充电宝 电量 快没电 没电 关机 充个电 移动电源 手机要关机 快关机 没电关机 电不够 充会电 充下电 苹果线 安卓线 快充
     en: charge-phone phone-battery phone-dead phone-died phone-dying charger cable powerbank power-bank low-battery usb
     hints: 手机 电 charge battery phone
     pairs:
       - 手机 phone mobile + 电 充 charge battery dead dying power
   - id: scooter-battery
     offered_as: 换电 电动车充电 充电桩
-    zh: 换电 换电池 换电瓶 电瓶 电池 电动车没电 电瓶车没电 电车没电 车没电 车子没电 车快没电 电动车充电 电瓶车充电 车充电 充电桩 充电柜 续航
-    en: battery-swap swap-battery ebike-battery e-bike-battery scooter-battery charge-scooter charge-ebike charge-e-bike charge-bike
+    zh: 换电 换电池 换电瓶 电瓶 电池 电动车没电 电瓶车没电 电车没电 车没电 车子没电 车快没电 电动车充电 电瓶车充电 车充电 充电桩 充电柜 续航 电摩 电驴没电 换电站 换电柜 锂电 跑不远
+    en: battery-swap swap-battery ebike-battery e-bike-battery scooter-battery charge-scooter charge-ebike charge-e-bike charge-bike moped
     hints: 电动车 电瓶车 ebike e-bike scooter battery
     pairs:
       - 电动车 电瓶车 电车 车子 电驴 ebike e-bike scooter bike + 没电 充电 电池 跑不动 battery charge dead
   - id: flat-tyre
     offered_as: 打气筒 充气筒 修车
-    zh: 打气 充气 气筒 没气 车胎 轮胎 胎没气 瘪 爆胎 扎胎 补胎 漏气 胎压 亏气
+    zh: 打气 充气 气筒 没气 车胎 轮胎 胎没气 瘪 爆胎 扎胎 补胎 漏气 胎压 亏气 气不足 胎瘪 车带 内胎 气门 气泵 轮子没气 打点气 加气
     en: tyre tire flat-tyre flat-tire puncture pump inflate
     hints: 胎 自行车 bike bicycle
     pairs:
       - 车 轮胎 轮子 bike bicycle scooter wheel + 气 瘪 胎 flat air
   - id: vehicle-repair
     offered_as: 修车 充气筒 工具箱
-    zh: 修车 车坏 车子坏 电动车坏 电瓶车坏 自行车坏 修电动车 修自行车 刹车 链条 掉链子 补胎 爆胎 扎胎 头盔 后座 车灯 车把 挡泥板 脚撑
-    en: bike-repair fix-bike repair-bike fix-scooter scooter-broke bike-broke brake chain mechanic helmet
+    zh: 修车 车坏 车子坏 电动车坏 电瓶车坏 自行车坏 修电动车 修自行车 刹车 链条 掉链子 补胎 爆胎 扎胎 头盔 后座 车灯 车把 挡泥板 脚撑 刹不住 车闸 车链 车座 后视镜 脚蹬 车轮 车铃 修车铺 车子响
+    en: bike-repair fix-bike repair-bike fix-scooter scooter-broke bike-broke brake chain mechanic helmet pedal
   - id: tools
     offered_as: 工具箱 工具
-    zh: 工具 借工具 螺丝刀 改锥 起子 扳手 锤子 榔头 钳子 卷尺 尺子 借电钻 梯子 螺丝 钉子
-    en: tool toolkit screwdriver wrench spanner hammer pliers ladder tape-measure borrow-drill
+    zh: 工具 借工具 螺丝刀 改锥 起子 扳手 锤子 榔头 钳子 卷尺 尺子 借电钻 梯子 螺丝 钉子 老虎钳 尖嘴钳 钢丝钳 管钳 内六角 十字起 活动扳手 锯子 手电 手电筒 电笔 胶带 胶布 剪刀 美工刀 铁锤 人字梯 冲击钻 拧螺丝 家伙什
+    en: tool toolkit screwdriver wrench spanner hammer pliers ladder tape-measure borrow-drill allen-key torch flashlight
     hints: drill
+    pairs:
+      - 借 borrow + 钳 锤 刀 钻 锯 尺 扳
   - id: heat-food
     offered_as: 微波炉 热饭
-    zh: 热饭 热菜 热一下 热一热 加热 饭凉 饭冷 菜凉 冷饭 微波炉 带饭 带的饭 饭盒 便当 热盒饭 热午饭 热热 热个饭 热下饭 温一下 凉了 打热 转一下
-    en: microwave reheat heat-food heat-lunch heat-up warm-food warm-lunch warm-up-lunch warm-up-food heat-meal
+    zh: 热饭 热菜 热一下 热一热 加热 饭凉 饭冷 菜凉 冷饭 微波炉 带饭 带的饭 饭盒 便当 热盒饭 热午饭 热热 热个饭 热下饭 温一下 凉了 打热 转一下 叮一下 热个菜 热包子 热牛奶 热剩饭 饭菜凉 冷掉
+    en: microwave reheat heat-food heat-lunch heat-up warm-food warm-lunch warm-up-lunch warm-up-food heat-meal leftovers
     hints: 饭 lunch food
     pairs:
       - 饭 菜 盒饭 便当 包子 午餐 food lunch meal dinner + 热 凉 冷 温 heat warm cold
@@ -607,13 +617,13 @@ vocabulary:
     en: refrigerator refrigerate keep-cold store-food store-lunch chill
   - id: too-hot
     offered_as: 空调 乘凉 纳凉 瓶装水
-    zh: 太热 好热 天热 热死 很热 乘凉 纳凉 凉快 避暑 吹空调 降温 高温 防暑 解暑 太晒
-    en: cool-down cool-off aircon air-conditioning heatwave hot-outside
+    zh: 太热 好热 天热 热死 很热 乘凉 纳凉 凉快 避暑 吹空调 降温 高温 防暑 解暑 太晒 热得 闷热 晒死 晒得 一身汗 满头汗 吹风扇 冷气 凉快凉快 三伏 阴凉
+    en: cool-down cool-off aircon air-conditioning heatwave hot-outside sweltering shade
     hints: hot
   - id: too-cold
     offered_as: 取暖 暖贴 手套 姜茶
-    zh: 太冷 好冷 天冷 冷死 很冷 冻死 冻僵 取暖 暖和 暖暖 保暖 防寒 御寒 烤火 姜茶 暖宝宝 暖贴 脚冷 冻脚 暖一暖 暖身 避寒 避风 冻得 冷得 冻坏
-    en: warm-up keep-warm get-warm freezing feel-cold cold-outside warmer heat-pack ginger-tea frozen
+    zh: 太冷 好冷 天冷 冷死 很冷 冻死 冻僵 取暖 暖和 暖暖 保暖 防寒 御寒 烤火 姜茶 暖宝宝 暖贴 脚冷 冻脚 暖一暖 暖身 避寒 避风 冻得 冷得 冻坏 冻得慌 冷飕飕 暖一下 暖和暖和 打哆嗦 发抖 热乎 暖风 围巾 护膝 耳罩
+    en: warm-up keep-warm get-warm freezing feel-cold cold-outside warmer heat-pack ginger-tea frozen chilly shivering scarf
     hints: 冷 冻 cold warm
   - id: cold-hands
     offered_as: 手套 暖贴
@@ -623,8 +633,8 @@ vocabulary:
       - 手 hands fingers + 冷 冻 凉 cold freezing numb
   - id: rain
     offered_as: 雨伞 雨衣 雨具
-    zh: 下雨 雨伞 伞 借伞 没带伞 忘带伞 雨衣 雨披 雨具 淋雨 淋湿 雨天 遮阳伞 大雨 淋透 淋着 雨太大 雨下 没雨具 挡雨
-    en: rain raining umbrella raincoat poncho pouring downpour drizzle
+    zh: 下雨 雨伞 伞 借伞 没带伞 忘带伞 雨衣 雨披 雨具 淋雨 淋湿 雨天 遮阳伞 大雨 淋透 淋着 雨太大 雨下 没雨具 挡雨 下大雨 雨好大 落雨 没伞 打伞 雨鞋 鞋套 防雨 阵雨
+    en: rain raining umbrella raincoat poncho pouring downpour drizzle brolly
     hints: 雨
   - id: wet-clothes
     offered_as: 雨具架 烘干
@@ -637,8 +647,8 @@ vocabulary:
     en: mask facemask
   - id: baby-care
     offered_as: 母婴 哺乳
-    zh: 喂奶 哺乳 母乳 换尿布 尿布 尿不湿 冲奶粉 奶粉 婴儿 母婴 吸奶 宝宝饿
-    en: breastfeed breastfeeding nappy diaper baby feed-baby formula changing-table
+    zh: 喂奶 哺乳 母乳 换尿布 尿布 尿不湿 冲奶粉 奶粉 婴儿 母婴 吸奶 宝宝饿 奶瓶 温奶 热奶 换纸尿裤 喂宝宝 挤奶 奶娃
+    en: breastfeed breastfeeding nappy diaper baby feed-baby formula changing-table pram
     hints: 宝宝
   - id: wheelchair
     offered_as: 轮椅 拐杖
@@ -649,12 +659,12 @@ vocabulary:
       - 借 推 borrow + 轮椅 老人 wheelchair
   - id: walking-aid
     offered_as: 拐杖 助行 轮椅
-    zh: 拐杖 拐棍 手杖 拄拐 双拐 助行器 崴脚 脚崴 脚扭 腿骨折 腿摔 走路不稳 瘸 腿伤 脚伤 打石膏 石膏
-    en: crutch cane walking-stick walker sprained-ankle broken-leg twisted-ankle
+    zh: 拐杖 拐棍 手杖 拄拐 双拐 助行器 崴脚 脚崴 脚扭 腿骨折 腿摔 走路不稳 瘸 腿伤 脚伤 打石膏 石膏 拄的 拄着 腋拐 四脚拐 手拐 助步器
+    en: crutch cane walking-stick walker sprained-ankle broken-leg twisted-ankle zimmer
   - id: wifi
     offered_as: wifi 无线网 驿站设施
-    zh: wifi 无线网 上网 网络 蹭网 流量
-    en: wifi wi-fi internet
+    zh: wifi 无线网 上网 网络 蹭网 流量 无线密码 网密码 连网 联网 热点 没网
+    en: wifi wi-fi internet hotspot
   - id: storage
     offered_as: 寄存 储物 搭把手
     zh: 存包 存东西 放东西 储物柜 行李
@@ -688,15 +698,15 @@ vocabulary:
     hints: 外卖 送餐
   - id: rider-concerns
     offered_as: 骑手有话说 骑手茶话会
-    zh: 不让进 不让骑手进 保安不让 保安拦 门卫 进不去小区 进不了小区 超时 罚款 差评 派单 平台 封号 申诉 单价 骑手意见 骑手建议 取餐 外卖柜 外卖被偷 被投诉 被罚 扣款 被扣钱 不给进 拦着 拦住 不让骑 不让送 门难进 送不进去 送不进 进不了门
-    en: guard wont-let platform fined penalty bad-review late-delivery
+    zh: 不让进 不让骑手进 保安不让 保安拦 门卫 进不去小区 进不了小区 超时 罚款 差评 派单 平台 封号 申诉 单价 骑手意见 骑手建议 取餐 外卖柜 外卖被偷 被投诉 被罚 扣款 被扣钱 不给进 拦着 拦住 不让骑 不让送 门难进 送不进去 送不进 进不了门 不让电动车进 只能步行 不给上楼 不让上楼 恶意差评 配送费 站点 考核 等餐 出餐慢 丢餐
+    en: guard wont-let platform fined penalty bad-review late-delivery rating dispatch
     hints: 保安 骑手 rider
     pairs:
       - 保安 门卫 物业 小区 guard security + 不让 拦 不给进 不准 let allow
   - id: directions
     offered_as: 地图 问路
-    zh: 地图 问路 迷路 怎么走 路线 导航 几号楼 号楼 几栋 哪栋 楼号 楼栋 单元 找不到楼 哪个门 大门 东门 西门 南门 北门 后门 入口 出口 平面图 位置 几单元 哪个楼 哪栋楼 找楼 找不到路 找不着 不认路 从哪进 从哪个门 怎么去 门在哪 小区图
-    en: map directions gate entrance which-building building-number find-building block navigate where-building
+    zh: 地图 问路 迷路 怎么走 路线 导航 几号楼 号楼 几栋 哪栋 楼号 楼栋 单元 找不到楼 哪个门 大门 东门 西门 南门 北门 后门 入口 出口 平面图 位置 几单元 哪个楼 哪栋楼 找楼 找不到路 找不着 不认路 从哪进 从哪个门 怎么去 门在哪 小区图 咋走 往哪走 在哪栋 哪一栋 哪个口 门牌 绕晕 找地址 方位 导览 侧门 小门
+    en: map directions gate entrance which-building building-number find-building block navigate where-building which-way layout
     hints: 找不到
     pairs:
       - 找 怎么走 在哪 哪边 where find + 楼 栋 门 building block
@@ -707,20 +717,20 @@ vocabulary:
     hints: 车位
   - id: nearby
     offered_as: 附近有什么 地图
-    zh: 附近 周边 周围 公交 公交站 地铁 车站 银行 取钱 便利店
-    en: nearby bus subway metro bank atm neighbourhood
+    zh: 附近 周边 周围 公交 公交站 地铁 车站 银行 取钱 便利店 小卖部 小卖铺 小商店 商店 杂货店 烟酒店 水果店 五金店 取款机 加油站 公园 商场 附近哪
+    en: nearby bus subway metro bank atm neighbourhood corner-shop convenience-store
 
   # Children
   - id: child-minding
     offered_as: 帮看孩子 看一会儿孩子 托管
-    zh: 看孩子 带孩子 带娃 看娃 看小孩 带小孩 照看孩子 照顾孩子 孩子没人 娃没人 小孩没人 没人带 没人看 临时看 看一会 托儿 托育 临时托 看孙子 带孙子 放一会 看会孩子 看下孩子 帮带 代看 寄放 临时有事 照看 没空带 顾不上孩子
-    en: babysit babysitter babysitting childcare daycare nanny watch-kid watch-child mind-child look-after-child look-after-kid watch-son watch-daughter
+    zh: 看孩子 带孩子 带娃 看娃 看小孩 带小孩 照看孩子 照顾孩子 孩子没人 娃没人 小孩没人 没人带 没人看 临时看 看一会 托儿 托育 临时托 看孙子 带孙子 放一会 看会孩子 看下孩子 帮带 代看 寄放 临时有事 照看 没空带 顾不上孩子 看会娃 带会娃 看下娃 帮忙带 没人照看 临托 托一会 托个孩子 看宝宝 带宝宝 看外孙 带外孙
+    en: babysit babysitter babysitting childcare daycare nanny watch-kid watch-child mind-child look-after-child look-after-kid watch-son watch-daughter creche
     hints: 孩子 小孩 娃 child kid son daughter
     pairs:
       - 孩子 小孩 娃 宝宝 孙子 孙女 儿子 女儿 child kid son daughter children baby toddler + 没人 帮忙看 帮我看 照看 看一下 看一会 看着 托 watch mind look-after
   - id: after-school
     offered_as: 四点半 课后 放学 托管
-    zh: 放学 放学后 课后 晚托 作业 写作业 辅导作业 功课 没人接 接孩子 接送 下班晚 小饭桌 托管 小学生 来不及接 没空接 接不了 放学早 四点半 下课 放学没人 做作业
+    zh: 放学 放学后 课后 晚托 作业 写作业 辅导作业 功课 没人接 接孩子 接送 下班晚 小饭桌 托管 小学生 来不及接 没空接 接不了 放学早 四点半 下课 放学没人 做作业 接娃 放学没地方 课后班 延时服务 晚辅 看作业 盯作业 午托 三点半
     en: after-school homework pick-up-school school-ends
     hints: 孩子 child kid
   - id: holiday-care
@@ -734,8 +744,8 @@ vocabulary:
     en: tutor tutoring
   - id: child-play
     offered_as: 去哪儿玩 儿童之家 亲子 游乐
-    zh: 遛娃 溜娃 孩子玩 小孩玩 带娃玩 带孩子玩 娃玩 去哪玩 哪里玩 游乐 游乐场 滑梯 玩具 积木 绘本 儿童乐园 亲子 亲子活动 儿童活动 孩子活动 早教 小朋友 放电 撒欢 玩耍 玩的地方 带孩子去哪 带娃去哪 小孩活动
-    en: playground play toy playroom toddler kids-activities children-activities family-activities picture-book
+    zh: 遛娃 溜娃 孩子玩 小孩玩 带娃玩 带孩子玩 娃玩 去哪玩 哪里玩 游乐 游乐场 滑梯 玩具 积木 绘本 儿童乐园 亲子 亲子活动 儿童活动 孩子活动 早教 小朋友 放电 撒欢 玩耍 玩的地方 带孩子去哪 带娃去哪 小孩活动 秋千 沙坑 淘气堡 儿童区 讲故事 故事会 陪娃 哄孩子
+    en: playground play toy playroom toddler kids-activities children-activities family-activities picture-book swing slide storytime playgroup
     hints: 玩 孩子 儿童 周末 kid child children
     pairs:
       - 孩子 小孩 娃 宝宝 孙子 孙女 child kids children toddler + 玩 去哪 活动 周末 好玩 play activities fun weekend
@@ -751,13 +761,13 @@ vocabulary:
   # Learning and leisure
   - id: reading
     offered_as: 书院 图书 阅读
-    zh: 看书 借书 还书 读书 图书 图书馆 图书室 阅览室 书屋 小说 杂志 报纸 看报 阅读 自习 自习室 本书 安静的地方 复习 书到期 续借 图书到期 借阅
+    zh: 看书 借书 还书 读书 图书 图书馆 图书室 阅览室 书屋 小说 杂志 报纸 看报 阅读 自习 自习室 本书 安静的地方 复习 书到期 续借 图书到期 借阅 看看书 书吧 书房 书架 借本 故事书 连环画 读书会 温书 备考 上自习
     en: library read reading novel magazine newspaper borrow-book return-book books study quiet-place overdue
     hints: 书
   - id: senior-classes
     offered_as: 老年大学 上课
-    zh: 老年大学 老年课 老年班 老年人上课 兴趣班 学点东西 学东西 退休生活 退休没事 老年活动 老年人活动 课程 学拍照 摄影 学摄影 老有所学 上大学 退休后 学英语 学外语 学点啥
-    en: senior-class senior-university elderly-class course lessons hobby photography learn-english learn-chinese
+    zh: 老年大学 老年课 老年班 老年人上课 兴趣班 学点东西 学东西 退休生活 退休没事 老年活动 老年人活动 课程 学拍照 摄影 学摄影 老有所学 上大学 退休后 学英语 学外语 学点啥 老年学校 老年课堂 活到老 报个班 报班 学门
+    en: senior-class senior-university elderly-class course lessons hobby photography learn-english learn-chinese lifelong evening-class
     hints: 学 上课 class learn
     pairs:
       - 老人 老年人 老年 退休 seniors elderly retired + 学 课 班 活动 class learn activities
@@ -767,12 +777,12 @@ vocabulary:
     en: lecture seminar workshop
   - id: calligraphy
     offered_as: 书法 书画 年画
-    zh: 书法 毛笔 毛笔字 练字 写字 写大字 硬笔 春联 对联 书画 国画 画画 绘画 美术
-    en: calligraphy brush painting drawing handwriting
+    zh: 书法 毛笔 毛笔字 练字 写字 写大字 硬笔 春联 对联 书画 国画 画画 绘画 美术 楷书 行书 隶书 字帖 水墨 山水画 素描 水彩 学画 写福字
+    en: calligraphy brush painting drawing handwriting sketch watercolour
     hints: art
   - id: singing
     offered_as: 合唱 唱歌
-    zh: 唱歌 合唱 合唱团 学唱 声乐 歌咏 红歌 卡拉ok k歌 练歌 爱唱
+    zh: 唱歌 合唱 合唱团 学唱 声乐 歌咏 红歌 卡拉ok k歌 练歌 爱唱 唱唱歌 歌友 练嗓 学声乐 唱两句 歌唱
     en: sing singing choir karaoke chorus song
     hints: 唱 歌 音乐 music
   - id: opera
@@ -782,7 +792,7 @@ vocabulary:
     hints: 戏
   - id: dancing
     offered_as: 舞蹈 跳舞 秧歌
-    zh: 跳舞 舞蹈 广场舞 交谊舞 民族舞 学舞 练舞 街舞 健身操 跳操 扭秧歌 秧歌 腰鼓
+    zh: 跳舞 舞蹈 广场舞 交谊舞 民族舞 学舞 练舞 街舞 健身操 跳操 扭秧歌 秧歌 腰鼓 跳跳舞 舞队 形体 拉丁 旗袍舞 扇子舞 坝坝舞
     en: dance dancing ballroom square-dance zumba
     hints: 舞
   - id: tai-chi
@@ -791,8 +801,8 @@ vocabulary:
     en: taichi tai-chi taiji qigong martial-arts kung-fu
   - id: instruments
     offered_as: 器乐 乐器 排练厅
-    zh: 乐器 二胡 笛子 电子琴 钢琴 古筝 葫芦丝 吉他 弹琴 练琴 拉琴 乐队 萨克斯
-    en: instrument band piano guitar flute erhu violin
+    zh: 乐器 二胡 笛子 电子琴 钢琴 古筝 葫芦丝 吉他 弹琴 练琴 拉琴 乐队 萨克斯 琵琶 唢呐 手风琴 口琴 小提琴 打鼓 非洲鼓 民乐 吹拉弹
+    en: instrument band piano guitar flute erhu violin drum
     hints: music
   - id: stage-arts
     offered_as: 朗诵 快板 模特
@@ -800,12 +810,12 @@ vocabulary:
     en: poetry recital catwalk modelling
   - id: exercise
     offered_as: 健身 锻炼 运动 太极
-    zh: 健身 锻炼 运动 跑步 跑步机 减肥 撸铁 哑铃 瑜伽 乒乓球 羽毛球 篮球 打球 游泳 活动筋骨 体育
-    en: gym exercise workout work-out fitness sport treadmill yoga weights ping-pong table-tennis badminton
+    zh: 健身 锻炼 运动 跑步 跑步机 减肥 撸铁 哑铃 瑜伽 乒乓球 羽毛球 篮球 打球 游泳 活动筋骨 体育 健步 散步 走路锻炼 拉伸 门球 台球 踢毽子 跳绳 单杠 练练身体
+    en: gym exercise workout work-out fitness sport treadmill yoga weights ping-pong table-tennis badminton jogging pilates
   - id: board-games
     offered_as: 棋牌 下棋 会客厅
-    zh: 下棋 象棋 围棋 打牌 扑克 麻将 棋牌 棋友
-    en: chess mahjong cards board-game
+    zh: 下棋 象棋 围棋 打牌 扑克 麻将 棋牌 棋友 杀两盘 下两盘 斗地主 掼蛋 桥牌 五子棋 跳棋 搓麻
+    en: chess mahjong cards board-game poker checkers
   - id: shows
     offered_as: 看演出 戏台 演出 邻居节
     zh: 演出 看演出 表演 节目 晚会 联欢 文艺演出 看电影 电影 热闹 音乐会
@@ -820,8 +830,8 @@ vocabulary:
     en: market fair bazaar flea stall second-hand
   - id: making-friends
     offered_as: 邻居节 邻里一起 预约活动
-    zh: 交朋友 认识邻居 认识人 交友 找伴 相亲 社交
-    en: make-friends meet-people meet-neighbours meet-neighbors socialise
+    zh: 交朋友 认识邻居 认识人 交友 找伴 相亲 社交 认识朋友 结识 找对象 找老伴 搭子 联谊
+    en: make-friends meet-people meet-neighbours meet-neighbors socialise dating
   - id: events
     offered_as: 预约活动
     zh: 有什么活动 有啥活动 参加活动 活动报名 报名活动 周末活动 最近活动 社区活动
@@ -841,8 +851,8 @@ vocabulary:
   # Rooms
   - id: room-hire
     offered_as: 共享空间 会议室 会客厅 教室 借场地
-    zh: 场地 借场地 租场地 订场地 活动室 借房间 订房间 找个房间 包间 办活动 搞活动 借个地方
-    en: venue book-room rent-room reserve-room hire-room space
+    zh: 场地 借场地 租场地 订场地 活动室 借房间 订房间 找个房间 包间 办活动 搞活动 借个地方 借间屋 借个屋 用场地 用个房间 包场 多功能厅 场馆 空屋子
+    en: venue book-room rent-room reserve-room hire-room space function-room
     hints: 房间 room
     pairs:
       - 借 租 订 找 约 book rent reserve + 场地 房间 屋子 间房 room hall
@@ -852,11 +862,11 @@ vocabulary:
     en: meeting conference projector presentation
   - id: gathering
     offered_as: 共享厨房 会客厅 共享空间
-    zh: 聚会 聚餐 生日 过生日 请客 招待 待客 会客 家宴 同学会 喝茶
-    en: party birthday gathering get-together guests
+    zh: 聚会 聚餐 生日 过生日 请客 招待 待客 会客 家宴 同学会 喝茶 生日会 满月 寿宴 过寿 老友 战友 茶话 派对 团建
+    en: party birthday gathering get-together guests reunion
   - id: kitchen
     offered_as: 厨房
-    zh: 厨房 做饭 做菜 炒菜 烘焙 烤箱 包饺子 烹饪 下厨
+    zh: 厨房 做饭 做菜 炒菜 烘焙 烤箱 包饺子 烹饪 下厨 蒸馒头 做蛋糕 借厨房 借灶 烧菜 煮饭 做顿饭
     en: kitchen cook cooking bake baking oven dumplings
   - id: rehearsal
     offered_as: 排练厅 舞蹈室 排练
@@ -870,8 +880,8 @@ vocabulary:
   # Taking part
   - id: volunteering
     offered_as: 我能帮忙 我有特长 志愿者 入队 志愿
-    zh: 志愿者 志愿 义工 做志愿 当志愿者 做公益 公益 做好事 做贡献 出份力 出点力 发挥余热 想帮忙 帮助别人 帮别人 特长 我会修 我会理发 手艺 献爱心 找点事做 闲着 闲不住 帮得上 能帮上 想出力 服务社区 做点贡献 义务 我是医生 我是老师 我是护士 我是电工 想教 可以教 愿意教 义务教
-    en: volunteer volunteering help-others help-out give-back offer-skills teach
+    zh: 志愿者 志愿 义工 做志愿 当志愿者 做公益 公益 做好事 做贡献 出份力 出点力 发挥余热 想帮忙 帮助别人 帮别人 特长 我会修 我会理发 手艺 献爱心 找点事做 闲着 闲不住 帮得上 能帮上 想出力 服务社区 做点贡献 义务 我是医生 我是老师 我是护士 我是电工 想教 可以教 愿意教 义务教 当义工 做义工 志愿活动 志愿服务 尽点力 做点好事 回馈 奉献 热心 报名志愿 红马甲
+    en: volunteer volunteering help-others help-out give-back offer-skills teach lend-hand pitch-in
     hints: skill
     pairs:
       - 我会 我能 我想 愿意 退休 有空 want can like + 帮帮 帮别人 帮大家 帮邻居 帮老人 服务大家 出力 做点事 others community
@@ -890,8 +900,8 @@ vocabulary:
     en: representative block-leader floor-captain
   - id: donating
     offered_as: 捐东西 捐赠
-    zh: 捐 捐赠 捐献 捐东西 捐衣服 捐书 捐款 捐钱 旧衣服 旧衣 旧书 旧家具 旧玩具 旧家电 旧物 闲置 不要的 用不着 用不上 穿不了 穿不下 送人 回收 废品 棉袄 旧被子 旧鞋 扔了可惜 舍不得扔 送给有需要 给需要的人 爱心捐
-    en: donate donation give-away old-clothes unwanted charity recycle used-clothes
+    zh: 捐 捐赠 捐献 捐东西 捐衣服 捐书 捐款 捐钱 旧衣服 旧衣 旧书 旧家具 旧玩具 旧家电 旧物 闲置 不要的 用不着 用不上 穿不了 穿不下 送人 回收 废品 棉袄 旧被子 旧鞋 扔了可惜 舍不得扔 送给有需要 给需要的人 爱心捐 捐出 捐物 捐点 旧书本 旧电器 二手衣 童装 穿小了 断舍离 淘汰 多出来 送出去 白送
+    en: donate donation give-away old-clothes unwanted charity recycle used-clothes hand-me-down second-hand
     hints: 旧 clothes
     pairs:
       - 衣服 棉袄 被子 书 玩具 家具 旧 clothes coats books toys furniture + 不要 捐 送 处理 多余 用不 穿不 give donate
@@ -915,25 +925,25 @@ vocabulary:
     en: wish dream
   - id: suggestions
     offered_as: 建议 提件事 意见征集 议事
-    zh: 建议 提建议 意见 提意见 想法 点子 提议 反馈 反映 商量 讨论 议事 投票 表决 居民会议 业主大会 征集
+    zh: 建议 提建议 意见 提意见 想法 点子 提议 反馈 反映 商量 讨论 议事 投票 表决 居民会议 业主大会 征集 提个醒 提个建议 有个想法 出主意 献策 建言 说两句 改进
     en: suggestion suggest idea feedback opinion proposal vote discuss residents-meeting
   - id: complaints
     offered_as: 投诉 留言
-    zh: 投诉 举报 不满意 态度 态度差 态度不好 服务差 没人理 不作为 推诿 告状 信访
-    en: complain complaint rude unhappy-service dissatisfied bad-service
+    zh: 投诉 举报 不满意 态度 态度差 态度不好 服务差 没人理 不作为 推诿 告状 信访 踢皮球 甩脸 爱答不理 敷衍 不负责 没人解决 一直拖 乱收费 讨个说法 找领导
+    en: complain complaint rude unhappy-service dissatisfied bad-service unhelpful grievance
     hints: report
     pairs:
       - 网格员 工作人员 社区 物业 服务 staff worker + 投诉 态度 不满 差 complain rude
   - id: thanks
     offered_as: 表扬 感谢
-    zh: 表扬 感谢 谢谢 道谢 点赞 好评 锦旗 感谢信 夸 好人好事
+    zh: 表扬 感谢 谢谢 道谢 点赞 好评 锦旗 感谢信 夸 好人好事 夸夸 多亏 感激 致谢 表彰 热心肠 写表扬 太感谢
     en: thank thanks praise compliment grateful appreciate
     pairs:
       - 网格员 工作人员 师傅 社区 服务 staff worker + 表扬 感谢 谢谢 真好 很好 thank praise
   - id: community-worker
     offered_as: 网格员 居委会
-    zh: 网格员 居委会 社区电话 社区干部 社区主任 书记 社工 街道办 负责人 谁负责 谁管 归谁管 找谁 联系方式 电话号码 联系社区 管家
-    en: community-worker grid-worker grid-officer social-worker committee phone-number contact
+    zh: 网格员 居委会 社区电话 社区干部 社区主任 书记 社工 街道办 负责人 谁负责 谁管 归谁管 找谁 联系方式 电话号码 联系社区 管家 居委 村委 片长 网格长 包片 管我们楼 主任 社区的人 办公电话
+    en: community-worker grid-worker grid-officer social-worker committee phone-number contact caseworker neighbourhood-committee
     hints: 社区 电话 联系
   - id: call-back
     offered_as: 联系我 回电话 留言
@@ -951,21 +961,23 @@ vocabulary:
   # The kiosk itself
   - id: my-tickets
     offered_as: 查进度
-    zh: 小票 小票丢 票丢 单子丢 凭条 回执 单号 编号 进度 查询 查结果 办到哪 办得怎么样 办好了吗 办好没 处理了吗 处理结果 还没回复 没回音 没消息 催一下 我的预约 查预约 取消 取消预约 退订 改时间 改期 改约 去不了 不去了 撤回 补打 打分 办完了吗 修好了吗 有结果 啥时候来 还没人来 查一下 查查 票没了 票找不到 小票找不到 纸条丢 忘了编号 不想去了 退掉
-    en: lost-ticket lost-slip lost-receipt ticket receipt track status progress cancel reschedule booking reservation follow-up reference-number
+    zh: 小票 小票丢 票丢 单子丢 凭条 回执 单号 编号 进度 查询 查结果 办到哪 办得怎么样 办好了吗 办好没 处理了吗 处理结果 还没回复 没回音 没消息 催一下 我的预约 查预约 取消 取消预约 退订 改时间 改期 改约 去不了 不去了 撤回 补打 打分 办完了吗 修好了吗 有结果 啥时候来 还没人来 查一下 查查 票没了 票找不到 小票找不到 纸条丢 忘了编号 不想去了 退掉 单据 票据 凭证 条子 取号单 受理号 工单 到哪一步 啥进展 有信了吗 没下文 没动静了 石沉大海 催催 催办 改个时间 换个时间 约错 不来了 约的几点 约的哪天
+    en: lost-ticket lost-slip lost-receipt ticket receipt track status progress cancel reschedule booking reservation follow-up reference-number stub confirmation postpone
     hints: 上次
     pairs:
       - 报的 提的 报修 申请 反映 预约 约的 约了 上次 request report booking repair application + 怎么样 咋样 结果 进展 到哪 没人来 查 取消 改 好了没 happened status check cancel change
   - id: kiosk-help
     offered_as: 叫人帮我 留言
-    zh: 人工 人工服务 找工作人员 客服 有人吗 来个人 不会操作 不会弄 机器不会用 不会用机器 值班
-    en: human real-person assistant attendant use-kiosk
+    zh: 人工 人工服务 找工作人员 客服 有人吗 来个人 不会操作 不会弄 机器不会用 不会用机器 值班 真人 活人 转人工 找个真人 服务员 店员 叫人 喊人 叫个人 来人 教我用 不会点 不会按 不会打字 搞不懂 看不懂 帮我操作
+    en: human real-person assistant attendant use-kiosk operator receptionist live-person speak-staff
     hints: 不会用 工作人员 help staff
+    pairs:
+      - 机器 屏幕 这个 machine screen kiosk + 不会 不懂 教我 confusing understand
   - id: small-print
     offered_as: 大字 读出
-    zh: 字太小 字小 看不清字 看不清 字大 大字 放大 字体 念给我 读给我 不认字
-    en: text-small bigger-text large-print font read-aloud
+    zh: 字太小 字小 看不清字 看不清 字大 大字 放大 字体 念给我 读给我 不认字 字看不见 字调大 调大 字号 语音播报 读出来 念出来 朗读
+    en: text-small bigger-text large-print font read-aloud zoom magnify enlarge
   - id: notices
     offered_as: 公告
-    zh: 通知 公告 告示 最新消息
-    en: notice announcement news
+    zh: 通知 公告 告示 最新消息 有啥通知 新消息 告示栏 布告 公示
+    en: notice announcement news bulletin

@@ -19,6 +19,8 @@ static const struct {
 /* What a match loses by being a word of its own. Fillers are the most common words. */
 static const float word_cost = 1.5F, filler_cost = 1, part_cost = 0.7F, skip_cost = 1.2F;
 static const float english_bonus = 1, other_language_share = 0.8F;
+/* A pair says less if one half is a filler, which tells only who or where: "mum" and "alone". */
+static const float filler_half_share = 0.7F;
 enum { SKIPS_MAX = 3, BRANCHES_MAX = 128 };
 
 /* A match while it grows: `len` symbols of the phrase from `offset` on. */
@@ -173,7 +175,9 @@ static void record(struct matcher *matcher, const struct trial *trial)
     }
     float value = source_weight(matcher, trial) * length_weight(matcher, trial) * trial->share *
                   (is_native ? 1 : other_language_share);
-    if (span->is_filler && !is_everything(matcher, trial) && source != SOURCE_PAIR) {
+    if (span->is_filler && source == SOURCE_PAIR) {
+        value *= filler_half_share;
+    } else if (span->is_filler && !is_everything(matcher, trial)) {
         bool is_listed = is_whole && (source <= SOURCE_FOUND_BY || source >= SOURCE_WORD);
         value *= !is_listed ? 0 : trial->len > 1 ? 0.7F : 0.3F;
     }
