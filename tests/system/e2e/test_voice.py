@@ -77,6 +77,7 @@ class VoiceTest(StageTest):
 
     def test_an_emergency_does_not_wait_for_a_command_that_hangs(self):
         kiosk = self.start("[ -e tested ] && sleep 600; : >tested; cat tone.wav")
+        wait_until((self.folder / "tested").exists, "the test sentence")
         kiosk.tap("nav.sos")
         self.assertEqual(self.hear(kiosk), "built-in")
         self.assertEqual(self.live(), "")
