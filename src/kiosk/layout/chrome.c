@@ -173,6 +173,13 @@ void chrome_hero(const struct canvas *canvas, struct box *rest, const struct pag
 {
     if (canvas->app->style.orientation == LANDSCAPE) {
         box_cut_top(rest, page_band(&canvas->ui, *rest, hero));
+        return;
+    }
+    /* A lowered result has the whole field above it for its seal. */
+    struct box field = chrome_hero_box(canvas, *rest);
+    if (chrome_is_low(canvas) && hero->icon_kind == HERO_SEAL &&
+        page_poster_fits(&canvas->ui, field, hero)) {
+        page_poster(&canvas->ui, field, hero);
     } else {
         chrome_hero_field(canvas, rest, hero);
     }

@@ -80,6 +80,12 @@ enum column_plan {
     COLUMN_AROUND  /* the head, and what follows first below it and then at its right */
 };
 enum column_air { AIR_CLOSE, AIR_WIDE };
+/* A short page can be shown in the free part of the page before it. The body still counts it
+ * as a page of its own, so that the rest is laid out as it was measured. */
+struct column_tail {
+    int page; /* 0: no page is moved */
+    struct box box;
+};
 struct column {
     const struct canvas *canvas;
     struct ui ui;    /* draws only on the wanted page */
@@ -97,6 +103,10 @@ struct column {
     struct box whole; /* head and content; the pager, pager_px high, is at the last column's foot */
     bool is_pager_elsewhere; /* it is below a head that is beside the content */
     int pager_px, head_px;
+    struct column_tail tail;
+    int filled_y;             /* the end of the last block in this chunk */
+    int ends_y[2];            /* the same for the columns of the page that was finished last */
+    int leaving_y;            /* the same for this page's first column, once it is finished */
     bool is_head, is_over;    /* not past column_content; something is higher than its room */
     int matter_page;          /* the last with something on it that would be submitted */
     bool is_informing;        /* the body says so: facts from here on only inform */
@@ -108,8 +118,12 @@ typedef void column_body(const struct canvas *canvas, struct column *column);
  * list's node. */
 void chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
                    column_body *body);
-/* The same and the bottom bar below it, for mains that may submit: on pages before the last fact,
- * figure or chosen choice, a button that turns the page stands in their place. */
+/* The same with a spare box at the right of rest, as wide as the column. A short page goes there.
+ */
+void chrome_column_spare(const struct canvas *canvas, struct box rest, struct box spare,
+                         const char *id, const char *name, column_body *body);
+/* As chrome_column, with the bottom bar below it, for mains that may submit: on pages before the
+ * last fact, figure or chosen choice, a button that turns the page stands in their place. */
 void chrome_column_submit(const struct canvas *canvas, struct box rest, const char *id,
                           const char *name, column_body *body, const struct button *mains,
                           size_t n);

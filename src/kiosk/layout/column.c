@@ -15,6 +15,17 @@ static int around_px(const struct column *column)
     return column->plan == COLUMN_AROUND ? column->head_px : 0;
 }
 
+static bool is_in_tail(const struct column *column)
+{
+    return column->tail.page > 0 && column->chunk == column->tail.page * column->columns;
+}
+
+/* The height that the head takes from the current chunk. */
+static int indent_px(const struct column *column)
+{
+    return column->chunk % column->columns == 0 && !is_in_tail(column) ? around_px(column) : 0;
+}
+
 /* Sets the box of the current chunk. The pager takes height only from the last column of a page,
  * and a head that the content flows around takes height only from the first. */
 static void enter_chunk(struct column *column)
@@ -23,8 +34,12 @@ static void enter_chunk(struct column *column)
     bool is_above_pager = beside == column->columns - 1 && !column->is_pager_elsewhere;
     column->box.x =
         column->area.x + beside * (column->box.w + column->canvas->app->style.margin_px);
+    column->box.y = column->area.y;
     column->box.h = column->area.h - (is_above_pager ? column->pager_px : 0);
-    column->y = column->box.y + (beside == 0 ? around_px(column) : 0);
+    if (is_in_tail(column)) {
+        column->box = column->tail.box;
+    }
+    column->filled_y = column->y = column->box.y + indent_px(column);
 }
 
 /* Where the next block goes when this chunk is full: the column beside, else the next page. */
@@ -35,7 +50,14 @@ static void next_chunk(struct column *column)
         column->is_over = true;
         return;
     }
+    if (column->chunk % column->columns == 0) {
+        column->leaving_y = column->filled_y;
+    }
     column->chunk++;
+    if (column->chunk % column->columns == 0) {
+        column->ends_y[0] = column->leaving_y;
+        column->ends_y[1] = column->filled_y;
+    }
     enter_chunk(column);
 }
 
@@ -44,7 +66,8 @@ static void next_chunk(struct column *column)
 static bool must_move_on(const struct column *column, int height_px)
 {
     bool fits_first = column->columns > 1 && height_px <= column->area.h - around_px(column);
-    return height_px > column_room(column) && (column->y > column->box.y || fits_first);
+    return height_px > column_room(column) &&
+           (column->y > column->box.y || fits_first || is_in_tail(column));
 }
 
 struct box column_take(struct column *column, int height_px)
@@ -56,9 +79,11 @@ struct box column_take(struct column *column, int height_px)
     if (column->plan != COLUMN_FLOW && height_px > column_room(column)) {
         column->is_over = true;
     }
-    column->y += height_px;
+    column->filled_y = column->y += height_px;
+    int page = column_page(column);
+    page -= column->tail.page > 0 && page >= column->tail.page ? 1 : 0;
     bool is_kept = column->is_head && column->plan != COLUMN_FLOW;
-    bool is_wanted = is_kept || column->chunk / column->columns == column->wanted;
+    bool is_wanted = is_kept || page == column->wanted;
     column->ui.list = is_wanted && !column->is_measuring ? column->canvas->ui.list : NULL;
     return box;
 }
@@ -78,6 +103,11 @@ static void fill(struct column *column, struct box box, int columns)
 static void begin_list(struct column *column)
 {
     struct box box = column->columns == 1 ? column->box : column->area;
+    if (column->tail.page > 0 && column->tail.box.x < box.x) {
+        box = column->whole;
+    } else if (column->tail.page > 0 && column->tail.box.x >= box.x + box.w) {
+        box.w = column->tail.box.x + column->tail.box.w - box.x;
+    }
     if (column->id && !column->is_measuring) {
         page_scroll_begin(&column->canvas->ui, box,
                           &(struct page_scroll){column->id, column->name, column->wanted * box.h,
@@ -117,8 +147,7 @@ bool column_is_aside(const struct column *column)
 
 void column_gap(struct column *column, int height_px)
 {
-    int top = column->box.y + (column->chunk % column->columns == 0 ? around_px(column) : 0);
-    if (column->y > top) {
+    if (column->y > column->box.y + indent_px(column)) {
         column->y += height_px;
     }
 }
@@ -153,7 +182,7 @@ void column_break(struct column *column)
 
 int column_left(const struct column *column)
 {
-    return column->columns - 1 - column->chunk % column->columns;
+    return is_in_tail(column) ? 0 : column->columns - 1 - column->chunk % column->columns;
 }
 
 struct column column_trial(const struct column *column)
@@ -186,8 +215,8 @@ void column_section(struct column *column, const char *title, const char *hint)
     int height = column_height(column, page_section, title, hint);
     /* A heading alone at the foot of a page says nothing. */
     int row = column->canvas->app->style.row_px * 2;
-    bool is_first = column->y == column->box.y;
-    if (!is_first && column->y + height + row > column->box.y + column->box.h) {
+    bool must_stay = column->y == column->box.y || is_in_tail(column);
+    if (!must_stay && column->y + height + row > column->box.y + column->box.h) {
         next_chunk(column);
     }
     column_space(column);

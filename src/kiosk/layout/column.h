@@ -14,7 +14,8 @@ struct layout {
 
 /* Whether the box has room for two columns side by side. */
 bool column_box_is_broad(const struct style *style, struct box box);
-/* Runs the body in that layout. `how` says whether to measure or which page to draw. */
+/* Runs the body in that layout. `how` says whether to measure or which page to draw, and where the
+ * moved page goes. */
 struct column column_run(const struct canvas *canvas, const struct layout *layout,
                          const struct column *how, column_body *body);
 

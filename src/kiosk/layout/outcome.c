@@ -4,54 +4,56 @@
 /* The share of a wide window that the poster takes. */
 enum { POSTER_PERCENT = 40 };
 
-/* The height that the body needs in one column of this part of the page, with its margins. */
-static int body_height(const struct canvas *canvas, struct box part, column_body *body)
+/* The body in one column of this part of the page. */
+static struct column measure_body(const struct canvas *canvas, struct box part, column_body *body)
 {
     const struct style *style = &canvas->app->style;
     struct layout layout = {box_inset(part, style->margin_px, style->gap_px), COLUMN_FLOW, 1, 0,
                             AIR_WIDE};
-    struct column run = column_run(canvas, &layout, &(struct column){.is_measuring = true}, body);
-    int used = run.y - run.box.y;
-    if (run.chunk > 0) {
-        return part.h + 1;
-    }
-    return used > 0 ? used + 2 * style->gap_px : 0;
+    return column_run(canvas, &layout, &(struct column){.is_measuring = true}, body);
 }
 
-/* Divides *rest between the poster and the body. Returns false if one of them would not fit. */
-static bool make_room(const struct canvas *canvas, const struct page_hero *hero, column_body *body,
-                      struct box *rest, struct box *poster)
+/* Divides *rest between the poster and the body. Returns false if the body would not fit. */
+static bool divide(const struct canvas *canvas, column_body *body, struct box *rest,
+                   struct box *poster)
 {
     const struct style *style = &canvas->app->style;
-    struct box part = *rest;
+    struct box whole = *rest;
     bool is_wide = style->orientation == LANDSCAPE;
-    *poster = is_wide ? box_cut_left(&part, part.w * POSTER_PERCENT / 100) : part;
-    int needed = body_height(canvas, part, body);
-    if (needed > part.h) {
+    *poster = box_cut_left(rest, is_wide ? rest->w * POSTER_PERCENT / 100 : 0);
+    struct column run = measure_body(canvas, *rest, body);
+    int needed = run.y - run.box.y + 2 * style->gap_px;
+    if (run.chunk > 0 || needed > rest->h) {
         return false;
     }
-    if (needed == 0) {
-        *poster = *rest;
+    if (run.y == run.box.y) {
+        *poster = whole;
     } else if (is_wide) {
-        box_cut_top(&part, (part.h - needed) / 2);
-        part.h = needed;
+        box_cut_top(rest, (rest->h - needed) / 2);
+        rest->h = needed;
     } else {
-        *poster = box_cut_top(&part, part.h - needed - 2 * style->gap_px);
-        part = box_inset(part, 0, style->gap_px);
+        int air = rest->h - needed < 2 * style->gap_px ? 0 : style->gap_px;
+        *poster = box_cut_top(rest, rest->h - needed - 2 * air);
+        *rest = box_inset(*rest, 0, air);
     }
-    if (!page_poster_fits(&canvas->ui, *poster, hero)) {
-        return false;
-    }
-    *rest = part;
     return true;
 }
 
 void chrome_outcome(const struct canvas *canvas, struct box rest, const struct page_hero *hero,
                     const char *id, column_body *body)
 {
-    struct box poster;
-    if (!chrome_is_low(canvas) && make_room(canvas, hero, body, &rest, &poster)) {
+    struct box part = rest, poster;
+    bool is_divided = divide(canvas, body, &part, &poster);
+    if (chrome_is_low(canvas)) {
+        struct box above = chrome_hero_box(canvas, rest);
+        above.h += is_divided ? poster.h : 0;
+        poster = above;
+        part = is_divided ? part : rest;
+        is_divided = true;
+    }
+    if (is_divided && page_poster_fits(&canvas->ui, poster, hero)) {
         page_poster(&canvas->ui, poster, hero);
+        rest = part;
     } else {
         chrome_hero(canvas, &rest, hero);
     }

@@ -44,11 +44,17 @@ static size_t layouts_of(const struct canvas *canvas, struct box box, int pager_
     return n;
 }
 
+/* A layout, and the column as measuring the body in it left it. */
+struct measured {
+    struct layout layout;
+    struct column run;
+};
+
 /* Chooses the first layout that needs the fewest pages, and returns their number. Before that
  * counts how soon all that is submitted was shown. A high head, such as a list's filters, stays on
  * every page even if that costs a page. */
 static int choose_layout(const struct canvas *canvas, const struct layout *layouts, size_t n,
-                         column_body *body, struct layout *out)
+                         column_body *body, struct measured *out)
 {
     int fewest = 0, soonest = 0;
     bool keeps_head = false;
@@ -66,7 +72,7 @@ static int choose_layout(const struct canvas *canvas, const struct layout *layou
         }
         fewest = pages;
         soonest = matter;
-        *out = layouts[i];
+        *out = (struct measured){layouts[i], run};
         keeps_head = keeps_head || (is_high && matter == 0 && layouts[i].pager_px > 0);
     }
     return fewest;
@@ -74,7 +80,7 @@ static int choose_layout(const struct canvas *canvas, const struct layout *layou
 
 /* A question stays on every page of its answers, wherever they have room beside or below it. */
 static int choose_paged(const struct canvas *canvas, struct box box, column_body *body,
-                        struct layout *out)
+                        struct measured *out)
 {
     const struct style *style = &canvas->app->style;
     int pager_px = style->inline_button_px + style->gap_px, pages = 0;
@@ -89,6 +95,64 @@ static int choose_paged(const struct canvas *canvas, struct box box, column_body
     return pages > 0 ? pages
                      : choose_layout(canvas, layouts, layouts_of(canvas, box, pager_px, layouts),
                                      body, out);
+}
+
+/* What is free below the right or the left column of the last page but one. If that page becomes
+ * the only one, the pager's place is free too. */
+static struct box free_below(const struct column *run, bool is_right, int pages)
+{
+    const struct style *style = &run->canvas->app->style;
+    bool is_beside = run->plan == COLUMN_BESIDE;
+    struct box box = run->whole;
+    if (is_beside || run->columns > 1) {
+        box = box_column(box, is_right, 2, style->margin_px);
+    }
+    /* A head's title has some room below its letters already. */
+    int end_y =
+        is_beside && !is_right ? box.y + run->head_px - style->gap_px / 2 : run->ends_y[is_right];
+    bool has_pager = pages > 2 && is_right != run->is_pager_elsewhere;
+    box.h += box.y - (has_pager ? run->pager_px : 0);
+    box.y = end_y + style->gap_px;
+    box.h -= box.y;
+    return box;
+}
+
+static bool saves_page(const struct measured *chosen, struct column_tail tail, int pages,
+                       column_body *body)
+{
+    if (tail.box.h <= 0) {
+        return false;
+    }
+    struct column how = {.is_measuring = true, .tail = tail};
+    struct column tried = column_run(chosen->run.canvas, &chosen->layout, &how, body);
+    return tried.chunk <= (pages - 1) * tried.columns && !tried.is_over;
+}
+
+/* Finds room for the whole last page on the page before it, at the end of the content if it can.
+ * The second page of several may also go into the spare box, or below the head of a page that
+ * submits. */
+static struct column_tail place_tail(const struct measured *chosen, struct box spare, int pages,
+                                     column_body *body)
+{
+    const struct column *run = &chosen->run;
+    bool is_beside = run->plan == COLUMN_BESIDE;
+    int sides = is_beside ? 2 : run->columns;
+    int least_px = run->filled_y - run->box.y - (run->plan == COLUMN_AROUND ? run->head_px : 0);
+    for (int i = 0; i < sides && pages > 1; i++) {
+        struct column_tail tail = {pages - 1, free_below(run, i == 0, pages)};
+        if (tail.box.h >= least_px && saves_page(chosen, tail, pages, body)) {
+            return tail;
+        }
+    }
+    if (is_beside && run->canvas->is_submitting && pages > 2) {
+        spare = free_below(run, false, pages);
+    }
+    for (int page = pages - 1; page > 0; page = page > 1 ? 1 : 0) {
+        if (saves_page(chosen, (struct column_tail){page, spare}, pages, body)) {
+            return (struct column_tail){page, spare};
+        }
+    }
+    return (struct column_tail){0};
 }
 
 /* Outside the pages' clip: it stands above them. */
@@ -125,26 +189,34 @@ static void view_pager(const struct canvas *canvas, struct box box, int page, in
 }
 
 /* Returns the next page while something that is submitted is still to come, else 0. */
-static int view_column(const struct canvas *canvas, struct box rest, const char *id,
-                       const char *name, column_body *body)
+static int view_column(const struct canvas *canvas, struct box rest, struct box spare,
+                       const char *id, const char *name, column_body *body)
 {
     const struct style *style = &canvas->app->style;
     struct box box = box_inset(rest, style->margin_px, style->gap_px);
     draw_name(canvas->ui.list, name);
     struct layout layouts[LAYOUTS_MAX], layout = {box, COLUMN_FLOW, 1, 0, AIR_CLOSE};
     size_t n = layouts_of(canvas, box, 0, layouts);
-    if (choose_layout(canvas, &layout, 1, body, &layout) == 1 ||
-        choose_layout(canvas, layouts, n, body, &layout) == 1) {
+    struct measured chosen = {.layout = layout};
+    if (choose_layout(canvas, &layout, 1, body, &chosen) == 1 ||
+        choose_layout(canvas, layouts, n, body, &chosen) == 1) {
+        layout = chosen.layout;
         layout.air = air_of(canvas, layout, body);
         view_title(column_run(canvas, &layout, &(struct column){0}, body));
         return 0;
     }
-    int pages = choose_paged(canvas, box, body, &layout);
+    int pages = choose_paged(canvas, box, body, &chosen);
+    struct column_tail tail = place_tail(&chosen, spare, pages, body);
+    layout = chosen.layout;
+    pages -= tail.page > 0 ? 1 : 0;
+    if (pages == 1) {
+        view_title(column_run(canvas, &layout, &(struct column){.tail = tail}, body));
+        return 0;
+    }
     int page = app_location(canvas->app)->page;
     page = page < 0 ? 0 : page >= pages ? pages - 1 : page;
-    struct column column =
-        column_run(canvas, &layout,
-                   &(struct column){.wanted = page, .pages = pages, .id = id, .name = name}, body);
+    struct column how = {.wanted = page, .pages = pages, .id = id, .name = name, .tail = tail};
+    struct column column = column_run(canvas, &layout, &how, body);
     page_scroll_end(&canvas->ui);
     view_title(column);
     struct box foot = box_cut_bottom(&box, style->inline_button_px);
@@ -152,13 +224,20 @@ static int view_column(const struct canvas *canvas, struct box rest, const char 
         foot = box_column(foot, column.is_pager_elsewhere ? 0 : 1, 2, style->margin_px);
     }
     view_pager(canvas, foot, page, pages);
-    return column.matter_page > page ? page + 1 : 0;
+    int matter = column.matter_page - (tail.page > 0 && column.matter_page >= tail.page ? 1 : 0);
+    return matter > page ? page + 1 : 0;
 }
 
 void chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
                    column_body *body)
 {
-    (void)view_column(canvas, rest, id, name, body);
+    (void)view_column(canvas, rest, (struct box){0}, id, name, body);
+}
+
+void chrome_column_spare(const struct canvas *canvas, struct box rest, struct box spare,
+                         const char *id, const char *name, column_body *body)
+{
+    (void)view_column(canvas, rest, spare, id, name, body);
 }
 
 void chrome_column_submit(const struct canvas *canvas, struct box rest, const char *id,
@@ -178,7 +257,7 @@ void chrome_column_submit(const struct canvas *canvas, struct box rest, const ch
     own.ui = widget_dry(&canvas->ui);
     chrome_bottom(&own, &rest, NULL, 0);
     own.ui = canvas->ui;
-    int next = view_column(&own, rest, id, name, body);
+    int next = view_column(&own, rest, (struct box){0}, id, name, body);
     bool is_early = own.is_submitting && next > 0;
     shown[k++] = (struct button){.tap = {.id = "nav.on", .action = {ACT_PAGE, next, NULL}},
                                  .label = T(canvas, MSG_NAV_READ_ON),

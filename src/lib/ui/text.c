@@ -277,6 +277,15 @@ static void keep_words(const struct breaker *b)
     }
 }
 
+static void release_words(const struct breaker *b)
+{
+    for (size_t at = 0; at < b->len; at++) {
+        if (b->breaks[at] == BREAK_IN_WORD) {
+            b->breaks[at] = LINEBREAK_ALLOWBREAK;
+        }
+    }
+}
+
 /* Whether a line must end somewhere in the text: a control character, U+0085, U+2028, U+2029. */
 static bool has_must_break(const struct breaker *b)
 {
@@ -494,15 +503,18 @@ static struct text_lines layout(struct arena *arena, const struct text_measure *
     b.breaks = arena_alloc(arena, b.len);
     set_linebreaks_utf8((const utf8_t *)b.text, b.len, "zh", b.breaks);
     keep_numbers(&b);
+    if (last_line == LAST_HELD) {
+        keep_words(&b);
+    }
     lines_break(&b, last_line, max_lines, &out);
-    if (last_line != LAST_HELD || out.n < 2) {
+    if (!out.is_cut) {
         return out;
     }
-    /* Whole words must not cost a line or the end of the text: a line more can be a page more. */
-    struct text_lines worded = {0};
-    keep_words(&b);
-    lines_break(&b, last_line, max_lines, &worded);
-    return worded.n <= out.n && (out.is_cut || !worded.is_cut) ? worded : out;
+    /* Parting a word is better than losing the end of the text. */
+    struct text_lines parted = {0};
+    release_words(&b);
+    lines_break(&b, last_line, max_lines, &parted);
+    return parted.is_cut ? out : parted;
 }
 
 struct text_lines text_layout(struct arena *arena, const struct text_measure *measure,

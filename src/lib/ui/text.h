@@ -37,7 +37,7 @@ void text_init(void);
  * characters. A newline in the text always breaks. Invalid UTF-8 is shown as U+FFFD. A paragraph
  * does not end in a line of one character or one word: that line gets company from the one above,
  * which costs no more lines. A Chinese word (segment.h) stays on one line, unless it is wider than
- * the line or the text would then need another line. */
+ * the line or the end of the text would then be cut off. */
 struct text_lines text_layout(struct arena *arena, const struct text_measure *measure,
                               struct font font, const char *utf8, int width_px, size_t max_lines);
 

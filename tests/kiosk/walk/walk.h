@@ -42,7 +42,7 @@ void walk_reach(struct walk *walk);
 int walk_reach_top(const struct walk *walk);
 /* Reports a page that has room for the next one. */
 void walk_room(struct walk *walk);
-/* All of these. Some screens still fail walk_room, so it runs only if WALK_ROOM is set. */
+/* All of these. */
 void walk_see(struct walk *walk);
 /* Sees, and calls somebody from here and comes back. */
 void walk_visit(struct walk *walk);

@@ -1,7 +1,6 @@
 #include "kiosk/walk/walk.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -142,9 +141,7 @@ void walk_see(struct walk *walk)
 {
     walk_look(walk);
     walk_reach(walk);
-    if (getenv("WALK_ROOM") != NULL) {
-        walk_room(walk);
-    }
+    walk_room(walk);
 }
 
 /* What only somebody with keys gets of a result, and the question before a form is given up. */

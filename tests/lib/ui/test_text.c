@@ -33,12 +33,12 @@ static void test_breaks(struct arena *arena)
         {"ＡＢＣＤ（ＥＦ）", 100, "ＡＢＣＤ|（ＥＦ）"},
         {"ＡＢＣＤＥ！”Ｆ", 100, "ＡＢＣＤ|Ｅ！”Ｆ"},
         {"请在今天十八点前归还，谢谢！", 200, "请在今天十八点前|归还，谢谢！"},
-        /* A Chinese word stays whole, unless it is wider than a line or that costs a line. */
+        /* A Chinese word stays whole, even if that costs a line, unless it is wider than a line. */
         {"上课、演出、议事、聊天", 140, "上课、演出、|议事、聊天"},
         {"免费领取暖贴和姜茶", 100, "免费领取|暖贴和姜茶"},
         {"请联系网格员帮忙", 100, "请联系|网格员帮忙"},
         {"网格员", 40, "网格|员"},
-        {"社区服务中心", 60, "社区服|务中心"},
+        {"社区服务中心", 60, "社区|服务|中心"},
         {"ＡＢＣＤＥ、Ｆ、Ｇ", 100, "ＡＢＣＤ|Ｅ、Ｆ、Ｇ"},
         {"ＡＢＣ《ＤＥ》Ｆ", 80, "ＡＢＣ|《ＤＥ》|Ｆ"},
         /* Words and numbers are not torn; the space at the break is not drawn. */
@@ -73,6 +73,9 @@ static void test_breaks(struct arena *arena)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         CHECK_STR(broken(arena, cases[i].text, cases[i].width_px, 0), cases[i].expected);
     }
+    /* A word is parted if that saves the end of the text, but not if the end is lost anyway. */
+    CHECK_STR(broken(arena, "社区服务中心", 60, 2), "社区服|务中心");
+    CHECK_STR(broken(arena, "社区服务中心大厅", 60, 2), "社区|服务…");
 }
 
 /* A paragraph's last line is not one lone character, with or without its sign, nor one lone word.

@@ -77,18 +77,19 @@ static const char *title_of(const struct canvas *canvas)
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_advice *advice = &canvas->app->visit.lookup.advice;
-    column_title(column, title_of(canvas),
-                 T(canvas, advice->reason == REASON_ALREADY_BOOKED ? MSG_LIMIT_ALREADY_LINE
-                                                                   : MSG_LIMIT_TOO_MANY_LINE));
     limit_put_ways(canvas, column, advice->reason, advice->limit);
 }
 
 static void view(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
-    (void)app;
+    bool is_booked = app->visit.lookup.advice.reason == REASON_ALREADY_BOOKED;
+    struct page_hero hero = {
+        .title = title_of(canvas),
+        .line = T(canvas, is_booked ? MSG_LIMIT_ALREADY_LINE : MSG_LIMIT_TOO_MANY_LINE),
+        .icon = "info"};
     chrome_bottom(canvas, &rest, NULL, 0);
-    chrome_column(canvas, rest, "list.limit", title_of(canvas), body);
+    chrome_outcome(canvas, rest, &hero, "list.limit", body);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

@@ -208,11 +208,11 @@ static void view_number(const struct app *app, struct canvas *canvas)
                                 .label = T(canvas, MSG_NAV_DONE),
                                 .kind = BUTTON_FILLED};
     chrome_bottom(canvas, &rest, &done, 1);
-    chrome_hero(canvas, &rest,
-                &(struct page_hero){.title = canvas_text(canvas, queue->name),
-                                    .line = canvas_text(canvas, queue->line),
-                                    .icon = queue->icon});
-    chrome_column(canvas, rest, "list.number", T(canvas, MSG_QUEUE_YOURS), body_number);
+    chrome_outcome(canvas, rest,
+                   &(struct page_hero){.title = canvas_text(canvas, queue->name),
+                                       .line = canvas_text(canvas, queue->line),
+                                       .icon = queue->icon},
+                   "list.number", body_number);
 }
 
 static struct awaited *awaited_of(struct app *app, const struct op_id *op)

@@ -122,11 +122,17 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct amenity *amenity = amenity_of(canvas->app);
     const char *state = amenity_tag(canvas, amenity, AMENITY_WHOLE).label;
+    column->is_changing = true;
     column_figure(column, &(struct readout){.label = T(canvas, MSG_AMENITY_NOW),
                                             .value = state ? state : T(canvas, MSG_AMENITY_WORKS),
                                             .type = TYPE_TITLE});
     put_says(canvas, column, amenity);
-    put_news(canvas, column, amenity); /* below: nothing moves under the finger */
+    /* The news come last, and room is kept for two of them, so nothing moves under the finger. */
+    const struct banner news = {TONE_GOOD, "check", T(canvas, MSG_AMENITY_THANKS), NULL};
+    int news_px = column_height(column, widget_banner, &news) + 2 * canvas->app->style.gap_px;
+    int end_y = column->y + 2 * news_px;
+    put_news(canvas, column, amenity);
+    column_gap(column, end_y > column->y ? end_y - column->y : 0);
 }
 
 static void view(const struct app *app, struct canvas *canvas)
@@ -144,11 +150,11 @@ static void view(const struct app *app, struct canvas *canvas)
         .label = T(canvas, MSG_LEND_WHERE),
         .icon = "map"};
     chrome_bottom(canvas, &rest, &where, plan && plan_find_point(plan, amenity->id) ? 1 : 0);
-    chrome_hero(canvas, &rest,
-                &(struct page_hero){.title = name,
-                                    .line = canvas_text(canvas, amenity->line),
-                                    .icon = amenity->icon});
-    chrome_column(canvas, rest, "list.amenity", name, body);
+    chrome_outcome(canvas, rest,
+                   &(struct page_hero){.title = name,
+                                       .line = canvas_text(canvas, amenity->line),
+                                       .icon = amenity->icon},
+                   "list.amenity", body);
 }
 
 /* A matter that is still open is joined, where the hub can tell that it is. */

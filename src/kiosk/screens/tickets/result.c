@@ -237,7 +237,8 @@ static bool has_number_beside(const struct app *app)
            app->visit.submission.answer.qr[0] != '\0';
 }
 
-static void view_number_beside(const struct canvas *canvas, struct box *rest)
+/* Returns the room that is left below them. */
+static struct box view_number_beside(const struct canvas *canvas, struct box *rest)
 {
     const struct style *style = &canvas->app->style;
     struct box box = box_inset(*rest, style->margin_px, style->gap_px);
@@ -245,8 +246,8 @@ static void view_number_beside(const struct canvas *canvas, struct box *rest)
     struct qr_panel panel = number_panel(canvas, style->type_scale == SCALE_LARGE);
     panel.most_px = at.h;
     rest->w = at.x - rest->x;
-    at.h = 0;
-    widget_qr_panel(&canvas->ui, at, &panel);
+    int used = widget_qr_panel(&canvas->ui, (struct box){at.x, at.y, at.w, 0}, &panel);
+    return (struct box){at.x, at.y + used + style->gap_px, at.w, at.h - used - style->gap_px};
 }
 
 /* Nothing on the page is as important as the number: it may be smaller to stand on it. */
@@ -566,10 +567,8 @@ static void view(const struct app *app, struct canvas *canvas)
                                     .line = line,
                                     .icon = outcome.icon,
                                     .icon_kind = HERO_SEAL});
-    if (has_number_beside(app)) {
-        view_number_beside(canvas, &rest);
-    }
-    chrome_column(canvas, rest, "list.result", T(canvas, outcome.title), body);
+    struct box spare = has_number_beside(app) ? view_number_beside(canvas, &rest) : (struct box){0};
+    chrome_column_spare(canvas, rest, spare, "list.result", T(canvas, outcome.title), body);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
