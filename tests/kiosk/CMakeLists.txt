@@ -35,6 +35,10 @@ yizhan_test(test_home SOURCES test_home.c LINKS screens_world)
 yizhan_test(test_clerk SOURCES test_clerk.c LINKS screens_world)
 yizhan_test(test_machine SOURCES test_machine.c LINKS screens_world)
 yizhan_test(test_pause SOURCES test_pause.c LINKS screens_world)
+yizhan_test(test_receipts SOURCES test_receipts.c LINKS screens_world)
+target_compile_definitions(test_receipts PRIVATE
+  ICONS_PATH="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin"
+  SLIP_PICTURES="${CMAKE_CURRENT_BINARY_DIR}")
 yizhan_test(test_entrance SOURCES test_entrance.c LINKS screens_world)
 yizhan_test(test_station_voice SOURCES test_station_voice.c LINKS screens_world)
 

@@ -43,6 +43,7 @@
 #include "service/intent/draft.h"
 #include "service/intent/memo.h"
 #include "service/staff_api/agenda.h"
+#include "service/staff_api/rider.h"
 
 /* Every screen: its id, and its name in the sources. */
 #define SCREEN_LIST(X)                                                                             \
@@ -68,6 +69,7 @@
     X(REQUESTS, requests)                                                                          \
     X(REQUEST, request)                                                                            \
     X(FORM, form)                                                                                  \
+    X(CHILDREN, children)                                                                          \
     X(CONTACT, contact)                                                                            \
     X(NAME, name)                                                                                  \
     X(NOTIFY, notify)                                                                              \
@@ -84,6 +86,7 @@
     X(CALL, call)                                                                                  \
     X(CARD, card)                                                                                  \
     X(CARD_MADE, card_made)                                                                        \
+    X(REPORTS, reports)                                                                            \
     X(PRESENT, present)                                                                            \
     X(AMENITY, amenity)                                                                            \
     X(SIGHTING, sighting)                                                                          \
@@ -233,11 +236,16 @@ struct rider {
     char card[CARD_ID_SIZE];
     unsigned char who[HASH_SIZE]; /* card_presence */
     char phone[PHONE_SIZE];       /* as typed so far, for a new card or a hand-out */
-    int64_t ask_id; /* what became of their last request: asked; 0: no answer awaited */
+    int64_t ask_id; /* of the question about their requests; 0: no answer is awaited */
     char question[CARD_ID_SIZE + 32];
-    char last[CONTENT_ID_SIZE]; /* … of this kind; "": there is none, or nobody could be asked */
-    char last_state[LOOKUP_WORD_SIZE];
-    struct lookup_title last_title;
+    bool has_answer; /* the hub has answered it */
+    struct rider_report {
+        char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE], state[LOOKUP_WORD_SIZE];
+        struct lookup_title title;
+        instant at;               /* when it was reported; 0: an older hub did not say */
+    } reports[RIDER_REPORTS_MAX]; /* the one that changed last comes first */
+    size_t reports_n;
+    int64_t reports_more;
     int64_t accepted; /* of what they reported on the way */
 };
 
@@ -473,11 +481,11 @@ struct lasting {
     int64_t speech_id;          /* of what was handed to the voice last, */
     const char *speech;         /* … which is this; NULL: nothing was */
     char passing[PASSING_SIZE]; /* what is said outside a visit */
-    /* Numbers of queues whose holders listen rather than look. */
+    struct queue_number called; /* the call that was dealt with last */
+    /* Queue numbers that were taken in another language than Chinese. */
     struct awaited {
         struct op_id op;
         enum lang lang;
-        instant told_at; /* the call that was said */
     } awaited[AWAITED_MAX];
     size_t awaited_n; /* ever; the oldest makes room */
 };

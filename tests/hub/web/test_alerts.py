@@ -62,7 +62,7 @@ class AlertsTest(PageTest):
         browser.wait("document.title.includes('有险情') && tones.includes('square')")
         self.assertTrue(browser.value("document.hidden"))
         self.assertEqual(browser.value("document.querySelector('.alarm').innerText").strip(),
-                         "有险情，等人接 请登录查看")
+                         "有人紧急求助，请马上处理 请登录查看")
         self.assertNotIn("/counter", browser.value("document.getElementById('alerts').innerHTML"))
 
         browser.ask("Page.bringToFront")

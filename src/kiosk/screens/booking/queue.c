@@ -189,11 +189,11 @@ static void body_number(const struct canvas *canvas, struct column *column)
                                             .type = TYPE_CLOCK});
     bool has_paper =
         submission->job_state != PRINTER_JOB_FAILED && submission->job_state != PRINTER_JOB_WAITING;
-    column_banner(
-        column,
-        &(struct banner){has_paper ? TONE_GOOD : TONE_YELLOW, "print",
-                         T(canvas, has_paper ? MSG_QUEUE_SLIP : MSG_QUEUE_NO_SLIP),
-                         T(canvas, speak_is_on(canvas->app) ? MSG_QUEUE_LISTEN : MSG_QUEUE_WATCH)});
+    column_banner(column,
+                  &(struct banner){has_paper ? TONE_GOOD : TONE_YELLOW, "print",
+                                   T(canvas, has_paper ? MSG_QUEUE_SLIP : MSG_QUEUE_NO_SLIP),
+                                   T(canvas, canvas->app->setup.can_speak ? MSG_QUEUE_LISTEN
+                                                                          : MSG_QUEUE_WATCH)});
 }
 
 static void view_number(const struct app *app, struct canvas *canvas)
@@ -225,31 +225,40 @@ static struct awaited *awaited_of(struct app *app, const struct op_id *op)
     return NULL;
 }
 
-/* Who listens would not see their number called. */
+/* The number will be called in the language in which it was taken. */
 static void follow_number(struct app *app, struct effects *effects)
 {
     const struct submission *submission = &app->visit.submission;
     (void)effects;
-    if (speak_is_on(app) && queue_taken(app) && submission_gives_slip(submission) &&
+    if (app->visit.lang != LANG_ZH && queue_taken(app) && submission_gives_slip(submission) &&
         !awaited_of(app, &submission->answer.op)) {
         app->lasting.awaited[app->lasting.awaited_n++ % AWAITED_MAX] =
-            (struct awaited){submission->answer.op, app->visit.lang, 0};
+            (struct awaited){submission->answer.op, app->visit.lang};
     }
 }
 
+/* Every kiosk of the station shows a call, and the one that gave out the number also says it. It
+ * waits until it is neither reading aloud nor recording. */
 void queue_follow(struct app *app, struct effects *effects)
 {
-    const struct queue_number *called = &app->model.called;
-    struct awaited *awaited = called->number != 0 ? awaited_of(app, &called->op) : NULL;
-    if (!awaited || awaited->told_at == called->called_at || app->is_speaking) {
+    const struct queue_number *called = &app->model.called, *told = &app->lasting.called;
+    bool is_told = told->called_at == called->called_at &&
+                   memcmp(&told->op, &called->op, sizeof told->op) == 0;
+    if (called->number == 0 || is_told || app->is_speaking ||
+        app->visit.note.state == NOTE_LISTENS || app->setup.store == NULL) {
         return;
     }
+    app->lasting.called = *called;
+    if (!queue_was_taken_here(app->setup.store, &called->op)) {
+        return;
+    }
+    const struct awaited *awaited = awaited_of(app, &called->op);
+    enum lang lang = awaited ? awaited->lang : LANG_ZH;
     struct arena arena = {0};
     const char *words =
-        queue_call_words(&(struct canvas){.app = app, .arena = &arena, .lang = awaited->lang});
-    awaited->told_at = called->called_at;
+        queue_call_words(&(struct canvas){.app = app, .arena = &arena, .lang = lang});
     if (words) {
-        speak_passing(app, arena_printf(&arena, "%s\n%s\n", words, words), awaited->lang, effects);
+        speak_passing(app, arena_printf(&arena, "%s\n%s\n", words, words), lang, effects);
     }
     arena_fini(&arena);
 }

@@ -393,9 +393,10 @@ static void view(const struct app *app, struct canvas *canvas)
     if (!is_ready && contact_find_memo(app, &memo)) {
         const char *words = contact_memo_words(canvas, &memo);
         const char *brief = T(canvas, MSG_MEMO_AS_BEFORE);
-        if (memo.name[0] != '\0') {
-            brief = button_words(canvas, TF(canvas, MSG_MEMO_STILL, name_words_of(canvas, &memo)),
-                                 brief);
+        const char *part = memo.phone[0] != '\0' ? phone_masked(canvas->arena, memo.phone)
+                                                 : name_words_of(canvas, &memo);
+        if (part[0] != '\0') {
+            brief = button_words(canvas, TF(canvas, MSG_MEMO_STILL, part), brief);
         }
         next.tap = (struct tap){.id = "contact.memo",
                                 .action = {.kind = ACT_MEMO},

@@ -13,12 +13,34 @@ static const struct amenity_news *news_of(const struct app *app, const struct am
     return all ? &all[amenity - catalogue_amenities(app->setup.catalogue)] : &nothing;
 }
 
+static const struct plan_point *point_of(const struct app *app, const struct amenity *amenity)
+{
+    const struct ground_plan *plan = catalogue_find_plan(app->setup.catalogue, app->setup.station);
+    return plan ? plan_find_point(plan, amenity->id) : NULL;
+}
+
+bool amenity_needs_plan(const struct app *app, const struct amenity *amenity)
+{
+    const struct plan_point *point = point_of(app, amenity);
+    return point && (point->kind == POINT_BATTERY || point->kind == POINT_PARKING ||
+                     point->kind == POINT_REPAIR);
+}
+
 struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenity,
                        enum amenity_words words)
 {
     const struct amenity_state *state = &news_of(canvas->app, amenity)->state;
     if (state->is_out || (state->is_broken && amenity->use.places <= 1)) {
         return (struct tag){.label = T(canvas, MSG_AMENITY_BROKEN), .tone = TONE_RED};
+    }
+    const struct plan_point *point = point_of(canvas->app, amenity);
+    instant now = canvas->app->setup.now;
+    if (point && !canvas->app->setup.has_lost_time &&
+        !point_is_open(point, second_of_instant(now))) {
+        const char *opens =
+            text_clock(canvas->arena, instant_of_day(day_of_instant(now), point->opens_s));
+        enum msg shut = words == AMENITY_BRIEF ? MSG_AMENITY_OPENS : MSG_AMENITY_SHUT;
+        return (struct tag){.label = TF(canvas, shut, opens), .tone = TONE_GREY};
     }
     if (state->is_full) {
         return (struct tag){.label = T(canvas, MSG_AMENITY_FULL), .tone = TONE_YELLOW};
@@ -143,13 +165,12 @@ static void view(const struct app *app, struct canvas *canvas)
         chrome_gone(canvas, rest);
         return;
     }
-    const struct ground_plan *plan = catalogue_find_plan(app->setup.catalogue, app->setup.station);
     const char *name = canvas_text(canvas, amenity->name);
     struct button where = {
         .tap = {.id = "amenity.plan", .action = {ACT_GO, SCREEN_PLAN, amenity->id}},
         .label = T(canvas, MSG_LEND_WHERE),
         .icon = "map"};
-    chrome_bottom(canvas, &rest, &where, plan && plan_find_point(plan, amenity->id) ? 1 : 0);
+    chrome_bottom(canvas, &rest, &where, point_of(app, amenity) ? 1 : 0);
     chrome_outcome(canvas, rest,
                    &(struct page_hero){.title = name,
                                        .line = canvas_text(canvas, amenity->line),

@@ -18,8 +18,13 @@ bool rider_card_button(const struct canvas *canvas, struct button *out)
     *out = (struct button){.tap = {.id = "rider.card", .action = {ACT_GO, SCREEN_CARD, ""}},
                            .label = T(canvas, MSG_CARD_NAME),
                            .line = T(canvas, MSG_CARD_LINE)};
-    return app->visit.visitor == VISITOR_RIDER && rider_is_offered(app) &&
-           (!rider->has_card || rider->standing != CARD_IN_FORCE);
+    if (rider->has_card && rider->standing == CARD_IN_FORCE) {
+        *out =
+            (struct button){.tap = {.id = "rider.reports", .action = {ACT_GO, SCREEN_REPORTS, ""}},
+                            .label = T(canvas, MSG_REPORTS_TITLE),
+                            .line = T(canvas, MSG_REPORTS_LINE)};
+    }
+    return app->visit.visitor == VISITOR_RIDER && rider_is_offered(app);
 }
 
 size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t n)
@@ -56,14 +61,11 @@ const char *rider_greeting(const struct canvas *canvas)
 static size_t last_row(const struct canvas *canvas, struct row *row)
 {
     const struct rider *rider = &canvas->app->visit.rider;
-    struct text title = lookup_programme(canvas->app->setup.catalogue, TICKET_REQUEST, rider->last,
-                                         &rider->last_title);
-    if (rider->last[0] == '\0' || text_is_empty(title)) {
+    if (rider->reports_n == 0) {
         return 0;
     }
-    *row = (struct row){.icon = "ticket",
-                        .title = TF(canvas, MSG_PRESENT_LAST, canvas_text(canvas, title)),
-                        .line = text_word(canvas->lang, "request_state", rider->last_state)};
+    *row = reports_row(canvas, &rider->reports[0]);
+    row->title = TF(canvas, MSG_PRESENT_LAST, row->title);
     return 1;
 }
 
@@ -87,7 +89,7 @@ static size_t gift_rows(const struct canvas *canvas, struct row *rows, size_t ma
     const struct gift *gift;
     size_t n = 0;
     while (n < max && (gift = catalogue_gift(app->setup.catalogue, app->setup.station,
-                                             day_of_instant(app->setup.now), n)) != NULL) {
+                                             app->setup.now, n)) != NULL) {
         rows[n++] = (struct row){.icon = gift->icon,
                                  .title = canvas_text(canvas, gift->name),
                                  .line = canvas_text(canvas, gift->line)};

@@ -160,6 +160,10 @@ static void put_when(const struct canvas *canvas, struct column *column)
                               .side = text_left(canvas->arena, canvas->lang, at, app->setup.now),
                               .value = moment,
                               .type = TYPE_DISPLAY});
+    if (is_booking && answer->verdict.has_no_turn && answer->verdict.turn_at == 0) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_BOOKED_NO_TURN), NULL});
+    }
 }
 
 /* A page with room for more than what has to be said. */
