@@ -21,7 +21,8 @@
 #   urgencies: list the most urgent first and the usual one last. An option can select one.
 #     within.unit is minutes, hours, working-days, desk-hours, or same-day (with hour and cutoff). An option
 #     that selects a same-day urgency, as 上午 does, shows its date. arrival: true promises that someone
-#     will come; the ticket's page counts the promise as kept when staff start work
+#     will come; the ticket's page counts the promise as kept when staff start work. before: the id of
+#     a series makes the request due at the start of its next date after today, if that comes first
 #   contact: phone is required, optional or none; name is surname, full or none; erase_days defaults to 90
 #   follow_up_days: staff call this many days after completion to ask how it went (回访). It needs a
 #     phone number and must be less than erase_days

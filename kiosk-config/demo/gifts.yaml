@@ -1,6 +1,7 @@
 # 签到有什么 Free items for riders, shown after they check in.
 #   weekdays      [mon, tue …]; leave it out for every day
 #   from, until   the first and the last day; both are optional
+#   closes        the time of day after which it is no longer shown; optional
 # A notice with warning: true (notices.yaml) is shown above these.
 gifts:
   - id: ginger-tea
@@ -20,3 +21,4 @@ gifts:
     name: {zh: 今天 14:30 来说说难处, en: "Today 14:30: tell us what you need"}
     line: {zh: 在休息区，上次说的事当面回话, en: "In the riders' room, with last week's updates"}
     weekdays: [wed]
+    closes: 15:00

@@ -16,6 +16,7 @@
 #   line    a useful tip, at most 28 characters
 #   opens, closes   its hours, such as 06:00 and 24:00; leave them out if it is always open. The screen outside
 #           shows which door is open now
+#   instead for a gate with hours: the id of the gate to send people to while this one is shut
 #   gate    for a building: the id of the gate to enter by; line then gives directions from that gate
 #   way     for a building: the turning points from that gate, [x, y, x, y …]; the map draws the route
 #   code    the text of its QR code, such as a link to a map service; the default is its description
@@ -35,7 +36,7 @@ plans:
       - {id: door-hall, kind: door, name: {zh: 大厅门, en: Hall door}, x: 49, y: 95, line: {zh: 正对马路, en: Facing the road}, opens: 08:30, closes: 20:00}
 
       - {id: east, kind: gate, name: {zh: 东门, en: East gate}, x: 88, y: 42.9, line: {zh: 电动车从这里进，外卖不登记, en: "E-bikes enter here, no sign-in"}}
-      - {id: south, kind: gate, name: {zh: 南门, en: South gate}, x: 32.5, y: 79, line: {zh: 走路进，车停门口, en: "On foot, park outside"}, opens: 05:30, closes: 23:30}
+      - {id: south, kind: gate, name: {zh: 南门, en: South gate}, x: 32.5, y: 79, line: {zh: 走路进，车停门口, en: "On foot, park outside"}, opens: 05:30, closes: 23:30, instead: east}
       - {id: west, kind: gate, name: {zh: 西门, en: West gate}, x: 5, y: 42.9, line: {zh: 只出不进, en: Exit only}, opens: 06:00, closes: 20:00}
 
       - {id: b1, kind: building, number: 1, x: 18.9, y: 71.4, gate: south, way: [32.5, 71.4], line: {zh: 进门左手边就是, en: "On your left, just inside"}}

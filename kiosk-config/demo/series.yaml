@@ -16,7 +16,8 @@
 #     no_show_minutes also turns check-in on, and releases an unclaimed place this long after the start or
 #     the visitor's turn. Places are released only once someone has checked in, in case the kiosk was out
 #     of order. A room that is booked as a whole is therefore never released
-#   turn_minutes: gives each group its own time within the session, this many minutes apart
+#   turn_minutes: gives each group its own time within the session, this many minutes apart. With more
+#     places than turns, several people are given the same time, as if there were several chairs
 #   collected: true signs children in and out; they can leave only with a named adult
 #   room: the id of the room it uses; the room cannot be booked during the event
 #   One slip can cover several dates (每周三都来), up to opens_days ahead
@@ -463,20 +464,20 @@ series:
     name: {zh: 站内理发, en: Haircuts here}
     line: {zh: 每场 16 位，可约可现场等, en: 16 places; book or walk in}
     whom: {zh: 60 岁以上, en: Ages 60 and over}
-    when: {zh: 每月 10 日 8:30–11:00, en: "The 10th of each month, 8:30–11:00"}
+    when: {zh: 每月 10 日 8:30–11:10, en: "The 10th of each month, 8:30–11:10"}
     where: {zh: 一楼大厅, en: The hall}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}
     not_done: {zh: 只剪，不烫不染, en: "Cuts only, no perms or colour"}
     repeat: {every: month-day, day: 10}
     starts: 08:30
-    ends: 11:00
+    ends: 11:10
     capacity: 16
     party_max: 2
     waiting_max: 4
     opens_days: 30
     no_show_minutes: 15
-    turn_minutes: 15
+    turn_minutes: 10
 
   - id: haircut-nails
     grid: g1
@@ -486,20 +487,20 @@ series:
     name: {zh: 理发和修甲, en: Hair and nails}
     line: {zh: 每场 16 位；修甲 70 岁以上, en: "16 places; nail care for over-70s"}
     whom: {zh: 60 岁以上；修甲 70 岁以上, en: "Ages 60 and over; nails 70 and over"}
-    when: {zh: 每月 20 日 8:30–11:00, en: "The 20th of each month, 8:30–11:00"}
+    when: {zh: 每月 20 日 8:30–11:10, en: "The 20th of each month, 8:30–11:10"}
     where: {zh: 一楼大厅, en: The hall}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}
     not_done: {zh: 有糖尿病的，修脚前请先问医生, en: "If you have diabetes, please ask your doctor first"}
     repeat: {every: month-day, day: 20}
     starts: 08:30
-    ends: 11:00
+    ends: 11:10
     capacity: 16
     party_max: 2
     waiting_max: 4
     opens_days: 30
     no_show_minutes: 15
-    turn_minutes: 15
+    turn_minutes: 10
 
   - id: law-thursday
     category: council

@@ -111,7 +111,7 @@ services:
     line: {zh: 每月 20 日，卧床可上门, en: "On the 20th, at home if bedridden"}
     found_by: {zh: 剪指甲 修脚, en: toenails feet}
     whom: {zh: 70 岁以上, en: Ages 70 and over}
-    when: {zh: 每月 20 日 8:30–11:00, en: "The 20th, 8:30–11:00"}
+    when: {zh: 每月 20 日 8:30–11:10, en: "The 20th, 8:30–11:10"}
     where: {zh: 一楼大厅；卧床可上门, en: "The hall; at home if bedridden"}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}

@@ -131,7 +131,7 @@ requests:
     name: {zh: 提件事，大家商量, en: Suggest a topic}
     line: {zh: 下次议事会前回话, en: Answered before the next meeting}
     whom: {zh: 居民, en: Residents}
-    when: {zh: 每月 15 日梧桐树下议事, en: The 15th of each month}
+    when: {zh: 每月 15 日议事，最晚前一天提, en: We meet on the 15th; suggest it by the day before}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者和楼栋长, en: Community workers and building reps}
     fields:
@@ -147,7 +147,7 @@ requests:
         options: [{id: drying, name: {zh: 晾衣杆放哪儿, en: Drying poles}}, {id: parking, name: {zh: 车位怎么错时用, en: Sharing parking}}, {id: dancing, name: {zh: 广场舞几点收, en: Dancing hours}}, {id: dogs, name: {zh: 养狗, en: Dogs}}, {id: other, name: {zh: 别的, en: Something else}}]
       - {id: place, kind: place, place: building, class: open, label: {zh: 是哪栋楼的事, en: "Which building?"}}
     urgencies:
-      - {id: usual, name: {zh: 下次议事会, en: Next meeting}, promise: {zh: 给您回话, en: We'll reply}, within: {unit: hours, n: 744}}
+      - {id: usual, name: {zh: 下次议事会, en: Next meeting}, promise: {zh: 给您回话, en: We'll reply}, within: {unit: hours, n: 744}, before: tree-talk}
     contact: {phone: optional, name: surname}
 
   - id: topic-opinion
@@ -161,7 +161,7 @@ requests:
     fields:
       - {id: words, kind: text, required: true, max: 80, label: {zh: 您想说什么, en: What is it about?}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 7 个工作日内有人看或听, en: Reviewed within 7 working days}, within: {unit: working-days, n: 7}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 7 个工作日内有人看或听, en: Reviewed within 7 working days}, within: {unit: working-days, n: 7}, before: tree-talk}
     contact: {phone: optional, name: none}
 
   - id: small-wish

@@ -136,7 +136,7 @@ static bool stands(struct world *world, const char *words)
  * somebody touched the button. */
 static void test_waiting_is_said_while_it_is_true(struct world *world)
 {
-    static const char waiting[] = "已经存好，等待送出", received[] = "已经收到";
+    static const char waiting[] = "已经记下，联网后送出", received[] = "已经收到";
     struct submission *submission = &world->app.visit.submission;
     struct intent intent = {.kind = OP_FILE,
                             .file = {.request = "fire-risk",

@@ -208,7 +208,7 @@ static void test_result_and_slip(void)
 /* What was printed before the hub had heard of it still asks to ring the desk. */
 static void test_slip_overtaken(void)
 {
-    static const char old[] = "小票上写的已经变了";
+    static const char old[] = "原来的小票不准了";
     struct stage *stage = stage_open();
     stage->world.prints = PRINTER_JOB_CONFIRMED;
     world_event(&stage->world, (struct event){.kind = EVENT_PRINTER, .printer = PRINTER_OK});

@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "base/instant.h"
+#include "core/domain/verdict.h"
 
 typedef int32_t day_number;
 
@@ -120,6 +121,8 @@ struct term {
     enum term_unit unit;
     int32_t n;
     int32_t hour, cutoff_hour; /* whole station hours; TERM_DESK_HOURS: hour 0 means 9 */
+    /* The series whose next date ends the term early (catalogue_due), or "". */
+    char before[CONTENT_ID_SIZE];
 };
 
 struct desk_hours {

@@ -172,6 +172,12 @@ int32_t queue_ahead(struct store *store, const struct op_id *op)
                                      "bi", op->bytes, sizeof op->bytes, midnight_of(at));
 }
 
+bool queue_was_taken_here(struct store *store, const struct op_id *op)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM op WHERE id = ?1", "b", op->bytes,
+                  sizeof op->bytes) != 0;
+}
+
 /* Clocks of terminals and hub agree within seconds. */
 bool queue_just_called(struct store *store, const char *station, instant now,
                        struct queue_number *out)

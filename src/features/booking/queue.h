@@ -32,6 +32,8 @@ struct queue_state {
 void queue_read(struct store *store, const char *queue, instant now, struct queue_state *out);
 /* How many are called before the number that this op took; -1: it has been called. */
 int32_t queue_ahead(struct store *store, const struct op_id *op);
+/* Whether this kiosk gave out the number; a kiosk stores only its own ops. */
+bool queue_was_taken_here(struct store *store, const struct op_id *op);
 /* What was called last at the station, if that was a moment ago. */
 bool queue_just_called(struct store *store, const char *station, instant now,
                        struct queue_number *out);

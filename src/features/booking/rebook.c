@@ -197,7 +197,7 @@ static void follow(struct store *store, int64_t op, const struct verdict *verdic
         db_run(store->db,
                "UPDATE booking SET turn_s = ?2 - starts_at WHERE ticket = ?1 AND ?2 >= starts_at",
                "si", ticket, verdict->turn_at);
-        if (verdict->has_no_turn) {
+        if (verdict->has_no_turn && verdict->turn_at == 0) { /* else another party moved up */
             db_run(store->db, "UPDATE booking SET turn_s = -1 WHERE ticket = ?1", "s", ticket);
         }
     }

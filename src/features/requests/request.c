@@ -81,7 +81,7 @@ static void file_judge(struct application *a)
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
         return;
     }
-    a->verdict.due_at = term_due(&term, &catalogue->calendar, &station->desk, a->judged_at);
+    a->verdict.due_at = catalogue_due(catalogue, station, &term, a->judged_at);
     if (a->has_clock) {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
     } else {
@@ -161,7 +161,7 @@ static instant due_anew(struct application *a, const struct request_row *row)
     if (urgency == NULL || station == NULL) {
         return a->judged_at + DAY_S; /* its kind is gone from content; a day is a fair promise */
     }
-    return term_due(&urgency->term, &catalogue->calendar, &station->desk, a->judged_at);
+    return catalogue_due(catalogue, station, &urgency->term, a->judged_at);
 }
 
 /* Older kiosks and the command line may name a day off. A request whose term is in working days is

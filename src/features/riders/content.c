@@ -32,6 +32,7 @@ static void read_gift(struct reader *reader, const json_t *row, void *out)
     gift->line = read_text(reader, row, "line");
     gift->from = read_day(reader, row, "from");
     gift->until = read_day(reader, row, "until");
+    gift->closes_s = read_clock(reader, row, "closes");
     uint32_t days = read_word_set(reader, row, "weekdays", words_weekday, "a list of mon … sun");
     gift->weekday_mask = days != 0 ? days : (1U << words_weekday.len) - 1;
 }
@@ -47,14 +48,16 @@ const struct amenity *catalogue_find_amenity(const struct catalogue *catalogue, 
 }
 
 const struct gift *catalogue_gift(const struct catalogue *catalogue, const char *station,
-                                  day_number day, size_t n)
+                                  instant now, size_t n)
 {
+    day_number day = day_of_instant(now);
     uint32_t weekday = 1U << (unsigned)weekday_of_day(day);
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_GIFT); i++) {
         const struct gift *gift = &catalogue_gifts(catalogue)[i];
         bool is_there = strcmp(gift->station, station) == 0 && day >= gift->from &&
                         (gift->until == 0 || day <= gift->until) &&
-                        (gift->weekday_mask & weekday) != 0;
+                        (gift->weekday_mask & weekday) != 0 &&
+                        (gift->closes_s == 0 || second_of_instant(now) < gift->closes_s);
         if (is_there && n-- == 0) {
             return gift;
         }

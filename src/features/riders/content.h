@@ -17,13 +17,14 @@ struct gift {
     const char *id, *station, *icon;
     struct text name, line;
     day_number from, until; /* on these days; 0: no limit */
+    int32_t closes_s;       /* it is over at this second of the day; 0: it lasts all day */
     uint32_t weekday_mask;  /* bit 0 Monday … */
 };
 
 const struct amenity *catalogue_find_amenity(const struct catalogue *catalogue, const char *id);
-/* The n-th of what there is on this day for who checks in there; NULL: no more. */
+/* The n-th of what there is now or later today for who checks in there; NULL: no more. */
 const struct gift *catalogue_gift(const struct catalogue *catalogue, const char *station,
-                                  day_number day, size_t n);
+                                  instant now, size_t n);
 
 CATALOGUE_LIST(catalogue_amenities, struct amenity, CONTENT_AMENITY)
 CATALOGUE_LIST(catalogue_gifts, struct gift, CONTENT_GIFT)

@@ -25,6 +25,7 @@ static const struct rule gift_rules[] = {
     DATE("from", OPTIONAL),
     DATE("until", OPTIONAL),
     LIST_OF("weekdays", OPTIONAL, &weekday_item, 1, 7),
+    CLOCK("closes", OPTIONAL),
 };
 DAILY_SHAPE(gift, "a gift", check_notice, "name line icon from until");
 

@@ -24,7 +24,7 @@ bool promise_holds(const struct app *app, const struct urgency *urgency)
         return true;
     }
     instant now = app->setup.now;
-    instant due_at = term_due(&urgency->term, &catalogue->calendar, &station->desk, now);
+    instant due_at = catalogue_due(catalogue, station, &urgency->term, now);
     return !app->setup.has_lost_time && staffing_is_there_between(catalogue, station, now, due_at);
 }
 

@@ -53,27 +53,38 @@ static void know_rider(struct app *app, const struct code *code)
     }
 }
 
-static void take_last(struct rider *rider, const char *text)
+static void take_report(struct rider *rider, const json_t *row)
+{
+    struct rider_report report = {.at = row_int(row, "at")};
+    lookup_take_title(json_object_get(row, "title"), &report.title);
+    if (rider->reports_n < RIDER_REPORTS_MAX &&
+        str_copy(report.programme, sizeof report.programme, row_text(row, "programme")) &&
+        str_copy(report.what, sizeof report.what, row_text(row, "what")) &&
+        str_copy(report.state, sizeof report.state, row_text(row, "state")) &&
+        report.programme[0] != '\0') {
+        rider->reports[rider->reports_n++] = report;
+    }
+}
+
+/* An older hub tells only of the last request, at the top level. */
+static void take_reports(struct rider *rider, const char *text)
 {
     json_t *answer = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
-    const json_t *title = json_object_get(answer, "title");
-    const char *words[] = {json_string_value(json_object_get(answer, "programme")),
-                           json_string_value(json_object_get(answer, "state")),
-                           json_string_value(json_object_get(title, "zh")),
-                           json_string_value(json_object_get(title, "en"))};
-    if (words[0] && words[1]) {
-        rider->accepted = row_int(answer, "accepted");
-        (void)str_copy(rider->last, sizeof rider->last, words[0]);
-        (void)str_copy(rider->last_state, sizeof rider->last_state, words[1]);
-        (void)str_copy(rider->last_title.zh, LOOKUP_TITLE_SIZE, words[2] ? words[2] : "");
-        (void)str_copy(rider->last_title.en, LOOKUP_TITLE_SIZE, words[3] ? words[3] : "");
+    const json_t *reports = json_object_get(answer, "reports");
+    rider->has_answer = json_is_object(answer) && json_object_get(answer, "error") == NULL;
+    rider->reports_n = 0;
+    rider->reports_more = row_int(answer, "more");
+    rider->accepted = row_int(answer, "accepted");
+    if (reports == NULL) {
+        take_report(rider, answer);
+    }
+    for (size_t i = 0; i < json_array_size(reports); i++) {
+        take_report(rider, json_array_get(reports, i));
     }
     json_decref(answer);
 }
 
-/* What became of the last thing they asked for: by the card alone, so no more than a ticket's page
- * would say. */
-static void ask_last(struct app *app, struct effects *effects)
+void rider_ask_reports(struct app *app, struct effects *effects)
 {
     struct rider *rider = &app->visit.rider;
     struct buf out = {0};
@@ -81,8 +92,8 @@ static void ask_last(struct app *app, struct effects *effects)
         return;
     }
     if (app->link.state == LINK_NONE && app->setup.store) {
-        rider_put_last(app->setup.store, rider->card, &out);
-        take_last(rider, out.data);
+        rider_put_reports(app->setup.store, rider->card, &out);
+        take_reports(rider, out.data);
         buf_fini(&out);
     } else if (app->link.state == LINK_ONLINE) {
         rider->ask_id = app_number(app);
@@ -101,7 +112,7 @@ bool rider_answered(struct app *app, const struct event *event)
         return false;
     }
     rider->ask_id = 0;
-    take_last(rider, event->text);
+    take_reports(rider, event->text);
     app->is_stale = true;
     return true;
 }
@@ -139,7 +150,7 @@ void rider_check_in(struct app *app, struct effects *effects)
     app_send(app, &intent, effects);
     if (app_location(app)->screen != SCREEN_CALL) { /* its hub takes nothing from it */
         app_go_final(app, SCREEN_PRESENT);
-        ask_last(app, effects);
+        rider_ask_reports(app, effects);
     }
 }
 
@@ -183,7 +194,12 @@ static void take_card(struct app *app, const struct code *code)
         app_back(app); /* instead of the number */
         app_location_mutable(app)->arg = is_for_other;
     }
-    if (!app_screen(app)->takes_card) {
+    bool is_looking =
+        app_location(app)->screen == SCREEN_TICKETS || app_location(app)->screen == SCREEN_REPORTS;
+    if (is_looking && app->visit.rider.has_card) {
+        app_forget(app, SCREEN_REPORTS);
+        app_go(app, SCREEN_REPORTS, "");
+    } else if (!app_screen(app)->takes_card) {
         if (!visit_has_menu(app, VISITOR_RIDER) || has_draft(app)) {
             tell(app, visit_has_menu(app, VISITOR_RIDER) ? SCAN_ASK_RIDER : SCAN_NO_RIDERS, "");
             return;

@@ -39,6 +39,9 @@ void rider_sign(const struct app *app, int32_t erase_days, struct intent_person 
 void rider_submitted(struct app *app, const struct event *event, struct effects *effects);
 /* The hub's answer came; false: it is not for this. */
 bool rider_answered(struct app *app, const struct event *event);
+/* Asks the hub what became of the requests of the card's holder. The card alone proves little, so
+ * the answer says no more than a ticket's page would. */
+void rider_ask_reports(struct app *app, struct effects *effects);
 
 /* Reads into the model how the station's amenities are. */
 void amenities_load(struct app *app);

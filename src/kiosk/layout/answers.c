@@ -200,7 +200,7 @@ const char *urgency_due_words(const struct canvas *canvas, const struct urgency 
         return NULL;
     }
     instant now = app->setup.now;
-    instant at = term_due(&urgency->term, &catalogue->calendar, &station->desk, now);
+    instant at = catalogue_due(catalogue, station, &urgency->term, now);
     const char *day = text_day_near(canvas->arena, canvas->lang, at, now);
     if (day_of_instant(at) - day_of_instant(now) <= 1) {
         day = TF(canvas, MSG_DAY_NEAR_DATE, day, text_date(canvas->arena, canvas->lang, at));

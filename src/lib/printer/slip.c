@@ -3,15 +3,13 @@
 #include <assert.h>
 #include <string.h>
 
-#include <qrencode.h>
-
 #include "lib/printer/plan.h"
 #include "lib/printer/raster.h"
+#include "lib/printer/symbol.h"
 
 enum {
-    QUIET_MODULES = 4,
-    MODULE_MIN_PX = 4,
-    LINES_MAX = 4, /* of one text */
+    BESIDE_MIN_PX = 264, /* what a number needs beside the code */
+    LINES_MAX = 4,       /* of one text */
     ANSWER_LINES_MAX = 16,
     LIST_LINES_MAX = 1000, /* beyond those, for all answers of a slip that are lists */
     BALANCE_STEP_PX = 8,
@@ -26,56 +24,51 @@ static const colour white = 0xFFFFFFFF;
 /* In dots. A text with a range takes the largest size at which it fits on one line. */
 struct sizes {
     int width, margin, gap, rule;
-    int station, title, title_min, when, when_min, when_label;
-    int who, field, label, label_max_width;
-    int remark, number, number_min, caption;
+    int station, station_min, title, title_min, when, when_min, when_label;
+    int field, label, label_max_width;
+    int remark, number, number_min;
     int use, foot;
-    int module;
 };
 
 static const struct sizes sizes_of[] = {
     [SLIP_PAPER_58] = {.width = 384,
-                       .margin = 16,
-                       .gap = 16,
-                       .rule = 4,
+                       .margin = 12,
+                       .gap = 12,
+                       .rule = 3,
                        .station = 36,
+                       .station_min = 28,
                        .title = 48,
-                       .title_min = 40,
-                       .when = 52,
+                       .title_min = 36,
+                       .when = 64,
                        .when_min = 40,
-                       .when_label = 36,
-                       .who = 36,
-                       .field = 32,
+                       .when_label = 28,
+                       .field = 30,
                        .label = 26,
                        .label_max_width = 112,
-                       .remark = 30,
-                       .number = 54,
+                       .remark = 28,
+                       .number = 48,
                        .number_min = 36,
-                       .caption = 26,
-                       .use = 28,
-                       .foot = 24,
-                       .module = 6},
+                       .use = 26,
+                       .foot = 24},
     [SLIP_PAPER_80] = {.width = 576,
-                       .margin = 24,
-                       .gap = 20,
-                       .rule = 5,
-                       .station = 44,
-                       .title = 64,
-                       .title_min = 48,
-                       .when = 72,
-                       .when_min = 52,
-                       .when_label = 40,
-                       .who = 42,
-                       .field = 38,
-                       .label = 30,
-                       .label_max_width = 150,
-                       .remark = 36,
-                       .number = 76,
-                       .number_min = 48,
-                       .caption = 30,
-                       .use = 34,
-                       .foot = 26,
-                       .module = 8},
+                       .margin = 12,
+                       .gap = 12,
+                       .rule = 3,
+                       .station = 36,
+                       .station_min = 36,
+                       .title = 56,
+                       .title_min = 40,
+                       .when = 80,
+                       .when_min = 40,
+                       .when_label = 32,
+                       .field = 34,
+                       .label = 28,
+                       .label_max_width = 160,
+                       .remark = 32,
+                       .number = 56,
+                       .number_min = 36,
+                       .use = 28,
+                       .foot = 24},
 };
 
 static_assert(sizeof sizes_of / sizeof sizes_of[0] == SLIP_PAPER_80 + 1, "one row per paper");
@@ -87,6 +80,7 @@ struct pen {
     struct arena *arena;
     struct draw_list *list;
     int y;
+    int left; /* where lines begin: the margin, or the edge of a code beside them */
 };
 
 enum align { ALIGN_LEFT, ALIGN_CENTRE };
@@ -95,12 +89,13 @@ struct setting {
     struct font font;
     enum align align;
     colour ink, back;
-    int lines; /* at most; 0: LINES_MAX */
+    int lines;     /* at most; 0: LINES_MAX */
+    bool may_join; /* its line breaks become spaces where that saves a line */
 };
 
 static struct setting setting_of(enum face face, int px, enum align align)
 {
-    return (struct setting){{face, px}, align, black, white, 0};
+    return (struct setting){{face, px}, align, black, white, 0, false};
 }
 
 static bool has_text(const char *text)
@@ -110,12 +105,12 @@ static bool has_text(const char *text)
 
 static int line_height_px(struct font font)
 {
-    return font.px + font.px * 3 / 10;
+    return font.px + font.px / 4;
 }
 
 static int content_px(const struct pen *pen)
 {
-    return pen->sizes->width - 2 * pen->sizes->margin;
+    return pen->sizes->width - pen->sizes->margin - pen->left;
 }
 
 static int measure_px(const struct pen *pen, struct font font, const char *text)
@@ -123,10 +118,21 @@ static int measure_px(const struct pen *pen, struct font font, const char *text)
     return pen->measure->width_px(pen->measure->ctx, font, text, strlen(text));
 }
 
+/* The text with spaces in place of its line breaks. */
+static const char *joined(const struct pen *pen, const char *text)
+{
+    char *line = arena_strdup(pen->arena, text);
+    for (char *at = line; (at = strchr(at, '\n')) != NULL; at++) {
+        *at = ' ';
+    }
+    return line;
+}
+
 /* The largest size in [min_px, max_px] at which text fits on one line; min_px if none does. */
 static int fit_px(const struct pen *pen, enum face face, int max_px, int min_px, int width_px,
                   const char *text)
 {
+    text = joined(pen, text);
     for (int px = max_px; px > min_px; px -= 2) {
         if (measure_px(pen, (struct font){face, px}, text) <= width_px) {
             return px;
@@ -151,6 +157,13 @@ static struct text_lines break_text(const struct pen *pen, const struct setting 
     struct text_lines best =
         text_layout(pen->arena, pen->measure, setting->font, text, width_px, most);
 
+    if (setting->may_join && best.n > 1) {
+        struct text_lines one =
+            text_layout(pen->arena, pen->measure, setting->font, joined(pen, text), width_px, most);
+        if (one.n < best.n && !one.is_cut) {
+            return one;
+        }
+    }
     if (setting->align != ALIGN_CENTRE || best.n < 2 || best.is_cut) {
         return best;
     }
@@ -193,7 +206,7 @@ static void put_line(struct pen *pen, enum face face, int px, enum align align, 
 {
     struct setting setting = setting_of(face, px, align);
     if (has_text(text)) {
-        put_text(pen, &setting, pen->sizes->margin, content_px(pen), id, text);
+        put_text(pen, &setting, pen->left, content_px(pen), id, text);
     }
 }
 
@@ -203,7 +216,7 @@ static void put_rule(struct pen *pen, enum rect_edge edge)
     int x = pen->sizes->margin;
     int end = pen->sizes->width - pen->sizes->margin;
 
-    pen->y += pen->sizes->gap * 5 / 8;
+    pen->y += pen->sizes->gap / 2;
     if (edge == EDGE_SOLID) {
         draw_rect(pen->list, (struct box){x, pen->y, end - x, rule}, 0, black);
     } else {
@@ -212,7 +225,7 @@ static void put_rule(struct pen *pen, enum rect_edge edge)
             draw_rect(pen->list, (struct box){x, pen->y, dash, rule}, 0, black);
         }
     }
-    pen->y += rule + pen->sizes->gap * 5 / 8;
+    pen->y += rule + pen->sizes->gap / 2;
 }
 
 /* Four bars rather than a border: they come out crisp, and cannot cover what is inside. */
@@ -236,11 +249,10 @@ static void put_remark(struct pen *pen, const char *id, const char *text)
     if (!has_text(text)) {
         return;
     }
-    pen->y += sizes->gap / 2;
     struct box box = {sizes->margin, pen->y, content_px(pen), 0};
-    pen->y += sizes->rule + 4;
+    pen->y += sizes->rule + 2;
     put_text(pen, &setting, box.x + inset, box.w - 2 * inset, id, text);
-    pen->y += sizes->rule + 4;
+    pen->y += sizes->rule + 2;
     box.h = pen->y - box.y;
     put_frame(pen, box);
     pen->y += sizes->gap / 2;
@@ -251,7 +263,7 @@ static void put_head(struct pen *pen, const struct slip_data *data)
     const struct sizes *sizes = pen->sizes;
     int width_px = content_px(pen);
 
-    pen->y = sizes->gap;
+    pen->y = sizes->gap / 2;
     if (has_text(data->reprint)) {
         struct setting setting = setting_of(FACE_BOLD, sizes->station, ALIGN_CENTRE);
         int mark_px = measure_px(pen, setting.font, data->reprint) + 4 * sizes->gap;
@@ -266,11 +278,14 @@ static void put_head(struct pen *pen, const struct slip_data *data)
         pen->y += sizes->gap / 2;
     }
     if (has_text(data->station)) {
-        put_line(pen, FACE_BOLD, sizes->station, ALIGN_CENTRE, "slip.station", data->station);
+        int name_px =
+            fit_px(pen, FACE_BOLD, sizes->station, sizes->station_min, width_px, data->station);
+        put_line(pen, FACE_BOLD, name_px, ALIGN_CENTRE, "slip.station", data->station);
         put_rule(pen, EDGE_SOLID);
     }
     int px = fit_px(pen, FACE_BOLD, sizes->title, sizes->title_min, width_px, data->title);
     put_line(pen, FACE_BOLD, px, ALIGN_CENTRE, "slip.title", data->title);
+    pen->y += sizes->gap / 3;
 }
 
 static int text_height_px(const struct pen *pen, const struct setting *setting, int width_px,
@@ -292,12 +307,12 @@ static void put_when(struct pen *pen, const struct slip_field *when)
         return;
     }
     int px = fit_px(pen, FACE_BOLD, sizes->when, sizes->when_min, width_px, when->text);
-    struct setting label = {{FACE_REGULAR, sizes->when_label}, ALIGN_CENTRE, white, black, 0};
-    struct setting value = {{FACE_BOLD, px}, ALIGN_CENTRE, white, black, 0};
+    struct setting label = {
+        {FACE_REGULAR, sizes->when_label}, ALIGN_CENTRE, white, black, 0, false};
+    struct setting value = {{FACE_BOLD, px}, ALIGN_CENTRE, white, black, 0, true};
     int height_px = sizes->gap + text_height_px(pen, &label, width_px, when->label) +
                     text_height_px(pen, &value, width_px, when->text);
 
-    pen->y += sizes->gap / 2;
     draw_rect(pen->list, (struct box){sizes->margin, pen->y, content_px(pen), height_px}, 0, black);
     pen->y += sizes->gap / 2;
     if (has_text(when->label)) {
@@ -342,6 +357,7 @@ static void put_field(struct pen *pen, const struct named_field *named, int labe
     if (!has_text(named->field->text)) {
         return;
     }
+    value.may_join = true;
     if (has_label && label_px == 0) {
         put_text(pen, &label, x, width_px, "", named->field->label);
     }
@@ -357,7 +373,6 @@ static void put_field(struct pen *pen, const struct named_field *named, int labe
         width_px -= label_px + sizes->gap;
     }
     put_text(pen, &value, x, width_px, named->id, named->field->text);
-    pen->y += 4;
 }
 
 static void put_fields(struct pen *pen, const struct slip_data *data)
@@ -365,7 +380,7 @@ static void put_fields(struct pen *pen, const struct slip_data *data)
     int field = pen->sizes->field;
     const struct named_field fields[] = {
         {"slip.where", &data->where, FACE_REGULAR, field},
-        {"slip.who", &data->who, FACE_BOLD, pen->sizes->who},
+        {"slip.who", &data->who, FACE_REGULAR, field},
         {"slip.helper", &data->helper, FACE_REGULAR, field},
         {"slip.bring", &data->bring, FACE_REGULAR, field},
         {"slip.cost", &data->cost, FACE_REGULAR, field},
@@ -379,7 +394,8 @@ static void put_fields(struct pen *pen, const struct slip_data *data)
     }
 }
 
-/* Each question with its answer below it, whole: somebody goes there with this paper. */
+/* Each question with its whole answer, because somebody goes there with this paper. A short answer
+ * is on the line of its question. */
 static void put_asked(struct pen *pen, const struct slip_field *asked)
 {
     struct setting question = setting_of(FACE_REGULAR, pen->sizes->label, ALIGN_LEFT);
@@ -396,8 +412,17 @@ static void put_asked(struct pen *pen, const struct slip_field *asked)
             put_rule(pen, EDGE_DASHED);
             is_first = false;
         }
+        int indent_px = 0;
         if (has_text(asked[i].label)) {
-            put_text(pen, &question, x, width_px, "slip.question", asked[i].label);
+            int y = pen->y;
+            int label_px = measure_px(pen, question.font, asked[i].label) + pen->sizes->gap;
+            bool is_short = strchr(asked[i].text, '\n') == NULL &&
+                            label_px + measure_px(pen, answer.font, asked[i].text) < width_px;
+            pen->y += is_short ? pen->sizes->field - pen->sizes->label : 0;
+            put_text(pen, &question, x, is_short ? label_px : width_px, "slip.question",
+                     asked[i].label);
+            pen->y = is_short ? y : pen->y;
+            indent_px = is_short ? label_px : 0;
         }
         answer.lines = ANSWER_LINES_MAX;
         /* Each further line of a list may wrap once. */
@@ -405,12 +430,16 @@ static void put_asked(struct pen *pen, const struct slip_field *asked)
             answer.lines += *at == '\n' ? 2 : 0;
             spare -= *at == '\n' ? 2 : 0;
         }
-        put_text(pen, &answer, x, width_px, "slip.answer", asked[i].text);
-        pen->y += pen->sizes->gap / 2;
+        put_text(pen, &answer, x + indent_px, width_px - indent_px, "slip.answer", asked[i].text);
     }
 }
 
-/* A caption with its code below it, as large as the paper allows. */
+static enum align align_of(const struct pen *pen)
+{
+    return pen->left > pen->sizes->margin ? ALIGN_LEFT : ALIGN_CENTRE;
+}
+
+/* A caption with its code below it, as large as the column allows. */
 static void put_code(struct pen *pen, const char *id, const struct slip_field *code)
 {
     const struct sizes *sizes = pen->sizes;
@@ -419,47 +448,17 @@ static void put_code(struct pen *pen, const char *id, const struct slip_field *c
         return;
     }
     int px = fit_px(pen, FACE_BOLD, sizes->number, sizes->number_min, content_px(pen), code->text);
-    put_rule(pen, EDGE_DASHED);
-    put_line(pen, FACE_REGULAR, sizes->caption, ALIGN_CENTRE, "", code->label);
-    put_line(pen, FACE_BOLD, px, ALIGN_CENTRE, id, code->text);
+    put_line(pen, FACE_REGULAR, sizes->label, align_of(pen), "", code->label);
+    put_line(pen, FACE_BOLD, px, align_of(pen), id, code->text);
 }
 
-/* The modules are rectangles of the list itself, so that each is a whole number of dots wide
- * whoever paints them. */
-static void put_qr(struct pen *pen, const char *payload)
+/* In the middle of the first width_px of the paper. */
+static void put_qr(struct pen *pen, const struct slip_symbol *symbol, int width_px)
 {
-    const struct sizes *sizes = pen->sizes;
+    int size_px = slip_symbol_px(symbol);
 
-    if (!has_text(payload)) {
-        return;
-    }
-    assert(strlen(payload) <= SLIP_QR_MAX);
-    QRcode *code = QRcode_encodeString(payload, 0, QR_ECLEVEL_M, QR_MODE_8, 1);
-    assert(code != NULL);
-    int n = code->width;
-    int module = sizes->width / (n + 2 * QUIET_MODULES);
-    module = module < sizes->module ? module : sizes->module;
-    assert(module >= MODULE_MIN_PX);
-    int x = (sizes->width - n * module) / 2;
-    int y = pen->y + QUIET_MODULES * module;
-
-    add_node(pen, ROLE_QR, (struct box){x, y, n * module, n * module}, "slip.qr", NULL, payload);
-    for (int row = 0; row < n; row++) {
-        const unsigned char *modules = code->data + (size_t)row * (size_t)n;
-        for (int from = 0, to; from < n; from = to) {
-            to = from + 1;
-            if (!(modules[from] & 1)) {
-                continue;
-            }
-            while (to < n && (modules[to] & 1)) {
-                to++;
-            }
-            struct box run = {x + from * module, y + row * module, (to - from) * module, module};
-            draw_rect(pen->list, run, 0, black);
-        }
-    }
-    pen->y = y + (n + QUIET_MODULES) * module;
-    QRcode_free(code);
+    slip_put_symbol(pen->list, symbol, (width_px - size_px) / 2, pen->y);
+    pen->y += size_px;
 }
 
 static void put_uses(struct pen *pen, const struct slip_data *data)
@@ -478,12 +477,34 @@ static void put_foot(struct pen *pen, const struct slip_data *data)
 {
     int foot = pen->sizes->foot;
 
-    if (has_text(data->printed_at) || has_text(data->privacy)) {
+    put_line(pen, FACE_REGULAR, foot, ALIGN_LEFT, "slip.printed_at", data->printed_at);
+    put_line(pen, FACE_REGULAR, foot, ALIGN_LEFT, "slip.privacy", data->privacy);
+}
+
+/* The number, the QR code and the small print. Where the paper is wide enough the texts are beside
+ * the code, which saves about 4 cm. Their nodes are in the same order either way. */
+static void put_stub(struct pen *pen, const struct slip_data *data)
+{
+    const struct sizes *sizes = pen->sizes;
+    struct slip_symbol symbol = slip_symbol_make(pen->arena, data->qr, sizes->width);
+    int qr_px = slip_symbol_px(&symbol);
+    bool is_beside = qr_px > 0 && sizes->width - sizes->margin - qr_px >= BESIDE_MIN_PX;
+
+    if (has_text(data->number.text) || has_text(data->printed_at)) {
         put_rule(pen, EDGE_DASHED);
     }
-    put_line(pen, FACE_REGULAR, foot, ALIGN_CENTRE, "slip.printed_at", data->printed_at);
-    put_line(pen, FACE_REGULAR, foot, ALIGN_CENTRE, "slip.privacy", data->privacy);
-    pen->y += pen->sizes->gap;
+    struct pen beside = *pen;
+    struct pen *words = is_beside ? &beside : pen;
+    beside.left = qr_px;
+    put_code(words, "slip.number", &data->number);
+    put_qr(pen, &symbol, is_beside ? qr_px : sizes->width);
+    put_uses(words, data);
+    if (words->y >= pen->y) {
+        pen->y = words->y;
+        words = pen;
+    }
+    put_foot(words, data);
+    pen->y = (words->y > pen->y ? words->y : pen->y) + sizes->gap / 2;
 }
 
 void slip_data_keep(struct slip_data *data, struct arena *arena)
@@ -522,15 +543,17 @@ static int lay_out(struct pen *pen, const struct slip_data *data, int height_px)
     }
     put_fields(pen, data);
     put_asked(pen, data->asked);
-    put_code(pen, "slip.password", &data->password);
-    put_code(pen, "slip.number", &data->number);
-    put_qr(pen, data->qr);
-    put_uses(pen, data);
-    put_foot(pen, data);
+    if (has_text(data->password.text)) {
+        put_rule(pen, EDGE_DASHED);
+        put_code(pen, "slip.password", &data->password);
+    }
+    put_stub(pen, data);
     if (has_text(data->link.text)) {
+        struct slip_symbol symbol =
+            slip_symbol_make(pen->arena, data->link.text, pen->sizes->width);
         put_rule(pen, EDGE_DASHED);
         put_line(pen, FACE_REGULAR, pen->sizes->use, ALIGN_CENTRE, "slip.link", data->link.label);
-        put_qr(pen, data->link.text);
+        put_qr(pen, &symbol, pen->sizes->width);
     }
     put_remark(pen, "slip.destroy", data->destroy);
     return pen->y;
@@ -547,7 +570,7 @@ void slip_layout_wide(const struct slip_data *data, int width_px,
                       struct draw_list *list)
 {
     struct sizes sizes = sizes_of[width_px < WIDE_PX ? SLIP_PAPER_58 : SLIP_PAPER_80];
-    struct pen pen = {&sizes, measure, arena, list, 0};
+    struct pen pen = {&sizes, measure, arena, list, 0, sizes.margin};
 
     assert(width_px >= 320 && width_px <= ESCPOS_WIDTH_MAX && width_px % 8 == 0);
     sizes.width = width_px;

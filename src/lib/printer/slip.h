@@ -1,10 +1,12 @@
 /* The printed slip. The caller resolves all texts to one language and lays them out here as a
  * display list; render paints the list off screen; the pixels come back and become the printer's
  * bytes. Order on paper: station, what, when or due, remarks, where, who comes or calls, what to
- * bring, cost, the station's phone, number, QR, what the slip is good for. Everything down to
- * “when” is at least 36 dots (4.5 mm) of type, nothing is under 24 dots (3 mm); 203 dpi, 8 dots a
- * millimetre. A visitor's slip carries no name, phone number of theirs, or address; an order slip,
- * for the counter, carries them and what was asked and answered. Needs text_init(). */
+ * bring, cost, the station's phone, number, QR, what the slip is good for. What, when and the
+ * number are at least 36 dots (4.5 mm) of type, and so is the station unless its name is long. The
+ * other facts have 28 dots or more, and the small print 24 dots (3 mm); 203 dpi, 8 dots a
+ * millimetre. An ordinary receipt is at most 12 cm long on 80 mm paper. A visitor's slip carries no
+ * name, phone number of theirs, or address; an order slip, for the counter, carries them and what
+ * was asked and answered. Needs text_init(). */
 #ifndef LIB_PRINTER_SLIP_H
 #define LIB_PRINTER_SLIP_H
 

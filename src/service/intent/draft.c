@@ -158,8 +158,9 @@ bool draft_is_personal(const struct draft *draft, const struct catalogue *catalo
         }
     }
     return draft->kind != DRAFT_NONE &&
-           (draft->contact.name[0] != '\0' || draft->home.way != PLACE_WAY_NONE ||
-            draft->contact.home[0] != '\0' || draft_phone_is_whole(draft->contact.phone));
+           (draft->contact.name[0] != '\0' || draft->children[0] != '\0' ||
+            draft->home.way != PLACE_WAY_NONE || draft->contact.home[0] != '\0' ||
+            draft_phone_is_whole(draft->contact.phone));
 }
 
 bool draft_has_note(const struct draft *draft)
@@ -336,6 +337,15 @@ bool draft_is_confidential(const struct draft *draft, const struct catalogue *ca
                                       ? catalogue_find_bookable(catalogue, ref.bookable)
                                       : NULL;
     return (kind != NULL && kind->is_confidential) || (series != NULL && series->is_confidential);
+}
+
+bool draft_is_for_children(const struct draft *draft, const struct catalogue *catalogue)
+{
+    struct session_ref ref;
+    const struct series *series = draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref)
+                                      ? catalogue_find_bookable(catalogue, ref.bookable)
+                                      : NULL;
+    return series != NULL && series->is_collected;
 }
 
 const struct contact_policy *draft_asks(const struct draft *draft,

@@ -17,6 +17,7 @@ enum {
     DRAFT_ANSWERS_MAX = 16,
     DRAFT_TEXT_SIZE = 256,
     DRAFT_NAME_SIZE = 64,
+    DRAFT_CHILDREN_SIZE = 96,
     DRAFT_PHONE_DIGITS = PHONE_DIGITS,
     DRAFT_ROOM_SIZE = 8,
     DRAFT_PLACE_POINTS = 40,
@@ -118,8 +119,9 @@ struct draft {
     /* ---- BOOKING ---- */
     int32_t seats;
     struct booking_extras extras;
-    bool was_open;    /* the visitor has read that there is room for them */
-    bool has_shrunk;  /* places or hours that they had chosen are gone */
+    char children[DRAFT_CHILDREN_SIZE]; /* their names, where children are signed in and out */
+    bool was_open;                      /* the visitor has read that there is room for them */
+    bool has_shrunk;                    /* places or hours that they had chosen are gone */
     uint64_t advised; /* phone number and session that the hub was asked about, hashed */
     /* ---- */
     struct draft_answer answers[DRAFT_ANSWERS_MAX];
@@ -195,6 +197,8 @@ bool draft_warning(const struct draft *draft, const struct request_kind *kind, s
                    size_t fields, struct draft_warning *out);
 /* Whether it is for a request or series that is confidential. */
 bool draft_is_confidential(const struct draft *draft, const struct catalogue *catalogue);
+/* Whether it books places for children who are signed in and out, and so needs their names. */
+bool draft_is_for_children(const struct draft *draft, const struct catalogue *catalogue);
 /* What the draft's series or request kind asks of the visitor; never NULL. */
 const struct contact_policy *draft_asks(const struct draft *draft,
                                         const struct catalogue *catalogue);

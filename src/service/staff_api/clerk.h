@@ -74,7 +74,7 @@ struct clerk_guest {
     int32_t guests;
     char purpose_zh[32], purpose_en[32];
     bool is_collected, is_out; /* features/booking/collect.h: that applies, and has happened */
-    char children[64];         /* their names, as far as they were given and fit */
+    char children[192];        /* their names, as far as they were given and fit */
 };
 /* Who may collect them. */
 struct clerk_named {

@@ -93,13 +93,21 @@ static bool fits(const struct guest *guest, const char *text)
 }
 
 /* The children and who may collect them. */
-static void put_named(const struct desk *desk, const char *ticket, struct buf *out)
+static void put_named(const struct desk *desk, const struct guest *guest, struct buf *out)
 {
+    const char *ticket = guest->row->ticket, *booked = row_text(guest->person, "children");
     struct arena arena = {0};
     struct named_row named[NAMED_MAX];
     size_t n = collect_named(desk->store, ticket, &arena, named), len = 0;
     const char *separator = "";
     buf_puts(out, ",\"named\":[");
+    if (booked[0] != '\0') { /* named in the booking itself */
+        buf_puts(out, "{\"op\":\"\"");
+        put_text(out, "name", booked);
+        put_int(out, "is_child", 1);
+        buf_putc(out, '}');
+        separator = ",";
+    }
     for (size_t i = 0; i < n; i++) {
         char *plain = NULL;
         if (named[i].box == NULL ||
@@ -136,7 +144,7 @@ static void put_extras(const struct desk *desk, const struct guest *guest, struc
         put_int(out, "is_collected", 1);
         put_int(out, "is_out", collect_is_over(desk->store, row->ticket));
         if (guest->is_known) {
-            put_named(desk, row->ticket, out);
+            put_named(desk, guest, out);
         }
     }
 }

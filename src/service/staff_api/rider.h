@@ -5,10 +5,14 @@
 #include "base/buf.h"
 #include "core/store/store.h"
 
-/* Hub: how that request of the card's holder stands which moved last, and how many of their
- * sightings staff have accepted, as long as envelopes tell whose they are:
- * {"programme":…,"title":{"zh","en"},"state":…, "accepted":…}, or {} when there is none; never one
- * in confidence. card: its id (core/crypto/card.h), may be hostile. Appends. */
-void rider_put_last(struct store *store, const char *card, struct buf *out);
+enum { RIDER_REPORTS_MAX = 6 };
+
+/* Hub: appends the requests of the card's holder, for as long as envelopes tell whose they are:
+ * {"reports":[{"title":{"zh","en"},"programme","what","state","at"}…],"more":…,"accepted":…}, or {}
+ * when there is none. The request that changed last comes first, and its title, programme and state
+ * are repeated at the top level for older kiosks. `more` counts those that are left out, and
+ * `accepted` the sightings that staff have accepted. Confidential requests are never included.
+ * card: its id (core/crypto/card.h), may be hostile. */
+void rider_put_reports(struct store *store, const char *card, struct buf *out);
 
 #endif

@@ -263,7 +263,7 @@ static void handle_ask(struct handling *h)
         day_put_for_kiosk(h->server->store, h->server->env, h->session->kiosk, server_now(h), &out);
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "card")) {
-        rider_put_last(h->server->store, wire_text(h->body, "card"), &out);
+        rider_put_reports(h->server->store, wire_text(h->body, "card"), &out);
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "elsewhere")) {
         advice_put_elsewhere(h->server->store, wire_text(h->body, "session"), server_now(h), &out);

@@ -287,6 +287,9 @@ static const struct {
      "s/x.yaml:1:104: this plan has no gate \"b\"; expected the id of one of its points with \"kind: gate\"\n"
      "s/x.yaml:1:140: building 1 already appears on line 1; expected it once\n"
      "s/x.yaml:1:160: the route has no starting point; expected \"gate\" as well"},
+    {POINTS("{id: a, kind: gate, name: N, x: 5, y: 5, instead: b}"),
+     "s/x.yaml:1:92: only a gate that shuts can have \"instead\"; expected \"kind: gate\" with \"opens\" and \"closes\"\n"
+     "s/x.yaml:1:101: this plan has no gate \"b\"; expected the id of one of its points with \"kind: gate\""},
     {"menus: [{id: n, audience: rider, items: [{id: p, icon: map, name: N, target: plan, ref: x}]}]\n",
      "s/x.yaml:1:89: unknown kind of point; expected one of: here, door, gate, building, parking, battery, toilet, water, charge, repair, other"},
     {"plans: [{id: p, name: N, picture: p.png, points: [{id: a, kind: gate, name: N, x: 1, y: 1}]},\n"

@@ -190,6 +190,32 @@ static void test_turns_never_overlap(void)
     world_stop(&world);
 }
 
+/* Release 9652cf89 gave a party that moved up the emptiest turn, and its verdicts have no mark. */
+static void test_old_verdicts_replay_by_the_old_rule(void)
+{
+    struct world world;
+    char t[4][TICKET_SIZE], pair[TICKET_SIZE], difference[200];
+    bool is_same = true;
+    start(&world);
+    publish(&world, "[\"series\",\"hair\",{\"id\":\"hair\"," DAILY
+                    "\"starts\":\"08:30\",\"ends\":\"09:30\",\"capacity\":4,\"party_max\":2,"
+                    "\"waiting_max\":2,\"turn_minutes\":15}]");
+    for (int i = 0; i < 4; i++) {
+        book(&world, hair, 1, i + 1, "", t[i]);
+    }
+    book(&world, hair, 2, 5, "", pair);
+    move(&world, OP_CANCEL, t[1], "");
+    move(&world, OP_CANCEL, t[3], "");
+    CHECK(world_holds(&world));
+    struct db *db = store_db(world.hub.store);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM op WHERE data LIKE '%no_turn%'"), 1);
+    db_run(db, "UPDATE op SET data = replace(data, ',\"no_turn\":1', '')", "");
+    CHECK_INT(store_rebuild(world.hub.store, &is_same, difference, sizeof difference), OK);
+    CHECK(!is_same);
+    db_run(db, "UPDATE booking SET turn_s = 900 WHERE seats = 2", "");
+    world_stop(&world); /* checks that a rebuild gives that turn */
+}
+
 static void test_other_lengths(void)
 {
     struct world world;
@@ -272,6 +298,7 @@ int main(void)
     test_an_event_needs_the_room();
     test_turns();
     test_turns_never_overlap();
+    test_old_verdicts_replay_by_the_old_rule();
     test_other_lengths();
     test_nobody_is_absent_without_a_check_in();
     test_limits_count_slips();

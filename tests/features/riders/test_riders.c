@@ -162,13 +162,13 @@ static void test_last_request(void)
     make(&world.kiosks[0], 7, card);
     link_file(&world.kiosks[0], "hazard", 8, ticket); /* somebody else's */
     world_settle(&world);
-    rider_put_last(world.hub.store, card, &out);
+    rider_put_reports(world.hub.store, card, &out);
     CHECK_STR(out.data, "{}");
     world.clock.wall += 60;
     link_file(&world.kiosks[0], "hazard", 7, ticket);
     world_settle(&world);
     out.len = 0;
-    rider_put_last(world.hub.store, card, &out);
+    rider_put_reports(world.hub.store, card, &out);
     CHECK(strstr(out.data, "\"programme\":\"hazard\",\"state\":\"filed\",") != NULL);
     CHECK(strstr(out.data, ticket) == NULL);
     make(&world.kiosks[0], 7, next);
@@ -176,9 +176,36 @@ static void test_last_request(void)
     static const char *const strangers[] = {"", "' or 1=1 --", NULL};
     for (size_t i = 0; i < 3; i++) {
         out.len = 0;
-        rider_put_last(world.hub.store, strangers[i] ? strangers[i] : card, &out);
+        rider_put_reports(world.hub.store, strangers[i] ? strangers[i] : card, &out);
         CHECK_STR(out.data, "{}");
     }
+    buf_fini(&out);
+    world_stop(&world);
+}
+
+/* The list has the newest reports first, and counts those that it leaves out. */
+static void test_many_reports(void)
+{
+    struct world world;
+    char card[CARD_ID_SIZE], ticket[TICKET_SIZE];
+    struct buf out = {0};
+    world_start(&world, 1);
+    make(&world.kiosks[0], 7, card);
+    for (int i = 0; i < RIDER_REPORTS_MAX + 2; i++) {
+        world.clock.wall += 60;
+        link_file(&world.kiosks[0], "hazard", 7, ticket);
+        world_settle(&world);
+    }
+    rider_put_reports(world.hub.store, card, &out);
+    CHECK(strstr(out.data, "\"more\":2,") != NULL);
+    const char *rest = out.data;
+    for (int i = 0; i < RIDER_REPORTS_MAX && rest != NULL; i++) {
+        char at[40];
+        snprintf(at, sizeof at, "\"at\":%lld}%s", (long long)world.clock.wall - 60 * i,
+                 i + 1 < RIDER_REPORTS_MAX ? "," : "]");
+        rest = strstr(rest, at);
+    }
+    CHECK(rest != NULL);
     buf_fini(&out);
     world_stop(&world);
 }
@@ -262,6 +289,7 @@ int main(void)
     test_clock_put_back();
     test_restored_hub();
     test_last_request();
+    test_many_reports();
     test_bad_cards();
     test_counts();
     test_forgets_alone();

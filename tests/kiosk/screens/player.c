@@ -129,7 +129,7 @@ static void show_paper(struct player *player, const struct slip_data *data, cons
 {
     struct arena arena = {0};
     struct draw_list list = {0};
-    slip_layout(data, SLIP_PAPER_58, player->measure, &arena, &list);
+    slip_layout(data, player->paper, player->measure, &arena, &list);
     dump_page(NULL, &list, &player->out);
     shoot(player, &list, name);
     arena_fini(&arena);

@@ -58,6 +58,7 @@
 #include "core/domain/number.h"
 #include "kiosk/screens/dump.h"
 #include "kiosk/screens/world.h"
+#include "lib/printer/slip.h"
 
 /* How a visitor likes it, and the glass it is shown on: 1080×1920, 1920×1080, or, of 15.6 inches,
  * 1366×768. */
@@ -75,6 +76,7 @@ struct player {
     const char *path; /* of the script */
     const char *content;
     struct look look;
+    enum slip_paper paper;
     /* Called with what is shown under a name; may be NULL. */
     void (*shot)(void *ctx, const struct draw_list *list, const char *name);
     void *shot_ctx;

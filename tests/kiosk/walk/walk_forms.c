@@ -312,6 +312,10 @@ void walk_go_through(struct walk *walk, bool leaves_phone)
                 !walk_tap(walk, "#form.next")) {
                 break;
             }
+        } else if (is_shown(walk, SCREEN_CHILDREN)) {
+            walk_look_through(walk);
+            world_type(walk->world, "LELE", 100);
+            walk_tap(walk, "#children.next");
         } else if (is_shown(walk, SCREEN_CONTACT)) {
             give_contact(walk, leaves_phone);
         } else {

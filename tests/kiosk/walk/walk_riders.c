@@ -57,15 +57,25 @@ static void look_at_present(struct walk *walk)
     struct app *app = &walk->world->app;
     struct submission *submission = &app->visit.submission;
     walk_tap(walk, "#rider.present");
-    (void)str_copy(app->visit.rider.last, sizeof app->visit.rider.last,
-                   app->setup.catalogue->requests[0].id);
-    (void)str_copy(app->visit.rider.last_state, sizeof app->visit.rider.last_state, "working");
+    struct rider *rider = &app->visit.rider;
+    for (size_t i = 0; i < RIDER_REPORTS_MAX; i++) {
+        struct rider_report *report = &rider->reports[i];
+        *report = (struct rider_report){.at = app->setup.now};
+        (void)str_copy(report->programme, sizeof report->programme,
+                       app->setup.catalogue->requests[i].id);
+        (void)str_copy(report->state, sizeof report->state,
+                       request_state_word((enum request_state)i));
+    }
+    rider->reports_n = RIDER_REPORTS_MAX;
     app->visit.rider.accepted = 12;
     look(walk, "checked in");
     submission->answer.verdict.reason = REASON_ALREADY_HERE;
     look(walk, "checked in before");
     submission->answer.status = ERR_FULL;
     look(walk, "not checked in");
+    app_go(app, SCREEN_REPORTS, "");
+    look(walk, "the reports of a card");
+    app_back(app);
 }
 
 enum { ERRAND_STEPS = 9 };

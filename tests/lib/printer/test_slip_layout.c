@@ -84,12 +84,22 @@ static void check_paper(const struct draw_list *list, enum slip_paper paper)
     check_width(list, slip_width_px(paper));
 }
 
+/* On wide paper the QR code is beside the number. */
+static bool is_left_of(const struct draw_cmd *node, const struct draw_cmd *other)
+{
+    return other != NULL && node->box.x + node->box.w <= other->box.x &&
+           other->box.y < node->box.y + node->box.h && node->box.y < other->box.y + other->box.h;
+}
+
 static void check_order(const struct draw_list *list, const char *const *ids, size_t n)
 {
     int y = -1;
     for (size_t i = 0; i < n; i++) {
         const struct draw_cmd *node = find(list, ids[i]);
         if (node == NULL) {
+            continue;
+        }
+        if (i > 0 && is_left_of(node, find(list, ids[i - 1]))) {
             continue;
         }
         if (node->box.y <= y) {
@@ -108,9 +118,8 @@ static void test_order_and_sizes(enum slip_paper paper)
         "slip.phone",      "slip.password", "slip.number", "slip.qr",    "slip.uses",
         "slip.printed_at", "slip.privacy",
     };
-    static const char *const high[] = {"slip.reprint",    "slip.station", "slip.title",
-                                       "slip.when_label", "slip.when",    "slip.where",
-                                       "slip.who"};
+    static const char *const high[] = {"slip.reprint", "slip.station", "slip.title", "slip.when"};
+    static const char *const facts[] = {"slip.when_label", "slip.where", "slip.who", "slip.phone"};
     struct arena arena = {0};
     struct draw_list list = {0};
 
@@ -120,9 +129,14 @@ static void test_order_and_sizes(enum slip_paper paper)
     for (size_t i = 0; i < sizeof high / sizeof high[0]; i++) {
         CHECK(type_px(&list, high[i]) >= 32);
     }
+    for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++) {
+        CHECK(type_px(&list, facts[i]) >= (paper == SLIP_PAPER_80 ? 32 : 28));
+    }
     /* The time is the biggest of what is said, the number is big, too. */
     CHECK(type_px(&list, "slip.when") > type_px(&list, "slip.who"));
-    CHECK(type_px(&list, "slip.number") >= 40);
+    CHECK(type_px(&list, "slip.number") >= 36);
+    CHECK(is_left_of(find(&list, "slip.qr"), find(&list, "slip.number")) ==
+          (paper == SLIP_PAPER_80));
     arena_fini(&arena);
 }
 
@@ -354,8 +368,8 @@ int main(void)
     test_order_and_sizes(SLIP_PAPER_58);
     test_order_and_sizes(SLIP_PAPER_80);
     test_when_is_white_on_black();
-    test_qr(SLIP_PAPER_58, SAMPLE_QR, 49, 6);
-    test_qr(SLIP_PAPER_80, SAMPLE_QR, 49, 8);
+    test_qr(SLIP_PAPER_58, SAMPLE_QR, 49, 5);
+    test_qr(SLIP_PAPER_80, SAMPLE_QR, 49, 5);
     test_qr_worst();
     test_parts_left_out();
     test_endless_texts(SLIP_PAPER_58);

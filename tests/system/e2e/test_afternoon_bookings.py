@@ -30,9 +30,10 @@ class BookingsTest(AfternoonTest):
     def test_two_children_on_all_wednesdays(self):
         self.begin("2027-03-01 14:00")
         badge = self.hire("greeter")
-        self.touch("visitor.family", "menu.after-school", "course.3", "party.2", *keys(PHONE),
-                   "contact.agree", "submit")
-        self.took("two children, all Wednesdays", 16)
+        self.touch("visitor.family", "menu.after-school", "course.3", "party.2")
+        self.kiosk.type("LELE")
+        self.touch("children.next", *keys(PHONE), "contact.agree", "submit")
+        self.took("two children, all Wednesdays", 17)
         qr = self.reads("5 回").of_role("qr")[0].value
         self.assertEqual(self.states(), ["booked"] * 5)
         self.assertEqual(self.hub.rows("SELECT session, seats FROM booking ORDER BY starts_at"),
@@ -53,11 +54,13 @@ class BookingsTest(AfternoonTest):
         self.later("2027-03-03 16:20")
         tree = self.scan(qr, "到了，2 位，儿童之家")
         self.assertNotIn("WANG", tree.text().upper())
+        self.assertNotIn("LELE", tree.text().upper())
         self.assertFalse(tree.has("ticket.cancel"), "children who are in are only signed out")
         self.kiosk.end_visit()
         self.sign_in(self.kiosk, *badge)
         self.kiosk.scan_until(qr, lambda tree: tree.has("collect.1"))
         self.assertIn("WANG", self.kiosk.settled().text().upper())
+        self.assertIn("LELE", self.kiosk.settled().text().upper())
         self.touch("collect.1")
         wait_until(lambda: self.hub.rows("SELECT 1 FROM ticket_event WHERE kind = 'collect'"),
                    "them to be signed out")
@@ -74,8 +77,9 @@ class BookingsTest(AfternoonTest):
 
     def test_a_slip_of_many_dates_elsewhere(self):
         self.begin("2027-03-01 14:00")
-        qr = self.touch("visitor.family", "menu.after-school", "course.3", "course.next", *keys(PHONE),
-                        "contact.agree", "submit").of_role("qr")[0].value
+        self.touch("visitor.family", "menu.after-school", "course.3", "course.next")
+        self.kiosk.type("LELE")
+        qr = self.touch("children.next", *keys(PHONE), "contact.agree", "submit").of_role("qr")[0].value
         self.scan(qr, "5 回")
         self.touch("ticket.named", "named.adult", *keys("13900001111"), "field.name")
         self.kiosk.type("WANG")

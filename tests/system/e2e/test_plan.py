@@ -27,11 +27,12 @@ class PlanTest(StageTest):
         self.stage.start_hub(content=CONTENT)
         kiosk = self.stage.start_kiosk()
         self.wait_plan(kiosk)
-        for what, words in (("amenity.water", "进小哥门左手边，冷热都有"), ("amenity.phone-charge", "座位旁边"),
-                            ("menu.plan", "电动车从这里进，外卖不登记"), ("amenity.battery", "驿站东边，12 格")):
+        for what, screen, words in (("amenity.water", "amenity", "冷热都有"),
+                                    ("menu.plan", "plan", "电动车从这里进，外卖不登记"),
+                                    ("amenity.battery", "plan", "驿站东边，12 格")):
             self.assertEqual(kiosk.tap("visitor.rider").screen, "home")
             plan = kiosk.tap(what)
-            self.assertEqual(plan.screen, "plan", what)
+            self.assertEqual(plan.screen, screen, what)
             self.assertIn(words, str(plan), what)
             kiosk.end_visit()
         kiosk.tap("visitor.rider")

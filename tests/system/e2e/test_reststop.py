@@ -91,7 +91,7 @@ class RestStopTest(MemberTest, NoteStage):
         reads(there, "大概还有 7 个")
         there.tap("say.full")
         here.wait(lambda tree: tree.screen == "attract" and "座位已满" in tree.text(), "the street to be told")
-        taps(there, "nav.home", "amenity.water", "plan.amenity", "say.broken")
+        taps(there, "nav.home", "amenity.water", "say.broken")
         self.hub.wait_report("request", kind="amenity-repair")
         # The hub's board comes one round after its verdict.
         reads(there, "已经报给工作人员")

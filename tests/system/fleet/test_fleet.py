@@ -292,7 +292,7 @@ class FleetTest(unittest.TestCase):
             review(self.east)
             fill()
             tree = self.east.tap("submit")
-            self.assertIn("没写成", tree.text())
+            self.assertIn("没有登记上", tree.text())
             print(self.east.wait_log("make room on its disk"))
             self.east.end_visit()
         self.check_agreement()

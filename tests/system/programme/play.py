@@ -32,8 +32,9 @@ WAYS = ("1366 768 156 en large light high", "1080 1920 215 zh large contrast low
 # Programs ask for these by their ids: years, the station they stand in, the texts of screens.
 FIXED_KINDS = {"station", "calendar", "text", "subject"}
 NAMING_KEYS = {"id", "ref", "category", "grid", "room", "during", "answers", "service", "series",
-               "crossing", "gate", "session", "sessions", "urgency", "asked_if", "asked_unless",
-               "settles", "request", "requests", "page", "pages", "team", "teams", "partner", "partners",
+               "crossing", "gate", "instead", "before", "session", "sessions", "urgency", "asked_if",
+               "asked_unless", "settles", "request", "requests", "page", "pages", "team", "teams",
+               "partner", "partners",
                "estate", "estates", "grids", "categories", "services", "kind_of", "kinds_of", "courses", "photo",
                "figure", "figures", "share_of", "ranked_by", "of", "plan"}
 TITLE_KEYS = {"name", "title", "shown"}

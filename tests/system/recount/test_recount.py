@@ -73,6 +73,9 @@ class Recount:
         subprocess.run([programs / "yizhan-life", folder, make_content(folder), seed], check=True)
         with contextlib.closing(sqlite3.connect(folder / "hub.db")) as db:
             states = dict(db.execute("SELECT ticket, state FROM report_booking"))
+            # Whether the history ends with an item on loan is a matter of chance.
+            self.has_loans = bool(db.execute("SELECT 1 FROM loan WHERE station = ? AND returned_at IS NULL"
+                                             " AND is_lost = 0", (STATION,)).fetchone())
         with open(folder / "diary.jsonl", encoding="utf-8") as diary:
             self.books = Books(diary, STATION, NOW, states)
         self.grids = self.books.own("grid")
@@ -228,8 +231,9 @@ class Recount:
                          ("Care files that use it", sum(len(kinds) for id, kinds in books.files.items()
                                                         if books.people[id]["state"] not in ("moved", "died")))):
             self.compare(words, sum(map(int, re.findall(words + r": (\d+)", said))), n)
-        for words in ("Staff who work there", "Kiosks in use", "Items still on loan", "listed under it", "Manual entries"):
+        for words in ("Staff who work there", "Kiosks in use", "listed under it", "Manual entries"):
             self.compare(f"load says “{words}”", words in said, True)
+        self.compare("load names items on loan", "Items still on loan" in said, self.has_loans)
 
     def check_all_counted(self):
         """Nothing agrees only because it never happened."""

@@ -85,7 +85,7 @@ struct station {
     const char *id;
     struct text name, area, address, hours;
     const char *phone, *night_phone, *text_phone;
-    struct desk_hours desk; /* for term_due */
+    struct desk_hours desk; /* for catalogue_due */
     struct printer_facts printer;
     /* Behind the counter, where orders come out for staff: tcp://HOST[:PORT]; "": there is none. */
     const char *desk_printer_uri;
@@ -459,6 +459,11 @@ struct text catalogue_programme(const struct catalogue *catalogue, bool is_reque
  * confidential. */
 struct text catalogue_promise(const struct catalogue *catalogue, const char *request,
                               const char *urgency);
+/* When a request that is filed at this station at `filed_at` is due: at the end of its term, or at
+ * the start of the meeting that the term names, if that comes first. A meeting on the day of filing
+ * does not count, nor does one that is called off. */
+instant catalogue_due(const struct catalogue *catalogue, const struct station *station,
+                      const struct term *term, instant filed_at);
 /* What a broken amenity is filed as there; NULL: content has no such kind. */
 const struct request_kind *catalogue_find_repair(const struct catalogue *catalogue,
                                                  const char *station);

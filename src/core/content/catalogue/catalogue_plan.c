@@ -28,6 +28,7 @@ static void read_point(struct reader *reader, const json_t *row, struct plan_poi
         .at = {read_int(reader, row, "x", 0, 0, PERMILLE),
                read_int(reader, row, "y", 0, 0, PERMILLE)},
         .gate = read_string(reader, row, "gate"),
+        .instead = read_string(reader, row, "instead"),
         .opens_s = read_clock(reader, row, "opens"),
         .closes_s = read_clock(reader, row, "closes"),
         .code = read_string(reader, row, "code"),

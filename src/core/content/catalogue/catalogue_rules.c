@@ -172,6 +172,9 @@ static struct term read_term(struct reader *reader, const json_t *urgency)
     if (term.unit == TERM_SAME_DAY ? term.hour == 0 : term.n == 0) {
         read_fail(reader, "within", "a time limit");
     }
+    if (!str_copy(term.before, sizeof term.before, read_string(reader, urgency, "before"))) {
+        read_fail(reader, "before", "the id of a series");
+    }
     return term;
 }
 

@@ -51,6 +51,7 @@ struct plan_point {
     struct text line; /* what to know there */
     struct plan_spot at;
     const char *gate;            /* of a building: the point where one goes in, or "" */
+    const char *instead;         /* of a gate: the one to use while it is shut, or "" */
     const struct plan_spot *way; /* the corners between that gate and the building */
     size_t way_len;
     int32_t opens_s, closes_s; /* seconds of the day; equal: always open */

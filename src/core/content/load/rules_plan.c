@@ -48,12 +48,29 @@ void check_point(struct checker *checker, const struct node *node)
     if (gate != NULL && !is_building) {
         say(checker, gate->key_at, MSG_CHECK_POINT_GATE);
     }
+    if (yaml_get(node, "instead") != NULL &&
+        (strcmp(kind, "gate") != 0 || yaml_get(node, "opens") == NULL)) {
+        say(checker, yaml_get(node, "instead")->key_at, MSG_CHECK_POINT_INSTEAD);
+    }
     int n = 0;
     for (const struct node *at = way != NULL ? way->first : NULL; at != NULL; at = at->next) {
         n++;
     }
     if (way != NULL && (gate == NULL || n % 2 != 0)) {
         say(checker, way->at, gate == NULL ? MSG_CHECK_POINT_WAY_NO_GATE : MSG_CHECK_POINT_WAY_ODD);
+    }
+}
+
+/* The point's `key`, if it has one, names a gate of the plan. */
+static void check_names_gate(struct checker *checker, const struct node *points,
+                             const struct node *point, const char *key)
+{
+    const struct node *gate = yaml_get(point, key);
+    const struct node *meant =
+        gate != NULL ? find_point(points, "id", node_word(point, key)) : NULL;
+    if (gate != NULL && (meant == NULL || strcmp(node_word(meant, "kind"), "gate") != 0)) {
+        check_say(checker, gate->at, MSG_CHECK_POINT_NO_GATE,
+                  check_quote(checker, node_word(point, key)));
     }
 }
 
@@ -67,20 +84,16 @@ void check_plan(struct checker *checker, const struct node *node)
     int n = 0;
     for (const struct node *point = points->first; point != NULL && n < POINTS_MAX;
          point = point->next, n++) {
-        const struct node *gate = yaml_get(point, "gate"), *number = yaml_get(point, "number");
+        const struct node *number = yaml_get(point, "number");
         const struct node *first =
             number != NULL ? find_point(points, "number", node_word(point, "number")) : NULL;
-        const struct node *meant =
-            gate != NULL ? find_point(points, "id", node_word(point, "gate")) : NULL;
         if (first != NULL && first != point) {
             check_say(checker, number->at, MSG_CHECK_POINT_TWICE,
                       check_quote(checker, node_word(point, "number")),
                       text_number(checker->arena, first->at.line));
         }
-        if (gate != NULL && (meant == NULL || strcmp(node_word(meant, "kind"), "gate") != 0)) {
-            check_say(checker, gate->at, MSG_CHECK_POINT_NO_GATE,
-                      check_quote(checker, node_word(point, "gate")));
-        }
+        check_names_gate(checker, points, point, "gate");
+        check_names_gate(checker, points, point, "instead");
         if (strcmp(node_word(point, "kind"), "here") == 0 &&
             find_point(points, "kind", "here") != point) {
             say(checker, point->at, MSG_CHECK_POINT_HERE_TWICE);

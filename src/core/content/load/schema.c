@@ -180,6 +180,7 @@ static const struct rule urgency_rules[] = {
     TEXT("name", REQUIRED, CHOICE),
     TEXT("promise", REQUIRED, PROMISE),
     OBJECT("within", REQUIRED, &within_shape),
+    REF("before", OPTIONAL, KIND(SERIES)),
     FLAG("arrival"),
 };
 SHAPE(urgency, "an urgency", NULL);
@@ -346,6 +347,7 @@ static const struct rule point_rules[] = {
     TENTHS("x", REQUIRED, 0, 100),
     TENTHS("y", REQUIRED, 0, 100),
     {.key = "gate", .type = VALUE_ID},
+    {.key = "instead", .type = VALUE_ID},
     LIST_OF("way", OPTIONAL, &spot_item, 2, 40),
     CLOCK("opens", OPTIONAL),
     CLOCK("closes", OPTIONAL),

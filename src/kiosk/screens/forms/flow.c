@@ -70,6 +70,10 @@ void flow_next(struct app *app, enum flow_step from)
         return;
     }
     const struct draft *draft = &app->visit.draft;
+    if (from == FLOW_FORM && draft_is_for_children(draft, app->setup.catalogue)) {
+        app_go(app, SCREEN_CHILDREN, draft->ref);
+        return;
+    }
     bool is_given =
         draft->has_contact && draft_contact_is_complete(&draft->contact, draft_policy(app));
     if (contact_is_asked(draft_policy(app)) && !is_given) {
@@ -81,7 +85,10 @@ void flow_next(struct app *app, enum flow_step from)
 
 void flow_edit(struct app *app, enum flow_step step, int page)
 {
-    app_go(app, step == FLOW_FORM ? SCREEN_FORM : SCREEN_CONTACT, app->visit.draft.ref);
+    enum screen_id screen = step == FLOW_FORM       ? SCREEN_FORM
+                            : step == FLOW_CHILDREN ? SCREEN_CHILDREN
+                                                    : SCREEN_CONTACT;
+    app_go(app, screen, app->visit.draft.ref);
     app_location_mutable(app)->arg = EDIT_BIT | (page & PAGE_MASK);
     app_load(app);
 }

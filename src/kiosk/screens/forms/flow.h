@@ -5,7 +5,7 @@
 
 #include "kiosk/layout/chrome.h"
 
-enum flow_step { FLOW_FORM, FLOW_CONTACT, FLOW_REVIEW };
+enum flow_step { FLOW_FORM, FLOW_CHILDREN, FLOW_CONTACT, FLOW_REVIEW };
 
 /* The step header, the one line of progress; returns its height. count: how far the questions are,
  * or NULL. */

@@ -63,7 +63,7 @@ static instant hour_due(const struct app *app, const struct request_kind *kind,
     const struct station *station = catalogue_find_station(catalogue, app->setup.station);
     const struct term *term = option->urgency >= 0 ? &kind->urgencies[option->urgency].term : NULL;
     return station && term && term->unit == TERM_SAME_DAY
-               ? term_due(term, &catalogue->calendar, &station->desk, app->setup.now)
+               ? catalogue_due(catalogue, station, term, app->setup.now)
                : 0;
 }
 

@@ -51,7 +51,7 @@ struct lines {
 };
 
 /* arg: a page of the form, or below 0 the contact step. */
-enum { EDIT_CONTACT = -1, EDIT_NONE = -2, EDIT_SESSION = -3 };
+enum { EDIT_CONTACT = -1, EDIT_NONE = -2, EDIT_SESSION = -3, EDIT_CHILDREN = -4 };
 
 static void add_line(const struct canvas *canvas, struct lines *lines, const char *icon,
                      const char *label, const char *value, int edit)
@@ -145,6 +145,11 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
         add_line(canvas, lines, "users", T(canvas, MSG_SESSION_PARTY),
                  TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, app->visit.draft.seats)),
                  EDIT_SESSION);
+    }
+    if (info->series->is_collected) {
+        add_line(canvas, lines, "child", T(canvas, MSG_NAMED_IS_CHILD), app->visit.draft.children,
+                 EDIT_CHILDREN);
+        keep_last_secret(lines);
     }
     if (!text_is_empty(info->series->facts.bring)) {
         add_line(canvas, lines, "bag", T(canvas, MSG_FIELD_BRING),
@@ -383,6 +388,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     case ACT_EDIT:
         if (action->arg == EDIT_CONTACT) {
             flow_edit(app, FLOW_CONTACT, 0);
+        } else if (action->arg == EDIT_CHILDREN) {
+            flow_edit(app, FLOW_CHILDREN, 0);
         } else if (action->arg == EDIT_SESSION) {
             while (app->visit.trail.n > 1 && app_location(app)->screen != SCREEN_SESSION &&
                    app_location(app)->screen != SCREEN_COURSE) {
@@ -393,7 +400,13 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         }
         return true;
     case ACT_SUBMIT:
-        answers_send(app, SENT_AS_IT_IS, effects);
+        /* The names were deleted again, or new content has begun to ask for them. */
+        if (draft_is_for_children(&app->visit.draft, app->setup.catalogue) &&
+            app->visit.draft.children[0] == '\0') {
+            flow_edit(app, FLOW_CHILDREN, 0);
+        } else {
+            answers_send(app, SENT_AS_IT_IS, effects);
+        }
         return true;
     default:
         return false;

@@ -188,11 +188,10 @@ static int view_card_head(const struct canvas *canvas, const struct ui *ui, stru
 
 /* ---- what stands ready ---- */
 
-/* Each thing leads to where it is on the plan, unless it is of no use now, else to its own page. */
+/* An amenity leads to its own page, or to the site map if it is outdoors and can be used now. */
 static size_t thing_cells(const struct canvas *canvas, struct cell *cells)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
-    const struct ground_plan *plan = catalogue_find_plan(catalogue, canvas->app->setup.station);
     size_t n = 0;
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_AMENITY) && n < THINGS_MAX; i++) {
         const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
@@ -200,7 +199,7 @@ static size_t thing_cells(const struct canvas *canvas, struct cell *cells)
             continue;
         }
         struct tag state = amenity_tag(canvas, amenity, AMENITY_BRIEF);
-        bool is_on_plan = state.tone == TONE_GOOD && plan && plan_find_point(plan, amenity->id);
+        bool is_on_plan = state.tone == TONE_GOOD && amenity_needs_plan(canvas->app, amenity);
         cells[n++] = (struct cell){
             .tap = {.id = arena_printf(canvas->arena, "amenity.%s", amenity->id),
                     .action = {ACT_GO, is_on_plan ? SCREEN_PLAN : SCREEN_AMENITY, amenity->id}},

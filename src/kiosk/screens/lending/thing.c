@@ -159,6 +159,42 @@ static void put_phone(const struct canvas *canvas, struct column *column,
     }
 }
 
+/* A tile may lead straight to the most wanted item, so the page offers what else is lent here. */
+static void put_others(const struct canvas *canvas, struct column *column,
+                       const struct lendable *shown)
+{
+    enum { NAMED_OTHERS = 2 };
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    struct chip *chips = arena_array(canvas->arena, NAMED_OTHERS + 1, sizeof *chips);
+    size_t n = 0;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE) && n <= NAMED_OTHERS; i++) {
+        const struct article *other = &catalogue_lendables(catalogue)[i].article;
+        if (other == &shown->article ||
+            !catalogue_is_for(other->station, canvas->app->setup.station)) {
+            continue;
+        }
+        chips[n] =
+            n < NAMED_OTHERS
+                ? (struct chip){.tap = {.id = arena_printf(canvas->arena, "item.%s", other->id),
+                                        .action = {ACT_GO, SCREEN_THING, other->id}},
+                                .label = canvas_text(canvas, other->name),
+                                .icon = other->icon}
+                : (struct chip){
+                      .tap = {.id = "thing.others", .action = {ACT_GO, SCREEN_LENDING, ""}},
+                      .label = T(canvas, MSG_NAV_OTHERS)};
+        n++;
+    }
+    if (n > 0) {
+        column_chips(column, chips, n);
+    }
+}
+
+static bool is_from_tile(const struct app *app)
+{
+    const struct trail *trail = &app->visit.trail;
+    return trail->n >= 2 && trail->locations[trail->n - 2].screen == SCREEN_HOME;
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct lending *lending = &canvas->app->model.lending;
@@ -167,6 +203,9 @@ static void body(const struct canvas *canvas, struct column *column)
         return;
     }
     bool is_scanned = thing.code[0] != '\0';
+    if (!is_scanned && thing.lendable && is_from_tile(canvas->app)) {
+        put_others(canvas, column, thing.lendable);
+    }
     if (is_scanned && thing.lendable && lending->scanned.is_broken) {
         column_banner(
             column, &(struct banner){TONE_YELLOW, "wrench", T(canvas, MSG_LEND_WAS_BROKEN), NULL});

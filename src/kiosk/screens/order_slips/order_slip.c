@@ -105,6 +105,10 @@ static void begin_booking(const struct canvas *canvas, const struct intent *inte
         out->asked[0] =
             (struct slip_field){T(canvas, MSG_ORDER_PARTY), TN(canvas, intent->book.seats)};
     }
+    if (info.series->is_collected) {
+        out->asked[2] =
+            (struct slip_field){T(canvas, MSG_NAMED_IS_CHILD), canvas->app->visit.draft.children};
+    }
     const struct booking_extras *extras = &intent->book.extras;
     out->asked[1] = (struct slip_field){
         T(canvas, MSG_HOURS_USE), booked_use(canvas, info.series, extras->guests, extras->purpose)};

@@ -6,7 +6,10 @@
 #include "kiosk/layout/chrome.h"
 #include "lib/printer/slip.h"
 
-/* The button that leads to a new card. False: the visitor is no rider, or has a card. */
+/* One request of the card's holder: what it is, when it was reported, and its state. */
+struct row reports_row(const struct canvas *canvas, const struct rider_report *report);
+/* The button that leads to a new card, or with a card in force to its holder's requests. False: the
+ * visitor is no rider. */
 bool rider_card_button(const struct canvas *canvas, struct button *out);
 /* Appends at most two buttons to the n of a rider's bottom bar: the card, where the window is wide,
  * and the check-in. Returns how many there are then. */
@@ -19,6 +22,9 @@ const char *rider_greeting(const struct canvas *canvas);
 enum amenity_words { AMENITY_WHOLE, AMENITY_BRIEF };
 struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenity,
                        enum amenity_words words);
+/* Whether the amenity is outdoors and on the site map. For one that is inside the station, its own
+ * line says where it is better than a map of the estate can. */
+bool amenity_needs_plan(const struct app *app, const struct amenity *amenity);
 /* For the street outside: what is free, full or broken; "": nothing is known. */
 const char *amenities_line(const struct canvas *canvas);
 

@@ -68,8 +68,9 @@ static void view_way(const struct canvas *canvas, struct box map, const struct p
 {
     const struct style *style = &canvas->app->style;
     const struct plan_point *point = look->point;
-    const struct plan_point *gate = point ? plan_find_point(look->plan, point->gate) : NULL;
-    if (!gate || point->way_len == 0) {
+    struct plan_route route = plan_route(canvas, look);
+    const struct plan_point *gate = route.gate;
+    if (!gate || !route.is_usual || point->way_len == 0) {
         return;
     }
     struct ink_point spots[SPOTS_MAX];
@@ -193,11 +194,12 @@ static void view_sign(const struct canvas *canvas, struct box map, const struct 
 static void view_signs(const struct canvas *canvas, struct box map, const struct plan_look *look,
                        struct taken *taken)
 {
+    const struct plan_point *gate = plan_route(canvas, look).gate;
     for (size_t i = 0; i < look->plan->points_len; i++) {
         const struct plan_point *point = &look->plan->points[i];
         if (point->kind == POINT_HERE) {
             view_sign(canvas, map, point, "pin", T(canvas, MSG_PLAN_HERE), taken);
-        } else if (look->point && str_equal(look->point->gate, point->id)) {
+        } else if (point == gate) {
             view_sign(canvas, map, point, "gate", plan_name(canvas, point), taken);
         }
     }

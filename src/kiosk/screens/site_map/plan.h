@@ -19,9 +19,14 @@ void plan_put_map(const struct canvas *canvas, struct box *rest, const struct pl
 /* ---- words.c ---- */
 enum msg plan_kind_word(enum point_kind kind);
 const char *plan_kind_icon(enum point_kind kind);
-/* Through which gate; "" where that is not known. */
-const char *plan_gate_words(const struct canvas *canvas, const struct ground_plan *plan,
-                            const struct plan_point *point);
+/* How to get to a point at this hour. */
+struct plan_route {
+    const struct plan_point *gate; /* the one to use; NULL: it has none, or none is open */
+    bool is_usual;                 /* the point's own directions and corners apply */
+    const char *gate_words;        /* "走东门", or "" */
+    const char *line; /* the directions, and whether the usual gate is or will be shut */
+};
+struct plan_route plan_route(const struct canvas *canvas, const struct plan_look *look);
 /* It is an amenity, and of no use now. */
 bool plan_is_broken(const struct app *app, const struct plan_point *point);
 /* "开着，到 22:00", or that it is broken; NULL: it is always open, or nobody knows the time. */

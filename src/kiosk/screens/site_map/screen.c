@@ -121,9 +121,10 @@ static void put_point(const struct canvas *canvas, struct column *column,
                       const struct plan_look *look)
 {
     const struct plan_point *point = look->point;
-    const char *gate = plan_gate_words(canvas, look->plan, point);
+    struct plan_route route = plan_route(canvas, look);
+    const char *gate = route.gate_words;
     const char *hours = plan_hours(canvas, point);
-    const char *line = canvas_text(canvas, point->line);
+    const char *line = route.line;
     if (hours) {
         line = arena_printf(canvas->arena, "%s%s%s", line, line[0] != '\0' ? "\n" : "", hours);
     }

@@ -16,7 +16,8 @@ static struct slip_plan *fill_plan(const struct canvas *canvas, const struct pla
 {
     const struct ground_plan *plan = look->plan;
     const struct plan_point *point = look->point;
-    const struct plan_point *gate = point ? plan_find_point(plan, point->gate) : NULL;
+    struct plan_route route = plan_route(canvas, look);
+    const struct plan_point *gate = route.gate;
     struct slip_plan *out = arena_alloc(canvas->arena, sizeof *out);
     *out =
         (struct slip_plan){.picture = plan->picture, .width = plan->width, .height = plan->height};
@@ -36,7 +37,7 @@ static struct slip_plan *fill_plan(const struct canvas *canvas, const struct pla
         }
     }
     out->spots = spots;
-    if (gate && point->way_len > 0) {
+    if (gate && route.is_usual && point->way_len > 0) {
         struct slip_spot *way = arena_array(canvas->arena, point->way_len + 2, sizeof *way);
         way[out->way_len++] = (struct slip_spot){.x = gate->at.x, .y = gate->at.y};
         for (size_t i = 0; i < point->way_len; i++) {
@@ -66,8 +67,9 @@ bool plan_slip(const struct app *app, struct arena *arena, struct slip_data *out
         const struct canvas local = {.app = app, .arena = arena, .lang = LANG_ZH};
         out->title = slip_place_words(arena, canvas.lang,
                                       (struct text){plan_name(&local, look.point), out->title});
-        out->when.text = plan_gate_words(&canvas, look.plan, look.point);
-        out->remark = canvas_text(&canvas, look.point->line);
+        struct plan_route route = plan_route(&canvas, &look);
+        out->when.text = route.gate_words;
+        out->remark = route.line;
         out->qr = plan_code(&canvas, &look);
         out->uses[0] = T(&canvas, MSG_PLAN_SCAN);
     }

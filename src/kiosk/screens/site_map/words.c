@@ -32,13 +32,6 @@ const char *plan_kind_icon(enum point_kind kind)
     return kinds[kind].icon;
 }
 
-const char *plan_gate_words(const struct canvas *canvas, const struct ground_plan *plan,
-                            const struct plan_point *point)
-{
-    const struct plan_point *gate = plan_find_point(plan, point->gate);
-    return gate ? TF(canvas, MSG_PLAN_BY_GATE, plan_name(canvas, gate)) : "";
-}
-
 bool plan_is_broken(const struct app *app, const struct plan_point *point)
 {
     const struct amenity *amenity = catalogue_find_amenity(app->setup.catalogue, point->id);
@@ -62,14 +55,49 @@ const char *plan_hours(const struct canvas *canvas, const struct plan_point *poi
               is_open && point->closes_s == DAY_S ? "24:00" : text_clock(canvas->arena, turn));
 }
 
+/* Without a clock every gate counts as open. */
+static bool is_open_in(const struct app *app, const struct plan_point *gate, int32_t wait_s)
+{
+    return app->setup.has_lost_time ||
+           point_is_open(gate, second_of_instant(app->setup.now + wait_s));
+}
+
+struct plan_route plan_route(const struct canvas *canvas, const struct plan_look *look)
+{
+    enum { RIDE_S = 30 * MINUTE_S }; /* a gate that shuts sooner may be shut on arrival */
+    const struct app *app = canvas->app;
+    const struct plan_point *point = look->point;
+    const struct plan_point *usual = point ? plan_find_point(look->plan, point->gate) : NULL;
+    struct plan_route route = {usual, true, "", point ? canvas_text(canvas, point->line) : ""};
+    if (usual == NULL) {
+        return route;
+    }
+    if (!is_open_in(app, usual, 0)) {
+        const struct plan_point *other = plan_find_point(look->plan, usual->instead);
+        route =
+            (struct plan_route){other && is_open_in(app, other, 0) ? other : NULL, false, "", ""};
+    }
+    if (!route.is_usual || !is_open_in(app, usual, RIDE_S)) {
+        const char *hours =
+            TF(canvas, MSG_PLAN_GATE_HOURS, plan_name(canvas, usual), plan_hours(canvas, usual));
+        route.line = route.line[0] != '\0'
+                         ? arena_printf(canvas->arena, "%s\n%s", route.line, hours)
+                         : hours;
+    }
+    if (route.gate != NULL) {
+        route.gate_words = TF(canvas, MSG_PLAN_BY_GATE, plan_name(canvas, route.gate));
+    }
+    return route;
+}
+
 const char *plan_code(const struct canvas *canvas, const struct plan_look *look)
 {
     const struct plan_point *point = look->point;
     if (point->code[0] != '\0' && strlen(point->code) <= SLIP_QR_MAX) {
         return point->code;
     }
-    const char *parts[] = {plan_gate_words(canvas, look->plan, point),
-                           canvas_text(canvas, point->line)};
+    struct plan_route route = plan_route(canvas, look);
+    const char *parts[] = {route.gate_words, route.line};
     const char *way = "";
     for (size_t i = 0; i < 2; i++) {
         if (parts[i][0] != '\0') {

@@ -76,7 +76,10 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     out->asked[n] = (struct slip_field){
         T(canvas, MSG_HOURS_USE),
         booked_use(canvas, series, intent->book.extras.guests, intent->book.extras.purpose)};
-    out->uses[0] = series->is_collected ? T(canvas, MSG_SLIP_COLLECTED) : NULL;
+    bool has_no_turn = submission->answer.verdict.has_no_turn && submission->turn_at == 0;
+    out->uses[1] = series->is_collected ? T(canvas, MSG_SLIP_COLLECTED)
+                   : has_no_turn        ? T(canvas, MSG_BOOKED_NO_TURN)
+                                        : NULL;
     /* Where it is and who comes would tell what it is. */
     if (series->is_confidential) {
         return;
@@ -85,7 +88,6 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     enum lang lang = canvas->lang;
     out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
                                      slip_place_words(canvas->arena, lang, facts->where)};
-    out->who = (struct slip_field){text_get(lang, MSG_SLIP_BY), words(lang, facts->who)};
     out->bring = (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, facts->bring)};
     out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, facts->cost)};
 }
@@ -222,12 +224,11 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     number_show(submission->answer.ticket, number);
     out->number = (struct slip_field){text_get(lang, MSG_RESULT_NUMBER), number};
     out->qr = submission->answer.qr;
-    size_t n = out->uses[0] != NULL;
-    out->uses[n++] = text_get(lang, footer_of(submission));
     char digits[NUMBER_SHORT_SHOWN_SIZE];
     number_show_short(submission->answer.ticket, digits);
     /* One that is printed again may be another station's. */
-    out->uses[n] = submission->is_recalled ? NULL : text_fmt(arena, lang, MSG_SLIP_SHORT, digits);
+    out->uses[0] = submission->is_recalled ? NULL : text_fmt(arena, lang, MSG_SLIP_SHORT, digits);
+    out->uses[2] = text_get(lang, footer_of(submission));
     out->printed_at = slip_printed_at(&(struct canvas){.app = app, .arena = arena, .lang = lang});
 }
 

@@ -93,6 +93,14 @@ static void body(const struct canvas *canvas, struct column *column)
                      .line = is_online ? T(canvas, MSG_TICKETS_PHONE_HINT) : no_phone_words(canvas),
                      .end = ROW_CHEVRON};
     column_title(column, T(canvas, MSG_TICKETS_TITLE), T(canvas, MSG_TICKETS_HOW));
+    if (app->visit.rider.has_card) { /* it takes the place of the hint to scan */
+        rows[0] =
+            (struct row){.tap = {.id = "tickets.card", .action = {ACT_GO, SCREEN_REPORTS, ""}},
+                         .icon = "scan",
+                         .title = T(canvas, MSG_REPORTS_TITLE),
+                         .line = T(canvas, MSG_REPORTS_LINE),
+                         .end = ROW_CHEVRON};
+    }
     /* Alone there is no hub that could be asked. */
     column_rows(column, rows, app->link.state == LINK_NONE ? 2 : 3);
     put_sample(canvas, column);

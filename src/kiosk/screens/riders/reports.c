@@ -1,0 +1,91 @@
+/* 我报的事: the requests of the rider whose card was scanned, and how far each has got. */
+#include "kiosk/screens/riders/riders.h"
+
+#include "kiosk/app/scan.h"
+#include "kiosk/layout/more.h"
+
+enum { HAS_ASKED = 1 }; /* the location's arg */
+
+struct row reports_row(const struct canvas *canvas, const struct rider_report *report)
+{
+    const struct app *app = canvas->app;
+    const struct request_kind *kind =
+        catalogue_find_request(app->setup.catalogue, report->programme);
+    const struct field *field =
+        kind ? request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN) : NULL;
+    const struct option *what = field ? field_find_option(field, report->what) : NULL;
+    const char *state = text_word(canvas->lang, "concern_state", report->state);
+    const char *parts[2];
+    size_t n = 0;
+    if (what) {
+        parts[n++] = canvas_text(canvas, what->name);
+    }
+    if (report->at != 0) {
+        parts[n++] = text_date(canvas->arena, canvas->lang, report->at);
+    }
+    struct text title =
+        lookup_programme(app->setup.catalogue, TICKET_REQUEST, report->programme, &report->title);
+    int parsed = request_state_parse(report->state);
+    return (struct row){
+        .icon = kind ? kind->icon : "ticket",
+        .title = programme_words(canvas, title),
+        .line = text_join(canvas->arena, canvas->lang, parts, n),
+        .tag = {.label = state ? state : text_word(canvas->lang, "request_state", report->state),
+                .tone = parsed == REQUEST_DONE || parsed == REQUEST_CONFIRMED      ? TONE_GOOD
+                        : parsed == REQUEST_REFUSED || parsed == REQUEST_WITHDRAWN ? TONE_GREY
+                                                                                   : TONE_BLUE}};
+}
+
+static struct banner without_reports(const struct canvas *canvas)
+{
+    const struct rider *rider = &canvas->app->visit.rider;
+    if (rider->has_answer) {
+        return (struct banner){TONE_BLUE, "info", T(canvas, MSG_REPORTS_NONE),
+                               T(canvas, MSG_REPORTS_NONE_LINE)};
+    }
+    if (rider->ask_id != 0 && canvas->app->link.state == LINK_ONLINE) {
+        return (struct banner){TONE_BLUE, "clock", T(canvas, MSG_TICKETS_LOOKING), NULL};
+    }
+    return (struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REPORTS_OFFLINE), NULL};
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct rider *rider = &canvas->app->visit.rider;
+    struct row *rows = arena_array(canvas->arena, RIDER_REPORTS_MAX, sizeof *rows);
+    for (size_t i = 0; i < rider->reports_n; i++) {
+        rows[i] = reports_row(canvas, &rider->reports[i]);
+    }
+    column_title(column, T(canvas, MSG_REPORTS_TITLE),
+                 rider->accepted > 0 ? TF(canvas, MSG_PRESENT_ACCEPTED, TN(canvas, rider->accepted))
+                                     : NULL);
+    column_content(column);
+    if (rider->reports_n > 0) {
+        column_rows(column, rows, rider->reports_n);
+        more_put_note(canvas, column, MSG_LIST_FOUND_MORE, rider->reports_more);
+    } else {
+        struct banner banner = without_reports(canvas);
+        column_banner(column, &banner);
+    }
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    struct box rest = chrome_begin(canvas);
+    (void)app;
+    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_column(canvas, rest, "list.reports", T(canvas, MSG_REPORTS_TITLE), body);
+}
+
+/* The hub is asked once each time the page is opened, as soon as it can be reached. */
+static void follow(struct app *app, struct effects *effects)
+{
+    if (app_location(app)->arg != HAS_ASKED &&
+        (app->link.state == LINK_ONLINE || app->link.state == LINK_NONE)) {
+        app_location_mutable(app)->arg = HAS_ASKED;
+        rider_ask_reports(app, effects);
+        app->is_stale = true;
+    }
+}
+
+const struct screen screen_reports = {.name = "reports", .view = view, .follow = follow};

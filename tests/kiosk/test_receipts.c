@@ -1,0 +1,82 @@
+/* The length of ordinary receipts. receipts.script makes them on the real screens with the example
+ * content, and each is measured in the bytes that a printer gets. The pictures stay beside the
+ * test's program for people to look at. */
+#include "support/check.h"
+
+#include <stdlib.h>
+
+#include "kiosk/screens/player.h"
+#include "lib/printer/decode.h"
+#include "lib/render/render.h"
+
+enum { ROWS_PER_MM = 8, RECEIPTS = 7, TYPE_LEAST_PX = 24 };
+
+static const int most_mm[] = {[SLIP_PAPER_58] = 160, [SLIP_PAPER_80] = 120};
+
+struct meter {
+    struct render *render;
+    enum slip_paper paper;
+    enum lang lang;
+    int receipts;
+};
+
+static void measure(void *ctx, const struct draw_list *list, const char *name)
+{
+    struct meter *meter = ctx;
+    struct arena arena = {0};
+    struct buf job = {0};
+    struct decoded decoded = {0};
+    char path[600];
+    int w = list->window.w, h = list->window.h;
+    const char *lang = meter->lang == LANG_ZH ? "zh" : "en";
+
+    uint32_t *pixels = arena_array(&arena, (size_t)w * (size_t)h, sizeof *pixels);
+    render_paint_once(meter->render, list, pixels, w, h, w);
+    slip_put_job(&job, &arena, pixels, w, w, h, &(struct escpos_end){.cuts = true});
+    CHECK(decode_job((const uint8_t *)job.data, job.len, &decoded));
+    printf("%-10s %s %d dots wide: %d mm\n", name, lang, w, decoded.height_px / ROWS_PER_MM);
+    CHECK_INT(decoded.width_px, slip_width_px(meter->paper));
+    CHECK(decoded.height_px <= most_mm[meter->paper] * ROWS_PER_MM);
+    for (size_t i = 0; i < list->n; i++) {
+        CHECK(list->cmds[i].kind != DRAW_TEXT || list->cmds[i].text.font.px >= TYPE_LEAST_PX);
+    }
+    (void)snprintf(path, sizeof path, SLIP_PICTURES "/receipt-%s-%s-%d.pbm", name, lang, w);
+    CHECK(decoded_save_pbm(&decoded, path));
+    meter->receipts++;
+    decoded_fini(&decoded);
+    buf_fini(&job);
+    arena_fini(&arena);
+}
+
+static void test_lengths(struct render *render, enum slip_paper paper, enum lang lang)
+{
+    struct meter meter = {render, paper, lang, 0};
+    struct player player = {.world = xalloc(sizeof *player.world),
+                            .path = "tests/kiosk/receipts.script",
+                            .look = {.lang = lang},
+                            .paper = paper,
+                            .shot = measure,
+                            .shot_ctx = &meter,
+                            .measure = render_measure(render)};
+    player_run(&player, "kiosk-config");
+    CHECK_INT(meter.receipts, RECEIPTS);
+    buf_fini(&player.out);
+    free(player.world);
+}
+
+int main(void)
+{
+    struct render_options options = {.faces_path = "fonts/faces", .icons_path = ICONS_PATH};
+    struct render *render = NULL;
+
+    text_init();
+    CHECK_INT(render_create(&options, &render), OK);
+    if (render != NULL) {
+        test_lengths(render, SLIP_PAPER_80, LANG_ZH);
+        test_lengths(render, SLIP_PAPER_80, LANG_EN);
+        test_lengths(render, SLIP_PAPER_58, LANG_ZH);
+        test_lengths(render, SLIP_PAPER_58, LANG_EN);
+        render_destroy(render);
+    }
+    return check_done();
+}
