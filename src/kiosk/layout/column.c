@@ -123,7 +123,9 @@ void column_content(struct column *column)
     if (!was_head || column->plan == COLUMN_FLOW) {
         return;
     }
-    column->head_px = column->y - column->whole.y;
+    /* A gap at the end of a head counts only if the content follows below it. */
+    int end_y = column->plan == COLUMN_BESIDE ? column->filled_y : column->y;
+    column->head_px = end_y - column->whole.y;
     struct box rest = column->whole;
     if (column->plan == COLUMN_ABOVE) {
         box_cut_top(&rest, column->head_px + style->gap_px);

@@ -107,9 +107,7 @@ static struct box free_below(const struct column *run, bool is_right, int pages)
     if (is_beside || run->columns > 1) {
         box = box_column(box, is_right, 2, style->margin_px);
     }
-    /* A head's title has some room below its letters already. */
-    int end_y =
-        is_beside && !is_right ? box.y + run->head_px - style->gap_px / 2 : run->ends_y[is_right];
+    int end_y = is_beside && !is_right ? box.y + run->head_px : run->ends_y[is_right];
     bool has_pager = pages > 2 && is_right != run->is_pager_elsewhere;
     box.h += box.y - (has_pager ? run->pager_px : 0);
     box.y = end_y + style->gap_px;
