@@ -150,9 +150,7 @@ static const char *page_after(const struct counter_job *job, bool is_stored, str
     if (is_for_holder(job)) {
         return arena_printf(arena, "/slip/%s", job->ticket);
     }
-    return job->kind == OP_CHECK_IN || job->kind == OP_COLLECT || job->kind == OP_QUEUE_CALL
-               ? "/guests"
-               : job->page;
+    return job->kind == OP_CHECK_IN || job->kind == OP_COLLECT ? "/guests" : job->page;
 }
 
 static void finish_change(struct counter_job *job, bool is_stored, struct arena *arena,

@@ -127,6 +127,7 @@ class DraftsTest(PageTest):
         browser.type("头晕")
         wait_until(lambda: self.drafts() == 1, "the draft")
         # These words cannot reach the hub until it is back.
+        browser.stop_pulse()
         self.hub.stop()
         browser.type("，量了血压")
         self.hub.start()
