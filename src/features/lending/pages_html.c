@@ -78,7 +78,7 @@ void page_shelf(struct html *html, const json_t *answer)
     const json_t *rows = json_object_get(answer, "rows");
     size_t n = json_array_size(rows);
     begin(html, text_get(html->lang, MSG_SHELF_TITLE));
-    html_put(html, "<p>");
+    html_put(html, "<div id=\"live\" data-live><p>");
     html_msg(html, n > 0 ? MSG_SHELF_AT_TERMINAL : MSG_SHELF_NONE);
     html_put(html, "</p><p class=\"again sheets\">");
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
@@ -96,7 +96,7 @@ void page_shelf(struct html *html, const json_t *answer)
         }
     }
     html_put(html, n > 0 ? "</ul>\n" : "");
-    html_put(html, "</section>\n");
+    html_put(html, "</div></section>\n");
 }
 
 static void put_table(struct html *html, const struct receipts *receipts)

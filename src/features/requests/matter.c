@@ -217,11 +217,16 @@ struct matters_left_out matter_put_open(struct store *store, const struct member
     }
     query_end(query);
     buf_putc(out, ']');
-    more.open += db_int(store->db, 0,
-                        "SELECT count(*) FROM request r LEFT JOIN kiosk k ON k.id = r.kiosk"
-                        " WHERE r.closed_at IS NULL AND (?1 = '' OR k.station = ?1)",
-                        "s", member->station);
+    more.open += matter_count_open(store, member->station);
     return more;
+}
+
+int64_t matter_count_open(struct store *store, const char *station)
+{
+    return db_int(store->db, 0,
+                  "SELECT count(*) FROM request r LEFT JOIN kiosk k ON k.id = r.kiosk"
+                  " WHERE r.closed_at IS NULL AND (?1 = '' OR k.station = ?1)",
+                  "s", station);
 }
 
 /* ---- one ---- */

@@ -26,7 +26,9 @@ struct matters_left_out {
  * and a state of done. Appends. */
 struct matters_left_out matter_put_open(struct store *store, const struct member *member,
                                         struct buf *out);
-/* The same of one ticket, settled or not, and
+/* How many requests are not settled at the station; "" means all stations. */
+int64_t matter_count_open(struct store *store, const char *station);
+/* The same as matter_put_open of one ticket, settled or not, and
  *   answers [[question answer]…]   as the visitor read them; a spoken one is {"note_s": seconds}
  *   events [{at kind note}…]
  *   is_to_ring                     as above, 0 or 1

@@ -166,9 +166,11 @@ static bool take_draft(struct turn *turn, struct draft *out, char call[2 * OP_ID
                        (kind == OP_CHECK_IN || kind == OP_COLLECT || kind == OP_TELL ||
                         request_is_move_of((enum op_kind)kind, MOVER_STAFF)));
     turn->job->kind = is_ours ? (enum op_kind)kind : OP_OPEN;
-    if (kind == OP_TELL ||
-        (form_take(form, "page", page, sizeof page) && str_equal(page, "tell"))) {
+    bool has_page = form_take(form, "page", page, sizeof page);
+    if (kind == OP_TELL || (has_page && str_equal(page, "tell"))) {
         turn->job->page = "/tell";
+    } else if (kind == OP_QUEUE_CALL) {
+        turn->job->page = has_page && str_equal(page, "today") ? "" : "/guests";
     }
     return is_whole && is_ours;
 }

@@ -5,6 +5,8 @@ const root = "/counter";
 const member = document.body.dataset.member;
 const own = "yizhan-" + member + "-";
 
+let leftAt = 0; /* when this page last asked the browser for another one */
+
 const done = document.querySelector(".notice.good[data-move]");
 
 /* ---- a form goes off only when it would arrive ---- */
@@ -24,15 +26,21 @@ function complain(form, words) {
 /* Who signed in last in this browser is signed in on all its pages. */
 const isAnother = now => member && now && now !== member;
 
-/* By hand, as browsers of some years ago know no AbortSignal.timeout. */
-async function reach() {
+const lang = document.documentElement.lang === "en" ? "en" : "zh";
+const parse = text => new DOMParser().parseFromString(text, "text/html");
+
+/* Fetches a text without keeping the login alive. Older browsers have no AbortSignal.timeout. */
+async function askHub(address) {
   const control = new AbortController();
   const timer = setTimeout(() => control.abort(), 8000);
-  const answer = await fetch(root + "/here", {headers: {"Yizhan-Refresh": "1"}, signal: control.signal});
+  const answer = await fetch(address, {headers: {"Yizhan-Refresh": "1"}, signal: control.signal});
+  const text = await answer.text();
   clearTimeout(timer);
   if (!answer.ok) throw new Error(answer.status);
-  return (await answer.text()).split(" ")[1];
+  return text;
 }
+
+const reach = async () => (await askHub(root + "/here")).split(" ")[1];
 
 document.addEventListener("submit", async event => {
   const form = event.target;
@@ -46,6 +54,7 @@ document.addEventListener("submit", async event => {
     } else {
       await settleDrafts(form);
       if (form.action.endsWith("/out")) sessionStorage.clear();
+      leftAt = Date.now();
       form.submit();
     }
   } catch {
@@ -62,6 +71,7 @@ document.addEventListener("click", async event => {
   try {
     await reach();
     await saveDrafts();
+    leftAt = Date.now();
     location.href = link.getAttribute("href"); // of a link in an SVG, .href is no string
   } catch {
     complain(document.querySelector("main"), document.body.dataset.lost);

@@ -130,6 +130,8 @@ turn_handler counter_answer_alerts;
 void counter_put_alerts(const struct turn *turn, struct html *html);
 /* Tells a script whether a form would arrive, and in whose name. */
 turn_handler counter_answer_here;
+/* Tells shell/live.js who is signed in, and whether there is news since the query's `after`. */
+turn_handler counter_answer_pulse;
 
 /* A page that only says why not. */
 void counter_refuse(struct turn *turn, int status, enum msg msg);

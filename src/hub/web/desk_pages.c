@@ -6,13 +6,15 @@
 #include "features/lending/pages_html.h"
 #include "hub/web/frame.h"
 
-/* What was searched for is forgotten when the page is opened afresh. */
+/* What was searched for is forgotten when the page is opened afresh. A page that only refreshes
+ * itself leaves the search of another tab alone. */
 static const char *recall_search(struct turn *turn, const char *fresh_path)
 {
-    if (str_equal(turn->request->path, fresh_path) && !turn->request->is_by_itself) {
+    bool is_fresh = str_equal(turn->request->path, fresh_path);
+    if (is_fresh && !turn->request->is_by_itself) {
         keys_wipe(turn->session->guest, sizeof turn->session->guest);
     }
-    return turn->session->guest;
+    return is_fresh ? "" : turn->session->guest;
 }
 
 enum counter_next counter_show_guests(struct turn *turn)

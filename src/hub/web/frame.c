@@ -8,6 +8,7 @@
 #include "core/store/damage.h"
 #include "features/requests/jot.h"
 #include "hub/web/alerts.h"
+#include "service/staff_api/news.h"
 
 /* Where the top bar's search and its button for a phone call lead. */
 #define SEARCH_FORM "/find"
@@ -100,10 +101,10 @@ static void put_entry(const struct turn *turn, struct html *html,
     html_put(html, page->entry == navigation->entry ? " aria-current=\"page\">" : ">");
     html_icon(html, nav_labels[page->entry].icon);
     html_msg(html, nav_labels[page->entry].name);
-    if (count > 0) {
-        buf_printf(&html->out, " <span class=\"count%s\">%" PRId64 "</span>",
-                   page->entry == NAV_EMERGENCY || page->entry == NAV_ADMIN ? " due" : "", count);
-    }
+    buf_printf(&html->out,
+               " <span id=\"count-%d\" data-live class=\"count%s\"%s>%" PRId64 "</span>",
+               (int)page->entry, page->entry == NAV_EMERGENCY ? " due" : "",
+               count > 0 ? "" : " hidden", count);
     html_put(html, "</a></li>\n");
 }
 
@@ -117,7 +118,6 @@ static void put_side(const struct turn *turn, struct html *html,
     html_put(html, "<span>");
     html_wrap(html, "<b>", name_station(html, navigation->station), "</b>");
     html_wrap(html, "<small>", text_get(html->lang, MSG_COUNTER_TITLE), "</small></span></p>\n");
-    html_put(html, "<div id=\"entries\" data-live>");
     for (enum nav_entry entry = NAV_TODAY; entry < NAV_ENTRIES; entry++) {
         const struct nav_page *page = navigation_find_first(navigation, entry);
         if (page == NULL) {
@@ -132,7 +132,7 @@ static void put_side(const struct turn *turn, struct html *html,
         last = &nav_labels[entry];
         put_entry(turn, html, navigation, page);
     }
-    html_put(html, "</ul></div></nav>\n");
+    html_put(html, "</ul></nav>\n");
 }
 
 /* The pages of the current entry, if it has several. */
@@ -260,6 +260,15 @@ static void put_fault(struct html *html)
     }
 }
 
+/* shell/live.js shows this line while the page cannot be refreshed. */
+static void put_stale(struct html *html)
+{
+    buf_printf(&html->out, "<p id=\"stale\" data-live data-after=\"%" PRId64 "\" data-idle=\"%d\">",
+               news_last(html->store), SESSION_IDLE_MS);
+    html_msg_with(html, MSG_COUNTER_STALE, text_clock(html->arena, html->now));
+    html_put(html, "</p>\n");
+}
+
 /* ---- the whole ---- */
 
 static void put_outside(const struct turn *turn, struct html *html)
@@ -290,6 +299,7 @@ static void put_inside(const struct turn *turn, struct html *html)
     html_put(html, "<header class=\"pinned\">");
     put_top(turn, html, has_intake);
     counter_put_alerts(turn, html);
+    put_stale(html);
     html_put(html, "</header>\n");
     put_phone_tabs(turn, html, &navigation, has_intake);
     put_sections(turn, html, &navigation);

@@ -22,6 +22,10 @@ struct session;
 #define COUNTER_LEDGER "/ledger"
 /* Behind the root: where the script asks for the lines of hub/web/alerts.c. */
 #define COUNTER_ALERTS "/alerts"
+/* … and where it asks whether anything has changed. */
+#define COUNTER_PULSE "/pulse"
+/* … and the list of requests without a filter, as it is written in a link. */
+#define COUNTER_ALL_REQUESTS "/requests?view=all&amp;find="
 /* Of a form that goes to the studio. The longest notice is 25 KB in both languages, each byte sent
  * as three; a whole article that was pasted instead must still arrive, to be refused and not lost.
  */
@@ -104,7 +108,9 @@ void page_guests(struct html *html, const struct session *session, const struct 
 /* Its part for who has not booked, the answer to “there”. */
 void page_there(struct html *html, const struct json_t *answer);
 /* 叫号: the station's queues, with a button for the next number. */
-void page_queues(struct html *html, const char *station);
+void page_queues(struct html *html, const char *station, bool is_on_today);
+/* The visitors who call the desk. The page goes on to the ticket `chosen`, or to 今天 for "". */
+void page_calls(struct html *html, const struct json_t *calls, const char *chosen);
 /* A QR code as SVG within the page (code.c): no file, script or style of its own, so it needs
  * nothing of the Content-Security-Policy, and a printer draws it as sharp as it can. label: for
  * those who hear the page. Nothing where the text is longer than any code holds. */

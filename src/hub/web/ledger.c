@@ -126,7 +126,11 @@ static void show(struct turn *turn, const struct ledger_page *page, const struct
     if (page->keeps_typed) {
         draft_put_notice(&html, &draft);
     }
+    /* Other ledgers can take long to make, and do not change from second to second. */
+    bool is_live = page->input.kind == LEDGER_NO_INPUT && navigation_is_live(page->path);
+    html_put(&html, is_live ? "<div id=\"live\" data-live>" : "");
     parts_put(&html, &view, ~0U);
+    html_put(&html, is_live ? "</div>" : "");
     if (page->input.kind != LEDGER_NO_INPUT) {
         put_input(&html, &view, &page->input);
     }
@@ -206,7 +210,7 @@ void ledger_show(struct turn *turn)
     }
     offer_files(turn, &page);
     show(turn, &page, deed->is_there ? &news : NULL);
-    deed->is_there = false;
+    deed->is_there = deed->is_there && turn->request->is_by_itself;
 }
 
 /* ---- files: a paper's path (features/stats/reports/order.h) with a format's ending ---- */

@@ -1,5 +1,6 @@
 #include "hub/web/matter.h"
 
+#include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/body.h"
 #include "hub/web/html.h"
@@ -36,4 +37,17 @@ void matter_put_due(struct html *html, const json_t *matter)
     } else {
         html_msg(html, MSG_COUNTER_NO_DUE);
     }
+}
+
+bool matter_has_move(const json_t *moves, const char *move)
+{
+    size_t at;
+    json_t *word;
+    json_array_foreach((json_t *)moves, at, word)
+    {
+        if (str_equal(json_string_value(word), move)) {
+            return true;
+        }
+    }
+    return false;
 }

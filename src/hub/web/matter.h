@@ -15,5 +15,7 @@ const char *matter_mark_word(enum request_mark mark);
 const char *matter_title(const struct json_t *matter, enum lang lang);
 /* Until when, or that nothing is promised yet. */
 void matter_put_due(struct html *html, const struct json_t *matter);
+/* Whether the array "moves" of a request has this one. */
+bool matter_has_move(const struct json_t *moves, const char *move);
 
 #endif

@@ -3,9 +3,14 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
 #include "core/pages/ledger.h"
+#include "features/booking/queue.h"
+#include "features/emergency/pages.h"
 #include "features/publishing/publication.h"
+#include "features/requests/matter.h"
 #include "hub/web/counter_private.h"
+#include "service/staff_api/guests.h"
 
 const struct nav_label nav_labels[NAV_ENTRIES] = {
     [NAV_NONE] = {MSG_WEB_GROUP_DUTY, MSG_COUNTER_TITLE, ""},
@@ -86,6 +91,11 @@ static size_t find_ledger(const char *path)
     return row;
 }
 
+bool navigation_is_live(const char *path)
+{
+    return ledgers[find_ledger(path)].entry == NAV_EMERGENCY;
+}
+
 static struct ledger_page list_ledgers(const struct turn *turn)
 {
     const struct env *env = turn->counter->env;
@@ -137,6 +147,26 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
     }
 }
 
+static void count_work(struct navigation *navigation, const struct turn *turn)
+{
+    const struct env *env = turn->counter->env;
+    const char *station = turn->member.station;
+    struct desk desk = {.store = turn->store, .now = env->wall(env->ctx), .member = turn->member};
+    struct alarm *alarms = NULL;
+    navigation->counts[NAV_REQUESTS] = matter_count_open(turn->store, station);
+    navigation->counts[NAV_TELL] = (int64_t)guests_count_concerned(&desk);
+    navigation->counts[NAV_EMERGENCY] =
+        (int64_t)alarm_list_all(turn->store, navigation->station, 0, turn->arena, &alarms);
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    for (size_t i = 0; catalogue != NULL && i < catalogue->queues_len; i++) {
+        struct queue_state state;
+        if (station[0] == '\0' || catalogue_is_for(catalogue->queues[i].station, station)) {
+            queue_read(turn->store, catalogue->queues[i].id, desk.now, &state);
+            navigation->counts[NAV_ARRIVALS] += state.waiting;
+        }
+    }
+}
+
 struct navigation navigation_make(const struct turn *turn)
 {
     struct ledger_page offered = list_ledgers(turn);
@@ -156,6 +186,7 @@ struct navigation navigation_make(const struct turn *turn)
     }
     add_ledgers(&navigation, &offered.outline, turn->arena);
     mark_current(&navigation, turn);
+    count_work(&navigation, turn);
     return navigation;
 }
 

@@ -58,5 +58,7 @@ struct navigation navigation_make(const struct turn *turn);
 /* NULL: the member may open none of its pages. */
 const struct nav_page *navigation_find_first(const struct navigation *navigation,
                                              enum nav_entry entry);
+/* Whether the ledger at this path keeps itself up to date. */
+bool navigation_is_live(const char *path);
 
 #endif

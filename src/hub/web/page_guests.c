@@ -163,9 +163,10 @@ void page_guests(struct html *html, const struct session *session, const json_t 
     html_put(html, "</h1>\n");
     guest_put_search(html, "/guests", find);
     if (there != NULL) {
-        page_queues(html, station);
+        page_queues(html, station, false);
+        html_put(html, "<div id=\"there\" data-live>");
         page_there(html, there);
-        html_put(html, "<h2>");
+        html_put(html, "</div><div id=\"booked\" data-live><h2>");
         html_msg(html, MSG_COUNTER_BOOKED);
         html_put(html, "</h2>\n");
     }
@@ -193,5 +194,5 @@ void page_guests(struct html *html, const struct session *session, const json_t 
         html_msg_with(html, MSG_STAFF_GUESTS_MORE, text_number(html->arena, more));
         html_put(html, "</p>");
     }
-    html_put(html, "</section>\n");
+    html_put(html, there != NULL ? "</div></section>\n" : "</section>\n");
 }

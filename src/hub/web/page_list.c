@@ -6,15 +6,11 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
-#include "core/fleet/trouble.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
-#include "features/lending/pages_html.h"
 #include "features/requests/matter.h"
-#include "hub/web/draft_forms.h"
 #include "hub/web/html.h"
 #include "hub/web/matter.h"
-#include "hub/web/page_studio.h"
 #include "hub/web/session.h"
 
 /* ---- which of them ---- */
@@ -84,7 +80,7 @@ static void put_views(struct html *html, const struct session *session, const js
         {
             n += is_in_view(matter, views[i].id, html->now);
         }
-        buf_printf(&html->out, "<a href=\"" COUNTER_ROOT "?view=%s\"%s>",
+        buf_printf(&html->out, "<a href=\"" COUNTER_ROOT "/requests?view=%s\"%s>",
                    views[i].id[0] != '\0' ? views[i].id : "all",
                    str_equal(session->view, views[i].id) ? " aria-current=\"true\"" : "");
         html_msg(html, views[i].label);
@@ -174,7 +170,7 @@ static void put_empty(struct html *html, const struct session *session, bool is_
     }
     html_put(html, "</p>");
     if (is_any) {
-        html_put(html, "<p><a href=\"" COUNTER_ROOT "?view=all&amp;find=\">");
+        html_put(html, "<p><a href=\"" COUNTER_ROOT COUNTER_ALL_REQUESTS "\">");
         html_msg(html, MSG_COUNTER_SHOW_ALL);
         html_put(html, "</a></p>");
     }
@@ -230,7 +226,7 @@ static void put_call(struct html *html, const json_t *call, const char *chosen)
     html_put(html, "</button></form></li>\n");
 }
 
-static void put_calls(struct html *html, const json_t *calls, const char *chosen)
+void page_calls(struct html *html, const json_t *calls, const char *chosen)
 {
     size_t at;
     json_t *call;
@@ -243,36 +239,6 @@ static void put_calls(struct html *html, const json_t *calls, const char *chosen
         put_call(html, call, chosen);
     }
     html_put(html, "</ul>\n");
-}
-
-/* Else nobody would look whether there is somebody. */
-static void put_to_tell(struct html *html, int64_t n)
-{
-    if (n > 0) {
-        html_put(html, "<p class=\"to-tell\"><a href=\"" COUNTER_ROOT "/tell\">");
-        html_msg_with(html, MSG_COUNTER_TO_TELL, text_number(html->arena, n));
-        html_put(html, "</a></p>\n");
-    }
-}
-
-static void put_troubles(struct html *html, const json_t *answer)
-{
-    struct troubles troubles;
-    troubles_take(answer, &troubles);
-    for (int i = 0; i < troubles.n; i++) {
-        const struct trouble *trouble = &troubles.items[i];
-        if (str_starts(trouble->word, "hub_")) {
-            continue; /* It is shown at the top of the page. */
-        }
-        html_wrap(html, "<p class=\"trouble\"><b>",
-                  trouble_says(html->arena, html->lang, trouble, html->now), "</b> ");
-        html_wrap(html, "<span>", trouble_help(html->lang, trouble->word), "</span></p>\n");
-    }
-    if (troubles.more > 0) {
-        html_put(html, "<p class=\"trouble\">");
-        html_msg_with(html, MSG_TROUBLE_MORE, text_number(html->arena, troubles.more));
-        html_put(html, "</p>\n");
-    }
 }
 
 /* The marks of the due time: an octagon, a triangle, a circle. */
@@ -300,14 +266,7 @@ void page_overview(struct html *html, const struct session *session, const json_
     put_search(html, session);
     /* What a script refreshes. */
     html_put(html, "<div id=\"live\" data-live>\n");
-    page_reminders(html, answer, true);
-    put_calls(html, json_object_get(answer, "calls"), chosen);
-    put_to_tell(html, row_int(answer, "to_tell"));
-    put_troubles(html, answer);
-    page_unpublished(html, session->member);
-    draft_put_list(html);
-    page_shelf_line(html, answer);
-    page_reminders(html, answer, false);
+    page_calls(html, json_object_get(answer, "calls"), chosen);
     put_views(html, session, matters);
     put_rows(html, session, matters, chosen);
     bool is_ring = str_equal(session->view, "ring");
@@ -322,7 +281,5 @@ void page_overview(struct html *html, const struct session *session, const json_
     html_msg_with(html, MSG_COUNTER_AS_OF, text_clock(html->arena, html->now));
     html_put(html, " <a href=\"\">");
     html_msg(html, MSG_COUNTER_REFRESH);
-    html_put(html, "</a></p><p class=\"stale\">");
-    html_msg_with(html, MSG_COUNTER_STALE, text_clock(html->arena, html->now));
-    html_put(html, "</p></div></section>\n");
+    html_put(html, "</a></p></div></section>\n");
 }

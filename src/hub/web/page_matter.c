@@ -111,19 +111,6 @@ static void put_head(struct html *html, const json_t *matter)
 
 /* ---- whom to call ---- */
 
-static bool has_move(const json_t *moves, const char *move)
-{
-    size_t at;
-    json_t *word;
-    json_array_foreach((json_t *)moves, at, word)
-    {
-        if (str_equal(json_string_value(word), move)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A recording is base64, as is what a browser takes it by; anything else is none. */
 static void put_note(struct html *html, const char *note)
 {
@@ -253,8 +240,9 @@ static void put_contact(struct html *html, const struct session *session, const 
         put_opening(html, matter);
     } else {
         html_put(html, "<p>");
-        html_msg(html, has_move(json_object_get(matter, "moves"), "take") ? MSG_COUNTER_TAKE_FIRST
-                                                                          : MSG_COUNTER_NOT_YOURS);
+        html_msg(html, matter_has_move(json_object_get(matter, "moves"), "take")
+                           ? MSG_COUNTER_TAKE_FIRST
+                           : MSG_COUNTER_NOT_YOURS);
         html_put(html, "</p>");
     }
     html_put(html, "</section>\n");
@@ -419,7 +407,7 @@ static void put_moves(struct html *html, const struct member *member, const json
     html_msg(html, MSG_COUNTER_TODO);
     html_put(html, "</h2>\n");
     for (const char *const *move = with_note; *move; move++) {
-        if (!has_move(moves, *move)) {
+        if (!matter_has_move(moves, *move)) {
             matter_put_unused_note(html, matter, *move);
         }
     }
@@ -427,31 +415,32 @@ static void put_moves(struct html *html, const struct member *member, const json
         put_no_moves(html, matter);
     }
     for (const char *const *move = (const char *const[]){"take", "work", NULL}; *move; move++) {
-        if (has_move(moves, *move)) {
+        if (matter_has_move(moves, *move)) {
             begin_move(html, matter, *move, "move");
             end_move(html, *move, str_equal(*move, "take") ? "main" : "");
         }
     }
-    if (has_move(moves, "done")) {
+    if (matter_has_move(moves, "done")) {
         begin_move(html, matter, "done", "move");
         struct web_draft draft = matter_draft(html, matter, "done");
         matter_put_note_field(html, "done", &draft);
         end_move(html, "done", "main");
     }
-    if (has_move(moves, "agree")) {
+    if (matter_has_move(moves, "agree")) {
         put_agreeing(html, matter);
     }
     if (row_int(matter, "is_to_ring") != 0) {
         put_follow_up(html, matter);
-    } else if (has_move(moves, "follow_up") && !str_equal(row_text(matter, "state"), "done")) {
+    } else if (matter_has_move(moves, "follow_up") &&
+               !str_equal(row_text(matter, "state"), "done")) {
         put_unreached(html, matter);
     }
     for (const char *const *move = with_note + 1; *move; move++) {
-        if (has_move(moves, *move)) {
+        if (matter_has_move(moves, *move)) {
             put_folded(html, member, matter, *move);
         }
     }
-    if (row_int(matter, "is_need") != 0 && has_move(moves, "done")) {
+    if (row_int(matter, "is_need") != 0 && matter_has_move(moves, "done")) {
         buf_printf(&html->out,
                    "<p><a href=\"" COUNTER_ROOT COUNTER_LEDGER "/" CLERK_TO_NEED "%s\">",
                    row_text(matter, "ticket"));

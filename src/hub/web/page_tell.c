@@ -118,7 +118,7 @@ void page_tell(struct html *html, const struct session *session, const json_t *a
     page_outcome(html, session, NULL);
     html_put(html, "<h1 id=\"matter\" tabindex=\"-1\">");
     html_msg(html, MSG_STAFF_TELL);
-    html_put(html, "</h1><p>");
+    html_put(html, "</h1><div id=\"live\" data-live><p>");
     html_msg(html, is_any ? MSG_STAFF_TELL_HINT : MSG_STAFF_ALL_TOLD);
     html_put(html, is_any ? "</p>\n<ul class=\"rows tell\">\n" : "</p>\n");
     json_array_foreach((json_t *)all, i, who)
@@ -131,5 +131,5 @@ void page_tell(struct html *html, const struct session *session, const json_t *a
         html_msg_with(html, MSG_STAFF_TELL_MORE, text_number(html->arena, row_int(answer, "more")));
         html_put(html, "</p>");
     }
-    html_put(html, "</section>\n");
+    html_put(html, "</div></section>\n");
 }

@@ -75,7 +75,7 @@ void page_there(struct html *html, const json_t *answer)
 }
 
 static void put_call(struct html *html, const struct queue *queue,
-                     const struct queue_number *number, enum msg label)
+                     const struct queue_number *number, enum msg label, bool is_on_today)
 {
     char op[2 * OP_ID_SIZE + 1];
     if (number->number == 0) {
@@ -87,16 +87,19 @@ static void put_call(struct html *html, const struct queue *queue,
     html_hidden(html, "op", op);
     html_hidden(html, "to", number->called_at == 0 ? QUEUE_TO_NEXT : "");
     html_hidden(html, "turn", text_number(html->arena, html->now));
-    html_put(html, "<button>");
+    html_hidden(html, "page", is_on_today ? "today" : "");
+    html_put(html, number->called_at == 0 ? "<button class=\"btn primary main\">"
+                                          : "<button class=\"btn\">");
     html_msg_with(html, label,
                   arena_printf(html->arena, "%s%d", queue->letter, (int)number->number));
     html_put(html, "</button></form>");
 }
 
-void page_queues(struct html *html, const char *station)
+void page_queues(struct html *html, const char *station, bool is_on_today)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     size_t n = 0;
+    html_put(html, "<div id=\"queues\" data-live>");
     for (size_t i = 0; catalogue != NULL && i < catalogue->queues_len; i++) {
         const struct queue *queue = &catalogue->queues[i];
         struct queue_state state;
@@ -117,9 +120,9 @@ void page_queues(struct html *html, const char *station)
         html_put(html, "</b><span>");
         html_msg_with(html, MSG_QUEUE_WAITING, text_number(html->arena, state.waiting));
         html_put(html, "</span></span>");
-        put_call(html, queue, &state.called, MSG_QUEUE_CALL_AGAIN);
-        put_call(html, queue, &state.next, MSG_QUEUE_CALL_ONE);
+        put_call(html, queue, &state.called, MSG_QUEUE_CALL_AGAIN, is_on_today);
+        put_call(html, queue, &state.next, MSG_QUEUE_CALL_ONE, is_on_today);
         html_put(html, "</li>\n");
     }
-    html_put(html, n > 0 ? "</ul>\n" : "");
+    html_put(html, n > 0 ? "</ul></div>\n" : "</div>\n");
 }

@@ -148,7 +148,7 @@ enum counter_next counter_search(struct turn *turn)
     if (is_guest || is_lost) {
         show_found(turn, typed, is_lost ? FOUND_LOST : FOUND_GUESTS);
     } else if (!look_for(turn, typed)) {
-        counter_go_to(turn->arena, turn->answer, "", "");
+        (void)turn_go(turn, "/requests");
     }
     keys_wipe(typed, sizeof typed);
     return COUNTER_ANSWERS;

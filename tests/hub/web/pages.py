@@ -76,6 +76,10 @@ class Browser(Chromium):
             self.click(".own summary")
         self.follow(":is(.side, .sections, .pinned) a[href='/counter%s']" % path)
 
+    def stop_pulse(self):
+        """Holds the page in the second before it notices that its login has ended."""
+        self.run("pulse = async () => {}; leftAt = Infinity")
+
     def switch_language(self):
         self.click(".own summary")
         self.follow(".own .language")
@@ -190,6 +194,7 @@ class PageTest(StageTest):
 
     def end_login(self, browser):
         """Ends the browser's login behind its back, so it keeps its cookie and its page."""
+        browser.stop_pulse()
         cookies = browser.ask("Network.getCookies")["cookies"]
         cookie = "; ".join("%s=%s" % (one["name"], one["value"]) for one in cookies)
         token = browser.value("document.querySelector('[name=token]').value")

@@ -217,6 +217,7 @@ class DayTest(PageTest):
         browser.type(self.head.badge)
         browser.click("#pin")
         browser.type(self.head.pin)
+        browser.stop_pulse()
         self.hub.stop()
         browser.press("Enter", 13, "\r")
         browser.wait_for(".receive .lost")

@@ -29,12 +29,16 @@ class HallTest(PageTest):
             file.write(menus)
         self.begin(content=content, count=1)
         kiosk = self.book_for_today(content)
+        browser = self.open_browser()
+        self.sign_in(browser, self.li)
         for what in ("nav.end", "visitor.elder", "menu.queue", "nav.end"):
             kiosk.tap(what)
         kiosk.wait_handed_over()
 
-        browser = self.open_browser()
-        self.sign_in(browser, self.li)
+        # The number appears on the start page by itself, and is called from there.
+        browser.follow("[value=queue_call] ~ button")
+        browser.wait_for("main.today")
+        self.check_page(browser, "today-queue")
         browser.go("/guests")
         self.check_page(browser, "hall")
         browser.click("[value=queue_call] ~ button")

@@ -173,6 +173,7 @@ static void test_two_calls(void)
     follow(&li);
     CHECK_INT(jots(&home), 1);
     CHECK_INT(drafts(&home), 1);
+    look(&li, "");
     CHECK(says(&li, "没写完：JOT"));
     submit(&li, "name=\"discard\"", "");
     CHECK_INT(drafts(&home), 0);

@@ -141,6 +141,7 @@ class CounterTest(PageTest):
         self.begin(count=1)
         browser = self.open_browser()
         self.sign_in(browser, self.li)
+        browser.stop_pulse()
         for status in (429, 503):
             browser.run("window.kept = window.fetch; window.fetch = () => Promise.resolve("
                         "new Response('', {status: %d})); refresh()" % status)
@@ -267,9 +268,8 @@ class CounterTest(PageTest):
         browser.click(".sessions summary")
         browser.click(".sessions details[open] [name=note]")
         browser.type("厨房停电")
-        # The hub has been started again and knows nobody; the words are there afterwards.
-        self.hub.stop()
-        self.hub.start()
+        # The login has ended; the words are there afterwards.
+        self.end_login(browser)
         browser.click(".sessions details[open] .main")
         self.sign_in(browser, self.head)
         browser.wait_for(".sessions details[open]")
@@ -406,6 +406,7 @@ class CounterTest(PageTest):
         browser.wait_for(".head .tag.working")
         browser.click("#done")
         browser.type("写了很久的结果")
+        browser.stop_pulse()
         self.hub.stop()
         browser.click(".moves .main")
         browser.wait_for(".lost")

@@ -74,7 +74,7 @@ class StudioTest(PageTest):
         self.assertEqual(browser.value("[zh.value, en.value]"), [PARAGRAPH * 12, ENGLISH])
         self.check_page(browser, "studio-long")
         self.paste("#zh", PASTED)
-        browser.wait("document.querySelector('.count').innerText === '%d / 600'" % len(MEANT))
+        browser.wait("document.querySelector('main .count').innerText === '%d / 600'" % len(MEANT))
         browser.follow(".write button")
         self.show(browser, "studio-notice")
 

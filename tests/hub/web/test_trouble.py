@@ -41,6 +41,7 @@ class TroubleTest(PageTest):
         self.begin(count=1)
         browser = self.open_browser()
         self.sign_in(browser, self.li)
+        browser.stop_pulse()
         self.hub.stop()
         browser.click(".side [href$='/guests']")
         browser.wait_for("main > .lost")
@@ -62,6 +63,7 @@ class TroubleTest(PageTest):
         browser.click("[value=take] ~ .main")
         browser.click("#done")
         browser.type("换了灯管")
+        browser.stop_pulse()
         browser.run("""(async () => {
             const ask = (path, fields) => fetch("/counter" + path, {method: "POST",
                 body: new URLSearchParams({token: document.querySelector("[name=token]").value, ...fields})});
@@ -69,12 +71,15 @@ class TroubleTest(PageTest):
             const page = await (await fetch("/counter")).text();
             const token = page.match(/name="token" value="(\\w+)"/)[1];
             await ask("/in", {token, badge: "%s", pin: "%s"}); })()""" % (self.head.badge, self.head.pin))
-        browser.run("refresh()")
         browser.click("[value=done] ~ .main")
         browser.wait_for(".lost")
         self.assertIn("换了别人登录", browser.text())
         self.assertEqual(browser.value("document.querySelector('#done').value"), "换了灯管")
         self.assertEqual(len(self.hub.report("request", state="done")), 0)
+        # Once the page notices it, the colleague sees nothing of the first member's page.
+        browser.value("refresh(), 0")
+        browser.wait("document.body.dataset.member === 'wang'")
+        self.assertNotIn("换了灯管", browser.value("document.body.innerHTML"))
 
     def test_a_large_type(self):
         """Zoomed in, the matter is below the list; what came of a touch is seen all the same."""
@@ -104,7 +109,7 @@ class TroubleTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, argparse.Namespace(badge=wide(self.li.badge), pin=wide(self.li.pin)))
         ticket = next(iter(self.slips))
-        browser.click("#find")
+        browser.click("#search")
         browser.type(wide(ticket))
         browser.press("Enter", 13, "\r")
         browser.wait("location.pathname.endsWith(%s)" % json.dumps(ticket))

@@ -10,6 +10,7 @@
 #include "hub/web/form.h"
 #include "hub/web/frame.h"
 #include "hub/web/login/login.h"
+#include "hub/web/today/today.h"
 
 enum route_flag {
     ROUTE_PUBLIC = 1,    /* The handler also runs when nobody is signed in. */
@@ -26,10 +27,11 @@ static const struct route {
     unsigned flags;
 } routes[] = {
     /* The frame */
-    {"", counter_show_requests, NULL, NAV_TODAY, 0},
-    {"/", counter_show_requests, NULL, NAV_TODAY, 0},
+    {"", today_show, NULL, NAV_TODAY, 0},
+    {"/", today_show, NULL, NAV_TODAY, 0},
     {"/more", frame_show_more, NULL, NAV_NONE, 0},
     {"/here", counter_answer_here, NULL, NAV_NONE, ROUTE_PUBLIC},
+    {COUNTER_PULSE, counter_answer_pulse, NULL, NAV_NONE, ROUTE_PUBLIC},
     {COUNTER_ALERTS, counter_answer_alerts, NULL, NAV_NONE, ROUTE_PUBLIC},
 
     /* Logins */
@@ -72,10 +74,6 @@ static const struct route {
 
     /* Residents */
     {COUNTER_IMPORT, NULL, counter_import_take, NAV_RESIDENTS, ROUTE_MULTIPART},
-
-    /* Administration */
-
-    /* Figures */
 
     /* Pages that are data. navigation.c knows the entry of each ledger. */
     {COUNTER_LEDGER "/*", counter_show_ledger, NULL, NAV_NONE, 0},

@@ -1,8 +1,8 @@
 /* Makes the sound and the tab's title from the lines under the header (hub/web/alerts.c), and keeps
-   those lines up to date. It also runs on the sign-in page, so a locked PC goes on sounding. */
+   those lines up to date when shell/live.js says so. It also runs on the sign-in page, so a locked PC goes on sounding. */
 "use strict";
 
-const POLL_MS = 4000, POLL_TIMEOUT_MS = 8000, FAILURES_TO_TELL = 3, SOUND_START_MS = 500;
+const FAILURES_TO_TELL = 3, SOUND_START_MS = 500;
 /* For each kind of line: the notes in Hz, the seconds of each, and when they are played again. */
 const TUNES = {
   alarm: {notes: [880, 660, 880, 660, 880, 660], step: 0.25, wave: "square", again: 3000},
@@ -94,15 +94,8 @@ for (const kind of ["click", "keydown", "touchend"]) {
 /* ---- asking the hub ---- */
 
 async function fetchAlerts() {
-  const lang = document.documentElement.lang === "en" ? "en" : "zh";
-  const control = new AbortController();
-  const timer = setTimeout(() => control.abort(), POLL_TIMEOUT_MS);
-  const answer = await fetch(root + "/alerts?lang=" + lang,
-                             {headers: {"Yizhan-Refresh": "1"}, signal: control.signal});
-  const text = await answer.text();
-  clearTimeout(timer);
-  const fresh = answer.ok && new DOMParser().parseFromString(text, "text/html").getElementById("alerts");
-  if (!fresh) throw new Error(answer.status);
+  const fresh = parse(await askHub(root + "/alerts?lang=" + lang)).getElementById("alerts");
+  if (!fresh) throw new Error("no alerts");
   return fresh;
 }
 
@@ -112,11 +105,7 @@ async function checkAlerts() {
     const fresh = await fetchAlerts();
     failures = 0;
     alerts.toggleAttribute("data-unwatched", "unwatched" in fresh.dataset);
-    if (fresh.innerHTML !== shownAlerts) {
-      alerts.innerHTML = shownAlerts = fresh.innerHTML;
-      /* The list has the buttons for them. Lines for a locked PC lead to the badge field instead. */
-      if (!alerts.querySelector("[href='#badge']")) refresh();
-    }
+    if (fresh.innerHTML !== shownAlerts) alerts.innerHTML = shownAlerts = fresh.innerHTML;
   } catch {
     failures++;
   }
@@ -124,15 +113,8 @@ async function checkAlerts() {
   await ring();
 }
 
-/* In a background tab, browsers run setInterval and timers set by timers only once a minute. They do
-   not delay a timer that is set when an answer has come. */
-function poll() {
-  checkAlerts().finally(() => setTimeout(poll, POLL_MS));
-}
-
 /* Edge and Chrome put idle tabs to sleep, but spare those that hold a lock. */
 if (navigator.locks) navigator.locks.request("yizhan-alerts", {mode: "shared"}, () => new Promise(() => {}));
 
 showState();
-poll();
 startSound();

@@ -1,0 +1,78 @@
+"""The start page shows what needs a person, and pages keep themselves up to date."""
+
+import os
+
+from pages import Form, PageTest
+
+import ending
+from stage import ROOT
+
+COUNT = "document.querySelector('.side [href$=requests] .count').innerText === '%d'"
+
+
+class TodayTest(PageTest):
+    def test_today(self):
+        self.begin(count=1, content=os.path.join(ROOT, "kiosk-config"))
+        browser = self.open_browser()
+        self.sign_in(browser, self.head)
+        browser.wait_for(".unreachable")
+        self.news_arrives(browser)
+        self.the_pulse_tells_only_of_changes()
+        self.a_form_is_not_disturbed(browser)
+        self.the_end_of_a_login_hides_the_page(browser)
+
+    def news_arrives(self, browser):
+        # With its timers put off, only news from the hub can refresh the page.
+        browser.run("Date.now = (now => () => now)(Date.now()); "
+                    "document.querySelector('#pressing button').focus()")
+        self.file("-", 9, "灯不亮")
+        self.file("-", 0, "")
+        browser.wait(COUNT % 10)
+        browser.wait("document.querySelector('#alerts .call') && document.querySelector('.calls')")
+        self.assertEqual(browser.value("document.querySelectorAll('#pressing li').length"), 8)
+        self.assertIn("还有 2 件", browser.text())
+        self.assertEqual(browser.value("document.activeElement.form.ticket.value"), *self.slips)
+        self.check_page(browser, "today")
+        browser.ask("Emulation.setDeviceMetricsOverride", width=320, height=700,
+                    deviceScaleFactor=1, mobile=False)
+        self.assertLessEqual(browser.value("document.documentElement.scrollWidth"), 320)
+        browser.ask("Emulation.clearDeviceMetricsOverride")
+        browser.follow("#pressing button")
+        self.assertEqual(len(self.hub.report("request", state="taken")), 1)
+
+    def the_pulse_tells_only_of_changes(self):
+        client = Form(self.page, self.hub.db + ".counter.crt")
+        self.assertEqual(client.ask("/counter/pulse?after=0"), (200, "out"))
+        self.assertNotIn("unreachable", client.sign_in(self.li)[1])
+        word, last, member = client.ask("/counter/pulse?after=0")[1].split()
+        self.assertEqual((word, member), ("news", "li"))
+        self.assertEqual(client.ask("/counter/pulse?after=" + last)[1], "same %s li" % last)
+        for wrong in ("x", "-1", "9" * 30, str(int(last) + 1)):
+            self.assertEqual(client.ask("/counter/pulse?after=" + wrong)[1], "news %s li" % last)
+
+    def a_form_is_not_disturbed(self, browser):
+        browser.go("/jot")
+        browser.click("#jot-what")
+        browser.type("三楼的灯")
+        self.file("-", 1, "又一件")
+        browser.wait(COUNT % 11)
+        browser.type("坏了")
+        self.assertEqual(browser.value("document.querySelector('#jot-what').value"), "三楼的灯坏了")
+
+    def the_end_of_a_login_hides_the_page(self, browser):
+        self.hub.stop()
+        browser.wait("document.body.innerText.includes('连不上中心')")
+        browser.run("heardAt -= liveFacts.idle")
+        browser.wait("getComputedStyle(document.querySelector('#jot-what')).visibility"
+                     " === 'hidden'")
+        self.hub.start()
+        self.stage.clocks.pass_s(31 * 60)
+        browser.wait_for("#badge")
+        self.assertIn("您刚才写的字还在", browser.text())
+        self.assertNotIn("三楼的灯", browser.value("document.body.innerHTML"))
+        self.sign_in(browser, self.head)
+        browser.wait("document.querySelector('#jot-what').value === '三楼的灯坏了'")
+
+
+if __name__ == "__main__":
+    ending.main()
