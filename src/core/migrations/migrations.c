@@ -593,8 +593,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
      format_12_jot_repair},
     {format_13_notifications, format_13_escalation, format_13_resident_texts,
      format_13_alarm_links},
-    {format_14_missed_words, format_14_logins, format_14_requests, format_14_photos,
-     format_14_search, format_14_administration},
+    {format_14_missed_words, format_14_logins},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -35,10 +35,6 @@ extern const char format_13_alarm_links[];
 /* … and of format 14. */
 extern const char format_14_missed_words[];
 extern const char format_14_logins[];
-extern const char format_14_requests[];
-extern const char format_14_photos[];
-extern const char format_14_search[];
-extern const char format_14_administration[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char report_views[], report_access_view[];
