@@ -247,7 +247,12 @@ void column_points(struct column *column, const struct points *points)
         struct points part = {done == 0 ? points->title : NULL, points->lines + done,
                               points->n - done, points->before + done};
         int height = column_height(column, card_points, &part);
-        while (part.n > 1 && height > column->box.h) {
+        /* A card that is too high for the column beside, above the pager, begins in this one. */
+        bool would_skip = column_left(column) > 0 && height > column->area.h - column->pager_px;
+        int most_px = would_skip && height > column_room(column) && 2 * column_room(column) > height
+                          ? column_room(column)
+                          : column->box.h;
+        while (part.n > 1 && height > most_px) {
             part.n--;
             height = column_height(column, card_points, &part);
         }
