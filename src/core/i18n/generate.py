@@ -78,6 +78,11 @@ def symbol(key):
 
 
 def write(path, text):
+    """An unchanged header keeps its time, so that rewording a message rebuilds only one file."""
+    if os.path.exists(path):
+        with open(path, encoding='utf-8') as file:
+            if file.read() == text:
+                return
     with open(path, 'w', encoding='utf-8') as file:
         file.write(text)
 
