@@ -135,7 +135,7 @@ class RestStopTest(MemberTest, NoteStage):
         kiosk = self.stage.start_kiosk(content=content, station="hill")
         home = kiosk.wait(lambda tree: tree.has("menu.plan"), "the plan's picture")
         self.assertEqual(home.node("amenity.hill-water").value, "约剩 2")
-        self.assertIn("地点7", taps(kiosk, "nav.large", "amenity.hill-water").text())
+        self.assertIn("进门左边", taps(kiosk, "nav.large", "amenity.hill-water").text())
         taps(kiosk, "nav.end", "menu.lend", "item.hill-raincoats", "submit", "nav.home", "menu.sup",
              "item.hill-mask", "submit", *("key." + digit for digit in PHONES[0]), "submit")
         hub.wait_report("loan", item="hill-raincoats")

@@ -19,6 +19,30 @@ static const struct plan_point *point_of(const struct app *app, const struct ame
     return plan ? plan_find_point(plan, amenity->id) : NULL;
 }
 
+/* The point whose hours keep visitors from the amenity now, or NULL. An amenity without a point of
+ * its own is indoors, so it waits for the next door of the station to open. */
+static const struct plan_point *shut_point_of(const struct app *app, const struct amenity *amenity)
+{
+    const struct ground_plan *plan = catalogue_find_plan(app->setup.catalogue, app->setup.station);
+    const struct plan_point *own = point_of(app, amenity), *next = NULL;
+    int32_t now_s = second_of_instant(app->setup.now), least_s = DAY_S;
+    for (size_t i = 0; plan && !app->setup.has_lost_time && i < plan->points_len; i++) {
+        const struct plan_point *point = &plan->points[i];
+        if (own ? point != own : point->kind != POINT_DOOR) {
+            continue;
+        }
+        if (point_is_open(point, now_s)) {
+            return NULL;
+        }
+        int32_t wait_s = (point->opens_s - now_s + DAY_S) % DAY_S;
+        if (wait_s < least_s) {
+            least_s = wait_s;
+            next = point;
+        }
+    }
+    return next;
+}
+
 bool amenity_needs_plan(const struct app *app, const struct amenity *amenity)
 {
     const struct plan_point *point = point_of(app, amenity);
@@ -33,10 +57,9 @@ struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenit
     if (state->is_out || (state->is_broken && amenity->use.places <= 1)) {
         return (struct tag){.label = T(canvas, MSG_AMENITY_BROKEN), .tone = TONE_RED};
     }
-    const struct plan_point *point = point_of(canvas->app, amenity);
+    const struct plan_point *point = shut_point_of(canvas->app, amenity);
     instant now = canvas->app->setup.now;
-    if (point && !canvas->app->setup.has_lost_time &&
-        !point_is_open(point, second_of_instant(now))) {
+    if (point) {
         const char *opens =
             text_clock(canvas->arena, instant_of_day(day_of_instant(now), point->opens_s));
         enum msg shut = words == AMENITY_BRIEF ? MSG_AMENITY_OPENS : MSG_AMENITY_SHUT;

@@ -205,16 +205,18 @@ static void put_points(const struct canvas *canvas, struct column *column,
     column_rows(column, rows, n);
 }
 
-/* The kinds stand between the plan and the answer; in large type, where not all has room, the
- * answer comes first. */
+/* The kinds stand between the plan and the answer. The answer comes first where not all has room:
+ * in large type, and for a chosen point on a wide screen. */
 static void body(const struct canvas *canvas, struct column *column)
 {
     struct plan_look look = plan_look(canvas->app);
-    bool is_large = canvas->app->style.type_scale == SCALE_LARGE;
+    const struct style *style = &canvas->app->style;
+    bool is_answer_first =
+        style->type_scale == SCALE_LARGE || (style->orientation == LANDSCAPE && look.point);
     if (!look.plan) {
         return;
     }
-    if (!is_large) {
+    if (!is_answer_first) {
         put_kinds(canvas, column, &look);
         column_space(column);
     }
@@ -225,7 +227,7 @@ static void body(const struct canvas *canvas, struct column *column)
     } else {
         put_points(canvas, column, &look);
     }
-    if (is_large) {
+    if (is_answer_first) {
         column_space(column);
         put_kinds(canvas, column, &look);
     }
