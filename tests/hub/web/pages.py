@@ -226,6 +226,9 @@ class PageTest(StageTest):
         kiosk.tap("menu.book")
         kiosk.tap(kiosk.tree().ids("session.small.")[0])
         kiosk.tap("session.book")
+        if kiosk.tree().screen == "children":
+            kiosk.type("LELE")
+            kiosk.tap("children.next")
         if kiosk.tree().screen == "contact":
             kiosk.type("13812345678")
             kiosk.tap("field.agree")

@@ -74,6 +74,7 @@ static void look_at_present(struct walk *walk)
     submission->answer.status = ERR_FULL;
     look(walk, "not checked in");
     app_go(app, SCREEN_REPORTS, "");
+    app_location_mutable(app)->arg = 1; /* The hub was asked, and these reports are its answer. */
     look(walk, "the reports of a card");
     app_back(app);
 }

@@ -6,7 +6,7 @@ They are those of kiosk/screens/player.h, and compare no whole screens. Besides:
   lacks TEXT      it did not
   row NAME CELL …   a table there has this row; NAME has no space
   {ID}            an id of the content
-  {KIND:ID}       what that thing is called; {KIND:ID.KEY} another of its texts
+  {KIND:ID}       what that thing is called; {KIND:ID.KEY} another of its texts, or a plan's point
   each KIND LINE; LINE …   these lines for each such thing that the station lists, with its id for %
 
 With --renamed every id and name of the content is another, at random: no programme may depend on
@@ -112,7 +112,9 @@ class Content:
         kind, name, key = found.groups()
         if kind is None:
             return self.ids.get(name, name)
-        text = self.objects[kind, name][key or "name"]
+        body = self.objects[kind, name]
+        points = {point["id"]: point.get("name") for point in body.get("points", ()) if kind == "plan"}
+        text = points.get(self.ids.get(key, key)) or body[key or "name"]
         return text["zh"] if isinstance(text, dict) else str(text)
 
     def lines(self, line):
