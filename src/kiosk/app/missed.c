@@ -30,14 +30,14 @@ void missed_note_form(struct app *app, const char *request)
 
 static bool is_new_in_visit(struct missed_visit *visit, const char *words)
 {
+    if (visit->n >= MISSED_PER_VISIT) {
+        return false;
+    }
     uint64_t hash = hash_text(HASH_BEGIN, words);
     for (size_t i = 0; i < visit->n; i++) {
         if (visit->hashes[i] == hash) {
             return false;
         }
-    }
-    if (visit->n == MISSED_PER_VISIT) {
-        return false;
     }
     visit->hashes[visit->n++] = hash;
     return true;
