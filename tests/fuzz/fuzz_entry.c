@@ -88,8 +88,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
     }
     if (data[0] % 2 == 0) {
         try_letters(entry, data + 1, len - 1);
-        /* libdb remembers its pages in a way that the leak checker cannot follow. */
-        entry_close_models(entry);
         return 0;
     }
     struct ink ink = ink_of(data + 1, len - 1);
