@@ -7,7 +7,7 @@
 #include "core/crypto/member.h"
 #include "core/store/store.h"
 
-/* What is stored only in encrypted form. It holds nothing but bytes, so its layout is the same on
+/* This part is stored only in encrypted form. It holds only bytes, so its layout is the same on
  * every machine. */
 struct login_secrets {
     struct member_keys keys;

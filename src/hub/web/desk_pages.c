@@ -6,7 +6,7 @@
 #include "features/lending/pages_html.h"
 #include "hub/web/frame.h"
 
-/* What was searched for is forgotten when the page is opened afresh. A page that only refreshes
+/* The search text is forgotten when the page is opened afresh. A page that only refreshes
  * itself leaves the search of another tab alone. */
 static const char *recall_search(struct turn *turn, const char *fresh_path)
 {

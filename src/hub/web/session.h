@@ -1,4 +1,4 @@
-/* Who is signed in at the staff web page. A browser is known by its cookie; a login lasts a shift,
+/* The logins of the staff web page. A browser is known by its cookie; a login lasts a shift,
  * and ends sooner when nobody uses it. At its end the member's keys and all decrypted data are
  * wiped. Typed text is not kept here, but in drafts (hub/web/drafts.h). The counter's mutex
  * protects all of this. Times are of the monotonic clock.

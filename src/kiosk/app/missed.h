@@ -31,7 +31,7 @@ struct missed_visit {
     size_t n;
 };
 
-/* What is on its way to the worker. It outlives the visit. */
+/* The report that is on its way to the worker. It outlives the visit. */
 struct missed_report {
     char words[MISSED_WORDS_SIZE];
     struct intent *intent; /* NULL while none is under way */

@@ -123,7 +123,7 @@ void chrome_column(const struct canvas *canvas, struct box rest, const char *id,
 void chrome_column_spare(const struct canvas *canvas, struct box rest, struct box spare,
                          const char *id, const char *name, column_body *body);
 /* As chrome_column, with the bottom bar below it, for mains that may submit: on pages before the
- * last fact, figure or chosen choice, a button that turns the page stands in their place. */
+ * last fact, figure or chosen choice, a button that turns the page is shown instead. */
 void chrome_column_submit(const struct canvas *canvas, struct box rest, const char *id,
                           const char *name, column_body *body, const struct button *mains,
                           size_t n);

@@ -100,7 +100,7 @@ static int choose_paged(const struct canvas *canvas, struct box box, column_body
                                      body, out);
 }
 
-/* What is free below the right or the left column of the last page but one. If that page becomes
+/* The free area below the right or left column of the last page but one. If that page becomes
  * the only one, the pager's place is free too. */
 static struct box free_below(const struct column *run, bool is_right, int pages)
 {

@@ -74,7 +74,7 @@ static struct size measure_page(const struct app *app, const struct draw_list *l
                          halves[0].h + app->style.gap_px + halves[1].h};
 }
 
-/* The highest free rectangle within the strip. What is painted in `ignored` does not count. */
+/* The highest free rectangle within the strip. Paint inside `ignored` does not count. */
 static struct box find_free(const struct draw_list *list, struct box strip, struct box ignored)
 {
     const struct draw_cmd *pager = find_pager(list);
