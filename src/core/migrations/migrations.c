@@ -594,6 +594,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_13_notifications, format_13_escalation, format_13_resident_texts,
      format_13_alarm_links},
     {format_14_missed_words, format_14_logins},
+    {format_15_requests, format_15_search, format_15_admin, format_15_photos, format_15_indexes},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

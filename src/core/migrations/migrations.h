@@ -35,6 +35,12 @@ extern const char format_13_alarm_links[];
 /* … and of format 14. */
 extern const char format_14_missed_words[];
 extern const char format_14_logins[];
+/* … and of format 15. */
+extern const char format_15_requests[];
+extern const char format_15_search[];
+extern const char format_15_admin[];
+extern const char format_15_photos[];
+extern const char format_15_indexes[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char report_views[], report_access_view[];
