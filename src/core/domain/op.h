@@ -213,7 +213,10 @@
     X(CHANNEL_REMOVE, "channel_remove")                                                            \
     X(STAFF_PHONE, "staff_phone")                                                                  \
     X(SEARCH_MISS, "search_miss")                                                                  \
-    X(SEARCH_DISMISS, "search_dismiss")
+    X(SEARCH_DISMISS, "search_dismiss")                                                            \
+    X(REQUEST_NOTE, "request_note")                                                                \
+    X(REPLY, "reply")                                                                              \
+    X(CALL_BACK, "call_back")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

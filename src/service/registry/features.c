@@ -14,6 +14,7 @@
     X(promotion)                                                                                   \
     X(offer)                                                                                       \
     X(request)                                                                                     \
+    X(request_notes)                                                                               \
     X(request_references)                                                                          \
     X(thing)                                                                                       \
     X(thing_references)                                                                            \
