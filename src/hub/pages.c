@@ -277,6 +277,23 @@ static void put_session_why(struct writer *writer, const struct catalogue *catal
     }
 }
 
+/* The latest reply of staff, for the holder of the slip. */
+static void put_reply(struct writer *writer, const struct catalogue *catalogue,
+                      const struct ticket_view *view)
+{
+    const struct request_kind *kind =
+        catalogue != NULL ? catalogue_find_request(catalogue, view->programme) : NULL;
+    size_t n = kind != NULL && !request_is_discreet(catalogue, kind) ? view->events_len : 0;
+    while (n > 0 && !str_equal(view->events[n - 1].kind, op_kind_word(OP_REPLY))) {
+        n--;
+    }
+    if (n > 0) {
+        put_term(writer, MSG_EVENT_REPLY);
+        buf_put_html(&writer->out, view->events[n - 1].note);
+        put_term_end(writer);
+    }
+}
+
 static void put_dates(struct writer *writer)
 {
     if (writer->dates_n < 2) {
@@ -328,6 +345,7 @@ static void write_ticket(struct writer *writer, const struct catalogue *catalogu
     if (view->is_request) {
         put_agreed(writer, view, catalogue != NULL);
         put_request(writer, view, find_promise(catalogue, view));
+        put_reply(writer, catalogue, view);
     } else {
         put_booking(writer, view);
     }
@@ -401,11 +419,15 @@ static const char *find_phone_to_ring(struct store *reader, const struct ticket_
         return NULL;
     }
     const struct catalogue *catalogue = store_catalogue(reader);
-    /* The last event of a request that waits to be taken is what made it wait. */
-    struct untaken_request request = {
-        .number = view->ticket,
-        .since = view->events_len > 0 ? view->events[view->events_len - 1].at : view->created_at,
-        .due_at = view->due_at};
+    /* The last event of a request that waits to be taken is what made it wait, unless that was only
+     * a reply. */
+    size_t n = view->events_len;
+    while (n > 0 && str_equal(view->events[n - 1].kind, op_kind_word(OP_REPLY))) {
+        n--;
+    }
+    struct untaken_request request = {.number = view->ticket,
+                                      .since = n > 0 ? view->events[n - 1].at : view->created_at,
+                                      .due_at = view->due_at};
     const struct station *station = promise_find_unreached(reader, catalogue, &request, now);
     return station != NULL ? staffing_find_phone(catalogue, station, now).number : NULL;
 }

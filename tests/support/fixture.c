@@ -166,7 +166,7 @@ void fixture_publish_changed(struct store *hub, int64_t revision, const char *la
     publish(hub, revision, 12, large, small, rows);
 }
 
-/* What formats 2 to 9 added. */
+/* What formats 2 to 9 added, and the later columns of their tables. */
 static const char back_to_1[] =
     "DROP VIEW report_presence; DROP TABLE presence; DROP TABLE card;"
     "DROP VIEW report_hand_out; DROP TABLE hand_out; DROP TABLE amenity_word;"
@@ -182,7 +182,7 @@ static const char back_to_1[] =
     "DROP TABLE member_key;"
     "DROP INDEX request_to_ring; ALTER TABLE request DROP COLUMN agreed_at;"
     "ALTER TABLE request DROP COLUMN agreed_until;"
-    "ALTER TABLE request DROP COLUMN door_word;"
+    "ALTER TABLE request DROP COLUMN door_word; ALTER TABLE request DROP COLUMN called_back;"
     "ALTER TABLE request DROP COLUMN rings; ALTER TABLE request DROP COLUMN rung_at;"
     "DROP INDEX request_closed; DROP INDEX booking_ends; DROP TABLE ticket; CREATE INDEX op_refused ON op(ticket)"
     " WHERE kind IN('book','file') AND code IN('refused','parked');"

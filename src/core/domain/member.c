@@ -54,6 +54,10 @@ static bool covers(enum extent extent, const struct right_matter *matter)
 bool member_may(enum member_role role, enum right right, const struct right_matter *matter)
 {
     assert((size_t)role < MEMBER_COUNT && (size_t)right < RIGHT_COUNT);
+    /* Whoever may take a waiting request could pass it on afterwards, and so may assign it. */
+    if (right == RIGHT_PASS && matter->is_waiting && !matter->is_confidential) {
+        right = RIGHT_TAKE;
+    }
     if (!matter->is_confidential || right == RIGHT_LIST) {
         return covers(rights[right][role], matter);
     }

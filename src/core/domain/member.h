@@ -43,10 +43,11 @@ enum right {
 
 /* How a matter stands to the member who wants something of it. */
 struct right_matter {
-    bool is_own;          /* the member has taken it */
-    bool is_anothers;     /* somebody else has taken it, or it was passed to them */
-    bool is_of_own_grid;  /* … looks after its grid */
-    bool is_of_station;   /* … works where it is settled */
+    bool is_own;         /* the member has taken it */
+    bool is_anothers;    /* somebody else has taken it, or it was passed to them */
+    bool is_waiting;     /* nobody has taken it yet, although it may have been passed to somebody */
+    bool is_of_own_grid; /* … looks after its grid */
+    bool is_of_station;  /* … works where it is settled */
     bool is_confidential; /* as its kind is in content */
     bool is_booking;      /* nobody takes those: they are everybody's at the counter */
 };

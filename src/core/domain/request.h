@@ -76,6 +76,9 @@ struct verdict request_judge_move(const struct request_facts *facts, enum op_kin
 enum { DOOR_WORD_SIZE = 32 }; /* what they say at the door (core/i18n/door.h) */
 bool request_may_agree(instant from, instant until, instant now);
 
+/* Ratings go from 1 to 5. One of at most this asks for a call back. */
+enum { BAD_RATING_MAX = 2 };
+
 /* How often somebody is rung up about how it went before it is let be. */
 enum { FOLLOW_UP_TRIES_MAX = 3 };
 /* When to ring up somebody whose matter was closed then; days: as content has it, 0: nobody rings.

@@ -1,6 +1,7 @@
 /* Tells staff who are not looking at a screen of alarms and of routine news. The feature has no ops
  * of its own: it listens to those of the others. */
 #include "base/str.h"
+#include "core/domain/request.h"
 #include "core/store/internal.h"
 #include "features/escalation/care_alert.h"
 #include "features/escalation/incident.h"
@@ -10,8 +11,6 @@
 #include "features/escalation/reach.h"
 #include "features/escalation/reach_update.h"
 #include "features/escalation/watch.h"
-
-enum { BAD_RATING_MAX = 2 };
 
 static void hear_alarm(struct application *a)
 {

@@ -98,13 +98,15 @@ static void post(const struct message_context *context, const struct ladder *lad
 static void post_round(const struct recipients *to, const struct ladder *ladder)
 {
     const struct incident *incident = to->incident;
-    bool is_alarm = str_equal(incident->topic, REACH_ALARM);
+    /* The link of a request contains its number, which is not told of a confidential one. */
+    bool has_link = str_equal(incident->topic, REACH_ALARM) ||
+                    (str_equal(incident->topic, REACH_REQUEST) && !incident->is_confidential);
     post(to->context, ladder, message_of_round(to->context, incident, &ladder->at),
          (struct notification){.key = to->key,
                                .topic = incident->topic,
                                .ref = incident->ref,
                                .priority = incident_priority(incident),
-                               .link_alarm = is_alarm ? incident->ref : NULL,
+                               .link_alarm = has_link ? incident->ref : NULL,
                                .expires_at = to->context->now + HOUR_S});
 }
 

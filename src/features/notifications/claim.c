@@ -8,6 +8,7 @@
 #include "core/domain/phone.h"
 #include "core/staff/access.h"
 #include "features/notifications/pace.h"
+#include "features/notifications/request_link.h"
 #include "features/notifications/resident_templates.h"
 #include "features/notifications/review.h"
 #include "features/notifications/sealed.h"
@@ -199,16 +200,23 @@ static void fill_variables(struct claim *claim, struct row *row)
     row->message.variables_len = n;
 }
 
+static bool put_link(struct claim *claim, const struct row *row, struct buf *out)
+{
+    char public_url[META_VALUE_MAX];
+    if (str_equal(row->topic, NOTIFICATION_TOPIC_REQUEST)) {
+        return request_link_put(claim->store, row->station, row->link_alarm, out);
+    }
+    return store_setting_get(claim->store, "public_url", public_url, sizeof public_url) &&
+           alarm_link_put(claim->keys, public_url, row->link_alarm, out);
+}
+
 /* A robot gets the link as the last line of its text, and a webhook as the field "link". No
  * other web address in the text can be tapped. */
 static void fill_link(struct claim *claim, struct row *row)
 {
-    char public_url[META_VALUE_MAX];
     struct buf link = {0};
     row->message.text = chat_text_disarm_links(claim->arena, row->message.text);
-    if (row->link_alarm[0] != '\0' &&
-        store_setting_get(claim->store, "public_url", public_url, sizeof public_url) &&
-        alarm_link_put(claim->keys, public_url, row->link_alarm, &link)) {
+    if (row->link_alarm[0] != '\0' && put_link(claim, row, &link)) {
         row->message.text = arena_printf(claim->arena, "%s\n%s", row->message.text, link.data);
         json_t *data = json_loads(row->message.data_json, 0, NULL);
         if (json_object_set_new(data, "link", json_string(link.data)) == 0) {

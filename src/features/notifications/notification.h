@@ -15,6 +15,9 @@
 #include "features/notifications/staff_phone.h"
 #include "lib/messaging/messaging.h"
 
+/* The topic of a message to staff about a request; its ref is the ticket. */
+#define NOTIFICATION_TOPIC_REQUEST "request"
+
 /* The numbers are stored. */
 enum notification_priority {
     NOTIFICATION_ALARM,
@@ -64,7 +67,7 @@ struct notification {
     const char *recipient;    /* a label for the log and the kiosk: a duty's id or a member's id */
 
     const char *text, *data_json; /* POST; nothing personal */
-    const char *link_alarm;       /* POST: the alarm whose signed link is appended */
+    const char *link_alarm;       /* POST: the alarm or request whose link is appended */
     /* TEXT and CALL: a name from templates.h, and [["name","value"],…] */
     const char *template_name, *variables_json;
 

@@ -47,8 +47,7 @@ enum {
     CONTACT,
     SPOT
 };
-/* Whoever was not rung up by then has forgotten what it was about. */
-enum { TO_RING_MAX = 20, TO_RING_LATE_S = 14 * DAY_S };
+enum { TO_RING_MAX = 20 };
 _Static_assert(FOLLOW_UP_TRIES_MAX == 3, "as the index request_to_ring has it");
 
 /* What is confidential is told to those alone who may open it. */
@@ -139,11 +138,16 @@ static void put_row(struct store *store, const struct member *member, struct que
                out);
 }
 
+bool matter_contact_is_phone(const unsigned char *contact, size_t len)
+{
+    return len == HASH_SIZE && !card_is_key(contact);
+}
+
 static bool has_phone(struct query *query)
 {
     size_t len = 0;
     const unsigned char *contact = query_blob(query, CONTACT, &len);
-    return len == HASH_SIZE && !card_is_key(contact);
+    return matter_contact_is_phone(contact, len);
 }
 
 static bool is_to_ring(struct store *store, const struct member *member, struct query *query,

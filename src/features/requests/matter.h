@@ -12,6 +12,8 @@
 struct json_t;
 
 enum { MATTERS_MAX = 300 };
+/* Whoever was not rung up by then has forgotten what it was about. */
+enum { TO_RING_LATE_S = 14 * DAY_S };
 /* How many open requests, and follow-up calls, did not fit into the list. */
 struct matters_left_out {
     int64_t open, to_ring;
@@ -47,6 +49,9 @@ void matter_put_title(struct store *store, const struct member *member, const ch
  * both have `fields` and, but for the first release's, `shown`. Appends. */
 void matter_put_answers(struct store *store, const char *ticket, const struct json_t *said,
                         struct buf *out);
+
+/* Whether the contact key of an envelope is that of a phone number, and not of a rider's card. */
+bool matter_contact_is_phone(const unsigned char *contact, size_t len);
 
 /* Requests that nobody has closed, and who called the desk a moment ago and still waits. */
 int64_t query_open_matters(struct store *store, instant now);

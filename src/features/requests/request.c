@@ -279,7 +279,8 @@ static void set_state(struct application *a, const struct request_row *row, enum
     }
     if (!is_closing(to) && was_closed) {
         db_run(a->store->db,
-               "UPDATE request SET closed_at = NULL, rating = NULL, due_at = ?2 WHERE op = ?1",
+               "UPDATE request SET closed_at = NULL, rating = NULL, called_back = 0, due_at = ?2"
+               " WHERE op = ?1",
                "ii", row->op, a->verdict.due_at);
         db_run(a->store->db, "UPDATE envelope SET erase_at = NULL WHERE op = ?1", "i", row->op);
     }
@@ -482,7 +483,7 @@ static const struct op_row ops[] = {
 };
 static const struct derived_row derived[] = {
     {"request", "op, ticket, kiosk, kind, grid, urgency, state, filed_at, due_at, closed_at,"
-                " rating, owner, agreed_at, agreed_until, door_word, rings, rung_at"},
+                " rating, owner, agreed_at, agreed_until, door_word, rings, rung_at, called_back"},
     {0},
 };
 static const struct ticket_row ticket = {

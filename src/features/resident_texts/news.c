@@ -180,6 +180,16 @@ static void gather_request(struct gathering *g, struct subject subject)
         add_news(g, &subject, news, date_words(g, from), text_clock(g->arena, from),
                  text_clock(g->arena, until));
     }
+    /* Providers send only registered wordings, so the text says that there is something to read. */
+    instant replied_at = last_event_at(g, subject.ticket, "reply");
+    if (replied_at != 0 && (!is_done || replied_at > done_at)) {
+        add_news(g, &subject,
+                 (struct news){.kind = NEWS_NEUTRAL_NEWS,
+                               .key = make_key(g, "reply", subject.ticket, replied_at),
+                               .happened_at = replied_at,
+                               .useful_until = INT64_MAX},
+                 "", "", "");
+    }
 }
 
 /* ---- bookings ---- */

@@ -47,11 +47,15 @@ static bool is_unreached(const struct app *app, const struct untaken_request *re
 
 void promise_check_ticket(const struct app *app, struct lookup_ticket *ticket)
 {
-    /* The last event of a request that waits to be taken is what made it wait. */
+    /* The last event of a request that waits to be taken is what made it wait, unless that was only
+     * a reply. */
+    int n = ticket->events_n;
+    while (n > 0 && str_equal(ticket->events[n - 1].kind, op_kind_word(OP_REPLY))) {
+        n--;
+    }
     struct untaken_request request = {.number = ticket->number,
-                                      .since = ticket->events_n > 0
-                                                   ? ticket->events[ticket->events_n - 1].at
-                                                   : ticket->created_at,
+                                      .since =
+                                          n > 0 ? ticket->events[n - 1].at : ticket->created_at,
                                       .due_at = ticket->due_at};
     ticket->is_unreached = ticket->kind == TICKET_REQUEST &&
                            str_equal(ticket->state, request_state_word(REQUEST_FILED)) &&

@@ -50,7 +50,7 @@ int64_t office_file(struct office *office)
 int office_add(struct office *office, struct notification notification)
 {
     notification.station = notification.station != NULL ? notification.station : "demo";
-    notification.topic = "test";
+    notification.topic = notification.topic != NULL ? notification.topic : "test";
     notification.ref = notification.key;
     notification.text = notification.key;
     notification.template_name = notification.way == MESSAGING_CALL ? "c" : "t";

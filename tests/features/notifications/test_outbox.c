@@ -159,6 +159,30 @@ static void test_a_rejected_link_is_left_out(struct office *office)
     CHECK(!notification_can_send(office->store, "demo", MESSAGING_POST, NULL));
 }
 
+static const char *post_about_request(struct office *office, const char *key)
+{
+    struct notification message = ALARM(key);
+    message.topic = NOTIFICATION_TOPIC_REQUEST;
+    message.link_alarm = "001ABCDEFG";
+    office_add(office, message);
+    CHECK_INT(office_claim(office), 1);
+    const char *text = arena_strdup(&office->arena, office->out[0].message.text);
+    office_settle(office, 0, MESSAGING_SENT, 0);
+    return text;
+}
+
+static void test_a_request_is_linked_if_its_page_can_be_reached(struct office *office)
+{
+    office_add_channel(office, "robot", MESSAGING_DINGTALK, "", 0);
+    CHECK_INT(store_setting_set(office->store, "public_url", "HTTPS://HUB.EXAMPLE"), OK);
+    CHECK_STR(post_about_request(office, "off"), "off");
+    CHECK_INT(store_meta_set(office->store, "counter_url", "https://127.0.0.1:8443"), OK);
+    CHECK_STR(post_about_request(office, "local"), "local");
+    CHECK_INT(store_meta_set(office->store, "counter_url", "https://pc.example:8443"), OK);
+    CHECK_STR(post_about_request(office, "own"),
+              "own\nhttps://pc.example:8443/counter/matter/001ABCDEFG");
+}
+
 static void test_an_unknown_refusal_of_one_call_breaks_nothing(struct office *office)
 {
     office_add_channel(office, "texts", MESSAGING_ALIYUN, "", 0);
@@ -476,6 +500,7 @@ int main(void)
         test_what_must_wait_goes_in_one_post,
         test_a_clock_that_is_set_back_holds_nothing_up,
         test_a_rejected_link_is_left_out,
+        test_a_request_is_linked_if_its_page_can_be_reached,
         test_an_unknown_refusal_of_one_call_breaks_nothing,
         test_a_text_does_not_hide_that_calls_fail,
         test_an_alarm_tries_a_failing_provider_too,

@@ -256,6 +256,15 @@ static void test_a_request_from_taken_to_done(struct stage *s)
     CHECK_STR(send_now(s), "");
 }
 
+static void test_a_reply_is_announced_without_its_words(struct stage *s)
+{
+    const char *ticket = request(s, "repair", MOBILE, "");
+    act(s, OP_REPLY, ticket, ",\"note\":\"We come at eleven\"");
+    CHECK_STR(send_now(s), "text " MOBILE " neutral_news");
+    act(s, OP_TAKE, ticket, "");
+    CHECK_STR(send_now(s), "text " MOBILE " request_taken 报修");
+}
+
 static void test_only_the_latest_step_is_sent_in_the_morning(struct stage *s)
 {
     const char *ticket = request(s, "repair", MOBILE, "");
@@ -481,6 +490,7 @@ int main(void)
         void (*run)(struct stage *s);
         int ways;
     } tests[] = {{test_a_request_from_taken_to_done, TEXTS},
+                 {test_a_reply_is_announced_without_its_words, TEXTS},
                  {test_only_the_latest_step_is_sent_in_the_morning, TEXTS},
                  {test_a_retry_waits_for_the_morning, TEXTS},
                  {test_each_way_of_being_notified, TEXTS | CALLS},

@@ -342,7 +342,7 @@ static void test_questions(void)
     json_t *answer = ask(&world, &li, "matter", ticket, "");
     char *moves =
         json_dumps(json_object_get(json_object_get(answer, "matter"), "moves"), JSON_COMPACT);
-    CHECK_STR(moves, "[\"take\"]");
+    CHECK_STR(moves, "[\"take\",\"transfer\"]");
     free(moves);
     json_decref(answer);
 

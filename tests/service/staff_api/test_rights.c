@@ -407,6 +407,7 @@ static void check_cell(struct stage *stage, const struct act *act, enum member_r
                                         .is_of_own_grid = stance == GRID,
                                         .is_of_station = stance != ELSEWHERE,
                                         .is_confidential = is_confidential,
+                                        .is_waiting = act->kind == OP_TRANSFER,
                                         .is_booking = act->about == BOOKING};
     char ticket[TICKET_SIZE] = "";
     struct op_id call = {{0}};

@@ -1,0 +1,154 @@
+#include "features/requests/notes.h"
+
+#include "base/str.h"
+#include "core/domain/request.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "core/store/internal.h"
+
+/* For a request that has no envelope, and whose kind the content has lost. */
+enum { ERASE_DAYS_USUAL = 90 };
+
+bool request_notes_may_write(enum member_role role, enum op_kind kind,
+                             const struct right_matter *request)
+{
+    /* Whoever answers the phone may leave a note for the colleague who has the request. */
+    bool is_for_all = kind == OP_REQUEST_NOTE && !request->is_confidential;
+    return member_may(role, is_for_all ? RIGHT_JOT : RIGHT_OPEN_REQUEST, request);
+}
+
+static bool needs_call_back(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM request WHERE ticket = ?1 AND rating <= ?2 AND called_back = 0",
+                  "si", ticket, (int64_t)BAD_RATING_MAX) != 0;
+}
+
+int32_t request_notes_erase_days(struct store *store, const char *ticket)
+{
+    int32_t days = ERASE_DAYS_USUAL;
+    const struct catalogue *catalogue = store_catalogue(store);
+    struct query *query = db_query(store->db,
+                                   "SELECT r.kind, e.erase_days FROM request r"
+                                   " LEFT JOIN envelope e ON e.op = r.op WHERE r.ticket = ?1",
+                                   "s", ticket);
+    if (query_next(query)) {
+        const struct request_kind *kind = catalogue_find_request(catalogue, query_text(query, 0));
+        days = !query_is_null(query, 1) ? (int32_t)query_int(query, 1)
+               : kind != NULL           ? kind->contact.erase_days
+                                        : days;
+        query_end(query);
+    }
+    return days;
+}
+
+/* ---- the ops ---- */
+
+static bool has_right(struct application *a)
+{
+    struct member member;
+    struct right_matter request;
+    if (a->context->member == NULL) {
+        return true; /* the hub's operator */
+    }
+    return right_signer(a, &member) && member_matter(a->store, &member, a->body.ticket, &request) &&
+           request_notes_may_write(member.role, a->kind, &request);
+}
+
+static enum reason find_objection(struct application *a)
+{
+    const char *result = row_text(a->body.json, "result");
+    if (!db_int(a->store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1", "s", a->body.ticket)) {
+        return REASON_UNKNOWN_TICKET;
+    }
+    if (!has_right(a)) {
+        return REASON_NO_RIGHT;
+    }
+    if (a->kind == OP_REPLY) {
+        return a->body.note[0] != '\0' ? REASON_NONE : REASON_NEEDS_NOTE;
+    }
+    if (a->body.note[0] != '\0') {
+        return REASON_BAD_BODY; /* Internal words belong into the envelope. */
+    }
+    if (a->kind == OP_REQUEST_NOTE) {
+        return a->op->has_envelope ? REASON_NONE : REASON_NEEDS_NOTE;
+    }
+    if (!str_equal(result, CALL_BACK_REACHED) && !str_equal(result, CALL_BACK_UNREACHABLE)) {
+        return REASON_BAD_BODY;
+    }
+    return needs_call_back(a->store, a->body.ticket) ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
+}
+
+static void decide(struct application *a)
+{
+    verdict_set_by_hub(a, is_hub(a->store) ? find_objection(a) : REASON_NONE);
+}
+
+/* The note itself is added by after_apply, which does that for moves too. */
+static void apply(struct application *a)
+{
+    if (is_hub(a->store) && a->kind == OP_REPLY) {
+        ticket_event_add(a, a->body.ticket, op_kind_word(OP_REPLY), a->body.note);
+    } else if (is_hub(a->store) && a->kind == OP_CALL_BACK) {
+        db_run(a->store->db, "UPDATE request SET called_back = 1 WHERE ticket = ?1", "s",
+               a->body.ticket);
+    }
+}
+
+/* ---- keeping and erasing ---- */
+
+/* An op that has waited for its ticket comes without this flag, so its row is asked. */
+static bool has_envelope(struct application *a)
+{
+    return db_int(a->store->db, 0, "SELECT 1 FROM op WHERE n = ?1 AND envelope_hash IS NOT NULL",
+                  "i", a->n) != 0;
+}
+
+static void add_note(struct application *a)
+{
+    db_run(a->store->db,
+           "INSERT INTO request_note(ticket, op, turn, at) VALUES(?1, ?2, ?3, ?4)"
+           " ON CONFLICT DO NOTHING",
+           "siii", a->body.ticket, a->n, a->turn, a->judged_at);
+    a->stays_open =
+        db_int(a->store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1 AND closed_at IS NULL",
+               "s", a->body.ticket) != 0;
+}
+
+/* The time runs only while the request is closed: closed_at is NULL otherwise. */
+static void schedule_erasure(struct application *a)
+{
+    db_run(a->store->db,
+           "UPDATE envelope SET erase_at = erase_days * 86400 +"
+           " (SELECT CASE WHEN n.at > r.closed_at THEN n.at ELSE r.closed_at END"
+           "  FROM request_note n JOIN request r ON r.ticket = n.ticket"
+           "  WHERE n.ticket = ?1 AND n.op = envelope.op)"
+           " WHERE box IS NOT NULL AND op IN (SELECT op FROM request_note WHERE ticket = ?1)",
+           "s", a->body.ticket);
+}
+
+/* Any op that names a ticket may have closed or reopened its request. */
+static void after_apply(struct application *a)
+{
+    if (a->body.ticket[0] == '\0' || op_makes_ticket(a->kind)) {
+        return;
+    }
+    bool may_have_note = a->kind == OP_REQUEST_NOTE || request_is_move_of(a->kind, MOVER_STAFF);
+    if (a->kind == OP_CALL_BACK || (may_have_note && has_envelope(a))) {
+        add_note(a);
+    }
+    if (db_int(a->store->db, 0, "SELECT 1 FROM request_note WHERE ticket = ?1 LIMIT 1", "s",
+               a->body.ticket)) {
+        schedule_erasure(a);
+    }
+}
+
+static const struct op_row ops[] = {
+    {OP_REQUEST_NOTE, BY_STAFF, "ticket by", decide, apply},
+    {OP_REPLY, BY_STAFF, "ticket by", decide, apply},
+    {OP_CALL_BACK, BY_STAFF, "ticket by", decide, apply},
+    {0},
+};
+static const struct derived_row derived[] = {{"request_note", "ticket, op, turn, at"}, {0}};
+const struct mechanism mechanism_request_notes = {
+    .ops = ops, .derived = derived, .attend = after_apply};
