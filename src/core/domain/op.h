@@ -216,7 +216,8 @@
     X(SEARCH_DISMISS, "search_dismiss")                                                            \
     X(REQUEST_NOTE, "request_note")                                                                \
     X(REPLY, "reply")                                                                              \
-    X(CALL_BACK, "call_back")
+    X(CALL_BACK, "call_back")                                                                      \
+    X(PHOTO, "photo")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

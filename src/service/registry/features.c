@@ -15,6 +15,7 @@
     X(offer)                                                                                       \
     X(request)                                                                                     \
     X(request_notes)                                                                               \
+    X(request_photos)                                                                              \
     X(request_references)                                                                          \
     X(thing)                                                                                       \
     X(thing_references)                                                                            \

@@ -210,7 +210,7 @@ static const char undo_nothing[] =
     "posting_change posting_lapse posting_back offer_enter offer_renew offer_look need_order recap "
     "channel_add channel_templates channel_test staff_phone search_miss search_dismiss "
     "volunteer roster_add roster_change census supplement loan_look release import_begin "
-    "request_note reply call_back "
+    "request_note reply call_back photo "
     "import_end read reprint";
 
 static bool has_word(const char *words, const char *word)
