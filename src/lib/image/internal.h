@@ -10,11 +10,22 @@ struct samples {
     int width_px, height_px, step;
 };
 
+/* The most dots that a picture may have. An ordinary JPEG is made smaller while it is read. A PNG
+ * or a progressive JPEG is in memory whole. */
+struct dot_limits {
+    uint64_t streamed, whole;
+};
+
 /* The caller frees samples->bytes, also after a failure. *turn: how the camera was held, 1 to 8 as
  * in Exif. least_px: the longer side may be made smaller, not under this. */
-enum status picture_decode_jpeg(const void *bytes, size_t len, int least_px, struct samples *out,
+enum status picture_decode_jpeg(const void *bytes, size_t len, int least_px,
+                                struct dot_limits limits, struct samples *out,
                                 int *turn) MUST_CHECK;
-enum status picture_decode_png(const void *bytes, size_t len, struct samples *out) MUST_CHECK;
+enum status picture_decode_png(const void *bytes, size_t len, struct dot_limits limits,
+                               struct samples *out) MUST_CHECK;
+/* picture_read with other limits. */
+enum status picture_read_within(const void *bytes, size_t len, int side_px,
+                                struct dot_limits limits, struct picture *out) MUST_CHECK;
 /* Appends. quality: 1 to 100. */
 void picture_encode_jpeg(const struct picture *picture, int quality, struct buf *out);
 

@@ -121,8 +121,8 @@ static void read_rows(struct jpeg_decompress_struct *jpeg, struct samples *out)
     }
 }
 
-enum status picture_decode_jpeg(const void *bytes, size_t len, int least_px, struct samples *out,
-                                int *turn)
+enum status picture_decode_jpeg(const void *bytes, size_t len, int least_px,
+                                struct dot_limits limits, struct samples *out, int *turn)
 {
     struct jpeg_decompress_struct jpeg;
     struct failure failure;
@@ -136,7 +136,8 @@ enum status picture_decode_jpeg(const void *bytes, size_t len, int least_px, str
     jpeg_mem_src(&jpeg, bytes, len);
     jpeg_save_markers(&jpeg, JPEG_APP0 + 1, 0xFFFF);
     (void)jpeg_read_header(&jpeg, TRUE);
-    if ((uint64_t)jpeg.image_width * jpeg.image_height > PICTURE_DOTS_MAX) {
+    if ((uint64_t)jpeg.image_width * jpeg.image_height >
+        (jpeg_has_multiple_scans(&jpeg) ? limits.whole : limits.streamed)) {
         jpeg_destroy_decompress(&jpeg);
         return ERR_LIMIT;
     }

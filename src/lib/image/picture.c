@@ -75,15 +75,22 @@ static void set_upright(struct picture *picture, int turn)
 
 enum status picture_read(const void *bytes, size_t len, int side_px, struct picture *out)
 {
+    struct dot_limits limits = {PICTURE_DOTS_MAX, PICTURE_DOTS_MAX};
+    return picture_read_within(bytes, len, side_px, limits, out);
+}
+
+enum status picture_read_within(const void *bytes, size_t len, int side_px,
+                                struct dot_limits limits, struct picture *out)
+{
     static const unsigned char png[] = {0x89, 'P', 'N', 'G'}, jpeg[] = {0xFF, 0xD8, 0xFF};
     struct samples samples = {0};
     int turn = 1;
     enum status status = ERR_PARSE;
     *out = (struct picture){0};
     if (len > sizeof png && memcmp(bytes, png, sizeof png) == 0) {
-        status = picture_decode_png(bytes, len, &samples);
+        status = picture_decode_png(bytes, len, limits, &samples);
     } else if (len > sizeof jpeg && memcmp(bytes, jpeg, sizeof jpeg) == 0) {
-        status = picture_decode_jpeg(bytes, len, side_px, &samples, &turn);
+        status = picture_decode_jpeg(bytes, len, side_px, limits, &samples, &turn);
     }
     if (status == OK) {
         int w = samples.width_px, h = samples.height_px, side = w > h ? w : h;

@@ -5,14 +5,15 @@
 #include "base/arena.h"
 #include "lib/image/internal.h"
 
-enum status picture_decode_png(const void *bytes, size_t len, struct samples *out)
+enum status picture_decode_png(const void *bytes, size_t len, struct dot_limits limits,
+                               struct samples *out)
 {
     static const png_color white = {255, 255, 255};
     png_image image = {.version = PNG_IMAGE_VERSION};
     if (!png_image_begin_read_from_memory(&image, bytes, len)) {
         return ERR_PARSE;
     }
-    if ((uint64_t)image.width * image.height > PICTURE_DOTS_MAX) {
+    if ((uint64_t)image.width * image.height > limits.whole) {
         png_image_free(&image);
         return ERR_LIMIT;
     }

@@ -1,0 +1,216 @@
+#include "features/care/round.h"
+
+#include <stdlib.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/care/page.h"
+
+/* A stop before any name is decrypted. */
+struct candidate {
+    struct care_case *resident;
+    struct care_stop stop;
+    size_t order; /* by estate, building and number */
+};
+
+struct candidates {
+    struct candidate *all;
+    size_t n, room;
+};
+
+static struct ledger_call begin_call(const struct ledger_asker *asker, const char *station,
+                                     struct arena *arena)
+{
+    return (struct ledger_call){.store = asker->store,
+                                .keys = asker->keys,
+                                .member = asker->member,
+                                .now = asker->now,
+                                .lang = asker->lang,
+                                .arena = arena,
+                                .catalogue = store_catalogue(asker->store),
+                                .station = station};
+}
+
+static void add(struct ledger_call *call, struct candidates *list, struct care_case *resident,
+                struct care_stop stop)
+{
+    if (list->n == list->room) {
+        list->room = 2 * list->room + 16;
+        struct candidate *larger = arena_array(call->arena, list->room, sizeof *larger);
+        for (size_t i = 0; i < list->n; i++) {
+            larger[i] = list->all[i];
+        }
+        list->all = larger;
+    }
+    list->all[list->n] = (struct candidate){resident, stop, list->n};
+    list->n++;
+}
+
+/* Fills in today's last entry that was made in this way. False: there is none. */
+static bool find_entry(struct ledger_call *call, const struct care_case *resident,
+                       struct care_stop *stop)
+{
+    int result = -1;
+    struct query *query = db_query(
+        call->store->db,
+        "SELECT result FROM care_entry WHERE person = ?1 AND day = ?2 AND way = ?3 AND undone = ''"
+        " ORDER BY at, turn",
+        "sis", resident->file.person.id, (int64_t)day_of_instant(call->now),
+        care_way_word(stop->way));
+    while (query_next(query)) {
+        result = care_result_parse(query_text(query, 0));
+    }
+    if (result >= 0) {
+        stop->what = care_result_words(call, stop->way, (enum care_result)result);
+        stop->is_well = result == CARE_SEEN || result == CARE_PHONED || result == CARE_OPEN;
+    }
+    return result >= 0;
+}
+
+static void add_stops(struct ledger_call *call, struct candidates *list, struct care_case *resident)
+{
+    const struct care_standing *standing = &resident->standing;
+    const char *steward = resident->file.steward;
+    bool is_mine = steward[0] == '\0' || str_equal(steward, call->member->id);
+    if (standing->alert != CARE_CALM) {
+        /* A visit settles whatever else is due. */
+        add(call, list, resident,
+            (struct care_stop){.state = CARE_STOP_ALERT,
+                               .way = CARE_BY_VISIT,
+                               .what = care_alert_words(call, standing)});
+        return;
+    }
+    for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
+        const struct care_due *due = care_due_by(standing, way);
+        struct care_stop stop = {.state = CARE_STOP_DONE, .way = way};
+        if (due == NULL || !(is_mine || (way == CARE_BY_CURTAIN && standing->is_unseen))) {
+            continue;
+        }
+        if (due->day <= day_of_instant(call->now)) {
+            bool has_hour = way == CARE_BY_CURTAIN || way == CARE_BY_CALL;
+            stop.state = has_hour ? CARE_STOP_TIMED : CARE_STOP_DUE;
+            stop.due_at = has_hour ? instant_of_day(day_of_instant(call->now), due->kind->until_s)
+                                   : instant_of_day(due->day, 0);
+            stop.what = text_in(due->kind->name, call->lang);
+            add(call, list, resident, stop);
+        } else if (find_entry(call, resident, &stop)) {
+            add(call, list, resident, stop);
+        }
+    }
+}
+
+static void add_station(struct ledger_call *call, struct candidates *list)
+{
+    struct care_files files = care_files_of(call->store, call->station, false, call->arena);
+    for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
+        bool is_near = str_equal(file->steward, call->member->id) ||
+                       member_has_grid(call->member, file->person.grid);
+        if (is_near && care_may(call->member, file)) {
+            struct care_case *resident = arena_alloc(call->arena, sizeof *resident);
+            *resident = care_case_of(call, file);
+            add_stops(call, list, resident);
+        }
+    }
+}
+
+/* Visits stay in the order of the buildings, which is the order in which one walks. */
+static int compare(const void *first, const void *second)
+{
+    const struct candidate *a = first, *b = second;
+    if (a->stop.state != b->stop.state) {
+        return a->stop.state < b->stop.state ? -1 : 1;
+    }
+    if (a->stop.state == CARE_STOP_TIMED && a->stop.due_at != b->stop.due_at) {
+        return a->stop.due_at < b->stop.due_at ? -1 : 1;
+    }
+    return (a->order > b->order) - (a->order < b->order);
+}
+
+static void offer_results(struct ledger_call *call, const struct care_case *resident,
+                          struct care_stop *stop)
+{
+    static const enum care_result usual[] = {
+        CARE_SEEN, CARE_NO_ANSWER, CARE_PHONED, CARE_UNANSWERED, CARE_AWAY, CARE_OPEN, CARE_SHUT};
+    for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
+        if (stop->results_len < CARE_STOP_RESULTS_MAX && care_result_fits(usual[i], stop->way) &&
+            care_may_enter(call->member, &resident->file, &resident->standing, stop->way,
+                           usual[i])) {
+            stop->results[stop->results_len++] =
+                (struct care_offered){usual[i], care_result_words(call, stop->way, usual[i])};
+        }
+    }
+}
+
+static struct care_stop open_stop(const struct ledger_asker *asker,
+                                  const struct candidate *candidate, struct access_shown *shown,
+                                  struct arena *arena)
+{
+    struct care_case *resident = candidate->resident;
+    struct care_stop stop = candidate->stop;
+    struct ledger_call call = begin_call(asker, resident->file.person.station, arena);
+    if (resident->label == NULL) {
+        care_case_open(&call, resident);
+        if (resident->details != NULL) {
+            access_add_shown(shown, resident->file.person.id);
+        }
+    }
+    stop.person = resident->file.person.id;
+    stop.station = resident->file.person.station;
+    stop.name = resident->label;
+    stop.building = resident->building;
+    stop.door = resident->door;
+    stop.phone = resident->details != NULL ? resident->details->phone : "";
+    if (stop.state != CARE_STOP_DONE) {
+        offer_results(&call, resident, &stop);
+    }
+    return stop;
+}
+
+struct care_round care_round_list(const struct ledger_asker *asker, size_t limit,
+                                  struct access_shown *shown, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue(asker->store);
+    struct candidates list = {.n = 0};
+    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+        const char *station = catalogue->stations[i].id;
+        if (care_works_at(asker->member, station) &&
+            catalogue_find_care(catalogue, station) != NULL) {
+            struct ledger_call call = begin_call(asker, station, arena);
+            add_station(&call, &list);
+        }
+    }
+    if (list.n > 1) {
+        qsort(list.all, list.n, sizeof *list.all, compare);
+    }
+    struct care_round round = {.stops = arena_array(arena, limit + 1, sizeof *round.stops)};
+    for (size_t i = 0; i < list.n; i++) {
+        if (i < limit) {
+            round.stops[round.n++] = open_stop(asker, &list.all[i], shown, arena);
+        } else if (list.all[i].stop.state != CARE_STOP_DONE) {
+            round.left_out++;
+        }
+    }
+    return round;
+}
+
+struct ledger_deed *care_round_enter(const struct ledger_asker *asker,
+                                     const struct care_round_entry *entry, struct arena *arena)
+{
+    struct care_case resident = {.has_file = false};
+    struct ledger_call call = begin_call(asker, resident.file.person.station, arena);
+    if (call.catalogue == NULL || !care_file_find(asker->store, entry->person, &resident.file)) {
+        return NULL;
+    }
+    resident.plan = catalogue_find_care(call.catalogue, resident.file.person.station);
+    if (resident.plan == NULL) {
+        return NULL;
+    }
+    json_t *sealed = entry->words[0] == '\0' ? NULL
+                                             : json_pack("{s{ssss}ss}", "notes", "zh", "", "en", "",
+                                                         "words", entry->words);
+    return care_entry_deed(&call, &resident, entry->way, entry->result,
+                           day_of_instant(asker->now) - day_of_instant(entry->at), sealed,
+                           LEDGER_TO_DESK);
+}

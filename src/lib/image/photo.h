@@ -1,0 +1,24 @@
+/* Turns a photo from somebody's phone into a small, upright JPEG. Only the pixels are copied, so
+ * the place, the time and the camera's name are lost. No files, no clock; any thread. */
+#ifndef LIB_IMAGE_PHOTO_H
+#define LIB_IMAGE_PHOTO_H
+
+#include <stddef.h>
+
+#include "base/buf.h"
+#include "base/status.h"
+
+enum {
+    PHOTO_SIDE_PX = 1280,         /* the longer side of the result, at most */
+    PHOTO_BYTES_MAX = 150 * 1024, /* of the result */
+    /* Cameras write ordinary JPEGs, which are made smaller while they are read. */
+    PHOTO_PIXELS_MAX = 210 * 1000 * 1000,
+    /* A PNG or a progressive JPEG, such as a screenshot, is in memory whole. */
+    PHOTO_WHOLE_PIXELS_MAX = 30 * 1000 * 1000,
+};
+
+/* Appends the JPEG. ERR_PARSE: the file is no whole JPEG or PNG. ERR_LIMIT: it has too many pixels,
+ * which is known from its first bytes. */
+enum status photo_encode(const void *file, size_t len, struct buf *out) MUST_CHECK;
+
+#endif
