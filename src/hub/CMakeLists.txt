@@ -1,7 +1,8 @@
 # The files that the staff web page loads are compiled in, so the hub needs no folder beside it.
 set(generated ${PROJECT_BINARY_DIR}/generated/hub/web)
 file(MAKE_DIRECTORY ${generated})
-file(GLOB_RECURSE files CONFIGURE_DEPENDS web/*.css web/*.js ${PROJECT_SOURCE_DIR}/assets/icons/*.svg)
+file(GLOB_RECURSE files CONFIGURE_DEPENDS web/*.css web/*.js web/*.webp
+  ${PROJECT_SOURCE_DIR}/assets/icons/*.svg)
 add_custom_command(OUTPUT ${generated}/files.c
   COMMAND Python3::Interpreter web/files.py ${generated}/files.c ${files}
   DEPENDS web/files.py ${files}

@@ -65,6 +65,8 @@ struct counter_answer {
     const char *cookie;       /* Set-Cookie */
     const char *phone_cookie; /* a second one */
     const char *disposition;  /* Content-Disposition */
+    /* Not NULL: the page would rather wait for news than have this answer (hub/web/pulse.h). */
+    const struct pulse *waits;
 };
 
 enum counter_next {
