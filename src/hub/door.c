@@ -9,9 +9,9 @@
 #include "base/arena.h"
 #include "base/str.h"
 #include "base/thread.h"
+#include "hub/asked.h"
 #include "hub/metrics.h"
 #include "hub/web/draft_forms.h"
-#include "hub/web/files.h"
 #include "hub/web/html.h"
 
 #define LOG_MODULE "door"
@@ -21,7 +21,7 @@ enum { TIDY_MS = 60000, SIGN_IN_COST = 10 };
 
 static const char policy[] =
     "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; media-src data:; "
-    "img-src data:; "
+    "img-src 'self' data:; "
     "form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
 
 /* One request that is answered later. */
@@ -49,6 +49,7 @@ struct door {
     struct shell *shell;
     struct readers *readers;
     struct counter *counter;
+    struct pulses *pulses;
     const struct env *env;
     atomic_ullong *answers; /* by HTTP_CLASSES, or NULL */
     struct thread thread;
@@ -110,6 +111,14 @@ static void send_answer(struct door *door, struct http_request *request,
                                                .second_cookie = answer->phone_cookie,
                                                .disposition = answer->disposition,
                                                .policy = policy});
+}
+
+void door_answer_pulse(void *request, const char *text)
+{
+    struct caller *caller = request;
+    struct counter_answer answer = {
+        .status = 200, .type = "text/plain", .body = text, .body_len = strlen(text)};
+    send_answer(caller->door, caller->request, &answer);
 }
 
 typedef void end_job(struct counter_job *job, bool is_stored, struct arena *arena,
@@ -415,45 +424,6 @@ static void begin_change(struct caller *caller)
 
 /* ---- requests ---- */
 
-static const struct counter_file *find_file(const struct http_request *request)
-{
-    const char *name = request->path + strlen(COUNTER_ROOT);
-    for (const struct counter_file *file = counter_files; file->name != NULL; file++) {
-        if (name[0] == '/' && str_equal(name + 1, file->name)) {
-            return file;
-        }
-    }
-    return NULL;
-}
-
-static void add_query(void *ctx, const char *name, const char *value)
-{
-    struct counter_request *asked = ctx;
-    if (asked->query_len < COUNTER_QUERY_MAX) {
-        asked->query[asked->query_len] = (struct counter_query){name, value};
-    }
-    asked->query_len++;
-}
-
-static struct counter_request read_request(struct http_request *request, bool is_for_all)
-{
-    const char *scheme = http_header(request, "X-Forwarded-Proto");
-    bool is_form = str_equal(request->method, "POST");
-    const char *body = request->body != NULL ? request->body : "";
-    return (struct counter_request){
-        .path = request->path + strlen(COUNTER_ROOT),
-        .cookies = http_header(request, "Cookie"),
-        .host = http_header(request, "Host"),
-        .agent = http_header(request, "User-Agent"),
-        .has_own_certificate = request->is_tls,
-        .form = is_form ? body : NULL,
-        .form_len = request->body != NULL ? request->body_len : 0,
-        .is_secure = request->is_tls || (scheme != NULL && str_equal(scheme, "https")),
-        .is_by_itself = http_header(request, "Yizhan-Refresh") != NULL,
-        .is_for_all = is_for_all,
-    };
-}
-
 static void run_ask(struct reader_job *step, struct store *reader)
 {
     struct caller *caller = caller_of(step);
@@ -465,7 +435,11 @@ static void run_ask(struct reader_job *step, struct store *reader)
     store_let_go(reader);
     switch (next) {
     case COUNTER_ANSWERS:
-        send_answer(caller->door, caller->request, &answer);
+        if (answer.waits != NULL) {
+            pulses_hold(caller->door->pulses, answer.waits, caller);
+        } else {
+            send_answer(caller->door, caller->request, &answer);
+        }
         break;
     case COUNTER_UNLOCKS:
         begin_unlock(caller->door, caller);
@@ -517,7 +491,7 @@ static bool choose_lane(struct caller *caller, const struct door_arrival *arriva
 void door_handle(struct door *door, struct http_request *request,
                  const struct door_arrival *arrival)
 {
-    const struct counter_file *file = find_file(request);
+    const struct counter_file *file = asked_find_file(request);
     if (file != NULL) {
         count(door, 200);
         http_answer(request, &(struct http_answer){.status = 200,
@@ -530,16 +504,17 @@ void door_handle(struct door *door, struct http_request *request,
     caller->door = door;
     caller->request = request;
     caller->since_ms = now_of(door);
-    caller->asked = read_request(request, arrival->is_for_all);
-    http_each_query(request, add_query, &caller->asked);
+    caller->asked = asked_read(request, arrival->is_for_all);
     bool is_strangers = choose_lane(caller, arrival);
     if (is_strangers && caller->asked.form != NULL && str_equal(caller->asked.path, "/in") &&
         !rate_take(arrival->rate, arrival->client, SIGN_IN_COST, caller->since_ms)) {
         answer_busy(door, request, 429);
         return;
     }
-    caller->step =
-        (struct reader_job){.lane = caller->lane, .is_strangers = is_strangers, .run = run_ask};
+    caller->step = (struct reader_job){.lane = caller->lane,
+                                       .is_strangers = is_strangers,
+                                       .is_background = asked_is_refresh(&caller->asked),
+                                       .run = run_ask};
     http_defer(request);
     if (!readers_submit(door->readers, &caller->step)) {
         answer_busy(door, request, 503);
@@ -549,12 +524,13 @@ void door_handle(struct door *door, struct http_request *request,
 /* ---- life ---- */
 
 void door_init(struct shell *shell, struct readers *readers, struct counter *counter,
-               const struct env *env, struct door **out)
+               struct pulses *pulses, const struct env *env, struct door **out)
 {
     struct door *door = xalloc(sizeof *door);
     door->shell = shell;
     door->readers = readers;
     door->counter = counter;
+    door->pulses = pulses;
     door->env = env;
     thread_init(&door->thread);
     callers_clear(&door->queue);

@@ -14,6 +14,7 @@
 
 #include "base/env.h"
 #include "hub/http/http.h"
+#include "hub/pulses.h"
 #include "hub/rate.h"
 #include "hub/readers.h"
 #include "hub/shell.h"
@@ -30,7 +31,9 @@ struct door;
 
 /* All outlive the door. Its thread begins with the first who signs in. */
 void door_init(struct shell *shell, struct readers *readers, struct counter *counter,
-               const struct env *env, struct door **out);
+               struct pulses *pulses, const struct env *env, struct door **out);
+/* How the pulses answer the requests that the door has given them to hold. */
+pulses_answer door_answer_pulse;
 /* Where answers are counted by the first digit of their status, as others are (hub/metrics.h).
  * Before anybody asks. */
 void door_count_in(struct door *door, atomic_ullong *answers);

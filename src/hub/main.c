@@ -162,6 +162,7 @@ struct running {
     struct hub_tls tls;
     struct buf tls_word;
     struct counter *counter;
+    struct pulses *pulses;
     struct door *door;
     struct counter_port port;
     struct recorder *recorder;
@@ -190,8 +191,7 @@ static enum status open_tls(struct hub_data *data, const struct settings *settin
 static void open_counter(struct hub_data *data, const struct settings *settings,
                          const struct env *env, struct running *out)
 {
-    counter_init(env, &data->keys, &counter_costs_real, &out->counter);
-    door_init(out->shell, out->readers, out->counter, env, &out->door);
+    door_init(out->shell, out->readers, out->counter, out->pulses, env, &out->door);
     out->store = data->store;
     out->has_logins = counter_load_logins(out->counter, data->store) > 0;
     routes_set_door(out->routes, out->door, settings->counter != NULL);
@@ -318,13 +318,18 @@ static enum status running_start(struct hub_data *data, const struct settings *s
 {
     enum status status =
         hub_open(data->store, &data->keys, env, settings->public_url, &out->hub, why, why_size);
+    struct store_options reading = {.mechanisms = store_mechanisms(data->store),
+                                    .path = settings->db,
+                                    .role = STORE_HUB,
+                                    .env = env,
+                                    .is_locked = true};
     if (status == OK) {
-        struct store_options reading = {.mechanisms = store_mechanisms(data->store),
-                                        .path = settings->db,
-                                        .role = STORE_HUB,
-                                        .env = env,
-                                        .is_locked = true};
         status = readers_start(&reading, &out->readers, why, why_size);
+    }
+    if (status == OK) {
+        counter_init(env, &data->keys, &counter_costs_real, &out->counter);
+        status =
+            pulses_start(&reading, out->counter, door_answer_pulse, &out->pulses, why, why_size);
     }
     if (status != OK) {
         return status;
@@ -387,6 +392,7 @@ static void running_end(struct running *running)
     }
     routes_stop(running->routes);
     readers_end(running->readers);
+    pulses_end(running->pulses);
     save_logins(running);
     for (size_t i = 0; i < LISTENERS; i++) {
         if (listeners[i] != NULL) {

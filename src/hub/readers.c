@@ -3,6 +3,7 @@
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/hash.h"
@@ -14,13 +15,14 @@ struct reader {
     struct readers *readers;
     pthread_t id;
     struct store *store;
-    bool is_busy; /* protected by the mutex, as are the next two */
-    bool is_strangers;
+    bool is_busy; /* protected by the mutex, as is the rest */
+    bool is_strangers, is_background;
     uint64_t lane;
 };
 
 struct readers {
     struct store_options options;
+    size_t background_max;
     pthread_mutex_t mutex; /* protects what follows */
     pthread_cond_t changed;
     TAILQ_HEAD(, reader_job) queue;
@@ -47,14 +49,30 @@ static bool must_wait(const struct readers *readers, const struct reader_job *jo
     return false;
 }
 
-/* The oldest job whose lane is free, or NULL. */
+static bool has_background_room(const struct readers *readers)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < readers->started; i++) {
+        n += readers->all[i].is_busy && readers->all[i].is_background;
+    }
+    return n < readers->background_max;
+}
+
+/* The oldest job whose lane is free, or NULL. Background jobs come last. */
 static struct reader_job *find_ready(const struct readers *readers)
 {
-    struct reader_job *job = TAILQ_FIRST(&readers->queue);
-    while (job != NULL && must_wait(readers, job)) {
-        job = TAILQ_NEXT(job, queue);
+    struct reader_job *background = NULL;
+    bool has_room = has_background_room(readers);
+    for (struct reader_job *job = TAILQ_FIRST(&readers->queue); job != NULL;
+         job = TAILQ_NEXT(job, queue)) {
+        if (!job->is_background && !must_wait(readers, job)) {
+            return job;
+        }
+        if (job->is_background && has_room && background == NULL && !must_wait(readers, job)) {
+            background = job;
+        }
     }
-    return job;
+    return background;
 }
 
 static void *run(void *ctx);
@@ -111,6 +129,7 @@ static void *run(void *ctx)
         reader->is_busy = true;
         reader->lane = job->lane;
         reader->is_strangers = job->is_strangers;
+        reader->is_background = job->is_background;
         readers->available--;
         dispatch(readers);
         pthread_mutex_unlock(&readers->mutex);
@@ -131,6 +150,10 @@ enum status readers_start(const struct store_options *options, struct readers **
     struct readers *readers = xalloc(sizeof *readers);
     readers->options = *options;
     readers->options.access = STORE_READ_ONLY;
+    long half = sysconf(_SC_NPROCESSORS_ONLN) / 2;
+    readers->background_max = half < 1                 ? 1
+                              : half > READERS_MAX / 2 ? READERS_MAX / 2
+                                                       : (size_t)half;
     pthread_mutex_init(&readers->mutex, NULL);
     pthread_cond_init(&readers->changed, NULL);
     TAILQ_INIT(&readers->queue);

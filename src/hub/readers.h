@@ -23,6 +23,9 @@ struct readers;
 struct reader_job {
     uint64_t lane;
     bool is_strangers; /* All such jobs together occupy at most one thread, whatever their lanes. */
+    /* No person waits for it. It lets all other jobs go first, also those of its own lane, and such
+     * jobs together use at most half of the processors, so that the writer always finds one. */
+    bool is_background;
     /* Called once, on a reader thread. The job may be freed or submitted again during the call. */
     void (*run)(struct reader_job *job, struct store *reader);
     TAILQ_ENTRY(reader_job) queue; /* private */

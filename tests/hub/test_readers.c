@@ -95,6 +95,35 @@ static void test_strangers_share_a_thread(const struct store_options *options)
     sem_destroy(&gate);
 }
 
+static void test_background_gives_way(const struct store_options *options)
+{
+    static struct task refreshes[READERS_MAX + 1], click;
+    struct readers *readers = NULL;
+    atomic_int clock = 0;
+    char why[256];
+    sem_t gate;
+    sem_init(&gate, 0, 0);
+    CHECK_INT(readers_start(options, &readers, why, sizeof why), OK);
+    for (size_t i = 0; i <= READERS_MAX; i++) {
+        refreshes[i].job =
+            (struct reader_job){.lane = i < READERS_MAX ? i : readers_lane("member", "li"),
+                                .is_background = true,
+                                .run = run_task};
+        refreshes[i].clock = &clock;
+        refreshes[i].gate = &gate;
+        CHECK(readers_submit(readers, &refreshes[i].job));
+    }
+    CHECK(comes(&refreshes[0].began));
+    CHECK(submit(readers, &click, "li", &clock) && comes(&click.ended));
+    CHECK_INT(refreshes[READERS_MAX / 2].began, 0);
+    for (size_t i = 0; i <= READERS_MAX; i++) {
+        sem_post(&gate);
+    }
+    readers_end(readers);
+    CHECK(refreshes[READERS_MAX].began > click.ended);
+    sem_destroy(&gate);
+}
+
 int main(void)
 {
     char folder[FOLDER_SIZE], path[FOLDER_SIZE + 16], why[256];
@@ -108,6 +137,7 @@ int main(void)
     CHECK_INT(store_open(&options, &writer, why, sizeof why), OK);
     test_lanes(&options);
     test_strangers_share_a_thread(&options);
+    test_background_gives_way(&options);
     store_close(writer);
     folder_remove(folder);
     return check_done();

@@ -30,9 +30,9 @@ const lang = document.documentElement.lang === "en" ? "en" : "zh";
 const parse = text => new DOMParser().parseFromString(text, "text/html");
 
 /* Fetches a text without keeping the login alive. Older browsers have no AbortSignal.timeout. */
-async function askHub(address) {
+async function askHub(address, patienceMs = 8000) {
   const control = new AbortController();
-  const timer = setTimeout(() => control.abort(), 8000);
+  const timer = setTimeout(() => control.abort(), patienceMs);
   const answer = await fetch(address, {headers: {"Yizhan-Refresh": "1"}, signal: control.signal});
   const text = await answer.text();
   clearTimeout(timer);

@@ -2,7 +2,7 @@
 
 All stylesheets are joined as web.css, and all scripts as web.js. The files in FIRST come first,
 because the others build on them. The scripts share one scope, so a script keeps its own names
-inside a block."""
+inside a block. A picture is served as pictures/NAME."""
 import json
 import pathlib
 import re
@@ -26,12 +26,13 @@ paths = sorted(map(pathlib.Path, names),
                key=lambda path: (FIRST.index(path.name) if path.name in FIRST else len(FIRST), path))
 icons = [icon_row(path) for path in paths if path.suffix == ".svg"]
 parts, rows = [], []
-for number, (suffix, media_type) in enumerate(TYPES.items()):
-    data = b"\n".join(path.read_bytes() for path in paths if path.suffix == suffix)
+files = [("web" + suffix, media_type, b"\n".join(path.read_bytes() for path in paths if path.suffix == suffix))
+         for suffix, media_type in TYPES.items()]
+files += [("pictures/" + path.name, "image/webp", path.read_bytes()) for path in paths if path.suffix == ".webp"]
+for number, (name, media_type, data) in enumerate(files):
     parts.append("static const char file_%d[] = {%s};\n"
                  % (number, ",".join("'\\x%02x'" % byte for byte in data)))
-    rows.append('    {"web%s", "%s", file_%d, sizeof file_%d},\n'
-                % (suffix, media_type, number, number))
+    rows.append('    {"%s", "%s", file_%d, sizeof file_%d},\n' % (name, media_type, number, number))
 pathlib.Path(out).write_text(
     '#include "hub/web/files.h"\n\n%s\nconst struct counter_file counter_files[] = {\n%s'
     "    {NULL, NULL, NULL, 0},\n};\n\nconst struct counter_icon counter_icons[] = {\n%s"

@@ -60,7 +60,7 @@ static int64_t age_ms(const struct sessions *sessions, int64_t then_ms, instant 
     return by_wall > age ? by_wall : age;
 }
 
-static bool is_current(const struct sessions *sessions, const struct session *session)
+bool session_is_current(const struct sessions *sessions, const struct session *session)
 {
     return session->is_in &&
            age_ms(sessions, session->seen_ms, session->seen_at) < SESSION_IDLE_MS &&
@@ -69,7 +69,7 @@ static bool is_current(const struct sessions *sessions, const struct session *se
 
 static void end_if_over(struct sessions *sessions, struct session *session)
 {
-    if (session->is_in && !session->is_in_use && !is_current(sessions, session)) {
+    if (session->is_in && !session->is_in_use && !session_is_current(sessions, session)) {
         session_end(sessions, session);
     }
 }
@@ -187,7 +187,7 @@ struct session *session_find_offer(struct sessions *sessions, const char *code)
     for (size_t i = 0; i < sessions->len; i++) {
         struct session *session = &sessions->all[i];
         if (memcmp(session->offer.id, id, sizeof id) == 0 &&
-            now_of(sessions) < session->offer.until_ms && is_current(sessions, session)) {
+            now_of(sessions) < session->offer.until_ms && session_is_current(sessions, session)) {
             return session;
         }
     }
@@ -257,7 +257,7 @@ struct login_row *sessions_export(struct sessions *sessions, size_t *len)
     *len = 0;
     for (size_t i = 0; i < sessions->len; i++) {
         const struct session *session = &sessions->all[i];
-        if (!is_current(sessions, session)) {
+        if (!session_is_current(sessions, session)) {
             continue;
         }
         int64_t idle_ms = age_ms(sessions, session->seen_ms, session->seen_at);

@@ -132,6 +132,7 @@ struct session *session_find_offer(struct sessions *sessions, const char *code);
  * login that was unused for longest ends, or else anybody's. */
 struct session *session_begin(struct sessions *sessions, const char *before, const char *cookie,
                               const char *member, const struct login_secrets *secrets);
+bool session_is_current(const struct sessions *sessions, const struct session *session);
 /* The member has clicked, so the idle time begins again. */
 void session_note_click(struct sessions *sessions, struct session *session);
 void session_end(struct sessions *sessions, struct session *session);

@@ -1,5 +1,4 @@
 /* What every request on its way may need: its token, the desk's word, and an answer. */
-#include <inttypes.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -11,7 +10,6 @@
 #include "hub/web/form.h"
 #include "hub/web/watch_cookie.h"
 #include "service/staff_api/desk.h"
-#include "service/staff_api/news.h"
 #include "service/staff_api/noted.h"
 
 void counter_redirect(struct counter_answer *answer, const char *location)
@@ -127,22 +125,6 @@ enum counter_next counter_answer_here(struct turn *turn)
         turn->found == SESSION_IN ? arena_printf(turn->arena, "in %s", turn->member.id) : "out";
     *turn->answer = (struct counter_answer){
         .status = 200, .type = "text/plain", .body = who, .body_len = strlen(who)};
-    return COUNTER_ANSWERS;
-}
-
-/* The answer is "out", or "same" or "news" with the next `after` and the member's id. */
-enum counter_next counter_answer_pulse(struct turn *turn)
-{
-    const char *said = "out", *typed = turn_query(turn, "after");
-    if (turn->found == SESSION_IN) {
-        int64_t after = 0, last = news_last(turn->store);
-        bool is_new = typed == NULL || !str_to_int(typed, 0, last, &after) ||
-                      (after < last && news_since(turn->store, turn->member.station, after));
-        said = arena_printf(turn->arena, "%s %" PRId64 " %s", is_new ? "news" : "same", last,
-                            turn->member.id);
-    }
-    *turn->answer = (struct counter_answer){
-        .status = 200, .type = "text/plain", .body = said, .body_len = strlen(said)};
     return COUNTER_ANSWERS;
 }
 

@@ -1,9 +1,88 @@
 #include "service/staff_api/news.h"
 
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/staff/member.h"
+#include "core/store/body.h"
 #include "core/store/internal.h"
 
 /* After more ops than this, it is cheaper to make the page anew than to look through them. */
 enum { NEWS_LOOKED_AT_MAX = 1000 };
+
+enum reach { REACH_NOBODY, REACH_ITS_STATIONS, REACH_EVERYBODY };
+
+static bool has_shared_queue(const struct catalogue *catalogue)
+{
+    for (size_t i = 0; catalogue != NULL && i < catalogue->queues_len; i++) {
+        if (catalogue->queues[i].station[0] == '\0') {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum reach reach_of(struct store *store, const char *kind)
+{
+    switch (op_kind_parse(kind)) {
+    /* No live page shows these. A page may record a look, so pages would refresh each other. */
+    case OP_READ:
+    case OP_OPEN:
+    case OP_GRANT:
+    case OP_GIVE_BACK:
+    case OP_SHOWN:
+    case OP_PRINTED:
+    case OP_SEARCH_MISS:
+        return REACH_NOBODY;
+    /* Alarms ring at neighbouring stations too, and a member may have left the station. */
+    case OP_SOS:
+    case OP_SOS_OFF:
+    case OP_WHISTLE:
+    case OP_MEMBER:
+    case OP_MEMBER_END:
+    case OP_EDIT:
+    case OP_EDIT_BACK:
+        return REACH_EVERYBODY;
+    case OP_QUEUE:
+    case OP_QUEUE_CALL:
+        return has_shared_queue(store_catalogue(store)) ? REACH_EVERYBODY : REACH_ITS_STATIONS;
+    default:
+        return str_starts(kind, "alarm") ? REACH_EVERYBODY : REACH_ITS_STATIONS;
+    }
+}
+
+static const char *find_member_station(struct store *store, const char *id, struct member *member)
+{
+    return id[0] != '\0' && member_find(store, id, member) ? member->station : "";
+}
+
+/* An op that names no station in any of these ways concerns them all. */
+static bool is_about(struct store *store, struct query *op, const json_t *body, const char *station)
+{
+    struct member by, to;
+    struct session_plan plan;
+    const struct catalogue *catalogue = store_catalogue(store);
+    bool has_session =
+        catalogue != NULL && catalogue_find_session(catalogue, row_text(body, "session"), &plan);
+    if (has_session && catalogue_is_for(plan.series->station, station)) {
+        return true;
+    }
+    const char *named[] = {query_text(op, 2),
+                           query_text(op, 3),
+                           row_text(body, "station"),
+                           find_member_station(store, row_text(body, "by"), &by),
+                           find_member_station(store, row_text(body, "to"), &to),
+                           has_session ? plan.series->station : ""};
+    bool names_any = false;
+    for (size_t i = 0; i < sizeof named / sizeof named[0]; i++) {
+        if (str_equal(named[i], station)) {
+            return true;
+        }
+        names_any = names_any || named[i][0] != '\0';
+    }
+    return !names_any || str_equal(row_text(body, "to"), station);
+}
 
 int64_t news_last(struct store *store)
 {
@@ -12,10 +91,24 @@ int64_t news_last(struct store *store)
 
 bool news_since(struct store *store, const char *station, int64_t after)
 {
-    return news_last(store) - after > NEWS_LOOKED_AT_MAX ||
-           db_int(store->db, 0,
-                  "SELECT 1 FROM op o LEFT JOIN kiosk k ON k.id = o.kiosk"
-                  " WHERE o.n > ?1 AND o.kind <> 'read' AND (?2 = '' OR k.station IS NULL"
-                  " OR k.station = ?2 OR o.kind LIKE 'alarm%') LIMIT 1",
-                  "is", after, station) != 0;
+    bool is_news = news_last(store) - after > NEWS_LOOKED_AT_MAX;
+    (void)store_catalogue(store); /* Loading it must not interrupt the query. */
+    struct query *op =
+        db_query(store->db,
+                 "SELECT o.kind, o.body, (SELECT k.station FROM kiosk k WHERE k.id = o.kiosk),"
+                 " (SELECT max(k.station) FROM ticket t JOIN kiosk k ON k.id = t.kiosk"
+                 "  WHERE t.number = o.ticket) FROM op o WHERE o.n > ?1 ORDER BY o.n",
+                 "i", after);
+    while (!is_news && query_next(op)) {
+        enum reach reach = reach_of(store, query_text(op, 0));
+        if (reach == REACH_ITS_STATIONS && station[0] != '\0') {
+            json_t *body = json_loads(query_text(op, 1), 0, NULL);
+            is_news = is_about(store, op, body, station);
+            json_decref(body);
+        } else {
+            is_news = reach != REACH_NOBODY;
+        }
+    }
+    query_end(op);
+    return is_news;
 }

@@ -1,5 +1,5 @@
-/* Whether anything has happened that staff of a station may see. Every open staff web page asks
- * this each second, so it reads only the end of the log. */
+/* Whether anything has happened that staff of a station may see. It reads only the end of the log.
+ */
 #ifndef SERVICE_STAFF_API_NEWS_H
 #define SERVICE_STAFF_API_NEWS_H
 
@@ -10,9 +10,8 @@
 
 /* The number of the last op that has arrived, or 0. */
 int64_t news_last(struct store *store);
-/* Whether a later op than `after` may concern the station; "" means any station. The ops of other
- * stations' kiosks do not, except alarms, which ring at neighbouring stations too. Nor does the
- * record of who has read what, or else pages would keep refreshing each other. */
+/* Whether a later op than `after` may concern the station; "" means any station. An op concerns the
+ * stations of its kiosk, its ticket, its session and the members whom it names. */
 bool news_since(struct store *store, const char *station, int64_t after);
 
 #endif

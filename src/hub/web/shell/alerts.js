@@ -93,24 +93,22 @@ for (const kind of ["click", "keydown", "touchend"]) {
 
 /* ---- asking the hub ---- */
 
-async function fetchAlerts() {
-  const fresh = parse(await askHub(root + "/alerts?lang=" + lang)).getElementById("alerts");
-  if (!fresh) throw new Error("no alerts");
-  return fresh;
+/* Throws if the hub's answer had no such element. */
+function takeAlerts(fresh) {
+  alerts.toggleAttribute("data-unwatched", "unwatched" in fresh.dataset);
+  if (fresh.innerHTML !== shownAlerts) alerts.innerHTML = shownAlerts = fresh.innerHTML;
+  failures = 0;
+  showState();
 }
 
 /* While the hub cannot be reached, the last lines stay and go on sounding. */
 async function checkAlerts() {
   try {
-    const fresh = await fetchAlerts();
-    failures = 0;
-    alerts.toggleAttribute("data-unwatched", "unwatched" in fresh.dataset);
-    if (fresh.innerHTML !== shownAlerts) alerts.innerHTML = shownAlerts = fresh.innerHTML;
+    takeAlerts(parse(await askHub(root + "/alerts?lang=" + lang)).getElementById("alerts"));
   } catch {
     failures++;
+    showState();
   }
-  showState();
-  await ring();
 }
 
 /* Edge and Chrome put idle tabs to sleep, but spare those that hold a lock. */

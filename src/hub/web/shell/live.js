@@ -1,17 +1,25 @@
-/* Keeps the page up to date. Every second it asks the hub whether there is news. If so, each element
-   that has an id and data-live is replaced by the same element of a fresh copy of the page, unless
-   somebody is using a form in it. */
+/* Keeps the page up to date. After news from the hub, each element that has an id and data-live is
+   replaced by the same element of a fresh copy of the page, unless somebody is using a form in it.
+
+   The protocol. All requests have the header Yizhan-Refresh, so they do not keep the login alive.
+   1. A page brings the number of the last op that it shows, as data-after of #stale.
+   2. GET /counter/pulse?after=NUMBER&wait=1 answers "news NEXT MEMBER" as soon as a later op concerns
+      the member's station, "out" as soon as the login ends, and else "same NEXT MEMBER" after 25
+      seconds. Without `wait` it answers at once. NEXT is the next request's NUMBER.
+   3. After news, and otherwise once a minute, a visible page fetches itself. A page in a background
+      tab fetches only /counter/alerts.
+   4. The next pulse begins when that is done, and at least a second after the last one began. */
 "use strict";
 
 /* Some things change without news, such as a request that becomes late. They wait for STILL_MS. */
-const PULSE_MS = 1000, SIGNED_OUT_MS = 4000, STILL_MS = 20000, LEAVING_MS = 3000;
+const PULSE_MS = 1000, PULSE_WAIT_MS = 35000, SIGNED_OUT_MS = 4000, STILL_MS = 60000, LEAVING_MS = 3000;
 const regions = () => [...document.querySelectorAll("[data-live][id]")];
 /* A form's field "turn" is different on every copy. */
 const essenceOf = region => region.outerHTML.replace(/name="turn" value="\w*"/g, "");
 const essences = new Map(regions().map(region => [region.id, essenceOf(region)]));
 const liveFacts = member ? document.getElementById("stale").dataset : {};
 let after = liveFacts.after, isBehind = false, isLocking = false;
-let heardAt = Date.now(), refreshedAt = Date.now(), alertedAt = 0;
+let heardAt = Date.now(), checkedAt = Date.now(), isRefreshing = false, isWatched = false;
 
 /* The login is over, so nothing may stay on the screen. What was typed is kept. This is no reload,
    because that would send a form again, and browsers then forget that the page may sound. */
@@ -29,8 +37,12 @@ async function lock() {
 /* ---- replacing ---- */
 
 const isInUse = region => region.querySelector(
-  "form[data-changed], form[data-leaves], :is(input, select, textarea):focus, :is(a, button):active");
+  "form[data-changed], form[data-leaves], details[data-clicked][open], :is(input, select, textarea):focus, :is(a, button):active");
 document.addEventListener("input", event => event.target.form && (event.target.form.dataset.changed = ""));
+document.addEventListener("click", event => {
+  const summary = event.target.closest("summary");
+  if (summary) summary.parentNode.dataset.clicked = "";
+});
 
 /* A link is known again by its address, and a button by what its form sends. */
 const nameOf = control => control.form
@@ -44,27 +56,42 @@ function replaceRegion(region, fresh) {
   if (same) same.focus({preventScroll: true});
 }
 
+/* Fresh copies, by id, whose place is still in use. */
+const waitingRegions = new Map();
+
+function replaceWaiting() {
+  for (const [id, fresh] of waitingRegions) {
+    const region = document.getElementById(id);
+    if (region && isInUse(region)) continue;
+    if (region) replaceRegion(region, fresh);
+    waitingRegions.delete(id);
+  }
+}
+
 /* A page without live data of its own takes the navigation's counts from a page that costs little. */
 async function refresh() {
   const isLive = document.querySelector("main [data-live]");
   const address = new URL(isLive ? location.href : root + "/more", location.href);
   address.searchParams.set("lang", lang);
   isBehind = false;
-  refreshedAt = Date.now();
+  isRefreshing = true;
   try {
     const page = parse(await askHub(address));
     if (page.body.dataset.member !== member) return lock();
+    takeAlerts(page.getElementById("alerts"));
     for (const region of regions()) {
       const fresh = page.getElementById(region.id);
-      delete region.dataset.behind;
-      if (!fresh || essenceOf(fresh) === essences.get(region.id)) continue;
-      if (isInUse(region)) region.dataset.behind = "";
-      else replaceRegion(region, fresh);
+      waitingRegions.delete(region.id);
+      if (fresh && essenceOf(fresh) !== essences.get(region.id)) waitingRegions.set(region.id, fresh);
     }
+    replaceWaiting();
     document.body.classList.remove("old");
   } catch {
-    refreshedAt -= STILL_MS - RETRY_AFTER_MS;
+    isBehind = true;
     document.body.classList.add("old");
+    await checkAlerts();
+  } finally {
+    isRefreshing = false;
   }
 }
 
@@ -75,15 +102,14 @@ async function pulse() {
   if (isLocking) return;
   let answer;
   try {
-    answer = await askHub(root + "/pulse?after=" + after);
+    const waits = isWatched && !failures && !(document.hidden ? alerts.querySelector(".alarm, .call") : isBehind);
+    answer = await askHub(root + "/pulse?after=" + after + (waits ? "&wait=1" : ""), waits ? PULSE_WAIT_MS : undefined);
   } catch {
+    if (Date.now() - leftAt < LEAVING_MS) return;
     failures++;
     isBehind = true;
     document.body.classList.toggle("old", failures >= FAILURES_TO_TELL);
-    /* By now the login has ended, although the hub cannot say so. */
-    document.body.classList.toggle("concealed", Date.now() - heardAt >= liveFacts.idle);
-    showState();
-    return ring();
+    return showState();
   }
   /* The page that is being opened says more, such as why a form was not taken. */
   if (Date.now() - leftAt < LEAVING_MS) return;
@@ -92,18 +118,31 @@ async function pulse() {
   after = last;
   heardAt = Date.now();
   document.body.classList.remove("concealed");
-  const hasNews = word === "news" || failures > 0;
-  isBehind = isBehind || hasNews || Math.abs(heardAt - refreshedAt) >= STILL_MS ||
-    regions().some(region => "behind" in region.dataset && !isInUse(region));
-  const hasAlerts = hasNews || Math.abs(heardAt - alertedAt) >= STILL_MS;
-  if (hasAlerts) alertedAt = heardAt;
-  await Promise.all([hasAlerts ? checkAlerts() : ring(), isBehind && !document.hidden && refresh()]);
+  const isDue = word === "news" || failures > 0 || Math.abs(heardAt - checkedAt) >= STILL_MS;
+  if (isDue) checkedAt = heardAt;
+  isBehind = isBehind || isDue;
+  /* The answer to /alerts also sets the cookie with which a locked page goes on sounding. */
+  if (!isWatched || (isDue && document.hidden)) await checkAlerts();
+  isWatched = true;
+  if (isBehind && !document.hidden && !isRefreshing) await refresh();
 }
 
 /* In a background tab, browsers run setInterval and timers set by timers only once a minute. They do
-   not delay a timer that is set when an answer has come. */
+   not delay a timer that is set when an answer has come. So such a tab does not wait at the hub
+   while an alarm or a call sounds, and each answer gives it the chance to. */
 function poll() {
-  (member ? pulse() : checkAlerts()).finally(() => setTimeout(poll, member ? PULSE_MS : SIGNED_OUT_MS));
+  const next = Date.now() + (member && (failures || !document.body.matches(".old")) ? PULSE_MS : SIGNED_OUT_MS);
+  (member ? pulse() : checkAlerts()).then(ring).finally(
+    () => setTimeout(poll, Math.min(next - Date.now(), SIGNED_OUT_MS)));
 }
 
+document.addEventListener("visibilitychange", () => {
+  if (member && isBehind && !document.hidden && !isRefreshing && !isLocking) refresh();
+});
+setInterval(() => {
+  /* By now the login has ended, although the hub cannot say so. */
+  if (Date.now() - heardAt >= liveFacts.idle) document.body.classList.add("concealed");
+  replaceWaiting();
+  ring();
+}, PULSE_MS);
 poll();
