@@ -34,6 +34,7 @@ static const enum extent rights[RIGHT_COUNT][MEMBER_COUNT] = {
     [RIGHT_THINGS] = {STATIONS, STATIONS, STATIONS},
     [RIGHT_EDIT] = {NOBODYS, STATIONS, STATIONS},
     [RIGHT_CARE] = {NOBODYS, GRIDS, STATIONS},
+    [RIGHT_ADMINISTER] = {NOBODYS, NOBODYS, STATIONS},
 };
 
 static bool covers(enum extent extent, const struct right_matter *matter)

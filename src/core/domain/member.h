@@ -31,13 +31,14 @@ enum right {
     RIGHT_SETTLE, /* works on it, puts it off, closes it with its result */
     RIGHT_PASS,   /* to somebody else, or back to who gives matters out */
     RIGHT_REFUSE,
-    RIGHT_CALL_OFF,  /* a session, at short notice */
-    RIGHT_TELL,      /* notes who was told of a change */
-    RIGHT_HAND_OVER, /* all of somebody's matters at once */
-    RIGHT_MACHINE,   /* the terminal itself: tests, out of use and back */
-    RIGHT_THINGS,    /* counts and moves what is lent, forgives who kept it too long */
-    RIGHT_EDIT,      /* the daily keys of content: menus, notices, hours */
-    RIGHT_CARE,      /* care files, and who is visited */
+    RIGHT_CALL_OFF,   /* a session, at short notice */
+    RIGHT_TELL,       /* notes who was told of a change */
+    RIGHT_HAND_OVER,  /* all of somebody's matters at once */
+    RIGHT_MACHINE,    /* the terminal itself: tests, out of use and back */
+    RIGHT_THINGS,     /* counts and moves what is lent, forgives who kept it too long */
+    RIGHT_EDIT,       /* the daily keys of content: menus, notices, hours */
+    RIGHT_CARE,       /* care files, and who is visited */
+    RIGHT_ADMINISTER, /* accounts, kiosks and the log of who saw what */
     RIGHT_COUNT
 };
 

@@ -41,12 +41,14 @@
  *   drafted   member station [number]   (1: has a draft at this kiosk; else none any more)
  *   enroll    kiosk station number key                (hub only)
  *   retire    kiosk                                   (hub only)
+ *   kiosk_name kiosk name                             (hub only; core/fleet/name.h)
  *   grant     session kiosk number seats              (hub only; number rises per kiosk)
  *   give_back session number seats                    (a kiosk returns what it was granted)
  *   promote   session                                 (made by time: places came free)
  *   erase     op                                      (made by time: an envelope's day has come)
  *   member    member name role badge sign_key box_key salt secret [station] [grids]   (hub only;
- *                                         again for a new badge or other grids)
+ *                                         again for a new badge or other grids; [how] is
+ *                                         added, changed or renewed)
  *   member_end member                               (hub only; signs in no more)
  *   open      ticket by [note]        (staff read what is sealed; note: why)
  *   printed   slip                  (a kiosk has put on paper at the counter what one does for all,
@@ -217,7 +219,8 @@
     X(REQUEST_NOTE, "request_note")                                                                \
     X(REPLY, "reply")                                                                              \
     X(CALL_BACK, "call_back")                                                                      \
-    X(PHOTO, "photo")
+    X(PHOTO, "photo")                                                                              \
+    X(KIOSK_NAME, "kiosk_name")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

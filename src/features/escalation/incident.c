@@ -6,7 +6,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
-#include "core/fleet/trouble.h"
+#include "core/fleet/name.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -37,8 +37,10 @@ static struct text place_of_kiosk(struct store *store, const struct alarm *alarm
     const struct station *station =
         catalogue_find_station(store_catalogue_locked(store), alarm->station);
     struct text at = station != NULL ? station->address : (struct text){alarm->station, ""};
-    return (struct text){trouble_who(arena, LANG_ZH, text_in(at, LANG_ZH), alarm->kiosk),
-                         trouble_who(arena, LANG_EN, text_in(at, LANG_EN), alarm->kiosk)};
+    return (struct text){kiosk_name_at(arena, LANG_ZH, text_in(at, LANG_ZH),
+                                       kiosk_name(store, arena, LANG_ZH, alarm->kiosk)),
+                         kiosk_name_at(arena, LANG_EN, text_in(at, LANG_EN),
+                                       kiosk_name(store, arena, LANG_EN, alarm->kiosk))};
 }
 
 static bool read_alarm(struct store *store, struct arena *arena, struct incident *out)

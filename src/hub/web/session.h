@@ -14,6 +14,7 @@
 #include "base/buf.h"
 #include "base/env.h"
 #include "base/lang.h"
+#include "core/crypto/enrolment.h"
 #include "core/crypto/member.h"
 #include "core/domain/member.h"
 #include "core/domain/op.h"
@@ -70,6 +71,13 @@ struct session {
         char code[LINK_CODE_SIZE], id[COOKIE_ID_SIZE];
         int64_t until_ms;
     } offer;
+    struct new_badge { /* hub/web/administration: it is shown once, and then its secrets are wiped
+                        */
+        struct member member;
+        char code[BADGE_CODE_SIZE], pin[PIN_SIZE];
+        bool awaits_proof; /* It is the member's own, and counts once they have entered it. */
+    } new_badge;
+    struct enrol_token enrolment; /* the last one that was made in this login */
     enum lang lang;
     char view[8]; /* of the list; "": all */
     char find[FIND_SIZE];

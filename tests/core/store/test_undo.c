@@ -201,7 +201,7 @@ static const struct undo {
 static const char undo_made_by_case[] = "import_revert";
 static const char undo_nothing[] =
     "book check_in miss file confirm rate take work done refuse transfer call call_answer "
-    "call_close publish enroll retire grant promote erase change member member_end open tell delay "
+    "call_close publish enroll retire kiosk_name grant promote erase change member member_end open tell delay "
     "hand_over session_off printed agree follow_up accept lapse card present lend count move "
     "forgive hand_out condition join edit edit_begin shown drafted collect queue queue_call sos "
     "alarm_take_by_link alarm_link_lapse "

@@ -57,6 +57,7 @@ static const struct {
     {RIGHT_THINGS, "the terminal's page of stock (test_stock.c)"},
     {RIGHT_EDIT, "the studio (tests/features/studio)"},
     {RIGHT_CARE, "the ledger of care (tests/features/care)"},
+    {RIGHT_ADMINISTER, "the administration pages (tests/hub/web/test_admin.c)"},
 };
 
 /* Tomorrow's, so that nobody is there yet. */
