@@ -38,9 +38,10 @@ static int list(struct ctl *ctl, const char *station)
     for (size_t i = 0; i < n; i++) {
         char at[CTL_TIME_SIZE];
         ctl_format_time(calls[i].called_at, at);
-        printf("%s called from %s at %s, %" PRId64 " s ago%s%s\n", calls[i].kiosk, calls[i].screen,
+        printf("%s called from %s at %s, %" PRId64 " s ago%s%s", calls[i].kiosk, calls[i].screen,
                at, (int64_t)(now - calls[i].called_at),
                calls[i].answered_at != 0 ? ", answered by " : "", calls[i].by);
+        ctl_print_kiosk_name(ctl, calls[i].kiosk);
     }
     if (n == 0) {
         printf("nobody calls\n");
@@ -85,7 +86,8 @@ static int move(struct ctl *ctl, const char *kiosk, enum op_kind kind, const cha
     if (verdict.code != VERDICT_ACCEPTED) {
         return explain(&verdict, &call, kiosk);
     }
-    printf("the call of %s is %s\n", kiosk, kind == OP_CALL_ANSWER ? "answered" : "closed");
+    printf("the call of %s is %s", kiosk, kind == OP_CALL_ANSWER ? "answered" : "closed");
+    ctl_print_kiosk_name(ctl, kiosk);
     return EXIT_SUCCESS;
 }
 

@@ -28,6 +28,7 @@ int ctl_import(int argc, char **argv);
 int ctl_report(int argc, char **argv);
 int ctl_address(int argc, char **argv);
 int ctl_enroll(int argc, char **argv);
+int ctl_name(int argc, char **argv);
 int ctl_retire(int argc, char **argv);
 int ctl_status(int argc, char **argv);
 int ctl_recovery(int argc, char **argv);
@@ -94,5 +95,8 @@ enum status ctl_submit(struct ctl *ctl, const struct intent *intent, struct verd
 void ctl_print_addresses(struct ctl *ctl);
 /* "2026-11-22T09:00:00+08:00"; "never" for 0. */
 void ctl_format_time(instant at, char out[CTL_TIME_SIZE]);
+
+/* Ends a line about a kiosk's id with its name in brackets, if it has been given one. */
+void ctl_print_kiosk_name(struct ctl *ctl, const char *id);
 
 #endif

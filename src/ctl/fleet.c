@@ -1,4 +1,4 @@
-/* address, enroll and retire. */
+/* address, enroll, name and retire. */
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -6,9 +6,9 @@
 
 #include "base/buf.h"
 #include "base/str.h"
-#include "core/content/catalogue/catalogue.h"
 #include "core/crypto/enrolment.h"
 #include "core/fleet/enrol_code.h"
+#include "core/fleet/manage.h"
 #include "core/store/feed.h"
 #include "core/store/fleet.h"
 #include "ctl/code.h"
@@ -20,7 +20,7 @@ static enum status make_token(struct ctl *ctl, const char *station, const char *
 {
     struct hub_keys keys = {0};
     struct enrol_token token = {0};
-    unsigned char hash[HASH_SIZE];
+    enum admin_refusal refusal;
     const struct env *env = &ctl->env;
     enum status status = store_begin(ctl->store);
     if (status != OK) {
@@ -34,8 +34,7 @@ static enum status make_token(struct ctl *ctl, const char *station, const char *
         str_copy(token.station, sizeof token.station, station);
         memcpy(token.hub_key, keys.sign_public, KEY_SIZE);
         env->random(env->ctx, token.secret, sizeof token.secret);
-        env->hash(env->ctx, token.secret, sizeof token.secret, hash);
-        status = fleet_token_add(ctl->store, hash, station, env->wall(env->ctx) + DAY_S);
+        status = kiosk_token_add(ctl->store, NULL, &token, &refusal);
         status = status == OK ? store_commit(ctl->store) : status;
         snprintf(why, why_size, "the database cannot be written: %s", status_text(status));
     }
@@ -50,19 +49,12 @@ static enum status make_token(struct ctl *ctl, const char *station, const char *
     return status;
 }
 
-static bool is_unknown(struct ctl *ctl, const char *station)
-{
-    const struct catalogue *catalogue = store_catalogue(ctl->store);
-    return catalogue != NULL && catalogue->stations_len > 0 &&
-           catalogue_find_station(catalogue, station) == NULL;
-}
-
 /* Before a token is made for nothing. 0, or the exit status after a sentence. */
 static int prepare_code(struct ctl *ctl, const struct program *program, const char *station,
                         struct enrol_code *code)
 {
     /* Above a code nobody would see a warning. */
-    if (is_unknown(ctl, station)) {
+    if (admin_station_is_unknown(ctl->store, station)) {
         return ctl_fail(program,
                         "the current content has no station “%s”; check the spelling, or load "
                         "the station first",
@@ -123,7 +115,7 @@ static int enroll(const struct program *program, const char *db_path, const char
     if (exit_status != EXIT_SUCCESS) {
         goto out;
     }
-    if (is_unknown(&ctl, station)) {
+    if (admin_station_is_unknown(ctl.store, station)) {
         fprintf(stderr, "%s: warning: the current content has no station “%s”\n", program->name,
                 station);
     }
@@ -297,27 +289,85 @@ int ctl_address(int argc, char **argv)
     return address(&program, values[0], arguments);
 }
 
-static int retire(const struct program *program, struct ctl *ctl, const char *id)
+/* 0, or the exit status after a sentence. */
+static int explain(const struct program *program, const char *id, enum status status,
+                   enum admin_refusal refusal)
 {
-    struct kiosk_row kiosk;
-    struct verdict verdict;
-    struct intent intent = {.kind = OP_RETIRE};
-    if (!query_kiosk(ctl->store, id, &kiosk)) {
+    if (status != OK) {
+        return ctl_fail(program, "the database cannot be written: %s", status_text(status));
+    }
+    switch (refusal) {
+    case ADMIN_ALLOWED:
+        return EXIT_SUCCESS;
+    case ADMIN_ENDED:
+        return ctl_fail(program, "%s is already retired", id);
+    case ADMIN_BAD_NAME:
+        return ctl_fail(program, "expected a name of at most %d characters, without emoji",
+                        KIOSK_NAME_CHARACTERS);
+    case ADMIN_NAME_TAKEN:
+        return ctl_fail(program, "another kiosk of that station has this name");
+    default:
         return ctl_fail(program, "there is no kiosk “%s”; yizhanctl status lists them", id);
     }
-    if (!kiosk.is_active) {
-        return ctl_fail(program, "%s is already retired", id);
+}
+
+static int retire(const struct program *program, struct ctl *ctl, const char *id)
+{
+    enum admin_refusal refusal;
+    enum status status = kiosk_retire(ctl->store, NULL, id, &refusal);
+    int exit_status = explain(program, id, status, refusal);
+    if (exit_status == EXIT_SUCCESS) {
+        printf("%s is retired", id);
+        ctl_print_kiosk_name(ctl, id);
     }
-    memcpy(intent.retire.kiosk, kiosk.id, sizeof intent.retire.kiosk);
-    enum status status = ctl_submit(ctl, &intent, &verdict);
-    if (status != OK) {
-        return ctl_fail(program, "%s cannot be retired: %s", id, status_text(status));
+    return exit_status;
+}
+
+void ctl_print_kiosk_name(struct ctl *ctl, const char *id)
+{
+    char given[KIOSK_NAME_SIZE];
+    kiosk_name_read(ctl->store, id, given);
+    if (given[0] != '\0') {
+        printf(" (%s)", given);
     }
-    if (verdict.code != VERDICT_ACCEPTED) {
-        return ctl_fail(program, "%s cannot be retired: %s", id, reason_word(verdict.reason));
+    putchar('\n');
+}
+
+int ctl_name(int argc, char **argv)
+{
+    static const struct program_option options[] = {
+        {"--db", "PATH", "the hub's database", OPTION_REQUIRED}};
+    static const struct program program = {
+        .name = "yizhanctl name",
+        .purpose = "Gives a kiosk the name that pages, screens, slips and messages show. Without "
+                   "NAME, the kiosk\nis called by its number again.",
+        .options = options,
+        .options_len = 1,
+        .arguments = "KIOSK [NAME]",
+        .arguments_min = 1,
+        .arguments_max = 2};
+    const char *values[1] = {NULL};
+    const char *arguments[3] = {NULL};
+    struct ctl ctl = {0};
+    enum admin_refusal refusal;
+    enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
+    if (parsed != OPTIONS_OK) {
+        return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    printf("%s is retired\n", id);
-    return EXIT_SUCCESS;
+    int exit_status = ctl_open(&ctl, &program, values[0], CTL_MUST_EXIST, STORE_READ_WRITE);
+    if (exit_status == EXIT_SUCCESS) {
+        enum status status = kiosk_rename(ctl.store, NULL, arguments[0],
+                                          arguments[1] != NULL ? arguments[1] : "", &refusal);
+        exit_status = explain(&program, arguments[0], status, refusal);
+    }
+    if (exit_status == EXIT_SUCCESS) {
+        struct arena arena = {0};
+        printf("%s is now called %s\n", arguments[0],
+               kiosk_name(ctl.store, &arena, LANG_EN, arguments[0]));
+        arena_fini(&arena);
+    }
+    ctl_close(&ctl);
+    return exit_status;
 }
 
 int ctl_retire(int argc, char **argv)

@@ -3,12 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/member.h"
 #include "core/domain/phone.h"
+#include "core/staff/account.h"
 #include "core/staff/member.h"
 #include "ctl/ctl.h"
 #include "features/notifications/staff_phone.h"
@@ -32,12 +32,14 @@ static const struct program_option options[LEN] = {
 };
 static const struct program program = {
     .name = "yizhanctl staff",
-    .purpose = "Lists staff accounts. add creates an account, renew replaces a lost badge or a "
-               "forgotten PIN,\n"
-               "phone changes the staff member's phone number, and end closes an account.",
+    .purpose =
+        "Lists staff accounts. add creates an account, renew replaces a lost badge or a "
+        "forgotten PIN,\n"
+        "change sets the name, role, station or grids and keeps the badge, phone changes the staff "
+        "member's\nphone number, and end closes an account.",
     .options = options,
     .options_len = LEN,
-    .arguments = "list|add|renew|phone|end",
+    .arguments = "list|add|change|renew|phone|end",
     .arguments_min = 1,
     .arguments_max = 1,
 };
@@ -98,58 +100,44 @@ static int take_words(const char *const *values, struct member *out)
     return EXIT_SUCCESS;
 }
 
-/* A typing error here would leave somebody without matters, and nobody would know why. */
-static int check_places(struct ctl *ctl, const struct member *member)
+static int explain(struct ctl *ctl, const struct account_change *change, enum admin_refusal refusal)
 {
-    const struct catalogue *catalogue = store_catalogue(ctl->store);
-    if (catalogue == NULL || catalogue->stations_len == 0) {
-        return EXIT_SUCCESS;
-    }
-    if (member->station[0] != '\0' && catalogue_find_station(catalogue, member->station) == NULL) {
-        return ctl_fail(&program, "the current content has no station “%s”", member->station);
-    }
     char grid[CONTENT_ID_SIZE];
-    for (const char *at = member->grids; *at != '\0'; at += strspn(at, " ")) {
-        size_t len = strcspn(at, " ");
-        bool is_there = false;
-        (void)snprintf(grid, sizeof grid, "%.*s", (int)len, at);
-        for (size_t i = 0; i < catalogue->grids_len; i++) {
-            is_there = is_there || str_equal(catalogue->grids[i].id, grid);
-        }
-        if (!is_there) {
-            return ctl_fail(&program, "the current content has no grid “%s”", grid);
-        }
-        at += len;
+    struct member known;
+    const struct member *wanted = change->wanted;
+    if (refusal == ADMIN_EXISTS && member_find(ctl->store, wanted->id, &known)) {
+        return ctl_fail(&program,
+                        "the account %s already exists, for %s; to replace a lost badge, use "
+                        "yizhanctl staff renew",
+                        wanted->id, known.name);
     }
-    return EXIT_SUCCESS;
+    if (refusal == ADMIN_UNKNOWN_STATION) {
+        return ctl_fail(&program, "the current content has no station “%s”", wanted->station);
+    }
+    if (refusal == ADMIN_UNKNOWN_GRID && account_find_bad_grid(ctl->store, change, grid)) {
+        return ctl_fail(&program, "the current content has no grid “%s”", grid);
+    }
+    return ctl_fail(&program, "not accepted: %s", admin_refusal_word(refusal));
 }
 
-static int submit(struct ctl *ctl, enum op_kind kind, const char *body)
+static int submit(struct ctl *ctl, enum account_action action, const struct member *wanted)
 {
-    struct verdict verdict;
-    struct apply_context context = {.arrived_at = ctl->env.wall(ctl->env.ctx), .by_staff = true};
-    enum status status = store_submit(ctl->store, kind, body, NULL, &context, NULL, &verdict);
+    struct account_change change = {.action = action, .wanted = wanted};
+    enum admin_refusal refusal;
+    enum status status = account_submit(ctl->store, &change, &refusal);
     if (status != OK) {
         return ctl_fail(&program, "the database cannot be written: %s", status_text(status));
     }
-    return verdict.code == VERDICT_ACCEPTED
-               ? EXIT_SUCCESS
-               : ctl_fail(&program, "not accepted: %s", reason_word(verdict.reason));
+    return refusal == ADMIN_ALLOWED ? EXIT_SUCCESS : explain(ctl, &change, refusal);
 }
 
-static int write_member(struct ctl *ctl, struct member *member)
+static int issue_badge(struct ctl *ctl, enum account_action action, struct member *member)
 {
     char code[BADGE_CODE_SIZE], pin[PIN_SIZE];
-    struct buf body = {0};
-    badge_make(&ctl->env, code);
-    pin_make(&ctl->env, pin);
-    enum status status = member_lock(&ctl->env, code, pin, &member_cost_real, member);
-    if (status != OK) {
-        return ctl_fail(&program, "the account's keys cannot be created: %s", status_text(status));
-    }
-    member_put_body(member, &body);
-    int exit_status = submit(ctl, OP_MEMBER, body.data);
-    buf_fini(&body);
+    enum status status = account_make_badge(&ctl->env, &member_cost_real, member, code, pin);
+    int exit_status = status == OK ? submit(ctl, action, member)
+                                   : ctl_fail(&program, "the account's keys cannot be created: %s",
+                                              status_text(status));
     if (exit_status == EXIT_SUCCESS) {
         printf("%s signs in with badge and PIN\n"
                "print on the badge, as text and as QR code or Code 128:\n    %s\n"
@@ -164,24 +152,16 @@ static int write_member(struct ctl *ctl, struct member *member)
 
 static int add(struct ctl *ctl, const char *const *values)
 {
-    struct member member = {0}, known;
+    struct member member = {0};
     if (values[NAME] == NULL || values[ROLE] == NULL) {
         return options_complain(&program, "add needs --name TEXT and --role ROLE");
     }
-    int exit_status = take_words(values, &member);
-    if (exit_status == EXIT_SUCCESS && member_find(ctl->store, values[ID], &known) &&
-        known.is_active) {
-        return ctl_fail(&program,
-                        "the account %s already exists, for %s; to replace a lost badge, use "
-                        "yizhanctl staff renew",
-                        values[ID], known.name);
-    }
     (void)str_copy(member.id, sizeof member.id, values[ID]);
-    exit_status = exit_status == EXIT_SUCCESS ? check_places(ctl, &member) : exit_status;
-    return exit_status == EXIT_SUCCESS ? write_member(ctl, &member) : exit_status;
+    int exit_status = take_words(values, &member);
+    return exit_status == EXIT_SUCCESS ? issue_badge(ctl, ACCOUNT_ADD, &member) : exit_status;
 }
 
-static int renew(struct ctl *ctl, const char *const *values)
+static int change_or_renew(struct ctl *ctl, const char *const *values, enum account_action action)
 {
     struct member member, before;
     if (!member_find(ctl->store, values[ID], &member)) {
@@ -196,10 +176,14 @@ static int renew(struct ctl *ctl, const char *const *values)
                         member_role_word(member.role));
     }
     int exit_status = take_words(values, &member);
-    exit_status = exit_status == EXIT_SUCCESS ? check_places(ctl, &member) : exit_status;
-    exit_status = exit_status == EXIT_SUCCESS ? write_member(ctl, &member) : exit_status;
     if (exit_status == EXIT_SUCCESS) {
-        printf("an offline kiosk still accepts the old badge until it reconnects\n");
+        exit_status = action == ACCOUNT_RENEW ? issue_badge(ctl, action, &member)
+                                              : submit(ctl, action, &member);
+    }
+    if (exit_status == EXIT_SUCCESS) {
+        puts(action == ACCOUNT_RENEW
+                 ? "an offline kiosk still accepts the old badge until it reconnects"
+                 : "the account is changed, and keeps its badge and PIN");
     }
     if (exit_status == EXIT_SUCCESS && member_leaves_matters(&before, &member)) {
         printf("other staff can now take the open requests that %s had taken\n", member.name);
@@ -210,15 +194,10 @@ static int renew(struct ctl *ctl, const char *const *values)
 static int end(struct ctl *ctl, const char *id)
 {
     struct member member;
-    struct buf body = {0};
     if (!member_find(ctl->store, id, &member) || !member.is_active) {
         return ctl_fail(&program, "there is no active staff account %s", id);
     }
-    buf_puts(&body, "{\"member\":");
-    buf_put_json(&body, id);
-    buf_putc(&body, '}');
-    int exit_status = submit(ctl, OP_MEMBER_END, body.data);
-    buf_fini(&body);
+    int exit_status = submit(ctl, ACCOUNT_END, &member);
     if (exit_status == EXIT_SUCCESS) {
         printf("%s can no longer sign in; other staff can now take the open requests that %s had "
                "taken\n",
@@ -255,9 +234,10 @@ static int run(struct ctl *ctl, const char *word, const char *const *values)
     if (str_equal(word, "end")) {
         return end(ctl, values[ID]);
     }
-    int exit_status = str_equal(word, "add")     ? add(ctl, values)
-                      : str_equal(word, "renew") ? renew(ctl, values)
-                                                 : EXIT_SUCCESS;
+    int exit_status = str_equal(word, "add")      ? add(ctl, values)
+                      : str_equal(word, "renew")  ? change_or_renew(ctl, values, ACCOUNT_RENEW)
+                      : str_equal(word, "change") ? change_or_renew(ctl, values, ACCOUNT_CHANGE)
+                                                  : EXIT_SUCCESS;
     return exit_status == EXIT_SUCCESS && values[PHONE] != NULL
                ? set_phone(ctl, values[ID], values[PHONE])
                : exit_status;
@@ -265,7 +245,7 @@ static int run(struct ctl *ctl, const char *word, const char *const *values)
 
 int ctl_staff(int argc, char **argv)
 {
-    static const char *const words[] = {"list", "add", "renew", "phone", "end"};
+    static const char *const words[] = {"list", "add", "change", "renew", "phone", "end"};
     const char *values[LEN] = {NULL};
     const char *arguments[2];
     struct ctl ctl = {0};
@@ -278,7 +258,7 @@ int ctl_staff(int argc, char **argv)
         what++;
     }
     if (what == sizeof words / sizeof words[0]) {
-        return options_complain(&program, "“%s”: expected list, add, renew, phone or end",
+        return options_complain(&program, "“%s”: expected list, add, change, renew, phone or end",
                                 arguments[0]);
     }
     if (what > 0 && (values[ID] == NULL || !id_is_good(values[ID]))) {

@@ -56,9 +56,10 @@ static void print_kiosk(void *ctx, const struct fleet_status *status)
     struct vitals vitals;
     char contact[CTL_TIME_SIZE];
     ctl_format_time(status->last_contact, contact);
-    printf("kiosk %-14s %-8s last contact %s, ops %" PRId64 ", station %s\n", status->kiosk.id,
+    printf("kiosk %-14s %-8s last contact %s, ops %" PRId64 ", station %s", status->kiosk.id,
            status->kiosk.is_active ? "active" : "retired", contact, status->last_seq,
            status->kiosk.station);
+    ctl_print_kiosk_name(ctl, status->kiosk.id);
     if (status->kiosk.is_active && vitals_read(ctl->store, status->kiosk.id, &vitals)) {
         print_vitals(&vitals);
         print_troubles(status, &vitals, ctl->env.wall(ctl->env.ctx));

@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/phone.h"
-#include "core/fleet/trouble.h"
+#include "core/fleet/name.h"
 #include "core/pages/html.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
@@ -170,7 +170,9 @@ static void put_facts(struct link_page *page)
              text_in(is_sos && station != NULL ? station->address : where, html->lang));
     const char *name = station_name(page, alarm->station);
     put_fact(page, MSG_ALARM_LINK_STATION,
-             is_sos ? trouble_who(html->arena, html->lang, name, alarm->kiosk) : name);
+             is_sos ? kiosk_name_at(html->arena, html->lang, name,
+                                    kiosk_name(html->store, html->arena, html->lang, alarm->kiosk))
+                    : name);
     put_fact(page, MSG_ALARM_RAISED,
              text_moment(html->arena, html->lang, alarm->raised_at, html->now));
     put_fact(page, MSG_ALARM_LINK_TOLD, alarm->taken_at == 0 ? reach.names[html->lang] : "");

@@ -289,7 +289,6 @@ static void test_bodies(void)
     struct intent call = {.kind = OP_CALL, .call = {.screen = "home"}};
     struct intent off = {.kind = OP_CALL_OFF, .call = {.op = {{1, 0xab}}}};
     struct intent close = {.kind = OP_CALL_CLOSE, .call = {.op = {{1, 0xab}}, .by = "li"}};
-    struct intent retire = {.kind = OP_RETIRE, .retire = {"demo-1"}};
 #define TICKET "{\"ticket\":\"0041234560\","
 #define OP "{\"op\":\"01ab0000000000000000000000000000\""
     check_body(&book, number,
@@ -310,7 +309,6 @@ static void test_bodies(void)
     check_body(&call, "", "{\"screen\":\"home\"}");
     check_body(&off, "", OP "}");
     check_body(&close, "", OP ",\"by\":\"li\"}");
-    check_body(&retire, "", "{\"kiosk\":\"demo-1\"}");
 #undef TICKET
 #undef OP
 }

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/fleet/name.h"
 #include "core/store/erasure.h"
 #include "core/store/internal.h"
 
@@ -80,6 +81,25 @@ static void retire_effect(struct application *a)
     feed_mark(a->store, "kiosk", a->body.kiosk);
 }
 
+static void name_judge(struct application *a)
+{
+    char name[KIOSK_NAME_SIZE];
+    bool is_good = take_text(a->body.json, "name", name, sizeof name) &&
+                   db_int(a->store->db, 0, "SELECT 1 FROM kiosk WHERE id = ?1", "s", a->body.kiosk);
+    verdict_set(a, is_good ? VERDICT_ACCEPTED : VERDICT_REFUSED,
+                is_good ? REASON_NONE : REASON_BAD_BODY);
+}
+
+/* A rebuild leaves the settings as they are. A failed write fails the op by itself. */
+static void name_effect(struct application *a)
+{
+    if (!a->store->is_rebuilding) {
+        enum status status =
+            kiosk_name_write(a->store, a->body.kiosk, row_text(a->body.json, "name"));
+        (void)status;
+    }
+}
+
 static void erase_judge(struct application *a)
 {
     bool is_there =
@@ -151,6 +171,7 @@ static void drop_kiosks(struct store *store, const char *own)
 static const struct op_row ops[] = {
     {OP_ENROLL, BY_HUB, "kiosk station", enroll_judge, enroll_effect},
     {OP_RETIRE, BY_HUB, "kiosk", retire_judge, retire_effect},
+    {OP_KIOSK_NAME, BY_HUB, "kiosk", name_judge, name_effect},
     {OP_ERASE, BY_HUB, "op", erase_judge, erase_effect},
     {0},
 };

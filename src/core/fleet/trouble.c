@@ -94,6 +94,11 @@ static void put_one(void *ctx, const char *word, const char *tickets)
     buf_put_json(out, station ? text_in(station->name, LANG_ZH) : id);
     buf_puts(out, ",\"en\":");
     buf_put_json(out, station ? text_in(station->name, LANG_EN) : id);
+    char name[KIOSK_NAME_SIZE];
+    kiosk_name_read(telling->store, status->kiosk.id, name);
+    if (name[0] != '\0') {
+        put_text(out, "name", name);
+    }
     if (tickets[0] != '\0') {
         put_text(out, "tickets", tickets);
     }
@@ -154,17 +159,11 @@ void troubles_take(const json_t *answer, struct troubles *out)
         (void)str_copy(trouble->kiosk, sizeof trouble->kiosk, row_text(row, "kiosk"));
         (void)str_copy(trouble->zh, sizeof trouble->zh, row_text(row, "zh"));
         (void)str_copy(trouble->en, sizeof trouble->en, row_text(row, "en"));
+        (void)str_copy(trouble->given_name, sizeof trouble->given_name, row_text(row, "name"));
         (void)str_copy(trouble->word, sizeof trouble->word, row_text(row, "word"));
         (void)str_copy(trouble->tickets, sizeof trouble->tickets, row_text(row, "tickets"));
         trouble->heard_at = row_int(row, "heard_at");
     }
-}
-
-const char *trouble_who(struct arena *arena, enum lang lang, const char *station_name,
-                        const char *kiosk)
-{
-    const char *dash = strrchr(kiosk, '-');
-    return text_fmt(arena, lang, MSG_TROUBLE_WHO, station_name, dash ? dash + 1 : kiosk);
 }
 
 const char *trouble_what(struct arena *arena, enum lang lang, const struct trouble *trouble,
@@ -193,7 +192,8 @@ const char *trouble_says(struct arena *arena, enum lang lang, const struct troub
         return what;
     }
     const char *who =
-        trouble_who(arena, lang, lang == LANG_EN ? trouble->en : trouble->zh, trouble->kiosk);
+        kiosk_name_at(arena, lang, lang == LANG_EN ? trouble->en : trouble->zh,
+                      kiosk_name_say(arena, lang, trouble->kiosk, trouble->given_name));
     return text_fmt(arena, lang, MSG_TROUBLE_LINE, who, what);
 }
 

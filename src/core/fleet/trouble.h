@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/lang.h"
+#include "core/fleet/name.h"
 #include "core/fleet/vitals.h"
 #include "core/store/fleet.h"
 #include "core/store/repair_report.h"
@@ -32,6 +33,7 @@ size_t troubles_of(const struct fleet_status *status, const struct vitals *vital
 struct trouble {
     char kiosk[KIOSK_ID_SIZE];
     char zh[TROUBLE_PLACE_SIZE], en[TROUBLE_PLACE_SIZE]; /* the name of its station */
+    char given_name[KIOSK_NAME_SIZE];                    /* core/fleet/name.h */
     char word[VITALS_WORD_SIZE];
     char tickets[REPAIR_TICKETS_SIZE]; /* with "lost_tickets" */
     instant heard_at;
@@ -48,9 +50,6 @@ void troubles_put(struct store *store, const char *station, instant now, struct 
 /* Out of the object that this stands in; none from an older hub. */
 void troubles_take(const struct json_t *answer, struct troubles *out);
 
-/* “Wutong Lane, terminal 1” */
-const char *trouble_who(struct arena *arena, enum lang lang, const char *station_name,
-                        const char *kiosk);
 /* “Wutong Lane, terminal 1 is out of paper”, and what to do about it. One that only a newer hub
  * knows is told in general words. */
 const char *trouble_says(struct arena *arena, enum lang lang, const struct trouble *trouble,

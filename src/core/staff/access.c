@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/staff/audit.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
@@ -110,4 +111,4 @@ static const struct op_row ops[] = {
     {OP_REPRINT, BY_KIOSK, "ticket helper", accept_access, add_reprint_event},
     {0},
 };
-const struct mechanism mechanism_access = {.ops = ops};
+const struct mechanism mechanism_access = {.ops = ops, .heard = audit_hear};

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/staff/administration.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 
@@ -52,9 +53,7 @@ size_t linked_phone_list(struct store *store, const char *member,
 
 bool linked_phone_may_manage(const struct member *by, const struct member *owner)
 {
-    bool is_of_station = by->station[0] == '\0' || str_equal(by->station, owner->station);
-    return by->is_active &&
-           (str_equal(by->id, owner->id) || (by->role == MEMBER_HEAD && is_of_station));
+    return (by->is_active && str_equal(by->id, owner->id)) || admin_may(by, owner->station);
 }
 
 void linked_phone_remove(struct store *store, const char *id)

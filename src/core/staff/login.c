@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/staff/audit.h"
 #include "core/store/internal.h"
 
 #define LOGIN_COLUMNS "SELECT id, member, box, lang, boot, seen_ms, seen_at, lasted_ms FROM login"
@@ -59,6 +60,7 @@ static void write_row(struct store *store, const struct login_row *row)
            " seen_at = excluded.seen_at, lasted_ms = excluded.lasted_ms",
            "ssbiiiii", row->id, row->member, row->box, sizeof row->box, row->lang, row->boot,
            row->seen_ms, row->seen_at, row->lasted_ms);
+    audit_note_use(store, row->member, row->seen_at);
 }
 
 void login_save_all(struct store *store, struct login_row *rows, size_t n)

@@ -12,7 +12,9 @@ static const struct reference_row references[] = {
      " WHERE is_active GROUP BY 1",
      reference_find_station, MSG_DANGLING_STATION_STAFF},
     {KIND(STATION),
-     "SELECT station, station, count(*), group_concat(id, ', ') FROM kiosk"
+     "SELECT station, station, count(*), group_concat(id || coalesce(' (' || (SELECT"
+     " nullif(value, '') FROM setting WHERE key = 'kiosk_name.' || kiosk.id) || ')', ''), ', ')"
+     " FROM kiosk"
      " WHERE state = 'active' GROUP BY 1",
      reference_find_station, MSG_DANGLING_KIOSKS},
     {0},

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/fleet/name.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/booking/check_in_undo.h"
@@ -103,7 +104,7 @@ static struct outline_part describe(struct ledger_call *call, const struct entry
                       LF(call, MSG_SUPPLY_NUMBER_IS, LN(call, query_int(query, ENTRY_NUMBER))));
     } else {
         row.label = when;
-        row.line = arena_strdup(call->arena, item);
+        row.line = kiosk_name(call->store, call->arena, call->lang, item);
     }
     return row;
 }

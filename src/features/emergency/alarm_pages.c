@@ -9,7 +9,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/fleet/trouble.h"
+#include "core/fleet/name.h"
 #include "features/emergency/alarm_names.h"
 #include "features/emergency/content.h"
 #include "features/emergency/pages.h"
@@ -230,7 +230,8 @@ static void put_facts(struct ledger_call *call, const struct alarm *alarm)
         const char *address =
             station != NULL ? text_in(station->address, call->lang) : alarm->station;
         ledger_fact(call, LT(call, MSG_ALARM_LINK_WHERE),
-                    trouble_who(call->arena, call->lang, address, alarm->kiosk));
+                    kiosk_name_at(call->arena, call->lang, address,
+                                  kiosk_name(call->store, call->arena, call->lang, alarm->kiosk)));
     }
     ledger_fact(call, LT(call, MSG_ALARM_BY_LINK), by_whom(call, alarm->link_by, alarm->link_at));
     if (!alarm->is_by_link && !(is_confirmed && alarm->taken_at == alarm->link_at)) {

@@ -108,6 +108,8 @@ void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const 
                          .happened_at = now,
                          .data = message_data(&context, NULL)};
     json_object_set_new(news.data, "kiosk", json_string(kiosk->id));
+    json_object_set_new(news.data, "kiosk_name",
+                        json_string(kiosk_name(store, &arena, context.settings->lang, kiosk->id)));
     json_object_set_new(news.data, "trouble", json_string(trouble));
     post_event(&context, &news);
     queue_event(&context, &news);
@@ -250,6 +252,7 @@ static void add_trouble(struct bundle *bundle, const char *ref)
     }
     *word++ = '\0';
     str_copy(trouble.kiosk, sizeof trouble.kiosk, kiosk);
+    kiosk_name_read(context->store, kiosk, trouble.given_name);
     str_copy(trouble.word, sizeof trouble.word, word);
     str_copy(trouble.zh, sizeof trouble.zh, message_station_name(context, LANG_ZH));
     str_copy(trouble.en, sizeof trouble.en, message_station_name(context, LANG_EN));

@@ -17,6 +17,7 @@
 #include <stddef.h>
 
 #include "core/domain/member.h"
+#include "core/fleet/name.h"
 #include "core/store/store.h"
 
 struct json_t;
@@ -41,6 +42,7 @@ enum { PUBLICATION_ID_SIZE = 2 * OP_ID_SIZE + 1 };
  */
 struct publication_terminal {
     const char *kiosk, *station;
+    char given_name[KIOSK_NAME_SIZE]; /* of the kiosk */
     instant shown_at; /* since when it shows what the publication's state came with; 0: no word */
     int left_out;     /* at its station */
 };

@@ -92,6 +92,7 @@ static void add_station(struct store *store, const struct publication_row *origi
                  "ssi", origin->id, station, origin->revision);
     while (out->n < out->room && query_next(query)) {
         one.kiosk = arena_strdup(out->arena, query_text(query, 0));
+        kiosk_name_read(store, one.kiosk, one.given_name);
         one.shown_at = query_int(query, 1);
         out->all[out->n++] = one;
     }

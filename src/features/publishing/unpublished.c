@@ -251,6 +251,7 @@ size_t unpublished_list(struct store *store, const char *station, struct arena *
                                     .edits = arena_strdup(arena, query_text(query, 3)),
                                     .plan = arena_strdup(arena, query_text(query, 5)),
                                     .at = query_int(query, 4)};
+        kiosk_name_read(store, one->kiosk, one->given_name);
         one->was_refused = one->kiosk[0] == '\0' && !str_equal(one->id, one->member);
     }
     query_end(query);

@@ -8,6 +8,7 @@
 #include <stddef.h>
 
 #include "core/domain/member.h"
+#include "core/fleet/name.h"
 #include "core/store/store.h"
 
 struct application;
@@ -22,6 +23,7 @@ struct unpublished {
     const char *id;    /* its member's; of a publication that the hub refused, that one's */
     const char *edits; /* JSON (core/content/diff/edit.h) */
     const char *plan;  /* JSON: stations, starts_at and ends_at, as in the op that it is to be */
+    char given_name[KIOSK_NAME_SIZE]; /* of the kiosk */
     bool was_refused;
     instant at;
 };

@@ -316,13 +316,6 @@ void doing_go_on(struct doing *doing, const struct thing *holder, const char *ot
 
 /* ---- names ---- */
 
-const char *words_of_kiosk(enum lang lang, struct arena *arena, const char *kiosk)
-{
-    const char *dash = strrchr(kiosk, '-');
-    return dash != NULL ? text_fmt(arena, lang, MSG_STUDIO_KIOSK, dash + 1)
-                        : text_get(lang, MSG_STUDIO_AT_PC);
-}
-
 const char *words_of_station(const struct maker *maker, const char *station)
 {
     const json_t *name = json_object_get(maker->studio->stations, station);

@@ -104,8 +104,7 @@ void doing_make_id(const struct doing *doing, const char *kind, const char *word
 /* An edit in words, as a row. */
 void maker_put_edit(struct maker *maker, const struct edit *edit);
 
-/* "Terminal 2", "the counter's PC"; and a station by its name as far as it is known. */
-const char *words_of_kiosk(enum lang lang, struct arena *arena, const char *kiosk);
+/* A station by its name as far as it is known. */
 const char *words_of_station(const struct maker *maker, const char *station);
 
 #endif

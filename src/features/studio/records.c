@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/fleet/name.h"
 #include "features/studio/pages.h"
 
 static bool can_go_back(const struct publication *publication)
@@ -41,14 +42,14 @@ void records_put_drafts(struct maker *maker)
             maker_put_heading(maker, T(maker, MSG_STUDIO_DRAFTS));
         }
         has_heading = true;
-        maker_put(
-            maker,
-            (struct outline_part){
-                .kind = OUTLINE_ROW,
-                .label = TF(maker, MSG_STUDIO_DRAFT_OF, draft->name,
-                            is_here ? T(maker, MSG_STUDIO_HERE)
-                                    : words_of_kiosk(maker->lang, maker->arena, draft->kiosk)),
-                .line = text_moment(maker->arena, maker->lang, draft->at, studio->now)});
+        maker_put(maker,
+                  (struct outline_part){
+                      .kind = OUTLINE_ROW,
+                      .label = TF(maker, MSG_STUDIO_DRAFT_OF, draft->name,
+                                  is_here ? T(maker, MSG_STUDIO_HERE)
+                                          : kiosk_name_say(maker->arena, maker->lang, draft->kiosk,
+                                                           draft->given_name)),
+                      .line = text_moment(maker->arena, maker->lang, draft->at, studio->now)});
         if (is_here) {
             maker_put(maker, (struct outline_part){.kind = OUTLINE_BUTTON,
                                                    .id = FORMAT(maker, "take.%.40s", draft->id),
@@ -168,7 +169,8 @@ static void put_terminals(struct maker *maker, const struct record *record)
                               TF(maker, MSG_STUDIO_LEFT_OUT, TN(maker, one->left_out)));
             }
             const char *kiosk =
-                is_unfit ? "" : words_of_kiosk(maker->lang, maker->arena, one->kiosk);
+                is_unfit ? ""
+                         : kiosk_name_say(maker->arena, maker->lang, one->kiosk, one->given_name);
             maker_put(maker,
                       (struct outline_part){
                           .kind = OUTLINE_ROW,

@@ -8,6 +8,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/fleet/name.h"
 #include "features/studio/pages.h"
 
 static bool make_page(struct maker *maker)
@@ -327,7 +328,7 @@ const char *studio_reminder(struct store *store, const struct member *member, co
         }
         said = text_fmt(arena, lang, MSG_STUDIO_DRAFT_OF, draft->name,
                         is_here ? text_get(lang, MSG_STUDIO_HERE)
-                                : words_of_kiosk(lang, arena, draft->kiosk));
+                                : kiosk_name(store, arena, lang, draft->kiosk));
     }
     return said;
 }

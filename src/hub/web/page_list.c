@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/fleet/name.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "features/requests/matter.h"
@@ -206,7 +207,8 @@ static void put_call(struct html *html, const json_t *call, const char *chosen)
     bool is_answered = row_int(call, "answered_at") != 0;
     const char *by = row_text(call, "by");
     html_put(html, "<li><span>");
-    html_msg_with(html, MSG_COUNTER_CALLS, row_text(call, "kiosk"));
+    html_msg_with(html, MSG_COUNTER_CALLS,
+                  kiosk_name(html->store, html->arena, html->lang, row_text(call, "kiosk")));
     html_put(html, " ");
     html_time(html, row_int(call, "called_at"));
     if (is_answered) {

@@ -2,6 +2,7 @@
 #ifndef KIOSK_APP_MACHINE_STATE_H
 #define KIOSK_APP_MACHINE_STATE_H
 
+#include "core/fleet/name.h"
 #include "core/store/query.h"
 #include "kiosk/app/event.h"
 
@@ -32,7 +33,8 @@ struct fingers {
 struct machine {
     bool is_open;
     char kiosk[META_VALUE_MAX]; /* its id; "": it is not enrolled */
-    int64_t look_at_ms;         /* when the disk is looked at again */
+    char given_name[KIOSK_NAME_SIZE];
+    int64_t look_at_ms; /* when the disk is looked at again */
     struct disk_news disk;
     int64_t waits_s; /* the oldest op without an answer: link.pending says how many there are */
     struct dispute disputes[DISPUTES_MAX];

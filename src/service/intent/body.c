@@ -181,9 +181,6 @@ static void put_own(const struct intent *intent, const char *pool, struct buf *o
     case OP_QUEUE:
         body_add_text(out, "queue", intent->queue.id);
         break;
-    case OP_RETIRE:
-        body_add_text(out, "kiosk", intent->retire.kiosk);
-        break;
     default:
         put_move(intent, out);
         break;

@@ -142,9 +142,6 @@ struct intent {
             char by[CONTENT_ID_SIZE]; /* staff who sign it, or "" */
             char body[OP_BODY_MAX];
         } whole;
-        struct { /* RETIRE */
-            char kiosk[KIOSK_ID_SIZE];
-        } retire;
     };
     struct intent_person person;
 };

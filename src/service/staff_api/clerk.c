@@ -135,6 +135,7 @@ static void take_list(struct clerk *clerk, const json_t *answer)
             continue;
         }
         TAKE(call->kiosk, row_text(row, "kiosk"));
+        TAKE(call->given_name, row_text(row, "name"));
         TAKE(call->by, row_text(row, "by"));
         call->called_at = row_int(row, "called_at");
         call->answered_at = row_int(row, "answered_at");

@@ -57,7 +57,7 @@ struct clerk_matter {
 };
 struct clerk_call {
     struct op_id op;
-    char kiosk[KIOSK_ID_SIZE];
+    char kiosk[KIOSK_ID_SIZE], given_name[KIOSK_NAME_SIZE];
     char by[CONTENT_ID_SIZE];
     instant called_at, answered_at;
 };

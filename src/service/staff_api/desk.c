@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "core/crypto/personal.h"
+#include "core/fleet/name.h"
 #include "core/fleet/trouble.h"
 #include "core/pages/ledger.h"
 #include "core/staff/member.h"
@@ -123,7 +124,10 @@ static void put_calls(const struct desk *desk, struct buf *out)
         separator = ",";
         buf_puts(out, "{\"op\":");
         buf_put_json_hex(out, calls[i].id.bytes, sizeof calls[i].id.bytes);
+        char name[KIOSK_NAME_SIZE];
+        kiosk_name_read(desk->store, calls[i].kiosk, name);
         put_text(out, "kiosk", calls[i].kiosk);
+        put_text(out, "name", name);
         put_text(out, "screen", calls[i].screen);
         put_int(out, "called_at", calls[i].called_at);
         put_int(out, "answered_at", calls[i].answered_at);

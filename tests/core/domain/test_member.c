@@ -27,6 +27,7 @@ static const struct {
     {RIGHT_THINGS, {"goh", "goh", "goh", "", "oh", "oh", "oh", ""}},
     {RIGHT_EDIT, {"oh", "oh", "oh", "", "oh", "oh", "oh", ""}},
     {RIGHT_CARE, {"oh", "oh", "h", "", "oh", "oh", "h", ""}},
+    {RIGHT_ADMINISTER, {"h", "h", "h", "", "h", "h", "h", ""}},
 };
 _Static_assert(sizeof table / sizeof table[0] == RIGHT_COUNT, "every right has its row");
 

@@ -224,9 +224,10 @@ static const char *own_name(const struct canvas *canvas)
     if (app->machine.kiosk[0] == '\0') {
         return NULL;
     }
-    return trouble_who(canvas->arena, canvas->lang,
-                       station ? canvas_text(canvas, station->name) : app->setup.station,
-                       app->machine.kiosk);
+    return kiosk_name_at(
+        canvas->arena, canvas->lang,
+        station ? canvas_text(canvas, station->name) : app->setup.station,
+        kiosk_name_say(canvas->arena, canvas->lang, app->machine.kiosk, app->machine.given_name));
 }
 
 static void body(const struct canvas *canvas, struct column *column)

@@ -23,6 +23,8 @@ void machine_load(struct app *app)
     if (!store || !app->link.is_enrolled ||
         !store_meta_get(store, "kiosk", machine->kiosk, sizeof machine->kiosk)) {
         machine->kiosk[0] = '\0';
+    } else {
+        kiosk_name_read(store, machine->kiosk, machine->given_name);
     }
     if (!store || app->setup.is_alone) {
         return;

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/fleet/name.h"
 #include "kiosk/layout/canvas.h"
 #include "kiosk/screens/screens.h"
 
@@ -205,7 +206,8 @@ bool day_slip_fill(const struct app *app, const char *day, struct order *order)
     out->offline = json_object_get(json, "is_own") ? T(&canvas, MSG_DAY_OWN_ONLY) : NULL;
     out->printed_at =
         TF(&canvas, MSG_ORDER_FROM,
-           arena_printf(canvas.arena, "%s %s", out->title, text_clock(canvas.arena, now)), kiosk);
+           arena_printf(canvas.arena, "%s %s", out->title, text_clock(canvas.arena, now)),
+           kiosk_name(app->setup.store, canvas.arena, canvas.lang, kiosk));
     out->destroy = sheet.has_names ? T(&canvas, MSG_DAY_DESTROY) : NULL;
     slip_data_keep(out, &order->arena);
     json_decref(json);

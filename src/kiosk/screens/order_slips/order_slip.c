@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
+#include "core/fleet/name.h"
 #include "core/store/query.h"
 #include "features/riders/content.h"
 #include "kiosk/app/staff.h"
@@ -317,8 +318,9 @@ bool order_slip_finish(struct app *app, const struct kiosk_keys *keys,
     struct canvas canvas = canvas_for(app, order);
     struct slip_data *out = &order->slip;
     struct lookup_ticket ticket = {0};
-    char kiosk[META_VALUE_MAX] = "";
-    (void)store_meta_get(app->setup.store, "kiosk", kiosk, sizeof kiosk);
+    char id[META_VALUE_MAX] = "";
+    (void)store_meta_get(app->setup.store, "kiosk", id, sizeof id);
+    const char *kiosk = kiosk_name(app->setup.store, canvas.arena, canvas.lang, id);
     if (order->event == OP_CALL) {
         put_call(&canvas, kiosk, out);
     } else {
@@ -339,8 +341,8 @@ bool order_slip_finish(struct app *app, const struct kiosk_keys *keys,
     put_remark(&canvas, answer, order);
     /* One that was left says when it was made, as far as that is known. */
     instant at = answer && !app->setup.has_lost_time ? app->setup.now : ticket.created_at;
-    out->printed_at = at == 0 ? TF(&canvas, MSG_ORDER_TERMINAL, kiosk)
-                              : TF(&canvas, MSG_ORDER_FROM, moment_words(&canvas, at), kiosk);
+    out->printed_at =
+        at == 0 ? kiosk : TF(&canvas, MSG_ORDER_FROM, moment_words(&canvas, at), kiosk);
     put_how(&canvas, order);
     out->destroy = T(&canvas, MSG_ORDER_DESTROY);
     slip_data_keep(out, &order->arena);
@@ -374,7 +376,8 @@ void order_slip_elsewhere(struct app *app, const struct lookup_ticket *ticket, c
             (struct slip_field){T(&canvas, MSG_ORDER_PARTY), TN(&canvas, ticket->seats)};
     }
     out->station = heading((enum op_kind)order->event);
-    out->printed_at = TF(&canvas, MSG_ORDER_FROM, moment_words(&canvas, ticket->created_at), from);
+    out->printed_at = TF(&canvas, MSG_ORDER_FROM, moment_words(&canvas, ticket->created_at),
+                         kiosk_name(app->setup.store, canvas.arena, canvas.lang, from));
     put_how(&canvas, order);
     slip_data_keep(out, &order->arena);
     order->intent = 0;

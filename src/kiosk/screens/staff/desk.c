@@ -232,10 +232,11 @@ static void put_calls(const struct canvas *canvas, struct column *column)
                     .action = {ACT_ANSWER, i, NULL}},
             .label = T(canvas, is_answered ? MSG_STAFF_CALL_CLOSE : MSG_STAFF_CALL_ANSWER),
             .size = BUTTON_INLINE};
-        rows[i] = (struct row){.icon = "bell",
-                               .title = TF(canvas, MSG_STAFF_CALL, call->kiosk),
-                               .line = text_clock(canvas->arena, call->called_at),
-                               .button = button};
+        rows[i] = (struct row){
+            .icon = "bell",
+            .title = kiosk_name_say(canvas->arena, canvas->lang, call->kiosk, call->given_name),
+            .line = text_clock(canvas->arena, call->called_at),
+            .button = button};
     }
     if (clerk->calls_n > 0) {
         column_section(column, T(canvas, MSG_STAFF_CALLS), NULL);

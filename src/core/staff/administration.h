@@ -1,0 +1,46 @@
+/* What the administration of accounts (core/staff/account.h) and of kiosks (core/fleet/manage.h)
+ * have in common. `by` is the manager who acts on the staff web page, or NULL for the hub's
+ * operator, who may do everything. Only the hub makes these ops, so no kiosk and no former badge
+ * can. Their field "by" names the manager. */
+#ifndef CORE_STAFF_ADMINISTRATION_H
+#define CORE_STAFF_ADMINISTRATION_H
+
+#include "base/buf.h"
+#include "core/domain/member.h"
+#include "core/store/store.h"
+
+/* The words belong to the messages `admin_refusal`. */
+#define ADMIN_REFUSAL_LIST(X)                                                                      \
+    X(ALLOWED, "allowed")                                                                          \
+    X(NO_RIGHT, "no_right")                                                                        \
+    X(UNKNOWN, "unknown")                                                                          \
+    X(ENDED, "ended") /* the account has ended, or the kiosk is retired */                         \
+    X(EXISTS, "exists")                                                                            \
+    X(BAD_NAME, "bad_name")                                                                        \
+    X(NAME_TAKEN, "name_taken")                                                                    \
+    X(NO_ROLE, "no_role")                                                                          \
+    X(UNKNOWN_STATION, "unknown_station")                                                          \
+    X(UNKNOWN_GRID, "unknown_grid")                                                                \
+    X(TOO_MANY_GRIDS, "too_many_grids")                                                            \
+    X(OWN_ACCOUNT, "own_account")                                                                  \
+    X(CHANGED_MEANWHILE, "changed_meanwhile")
+
+#define ADMIN_REFUSAL_ENUM(name, word) ADMIN_##name,
+enum admin_refusal { ADMIN_REFUSAL_LIST(ADMIN_REFUSAL_ENUM) };
+#undef ADMIN_REFUSAL_ENUM
+
+const char *admin_refusal_word(enum admin_refusal refusal);
+
+/* Whether `by` administers this station. "" stands for what belongs to all stations. */
+bool admin_may(const struct member *by, const char *station);
+/* The same by the stored account, which may have changed since `by` was read. */
+bool admin_may_now(struct store *store, const struct member *by, const char *station);
+/* Whether the content has stations, and this is not one of them. */
+bool admin_station_is_unknown(struct store *store, const char *station);
+
+/* Submits an op whose body is an object that still lacks "by" and its closing brace. It ends
+ * `body`. ERR_CONFLICT: the op's own rule refused it. */
+enum status admin_submit(struct store *store, const struct member *by, enum op_kind kind,
+                         struct buf *body) MUST_CHECK;
+
+#endif

@@ -1,0 +1,150 @@
+#include "core/staff/audit.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+/* ---- use ---- */
+
+void audit_note_use(struct store *store, const char *member, instant at)
+{
+    db_run(store->db,
+           "INSERT INTO account_use(member, badge_at, used_at) VALUES(?1, 0, ?2)"
+           " ON CONFLICT(member) DO UPDATE SET used_at = ?2 WHERE account_use.used_at < ?2",
+           "si", member, at);
+}
+
+struct account_use audit_find_use(struct store *store, const char *member)
+{
+    struct account_use use = {0};
+    struct query *query = db_query(
+        store->db, "SELECT used_at, badge_at FROM account_use WHERE member = ?1", "s", member);
+    if (query_next(query)) {
+        use.used_at = query_int(query, 0);
+        use.is_badge_unused = use.used_at < query_int(query, 1);
+        query_end(query);
+    }
+    return use;
+}
+
+/* ---- recording ---- */
+
+/* It belongs to the station of whoever looked, or else to the station of what they saw. */
+static void add_look(struct application *a)
+{
+    db_run(a->store->db,
+           "INSERT INTO audit(op, at, member, station) VALUES(?1, ?2, ?3, coalesce("
+           " (SELECT nullif(station, '') FROM member WHERE id = ?3), nullif(nullif(?4, ''), 'all'),"
+           " (SELECT k.station FROM ticket t JOIN kiosk k ON k.id = t.kiosk WHERE t.number = ?5),"
+           " (SELECT station FROM resident WHERE id = ?6),"
+           " (SELECT station FROM offer WHERE id = ?7), '')) ON CONFLICT DO NOTHING",
+           "iisssss", a->n, a->judged_at, a->body.by[0] != '\0' ? a->body.by : a->body.helper,
+           a->body.station, a->body.ticket, row_text(a->body.json, "person"),
+           row_text(a->body.json, "op"));
+}
+
+static void add_change(struct application *a)
+{
+    db_run(a->store->db,
+           "INSERT INTO audit(op, at, member, station) VALUES(?1, ?2, ?3, coalesce("
+           " (SELECT station FROM member WHERE id = ?4),"
+           " (SELECT station FROM kiosk WHERE id = ?5), '')) ON CONFLICT DO NOTHING",
+           "iisss", a->n, a->judged_at, a->body.by, a->body.member, a->body.kiosk);
+    if (a->kind == OP_MEMBER && !str_equal(row_text(a->body.json, "how"), "changed")) {
+        db_run(a->store->db,
+               "INSERT INTO account_use(member, badge_at, used_at) VALUES(?1, ?2, 0)"
+               " ON CONFLICT(member) DO UPDATE SET badge_at = ?2",
+               "si", a->body.member, a->judged_at);
+    }
+}
+
+void audit_hear(struct application *a)
+{
+    switch (a->kind) {
+    case OP_OPEN:
+    case OP_READ:
+    case OP_REPRINT:
+    case OP_CARE_LOOK:
+    case OP_OFFER_LOOK:
+    case OP_LOAN_LOOK:
+        add_look(a);
+        break;
+    case OP_MEMBER:
+    case OP_MEMBER_END:
+    case OP_ENROLL:
+    case OP_RETIRE:
+    case OP_KIOSK_NAME:
+        add_change(a);
+        break;
+    default:
+        break;
+    }
+    const char *user = a->context->member != NULL ? a->context->member
+                       : a->kind == OP_READ       ? a->body.by
+                                                  : a->body.helper;
+    if (user[0] != '\0') {
+        audit_note_use(a->store, user, a->judged_at);
+    }
+}
+
+/* ---- reading ---- */
+
+static const char *first_text(const json_t *body, const char *const *names)
+{
+    while (names[1] != NULL && row_text(body, *names)[0] == '\0') {
+        names++;
+    }
+    return row_text(body, *names);
+}
+
+static void read_entry(struct query *query, struct arena *arena, struct audit_entry *out)
+{
+    static const char *const subjects[] = {"ticket", "person", "path", "member",
+                                           "kiosk",  "op",     NULL};
+    static const char *const notes[] = {"note", "role", "name", NULL};
+    json_t *body = json_loads(query_text(query, 5), 0, NULL);
+    const char *kind = query_text(query, 4), *shown = row_text(body, "shown");
+    if (str_equal(kind, op_kind_word(OP_MEMBER)) && row_text(body, "how")[0] != '\0') {
+        kind = row_text(body, "how");
+    }
+    *out = (struct audit_entry){.op = query_int(query, 0),
+                                .at = query_int(query, 1),
+                                .member = arena_strdup(arena, query_text(query, 2)),
+                                .is_of_all = query_text(query, 3)[0] == '\0',
+                                .kind = arena_strdup(arena, kind),
+                                .subject = arena_strdup(arena, first_text(body, subjects)),
+                                .note = arena_strdup(arena, first_text(body, notes)),
+                                .is_request = query_int(query, 6) != 0};
+    for (shown += strspn(shown, " "); *shown != '\0'; shown += strspn(shown, " ")) {
+        shown += strcspn(shown, " ");
+        out->shown++;
+    }
+    json_decref(body);
+}
+
+/* Each half is read backwards along the index, and the two are merged without sorting. */
+#define AUDIT_ROWS                                                                                 \
+    "SELECT a.op, a.at, a.member, a.station, o.kind, o.body,"                                      \
+    " EXISTS (SELECT 1 FROM request r WHERE r.ticket = o.ticket)"                                  \
+    " FROM audit a JOIN op o ON o.n = a.op WHERE a.at >= ?2 AND a.at <= ?3"                        \
+    " AND (a.at < ?3 OR a.op < ?4) AND (?5 = '' OR a.member = ?5)"                                 \
+    " AND (?6 = '' OR instr(o.body, ?6) > 0)"
+
+size_t audit_list(struct store *store, const struct audit_filter *filter, struct arena *arena,
+                  struct audit_entry *out, size_t max)
+{
+    size_t n = 0;
+    struct query *query =
+        db_query(store->db,
+                 AUDIT_ROWS " AND a.station = ?1 UNION ALL " AUDIT_ROWS
+                            " AND a.station = '' AND ?1 <> '' ORDER BY 2 DESC, 1 DESC LIMIT ?7",
+                 "siiissi", filter->station, filter->from, filter->before_at, filter->before_op,
+                 filter->member, filter->subject, (int64_t)max);
+    while (query_next(query)) {
+        read_entry(query, arena, &out[n++]);
+    }
+    return n;
+}

@@ -1,0 +1,49 @@
+/* A manager's log: who was shown whose personal data (core/staff/access.h), and who changed an
+ * account or a kiosk. It also knows when each account was last used. Only the hub has it. */
+#ifndef CORE_STAFF_AUDIT_H
+#define CORE_STAFF_AUDIT_H
+
+#include "base/arena.h"
+#include "core/store/store.h"
+
+struct application;
+
+struct audit_entry {
+    int64_t op;
+    instant at;
+    const char *member; /* who acted; "": the hub's operator */
+    /* The op's kind. For an account it is "added", "changed", "renewed" or "member_end". */
+    const char *kind;
+    /* A ticket, the id of a resident, offer, account or kiosk, or the path of a page. */
+    const char *subject;
+    const char *note; /* the reason for opening, an account's role, or a kiosk's new name */
+    int shown;        /* how many people the page listed, up to ACCESS_SHOWN_MAX */
+    bool is_request;  /* the subject is the ticket of one */
+    bool is_of_all;   /* it concerns all stations */
+};
+
+struct audit_filter {
+    const char *station; /* Entries that concern all stations are listed too. */
+    const char *member;  /* "": anybody */
+    const char *subject; /* a ticket or a resident's id; "": anything */
+    instant from;
+    /* Only entries before this time, or at this time and before this op. */
+    instant before_at;
+    int64_t before_op;
+};
+
+/* The newest first, at most `max`. The texts lie in the arena. */
+size_t audit_list(struct store *store, const struct audit_filter *filter, struct arena *arena,
+                  struct audit_entry *out, size_t max);
+
+struct account_use {
+    instant used_at; /* 0: not known */
+    bool is_badge_unused;
+};
+struct account_use audit_find_use(struct store *store, const char *member);
+void audit_note_use(struct store *store, const char *member, instant at);
+
+/* The hook that hears every op (struct mechanism). */
+void audit_hear(struct application *a);
+
+#endif
