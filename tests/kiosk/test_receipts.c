@@ -9,9 +9,7 @@
 #include "lib/printer/decode.h"
 #include "lib/render/render.h"
 
-enum { ROWS_PER_MM = 8, RECEIPTS = 7, TYPE_LEAST_PX = 24 };
-
-static const int most_mm[] = {[SLIP_PAPER_58] = 160, [SLIP_PAPER_80] = 120};
+enum { ROWS_PER_MM = 8, RECEIPTS = 7, TYPE_LEAST_PX = 24, LENGTH_MOST_MM = 120 };
 
 struct meter {
     struct render *render;
@@ -36,7 +34,7 @@ static void measure(void *ctx, const struct draw_list *list, const char *name)
     CHECK(decode_job((const uint8_t *)job.data, job.len, &decoded));
     printf("%-10s %s %d dots wide: %d mm\n", name, lang, w, decoded.height_px / ROWS_PER_MM);
     CHECK_INT(decoded.width_px, slip_width_px(meter->paper));
-    CHECK(decoded.height_px <= most_mm[meter->paper] * ROWS_PER_MM);
+    CHECK(decoded.height_px <= LENGTH_MOST_MM * ROWS_PER_MM);
     for (size_t i = 0; i < list->n; i++) {
         CHECK(list->cmds[i].kind != DRAW_TEXT || list->cmds[i].text.font.px >= TYPE_LEAST_PX);
     }

@@ -5,6 +5,7 @@
 
 #include "lib/printer/plan.h"
 #include "lib/printer/raster.h"
+#include "lib/printer/sizes.h"
 #include "lib/printer/symbol.h"
 
 enum {
@@ -15,67 +16,16 @@ enum {
     BALANCE_STEP_PX = 8,
     ROWS_PER_MM = 8,
     PRINT_MS_MAX = 3000,
+    LENGTH_AIM_MM = 120,
     WIDE_PX = 480, /* from here on as on 80 mm */
 };
 
 static const colour black = 0xFF000000;
 static const colour white = 0xFFFFFFFF;
 
-/* In dots. A text with a range takes the largest size at which it fits on one line. */
-struct sizes {
-    int width, margin, gap, rule;
-    int station, station_min, title, title_min, when, when_min, when_label;
-    int field, label, label_max_width;
-    int remark, number, number_min;
-    int use, foot;
-};
-
-static const struct sizes sizes_of[] = {
-    [SLIP_PAPER_58] = {.width = 384,
-                       .margin = 12,
-                       .gap = 12,
-                       .rule = 3,
-                       .station = 36,
-                       .station_min = 28,
-                       .title = 48,
-                       .title_min = 36,
-                       .when = 64,
-                       .when_min = 40,
-                       .when_label = 28,
-                       .field = 30,
-                       .label = 26,
-                       .label_max_width = 112,
-                       .remark = 28,
-                       .number = 48,
-                       .number_min = 36,
-                       .use = 26,
-                       .foot = 24},
-    [SLIP_PAPER_80] = {.width = 576,
-                       .margin = 12,
-                       .gap = 12,
-                       .rule = 3,
-                       .station = 36,
-                       .station_min = 36,
-                       .title = 56,
-                       .title_min = 40,
-                       .when = 80,
-                       .when_min = 40,
-                       .when_label = 32,
-                       .field = 34,
-                       .label = 28,
-                       .label_max_width = 160,
-                       .remark = 32,
-                       .number = 56,
-                       .number_min = 36,
-                       .use = 28,
-                       .foot = 24},
-};
-
-static_assert(sizeof sizes_of / sizeof sizes_of[0] == SLIP_PAPER_80 + 1, "one row per paper");
-
 /* Where the next part goes. */
 struct pen {
-    const struct sizes *sizes;
+    const struct slip_sizes *sizes;
     const struct text_measure *measure;
     struct arena *arena;
     struct draw_list *list;
@@ -242,7 +192,7 @@ static void put_frame(struct pen *pen, struct box box)
 /* A framed remark across the slip. */
 static void put_remark(struct pen *pen, const char *id, const char *text)
 {
-    const struct sizes *sizes = pen->sizes;
+    const struct slip_sizes *sizes = pen->sizes;
     struct setting setting = setting_of(FACE_BOLD, sizes->remark, ALIGN_CENTRE);
     int inset = sizes->rule + sizes->gap / 2;
 
@@ -260,7 +210,7 @@ static void put_remark(struct pen *pen, const char *id, const char *text)
 
 static void put_head(struct pen *pen, const struct slip_data *data)
 {
-    const struct sizes *sizes = pen->sizes;
+    const struct slip_sizes *sizes = pen->sizes;
     int width_px = content_px(pen);
 
     pen->y = sizes->gap / 2;
@@ -299,7 +249,7 @@ static int text_height_px(const struct pen *pen, const struct setting *setting, 
 /* The due time is the promise: the biggest thing on the slip, white on black. */
 static void put_when(struct pen *pen, const struct slip_field *when)
 {
-    const struct sizes *sizes = pen->sizes;
+    const struct slip_sizes *sizes = pen->sizes;
     int width_px = content_px(pen) - sizes->gap;
     int x = sizes->margin + sizes->gap / 2;
 
@@ -347,7 +297,7 @@ static int label_column_px(const struct pen *pen, const struct named_field *fiel
 
 static void put_field(struct pen *pen, const struct named_field *named, int label_px)
 {
-    const struct sizes *sizes = pen->sizes;
+    const struct slip_sizes *sizes = pen->sizes;
     struct setting label = setting_of(FACE_REGULAR, sizes->label, ALIGN_LEFT);
     struct setting value = setting_of(named->face, named->px, ALIGN_LEFT);
     bool has_label = has_text(named->field->label);
@@ -442,7 +392,7 @@ static enum align align_of(const struct pen *pen)
 /* A caption with its code below it, as large as the column allows. */
 static void put_code(struct pen *pen, const char *id, const struct slip_field *code)
 {
-    const struct sizes *sizes = pen->sizes;
+    const struct slip_sizes *sizes = pen->sizes;
 
     if (!has_text(code->text)) {
         return;
@@ -463,7 +413,7 @@ static void put_qr(struct pen *pen, const struct slip_symbol *symbol, int width_
 
 static void put_uses(struct pen *pen, const struct slip_data *data)
 {
-    const struct sizes *sizes = pen->sizes;
+    const struct slip_sizes *sizes = pen->sizes;
 
     put_line(pen, FACE_BOLD, sizes->use, ALIGN_LEFT, "slip.uses", data->uses_title);
     for (int i = 0; i < SLIP_USES_MAX; i++) {
@@ -485,7 +435,7 @@ static void put_foot(struct pen *pen, const struct slip_data *data)
  * the code, which saves about 4 cm. Their nodes are in the same order either way. */
 static void put_stub(struct pen *pen, const struct slip_data *data)
 {
-    const struct sizes *sizes = pen->sizes;
+    const struct slip_sizes *sizes = pen->sizes;
     struct slip_symbol symbol = slip_symbol_make(pen->arena, data->qr, sizes->width);
     int qr_px = slip_symbol_px(&symbol);
     bool is_beside = qr_px > 0 && sizes->width - sizes->margin - qr_px >= BESIDE_MIN_PX;
@@ -522,7 +472,7 @@ void slip_data_keep(struct slip_data *data, struct arena *arena)
 
 int slip_width_px(enum slip_paper paper)
 {
-    return sizes_of[paper].width;
+    return slip_sizes_make(paper, 0).width;
 }
 
 /* Fills the list in a window of that height; returns the height that was used. */
@@ -559,22 +509,54 @@ static int lay_out(struct pen *pen, const struct slip_data *data, int height_px)
     return pen->y;
 }
 
+/* In UTF-8, the common Chinese characters begin with one of these bytes. */
+static bool has_chinese(const char *text)
+{
+    return strpbrk(text, "\xE4\xE5\xE6\xE7\xE8\xE9") != NULL;
+}
+
+/* Smaller type is used only if it brings the slip down to the aim. A slip that stays long anyway
+ * keeps the type that is easiest to read. A reprint has the sizes of the original. */
+static struct slip_sizes choose_sizes(struct pen pen, struct slip_data data, int width_px)
+{
+    enum slip_paper paper = width_px < WIDE_PX ? SLIP_PAPER_58 : SLIP_PAPER_80;
+    int aim_px = LENGTH_AIM_MM * ROWS_PER_MM, height_px = 0;
+    int steps = has_chinese(data.title) ? SLIP_CHINESE_STEPS : SLIP_SIZE_STEPS;
+    struct slip_sizes sizes;
+
+    data.reprint = NULL;
+    for (int step = 0; step < steps && height_px < 2 * aim_px; step++) {
+        sizes = slip_sizes_make(paper, step);
+        sizes.width = width_px;
+        pen.sizes = &sizes;
+        pen.left = sizes.margin;
+        height_px = lay_out(&pen, &data, SLIP_HEIGHT_MAX_PX);
+        if (height_px <= aim_px) {
+            return sizes;
+        }
+    }
+    sizes = slip_sizes_make(paper, 0);
+    sizes.width = width_px;
+    return sizes;
+}
+
 void slip_layout(const struct slip_data *data, enum slip_paper paper,
                  const struct text_measure *measure, struct arena *arena, struct draw_list *list)
 {
-    slip_layout_wide(data, sizes_of[paper].width, measure, arena, list);
+    slip_layout_wide(data, slip_width_px(paper), measure, arena, list);
 }
 
 void slip_layout_wide(const struct slip_data *data, int width_px,
                       const struct text_measure *measure, struct arena *arena,
                       struct draw_list *list)
 {
-    struct sizes sizes = sizes_of[width_px < WIDE_PX ? SLIP_PAPER_58 : SLIP_PAPER_80];
-    struct pen pen = {&sizes, measure, arena, list, 0, sizes.margin};
+    struct pen pen = {NULL, measure, arena, list, 0, 0};
 
     assert(width_px >= 320 && width_px <= ESCPOS_WIDTH_MAX && width_px % 8 == 0);
-    sizes.width = width_px;
     assert(has_text(data->title));
+    struct slip_sizes sizes = choose_sizes(pen, *data, width_px);
+    pen.sizes = &sizes;
+    pen.left = sizes.margin;
     /* A list needs its height at the beginning, which only the layout itself tells. */
     int height_px = lay_out(&pen, data, SLIP_HEIGHT_MAX_PX);
     assert(height_px <= SLIP_HEIGHT_MAX_PX);

@@ -1,0 +1,72 @@
+#include "lib/printer/sizes.h"
+
+#include <assert.h>
+
+/* Small type is at least 3 mm high. The title, the time and the number have 4 mm of ink. */
+enum { SMALL_LEAST_PX = 24, LARGE_LEAST_PX = 36, STEP_PX = 2 };
+
+static const struct slip_sizes sizes_of[] = {
+    [SLIP_PAPER_58] = {.width = 384,
+                       .margin = 12,
+                       .gap = 12,
+                       .rule = 3,
+                       .station = 36,
+                       .station_min = 28,
+                       .title = 48,
+                       .title_min = 36,
+                       .when = 64,
+                       .when_min = 40,
+                       .when_label = 28,
+                       .field = 30,
+                       .label = 26,
+                       .label_max_width = 112,
+                       .remark = 28,
+                       .number = 48,
+                       .number_min = 36,
+                       .use = 26,
+                       .foot = 24},
+    [SLIP_PAPER_80] = {.width = 576,
+                       .margin = 12,
+                       .gap = 12,
+                       .rule = 3,
+                       .station = 36,
+                       .station_min = 36,
+                       .title = 56,
+                       .title_min = 40,
+                       .when = 80,
+                       .when_min = 40,
+                       .when_label = 32,
+                       .field = 34,
+                       .label = 28,
+                       .label_max_width = 160,
+                       .remark = 32,
+                       .number = 56,
+                       .number_min = 36,
+                       .use = 28,
+                       .foot = 24},
+};
+
+static_assert(sizeof sizes_of / sizeof sizes_of[0] == SLIP_PAPER_80 + 1, "one row per paper");
+
+static void shrink(int *px, int by, int least)
+{
+    *px = *px - by > least ? *px - by : least;
+}
+
+struct slip_sizes slip_sizes_make(enum slip_paper paper, int step)
+{
+    assert(step >= 0 && step < SLIP_SIZE_STEPS);
+    struct slip_sizes sizes = sizes_of[paper];
+    int *const small[] = {&sizes.station_min, &sizes.field, &sizes.label, &sizes.remark,
+                          &sizes.use};
+    int *const large[] = {&sizes.title, &sizes.when, &sizes.when_min, &sizes.number};
+    for (size_t i = 0; i < sizeof small / sizeof small[0]; i++) {
+        shrink(small[i], step * STEP_PX, SMALL_LEAST_PX);
+    }
+    for (size_t i = 0; i < sizeof large / sizeof large[0]; i++) {
+        shrink(large[i], 2 * step * STEP_PX, LARGE_LEAST_PX);
+    }
+    shrink(&sizes.when_label, step < SLIP_CHINESE_STEPS ? 0 : step * STEP_PX, SMALL_LEAST_PX);
+    sizes.gap -= step * STEP_PX;
+    return sizes;
+}
