@@ -1,20 +1,24 @@
 #include "kiosk/screens/site_map/plan.h"
 
 #include "base/str.h"
+#include "kiosk/screens/site_map/labels.h"
 
 /* Of a panel 1080 wide. */
 /* What is drawn on the picture itself is for its light ground, whatever the theme. */
-static const colour way_ink = 0xFF99101A, white = 0xFFFFFFFF;
+static const colour way_ink = 0xFF99101A, line_ink = 0xFF22303C, white = 0xFFFFFFFF;
 
 enum {
     FRAME = 4,
     WAY = 14,
     WAY_EDGE = 24,
     NUMBER_PAD = 10,
+    SIGN_PAD = 12,
+    SIGN_ICON = 36,
+    LINE = 5,
     SPOTS_MAX = 42 /* the 40 that content may have, and both ends */
 };
-/* How far signs may be from their places, as in find_room. */
-enum { SIGN_AWAY = 4, NUMBER_AWAY = 2 };
+/* How far a button and a sign may be from their places, in halves of their height. */
+enum { BUTTON_AWAY = 1, SIGN_AWAY = 4 };
 /* Tenths of a millimetre between two targets. */
 enum { GAP_MM10 = 20 };
 
@@ -26,40 +30,6 @@ int plan_map_height(const struct ground_plan *plan, int width_px)
 static struct ink_point place_of(struct box map, struct plan_spot at)
 {
     return (struct ink_point){map.x + map.w * at.x / 1000, map.y + map.h * at.y / 1000};
-}
-
-/* A box of that size around the spot, moved so that it is inside the map. */
-static struct box around(struct box map, struct plan_spot at, int w, int h)
-{
-    struct ink_point middle = place_of(map, at);
-    struct box box = {middle.x - w / 2, middle.y - h / 2, w, h};
-    int right = map.x + map.w - w, foot = map.y + map.h - h;
-    box.x = box.x < map.x ? map.x : box.x > right ? right : box.x;
-    box.y = box.y < map.y ? map.y : box.y > foot ? foot : box.y;
-    return box;
-}
-
-/* What stands on the picture already, and how far apart two things must be for a finger. */
-struct taken {
-    struct box *boxes;
-    size_t n;
-    int gap_px;
-};
-
-static bool is_free(const struct taken *taken, struct box box)
-{
-    for (size_t i = 0; i < taken->n; i++) {
-        if (!box_is_empty(
-                box_intersect(taken->boxes[i], box_inset(box, -taken->gap_px, -taken->gap_px)))) {
-            return false;
-        }
-    }
-    return true;
-}
-
-static void take(struct taken *taken, struct box box)
-{
-    taken->boxes[taken->n++] = box;
 }
 
 /* From the gate around the corners to the building; white beside it, so that it shows on any
@@ -84,197 +54,308 @@ static void view_way(const struct canvas *canvas, struct box map, const struct p
     draw_ink(canvas->ui.list, spots, n, style_px(style, WAY), way_ink);
 }
 
-/* ---- large ones, to be touched ---- */
+/* ---- how a point is shown ---- */
 
-static struct button marker_of(const struct canvas *canvas, const struct plan_look *look,
-                               const struct plan_point *point)
+enum shape {
+    SHAPE_NONE,
+    SHAPE_BUTTON,
+    SHAPE_PIN, /* a square button with an icon, where one with the name has no room */
+    SHAPE_TAG, /* a building's number, or the name beside a pin */
+    SHAPE_SIGN /* "you are here", or the gate to use */
+};
+
+struct mark {
+    enum shape shape;
+    struct box box;
+    struct box name; /* of a pin; empty if the name has no room */
+};
+
+struct layout {
+    const struct canvas *canvas;
+    const struct plan_look *look;
+    struct map_labels labels;
+    struct mark *marks; /* one for each point of the plan */
+};
+
+static const char *label_of(const struct canvas *canvas, const struct plan_point *point)
 {
-    bool is_building = point->kind == POINT_BUILDING;
+    return point->kind == POINT_BUILDING && point->number > 0 ? TN(canvas, point->number)
+                                                              : plan_name(canvas, point);
+}
+
+static struct button button_of(const struct layout *layout, const struct plan_point *point)
+{
     return (struct button){
-        .tap = {.id = arena_printf(canvas->arena, "point.%s", point->id),
+        .tap = {.id = arena_printf(layout->canvas->arena, "point.%s", point->id),
                 .action = {ACT_CHOOSE, 0, point->id}},
-        .label =
-            is_building && point->number > 0 ? TN(canvas, point->number) : plan_name(canvas, point),
-        .icon = is_building ? NULL : plan_kind_icon(point->kind),
+        .label = label_of(layout->canvas, point),
+        .icon = point->kind == POINT_BUILDING ? NULL : plan_kind_icon(point->kind),
         .size = BUTTON_INLINE,
-        .kind = look->point == point ? BUTTON_FILLED : BUTTON_OUTLINE,
+        .kind = layout->look->point == point ? BUTTON_FILLED : BUTTON_OUTLINE,
     };
 }
 
-static struct box marker_box(const struct canvas *canvas, struct box map,
-                             const struct button *button, const struct plan_point *point)
+static struct text_block tag_text(const struct layout *layout, const struct plan_point *point)
 {
-    const struct style *style = &canvas->app->style;
-    int w = widget_button_width(&canvas->ui, button);
-    return around(map, point->at, w > style->touch_px ? w : style->touch_px,
-                  style->inline_button_px);
-}
-
-/* Those of the kind that is looked at, where a finger can tell them apart; else the list beside the
- * plan is there to be touched, and only the chosen one is shown. Once a building is chosen the
- * others are small again. */
-static void view_markers(const struct canvas *canvas, struct box map, const struct plan_look *look,
-                         struct taken *taken)
-{
-    const struct ground_plan *plan = look->plan;
-    bool is_alone = look->point && look->kind == POINT_BUILDING;
-    for (int turn = 0; turn < 2; turn++) {
-        for (size_t i = 0; i < plan->points_len; i++) {
-            const struct plan_point *point = &plan->points[i];
-            if (point->kind != look->kind || (is_alone && point != look->point)) {
-                continue;
-            }
-            struct button button = marker_of(canvas, look, point);
-            struct box box = marker_box(canvas, map, &button, point);
-            if (turn == 0 && !is_free(taken, box)) {
-                is_alone = true;
-                break;
-            }
-            if (turn == 1) {
-                widget_button(&canvas->ui, box, &button);
-            }
-            take(taken, box);
-        }
-        taken->n = turn == 0 ? 0 : taken->n;
-    }
-}
-
-/* ---- signs, which are no targets ---- */
-
-/* On its place, or beside it where something else stands there, at most so many halves of its
- * height away; false: there is no room. */
-static bool find_room(const struct taken *taken, struct box map, struct plan_spot at, int w, int h,
-                      int most, struct box *out)
-{
-    struct box first = around(map, at, w, h);
-    int right = map.x + map.w - w, foot = map.y + map.h - h;
-    static const struct {
-        int x, y;
-    } steps[] = {{0, 0}, {0, -1}, {0, 1}, {-1, 0}, {1, 0}, {-1, -1}, {1, -1}, {-1, 1}, {1, 1}};
-    for (int far = 1; far <= most; far++) {
-        for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
-            *out = first;
-            out->x += steps[i].x * w * far / 4;
-            out->y += steps[i].y * h * far / 2;
-            if (out->x >= map.x && out->x <= right && out->y >= map.y && out->y <= foot &&
-                is_free(taken, *out)) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-static void view_sign(const struct canvas *canvas, struct box map, const struct plan_point *point,
-                      const char *icon, const char *label, struct taken *taken)
-{
-    struct accent staff = style_accent(&canvas->app->style, AUDIENCE_STAFF);
-    const struct style *style = &canvas->app->style;
-    struct text_block word = {.utf8 = label,
-                              .type = TYPE_SMALL,
-                              .face = FACE_BOLD,
-                              .line_height = LINES_TITLE,
-                              .role = ROLE_TEXT,
-                              .ink = staff.on_fill,
-                              .back = staff.fill};
-    int pad = style_px(style, 12), px = style_px(style, 36);
-    int text_w = widget_text_width(&canvas->ui, &word) + 1;
-    struct box box;
-    if (!find_room(taken, map, point->at, px + text_w + 3 * pad,
-                   style->type[TYPE_SMALL].title_line_px + pad, SIGN_AWAY, &box)) {
-        return;
-    }
-    draw_rect(canvas->ui.list, box, style->radius_tag_px, staff.fill);
-    draw_icon(canvas->ui.list, (struct box){box.x + pad, box.y + (box.h - px) / 2, px, px}, icon,
-              staff.on_fill, 0);
-    widget_text(&canvas->ui, (struct box){box.x + px + 2 * pad, box.y, text_w, box.h}, &word);
-    take(taken, box);
-}
-
-static void view_signs(const struct canvas *canvas, struct box map, const struct plan_look *look,
-                       struct taken *taken)
-{
-    const struct plan_point *gate = plan_route(canvas, look).gate;
-    for (size_t i = 0; i < look->plan->points_len; i++) {
-        const struct plan_point *point = &look->plan->points[i];
-        if (point->kind == POINT_HERE) {
-            view_sign(canvas, map, point, "pin", T(canvas, MSG_PLAN_HERE), taken);
-        } else if (point == gate) {
-            view_sign(canvas, map, point, "gate", plan_name(canvas, point), taken);
-        }
-    }
-}
-
-/* ---- the other buildings ---- */
-
-static struct text_block number_text(const struct canvas *canvas, const struct plan_point *point)
-{
-    return (struct text_block){.utf8 = point->number > 0 ? TN(canvas, point->number)
-                                                         : canvas_text(canvas, point->name),
+    const struct style *style = &layout->canvas->app->style;
+    return (struct text_block){.utf8 = label_of(layout->canvas, point),
                                .type = TYPE_TAG,
                                .face = FACE_BOLD,
                                .line_height = LINES_TITLE,
                                .align = ALIGN_CENTRE,
                                .is_part = true,
-                               .back = canvas->app->style.surface};
+                               .ink = point->kind == POINT_BUILDING ? 0 : style->accent.deep,
+                               .back = style->surface};
 }
 
-static bool number_box(const struct canvas *canvas, struct box map, const struct plan_point *point,
-                       const struct taken *taken, struct box *out)
+static struct text_block sign_text(const struct canvas *canvas, const struct plan_point *point)
 {
-    const struct style *style = &canvas->app->style;
-    struct text_block number = number_text(canvas, point);
-    int w = widget_text_width(&canvas->ui, &number) + 1 + 2 * style_px(style, NUMBER_PAD);
-    return find_room(taken, map, point->at, w, style->type[TYPE_TAG].title_line_px, NUMBER_AWAY,
-                     out);
+    struct accent staff = style_accent(&canvas->app->style, AUDIENCE_STAFF);
+    return (struct text_block){.utf8 = point->kind == POINT_HERE ? T(canvas, MSG_PLAN_HERE)
+                                                                 : plan_name(canvas, point),
+                               .type = TYPE_SMALL,
+                               .face = FACE_BOLD,
+                               .line_height = LINES_TITLE,
+                               .role = ROLE_TEXT,
+                               .ink = staff.on_fill,
+                               .back = staff.fill};
 }
 
-/* Small, to find one's way by. A finger may come down beside it, where no other thing is near. */
-static void view_number(const struct canvas *canvas, struct box map, const struct plan_point *point,
-                        struct box box, const struct taken *labels, struct taken *targets)
+/* The point's label in this shape, on the point's own place. */
+static struct map_label label_for(const struct layout *layout, const struct plan_point *point,
+                                  enum shape shape)
 {
-    const struct style *style = &canvas->app->style;
-    struct text_block number = number_text(canvas, point);
-    struct box target =
-        around(map, point->at, box.w > style->touch_px ? box.w : style->touch_px, style->touch_px);
-    struct draw_node node = {.role = ROLE_BUTTON,
-                             .name = plan_name(canvas, point),
-                             .id = arena_printf(canvas->arena, "point.%s", point->id),
-                             .action = {ACT_CHOOSE, 0, point->id}};
-    if (canvas->press.id && str_equal(canvas->press.id, node.id)) {
-        number.back = style->accent.tint;
+    const struct ui *ui = &layout->canvas->ui;
+    const struct style *style = ui->style;
+    int w, h;
+    if (shape == SHAPE_BUTTON) {
+        struct button button = button_of(layout, point);
+        w = widget_button_width(ui, &button);
+        w = w > style->touch_px ? w : style->touch_px;
+        h = style->inline_button_px;
+    } else if (shape == SHAPE_PIN) {
+        w = h = style->touch_px;
+    } else if (shape == SHAPE_TAG) {
+        struct text_block text = tag_text(layout, point);
+        w = widget_text_width(ui, &text) + 1 + 2 * style_px(style, NUMBER_PAD);
+        h = style->type[TYPE_TAG].title_line_px;
+    } else {
+        struct text_block text = sign_text(layout->canvas, point);
+        int pad = style_px(style, SIGN_PAD);
+        w = style_px(style, SIGN_ICON) + widget_text_width(ui, &text) + 1 + 3 * pad;
+        h = style->type[TYPE_SMALL].title_line_px + pad;
     }
-    draw_frame(canvas->ui.list, box, style->radius_tag_px, number.back, style->line,
-               style_px(style, 2), EDGE_SOLID);
-    widget_text(&canvas->ui, box_inset(box, style_px(style, NUMBER_PAD), 0), &number);
-    size_t near = 0;
-    for (size_t i = 0; i < labels->n; i++) {
-        near += !box_is_empty(box_intersect(labels->boxes[i], target));
-    }
-    if (near == 1 && is_free(targets, target)) { /* its own */
-        draw_node(canvas->ui.list, target, &node);
-        take(targets, target);
-    }
+    struct ink_point place = place_of(layout->labels.map, point->at);
+    return (struct map_label){labels_centre_box(layout->labels.map, place, w, h), place,
+                              shape == SHAPE_BUTTON || shape == SHAPE_PIN};
 }
 
-static void view_numbers(const struct canvas *canvas, struct box map, const struct plan_look *look,
-                         struct taken *taken)
+/* ---- where everything goes ---- */
+
+/* away is in halves of the label's height; with 0 the label is on its place or is left out. */
+static bool put_point(struct layout *layout, const struct plan_point *point, enum shape shape,
+                      int away)
 {
-    const struct ground_plan *plan = look->plan;
-    struct taken labels = {arena_array(canvas->arena, plan->points_len, sizeof(struct box)), 0, 0};
-    size_t *shown = arena_array(canvas->arena, plan->points_len, sizeof *shown);
-    struct taken large = {taken->boxes, taken->n, 0}; /* texts may stand close to them */
+    struct map_label label = label_for(layout, point, shape);
+    if (away == 0 ? !labels_have_room(&layout->labels, &label)
+                  : !labels_find_room(&layout->labels, &label, away * label.box.h / 2)) {
+        return false;
+    }
+    labels_add(&layout->labels, label);
+    layout->marks[point - layout->look->plan->points] =
+        (struct mark){.shape = shape, .box = label.box};
+    return true;
+}
+
+/* Gives a button to every point of the kind that has no mark yet, or to none of them. */
+static bool put_buttons(struct layout *layout, enum point_kind kind, int away)
+{
+    const struct ground_plan *plan = layout->look->plan;
+    struct layout trial = *layout;
+    trial.marks = arena_array(layout->canvas->arena, plan->points_len, sizeof *trial.marks);
     for (size_t i = 0; i < plan->points_len; i++) {
-        const struct plan_point *point = &plan->points[i];
-        struct box box;
-        if (point->kind == POINT_BUILDING && point != look->point &&
-            number_box(canvas, map, point, &large, &box) && is_free(&labels, box)) {
-            shown[labels.n] = i;
-            take(&labels, box);
+        trial.marks[i] = layout->marks[i];
+        if (plan->points[i].kind == kind && trial.marks[i].shape == SHAPE_NONE &&
+            !put_point(&trial, &plan->points[i], SHAPE_BUTTON, away)) {
+            return false;
         }
     }
-    for (size_t i = 0; i < labels.n; i++) {
-        view_number(canvas, map, &plan->points[shown[i]], labels.boxes[i], &labels, taken);
+    *layout = trial;
+    return true;
+}
+
+static void put_all(struct layout *layout, enum point_kind kind, enum shape shape, int away)
+{
+    const struct ground_plan *plan = layout->look->plan;
+    for (size_t i = 0; i < plan->points_len; i++) {
+        if (plan->points[i].kind == kind && layout->marks[i].shape == SHAPE_NONE) {
+            (void)put_point(layout, &plan->points[i], shape, away);
+        }
+    }
+}
+
+static void put_pins(struct layout *layout)
+{
+    const struct plan_look *look = layout->look;
+    if (look->point != NULL && look->point->kind != POINT_HERE) {
+        (void)put_point(layout, look->point, SHAPE_PIN, SIGN_AWAY);
+    }
+    put_all(layout, look->kind, SHAPE_PIN, 2 * BUTTON_AWAY);
+    for (size_t i = 0; i < look->plan->points_len; i++) {
+        struct mark *mark = &layout->marks[i];
+        if (mark->shape != SHAPE_PIN) {
+            continue;
+        }
+        struct map_label name = label_for(layout, &look->plan->points[i], SHAPE_TAG);
+        name.place =
+            (struct ink_point){mark->box.x + mark->box.w / 2, mark->box.y + mark->box.h / 2};
+        if (labels_find_room(&layout->labels, &name, 3 * mark->box.h / 2)) {
+            labels_add(&layout->labels, name);
+            mark->name = name.box;
+        }
+    }
+}
+
+/* Building numbers come first and never move, because a number beside its building would send the
+ * visitor to another one. Everything else makes way for them. A point that finds no room is still
+ * in the list beside the map. */
+static void lay_out(struct layout *layout)
+{
+    const struct plan_look *look = layout->look;
+    if (look->kind == POINT_BUILDING && look->point != NULL) {
+        (void)put_point(layout, look->point, SHAPE_BUTTON, 0);
+    } else if (look->kind == POINT_BUILDING) {
+        (void)put_buttons(layout, POINT_BUILDING, 0);
+    }
+    put_all(layout, POINT_BUILDING, SHAPE_TAG, 0);
+    put_all(layout, POINT_HERE, SHAPE_SIGN, SIGN_AWAY);
+    const struct plan_point *gate = plan_route(layout->canvas, look).gate;
+    if (gate != NULL && gate->kind != look->kind) {
+        (void)put_point(layout, gate, SHAPE_SIGN, SIGN_AWAY);
+    }
+    if (look->kind != POINT_BUILDING && !put_buttons(layout, look->kind, BUTTON_AWAY)) {
+        put_pins(layout);
+    }
+}
+
+/* ---- drawing ---- */
+
+static void view_sign(const struct canvas *canvas, const struct plan_point *point, struct box box)
+{
+    const struct style *style = &canvas->app->style;
+    struct text_block word = sign_text(canvas, point);
+    int pad = style_px(style, SIGN_PAD), px = style_px(style, SIGN_ICON);
+    draw_rect(canvas->ui.list, box, style->radius_tag_px, word.back);
+    draw_icon(canvas->ui.list, (struct box){box.x + pad, box.y + (box.h - px) / 2, px, px},
+              point->kind == POINT_HERE ? "pin" : "gate", word.ink, 0);
+    widget_text(&canvas->ui, (struct box){box.x + px + 2 * pad, box.y, box.w - px - 3 * pad, box.h},
+                &word);
+}
+
+static struct draw_node node_of(const struct canvas *canvas, const struct plan_point *point)
+{
+    return (struct draw_node){.role = ROLE_BUTTON,
+                              .name = plan_name(canvas, point),
+                              .id = arena_printf(canvas->arena, "point.%s", point->id),
+                              .action = {ACT_CHOOSE, 0, point->id}};
+}
+
+static colour back_of(const struct canvas *canvas, const struct draw_node *node)
+{
+    bool is_pressed = canvas->press.id && str_equal(canvas->press.id, node->id);
+    return is_pressed ? canvas->app->style.accent.tint : canvas->app->style.surface;
+}
+
+static void view_tag(const struct layout *layout, const struct plan_point *point, struct box box,
+                     colour back)
+{
+    const struct ui *ui = &layout->canvas->ui;
+    struct text_block text = tag_text(layout, point);
+    text.back = back;
+    draw_frame(ui->list, box, ui->style->radius_tag_px, back, ui->style->line,
+               style_px(ui->style, 2), EDGE_SOLID);
+    widget_text(ui, box_inset(box, style_px(ui->style, NUMBER_PAD), 0), &text);
+}
+
+static void view_pin(const struct layout *layout, const struct plan_point *point,
+                     const struct mark *mark)
+{
+    const struct canvas *canvas = layout->canvas;
+    const struct style *style = &canvas->app->style;
+    struct draw_node node = node_of(canvas, point);
+    bool is_chosen = layout->look->point == point;
+    draw_frame(canvas->ui.list, mark->box, style->radius_tag_px,
+               is_chosen ? style->accent.fill : back_of(canvas, &node), style->accent.deep,
+               style_px(style, 3), EDGE_SOLID);
+    draw_icon(canvas->ui.list, box_inset(mark->box, mark->box.w / 5, mark->box.h / 5),
+              plan_kind_icon(point->kind), is_chosen ? style->accent.on_fill : style->accent.deep,
+              0);
+    draw_node(canvas->ui.list, mark->box, &node);
+    if (!box_is_empty(mark->name)) {
+        view_tag(layout, point, mark->name, style->surface);
+    }
+}
+
+/* A number is too small for a finger. It gets a larger target where that covers no other label and
+ * keeps its distance from the other targets. */
+static void view_number(const struct layout *layout, const struct plan_point *point, struct box box,
+                        struct map_labels *targets)
+{
+    const struct canvas *canvas = layout->canvas;
+    struct draw_node node = node_of(canvas, point);
+    int touch_px = canvas->app->style.touch_px;
+    struct ink_point place = place_of(targets->map, point->at);
+    struct map_label target = {
+        labels_centre_box(targets->map, place, box.w > touch_px ? box.w : touch_px, touch_px),
+        place, true};
+    size_t covered = 0;
+    view_tag(layout, point, box, back_of(canvas, &node));
+    for (size_t i = 0; i < layout->labels.n; i++) {
+        covered += !box_is_empty(box_intersect(layout->labels.all[i].box, target.box));
+    }
+    if (covered == 1 && labels_have_room(targets, &target)) {
+        draw_node(canvas->ui.list, target.box, &node);
+        labels_add(targets, target);
+    }
+}
+
+static struct map_labels make_labels(const struct canvas *canvas, struct box map,
+                                     const struct ground_plan *plan)
+{
+    return (struct map_labels){
+        map, style_mm(&canvas->app->style, GAP_MM10),
+        arena_array(canvas->arena, 2 * plan->points_len, sizeof(struct map_label)), 0};
+}
+
+static void view_points(const struct canvas *canvas, struct box map, const struct plan_look *look)
+{
+    const struct ground_plan *plan = look->plan;
+    struct layout layout = {canvas, look, make_labels(canvas, map, plan),
+                            arena_array(canvas->arena, plan->points_len, sizeof(struct mark))};
+    struct map_labels targets = make_labels(canvas, map, plan);
+    lay_out(&layout);
+    labels_draw_lines(&layout.labels, canvas->ui.list, style_px(&canvas->app->style, LINE),
+                      line_ink);
+    for (size_t i = 0; i < plan->points_len; i++) {
+        if (layout.marks[i].shape == SHAPE_BUTTON) {
+            struct button button = button_of(&layout, &plan->points[i]);
+            widget_button(&canvas->ui, layout.marks[i].box, &button);
+        } else if (layout.marks[i].shape == SHAPE_PIN) {
+            view_pin(&layout, &plan->points[i], &layout.marks[i]);
+        } else {
+            continue;
+        }
+        labels_add(&targets, (struct map_label){.box = layout.marks[i].box, .is_target = true});
+    }
+    for (size_t i = 0; i < plan->points_len; i++) {
+        if (layout.marks[i].shape == SHAPE_SIGN) {
+            view_sign(canvas, &plan->points[i], layout.marks[i].box);
+        }
+    }
+    for (size_t i = 0; i < plan->points_len; i++) {
+        if (layout.marks[i].shape == SHAPE_TAG) {
+            view_number(&layout, &plan->points[i], layout.marks[i].box, &targets);
+        }
     }
 }
 
@@ -295,14 +376,6 @@ struct box plan_map(const struct canvas *canvas, struct box box, const struct pl
         .role = ROLE_IMAGE, .name = canvas_text(canvas, look->plan->name), .id = "plan.picture"};
     draw_node(canvas->ui.list, map, &node);
     view_way(canvas, map, look);
-    struct taken taken = {
-        arena_array(canvas->arena, 2 * look->plan->points_len, sizeof(struct box)), 0,
-        style_mm(style, GAP_MM10)};
-    view_markers(canvas, map, look, &taken);
-    bool are_large = look->kind == POINT_BUILDING && !look->point && taken.n > 0;
-    view_signs(canvas, map, look, &taken);
-    if (!are_large) {
-        view_numbers(canvas, map, look, &taken);
-    }
+    view_points(canvas, map, look);
     return map;
 }
