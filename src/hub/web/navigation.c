@@ -51,7 +51,6 @@ static const struct {
     {NAV_TODAY, MSG_WEB_NAV_TODAY, "", NULL},
     {NAV_REQUESTS, MSG_WEB_NAV_REQUESTS, "/requests", NULL},
     {NAV_ARRIVALS, MSG_WEB_NAV_ARRIVALS, "/guests", NULL},
-    {NAV_ARRIVALS, MSG_STAFF_LOST, "/lost", NULL},
     {NAV_TELL, MSG_WEB_NAV_TELL, "/tell", NULL},
     {NAV_LENDING, MSG_WEB_NAV_LENDING, "/shelf", NULL},
     {NAV_ACTIVITIES, MSG_STAFF_OFF, "/sessions", may_call_off},

@@ -10,6 +10,7 @@
 #include "hub/web/form.h"
 #include "hub/web/frame.h"
 #include "hub/web/login/login.h"
+#include "hub/web/search/search.h"
 #include "hub/web/today/today.h"
 
 enum route_flag {
@@ -48,9 +49,10 @@ static const struct route {
     {"/open", NULL, counter_take_move, NAV_REQUESTS, 0},
 
     /* Searching */
-    {"/find", NULL, counter_search, NAV_NONE, 0},
-    {"/lost", counter_show_lost, counter_search, NAV_ARRIVALS, 0},
-    {"/lost/found", counter_show_lost, NULL, NAV_ARRIVALS, 0},
+    {"/search", search_show, search_take, NAV_NONE, ROUTE_NO_DRAFT},
+    {"/find", NULL, search_take, NAV_NONE, ROUTE_NO_DRAFT},
+    {"/lost", search_show, search_take, NAV_NONE, ROUTE_NO_DRAFT},
+    {"/lost/found", search_show, NULL, NAV_NONE, 0},
 
     /* Telephone intake */
     {"/jot", counter_show_jot, counter_take_jot, NAV_NONE, 0},
