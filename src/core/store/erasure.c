@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/search_block.h"
 
 #define META_LOG_DUE "empty_log_at"
 
@@ -22,6 +23,7 @@ void erasure_reach_copies(struct store *store, const struct op_id *op)
 {
     char id[2 * OP_ID_SIZE + 1], scope[48];
     erasure_plan_to_empty_log(store);
+    search_block_drop(store, op);
     /* A check-in holds only a contact key, which the kiosk has dropped with the verdict. */
     struct query *query =
         db_query(store->db,

@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "core/store/replica.h"
+#include "core/store/search_block.h"
 
 #define LOG_MODULE "parts"
 #include "base/log.h"
@@ -127,6 +128,7 @@ void parts_take(struct store *store, const char *kiosk, const struct parts_place
     }
     if (is_whole) {
         end(store, key);
+        search_block_drop(store, &place->op);
     }
     if (!is_good) {
         LOG_ERR("the envelope of op %s is damaged: it differs from the one that was sealed", key);

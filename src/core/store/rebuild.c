@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/search_block.h"
 
 static void set_aside(struct store *store)
 {
@@ -140,6 +141,7 @@ enum status store_rebuild(struct store *store, bool *same, char *difference, siz
     replay(store);
     is_same = compare(store, difference, size);
     bring_back(store->db);
+    search_block_drop_all(store);
     store->is_rebuilding = false;
     heads_forget(store);
     status = store_commit(store);

@@ -11,8 +11,7 @@
 #include "service/staff_api/news.h"
 
 /* Where the top bar's search and its button for a phone call lead. */
-#define SEARCH_FORM "/find"
-#define SEARCH_PAGE "/requests"
+#define SEARCH_PAGE "/search"
 #define INTAKE_PAGE "/jot"
 
 static void put_head(const struct turn *turn, struct html *html, const char *title)
@@ -189,13 +188,13 @@ static void put_search(struct html *html)
 {
     const char *label = text_get(html->lang, MSG_WEB_SEARCH);
     html_wrap(html, "<div class=\"search pc-only\" role=\"search\" aria-label=\"", label, "\">");
-    html_form(html, SEARCH_FORM, "");
+    html_form(html, SEARCH_PAGE, "");
     html_icon(html, "search");
     html_wrap(html,
               "<input type=\"search\" id=\"search\" name=\"find\" maxlength=\"250\" aria-label=\"",
               label, "\"");
-    html_wrap(html, " placeholder=\"", text_get(html->lang, MSG_COUNTER_FIND_HINT),
-              "\"></form></div>\n");
+    html_wrap(html, " placeholder=\"", text_get(html->lang, MSG_FIND_HINT),
+              "\" autocomplete=\"off\"></form></div>\n");
 }
 
 static void put_own_menu(const struct turn *turn, struct html *html)
@@ -240,7 +239,6 @@ static void put_top(const struct turn *turn, struct html *html, bool has_intake)
     html_wrap(html, " data-off=\"", text_get(html->lang, MSG_WEB_SOUND_OFF), "\">");
     html_icon(html, "speaker");
     html_put(html, "<span></span></button>");
-    put_link(html, " class=\"btn plain pc-only\"", "/lost", "ticket", MSG_STAFF_LOST);
     if (has_intake) {
         put_link(html, " class=\"btn pc-only\"", INTAKE_PAGE, "pencil", MSG_WEB_INTAKE);
     }

@@ -8,6 +8,7 @@
 #include "core/crypto/ticket.h"
 #include "core/store/erasure.h"
 #include "core/store/feed.h"
+#include "features/record_search/index.h"
 #include "features/residents/quick_copy.h"
 #include "features/stats/snapshots/census.h"
 #include "service/sync/identity.h"
@@ -202,6 +203,10 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
             status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
         }
         if (status == OK && quick_copy_catch_up(hub->store, hub->keys)) {
+            due = hub->env->wall(hub->env->ctx);
+        }
+        /* The index waits for a step in which no kiosk does. */
+        if (status == OK && record_index_catch_up(hub->store, hub->keys, n == 0)) {
             due = hub->env->wall(hub->env->ctx);
         }
         if (status == OK) {

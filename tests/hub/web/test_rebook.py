@@ -34,11 +34,10 @@ class RebookTest(PageTest):
         return "small.%s" % (day + datetime.timedelta(days=days))
 
     def find(self, browser):
-        browser.go("/lost")
-        browser.wait("document.activeElement.id === 'guest'")
+        browser.click("#search")
         browser.type(self.ticket)
         browser.press("Enter", 13, "\r")
-        browser.click(".found a")
+        browser.click(".results .open")
         browser.wait_for(".rebook")
 
     def test_date_and_party(self):

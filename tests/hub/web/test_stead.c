@@ -105,11 +105,6 @@ static void test_slip(void)
     CHECK(says(&li, "的小票不能在这里补"));
     post(&li, "/cancel", "ticket=0000000000");
     CHECK_INT(li.status, 303);
-    look(&li, "/lost");
-    post(&li, "/lost", "find=%3Cscript%3E%22");
-    CHECK_STR(li.location, "/counter/lost/found#matter");
-    follow(&li);
-    CHECK(strstr(li.html, "<script>") == NULL && says(&li, "value=\"&lt;script&gt;&quot;\""));
     world_settle(&home.world);
     CHECK(world_holds(&home.world));
     close_browser(&li);

@@ -1,0 +1,19 @@
+#include "core/store/search_block.h"
+
+#include "core/store/internal.h"
+
+void search_block_drop(struct store *store, const struct op_id *op)
+{
+    /* A hub erases many envelopes of check-ins and visits, which are not in the index. */
+    db_run(store->db,
+           "UPDATE search_block SET box = NULL WHERE id = (SELECT n / ?2 FROM op WHERE id = ?1"
+           " AND (ticket IS NOT NULL OR kind = 'resident'))",
+           "bi", op->bytes, sizeof op->bytes, (int64_t)SEARCH_BLOCK_OPS);
+}
+
+void search_block_drop_all(struct store *store)
+{
+    db_run(store->db, "DELETE FROM search_block", "");
+    db_run(store->db, "DELETE FROM search_subject", "");
+    db_run(store->db, "DELETE FROM meta WHERE key = ?1", "s", SEARCH_BLOCK_META_KNOWN);
+}

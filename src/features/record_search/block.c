@@ -1,0 +1,323 @@
+#include "features/record_search/block.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/crypto/personal.h"
+#include "core/store/internal.h"
+#include "core/store/search_block.h"
+#include "features/lending/content.h"
+#include "features/record_search/terms.h"
+#include "features/requests/matter.h"
+
+/* A request without an envelope is found by its open answers for at least this long. */
+enum { OPEN_WORDS_S = 366 * DAY_S };
+/* Enough for most blocks, so that growing leaves no copies of names behind. */
+enum { TEXT_ROOM = 60000 };
+
+struct builder {
+    const struct quick_reader *reader;
+    const struct catalogue *catalogue;
+    struct arena arena;
+    struct block *block;
+    int64_t first, last; /* ops */
+};
+
+/* ---- subjects ---- */
+
+/* False: its records are left out. As for the rights, a kind of request or an activity that the
+ * content has lost counts as confidential. */
+static bool find_name(const struct catalogue *catalogue, enum record_kind kind, const char *id,
+                      struct text *out)
+{
+    *out = (struct text){"", ""};
+    if (kind == RECORD_REQUEST) {
+        const struct request_kind *request = catalogue_find_request(catalogue, id);
+        *out = request != NULL ? request->name : *out;
+        return request != NULL && !request->is_confidential;
+    }
+    if (kind == RECORD_BOOKING) {
+        const struct series *series = catalogue_find_bookable(catalogue, id);
+        *out = series != NULL ? series->name : *out;
+        return series != NULL && !series->is_confidential;
+    }
+    if (kind == RECORD_LOAN) {
+        const struct lendable *lendable = catalogue_find_lendable(catalogue, id);
+        *out = lendable != NULL ? lendable->article.name : *out;
+    } else {
+        const struct estate *estate = catalogue_find_estate(catalogue, id);
+        *out = estate != NULL ? estate->name : *out;
+    }
+    return true;
+}
+
+int64_t block_digest_subject(const struct catalogue *catalogue, const char *key)
+{
+    struct text name;
+    if (!find_name(catalogue, (enum record_kind)(key[0] - '0'), key + 1, &name)) {
+        return 0;
+    }
+    uint64_t hash = hash_part(hash_part(HASH_BEGIN, name.zh), text_in(name, LANG_EN));
+    return (int64_t)(hash >> 1 | 1);
+}
+
+/* Begins a line. False: the record is left out. */
+static bool begin_line(struct builder *builder, const struct record *record, struct text *name)
+{
+    struct block *block = builder->block;
+    /* Older ops may hold any text where an id belongs. */
+    if (strpbrk(record->subject, " \t\n") != NULL) {
+        return false;
+    }
+    const char *key = arena_printf(&builder->arena, " %d%s ", (int)record->kind, record->subject);
+    if (strstr(block->subjects.data, key) == NULL) {
+        buf_puts(&block->subjects, key + 1);
+    }
+    if (!find_name(builder->catalogue, record->kind, record->subject, name)) {
+        return false;
+    }
+    buf_printf(&block->text, "%d\t%s\t%s\t%s\t", (int)record->kind, record->id, record->station,
+               record->subject);
+    block->cost++;
+    return true;
+}
+
+static void put_name(struct text name, struct buf *out)
+{
+    if (!str_equal(text_in(name, LANG_EN), name.zh)) {
+        terms_fold_text(text_in(name, LANG_EN), out);
+    }
+    terms_fold_text(name.zh, out);
+}
+
+/* ---- tickets ---- */
+
+static void put_answers(struct builder *builder, const char *ticket, const json_t *said)
+{
+    if (json_object_size(json_object_get(said, "fields")) == 0) {
+        return;
+    }
+    struct buf text = {0};
+    buf_reserve(&text, 4096);
+    buf_puts(&text, "{\"\":0");
+    matter_put_answers(builder->reader->store, ticket, said, &text);
+    buf_putc(&text, '}');
+    json_t *parsed = json_loadb(text.data, text.len, 0, NULL);
+    const json_t *pairs = json_object_get(parsed, "answers");
+    for (size_t i = 0; i < json_array_size(pairs); i++) {
+        const char *answer = json_string_value(json_array_get(json_array_get(pairs, i), 1));
+        if (answer != NULL) {
+            terms_fold_text(answer, &builder->block->text);
+        }
+    }
+    json_decref(parsed);
+    buf_wipe(&text);
+}
+
+/* The columns of the queries for tickets. */
+enum { TICKET, STATION, SUBJECT, BOX, OPEN_PART, MADE_AT };
+
+/* An envelope that is still arriving cannot be opened. Its block is made again when it is whole. */
+static void put_person(struct builder *builder, const char *ticket, struct query *query)
+{
+    struct buf *out = &builder->block->text;
+    size_t box_len = 0, len = 0;
+    const unsigned char *box = query_blob(query, BOX, &box_len);
+    char *plain = NULL;
+    json_t *person = NULL;
+    if (box_len > 0 &&
+        personal_open(builder->reader->keys, &builder->arena, box, box_len, &plain, &len) == OK) {
+        person = json_loadb(plain, len, 0, NULL);
+    }
+    buf_putc(out, '\t');
+    terms_fold_phone(row_text(person, "phone"), out);
+    buf_putc(out, '\t');
+    if (person != NULL) {
+        /* "address" is the form of address, which follows the surname. */
+        terms_fold_text(arena_printf(&builder->arena, "%s%s", row_text(person, "name"),
+                                     row_text(person, "address")),
+                        out);
+        terms_fold_text(row_text(person, "children"), out);
+        terms_fold_text(row_text(person, "home"), out);
+        put_answers(builder, ticket, person);
+        builder->block->until = INT64_MAX;
+    }
+    buf_putc(out, '\n');
+    json_decref(person);
+}
+
+static void put_tickets(struct builder *builder, enum record_kind kind, struct query *query)
+{
+    struct block *block = builder->block;
+    while (query_next(query)) {
+        struct text name;
+        struct record record = {.kind = kind,
+                                .id = query_text(query, TICKET),
+                                .station = query_text(query, STATION),
+                                .subject = query_text(query, SUBJECT)};
+        if (!begin_line(builder, &record, &name)) {
+            continue;
+        }
+        put_name(name, &block->text);
+        if (kind == RECORD_REQUEST) {
+            json_t *body = json_loads(query_text(query, OPEN_PART), 0, NULL);
+            put_answers(builder, record.id, body);
+            json_decref(body);
+            instant until = query_int(query, MADE_AT) + OPEN_WORDS_S;
+            block->until = until > block->until ? until : block->until;
+        } else {
+            terms_fold_text(query_text(query, OPEN_PART), &block->text);
+        }
+        put_person(builder, record.id, query);
+        arena_wipe(&builder->arena);
+    }
+}
+
+static void put_all_tickets(struct builder *builder)
+{
+    struct db *db = builder->reader->store->db;
+    put_tickets(builder, RECORD_REQUEST,
+                db_query(db,
+                         "SELECT r.ticket, k.station, r.kind, e.box, o.body, r.filed_at"
+                         " FROM request r JOIN op o ON o.n = r.op"
+                         " LEFT JOIN kiosk k ON k.id = r.kiosk LEFT JOIN envelope e ON e.op = r.op"
+                         " WHERE r.op BETWEEN ?1 AND ?2 ORDER BY r.op DESC",
+                         "ii", builder->first, builder->last));
+    put_tickets(builder, RECORD_BOOKING,
+                db_query(db,
+                         "SELECT b.ticket, '', b.programme, e.box, ''"
+                         " FROM booking b JOIN envelope e ON e.op = b.op"
+                         " WHERE b.op BETWEEN ?1 AND ?2 AND e.box IS NOT NULL ORDER BY b.op DESC",
+                         "ii", builder->first, builder->last));
+    put_tickets(builder, RECORD_LOAN,
+                db_query(db,
+                         "SELECT l.ticket, l.station, l.item, e.box, l.thing"
+                         " FROM loan l JOIN envelope e ON e.op = l.op"
+                         " WHERE l.op BETWEEN ?1 AND ?2 AND e.box IS NOT NULL ORDER BY l.op DESC",
+                         "ii", builder->first, builder->last));
+}
+
+/* ---- residents ---- */
+
+static void put_resident(struct builder *builder, int64_t op, const json_t *body)
+{
+    struct arena *arena = &builder->arena;
+    struct buf *out = &builder->block->text;
+    struct person_details details;
+    struct text estate;
+    struct record record = {.kind = RECORD_RESIDENT,
+                            .id = arena_printf(arena, "%" PRId64, op),
+                            .station = row_text(body, "station"),
+                            .subject = row_text(body, "estate")};
+    if (!quick_reader_open(builder->reader, op, arena, &details) ||
+        !begin_line(builder, &record, &estate)) {
+        return;
+    }
+    buf_putc(out, '\t');
+    terms_fold_phone(details.phone, out);
+    terms_fold_phone(details.contact_phone, out);
+    buf_putc(out, '\t');
+    terms_fold_text(details.name, out);
+    put_name(estate, out);
+    buf_printf(out, "<%" PRId64 ">#", row_int(body, "building"));
+    terms_fold_text(people_door_words(&details, LANG_ZH, arena), out);
+    terms_fold_text(details.contact, out);
+    buf_putc(out, '\n');
+    builder->block->until = INT64_MAX;
+}
+
+/* An entry that an import has replaced is among them, because undoing the import brings it back.
+ * The search shows only entries that are current. */
+static void put_residents(struct builder *builder)
+{
+    struct query *query =
+        db_query(builder->reader->store->db,
+                 "SELECT o.n, o.body FROM envelope e JOIN op o ON o.n = e.op"
+                 " WHERE e.op BETWEEN ?1 AND ?2 AND e.box IS NOT NULL AND o.kind = 'resident'"
+                 " AND o.code = 'accepted' ORDER BY e.op DESC",
+                 "ii", builder->first, builder->last);
+    while (query_next(query)) {
+        json_t *body = json_loads(query_text(query, 1), 0, NULL);
+        put_resident(builder, query_int(query, 0), body);
+        json_decref(body);
+        arena_wipe(&builder->arena);
+    }
+}
+
+/* ---- blocks ---- */
+
+void block_make(const struct quick_reader *reader, int64_t id, struct block *out)
+{
+    struct builder builder = {.reader = reader,
+                              .catalogue = store_catalogue_locked(reader->store),
+                              .block = out,
+                              .first = id * SEARCH_BLOCK_OPS,
+                              .last = (id + 1) * SEARCH_BLOCK_OPS - 1};
+    *out = (struct block){.cost = 1};
+    buf_reserve(&out->text, TEXT_ROOM);
+    buf_puts(&out->text, "");
+    buf_putc(&out->subjects, ' ');
+    put_all_tickets(&builder);
+    put_residents(&builder);
+    arena_wipe(&builder.arena);
+    arena_fini(&builder.arena);
+}
+
+void block_fini(struct block *block)
+{
+    buf_wipe(&block->text);
+    buf_fini(&block->subjects);
+}
+
+bool block_split_line(char *line, struct record *out)
+{
+    char *parts[6];
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        char *tab = strchr(i > 0 ? parts[i - 1] : line, '\t');
+        if (tab == NULL) {
+            return false;
+        }
+        *tab = i < 4 ? '\0' : '\t';
+        parts[i] = tab + 1;
+    }
+    *out = (struct record){(enum record_kind)(line[0] - '0'),
+                           parts[0],
+                           parts[1],
+                           parts[2],
+                           parts[3],
+                           parts[4],
+                           parts[5]};
+    return out->kind < RECORD_KINDS;
+}
+
+/* Residents' copies use the same key, with the positive rows. */
+static int64_t row_of(int64_t id)
+{
+    return -1 - id;
+}
+
+void block_encrypt(const struct copy_key *key, int64_t id, const struct buf *text, struct buf *out)
+{
+    buf_reserve(out, text->len + COPY_OVERHEAD);
+    copy_key_seal(key, row_of(id), text->data, text->len, (unsigned char *)out->data + out->len);
+    out->len += text->len + COPY_OVERHEAD;
+    out->data[out->len] = '\0';
+}
+
+bool block_decrypt(const struct copy_key *key, int64_t id, const void *box, size_t len,
+                   struct buf *out)
+{
+    if (out->data != NULL) {
+        keys_wipe(out->data, out->len);
+    }
+    out->len = 0;
+    buf_reserve(out, len + 1);
+    bool is_open = copy_key_open(key, row_of(id), box, len, out->data);
+    out->len = is_open ? len - COPY_OVERHEAD : 0;
+    out->data[out->len] = '\0';
+    return is_open;
+}

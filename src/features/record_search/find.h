@@ -1,0 +1,48 @@
+/* The staff's one search over residents, requests, bookings and loans. Hub only.
+ *
+ * A staff member matches only what they may read. The exception is the phone number: as at a kiosk,
+ * whoever says it finds the station's tickets. Confidential tickets are found only by their number.
+ */
+#ifndef FEATURES_RECORD_SEARCH_FIND_H
+#define FEATURES_RECORD_SEARCH_FIND_H
+
+#include "base/arena.h"
+#include "core/domain/member.h"
+#include "features/record_search/block.h"
+
+struct record_search {
+    struct store *store;
+    const struct hub_keys *keys;
+    const struct member *member;
+    instant now;
+    struct arena *arena;       /* It receives the typed words, so its owner must wipe it. */
+    size_t most[RECORD_KINDS]; /* how many of each kind are wanted */
+};
+
+struct record_hits {
+    struct record_hit {
+        const char *id;   /* a ticket, or a resident's id */
+        bool is_personal; /* Encrypted data made it match, so showing it must be recorded. */
+    } * all;              /* the newest first, but residents with exactly this name before others */
+    size_t n;
+    bool has_more;
+};
+
+struct record_results {
+    struct record_hits of[RECORD_KINDS];
+    bool is_by_number; /* The text was the number, the short number or the code of a slip. */
+    bool is_whole;     /* false: older records were not searched, because the index is being made */
+};
+
+struct record_results record_search_run(const struct record_search *search, const char *typed);
+
+/* What a list says about a loan. The texts are in the arena. */
+struct record_loan {
+    const char *name, *code;
+    instant lent_at, due_at, returned_at;
+    bool is_lost;
+};
+bool record_search_read_loan(const struct record_search *search, const char *ticket, enum lang lang,
+                             struct record_loan *out);
+
+#endif

@@ -1,0 +1,44 @@
+/* How typed words are compared with a record. Both are first folded into one form:
+ *
+ * - Letters are lower case, wide forms are ASCII, and punctuation is a space.
+ * - A number is written as <3>, so that it matches only as a whole. The number of a building is
+ *   followed by #, and that of a unit by %, in whatever words the address said so.
+ * - A phone number is written as =DIGITS; and matches only by its last four digits or as a whole.
+ *   If each further digit narrowed the search, ten tries a digit would reveal a number. */
+#ifndef FEATURES_RECORD_SEARCH_TERMS_H
+#define FEATURES_RECORD_SEARCH_TERMS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/arena.h"
+#include "base/buf.h"
+
+#define TERMS_TEXT_END '|'
+
+/* Appends one text of a record, and TERMS_TEXT_END. */
+void terms_fold_text(const char *text, struct buf *out);
+/* Appends nothing if there are no digits. */
+void terms_fold_phone(const char *phone, struct buf *out);
+/* It changes when texts would be folded differently than before. */
+int64_t terms_version(void);
+
+struct terms {
+    struct sought_term {
+        const char *text;
+        const char *phone; /* NULL: it is too short for a phone number */
+    } * all;
+    size_t n;
+    const char *needle; /* Every record that matches contains this. */
+};
+
+/* n is 0 if nothing but punctuation was typed. */
+struct terms terms_parse(const char *typed, struct arena *arena);
+/* Whether the folded text has all terms. Numbers must come in the order in which they were typed.
+ */
+bool terms_match(const struct terms *terms, const char *folded);
+/* Whether the first text in `folded` is exactly the first term. */
+bool terms_begin(const struct terms *terms, const char *folded);
+
+#endif

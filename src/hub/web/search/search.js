@@ -1,0 +1,21 @@
+/* On the page of results, puts the words back into the top bar, and marks them in the rows. */
+"use strict";
+{
+  const markWords = (element, pattern) => {
+    const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT), nodes = [];
+    while (walker.nextNode()) nodes.push(walker.currentNode);
+    for (const node of nodes) {
+      /* With a group in the pattern, every second piece is a match. */
+      node.replaceWith(...node.data.split(pattern).map((piece, i) =>
+        i % 2 ? Object.assign(document.createElement("mark"), {textContent: piece}) : piece));
+    }
+  };
+
+  const field = document.getElementById("sought"), typed = field ? field.value : "";
+  if (typed) document.getElementById("search").value = typed;
+  /* Short numbers would mark dates too. Of a phone number, the rows show the last four digits. */
+  const words = (typed.match(/[a-z\u00c0-\u1fff\u3400-\u9fff]+|\d{3,}/gi) || [])
+    .map(word => /^\d/.test(word) ? word.slice(-4) : word);
+  const cells = words.length > 0 ? document.querySelectorAll(".results .grow") : [];
+  for (const cell of cells) markWords(cell, new RegExp("(" + words.join("|") + ")", "i"));
+}

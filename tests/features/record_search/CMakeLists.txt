@@ -1,0 +1,1 @@
+yizhan_test(test_record_search SOURCES test_record_search.c LINKS store_fixture)

@@ -1,0 +1,393 @@
+/* What the staff's search finds, for whom, and what its index holds after each kind of change. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/staff/access.h"
+#include "core/staff/envelope.h"
+#include "core/store/search_block.h"
+#include "features/record_search/find.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+#include "support/world.h"
+
+#define KIND(id, name, more)                                                                       \
+    ",['request','" id "',{'id':'" id "','station':'demo','name':'" name "'," more                 \
+    "'urgencies':[{'id':'u','name':'U','within':{'unit':'hours','n':2}}],'fields':[],"             \
+    "'contact':{'phone':'optional','name':'surname'}}]"
+#define ESTATE(id, grid, name)                                                                     \
+    ",['estate','" id "',{'id':'" id "','station':'demo','grid':'" grid "','name':'" name "',"     \
+    "'buildings':[{'first':1,'last':40,'units':4,'floors':20,'rooms':4}]}]"
+#define SECRET "'confidential':true,'shown':'约个时间',"
+#define CONTENT(fix, estate)                                                                       \
+    ",['grid','g1',{'id':'g1','station':'demo','name':'G'}]"                                       \
+    ",['grid','g2',{'id':'g2','station':'demo','name':'F'}]"                                       \
+    ",['lendable','chairs',{'id':'chairs','station':'demo','group':'chair','name':'轮椅',"       \
+    "'lent':'counted','hours':24,'count':5}]" KIND("fix", "小修", fix) KIND("law", "法律", SECRET) \
+        KIND("meet", "约个时间", "") ESTATE("e", "g1", estate) ESTATE("far", "g2", "望河公寓")
+
+static const struct member head = {.id = "head", .station = "demo", .role = MEMBER_HEAD},
+                           greeter = {.id = "li", .station = "demo", .role = MEMBER_GREETER},
+                           officer = {.id = "o",
+                                      .station = "demo",
+                                      .role = MEMBER_OFFICER,
+                                      .grids = "g2"},
+                           stranger = {.id = "s", .station = "other", .role = MEMBER_HEAD};
+
+struct stage {
+    struct world world;
+    struct arena arena;
+    uint32_t serial;
+    const char *leak, *law, *meet, *lamp, *booking, *loan, *wang;
+};
+
+static const char *quote(struct stage *stage, const char *text)
+{
+    char *json = arena_strdup(&stage->arena, text);
+    for (char *at = json; (at = strchr(at, '\'')) != NULL;) {
+        *at = '"';
+    }
+    return json;
+}
+
+/* Returns the op's id. */
+static const char *submit(struct stage *stage, struct store *store, enum op_kind kind,
+                          const char *body, const char *personal)
+{
+    struct apply_context context = {.arrived_at = stage->world.clock.wall,
+                                    .by_staff = store == stage->world.hub.store};
+    struct buf plain = {0};
+    struct envelope envelope;
+    struct verdict verdict;
+    struct op_id id;
+    unsigned char *box = NULL;
+    char *hex = arena_alloc(&stage->arena, PERSON_ID_SIZE);
+    buf_puts(&plain, quote(stage, personal != NULL ? personal : "{}"));
+    CHECK_INT(envelope_seal(store, &stage->world.hub.env, NULL, &plain, "", &box, &envelope), OK);
+    envelope.erase_days = 30;
+    CHECK_INT(store_submit(store, kind, quote(stage, body), personal != NULL ? &envelope : NULL,
+                           &context, &id, &verdict),
+              OK);
+    CHECK(verdict.code != VERDICT_REFUSED && verdict.code != VERDICT_PARKED);
+    hex_encode(id.bytes, sizeof id.bytes, hex);
+    buf_fini(&plain);
+    free(box);
+    return hex;
+}
+
+static const char *make_ticket(struct stage *stage, enum op_kind kind, const char *members,
+                               const char *personal)
+{
+    char *ticket = arena_alloc(&stage->arena, TICKET_SIZE);
+    int64_t kiosk = world_int(stage->world.hub.store, "SELECT max(number) FROM kiosk");
+    number_make((uint32_t)kiosk, 12345670 + ++stage->serial, ticket);
+    submit(stage, stage->world.kiosks[0].store, kind,
+           arena_printf(&stage->arena, "{'ticket':'%s',%s}", ticket, members), personal);
+    return ticket;
+}
+
+static const char *enter(struct stage *stage, const char *where, const char *personal)
+{
+    return submit(stage, stage->world.hub.store, OP_RESIDENT,
+                  arena_printf(&stage->arena, "{'station':'demo',%s}", where), personal);
+}
+
+static int64_t count_missing(struct stage *stage)
+{
+    return world_int(stage->world.hub.store, "SELECT count(*) FROM search_block WHERE box IS NULL");
+}
+
+static void let_hub_index(struct stage *stage)
+{
+    for (int i = 0; i < 50 && (i == 0 || count_missing(stage) > 0); i++) {
+        world_hub_time(&stage->world);
+    }
+    CHECK_INT(count_missing(stage), 0);
+}
+
+/* Fills the last block with other ops, so that the hub stores it. */
+static void fill_block(struct stage *stage)
+{
+    struct store *hub = stage->world.hub.store;
+    CHECK_INT(store_begin(hub), OK);
+    for (int i = 0; i < SEARCH_BLOCK_OPS; i++) {
+        struct access access;
+        access_describe_reading("li", "demo", arena_printf(&stage->arena, "%u", ++stage->serial),
+                                &(struct access_shown){.n = 0}, &access);
+        CHECK_INT(access_record(hub, &access), OK);
+    }
+    CHECK_INT(store_commit(hub), OK);
+    let_hub_index(stage);
+}
+
+static void begin(struct stage *stage)
+{
+    *stage = (struct stage){.serial = 0};
+    world_start(&stage->world, 1);
+    fixture_publish_changed(stage->world.hub.store, 2, NULL, NULL,
+                            quote(stage, CONTENT("", "纺机新村")));
+    world_settle(&stage->world);
+    static const char wang[] = "{'name':'王','address':'阿姨','phone':'13800000021',"
+                               "'fields':{'w':'厨房漏水，Very wet','p':{}},"
+                               "'shown':{'w':['?'],'p':['?','纺机新村 3号楼 2单元 501']}}";
+    stage->leak = make_ticket(stage, OP_FILE, "'request':'fix','grid':'g1','urgency':'u'", wang);
+    stage->law = make_ticket(stage, OP_FILE, "'request':'law','grid':'g1','urgency':'u'",
+                             "{'name':'秘密','phone':'13800000021'}");
+    stage->meet = make_ticket(stage, OP_FILE, "'request':'meet','grid':'g1','urgency':'u'",
+                              "{'name':'赵','phone':'13900007777'}");
+    stage->lamp = make_ticket(stage, OP_FILE,
+                              "'request':'fix','grid':'g2','urgency':'u','fields':{'w':'x'},"
+                              "'shown':{'w':['哪里坏了','楼道灯']}",
+                              NULL);
+    stage->booking =
+        make_ticket(stage, OP_BOOK, "'session':'large.2026-11-25','seats':1,'pool':'hub'",
+                    "{'name':'王','phone':'13800000021','children':'乐乐'}");
+    stage->loan = make_ticket(stage, OP_LEND, "'item':'chairs','group':'chair'",
+                              "{'name':'王','phone':'13800000021'}");
+    world_settle(&stage->world);
+    stage->wang = enter(stage, "'estate':'e','building':3",
+                        "{'name':'王 秀兰','phone':'13800000021','unit':'2','room':'501',"
+                        "'contact':'李建华','contact_phone':'13800000022'}");
+    enter(stage, "'estate':'e','building':2", "{'name':'王秀兰兰','unit':'3','room':'501'}");
+    enter(stage, "'estate':'far','building':33", "{'name':'王河','room':'1201'}");
+}
+
+static void end(struct stage *stage)
+{
+    world_stop(&stage->world);
+    arena_fini(&stage->arena);
+}
+
+static struct record_results run(struct stage *stage, const struct member *member,
+                                 const char *typed)
+{
+    struct record_search search = {stage->world.hub.store,  &stage->world.hub.keys, member,
+                                   stage->world.clock.wall, &stage->arena,          {3, 3, 3, 3}};
+    return record_search_run(&search, typed);
+}
+
+/* How many residents, requests, bookings and loans are found, as four digits. */
+static const char *count(struct stage *stage, const struct member *member, const char *typed)
+{
+    struct record_results results = run(stage, member, typed);
+    CHECK(results.is_whole);
+    return arena_printf(&stage->arena, "%zu%zu%zu%zu", results.of[0].n, results.of[1].n,
+                        results.of[2].n, results.of[3].n);
+}
+
+/* Whether a stored block has this text when it is decrypted. */
+static bool index_has(struct stage *stage, const char *text)
+{
+    struct copy_key key;
+    struct buf plain = {0};
+    bool has = false;
+    copy_key_derive(&stage->world.hub.keys, &key);
+    struct query *query = db_query(store_db(stage->world.hub.store),
+                                   "SELECT id, box FROM search_block WHERE box IS NOT NULL", "");
+    while (query_next(query)) {
+        size_t len = 0;
+        const void *box = query_blob(query, 1, &len);
+        CHECK(block_decrypt(&key, query_int(query, 0), box, len, &plain));
+        has = has || strstr(plain.data, text) != NULL;
+    }
+    buf_fini(&plain);
+    return has;
+}
+
+static void check_words(struct stage *stage)
+{
+    static const struct {
+        const struct member *member;
+        const char *typed, *found;
+    } cases[] = {
+        {&head, "王", "3111"},
+        {&head, "王阿姨", "0100"},
+        {&head, "王秀兰", "2000"},
+        {&head, "王　漏水", "0100"},
+        {&head, "王 着火", "0000"},
+        {&head, "ＶＥＲＹ wet", "0100"},
+        {&head, "乐乐", "0010"},
+        {&head, "轮椅", "0001"},
+        {&head, "李建华", "1000"},
+        {&head, "哪里坏了", "0000"},
+        {&head, "demo", "0000"},
+        {&head, "|;=<>#%", "0000"},
+        /* Phone numbers */
+        {&head, "0021", "1111"},
+        {&head, "0022", "1000"},
+        {&head, "+86 138-0000-0021", "1111"},
+        {&head, "王阿姨 138 0000 0021", "0100"},
+        {&head, "13900000021", "0000"},
+        {&head, "990021", "1111"},
+        {&head, "1380", "0000"},
+        {&head, "021", "0000"},
+        /* Addresses */
+        {&head, "纺机新村3号楼", "1100"},
+        {&head, "纺机 3栋2单元501室", "1100"},
+        {&head, "3-2-501", "1100"},
+        {&head, "2-3-501", "1000"},
+        {&head, "纺机新村 501", "2100"},
+        {&head, "望河3栋", "0000"},
+        {&head, "1201", "1000"},
+        /* Rights */
+        {&greeter, "王", "0011"},
+        {&greeter, "0021", "0111"},
+        {&greeter, "0021 漏水", "0000"},
+        {&greeter, "楼道灯", "0100"},
+        {&officer, "王", "1011"},
+        {&stranger, "0021", "0000"},
+        {&stranger, "楼道灯", "0000"},
+        /* Confidential requests, and the ordinary one that shares their title */
+        {&head, "秘密", "0000"},
+        {&head, "法律", "0000"},
+        {&head, "7777", "0100"},
+        {&greeter, "7777", "0000"},
+        {&greeter, "约个时间", "0000"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const char *typed = cases[i].typed;
+        CHECK_STR(arena_printf(&stage->arena, "%s %s", typed, count(stage, cases[i].member, typed)),
+                  arena_printf(&stage->arena, "%s %s", typed, cases[i].found));
+    }
+    CHECK_STR(run(stage, &head, "王秀兰").of[RECORD_RESIDENT].all[0].id, stage->wang);
+    CHECK(run(stage, &head, "漏水").of[RECORD_REQUEST].all[0].is_personal);
+    CHECK(!run(stage, &head, "楼道灯").of[RECORD_REQUEST].all[0].is_personal);
+    CHECK_STR(run(stage, &head, "小修").of[RECORD_REQUEST].all[0].id, stage->lamp);
+}
+
+/* The same is found before a block is stored, after that, and after a rebuild. */
+static void test_words(void)
+{
+    static struct stage stage;
+    begin(&stage);
+    check_words(&stage);
+    fill_block(&stage);
+    CHECK(index_has(&stage, "漏水") && !index_has(&stage, "秘密") && !index_has(&stage, stage.law));
+    CHECK_INT(world_int(stage.world.hub.store, "SELECT count(*) FROM search_block"
+                                               " WHERE instr(box, CAST('13800000021' AS BLOB))"),
+              0);
+    check_words(&stage);
+    CHECK(world_holds(&stage.world));
+    CHECK(!index_has(&stage, "漏水"));
+    check_words(&stage);
+    let_hub_index(&stage);
+    CHECK(index_has(&stage, "漏水"));
+    db_script(store_db(stage.world.hub.store), "UPDATE search_block SET box = zeroblob(90)");
+    check_words(&stage);
+    end(&stage);
+}
+
+static void test_numbers(void)
+{
+    static struct stage stage;
+    char shown[NUMBER_SHOWN_SIZE], short_number[NUMBER_SHORT_SHOWN_SIZE];
+    begin(&stage);
+    number_show(stage.booking, shown);
+    number_show_short(stage.loan, short_number);
+    CHECK_STR(count(&stage, &greeter, shown), "0010");
+    CHECK_STR(count(&stage, &greeter, short_number), "0001");
+    CHECK_STR(count(&stage, &greeter, stage.law), "0100");
+    CHECK_STR(count(&stage, &stranger, stage.leak), "0000");
+    CHECK_STR(count(&stage, &stranger, shown), "0000");
+    CHECK_STR(count(&stage, &stranger, short_number), "0000");
+    end(&stage);
+}
+
+static void test_erasing(void)
+{
+    static struct stage stage;
+    begin(&stage);
+    fill_block(&stage);
+    submit(&stage, stage.world.kiosks[0].store, OP_WITHDRAW,
+           arena_printf(&stage.arena, "{'ticket':'%s'}", stage.leak), NULL);
+    world_settle(&stage.world);
+    CHECK_STR(count(&stage, &head, "漏水"), "0100");
+    enter(&stage,
+          arena_printf(&stage.arena, "'estate':'e','building':4,'person':'%s','version':1",
+                       stage.wang),
+          "{'name':'汪秀兰'}");
+    CHECK_STR(count(&stage, &head, "李建华"), "0000");
+    CHECK_STR(count(&stage, &head, "汪秀兰 4栋"), "1000");
+    for (int i = 0; i < 2; i++) {
+        stage.world.clock.wall += 20 * (instant)DAY_S;
+        instant next = 0;
+        CHECK_INT(store_run_due(stage.world.hub.store, stage.world.clock.wall, &next), OK);
+    }
+    /* Nothing but the erasure has run. */
+    CHECK(!index_has(&stage, "漏水") && !index_has(&stage, "李建华"));
+    let_hub_index(&stage);
+    CHECK(index_has(&stage, "王河") && !index_has(&stage, "漏水") && !index_has(&stage, "乐乐"));
+    CHECK_STR(count(&stage, &head, "漏水"), "0000");
+    CHECK_STR(count(&stage, &head, "小修"), "0200");
+    end(&stage);
+}
+
+static void test_content(void)
+{
+    static struct stage stage;
+    begin(&stage);
+    fill_block(&stage);
+    struct store *hub = stage.world.hub.store;
+    fixture_publish_changed(hub, 3, NULL, NULL, quote(&stage, CONTENT(SECRET, "纺机新村")));
+    CHECK_STR(count(&stage, &head, "漏水"), "0000");
+    let_hub_index(&stage);
+    CHECK(!index_has(&stage, "漏水") && index_has(&stage, "王河"));
+    fixture_publish_changed(hub, 4, NULL, NULL, quote(&stage, CONTENT("", "新纺家园")));
+    let_hub_index(&stage);
+    CHECK_STR(count(&stage, &head, "漏水"), "0100");
+    CHECK_STR(count(&stage, &head, "新纺家园"), "2000");
+    end(&stage);
+}
+
+/* A voice note makes an envelope so large that it follows its op in parts. */
+static void test_envelope_in_parts(void)
+{
+    static struct stage stage;
+    begin(&stage);
+    make_ticket(&stage, OP_FILE, "'request':'fix','grid':'g1','urgency':'u'",
+                arena_printf(&stage.arena, "{'name':'孙','note':'%0100000d'}", 0));
+    for (int i = 0; i < 5 && strcmp(count(&stage, &head, "小修"), "0300") != 0; i++) {
+        link_exchange(&stage.world.kiosks[0], &stage.world.hub, false);
+    }
+    fill_block(&stage);
+    CHECK_STR(count(&stage, &head, "小修"), "0300");
+    CHECK_STR(count(&stage, &head, "孙"), "0000");
+    world_settle(&stage.world);
+    CHECK_STR(count(&stage, &head, "孙"), "0100");
+    end(&stage);
+}
+
+/* A database without an index, as after an upgrade. */
+static void test_catching_up(void)
+{
+    static struct stage stage;
+    begin(&stage);
+    CHECK_INT(store_begin(stage.world.hub.store), OK);
+    for (int i = 0; i < 6 * SEARCH_BLOCK_OPS; i++) {
+        enter(&stage, "'estate':'far','building':1", "{'name':'王秀兰香'}");
+    }
+    CHECK_INT(store_commit(stage.world.hub.store), OK);
+    struct record_results results = run(&stage, &head, "漏水");
+    CHECK(!results.is_whole && results.of[RECORD_REQUEST].n == 0);
+    world_hub_time(&stage.world);
+    CHECK(count_missing(&stage) > 1);
+    let_hub_index(&stage);
+    CHECK_STR(count(&stage, &head, "漏水"), "0100");
+    struct record_hits residents = run(&stage, &head, "王秀兰").of[RECORD_RESIDENT];
+    CHECK(residents.n == 3 && residents.has_more);
+    CHECK_STR(residents.all[0].id, stage.wang);
+    end(&stage);
+}
+
+int main(void)
+{
+    test_words();
+    test_numbers();
+    test_erasing();
+    test_content();
+    test_envelope_in_parts();
+    test_catching_up();
+    return check_done();
+}

@@ -1,0 +1,92 @@
+/* The addresses of the search: what they give away, the old ones, and bad ones. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "hub/web/browser.h"
+#include "support/check.h"
+
+static void test_address_hides_the_words(struct counter_world *home, struct browser *li)
+{
+    char address[256], path[300];
+    struct browser other = {.home = home};
+    post(li, "/search", "find=13800138000");
+    CHECK(str_starts(li->location, "/counter/search?q=") && !strstr(li->location, "13800138000"));
+    size_t len = strlen(li->location);
+    post(li, "/search", "find=Wang");
+    CHECK_INT(strlen(li->location), len);
+    str_copy(address, sizeof address, li->location + strlen("/counter"));
+    follow(li);
+    CHECK(says(li, "找“Wang”") && says(li, "没有找到") && says(li, "<title>搜索 · "));
+
+    /* Another tab searches for something else, and this one is opened again. */
+    post(li, "/search", "find=Zhang");
+    (void)snprintf(path, sizeof path, "%s&kind=%%3Cb%%3E&page=-1", address);
+    look(li, path);
+    CHECK(says(li, "找“Wang”") && strstr(li->html, "Zhang") == NULL);
+
+    look(&other, address);
+    CHECK(!is_at_desk(&other) && strstr(other.html, "Wang") == NULL);
+    sign_in(&other, home->badge, pin);
+    look(&other, address);
+    CHECK(says(&other, "请再输一遍") && strstr(other.html, "Wang") == NULL);
+    close_browser(&other);
+}
+
+static void test_bad_input(struct browser *li)
+{
+    static const char *const addresses[] = {"/search?q=", "/search?q=zz", "/search?q=abc",
+                                            "/search?q=%22%3E%3Cb%3E"};
+    char fields[1024];
+    for (size_t i = 0; i < sizeof addresses / sizeof addresses[0]; i++) {
+        look(li, addresses[i]);
+        CHECK(li->status == 200 && says(li, "请再输一遍"));
+    }
+    for (int digits = 200; digits <= 1000; digits += 800) {
+        (void)snprintf(fields, sizeof fields, "find=%0*d", digits, 7);
+        post(li, "/search", fields);
+        follow(li);
+        CHECK(says(li, "输的字太多了"));
+    }
+    post(li, "/search", "find=+");
+    CHECK_STR(li->location, "/counter/search");
+    post(li, "/search", "find=%3Cscript%3E%22");
+    follow(li);
+    CHECK(strstr(li->html, "<script>") == NULL && says(li, "value=\"&lt;script&gt;&quot;\""));
+}
+
+static void test_slips_and_old_addresses(struct counter_world *home, struct browser *li)
+{
+    char fields[64], link[64], booked[TICKET_SIZE];
+    (void)link_book(&home->world.kiosks[0], small, 1, "hub", 3, booked);
+    world_settle(&home->world);
+    (void)snprintf(fields, sizeof fields, "find=%s", home->ticket);
+    (void)snprintf(link, sizeof link, "/counter/matter/%s", home->ticket);
+    post(li, "/find", fields);
+    CHECK_STR(li->location, link);
+    for (const char *const *path = (const char *const[]){"/lost", "/lost/found", NULL}; *path;
+         path++) {
+        look(li, *path);
+        CHECK(li->status == 200 && says(li, "id=\"sought\""));
+    }
+    (void)snprintf(fields, sizeof fields, "find=%s", booked);
+    (void)snprintf(link, sizeof link, "/counter/slip/%s", booked);
+    post(li, "/lost", fields);
+    follow(li);
+    CHECK(says(li, link));
+}
+
+int main(void)
+{
+    static struct counter_world home;
+    struct browser li = {.home = &home};
+    start(&home);
+    sign_in(&li, home.badge, pin);
+    look(&li, "/search");
+    test_address_hides_the_words(&home, &li);
+    test_bad_input(&li);
+    test_slips_and_old_addresses(&home, &li);
+    close_browser(&li);
+    stop(&home);
+    return check_done();
+}
