@@ -75,7 +75,6 @@ enum counter_next counter_run(struct turn *turn, turn_handler *route);
 void counter_find_place(struct turn *turn);
 /* … takes the forms. */
 turn_handler counter_take_move;
-turn_handler counter_take_jot;
 turn_handler counter_take_receiver, counter_take_hand_over, counter_take_session,
     counter_take_there, counter_take_cancel, counter_take_rebook;
 
@@ -109,8 +108,6 @@ const char *counter_add_query(struct arena *arena, const char *link, const char 
 
 /* show.c: the list of requests, and one of them. */
 turn_handler counter_show_requests, counter_show_matter;
-/* … the form for a phone call. */
-turn_handler counter_show_jot;
 /* … the pages of the front desk. */
 turn_handler counter_show_guests, counter_show_lost, counter_show_slip, counter_show_tell,
     counter_show_shelf, counter_show_receipts, counter_show_sessions, counter_show_hand_over;
@@ -170,10 +167,6 @@ void signed_question(struct turn *turn, const struct draft *draft);
 /* … calls off a session, with a ready sentence or the member's own, or takes that back. False: the
  * form is none of this page's. */
 bool signed_session(struct turn *turn);
-
-/* … notes down what somebody wants who rang. False: something is missing; the session's outcome
- * tells what. */
-bool signed_jot(struct turn *turn, const struct jot_form *form, const struct draft *typed);
 
 /* … gives places to who stands there without a booking. False: nobody is let in there now. */
 bool signed_there(struct turn *turn);

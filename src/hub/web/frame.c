@@ -6,13 +6,12 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/trouble.h"
 #include "core/store/damage.h"
-#include "features/requests/jot.h"
 #include "hub/web/alerts.h"
 #include "service/staff_api/news.h"
 
 /* Where the top bar's search and its button for a phone call lead. */
 #define SEARCH_PAGE "/search"
-#define INTAKE_PAGE "/jot"
+#define INTAKE_PAGE "/new"
 
 static void put_head(const struct turn *turn, struct html *html, const char *title)
 {
@@ -284,9 +283,8 @@ static void put_outside(const struct turn *turn, struct html *html)
 
 static void put_inside(const struct turn *turn, struct html *html)
 {
-    struct jot_form form;
     struct navigation navigation = navigation_make(turn);
-    bool has_intake = jot_find(turn->store, turn->member.id, &form);
+    bool has_intake = navigation.station[0] != '\0';
     const char *entry = navigation.entry != NAV_NONE
                             ? text_get(html->lang, nav_labels[navigation.entry].name)
                             : NULL;

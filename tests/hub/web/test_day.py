@@ -124,9 +124,10 @@ class DayTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.li)
         with self.quick(browser):
-            browser.go("/jot")
+            browser.go("/new")
             browser.wait("document.activeElement.id === 'jot-what'")
             browser.type("三楼的灯坏了")
+            browser.click(".jot [value=usual]")
             browser.click("#jot-phone")
             browser.type("13812345678")
             browser.click(".jot .main")

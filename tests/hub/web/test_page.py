@@ -357,9 +357,10 @@ class CounterTest(PageTest):
         self.begin(count=1, content=os.path.join(ROOT, "kiosk-config"))
         browser = self.open_browser()
         self.sign_in(browser, self.li)
-        browser.go("/jot")
+        browser.go("/new")
         browser.wait("document.activeElement.id === 'jot-what'")
         browser.type("三楼的灯坏了，" + MARKUP)
+        browser.click(".jot [value=usual]")
         browser.click("#jot-phone")
         browser.type("138 1234")
         self.show(browser, "jot")
@@ -384,7 +385,7 @@ class CounterTest(PageTest):
         self.show(browser, "jot-person")
         self.assertEqual(find_in_clear(self.stage.folder, "13812345678", "138 1234 5678", "三楼的灯坏了"),
                          [])
-        browser.go("/jot")
+        browser.go("/new")
         browser.wait_for("#jot-what")
         self.assertEqual(browser.value("document.querySelector('#jot-what').value"), "")
 

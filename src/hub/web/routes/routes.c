@@ -9,6 +9,7 @@
 #include "hub/web/counter_private.h"
 #include "hub/web/form.h"
 #include "hub/web/frame.h"
+#include "hub/web/intake/intake.h"
 #include "hub/web/login/login.h"
 #include "hub/web/search/search.h"
 #include "hub/web/today/today.h"
@@ -55,7 +56,12 @@ static const struct route {
     {"/lost/found", search_show, NULL, NAV_NONE, 0},
 
     /* Telephone intake */
-    {"/jot", counter_show_jot, counter_take_jot, NAV_NONE, 0},
+    {"/new", intake_answer_note, NULL, NAV_NONE, 0},
+    {"/jot", intake_answer_note, intake_answer_note, NAV_NONE, 0},
+    {"/new/request/*", intake_answer_request, intake_answer_request, NAV_NONE, 0},
+    {"/new/book", intake_show_bookables, NULL, NAV_NONE, 0},
+    {"/new/book/*", intake_answer_booking, intake_answer_booking, NAV_NONE, 0},
+    {"/new/booked/*", intake_show_booked, NULL, NAV_NONE, 0},
 
     /* The front desk */
     {"/call", NULL, counter_take_move, NAV_TODAY, 0},
