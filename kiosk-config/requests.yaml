@@ -30,7 +30,8 @@
 #     the name of one ordinary request as that title, and the same time limit. Slips and lists then hide
 #     the details of the ordinary request too, so nobody can tell them apart
 #   for_staff: true hides it from visitors. Signed-in staff use it to enter a request made in person or by
-#     phone (记一笔)
+#     phone (记一笔). Only its first text may be required. The staff web page insists on an answer to a
+#     choice that can select the first urgency
 #   on_the_way: true makes it a quick report (随手报). A tile with quick: true asks only for its first choice
 #     and its place (spot, class: open). Anyone reporting the same thing nearby sees it and can join it.
 #     Its options should describe problems, not people
@@ -324,6 +325,20 @@ requests:
     for_staff: true
     fields:
       - {id: what, kind: text, max: 100, required: true, label: {zh: 要办什么事, en: What would you add?}}
+      - id: how-urgent
+        kind: choice
+        class: staff
+        label: {zh: 急不急, en: "How urgent is it?"}
+        options:
+          - id: danger
+            name: {zh: 有危险，如燃气味、漏电, en: "Danger, such as gas or a live wire"}
+            urgency: danger
+            warning: {zh: 先让人离开现场，到室外打 119, en: "Leave the place first, then ring 119 from outside"}
+          - {id: soon, name: {zh: 要尽快, en: Soon}, urgency: soon}
+          - {id: usual, name: {zh: 不急, en: Not urgent}}
+      - {id: place, kind: place, place: spot, class: staff, label: {zh: 在哪里, en: "Where?"}}
     urgencies:
+      - {id: danger, name: {zh: 紧急, en: Urgent}, promise: {zh: 30 分钟内有人到场, en: Someone comes within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true}
+      - {id: soon, name: {zh: 尽快, en: Soon}, promise: {zh: 工作时间 4 小时内联系, en: Contact within 4 hours in the daytime}, within: {unit: desk-hours, n: 4}}
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: optional, name: none}

@@ -47,7 +47,9 @@ void staff_add(struct application *a, const char *kind, const char *ref, const c
 
 bool station_of_op(struct application *a, char out[KIOSK_ID_SIZE])
 {
-    const struct chain_head *head = head_find(a->store, a->op->kiosk);
+    /* A request that staff file at the hub names a kiosk of its station. */
+    bool is_named = a->kind == OP_FILE && str_equal(a->op->kiosk, "hub");
+    const struct chain_head *head = head_find(a->store, is_named ? a->body.kiosk : a->op->kiosk);
     return head != NULL && str_copy(out, KIOSK_ID_SIZE, head->station) && out[0] != '\0';
 }
 

@@ -225,49 +225,6 @@ enum counter_next counter_take_rebook(struct turn *turn)
     return begin_on_slip(turn, signed_rebook);
 }
 
-/* False: it is longer than any form asks for. A number is typed with spaces and dashes, and spaces
- * alone are nothing. */
-static bool take_jot(const struct turn *turn, struct draft *out)
-{
-    char words[sizeof out->note];
-    size_t len = 0;
-    bool is_whole = counter_take_typed(turn, "what", words, sizeof words) &&
-                    form_take(turn->request->form, "what", out->note, sizeof out->note) &&
-                    counter_take_typed(turn, "phone", out->to, sizeof out->to);
-    if (words[0] == '\0') {
-        out->note[0] = '\0';
-    }
-    utf8_strip_controls(out->note, false);
-    for (const char *at = out->to; *at != '\0'; at++) {
-        if (*at != ' ' && *at != '-') {
-            out->to[len++] = *at;
-        }
-    }
-    out->to[len] = '\0';
-    keys_wipe(words, sizeof words);
-    return is_whole && str_copy(out->move, sizeof out->move, op_kind_word(OP_FILE));
-}
-
-/* Somebody rang. */
-enum counter_next counter_take_jot(struct turn *turn)
-{
-    struct draft typed = {.ticket = ""};
-    struct jot_form asked;
-    if (!take_jot(turn, &typed)) {
-        counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
-        return COUNTER_ANSWERS;
-    }
-    (void)snprintf(turn->job->onward, sizeof turn->job->onward, "/jot?tab=%s", turn->tab);
-    if (!jot_find(turn->store, turn->member.id, &asked)) {
-        counter_go_to(turn->arena, turn->answer, "", "");
-    } else if (signed_jot(turn, &asked, &typed)) {
-        return COUNTER_CHANGES;
-    } else {
-        counter_go_to(turn->arena, turn->answer, "", turn->job->onward);
-    }
-    return COUNTER_ANSWERS;
-}
-
 enum counter_next counter_take_move(struct turn *turn)
 {
     char call[2 * OP_ID_SIZE + 1] = "";

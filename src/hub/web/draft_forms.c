@@ -23,6 +23,8 @@ static const struct kept_field {
                    {"zh", true},   {"en", true},    {"why", false},    {"to", false},
                    {"day", false}, {"time", false}, {"number", false}, {"input", false}};
 enum { KEPT_FIELDS = sizeof kept_fields / sizeof kept_fields[0] };
+/* So is every field whose name begins with this. Forms that the content defines use it. */
+#define KEPT_PREFIX "f."
 
 static instant now_of(const struct draft_author *author)
 {
@@ -122,7 +124,8 @@ const char *draft_field(const struct web_draft *draft, const char *name, struct 
 
 static bool has_text(const struct web_draft *draft)
 {
-    bool is_there = draft->typed[0] != '\0';
+    bool is_there = draft->typed[0] != '\0' || str_starts(draft->fields, KEPT_PREFIX) ||
+                    strstr(draft->fields, "&" KEPT_PREFIX) != NULL;
     for (size_t i = 0; i < KEPT_FIELDS; i++) {
         size_t len = 0;
         (void)form_find(draft->fields, kept_fields[i].name, &len);
@@ -214,6 +217,19 @@ static const char *pick_fields(const char *form, struct arena *arena)
             is_worth_keeping = is_worth_keeping || len > 0;
         }
     }
+    struct buf more = {0};
+    for (const char *at = form; *at != '\0'; at += *at == '&') {
+        size_t len = strcspn(at, "&");
+        if (str_starts(at, KEPT_PREFIX) && at[len - 1] != '=') {
+            buf_printf(&more, "%.*s&", (int)len, at);
+        }
+        at += len;
+    }
+    if (more.len > 0) {
+        fields = arena_printf(arena, "%s%s", fields != NULL ? fields : "", more.data);
+        is_worth_keeping = true;
+    }
+    buf_wipe(&more);
     return fields == NULL || is_worth_keeping ? fields : "";
 }
 

@@ -107,8 +107,9 @@ function fill(form, fields, selector) {
   const values = new URLSearchParams(fields);
   for (const field of form.querySelectorAll(selector)) {
     const value = values.get(field.name);
+    if (field.type === "checkbox") field.checked = value !== null;
     if (value === null) continue;
-    if (field.type === "radio") field.checked = field.value === value;
+    if (field.type === "radio" || field.type === "checkbox") field.checked = field.value === value;
     else if (!field.options || [...field.options].some(one => one.value === value)) field.value = value;
     const folded = field.closest("details");
     if (folded) folded.open = true;

@@ -91,9 +91,6 @@ void page_outcome(struct html *html, const struct session *session, const struct
  * (service/staff_api/desk.h), for members who may. */
 bool page_has_sessions(const struct member *member);
 void page_sessions(struct html *html, const struct session *session, const struct json_t *answer);
-/* 记一笔: a form for what somebody wants who rang, with what was typed before; answer is not looked
- * at. */
-void page_jot(struct html *html, const struct session *session, const char *tab);
 /* 交接班: the answer to “hand_over” for the colleague that is chosen. */
 void page_hand_over(struct html *html, const struct session *session, const struct member *member,
                     const struct json_t *answer);

@@ -91,10 +91,6 @@ static void apply_change(struct counter_job *job, struct store *store)
         change_content(job, store);
     } else if (job->kind == OP_OPEN) {
         open_matter(job, store);
-    } else if (job->kind == OP_FILE) {
-        job->status = job->status == OK
-                          ? jot_submit(store, job->counter->env, &job->jot, &job->verdict)
-                          : job->status;
     } else if (job->kind == OP_BOOK || is_for_holder(job)) {
         job->status = stead_submit(store, job->counter->env, job->kind, &job->op,
                                    op_makes_ticket(job->kind) ? job->ticket : "", job->said.data,
@@ -112,8 +108,9 @@ void counter_change(struct counter_job *job, struct store *store)
     } else {
         job->status = access_record(store, &job->access);
     }
-    bool is_accepted =
-        job->kind == OP_OPEN ? job->heard.len > 0 : job->verdict.code == VERDICT_ACCEPTED;
+    enum verdict_code code = job->verdict.code;
+    bool is_accepted = job->kind == OP_OPEN ? job->heard.len > 0
+                                            : code == VERDICT_ACCEPTED || code == VERDICT_WAITING;
     drafts_store(store, &job->kept, job->uses_kept && job->status == OK && is_accepted);
 }
 
@@ -137,15 +134,12 @@ static void finish_opening(struct counter_job *job, struct session *session)
     json_decref(answer);
 }
 
-/* Of its own, or NULL: that of the matter. What was not noted down is still in its form. */
+/* Of its own, or NULL: that of the matter. */
 static const char *page_after(const struct counter_job *job, bool is_stored, struct arena *arena)
 {
     bool is_taken = is_stored && job->status == OK && job->verdict.code == VERDICT_ACCEPTED;
     if (job->kind == OP_HAND_OVER) {
         return is_taken ? "/hand_over" : COUNTER_RECEIVES;
-    }
-    if (job->kind == OP_FILE) {
-        return is_taken ? NULL : job->onward;
     }
     if (is_for_holder(job)) {
         return arena_printf(arena, "/slip/%s", job->ticket);

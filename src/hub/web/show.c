@@ -41,21 +41,6 @@ static void show_desk(struct turn *turn, const char *ticket)
     }
 }
 
-/* Each call that is noted has a draft of its own, which the tab in the address names. */
-static void show_jot(struct turn *turn)
-{
-    struct html html;
-    turn->query = arena_printf(turn->arena, "?tab=%s", turn->tab);
-    counter_begin_page(turn, &html);
-    html_put(&html, "<main id=\"main\" class=\"desk\">\n");
-    page_jot(&html, turn->session, turn->tab);
-    html_put(&html, "</main>\n");
-    counter_answer_page(turn->answer, 200, html_end(&html));
-    if (!turn->request->is_by_itself) {
-        turn->session->outcome = OUTCOME_NOTHING;
-    }
-}
-
 static void show_found(struct turn *turn, const char *find, const char *page)
 {
     str_copy(turn->session->guest, sizeof turn->session->guest, find);
@@ -116,16 +101,6 @@ enum counter_next counter_show_matter(struct turn *turn)
     if (!take_query(turn)) {
         show_desk(turn, ticket);
     }
-    return COUNTER_ANSWERS;
-}
-
-enum counter_next counter_show_jot(struct turn *turn)
-{
-    struct jot_form form;
-    if (!jot_find(turn->store, turn->member.id, &form)) {
-        return turn_go(turn, "");
-    }
-    show_jot(turn);
     return COUNTER_ANSWERS;
 }
 

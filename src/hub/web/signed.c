@@ -129,32 +129,6 @@ void signed_question(struct turn *turn, const struct draft *draft)
     desk_sign(&turn->session->keys, COUNTER_ASKS_AS, &job->said);
 }
 
-bool signed_jot(struct turn *turn, const struct jot_form *form, const struct draft *typed)
-{
-    struct counter_job *job = turn->job;
-    struct session *session = turn->session;
-    struct jot_said said;
-    char form_turn[24];
-    bool is_whole = str_copy(said.what, sizeof said.what, typed->note) && jot_has_what(form, &said);
-    bool has_phone =
-        str_copy(said.phone, sizeof said.phone, typed->to) && jot_has_phone(form, &said);
-    if (!is_whole || !has_phone) {
-        session->outcome = OUTCOME_REFUSED;
-        str_copy(session->outcome_word, sizeof session->outcome_word,
-                 is_whole ? "phone" : "bad_line");
-        keys_wipe(&said, sizeof said);
-        return false;
-    }
-    form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
-    job->kind = OP_FILE;
-    job->status = jot_make(
-        turn->store, turn->counter->env, turn->counter->costs->phone, form, &said, turn->member.id,
-        arena_printf(turn->arena, "%s %s", turn->cookie, form_turn), turn->lang, &job->jot);
-    str_copy(job->ticket, sizeof job->ticket, job->jot.ticket);
-    keys_wipe(&said, sizeof said);
-    return true;
-}
-
 bool signed_there(struct turn *turn)
 {
     struct counter_job *job = turn->job;

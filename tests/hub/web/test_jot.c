@@ -52,13 +52,12 @@ static void begin(struct counter_world *home, struct browser *li)
     start(home);
     *li = (struct browser){.home = home};
     sign_in(li, home->badge, pin);
-    look(li, "");
-    CHECK(strstr(li->html, "/counter/jot") == NULL); /* content has no such form */
     look(li, "/jot");
-    CHECK_INT(li->status, 303);
+    CHECK(strstr(li->html, "/counter/jot") == NULL); /* content has no such form */
+    CHECK(says(li, "/counter/new/request/hazard"));
     fixture_publish_changed(home->world.hub.store, 2, NULL, NULL, form);
     look(li, "/jot");
-    CHECK(says(li, "href=\"/counter/jot\">"));
+    CHECK(says(li, "href=\"/counter/new\">"));
     CHECK(says(li, "请先问一声对方"));
 }
 
@@ -114,12 +113,10 @@ static void test_not_noted(void)
     struct browser li;
     begin(&home, &li);
     submit(&li, "/counter/jot", "what=%3Cb%3Elamp&phone=12345");
-    follow(&li);
     CHECK(says(&li, "电话号码不对") && says(&li, "value=\"&lt;b&gt;lamp\""));
     CHECK(says(&li, "value=\"12345\""));
     submit(&li, "/counter/jot", "what=+%E3%80%80&phone=");
-    follow(&li);
-    CHECK(says(&li, "请用一句话写明"));
+    CHECK(says(&li, "id=\"error-what\">请先写几个字"));
 
     pass(&home, 31 * MINUTE_MS);
     submit(&li, "/counter/jot", "what=late&phone=13800138000");
@@ -149,8 +146,7 @@ static void test_two_calls(void)
     char first[sizeof li.address], badge[BADGE_CODE_SIZE];
     begin(&home, &li);
     submit(&li, "/counter/jot", "what=first-caller&phone=1");
-    follow(&li);
-    str_copy(first, sizeof first, li.address);
+    (void)snprintf(first, sizeof first, "%.25s", strstr(li.html, "/jot?tab="));
     look(&li, "/jot");
     CHECK(strstr(li.html, "first-caller") == NULL);
     submit_to(&li, "/draft", "/counter/jot", "what=second-caller&phone=13900139000");

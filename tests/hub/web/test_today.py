@@ -51,7 +51,7 @@ class TodayTest(PageTest):
             self.assertEqual(client.ask("/counter/pulse?after=" + wrong)[1], "news %s li" % last)
 
     def a_form_is_not_disturbed(self, browser):
-        browser.go("/jot")
+        browser.go("/new")
         browser.click("#jot-what")
         browser.type("三楼的灯")
         self.file("-", 1, "又一件")

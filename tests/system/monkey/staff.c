@@ -3,28 +3,51 @@
 #include "system/monkey/monkey.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/str.h"
-#include "features/requests/jot.h"
+#include "core/staff/member.h"
+#include "core/staff/stead.h"
+#include "service/intent/phone_in.h"
 
 enum { RANG = 4, ERRAND_TAPS = 7 };
 
 static const char colleagues_badge[] = "YZB-0000-0000-0000-0002"; /* world_hire's second */
 
+/* call->typed is the phone number, a space, and the words. */
+static const char *get_secret(const struct phone_in *call, const char *name)
+{
+    size_t len = strcspn(call->typed, " ");
+    return str_equal(name, PHONE_IN_PHONE) ? arena_strndup(call->arena, call->typed, len)
+           : str_equal(name, "what")       ? call->typed + len + 1
+                                           : "";
+}
+
 /* Somebody rang: a matter with a phone number and words that are to be found nowhere. */
 static void note_down(struct monkey *monkey, const char *seed)
 {
     struct world *world = monkey->world;
-    struct jot_form form;
-    struct jot_said said = {0};
+    struct arena arena = {0};
+    struct member li;
     struct jot jot = {0};
     struct verdict verdict;
-    (void)str_copy(said.what, sizeof said.what, monkey->secrets[SECRET_WORDS]);
-    (void)str_copy(said.phone, sizeof said.phone, monkey->secrets[SECRET_PHONE]);
-    bool is_there = jot_find(world->store, "li", &form) &&
-                    jot_make(world->store, &world->env, &contact_cost_least, &form, &said, "li",
-                             seed, LANG_ZH, &jot) == OK &&
-                    jot_submit(world->store, &world->env, &jot, &verdict) == OK;
+    bool is_there = member_find(world->store, "li", &li);
+    struct phone_in call = {.store = world->store,
+                            .arena = &arena,
+                            .member = &li,
+                            .station = li.station,
+                            .now = world->env.wall(world->env.ctx),
+                            .is_one_line = true,
+                            .get = get_secret,
+                            .typed = arena_printf(&arena, "%s %s", monkey->secrets[SECRET_PHONE],
+                                                  monkey->secrets[SECRET_WORDS])};
+    call.kind = is_there ? catalogue_find_jot(store_catalogue(world->store), li.station) : NULL;
+    is_there = call.kind != NULL &&
+               phone_in_make(&call, &world->env, &contact_cost_least, seed, &jot) == OK &&
+               stead_submit(world->store, &world->env, OP_FILE, &jot.op, jot.ticket, jot.body.data,
+                            &jot.envelope, &verdict) == OK;
+    arena_wipe(&arena);
+    arena_fini(&arena);
     jot_fini(&jot);
     if (!is_there || verdict.code != VERDICT_ACCEPTED) {
         monkey_fail(monkey, "nothing can be noted down");

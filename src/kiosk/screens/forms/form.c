@@ -270,7 +270,7 @@ static int count_bits(uint64_t bits)
 /* A phrase goes to the end of what stands there, in the words that were tapped. */
 static void add_phrase(struct draft_answer *answer, const struct field *field, const char *phrase)
 {
-    size_t most = (size_t)form_text_most(field), len = strlen(phrase);
+    size_t most = (size_t)field_text_most(field), len = strlen(phrase);
     size_t count = utf8_count(answer->text), more = utf8_count(phrase) + (count > 0);
     size_t at = strlen(answer->text);
     if (count + more > most || at + len + 2 > sizeof answer->text) {
@@ -291,7 +291,7 @@ static void step_number(struct draft_answer *answer, const struct field *field, 
         return;
     }
     int32_t number = is_first ? field->min : form_number_now(field, answer) + by;
-    if (number < field->min || number > form_number_most(field)) {
+    if (number < field->min || number > field_number_most(field)) {
         return;
     }
     answer->number = number;
@@ -431,7 +431,7 @@ static void key(struct app *app, uint32_t code, struct effects *effects)
     if (kind->fields[index].kind == FIELD_PLACE) {
         place_key(&answer->place, code);
     } else {
-        text_type(answer->text, DRAFT_TEXT_SIZE, (size_t)form_text_most(&kind->fields[index]),
+        text_type(answer->text, DRAFT_TEXT_SIZE, (size_t)field_text_most(&kind->fields[index]),
                   code);
     }
 }

@@ -3,6 +3,7 @@
 #define KIOSK_SCREENS_FORMS_FORM_H
 
 #include "kiosk/layout/chrome.h"
+#include "service/intent/field_limits.h"
 
 /* ---- pages (form_pages.c) ---- */
 /* DETAILS: of one option of the question. The last two stand between questions: their field is the
@@ -51,7 +52,6 @@ void form_field_put(const struct canvas *canvas, struct column *column,
 const char *form_field_hint(const struct canvas *canvas, const struct field *field);
 /* A number as it stands; it starts at its least. */
 int32_t form_number_now(const struct field *field, const struct draft_answer *answer);
-int32_t form_number_most(const struct field *field);
 
 /* The taps from estate to room, or from road to landmark; or, where it is in no list, the field for
  * its words, which get their keys by place_key. */
@@ -62,10 +62,9 @@ void place_key(struct draft_place *place, uint32_t code);
 bool place_act(struct app *app, const struct field *field, struct draft_place *place,
                const struct action *action);
 
-/* A text in free words: the field, and phrases to tap; form_text_most is how many characters. */
+/* A text in free words: the field, and phrases to tap. */
 void form_text_put(const struct canvas *canvas, struct column *column, const struct field *field,
                    const struct draft_answer *answer);
-int32_t form_text_most(const struct field *field);
 /* The way to say it, for fields of which note_is_offered. */
 struct button form_text_say(const struct canvas *canvas, const struct field *field);
 

@@ -6,8 +6,6 @@
 
 /* The questions of a form, as they are put: one function for each kind of field. */
 
-enum { DAYS_AHEAD_MAX = 200, HALFDAYS_MAX = 28, NUMBER_MAX_DEFAULT = 99 };
-
 /* What was answered is said aloud only where anybody may know it. */
 static enum secrecy secrecy_of(const struct field *field)
 {
@@ -117,11 +115,6 @@ int32_t form_number_now(const struct field *field, const struct draft_answer *an
     return answer->has_number ? answer->number : field->min;
 }
 
-int32_t form_number_most(const struct field *field)
-{
-    return field->max > field->min ? field->max : NUMBER_MAX_DEFAULT;
-}
-
 static void put_number(const struct canvas *canvas, struct column *column,
                        const struct field *field, const struct draft_answer *answer)
 {
@@ -129,7 +122,7 @@ static void put_number(const struct canvas *canvas, struct column *column,
     bool is_open = !field->is_required && !answer->has_number;
     const char *hint = form_field_hint(canvas, field);
     const char *lines[] = {TF(canvas, MSG_FORM_NUMBER_RANGE, TN(canvas, field->min),
-                              TN(canvas, form_number_most(field))),
+                              TN(canvas, field_number_most(field))),
                            hint};
     struct stepper stepper = {
         .less = {.id = arena_printf(canvas->arena, "field.%s.less", field->id),
@@ -138,7 +131,7 @@ static void put_number(const struct canvas *canvas, struct column *column,
                                                                                    : TAP_DISABLED},
         .more = {.id = arena_printf(canvas->arena, "field.%s.more", field->id),
                  .action = {ACT_ADD, 0, field->id},
-                 .state = number < form_number_most(field) ? TAP_NORMAL : TAP_DISABLED},
+                 .state = number < field_number_most(field) ? TAP_NORMAL : TAP_DISABLED},
         .secrecy = secrecy_of(field) == SECRECY_NONE ? SECRECY_NONE : SECRECY_ALL,
         .less_name = T(canvas, MSG_FORM_FEWER),
         .more_name = T(canvas, MSG_FORM_ADD),
@@ -155,17 +148,13 @@ static void put_dates(const struct canvas *canvas, struct column *column, const 
 {
     const struct calendar *calendar = &canvas->app->setup.catalogue->calendar;
     day_number today = day_of_instant(canvas->app->setup.now);
-    struct choice *choices = arena_array(canvas->arena, DAYS_AHEAD_MAX + 1, sizeof *choices);
-    size_t n = 0;
-    int32_t ahead = 0;
-    for (int32_t d = 0; d <= DAYS_AHEAD_MAX && ahead <= field->max; d++) {
-        bool works = calendar_is_working_day(calendar, today + d);
-        ahead = field->counts_working_days ? ahead + (d > 0 && works) : d;
-        if (ahead < field->min || ahead > field->max || (field->counts_working_days && !works)) {
-            continue;
-        }
+    day_number days[FIELD_DAYS_MAX];
+    size_t n = field_list_days(field, calendar, today, days);
+    struct choice *choices = arena_array(canvas->arena, FIELD_DAYS_MAX, sizeof *choices);
+    for (size_t i = 0; i < n; i++) {
+        int32_t d = days[i] - today;
         instant at = instant_of_day(today + d, 0);
-        choices[n++] = (struct choice){
+        choices[i] = (struct choice){
             .tap = {.id = arena_printf(canvas->arena, "field.%s.%d", field->id, (int)d),
                     .action = {ACT_DAY, today + d, field->id},
                     .state = answer->day == today + d ? TAP_CHOSEN : TAP_NORMAL,
@@ -184,17 +173,14 @@ static void put_halfdays(const struct canvas *canvas, struct column *column,
 {
     day_number today = day_of_instant(canvas->app->setup.now);
     instant now = canvas->app->setup.now;
-    struct choice *choices = arena_array(canvas->arena, HALFDAYS_MAX, sizeof *choices);
+    struct choice *choices = arena_array(canvas->arena, FIELD_HALFDAYS_MAX, sizeof *choices);
     size_t n = 0;
-    int days = field->max > 0 && field->max < HALFDAYS_MAX / 2 ? (int)field->max : HALFDAYS_MAX / 2;
-    for (int bit = 0; bit < days * 2; bit++) {
+    for (int bit = 0; bit < field_count_halfdays(field); bit++) {
         instant at = instant_of_day(today + bit / 2, 0);
-        /* The afternoon may still be asked for until noon, the morning no more once it began. */
-        bool is_past = bit / 2 == 0 && second_of_instant(now) >= (bit % 2 ? 12 : 8) * HOUR_S;
         choices[n++] = (struct choice){
             .tap = {.id = arena_printf(canvas->arena, "field.%s.%d", field->id, bit),
                     .action = {ACT_CHOOSE, bit, field->id},
-                    .state = is_past                                 ? TAP_DISABLED
+                    .state = halfday_is_past(bit, now)               ? TAP_DISABLED
                              : answer->chosen & (UINT64_C(1) << bit) ? TAP_CHOSEN
                                                                      : TAP_NORMAL,
                     .secrecy = secrecy_of(field)},

@@ -3,12 +3,7 @@
 #include "kiosk/screens/forms/form.h"
 
 /* TEXTBOX_MOST_PX: the field's greatest height, of a panel 1080 wide. */
-enum { TEXT_MAX_DEFAULT = 60, TEXTBOX_MOST_PX = 430 };
-
-int32_t form_text_most(const struct field *field)
-{
-    return field->max > 0 ? field->max : TEXT_MAX_DEFAULT;
-}
+enum { TEXTBOX_MOST_PX = 430 };
 
 /* The note instead of the field. */
 static void put_note(const struct canvas *canvas, struct column *column, const struct field *field,
@@ -62,7 +57,7 @@ void form_text_put(const struct canvas *canvas, struct column *column, const str
         .name = canvas_text(canvas, field->label),
         .text = answer->text,
         .hint = T(canvas, MSG_FORM_TEXT_EMPTY),
-        .points_max = (int)form_text_most(field),
+        .points_max = (int)field_text_most(field),
         .lines_least = 1,
     };
     struct textbox textbox = writing_textbox(canvas, &writing);

@@ -1,0 +1,211 @@
+/* A call's place, its draft, and the way of its op to the writer. */
+#include "hub/web/intake/call.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/staff/stead.h"
+#include "hub/web/form.h"
+#include "service/staff_api/resident.h"
+
+/* ---- the place ---- */
+
+static const char *get_typed(const struct phone_in *call, const char *name)
+{
+    return form_take_pasted(call->typed, name, false, call->arena);
+}
+
+/* From the form if one has arrived, and else from the address. */
+static const char *get_place(const struct turn *turn, const char *name)
+{
+    const char *form = turn->request->form;
+    const char *value =
+        form != NULL ? form_take_pasted(form, name, false, turn->arena) : turn_query(turn, name);
+    return value != NULL ? value : "";
+}
+
+static const struct station *find_station(const struct turn *turn, const struct person *caller)
+{
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    const char *ids[] = {caller->station, turn->station, turn->session->station};
+    if (turn->member.station[0] != '\0') {
+        return catalogue_find_station(catalogue, turn->member.station);
+    }
+    for (size_t i = 0; i < sizeof ids / sizeof ids[0]; i++) {
+        if (catalogue_find_station(catalogue, ids[i]) != NULL) {
+            return catalogue_find_station(catalogue, ids[i]);
+        }
+    }
+    return catalogue->stations_len > 0 ? &catalogue->stations[0] : NULL;
+}
+
+bool intake_begin(struct turn *turn, struct intake *out)
+{
+    const struct env *env = turn->counter->env;
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    struct person caller;
+    if (catalogue == NULL || !people_find(turn->store, get_place(turn, "resident"), &caller)) {
+        caller = (struct person){.number = 0};
+    }
+    const struct station *station = catalogue != NULL ? find_station(turn, &caller) : NULL;
+    if (station == NULL) {
+        counter_refuse(turn, 404, MSG_INTAKE_NOT_OFFERED);
+        return false;
+    }
+    *out = (struct intake){.turn = turn,
+                           .catalogue = catalogue,
+                           .resident = arena_strdup(turn->arena, caller.id),
+                           .carried = "",
+                           .call = {.store = turn->store,
+                                    .arena = turn->arena,
+                                    .member = &turn->member,
+                                    .station = station->id,
+                                    .lang = turn->lang,
+                                    .now = env->wall(env->ctx),
+                                    .get = get_typed,
+                                    .typed = ""}};
+    (void)str_copy(turn->station, sizeof turn->station, station->id);
+    if (turn->member.station[0] == '\0' && catalogue->stations_len > 1) {
+        out->carried = arena_printf(turn->arena, "?station=%s", station->id);
+    }
+    if (caller.id[0] != '\0') {
+        out->carried = counter_add_query(turn->arena, out->carried,
+                                         arena_printf(turn->arena, "resident=%s", caller.id));
+    }
+    turn->query = out->carried;
+    return true;
+}
+
+/* ---- the values ---- */
+
+static void suggest(struct phone_in *call, const char *name, const char *value)
+{
+    size_t len = strlen(value);
+    char *encoded = arena_alloc(call->arena, 3 * len + 1);
+    for (size_t i = 0; i < len; i++) {
+        encoded[3 * i] = '%';
+        hex_encode((const unsigned char *)value + i, 1, encoded + 3 * i + 1);
+    }
+    call->typed = arena_printf(call->arena, "%s%s=%s&", call->typed, name, encoded);
+}
+
+/* A resident's home is no likely answer to where they saw something in the street. */
+static void suggest_home(struct phone_in *call, const struct care_case *caller)
+{
+    const struct request_kind *kind = call->kind;
+    for (size_t i = 0; kind != NULL && i < kind->fields_len; i++) {
+        const struct field *field = &kind->fields[i];
+        if (field->kind != FIELD_PLACE || (field->place == PLACE_SPOT && kind->visitors != 0)) {
+            continue;
+        }
+        suggest(call, phone_in_name(call, field, "at"),
+                arena_printf(call->arena, "estate/%s", caller->file.person.estate));
+        suggest(call, phone_in_name(call, field, "building"),
+                text_number(call->arena, caller->file.person.building));
+        if (field->place == PLACE_DOOR) {
+            suggest(call, phone_in_name(call, field, "unit"), caller->details->unit);
+            suggest(call, phone_in_name(call, field, "room"), caller->details->room);
+        } else if (kind->visitors == 0) {
+            suggest(call, phone_in_name(call, field, "words"), caller->door);
+        }
+        return;
+    }
+}
+
+static void suggest_caller(struct intake *intake)
+{
+    struct turn *turn = intake->turn;
+    struct resident caller;
+    struct desk desk = {.store = turn->store,
+                        .now = intake->call.now,
+                        .keys = turn->counter->keys,
+                        .member = turn->member,
+                        .access = &turn->job->access};
+    if (resident_open(&desk, intake->resident, turn->lang, turn->arena, &caller) == OK &&
+        caller.care.details != NULL) {
+        suggest(&intake->call, PHONE_IN_NAME, caller.care.details->name);
+        suggest(&intake->call, PHONE_IN_PHONE, caller.care.details->phone);
+        suggest_home(&intake->call, &caller.care);
+        resident_describe_reading(&desk, &caller);
+    }
+}
+
+void intake_find_values(struct intake *intake, const char *path)
+{
+    struct turn *turn = intake->turn;
+    struct phone_in *call = &intake->call;
+    intake->path = path;
+    turn->query = counter_add_query(turn->arena, intake->carried,
+                                    arena_printf(turn->arena, "tab=%s", turn->tab));
+    intake->draft =
+        draft_for_page(&turn->author, arena_printf(turn->arena, "%s/%s", path + 1, turn->tab),
+                       arena_printf(turn->arena, "%s%s", path, turn->query),
+                       call->kind != NULL ? call->kind->shown : call->series->shown);
+    call->typed = turn->request->form != NULL ? turn->request->form : intake->draft.fields;
+    if (call->typed[0] == '\0') {
+        suggest(call, PHONE_IN_SESSION, get_place(turn, "session"));
+        suggest_caller(intake);
+    }
+}
+
+/* ---- the op ---- */
+
+static void submit(struct counter_job *job, struct store *store)
+{
+    const struct jot *jot = &job->jot;
+    if (job->status == OK) {
+        job->status =
+            stead_submit(store, job->counter->env, job->kind, &jot->op, jot->ticket, jot->body.data,
+                         jot->box != NULL ? &jot->envelope : NULL, &job->verdict);
+    }
+}
+
+/* After a refusal the form is shown again from its draft. */
+static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
+                   struct counter_answer *answer)
+{
+    struct session *session = NULL;
+    enum verdict_code code = job->verdict.code;
+    bool has_verdict = is_stored && job->status == OK;
+    if (!has_verdict || (code != VERDICT_ACCEPTED && code != VERDICT_WAITING)) {
+        counter_redirect(answer,
+                         arena_printf(arena, COUNTER_ROOT "%s&refused=%s", job->onward,
+                                      has_verdict ? reason_word(job->verdict.reason) : "failed"));
+    } else if (job->kind == OP_BOOK) {
+        counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "/new/booked/%s%s",
+                                              job->jot.ticket, job->then_query));
+    } else {
+        counter_go_to(arena, answer, job->jot.ticket, "");
+        if (session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
+            session->outcome = OUTCOME_DONE;
+            (void)str_copy(session->outcome_word, sizeof session->outcome_word,
+                           op_kind_word(OP_FILE));
+        }
+    }
+}
+
+bool intake_send(struct intake *intake)
+{
+    static const struct job_steps steps = {.change = submit, .finish = finish};
+    struct turn *turn = intake->turn;
+    struct counter_job *job = turn->job;
+    const char *seed =
+        arena_printf(turn->arena, "%s %s", turn->cookie, intake_value(intake, "turn"));
+    job->status = phone_in_make(&intake->call, turn->counter->env, turn->counter->costs->phone,
+                                seed, &job->jot);
+    if (intake->call.errors != NULL) {
+        job->status = OK;
+        jot_fini(&job->jot);
+        return false;
+    }
+    job->steps = &steps;
+    job->kind = intake->call.kind != NULL ? OP_FILE : OP_BOOK;
+    (void)str_copy(job->onward, sizeof job->onward, intake->draft.link);
+    (void)str_copy(job->then_query, sizeof job->then_query, intake->carried);
+    return true;
+}
+
+const char *intake_value(const struct intake *intake, const char *name)
+{
+    return get_typed(&intake->call, name);
+}

@@ -1,0 +1,15 @@
+/* 记一笔: staff file a request or book a session for a caller. The handlers named
+ * "answer" both show a form and take it. */
+#ifndef HUB_WEB_INTAKE_INTAKE_H
+#define HUB_WEB_INTAKE_INTAKE_H
+
+#include "hub/web/counter_private.h"
+
+/* The staff's own note, beside the list of all other kinds of request. */
+turn_handler intake_answer_note;
+/* The form of the kind in turn->rest. */
+turn_handler intake_answer_request;
+/* What can be booked; the form of the series or room in turn->rest; and the result. */
+turn_handler intake_show_bookables, intake_answer_booking, intake_show_booked;
+
+#endif

@@ -1,0 +1,278 @@
+/* The pages on which staff book a session for a caller. */
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/staff/member.h"
+#include "core/store/query.h"
+#include "hub/web/frame.h"
+#include "hub/web/intake/call.h"
+#include "hub/web/intake/intake.h"
+#include "service/staff_api/session_offers.h"
+
+/* More sessions than this are offered in a list instead of as buttons. */
+enum { BUTTONS_MAX = 12 };
+
+static bool is_full(const struct session_offer *one)
+{
+    return one->offer.verdict.code == VERDICT_REFUSED;
+}
+
+static const char *places_words(const struct html *html, const struct series *series,
+                                const struct session_offer *one)
+{
+    if (one->offer.verdict.code != VERDICT_ACCEPTED) {
+        return text_get(html->lang, is_full(one) ? MSG_SESSION_FULL : MSG_SESSION_FULL_WAIT);
+    }
+    return series->bookable.capacity == 1 ? text_get(html->lang, MSG_ROOMS_SLOT_FREE)
+                                          : text_fmt(html->arena, html->lang, MSG_SESSION_LEFT,
+                                                     text_number(html->arena, one->offer.left));
+}
+
+static const char *time_words(const struct html *html, instant from, instant until)
+{
+    return arena_printf(html->arena, "%s %s",
+                        text_day_near(html->arena, html->lang, from, html->now),
+                        text_span(html->arena, from, until));
+}
+
+/* ---- what can be booked ---- */
+
+/* An activity's line has its next session that still takes people. */
+static const char *describe(struct intake *intake, const struct series *series)
+{
+    struct html *html = &intake->html;
+    struct session_offer *all = NULL;
+    if (series->is_room) {
+        return text_in(series->line, html->lang);
+    }
+    size_t n = session_offers_list(html->store, series, html->now, html->arena, &all), i = 0;
+    while (i + 1 < n && is_full(&all[i])) {
+        i++;
+    }
+    return n == 0 ? text_get(html->lang, MSG_INTAKE_NO_SESSION)
+                  : arena_printf(html->arena, "%s · %s",
+                                 text_moment(html->arena, html->lang, all[i].starts_at, html->now),
+                                 places_words(html, series, &all[i]));
+}
+
+/* Returns how many it has listed. */
+static size_t put_bookables(struct intake *intake, enum msg title, const struct series *all,
+                            size_t n)
+{
+    struct html *html = &intake->html;
+    size_t listed = 0;
+    for (const struct series *one = all; n > 0 && one < all + n; one++) {
+        if (phone_in_may_book(intake->call.member, intake->call.station, one)) {
+            html_wrap(html, "<section class=\"card\"><header><h2>",
+                      listed++ == 0 ? text_get(html->lang, title) : NULL,
+                      "</h2></header><ul class=\"rows kinds wide\">\n");
+            intake_put_row(intake, one->icon, arena_printf(html->arena, "/new/book/%s", one->id),
+                           text_in(one->name, html->lang), describe(intake, one));
+        }
+    }
+    html_put(html, listed > 0 ? "</ul></section>\n" : "");
+    return listed;
+}
+
+enum counter_next intake_show_bookables(struct turn *turn)
+{
+    struct intake intake;
+    if (!intake_begin(turn, &intake)) {
+        return COUNTER_ANSWERS;
+    }
+    const struct catalogue *catalogue = intake.catalogue;
+    intake_begin_page(&intake, true);
+    html_put(&intake.html, "<div class=\"stack\">");
+    size_t n =
+        put_bookables(&intake, MSG_INTAKE_ACTIVITIES, catalogue->series, catalogue->series_len);
+    n += put_bookables(&intake, MSG_ROOMS_TITLE, catalogue->rooms, catalogue->rooms_len);
+    html_wrap(&intake.html, "<p class=\"notice\">",
+              n == 0 ? text_get(turn->lang, MSG_INTAKE_NO_SESSION) : NULL, "</p>");
+    html_put(&intake.html, "</div>");
+    return frame_end(turn, &intake.html);
+}
+
+/* ---- the form ---- */
+
+static void put_sessions(struct intake *intake)
+{
+    struct html *html = &intake->html;
+    const struct series *series = intake->call.series;
+    struct session_offer *all = NULL;
+    size_t n = session_offers_list(html->store, series, html->now, html->arena, &all);
+    struct intake_field field = {.name = PHONE_IN_SESSION,
+                                 .label = text_get(html->lang, MSG_INTAKE_WHICH_SESSION)};
+    (n > BUTTONS_MAX ? intake_begin_select : intake_begin_group)(intake, field);
+    if (n > BUTTONS_MAX) {
+        intake_put_option(intake, field.name, "", text_get(html->lang, MSG_INTAKE_CHOOSE));
+    }
+    for (const struct session_offer *one = all; one < all + n; one++) {
+        const char *time = time_words(html, one->starts_at, one->ends_at);
+        const char *places = places_words(html, series, one);
+        const char *both = arena_printf(html->arena, "%s · %s", time, places);
+        if (is_full(one)) {
+            html_wrap(html, n > BUTTONS_MAX ? "<option disabled>" : "<span class=\"choice full\">",
+                      both, n > BUTTONS_MAX ? "</option>" : "</span>");
+        } else if (n > BUTTONS_MAX) {
+            intake_put_option(intake, field.name, one->id, both);
+        } else {
+            intake_put_choice(intake, field.name, one->id, time, places);
+        }
+    }
+    html_wrap(html, "<p class=\"notice\">",
+              n == 0 ? text_get(html->lang, MSG_INTAKE_NO_SESSION) : NULL, "</p>");
+    (n > BUTTONS_MAX ? intake_end_select : intake_end_group)(intake, field.name);
+}
+
+static void put_amount(struct intake *intake, const char *name, enum msg label, int32_t most)
+{
+    struct html *html = &intake->html;
+    bool is_time = str_equal(name, PHONE_IN_SLOTS);
+    intake_begin_select(intake,
+                        (struct intake_field){.name = name, .label = text_get(html->lang, label)});
+    for (int32_t n = 1; n <= most; n++) {
+        int32_t seconds = n * intake->call.series->bookable.slot_s;
+        bool is_hours = seconds % HOUR_S == 0;
+        enum msg unit = !is_time   ? MSG_SESSION_PARTY_COUNT
+                        : is_hours ? MSG_HOURS_LONG
+                                   : MSG_HOURS_MINUTES;
+        int32_t amount = is_time ? seconds / (is_hours ? HOUR_S : MINUTE_S) : n;
+        intake_put_option(
+            intake, name, text_number(html->arena, n),
+            text_fmt(html->arena, html->lang, unit, text_number(html->arena, amount)));
+    }
+    intake_end_select(intake, name);
+}
+
+static void put_party(struct intake *intake)
+{
+    struct html *html = &intake->html;
+    const struct series *series = intake->call.series;
+    html_put(html, "<div class=\"caller\">");
+    if (series->is_room && series->bookable.slots_max > 1) {
+        put_amount(intake, PHONE_IN_SLOTS, MSG_INTAKE_HOW_LONG, series->bookable.slots_max);
+    }
+    if (series->bookable.party_max > 1) {
+        put_amount(intake, PHONE_IN_SEATS, MSG_SESSION_PARTY, series->bookable.party_max);
+    }
+    if (series->guests_max > 0) {
+        put_amount(intake, PHONE_IN_GUESTS, MSG_SESSION_PARTY_SHORT, series->guests_max);
+    }
+    if (series->is_collected) {
+        intake_put_input(intake, (struct intake_field){
+                                     .name = PHONE_IN_CHILDREN,
+                                     .label = text_get(html->lang, MSG_CHILDREN_ASK),
+                                     .attributes = arena_printf(html->arena, " maxlength=\"%d\"",
+                                                                PHONE_IN_CHILDREN_MOST)});
+    }
+    html_put(html, "</div>");
+    if (series->purposes_len > 0) {
+        intake_begin_group(intake,
+                           (struct intake_field){.name = PHONE_IN_PURPOSE,
+                                                 .label = text_get(html->lang, MSG_HOURS_PURPOSE)});
+        for (size_t i = 0; i < series->purposes_len; i++) {
+            intake_put_choice(intake, PHONE_IN_PURPOSE, series->purposes[i].id,
+                              text_in(series->purposes[i].name, html->lang), NULL);
+        }
+        intake_end_group(intake, PHONE_IN_PURPOSE);
+    }
+}
+
+enum counter_next intake_answer_booking(struct turn *turn)
+{
+    struct intake intake;
+    if (!intake_begin(turn, &intake)) {
+        return COUNTER_ANSWERS;
+    }
+    const struct series *series = catalogue_find_bookable(intake.catalogue, turn->rest);
+    if (series == NULL || !phone_in_may_book(&turn->member, intake.call.station, series)) {
+        counter_refuse(turn, 404, MSG_INTAKE_NOT_OFFERED);
+        return COUNTER_ANSWERS;
+    }
+    intake.call.series = series;
+    intake_find_values(&intake, arena_printf(turn->arena, "/new/book/%s", series->id));
+    if (turn->request->form != NULL && intake_send(&intake)) {
+        return COUNTER_CHANGES;
+    }
+    intake_begin_page(&intake, true);
+    html_put(&intake.html, "<div class=\"split wide\">");
+    intake_begin_form(&intake, series->name, series->line);
+    put_sessions(&intake);
+    put_party(&intake);
+    intake_end_form(&intake, &series->contact, text_get(turn->lang, MSG_INTAKE_BOOK));
+    intake_put_facts(&intake, &series->facts);
+    html_put(&intake.html, "</div>");
+    return frame_end(turn, &intake.html);
+}
+
+/* ---- the result ---- */
+
+static bool find_booking(struct turn *turn, struct ticket_view *out)
+{
+    char ticket[TICKET_SIZE];
+    struct right_matter matter;
+    struct buf json = {0};
+    bool is_found = number_parse(turn->rest, ticket) &&
+                    member_matter(turn->store, &turn->member, ticket, &matter) &&
+                    matter.is_booking && member_may(turn->member.role, RIGHT_JOT, &matter) &&
+                    query_ticket_json(turn->store, ticket, &json, NULL) &&
+                    ticket_view_parse(json.data, turn->arena, out) == OK;
+    buf_fini(&json);
+    return is_found;
+}
+
+static void put_fact(struct html *html, enum msg label, const char *text)
+{
+    if (text != NULL && text[0] != '\0') {
+        html_wrap(html, "<dt>", text_get(html->lang, label), "</dt>");
+        html_wrap(html, "<dd>", text, "</dd>");
+    }
+}
+
+static void put_button(struct html *html, const char *classes, const char *path, const char *rest,
+                       enum msg label)
+{
+    buf_printf(&html->out, "<a class=\"%s\" href=\"" COUNTER_ROOT "%s", classes, path);
+    html_text(html, rest);
+    html_wrap(html, "\">", text_get(html->lang, label), "</a>");
+}
+
+enum counter_next intake_show_booked(struct turn *turn)
+{
+    struct intake intake;
+    struct ticket_view view;
+    struct html *html = &intake.html;
+    char number[NUMBER_SHOWN_SIZE];
+    if (!intake_begin(turn, &intake)) {
+        return COUNTER_ANSWERS;
+    }
+    if (!find_booking(turn, &view)) {
+        counter_refuse(turn, 404, MSG_COUNTER_BAD_ADDRESS);
+        return COUNTER_ANSWERS;
+    }
+    const struct series *series = catalogue_find_bookable(intake.catalogue, view.programme);
+    number_show(view.ticket, number);
+    intake_begin_page(&intake, true);
+    buf_printf(&html->out,
+               "<section class=\"card booked\"><div class=\"body stack\"><h2 class=\"notice %s\">",
+               str_equal(view.state, "booked") ? "good" : "warn");
+    html_word(html, "booking_state", view.state);
+    html_put(html, "</h2><dl class=\"facts\">");
+    put_fact(html, MSG_INTAKE_WHAT, series != NULL ? text_in(series->shown, turn->lang) : NULL);
+    put_fact(html, MSG_INTAKE_WHEN, time_words(html, view.starts_at, view.ends_at));
+    put_fact(html, MSG_INTAKE_TURN,
+             view.turn_at != 0 ? text_clock(turn->arena, view.turn_at) : NULL);
+    put_fact(html, MSG_INTAKE_RANK, view.rank > 0 ? text_number(turn->arena, view.rank) : NULL);
+    put_fact(html, MSG_SESSION_PARTY_SHORT,
+             text_number(turn->arena, view.guests > 0 ? view.guests : view.seats));
+    if (series != NULL && !series->is_confidential) {
+        put_fact(html, MSG_INTAKE_WHERE, text_in(series->facts.where, turn->lang));
+        put_fact(html, MSG_INTAKE_BRING, text_in(series->facts.bring, turn->lang));
+    }
+    put_fact(html, MSG_INTAKE_NUMBER, number);
+    html_wrap(html, "</dl><p class=\"small\">", text_get(turn->lang, MSG_INTAKE_READ_OUT),
+              "</p></div><footer>");
+    put_button(html, "btn primary", "/new/book", intake.carried, MSG_INTAKE_BOOK_ANOTHER);
+    put_button(html, "btn", "/slip/", view.ticket, MSG_INTAKE_SLIP);
+    html_put(html, "</footer></section>");
+    return frame_end(turn, html);
+}

@@ -1,0 +1,118 @@
+/* The pages on which staff file a request for a caller. */
+#include "base/str.h"
+#include "hub/web/form.h"
+#include "hub/web/frame.h"
+#include "hub/web/intake/call.h"
+#include "hub/web/intake/intake.h"
+
+#define NOTE_PATH "/jot"
+
+static bool is_listed(const struct intake *intake, const struct request_kind *kind)
+{
+    return phone_in_may_file(intake->call.member, intake->call.station, kind) &&
+           kind != catalogue_find_jot(intake->catalogue, intake->call.station);
+}
+
+static void put_kinds(struct intake *intake)
+{
+    struct html *html = &intake->html;
+    const struct catalogue *catalogue = intake->catalogue;
+    html_wrap(html, "<section class=\"card\"><header><h2>", text_get(html->lang, MSG_INTAKE_KINDS),
+              "</h2>");
+    html_wrap(html, "<span class=\"small\">", text_get(html->lang, MSG_INTAKE_KINDS_LINE),
+              "</span></header><ul class=\"rows kinds\">\n");
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        if (is_listed(intake, kind)) {
+            intake_put_row(intake, kind->icon,
+                           arena_printf(html->arena, "/new/request/%s", kind->id),
+                           text_in(kind->name, html->lang), NULL);
+        }
+    }
+    html_put(html, "</ul></section>\n");
+}
+
+static void put_promises(struct intake *intake)
+{
+    struct html *html = &intake->html;
+    const struct request_kind *kind = intake->call.kind;
+    html_wrap(html, "<section class=\"card\"><header><h2>",
+              text_get(html->lang, MSG_INTAKE_PROMISE),
+              "</h2></header><div class=\"body\"><dl class=\"facts\">");
+    for (size_t i = 0; i < kind->urgencies_len; i++) {
+        html_wrap(html, "<dt>", text_in(kind->urgencies[i].name, html->lang), "</dt><dd>");
+        html_text(html, text_in(kind->urgencies[i].promise, html->lang));
+        html_put(html, "</dd>");
+    }
+    html_put(html, "</dl></div></section>\n");
+}
+
+static enum counter_next show(struct intake *intake)
+{
+    struct html *html = &intake->html;
+    const struct request_kind *kind = intake->call.kind;
+    intake_begin_page(intake, false);
+    if (kind == NULL) {
+        put_kinds(intake);
+        return frame_end(intake->turn, html);
+    }
+    html_put(html, "<div class=\"split wide\">");
+    intake_begin_form(intake, kind->name, kind->line);
+    if (kind->answer_hours > 0) {
+        html_wrap(html, "<p class=\"notice\">", text_get(html->lang, MSG_STAFF_IS_PUBLIC), "</p>");
+    }
+    intake_put_questions(intake);
+    intake_end_form(intake, &kind->contact, text_get(html->lang, MSG_COUNTER_JOT_DO));
+    html_put(html, "<div class=\"stack\">");
+    if (is_listed(intake, kind)) {
+        put_promises(intake);
+        intake_put_facts(intake, &kind->facts);
+    } else {
+        put_kinds(intake);
+    }
+    html_put(html, "</div></div>");
+    return frame_end(intake->turn, html);
+}
+
+static enum counter_next answer(struct intake *intake)
+{
+    if (intake->turn->request->form != NULL && intake_send(intake)) {
+        return COUNTER_CHANGES;
+    }
+    intake->call.is_one_line = false;
+    return show(intake);
+}
+
+enum counter_next intake_answer_note(struct turn *turn)
+{
+    struct intake intake;
+    size_t len = 0;
+    const char *form = turn->request->form;
+    if (!intake_begin(turn, &intake)) {
+        return COUNTER_ANSWERS;
+    }
+    const struct request_kind *kind = catalogue_find_jot(intake.catalogue, intake.call.station);
+    if (kind == NULL || !phone_in_may_file(&turn->member, intake.call.station, kind)) {
+        return show(&intake);
+    }
+    intake.call.kind = kind;
+    intake.call.is_one_line = form != NULL && form_find(form, "resident", &len) == NULL;
+    intake_find_values(&intake, NOTE_PATH);
+    return answer(&intake);
+}
+
+enum counter_next intake_answer_request(struct turn *turn)
+{
+    struct intake intake;
+    if (!intake_begin(turn, &intake)) {
+        return COUNTER_ANSWERS;
+    }
+    const struct request_kind *kind = catalogue_find_request(intake.catalogue, turn->rest);
+    if (kind == NULL || !phone_in_may_file(&turn->member, intake.call.station, kind)) {
+        counter_refuse(turn, 404, MSG_INTAKE_NOT_OFFERED);
+        return COUNTER_ANSWERS;
+    }
+    intake.call.kind = kind;
+    intake_find_values(&intake, arena_printf(turn->arena, "/new/request/%s", kind->id));
+    return answer(&intake);
+}

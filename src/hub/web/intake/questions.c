@@ -1,0 +1,348 @@
+/* The questions of a kind of request, as the content has them. */
+#include "base/str.h"
+#include "hub/web/intake/call.h"
+#include "service/intent/field_limits.h"
+
+#define DIGITS " inputmode=\"numeric\" maxlength=\"9\""
+
+static const char *own(const struct intake *intake, struct text text)
+{
+    return text_in(text, intake->call.lang);
+}
+
+static const char *name_part(const struct intake *intake, const struct field *field,
+                             const char *kind, const struct option *option)
+{
+    return phone_in_name(&intake->call, field,
+                         arena_printf(intake->call.arena, "%s.%s", kind, option->id));
+}
+
+/* The condition for intake.js that holds while this option is chosen. */
+static const char *if_chosen(const struct intake *intake, const struct field *field,
+                             const struct option *option)
+{
+    struct arena *arena = intake->call.arena;
+    return field->kind == FIELD_CHOICE
+               ? arena_printf(arena, "%s=%s", phone_in_name(&intake->call, field, ""), option->id)
+               : arena_printf(arena, "%s=1", name_part(intake, field, "o", option));
+}
+
+static const char *due_words(const struct intake *intake, const struct urgency *urgency)
+{
+    const struct phone_in *call = &intake->call;
+    const struct station *station = catalogue_find_station(intake->catalogue, call->station);
+    instant at = catalogue_due(intake->catalogue, station, &urgency->term, call->now);
+    return text_fmt(call->arena, call->lang, MSG_DAY_BEFORE,
+                    text_moment(call->arena, call->lang, at, call->now));
+}
+
+/* ---- choices ---- */
+
+static void put_option_extras(struct intake *intake, const struct field *field,
+                              const struct option *option)
+{
+    struct html *html = &intake->html;
+    const char *name = name_part(intake, field, "d", option);
+    if (option->details_len > 0) {
+        intake_begin_select(intake,
+                            (struct intake_field){.name = name,
+                                                  .label = own(intake, option->name),
+                                                  .shown_if = if_chosen(intake, field, option)});
+        intake_put_option(intake, name, "", text_get(html->lang, MSG_FORM_WHICH_DETAIL));
+        for (size_t i = 0; i < option->details_len; i++) {
+            intake_put_option(intake, name, option->details[i].id,
+                              own(intake, option->details[i].name));
+        }
+        intake_end_select(intake, name);
+    }
+    if (!text_is_empty(option->warning)) {
+        html_wrap(html, "<p class=\"notice warn\" data-if=\"", if_chosen(intake, field, option),
+                  "\">");
+        html_icon(html, "alert");
+        html_wrap(html, "<span><span class=\"plain-only\">", own(intake, option->name),
+                  " · </span>");
+        html_wrap(html, "", text_get(html->lang, MSG_INTAKE_TELL_CALLER), "");
+        html_wrap(html, " <b>", own(intake, option->warning), "</b></span></p>\n");
+    }
+}
+
+static void put_options(struct intake *intake, const struct field *field, struct intake_field as)
+{
+    const struct request_kind *kind = intake->call.kind;
+    bool is_about_time = !field->is_required && phone_in_requires(&intake->call, field);
+    intake_begin_group(intake, as);
+    for (const struct option *one = field->options; one < field->options + field->options_len;
+         one++) {
+        size_t urgency = one->urgency >= 0 ? (size_t)one->urgency : kind->urgencies_len - 1;
+        bool is_single = field->kind == FIELD_CHOICE;
+        intake_put_choice(intake, is_single ? as.name : name_part(intake, field, "o", one),
+                          is_single ? one->id : NULL, own(intake, one->name),
+                          is_about_time ? due_words(intake, &kind->urgencies[urgency]) : NULL);
+    }
+    if (field->kind == FIELD_CHOICE && as.is_optional) {
+        intake_put_choice(intake, as.name, "", text_get(intake->call.lang, MSG_INTAKE_NO_ANSWER),
+                          NULL);
+    }
+    intake_end_group(intake, as.name);
+    for (size_t i = 0; i < field->options_len; i++) {
+        put_option_extras(intake, field, &field->options[i]);
+    }
+}
+
+static void put_days(struct intake *intake, const struct field *field, struct intake_field as)
+{
+    const struct phone_in *call = &intake->call;
+    day_number days[FIELD_DAYS_MAX];
+    size_t n =
+        field_list_days(field, &intake->catalogue->calendar, day_of_instant(call->now), days);
+    intake_begin_select(intake, as);
+    intake_put_option(intake, as.name, "", text_get(call->lang, MSG_INTAKE_CHOOSE));
+    for (size_t i = 0; i < n; i++) {
+        intake_put_option(intake, as.name, text_number(call->arena, days[i]),
+                          text_day(call->arena, call->lang, instant_of_day(days[i], 0)));
+    }
+    intake_end_select(intake, as.name);
+}
+
+static void put_halfdays(struct intake *intake, const struct field *field, struct intake_field as)
+{
+    const struct phone_in *call = &intake->call;
+    intake_begin_group(intake, as);
+    for (int half = 0; half < field_count_halfdays(field); half++) {
+        day_number day = day_of_instant(call->now) + half / 2;
+        if (!halfday_is_past(half, call->now)) {
+            intake_put_choice(
+                intake,
+                phone_in_name(call, field,
+                              arena_printf(call->arena, "h.%d.%d", (int)day, half % 2)),
+                NULL,
+                text_fmt(call->arena, call->lang, MSG_DAY_HALF,
+                         text_day_near(call->arena, call->lang, instant_of_day(day, 0), call->now),
+                         text_get(call->lang, half % 2 ? MSG_DAY_AFTERNOON : MSG_DAY_MORNING)),
+                NULL);
+        }
+    }
+    intake_end_group(intake, as.name);
+}
+
+/* ---- places ---- */
+
+static void put_spots(struct intake *intake, const char *name)
+{
+    const struct catalogue *catalogue = intake->catalogue;
+    const struct ground_plan *plan = catalogue_find_plan(catalogue, intake->call.station);
+    struct html *html = &intake->html;
+    for (const struct road *road = catalogue->roads; road < catalogue->roads + catalogue->roads_len;
+         road++) {
+        if (!catalogue_is_for(road->station, intake->call.station)) {
+            continue;
+        }
+        html_wrap(html, "<optgroup label=\"", own(intake, road->name), "\">");
+        for (size_t i = 0; i < road->landmarks_len; i++) {
+            intake_put_option(
+                intake, name,
+                arena_printf(html->arena, "road/%s/%s", road->id, road->landmarks[i].id),
+                text_fmt(html->arena, html->lang, MSG_PLACE_NEAR, own(intake, road->name),
+                         own(intake, road->landmarks[i].name)));
+        }
+        html_put(html, "</optgroup>");
+    }
+    if (plan != NULL) {
+        html_wrap(html, "<optgroup label=\"", own(intake, plan->name), "\">");
+        for (size_t i = 0; i < plan->points_len; i++) {
+            if (!text_is_empty(plan->points[i].name)) {
+                intake_put_option(intake, name,
+                                  arena_printf(html->arena, "plan/%s", plan->points[i].id),
+                                  own(intake, plan->points[i].name));
+            }
+        }
+        html_put(html, "</optgroup>");
+    }
+}
+
+static void put_place_list(struct intake *intake, const struct field *field, const char *name)
+{
+    const struct catalogue *catalogue = intake->catalogue;
+    enum lang lang = intake->call.lang;
+    intake_begin_select(
+        intake, (struct intake_field){.name = name,
+                                      .label = text_get(lang, field->place == PLACE_SPOT
+                                                                  ? MSG_INTAKE_ESTATE_OR_ROAD
+                                                                  : MSG_PLACE_ESTATE)});
+    intake_put_option(intake, name, "", text_get(lang, MSG_INTAKE_CHOOSE));
+    for (size_t i = 0; i < catalogue->estates_len; i++) {
+        const struct estate *estate = &catalogue->estates[i];
+        if (catalogue_is_for(estate->station, intake->call.station)) {
+            intake_put_option(intake, name,
+                              arena_printf(intake->call.arena, "estate/%s", estate->id),
+                              own(intake, estate->name));
+        }
+    }
+    if (field->place == PLACE_SPOT) {
+        put_spots(intake, name);
+    }
+    intake_end_select(intake, name);
+}
+
+static void put_sides(struct intake *intake, const struct field *field, const char *at)
+{
+    static const char *const sides[] = {"east", "west", "south", "north", "middle"};
+    const struct phone_in *call = &intake->call;
+    const char *name = phone_in_name(call, field, "side");
+    intake_begin_select(
+        intake, (struct intake_field){.name = name,
+                                      .label = text_get(call->lang, MSG_INTAKE_SIDE),
+                                      .shown_if = arena_printf(call->arena, "%s=road/", at)});
+    intake_put_option(intake, name, "", text_get(call->lang, MSG_INTAKE_NO_ANSWER));
+    for (size_t i = 0; i < sizeof sides / sizeof sides[0]; i++) {
+        intake_put_option(intake, name, sides[i], text_word(call->lang, "side", sides[i]));
+    }
+    intake_end_select(intake, name);
+}
+
+static void put_place(struct intake *intake, const struct field *field, struct intake_field as)
+{
+    static const struct {
+        const char *part;
+        enum msg label;
+    } numbers[] = {
+        {"building", MSG_PLACE_BUILDING}, {"unit", MSG_PLACE_UNIT}, {"room", MSG_PLACE_ROOM}};
+    const struct phone_in *call = &intake->call;
+    const char *at = phone_in_name(call, field, "at");
+    bool is_spot = field->place == PLACE_SPOT;
+    as.attributes = "place";
+    intake_begin_group(intake, as);
+    put_place_list(intake, field, at);
+    for (size_t i = 0; i < (field->place == PLACE_DOOR ? 3U : 1U); i++) {
+        intake_put_input(
+            intake, (struct intake_field){
+                        .name = phone_in_name(call, field, numbers[i].part),
+                        .label = text_get(call->lang, numbers[i].label),
+                        .attributes = DIGITS,
+                        .shown_if = is_spot ? arena_printf(call->arena, "%s=estate/", at) : NULL});
+    }
+    if (is_spot) {
+        put_sides(intake, field, at);
+    }
+    intake_put_input(
+        intake, (struct intake_field){.name = phone_in_name(call, field, "words"),
+                                      .label = text_get(call->lang, MSG_INTAKE_PLACE_WORDS),
+                                      .attributes = arena_printf(call->arena, " maxlength=\"%d\"",
+                                                                 PHONE_IN_PLACE_MOST)});
+    intake_end_group(intake, as.name);
+}
+
+/* ---- the form ---- */
+
+static void put_text_question(struct intake *intake, const struct field *field,
+                              struct intake_field as)
+{
+    struct html *html = &intake->html;
+    bool is_first = field == intake->call.kind->fields && intake->call.errors == NULL;
+    as.attributes = arena_printf(
+        html->arena, " maxlength=\"%d\"%s%s", (int)phone_in_text_most(field),
+        is_first ? " autofocus" : "",
+        field->options_len > 0 ? arena_printf(html->arena, " list=\"phrases-%s\"", field->id) : "");
+    intake_put_input(intake, as);
+    if (field->options_len > 0) {
+        html_wrap(html, "<datalist id=\"phrases-", field->id, "\">");
+        for (size_t i = 0; i < field->options_len; i++) {
+            html_wrap(html, "<option value=\"", own(intake, field->options[i].name), "\">");
+        }
+        html_put(html, "</datalist>");
+    }
+}
+
+static void put_question(struct intake *intake, const struct field *field)
+{
+    const struct phone_in *call = &intake->call;
+    struct intake_field as = {.name = phone_in_name(call, field, ""),
+                              .label = own(intake, field->label),
+                              .is_optional = !phone_in_requires(call, field)};
+    switch (field->kind) {
+    case FIELD_CHOICE:
+        put_options(intake, field, as);
+        break;
+    case FIELD_CHOICES:
+        as.hint = text_get(call->lang, MSG_FORM_MANY);
+        put_options(intake, field, as);
+        break;
+    case FIELD_TEXT:
+        as.hint = own(intake, field->hint);
+        put_text_question(intake, field, as);
+        break;
+    case FIELD_NUMBER:
+        as.hint = text_fmt(call->arena, call->lang, MSG_FORM_NUMBER_RANGE,
+                           text_number(call->arena, field->min),
+                           text_number(call->arena, field_number_most(field)));
+        as.attributes = DIGITS " class=\"short\"";
+        intake_put_input(intake, as);
+        break;
+    case FIELD_DATE:
+        put_days(intake, field, as);
+        break;
+    case FIELD_HALFDAYS:
+        as.hint = text_get(call->lang, MSG_FORM_MANY);
+        put_halfdays(intake, field, as);
+        break;
+    default:
+        put_place(intake, field, as);
+        break;
+    }
+}
+
+/* Without a script the question is always shown, so a line says when it counts. */
+static void begin_condition(struct intake *intake, const struct field_condition *condition)
+{
+    struct html *html = &intake->html;
+    const struct field *field = &intake->call.kind->fields[condition->field];
+    const struct option *option = &field->options[condition->option];
+    bool is_if = condition->kind == CONDITION_IF;
+    html_wrap(html,
+              is_if ? "<div class=\"stack close\" data-if=\""
+                    : "<div class=\"stack close\" data-if=\"!",
+              if_chosen(intake, field, option), "\"><p class=\"small plain-only\">");
+    html_msg_with(html, is_if ? MSG_INTAKE_ONLY_IF : MSG_INTAKE_UNLESS, own(intake, option->name));
+    html_put(html, "</p>");
+}
+
+static void put_urgencies(struct intake *intake)
+{
+    const struct phone_in *call = &intake->call;
+    bool is_begun = false;
+    for (size_t i = 0; i < call->kind->urgencies_len; i++) {
+        const struct urgency *urgency = &call->kind->urgencies[i];
+        if (!phone_in_offers_urgency(call, i)) {
+            continue;
+        }
+        if (!is_begun) {
+            intake_begin_group(
+                intake, (struct intake_field){.name = PHONE_IN_URGENCY,
+                                              .label = text_get(call->lang, MSG_FORM_URGENCY)});
+            intake_put_choice(intake, PHONE_IN_URGENCY, "",
+                              text_get(call->lang, MSG_INTAKE_BY_ANSWERS), "");
+            is_begun = true;
+        }
+        intake_put_choice(
+            intake, PHONE_IN_URGENCY, urgency->id,
+            text_fmt(call->arena, call->lang, MSG_INTAKE_AS_URGENT, own(intake, urgency->name)),
+            due_words(intake, urgency));
+    }
+    if (is_begun) {
+        intake_end_group(intake, PHONE_IN_URGENCY);
+    }
+}
+
+void intake_put_questions(struct intake *intake)
+{
+    const struct request_kind *kind = intake->call.kind;
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        const struct field *field = &kind->fields[i];
+        if (field->condition.kind != CONDITION_NONE) {
+            begin_condition(intake, &field->condition);
+        }
+        put_question(intake, field);
+        html_put(&intake->html, field->condition.kind != CONDITION_NONE ? "</div>\n" : "");
+    }
+    put_urgencies(intake);
+}

@@ -1,0 +1,20 @@
+/* What may be answered to a question of a request's form, at a kiosk and on the telephone alike. */
+#ifndef SERVICE_INTENT_FIELD_LIMITS_H
+#define SERVICE_INTENT_FIELD_LIMITS_H
+
+#include "core/content/catalogue/catalogue.h"
+
+enum { FIELD_DAYS_MAX = 201, FIELD_HALFDAYS_MAX = 28 };
+
+/* In characters. */
+int32_t field_text_most(const struct field *field);
+int32_t field_number_most(const struct field *field);
+/* Lists the days that a date question offers, and returns how many there are. */
+size_t field_list_days(const struct field *field, const struct calendar *calendar, day_number today,
+                       day_number out[FIELD_DAYS_MAX]);
+/* Half days are counted from this morning. */
+int field_count_halfdays(const struct field *field);
+/* This morning can be asked for until 8:00, and this afternoon until noon. */
+bool halfday_is_past(int halfday, instant now);
+
+#endif

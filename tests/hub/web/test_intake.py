@@ -1,0 +1,207 @@
+"""Staff file requests and book sessions for callers, with the example content and no script."""
+
+import html
+import json
+import pathlib
+import re
+import shutil
+
+from pages import ROOT, PageTest
+from plain_client import Client, widen_content
+
+import ending
+from sealed import find_in_clear
+
+PHONE = "13800000021"
+MARKUP = '"><b>x</b>'
+DOOR = {"f.a.door.at": "estate/fangji", "f.a.door.building": "3", "f.a.door.unit": "2",
+        "f.a.door.room": "501"}
+CALLER = {"phone": PHONE, "f.name": "王"}
+
+
+def text(page):
+    return page.body.decode()
+
+
+def errors(page):
+    return set(re.findall(r'id="error-([^"]+)"', text(page)))
+
+
+def send(client, page, values, action=None):
+    """Sends the page's main form with its hidden fields and these values."""
+    markup = re.search(r"<main.*?(<form.*?</form>)", text(page), re.DOTALL)[1]
+    hidden = re.findall(r'type="hidden" name="([^"]+)" value="([^"]*)"', markup)
+    form = next(one for one in page.forms if "turn" in one.fields and one.action in markup)
+    form = type(form)(action or form.action, "POST", False)
+    return client.submit(form, {**{name: html.unescape(value) for name, value in hidden}, **values})
+
+
+def offered(page, name):
+    return [value for form in page.forms for value in form.fields.get(name, []) if value]
+
+
+class Station(PageTest):
+    def open_station(self):
+        self.content = pathlib.Path(self.stage.folder, "content")
+        widen_content(shutil.copytree(pathlib.Path(ROOT, "kiosk-config"), self.content))
+        self.begin(count=0, content=str(self.content))
+
+    def hire(self, name, role, *more):
+        client = Client(self.hub.port)
+        client.sign_in(self.hub.ctl("staff", "add", "--id", name, "--name", name, "--role", role,
+                                    "--station", "demo", *more))
+        return client
+
+    def count(self, table):
+        return self.hub.rows("SELECT count(*) AS n FROM " + table)[0]["n"]
+
+    def book(self, client, series, values, nth=0):
+        page = client.get("/counter/new/book/" + series)
+        return send(client, page, {"f.session": offered(page, "f.session")[nth], "f.seats": "1",
+                                   **values})
+
+
+class Intake(Station):
+    def test_calls(self):
+        self.open_station()
+        self.clerk = self.hire("zhao", "greeter")
+        self.a_gas_smell_is_urgent()
+        self.the_old_form_is_taken()
+        self.errors_lose_nothing()
+        self.answers_are_those_of_a_kiosk()
+        self.staff_can_raise_the_urgency()
+        self.a_draft_keeps_every_field()
+        self.bookings_follow_the_rules()
+        self.a_room_is_booked_for_hours()
+        self.every_form_opens_within_the_rights()
+        self.assertEqual(find_in_clear(self.stage.folder, PHONE, "燃气味很重", "乐乐"), [])
+        self.hub.ctl("rebuild")
+
+    def last_request(self):
+        row, = self.hub.rows("SELECT r.*, o.body FROM request r JOIN op o ON o.n = r.op"
+                             " ORDER BY r.op DESC LIMIT 1")
+        return row
+
+    def a_gas_smell_is_urgent(self):
+        values = {"what": "楼道里燃气味很重", "phone": PHONE, "f.a.place.at": "estate/wanghe",
+                  "f.a.place.building": "２"}
+        page = send(self.clerk, self.clerk.get("/counter/new"), values)
+        self.assertEqual((errors(page), self.count("request")), ({"f.a.how-urgent"}, 0))
+        for _ in range(2):
+            done = send(self.clerk, page, {**values, "f.a.how-urgent": "danger"})
+            self.assertIn("记下了", text(done))
+        row = self.last_request()
+        self.assertEqual((self.count("request"), row["grid"], row["due_at"] - row["filed_at"]),
+                         (1, "g3", 30 * 60))
+        self.assertEqual(self.count("form_draft"), 0)
+        self.assertIn("有急事，还没人接", text(self.clerk.get("/counter/alerts")))
+
+    def the_old_form_is_taken(self):
+        form = next(one for one in self.clerk.get("/counter/jot").forms if "what" in one.fields)
+        self.clerk.submit(form, {"token": form.fields["token"][0], "turn": "1", "ticket": "",
+                                 "move": "file", "what": "路灯", "phone": "138 0013-8000"})
+        self.assertEqual((self.count("request"), self.last_request()["urgency"]), (2, "usual"))
+
+    def errors_lose_nothing(self):
+        form = self.clerk.get("/counter/new/request/home-repair")
+        good = {"f.a.what": "tap", **DOOR, **CALLER}
+        past = min(name for name in form.forms[-1].fields if ".h." in name).split(".")
+        past = ".".join([*past[:-1], "0"])  # It is 10:00, so this morning is over.
+        for name, value, wrong in (
+                ("f.a.what", "", None), ("f.a.what", "gone", None), ("phone", "", None),
+                ("phone", MARKUP, None), ("f.name", " ", None), ("f.name", "长" * 21, None),
+                ("f.a.door.at", "", None), ("f.a.door.at", "road/wutong-road/station", None),
+                ("f.a.door.building", "13", None), ("f.a.door.unit", "4", None),
+                ("f.a.door.room", "503", None), ("f.a.door.room", "701", None),
+                ("f.urgency", "usual", None), (past, "1", "f.a.when")):
+            page = send(self.clerk, form, {**good, name: value})
+            self.assertEqual(errors(page), {wrong or name}, (name, value))
+            self.assertNotIn(MARKUP, text(page))
+            for kept in {"phone", "f.name", "f.a.door.room"} - {name}:
+                self.assertEqual(offered(page, kept), [good[kept]])
+        self.assertEqual(offered(send(self.clerk, form, {"phone": MARKUP}), "phone"), [MARKUP])
+        page = send(self.clerk, self.clerk.get("/counter/new/request/escort"), {"f.a.day": "5"})
+        self.assertIn("f.a.day", errors(page))
+        self.assertEqual(self.count("request"), 2)
+
+    def answers_are_those_of_a_kiosk(self):
+        form = self.clerk.get("/counter/new/request/property")
+        send(self.clerk, form, {"f.a.place.at": "estate/xuefu", "f.a.place.building": "8",
+                                "f.a.what": "lift", "f.a.words": "not asked", "f.a.floor": "11"})
+        body = json.loads(self.last_request()["body"])
+        self.assertEqual((body["spot"], body["what"], body["helper"], body["grid"]),
+                         ("estate/xuefu/8", "lift", "zhao", "g4"))
+        self.assertEqual(body["fields"], {"place": {"estate": "xuefu", "building": 8},
+                                          "what": "lift", "floor": 11})
+        self.assertEqual(body["shown"]["place"], ["哪栋楼", "学府苑 8 号楼"])
+        self.assertEqual(self.count("sighting"), 1)
+        form = self.clerk.get("/counter/new/request/errand-shop")
+        values = {"f.a.goods.o.rice": "1", "f.a.when": "afternoon", **DOOR, **CALLER}
+        self.assertEqual(errors(send(self.clerk, form, values)), {"f.a.goods.d.rice"})
+        send(self.clerk, form, {**values, "f.a.goods.d.rice": "north"})
+        self.assertEqual(json.loads(self.last_request()["body"])["fields"]["goods"], ["rice.north"])
+
+    def staff_can_raise_the_urgency(self):
+        form = self.clerk.get("/counter/new/request/home-repair")
+        for what, urgency, expected in (("tap", "", "usual"), ("tap", "leak", "leak"),
+                                        ("leak", "", "leak")):
+            send(self.clerk, form, {"f.a.what": what, "f.urgency": urgency, **DOOR, **CALLER})
+            self.assertEqual(self.last_request()["urgency"], expected)
+
+    def a_draft_keeps_every_field(self):
+        form = self.clerk.get("/counter/new/request/errand-shop")
+        send(self.clerk, form, {"f.a.goods.o.salt": "1", **DOOR}, "/counter/draft")
+        link = next(one for one in self.clerk.get("/counter").links if "errand-shop?tab=" in one)
+        page = self.clerk.get(link)
+        self.assertIn('name="f.a.goods.o.salt" value="1" checked', text(page))
+        self.assertIn('value="estate/fangji" selected', text(page))
+
+    def bookings_follow_the_rules(self):
+        drafts = self.count("form_draft")
+        form = self.clerk.get("/counter/new/book/half-past-four")
+        values = {"f.session": offered(form, "f.session")[0], "f.seats": "2", "phone": PHONE}
+        self.assertEqual(errors(send(self.clerk, form, values)), {"f.children"})
+        self.assertEqual(errors(send(self.clerk, form, {"f.session": "choir.2027-01-14",
+                                                        "f.seats": "4", "f.children": "乐乐"})),
+                         {"f.session", "f.seats", "phone"})
+        values["f.children"] = "乐乐"
+        for _ in range(2):
+            self.assertIn("约好了", text(send(self.clerk, form, values)))
+        self.assertEqual(self.hub.rows("SELECT seats, helper FROM booking"),
+                         [{"seats": 2, "helper": "zhao"}])
+        again = send(self.clerk, self.clerk.get("/counter/new/book/half-past-four"), values)
+        self.assertEqual((errors(again), offered(again, "f.children")), ({"phone"}, ["乐乐"]))
+        self.assertEqual(offered(again, "f.sharer"), ["1"])
+        self.assertIn("约好了", text(send(self.clerk, again, {**values, "f.sharer": "1"})))
+        self.assertEqual(self.count("form_draft"), drafts)
+
+    def a_room_is_booked_for_hours(self):
+        drafts = self.count("form_draft")
+        form = self.clerk.get("/counter/new/book/parlour")
+        values = {"f.session": offered(form, "f.session")[0], "f.slots": "2", "f.guests": "5",
+                  **{"f.purpose": one for one in offered(form, "f.purpose")}}
+        self.assertIn("约好了", text(send(self.clerk, form, values)))
+        self.assertEqual(self.hub.rows("SELECT ends_at - starts_at AS s, guests FROM booking"
+                                       " WHERE programme = 'parlour'"), [{"s": 7200, "guests": 5}])
+        for guests in "12":
+            self.assertIn("候补中", text(send(self.clerk, form, {**values, "f.slots": "1",
+                                                              "f.guests": guests})))
+        self.assertEqual(self.count("form_draft"), drafts)
+        self.assertEqual(errors(send(self.clerk, form, {**values, "f.slots": "1"})), {"f.session"})
+
+    def every_form_opens_within_the_rights(self):
+        head = self.hire("sun", "head")
+        links = {client: {link for path in ("/new", "/new/book")
+                          for link in client.get("/counter" + path).links
+                          if re.search("/new/(request|book)/", link)}
+                 for client in (head, self.clerk)}
+        hidden = links[head] - links[self.clerk]
+        self.assertLessEqual({"/counter/new/request/legal", "/counter/new/book/mind-class"}, hidden)
+        for link in links[head]:
+            self.assertTrue(errors(send(head, head.get(link + "?lang=en"), {})), link)
+        for link in hidden:
+            self.assertEqual(send(self.clerk, self.clerk.get("/counter/new"), {}, link).status, 404)
+
+
+if __name__ == "__main__":
+    ending.main()
