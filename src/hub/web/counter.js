@@ -42,11 +42,16 @@ async function askHub(address, patienceMs = 8000) {
 
 const reach = async () => (await askHub(root + "/here")).split(" ")[1];
 
+/* Older browsers do not say which button has sent a form. */
+let clicked = null;
+document.addEventListener("click", event => { clicked = event.target.closest("button"); });
+
 document.addEventListener("submit", async event => {
   const form = event.target;
   if (form.method !== "post") return;
   event.preventDefault();
   if (form.dataset.leaves) return;
+  const pressed = event.submitter || (clicked && clicked.form === form && clicked);
   form.dataset.leaves = "yes";
   try {
     if (isAnother(await reach())) {
@@ -55,7 +60,11 @@ document.addEventListener("submit", async event => {
       await settleDrafts(form);
       if (form.action.endsWith("/out")) sessionStorage.clear();
       leftAt = Date.now();
+      /* submit() leaves out the button that was pressed. */
+      const {name = "", value = ""} = pressed || {};
+      const field = form.appendChild(Object.assign(document.createElement("input"), {type: "hidden", name, value}));
       form.submit();
+      field.remove();
     }
   } catch {
     complain(form, document.body.dataset.lost);

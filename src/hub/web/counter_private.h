@@ -106,8 +106,8 @@ void counter_answer_later(struct counter_job *job, bool is_stored, struct arena 
 /* … appends NAME=VALUE to a link, with ? or & before it. */
 const char *counter_add_query(struct arena *arena, const char *link, const char *query);
 
-/* show.c: the list of requests, and one of them. */
-turn_handler counter_show_requests, counter_show_matter;
+/* show.c: opens a slip that the query has as `find`. True: the answer is made. */
+bool counter_take_find(struct turn *turn);
 /* … the pages of the front desk. */
 turn_handler counter_show_guests, counter_show_lost, counter_show_slip, counter_show_tell,
     counter_show_shelf, counter_show_receipts, counter_show_sessions, counter_show_hand_over;

@@ -25,7 +25,7 @@ struct session;
 /* … and where it asks whether anything has changed. */
 #define COUNTER_PULSE "/pulse"
 /* … and the list of requests without a filter, as it is written in a link. */
-#define COUNTER_ALL_REQUESTS "/requests?view=all&amp;find="
+#define COUNTER_ALL_REQUESTS "/requests"
 /* Of a form that goes to the studio. The longest notice is 25 KB in both languages, each byte sent
  * as three; a whole article that was pasted instead must still arrive, to be refused and not lost.
  */
@@ -77,14 +77,6 @@ enum sign_in_why {
     WHY_LINK_OVER,
 };
 
-/* The list at the left; chosen is the ticket that is open at the right, or "". */
-void page_overview(struct html *html, const struct session *session, const struct json_t *answer,
-                   const char *chosen);
-/* The matter at the right; NULL: there is none with this number. */
-void page_matter(struct html *html, const struct session *session, const struct member *member,
-                 const struct json_t *matter, const char *ticket);
-/* The part of that page that lists what has happened to the request. */
-void page_history(struct html *html, const struct json_t *matter);
 /* How the last thing went that the member did; matter: what it was about, or NULL. */
 void page_outcome(struct html *html, const struct session *session, const struct json_t *matter);
 /* Instead of a matter: what may have to be called off, the answer to “sessions”

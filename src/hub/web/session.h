@@ -31,7 +31,6 @@ enum {
     SESSION_IDLE_MS = 30 * 60 * 1000,
     COOKIE_SIZE = 2 * 20 + 2,
     LINK_CODE_SIZE = 2 * 16 + 1,
-    FIND_SIZE = 64,
     FIND_TYPED_SIZE = 3 * 250 + 1, /* what the field takes, at its longest */
 };
 
@@ -79,8 +78,6 @@ struct session {
     } new_badge;
     struct enrol_token enrolment; /* the last one that was made in this login */
     enum lang lang;
-    char view[8]; /* of the list; "": all */
-    char find[FIND_SIZE];
     char guest[FIND_TYPED_SIZE];    /* a name, the end of a phone number, or a slip's number */
     char receiver[CONTENT_ID_SIZE]; /* the colleague to whom all is to go; "": none is chosen */
     struct sitting *sittings;       /* 改菜单; they end with the keys */

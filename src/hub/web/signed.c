@@ -59,6 +59,9 @@ static void make_id(const struct turn *turn, const char *form_turn, struct count
     buf_printf(&text, "yizhan counter op 1 %s %s %s ", turn->cookie, form_turn,
                op_kind_word(job->kind));
     buf_append(&text, job->said.data, job->said.len);
+    if (job->personal.len > 0) {
+        buf_append(&text, job->personal.data, job->personal.len);
+    }
     turn->counter->env->hash(turn->counter->env->ctx, text.data, text.len, hash);
     memcpy(job->op.bytes, hash, sizeof job->op.bytes);
     memcpy(&random, hash + sizeof job->op.bytes, sizeof random);

@@ -83,9 +83,9 @@ static void test_noted(void)
     CHECK_STR(li.location, first);
     CHECK_INT(jots(&home), 1);
     follow(&li);
-    CHECK(says(&li, "记下了") && says(&li, "<h1 id=\"title\">JOT</h1>"));
-    /* In the list it goes by what she wrote; the rest is sealed, until it is taken and opened. */
-    CHECK(says(&li, "<b>&lt;b&gt;lamp&lt;/b&gt;，2</b>"));
+    CHECK(says(&li, "记下了") && says(&li, "</a> / JOT"));
+    /* It goes by what she wrote; the rest is sealed, until it is taken and opened. */
+    CHECK(says(&li, "<h1>&lt;b&gt;lamp&lt;/b&gt;，2</h1>"));
     CHECK(strstr(li.html, "138") == NULL);
     CHECK(!is_in_files(&home, "lamp") && !is_in_files(&home, "13800138000"));
     CHECK(is_in_files(&home, "\"helper\":\"li\""));
@@ -96,7 +96,7 @@ static void test_noted(void)
     post(&li, "/open", fields);
     follow(&li);
     CHECK(says(&li, "&lt;b&gt;lamp&lt;/b&gt;，2") && says(&li, "138"));
-    CHECK(says(&li, "工作人员记下") && strstr(li.html, "居民提交") == NULL);
+    CHECK(says(&li, "<b>li</b> 替居民记下") && strstr(li.html, "提交了") == NULL);
     CHECK(strstr(li.html, "<b>lamp") == NULL);
     /* The same words of another page are another call. */
     look(&li, "/jot");

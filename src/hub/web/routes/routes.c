@@ -11,7 +11,9 @@
 #include "hub/web/frame.h"
 #include "hub/web/intake/intake.h"
 #include "hub/web/login/login.h"
+#include "hub/web/requests/requests.h"
 #include "hub/web/search/search.h"
+#include "hub/web/search/typed.h"
 #include "hub/web/today/today.h"
 
 enum route_flag {
@@ -44,8 +46,9 @@ static const struct route {
     {COUNTER_UNLINK, NULL, login_take_unlink, NAV_NONE, 0},
 
     /* Requests */
-    {"/requests", counter_show_requests, NULL, NAV_REQUESTS, 0},
-    {"/matter/*", counter_show_matter, NULL, NAV_REQUESTS, 0},
+    {"/requests", requests_show_list, NULL, NAV_REQUESTS, 0},
+    {"/requests.xlsx", requests_export, NULL, NAV_REQUESTS, 0},
+    {"/matter/*", requests_show_one, requests_take_form, NAV_REQUESTS, 0},
     {"/move", NULL, counter_take_move, NAV_REQUESTS, 0},
     {"/open", NULL, counter_take_move, NAV_REQUESTS, 0},
 
@@ -153,6 +156,22 @@ static enum counter_next take_form(struct turn *turn, const struct route *route)
     return may_run ? route->take(turn) : send_to_sign_in(turn);
 }
 
+/* An earlier release had the words of a search in the address of the list of requests. */
+static enum counter_next show_page(struct turn *turn, const struct route *route)
+{
+    const char *find = turn_query(turn, "find");
+    if (find == NULL || find[0] == '\0' ||
+        (turn->entry != NAV_TODAY && turn->entry != NAV_REQUESTS)) {
+        return route->show(turn);
+    }
+    if (counter_take_find(turn)) {
+        return COUNTER_ANSWERS;
+    }
+    const char *encrypted = typed_encrypt(turn, find);
+    return turn_go(turn, encrypted != NULL ? arena_printf(turn->arena, "/search?q=%s", encrypted)
+                                           : "/search?why=long");
+}
+
 static enum counter_next dispatch(struct turn *turn)
 {
     counter_find_place(turn);
@@ -165,7 +184,7 @@ static enum counter_next dispatch(struct turn *turn)
         return turn_go(turn, "");
     }
     bool may_run = turn->found == SESSION_IN || (route->flags & ROUTE_PUBLIC) != 0;
-    return may_run ? route->show(turn) : login_show_sign_in(turn);
+    return may_run ? show_page(turn, route) : login_show_sign_in(turn);
 }
 
 enum counter_next counter_ask(struct counter *counter, struct store *store, struct arena *arena,
