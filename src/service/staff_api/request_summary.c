@@ -282,6 +282,7 @@ static struct request_summary take_facts(const struct request_reader *reader, st
     bool was_called_back = query_int(row, AT_CALLED_BACK) != 0;
     return (struct request_summary){
         .station = arena_strdup(reader->arena, query_text(row, AT_STATION)),
+        .op = query_int(row, AT_OP),
         .where = "",
         .grid = "",
         .handler = arena_strdup(reader->arena, query_text(row, AT_HANDLER)),

@@ -3,12 +3,13 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/fleet/name.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "features/requests/notes.h"
 #include "lib/sqlite/db.h"
 
-enum { AT_TIME, AT_EVENT, AT_WORDS, AT_OP, AT_OP_KIND, AT_BODY, AT_HAS_NOTE, AT_IS_KEPT };
+enum { AT_TIME, AT_EVENT, AT_WORDS, AT_OP, AT_OP_KIND, AT_BODY, AT_HAS_NOTE, AT_IS_KEPT, AT_KIOSK };
 
 struct reading {
     const struct request_reader *reader;
@@ -75,9 +76,14 @@ static struct request_step read_step(const struct reading *reading, struct query
                                 .staff = find_name(reader, row_text(body, "by")),
                                 .helper = find_name(reader, row_text(body, "helper")),
                                 .to = find_name(reader, row_text(body, "to")),
+                                .kiosk = "",
                                 .words = "",
                                 .note = "",
                                 .rating = (int)row_int(body, "rating")};
+    if (str_equal(step.kind, op_kind_word(OP_FILE))) {
+        const char *id = arena_strdup(reader->arena, query_text(row, AT_KIOSK));
+        step.kiosk = kiosk_name(reader->store, reader->arena, reader->lang, id);
+    }
     /* These two events keep a colleague's name where the others keep words. */
     bool is_name = str_equal(step.kind, op_kind_word(OP_HAND_OVER)) ||
                    str_equal(step.kind, op_kind_word(OP_REPRINT));
@@ -114,15 +120,15 @@ size_t request_timeline_read(const struct request_reader *reader, const char *ti
     struct query *row = db_query(
         db,
         "SELECT v.at, v.kind, v.note, o.n, o.kind, o.body, n.op IS NOT NULL AND e.op IS NOT NULL,"
-        " e.box IS NOT NULL, v.turn AS place FROM ticket_event v"
+        " e.box IS NOT NULL, '', v.turn AS place FROM ticket_event v"
         " LEFT JOIN op o ON o.n = v.turn / 1024 AND o.turn = v.turn"
         " LEFT JOIN request_note n ON n.ticket = v.ticket AND n.op = o.n"
         " LEFT JOIN envelope e ON e.op = n.op WHERE v.ticket = ?1"
         " UNION ALL SELECT n.at, '', '', o.n, o.kind, o.body, e.op IS NOT NULL, e.box IS NOT NULL,"
-        " n.turn FROM request_note n JOIN op o ON o.n = n.op LEFT JOIN envelope e ON e.op = n.op"
+        " '', n.turn FROM request_note n JOIN op o ON o.n = n.op LEFT JOIN envelope e ON e.op = n.op"
         " WHERE n.ticket = ?1 AND NOT EXISTS"
         "  (SELECT 1 FROM ticket_event v WHERE v.ticket = n.ticket AND v.turn = n.turn)"
-        " UNION ALL SELECT r.filed_at, 'file', '', o.n, o.kind, o.body, 0, 0, 0"
+        " UNION ALL SELECT r.filed_at, 'file', '', o.n, o.kind, o.body, 0, 0, r.kiosk, 0"
         " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1 ORDER BY place DESC",
         "s", ticket);
     while (n < room && query_next(row)) {

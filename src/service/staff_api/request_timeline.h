@@ -13,6 +13,7 @@ struct request_step {
     const char *staff;  /* the name of the staff member who did it */
     const char *helper; /* the name of the staff member who did it for the resident */
     const char *to;     /* to whom the request was passed */
+    const char *kiosk;  /* the name of the kiosk at which the resident filed it */
     const char *words;  /* what the resident can read or has said */
     const char *note;   /* the internal note */
     enum step_note { NOTE_NONE, NOTE_SHOWN, NOTE_HIDDEN, NOTE_ERASED } note_state;

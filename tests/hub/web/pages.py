@@ -213,8 +213,11 @@ class PageTest(StageTest):
 
     def check_page(self, browser, name):
         """Its picture, and that axe-core finds nothing wrong with it."""
-        self.assertTrue(AXE.exists(), "./yizhan test --all fetches axe-core")
         self.show(browser, name)
+        self.check_with_axe(browser, name)
+
+    def check_with_axe(self, browser, name):
+        self.assertTrue(AXE.exists(), "./yizhan test --all fetches axe-core")
         browser.run(AXE.read_text(encoding="utf-8") + ";0")
         found = browser.run("axe.run().then(r => r.violations.map(v => [v.id, v.help, "
                             "v.nodes.map(n => n.html)]))")

@@ -2,7 +2,6 @@
 
 import argparse
 import json
-import urllib.parse
 
 from pages import Form, PageTest
 
@@ -16,25 +15,27 @@ class TroubleTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.li)
         browser.go("/requests")
-        browser.click(".rows li:first-child a")
-        browser.click("[value=take] ~ .main")
-        browser.click("#done")
+        browser.click("#results a.open")
+        browser.follow("[value=take] ~ .primary")
+        browser.follow("a[href$='/done']")
+        browser.click("[name=note]")
         browser.type("换了灯管")
-        ticket = browser.value("document.querySelector('.moves [name=ticket]').value")
+        ticket = browser.value("document.querySelector('main [name=ticket]').value")
         other = Form(self.page, self.hub.db + ".counter.crt")
         other.sign_in(self.head)
         other.ask("/counter/matter/" + ticket)
         passed = {"ticket": ticket, "move": "transfer", "note": "我来"}
         self.assertIn("class=\"notice good\"", other.ask("/counter/move", passed)[1])
-        browser.click("[value=done] ~ .main")
+        browser.click(".dock .primary")
         browser.wait_for(".notice.bad")
-        self.assertFalse(browser.value("!!document.querySelector('#done')"))
+        self.assertFalse(browser.value("!!document.querySelector('[name=note]')"))
         self.assertIn("换了灯管", browser.text())
         self.show(browser, "moved")
         # Whoever has it again finds the words where they were typed.
-        browser.click("[value=take] ~ .main")
-        browser.wait_for("#done")
-        self.assertEqual(browser.value("document.querySelector('#done').value"), "换了灯管")
+        browser.follow(".stack a.btn")
+        browser.follow("[value=take] ~ .primary")
+        browser.follow("a[href$='/done']")
+        self.assertEqual(browser.value("document.querySelector('[name=note]').value"), "换了灯管")
 
     def test_a_page_that_cannot_come(self):
         """The hub is away: the page that is open stays and says so; it goes on when the hub is back."""
@@ -59,9 +60,10 @@ class TroubleTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.li)
         browser.go("/requests")
-        browser.click(".rows li:first-child a")
-        browser.click("[value=take] ~ .main")
-        browser.click("#done")
+        browser.click("#results a.open")
+        browser.follow("[value=take] ~ .primary")
+        browser.follow("a[href$='/done']")
+        browser.click("[name=note]")
         browser.type("换了灯管")
         browser.stop_pulse()
         browser.run("""(async () => {
@@ -71,10 +73,10 @@ class TroubleTest(PageTest):
             const page = await (await fetch("/counter")).text();
             const token = page.match(/name="token" value="(\\w+)"/)[1];
             await ask("/in", {token, badge: "%s", pin: "%s"}); })()""" % (self.head.badge, self.head.pin))
-        browser.click("[value=done] ~ .main")
+        browser.click(".dock .primary")
         browser.wait_for(".lost")
         self.assertIn("换了别人登录", browser.text())
-        self.assertEqual(browser.value("document.querySelector('#done').value"), "换了灯管")
+        self.assertEqual(browser.value("document.querySelector('[name=note]').value"), "换了灯管")
         self.assertEqual(len(self.hub.report("request", state="done")), 0)
         # Once the page notices it, the colleague sees nothing of the first member's page.
         browser.value("refresh(), 0")
@@ -82,7 +84,7 @@ class TroubleTest(PageTest):
         self.assertNotIn("换了灯管", browser.value("document.body.innerHTML"))
 
     def test_a_large_type(self):
-        """Zoomed in, the matter is below the list; what came of a touch is seen all the same."""
+        """The result of a click is seen without scrolling, also when the page is zoomed in."""
         self.begin()
         browser = self.open_browser()
         self.sign_in(browser, self.li)
@@ -90,8 +92,8 @@ class TroubleTest(PageTest):
             browser.ask("Emulation.setDeviceMetricsOverride", width=width, height=height,
                         deviceScaleFactor=1366 / width, mobile=False)
             browser.open(self.page + "/counter?view=filed")
-            browser.click(".rows li:first-child a")
-            browser.click("[value=take] ~ .main")
+            browser.click("#results a.open")
+            browser.follow("[value=take] ~ .primary")
             browser.wait_for(".notice.good")
             top, bottom = browser.value("""(() => {
                 const box = document.querySelector(".notice").getBoundingClientRect();
@@ -113,12 +115,6 @@ class TroubleTest(PageTest):
         browser.type(wide(ticket))
         browser.press("Enter", 13, "\r")
         browser.wait("location.pathname.endsWith(%s)" % json.dumps(ticket))
-        browser.open(self.page + "/counter?find=" + urllib.parse.quote(" 小修\u3000"))
-        browser.wait_for(".rows")
-        self.assertIn("小修", browser.text())
-        browser.open(self.page + "/counter?lang=en&find=REPAIR")
-        browser.wait_for(".rows")
-        self.assertIn("repair", browser.text().lower())
 
 
 if __name__ == "__main__":

@@ -139,12 +139,13 @@ class PageTest(DemoBrowserTest):
     def handle_request(self, code):
         self.keep_picture("staff")
         self.browser.go("/requests")
-        self.browser.follow(".rows a[href*='%s']" % ticket_of(code))
-        self.browser.follow("[value=take] ~ .main")
+        self.browser.follow("#results a[href*='%s']" % ticket_of(code))
+        self.browser.follow("[value=take] ~ .primary")
         self.assertEqual(self.request_state(code), "taken")
-        self.browser.click("#done")
+        self.browser.follow("a[href$='/done']")
+        self.browser.click("[name=note]")
         self.browser.type("灯泡换好了")
-        self.browser.follow("[value=done] ~ .main")
+        self.browser.follow(".dock .primary")
         self.assertEqual(self.request_state(code), "done")
 
     def see_the_result(self):

@@ -3,7 +3,7 @@
 #include "core/domain/calendar.h"
 #include "hub/web/counter_private.h"
 
-enum { NEAR_S = HOUR_S, HOURS_SAID_MAX = 48 };
+enum { NEAR_S = HOUR_S, HOURS_SAID_MAX = 48, RECENT_DAYS = 180 };
 
 struct request_reader request_rows_begin(struct turn *turn)
 {
@@ -82,10 +82,20 @@ const char *request_row_say_rating(struct arena *arena, enum lang lang,
                                       : word;
 }
 
+static bool needs_year(const struct html *html, instant at)
+{
+    return date_of_day(day_of_instant(at)).year != date_of_day(day_of_instant(html->now)).year &&
+           at < html->now - RECENT_DAYS * (instant)DAY_S;
+}
+
+const char *request_row_say_day(const struct html *html, instant at)
+{
+    return (needs_year(html, at) ? text_date_year : text_date)(html->arena, html->lang, at);
+}
+
 const char *request_row_say_time(const struct html *html, instant at)
 {
-    if (date_of_day(day_of_instant(at)).year == date_of_day(day_of_instant(html->now)).year ||
-        (at > html->now - 30 * (instant)DAY_S)) {
+    if (!needs_year(html, at)) {
         return text_moment(html->arena, html->lang, at, html->now);
     }
     return arena_printf(html->arena, "%s %s", text_date_year(html->arena, html->lang, at),
@@ -181,8 +191,7 @@ static void put_cells(struct html *html, const struct request_summary *summary)
     if (summary->closed_at == 0) {
         request_row_put_urgency(html, summary);
     } else {
-        html_wrap(html, "<small>", text_date(html->arena, html->lang, summary->closed_at),
-                  "</small>");
+        html_wrap(html, "<small>", request_row_say_day(html, summary->closed_at), "</small>");
     }
     html_put(html, "</span><span class=\"grow\">");
     request_row_put_link(html, summary);

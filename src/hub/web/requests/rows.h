@@ -53,7 +53,8 @@ const char *request_row_say_rating(struct arena *arena, enum lang lang,
                                    const struct request_summary *summary);
 /* When somebody goes to the resident, or "". */
 const char *request_row_say_visit(const struct html *html, const struct request_summary *summary);
-/* "Today 9:20", with the year if that is another one. */
+/* "18 Jan" and "Today 9:20", with the year if that could be mistaken. */
+const char *request_row_say_day(const struct html *html, instant at);
 const char *request_row_say_time(const struct html *html, instant at);
 
 #endif

@@ -14,6 +14,7 @@
 #include "features/notifications/pages.h"
 #include "hub/web/frame.h"
 #include "hub/web/page_studio.h"
+#include "hub/web/requests/requests.h"
 
 static void begin_card(struct html *html, const char *id, enum msg title)
 {
@@ -157,7 +158,7 @@ enum counter_next today_show(struct turn *turn)
     /* The list of requests used to have this address, and bookmarks still lead here. */
     if (turn_query(turn, "view") != NULL || turn_query(turn, "find") != NULL) {
         turn->entry = NAV_REQUESTS;
-        return counter_show_requests(turn);
+        return requests_show_list(turn);
     }
     json_t *list = counter_ask_desk(turn, "list", "", "");
     frame_begin(turn, &html, NULL, "today");

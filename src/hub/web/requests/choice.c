@@ -1,0 +1,120 @@
+#include "hub/web/requests/choice.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/calendar.h"
+#include "hub/web/counter_private.h"
+
+enum { WEEK_DAYS = 7, QUARTER_DAYS = 92 };
+
+const char *const request_choice_dates[] = {"today",   "week", "month", "last_month",
+                                            "quarter", "own",  NULL};
+
+/* Ids need no escaping in an address, so anything else is no id. */
+static const char *take_word(struct turn *turn, const char *name, struct request_choice *choice)
+{
+    static const char letters[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
+    const char *value = turn_query(turn, name);
+    if (value == NULL) {
+        return "";
+    }
+    bool is_word = strlen(value) < CONTENT_ID_SIZE && value[strspn(value, letters)] == '\0';
+    choice->is_wrong = choice->is_wrong || !is_word;
+    return is_word ? value : "";
+}
+
+/* Returns the start of that day, or 0 after it has emptied a text that is no date. */
+static instant take_day(const char **text, struct request_choice *choice)
+{
+    struct date date;
+    if (date_parse(*text, &date)) {
+        return instant_of_day(day_of_date(date), 0);
+    }
+    choice->is_wrong = choice->is_wrong || (*text)[0] != '\0';
+    *text = "";
+    return 0;
+}
+
+static day_number first_of_month(day_number day)
+{
+    return day - date_of_day(day).day + 1;
+}
+
+static void take_dates(struct turn *turn, instant now, struct request_choice *choice)
+{
+    struct request_filter *filter = &choice->filter;
+    day_number today = day_of_instant(now), month = first_of_month(today);
+    const char *date = choice->date = take_word(turn, "date", choice);
+    if (str_equal(date, "own")) {
+        choice->from = take_word(turn, "from", choice);
+        choice->to = take_word(turn, "to", choice);
+        filter->filed_from = take_day(&choice->from, choice);
+        instant last = take_day(&choice->to, choice);
+        filter->filed_before = last != 0 ? last + DAY_S : 0;
+    } else if (str_equal(date, "last_month")) {
+        filter->filed_from = instant_of_day(first_of_month(month - 1), 0);
+        filter->filed_before = instant_of_day(month, 0);
+    } else if (str_equal(date, "month")) {
+        filter->filed_from = instant_of_day(month, 0);
+    } else if (str_equal(date, "today")) {
+        filter->filed_from = instant_of_day(today, 0);
+    } else if (str_equal(date, "week") || str_equal(date, "quarter")) {
+        int days = str_equal(date, "week") ? WEEK_DAYS : QUARTER_DAYS;
+        filter->filed_from = instant_of_day(today - days + 1, 0);
+    } else {
+        choice->is_wrong = choice->is_wrong || date[0] != '\0';
+        choice->date = "";
+    }
+}
+
+/* Bookmarks may still have the words of an earlier release. */
+static int parse_view(const char *view)
+{
+    return view[0] == '\0' || str_equal(view, "soon") ? REQUEST_TAB_OPEN
+           : str_equal(view, "filed")                 ? REQUEST_TAB_WAITING
+           : str_equal(view, "ring")                  ? REQUEST_TAB_CALL
+                                                      : request_tab_parse(view);
+}
+
+struct request_choice request_choice_read(struct turn *turn, instant now)
+{
+    struct request_choice choice = {.from = "", .to = ""};
+    struct request_filter *filter = &choice.filter;
+    const char *view = take_word(turn, "view", &choice), *page = take_word(turn, "page", &choice);
+    int tab = parse_view(view);
+    int64_t number = 1;
+    if (tab < 0 || (page[0] != '\0' && !str_to_int(page, 1, REQUEST_CHOICE_PAGE_MAX, &number))) {
+        choice.is_wrong = true;
+        number = 1;
+    }
+    choice.tab = tab >= 0 ? (enum request_tab)tab : REQUEST_TAB_OPEN;
+    choice.page = (size_t)number;
+    filter->grid = take_word(turn, "grid", &choice);
+    filter->kind = take_word(turn, "kind", &choice);
+    filter->handler = take_word(turn, "who", &choice);
+    take_dates(turn, now, &choice);
+    choice.is_filtered = filter->grid[0] != '\0' || filter->kind[0] != '\0' ||
+                         filter->handler[0] != '\0' || choice.date[0] != '\0';
+    return choice;
+}
+
+const char *request_choice_query(struct arena *arena, const struct request_choice *choice,
+                                 enum request_tab tab, size_t page)
+{
+    const char *const parts[][2] = {{"grid", choice->filter.grid},
+                                    {"kind", choice->filter.kind},
+                                    {"who", choice->filter.handler},
+                                    {"date", choice->date},
+                                    {"from", choice->from},
+                                    {"to", choice->to},
+                                    {"page", page > 1 ? arena_printf(arena, "%zu", page) : ""}};
+    const char *query = arena_printf(arena, "?view=%s", request_tab_word(tab));
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        if (parts[i][1][0] != '\0') {
+            query = arena_printf(arena, "%s&%s=%s", query, parts[i][0], parts[i][1]);
+        }
+    }
+    return query;
+}

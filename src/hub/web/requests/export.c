@@ -1,0 +1,198 @@
+/* The list of requests as a spreadsheet. A file outlives every erasure, so nothing is decrypted for
+ * it: it has no names, phone numbers, doors or residents' own words. The export is recorded. */
+#include "base/str.h"
+#include "core/domain/calendar.h"
+#include "core/domain/number.h"
+#include "hub/web/counter_private.h"
+#include "hub/web/requests/choice.h"
+#include "hub/web/requests/requests.h"
+#include "hub/web/requests/rows.h"
+#include "lib/sqlite/db.h"
+
+enum { EXPORT_ROWS_MAX = 10000, TOO_LARGE = 422, BAD_REQUEST = 400, UNAVAILABLE = 503 };
+
+static const struct {
+    enum msg head;
+    double em;
+} columns[] = {
+    {MSG_COUNTER_NUMBER, 8},  {MSG_REQUESTS_WHAT, 16},   {MSG_REQUESTS_KIND, 8},
+    {MSG_REQUESTS_WHERE, 12}, {MSG_COUNTER_GRID, 6},     {MSG_REQUESTS_HOW_URGENT, 4},
+    {MSG_REQUESTS_STATE, 6},  {MSG_REQUESTS_HANDLER, 5}, {MSG_COUNTER_FILED, 9},
+    {MSG_REQUESTS_DUE, 9},    {MSG_REQUESTS_SETTLED, 9}, {MSG_REQUESTS_KEPT, 6},
+    {MSG_REQUESTS_RATING, 7}, {MSG_REQUESTS_RESULT, 20}, {MSG_REQUESTS_STATION, 8},
+};
+enum { COLUMNS = sizeof columns / sizeof columns[0] };
+
+/* The texts are copied, because the file is written on another thread. */
+static void add_row(struct arena *arena, struct paper_table *table,
+                    const char *const texts[COLUMNS], enum paper_cell_kind kind)
+{
+    struct paper_row *row = arena_array(arena, 1, sizeof *row);
+    row->cells = arena_array(arena, COLUMNS, sizeof *row->cells);
+    for (size_t i = 0; i < COLUMNS; i++) {
+        row->cells[i] = (struct paper_cell){.text = arena_strdup(arena, texts[i]), .kind = kind};
+    }
+    *(table->last != NULL ? &table->last->next : &table->first) = row;
+    table->last = row;
+    table->rows_len++;
+}
+
+static const char *say_time(struct arena *arena, instant at)
+{
+    char date[DATE_TEXT_SIZE];
+    int32_t second = second_of_instant(at);
+    if (at == 0) {
+        return "";
+    }
+    date_write(day_of_instant(at), date);
+    return arena_printf(arena, "%s %02d:%02d", date, second / HOUR_S, second % HOUR_S / MINUTE_S);
+}
+
+/* What the resident was told when the request was closed. */
+static const char *find_result(const struct request_reader *reader,
+                               const struct request_summary *summary)
+{
+    const char *result = "";
+    if (summary->is_discreet || summary->closed_at == 0 || summary->state == REQUEST_WITHDRAWN) {
+        return result;
+    }
+    struct query *query = db_query(store_db(reader->store),
+                                   "SELECT note FROM ticket_event WHERE ticket = ?1"
+                                   " AND kind IN('done', 'refuse') ORDER BY turn DESC LIMIT 1",
+                                   "s", summary->ticket);
+    if (query_next(query)) {
+        result = text_said(reader->lang, arena_strdup(reader->arena, query_text(query, 0)));
+        query_end(query);
+    }
+    return result;
+}
+
+static const char *name_station(const struct request_reader *reader, const char *id)
+{
+    const struct station *station = catalogue_find_station(store_catalogue(reader->store), id);
+    return station != NULL ? text_in(station->name, reader->lang) : id;
+}
+
+static void add_request(const struct request_reader *reader, const struct request_summary *summary,
+                        struct arena *kept, struct paper_table *table)
+{
+    char number[NUMBER_SHOWN_SIZE];
+    struct arena *arena = reader->arena;
+    number_show(summary->ticket, number);
+    const char *const texts[COLUMNS] = {number,
+                                        summary->what,
+                                        summary->kind,
+                                        summary->where,
+                                        summary->grid,
+                                        request_row_say_urgency(reader->lang, summary->urgency),
+                                        request_row_say_state(reader->lang, summary->state),
+                                        summary->handler,
+                                        say_time(arena, summary->filed_at),
+                                        say_time(arena, summary->due_at),
+                                        say_time(arena, summary->closed_at),
+                                        request_row_say_kept(arena, reader->lang, summary),
+                                        request_row_say_rating(arena, reader->lang, summary),
+                                        find_result(reader, summary),
+                                        name_station(reader, summary->station)};
+    add_row(kept, table, texts, PAPER_TEXT);
+}
+
+static struct paper_table *begin_document(const struct request_reader *reader, enum request_tab tab,
+                                          struct arena *arena, struct document *out)
+{
+    char today[DATE_TEXT_SIZE];
+    const char *heads[COLUMNS], *title = text_get(reader->lang, MSG_WEB_NAV_REQUESTS);
+    const char *view = text_word(reader->lang, "requests_tab", request_tab_word(tab));
+    struct paper_sheet *sheet = arena_array(arena, 1, sizeof *sheet);
+    struct paper_block *block = arena_array(arena, 1, sizeof *block);
+    date_write(day_of_instant(reader->now), today);
+    *sheet = (struct paper_sheet){
+        .title = title, .name = title, .line = view, .first = block, .last = block};
+    *block = (struct paper_block){
+        .kind = BLOCK_TABLE,
+        .table = {.columns = arena_array(arena, COLUMNS, sizeof(struct paper_column)),
+                  .columns_len = COLUMNS,
+                  .head_rows = 1,
+                  .head_columns = 1}};
+    for (size_t i = 0; i < COLUMNS; i++) {
+        block->table.columns[i] = (struct paper_column){columns[i].em, true};
+        heads[i] = text_get(reader->lang, columns[i].head);
+    }
+    add_row(arena, &block->table, heads, PAPER_LABEL);
+    *out = (struct document){.lang = reader->lang,
+                             .title = arena_printf(arena, "%s %s %s", title, view, today),
+                             .author = arena_strdup(arena, reader->member->name),
+                             .made = text_fmt(arena, reader->lang, MSG_REQUESTS_EXPORTED,
+                                              reader->member->name, say_time(arena, reader->now)),
+                             .made_at = reader->now,
+                             .first = sheet,
+                             .last = sheet};
+    return &block->table;
+}
+
+/* ---- the record ---- */
+
+static void record_export(struct counter_job *job, struct store *store)
+{
+    struct access access = {.kind = OP_READ};
+    (void)str_copy(access.body, sizeof access.body, job->said.data);
+    job->status = access_record(store, &access);
+}
+
+static void ask_again(struct counter_job *job, bool is_stored, struct arena *arena,
+                      struct counter_answer *answer)
+{
+    if (is_stored && job->status == OK) {
+        counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "/%s", job->heard.data));
+    } else {
+        counter_answer_page(answer, UNAVAILABLE, text_get(job->lang, MSG_COUNTER_NOT_RECORDED));
+    }
+}
+
+/* A job either changes the store or writes a file. So an export that is not on record yet is
+ * recorded first, and the browser then asks for the same address again. */
+static bool begin_recording(struct turn *turn, const struct request_reader *reader,
+                            const struct request_choice *choice)
+{
+    static const struct job_steps steps = {.change = record_export, .finish = ask_again};
+    struct access access;
+    const char *station = turn->member.station;
+    const char *path = arena_printf(turn->arena, "requests.xlsx%s",
+                                    request_choice_query(turn->arena, choice, choice->tab, 1));
+    access_describe_reading(turn->member.id, station[0] != '\0' ? station : "all", path,
+                            reader->shown, &access);
+    if (!access_is_new(turn->store, &access)) {
+        return false;
+    }
+    turn->job->steps = &steps;
+    buf_puts(&turn->job->said, access.body);
+    buf_puts(&turn->job->heard, path);
+    return true;
+}
+
+enum counter_next requests_export(struct turn *turn)
+{
+    struct counter_job *job = turn->job;
+    struct request_reader reader = request_rows_begin(turn);
+    struct request_choice choice = request_choice_read(turn, reader.now);
+    struct request_list list =
+        request_list_find(&reader, &choice.filter, choice.tab, 0, EXPORT_ROWS_MAX);
+    if (choice.is_wrong || list.has_next) {
+        counter_refuse(turn, choice.is_wrong ? BAD_REQUEST : TOO_LARGE,
+                       choice.is_wrong ? MSG_COUNTER_BAD_ADDRESS : MSG_REQUESTS_EXPORT_TOO_LARGE);
+        return COUNTER_ANSWERS;
+    }
+    if (begin_recording(turn, &reader, &choice)) {
+        return COUNTER_CHANGES;
+    }
+    reader.keys = NULL;
+    struct paper_table *table = begin_document(&reader, choice.tab, &job->paper_arena, &job->paper);
+    for (size_t i = 0; i < list.n; i++) {
+        struct request_summary summary;
+        if (request_summary_read(&reader, list.tickets[i], &summary)) {
+            add_request(&reader, &summary, &job->paper_arena, table);
+        }
+    }
+    job->format = FORMAT_XLSX;
+    return COUNTER_WRITES;
+}

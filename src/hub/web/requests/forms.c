@@ -1,0 +1,141 @@
+/* A form of a request's pages becomes an op that the member has signed. Its fields are:
+ *
+ *   move     the kind of op
+ *   why      the number of a ready sentence
+ *   note     the member's own words for the resident
+ *   text     an internal note; with the move "reply", the reply
+ *   to, result, number, day, time      as the move needs them */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/i18n/ready.h"
+#include "features/requests/notes.h"
+#include "hub/web/form.h"
+#include "hub/web/requests/parts.h"
+#include "hub/web/requests/requests.h"
+
+enum { BAD_REQUEST = 400 };
+
+static bool is_ours(int kind)
+{
+    return kind == OP_REQUEST_NOTE || kind == OP_REPLY || kind == OP_CALL_BACK ||
+           (kind >= 0 && request_is_move_of((enum op_kind)kind, MOVER_STAFF));
+}
+
+/* Spaces and empty lines at both ends are left out. NULL: the field is too long, or no text. */
+static const char *take_words(const struct turn *turn, const char *name)
+{
+    char *words = arena_alloc(turn->arena, NOTE_MAX + 1);
+    if (!form_take(turn->request->form, name, words, NOTE_MAX + 1)) {
+        return NULL;
+    }
+    words += strspn(words, " \n");
+    for (size_t len = strlen(words); len > 0 && strchr(" \n", words[len - 1]) != NULL; len--) {
+        words[len - 1] = '\0';
+    }
+    return words;
+}
+
+/* A ready sentence is written down in Chinese, and each reader gets it in their own language. */
+static const char *take_sentence(const struct turn *turn, enum op_kind kind)
+{
+    char text[4];
+    int64_t why = 0;
+    if (!ready_is_for(kind) || !form_take(turn->request->form, "why", text, sizeof text) ||
+        !str_to_int(text, 1, REQUEST_WHY_ASSIGNED, &why)) {
+        return "";
+    }
+    if (why <= READY_WORDS) {
+        return text_get(LANG_ZH, ready_words(kind, (int)why - 1));
+    }
+    return kind == OP_TRANSFER ? text_get(LANG_ZH, MSG_REQUESTS_ASSIGNED) : "";
+}
+
+static void add_internal_note(struct turn *turn, const char *text)
+{
+    struct counter_job *job = turn->job;
+    if (text[0] != '\0') {
+        buf_puts(&job->personal, "{\"note\":");
+        buf_put_json(&job->personal, text);
+        buf_putc(&job->personal, '}');
+        job->erase_days = request_notes_erase_days(turn->store, job->ticket);
+    }
+}
+
+static void sign_call_back(struct turn *turn, const char *result)
+{
+    struct buf body = {0};
+    buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->ticket);
+    put_text(&body, "by", turn->member.id);
+    put_text(&body, "result", result);
+    buf_putc(&body, '}');
+    signed_whole(turn, OP_CALL_BACK, body.data);
+    buf_fini(&body);
+}
+
+/* False: it is no form of these pages, or its words are too long. */
+static bool sign_form(struct turn *turn, struct draft *move)
+{
+    struct counter_job *job = turn->job;
+    const char *form = turn->request->form;
+    const char *own = take_words(turn, "note"), *text = take_words(turn, "text");
+    const char *result = take_words(turn, "result");
+    if (!number_parse(turn->rest, move->ticket) || own == NULL || text == NULL || result == NULL ||
+        !form_take(form, "move", move->move, sizeof move->move) ||
+        !form_take(form, "to", move->to, sizeof move->to) || !is_ours(op_kind_parse(move->move))) {
+        return false;
+    }
+    enum op_kind kind = (enum op_kind)op_kind_parse(move->move);
+    /* Without a script a sentence stays chosen while the member types, so both are said. */
+    bool is_internal = kind == OP_REQUEST_NOTE || kind == OP_CALL_BACK;
+    const char *words = kind == OP_REPLY ? text
+                        : is_internal
+                            ? ""
+                            : arena_printf(turn->arena, "%s%s", take_sentence(turn, kind), own);
+    if (!str_copy(move->note, sizeof move->note, words)) {
+        return false;
+    }
+    job->kind = kind;
+    str_copy(job->ticket, sizeof job->ticket, move->ticket);
+    add_internal_note(turn, kind == OP_REPLY ? "" : text);
+    if (kind == OP_CALL_BACK) {
+        sign_call_back(turn, result);
+    } else {
+        signed_move(turn, move, "");
+    }
+    return true;
+}
+
+/* A move that was refused leads back to its own page, where the draft has kept what was typed. */
+static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
+                   struct counter_answer *answer)
+{
+    struct session *session = NULL;
+    bool is_judged = is_stored && job->status == OK;
+    bool is_accepted = is_judged && job->verdict.code == VERDICT_ACCEPTED;
+    bool goes_back = !is_accepted && request_has_move_page(job->kind);
+    counter_redirect(answer,
+                     arena_printf(arena, COUNTER_ROOT "/matter/%s%s%s", job->ticket,
+                                  goes_back ? "/" : "", goes_back ? op_kind_word(job->kind) : ""));
+    if (session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
+        session->outcome = is_accepted ? OUTCOME_DONE
+                           : is_judged ? OUTCOME_REFUSED
+                                       : OUTCOME_FAILED;
+        str_copy(session->outcome_word, sizeof session->outcome_word,
+                 is_accepted ? op_kind_word(job->kind) : reason_word(job->verdict.reason));
+    }
+}
+
+enum counter_next requests_take_form(struct turn *turn)
+{
+    /* As for a ledger's op, the personal part is encrypted and submitted with it. */
+    static const struct job_steps steps = {.change = ledger_change, .finish = finish};
+    struct draft *move = arena_array(turn->arena, 1, sizeof *move);
+    if (!sign_form(turn, move)) {
+        counter_refuse(turn, BAD_REQUEST, MSG_COUNTER_TOO_LONG);
+        return COUNTER_ANSWERS;
+    }
+    turn->job->steps = &steps;
+    return COUNTER_CHANGES;
+}

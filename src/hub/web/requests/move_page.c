@@ -1,0 +1,197 @@
+/* The short page of a move that needs words or a time. */
+#include "base/str.h"
+#include "core/i18n/ready.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "hub/web/requests/parts.h"
+#include "service/staff_api/times.h"
+
+bool request_has_move_page(enum op_kind kind)
+{
+    return kind == OP_AGREE || ready_is_for(kind);
+}
+
+static void put_choice(struct html *html, const char *name, const char *value, bool is_chosen,
+                       const char *label)
+{
+    buf_printf(&html->out,
+               "<label class=\"choice\"><input type=\"radio\" name=\"%s\" required%s value=\"",
+               name, is_chosen ? " checked" : "");
+    html_text(html, value);
+    html_wrap(html, "\">", label, "</label>\n");
+}
+
+/* A choice among numbers, restored from the draft. `usual` is chosen if the draft has none. */
+static void put_number(struct html *html, const struct web_draft *draft, const char *name,
+                       int64_t value, int64_t usual, const char *label)
+{
+    const char *text = text_number(html->arena, value);
+    const char *kept = draft_field(draft, name, html->arena);
+    put_choice(html, name, text, kept[0] != '\0' ? str_equal(kept, text) : value == usual, label);
+}
+
+static void begin_choices(struct html *html, enum msg legend)
+{
+    html_wrap(html, "<fieldset><legend>", text_get(html->lang, legend),
+              "</legend><div class=\"choices\">\n");
+}
+
+static void end_choices(struct html *html)
+{
+    html_put(html, "</div></fieldset>\n");
+}
+
+/* Those who could have the request, with the officers of its grid marked. */
+static void put_colleagues(const struct request_view *view, const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    const char *ticket = view->summary.ticket, *owner = row_text(view->details, "owner");
+    const char *grid = view->summary.is_discreet ? "" : row_text(view->details, "grid");
+    const char *chosen = draft_field(draft, "to", html->arena);
+    size_t room = member_list(html->store, view->summary.station, NULL, 0);
+    struct member *all = arena_array(html->arena, room + 1, sizeof *all);
+    size_t n = member_list(html->store, view->summary.station, all, room);
+    begin_choices(html, MSG_COUNTER_TO);
+    for (size_t i = 0; i < n && i < room; i++) {
+        const struct member *one = &all[i];
+        if (one->is_active && !str_equal(one->id, owner) &&
+            !str_equal(one->id, view->turn->member.id) &&
+            right_to_have(html->store, ticket, one) == REASON_NONE) {
+            put_choice(html, "to", one->id, str_equal(one->id, chosen),
+                       member_has_grid(one, grid)
+                           ? text_fmt(html->arena, html->lang, MSG_REQUESTS_OF_GRID, one->name)
+                           : one->name);
+        }
+    }
+    put_choice(html, "to", "", false, text_get(html->lang, MSG_COUNTER_TO_ANYBODY));
+    end_choices(html);
+}
+
+static void put_delays(const struct request_view *view, const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    begin_choices(html, MSG_COUNTER_UNTIL);
+    for (int i = 0; i < DELAYS; i++) {
+        instant until = times_delayed(&store_catalogue(html->store)->calendar, view->summary.due_at,
+                                      times_delays[i], html->now);
+        put_number(html, draft, "number", until, -1,
+                   text_moment(html->arena, html->lang, until, html->now));
+    }
+    end_choices(html);
+}
+
+static void put_visit(struct html *html, const struct web_draft *draft)
+{
+    day_number today = day_of_instant(html->now);
+    bool is_today_over = times_coming(today, COMING_TIMES - 1).until <= html->now;
+    begin_choices(html, MSG_COUNTER_DAY);
+    for (int i = is_today_over; i < COMING_DAYS; i++) {
+        put_number(
+            html, draft, "day", today + i, -1,
+            text_day_near(html->arena, html->lang, html->now + i * (instant)DAY_S, html->now));
+    }
+    end_choices(html);
+    begin_choices(html, MSG_COUNTER_TIME);
+    for (int i = 0; i < COMING_TIMES; i++) {
+        struct coming coming = times_coming(today, i);
+        put_number(html, draft, "time", i, -1, text_span(html->arena, coming.from, coming.until));
+    }
+    end_choices(html);
+}
+
+/* A sentence is chosen beforehand only where it claims nothing but the move itself. */
+static void put_sentences(const struct request_view *view, enum op_kind kind,
+                          const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    bool is_public =
+        row_int(view->details, "is_public") != 0 && (kind == OP_DONE || kind == OP_REFUSE);
+    int usual = kind == OP_DONE ? 1 : kind == OP_TRANSFER ? REQUEST_WHY_ASSIGNED : -1;
+    html_wrap(html, "<fieldset><legend>",
+              text_get(html->lang, kind == OP_REDO ? MSG_COUNTER_NOTE_REDO : MSG_REQUESTS_TELL),
+              " ");
+    request_view_put_audience(html, true);
+    html_put(html, "</legend><div class=\"choices\">\n");
+    if (kind == OP_TRANSFER) {
+        put_number(html, draft, "why", usual, usual, text_get(html->lang, MSG_REQUESTS_ASSIGNED));
+    }
+    for (int i = 0; i < READY_WORDS; i++) {
+        put_number(html, draft, "why", i + 1, usual, text_get(html->lang, ready_words(kind, i)));
+    }
+    put_number(html, draft, "why", 0, usual, text_get(html->lang, MSG_COUNTER_OWN_WORDS));
+    end_choices(html);
+    request_view_put_words(view, draft, "note",
+                           arena_printf(html->arena,
+                                        "rows=\"2\" aria-label=\"%s\" placeholder=\"%s\"",
+                                        text_get(html->lang, MSG_REQUESTS_OWN_WORDS),
+                                        text_get(html->lang, MSG_REQUESTS_OWN_WORDS)));
+    if (is_public) {
+        html_wrap(html, "<p class=\"notice warn\">", text_get(html->lang, MSG_REQUESTS_IS_PUBLIC),
+                  "</p>");
+    }
+}
+
+static void put_internal_note(const struct request_view *view, const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    html_wrap(html, "<div class=\"card\"><label class=\"body field\"><span>",
+              text_get(html->lang, MSG_REQUESTS_NOTE_OPTIONAL), " ");
+    request_view_put_audience(html, false);
+    html_put(html, "</span>");
+    request_view_put_words(view, draft, "text", "rows=\"1\"");
+    html_put(html, "</label></div>\n");
+}
+
+static void put_form(const struct request_view *view, enum op_kind kind,
+                     const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    request_view_begin_form(view, kind, "stack");
+    draft_put_permit(html, draft);
+    html_put(html, "<div class=\"card\"><div class=\"body stack\">");
+    if (kind == OP_TRANSFER) {
+        put_colleagues(view, draft);
+    } else if (kind == OP_DELAY) {
+        put_delays(view, draft);
+    }
+    if (kind == OP_AGREE) {
+        put_visit(html, draft);
+    } else {
+        put_sentences(view, kind, draft);
+    }
+    html_put(html, "</div></div>\n");
+    put_internal_note(view, draft);
+    html_put(html, "<div class=\"dock\"><button class=\"btn primary large\">");
+    html_word(html, "requests_do", op_kind_word(kind));
+    html_put(html, "</button></div></form>\n");
+}
+
+void request_put_move_page(const struct request_view *view, enum op_kind kind)
+{
+    struct html *html = view->html;
+    const char *move = op_kind_word(kind);
+    struct web_draft draft = request_view_draft(view, move, arena_printf(html->arena, "/%s", move));
+    buf_printf(&html->out,
+               "<div class=\"head\"><div class=\"grow\"><p class=\"crumb\"><a href=\"" COUNTER_ROOT
+               "/matter/%s\">",
+               view->summary.ticket);
+    html_icon(html, "back");
+    html_text(html, view->summary.what);
+    html_put(html, "</a>");
+    html_wrap(html, " · ", view->summary.where, "");
+    html_put(html, "</p><h1>");
+    html_word(html, "requests_ask", move);
+    html_put(html, "</h1></div></div>\n");
+    page_outcome(html, view->turn->session, view->details);
+    if (request_view_allows(view, kind)) {
+        put_form(view, kind, &draft);
+        return;
+    }
+    html_wrap(html, "<div class=\"stack\"><p class=\"notice\">",
+              text_get(html->lang, MSG_REQUESTS_NOT_NOW), "</p>");
+    request_view_put_unused(view, &draft);
+    draft_put_notice(html, &draft);
+    buf_printf(&html->out, "<p><a class=\"btn\" href=\"" COUNTER_ROOT "/matter/%s\">",
+               view->summary.ticket);
+    html_wrap(html, "", text_get(html->lang, MSG_REQUESTS_BACK), "</a></p></div>\n");
+}

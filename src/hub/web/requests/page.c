@@ -1,0 +1,282 @@
+/* The page of one request: what it is about, and what the member can do now. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/i18n/door.h"
+#include "core/i18n/ready.h"
+#include "core/staff/member.h"
+#include "hub/web/frame.h"
+#include "hub/web/matter.h"
+#include "hub/web/requests/parts.h"
+#include "hub/web/requests/requests.h"
+#include "hub/web/requests/rows.h"
+#include "service/staff_api/clerk.h"
+
+/* ---- the actions ---- */
+
+/* `classes` NULL: it is an item of the menu. */
+static void put_move_link(const struct request_view *view, enum op_kind kind, const char *classes)
+{
+    struct html *html = view->html;
+    if (!request_view_allows(view, kind)) {
+        return;
+    }
+    buf_printf(&html->out, "%s<a class=\"%s\" href=\"" COUNTER_ROOT "/matter/%s/%s\">",
+               classes != NULL    ? ""
+               : kind == OP_DELAY ? "<li class=\"instead\">"
+                                  : "<li>",
+               classes == NULL ? "" : classes, view->summary.ticket, op_kind_word(kind));
+    if (kind == OP_DONE) {
+        html_icon(html, "check");
+    }
+    if (kind == OP_TRANSFER && view->summary.handler[0] == '\0') {
+        html_msg(html, MSG_REQUESTS_ASSIGN);
+    } else {
+        html_word(html, "staff_move", op_kind_word(kind));
+    }
+    html_put(html, classes == NULL ? "</a></li>" : "</a>");
+}
+
+static void put_menu(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const char *ticket = view->summary.ticket;
+    html_wrap(html, "<details class=\"menu\"><summary class=\"btn\">",
+              text_get(html->lang, MSG_REQUESTS_MORE), "");
+    html_icon_as(html, "down", "i caret");
+    html_put(html, "</summary><ul>");
+    if (request_view_allows(view, OP_WORK)) {
+        html_put(html, "<li>");
+        request_view_put_button(view, OP_WORK, "", "", text_get(html->lang, MSG_STAFF_MOVE_WORK));
+        html_put(html, "</li>");
+    }
+    put_move_link(view, OP_AGREE, NULL);
+    put_move_link(view, OP_DELAY, NULL);
+    if (row_int(view->details, "is_need") != 0 && request_view_allows(view, OP_DONE)) {
+        buf_printf(&html->out,
+                   "<li><a href=\"" COUNTER_ROOT COUNTER_LEDGER "/" CLERK_TO_NEED "%s\">", ticket);
+        html_wrap(html, "", text_get(html->lang, MSG_MATCHING_FIND), "</a></li>");
+    }
+    buf_printf(&html->out, "<li><a href=\"" COUNTER_ROOT "/slip/%s#matter\">", ticket);
+    html_wrap(html, "", text_get(html->lang, MSG_STAFF_PRINT_AGAIN), "</a></li>");
+    put_move_link(view, OP_REFUSE, NULL);
+    html_put(html, "</ul></details>");
+}
+
+static void put_actions(const struct request_view *view)
+{
+    html_put(view->html, "<div class=\"line end actions\">");
+    put_move_link(view, OP_TRANSFER, "btn");
+    put_move_link(view, OP_DELAY, "btn beside");
+    put_move_link(view, OP_REDO, "btn");
+    put_menu(view);
+    put_move_link(view, OP_DONE, "btn primary");
+    if (request_view_allows(view, OP_TAKE)) {
+        request_view_put_button(view, OP_TAKE, "", "btn primary",
+                                text_get(view->html->lang, MSG_STAFF_MOVE_TAKE));
+    }
+    html_put(view->html, "</div>");
+}
+
+/* ---- what it is ---- */
+
+static void put_head(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct request_summary *summary = &view->summary;
+    char number[NUMBER_SHOWN_SIZE];
+    const char *tone = summary->state == REQUEST_FILED ? " yellow"
+                       : summary->closed_at == 0       ? " blue"
+                       : summary->state == REQUEST_DONE || summary->state == REQUEST_CONFIRMED
+                           ? " green"
+                           : "";
+    number_show(summary->ticket, number);
+    html_wrap(html,
+              "<div class=\"head\" id=\"matter\" data-live><div class=\"grow text\">"
+              "<p class=\"crumb\"><a href=\"" COUNTER_ROOT "/requests\">",
+              text_get(html->lang, MSG_WEB_NAV_REQUESTS), "</a> / ");
+    html_text(html, summary->kind);
+    html_wrap(html, " <span class=\"whole\">", number, "</span></p>");
+    html_wrap(html, "<div class=\"line\"><h1>", summary->what, "</h1>");
+    buf_printf(&html->out, "<span class=\"tag state%s\">", tone);
+    html_wrap(html, "", request_row_say_state(html->lang, summary->state), "</span>");
+    if (summary->is_reopened) {
+        html_wrap(html, "<span class=\"tag red\">", text_get(html->lang, MSG_REQUESTS_REOPENED),
+                  "</span>");
+    }
+    html_put(html, "</div></div>");
+    put_actions(view);
+    html_put(html, "</div>\n");
+}
+
+static void put_due(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct request_summary *summary = &view->summary;
+    bool says_more = summary->closed_at != 0 || request_row_is_pressing(summary, html->now);
+    html_wrap(html, "<div><dt>", text_get(html->lang, MSG_REQUESTS_DUE), "</dt><dd>");
+    if (summary->due_at != 0) {
+        html_wrap(html, "<b class=\"whole\">", request_row_say_time(html, summary->due_at),
+                  "</b> ");
+    }
+    if (says_more || summary->due_at == 0) {
+        request_row_put_due(html, summary);
+    }
+    html_put(html, "</dd></div>");
+}
+
+static void put_agreed(struct html *html, const json_t *details)
+{
+    instant at = row_int(details, "agreed_at");
+    const char *word = row_text(details, "door_word");
+    if (at != 0) {
+        request_view_put_fact(
+            html, MSG_STAFF_AGREED,
+            arena_printf(html->arena, "%s %s",
+                         text_day_near(html->arena, html->lang, at, html->now),
+                         text_span(html->arena, at, row_int(details, "agreed_until"))));
+    }
+    if (word[0] != '\0') {
+        request_view_put_fact(html, MSG_STAFF_DOOR_WORD,
+                              door_word_in(html->arena, html->lang, word));
+    }
+}
+
+/* Says why the member can do nothing, where that is not plain from the state. */
+static void put_hint(const struct request_view *view)
+{
+    const struct request_summary *summary = &view->summary;
+    bool is_blocked = summary->state == REQUEST_PROVISIONAL ||
+                      (summary->state == REQUEST_FILED && !request_view_allows(view, OP_TAKE));
+    if (is_blocked) {
+        html_put(view->html, "<p class=\"notice\">");
+        html_word(view->html, "counter_next", request_state_word(summary->state));
+        html_put(view->html, "</p>");
+    }
+}
+
+static void put_answers(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const json_t *open = json_object_get(view->details, "answers");
+    json_t *personal = request_view_pick_answers(view, false);
+    bool needs_place = view->person == NULL && json_array_size(open) == 0;
+    const char *place = needs_place ? view->summary.where : "";
+    if (json_array_size(open) + json_array_size(personal) > 0 || place[0] != '\0') {
+        html_put(html, "<dl class=\"facts across said-by\">");
+        request_view_put_answers(html, open);
+        request_view_put_answers(html, personal);
+        request_view_put_fact(html, MSG_REQUESTS_WHERE, place);
+        html_put(html, "</dl>");
+    }
+    request_view_put_recording(view);
+    json_decref(personal);
+}
+
+static void put_facts(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct request_summary *summary = &view->summary;
+    const json_t *details = view->details;
+    const char *title = matter_title(details, html->lang);
+    bool has_other_kind = summary->is_discreet && !str_equal(title, summary->kind);
+    html_wrap(html, "<section class=\"card about\" id=\"about\" data-live aria-label=\"",
+              text_get(html->lang, MSG_REQUESTS_WHAT), "\"><div class=\"body stack\">");
+    put_hint(view);
+    put_answers(view);
+    html_wrap(html, "<dl class=\"facts across\"><div><dt>",
+              text_get(html->lang, MSG_REQUESTS_HOW_URGENT), "</dt><dd>");
+    request_row_put_urgency(html, summary);
+    html_put(html, "</dd></div>");
+    put_due(view);
+    request_view_put_fact(html, MSG_COUNTER_OWNER, summary->handler);
+    request_view_put_fact(html, MSG_COUNTER_GRID, summary->grid);
+    /* Those who may open a confidential request learn its true kind here. */
+    request_view_put_fact(html, MSG_REQUESTS_KIND, has_other_kind ? title : "");
+    request_view_put_fact(html, MSG_MATCHING_TAKER,
+                          text_said(html->lang, row_text(details, "taker")));
+    put_agreed(html, details);
+    request_view_put_fact(html, MSG_STAFF_PROMISED,
+                          row_text(details, html->lang == LANG_EN ? "promise_en" : "promise"));
+    html_put(html, "</dl></div></section>\n");
+}
+
+/* A page of an earlier release had these forms itself, and may have left a draft. */
+static void put_earlier_drafts(const struct request_view *view)
+{
+    for (enum op_kind kind = 0; kind < OP_KIND_COUNT; kind++) {
+        if (ready_is_for(kind)) {
+            struct web_draft draft = request_view_draft(view, op_kind_word(kind), "");
+            request_view_put_unused(view, &draft);
+        }
+    }
+}
+
+static void put_page(const struct request_view *view)
+{
+    struct html *html = view->html;
+    put_head(view);
+    page_outcome(html, view->turn->session, view->details);
+    put_earlier_drafts(view);
+    html_put(html, "<div class=\"split\"><div class=\"stack\">\n");
+    put_facts(view);
+    request_put_timeline(view);
+    html_put(html, "</div><div class=\"stack\">\n");
+    request_put_contact(view);
+    html_put(html, "<div class=\"stack\" id=\"afterwards\" data-live>");
+    request_put_rating(view);
+    request_put_follow_up(view);
+    request_put_notified(view);
+    html_put(html, "</div></div></div>\n");
+}
+
+static enum counter_next show_missing(struct turn *turn, const char *ticket)
+{
+    struct html html;
+    char number[NUMBER_SHOWN_SIZE];
+    number_show(ticket, number);
+    frame_begin(turn, &html, NULL, "column");
+    html_put(&html, "<div class=\"head\" id=\"matter\"><h1>");
+    html_msg_with(&html, MSG_COUNTER_NO_MATTER, number);
+    html_put(&html, "</h1></div>");
+    page_outcome(&html, turn->session, NULL);
+    html_wrap(&html, "<p>", text_get(html.lang, MSG_COUNTER_NO_MATTER_HINT), "</p>\n");
+    return frame_end(turn, &html);
+}
+
+enum counter_next requests_show_one(struct turn *turn)
+{
+    char ticket[TICKET_SIZE];
+    struct html html;
+    size_t len = strcspn(turn->rest, "/");
+    int move = turn->rest[len] != '\0' ? op_kind_parse(turn->rest + len + 1) : -1;
+    bool is_move = move >= 0 && request_has_move_page((enum op_kind)move);
+    if (!number_parse(arena_strndup(turn->arena, turn->rest, len), ticket)) {
+        return turn_go(turn, "/requests");
+    }
+    if (turn->rest[len] != '\0' && !is_move) {
+        return turn_go(turn, arena_printf(turn->arena, "/matter/%s", ticket));
+    }
+    struct request_view view = {.turn = turn, .html = &html, .reader = request_rows_begin(turn)};
+    if (!request_summary_read(&view.reader, ticket, &view.summary) ||
+        !member_matter(turn->store, &turn->member, ticket, &view.rights)) {
+        return show_missing(turn, ticket);
+    }
+    json_t *answer = counter_ask_desk(turn, "matter", ticket, "");
+    view.details = json_object_get(answer, "matter");
+    view.steps_len = request_timeline_read(&view.reader, ticket, &view.steps);
+    frame_begin(turn, &html, view.summary.kind, is_move ? "request column" : "request");
+    if (is_move) {
+        request_put_move_page(&view, (enum op_kind)move);
+    } else {
+        view.person = request_open_person(&view);
+        put_page(&view);
+        json_decref(view.person);
+    }
+    json_decref(answer);
+    request_rows_record(turn, &view.reader, arena_printf(turn->arena, "matter/%s", ticket));
+    return frame_end(turn, &html);
+}

@@ -1,0 +1,25 @@
+/* The parts of one request's pages, which page.c puts together. */
+#ifndef HUB_WEB_REQUESTS_PARTS_H
+#define HUB_WEB_REQUESTS_PARTS_H
+
+#include "hub/web/requests/view.h"
+
+/* contact.c: whom to call, as far as the member may know. The first gives view->person. */
+struct json_t *request_open_person(const struct request_view *view);
+void request_put_contact(const struct request_view *view);
+/* calls.c: the rating with its call back, the routine follow-up, and who was notified. Each is a
+ * card, or nothing. */
+void request_put_rating(const struct request_view *view);
+void request_put_follow_up(const struct request_view *view);
+void request_put_notified(const struct request_view *view);
+/* timeline.c: the field for a note or a reply, and every step. */
+void request_put_timeline(const struct request_view *view);
+/* move_page.c: the short page of a move that needs words or a time. */
+bool request_has_move_page(enum op_kind kind);
+void request_put_move_page(const struct request_view *view, enum op_kind kind);
+
+/* What the forms call `why`: 1 … READY_WORDS for the ready sentences of core/i18n/ready.h, or this
+ * one for a transfer that gives no reason. */
+enum { REQUEST_WHY_ASSIGNED = 5 };
+
+#endif

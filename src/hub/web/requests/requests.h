@@ -1,0 +1,17 @@
+/* The pages about residents' requests, as the route table calls them for a signed-in member. */
+#ifndef HUB_WEB_REQUESTS_REQUESTS_H
+#define HUB_WEB_REQUESTS_REQUESTS_H
+
+#include "hub/web/counter.h"
+
+struct turn;
+
+/* /requests and /requests.xlsx, with the query of hub/web/requests/choice.h. */
+enum counter_next requests_show_list(struct turn *turn);
+enum counter_next requests_export(struct turn *turn);
+/* /matter/NUMBER, and /matter/NUMBER/MOVE for a move that needs words. */
+enum counter_next requests_show_one(struct turn *turn);
+/* The forms of those pages. */
+enum counter_next requests_take_form(struct turn *turn);
+
+#endif

@@ -1,0 +1,171 @@
+#include "hub/web/requests/view.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "features/requests/matter.h"
+#include "features/requests/notes.h"
+#include "hub/web/matter.h"
+
+bool request_view_allows(const struct request_view *view, enum op_kind kind)
+{
+    if (kind == OP_REQUEST_NOTE || kind == OP_REPLY || kind == OP_CALL_BACK) {
+        return request_notes_may_write(view->turn->member.role, kind, &view->rights) &&
+               (kind != OP_CALL_BACK || view->summary.needs_call_back);
+    }
+    const json_t *moves = json_object_get(view->details, "moves");
+    for (size_t i = 0; i < json_array_size(moves); i++) {
+        if (str_equal(json_string_value(json_array_get(moves, i)), op_kind_word(kind))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* `turn` says how far the request was, so that a form that is sent twice is one op, and the same
+ * move made again later is another. */
+void request_view_begin_form(const struct request_view *view, enum op_kind kind,
+                             const char *classes)
+{
+    struct html *html = view->html;
+    html_form(html, arena_printf(html->arena, "/matter/%s", view->summary.ticket), classes);
+    html_hidden(html, "ticket", view->summary.ticket);
+    html_hidden(html, "turn", arena_printf(html->arena, "step%zu", view->steps_len));
+    if (kind != OP_KIND_COUNT) {
+        html_hidden(html, "move", op_kind_word(kind));
+    }
+}
+
+void request_view_put_button(const struct request_view *view, enum op_kind kind, const char *note,
+                             const char *classes, const char *label)
+{
+    request_view_begin_form(view, kind, "");
+    if (note[0] != '\0') {
+        html_hidden(view->html, "note", note);
+    }
+    buf_printf(&view->html->out, "<button class=\"%s\">", classes);
+    html_wrap(view->html, "", label, "</button></form>");
+}
+
+struct web_draft request_view_draft(const struct request_view *view, const char *form,
+                                    const char *page)
+{
+    struct arena *arena = view->html->arena;
+    const char *ticket = view->summary.ticket;
+    return draft_for_page(
+        view->html->author, arena_printf(arena, "matter/%s/%s", ticket, form),
+        arena_printf(arena, "/matter/%s%s", ticket, page),
+        (struct text){matter_title(view->details, LANG_ZH), matter_title(view->details, LANG_EN)});
+}
+
+void request_view_put_words(const struct request_view *view, const struct web_draft *draft,
+                            const char *name, const char *attributes)
+{
+    buf_printf(&view->html->out, "<textarea name=\"%s\" maxlength=\"%d\" %s>\n", name,
+               REQUEST_WORDS_CHARACTERS, attributes);
+    html_text(view->html, draft_field(draft, name, view->html->arena));
+    html_put(view->html, "</textarea>");
+}
+
+void request_view_put_unused(const struct request_view *view, const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    const char *note = draft_field(draft, "note", html->arena);
+    const char *text = draft_field(draft, "text", html->arena);
+    if (note[0] != '\0' || text[0] != '\0') {
+        html_wrap(html, "<div class=\"notice warn unused\"><p>",
+                  text_get(html->lang, MSG_COUNTER_DRAFT_UNUSED), "</p>");
+        html_wrap(html, "<p class=\"typed\">", note, "</p>");
+        html_wrap(html, "<p class=\"typed\">", text, "</p>");
+        html_put(html, "</div>\n");
+    }
+}
+
+/* A recording is base64, which is also how a browser takes it. Anything else is no recording. */
+void request_view_put_recording(const struct request_view *view)
+{
+    static const char base64[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=";
+    struct html *html = view->html;
+    const char *note = row_text(view->person, "note");
+    if (note[0] != '\0' && note[strspn(note, base64)] == '\0') {
+        html_wrap(html,
+                  "<audio controls controlslist=\"nodownload\" preload=\"none\" aria-label=\"",
+                  text_get(html->lang, MSG_COUNTER_NOTE), "\"");
+        html_wrap(html, " src=\"data:audio/ogg;base64,", note, "\"></audio>");
+    }
+}
+
+void request_view_put_audience(struct html *html, bool is_for_resident)
+{
+    html_put(html, is_for_resident ? "<span class=\"tag green\">" : "<span class=\"tag\">");
+    html_icon(html, is_for_resident ? "eye" : "lock");
+    html_msg(html, is_for_resident ? MSG_REQUESTS_RESIDENT_SEES : MSG_REQUESTS_RESIDENT_SEES_NOT);
+    html_put(html, "</span>");
+}
+
+void request_view_put_answers(struct html *html, const json_t *answers)
+{
+    for (size_t i = 0; i < json_array_size(answers); i++) {
+        const json_t *pair = json_array_get(answers, i), *answer = json_array_get(pair, 1);
+        int64_t spoken_s = row_int(answer, "note_s");
+        html_put(html, "<div><dt>");
+        html_wrap(html, "", json_string_value(json_array_get(pair, 0)), "");
+        html_put(html, "</dt><dd class=\"typed\">");
+        if (spoken_s > 0) {
+            html_msg_with(html, MSG_COUNTER_SPOKEN, text_number(html->arena, spoken_s));
+        } else {
+            html_wrap(html, "", json_string_value(answer), "");
+        }
+        html_put(html, "</dd></div>");
+    }
+}
+
+/* A place is the only answer that is an object with one of these fields. */
+static bool is_place(const json_t *answer)
+{
+    return json_object_get(answer, "estate") != NULL || json_object_get(answer, "road") != NULL ||
+           json_object_get(answer, "words") != NULL;
+}
+
+static json_t *pick_fields(const json_t *from, const json_t *fields, bool wants_places)
+{
+    const char *id;
+    json_t *value, *picked = json_object();
+    json_object_foreach((json_t *)from, id, value)
+    {
+        if (is_place(json_object_get(fields, id)) == wants_places) {
+            json_object_set(picked, id, value);
+        }
+    }
+    return picked;
+}
+
+json_t *request_view_pick_answers(const struct request_view *view, bool wants_places)
+{
+    const json_t *fields = json_object_get(view->person, "fields");
+    const json_t *shown = json_object_get(view->person, "shown");
+    json_t *part =
+        json_pack("{s:o, s:o*}", "fields", pick_fields(fields, fields, wants_places), "shown",
+                  shown != NULL ? pick_fields(shown, fields, wants_places) : NULL);
+    struct buf text = {0};
+    buf_puts(&text, "{\"ticket\":0");
+    matter_put_answers(view->reader.store, view->summary.ticket, part, &text);
+    buf_putc(&text, '}');
+    json_t *parsed = json_loadb(text.data, text.len, 0, NULL);
+    json_t *answers = json_incref(json_object_get(parsed, "answers"));
+    json_decref(parsed);
+    json_decref(part);
+    buf_wipe(&text);
+    return answers;
+}
+
+void request_view_put_fact(struct html *html, enum msg label, const char *text)
+{
+    if (text[0] != '\0') {
+        html_wrap(html, "<div><dt>", text_get(html->lang, label), "</dt>");
+        html_wrap(html, "<dd>", text, "</dd></div>");
+    }
+}

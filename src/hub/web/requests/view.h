@@ -1,0 +1,50 @@
+/* What the parts of one request's pages share. */
+#ifndef HUB_WEB_REQUESTS_VIEW_H
+#define HUB_WEB_REQUESTS_VIEW_H
+
+#include "hub/web/counter_private.h"
+#include "service/staff_api/request_timeline.h"
+
+enum { REQUEST_WORDS_CHARACTERS = 600 };
+
+struct request_view {
+    struct turn *turn;
+    struct html *html;
+    struct request_reader reader;
+    struct request_summary summary;
+    struct right_matter rights;
+    const struct json_t *details; /* features/requests/matter.h */
+    struct json_t *person;        /* the decrypted personal part; NULL: it is not shown */
+    struct request_step *steps;
+    size_t steps_len;
+};
+
+/* Whether the rules would accept this op from the member now. */
+bool request_view_allows(const struct request_view *view, enum op_kind kind);
+/* Opens a form that makes this op; with OP_KIND_COUNT each of its buttons names a `move`. */
+void request_view_begin_form(const struct request_view *view, enum op_kind kind,
+                             const char *classes);
+/* A whole form that is one button. `note` may be "". */
+void request_view_put_button(const struct request_view *view, enum op_kind kind, const char *note,
+                             const char *classes, const char *label);
+/* The draft of one of the request's forms. `page` is "" or "/MOVE". */
+struct web_draft request_view_draft(const struct request_view *view, const char *form,
+                                    const char *page);
+/* A field for words, filled in from the draft. `attributes` is markup. */
+void request_view_put_words(const struct request_view *view, const struct web_draft *draft,
+                            const char *name, const char *attributes);
+/* Shows what was typed for a move that is no longer possible, so that it can be copied. */
+void request_view_put_unused(const struct request_view *view, const struct web_draft *draft);
+/* The player for the resident's voice note, if one is shown. */
+void request_view_put_recording(const struct request_view *view);
+/* The tag that says whether the resident can read something. */
+void request_view_put_audience(struct html *html, bool is_for_resident);
+/* [[question, answer]…] as the items of a <dl>. */
+void request_view_put_answers(struct html *html, const struct json_t *answers);
+/* The answers of the personal part as such an array, which the caller releases: those that name a
+ * place, or all the others. */
+struct json_t *request_view_pick_answers(const struct request_view *view, bool wants_places);
+/* One item of a <dl>; nothing if the text is "". */
+void request_view_put_fact(struct html *html, enum msg label, const char *text);
+
+#endif
