@@ -20,6 +20,7 @@ static const struct measurement {
     {"publish", bench_publish, ALWAYS}, {"badge", bench_badge, ALWAYS},
     {"growth", bench_growth, BY_NAME},  {"figures", bench_figures, BY_NAME},
     {"storm", bench_storm, ALWAYS},     {"beside", bench_beside, ALWAYS},
+    {"office", bench_office, BY_NAME},
 };
 enum { MEASUREMENTS = sizeof measurements / sizeof measurements[0] };
 
@@ -28,15 +29,17 @@ static const struct program_option options[] = {
      OPTION_OPTIONAL},
     {"--against", "CHECKOUT",
      "screen compares with the kiosk built there, not with Qt and Chromium", OPTION_OPTIONAL},
+    {"--keep", "FOLDER", "office makes its database there, or uses the one that it made before",
+     OPTION_OPTIONAL},
 };
 
 static const struct program program = {
     .name = "yizhan-bench",
     .purpose = "Measures. Tables go to stdout.",
     .options = options,
-    .options_len = 2,
+    .options_len = 3,
     .arguments =
-        "[hub] [storm] [beside] [screen] [tap] [idle] [entry] [entry-all] [publish] [badge] [growth] [figures]",
+        "[hub] [storm] [beside] [office] [screen] [tap] [idle] [entry] [entry-all] [publish] [badge] [growth] [figures]",
     .arguments_max = MEASUREMENTS,
 };
 
@@ -77,9 +80,20 @@ static int compare_screens(const char *const *names, const char *checkout, const
     return failed == 0 ? EXIT_SUCCESS : EXIT_FAILED;
 }
 
+static int keep_office(const char *const *names, const char *folder, const char *json_path)
+{
+    if (names[0] == NULL || strcmp(names[0], "office") != 0 || names[1] != NULL) {
+        return options_complain(&program, "--keep goes with the measurement office alone");
+    }
+    json_t *figures = json_pack("{s:o}", "office", bench_office_in(folder));
+    int failed = json_path != NULL ? write_figures(json_path, figures) : 0;
+    json_decref(figures);
+    return failed == 0 ? EXIT_SUCCESS : EXIT_FAILED;
+}
+
 int main(int argc, char **argv)
 {
-    const char *values[2] = {NULL};
+    const char *values[3] = {NULL};
     const char *names[MEASUREMENTS + 1] = {NULL};
     enum options_result parsed = options_parse(&program, argc, argv, values, names);
     if (parsed != OPTIONS_OK) {
@@ -89,9 +103,12 @@ int main(int argc, char **argv)
         if (find(names[i]) == NULL) {
             return options_complain(
                 &program,
-                "“%s”: expected hub, storm, beside, screen, tap, idle, entry, entry-all, publish, badge, growth or figures",
+                "“%s”: expected hub, storm, beside, office, screen, tap, idle, entry, entry-all, publish, badge, growth or figures",
                 names[i]);
         }
+    }
+    if (values[2] != NULL) {
+        return keep_office(names, values[2], values[0]);
     }
     if (values[1] != NULL) {
         return compare_screens(names, values[1], values[0]);

@@ -1,0 +1,273 @@
+"""The staff's half of the benchmark `office` (office.c).
+
+    office.py content SOURCE TARGET     writes the content
+    office.py work FOLDER PORT          keeps the pages open, times clicks and searches, prints a
+                                        letter as each phase begins, and writes FOLDER/pages.json
+"""
+
+import asyncio
+import contextlib
+import dataclasses
+import gzip
+import json
+import pathlib
+import random
+import re
+import shutil
+import sqlite3
+import sys
+import time
+import urllib.parse
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "hub/web"))
+
+from plain_client import widen_content  # noqa: E402
+
+# To time another page, add a row: its address after /counter, and the members who open it (see
+# `probes` in office.c). A name in braces is one of SAMPLES, and changes with every request.
+PAGES = (
+    ("", "head officer street"),
+    ("/requests", "head street"),
+    ("/requests?view=all&page=3", "head street"),
+    ("/requests?view=settled&grid=g1&kind=bench-repair&date=quarter", "head"),
+    ("/matter/{request}", "head"),
+    ("/guests", "greeter"),
+    ("/resident/{resident}", "head"),
+    ("/figures", "head street"),
+    ("/admin", "head"),
+)
+SAMPLES = {
+    "request": "SELECT ticket FROM request WHERE kiosk LIKE 'demo-%' ORDER BY op DESC LIMIT 500",
+    "resident": "SELECT id FROM resident WHERE estate = 'towers' ORDER BY op LIMIT 5",
+}
+# What is typed, by whom, and the kind of result that it must find. street.c makes these people.
+SEARCHES = (
+    ("王伟伟", "head street", "residents"),
+    ("王", "head", "residents"),
+    ("139 0000 0042", "head", "residents"),
+    ("0042", "officer", "residents"),
+    ("高楼新城1号楼1单元201", "head", "residents"),
+    ("漏水", "head street", "requests"),
+    ("漏水", "greeter", None),
+    ("没有这个人", "head street", None),
+)
+# What the other members have open.
+OPEN_PAGES = ("", "", "/requests", "/guests")
+
+PAGE_MS, SEARCH_MS = 50, 200
+ROUNDS, IDLE_S, PAUSE_S, PATIENCE_S = 30, 8, 0.02, 120
+PULSE_S, STILL_S = 1, 60  # as in src/hub/web/shell/live.js
+STATIONS = 30
+
+STATION = """station:
+  id: {id}
+  name: {{zh: 驿站 {id}, en: Station {id}}}
+  area: 街道
+  address: 临河路
+  hours: 每天
+  phone: 000-0301
+  desk: {{opens: 09:00, closes: 18:00}}
+  counter_page: true
+grids:
+  - {{id: {id}-grid, name: 网格, portrait: 网格, plan: 网格, steward: 网格员, steward_hours: 每天}}
+menus:
+  - id: {id}-menu
+    audience: resident
+    items:
+      - {{id: book, icon: calendar, name: {{zh: 预约, en: Book}}, target: tickets}}
+"""
+COURSE = """series:
+  - {{id: {id}-course, category: council, icon: brush, name: {{zh: 书法班, en: Calligraphy}},
+     repeat: {{every: day}}, starts: "10:00", ends: "11:00", capacity: 100, party_max: 3,
+     opens_days: 2, line: 写字, cost: 免费, contact: {{phone: optional, name: surname}}}}
+"""
+REQUEST = """requests:
+  - id: bench-repair
+    category: voice
+    icon: wrench
+    line: 小修
+    cost: 免费
+    name: {zh: 上门维修, en: Home repair}
+    fields:
+      - {id: words, kind: text, class: personal, max: 60, label: {zh: 哪里坏了, en: What is broken}}
+    urgencies:
+      - {id: usual, name: 一般, promise: 三天内, within: {unit: hours, n: 72}}
+    contact: {phone: optional, name: surname}
+"""
+
+
+def write_content(source, target):
+    folder = pathlib.Path(shutil.copytree(source, target))
+    widen_content(folder)
+    (folder / "bench.yaml").write_text(REQUEST, "utf-8")
+    (folder / "demo/bench.yaml").write_text(COURSE.format(id="demo"), "utf-8")
+    for name in ("s%d" % i for i in range(1, STATIONS)):
+        (folder / name).mkdir()
+        (folder / name / "station.yaml").write_text((STATION + COURSE).format(id=name), "utf-8")
+
+
+@dataclasses.dataclass
+class Answer:
+    status: int
+    headers: dict
+    body: bytes
+
+    @property
+    def text(self):
+        is_packed = self.headers.get("content-encoding") == "gzip"
+        return (gzip.decompress(self.body) if is_packed else self.body).decode()
+
+
+class Browser:
+    """One login with one connection. All of them come from one address behind a proxy."""
+
+    def __init__(self, port, member, cookie):
+        self.port, self.member, self.cookie = port, member, cookie
+        self.reader = self.writer = self.token = None
+
+    async def ask(self, path, form=None, is_refresh=False):
+        if self.writer is None or self.reader.at_eof():
+            self.reader, self.writer = await asyncio.open_connection("127.0.0.1", self.port)
+        body = urllib.parse.urlencode(form or {})
+        lines = ["%s /counter%s HTTP/1.1" % ("POST" if form else "GET", path), "Host: hub",
+                 "Cookie: yizhan_counter=" + self.cookie, "X-Forwarded-For: 192.0.2.1",
+                 "Accept-Encoding: gzip", "Content-Type: application/x-www-form-urlencoded",
+                 "Content-Length: %d" % len(body), *["Yizhan-Refresh: 1"] * is_refresh]
+        self.writer.write("\r\n".join([*lines, "", body]).encode())
+        head = await asyncio.wait_for(self.reader.readuntil(b"\r\n\r\n"), PATIENCE_S)
+        first, *lines = head.decode().strip().split("\r\n")
+        headers = {name.lower(): value for name, value in (one.split(": ", 1) for one in lines)}
+        answer = Answer(int(first.split()[1]), headers,
+                        await self.reader.readexactly(int(headers["content-length"])))
+        if headers.get("connection") == "close":
+            self.writer.close()
+            self.writer = None
+        return answer
+
+    async def open(self, path):
+        """Returns the number of the last op that the page shows."""
+        answer = await self.ask(path)
+        if answer.status != 200 or 'data-member="%s"' % self.member not in answer.text:
+            sys.exit("%s cannot open /counter%s: %d" % (self.member, path, answer.status))
+        self.token = re.search(r'name="token" value="(\w+)"', answer.text)[1]
+        return re.search(r'data-after="(\d+)"', answer.text)[1]
+
+
+@dataclasses.dataclass
+class Row:
+    name: str
+    who: str
+    limit: int  # 0: it has none
+    ms: list = dataclasses.field(default_factory=list)
+    faults: set = dataclasses.field(default_factory=set)
+
+    @contextlib.contextmanager
+    def timed(self):
+        since = time.perf_counter()
+        yield
+        self.ms.append(1000 * (time.perf_counter() - since))
+
+    def expect(self, answer, status=200):
+        if answer.status != status:
+            self.faults.add("status %d" % answer.status)
+
+    def report(self):
+        ms = sorted(self.ms)
+        p95 = ms[(len(ms) * 95 - 1) // 100]
+        verdict = "" if not self.limit else "yes" if p95 <= self.limit else "**no**"
+        if self.faults:
+            verdict = "**not valid: %s**" % ", ".join(sorted(self.faults))
+        return {"name": self.name, "who": self.who, "n": len(ms), "first_ms": self.ms[0],
+                "median_ms": ms[len(ms) // 2], "p95_ms": p95, "limit": str(self.limit or ""),
+                "verdict": verdict}
+
+
+async def stay_live(browser, path, after, row):
+    """What live.js does on a visible page. The pages were opened at different times."""
+    checked_at = time.monotonic() - random.uniform(0, STILL_S)
+    await asyncio.sleep(random.uniform(0, PULSE_S))
+    while True:
+        began = time.monotonic()
+        answer = await browser.ask("/pulse?after=%s&wait=1" % after, is_refresh=True)
+        if answer.status != 200 or answer.text == "out":
+            sys.exit("the pulse of %s failed: %d" % (browser.member, answer.status))
+        word, after, _ = answer.text.split()
+        if word == "news" or time.monotonic() - checked_at >= STILL_S:
+            checked_at = time.monotonic()
+            with row.timed():
+                row.expect(await browser.ask(path, is_refresh=True))
+        await asyncio.sleep(began + PULSE_S - time.monotonic())
+
+
+async def click(browsers, samples):
+    rows = [(Row("`/counter%s`" % path, who, PAGE_MS), path)
+            for path, members in PAGES for who in members.split()]
+    for _ in range(ROUNDS):
+        for row, path in rows:
+            address = path.format(**{name: random.choice(some) for name, some in samples.items()})
+            with row.timed():
+                row.expect(await browsers[row.who].ask(address))
+            await asyncio.sleep(PAUSE_S)
+    return [row for row, _ in rows]
+
+
+async def search(browsers):
+    rows = [(Row("search for " + typed, who, SEARCH_MS), typed, kind)
+            for typed, members, kind in SEARCHES for who in members.split()]
+    for _ in range(ROUNDS):
+        for row, typed, kind in rows:
+            browser = browsers[row.who]
+            with row.timed():
+                sent = await browser.ask("/search", {"token": browser.token, "find": typed})
+                row.expect(sent, 303)
+                answer = await browser.ask(sent.headers.get("location", "")[len("/counter"):])
+            row.expect(answer)
+            if kind and 'id="found-%s"' % kind not in answer.text:
+                row.faults.add("it found no " + kind)
+            if "较早的记录还在整理" in answer.text:
+                row.faults.add("the index was not whole")
+            await asyncio.sleep(PAUSE_S)
+    return [row for row, _, _ in rows]
+
+
+def begin(letter):
+    print(letter, end="", flush=True)
+
+
+async def measure(probes, samples):
+    await asyncio.sleep(2 * PULSE_S)
+    begin("c")
+    rows = await click(probes, samples)
+    begin("s")
+    return rows + await search(probes)
+
+
+async def work(folder, port):
+    with contextlib.closing(sqlite3.connect("file:%s/hub.db?mode=ro" % folder, uri=True)) as db:
+        samples = {name: [row[0] for row in db.execute(sql)] for name, sql in SAMPLES.items()}
+    browsers = [Browser(port, *line.split())
+                for line in pathlib.Path(folder, "logins").read_text().splitlines()]
+    probes = {one.member: one for one in browsers if not one.member.startswith("live-")}
+    await asyncio.sleep(3)  # The kiosks catch up.
+    begin("a")
+    await asyncio.sleep(IDLE_S)
+    begin("-")
+    refreshes, tasks = Row("a page that refreshes itself", "everybody", 0), []
+    for browser in browsers:
+        path = random.choice(OPEN_PAGES)
+        after = await browser.open(path)
+        if browser.member not in probes:
+            tasks.append(asyncio.create_task(stay_live(browser, path, after, refreshes)))
+    # Only the measuring ends by itself, so an open page that ends first has failed.
+    (ended, *_), _ = await asyncio.wait([asyncio.create_task(measure(probes, samples)), *tasks],
+                                        return_when=asyncio.FIRST_COMPLETED)
+    rows = [row.report() for row in [*ended.result(), refreshes] if row.ms]
+    pathlib.Path(folder, "pages.json").write_text(json.dumps(rows))
+
+
+if __name__ == "__main__":
+    random.seed(1)
+    if sys.argv[1] == "content":
+        write_content(*sys.argv[2:])
+    else:
+        asyncio.run(work(sys.argv[2], int(sys.argv[3])))
