@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "base/thread.h"
 #include "hub/asked.h"
+#include "hub/figures_job.h"
 #include "hub/metrics.h"
 #include "hub/web/draft_forms.h"
 #include "hub/web/html.h"
@@ -52,6 +53,7 @@ struct door {
     struct pulses *pulses;
     const struct env *env;
     atomic_ullong *answers; /* by HTTP_CLASSES, or NULL */
+    struct figures_job figures;
     struct thread thread;
     struct callers queue;   /* protected by the thread's mutex, as are the next three */
     struct callers refused; /* who waits for a no, the first one first */
@@ -316,6 +318,7 @@ static void *run(void *ctx)
         if (now_of(door) >= tidy_ms) {
             tidy_ms = now_of(door) + TIDY_MS;
             counter_tidy(door->counter);
+            figures_job_start(&door->figures, door->counter, door->readers);
             save_logins(door, UNSAVED_CLICKS);
         }
     }

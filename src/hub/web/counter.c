@@ -15,6 +15,7 @@
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
 #include "core/store/submit.h"
+#include "features/stats/key_figures/cache.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/form.h"
 #include "hub/web/html.h"
@@ -32,6 +33,7 @@ void counter_init(const struct env *env, const struct hub_keys *keys,
     counter->env = env;
     counter->keys = keys;
     counter->costs = costs;
+    counter->key_figures = key_cache_create();
     drafts_init(&counter->drafts, env, keys);
     pthread_mutex_init(&counter->mutex, NULL);
     sessions_init(&counter->sessions, env, keys);
@@ -41,6 +43,7 @@ void counter_init(const struct env *env, const struct hub_keys *keys,
 void counter_destroy(struct counter *counter)
 {
     if (counter != NULL) {
+        key_cache_destroy(counter->key_figures);
         drafts_fini(&counter->drafts);
         press_fini(&counter->press);
         sessions_fini(&counter->sessions);

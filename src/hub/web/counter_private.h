@@ -29,6 +29,7 @@ struct counter {
     const struct counter_costs *costs;
     struct drafts drafts;
     struct press press; /* counter_write's */
+    struct key_cache *key_figures;
     /* Protects what follows. A turn runs without it, on a session that is marked
      * `is_in_use`, and must take it to touch anything else here or to end that session. */
     pthread_mutex_t mutex;

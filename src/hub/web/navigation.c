@@ -9,6 +9,7 @@
 #include "features/emergency/pages.h"
 #include "features/publishing/publication.h"
 #include "features/requests/matter.h"
+#include "features/stats/key_figures/key_figures.h"
 #include "hub/web/counter_private.h"
 #include "service/staff_api/guests.h"
 
@@ -36,6 +37,11 @@ static bool may_call_off(const struct turn *turn)
     return page_has_sessions(&turn->member);
 }
 
+static bool may_see_figures(const struct turn *turn)
+{
+    return key_figures_may(&turn->member);
+}
+
 static bool may_edit(const struct turn *turn)
 {
     return publication_may(turn->store, &turn->member, turn->member.station);
@@ -54,6 +60,7 @@ static const struct {
     {NAV_TELL, MSG_WEB_NAV_TELL, "/tell", NULL},
     {NAV_LENDING, MSG_WEB_NAV_LENDING, "/shelf", NULL},
     {NAV_ACTIVITIES, MSG_STAFF_OFF, "/sessions", may_call_off},
+    {NAV_FIGURES, MSG_TREND_TITLE, "/figures", may_see_figures},
     {NAV_CONTENT, MSG_WEB_NAV_CONTENT, COUNTER_STUDIO, may_edit},
 };
 

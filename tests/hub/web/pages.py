@@ -137,9 +137,10 @@ class Form:
 
 
 class Clerk:
-    def __init__(self, hub, name, role):
+    def __init__(self, hub, name, role, station="demo"):
+        """A clerk without a station works at all of them."""
         said = hub.ctl("staff", "add", "--id", name, "--name", name, "--role", role,
-                       "--station", "demo")
+                       *(("--station", station) if station else ()))
         self.badge = re.search(r"YZB-\S+", said)[0]
         self.pin = re.search(r"^\s+(\d{6})$", said, re.MULTILINE)[1]
 

@@ -7,6 +7,7 @@
 #include "core/domain/number.h"
 #include "features/residents/upload.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/figures/figures.h"
 #include "hub/web/form.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/intake.h"
@@ -85,6 +86,9 @@ static const struct route {
 
     /* Residents */
     {COUNTER_IMPORT, NULL, counter_import_take, NAV_RESIDENTS, ROUTE_MULTIPART},
+
+    /* Figures */
+    {"/figures", figures_show, NULL, NAV_FIGURES, 0},
 
     /* Pages that are data. navigation.c knows the entry of each ledger. */
     {COUNTER_LEDGER "/*", counter_show_ledger, NULL, NAV_NONE, 0},
