@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/store/counted_changes.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
 
@@ -44,6 +45,9 @@ void ticket_event_add(struct application *a, const char *ticket, const char *kin
            " VALUES(?1, ?2, ?3, ?4, ?5) ON CONFLICT DO NOTHING",
            "siiss", ticket, a->turn, at, kind, note);
     feed_mark_ticket(a->store, ticket);
+    if (is_hub(a->store)) {
+        counted_changes_note_event(a->store, ticket, kind);
+    }
 }
 
 /* ---- reading ---- */

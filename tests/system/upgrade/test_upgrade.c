@@ -228,7 +228,7 @@ static void add_ballast(const char *path)
     struct db *db = NULL;
     char why[256];
     CHECK_INT(db_open(&(struct db_options){.path = path}, &db, why, sizeof why), OK);
-    db_script(db, "INSERT INTO meta(key, value) VALUES('ballast', hex(zeroblob(500000)))");
+    db_script(db, "INSERT INTO meta(key, value) VALUES('ballast', hex(zeroblob(1000000)))");
     CHECK_INT(db_status(db), OK);
     db_close(db);
 }
@@ -238,7 +238,7 @@ static void test_no_room(void)
     struct rlimit before;
     signal(SIGXFSZ, SIG_IGN);
     CHECK_INT(getrlimit(RLIMIT_FSIZE, &before), 0);
-    struct rlimit tight = {.rlim_cur = 800 * 1024, .rlim_max = before.rlim_max};
+    struct rlimit tight = {.rlim_cur = 1600 * 1024, .rlim_max = before.rlim_max};
     for (int role = STORE_HUB; role <= STORE_KIOSK; role++) {
         struct place place;
         struct store *store = NULL;

@@ -55,6 +55,11 @@ void count_set_public(struct count *count)
     count->is_public = true;
 }
 
+day_number count_first_day(const struct count *count)
+{
+    return count->since;
+}
+
 struct subjects *count_subjects(const struct count *count)
 {
     return count->subjects;
@@ -377,24 +382,10 @@ static struct part part_of(struct count *count, const struct figure *figure, str
 
 /* ---- amounts ---- */
 
-static enum attention attention_of(const struct count *count, const struct figure *figure,
-                                   struct months months, struct region region, int64_t n)
+/* `scale` turns a threshold into the unit of `n`. */
+static enum attention apply_thresholds(const struct figure *figure, int64_t n, int64_t scale,
+                                       bool is_part)
 {
-    static const int64_t scales[] = {[UNIT_PIECES] = 1, [UNIT_MINUTES] = 60, [UNIT_PERMILLE] = 10};
-    int64_t scale = scales[figure_unit(figure)];
-    bool is_share = figure_unit(figure) == UNIT_PERMILLE;
-    bool is_whole = region.grid == NULL && region.estate == NULL;
-    /* A rule for one grid says nothing of all together, and of a part of one only what is too much.
-     */
-    if (is_whole && !is_share && figure_knows_grids(figure) && count->grids.n > 0) {
-        return ATTENTION_NONE;
-    }
-    bool is_part = !is_share && !is_whole && (region.estate != NULL || region.grid[0] == '\0');
-    if (!is_share && !measure_is_stock(figure->measure)) {
-        scale *= months_count(
-            (struct months){months.first, months.last < count->today ? months.last : count->today});
-    }
-    n = figure_unit(figure) == UNIT_MINUTES ? minutes_as_shown(n) : n;
     for (int attention = ATTENTION_RED; attention > ATTENTION_NONE; attention--) {
         struct threshold rule = figure->thresholds[attention];
         if ((rule.kind == THRESHOLD_FROM && n >= rule.n * scale) ||
@@ -405,11 +396,46 @@ static enum attention attention_of(const struct count *count, const struct figur
     return ATTENTION_NONE;
 }
 
+/* Of a figure that is no share. */
+static enum attention attention_of(const struct count *count, const struct figure *figure,
+                                   struct months months, struct region region, int64_t n)
+{
+    int64_t scale = figure_unit(figure) == UNIT_MINUTES ? 60 : 1;
+    bool is_whole = region.grid == NULL && region.estate == NULL;
+    /* A rule for one grid says nothing of all together, and of a part of one only what is too much.
+     */
+    if (is_whole && figure_knows_grids(figure) && count->grids.n > 0) {
+        return ATTENTION_NONE;
+    }
+    bool is_part = !is_whole && (region.estate != NULL || region.grid[0] == '\0');
+    if (!measure_is_stock(figure->measure)) {
+        scale *= months_count(
+            (struct months){months.first, months.last < count->today ? months.last : count->today});
+    }
+    n = figure_unit(figure) == UNIT_MINUTES ? minutes_as_shown(n) : n;
+    return apply_thresholds(figure, n, scale, is_part);
+}
+
 /* Rounds to the nearest, but never up to 100 %. */
 static int64_t permille_of(int64_t part, int64_t whole)
 {
     int64_t permille = (2000 * part + whole) / (2 * whole);
     return permille == 1000 && part < whole ? 999 : permille;
+}
+
+struct amount amount_divide(const struct figure *figure, struct amount part, struct amount whole)
+{
+    if (!part.is_known || !whole.is_known || whole.n <= 0) {
+        return (struct amount){0};
+    }
+    int64_t permille = permille_of(part.n, whole.n);
+    return (struct amount){true, permille, part.is_supplemented,
+                           apply_thresholds(figure, permille, 10, false)};
+}
+
+static struct amount amount_of(struct part part)
+{
+    return (struct amount){part.is_known, part.n, part.is_supplemented, ATTENTION_NONE};
 }
 
 struct amount count_amount(struct count *count, const struct figure *figure, struct months months,
@@ -427,8 +453,7 @@ struct amount count_amount(struct count *count, const struct figure *figure, str
             whole.n -=
                 sum->rows[i]->is_supplement && lies_in(sum->rows[i], region) ? sum->rows[i]->n : 0;
         }
-        part.is_known = part.is_known && whole.is_known && whole.n > 0;
-        part.n = part.is_known ? permille_of(part.n, whole.n) : 0;
+        return amount_divide(figure, amount_of(part), amount_of(whole));
     }
     if (!part.is_known) {
         return (struct amount){0};

@@ -21,6 +21,8 @@ struct count *count_begin(struct store *store, const struct hub_keys *keys, cons
  * removed from the content. Call this before counting. */
 void count_set_public(struct count *count);
 
+/* The day on which the station's first kiosk was enrolled; today while it has none. */
+day_number count_first_day(const struct count *count);
 struct subjects *count_subjects(const struct count *count);
 /* Whether the figure is the on-time rate, and the figures of its parts (on_time.h). */
 bool count_is_on_time_rate(const struct count *count, const struct figure *figure);
@@ -63,6 +65,8 @@ struct amount {
 };
 struct amount count_amount(struct count *count, const struct figure *figure, struct months months,
                            struct region region);
+/* The amount of a figure that is a share, from its numerator and its denominator. */
+struct amount amount_divide(const struct figure *figure, struct amount part, struct amount whole);
 
 /* Of a ranked contest: each grid's rank from 1, in the order of count_grids. Equals share one. */
 const int *count_ranks(struct count *count, const struct overview *overview, struct months months);

@@ -1,5 +1,7 @@
 #include "features/stats/indicators/history.h"
 
+#include "base/str.h"
+#include "core/store/counted_changes.h"
 #include "core/store/internal.h"
 
 /* The facts must come out exactly as in format_12_figures.c, or a rebuild reports a difference. */
@@ -21,8 +23,22 @@ static void record_content(struct application *a)
         "ii", a->n, a->judged_at);
 }
 
+/* The ticket of a care wish is not in its op's body. */
+static void mark_new_request(struct application *a)
+{
+    char ticket[TICKET_SIZE];
+    struct query *query =
+        db_query(a->store->db, "SELECT ticket FROM request WHERE op = ?1", "i", a->n);
+    if (query_next(query)) {
+        str_copy(ticket, sizeof ticket, query_text(query, 0));
+        query_end(query);
+        counted_changes_mark_request(a->store, ticket);
+    }
+}
+
 void history_record(struct application *a)
 {
+    struct date date;
     if (a->kind == OP_PUBLISH) {
         record_content(a);
     } else if (a->kind == OP_FILE || a->kind == OP_CARE_WISH) {
@@ -30,11 +46,18 @@ void history_record(struct application *a)
                "INSERT INTO request_promise(op, kiosk, due_at)"
                " SELECT op, kiosk, due_at FROM request WHERE op = ?1 ON CONFLICT DO NOTHING",
                "i", a->n);
+        mark_new_request(a);
+    } else if (a->kind == OP_SUPPLEMENT || a->kind == OP_SUPPLEMENT_DROP) {
+        counted_changes_mark_station(a->store, a->body.station);
+    } else if ((a->kind == OP_RECAP || a->kind == OP_RECAP_DROP) &&
+               date_parse(row_text(a->body.json, "date"), &date)) {
+        counted_changes_mark_day(a->store, a->body.station, day_of_date(date));
     }
 }
 
 const struct derived_row history_tables[] = {
     {"request_promise", "op, kiosk, due_at"},
     {"content_version", "kind, id, op, at, facts"},
+    {"reopened_completion", "kiosk, at, ticket, turn"},
     {0},
 };

@@ -204,10 +204,10 @@ static void read_due(struct reading *reading)
     "SELECT " DAY("done_at") ", 1, grid, kind, ticket, '', '', 0,"                                 \
     " CASE WHEN rating >= 4 THEN 12 ELSE 4 END"                                                    \
     " FROM (SELECT r.grid, r.kind, r.ticket, o.body ->> 'rating' AS rating, d.at AS done_at"       \
-    "  FROM ticket_event d INDEXED BY ticket_event_done"                                           \
+    "  FROM reopened_completion d"                                                                 \
     "  CROSS JOIN ticket_event e ON e.ticket = d.ticket AND e.turn > d.turn AND e.kind = 'rate'"   \
     "  CROSS JOIN request r ON r.ticket = d.ticket CROSS JOIN op o ON o.n = e.turn / 1024"         \
-    "  WHERE d.kind = 'done'" WITHIN("d.at") " AND r.kiosk" KIOSKS                                 \
+    "  WHERE d.kiosk" KIOSKS WITHIN("d.at")                                                        \
     "  AND EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = d.ticket"                         \
     "   AND x.turn > e.turn AND x.kind = 'reopen')"                                                \
     "  AND NOT EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = d.ticket"                     \

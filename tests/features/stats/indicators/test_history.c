@@ -84,8 +84,10 @@ static void end(struct scene *scene)
 {
     struct db *db = store_db(scene->world.hub.store);
     db_script(db, "DROP TABLE request_promise; DROP TABLE content_version;"
-                  "DROP INDEX ticket_event_done");
+                  "DROP TABLE reopened_completion; DROP TABLE counted_change;"
+                  "DROP INDEX envelope_kept");
     db_script(db, format_12_figures);
+    db_script(db, format_15_indexes);
     CHECK_INT(db_status(db), OK);
     arena_fini(&scene->arena);
     world_stop(&scene->world);

@@ -1,0 +1,201 @@
+#include "features/stats/key_figures/cache.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/counted_changes.h"
+#include "core/store/internal.h"
+#include "core/store/measure_sql.h"
+
+/* In January the page offers last year, and compares it with the year before. */
+enum { REFRESHED_MONTHS = 2 * A_YEAR + 1 };
+
+/* What a month's sums were counted from. */
+struct basis {
+    uint64_t terms;
+    int64_t stamp;
+    instant at;
+};
+
+struct kept_month {
+    day_number first;
+    struct basis basis;
+    struct key_sums *sums;
+    size_t regions;
+    struct kept_month *next;
+};
+
+struct kept_station {
+    char *id;
+    struct kept_month *months;
+    struct kept_station *next;
+};
+
+struct key_cache {
+    pthread_mutex_t mutex; /* protects the stations, and is never held while counting */
+    struct kept_station *stations;
+    int64_t refreshed_op;
+    day_number refreshed_day;
+};
+
+struct key_cache *key_cache_create(void)
+{
+    struct key_cache *cache = xalloc(sizeof *cache);
+    pthread_mutex_init(&cache->mutex, NULL);
+    return cache;
+}
+
+void key_cache_destroy(struct key_cache *cache)
+{
+    while (cache->stations != NULL) {
+        struct kept_station *station = cache->stations;
+        cache->stations = station->next;
+        while (station->months != NULL) {
+            struct kept_month *month = station->months;
+            station->months = month->next;
+            free(month->sums);
+            free(month);
+        }
+        free(station->id);
+        free(station);
+    }
+    pthread_mutex_destroy(&cache->mutex);
+    free(cache);
+}
+
+/* Adds an empty month if there is none. The mutex is held. */
+static struct kept_month *find_month(struct key_cache *cache, const char *id, day_number first)
+{
+    struct kept_station *station = cache->stations;
+    while (station != NULL && !str_equal(station->id, id)) {
+        station = station->next;
+    }
+    if (station == NULL) {
+        station = xalloc(sizeof *station);
+        *station = (struct kept_station){.id = xstrdup(id), .next = cache->stations};
+        cache->stations = station;
+    }
+    struct kept_month *month = station->months;
+    while (month != NULL && month->first != first) {
+        month = month->next;
+    }
+    if (month == NULL) {
+        month = xalloc(sizeof *month);
+        *month = (struct kept_month){.first = first, .next = station->months};
+        station->months = month;
+    }
+    return month;
+}
+
+/* A request becomes late without any op, and a month follows today's content until it is over. The
+ * clock may also have gone back. */
+static bool has_time_mattered(const struct key_station *station, struct months month, instant then)
+{
+    instant end = instant_of_day(month.last + 1, 0), now = station->now;
+    if (then >= end || now >= end) {
+        return then < end || now < end;
+    }
+    return db_int(station->store->db, 0,
+                  "SELECT 1 FROM request_promise WHERE kiosk" KIOSKS WITHIN("due_at") " LIMIT 1",
+                  "sii", station->id, then < now ? then : now, then < now ? now : then) != 0;
+}
+
+static void read_month(struct key_cache *cache, const struct key_station *station,
+                       struct months month, struct key_sums *out)
+{
+    size_t regions = key_station_count_regions(station), size = regions * sizeof *out;
+    int64_t failures = store_failures(station->store);
+    struct basis basis = {station->terms,
+                          counted_changes_read_stamp(station->store, station->id, month.first),
+                          station->now};
+    pthread_mutex_lock(&cache->mutex);
+    struct kept_month *kept = find_month(cache, station->id, month.first);
+    struct basis then = kept->basis;
+    bool is_same = kept->sums != NULL && kept->regions == regions && then.terms == basis.terms &&
+                   then.stamp == basis.stamp;
+    if (is_same) {
+        memcpy(out, kept->sums, size);
+    }
+    pthread_mutex_unlock(&cache->mutex);
+    if (is_same && !has_time_mattered(station, month, then.at)) {
+        return;
+    }
+    key_station_count(station, month, out);
+    if (store_failures(station->store) == failures && !arena_budget_is_spent()) {
+        pthread_mutex_lock(&cache->mutex);
+        free(kept->sums);
+        kept->sums = memcpy(xalloc(size), out, size);
+        kept->regions = regions;
+        kept->basis = basis;
+        pthread_mutex_unlock(&cache->mutex);
+    }
+}
+
+/* An imported amount of a whole quarter or year counts there, but in none of its months. */
+static bool is_sum_of_months(const struct key_station *station, struct months months)
+{
+    enum { LONGEST_MONTH_DAYS = 31 };
+    return months_count(months) == A_MONTH ||
+           db_int(station->store->db, 0,
+                  "SELECT 1 FROM supplement WHERE station = ?1 AND last_day >= ?2"
+                  " AND last_day <= ?3 AND last_day - first_day >= ?4 LIMIT 1",
+                  "siii", station->id, (int64_t)months.first, (int64_t)months.last,
+                  (int64_t)LONGEST_MONTH_DAYS) == 0;
+}
+
+struct key_sums *key_cache_read(struct key_cache *cache, const struct key_station *station,
+                                struct months months, struct arena *arena)
+{
+    size_t regions = key_station_count_regions(station);
+    struct key_sums *total = arena_array(arena, regions, sizeof *total);
+    if (!is_sum_of_months(station, months)) {
+        key_station_count(station, months, total);
+        return total;
+    }
+    struct key_sums *one = arena_array(arena, regions, sizeof *one);
+    for (struct months month = months_around(months.first, A_MONTH);
+         month.last <= months.last && month.first <= day_of_instant(station->now);
+         month = months_move(month, 1)) {
+        read_month(cache, station, month, one);
+        for (size_t i = 0; i < regions; i++) {
+            key_sums_add(&total[i], &one[i]);
+        }
+    }
+    return total;
+}
+
+/* False: the catalogue has no station at that index. */
+static bool refresh_station(struct key_cache *cache, struct store *store, size_t index, instant now)
+{
+    struct arena arena = {0};
+    store_hold(store);
+    const struct catalogue *catalogue = store_catalogue(store);
+    bool is_there = catalogue != NULL && index < catalogue->stations_len;
+    if (is_there) {
+        struct key_station station =
+            key_station_begin(store, catalogue->stations[index].id, now, &arena);
+        struct months month = months_around(day_of_instant(now), A_MONTH);
+        for (int back = 0; back < REFRESHED_MONTHS; back++) {
+            (void)key_cache_read(cache, &station, months_move(month, -back), &arena);
+        }
+    }
+    store_let_go(store);
+    arena_fini(&arena);
+    return is_there;
+}
+
+void key_cache_refresh(struct key_cache *cache, struct store *store, instant now)
+{
+    int64_t op = db_int(store->db, 0, "SELECT max(n) FROM op", "");
+    if (op == cache->refreshed_op && day_of_instant(now) == cache->refreshed_day) {
+        return;
+    }
+    cache->refreshed_op = op;
+    cache->refreshed_day = day_of_instant(now);
+    size_t index = 0;
+    while (refresh_station(cache, store, index, now)) {
+        index++;
+    }
+}

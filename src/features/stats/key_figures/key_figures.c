@@ -1,0 +1,188 @@
+#include "features/stats/key_figures/key_figures.h"
+
+#include "base/hash.h"
+#include "core/store/internal.h"
+
+/* No figure of the content can have this id, so no manual entry belongs to it. */
+#define BUILT_IN "_key"
+
+static const struct {
+    enum measure measure;
+    bool takes_entries;          /* Manual entries count. Rates leave them out. */
+    enum key_figure part, whole; /* of a rate */
+} keys[KEY_FIGURES] = {
+    [KEY_FILED] = {.measure = MEASURE_FILED, .takes_entries = true},
+    [KEY_SETTLED] = {.measure = MEASURE_SETTLED, .takes_entries = true},
+    [KEY_DUE] = {.measure = MEASURE_DUE},
+    [KEY_IN_TIME] = {.measure = MEASURE_SETTLED_IN_TIME},
+    [KEY_LATE] = {.measure = MEASURE_LATE},
+    [KEY_DELAYED] = {.measure = MEASURE_DELAYED},
+    [KEY_RATED] = {.measure = MEASURE_RATED},
+    [KEY_SATISFIED] = {.measure = MEASURE_SATISFIED},
+    [KEY_EVENTS] = {.measure = MEASURE_EVENTS, .takes_entries = true},
+    [KEY_ATTENDANCE] = {.measure = MEASURE_ATTENDANCE, .takes_entries = true},
+    [KEY_ON_TIME_RATE] = {MEASURE_SETTLED_IN_TIME, false, KEY_IN_TIME, KEY_DUE},
+    [KEY_SATISFACTION] = {MEASURE_SATISFIED, false, KEY_SATISFIED, KEY_RATED},
+};
+
+bool key_figures_may(const struct member *member)
+{
+    return member_may(member->role, RIGHT_EDIT, &(struct right_matter){.is_of_station = true});
+}
+
+static struct figure build_in(enum measure measure, bool is_rate)
+{
+    return (struct figure){
+        .id = BUILT_IN, .measure = measure, .sex = "", .share_of = is_rate ? BUILT_IN : ""};
+}
+
+static bool counts_the_same(const struct catalogue *catalogue, const char *station,
+                            const struct figure *figure, enum key_figure key)
+{
+    if (!catalogue_is_for(figure->station, station) || figure->measure != keys[key].measure ||
+        figure->of.len > 0) {
+        return false;
+    }
+    if (key < KEY_SUMS) {
+        return figure->share_of[0] == '\0';
+    }
+    const struct figure *whole = catalogue_find_figure(catalogue, station, figure->share_of);
+    return whole != NULL && whole->of.len == 0 &&
+           (on_time_divides(figure, whole) || whole->measure == keys[keys[key].whole].measure);
+}
+
+static void find_figures(struct key_station *station, const struct catalogue *catalogue)
+{
+    for (enum key_figure key = 0; key < KEY_FIGURES; key++) {
+        bool is_wanted = key >= KEY_SUMS || keys[key].takes_entries;
+        for (size_t i = 0; is_wanted && i < catalogue_len(catalogue, CONTENT_FIGURE); i++) {
+            const struct figure *figure = &catalogue_figures(catalogue)[i];
+            if (counts_the_same(catalogue, station->id, figure, key)) {
+                station->figures[key] = figure;
+                break;
+            }
+        }
+    }
+    const struct figure *rate = station->figures[KEY_ON_TIME_RATE];
+    if (rate != NULL) {
+        station->figures[KEY_DUE] = count_on_time_part(station->count, rate, ON_TIME_DUE);
+        station->figures[KEY_LATE] = count_on_time_part(station->count, rate, ON_TIME_LATE);
+        station->figures[KEY_DELAYED] = count_on_time_part(station->count, rate, ON_TIME_DELAYED);
+    }
+}
+
+/* A kiosk that moves takes its requests along, and an event counts in the grid of its activity or
+ * room, so those are part of the terms. */
+static uint64_t hash_terms(const struct key_station *station, const struct catalogue *catalogue)
+{
+    uint64_t hash = hash_word(HASH_BEGIN, (uint64_t)count_first_day(station->count));
+    struct query *kiosks =
+        db_query(station->store->db, "SELECT id FROM kiosk WHERE station = ?1 ORDER BY id", "s",
+                 station->id);
+    while (query_next(kiosks)) {
+        hash = hash_part(hash, query_text(kiosks, 0));
+    }
+    for (enum key_figure key = 0; key < KEY_SUMS; key++) {
+        hash = hash_part(hash, station->figures[key] != NULL ? station->figures[key]->id : "");
+    }
+    for (size_t i = 0; i < station->grids.n; i++) {
+        hash = hash_part(hash, station->grids.all[i]->id);
+    }
+    for (size_t i = 0; i < catalogue->series_len + catalogue->rooms_len; i++) {
+        const struct series *series = i < catalogue->series_len
+                                          ? &catalogue->series[i]
+                                          : &catalogue->rooms[i - catalogue->series_len];
+        if (series->grid[0] != '\0' && catalogue_is_for(series->station, station->id)) {
+            hash = hash_part(hash_part(hash, series->id), series->grid);
+        }
+    }
+    return hash;
+}
+
+struct key_station key_station_begin(struct store *store, const char *id, instant now,
+                                     struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue(store);
+    struct key_station station = {.store = store, .id = id, .now = now};
+    station.count = count_begin(store, NULL, id, now, arena);
+    station.grids = count_grids(station.count);
+    find_figures(&station, catalogue);
+    station.terms = hash_terms(&station, catalogue);
+    return station;
+}
+
+size_t key_station_count_regions(const struct key_station *station)
+{
+    return station->grids.n + 2;
+}
+
+struct region key_station_region(const struct key_station *station, size_t index)
+{
+    if (index == 0) {
+        return WHOLE_STATION;
+    }
+    return IN_GRID(index <= station->grids.n ? station->grids.all[index - 1]->id : "");
+}
+
+/* The rows are freed after each period, because a street's year has several hundred thousand. */
+void key_station_count(const struct key_station *station, struct months months,
+                       struct key_sums *out)
+{
+    struct arena arena = {0};
+    struct count *count = count_begin(station->store, NULL, station->id, station->now, &arena);
+    for (enum key_figure key = 0; key < KEY_SUMS; key++) {
+        struct figure figure = keys[key].takes_entries && station->figures[key] != NULL
+                                   ? *station->figures[key]
+                                   : build_in(keys[key].measure, false);
+        for (size_t i = 0; i < key_station_count_regions(station); i++) {
+            out[i].of[key] = count_amount(count, &figure, months, key_station_region(station, i));
+            out[i].of[key].attention = ATTENTION_NONE;
+        }
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+struct key_overdue key_station_find_overdue(const struct key_station *station, struct region region)
+{
+    struct figure figure = build_in(MEASURE_OVERDUE, false);
+    struct counted_rows rows = count_rows(
+        station->count, &figure, months_around(day_of_instant(station->now), A_MONTH), region);
+    return (struct key_overdue){(int64_t)rows.n, rows.n > 0 ? rows.all[rows.n - 1]->day : 0};
+}
+
+void key_sums_add(struct key_sums *total, const struct key_sums *more)
+{
+    for (enum key_figure key = 0; key < KEY_SUMS; key++) {
+        struct amount *sum = &total->of[key];
+        sum->n += more->of[key].n;
+        sum->is_known = sum->is_known || more->of[key].is_known;
+        sum->is_supplemented = sum->is_supplemented || more->of[key].is_supplemented;
+    }
+}
+
+void key_overdue_add(struct key_overdue *total, struct key_overdue more)
+{
+    if (more.n > 0 && (total->n == 0 || more.first_filed < total->first_filed)) {
+        total->first_filed = more.first_filed;
+    }
+    total->n += more.n;
+}
+
+struct amount key_amount(const struct key_station *station, const struct key_sums *sums,
+                         enum key_figure key)
+{
+    if (key < KEY_SUMS) {
+        return sums->of[key];
+    }
+    struct figure plain = build_in(keys[key].measure, true);
+    const struct figure *figure = station != NULL ? station->figures[key] : NULL;
+    return amount_divide(figure != NULL ? figure : &plain, sums->of[keys[key].part],
+                         sums->of[keys[key].whole]);
+}
+
+const char *key_number(enum key_figure key, struct amount amount, struct arena *arena)
+{
+    struct figure figure = build_in(keys[key].measure, key >= KEY_SUMS);
+    return amount_number(&figure, amount, arena);
+}

@@ -1,0 +1,74 @@
+/* The key figures of a station: requests, the on-time rate, satisfaction and attendance. They are
+ * counted by features/stats/indicators/count.h, so they equal the tables and the reports. A rate is
+ * kept as its two sums, so that stations and months can be added. Hub only; it only reads. */
+#ifndef FEATURES_STATS_KEY_FIGURES_KEY_FIGURES_H
+#define FEATURES_STATS_KEY_FIGURES_KEY_FIGURES_H
+
+#include "core/domain/member.h"
+#include "features/stats/indicators/count.h"
+
+enum key_figure {
+    KEY_FILED,
+    KEY_SETTLED,
+    KEY_DUE,
+    KEY_IN_TIME,
+    KEY_LATE,
+    KEY_DELAYED,
+    KEY_RATED,
+    KEY_SATISFIED,
+    KEY_EVENTS,
+    KEY_ATTENDANCE,
+    KEY_SUMS, /* The rates follow, which are made of the sums. */
+    KEY_ON_TIME_RATE = KEY_SUMS,
+    KEY_SATISFACTION,
+    KEY_FIGURES
+};
+
+struct key_sums {
+    struct amount of[KEY_SUMS];
+};
+
+/* Its texts and figures live in the arena or in the store's catalogue. */
+struct key_station {
+    struct store *store;
+    const char *id;
+    instant now;
+    struct count *count;
+    struct count_grids grids;
+    /* The content's figure that counts the same, unfiltered, or NULL if it has none. */
+    const struct figure *figures[KEY_FIGURES];
+    uint64_t terms; /* a hash of the content and the kiosks, as far as the sums depend on them */
+};
+
+/* Officers and managers may see the key figures of the stations at which they work. */
+bool key_figures_may(const struct member *member);
+
+/* The store must have a catalogue. */
+struct key_station key_station_begin(struct store *store, const char *id, instant now,
+                                     struct arena *arena);
+/* A station's sums come in this many regions: the whole station, each grid, and the records that
+ * lie in no grid, in this order. */
+size_t key_station_count_regions(const struct key_station *station);
+struct region key_station_region(const struct key_station *station, size_t index);
+/* Counts the sums of every region anew. features/stats/key_figures/cache.h avoids that. */
+void key_station_count(const struct key_station *station, struct months months,
+                       struct key_sums *out);
+
+/* The requests that are overdue now. */
+struct key_overdue {
+    int64_t n;
+    day_number first_filed; /* the day on which the oldest of them was filed */
+};
+struct key_overdue key_station_find_overdue(const struct key_station *station,
+                                            struct region region);
+
+void key_sums_add(struct key_sums *total, const struct key_sums *more);
+void key_overdue_add(struct key_overdue *total, struct key_overdue more);
+/* A rate has the colour that the station's figure gives it. `station` is NULL for a total of
+ * several stations, which has no colour. */
+struct amount key_amount(const struct key_station *station, const struct key_sums *sums,
+                         enum key_figure key);
+/* As amount_number. */
+const char *key_number(enum key_figure key, struct amount amount, struct arena *arena);
+
+#endif

@@ -1,0 +1,72 @@
+/* Each key figure with the period before, its base and its trend. */
+#include "hub/web/figures/view.h"
+
+/* A smaller fall of a rate is not pointed out. */
+enum { NOTABLE_FALL_PERMILLE = 10 };
+
+static const struct card {
+    enum key_figure key;
+    enum msg name;
+    enum msg base; /* Its arguments follow; only that of a rate has the second. */
+    enum key_figure first, second;
+} cards[] = {
+    {KEY_FILED, MSG_TREND_FILED, MSG_TREND_FILED_BASE, KEY_SETTLED, KEY_SETTLED},
+    {KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_RATE, MSG_TREND_ON_TIME_BASE, KEY_DUE, KEY_LATE},
+    {KEY_SATISFACTION, MSG_TREND_SATISFACTION, MSG_TREND_SATISFACTION_BASE, KEY_RATED,
+     KEY_SATISFIED},
+    {KEY_ATTENDANCE, MSG_TREND_ATTENDANCE, MSG_TREND_ATTENDANCE_BASE, KEY_EVENTS, KEY_EVENTS},
+};
+
+static void put_before(const struct figures_page *page, enum key_figure key)
+{
+    struct html *html = page->html;
+    const struct key_row *row = &page->summary->chosen;
+    struct amount now = key_amount(NULL, &row->sums, key);
+    struct amount before = key_amount(NULL, &row->before, key);
+    html_put(html, " <span class=\"small before\">");
+    if (key >= KEY_SUMS && now.is_known && before.is_known &&
+        before.n - now.n >= NOTABLE_FALL_PERMILLE) {
+        html_wrap(html, "<b class=\"red\">", text_get(html->lang, MSG_TREND_FELL), "</b> ");
+    }
+    html_wrap(html, "", figures_before_word(page), " ");
+    html_wrap(html, "", figures_number(page, &row->before, key), "</span>");
+}
+
+static const char *describe_base(const struct figures_page *page, const struct card *card)
+{
+    const struct html *html = page->html;
+    const struct key_sums *sums = &page->summary->chosen.sums;
+    const char *numbers[] = {figures_number(page, sums, card->first),
+                             figures_number(page, sums, card->second)};
+    if (!sums->of[card->first].is_known) {
+        return text_get(html->lang, MSG_TREND_NO_RECORDS);
+    }
+    return text_fill(html->arena, html->lang, card->base, numbers, card->key < KEY_SUMS ? 1 : 2);
+}
+
+static void put_card(const struct figures_page *page, const struct card *card)
+{
+    struct html *html = page->html;
+    const struct key_row *row = &page->summary->chosen;
+    const char *name = text_get(html->lang, card->name);
+    const char *link = figures_detail_link(page, row, card->key);
+    html_put(html, "<section class=\"card figure\"><h2>");
+    html_wrap(html, "<a class=\"open\" href=\"", link, "\">");
+    html_wrap(html, "", name, link != NULL ? "</a></h2>" : "</h2>");
+    html_put(html, "<p><span class=\"number\">");
+    html_text(html, figures_number(page, &row->sums, card->key));
+    html_put(html, "</span>");
+    put_before(page, card->key);
+    html_wrap(html, "</p><p class=\"small base\">", describe_base(page, card), "</p>");
+    figures_put_trend(page, card->key, name);
+    html_put(html, "</section>\n");
+}
+
+void figures_put_cards(const struct figures_page *page)
+{
+    html_put(page->html, "<div class=\"cols four\">\n");
+    for (size_t i = 0; i < sizeof cards / sizeof cards[0]; i++) {
+        put_card(page, &cards[i]);
+    }
+    html_put(page->html, "</div>\n");
+}

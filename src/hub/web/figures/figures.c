@@ -1,0 +1,257 @@
+/* Reads the address, and writes the page's head and its arrangement. */
+#include "hub/web/figures/figures.h"
+
+#include "base/str.h"
+#include "hub/web/figures/view.h"
+#include "hub/web/frame.h"
+
+/* The menu offers the running period of each length, and so many before it. */
+static const struct {
+    enum months_length length;
+    int earlier;
+    enum msg group;
+} periods[] = {{A_MONTH, 12, MSG_FIGURES_BY_MONTH},
+               {A_QUARTER, 4, MSG_FIGURES_BY_QUARTER},
+               {A_YEAR, 1, MSG_FIGURES_BY_YEAR}};
+
+static void put_option(struct html *html, const char *value, const char *label, bool is_chosen)
+{
+    html_put(html, "<option value=\"");
+    html_text(html, value);
+    html_put(html, is_chosen ? "\" selected>" : "\">");
+    html_text(html, label);
+    html_put(html, "</option>");
+}
+
+static void begin_select(struct html *html, const char *name, enum msg label)
+{
+    buf_printf(&html->out, "<span><select name=\"%s\"", name);
+    html_wrap(html, " aria-label=\"", text_get(html->lang, label), "\">");
+}
+
+static const char *name_period(const struct html *html, struct months months)
+{
+    const char *words = months_words(months, html->lang, html->arena);
+    return months.last >= day_of_instant(html->now)
+               ? text_fmt(html->arena, html->lang, MSG_FIGURES_SO_FAR, words)
+               : words;
+}
+
+static void put_periods(const struct figures_page *page)
+{
+    struct html *html = page->html;
+    bool is_offered = false;
+    begin_select(html, "period", MSG_TREND_PERIOD);
+    for (size_t i = 0; i < sizeof periods / sizeof periods[0]; i++) {
+        struct months running = months_around(day_of_instant(html->now), periods[i].length);
+        html_wrap(html, "<optgroup label=\"", text_get(html->lang, periods[i].group), "\">");
+        for (int back = 0; back <= periods[i].earlier; back++) {
+            struct months months = months_move(running, -back * (int)periods[i].length);
+            is_offered = is_offered || months_equal(months, page->months);
+            put_option(html, months_word(months, html->arena), name_period(html, months),
+                       months_equal(months, page->months));
+        }
+        html_put(html, "</optgroup>");
+    }
+    if (!is_offered) {
+        put_option(html, months_word(page->months, html->arena), name_period(html, page->months),
+                   true);
+    }
+    html_put(html, "</select></span>");
+}
+
+static void put_places(const struct figures_page *page)
+{
+    struct html *html = page->html;
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const struct key_row *chosen = &page->summary->chosen;
+    if (page->names_station) {
+        begin_select(html, "station", MSG_TREND_STATION);
+        put_option(html, "", text_get(html->lang, MSG_TREND_STREET), chosen->station == NULL);
+        for (size_t i = 0; i < catalogue->stations_len; i++) {
+            const struct station *station = &catalogue->stations[i];
+            put_option(html, station->id, text_in(station->name, html->lang),
+                       chosen->station != NULL && str_equal(chosen->station->id, station->id));
+        }
+        html_put(html, "</select></span>");
+    }
+    if (chosen->station != NULL && chosen->station->grids.n > 0) {
+        begin_select(html, "grid", MSG_TREND_GRID);
+        put_option(html, "", text_get(html->lang, MSG_FIGURES_TOTAL), chosen->region.grid == NULL);
+        for (size_t i = 0; i < chosen->station->grids.n; i++) {
+            const struct grid *grid = chosen->station->grids.all[i];
+            put_option(html, grid->id, text_in(grid->name, html->lang),
+                       chosen->region.grid == grid->id);
+        }
+        html_put(html, "</select></span>");
+    }
+}
+
+/* Paper has no menus, so this line says what was chosen in them. */
+static void put_subject(const struct figures_page *page)
+{
+    struct html *html = page->html;
+    const struct key_row *chosen = &page->summary->chosen;
+    const struct station *station =
+        chosen->station != NULL
+            ? catalogue_find_station(store_catalogue(html->store), chosen->station->id)
+            : NULL;
+    html_put(html, "<p class=\"subject\">");
+    html_text(html, station != NULL ? text_in(station->name, html->lang)
+                                    : text_get(html->lang, MSG_TREND_STREET));
+    html_wrap(html, " · ", text_in(chosen->name, html->lang), "");
+    html_wrap(html, " · ", name_period(html, page->months), "");
+    html_put(html, " <small>");
+    html_msg_with(html, MSG_TREND_PRINTED, text_date_year(html->arena, html->lang, html->now));
+    html_put(html, "</small></p>");
+}
+
+static void put_printing(const struct figures_page *page)
+{
+    struct html *html = page->html;
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const struct key_station *station = page->summary->chosen.station;
+    bool has_form = false;
+    for (size_t i = 0; station != NULL && i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
+        has_form =
+            has_form || catalogue_is_for(catalogue_reports(catalogue)[i].station, station->id);
+    }
+    buf_printf(&html->out, "<div class=\"line end\"><button class=\"btn print%s\" hidden>",
+               has_form ? "" : " primary");
+    html_icon(html, "print");
+    html_wrap(html, "", text_get(html->lang, MSG_TREND_PRINT), "</button>");
+    if (has_form) {
+        const char *path =
+            arena_printf(html->arena, REPORTS_WORD "/%s", months_word(page->months, html->arena));
+        html_wrap(html, "<a class=\"btn primary\" href=\"",
+                  figures_ledger_link(page, station, path), "\">");
+        html_icon(html, "doc");
+        html_wrap(html, "", text_get(html->lang, MSG_TREND_REPORTS), "</a>");
+    }
+    html_put(html, "</div>");
+}
+
+static void put_head(const struct figures_page *page)
+{
+    struct html *html = page->html;
+    html_wrap(html, "<div class=\"head\"><h1>", text_get(html->lang, MSG_WEB_NAV_FIGURES), "</h1>");
+    put_subject(page);
+    html_put(html, "<form class=\"line\" action=\"" COUNTER_ROOT "/figures\">");
+    put_periods(page);
+    put_places(page);
+    html_wrap(html, "<button class=\"btn\">", text_get(html->lang, MSG_TREND_SHOW),
+              "</button></form>");
+    put_printing(page);
+    html_put(html, "</div>\n");
+}
+
+static void put_overdue(const struct figures_page *page)
+{
+    struct html *html = page->html;
+    const struct key_row *row = &page->summary->chosen;
+    if (row->overdue.n == 0) {
+        return;
+    }
+    html_put(html, "<p class=\"notice bad\">");
+    html_icon(html, "mark-red");
+    html_put(html, "<span class=\"grow\"><b class=\"red\">");
+    html_msg_with(html, MSG_TREND_OVERDUE, text_number(html->arena, row->overdue.n));
+    html_put(html, "</b>");
+    html_msg_with(
+        html, MSG_TREND_OVERDUE_OLDEST,
+        text_date_year(html->arena, html->lang, instant_of_day(row->overdue.first_filed, 0)));
+    html_put(html, "</span><a href=\"" COUNTER_ROOT "/requests?view=overdue");
+    html_wrap(html, "&amp;grid=", row->region.grid, "");
+    html_wrap(html, "\">", text_get(html->lang, MSG_TREND_OVERDUE_SHOW), "</a></p>\n");
+}
+
+static void put_body(const struct figures_page *page)
+{
+    struct html *html = page->html;
+    put_overdue(page);
+    figures_put_cards(page);
+    if (page->summary->chosen.station == NULL) {
+        figures_put_stations(page);
+        figures_put_bars(page);
+    } else if (page->summary->rows_len > 0) {
+        html_put(html, "<div class=\"split wide level\">");
+        figures_put_bars(page);
+        figures_put_grids(page);
+        html_put(html, "</div>\n");
+    } else {
+        figures_put_bars(page);
+    }
+    figures_put_months(page);
+    html_wrap(html, "<p class=\"small\">", text_get(html->lang, MSG_TREND_SIGNS), "</p>");
+}
+
+/* Returns false if the address names a period or a station that cannot be shown. The question then
+ * has the usual one: the last full month, and the street. */
+static bool read_question(const struct turn *turn, struct key_question *out)
+{
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    const char *period = turn_query(turn, "period"), *grid = turn_query(turn, "grid");
+    day_number today = day_of_instant(out->now);
+    bool has_period =
+        period != NULL && months_parse(period, &out->months) && out->months.first <= today;
+    if (!has_period) {
+        out->months = months_move(months_around(today, A_MONTH), -1);
+    }
+    out->grid = grid != NULL ? grid : "";
+    bool has_station = catalogue_find_station(catalogue, turn->station) != NULL;
+    out->station = turn->member.station[0] != '\0' ? turn->member.station
+                   : catalogue->stations_len == 1  ? catalogue->stations[0].id
+                   : has_station                   ? turn->station
+                                                   : "";
+    return (period == NULL || has_period) &&
+           (turn->station[0] == '\0' || str_equal(turn->station, out->station));
+}
+
+/* The link to the other language keeps what was chosen. */
+static const char *write_query(const struct turn *turn, const struct figures_page *page)
+{
+    const struct key_row *chosen = &page->summary->chosen;
+    const char *query =
+        arena_printf(turn->arena, "?period=%s", months_word(page->months, turn->arena));
+    if (page->names_station && chosen->station != NULL) {
+        query = arena_printf(turn->arena, "%s&station=%s", query, chosen->station->id);
+    }
+    return chosen->region.grid != NULL
+               ? arena_printf(turn->arena, "%s&grid=%s", query, chosen->region.grid)
+               : query;
+}
+
+enum counter_next figures_show(struct turn *turn)
+{
+    const struct env *env = turn->counter->env;
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    const char *own = turn->member.station;
+    if (!key_figures_may(&turn->member) || catalogue == NULL ||
+        (own[0] != '\0' && catalogue_find_station(catalogue, own) == NULL)) {
+        counter_refuse(turn, 403, MSG_TREND_NO_RIGHT);
+        return COUNTER_ANSWERS;
+    }
+    struct html html;
+    struct key_question question = {.store = turn->store, .now = env->wall(env->ctx)};
+    bool is_understood = read_question(turn, &question);
+    struct figures_page page = {
+        .html = &html,
+        .summary = key_summary_make(turn->counter->key_figures, &question, turn->arena),
+        .months = question.months,
+        .names_station = own[0] == '\0' && catalogue->stations_len > 1};
+    if (page.summary == NULL) {
+        counter_refuse(turn, 503, MSG_FIGURES_FAILED);
+        return COUNTER_ANSWERS;
+    }
+    turn->query = write_query(turn, &page);
+    frame_begin(turn, &html, NULL, "figures");
+    put_head(&page);
+    html_put(&html, "<div class=\"stack\">\n");
+    if (!is_understood) {
+        html_wrap(&html, "<p class=\"notice warn\">", text_get(html.lang, MSG_TREND_UNKNOWN),
+                  "</p>");
+    }
+    put_body(&page);
+    html_put(&html, "</div>\n");
+    return frame_end(turn, &html);
+}

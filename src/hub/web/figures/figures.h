@@ -1,0 +1,11 @@
+/* 数据和报表: the key figures of a grid, a station or the street, with their trends.
+ * features/stats/key_figures has the numbers and the right to see them. */
+#ifndef HUB_WEB_FIGURES_FIGURES_H
+#define HUB_WEB_FIGURES_FIGURES_H
+
+#include "hub/web/counter_private.h"
+
+/* The query may have `period` (features/stats/indicators/months.h), `station` and `grid`. */
+turn_handler figures_show;
+
+#endif

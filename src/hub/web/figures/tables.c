@@ -1,0 +1,190 @@
+/* The tables of grids, stations and months. */
+#include "hub/web/figures/view.h"
+
+struct column {
+    enum { OF_PERIOD, OF_BEFORE, OVERDUE_NOW } source;
+    enum key_figure key;
+    enum msg name; /* The column of the period before is named after that. */
+};
+
+struct table {
+    const char *classes, *caption;
+    enum msg first; /* the name of the first column */
+    const struct column *columns;
+    size_t n;
+};
+
+#define COLUMNS(list) (list), sizeof(list) / sizeof((list)[0])
+
+static const struct column grid_columns[] = {
+    {OF_PERIOD, KEY_DUE, MSG_TREND_DUE},
+    {OF_PERIOD, KEY_LATE, MSG_TREND_LATE},
+    {OF_PERIOD, KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_RATE},
+};
+
+static const struct column station_columns[] = {
+    {OF_PERIOD, KEY_FILED, MSG_TREND_FILED},
+    {OF_PERIOD, KEY_DUE, MSG_TREND_DUE},
+    {OF_PERIOD, KEY_LATE, MSG_TREND_LATE},
+    {OF_PERIOD, KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_RATE},
+    {OF_BEFORE, KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_RATE},
+    {OVERDUE_NOW, KEY_LATE, MSG_TREND_OVERDUE_NOW},
+    {OF_PERIOD, KEY_RATED, MSG_TREND_RATED},
+    {OF_PERIOD, KEY_SATISFACTION, MSG_TREND_SATISFACTION},
+    {OF_PERIOD, KEY_ATTENDANCE, MSG_TREND_ATTENDANCE},
+};
+
+static const struct column month_columns[] = {
+    {OF_PERIOD, KEY_FILED, MSG_TREND_FILED},
+    {OF_PERIOD, KEY_DUE, MSG_TREND_DUE},
+    {OF_PERIOD, KEY_IN_TIME, MSG_TREND_IN_TIME},
+    {OF_PERIOD, KEY_LATE, MSG_TREND_LATE},
+    {OF_PERIOD, KEY_DELAYED, MSG_TREND_POSTPONED},
+    {OF_PERIOD, KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_RATE},
+    {OF_PERIOD, KEY_RATED, MSG_TREND_RATED},
+    {OF_PERIOD, KEY_SATISFACTION, MSG_TREND_SATISFACTION},
+    {OF_PERIOD, KEY_ATTENDANCE, MSG_TREND_ATTENDANCE},
+};
+
+static const char *name_column(const struct figures_page *page, const struct column *column)
+{
+    const struct html *html = page->html;
+    return column->source == OF_BEFORE
+               ? text_fmt(html->arena, html->lang, MSG_TREND_RATE_BEFORE, figures_before_word(page))
+               : text_get(html->lang, column->name);
+}
+
+static void begin_table(const struct figures_page *page, const struct table *table)
+{
+    struct html *html = page->html;
+    buf_printf(&html->out, "<table class=\"table %s\">", table->classes);
+    html_wrap(html, "<caption class=\"unseen\">", table->caption, "</caption>\n");
+    html_wrap(html, "<thead><tr><th scope=\"col\">", text_get(html->lang, table->first), "</th>");
+    for (size_t i = 0; i < table->n; i++) {
+        html_wrap(html, "<th scope=\"col\" class=\"right\">", name_column(page, &table->columns[i]),
+                  "</th>");
+    }
+    html_put(html, "</tr></thead><tbody>\n");
+}
+
+static void put_cell(const struct figures_page *page, const struct column *column,
+                     const struct key_row *row)
+{
+    struct html *html = page->html;
+    html_wrap(html, "<td class=\"right\" data-label=\"", name_column(page, column), "\">");
+    if (column->source == OVERDUE_NOW) {
+        html_wrap(html, row->overdue.n > 0 ? "<b class=\"red\">" : "",
+                  text_number(html->arena, row->overdue.n), row->overdue.n > 0 ? "</b>" : "");
+    } else if (column->source == OF_BEFORE) {
+        figures_put_number(page, NULL, &row->before, column->key);
+    } else {
+        const char *link = column->key == KEY_LATE && row->sums.of[KEY_LATE].n > 0
+                               ? figures_detail_link(page, row, KEY_LATE)
+                               : NULL;
+        html_wrap(html, "<a href=\"", link, "\">");
+        figures_put_number(page, row->station, &row->sums, column->key);
+        html_put(html, link != NULL ? "</a>" : "");
+    }
+    html_put(html, "</td>");
+}
+
+/* `link` may be NULL. */
+static void put_row(const struct figures_page *page, const struct table *table, const char *name,
+                    const char *link, const struct key_row *row)
+{
+    struct html *html = page->html;
+    html_put(html, "<tr><th scope=\"row\">");
+    html_wrap(html, "<a href=\"", link, "\">");
+    html_text(html, name);
+    html_put(html, link != NULL ? "</a></th>" : "</th>");
+    for (size_t i = 0; i < table->n; i++) {
+        put_cell(page, &table->columns[i], row);
+    }
+    html_put(html, "</tr>\n");
+}
+
+/* The address of this page for the row's station or grid. NULL: the row lies in no grid. */
+static const char *link_row(const struct figures_page *page, const struct key_row *row)
+{
+    struct arena *arena = page->html->arena;
+    const char *grid = row->region.grid;
+    const char *link =
+        arena_printf(arena, COUNTER_ROOT "/figures?period=%s", months_word(page->months, arena));
+    if (page->names_station) {
+        link = arena_printf(arena, "%s&station=%s", link, row->station->id);
+    }
+    return grid == NULL      ? link
+           : grid[0] == '\0' ? NULL
+                             : arena_printf(arena, "%s&grid=%s", link, grid);
+}
+
+static void put_breakdown(const struct figures_page *page, const struct table *table,
+                          enum msg total)
+{
+    struct html *html = page->html;
+    const struct key_summary *summary = page->summary;
+    html_wrap(html, "<section class=\"card\"><header><h2>", table->caption, "</h2>");
+    const char *link = figures_detail_link(page, &summary->total, KEY_ON_TIME_RATE);
+    if (link != NULL) {
+        html_wrap(html, "<a href=\"", link, "\">");
+        html_wrap(html, "", text_get(html->lang, MSG_FIGURES_DEFINITION), "</a>");
+    }
+    html_put(html, "</header>");
+    begin_table(page, table);
+    for (const struct key_row *row = summary->rows; row < summary->rows + summary->rows_len;
+         row++) {
+        link = link_row(page, row);
+        put_row(page, table,
+                link != NULL ? text_in(row->name, html->lang)
+                             : text_get(html->lang, MSG_FIGURES_NO_GRID),
+                link, row);
+    }
+    html_put(html, "</tbody><tfoot>");
+    put_row(page, table, text_get(html->lang, total), NULL, &summary->total);
+    html_wrap(html, "</tfoot></table><footer><p class=\"small\">",
+              text_get(html->lang, MSG_TREND_RATE_NOTE), "<br>");
+    html_wrap(html, "", text_get(html->lang, MSG_TREND_POSTPONED_NOTE), "</p>");
+    if (summary->total.station == NULL) {
+        html_wrap(html, "<p class=\"small\">", text_get(html->lang, MSG_TREND_TOTAL_NOTE), "</p>");
+    }
+    html_put(html, "</footer></section>\n");
+}
+
+static const char *name_breakdown(const struct figures_page *page, enum msg title)
+{
+    const struct html *html = page->html;
+    return text_fmt(html->arena, html->lang, title,
+                    months_words(page->months, html->lang, html->arena));
+}
+
+void figures_put_grids(const struct figures_page *page)
+{
+    struct table table = {"grids", name_breakdown(page, MSG_TREND_BY_GRID), MSG_TREND_GRID,
+                          COLUMNS(grid_columns)};
+    put_breakdown(page, &table, MSG_FIGURES_TOTAL);
+}
+
+void figures_put_stations(const struct figures_page *page)
+{
+    struct table table = {"stations labelled", name_breakdown(page, MSG_TREND_BY_STATION),
+                          MSG_TREND_STATION, COLUMNS(station_columns)};
+    put_breakdown(page, &table, MSG_TREND_STREET);
+}
+
+void figures_put_months(const struct figures_page *page)
+{
+    struct html *html = page->html;
+    struct table table = {"months labelled", text_get(html->lang, MSG_TREND_MONTHS),
+                          MSG_TREND_MONTH, COLUMNS(month_columns)};
+    html_wrap(html, "<details class=\"card fold\" id=\"months\"><summary><b class=\"grow\">",
+              table.caption, "</b>");
+    html_icon_as(html, "down", "i caret");
+    html_put(html, "</summary>");
+    begin_table(page, &table);
+    for (int i = 0; i < KEY_TREND_MONTHS; i++) {
+        const struct key_month *month = &page->summary->trend[i];
+        put_row(page, &table, months_words(month->month, html->lang, html->arena), NULL,
+                &(struct key_row){.sums = month->sums});
+    }
+    html_put(html, "</tbody></table></details>\n");
+}

@@ -1,0 +1,67 @@
+#include "hub/web/figures/view.h"
+
+#include "features/stats/indicators/view.h"
+
+const char *figures_number(const struct figures_page *page, const struct key_sums *sums,
+                           enum key_figure key)
+{
+    struct arena *arena = page->html->arena;
+    struct amount amount = key_amount(NULL, sums, key);
+    return arena_printf(arena, "%s%s", key_number(key, amount, arena),
+                        amount.is_supplemented ? "*" : "");
+}
+
+void figures_put_number(const struct figures_page *page, const struct key_station *station,
+                        const struct key_sums *sums, enum key_figure key)
+{
+    static const char *const colours[] = {
+        [ATTENTION_BLUE] = "blue", [ATTENTION_YELLOW] = "yellow", [ATTENTION_RED] = "red"};
+    struct html *html = page->html;
+    enum attention attention = key_amount(station, sums, key).attention;
+    if (attention != ATTENTION_NONE) {
+        buf_printf(&html->out, "<span class=\"mark %s\">", colours[attention]);
+        html_icon(html, arena_printf(html->arena, "mark-%s", colours[attention]));
+        html_wrap(html, "<span class=\"unseen\">", attention_words(attention, html->lang),
+                  " </span>");
+    }
+    html_text(html, figures_number(page, sums, key));
+    html_put(html, attention != ATTENTION_NONE ? "</span>" : "");
+}
+
+const char *figures_before_word(const struct figures_page *page)
+{
+    int length = months_count(page->months);
+    return text_get(page->html->lang, length == A_MONTH     ? MSG_TREND_MONTH_BEFORE
+                                      : length == A_QUARTER ? MSG_TREND_QUARTER_BEFORE
+                                                            : MSG_TREND_YEAR_BEFORE);
+}
+
+const char *figures_month_word(const struct figures_page *page, struct months month)
+{
+    return text_get(page->html->lang,
+                    (enum msg)(MSG_MONTH_JAN + date_of_day(month.first).month - 1));
+}
+
+const char *figures_ledger_link(const struct figures_page *page, const struct key_station *station,
+                                const char *path)
+{
+    struct arena *arena = page->html->arena;
+    const char *link = ledger_link(arena, path);
+    return page->names_station ? arena_printf(arena, "%s?station=%s", link, station->id) : link;
+}
+
+const char *figures_detail_link(const struct figures_page *page, const struct key_row *row,
+                                enum key_figure key)
+{
+    struct arena *arena = page->html->arena;
+    if (row->station == NULL || row->station->figures[key] == NULL) {
+        return NULL;
+    }
+    const char *grid = row->region.grid;
+    const char *path = arena_printf(arena, "figures/%s/one/%s/%s", months_word(page->months, arena),
+                                    row->station->figures[key]->id,
+                                    grid == NULL      ? STEP_ALL
+                                    : grid[0] == '\0' ? STEP_NO_GRID
+                                                      : grid);
+    return figures_ledger_link(page, row->station, path);
+}

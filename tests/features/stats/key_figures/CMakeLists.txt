@@ -1,0 +1,1 @@
+yizhan_test(test_key_figures SOURCES test_key_figures.c LINKS life)

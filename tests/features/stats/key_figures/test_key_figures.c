@@ -1,0 +1,84 @@
+/* Through weeks of a station's life, with its late entries, corrections, imports and walls, the
+ * kept key figures must always equal the content's figures, counted anew. */
+#include "features/stats/key_figures/summary.h"
+#include "support/check.h"
+#include "system/recount/life.h"
+
+static const char *const ids[KEY_FIGURES] = {[KEY_FILED] = "filed",
+                                             [KEY_SETTLED] = "settled",
+                                             [KEY_DUE] = "in-time_due",
+                                             [KEY_LATE] = "in-time_late",
+                                             [KEY_DELAYED] = "in-time_delayed",
+                                             [KEY_EVENTS] = "events",
+                                             [KEY_ATTENDANCE] = "attendance",
+                                             [KEY_ON_TIME_RATE] = "in-time",
+                                             [KEY_SATISFACTION] = "satisfied"};
+
+/* `seen` adds up the amounts, to show that the life has had some of each. */
+static void compare(const struct key_station *station, struct months months,
+                    const struct key_sums *sums, int64_t *seen, struct arena *arena)
+{
+    for (enum key_figure key = 0; key < KEY_FIGURES; key++) {
+        if (ids[key] == NULL) {
+            continue;
+        }
+        CHECK_STR(station->figures[key]->id, ids[key]);
+        for (size_t i = 0; i < key_station_count_regions(station); i++) {
+            struct amount kept = key_amount(station, &sums[i], key);
+            struct amount counted = count_amount(station->count, station->figures[key], months,
+                                                 key_station_region(station, i));
+            if (kept.n != counted.n || kept.is_known != counted.is_known ||
+                kept.is_supplemented != counted.is_supplemented ||
+                (key >= KEY_SUMS && kept.attention != counted.attention)) {
+                check_fail("%s of %s in region %zu, at %lld: kept %lld, counted %lld", ids[key],
+                           months_word(months, arena), i, (long long)station->now,
+                           (long long)kept.n, (long long)counted.n);
+            }
+            seen[key] += kept.n;
+        }
+    }
+}
+
+static void compare_all(struct life *life, struct key_cache *cache, int64_t *seen)
+{
+    static const char *const periods[] = {"2026-09", "2026-10", "2026-11", "2026-12",
+                                          "2026-q4", "2026",    "2025"};
+    struct arena arena = {0};
+    struct key_station station =
+        key_station_begin(life_hub(life)->store, LIFE_STATION, life_now(life), &arena);
+    for (size_t i = 0; i < sizeof periods / sizeof periods[0]; i++) {
+        struct months months;
+        CHECK(months_parse(periods[i], &months));
+        compare(&station, months, key_cache_read(cache, &station, months, &arena), seen, &arena);
+    }
+    arena_fini(&arena);
+}
+
+int main(void)
+{
+    enum { STEP_S = 7 * HOUR_S, STEPS = 240 };
+    char folder[FOLDER_SIZE];
+    int64_t seen[KEY_FIGURES] = {0};
+    struct key_cache *cache = key_cache_create();
+    folder_make(folder);
+    struct life *life = life_begin(&(struct life_plan){.folder = folder,
+                                                       .content = "kiosk-config",
+                                                       .seed = 1,
+                                                       .first = {2026, 10, 10},
+                                                       .own = {.residents = 20, .pace = 16},
+                                                       .other = {.residents = 5, .pace = 2}});
+    for (int step = 0; step < STEPS && check_failures == 0; step++) {
+        life_live(life, life_now(life) + STEP_S);
+        if (step % 20 == 0) {
+            key_cache_refresh(cache, life_hub(life)->store, life_now(life));
+        }
+        compare_all(life, cache, seen);
+    }
+    for (enum key_figure key = 0; key < KEY_FIGURES; key++) {
+        CHECK(ids[key] == NULL || seen[key] > 0);
+    }
+    key_cache_destroy(cache);
+    life_end(life);
+    fixture_remove(folder);
+    return check_done();
+}

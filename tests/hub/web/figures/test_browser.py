@@ -1,0 +1,134 @@
+"""数据和报表 in Chromium, with a year of a station's life in a street of 30 stations."""
+
+import base64
+import datetime
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+
+from pages import Clerk, PageTest
+
+import ending  # pages knows where these are
+from clocks import BEIJING
+from stage import BIN, ROOT, Hub
+
+STATION = """station:
+  id: s{n}
+  name: {{zh: "{name}", en: "Station {n}"}}
+  area: {{zh: 临河街道, en: Linhe Street}}
+  address: {{zh: 临河路 {n} 号, en: {n} Linhe Road}}
+  hours: {{zh: 每天, en: Daily}}
+  phone: 000-0201
+  desk: {{opens: 09:00, closes: 18:00}}
+menus:
+  - id: s{n}-home
+    audience: resident
+    greeting: {{zh: 您好, en: Hello}}
+    items:
+      - {{id: tickets, icon: ticket, name: {{zh: 查进度, en: My tickets}}, target: tickets}}
+"""
+# The texts of the charts that overlap another one, or leave their card.
+COLLISIONS = """[...document.querySelectorAll('.chart')].flatMap(chart => {
+  const card = chart.closest('.card').getBoundingClientRect();
+  const texts = [...chart.querySelectorAll('text')].map(t => [t, t.getBoundingClientRect()])
+    .filter(([, box]) => box.width > 0);
+  return texts.filter(([text, a]) => a.left < card.left || a.right > card.right ||
+    texts.some(([other, b]) => other !== text && a.left < b.right && b.left < a.right &&
+                               Math.abs(a.top - b.top) < 12)).map(([text]) => text.textContent);
+})"""
+
+
+class FiguresTest(PageTest):
+    def test_figures(self):
+        self.begin_street()
+        browser = self.open_browser()
+        self.sign_in(browser, self.head)
+        browser.go("/figures")
+        self.assertEqual(browser.value("document.querySelector('.stations tbody').rows.length"), 30)
+        self.assertIn("<i>梧桐", browser.text())
+        self.check_widths(browser, "figures-street")
+        self.check_printing(browser, "figures-street", pages=2)
+
+        browser.follow(".stations a[href$='station=demo']")
+        browser.click("#months summary")
+        self.check_widths(browser, "figures-station")
+        browser.click("#months summary")
+        self.check_printing(browser, "figures-station", pages=1)
+        self.numbers_lead_to_their_rows(browser)
+
+        browser.run("document.querySelector('[name=station]').value = 's3';"
+                    "document.querySelector('[name=period]').value = '2026-q4'")
+        browser.follow(".head form button")
+        self.assertIn("这段时间还没有记录", browser.text())
+        self.check_widths(browser, "figures-new")
+
+        browser.open(self.page + "/counter/figures?station=demo&period=2026")
+        browser.wait_for(".grids")
+        browser.switch_language()
+        self.assertIn("2026 by grid", browser.text())
+        self.check_widths(browser, "figures-english")
+
+    def begin_street(self):
+        folder = pathlib.Path(self.stage.folder)
+        content = shutil.copytree(os.path.join(ROOT, "kiosk-config"), folder / "content")
+        subprocess.run([os.path.join(BIN, "yizhan-life"), folder, content], check=True)
+        for n in range(3, 31):
+            name = "<i>梧桐东区党群服务中心" if n == 30 else "第 %d 驿站" % n
+            (content / ("s%d" % n)).mkdir()
+            (content / ("s%d" % n) / "station.yaml").write_text(
+                STATION.format(n=n, name=name), encoding="utf-8")
+        self.stage.clocks.set(datetime.datetime(2027, 3, 23, 10, tzinfo=BEIJING))
+        self.hub = Hub(self.stage, content=str(content), counter=True)
+        self.stage.hubs.append(self.hub)
+        self.hub.ctl("load", str(content))
+        self.hub.start()
+        self.head = Clerk(self.hub, "street", "head", station=None)
+
+    def check_widths(self, browser, name):
+        for width, height in ((320, 640), (390, 844), (1366, 768)):
+            browser.ask("Emulation.setDeviceMetricsOverride", width=width, height=height,
+                        deviceScaleFactor=1, mobile=False)
+            self.assertLessEqual(browser.value("document.documentElement.scrollWidth"), width)
+            self.assertEqual(browser.value(COLLISIONS), [], (name, width))
+            if width > 320:
+                self.check_page(browser, "%s-%d" % (name, width))
+
+    def show(self, browser, name):
+        """Takes the whole page, at the width that is being checked."""
+        browser.run("scrollTo(0, 0)")
+        picture = os.environ.get("YIZHAN_SHOTS") and browser.ask(
+            "Page.captureScreenshot", format="png", captureBeyondViewport=True)["data"]
+        self.keep(name + ".png", base64.b64decode(picture or ""))
+
+    @staticmethod
+    def keep(name, data):
+        if os.environ.get("YIZHAN_SHOTS"):
+            folder = pathlib.Path(os.environ["YIZHAN_SHOTS"])
+            folder.mkdir(parents=True, exist_ok=True)
+            (folder / ("counter-" + name)).write_bytes(data)
+
+    def check_printing(self, browser, name, pages):
+        paper = base64.b64decode(
+            browser.ask("Page.printToPDF", paperWidth=8.27, paperHeight=11.69)["data"])
+        self.keep(name + ".pdf", paper)
+        text = subprocess.run(["pdftotext", "-layout", "-", "-"], input=paper, check=True,
+                              capture_output=True).stdout.decode()
+        self.assertEqual(text.count("\f"), pages)
+        self.assertRegex(text, r"2027\s*年\s*3\s*月\s*23\s*日打印")
+        self.assertEqual(len(re.findall(r"^\s*202\d\s*年\s*\d+\s*月\s\s+\d", text, re.MULTILINE)), 12)
+        self.assertNotIn("查看", text)
+        self.assertFalse(browser.value("document.querySelector('#months').open"))
+
+    def numbers_lead_to_their_rows(self, browser):
+        late = browser.value("document.querySelector('.grids tfoot a').innerText")
+        browser.follow(".grids tfoot a")
+        self.assertIn("明细（%s 条）" % late, browser.text())
+        for ledger in ("figures", "map", "reports", "supplement"):
+            browser.wait_for(".sections a[href='/counter/ledger/%s?station=demo']" % ledger)
+        browser.go("/figures")
+
+
+if __name__ == "__main__":
+    ending.main()

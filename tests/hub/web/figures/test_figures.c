@@ -1,0 +1,343 @@
+/* The figures page of a street of 30 stations, against numbers that were worked out by hand. */
+#include "hub/web/browser.h"
+
+#include "base/str.h"
+#include "core/store/submit.h"
+#include "features/stats/key_figures/cache.h"
+#include "hub/web/counter_private.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+
+#define THING(kind, id, members)                                                                   \
+    "[\"" kind "\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\"," members "}]"
+#define FIGURE(id, counts, more)                                                                   \
+    THING("figure", id, "\"name\":{\"zh\":\"" id "\"},\"counts\":\"" counts "\"" more) ","
+#define GRID(id, name) THING("grid", id, "\"name\":{\"zh\":\"" name "\"},\"plan\":{\"zh\":\"-\"}")
+
+/* clang-format off */
+static const char demo_content[] =
+    FIGURE("filed", "filed", "") FIGURE("settled", "settled", "") FIGURE("rated", "rated", "")
+    FIGURE("in-time", "settled-in-time", ",\"share_of\":\"settled\",\"yellow\":{\"below\":70}")
+    FIGURE("satisfied", "satisfied", ",\"share_of\":\"rated\"")
+    THING("report", "monthly", "\"name\":{\"zh\":\"R\"},\"columns\":[{\"name\":{\"zh\":\"C\"}}],"
+          "\"rows\":[{\"figure\":\"filed\"},{\"figure\":\"in-time\"},{\"figure\":\"satisfied\"}]") ","
+    GRID("g1", "East") "," GRID("g2", "<i>West");
+/* clang-format on */
+
+enum { STATIONS = 30 };
+
+struct scene {
+    struct counter_world home;
+    struct browser head, street;
+    struct arena arena;
+    uint32_t tickets;
+    const char *rated; /* a ticket of station demo */
+};
+
+static void submit_op(struct scene *scene, enum op_kind kind, const char *body)
+{
+    struct world *world = &scene->home.world;
+    struct apply_context context = {.arrived_at = world->clock.wall, .by_staff = true};
+    struct verdict verdict;
+    CHECK_INT(store_submit(world->hub.store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+}
+
+static void enrol(struct scene *scene, int number, const char *station)
+{
+    submit_op(scene, OP_ENROLL,
+              arena_printf(&scene->arena,
+                           "{\"kiosk\":\"k%d\",\"station\":\"%s\",\"number\":%d,\"key\":\"%064d\"}",
+                           number, station, 100 + number, number));
+}
+
+static void act(struct scene *scene, enum op_kind kind, const char *ticket, const char *more)
+{
+    struct test_hub *hub = &scene->home.world.hub;
+    CHECK_INT(world_do(hub->store, &hub->env, kind, ticket, more, PROOF_GENUINE).code,
+              VERDICT_ACCEPTED);
+}
+
+/* Files a request that is due in two hours at that kiosk, and takes it. */
+static const char *take_new(struct scene *scene, int kiosk, const char *grid)
+{
+    char *ticket = arena_alloc(&scene->arena, TICKET_SIZE);
+    number_make(100 + (uint32_t)kiosk, ++scene->tickets, ticket);
+    act(scene, OP_FILE, ticket,
+        arena_printf(&scene->arena,
+                     ",\"request\":\"hazard\",\"grid\":\"%s\",\"urgency\":\"urgent\","
+                     "\"kiosk\":\"k%d\"",
+                     grid, kiosk));
+    act(scene, OP_TAKE, ticket, ",\"by\":\"wang\"");
+    return ticket;
+}
+
+static const char *settle_new(struct scene *scene, int kiosk, const char *grid, int rating)
+{
+    const char *ticket = take_new(scene, kiosk, grid);
+    act(scene, OP_DONE, ticket, ",\"by\":\"wang\",\"note\":\"N\"");
+    if (rating > 0) {
+        act(scene, OP_RATE, ticket, arena_printf(&scene->arena, ",\"rating\":%d", rating));
+    }
+    return ticket;
+}
+
+/* The logins last, because only the wall clock moves. */
+static void wait_for(struct scene *scene, int64_t seconds)
+{
+    scene->home.world.clock.wall += seconds;
+}
+
+static void open_browser(struct scene *scene, struct browser *browser, const char *station,
+                         const char *id, enum member_role role)
+{
+    char badge[BADGE_CODE_SIZE];
+    hire_at(&scene->home, station, id, role, badge);
+    *browser = (struct browser){.home = &scene->home};
+    sign_in(browser, badge, pin);
+}
+
+/* In November, station demo keeps 3 of 5 promises and station s2 keeps 1 of 1. Station s3 has a
+ * kiosk and no requests, and the other stations have neither. The scene ends on 4 December. */
+static void begin(struct scene *scene)
+{
+    struct counter_world *home = &scene->home;
+    struct buf content = {0};
+    char badge[BADGE_CODE_SIZE];
+    *scene = (struct scene){0};
+    buf_puts(&content, demo_content);
+    for (int i = 2; i <= STATIONS; i++) {
+        buf_printf(&content,
+                   ",[\"station\",\"s%d\",{\"id\":\"s%d\",\"name\":\"<b>%d\","
+                   "\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}}]",
+                   i, i, i);
+    }
+    world_start_with(&home->world, 1, content.data);
+    buf_fini(&content);
+    counter_init(&home->world.hub.env, &home->world.hub.keys, &counter_costs_least, &home->counter);
+    hire_at(home, "", "wang", MEMBER_HEAD, badge);
+    enrol(scene, 1, "demo");
+    enrol(scene, 2, "s2");
+    enrol(scene, 3, "s3");
+    scene->rated = settle_new(scene, 1, "g1", 5);
+    settle_new(scene, 1, "g1", 4);
+    settle_new(scene, 1, "g2", 1);
+    take_new(scene, 1, "g2");
+    const char *postponed = take_new(scene, 1, "g2");
+    act(scene, OP_DELAY, postponed,
+        arena_printf(&scene->arena, ",\"by\":\"wang\",\"note\":\"N\",\"number\":%d",
+                     TEST_NOW + 2 * DAY_S));
+    settle_new(scene, 2, "", 5);
+    wait_for(scene, DAY_S);
+    act(scene, OP_DONE, postponed, ",\"by\":\"wang\",\"note\":\"N\"");
+    wait_for(scene, 9 * (int64_t)DAY_S);
+    open_browser(scene, &scene->head, "demo", "zhao", MEMBER_HEAD);
+    open_browser(scene, &scene->street, "", "qian", MEMBER_HEAD);
+}
+
+static void end(struct scene *scene)
+{
+    close_browser(&scene->head);
+    close_browser(&scene->street);
+    arena_fini(&scene->arena);
+    stop(&scene->home);
+}
+
+/* The text from the first `from` in <main> to the next `to`, with one space for each run of tags.
+ */
+static const char *text_of(struct scene *scene, const struct browser *browser, const char *from,
+                           const char *to)
+{
+    const char *main = strstr(browser->html, "<main"), *at = main ? strstr(main, from) : NULL;
+    const char *stop_at = at != NULL ? strstr(at, to) : NULL;
+    if (stop_at == NULL) {
+        return "(missing)";
+    }
+    char *text = arena_alloc(&scene->arena, (size_t)(stop_at - at) + 1);
+    size_t len = 0;
+    for (at += strlen(from); at < stop_at; at++) {
+        if (*at != '<' && *at != ' ') {
+            text[len++] = *at;
+        } else if (len > 0 && text[len - 1] != ' ') {
+            text[len++] = ' ';
+        }
+        at = *at == '<' ? strchr(at, '>') : at;
+    }
+    text[len > 0 && text[len - 1] == ' ' ? len - 1 : len] = '\0';
+    return text;
+}
+
+static const char *card(struct scene *scene, const struct browser *browser, const char *name)
+{
+    return text_of(scene, browser, arena_printf(&scene->arena, ">%s", name),
+                   "<svg class=\"chart\"");
+}
+
+/* `name` ends with the tag that follows it. */
+static const char *row(struct scene *scene, const struct browser *browser, const char *name)
+{
+    return text_of(scene, browser, name, "</tr>");
+}
+
+static void test_station(struct scene *scene)
+{
+    struct browser *head = &scene->head;
+    look(head, "/figures");
+    CHECK(says(head, "<option value=\"2026-11\" selected>"));
+    CHECK_STR(card(scene, head, "受理件数"), "5 上月 — 同期办好 4 件");
+    CHECK_STR(card(scene, head, "按时办好率"), "60.0% 上月 — 到期 5 件，超时 2 件");
+    CHECK_STR(card(scene, head, "满意率"), "66.7% 上月 — 3 件有评价，2 件满意");
+    CHECK_STR(row(scene, head, "East</a>"), "2 0 100.0%");
+    CHECK_STR(row(scene, head, "&lt;i&gt;West</a>"), "3 2 黄 33.3%");
+    CHECK_STR(row(scene, head, "全社区</th>"), "5 2 黄 60.0%");
+    CHECK_STR(row(scene, head, "2026年11月</th>"), "5 5 3 2 1 60.0% 3 66.7% 0");
+    CHECK_STR(row(scene, head, "2025年12月</th>"), "— — — — — — — — —");
+    CHECK(says(head, "到今天还有 1 件超时没办好</b>，最早的一件是 2026年11月24日受理的"));
+    /* Five requests fill the 220 pixels of the bars. */
+    CHECK(says(head, "class=\"in-time\" x=\"93.2%\" y=\"110\" width=\"5.2%\" height=\"132\""));
+    CHECK(says(head, "class=\"too-late\" x=\"93.2%\" y=\"66\" width=\"5.2%\" height=\"44\""));
+    CHECK(says(head, "class=\"undone\" x=\"93.2%\" y=\"22\" width=\"5.2%\" height=\"44\""));
+    CHECK(says(head, "/ledger/figures/2026-11/one/in-time_late/g2\">2</a>"));
+
+    look(head, "/figures?grid=g1");
+    CHECK_STR(card(scene, head, "按时办好率"), "100.0% 上月 — 到期 2 件，超时 0 件");
+    CHECK(strstr(head->html, "到今天还有") == NULL);
+    look(head, "/figures?period=2026-12");
+    CHECK_STR(card(scene, head, "按时办好率"), "— 上月 60.0% 到期 0 件，超时 0 件");
+    look(head, "/figures?period=2026-q4");
+    CHECK_STR(card(scene, head, "按时办好率"), "60.0% 上季 — 到期 5 件，超时 2 件");
+}
+
+/* The kiosk draws the same page data. */
+static void test_other_pages_agree(struct scene *scene)
+{
+    struct browser *head = &scene->head;
+    look(head, "/ledger/figures/2026-11/one/in-time/_");
+    CHECK(says(head, "60.0%"));
+    look(head, "/ledger/figures/2026-11/one/in-time_late/g2");
+    CHECK(says(head, "明细（2 条）"));
+    look(head, "/ledger/reports/2026-11/form/monthly");
+    CHECK(says(head, ">5<") && says(head, "60.0%") && says(head, "66.7%"));
+}
+
+static void test_street(struct scene *scene)
+{
+    struct browser *street = &scene->street;
+    look(street, "/figures");
+    /* The average of the two rates would be 80 %. */
+    CHECK_STR(row(scene, street, "全街道</th>"), "6 6 2 66.7% — 1 4 75.0% 0");
+    CHECK_STR(row(scene, street, "station=demo\">S"), "5 5 2 黄 60.0% — 1 3 66.7% 0");
+    CHECK_STR(row(scene, street, "&lt;b&gt;2</a>"), "1 1 0 100.0% — 0 1 100.0% 0");
+    CHECK_STR(row(scene, street, "&lt;b&gt;3</a>"), "0 0 0 — — 0 0 — 0");
+    CHECK_STR(row(scene, street, "&lt;b&gt;30</a>"), "— — — — — 0 — — —");
+    CHECK_STR(row(scene, street, "2026年11月</th>"), "6 6 4 2 1 66.7% 4 75.0% 0");
+    look(street, "/figures?station=s30");
+    CHECK_STR(card(scene, street, "按时办好率"), "— 上月 — 这段时间还没有记录");
+    CHECK(says(street, "还没有到期的事"));
+    look(street, "/figures?station=demo");
+    CHECK(says(street, "/ledger/reports/2026-11?station=demo"));
+}
+
+static void test_rights_and_bad_addresses(struct scene *scene)
+{
+    static const char *const wrong[] = {"station=s2", "station=nowhere", "period=2026-13",
+                                        "period=2027-01", "period=%3Cb%3E"};
+    for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
+        look(&scene->head, arena_printf(&scene->arena, "/figures?%s", wrong[i]));
+        CHECK(says(&scene->head, "时间或站点看不了"));
+        CHECK_STR(card(scene, &scene->head, "受理件数"), "5 上月 — 同期办好 4 件");
+    }
+    look(&scene->head, "/figures?period=2000");
+    CHECK(says(&scene->head, "<option value=\"2000\" selected>"));
+    struct browser clerk;
+    open_browser(scene, &clerk, "demo", "li", MEMBER_GREETER);
+    look(&clerk, "/figures");
+    CHECK_INT(clerk.status, 403);
+    CHECK(strstr(clerk.html, "/counter/figures") == NULL);
+    close_browser(&clerk);
+}
+
+/* How often the requests of some station and month have been counted. */
+static int64_t count_countings(struct scene *scene)
+{
+    return world_int(
+        scene->home.world.hub.store,
+        "SELECT sum(run) FROM sqlite_stmt WHERE sql LIKE '%FROM reopened_completion d%'"
+        " AND sql NOT LIKE '%sqlite_stmt%'");
+}
+
+static void test_only_changed_months_are_counted(struct scene *scene)
+{
+    struct world *world = &scene->home.world;
+    key_cache_refresh(scene->home.counter->key_figures, world->hub.store, world->clock.wall);
+    int64_t before = count_countings(scene);
+    look(&scene->street, "/figures");
+    look(&scene->street, "/figures?period=2026");
+    CHECK_INT(count_countings(scene), before);
+    settle_new(scene, 2, "", 0);
+    look(&scene->street, "/figures?period=2026-12");
+    CHECK_INT(count_countings(scene), before + 1);
+}
+
+static void add_entry(struct scene *scene, const char *first, const char *last, const char *more)
+{
+    submit_op(
+        scene, OP_SUPPLEMENT,
+        arena_printf(&scene->arena,
+                     "{\"station\":\"demo\",\"figure\":\"filed\",\"grid\":\"g1\",\"words\":\"W\","
+                     "\"first\":\"%s\",\"last\":\"%s\",\"n\":10,\"by\":\"wang\"%s}",
+                     first, last, more));
+}
+
+/* Each change comes after the page has kept the numbers from before it. */
+static void test_later_changes_show(struct scene *scene)
+{
+    struct browser *head = &scene->head;
+    struct world *world = &scene->home.world;
+    act(scene, OP_REDO, scene->rated, ",\"by\":\"wang\",\"note\":\"N\"");
+    look(head, "/figures");
+    CHECK_STR(row(scene, head, "2026年11月</th>"), "5 5 2 3 1 40.0% 3 66.7% 0");
+
+    /* The kiosk has been offline since it took this request on 29 November. */
+    char ticket[TICKET_SIZE];
+    wait_for(scene, -5 * (int64_t)DAY_S);
+    CHECK_INT(world_file(&world->kiosks[0], ticket).code, VERDICT_ACCEPTED);
+    wait_for(scene, 5 * (int64_t)DAY_S);
+    world_settle(world);
+    look(head, "/figures");
+    CHECK_STR(row(scene, head, "2026年11月</th>"), "6 6 2 4 1 33.3% 3 66.7% 0");
+
+    add_entry(scene, "2026-11-26", "2026-11-26", "");
+    look(head, "/figures");
+    CHECK_STR(row(scene, head, "2026年11月</th>"), "16* 6 2 4 1 33.3% 3 66.7% 0");
+    add_entry(scene, "2026-07-01", "2026-09-30", ",\"batch\":\"0123456789abcdef\"");
+    look(head, "/figures?period=2026-q4");
+    CHECK_STR(card(scene, head, "受理件数"), "16* 上季 10* 同期办好 3 件");
+
+    settle_new(scene, 3, "", 0);
+    take_new(scene, 3, "");
+    look(&scene->street, "/figures?period=2026-12&station=s3");
+    CHECK_STR(card(scene, &scene->street, "按时办好率"), "100.0% 上月 — 到期 1 件，超时 0 件");
+    wait_for(scene, 2 * HOUR_S + 1);
+    look(&scene->street, "/figures?period=2026-12&station=s3");
+    CHECK_STR(card(scene, &scene->street, "按时办好率"), "50.0% 上月 — 到期 2 件，超时 1 件");
+
+    enrol(scene, 2, "s3");
+    look(&scene->street, "/figures?period=2026-12&station=s3");
+    CHECK_STR(card(scene, &scene->street, "按时办好率"),
+              "66.7% 降了 上月 100.0% 到期 3 件，超时 1 件");
+}
+
+int main(void)
+{
+    struct scene scene;
+    begin(&scene);
+    test_station(&scene);
+    test_other_pages_agree(&scene);
+    test_street(&scene);
+    test_rights_and_bad_addresses(&scene);
+    test_only_changed_months_are_counted(&scene);
+    test_later_changes_show(&scene);
+    end(&scene);
+    return check_done();
+}
