@@ -24,6 +24,7 @@
 #include "core/domain/op.h"
 #include "core/domain/verdict.h"
 #include "core/staff/access.h"
+#include "core/staff/account.h"
 #include "core/store/store.h"
 #include "features/requests/jot.h"
 #include "features/stats/reports/order.h"
@@ -88,6 +89,8 @@ struct job_steps {
                    struct counter_answer *answer);
 };
 
+enum { ADMIN_VERSION_SIZE = 17, ADMIN_NONCE_SIZE = 25 };
+
 enum login_way { LOGIN_BY_BADGE, LOGIN_BY_PHONE, LOGIN_BY_LINK };
 
 /* Zeroed by the caller; counter_finish or counter_drop ends it. */
@@ -120,6 +123,13 @@ struct counter_job {
         bool is_linked;
         bool has_phone; /* a badge is used on a linked phone */
     } login;
+    struct admin_job { /* administration/; the account that it is about is `member` */
+        struct member by;
+        enum account_action action;
+        char version[ADMIN_VERSION_SIZE], kiosk[KIOSK_ID_SIZE];
+        struct enrol_token token;
+        enum admin_refusal refusal;
+    } admin;
     char onward[DRAFT_LINK_SIZE]; /* the page after signing in, or after a ledger's refusal */
     /* The form's draft is stored with the change, or erased if `uses_kept` and the op is accepted.
      */

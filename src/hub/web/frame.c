@@ -99,10 +99,10 @@ static void put_entry(const struct turn *turn, struct html *html,
     html_put(html, page->entry == navigation->entry ? " aria-current=\"page\">" : ">");
     html_icon(html, nav_labels[page->entry].icon);
     html_msg(html, nav_labels[page->entry].name);
-    buf_printf(&html->out,
-               " <span id=\"count-%d\" data-live class=\"count%s\"%s>%" PRId64 "</span>",
-               (int)page->entry, page->entry == NAV_EMERGENCY ? " due" : "",
-               count > 0 ? "" : " hidden", count);
+    buf_printf(
+        &html->out, " <span id=\"count-%d\" data-live class=\"count%s\"%s>%" PRId64 "</span>",
+        (int)page->entry, page->entry == NAV_EMERGENCY || page->entry == NAV_ADMIN ? " due" : "",
+        count > 0 ? "" : " hidden", count);
     html_put(html, "</a></li>\n");
 }
 

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/fleet/manage.h"
 #include "core/pages/ledger.h"
 #include "features/booking/queue.h"
 #include "features/emergency/pages.h"
@@ -47,6 +48,11 @@ static bool may_edit(const struct turn *turn)
     return publication_may(turn->store, &turn->member, turn->member.station);
 }
 
+static bool may_administer(const struct turn *turn)
+{
+    return admin_may(&turn->member, turn->member.station);
+}
+
 /* The hand-written pages. Within an entry they come before the ledgers, in this order. */
 static const struct {
     enum nav_entry entry;
@@ -62,6 +68,7 @@ static const struct {
     {NAV_ACTIVITIES, MSG_STAFF_OFF, "/sessions", may_call_off},
     {NAV_FIGURES, MSG_TREND_TITLE, "/figures", may_see_figures},
     {NAV_CONTENT, MSG_WEB_NAV_CONTENT, COUNTER_STUDIO, may_edit},
+    {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer},
 };
 
 /* The entry of each ledger, by the first step of its paths. Within an entry they come in this
@@ -163,6 +170,10 @@ static void count_work(struct navigation *navigation, const struct turn *turn)
     navigation->counts[NAV_TELL] = (int64_t)guests_count_concerned(&desk);
     navigation->counts[NAV_EMERGENCY] =
         (int64_t)alarm_list_all(turn->store, navigation->station, 0, turn->arena, &alarms);
+    if (may_administer(turn)) {
+        navigation->counts[NAV_ADMIN] =
+            kiosk_count_troubled(turn->store, navigation->station, desk.now, turn->arena);
+    }
     const struct catalogue *catalogue = store_catalogue(turn->store);
     for (size_t i = 0; catalogue != NULL && i < catalogue->queues_len; i++) {
         struct queue_state state;

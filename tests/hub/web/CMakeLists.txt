@@ -4,6 +4,7 @@ target_include_directories(counter-visitor PRIVATE ${PROJECT_SOURCE_DIR}/src
 target_link_libraries(counter-visitor PRIVATE flags service)
 
 yizhan_test(test_counter SOURCES test_counter.c browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_admin SOURCES test_admin.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_jot SOURCES test_jot.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_limits SOURCES test_limits.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_logins SOURCES test_logins.c browser.c LINKS store_fixture hub)
@@ -12,7 +13,7 @@ yizhan_test(test_counter_stead SOURCES test_stead.c browser.c LINKS store_fixtur
 yizhan_test(test_counter_studio SOURCES test_studio.c browser.c LINKS store_fixture hub)
 
 # In a real browser.
-foreach(name IN ITEMS alarm_link alerts page day drafts hall intake ledger link proxy rebook records requests sheet shelf staying_up studio today trouble)
+foreach(name IN ITEMS admin alarm_link alerts page day drafts hall intake ledger link proxy rebook records requests sheet shelf staying_up studio today trouble)
   add_test(NAME counter_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "features/residents/upload.h"
+#include "hub/web/administration/administration.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/figures/figures.h"
 #include "hub/web/form.h"
@@ -89,6 +90,19 @@ static const struct route {
 
     /* Figures */
     {"/figures", figures_show, NULL, NAV_FIGURES, 0},
+
+    /* Administration */
+    {ADMIN_ROOT, admin_show_overview, NULL, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/roles", admin_show_roles, NULL, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/log", admin_show_log, NULL, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/add", admin_show_add, admin_take_add, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/staff/*", admin_show_account, admin_take_account, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/renew/*", admin_show_renew, admin_take_renew, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/end/*", admin_show_end, admin_take_end, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/badge/*", admin_show_badge, admin_take_proof, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/enrol", admin_show_enrol, admin_take_enrol, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/name/*", admin_show_name, admin_take_name, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/retire/*", admin_show_retire, admin_take_retire, NAV_ADMIN, 0},
 
     /* Pages that are data. navigation.c knows the entry of each ledger. */
     {COUNTER_LEDGER "/*", counter_show_ledger, NULL, NAV_NONE, 0},
