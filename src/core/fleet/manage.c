@@ -61,6 +61,17 @@ size_t kiosk_list(struct store *store, const char *station, instant now, struct 
     return n;
 }
 
+int64_t kiosk_count_troubled(struct store *store, const char *station, instant now,
+                             struct arena *arena)
+{
+    struct kiosk_health *all = NULL;
+    int64_t troubled = 0;
+    for (size_t i = kiosk_list(store, station, now, arena, &all); i-- > 0;) {
+        troubled += all[i].troubles_len > 0;
+    }
+    return troubled;
+}
+
 /* ---- changes ---- */
 
 static enum admin_refusal check_kiosk(struct store *store, const struct member *by, const char *id,
@@ -177,8 +188,14 @@ enum status kiosk_token_add(struct store *store, const struct member *by,
                sizeof hash) != 0) {
         return db_status(store->db);
     }
-    return fleet_token_add(store, hash, token->station,
-                           store->env->wall(store->env->ctx) + KIOSK_TOKEN_S);
+    enum status status = fleet_token_add(store, hash, token->station,
+                                         store->env->wall(store->env->ctx) + KIOSK_TOKEN_S);
+    if (status != OK || by == NULL) {
+        return status;
+    }
+    db_run(store->db, "UPDATE enrolment SET made_by = ?2 WHERE secret_hash = ?1", "bs", hash,
+           sizeof hash, by->id);
+    return db_status(store->db);
 }
 
 bool kiosk_token_is_open(struct store *store, const struct enrol_token *token, instant now,

@@ -20,6 +20,8 @@ struct kiosk_health {
 /* The station's kiosks in the order of their enrolment, the retired ones last, in the arena. */
 size_t kiosk_list(struct store *store, const char *station, instant now, struct arena *arena,
                   struct kiosk_health **out);
+int64_t kiosk_count_troubled(struct store *store, const char *station, instant now,
+                             struct arena *arena);
 
 /* `name` "" takes the given name away. The check writes nothing. */
 enum admin_refusal kiosk_check_name(struct store *store, const struct member *by, const char *id,

@@ -21,6 +21,8 @@ const char format_15_admin[] =
     " AND o.kind IN('open', 'read', 'reprint', 'care_look', 'offer_look', 'loan_look')"
     " AND NOT EXISTS (SELECT 1 FROM meta WHERE key = 'role' AND value = 'kiosk');"
     "CREATE INDEX audit_station ON audit(station, at);"
+    /* The manager who made an enrolment code; '': the operator, or it is not known. */
+    "ALTER TABLE enrolment ADD COLUMN made_by TEXT NOT NULL DEFAULT '';"
     /* Hub: when each account got its badge and was last used; 0: that is not known. */
     "CREATE TABLE account_use("
     "  member TEXT NOT NULL PRIMARY KEY,"

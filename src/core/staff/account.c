@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
+#include "core/staff/owner.h"
 #include "core/store/internal.h"
 
 enum status account_make_badge(const struct env *env, const struct contact_cost *cost,
@@ -25,7 +26,16 @@ void account_copy_badge(struct member *to, const struct member *from)
     memcpy(to->secret, from->secret, sizeof to->secret);
 }
 
-/* The operator has always been able to give a grid of any station. */
+struct account_work account_count_work(struct store *store, const char *id)
+{
+    return (struct account_work){
+        .requests =
+            db_int(store->db, 0,
+                   "SELECT count(*) FROM request WHERE owner = ?1 AND closed_at IS NULL", "s", id),
+        .charges = owner_count_charges(store, id)};
+}
+
+/* The operator may give a grid of any station. */
 static bool may_give_grid(const struct catalogue *catalogue, const struct account_change *change,
                           const char *id)
 {

@@ -29,6 +29,12 @@ enum status account_make_badge(const struct env *env, const struct contact_cost 
 /* Copies what account_make_badge has made. */
 void account_copy_badge(struct member *to, const struct member *from);
 
+/* What becomes anybody's to take when the account ends. */
+struct account_work {
+    int64_t requests, charges;
+};
+struct account_work account_count_work(struct store *store, const char *id);
+
 /* Finds the first grid of `wanted` that it cannot have. A grid that the account has at this station
  * already is never one, so that a badge can be renewed after the content has lost a grid. */
 bool account_find_bad_grid(struct store *store, const struct account_change *change,

@@ -38,6 +38,31 @@ bool admin_station_is_unknown(struct store *store, const char *station)
            catalogue_find_station(catalogue, station) == NULL;
 }
 
+#define STATIONS_IN_USE                                                                            \
+    "SELECT station FROM member WHERE is_active = 1 AND station <> ''"                             \
+    " UNION SELECT station FROM kiosk WHERE state = 'active'"
+
+size_t admin_list_stations(struct store *store, struct arena *arena, const char ***out)
+{
+    const struct catalogue *catalogue = store_catalogue(store);
+    size_t known = catalogue != NULL ? catalogue->stations_len : 0, n = 0;
+    size_t room =
+        known + (size_t)db_int(store->db, 0, "SELECT count(*) FROM (" STATIONS_IN_USE ") s", "");
+    const char **ids = (const char **)arena_array(arena, room + 1, sizeof *ids);
+    for (; n < known; n++) {
+        ids[n] = arena_strdup(arena, catalogue->stations[n].id);
+    }
+    struct query *query = db_query(store->db, STATIONS_IN_USE " ORDER BY 1", "");
+    while (n < room && query_next(query)) {
+        if (known == 0 || catalogue_find_station(catalogue, query_text(query, 0)) == NULL) {
+            ids[n++] = arena_strdup(arena, query_text(query, 0));
+        }
+    }
+    query_end(query);
+    *out = ids;
+    return n;
+}
+
 enum status admin_submit(struct store *store, const struct member *by, enum op_kind kind,
                          struct buf *body)
 {

@@ -5,6 +5,7 @@
 #ifndef CORE_STAFF_ADMINISTRATION_H
 #define CORE_STAFF_ADMINISTRATION_H
 
+#include "base/arena.h"
 #include "base/buf.h"
 #include "core/domain/member.h"
 #include "core/store/store.h"
@@ -37,6 +38,9 @@ bool admin_may(const struct member *by, const char *station);
 bool admin_may_now(struct store *store, const struct member *by, const char *station);
 /* Whether the content has stations, and this is not one of them. */
 bool admin_station_is_unknown(struct store *store, const char *station);
+/* The ids of the content's stations, and then of those that it has lost but that still have staff
+ * or kiosks. They lie in the arena. */
+size_t admin_list_stations(struct store *store, struct arena *arena, const char ***out);
 
 /* Submits an op whose body is an object that still lacks "by" and its closing brace. It ends
  * `body`. ERR_CONFLICT: the op's own rule refused it. */

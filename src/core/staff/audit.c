@@ -92,32 +92,42 @@ void audit_hear(struct application *a)
 
 /* ---- reading ---- */
 
-static const char *first_text(const json_t *body, const char *const *names)
+/* The index of the first of these fields that the body has, or of the last. */
+static size_t find_field(const json_t *body, const char *const *names)
 {
-    while (names[1] != NULL && row_text(body, *names)[0] == '\0') {
-        names++;
+    size_t i = 0;
+    while (names[i + 1] != NULL && row_text(body, names[i])[0] == '\0') {
+        i++;
     }
-    return row_text(body, *names);
+    return i;
 }
 
 static void read_entry(struct query *query, struct arena *arena, struct audit_entry *out)
 {
-    static const char *const subjects[] = {"ticket", "person", "path", "member",
-                                           "kiosk",  "op",     NULL};
+    static const char *const subjects[] = {[AUDIT_TICKET] = "ticket",
+                                           [AUDIT_RESIDENT] = "person",
+                                           [AUDIT_PAGE] = "path",
+                                           [AUDIT_ACCOUNT] = "member",
+                                           [AUDIT_KIOSK] = "kiosk",
+                                           [AUDIT_OFFER] = "op",
+                                           NULL};
     static const char *const notes[] = {"note", "role", "name", NULL};
     json_t *body = json_loads(query_text(query, 5), 0, NULL);
     const char *kind = query_text(query, 4), *shown = row_text(body, "shown");
     if (str_equal(kind, op_kind_word(OP_MEMBER)) && row_text(body, "how")[0] != '\0') {
         kind = row_text(body, "how");
     }
-    *out = (struct audit_entry){.op = query_int(query, 0),
-                                .at = query_int(query, 1),
-                                .member = arena_strdup(arena, query_text(query, 2)),
-                                .is_of_all = query_text(query, 3)[0] == '\0',
-                                .kind = arena_strdup(arena, kind),
-                                .subject = arena_strdup(arena, first_text(body, subjects)),
-                                .note = arena_strdup(arena, first_text(body, notes)),
-                                .is_request = query_int(query, 6) != 0};
+    size_t about = find_field(body, subjects);
+    *out = (struct audit_entry){
+        .op = query_int(query, 0),
+        .at = query_int(query, 1),
+        .member = arena_strdup(arena, query_text(query, 2)),
+        .is_of_all = query_text(query, 3)[0] == '\0',
+        .kind = arena_strdup(arena, kind),
+        .about = (enum audit_about)about,
+        .subject = arena_strdup(arena, row_text(body, subjects[about])),
+        .note = arena_strdup(arena, row_text(body, notes[find_field(body, notes)])),
+        .is_request = query_int(query, 6) != 0};
     for (shown += strspn(shown, " "); *shown != '\0'; shown += strspn(shown, " ")) {
         shown += strcspn(shown, " ");
         out->shown++;

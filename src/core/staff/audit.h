@@ -8,18 +8,27 @@
 
 struct application;
 
+enum audit_about {
+    AUDIT_TICKET,
+    AUDIT_RESIDENT,
+    AUDIT_PAGE,
+    AUDIT_ACCOUNT,
+    AUDIT_KIOSK,
+    AUDIT_OFFER
+};
+
 struct audit_entry {
     int64_t op;
     instant at;
     const char *member; /* who acted; "": the hub's operator */
     /* The op's kind. For an account it is "added", "changed", "renewed" or "member_end". */
     const char *kind;
-    /* A ticket, the id of a resident, offer, account or kiosk, or the path of a page. */
-    const char *subject;
-    const char *note; /* the reason for opening, an account's role, or a kiosk's new name */
-    int shown;        /* how many people the page listed, up to ACCESS_SHOWN_MAX */
-    bool is_request;  /* the subject is the ticket of one */
-    bool is_of_all;   /* it concerns all stations */
+    enum audit_about about;
+    const char *subject; /* its id; of a page, the path */
+    const char *note;    /* the reason for opening, an account's role, or a kiosk's new name */
+    int shown;           /* how many people the page listed, up to ACCESS_SHOWN_MAX */
+    bool is_request;     /* the subject is the ticket of one */
+    bool is_of_all;      /* it concerns all stations */
 };
 
 struct audit_filter {

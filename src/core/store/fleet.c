@@ -229,6 +229,11 @@ enum status fleet_enroll(struct store *store, const unsigned char secret_hash[HA
     if (status == OK && *state == TOKEN_GOOD) {
         db_run(store->db, "UPDATE enrolment SET kiosk = ?2, key = ?3 WHERE secret_hash = ?1", "bsb",
                secret_hash, (size_t)HASH_SIZE, kiosk, key, (size_t)HASH_SIZE);
+        /* The managers' log names whoever made the code. */
+        db_run(store->db,
+               "UPDATE audit SET member = (SELECT made_by FROM enrolment WHERE secret_hash = ?1)"
+               " WHERE op = (SELECT max(op) FROM audit)",
+               "b", secret_hash, (size_t)HASH_SIZE);
         status = db_status(store->db);
     }
     status = batch_end(store, is_alone, status);

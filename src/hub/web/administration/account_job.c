@@ -1,0 +1,146 @@
+/* The jobs that change an account. A new badge is made on the thread that checks PINs, because it
+ * takes as long. Its secrets wait in the manager's login until badge.c has shown them. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "hub/web/administration/parts.h"
+#include "hub/web/form.h"
+#include "hub/web/identity.h"
+
+void admin_make_version(const struct env *env, enum account_action action,
+                        const struct member *account, char out[ADMIN_VERSION_SIZE])
+{
+    unsigned char hash[HASH_SIZE];
+    struct buf text = {0};
+    out[0] = '\0';
+    if (account == NULL || action == ACCOUNT_END) {
+        return;
+    }
+    if (action == ACCOUNT_CHANGE) {
+        buf_printf(&text, "%s\n%d\n%s\n%s", account->name, (int)account->role, account->station,
+                   account->grids);
+    } else {
+        buf_printf(&text, "%s %d", account->badge, account->is_active);
+    }
+    env->hash(env->ctx, text.data, text.len, hash);
+    hex_encode(hash, (ADMIN_VERSION_SIZE - 1) / 2, out);
+    buf_fini(&text);
+}
+
+void admin_put_version(const struct turn *turn, struct html *html, enum account_action action,
+                       const struct member *account)
+{
+    char version[ADMIN_VERSION_SIZE];
+    admin_make_version(turn->counter->env, action, account, version);
+    html_hidden(html, "version", version);
+}
+
+/* ---- steps ---- */
+
+static bool is_own_renewal(const struct counter_job *job)
+{
+    return job->admin.action == ACCOUNT_RENEW && str_equal(job->member.id, job->admin.by.id);
+}
+
+/* A manager's own new badge is not stored yet. If the page with it were lost, they would be locked
+ * out, and there may be no other manager. */
+static void make_badge(struct counter_job *job)
+{
+    job->status = account_make_badge(job->counter->env, job->counter->costs->pin, &job->member,
+                                     job->code, job->pin);
+    if (job->status == OK && !is_own_renewal(job)) {
+        job->next = COUNTER_CHANGES;
+    }
+}
+
+static void check_proof(struct counter_job *job)
+{
+    job->status =
+        member_unlock(&job->member, job->code, job->pin, job->counter->costs->pin, &job->keys);
+    if (job->status == OK) {
+        job->next = COUNTER_CHANGES;
+    }
+}
+
+static void store_account(struct counter_job *job, struct store *store)
+{
+    struct admin_job *admin = &job->admin;
+    struct member now;
+    char version[ADMIN_VERSION_SIZE], wanted[ADMIN_VERSION_SIZE];
+    bool is_known = member_find(store, job->member.id, &now);
+    admin_make_version(job->counter->env, admin->action, is_known ? &now : NULL, version);
+    admin_make_version(job->counter->env, admin->action, &job->member, wanted);
+    if (admin->action == ACCOUNT_CHANGE && str_equal(version, wanted)) {
+        return; /* Nothing was changed, or the form was sent twice. */
+    }
+    if (!str_equal(version, admin->version)) {
+        admin->refusal = ADMIN_CHANGED_MEANWHILE;
+        return;
+    }
+    if (is_known && admin->action != ACCOUNT_CHANGE) { /* the rest may have changed meanwhile */
+        account_copy_badge(&now, &job->member);
+        job->member = now;
+    }
+    struct account_change change = {admin->action, &admin->by, &job->member};
+    job->status = account_submit(store, &change, &admin->refusal);
+}
+
+static void finish_plainly(struct counter_job *job, bool is_stored, struct arena *arena,
+                           struct counter_answer *answer)
+{
+    (void)admin_answer_job(job, is_stored, arena, answer);
+}
+
+static void finish_badge(struct counter_job *job, bool is_stored, struct arena *arena,
+                         struct counter_answer *answer)
+{
+    struct session *session = NULL;
+    if (job->admin.refusal == ADMIN_CHANGED_MEANWHILE) {
+        /* The form was sent twice. The badge's page shows the first one, or says that it is gone.
+         */
+        counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s", job->onward));
+    } else if (admin_answer_job(job, is_stored || is_own_renewal(job), arena, answer) &&
+               session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
+        struct new_badge *badge = &session->new_badge;
+        *badge = (struct new_badge){.member = job->member, .awaits_proof = is_own_renewal(job)};
+        memcpy(badge->code, job->code, sizeof badge->code);
+        memcpy(badge->pin, job->pin, sizeof badge->pin);
+    }
+}
+
+/* ---- starting ---- */
+
+enum counter_next admin_start_account_job(struct turn *turn, enum account_action action,
+                                          const struct member *wanted)
+{
+    static const struct job_steps plain = {NULL, store_account, finish_plainly};
+    static const struct job_steps with_badge = {make_badge, store_account, finish_badge};
+    struct counter_job *job = turn->job;
+    job->member = *wanted;
+    job->admin.action = action;
+    form_take(turn->request->form, "version", job->admin.version, sizeof job->admin.version);
+    if (action == ACCOUNT_ADD || action == ACCOUNT_RENEW) {
+        admin_prepare_job(turn, &with_badge,
+                          arena_printf(turn->arena, ADMIN_ROOT "/badge/%s", wanted->id));
+        job->is_known = true; /* Otherwise the hub refuses it like an unknown badge. */
+        return COUNTER_UNLOCKS;
+    }
+    const char *overview =
+        action == ACCOUNT_END ? ADMIN_ROOT "?done=ended" : ADMIN_ROOT "?done=saved";
+    admin_prepare_job(turn, &plain, admin_link(turn, overview, wanted->station));
+    return COUNTER_CHANGES;
+}
+
+enum counter_next admin_start_proof_job(struct turn *turn)
+{
+    static const struct job_steps steps = {check_proof, store_account, finish_plainly};
+    struct counter_job *job = turn->job;
+    identity_take_badge(turn);
+    job->member = turn->session->new_badge.member;
+    job->is_known = true;
+    job->admin.action = ACCOUNT_RENEW;
+    admin_make_version(turn->counter->env, ACCOUNT_RENEW, &turn->member, job->admin.version);
+    admin_prepare_job(turn, &steps, "");
+    return COUNTER_UNLOCKS;
+}

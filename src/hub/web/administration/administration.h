@@ -1,0 +1,22 @@
+/* 人员和设备: the pages on which a manager administers staff and kiosks, and reads the log. The
+ * rules are in core/staff/account.h and core/fleet/manage.h. */
+#ifndef HUB_WEB_ADMINISTRATION_ADMINISTRATION_H
+#define HUB_WEB_ADMINISTRATION_ADMINISTRATION_H
+
+#include "hub/web/counter_private.h"
+
+#define ADMIN_ROOT "/admin"
+
+/* overview.c, roles.c and log.c */
+turn_handler admin_show_overview, admin_show_roles, admin_show_log;
+/* account_form.c: adds a colleague, or changes the one whose id is turn->rest. */
+turn_handler admin_show_add, admin_take_add, admin_show_account, admin_take_account;
+/* badge.c: asks before a badge is renewed or an account ends, and shows a new badge once. */
+turn_handler admin_show_renew, admin_take_renew, admin_show_end, admin_take_end, admin_show_badge,
+    admin_take_proof;
+/* kiosk_forms.c: about the kiosk whose id is turn->rest. */
+turn_handler admin_show_name, admin_take_name, admin_show_retire, admin_take_retire;
+/* enrol.c */
+turn_handler admin_show_enrol, admin_take_enrol;
+
+#endif

@@ -1,0 +1,203 @@
+/* Renewing a badge, ending an account, and the page that shows a new badge. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "hub/web/administration/parts.h"
+
+static bool is_own(const struct turn *turn, const struct member *account)
+{
+    return str_equal(account->id, turn->member.id);
+}
+
+static const char *with_name(const struct turn *turn, enum msg msg, const struct member *account)
+{
+    return text_fmt(turn->arena, turn->lang, msg, account->name);
+}
+
+/* ---- renewing ---- */
+
+static enum account_action badge_action(const struct member *account)
+{
+    return account->is_active ? ACCOUNT_RENEW : ACCOUNT_ADD;
+}
+
+enum counter_next admin_show_renew(struct turn *turn)
+{
+    struct html html;
+    struct member account;
+    if (!admin_require_account(turn, &account) || !admin_require_badge_login(turn)) {
+        return COUNTER_ANSWERS;
+    }
+    enum msg title = account.is_active ? MSG_ADMIN_RENEW_TITLE : MSG_ADMIN_REJOIN_TITLE;
+    admin_begin_page(turn, &html, with_name(turn, title, &account), account.station, "column");
+    admin_begin_form(turn, &html);
+    admin_put_version(turn, &html, badge_action(&account), &account);
+    if (account.is_active) {
+        enum msg effect = is_own(turn, &account) ? MSG_ADMIN_RENEW_OWN : MSG_ADMIN_RENEW_EFFECT;
+        admin_put_point(&html, "key", text_get(turn->lang, MSG_ADMIN_RENEW_WHEN));
+        admin_put_point(&html, "lock", text_get(turn->lang, effect));
+        admin_put_point(&html, "wifioff", text_get(turn->lang, MSG_ADMIN_OFFLINE_KIOSKS));
+    } else {
+        admin_put_point(
+            &html, "user",
+            text_fmt(turn->arena, turn->lang, MSG_ADMIN_REJOIN_EFFECT,
+                     text_word(turn->lang, "counter_role", member_role_word(account.role))));
+    }
+    admin_put_point(&html, "print", text_get(turn->lang, MSG_ADMIN_RENEW_ONCE));
+    admin_end_form(turn, &html, text_get(turn->lang, MSG_ADMIN_RENEW_DO), account.station);
+    return frame_end(turn, &html);
+}
+
+enum counter_next admin_take_renew(struct turn *turn)
+{
+    struct member account;
+    if (!admin_require_account(turn, &account) || !admin_require_badge_login(turn)) {
+        return COUNTER_ANSWERS;
+    }
+    return admin_start_account_job(turn, badge_action(&account), &account);
+}
+
+/* ---- ending ---- */
+
+enum counter_next admin_show_end(struct turn *turn)
+{
+    struct html html;
+    struct member account;
+    if (!admin_require_account(turn, &account)) {
+        return COUNTER_ANSWERS;
+    }
+    admin_begin_page(turn, &html, with_name(turn, MSG_ADMIN_END_TITLE, &account), account.station,
+                     "column");
+    if (!account.is_active || is_own(turn, &account)) {
+        enum msg why = account.is_active ? MSG_ADMIN_REFUSAL_OWN_ACCOUNT : MSG_ADMIN_REFUSAL_ENDED;
+        html_wrap(&html, "<p class=\"notice\">",
+                  turn_query(turn, "why") == NULL ? text_get(turn->lang, why) : NULL, "</p>");
+        return frame_end(turn, &html);
+    }
+    struct account_work work = account_count_work(turn->store, account.id);
+    admin_begin_form(turn, &html);
+    admin_put_point(&html, "lock", text_get(turn->lang, MSG_ADMIN_END_EFFECT));
+    if (work.requests > 0 || work.charges > 0) {
+        admin_put_point(&html, "swap",
+                        text_fmt(turn->arena, turn->lang, MSG_ADMIN_END_WORK,
+                                 text_number(turn->arena, work.requests),
+                                 text_number(turn->arena, work.charges)));
+    }
+    admin_put_point(&html, "wifioff", text_get(turn->lang, MSG_ADMIN_OFFLINE_KIOSKS));
+    admin_end_form(turn, &html, text_get(turn->lang, MSG_ADMIN_END_DO), account.station);
+    return frame_end(turn, &html);
+}
+
+enum counter_next admin_take_end(struct turn *turn)
+{
+    struct member account;
+    return admin_require_account(turn, &account)
+               ? admin_start_account_job(turn, ACCOUNT_END, &account)
+               : COUNTER_ANSWERS;
+}
+
+/* ---- the new badge ---- */
+
+static void put_card(const struct turn *turn, struct html *html, const struct member *account,
+                     const char *code)
+{
+    html_wrap(html, "<div class=\"badge-card\"><p class=\"station\">",
+              admin_station_name(turn, account->station), "</p>");
+    html_wrap(html, "<p class=\"holder\"><b>", account->name, "</b>");
+    html_word(html, "counter_role", member_role_word(account->role));
+    html_put(html, "</p>");
+    code_put(html, code, text_get(html->lang, MSG_ADMIN_BADGE_CODE));
+    html_wrap(html, "<p id=\"badge-code\">", code, "</p></div>\n");
+}
+
+static void put_secrets(const struct turn *turn, struct html *html, const struct member *account,
+                        const struct new_badge *badge)
+{
+    html_wrap(html, "<div class=\"stack shown-once\"><p class=\"notice warn\">",
+              text_get(html->lang, MSG_ADMIN_BADGE_ONCE), "</p>");
+    html_wrap(html, "<div class=\"cols\"><section class=\"card badge\"><header><h2>",
+              text_get(html->lang, MSG_ADMIN_BADGE_STEP_PRINT),
+              "</h2></header><div class=\"body stack\">");
+    put_card(turn, html, account, badge->code);
+    html_put(html, "<button type=\"button\" class=\"btn primary prints\">");
+    html_icon(html, "print");
+    html_wrap(html, "", text_get(html->lang, MSG_ADMIN_BADGE_PRINT), "</button></div></section>\n");
+    html_wrap(html, "<section class=\"card off-paper\"><header><h2>",
+              text_get(html->lang, MSG_ADMIN_BADGE_STEP_PIN),
+              "</h2></header><div class=\"body stack\">");
+    html_wrap(html, "<p id=\"badge-pin\" class=\"number\">", badge->pin, "</p>");
+    html_wrap(html, "<p class=\"muted\">", text_get(html->lang, MSG_ADMIN_BADGE_PIN_HINT), "</p>");
+    if (!badge->awaits_proof) {
+        admin_put_link(html, "btn", admin_link(turn, ADMIN_ROOT, account->station),
+                       MSG_ADMIN_BADGE_DONE);
+    }
+    html_put(html, "</div></section></div></div>\n");
+}
+
+static void put_proof_form(const struct turn *turn, struct html *html)
+{
+    html_put(html, "<div class=\"proof off-paper\">");
+    admin_begin_form(turn, html);
+    html_wrap(html, "<h2>", text_get(html->lang, MSG_ADMIN_PROOF), "</h2>");
+    html_wrap(html, "<p>", text_get(html->lang, MSG_ADMIN_PROOF_HINT), "</p>");
+    /* Neither field takes the focus, which would scroll the badge out of sight. */
+    html_wrap(
+        html, "<label class=\"field\"><span>", text_get(html->lang, MSG_COUNTER_BADGE),
+        "</span><input name=\"badge\" maxlength=\"40\" spellcheck=\"false\" required></label>");
+    html_wrap(
+        html, "<label class=\"field\"><span>", text_get(html->lang, MSG_COUNTER_PIN),
+        "</span><input name=\"pin\" class=\"pin\" maxlength=\"6\" inputmode=\"numeric\" required></label>");
+    admin_end_form(turn, html, text_get(html->lang, MSG_ADMIN_PROOF_DO), turn->member.station);
+    html_put(html, "</div>\n");
+}
+
+static bool awaits_proof(const struct turn *turn, const struct member *account)
+{
+    const struct new_badge *badge = &turn->session->new_badge;
+    return badge->awaits_proof && is_own(turn, account);
+}
+
+enum counter_next admin_show_badge(struct turn *turn)
+{
+    struct html html;
+    struct member account;
+    struct new_badge *badge = &turn->session->new_badge;
+    if (!admin_require_account(turn, &account)) {
+        return COUNTER_ANSWERS;
+    }
+    bool is_current = account.is_active && str_equal(badge->member.badge, account.badge);
+    bool has_secrets = badge->code[0] != '\0' && !turn->request->is_by_itself &&
+                       (is_current || awaits_proof(turn, &account));
+    admin_begin_page(turn, &html, with_name(turn, MSG_ADMIN_BADGE_TITLE, &account), account.station,
+                     "column new-badge");
+    html_put(&html, "<div class=\"stack\">");
+    if (has_secrets) {
+        put_secrets(turn, &html, &account, badge);
+        keys_wipe(badge->code, sizeof badge->code);
+        keys_wipe(badge->pin, sizeof badge->pin);
+    } else {
+        html_put(&html, "<div class=\"card\"><div class=\"body stack\">");
+        admin_put_point(&html, "lock", text_get(turn->lang, MSG_ADMIN_BADGE_GONE));
+        html_put(&html, "<p>");
+        admin_put_link(&html, "btn", arena_printf(turn->arena, ADMIN_ROOT "/renew/%s", account.id),
+                       MSG_ADMIN_RENEW);
+        html_put(&html, "</p></div></div>\n");
+    }
+    if (awaits_proof(turn, &account)) {
+        put_proof_form(turn, &html);
+    }
+    html_put(&html, "</div>\n");
+    return frame_end(turn, &html);
+}
+
+enum counter_next admin_take_proof(struct turn *turn)
+{
+    struct member account;
+    if (!admin_require_account(turn, &account)) {
+        return COUNTER_ANSWERS;
+    }
+    return awaits_proof(turn, &account)
+               ? admin_start_proof_job(turn)
+               : turn_go(turn, arena_printf(turn->arena, ADMIN_ROOT "/badge/%s", account.id));
+}

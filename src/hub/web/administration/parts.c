@@ -1,0 +1,212 @@
+#include "hub/web/administration/parts.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/crypto/enrolment.h"
+#include "core/staff/member.h"
+#include "hub/web/form.h"
+
+/* ---- whose page it is ---- */
+
+const char *admin_station(const struct turn *turn)
+{
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    const char *const choices[] = {turn->member.station, turn->station, turn->session->station};
+    for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++) {
+        if (i == 0 ? choices[i][0] != '\0' : station_id_is_valid(choices[i])) {
+            return choices[i];
+        }
+    }
+    return catalogue != NULL && catalogue->stations_len > 0 ? catalogue->stations[0].id : "";
+}
+
+const char *admin_station_name(const struct turn *turn, const char *id)
+{
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    const struct station *station =
+        catalogue != NULL ? catalogue_find_station(catalogue, id) : NULL;
+    return station != NULL ? text_in(station->name, turn->lang)
+           : id[0] != '\0' ? id
+                           : text_get(turn->lang, MSG_ADMIN_ALL_STATIONS);
+}
+
+const char *admin_link(const struct turn *turn, const char *path, const char *station)
+{
+    return turn->member.station[0] == '\0' && station_id_is_valid(station)
+               ? counter_add_query(turn->arena, path,
+                                   arena_printf(turn->arena, "station=%s", station))
+               : path;
+}
+
+bool admin_require_manager(struct turn *turn)
+{
+    if (!admin_may(&turn->member, turn->member.station)) {
+        counter_refuse(turn, 403, MSG_ADMIN_ONLY_MANAGERS);
+        return false;
+    }
+    return true;
+}
+
+bool admin_require_badge_login(struct turn *turn)
+{
+    if (turn->session->phone[0] != '\0') {
+        counter_refuse(turn, 403, MSG_ADMIN_NOT_ON_LINKED_PHONE);
+        return false;
+    }
+    return true;
+}
+
+bool admin_require_account(struct turn *turn, struct member *out)
+{
+    if (!admin_require_manager(turn)) {
+        return false;
+    }
+    if (!member_find(turn->store, turn->rest, out) || !admin_may(&turn->member, out->station)) {
+        counter_refuse(turn, 403, MSG_ADMIN_REFUSAL_NO_RIGHT);
+        return false;
+    }
+    return true;
+}
+
+/* ---- HTML ---- */
+
+void admin_put_link(struct html *html, const char *classes, const char *path, enum msg label)
+{
+    html_put(html, "<a");
+    html_wrap(html, " class=\"", classes, "\"");
+    html_wrap(html, " href=\"" COUNTER_ROOT, path, "\">");
+    html_wrap(html, "", text_get(html->lang, label), "</a>");
+}
+
+void admin_put_outcome(const struct turn *turn, struct html *html)
+{
+    const char *done = turn_query(turn, "done"), *why = turn_query(turn, "why");
+    html_wrap(html, "<p class=\"notice good\" role=\"status\">",
+              done != NULL ? text_word(html->lang, "admin_done", done) : NULL, "</p>\n");
+    html_wrap(html, "<p class=\"notice bad\" role=\"alert\">",
+              why != NULL ? text_word(html->lang, "admin_refusal", why) : NULL, "</p>\n");
+}
+
+void admin_begin_page(struct turn *turn, struct html *html, const char *heading,
+                      const char *station, const char *classes)
+{
+    frame_begin(turn, html, NULL, arena_printf(turn->arena, "admin %s", classes));
+    html_put(html, "<div class=\"head\">");
+    admin_put_link(html, "crumb", admin_link(turn, ADMIN_ROOT, station), MSG_WEB_NAV_ADMIN);
+    html_wrap(html, "<h1>", heading, "</h1>");
+    html_wrap(html, "<p class=\"muted\">",
+              turn->member.station[0] == '\0' ? admin_station_name(turn, station) : NULL, "</p>");
+    html_put(html, "</div>\n");
+    admin_put_outcome(turn, html);
+}
+
+void admin_begin_form(const struct turn *turn, struct html *html)
+{
+    struct html path = {.arena = html->arena};
+    html_text(&path, turn->request->path);
+    html_form(html, path.out.data, "card");
+    buf_fini(&path.out);
+    html_put(html, "<div class=\"body stack\">");
+}
+
+void admin_end_form(const struct turn *turn, struct html *html, const char *button,
+                    const char *station)
+{
+    html_wrap(html, "</div><footer><button class=\"btn primary\">", button, "</button>");
+    admin_put_link(html, "btn plain", admin_link(turn, ADMIN_ROOT, station), MSG_ADMIN_CANCEL);
+    html_put(html, "</footer></form>\n");
+}
+
+void admin_put_nonce(const struct turn *turn, struct html *html)
+{
+    unsigned char random[(ADMIN_NONCE_SIZE - 1) / 2];
+    char nonce[ADMIN_NONCE_SIZE];
+    turn->counter->env->random(turn->counter->env->ctx, random, sizeof random);
+    hex_encode(random, sizeof random, nonce);
+    html_hidden(html, "turn", nonce);
+}
+
+void admin_put_name_field(struct html *html, const struct name_field *field)
+{
+    html_wrap(html, "<div class=\"field\"><span><label for=\"name\">",
+              text_get(html->lang, field->label), "</label></span>");
+    html_put(html, "<input id=\"name\" name=\"name\" aria-describedby=\"name-hint\"");
+    html_wrap(html, " value=\"", field->value, "\"");
+    html_wrap(html, " placeholder=\"", field->placeholder, "\"");
+    html_put(html, field->placeholder == NULL ? " required" : "");
+    html_put(html, field->error != NULL ? " aria-invalid=\"true\" autofocus>" : ">");
+    html_wrap(html,
+              field->error != NULL ? "<p id=\"name-hint\" class=\"error\" role=\"alert\">"
+                                   : "<p id=\"name-hint\" class=\"hint\">",
+              field->error != NULL ? field->error : text_get(html->lang, field->hint),
+              "</p></div>\n");
+}
+
+char *admin_take_typed_name(const struct turn *turn)
+{
+    static const char wide_space[] = "\xE3\x80\x80";
+    char *name = form_take_pasted(turn->request->form, "name", false, turn->arena);
+    utf8_strip_controls(name, false);
+    while (name[0] == ' ' || str_starts(name, wide_space)) {
+        name += name[0] == ' ' ? 1 : strlen(wide_space);
+    }
+    for (size_t len = strlen(name);
+         len > 0 &&
+         (name[len - 1] == ' ' ||
+          (len >= strlen(wide_space) && str_equal(name + len - strlen(wide_space), wide_space)));
+         len = strlen(name)) {
+        utf8_drop_last(name);
+    }
+    return name;
+}
+
+void admin_put_point(struct html *html, const char *icon, const char *text)
+{
+    html_put(html, "<p class=\"point\">");
+    html_icon(html, icon);
+    html_wrap(html, "<span>", text, "</span>");
+    html_put(html, "</p>\n");
+}
+
+void admin_put_stations(const struct turn *turn, struct html *html, const char *chosen)
+{
+    const char **stations = NULL;
+    size_t n = admin_list_stations(turn->store, turn->arena, &stations);
+    html_wrap(html, "<select name=\"station\" aria-label=\"",
+              text_get(html->lang, MSG_ADMIN_STATION), "\">");
+    for (size_t i = 0; i < n; i++) {
+        html_wrap(html, "<option value=\"", stations[i],
+                  str_equal(stations[i], chosen) ? "\" selected>" : "\">");
+        html_wrap(html, "", admin_station_name(turn, stations[i]), "</option>");
+    }
+    html_put(html, "</select>");
+}
+
+/* ---- jobs ---- */
+
+void admin_prepare_job(struct turn *turn, const struct job_steps *steps, const char *onward)
+{
+    struct counter_job *job = turn->job;
+    job->steps = steps;
+    job->admin.by = turn->member;
+    (void)str_copy(job->onward, sizeof job->onward, onward);
+    (void)str_copy(job->link, sizeof job->link,
+                   admin_link(turn, turn->request->path, turn->station));
+}
+
+bool admin_answer_job(const struct counter_job *job, bool is_stored, struct arena *arena,
+                      struct counter_answer *answer)
+{
+    const char *why = job->status == ERR_AUTH               ? "wrong_badge"
+                      : !is_stored || job->status != OK     ? "busy"
+                      : job->admin.refusal != ADMIN_ALLOWED ? admin_refusal_word(job->admin.refusal)
+                                                            : NULL;
+    const char *link =
+        why == NULL ? job->onward
+                    : counter_add_query(arena, job->link, arena_printf(arena, "why=%s", why));
+    counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s", link));
+    return why == NULL;
+}

@@ -1,0 +1,83 @@
+/* What the pages of this folder share. */
+#ifndef HUB_WEB_ADMINISTRATION_PARTS_H
+#define HUB_WEB_ADMINISTRATION_PARTS_H
+
+#include "core/staff/account.h"
+#include "hub/web/administration/administration.h"
+#include "hub/web/frame.h"
+
+/* ---- parts.c: whose page it is ---- */
+
+/* The station that the page is about: the manager's own, or the one that a manager of all stations
+ * has chosen. "": the content has none. */
+const char *admin_station(const struct turn *turn);
+/* "All stations" for "", and the id of one that the content has lost. */
+const char *admin_station_name(const struct turn *turn, const char *id);
+/* A path after COUNTER_ROOT. It names the station if the manager can choose one. */
+const char *admin_link(const struct turn *turn, const char *path, const char *station);
+
+/* Each of these returns false after it has made a refusal the answer. */
+bool admin_require_manager(struct turn *turn);
+/* A stolen phone must not be able to give itself another way in, so a login on a linked phone
+ * makes no badges, roles or enrolment codes. */
+bool admin_require_badge_login(struct turn *turn);
+/* Finds the account whose id is turn->rest, if this manager administers it. */
+bool admin_require_account(struct turn *turn, struct member *out);
+
+/* ---- parts.c: HTML ---- */
+
+/* Begins a short page with a way back. The heading may name a colleague. */
+void admin_begin_page(struct turn *turn, struct html *html, const char *heading,
+                      const char *station, const char *classes);
+/* Says what the address's `done` or `why` names. */
+void admin_put_outcome(const struct turn *turn, struct html *html);
+void admin_put_link(struct html *html, const char *classes, const char *path, enum msg label);
+/* Begins a card that is a form to the page's own address. */
+void admin_begin_form(const struct turn *turn, struct html *html);
+/* Ends it with its button and a way back. */
+void admin_end_form(const struct turn *turn, struct html *html, const char *button,
+                    const char *station);
+/* A hidden field "turn", which is new on every copy of the page. */
+void admin_put_nonce(const struct turn *turn, struct html *html);
+/* The required field "name", or an optional one if it has a placeholder. `error` may be NULL. */
+struct name_field {
+    enum msg label, hint;
+    const char *value, *placeholder, *error;
+};
+void admin_put_name_field(struct html *html, const struct name_field *field);
+/* The form's field "name" as one line without spaces at its ends, in the arena. */
+char *admin_take_typed_name(const struct turn *turn);
+void admin_put_point(struct html *html, const char *icon, const char *text);
+/* For a manager of all stations: a <select name="station">. */
+void admin_put_stations(const struct turn *turn, struct html *html, const char *chosen);
+
+/* ---- account_job.c ---- */
+
+/* A digest of what a form relies on, so that a form that is sent again or from an old tab changes
+ * nothing. `account` NULL: there is none. */
+void admin_make_version(const struct env *env, enum account_action action,
+                        const struct member *account, char out[ADMIN_VERSION_SIZE]);
+void admin_put_version(const struct turn *turn, struct html *html, enum account_action action,
+                       const struct member *account);
+/* Makes the job. If it is refused, the browser returns to the form's page. */
+enum counter_next admin_start_account_job(struct turn *turn, enum account_action action,
+                                          const struct member *wanted);
+/* Makes the job that checks the manager's new badge and PIN, and then renews their account. */
+enum counter_next admin_start_proof_job(struct turn *turn);
+
+/* ---- parts.c: jobs ---- */
+
+/* `onward` is the page after the job has succeeded. */
+void admin_prepare_job(struct turn *turn, const struct job_steps *steps, const char *onward);
+/* Redirects to `onward`, or back to the form with the reason. Returns whether it has succeeded. */
+bool admin_answer_job(const struct counter_job *job, bool is_stored, struct arena *arena,
+                      struct counter_answer *answer);
+
+/* ---- kiosk_card.c and channel_card.c: parts of the overview ---- */
+
+struct kiosk_health;
+void admin_put_kiosks(const struct turn *turn, struct html *html, const char *station,
+                      const struct kiosk_health *kiosks, size_t n);
+void admin_put_channels(const struct turn *turn, struct html *html, const char *station);
+
+#endif

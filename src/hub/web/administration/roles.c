@@ -1,0 +1,63 @@
+/* What each role may do, read from the table of rights itself. */
+#include "hub/web/administration/parts.h"
+
+static const struct {
+    enum right right;
+    enum msg label;
+} rows[] = {
+    {RIGHT_TAKE, MSG_ADMIN_RIGHT_DESK},
+    {RIGHT_OPEN_BOOKING, MSG_ADMIN_RIGHT_BOOKING},
+    {RIGHT_OPEN_REQUEST, MSG_ADMIN_RIGHT_REQUEST},
+    {RIGHT_OPEN_CONFIDENTIAL, MSG_ADMIN_RIGHT_CONFIDENTIAL},
+    {RIGHT_SETTLE, MSG_ADMIN_RIGHT_SETTLE},
+    {RIGHT_REFUSE, MSG_ADMIN_RIGHT_REFUSE},
+    {RIGHT_CALL_OFF, MSG_ADMIN_RIGHT_CALL_OFF},
+    {RIGHT_EDIT, MSG_ADMIN_RIGHT_EDIT},
+    {RIGHT_CARE, MSG_ADMIN_RIGHT_CARE},
+    {RIGHT_ADMINISTER, MSG_ADMIN_RIGHT_ADMINISTER},
+};
+
+static enum msg find_extent(enum member_role role, enum right right)
+{
+    if (member_may(role, right, &(struct right_matter){.is_of_station = true})) {
+        return MSG_ADMIN_EXTENT_ALL;
+    }
+    if (member_may(role, right,
+                   &(struct right_matter){.is_of_station = true, .is_of_own_grid = true})) {
+        return MSG_ADMIN_EXTENT_GRIDS;
+    }
+    return member_may(role, right, &(struct right_matter){.is_own = true}) ? MSG_ADMIN_EXTENT_OWN
+                                                                           : MSG_ADMIN_EXTENT_NONE;
+}
+
+enum counter_next admin_show_roles(struct turn *turn)
+{
+    struct html html;
+    if (!admin_require_manager(turn)) {
+        return COUNTER_ANSWERS;
+    }
+    admin_begin_page(turn, &html, text_get(turn->lang, MSG_ADMIN_ROLES), admin_station(turn),
+                     "column");
+    html_wrap(&html,
+              "<div class=\"card\"><table class=\"table rights\"><thead><tr><th scope=\"col\">",
+              text_get(turn->lang, MSG_ADMIN_RIGHT), "</th>");
+    for (enum member_role role = 0; role < MEMBER_COUNT; role++) {
+        html_wrap(&html, "<th scope=\"col\">",
+                  text_word(turn->lang, "counter_role", member_role_word(role)), "</th>");
+    }
+    html_put(&html, "</tr></thead><tbody>\n");
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        html_wrap(&html, "<tr><th scope=\"row\">", text_get(turn->lang, rows[i].label), "</th>");
+        for (enum member_role role = 0; role < MEMBER_COUNT; role++) {
+            enum msg extent = find_extent(role, rows[i].right);
+            html_wrap(&html,
+                      extent == MSG_ADMIN_EXTENT_ALL    ? "<td class=\"green\">"
+                      : extent == MSG_ADMIN_EXTENT_NONE ? "<td class=\"muted\">"
+                                                        : "<td>",
+                      text_get(turn->lang, extent), "</td>");
+        }
+        html_put(&html, "</tr>\n");
+    }
+    html_put(&html, "</tbody></table></div>\n");
+    return frame_end(turn, &html);
+}

@@ -1,0 +1,428 @@
+/* 人员和设备: what a manager can do, and what nobody can. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/fleet/manage.h"
+#include "core/staff/account.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "hub/web/browser.h"
+#include "support/check.h"
+
+struct stage {
+    struct counter_world home;
+    struct store *hub;
+    struct browser head; /* wang, of the station demo */
+    char badge[BADGE_CODE_SIZE];
+};
+
+static void sign_in_new(struct stage *stage, struct browser *browser, const char *station,
+                        const char *id, enum member_role role)
+{
+    char badge[BADGE_CODE_SIZE];
+    *browser = (struct browser){.home = &stage->home};
+    hire_at(&stage->home, station, id, role, badge);
+    sign_in(browser, badge, pin);
+    look(browser, "/more");
+}
+
+static void begin(struct stage *stage)
+{
+    start(&stage->home);
+    stage->hub = stage->home.world.hub.store;
+    stage->head = (struct browser){.home = &stage->home};
+    hire(&stage->home, "wang", MEMBER_HEAD, stage->badge);
+    sign_in(&stage->head, stage->badge, pin);
+    look(&stage->head, "/admin");
+}
+
+static void end(struct stage *stage)
+{
+    close_browser(&stage->head);
+    stop(&stage->home);
+}
+
+static int64_t count_ops(const struct stage *stage)
+{
+    return world_int(stage->hub, "SELECT count(*) FROM op");
+}
+
+/* The page's text from the end of `mark` to the next tag or quote; "" if it has no such mark. */
+static void read_after(const struct browser *browser, const char *mark, char *out, size_t size)
+{
+    const char *at = strstr(browser->html, mark);
+    at = at != NULL ? at + strlen(mark) : "";
+    (void)snprintf(out, size, "%.*s", (int)strcspn(at, "<\""), at);
+}
+
+struct secrets {
+    char code[BADGE_CODE_SIZE], pin[PIN_SIZE];
+};
+
+static struct secrets read_secrets(const struct browser *browser)
+{
+    struct secrets secrets;
+    read_after(browser, "id=\"badge-code\">", secrets.code, sizeof secrets.code);
+    read_after(browser, "id=\"badge-pin\" class=\"number\">", secrets.pin, sizeof secrets.pin);
+    return secrets;
+}
+
+static bool can_sign_in(struct stage *stage, const char *code, const char *typed_pin)
+{
+    struct browser browser = {.home = &stage->home};
+    sign_in(&browser, code, typed_pin);
+    follow(&browser);
+    bool is_in = is_at_desk(&browser);
+    close_browser(&browser);
+    return is_in;
+}
+
+/* The fields with the version of the page's form, to be sent any number of times. */
+static void keep_form(const struct browser *browser, const char *fields, char *out, size_t size)
+{
+    char version[ADMIN_VERSION_SIZE];
+    read_after(browser, "name=\"version\" value=\"", version, sizeof version);
+    (void)snprintf(out, size, "version=%s&%s", version, fields);
+}
+
+static struct member find(const struct stage *stage, const char *id)
+{
+    struct member member = {0};
+    CHECK(member_find(stage->hub, id, &member));
+    return member;
+}
+
+static void test_a_badge_is_made_and_shown_once(void)
+{
+    static struct stage stage;
+    struct browser *head = &stage.head;
+    begin(&stage);
+    int64_t ops = count_ops(&stage);
+    post(head, "/admin/add", "turn=1&name=+He+&role=officer");
+    post(head, "/admin/add", "turn=1&name=+He+&role=officer"); /* a double click */
+    CHECK(str_starts(head->location, "/counter/admin/badge/s"));
+    head->is_by_itself = true;
+    follow(head);
+    CHECK_STR(read_secrets(head).code, "");
+    head->is_by_itself = false;
+    char page[sizeof head->address];
+    str_copy(page, sizeof page, head->address);
+    look(head, page);
+    struct secrets secrets = read_secrets(head);
+    CHECK(strlen(secrets.code) == BADGE_CODE_SIZE - 1 && pin_is_usable(secrets.pin));
+    look(head, page);
+    CHECK(strstr(head->html, secrets.code) == NULL && says(head, "没有留底"));
+    post(head, "/admin/add", "turn=1&name=+He+&role=officer");
+    CHECK_INT(count_ops(&stage), ops + 1);
+    CHECK_STR(find(&stage, strrchr(page, '/') + 1).name, "He");
+    CHECK_INT(db_int(stage.hub->db, -1, "SELECT count(*) FROM op WHERE instr(body, ?1)", "s",
+                     secrets.code),
+              0);
+    look(head, "/admin");
+    CHECK(says(head, "工牌还没用过"));
+    CHECK(can_sign_in(&stage, secrets.code, secrets.pin));
+    end(&stage);
+}
+
+static void test_mistakes_keep_the_form(void)
+{
+    static struct stage stage;
+    struct browser *head = &stage.head;
+    begin(&stage);
+    int64_t ops = count_ops(&stage);
+    post(head, "/admin/add", "turn=1&name=li&role=officer");
+    CHECK(says(head, "已经有这个名字") && says(head, "value=\"officer\" required checked"));
+    post(head, "/admin/add", "turn=2&name=%E3%80%80+&role=head");
+    CHECK(says(head, "请写一个称呼"));
+    post(head, "/admin/add",
+         "turn=3&name=%3Cb%3E456789012345678901234567890123456789012345678&role=head");
+    CHECK(says(head, "请写一个称呼") && says(head, "value=\"&lt;b&gt;4567"));
+    post(head, "/admin/add", "turn=4&name=He&role=king");
+    CHECK(says(head, "请选一个角色") && says(head, "value=\"He\""));
+    head->is_writer_busy = true;
+    post(head, "/admin/add", "turn=5&name=He&role=head");
+    CHECK_STR(head->location, "/counter/admin/add?why=busy");
+    CHECK_INT(count_ops(&stage), ops);
+    end(&stage);
+}
+
+static void test_changing_renewing_and_ending(void)
+{
+    static struct stage stage;
+    struct browser *head = &stage.head;
+    char form[128], stale[128];
+    begin(&stage);
+    look(head, "/admin/staff/li");
+    keep_form(head, "name=Li&role=officer", form, sizeof form);
+    keep_form(head, "name=Old&role=greeter", stale, sizeof stale);
+    post(head, "/admin/staff/li", form);
+    post(head, "/admin/staff/li", form);
+    CHECK_STR(head->location, "/counter/admin?done=saved");
+    post(head, "/admin/staff/li", stale);
+    CHECK_STR(head->location, "/counter/admin/staff/li?why=changed_meanwhile");
+    CHECK(find(&stage, "li").role == MEMBER_OFFICER && can_sign_in(&stage, stage.home.badge, pin));
+
+    look(head, "/admin/renew/li");
+    keep_form(head, "", form, sizeof form);
+    post(head, "/admin/renew/li", form);
+    follow(head);
+    struct secrets secrets = read_secrets(head);
+    post(head, "/admin/renew/li", form); /* the browser sends it again */
+    follow(head);
+    CHECK_STR(read_secrets(head).code, "");
+    CHECK(can_sign_in(&stage, secrets.code, secrets.pin));
+    CHECK(!can_sign_in(&stage, stage.home.badge, pin));
+
+    post(head, "/admin/end/li", "");
+    CHECK(!can_sign_in(&stage, secrets.code, secrets.pin));
+    post(head, "/admin/renew/li", form); /* an old tab does not reopen the account */
+    CHECK(!find(&stage, "li").is_active);
+    look(head, "/admin/renew/li");
+    submit(head, "/admin/renew/li", "");
+    follow(head);
+    secrets = read_secrets(head);
+    CHECK(can_sign_in(&stage, secrets.code, secrets.pin));
+    CHECK_STR(find(&stage, "li").name, "Li");
+    end(&stage);
+}
+
+static void test_nobody_locks_themselves_out(void)
+{
+    static struct stage stage;
+    struct browser *head = &stage.head;
+    char form[128];
+    begin(&stage);
+    post(head, "/admin/end/wang", "");
+    CHECK_STR(head->location, "/counter/admin/end/wang?why=own_account");
+    look(head, "/admin/staff/wang");
+    submit(head, "/admin/staff/wang", "name=wang&role=officer");
+    CHECK(says(head, "role=\"alert\">不能停用自己") && find(&stage, "wang").role == MEMBER_HEAD);
+
+    look(head, "/admin/renew/wang");
+    submit(head, "/admin/renew/wang", "");
+    follow(head);
+    struct secrets secrets = read_secrets(head);
+    (void)snprintf(form, sizeof form, "badge=%s&pin=000000", secrets.code);
+    post(head, "/admin/badge/wang", form);
+    CHECK_STR(head->location, "/counter/admin/badge/wang?why=wrong_badge");
+    CHECK(can_sign_in(&stage, stage.badge, pin) && !can_sign_in(&stage, secrets.code, secrets.pin));
+    (void)snprintf(form, sizeof form, "badge=%s&pin=%s", secrets.code, secrets.pin);
+    post(head, "/admin/badge/wang", form);
+    CHECK(can_sign_in(&stage, secrets.code, secrets.pin) && !can_sign_in(&stage, stage.badge, pin));
+
+    /* Two managers end each other's accounts at the same moment. */
+    hire(&stage.home, "zhao", MEMBER_HEAD, stage.badge);
+    struct member wang = find(&stage, "wang"), zhao = find(&stage, "zhao");
+    enum admin_refusal refusal;
+    CHECK_INT(
+        account_submit(stage.hub, &(struct account_change){ACCOUNT_END, &wang, &zhao}, &refusal),
+        OK);
+    CHECK_INT(refusal, ADMIN_ALLOWED);
+    CHECK_INT(
+        account_submit(stage.hub, &(struct account_change){ACCOUNT_END, &zhao, &wang}, &refusal),
+        OK);
+    CHECK_INT(refusal, ADMIN_NO_RIGHT);
+    end(&stage);
+}
+
+static void check_refused(struct browser *browser, const char *page, const char *id, bool has_form)
+{
+    char path[96];
+    (void)snprintf(path, sizeof path, "/admin%s%s", page, id);
+    look(browser, path);
+    CHECK_INT(browser->status, 403);
+    if (has_form) {
+        post(browser, path, "turn=1&name=x&role=head&works_at=other");
+        CHECK_INT(browser->status, 403);
+    }
+}
+
+static void test_no_power_over_others(void)
+{
+    static const char *const about_staff[] = {"/staff/", "/renew/", "/end/", "/badge/"};
+    static struct stage stage;
+    struct browser other, officer, street, *head = &stage.head;
+    begin(&stage);
+    sign_in_new(&stage, &other, "other", "qian", MEMBER_HEAD);
+    sign_in_new(&stage, &officer, "demo", "sun", MEMBER_OFFICER);
+    sign_in_new(&stage, &street, "", "street", MEMBER_HEAD);
+    int64_t ops = count_ops(&stage);
+    for (size_t i = 0; i < sizeof about_staff / sizeof about_staff[0]; i++) {
+        check_refused(&other, about_staff[i], "li", true);
+        check_refused(head, about_staff[i], "street", true);
+        check_refused(&officer, about_staff[i], "sun", true);
+    }
+    check_refused(&other, "/name/", "demo-1", true);
+    check_refused(&other, "/retire/", "demo-1", true);
+    check_refused(&officer, "/retire/", "demo-1", true);
+    check_refused(&officer, "/add", "", true);
+    check_refused(&officer, "/enrol", "", true);
+    check_refused(&officer, "/log", "", false);
+    check_refused(&officer, "", "", false);
+    post(head, "/admin/add", "turn=1&name=x&role=head&works_at=*");
+    CHECK_INT(head->status, 403);
+    post(head, "/admin/staff/li", "name=li&role=head&works_at=other");
+    CHECK_INT(head->status, 403);
+    look(&other, "/admin?station=demo");
+    CHECK(strstr(other.html, "demo-1") == NULL &&
+          strstr(other.html, "data-account=\"li\"") == NULL);
+    post(head, "/admin/enrol", "turn=1&station=other");
+    CHECK_INT(kiosk_tokens_count_open(stage.hub, "other", 0), 0);
+    CHECK_INT(count_ops(&stage), ops);
+
+    /* The rule holds without the pages too. */
+    struct member qian = find(&stage, "qian"), li = find(&stage, "li");
+    str_copy(li.station, sizeof li.station, "other");
+    CHECK_INT(account_check(stage.hub, &(struct account_change){ACCOUNT_CHANGE, &qian, &li}),
+              ADMIN_NO_RIGHT);
+
+    look(&street, "/admin/staff/li");
+    submit(&street, "/admin/staff/li", "name=li&role=greeter&works_at=*");
+    CHECK_STR(find(&stage, "li").station, "");
+    close_browser(&other);
+    close_browser(&officer);
+    close_browser(&street);
+    end(&stage);
+}
+
+static void test_a_linked_phone_makes_no_badge(void)
+{
+    static struct stage stage;
+    struct browser phone = {.home = &stage.home}, *head = &stage.head;
+    char address[128], fields[32];
+    begin(&stage);
+    post(head, "/link", "");
+    follow(head);
+    read_after(head, "data-address=\"https:///counter", address, sizeof address);
+    look(&phone, address);
+    (void)snprintf(fields, sizeof fields, "pin=%s", pin);
+    post(&phone, address, fields);
+    look(&phone, "/admin");
+    CHECK_INT(phone.status, 200);
+    static const char *const paths[] = {"/admin/add", "/admin/renew/wang", "/admin/staff/li",
+                                        "/admin/enrol"};
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+        post(&phone, paths[i], "turn=1&name=x&role=head");
+        CHECK_INT(phone.status, 403);
+    }
+    look(head, "/admin/staff/wang");
+    submit(head, "/counter/unlink", "");
+    CHECK_STR(head->location, "/counter/admin/staff/wang");
+    look(&phone, "/admin");
+    CHECK(!is_at_desk(&phone));
+    close_browser(&phone);
+    end(&stage);
+}
+
+static void test_kiosks(void)
+{
+    static struct stage stage;
+    struct browser *head = &stage.head;
+    struct arena arena = {0};
+    char second[KIOSK_ID_SIZE];
+    begin(&stage);
+    struct world *world = &stage.home.world;
+    CHECK_INT(fleet_enroll_key(stage.hub, "demo", (unsigned char[HASH_SIZE]){7}, world->clock.wall,
+                               second),
+              OK);
+    post(head, "/admin/name/demo-1", "name=Kiosk+2");
+    CHECK(says(head, "已经有这个名字"));
+    post(head, "/admin/name/demo-1", "name=%F0%9F%98%80");
+    CHECK(says(head, "表情符号"));
+    post(head, "/admin/name/demo-1", "name=Lobby");
+    world_settle(world);
+    CHECK_STR(kiosk_name(world->kiosks[0].store, &arena, LANG_ZH, "demo-1"), "Lobby");
+    CHECK_STR(kiosk_name(stage.hub, &arena, LANG_ZH, second), "2 号机");
+    CHECK(world_holds(world)); /* it rebuilds */
+    CHECK_STR(kiosk_name(stage.hub, &arena, LANG_EN, "demo-1"), "Lobby");
+    post(head, "/admin/name/demo-1", "name=");
+    CHECK_STR(kiosk_name(stage.hub, &arena, LANG_EN, "demo-1"), "Kiosk 1");
+    post(head, "/admin/retire/demo-2", "");
+    follow(head);
+    CHECK(says(head, "1 台驿站机") && says(head, "不再用的驿站机"));
+
+    post(head, "/admin/enrol", "turn=1&move=make");
+    post(head, "/admin/enrol", "turn=1&move=make");
+    follow(head);
+    CHECK(says(head, "--enroll demo.") && says(head, "yizhanctl address"));
+    CHECK_INT(kiosk_tokens_count_open(stage.hub, "demo", world->clock.wall), 1);
+    post(head, "/admin/enrol", "move=end");
+    follow(head);
+    CHECK(strstr(head->html, "--enroll") == NULL);
+    CHECK_INT(kiosk_tokens_count_open(stage.hub, "demo", world->clock.wall), 0);
+    arena_fini(&arena);
+    end(&stage);
+}
+
+static void note_reading(struct stage *stage, const char *member, const char *station,
+                         const char *path)
+{
+    struct access access;
+    struct access_shown shown = {.n = 0};
+    access_add_shown(&shown, stage->home.ticket);
+    access_describe_reading(member, station, path, &shown, &access);
+    CHECK_INT(access_record(stage->hub, &access), OK);
+}
+
+static int count_in_page(const struct browser *browser, const char *text)
+{
+    int n = 0;
+    for (const char *at = browser->html; (at = strstr(at, text)) != NULL; at++) {
+        n++;
+    }
+    return n;
+}
+
+static void test_the_log(void)
+{
+    static struct stage stage;
+    struct browser *head = &stage.head;
+    char text[200], link[200] = "";
+    begin(&stage);
+    hire_at(&stage.home, "other", "qian", MEMBER_OFFICER, stage.badge);
+    hire_at(&stage.home, "", "street", MEMBER_HEAD, stage.badge);
+    note_reading(&stage, "qian", "other", "foreign");
+    note_reading(&stage, "street", "other", "foreign");
+    note_reading(&stage, "street", "demo", "people");
+    note_reading(&stage, "street", "all", "guests");
+    look(head, "/admin/log?station=other");
+    CHECK(says(head, "/ledger/people\">居民名册") && says(head, "今天来的人 <small>1 条"));
+    CHECK(strstr(head->html, "foreign") == NULL && strstr(head->html, "qian") == NULL);
+    for (int i = 0; i < 60; i++) { /* all in the same second */
+        (void)snprintf(text, sizeof text, "page-%d", i);
+        note_reading(&stage, "li", "demo", text);
+    }
+    look(head, "/admin/log?who=li");
+    CHECK(count_in_page(head, "<td>page-") == 50 && says(head, "page-59 "));
+    read_after(head, "older\" href=\"/counter", text, sizeof text);
+    for (size_t from = 0, to = 0; text[from] != '\0';
+         from += str_starts(text + from, "&amp;") ? 5 : 1) {
+        link[to++] = text[from];
+    }
+    look(head, link);
+    CHECK(count_in_page(head, "<td>page-") == 10 && says(head, "page-9 "));
+    (void)snprintf(text, sizeof text, "/admin/log?who=street&about=%s", stage.home.ticket);
+    look(head, text);
+    CHECK_INT(count_in_page(head, "看了有姓名的页面"), 2);
+    look(head, "/admin/log?until=2020-01-01");
+    CHECK(says(head, "没有这样的记录"));
+    look(head, "/admin/log?about=nonsense");
+    CHECK(says(head, "小票号不对"));
+    look(head, "/admin/log?until=0001-01-01&at=9&op=x");
+    CHECK_INT(head->status, 200);
+    end(&stage);
+}
+
+int main(void)
+{
+    test_a_badge_is_made_and_shown_once();
+    test_mistakes_keep_the_form();
+    test_changing_renewing_and_ending();
+    test_nobody_locks_themselves_out();
+    test_no_power_over_others();
+    test_a_linked_phone_makes_no_badge();
+    test_kiosks();
+    test_the_log();
+    return check_done();
+}
