@@ -110,8 +110,8 @@ const char *counter_add_query(struct arena *arena, const char *link, const char 
 /* show.c: opens a slip that the query has as `find`. True: the answer is made. */
 bool counter_take_find(struct turn *turn);
 /* … the pages of the front desk. */
-turn_handler counter_show_guests, counter_show_lost, counter_show_slip, counter_show_tell,
-    counter_show_shelf, counter_show_receipts, counter_show_sessions, counter_show_hand_over;
+turn_handler counter_show_guests, counter_show_slip, counter_show_tell, counter_show_shelf,
+    counter_show_receipts, counter_show_sessions, counter_show_hand_over;
 /* … a ledger's page or file. */
 turn_handler counter_show_ledger;
 /* import_page.c: the page that imports a table, and its forms. */

@@ -104,14 +104,9 @@ void page_calls(struct html *html, const struct json_t *calls, const char *chose
  * nothing of the Content-Security-Policy, and a printer draws it as sharp as it can. label: for
  * those who hear the page. Nothing where the text is longer than any code holds. */
 void code_put(struct html *html, const char *text, const char *label);
-/* Of such a list: by what somebody is looked for, by a form that goes to path; who they are; and
- * whether they can be let in now. */
-void guest_put_search(struct html *html, const char *path, const char *find);
+/* Of a booking in the list of who comes: who they are, and whether they can be let in now. */
 void guest_put_name(struct html *html, const struct json_t *guest);
 void guest_put_end(struct html *html, const struct json_t *guest);
-/* 小票丢了: whoever is found by `find`, in the answer to “guests”; each leads to their slip. */
-void page_lost(struct html *html, const struct session *session, const struct json_t *answer,
-               const char *find);
 /* A slip anew, with its code; matter: NULL for a booking. */
 struct slip_answers {
     const struct json_t *guest, *slip, *matter, *held;
@@ -120,7 +115,5 @@ void page_slip(struct html *html, const struct session *session, const struct me
                const struct slip_answers *answers, const char *ticket);
 /* Its part for another date or number of people, the answer to “held”; NULL: no booking. */
 void page_rebook(struct html *html, const struct json_t *held, const char *ticket);
-/* … where none is chosen. */
-void page_nothing_chosen(struct html *html, const struct session *session);
 
 #endif

@@ -8,6 +8,7 @@
 #include "core/pages/ledger.h"
 #include "features/booking/queue.h"
 #include "features/emergency/pages.h"
+#include "features/lending/shelf.h"
 #include "features/publishing/publication.h"
 #include "features/requests/matter.h"
 #include "features/stats/key_figures/key_figures.h"
@@ -65,7 +66,7 @@ static const struct {
     {NAV_ARRIVALS, MSG_WEB_NAV_ARRIVALS, "/guests", NULL},
     {NAV_TELL, MSG_WEB_NAV_TELL, "/tell", NULL},
     {NAV_LENDING, MSG_WEB_NAV_LENDING, "/shelf", NULL},
-    {NAV_ACTIVITIES, MSG_STAFF_OFF, "/sessions", may_call_off},
+    {NAV_ACTIVITIES, MSG_WEB_COMING, "/sessions", may_call_off},
     {NAV_FIGURES, MSG_TREND_TITLE, "/figures", may_see_figures},
     {NAV_CONTENT, MSG_WEB_NAV_CONTENT, COUNTER_STUDIO, may_edit},
     {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer},
@@ -104,6 +105,11 @@ static size_t find_ledger(const char *path)
     return row;
 }
 
+const char *navigation_find_instead(const char *path)
+{
+    return str_equal(path, "loans") ? "/shelf" : NULL;
+}
+
 bool navigation_is_live(const char *path)
 {
     return ledgers[find_ledger(path)].entry == NAV_EMERGENCY;
@@ -130,7 +136,8 @@ static void add_ledgers(struct navigation *navigation, const struct outline *off
     for (size_t row = 0; row < LEDGERS; row++) {
         for (size_t i = 0; i < offered->n; i++) {
             const struct outline_part *part = &offered->parts[i];
-            if (part->kind == OUTLINE_ROW && find_ledger(part->go) == row) {
+            if (part->kind == OUTLINE_ROW && find_ledger(part->go) == row &&
+                navigation_find_instead(part->go) == NULL) {
                 navigation->pages[navigation->n++] =
                     (struct nav_page){.entry = ledgers[row].entry,
                                       .path = arena_printf(arena, COUNTER_LEDGER "/%s", part->go),
@@ -168,6 +175,8 @@ static void count_work(struct navigation *navigation, const struct turn *turn)
     struct alarm *alarms = NULL;
     navigation->counts[NAV_REQUESTS] = matter_count_open(turn->store, station);
     navigation->counts[NAV_TELL] = (int64_t)guests_count_concerned(&desk);
+    navigation->counts[NAV_LENDING] = shelf_count_work(
+        &(struct ledger_asker){.store = turn->store, .member = &turn->member, .now = desk.now});
     navigation->counts[NAV_EMERGENCY] =
         (int64_t)alarm_list_all(turn->store, navigation->station, 0, turn->arena, &alarms);
     if (may_administer(turn)) {

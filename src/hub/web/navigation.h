@@ -58,6 +58,9 @@ struct navigation navigation_make(const struct turn *turn);
 /* NULL: the member may open none of its pages. */
 const struct nav_page *navigation_find_first(const struct navigation *navigation,
                                              enum nav_entry entry);
+/* The hand-written page that shows the same as the ledger's page at this path, and takes its place
+ * on the web. NULL: there is none. */
+const char *navigation_find_instead(const char *path);
 /* Whether the ledger at this path keeps itself up to date. */
 bool navigation_is_live(const char *path);
 

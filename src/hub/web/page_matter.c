@@ -109,14 +109,3 @@ void page_outcome(struct html *html, const struct session *session, const json_t
     }
     html_put(html, "</p>\n");
 }
-
-void page_nothing_chosen(struct html *html, const struct session *session)
-{
-    html_put(html, "<section class=\"matter none\" id=\"matter\" aria-labelledby=\"title\">\n");
-    page_outcome(html, session, NULL);
-    html_put(html, "<h1 id=\"title\">");
-    html_msg(html, MSG_COUNTER_CHOOSE);
-    html_put(html, "</h1><p>");
-    html_msg(html, MSG_COUNTER_CHOOSE_HINT);
-    html_put(html, "</p></section>\n");
-}

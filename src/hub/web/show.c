@@ -14,10 +14,8 @@
 #include "hub/web/html.h"
 #include "hub/web/page_studio.h"
 #include "service/staff_api/desk.h"
-#include "service/staff_api/noted.h"
 
 #define FOUND_GUESTS "/guests/found"
-#define FOUND_LOST "/lost/found"
 
 static void show_found(struct turn *turn, const char *find, const char *page)
 {
@@ -62,14 +60,8 @@ enum counter_next counter_show_ledger(struct turn *turn)
 enum counter_next counter_search(struct turn *turn)
 {
     char typed[FIND_TYPED_SIZE];
-    bool is_guest = str_equal(turn->request->path, "/guests");
-    bool is_lost = str_equal(turn->request->path, "/lost");
     counter_take_typed(turn, "find", typed, sizeof typed);
-    if (is_guest || is_lost) {
-        show_found(turn, typed, is_lost ? FOUND_LOST : FOUND_GUESTS);
-    } else if (!look_for(turn, typed)) {
-        (void)turn_go(turn, "/requests");
-    }
+    show_found(turn, typed, FOUND_GUESTS);
     keys_wipe(typed, sizeof typed);
     return COUNTER_ANSWERS;
 }

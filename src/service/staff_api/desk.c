@@ -241,6 +241,18 @@ static void put_names(const struct desk *desk, const json_t *question, struct ac
     }
 }
 
+/* The rest of the answer to “list”, after the requests. “overview” has only this. */
+static void put_overview(const struct desk *desk, const struct ledger_asker *asker,
+                         const json_t *question, struct buf *out)
+{
+    put_calls(desk, out);
+    put_int(out, "to_tell", (int64_t)guests_count_concerned(desk));
+    shelf_put_sums(asker, out);
+    troubles_put(desk->store, desk->member.station, desk->now, out);
+    ledger_put_reminders(asker, row_text(question, "station"), out);
+    buf_putc(out, '}');
+}
+
 static void put_answer(const struct desk *desk, const json_t *question, struct access *access,
                        struct buf *out)
 {
@@ -254,12 +266,10 @@ static void put_answer(const struct desk *desk, const json_t *question, struct a
         struct matters_left_out more = matter_put_open(desk->store, &desk->member, out);
         put_int(out, "matters_more", more.open);
         put_int(out, "to_ring_more", more.to_ring);
-        put_calls(desk, out);
-        put_int(out, "to_tell", (int64_t)guests_count_concerned(desk));
-        shelf_put_sums(&asker, out);
-        troubles_put(desk->store, desk->member.station, desk->now, out);
-        ledger_put_reminders(&asker, row_text(question, "station"), out);
-        buf_putc(out, '}');
+        put_overview(desk, &asker, question, out);
+    } else if (str_equal(what, "overview")) {
+        buf_puts(out, "{\"matters\":null");
+        put_overview(desk, &asker, question, out);
     } else if (str_equal(what, "matter")) {
         buf_puts(out, "{\"matter\":");
         if (!may_see(desk, ticket) || !matter_put(desk->store, &desk->member, ticket, out)) {

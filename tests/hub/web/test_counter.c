@@ -288,11 +288,11 @@ static void test_guests(void)
     CHECK(!is_at_desk(&li));
     sign_in(&li, home.badge, pin);
     look(&li, "/guests");
-    CHECK(says(&li, "<button>到了</button>"));
+    CHECK(says(&li, ">到了</button>"));
     snprintf(slip, sizeof slip, "HTTPS://HUB/T/%s", home.ticket);
     ask(&li, "", NULL, slip);
     follow(&li);
-    CHECK(says(&li, "<button>到了</button>"));
+    CHECK(says(&li, ">到了</button>"));
     /* Whom somebody looks for stands in no address; who asks for today's list again has it whole.
      */
     post(&li, "/guests", "find=%E5%BC%A0%E4%B8%89");
@@ -303,16 +303,16 @@ static void test_guests(void)
     }
     look(&li, "/guests");
     CHECK(strstr(li.html, "张三") == NULL);
-    CHECK(says(&li, "<button>到了</button>"));
+    CHECK(says(&li, ">到了</button>"));
     snprintf(fields, sizeof fields, "find=%s", home.ticket);
     post(&li, "/guests", fields);
     follow(&li);
-    CHECK(says(&li, "<button>到了</button>"));
+    CHECK(says(&li, ">到了</button>"));
     snprintf(fields, sizeof fields, "ticket=%s&move=check_in&turn=1", home.ticket);
     post(&li, "/move", fields);
     follow(&li);
     CHECK(says(&li, "已登记到场"));
-    CHECK(strstr(li.html, "<button>到了</button>") == NULL);
+    CHECK(strstr(li.html, ">到了</button>") == NULL);
     CHECK_STR(world_state(home.world.hub.store, home.ticket), "checked_in");
     post(&li, "/guests", "find=%3Cscript%3E%22");
     follow(&li);

@@ -153,7 +153,7 @@ class DayTest(PageTest):
             browser.go("/sessions")
             browser.click(".sessions summary")
             browser.click(".sessions details[open] [value='1']")
-            browser.click(".sessions details[open] .main")
+            browser.click(".sessions details[open] .primary")
             browser.wait_for(".notice.good")
 
     def test_why_it_is_opened(self):

@@ -217,7 +217,7 @@ class CounterTest(PageTest):
         browser.type("厨房停电")
         # The login has ended; the words are there afterwards.
         self.end_login(browser)
-        browser.click(".sessions details[open] .main")
+        browser.click(".sessions details[open] .primary")
         self.sign_in(browser, self.head)
         browser.wait_for(".sessions details[open]")
         self.assertEqual(browser.value("document.querySelector('.sessions [name=note]').value"),
@@ -225,7 +225,7 @@ class CounterTest(PageTest):
         self.assertTrue(browser.value("document.querySelector(\".sessions [value='0']\").checked"))
         browser.click(".sessions details[open] [value='1']")
         self.show(browser, "sessions")
-        browser.click(".sessions details[open] .main")
+        browser.click(".sessions details[open] .primary")
         browser.wait_for(".notice.good")
         self.assertIn("老师临时有事。", browser.text())
         self.show(browser, "called-off")

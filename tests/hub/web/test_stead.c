@@ -38,7 +38,7 @@ static void test_there(void)
     CHECK_INT(places(&home), 0);
     sign_in(&li, home.badge, pin);
     look(&li, "/guests");
-    CHECK(says(&li, "没预约，现场来的") && says(&li, "<button>给位子</button>"));
+    CHECK(says(&li, "没预约，现场来的") && says(&li, ">给位子</button>"));
     for (int i = 0; i < 2; i++) {
         come(&li, today, 2, 1);
         CHECK(says(&li, "有位子，已登记到场"));
@@ -376,7 +376,7 @@ static void test_kept(void)
     look(&head, "/hand_over");
     post(&head, "/hand_over", "to=wang");
     follow(&head);
-    (void)snprintf(link, sizeof link, "/counter/matter/%s#matter\"><span><b>N</b>", home.ticket);
+    (void)snprintf(link, sizeof link, "/counter/matter/%s\">N</a>", home.ticket);
     CHECK(says(&head, "有 1 件不能交给wang") && says(&head, link));
     CHECK(says(&head, "保密的事，这位同事不能看"));
     CHECK(strstr(head.html, "id=\"badge\"") == NULL);

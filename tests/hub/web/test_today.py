@@ -24,14 +24,19 @@ class TodayTest(PageTest):
     def news_arrives(self, browser):
         # With its timers put off, only news from the hub can refresh the page.
         browser.run("Date.now = (now => () => now)(Date.now()); "
-                    "document.querySelector('#pressing button').focus()")
+                    "document.querySelector('#pressing header > a').focus()")
         self.file("-", 9, "灯不亮")
         self.file("-", 0, "")
         browser.wait(COUNT % 10)
         browser.wait("document.querySelector('#alerts .call') && document.querySelector('.calls')")
-        self.assertEqual(browser.value("document.querySelectorAll('#pressing li').length"), 8)
-        self.assertIn("还有 2 件", browser.text())
-        self.assertEqual(browser.value("document.activeElement.form.ticket.value"), *self.slips)
+        self.assertEqual(browser.value("document.querySelectorAll('#pressing li').length"), 5)
+        self.assertIn("全部 10 件", browser.text())
+        self.assertEqual(browser.value("document.querySelector('#pressing .lead').innerText"), "紧急")
+        self.assertEqual(browser.value("document.querySelector('#duty').innerText"),
+                         "王师傅在值班 · 13:00 起陈姐值班")
+        self.assertRegex(browser.value("document.querySelector('#kiosks li').innerText"),
+                         r"1 号机\s+正常")
+        self.assertEqual(browser.value("document.activeElement.pathname"), "/counter/requests")
         self.check_page(browser, "today")
         browser.ask("Emulation.setDeviceMetricsOverride", width=320, height=700,
                     deviceScaleFactor=1, mobile=False)
