@@ -19,6 +19,13 @@ void html_wrap(struct html *html, const char *before, const char *text, const ch
     }
 }
 
+void html_begin_head(struct html *html, const char *title)
+{
+    html_put(html, "<div class=\"head\"><h1>");
+    html_text(html, title);
+    html_put(html, "</h1>");
+}
+
 void html_msg(struct html *html, enum msg msg)
 {
     html_text(html, text_get(html->lang, msg));

@@ -29,6 +29,8 @@ void html_put(struct html *html, const char *text);
 void html_text(struct html *html, const char *text);
 /* Text between two pieces of markup; none of the three where it is NULL or empty. */
 void html_wrap(struct html *html, const char *before, const char *text, const char *after);
+/* Opens the page's head with its title; the caller closes the <div>. */
+void html_begin_head(struct html *html, const char *title);
 void html_msg(struct html *html, enum msg msg);
 void html_msg_with(struct html *html, enum msg msg, const char *argument);
 /* A message of a group by its last word; the word itself where there is none. */

@@ -123,7 +123,7 @@ static void follow_verdict(struct store *store, int64_t op, const struct verdict
 
 /* ---- reading ---- */
 
-#define COLUMNS "SELECT id, queue, number, called_at FROM queue_number"
+#define COLUMNS "SELECT id, queue, number, called_at, at FROM queue_number"
 
 static bool read_number(struct query *query, struct queue_number *out)
 {
@@ -137,6 +137,7 @@ static bool read_number(struct query *query, struct queue_number *out)
     str_copy(out->queue, sizeof out->queue, query_text(query, 1));
     out->number = (int32_t)query_int(query, 2);
     out->called_at = query_int(query, 3);
+    out->taken_at = query_int(query, 4);
     query_end(query);
     return true;
 }

@@ -21,7 +21,7 @@ struct queue_number {
     struct op_id op; /* that took it */
     char queue[CONTENT_ID_SIZE];
     int32_t number; /* 0: there is none */
-    instant called_at;
+    instant called_at, taken_at;
 };
 
 /* On the day of `now`. */

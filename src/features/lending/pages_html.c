@@ -12,29 +12,6 @@
 #include "features/lending/shelf.h"
 #include "features/lending/shelf_text.h"
 
-void page_shelf_line(struct html *html, const json_t *list)
-{
-    struct shelf_sums sums = shelf_take_sums(list);
-    if (json_object_get(list, "shelf") == NULL) {
-        return;
-    }
-    buf_printf(&html->out, "<p class=\"shelf%s\"><a href=\"" COUNTER_ROOT "/shelf#matter\">",
-               sums.wrong + sums.late + sums.short_of > 0 ? " presses" : "");
-    html_msg(html, MSG_SHELF_TITLE);
-    html_put(html, "</a> ");
-    html_text(html, text_shelf_sums(html->arena, html->lang, &sums));
-    html_put(html, "</p>\n");
-}
-
-static void begin(struct html *html, const char *title)
-{
-    html_put(
-        html,
-        "<section class=\"matter guests\" aria-labelledby=\"matter\">\n<h1 id=\"matter\" tabindex=\"-1\">");
-    html_text(html, title);
-    html_put(html, "</h1>\n");
-}
-
 static const char *title_of(const struct html *html, const struct supply *supply)
 {
     return text_fmt(html->arena, html->lang, MSG_RECEIPTS_OF,
@@ -45,9 +22,9 @@ static const char *title_of(const struct html *html, const struct supply *supply
 static void put_link(struct html *html, const struct supply *supply, int64_t sheet,
                      const char *words)
 {
-    html_put(html, "<a href=\"" COUNTER_ROOT "/receipts/");
+    html_put(html, "<a class=\"btn\" href=\"" COUNTER_ROOT "/receipts/");
     html_text(html, supply->article.id);
-    buf_printf(&html->out, "/%d#matter\">", (int)sheet);
+    buf_printf(&html->out, "/%d\">", (int)sheet);
     html_text(html, words);
     html_put(html, "</a> ");
 }
@@ -55,21 +32,22 @@ static void put_link(struct html *html, const struct supply *supply, int64_t she
 static void put_row(struct html *html, const struct shelf_row *row)
 {
     struct shelf_words words = text_shelf_row(html->arena, html->lang, row, html->now);
-    html_put(html, "<li><span><b>");
+    html_put(html, "<li><span class=\"grow\"><b>");
     html_text(html, words.title);
-    html_put(html, "</b><span>");
+    html_put(html, "</b><small>");
     html_text(html, words.line);
-    html_put(html, "</span></span>");
+    html_put(html, "</small></span>");
+    html_wrap(html,
+              row->kind <= SHELF_LATE ? "<span class=\"tag yellow\">" : "<span class=\"tag\">",
+              words.tag, "</span>");
     if (row->overdue[0] != '\0') {
-        html_put(html, "<a class=\"aside\" href=\"" COUNTER_ROOT "/ledger/" OVERDUE_PATH);
+        html_put(html, "<a class=\"btn little\" href=\"" COUNTER_ROOT "/ledger/" OVERDUE_PATH);
         html_text(html, row->overdue);
         html_put(html, "\">");
         html_msg(html, MSG_LOANS_OPEN);
         html_put(html, "</a>");
     }
-    buf_printf(&html->out, "<span class=\"tag%s\">", row->kind <= SHELF_LATE ? " filed" : "");
-    html_text(html, words.tag);
-    html_put(html, "</span></li>\n");
+    html_put(html, "</li>\n");
 }
 
 void page_shelf(struct html *html, const json_t *answer)
@@ -77,10 +55,8 @@ void page_shelf(struct html *html, const json_t *answer)
     const struct catalogue *catalogue = store_catalogue(html->store);
     const json_t *rows = json_object_get(answer, "rows");
     size_t n = json_array_size(rows);
-    begin(html, text_get(html->lang, MSG_SHELF_TITLE));
-    html_put(html, "<div id=\"live\" data-live><p>");
-    html_msg(html, n > 0 ? MSG_SHELF_AT_TERMINAL : MSG_SHELF_NONE);
-    html_put(html, "</p><p class=\"again sheets\">");
+    html_begin_head(html, text_get(html->lang, MSG_SHELF_TITLE));
+    html_put(html, "<p class=\"line end sheets\">");
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
         const struct supply *supply = &catalogue_supplies(catalogue)[i];
         if (supply->is_signed &&
@@ -88,15 +64,17 @@ void page_shelf(struct html *html, const json_t *answer)
             put_link(html, supply, 0, title_of(html, supply));
         }
     }
-    html_put(html, n > 0 ? "</p>\n<ul class=\"rows\">\n" : "</p>\n");
+    html_put(html, "</p></div>\n<section class=\"card\" id=\"live\" data-live>");
+    html_put(html, n > 0 ? "<ul class=\"rows\">\n" : "");
     for (size_t i = 0; i < n; i++) {
         struct shelf_row row;
         if (shelf_take_row(json_array_get(rows, i), &row)) {
             put_row(html, &row);
         }
     }
-    html_put(html, n > 0 ? "</ul>\n" : "");
-    html_put(html, "</div></section>\n");
+    html_put(html, n > 0 ? "</ul><footer class=\"small\">" : "<p class=\"empty\">");
+    html_msg(html, n > 0 ? MSG_SHELF_AT_TERMINAL : MSG_SHELF_NONE);
+    html_put(html, n > 0 ? "</footer></section>\n" : "</p></section>\n");
 }
 
 static void put_table(struct html *html, const struct receipts *receipts)
@@ -104,7 +82,7 @@ static void put_table(struct html *html, const struct receipts *receipts)
     static const enum msg heads[] = {MSG_RECEIPTS_ROW,       MSG_FIELD_WHEN,
                                      MSG_SUPPLY_NUMBER,      MSG_RECEIPTS_N,
                                      MSG_RECEIPTS_FOR_OTHER, MSG_RECEIPTS_SIGNATURE};
-    html_put(html, "<table class=\"receipts\"><tr>");
+    html_put(html, "<div class=\"sheet\" tabindex=\"0\"><table class=\"receipts\"><tr>");
     for (size_t i = 0; i < sizeof heads / sizeof heads[0]; i++) {
         html_put(html, "<th scope=\"col\">");
         html_msg(html, heads[i]);
@@ -125,7 +103,7 @@ static void put_table(struct html *html, const struct receipts *receipts)
             html_put(html, "<td><td><td><td><td>");
         }
     }
-    html_put(html, "</table>\n");
+    html_put(html, "</table></div>\n");
 }
 
 bool page_receipts(struct html *html, const json_t *answer)
@@ -139,14 +117,16 @@ bool page_receipts(struct html *html, const json_t *answer)
     if (station == NULL) {
         return false;
     }
-    begin(html, title_of(html, supply));
-    html_put(html, "<p>");
+    html_begin_head(html, title_of(html, supply));
+    html_put(html, "<p class=\"muted\">");
     html_text(html, text_in(station->name, html->lang));
     html_put(html, " · ");
     html_text(html, text_fmt(html->arena, html->lang, MSG_RECEIPTS_SHEET,
                              text_number(html->arena, receipts.sheet),
                              text_number(html->arena, receipts.sheets)));
-    html_put(html, "</p><p class=\"again sheets\"><button type=\"button\" class=\"print\" hidden>");
+    html_put(
+        html,
+        "</p><p class=\"line end sheets\"><button type=\"button\" class=\"btn primary print\" hidden>");
     html_msg(html, MSG_RECEIPTS_PRINT);
     html_put(html, "</button> ");
     if (receipts.sheet > 1) {
@@ -155,8 +135,7 @@ bool page_receipts(struct html *html, const json_t *answer)
     if (receipts.sheet < receipts.sheets) {
         put_link(html, supply, receipts.sheet + 1, text_get(html->lang, MSG_RECEIPTS_AFTER));
     }
-    html_put(html, "</p>\n");
+    html_put(html, "</p></div>\n");
     put_table(html, &receipts);
-    html_put(html, "</section>\n");
     return true;
 }

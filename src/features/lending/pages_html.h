@@ -6,8 +6,7 @@
 
 struct json_t;
 
-/* What is out, late or runs out: in a line of the list, and as a page, the answer to “shelf”. */
-void page_shelf_line(struct html *html, const struct json_t *list);
+/* What is out, late or runs out: the answer to “shelf”. */
 void page_shelf(struct html *html, const struct json_t *answer);
 /* 签领表, the answer to “receipts”. Returns false if there is no such sheet. */
 bool page_receipts(struct html *html, const struct json_t *answer);

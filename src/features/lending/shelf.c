@@ -240,6 +240,14 @@ void shelf_put_sums(const struct ledger_asker *asker, struct buf *out)
     arena_fini(&shelf.arena);
 }
 
+int64_t shelf_count_work(const struct ledger_asker *asker)
+{
+    struct gathered shelf = {.n = 0};
+    gather(asker, &shelf);
+    arena_fini(&shelf.arena);
+    return shelf.sums.late + shelf.sums.short_of + shelf.sums.wrong;
+}
+
 void shelf_put(const struct ledger_asker *asker, const json_t *question, struct buf *out)
 {
     struct gathered shelf = {.n = 0};

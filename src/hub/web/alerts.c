@@ -18,13 +18,16 @@ enum { URGENT_NEW_S = 16 * HOUR_S };
 /* From the most pressing to the least. */
 enum alert_kind { ALERT_ALARM, ALERT_CALL, ALERT_CONFIRM, ALERT_URGENT };
 static const struct {
-    const char *classes;
+    const char *classes, *icon;
     enum msg title, line;
 } kinds[] = {
-    [ALERT_ALARM] = {"alarm rings", MSG_COUNTER_ALERT_ALARM, MSG_COUNTER_ALERT_ALARM_LINE},
-    [ALERT_CALL] = {"call", MSG_COUNTER_ALERT_CALL, MSG_COUNTER_ALERT_CALL_LINE},
-    [ALERT_CONFIRM] = {"confirm", MSG_COUNTER_ALERT_CONFIRM, MSG_COUNTER_ALERT_CONFIRM_LINE},
-    [ALERT_URGENT] = {"urgent", MSG_COUNTER_ALERT_URGENT, MSG_COUNTER_ALERT_URGENT_LINE},
+    [ALERT_ALARM] = {"alarm rings", "whistle", MSG_COUNTER_ALERT_ALARM,
+                     MSG_COUNTER_ALERT_ALARM_LINE},
+    [ALERT_CALL] = {"call", "bell", MSG_COUNTER_ALERT_CALL, MSG_COUNTER_ALERT_CALL_LINE},
+    [ALERT_CONFIRM] = {"confirm", "check", MSG_COUNTER_ALERT_CONFIRM,
+                       MSG_COUNTER_ALERT_CONFIRM_LINE},
+    [ALERT_URGENT] = {"urgent", "mark-red", MSG_COUNTER_ALERT_URGENT,
+                      MSG_COUNTER_ALERT_URGENT_LINE},
 };
 
 /* The things of one kind that share a line. */
@@ -55,8 +58,10 @@ static void put_line(const struct watcher *watcher, enum alert_kind kind,
     buf_printf(&html->out, "<p class=\"%s\" data-marks=\"%s\"", kinds[kind].classes, bundle->marks);
     html_wrap(html, " data-title=\"", text_get(html->lang, kinds[kind].title), "\">");
     html_wrap(html, "<a href=\"", watcher->is_signed_in ? bundle->link : "#badge", "\">");
-    html_wrap(html, "<b>", label, "</b>");
+    html_icon(html, kinds[kind].icon);
+    html_wrap(html, "<span><b>", label, "</b>");
     html_wrap(html, " ", more, "");
+    html_put(html, "</span>");
     html_put(html, "</a></p>\n");
 }
 

@@ -8,9 +8,9 @@
 
 /* The search text is forgotten when the page is opened afresh. A page that only refreshes
  * itself leaves the search of another tab alone. */
-static const char *recall_search(struct turn *turn, const char *fresh_path)
+static const char *recall_search(struct turn *turn)
 {
-    bool is_fresh = str_equal(turn->request->path, fresh_path);
+    bool is_fresh = str_equal(turn->request->path, "/guests");
     if (is_fresh && !turn->request->is_by_itself) {
         keys_wipe(turn->session->guest, sizeof turn->session->guest);
     }
@@ -20,24 +20,13 @@ static const char *recall_search(struct turn *turn, const char *fresh_path)
 enum counter_next counter_show_guests(struct turn *turn)
 {
     struct html html;
-    const char *find = recall_search(turn, "/guests");
+    const char *find = recall_search(turn);
     json_t *guests = counter_ask_desk(turn, "guests", "", find);
     json_t *there = find[0] == '\0' ? counter_ask_desk(turn, "there", "", "") : NULL;
-    frame_begin(turn, &html, NULL, "desk");
+    frame_begin(turn, &html, NULL, "front");
     page_guests(&html, turn->session, guests, find, there, turn->member.station);
     json_decref(guests);
     json_decref(there);
-    return frame_end(turn, &html);
-}
-
-enum counter_next counter_show_lost(struct turn *turn)
-{
-    struct html html;
-    const char *find = recall_search(turn, "/lost");
-    json_t *guests = find[0] != '\0' ? counter_ask_desk(turn, "guests", "", find) : NULL;
-    frame_begin(turn, &html, text_get(turn->lang, MSG_STAFF_LOST), "desk");
-    page_lost(&html, turn->session, guests, find);
-    json_decref(guests);
     return frame_end(turn, &html);
 }
 
@@ -56,7 +45,7 @@ enum counter_next counter_show_slip(struct turn *turn)
                                    .slip = json_object_get(slip, "slip"),
                                    .matter = json_object_get(matter, "matter"),
                                    .held = json_object_get(held, "held")};
-    frame_begin(turn, &html, NULL, "desk at-slip");
+    frame_begin(turn, &html, NULL, "front column at-slip");
     page_slip(&html, turn->session, &turn->member, &answers, ticket);
     json_decref(guest);
     json_decref(slip);
@@ -72,52 +61,55 @@ enum counter_next counter_show_hand_over(struct turn *turn)
         turn->session->receiver[0] = '\0';
     }
     json_t *answer = counter_ask_desk(turn, "hand_over", "", turn->session->receiver);
-    frame_begin(turn, &html, text_get(turn->lang, MSG_STAFF_HAND_OVER), "desk");
+    frame_begin(turn, &html, text_get(turn->lang, MSG_STAFF_HAND_OVER), "front column");
     page_hand_over(&html, turn->session, &turn->member, answer);
     json_decref(answer);
     return frame_end(turn, &html);
 }
 
-enum counter_next counter_show_tell(struct turn *turn)
+/* A page that shows the whole answer to one question. */
+static enum counter_next show_answer(struct turn *turn, const char *question,
+                                     void (*put)(struct html *html, const struct session *session,
+                                                 const json_t *answer))
 {
     struct html html;
-    json_t *answer = counter_ask_desk(turn, "concerned", "", "");
-    frame_begin(turn, &html, NULL, "desk");
-    page_tell(&html, turn->session, answer);
+    json_t *answer = counter_ask_desk(turn, question, "", "all");
+    frame_begin(turn, &html, NULL, "front column");
+    put(&html, turn->session, answer);
     json_decref(answer);
     return frame_end(turn, &html);
+}
+
+static void put_shelf(struct html *html, const struct session *session, const json_t *answer)
+{
+    (void)session;
+    page_shelf(html, answer);
+}
+
+enum counter_next counter_show_tell(struct turn *turn)
+{
+    return show_answer(turn, "concerned", page_tell);
 }
 
 enum counter_next counter_show_sessions(struct turn *turn)
 {
-    struct html html;
-    if (!page_has_sessions(&turn->member)) {
-        return turn_go(turn, "");
-    }
-    json_t *answer = counter_ask_desk(turn, "sessions", "", "all");
-    frame_begin(turn, &html, NULL, "desk");
-    page_sessions(&html, turn->session, answer);
-    json_decref(answer);
-    return frame_end(turn, &html);
+    return page_has_sessions(&turn->member) ? show_answer(turn, "sessions", page_sessions)
+                                            : turn_go(turn, "");
 }
 
 enum counter_next counter_show_shelf(struct turn *turn)
 {
-    struct html html;
-    json_t *answer = counter_ask_desk(turn, "shelf", "", "all");
-    frame_begin(turn, &html, NULL, "desk");
-    page_shelf(&html, answer);
-    json_decref(answer);
-    return frame_end(turn, &html);
+    return show_answer(turn, "shelf", put_shelf);
 }
 
 enum counter_next counter_show_receipts(struct turn *turn)
 {
     struct html html;
     json_t *answer = counter_ask_desk(turn, "receipts", "", turn->rest);
-    frame_begin(turn, &html, NULL, "desk");
+    frame_begin(turn, &html, NULL, "front column");
     if (!page_receipts(&html, answer)) {
-        page_nothing_chosen(&html, turn->session);
+        html_begin_head(&html, text_get(turn->lang, MSG_COUNTER_BAD_ADDRESS));
+        html_put(&html, "</div>\n");
     }
     json_decref(answer);
     return frame_end(turn, &html);

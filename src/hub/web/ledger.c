@@ -113,8 +113,9 @@ static void show(struct turn *turn, const struct ledger_page *page, const struct
     privacy_describe_reading(page, &turn->member, &turn->job->access);
     counter_begin_page(turn, &html);
     html_put(&html, "<main id=\"main\" class=\"studio ledger\">\n");
-    page_put_top(&html, ledger_link_with(turn->arena, page->up, turn->query), page->outline.title,
-                 page->outline.line);
+    page_put_top(&html,
+                 page->up[0] != '\0' ? ledger_link_with(turn->arena, page->up, turn->query) : NULL,
+                 page->outline.title, page->outline.line);
     if (page->paper.title != NULL) {
         html_wrap(&html, "<button class=\"chip print\" hidden>",
                   text_get(turn->lang, MSG_LEDGER_PRINT), "</button>");
@@ -206,6 +207,10 @@ void ledger_show(struct turn *turn)
     }
     if (page.path[0] == '\0' && !deed->is_there) {
         (void)frame_show_more(turn);
+        return;
+    }
+    if (navigation_find_instead(page.path) != NULL && !deed->is_there) {
+        (void)turn_go(turn, navigation_find_instead(page.path));
         return;
     }
     offer_files(turn, &page);

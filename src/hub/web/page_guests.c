@@ -12,19 +12,20 @@
 #include "hub/web/matter.h"
 #include "hub/web/session.h"
 
-void guest_put_search(struct html *html, const char *path, const char *find)
+static void put_search(struct html *html, const char *find)
 {
     html_put(html, "<div role=\"search\" aria-label=\"");
     html_msg(html, MSG_COUNTER_GUESTS_FIND);
     html_put(html, "\">");
-    html_form(html, path, "find");
-    html_put(html, "<label for=\"guest\">");
-    html_msg(html, MSG_COUNTER_GUESTS_FIND);
-    html_put(html, "</label><input id=\"guest\" name=\"find\" maxlength=\"250\""
-                   " autocomplete=\"off\" value=\"");
+    html_form(html, "/guests", "find");
+    html_wrap(html, "<input id=\"guest\" name=\"find\" maxlength=\"250\" aria-label=\"",
+              text_get(html->lang, MSG_COUNTER_GUESTS_FIND), "\"");
+    html_wrap(html, " placeholder=\"", text_get(html->lang, MSG_COUNTER_GUESTS_FIND), "\"");
+    html_put(html, " autocomplete=\"off\" value=\"");
     html_text(html, find);
     /* Whoever comes here asks a name first. */
-    html_put(html, find[0] == '\0' ? "\" autofocus><button>" : "\"><button>");
+    html_put(html, find[0] == '\0' ? "\" autofocus>" : "\">");
+    html_put(html, "<button class=\"btn\">");
     html_msg(html, MSG_COUNTER_FIND_DO);
     html_put(html, "</button></form></div>\n");
 }
@@ -35,7 +36,7 @@ static void put_collector(struct html *html, const json_t *guest, const char *op
     html_hidden(html, "ticket", row_text(guest, "ticket"));
     html_hidden(html, "move", op_kind_word(OP_COLLECT));
     html_hidden(html, "op", op);
-    html_put(html, "<button>");
+    html_put(html, "<button class=\"btn little\">");
     html_msg_with(html, MSG_NAMED_COLLECTED_BY, name);
     html_put(html, "</button></form>");
 }
@@ -72,7 +73,7 @@ void guest_put_end(struct html *html, const json_t *guest)
         html_hidden(html, "move", "check_in");
         /* What was refused on an older page is asked anew. */
         html_hidden(html, "turn", text_number(html->arena, html->now));
-        html_put(html, "<button>");
+        html_put(html, "<button class=\"btn little\">");
         html_msg(html, MSG_STAFF_ARRIVED);
         html_put(html, "</button></form>");
         return;
@@ -85,7 +86,8 @@ void guest_put_end(struct html *html, const json_t *guest)
         html_msg(html, MSG_CORRECTION_LINK);
         html_put(html, "</a>");
     }
-    html_put(html, "<span class=\"tag\">");
+    html_put(html, facts.state == BOOKING_CHECKED_IN ? "<span class=\"tag green\">"
+                                                     : "<span class=\"tag\">");
     if (has_children) {
         html_msg(html, MSG_EVENT_COLLECT);
     } else if (verdict.reason == REASON_NOT_OPEN) {
@@ -97,11 +99,27 @@ void guest_put_end(struct html *html, const json_t *guest)
     html_put(html, "</span>");
 }
 
+/* The children's names with a mark between them, or "". */
+static const char *name_children(struct html *html, const json_t *guest)
+{
+    const json_t *named = json_object_get(guest, "named");
+    const char **names = arena_array(html->arena, json_array_size(named) + 1, sizeof *names);
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(named); i++) {
+        if (row_int(json_array_get(named, i), "is_child") != 0) {
+            names[n++] = row_text(json_array_get(named, i), "name");
+        }
+    }
+    return n > 0 ? text_join(html->arena, html->lang, names, n) : "";
+}
+
+/* A parent who books for children need not leave a name. The booking then goes by theirs. */
 void guest_put_name(struct html *html, const json_t *guest)
 {
     char shown[NUMBER_SHOWN_SIZE];
     const char *name = row_text(guest, "name"), *end = row_text(guest, "phone_end");
-    if (row_int(guest, "is_known") == 0) {
+    name = name[0] != '\0' ? name : name_children(html, guest);
+    if (row_int(guest, "is_known") == 0 || (name[0] == '\0' && end[0] == '\0')) {
         number_show(row_text(guest, "ticket"), shown);
         html_msg_with(html, MSG_STAFF_SLIP_NUMBER, shown);
         return;
@@ -116,25 +134,20 @@ void guest_put_name(struct html *html, const json_t *guest)
 /* What a room is for; which children they are. */
 static void put_extras(struct html *html, const json_t *guest)
 {
-    const char *purpose = row_text(guest, html->lang == LANG_EN ? "purpose_en" : "purpose_zh");
-    const json_t *named = json_object_get(guest, "named");
-    html_put(html, purpose[0] != '\0' ? " · " : "");
-    html_text(html, purpose);
-    for (size_t i = 0; i < json_array_size(named); i++) {
-        if (row_int(json_array_get(named, i), "is_child") != 0) {
-            html_put(html, " · ");
-            html_text(html, row_text(json_array_get(named, i), "name"));
-        }
-    }
+    html_wrap(html, " · ", row_text(guest, html->lang == LANG_EN ? "purpose_en" : "purpose_zh"),
+              "");
+    html_wrap(html, " · ", row_text(guest, "name")[0] != '\0' ? name_children(html, guest) : "",
+              "");
 }
 
 static void put_guest(struct html *html, const json_t *guest, bool is_first)
 {
     html_put(html, is_first ? "<ul class=\"rows booked\">\n" : "");
-    buf_printf(&html->out, "<li><span><a href=\"" COUNTER_ROOT "/slip/%s\">",
+    buf_printf(&html->out,
+               "<li><span class=\"grow\"><a class=\"open\" href=\"" COUNTER_ROOT "/slip/%s\">",
                row_text(guest, "ticket"));
     guest_put_name(html, guest);
-    html_put(html, "</a><span>");
+    html_put(html, "</a><small>");
     html_time(html, row_int(guest, row_int(guest, "turn_at") != 0 ? "turn_at" : "starts_at"));
     html_put(html, " ");
     html_text(html, matter_title(guest, html->lang));
@@ -143,43 +156,31 @@ static void put_guest(struct html *html, const json_t *guest, bool is_first)
                   text_number(html->arena,
                               row_int(guest, row_int(guest, "guests") > 0 ? "guests" : "seats")));
     put_extras(html, guest);
-    html_put(html, "</span></span>");
+    html_put(html, "</small></span>");
     guest_put_end(html, guest);
     html_put(html, "</li>\n");
 }
 
-void page_guests(struct html *html, const struct session *session, const json_t *answer,
-                 const char *find, const json_t *there, const char *station)
+/* What was found is not live, because another tab may have looked for somebody else since. */
+static void put_booked(struct html *html, const json_t *answer, const char *find)
 {
     size_t i, n = 0;
     json_t *guest;
     int64_t more = row_int(answer, "more") + row_int(answer, "others_more");
-    html_put(
-        html,
-        "<section class=\"matter guests\" id=\"matter\" tabindex=\"-1\" aria-labelledby=\"title\">\n");
-    page_outcome(html, session, NULL);
-    html_put(html, "<h1 id=\"title\">");
-    html_msg(html, MSG_STAFF_GUESTS);
-    html_put(html, "</h1>\n");
-    guest_put_search(html, "/guests", find);
-    if (there != NULL) {
-        page_queues(html, station, false);
-        html_put(html, "<div id=\"there\" data-live>");
-        page_there(html, there);
-        html_put(html, "</div><div id=\"booked\" data-live><h2>");
-        html_msg(html, MSG_COUNTER_BOOKED);
-        html_put(html, "</h2>\n");
-    }
+    html_put(html, find[0] == '\0' ? "<section class=\"card guests\" id=\"booked\" data-live>"
+                                   : "<section class=\"card guests\">");
+    html_wrap(html, "<header><h2>", text_get(html->lang, MSG_COUNTER_BOOKED), "</h2>");
+    html_wrap(html, "<a href=\"" COUNTER_ROOT "/guests\">",
+              find[0] != '\0' ? text_get(html->lang, MSG_STAFF_GUESTS) : NULL, "</a>");
+    html_put(html, "</header>\n");
     json_array_foreach(json_object_get(answer, "guests"), i, guest)
     {
-        put_guest(html, guest, n == 0);
-        n++;
+        put_guest(html, guest, n++ == 0);
     }
     json_array_foreach(json_object_get(answer, "others"), i, guest)
     {
         if (row_int(guest, "is_request") == 0) { /* another day's */
-            put_guest(html, guest, n == 0);
-            n++;
+            put_guest(html, guest, n++ == 0);
         }
     }
     if (n > 0) {
@@ -190,9 +191,28 @@ void page_guests(struct html *html, const struct session *session, const json_t 
         html_put(html, "</p>");
     }
     if (more > 0) {
-        html_put(html, "<p class=\"more\">");
+        html_put(html, "<footer class=\"small\">");
         html_msg_with(html, MSG_STAFF_GUESTS_MORE, text_number(html->arena, more));
-        html_put(html, "</p>");
+        html_put(html, "</footer>");
     }
-    html_put(html, there != NULL ? "</div></section>\n" : "</section>\n");
+    html_put(html, "</section>\n");
+}
+
+void page_guests(struct html *html, const struct session *session, const json_t *answer,
+                 const char *find, const json_t *there, const char *station)
+{
+    html_begin_head(html, text_get(html->lang, MSG_WEB_NAV_ARRIVALS));
+    put_search(html, find);
+    html_put(html, "</div>\n");
+    page_outcome(html, session, NULL);
+    if (there == NULL) {
+        put_booked(html, answer, find);
+        return;
+    }
+    html_put(html, "<div class=\"split first\"><div class=\"stack\">\n");
+    page_queues(html, station, false);
+    page_there(html, there);
+    html_put(html, "</div>\n");
+    put_booked(html, answer, find);
+    html_put(html, "</div>\n");
 }

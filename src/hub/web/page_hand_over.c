@@ -17,15 +17,15 @@ static void put_colleagues(struct html *html, const struct member *member, const
     size_t n = member_list(html->store, member->station, all, room), shown = 0;
     html_put(html, "<h2>");
     html_msg(html, MSG_STAFF_TO_WHOM);
-    html_put(html, "</h2>\n<div class=\"colleagues\">\n");
+    html_put(html, "</h2>\n<div class=\"line colleagues\">\n");
     for (size_t i = 0; i < n && i < room; i++) {
         if (!all[i].is_active || str_equal(all[i].id, member->id)) {
             continue;
         }
         html_form(html, "/hand_over", "");
         html_hidden(html, "to", all[i].id);
-        html_put(html,
-                 str_equal(all[i].id, chosen) ? "<button aria-pressed=\"true\">" : "<button>");
+        html_put(html, str_equal(all[i].id, chosen) ? "<button class=\"btn\" aria-pressed=\"true\">"
+                                                    : "<button class=\"btn\">");
         html_text(html, all[i].name);
         html_put(html, "</button></form>\n");
         shown++;
@@ -51,14 +51,16 @@ static void put_kept(struct html *html, const json_t *kept, const char *name)
     {
         char shown[NUMBER_SHOWN_SIZE];
         number_show(row_text(matter, "ticket"), shown);
-        buf_printf(&html->out, "<li><a href=\"" COUNTER_ROOT "/matter/%s#matter\"><span><b>",
-                   row_text(matter, "ticket"));
+        html_wrap(html,
+                  "<li><span class=\"grow\"><a class=\"open\" href=\"" COUNTER_ROOT "/matter/",
+                  row_text(matter, "ticket"), "\">");
         html_text(html, matter_title(matter, html->lang));
-        buf_printf(&html->out, "</b> <span class=\"number\">%s</span><br>", shown);
+        buf_printf(&html->out, "</a><small>%s · ", shown);
         html_word(html, "counter_kept", row_text(matter, "reason"));
-        html_put(html, "</span><b class=\"go\">");
-        html_msg(html, MSG_STAFF_MOVE_TRANSFER);
-        html_put(html, "</b></a></li>\n");
+        html_wrap(html, "</small></span><span class=\"small\">",
+                  text_get(html->lang, MSG_STAFF_MOVE_TRANSFER), "</span>");
+        html_icon_as(html, "next", "i caret");
+        html_put(html, "</li>\n");
     }
     html_put(html, "</ul>\n");
 }
@@ -74,7 +76,7 @@ static void put_receiving(struct html *html, const char *name)
     /* The same page sent twice is one op. */
     html_hidden(html, "turn", text_number(html->arena, html->now));
     html_badge_fields(html);
-    html_put(html, "<button class=\"main\">");
+    html_put(html, "<button class=\"btn primary\">");
     html_msg(html, MSG_STAFF_HAND_OVER);
     html_put(html, "</button></form>\n<p class=\"hint\">");
     html_msg_with(html, MSG_STAFF_RECEIVE_ALONE, name);
@@ -89,15 +91,13 @@ void page_hand_over(struct html *html, const struct session *session, const stru
     const json_t *kept = json_object_get(answer, "kept");
     bool is_chosen = session->receiver[0] != '\0' &&
                      member_find(html->store, session->receiver, &to) && to.is_active;
-    html_put(html, "<section class=\"matter guests\" id=\"matter\" tabindex=\"-1\""
-                   " aria-labelledby=\"title\">\n");
+    html_begin_head(html, text_get(html->lang, MSG_STAFF_HAND_OVER));
+    html_put(html, "</div>\n");
     page_outcome(html, session, NULL);
-    html_put(html, "<h1 id=\"title\">");
-    html_msg(html, MSG_STAFF_HAND_OVER);
-    html_put(html, "</h1><p>");
+    html_put(html, "<section class=\"card\"><div class=\"body stack close\"><p>");
     if (n + charges == 0) {
         html_msg(html, MSG_STAFF_HAND_OVER_NONE);
-        html_put(html, "</p></section>\n");
+        html_put(html, "</p></div></section>\n");
         return;
     }
     if (n > 0) {
@@ -109,6 +109,7 @@ void page_hand_over(struct html *html, const struct session *session, const stru
     }
     html_put(html, "</p>\n");
     put_colleagues(html, member, is_chosen ? to.id : "");
+    html_put(html, is_chosen ? "</div><div class=\"body stack close\">" : "");
     if (is_chosen && row_int(answer, "keeps_charges") != 0) {
         html_put(html, "<div class=\"notice bad\" role=\"alert\"><p>");
         html_msg(html, MSG_REASON_CARE_NO_STEWARD);
@@ -118,5 +119,5 @@ void page_hand_over(struct html *html, const struct session *session, const stru
     } else if (is_chosen) {
         put_receiving(html, to.name);
     }
-    html_put(html, "</section>\n");
+    html_put(html, "</div></section>\n");
 }

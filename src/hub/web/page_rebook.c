@@ -16,7 +16,7 @@ static void put_change(struct html *html, const char *ticket, const char *name, 
     html_hidden(html, "ticket", ticket);
     html_hidden(html, name, value);
     html_hidden(html, "turn", text_number(html->arena, html->now));
-    html_put(html, "<button>");
+    html_put(html, "<button class=\"btn little\">");
     html_text(html, label);
     html_put(html, "</button></form>");
 }
@@ -77,7 +77,7 @@ static void put_dates(struct html *html, const char *ticket, const json_t *held)
         html_put(html, "</ul>");
     }
     if (row_int(json_array_get(dates, 0), "has_later") != 0) {
-        html_put(html, "<p class=\"more\">");
+        html_put(html, "<p class=\"small\">");
         html_msg_with(html, MSG_LIST_DATES_MORE, text_number(html->arena, HELD_DATES_MAX));
         html_put(html, "</p>");
     }

@@ -13,19 +13,21 @@
  * said anew later is another. */
 static void begin_form(struct html *html, const json_t *session, const char *move)
 {
-    html_form(html, "/session", "call-off");
+    html_form(html, "/session", str_equal(move, "session_off") ? "call-off stack" : "call-off");
     html_hidden(html, "session", row_text(session, "session"));
     html_hidden(html, "move", move);
     html_hidden(html, "turn", text_number(html->arena, html->now));
 }
 
-static void put_name(struct html *html, const json_t *session)
+/* The caller closes the <small> and the <span>. */
+static void begin_row(struct html *html, const json_t *session, const char *classes)
 {
-    html_put(html, "<b>");
+    buf_printf(&html->out, "<li class=\"%s\"><span class=\"time\">%s</span>", classes,
+               text_clock(html->arena, row_int(session, "starts_at")));
+    html_wrap(html, "<span class=\"grow\"><a class=\"name\" href=\"" COUNTER_ROOT "/participants/",
+              row_text(session, "session"), "\">");
     html_text(html, matter_title(session, html->lang));
-    html_put(html, "</b> <span>");
-    html_time(html, row_int(session, "starts_at"));
-    html_put(html, "</span>");
+    html_put(html, "</a><small>");
 }
 
 static void put_effect(struct html *html, const json_t *session)
@@ -50,43 +52,51 @@ static void put_open(struct html *html, const json_t *session)
         html->author, arena_printf(html->arena, "session/%s", row_text(session, "session")),
         "/sessions", draft_title_of(MSG_STAFF_OFF));
     const char *note = draft_field(&draft, "note", html->arena);
-    html_put(html, note[0] != '\0' ? "<li><details open><summary>" : "<li><details><summary>");
-    put_name(html, session);
+    begin_row(html, session, "on");
+    if (row_int(session, "seats") > 0) {
+        html_msg_with(html, MSG_WEB_SESSION_BOOKED,
+                      text_number(html->arena, row_int(session, "seats")));
+    }
+    html_wrap(html, "</small></span><a class=\"aside\" href=\"" COUNTER_ROOT "/participants/",
+              row_text(session, "session"), "\">");
+    html_wrap(html, "", text_get(html->lang, MSG_WEB_SESSION_LIST), "</a>");
+    html_put(html, note[0] != '\0' ? "<details open>" : "<details>");
+    html_put(html, "<summary class=\"btn little\">");
+    html_msg(html, MSG_WEB_SESSION_CALL_OFF);
     html_put(html, "</summary>\n");
     begin_form(html, session, "session_off");
     draft_put_permit(html, &draft);
     put_effect(html, session);
     html_put(html, "<fieldset><legend>");
     html_msg(html, MSG_STAFF_OFF_WHY);
-    html_put(html, "</legend>\n");
+    html_put(html, "</legend><div class=\"choices\">\n");
     for (int i = 0; i < OFF_WHYS; i++) {
         html_choice(html, i + 1, false, (enum msg)(MSG_STAFF_OFF_WHY_1 + i));
     }
     html_choice(html, 0, note[0] != '\0', MSG_COUNTER_OFF_OWN);
-    buf_printf(&html->out, "<input name=\"note\" maxlength=\"%d\" aria-label=\"",
+    buf_printf(&html->out, "</div><input name=\"note\" maxlength=\"%d\" aria-label=\"",
                (OFF_OWN_SIZE - 1) / 3);
     html_msg(html, MSG_COUNTER_OFF_OWN_HINT);
     html_wrap(html, "\" value=\"", note, "");
     html_put(html, "\" placeholder=\"");
     html_msg(html, MSG_COUNTER_OFF_OWN_HINT);
-    html_put(html, "\"></fieldset><p><button class=\"main\">");
+    html_put(html, "\"></fieldset><p><button class=\"btn primary\">");
     html_msg(html, MSG_STAFF_OFF_DO);
     html_put(html, "</button></p></form></details></li>\n");
 }
 
 static void put_withdrawn(struct html *html, const json_t *session)
 {
-    html_put(html, "<li class=\"off\"><p>");
-    put_name(html, session);
-    html_put(html, "<br><span class=\"tag refused\">");
+    begin_row(html, session, "off");
+    html_put(html, "<span class=\"tag red\">");
     html_msg(html, MSG_STAFF_OFF_IS);
     html_put(html, "</span> ");
     const json_t *why = json_object_get(session, "why");
     html_text(html, text_in((struct text){row_text(why, "zh"), row_text(why, "en")}, html->lang));
-    html_put(html, "</p>");
+    html_put(html, "</small></span>");
     if (row_int(session, "is_off") != 0) {
         begin_form(html, session, "session_on");
-        html_put(html, "<button>");
+        html_put(html, "<button class=\"btn little\">");
         html_msg(html, MSG_STAFF_OFF_UNDO);
         html_put(html, "</button></form>");
     }
@@ -98,22 +108,26 @@ void page_sessions(struct html *html, const struct session *session, const json_
     const json_t *all = json_object_get(answer, "sessions");
     size_t i;
     json_t *one;
-    html_put(
-        html,
-        "<section class=\"matter\" id=\"matter\" tabindex=\"-1\" aria-labelledby=\"title\">\n");
+    day_number day = 0;
+    html_begin_head(html, text_get(html->lang, MSG_WEB_COMING));
+    html_put(html, "</div>\n");
     page_outcome(html, session, NULL);
-    html_put(html, "<h1 id=\"title\">");
-    html_msg(html, MSG_STAFF_OFF);
-    html_put(html, "</h1><p>");
-    html_msg(html, json_array_size(all) > 0 ? MSG_STAFF_OFF_HINT : MSG_STAFF_OFF_NONE);
-    html_put(html, "</p>\n<ul class=\"sessions\">\n");
+    html_put(html, "<div class=\"stack sessions\">\n");
     json_array_foreach((json_t *)all, i, one)
     {
-        if (row_int(one, "is_withdrawn") != 0) {
-            put_withdrawn(html, one);
-        } else {
-            put_open(html, one);
+        instant starts_at = row_int(one, "starts_at");
+        if (i == 0 || day != day_of_instant(starts_at)) {
+            html_put(html, i > 0 ? "</ul></section>\n" : "");
+            html_wrap(html, "<section class=\"card\"><header><h2>",
+                      text_day_near(html->arena, html->lang, starts_at, html->now),
+                      "</h2></header><ul class=\"rows\">\n");
         }
+        day = day_of_instant(starts_at);
+        (row_int(one, "is_withdrawn") != 0 ? put_withdrawn : put_open)(html, one);
     }
-    html_put(html, "</ul></section>\n");
+    if (json_array_size(all) == 0) {
+        html_wrap(html, "<p class=\"card empty\">", text_get(html->lang, MSG_STAFF_OFF_NONE),
+                  "</p>");
+    }
+    html_put(html, json_array_size(all) > 0 ? "</ul></section></div>\n" : "</div>\n");
 }

@@ -1,4 +1,4 @@
-/* 小票丢了: who it is, and the slip anew, to be photographed off the screen or printed; also
+/* 小票丢了: the slip anew, to be photographed off the screen or printed; also
  * another date or number of people, and cancelling for who cannot come. */
 #include <string.h>
 
@@ -17,72 +17,14 @@
 #include "hub/web/session.h"
 #include "service/staff_api/token.h"
 
-static void begin(struct html *html, const struct session *session, const char *classes)
+/* `hint` may be NULL. */
+static void begin(struct html *html, const struct session *session, const char *title,
+                  const char *hint)
 {
-    buf_printf(&html->out,
-               "<section class=\"matter %s\" id=\"matter\" tabindex=\"-1\""
-               " aria-labelledby=\"title\">\n",
-               classes);
+    html_begin_head(html, title);
+    html_wrap(html, "<p class=\"hint\">", hint, "</p>");
+    html_put(html, "</div>\n");
     page_outcome(html, session, NULL);
-}
-
-/* ---- who has lost it ---- */
-
-static void put_found(struct html *html, const json_t *guest)
-{
-    buf_printf(&html->out, "<li><a href=\"" COUNTER_ROOT "/slip/%s\"><span><b>",
-               row_text(guest, "ticket"));
-    html_text(html, matter_title(guest, html->lang));
-    html_put(html, "</b><br>");
-    guest_put_name(html, guest);
-    html_put(html, " · ");
-    html_time(html, row_int(guest, "starts_at"));
-    html_put(html, "</span><b class=\"go\">");
-    html_msg(html, MSG_STAFF_PRINT_AGAIN);
-    html_put(html, "</b></a></li>\n");
-}
-
-static void put_all_found(struct html *html, const json_t *answer)
-{
-    size_t i, n = 0;
-    json_t *guest;
-    for (const char *const *part = (const char *const[]){"guests", "others", NULL}; *part; part++) {
-        json_array_foreach(json_object_get(answer, *part), i, guest)
-        {
-            html_put(html, n == 0 ? "<ul class=\"rows found\">\n" : "");
-            put_found(html, guest);
-            n++;
-        }
-    }
-    if (n > 0) {
-        html_put(html, "</ul>\n");
-    } else {
-        html_put(html, "<p class=\"empty\">");
-        html_msg(html, MSG_STAFF_NOT_FOUND);
-        html_put(html, "</p>\n");
-    }
-    int64_t more = row_int(answer, "more") + row_int(answer, "others_more");
-    if (more > 0) {
-        html_put(html, "<p class=\"more\">");
-        html_msg_with(html, MSG_STAFF_OTHERS_MORE, text_number(html->arena, more));
-        html_put(html, "</p>\n");
-    }
-}
-
-void page_lost(struct html *html, const struct session *session, const json_t *answer,
-               const char *find)
-{
-    begin(html, session, "guests lost-slip");
-    html_put(html, "<h1 id=\"title\">");
-    html_msg(html, MSG_STAFF_LOST);
-    html_put(html, "</h1><p>");
-    html_msg(html, MSG_COUNTER_LOST_HINT);
-    html_put(html, "</p>\n");
-    guest_put_search(html, "/lost", find);
-    if (find[0] != '\0') {
-        put_all_found(html, answer);
-    }
-    html_put(html, "</section>\n");
 }
 
 /* ---- the slip ---- */
@@ -172,7 +114,7 @@ static void put_slip(struct html *html, const struct member *member, const json_
     const char *ticket = row_text(slip, "ticket");
     number_show(ticket, shown);
     token_qr_text(html->store, ticket, row_text(slip, "token"), qr);
-    html_put(html, "<div class=\"slip\">");
+    html_put(html, "<div class=\"card slip\">");
     put_station(html, member);
     html_put(html, "<h2>");
     html_text(html, matter_title(guest, html->lang));
@@ -214,7 +156,7 @@ static void put_cancel(struct html *html, const json_t *guest)
     html_form(html, "/cancel", "move");
     html_hidden(html, "ticket", row_text(guest, "ticket"));
     html_hidden(html, "turn", text_number(html->arena, html->now));
-    html_put(html, "<button>");
+    html_put(html, "<button class=\"btn\">");
     html_msg(html, is_request ? MSG_TICKET_DO_WITHDRAW : MSG_TICKET_DO_CANCEL);
     html_put(html, "</button></form></details>\n");
 }
@@ -222,18 +164,18 @@ static void put_cancel(struct html *html, const json_t *guest)
 static void put_side(struct html *html, const json_t *guest, const json_t *held)
 {
     bool is_request = row_int(guest, "is_request") != 0;
-    html_put(html, "<section><h2>");
+    html_put(html, "<section class=\"card\"><header><h2>");
     guest_put_name(html, guest);
-    html_put(html, "</h2>\n<p class=\"here\">");
+    html_put(html, "</h2></header>\n<div class=\"body line\">");
     if (is_request) {
         buf_printf(&html->out, "<a href=\"" COUNTER_ROOT "/matter/%s#matter\">",
                    row_text(guest, "ticket"));
         html_msg(html, MSG_COUNTER_SLIP_MATTER);
-        html_put(html, "</a></p>\n");
+        html_put(html, "</a>");
     } else {
-        html_put(html, "</p>");
         guest_put_end(html, guest);
     }
+    html_put(html, "</div>\n");
     page_rebook(html, held, row_text(guest, "ticket"));
     if (may_cancel(html, guest)) {
         put_cancel(html, guest);
@@ -255,37 +197,31 @@ void page_slip(struct html *html, const struct session *session, const struct me
 {
     char shown[NUMBER_SHOWN_SIZE];
     const json_t *guest = answers->guest, *slip = answers->slip;
-    begin(html, session, "");
     if (!json_is_object(guest) || !json_is_object(slip)) {
         number_show(ticket, shown);
-        html_put(html, "<h1 id=\"title\">");
-        html_msg_with(html, MSG_COUNTER_NO_SLIP, shown);
-        html_put(html, "</h1><p>");
-        html_msg(html, MSG_COUNTER_NO_SLIP_HINT);
-        html_put(html, "</p></section>\n");
+        begin(html, session, text_fmt(html->arena, html->lang, MSG_COUNTER_NO_SLIP, shown), NULL);
+        html_wrap(html, "<p class=\"card empty\">", text_get(html->lang, MSG_COUNTER_NO_SLIP_HINT),
+                  "</p>\n");
         return;
     }
-    html_put(html, "<h1 id=\"title\">");
     if (is_void(guest)) {
-        html_text(html, matter_title(guest, html->lang));
-        html_put(html, "</h1>\n<div class=\"columns\"><div>");
+        begin(html, session, matter_title(guest, html->lang), NULL);
         put_side(html, guest, answers->held);
-        html_put(html, "</div></div></section>\n");
         return;
     }
-    html_msg(html, MSG_STAFF_PRINT_AGAIN);
-    html_put(html, "</h1><p class=\"hint\">");
-    html_msg(html, MSG_COUNTER_SLIP_HINT);
+    begin(html, session, text_get(html->lang, MSG_STAFF_PRINT_AGAIN),
+          text_get(html->lang, MSG_COUNTER_SLIP_HINT));
     if (row_text(slip, "token")[0] == '\0') {
-        html_put(html, "<br>");
-        html_msg(html, MSG_COUNTER_SLIP_NO_WORD);
+        html_wrap(html, "<p class=\"notice\">", text_get(html->lang, MSG_COUNTER_SLIP_NO_WORD),
+                  "</p>\n");
     }
-    html_put(html, "</p>\n<div class=\"columns\"><div>");
+    html_put(html, "<div class=\"cols\">");
     put_slip(html, member, guest, answers->matter, slip);
     /* Without a script the browser's own menu prints it. */
-    html_put(html, "</div><div><button type=\"button\" class=\"main print\" hidden>");
+    html_put(html,
+             "<div class=\"stack\"><button type=\"button\" class=\"btn primary print\" hidden>");
     html_msg(html, MSG_COUNTER_SLIP_PRINT);
     html_put(html, "</button>\n");
     put_side(html, guest, answers->held);
-    html_put(html, "</div></div></section>\n");
+    html_put(html, "</div></div>\n");
 }

@@ -103,12 +103,14 @@ static void put_outdated(struct html *html, const struct studio_view *view)
 
 void page_put_top(struct html *html, const char *up, const char *title, const char *line)
 {
-    html_wrap(html, "<div class=\"top\"><a class=\"chip\" data-part=\"" STUDIO_UP "\" href=\"", up,
-              "\">");
-    part_put_icon(html, "back");
-    html_msg(html, MSG_NAV_BACK);
-    html_wrap(html, "</a><div><h1>", title, "</h1>");
-    html_wrap(html, "<p>", line, "</p>");
+    html_put(html, "<div class=\"head\"><div class=\"grow\">");
+    if (up != NULL) {
+        html_wrap(html, "<a class=\"crumb\" data-part=\"" STUDIO_UP "\" href=\"", up, "\">");
+        html_icon_as(html, "back", "i caret");
+        html_wrap(html, " ", text_get(html->lang, MSG_NAV_BACK), "</a>");
+    }
+    html_wrap(html, "<h1>", title, "</h1>");
+    html_wrap(html, "<p class=\"muted\">", line, "</p>");
     html_put(html, "</div>");
 }
 
@@ -151,7 +153,7 @@ void page_stations(struct html *html)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     html_put(html, "<main id=\"main\" class=\"studio\">\n");
-    page_put_top(html, COUNTER_ROOT, text_get(html->lang, MSG_STUDIO_TITLE),
+    page_put_top(html, NULL, text_get(html->lang, MSG_STUDIO_TITLE),
                  text_get(html->lang, MSG_COUNTER_STUDIO_WHICH));
     html_put(html, "</div><ul class=\"lines\">\n");
     for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
@@ -166,28 +168,4 @@ void page_stations(struct html *html)
         html_put(html, "</li>\n");
     }
     html_put(html, "</ul></main>\n");
-}
-
-void page_unpublished(struct html *html, const char *member_id)
-{
-    struct member member;
-    if (!member_find(html->store, member_id, &member)) {
-        return;
-    }
-    const struct catalogue *catalogue = store_catalogue(html->store);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
-        const struct station *station = &catalogue->stations[i];
-        const char *said =
-            publication_may(html->store, &member, station->id)
-                ? studio_reminder(html->store, &member, station->id, html->lang, html->arena)
-                : NULL;
-        if (said != NULL) {
-            html_wrap(html, "<p class=\"to-tell unpublished\"><a href=\"",
-                      studio_link(html->arena, station->id, STUDIO_REVIEW), "\">");
-            html_wrap(html, "", member.station[0] == '\0' ? text_in(station->name, html->lang) : "",
-                      " · ");
-            html_text(html, said);
-            html_put(html, "</a></p>\n");
-        }
-    }
 }

@@ -28,11 +28,10 @@ struct studio_view {
 /* page_studio.c */
 void page_studio(struct html *html, const struct studio_view *view);
 /* 返回 and the title; a </div> is to follow. */
+/* `up` is NULL for a page that the navigation leads to. */
 void page_put_top(struct html *html, const char *up, const char *title, const char *line);
 /* For who works at all of them. */
 void page_stations(struct html *html);
-/* In the list: what is unpublished where the member may edit. */
-void page_unpublished(struct html *html, const char *member_id);
 
 /* parts.c: the address of a path; those that lead out of the studio are the counter's own pages. */
 const char *studio_link(struct arena *arena, const char *station, const char *path);
@@ -51,7 +50,8 @@ const char *ledger_link_with(struct arena *arena, const char *path, const char *
 /* What the form of a ledger's deed bears. The page is made anew when that comes, and the same id
  * may be somebody else's row by then. */
 const char *ledger_deed_mark(struct arena *arena, const struct outline_part *part);
-void page_reminders(struct html *html, const struct json_t *list, bool is_urgent);
+/* The pressing reminders of the staff API's “overview”, except those that the alerts show. */
+void page_warnings(struct html *html, const struct json_t *list);
 
 /* page_tiles.c: the looks STUDIO_ARRANGE and STUDIO_PREVIEW. */
 void page_arrange(struct html *html, const struct studio_view *view);

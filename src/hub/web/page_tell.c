@@ -44,7 +44,7 @@ static void put_result(struct html *html, const char *ticket, const char *result
     html_hidden(html, "note", result);
     /* Whoever was not reached is tried again from a page of its own. */
     html_hidden(html, "turn", text_number(html->arena, html->now));
-    html_put(html, "<button>");
+    html_put(html, "<button class=\"btn little\">");
     if (is_offer && str_equal(result, "told")) {
         html_msg(html, MSG_STAFF_OFFER_THINKS);
     } else {
@@ -84,16 +84,17 @@ static void put_one(struct html *html, const struct session *session, const json
 {
     const char *ticket = row_text(who, "ticket");
     bool is_open = str_equal(session->opened, ticket);
-    html_put(html, is_open ? "<li class=\"rung\"><span><b>" : "<li><span><b>");
+    html_put(html, is_open ? "<li class=\"rung\"><div class=\"grow\"><b>"
+                           : "<li><div class=\"grow\"><b>");
     html_text(html, matter_title(who, html->lang));
-    html_put(html, "</b><span>");
+    html_put(html, "</b><small>");
     put_news(html, who);
-    html_put(html, "</span>");
+    html_put(html, "</small>");
     if (is_open) {
         page_person(html, session);
         put_offer(html, who);
     }
-    html_put(html, "</span>");
+    html_put(html, "</div>");
     if (is_open || row_int(who, "has_phone") == 0) {
         put_results(html, who);
     }
@@ -101,7 +102,7 @@ static void put_one(struct html *html, const struct session *session, const json
         html_form(html, "/open", "");
         html_hidden(html, "ticket", ticket);
         html_hidden(html, "page", "tell");
-        html_put(html, "<button>");
+        html_put(html, "<button class=\"btn little\">");
         html_msg(html, MSG_STAFF_OPEN);
         html_put(html, "</button></form>");
     }
@@ -114,11 +115,11 @@ void page_tell(struct html *html, const struct session *session, const json_t *a
     size_t i;
     json_t *who;
     bool is_any = json_array_size(all) > 0;
-    html_put(html, "<section class=\"matter guests\" aria-labelledby=\"matter\">\n");
+    html_begin_head(html, text_get(html->lang, MSG_STAFF_TELL));
+    html_put(html, "</div>\n");
     page_outcome(html, session, NULL);
-    html_put(html, "<h1 id=\"matter\" tabindex=\"-1\">");
-    html_msg(html, MSG_STAFF_TELL);
-    html_put(html, "</h1><div id=\"live\" data-live><p>");
+    html_put(html, "<section class=\"card\" id=\"live\" data-live>");
+    html_put(html, is_any ? "<p class=\"body muted\">" : "<p class=\"empty\">");
     html_msg(html, is_any ? MSG_STAFF_TELL_HINT : MSG_STAFF_ALL_TOLD);
     html_put(html, is_any ? "</p>\n<ul class=\"rows tell\">\n" : "</p>\n");
     json_array_foreach((json_t *)all, i, who)
@@ -127,9 +128,9 @@ void page_tell(struct html *html, const struct session *session, const json_t *a
     }
     html_put(html, is_any ? "</ul>\n" : "");
     if (row_int(answer, "more") > 0) {
-        html_put(html, "<p class=\"more\">");
+        html_put(html, "<footer class=\"small\">");
         html_msg_with(html, MSG_STAFF_TELL_MORE, text_number(html->arena, row_int(answer, "more")));
-        html_put(html, "</p>");
+        html_put(html, "</footer>");
     }
-    html_put(html, "</div></section>\n");
+    html_put(html, "</section>\n");
 }

@@ -24,7 +24,7 @@ static void put_party(struct html *html, const json_t *session)
         html_msg_with(html, MSG_COUNTER_THERE_N, text_number(html->arena, n));
         html_put(html, "</option>");
     }
-    html_put(html, "</select><button>");
+    html_put(html, "</select><button class=\"btn little\">");
     html_msg(html, MSG_COUNTER_THERE_DO);
     html_put(html, "</button></form>");
 }
@@ -32,16 +32,16 @@ static void put_party(struct html *html, const json_t *session)
 static void put_session(struct html *html, const json_t *session)
 {
     bool is_full = row_int(session, "party_most") == 0;
-    html_put(html, "<li><span><b>");
+    html_put(html, "<li><span class=\"grow\"><b>");
     html_text(html, matter_title(session, html->lang));
-    html_put(html, "</b><span>");
+    html_put(html, "</b><small>");
     html_time(html, row_int(session, "starts_at"));
     if (!is_full) {
         html_put(html, " · ");
         html_msg_with(html, MSG_COUNTER_THERE_LEFT,
                       text_number(html->arena, row_int(session, "left")));
     }
-    html_put(html, "</span></span>");
+    html_put(html, "</small></span>");
     if (is_full) {
         html_put(html, "<span class=\"tag\">");
         html_msg(html, MSG_STAFF_THERE_FULL);
@@ -57,13 +57,11 @@ void page_there(struct html *html, const json_t *answer)
     const json_t *all = json_object_get(answer, "there");
     size_t i;
     json_t *session;
-    html_put(html, "<h2>");
-    html_msg(html, MSG_STAFF_THERE);
-    html_put(html, "</h2>\n");
+    html_wrap(html, "<section class=\"card\" id=\"there\" data-live><header><h2>",
+              text_get(html->lang, MSG_STAFF_THERE), "</h2></header>\n");
     if (json_array_size(all) == 0) {
-        html_put(html, "<p>");
-        html_msg(html, MSG_COUNTER_THERE_NONE);
-        html_put(html, "</p>\n");
+        html_wrap(html, "<p class=\"body muted\">", text_get(html->lang, MSG_COUNTER_THERE_NONE),
+                  "</p></section>\n");
         return;
     }
     html_put(html, "<ul class=\"rows there\">\n");
@@ -71,7 +69,13 @@ void page_there(struct html *html, const json_t *answer)
     {
         put_session(html, session);
     }
-    html_put(html, "</ul>\n");
+    html_put(html, "</ul></section>\n");
+}
+
+static const char *name_number(struct html *html, const struct queue *queue,
+                               const struct queue_number *number)
+{
+    return arena_printf(html->arena, "%s%d", queue->letter, (int)number->number);
 }
 
 static void put_call(struct html *html, const struct queue *queue,
@@ -88,18 +92,51 @@ static void put_call(struct html *html, const struct queue *queue,
     html_hidden(html, "to", number->called_at == 0 ? QUEUE_TO_NEXT : "");
     html_hidden(html, "turn", text_number(html->arena, html->now));
     html_hidden(html, "page", is_on_today ? "today" : "");
-    html_put(html, number->called_at == 0 ? "<button class=\"btn primary main\">"
-                                          : "<button class=\"btn\">");
-    html_msg_with(html, label,
-                  arena_printf(html->arena, "%s%d", queue->letter, (int)number->number));
+    html_put(html, number->called_at == 0 ? "<button class=\"btn primary full\">"
+                                          : "<button class=\"btn little\">");
+    html_icon(html, number->called_at == 0 ? "speaker" : NULL);
+    html_msg_with(html, label, name_number(html, queue, number));
     html_put(html, "</button></form>");
 }
 
+static void put_queue(struct html *html, const struct queue *queue, const struct queue_state *state,
+                      bool is_on_today)
+{
+    html_wrap(html, "<section class=\"card queue\"><header><h2>", text_in(queue->name, html->lang),
+              "</h2>");
+    if (state->waiting == 0) {
+        html_wrap(html, "<p class=\"end small\">", text_get(html->lang, MSG_QUEUE_NOBODY), "</p>");
+    } else {
+        html_put(html, "<p class=\"end\"><b>");
+        html_msg_with(html, MSG_QUEUE_WAITING, text_number(html->arena, state->waiting));
+        html_put(html, "</b> <span class=\"small\">");
+        html_msg_with(html, MSG_WEB_QUEUE_SINCE, text_clock(html->arena, state->next.taken_at));
+        html_put(html, "</span></p>");
+    }
+    html_put(html, "</header>");
+    if (state->waiting > 0 || state->called.number != 0) {
+        html_put(html, "<div class=\"body stack close\">");
+        if (state->called.number != 0) {
+            html_wrap(html, "<div class=\"line\"><p class=\"grow\"><span class=\"number\">",
+                      name_number(html, queue, &state->called), "</span> <span class=\"small\">");
+            html_msg_with(html, MSG_WEB_QUEUE_CALLED,
+                          text_clock(html->arena, state->called.called_at));
+            html_put(html, "</span></p>");
+            put_call(html, queue, &state->called, MSG_QUEUE_CALL_AGAIN, is_on_today);
+            html_put(html, "</div>");
+        }
+        put_call(html, queue, &state->next, MSG_WEB_QUEUE_NEXT, is_on_today);
+        html_put(html, "</div>");
+    }
+    html_put(html, "</section>\n");
+}
+
+/* A queue in which nobody has taken a number today is left out. */
 void page_queues(struct html *html, const char *station, bool is_on_today)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
-    size_t n = 0;
-    html_put(html, "<div id=\"queues\" data-live>");
+    html_put(html, "<div class=\"stack\" id=\"queues\" data-live>");
+    size_t queues = 0, shown = 0;
     for (size_t i = 0; catalogue != NULL && i < catalogue->queues_len; i++) {
         const struct queue *queue = &catalogue->queues[i];
         struct queue_state state;
@@ -107,22 +144,17 @@ void page_queues(struct html *html, const char *station, bool is_on_today)
             continue;
         }
         queue_read(html->store, queue->id, html->now, &state);
-        if (state.waiting == 0 && state.called.number == 0) {
-            continue; /* nobody has taken a number today */
+        queues++;
+        if (state.waiting > 0 || state.called.number != 0) {
+            put_queue(html, queue, &state, is_on_today);
+            shown++;
         }
-        if (n++ == 0) {
-            html_put(html, "<h2>");
-            html_msg(html, MSG_QUEUE_CALL);
-            html_put(html, "</h2>\n<ul class=\"rows there\">\n");
-        }
-        html_put(html, "<li><span><b>");
-        html_text(html, text_in(queue->name, html->lang));
-        html_put(html, "</b><span>");
-        html_msg_with(html, MSG_QUEUE_WAITING, text_number(html->arena, state.waiting));
-        html_put(html, "</span></span>");
-        put_call(html, queue, &state.called, MSG_QUEUE_CALL_AGAIN, is_on_today);
-        put_call(html, queue, &state.next, MSG_QUEUE_CALL_ONE, is_on_today);
-        html_put(html, "</li>\n");
     }
-    html_put(html, n > 0 ? "</ul></div>\n" : "</div>\n");
+    if (queues > 0 && shown == 0 && !is_on_today) {
+        html_wrap(html, "<section class=\"card\"><header><h2>",
+                  text_get(html->lang, MSG_QUEUE_CALL), "</h2></header>");
+        html_wrap(html, "<p class=\"body muted\">", text_get(html->lang, MSG_WEB_QUEUE_NONE),
+                  "</p></section>");
+    }
+    html_put(html, "</div>\n");
 }

@@ -31,16 +31,13 @@ const char *ledger_link_with(struct arena *arena, const char *path, const char *
     return query != NULL && is_within ? arena_printf(arena, "%s%s", link, query) : link;
 }
 
-void page_reminders(struct html *html, const json_t *list, bool is_urgent)
+void page_warnings(struct html *html, const json_t *list)
 {
     struct outline all = ledger_page_take(json_object_get(list, "reminders"), html->arena).outline;
     for (size_t i = 0; i < all.n; i++) {
         const struct outline_part *part = &all.parts[i];
-        if ((part->tone == OUTLINE_WRONG) == is_urgent && part->go != NULL &&
-            !alerts_has_reminder(part)) {
-            html_wrap(html,
-                      is_urgent ? "<p class=\"reminder urgent\" role=\"alert\"><a href=\""
-                                : "<p class=\"reminder\"><a href=\"",
+        if (part->tone == OUTLINE_WRONG && part->go != NULL && !alerts_has_reminder(part)) {
+            html_wrap(html, "<p class=\"reminder urgent\" role=\"alert\"><a href=\"",
                       ledger_link(html->arena, part->go), "\">");
             html_wrap(html, "<b>", part->label, "</b>");
             html_wrap(html, " ", part->line, "");

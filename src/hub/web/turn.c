@@ -10,7 +10,6 @@
 #include "hub/web/form.h"
 #include "hub/web/watch_cookie.h"
 #include "service/staff_api/desk.h"
-#include "service/staff_api/noted.h"
 
 void counter_redirect(struct counter_answer *answer, const char *location)
 {
@@ -143,15 +142,6 @@ json_t *counter_ask_desk(const struct turn *turn, const char *what, const char *
                   turn->lang == LANG_EN ? "en" : "zh", "station", turn->session->station);
     desk_answer(&desk, question, &text);
     json_t *answer = json_loadb(text.data, text.len, 0, NULL);
-    if (str_equal(what, "list")) {
-        struct buf noted = {0};
-        noted_put(&desk, &noted);
-        json_t *words = json_loadb(noted.data, noted.len, 0, NULL);
-        noted_entitle(words, answer);
-        json_decref(words);
-        keys_wipe(noted.data, noted.len);
-        buf_fini(&noted);
-    }
     json_decref(question);
     keys_wipe(text.data, text.len);
     buf_fini(&text);

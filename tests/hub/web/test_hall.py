@@ -1,8 +1,9 @@
-"""At the counter's PC the next number is called, and children are signed in and out."""
+"""At the counter's PC the next number is called, and children are signed in and out. The pages
+that show this keep themselves up to date."""
 
 import os
 
-from pages import PageTest
+from pages import Form, PageTest
 
 import ending  # pages knows where these are
 from stage import wait_until
@@ -28,14 +29,26 @@ class HallTest(PageTest):
         with open(house, "w", encoding="utf-8") as file:
             file.write(menus)
         self.begin(content=content, count=1)
-        kiosk = self.book_for_today(content)
         browser = self.open_browser()
-        self.sign_in(browser, self.li)
+        self.sign_in(browser, self.head)
+
+        # A booking and a number appear by themselves, and disturb nothing that is being filled in.
+        self.hold_still(browser, "/guests")
+        browser.type("王")
+        browser.run("{ const seats = document.querySelector('[name=seats]'); seats.value = 2;"
+                    " seats.dispatchEvent(new Event('input', {bubbles: true})) }")
+        kiosk = self.book_for_today(content)
         for what in ("nav.end", "visitor.elder", "menu.queue", "nav.end"):
             kiosk.tap(what)
-        kiosk.wait_handed_over()
+        browser.wait("document.querySelector('.queue') && document.querySelector('.booked a')")
+        browser.type("阿姨")
+        self.assertEqual(browser.value("[guest.value, document.querySelector('[name=seats]').value]"),
+                         ["王阿姨", "2"])
+        self.assertRegex(browser.value("document.querySelector('.booked a').innerText"),
+                         r"(?i)^lele · 尾号 5678$")
+        self.whom_to_ring_appears(browser)
 
-        # The number appears on the start page by itself, and is called from there.
+        browser.go("")
         browser.follow("[value=queue_call] ~ button")
         browser.wait_for("main.today")
         self.check_page(browser, "today-queue")
@@ -50,6 +63,34 @@ class HallTest(PageTest):
         browser.click("[value=collect] ~ button")
         wait_until(lambda: self.hub.rows("SELECT 1 FROM ticket_event WHERE kind = 'collect'"),
                    "the child to be signed out")
+        self.an_alarm_appears_and_the_login_ends(browser)
+
+    def hold_still(self, browser, path):
+        """Opens a page whose clock stands still, so that only news from the hub can refresh it."""
+        browser.open(self.page + "/counter" + path)
+        browser.wait("location.pathname === '/counter%s'" % path)
+        browser.run("Date.now = (now => () => now)(Date.now())")
+
+    def whom_to_ring_appears(self, browser):
+        self.hold_still(browser, "/tell")
+        session, = (row["session"] for row in self.hub.rows("SELECT session FROM booking"))
+        head = Form(self.page, self.hub.db + ".counter.crt")
+        head.sign_in(self.head)
+        head.ask("/counter/session", {"session": session, "move": "session_off", "why": "1"})
+        browser.wait_for(".tell button")
+        self.check_page(browser, "tell")
+        head.ask("/counter/session", {"session": session, "move": "session_on"})
+        browser.wait("!document.querySelector('.tell')")
+
+    def an_alarm_appears_and_the_login_ends(self, browser):
+        self.hold_still(browser, "/ledger/alarm")
+        self.file("-", 0, "sos")
+        browser.wait_for("#live a[href*='/ledger/alarm/'] .tag")
+        self.hold_still(browser, "/guests")
+        browser.wait_for(".booked a")
+        self.hub.ctl("staff", "renew", "--id", "wang")
+        browser.wait_for("#badge")
+        self.assertNotIn("5678", browser.text())
 
 
 if __name__ == "__main__":

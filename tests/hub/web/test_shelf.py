@@ -18,6 +18,10 @@ class ShelfTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.li)
         self.assertIn("1 样快没了，借出 1，一周内该还 1", browser.text())
+        self.assertEqual(browser.value("document.querySelector('.side [href$=shelf] .count').innerText"), "1")
+        browser.open(self.page + "/counter/ledger/loans")
+        browser.wait("location.pathname === '/counter/shelf'")
+        browser.go("")
         browser.follow(".shelf a")
         self.assertIn("雨衣 × 1", browser.text())
         self.check_page(browser, "shelf")
@@ -32,7 +36,7 @@ class ShelfTest(PageTest):
             wait_until(lambda: "out of paper" in self.hub.ctl("status"), "its vitals")
         browser = self.open_browser()
         self.sign_in(browser, self.li)
-        self.assertRegex(browser.text(), r"梧桐里驿站 \d 号机没纸了\s+放一卷新纸")
+        self.assertRegex(browser.text(), r"\d 号机\s+没纸了\s+放一卷新纸")
         self.check_page(browser, "trouble")
 
 

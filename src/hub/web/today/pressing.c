@@ -1,96 +1,102 @@
-/* The requests on 今天: those that are late, due soon, untaken or the member's own. */
-#include <jansson.h>
-
+/* The requests on 今天: those that are urgent, untaken, due soon or late, and then the member's
+ * own. */
 #include "base/str.h"
-#include "core/store/body.h"
-#include "hub/web/matter.h"
+#include "hub/web/requests/rows.h"
 #include "hub/web/today/today.h"
+#include "service/staff_api/request_list.h"
 
-enum { PRESSING_MAX = 8 };
+enum { PRESSING_MAX = 5 };
 
-/* Old overdue requests of colleagues must not push a new one off the card. */
-enum rank { RANK_UNTAKEN, RANK_OWN, RANK_LATE, RANK_NONE };
+struct pressing {
+    struct request_reader reader;
+    const char *tickets[PRESSING_MAX];
+    size_t n;
+};
 
-static enum rank rank_of(const json_t *matter, instant now)
+static bool is_undone(const struct request_summary *summary, instant now)
 {
-    enum request_mark mark = matter_mark(matter, now);
-    if (row_int(matter, "is_to_ring") != 0) {
-        return RANK_NONE;
-    }
-    return str_equal(row_text(matter, "state"), "filed") ? RANK_UNTAKEN
-           : row_int(matter, "is_own") != 0              ? RANK_OWN
-           : mark == MARK_RED || mark == MARK_YELLOW     ? RANK_LATE
-                                                         : RANK_NONE;
+    (void)now;
+    return summary->state != REQUEST_DONE;
 }
 
-static void put_take(const struct turn *turn, struct html *html, const json_t *matter)
+static bool is_urgent(const struct request_summary *summary, instant now)
 {
-    json_t *answer = counter_ask_desk(turn, "matter", row_text(matter, "ticket"), "");
-    if (matter_has_move(json_object_get(json_object_get(answer, "matter"), "moves"), "take")) {
-        html_form(html, "/move", "");
-        html_hidden(html, "ticket", row_text(matter, "ticket"));
-        html_hidden(html, "move", "take");
-        html_put(html, "<button class=\"btn little act\">");
-        html_word(html, "staff_move", "take");
-        html_wrap(html, "<span class=\"unseen\"> ", matter_title(matter, html->lang), "</span>");
-        html_put(html, "</button></form>");
-    }
-    json_decref(answer);
+    return summary->urgency == URGENCY_URGENT && is_undone(summary, now);
 }
 
-static void put_row(const struct turn *turn, struct html *html, const json_t *matter)
+/* `fits` may be NULL. Nothing is decrypted here, because most candidates are not shown. */
+static void choose(struct pressing *pressing, const struct request_list *list, size_t most,
+                   bool (*fits)(const struct request_summary *summary, instant now))
 {
-    const char *mark = matter_mark_word(matter_mark(matter, html->now));
-    bool is_untaken = rank_of(matter, html->now) == RANK_UNTAKEN;
-    html_put(html, "<li>");
-    html_icon(html, arena_printf(html->arena, "mark-%s", mark));
-    html_wrap(html, "<span class=\"grow\"><a class=\"open\" href=\"" COUNTER_ROOT "/matter/",
-              row_text(matter, "ticket"), "#matter\">");
-    html_wrap(html, "", matter_title(matter, html->lang), "</a><small>");
-    html_wrap(html, "", row_text(matter, html->lang == LANG_EN ? "where_en" : "where"), " · ");
-    html_put(html, is_untaken ? "<b class=\"yellow\">" : "");
-    html_word(html, "counter_state", row_text(matter, "state"));
-    html_put(html, is_untaken ? "</b>" : "");
-    html_wrap(html, " ", row_text(matter, "owner_name"), "");
-    buf_printf(&html->out, "</small></span><span class=\"trail\"><b class=\"%s\">", mark);
-    html_word(html, "mark", mark);
-    html_put(html, "</b> <small>");
-    matter_put_due(html, matter);
-    html_put(html, "</small></span>");
-    if (is_untaken) {
-        put_take(turn, html, matter);
-    }
-    html_put(html, "</li>\n");
-}
-
-void today_put_pressing(const struct turn *turn, struct html *html, const json_t *list)
-{
-    const json_t *matters = json_object_get(list, "matters");
-    int64_t n = 0;
-    html_wrap(html, "<section class=\"card\" id=\"pressing\" data-live><header><h2>",
-              text_get(html->lang, MSG_WEB_PRESSING), "</h2>");
-    html_wrap(html, "<span class=\"small\">", text_get(html->lang, MSG_WEB_PRESSING_LINE),
-              "</span>");
-    html_wrap(html, "<a href=\"" COUNTER_ROOT COUNTER_ALL_REQUESTS "\">",
-              text_get(html->lang, MSG_COUNTER_SHOW_ALL), "</a></header>\n");
-    for (enum rank rank = RANK_UNTAKEN; rank < RANK_NONE; rank++) {
-        for (size_t i = 0; i < json_array_size(matters); i++) {
-            const json_t *matter = json_array_get(matters, i);
-            if (rank_of(matter, html->now) == rank && n++ < PRESSING_MAX) {
-                html_put(html, n == 1 ? "<ul class=\"rows wraps\">\n" : "");
-                put_row(turn, html, matter);
-            }
+    struct request_reader reader = pressing->reader;
+    reader.keys = NULL;
+    for (size_t i = 0; i < list->n && pressing->n < most; i++) {
+        struct request_summary summary;
+        bool is_new = true;
+        for (size_t k = 0; k < pressing->n; k++) {
+            is_new = is_new && !str_equal(pressing->tickets[k], list->tickets[i]);
+        }
+        if (is_new && (fits == NULL || (request_summary_read(&reader, list->tickets[i], &summary) &&
+                                        fits(&summary, reader.now)))) {
+            pressing->tickets[pressing->n++] = list->tickets[i];
         }
     }
-    if (n == 0) {
-        html_wrap(html, "<p class=\"body muted\">", text_get(html->lang, MSG_WEB_PRESSING_NONE),
-                  "</p>");
+}
+
+static void put_tab_link(struct html *html, const struct request_list *list, enum request_tab tab)
+{
+    if (list->counts[tab].n > 0) {
+        html_wrap(html, "<a href=\"" COUNTER_ROOT "/requests?view=", request_tab_word(tab), "\">");
+        html_word(html, "requests_tab", request_tab_word(tab));
+        buf_printf(&html->out, " <b>%zu</b></a>", list->counts[tab].n);
     }
-    html_put(html, n > 0 ? "</ul>" : "");
-    if (n > PRESSING_MAX) {
-        html_put(html, "<footer><a href=\"" COUNTER_ROOT COUNTER_ALL_REQUESTS "\">");
-        html_msg_with(html, MSG_WEB_PRESSING_MORE, text_number(html->arena, n - PRESSING_MAX));
-        html_put(html, "</a></footer>");
+}
+
+static void put_header(struct html *html, const struct request_list *open)
+{
+    html_wrap(html, "<section class=\"card\" id=\"pressing\" data-live><header><h2>",
+              text_get(html->lang, MSG_WEB_PRESSING), "</h2><p class=\"counts small\">");
+    put_tab_link(html, open, REQUEST_TAB_WAITING);
+    put_tab_link(html, open, REQUEST_TAB_OVERDUE);
+    put_tab_link(html, open, REQUEST_TAB_MINE);
+    html_put(html, "</p><a href=\"" COUNTER_ROOT "/requests\">");
+    html_msg_with(html, MSG_WEB_PRESSING_ALL,
+                  text_number(html->arena, (int64_t)open->counts[REQUEST_TAB_OPEN].n));
+    html_put(html, "</a></header>\n");
+}
+
+size_t today_put_pressing(struct turn *turn, struct html *html)
+{
+    static const struct request_filter any = {0};
+    struct pressing pressing = {.reader = request_rows_begin(turn)};
+    struct request_list open =
+        request_list_find(&pressing.reader, &any, REQUEST_TAB_OPEN, 0, (size_t)3 * PRESSING_MAX);
+    struct request_list waiting = {.n = 0};
+    if (open.counts[REQUEST_TAB_WAITING].n > 0) {
+        waiting = request_list_find(&pressing.reader, &any, REQUEST_TAB_WAITING, 0, PRESSING_MAX);
     }
-    html_put(html, "</section>\n");
+    /* Old requests that colleagues have taken must not push every new one off the card. */
+    choose(&pressing, &waiting, PRESSING_MAX, is_urgent);
+    choose(&pressing, &open, PRESSING_MAX - (waiting.n > pressing.n ? 1 : 0), is_urgent);
+    choose(&pressing, &open, waiting.n > 0 ? PRESSING_MAX - 2 : PRESSING_MAX,
+           request_row_is_pressing);
+    choose(&pressing, &waiting, PRESSING_MAX, NULL);
+    choose(&pressing, &open, PRESSING_MAX, request_row_is_pressing);
+    if (pressing.n < PRESSING_MAX && open.counts[REQUEST_TAB_MINE].n > 0) {
+        struct request_list own =
+            request_list_find(&pressing.reader, &any, REQUEST_TAB_MINE, 0, PRESSING_MAX);
+        choose(&pressing, &own, PRESSING_MAX, is_undone);
+    }
+    put_header(html, &open);
+    html_put(html, pressing.n > 0 ? "<ul class=\"rows wraps\">\n" : "<p class=\"body muted\">");
+    for (size_t i = 0; i < pressing.n; i++) {
+        struct request_summary summary;
+        if (request_summary_read(&pressing.reader, pressing.tickets[i], &summary)) {
+            request_row_put_to_take(html, &summary);
+        }
+    }
+    html_text(html, pressing.n > 0 ? "" : text_get(html->lang, MSG_WEB_PRESSING_NONE));
+    html_put(html, pressing.n > 0 ? "</ul></section>\n" : "</p></section>\n");
+    request_rows_record(turn, &pressing.reader, "today");
+    return open.counts[REQUEST_TAB_CALL].n;
 }

@@ -6,7 +6,16 @@
 
 enum counter_next today_show(struct turn *turn);
 
-/* pressing.c: the card of the requests that cannot wait, from the staff API's answer to “list”. */
-void today_put_pressing(const struct turn *turn, struct html *html, const struct json_t *list);
+/* ---- its cards; `overview` is the staff API's answer to “overview” ---- */
+
+/* pressing.c: the requests that cannot wait. Returns how many others need a call back. */
+size_t today_put_pressing(struct turn *turn, struct html *html);
+/* reminders.c: what must not be forgotten. */
+void today_put_reminders(const struct turn *turn, struct html *html, const struct json_t *overview,
+                         size_t to_ring);
+/* station.c: today's sessions, the kiosks, and the line that says who is on duty. */
+void today_put_sessions(const struct turn *turn, struct html *html);
+void today_put_kiosks(const struct turn *turn, struct html *html, const struct json_t *overview);
+void today_put_duty(const struct turn *turn, struct html *html);
 
 #endif

@@ -13,12 +13,14 @@
 const char *work_guest_name(const struct canvas *canvas, const struct clerk_guest *guest)
 {
     char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
+    /* A parent who books for children need not leave a name. The booking then goes by theirs. */
+    const char *name = guest->name[0] != '\0' ? guest->name : guest->children;
     /* Whether they left a name is not known here, or nothing else tells them from the next one. */
-    if (!guest->is_known || (guest->name[0] == '\0' && guest->phone_end[0] == '\0')) {
+    if (!guest->is_known || (name[0] == '\0' && guest->phone_end[0] == '\0')) {
         number_show(guest->ticket, number);
         return TF(canvas, MSG_STAFF_SLIP_NUMBER, number);
     }
-    const char *name = guest->name[0] != '\0' ? guest->name : T(canvas, MSG_STAFF_NO_NAME);
+    name = name[0] != '\0' ? arena_strdup(canvas->arena, name) : T(canvas, MSG_STAFF_NO_NAME);
     return guest->phone_end[0] != '\0'
                ? arena_printf(canvas->arena, "%s · %s", name,
                               TF(canvas, MSG_STAFF_PHONE_END, guest->phone_end))
@@ -156,11 +158,12 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
         bool is_awaited = lookup->ticket.kind == TICKET_BOOKING &&
                           str_equal(guest.state, booking_state_word(BOOKING_BOOKED));
         const char *why = is_awaited ? work_why_not_in(canvas, &guest) : NULL;
-        rows[n] = (struct row){
-            .tap = {.secrecy = SECRECY_ALL},
-            .icon = "user",
-            .title = work_guest_name(canvas, &guest),
-            .line = guest.children[0] != '\0' ? arena_strdup(canvas->arena, guest.children) : NULL};
+        rows[n] = (struct row){.tap = {.secrecy = SECRECY_ALL},
+                               .icon = "user",
+                               .title = work_guest_name(canvas, &guest),
+                               .line = guest.name[0] != '\0' && guest.children[0] != '\0'
+                                           ? arena_strdup(canvas->arena, guest.children)
+                                           : NULL};
         if (why) {
             rows[n].tag = (struct tag){.label = why, .icon = "clock", .tone = TONE_GREY};
         }

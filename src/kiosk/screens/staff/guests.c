@@ -50,7 +50,7 @@ static void put_guests(const struct canvas *canvas, struct column *column)
             TF(canvas, MSG_SESSION_PARTY_COUNT,
                TN(canvas, guest->guests > 0 ? guest->guests : guest->seats)));
         rows[i].line2 =
-            guest->children[0] != '\0'
+            guest->name[0] != '\0' && guest->children[0] != '\0'
                 ? guest->children
                 : canvas_text(canvas, (struct text){guest->purpose_zh, guest->purpose_en});
         if (guest->is_collected &&
