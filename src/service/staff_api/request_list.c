@@ -322,6 +322,37 @@ static void find_follow_ups(const struct search *search, const struct request_ki
     }
 }
 
+/* ---- what a search has found ---- */
+
+/* Drops the entries of other tickets, and adds the settled ones of these. */
+static void keep_tickets(const struct search *search, const struct request_filter *filter,
+                         struct entries *entries)
+{
+    struct arena *arena = search->reader->arena;
+    struct entries kept = {.n = 0};
+    for (size_t i = 0; i < filter->tickets_len; i++) {
+        struct query *query = db_query(search->db,
+                                       "SELECT r.op, r.closed_at, r.state = 'done' FROM request r"
+                                       " WHERE r.ticket = ?7" FILTERED,
+                                       FILTER_TYPES "s", FILTER_VALUES(search), filter->tickets[i]);
+        if (!query_next(query)) {
+            continue;
+        }
+        int64_t op = query_int(query, 0);
+        if (!query_is_null(query, 1)) {
+            unsigned tabs = TAB(SETTLED) | TAB(ALL) | (query_int(query, 2) ? TAB(UNCONFIRMED) : 0);
+            add_entry(arena, &kept, (struct entry){op, 2, -query_int(query, 1), tabs});
+        }
+        query_end(query);
+        for (size_t k = 0; k < entries->n; k++) {
+            if (entries->items[k].op == op) {
+                add_entry(arena, &kept, entries->items[k]);
+            }
+        }
+    }
+    *entries = kept;
+}
+
 /* ---- the list ---- */
 
 static void count_tabs(const struct entries *entries, struct request_list *list)
@@ -372,13 +403,18 @@ struct request_list request_list_find(const struct request_reader *reader,
     struct search search = begin_search(reader, filter);
     struct entries entries = find_open(&search);
     size_t open = entries.n;
-    find_some_settled(&search, true, &entries);
-    find_some_settled(&search, false, &entries);
+    if (filter->tickets == NULL) {
+        find_some_settled(&search, true, &entries);
+        find_some_settled(&search, false, &entries);
+    }
     find_bad_ratings(&search, &entries);
     for (size_t i = 0; search.catalogue != NULL && i < search.catalogue->requests_len; i++) {
         if (search.catalogue->requests[i].follow_up_days > 0) {
             find_follow_ups(&search, &search.catalogue->requests[i], &entries);
         }
+    }
+    if (filter->tickets != NULL) {
+        keep_tickets(&search, filter, &entries);
     }
     count_tabs(&entries, &list);
     if (limit == 0) {

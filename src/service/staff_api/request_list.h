@@ -30,6 +30,9 @@ struct request_filter {
     const char *kind, *handler;       /* ids; NULL or "": any */
     const char *grid;                 /* likewise, or several with a space between them */
     instant filed_from, filed_before; /* 0: no limit */
+    /* What a search has found, at most REQUEST_COUNT_MAX tickets. NULL: any request. */
+    const char *const *tickets;
+    size_t tickets_len;
 };
 
 struct request_count {

@@ -4,7 +4,9 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
+#include "features/record_search/find.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/typed.h"
 
 enum { WEEK_DAYS = 7, QUARTER_DAYS = 92 };
 
@@ -69,6 +71,30 @@ static void take_dates(struct turn *turn, instant now, struct request_choice *ch
     }
 }
 
+static void take_search(struct turn *turn, instant now, struct request_choice *choice)
+{
+    const char *encrypted = turn_query(turn, "q");
+    const char *words = encrypted != NULL ? typed_decrypt(turn, encrypted) : NULL;
+    choice->encrypted = words != NULL ? encrypted : "";
+    choice->words = words != NULL ? words : "";
+    if (words == NULL) {
+        choice->is_wrong = choice->is_wrong || encrypted != NULL;
+        return;
+    }
+    struct record_search search = {turn->store,   turn->counter->keys,
+                                   &turn->member, now,
+                                   turn->arena,   {[RECORD_REQUEST] = REQUEST_COUNT_MAX}};
+    struct record_results results = record_search_run(&search, words);
+    const struct record_hits *hits = &results.of[RECORD_REQUEST];
+    const char **tickets = arena_array(turn->arena, hits->n, sizeof *tickets);
+    for (size_t i = 0; i < hits->n; i++) {
+        tickets[i] = hits->all[i].id;
+    }
+    choice->filter.tickets = tickets;
+    choice->filter.tickets_len = hits->n;
+    choice->lacks_older = hits->has_more || !results.is_whole;
+}
+
 /* Bookmarks may still have the words of an earlier release. */
 static int parse_view(const char *view)
 {
@@ -95,15 +121,18 @@ struct request_choice request_choice_read(struct turn *turn, instant now)
     filter->kind = take_word(turn, "kind", &choice);
     filter->handler = take_word(turn, "who", &choice);
     take_dates(turn, now, &choice);
-    choice.is_filtered = filter->grid[0] != '\0' || filter->kind[0] != '\0' ||
-                         filter->handler[0] != '\0' || choice.date[0] != '\0';
+    take_search(turn, now, &choice);
+    choice.is_filtered = filter->tickets != NULL || filter->grid[0] != '\0' ||
+                         filter->kind[0] != '\0' || filter->handler[0] != '\0' ||
+                         choice.date[0] != '\0';
     return choice;
 }
 
 const char *request_choice_query(struct arena *arena, const struct request_choice *choice,
                                  enum request_tab tab, size_t page)
 {
-    const char *const parts[][2] = {{"grid", choice->filter.grid},
+    const char *const parts[][2] = {{"q", choice->encrypted},
+                                    {"grid", choice->filter.grid},
                                     {"kind", choice->filter.kind},
                                     {"who", choice->filter.handler},
                                     {"date", choice->date},

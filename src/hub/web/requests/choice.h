@@ -3,6 +3,7 @@
  *   view   a word of service/staff_api/request_list.h
  *   grid   kind   who      ids
  *   date   today, week, month, last_month, quarter, or own with `from` and `to` as YYYY-MM-DD
+ *   q      words of the search, encrypted (hub/web/typed.h)
  *   page   from 1 */
 #ifndef HUB_WEB_REQUESTS_CHOICE_H
 #define HUB_WEB_REQUESTS_CHOICE_H
@@ -20,7 +21,9 @@ extern const char *const request_choice_dates[];
 struct request_choice {
     enum request_tab tab;
     struct request_filter filter;
-    const char *date, *from, *to; /* "": not chosen */
+    const char *date, *from, *to;  /* "": not chosen */
+    const char *encrypted, *words; /* "": none */
+    bool lacks_older;              /* The words were not matched against all older requests. */
     size_t page;
     bool is_filtered;
     bool is_wrong; /* Something in the address made no sense, and was left out. */

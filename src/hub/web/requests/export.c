@@ -159,8 +159,14 @@ static bool begin_recording(struct turn *turn, const struct request_reader *read
     const char *station = turn->member.station;
     const char *path = arena_printf(turn->arena, "requests.xlsx%s",
                                     request_choice_query(turn->arena, choice, choice->tab, 1));
-    access_describe_reading(turn->member.id, station[0] != '\0' ? station : "all", path,
-                            reader->shown, &access);
+    /* The record keeps only enough of the encrypted words to tell two searches apart. */
+    struct request_choice recorded = *choice;
+    recorded.encrypted = arena_printf(turn->arena, "%.8s", choice->encrypted);
+    access_describe_reading(
+        turn->member.id, station[0] != '\0' ? station : "all",
+        arena_printf(turn->arena, "requests.xlsx%s",
+                     request_choice_query(turn->arena, &recorded, choice->tab, 1)),
+        reader->shown, &access);
     if (!access_is_new(turn->store, &access)) {
         return false;
     }
@@ -177,9 +183,11 @@ enum counter_next requests_export(struct turn *turn)
     struct request_choice choice = request_choice_read(turn, reader.now);
     struct request_list list =
         request_list_find(&reader, &choice.filter, choice.tab, 0, EXPORT_ROWS_MAX);
-    if (choice.is_wrong || list.has_next) {
+    if (choice.is_wrong || list.has_next || choice.lacks_older) {
         counter_refuse(turn, choice.is_wrong ? BAD_REQUEST : TOO_LARGE,
-                       choice.is_wrong ? MSG_COUNTER_BAD_ADDRESS : MSG_REQUESTS_EXPORT_TOO_LARGE);
+                       choice.is_wrong      ? MSG_COUNTER_BAD_ADDRESS
+                       : choice.lacks_older ? MSG_FIND_LACKS_OLDER
+                                            : MSG_REQUESTS_EXPORT_TOO_LARGE);
         return COUNTER_ANSWERS;
     }
     if (begin_recording(turn, &reader, &choice)) {

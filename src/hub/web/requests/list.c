@@ -1,4 +1,6 @@
 /* The list of requests, with its tabs and filters. */
+#include <string.h>
+
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/staff/member.h"
@@ -45,6 +47,10 @@ static void put_head(const struct list_page *page)
     html_put(html, ">");
     html_icon(html, "doc");
     html_wrap(html, "", text_get(html->lang, MSG_REQUESTS_EXPORT), "</a></div>\n");
+    if (page->choice->lacks_older) {
+        html_wrap(html, "<p class=\"notice warn\">", text_get(html->lang, MSG_FIND_LACKS_OLDER),
+                  "</p>\n");
+    }
     if (page->choice->is_wrong) {
         html_wrap(html, "<p class=\"notice warn\" role=\"alert\">",
                   text_get(html->lang, MSG_REQUESTS_BAD_FILTER), "</p>\n");
@@ -190,6 +196,22 @@ static enum msg find_order(enum request_tab tab)
                                          : MSG_REQUESTS_ORDER_SETTLED;
 }
 
+static void put_words(const struct list_page *page)
+{
+    struct html *html = page->html;
+    struct request_choice without = *page->choice;
+    without.encrypted = "";
+    html_hidden(html, "q", page->choice->encrypted);
+    html_wrap(html, "<a class=\"btn little set\" data-sought=\"", page->choice->words, "\"");
+    html_wrap(html, " href=\"" COUNTER_ROOT "/requests",
+              request_choice_query(html->arena, &without, without.tab, 1), "\"><span>");
+    html_msg_with(html, MSG_FIND_CONTAINS, page->choice->words);
+    html_wrap(html, "</span><span class=\"unseen\"> ", text_get(html->lang, MSG_FIND_REMOVE),
+              "</span>");
+    html_icon(html, "close");
+    html_put(html, "</a>");
+}
+
 static void put_filters(const struct list_page *page)
 {
     struct html *html = page->html;
@@ -197,6 +219,9 @@ static void put_filters(const struct list_page *page)
     html_put(html,
              "<form class=\"filters\" action=\"" COUNTER_ROOT "/requests\" autocomplete=\"off\">");
     html_hidden(html, "view", request_tab_word(tab));
+    if (page->choice->words[0] != '\0') {
+        put_words(page);
+    }
     put_grids(page);
     put_kinds(page);
     put_handlers(page);
@@ -373,6 +398,12 @@ enum counter_next requests_show_list(struct turn *turn)
     put_filters(&page);
     put_results(&page);
     html_put(&html, "</div>\n");
+    /* Being found by a name or phone number says something even of a row that shows neither. */
+    for (size_t i = 0; choice.filter.tickets != NULL && i < list.n; i++) {
+        if (strstr(reader.shown->ids, list.tickets[i]) == NULL) {
+            access_add_shown(reader.shown, list.tickets[i]);
+        }
+    }
     request_rows_record(turn, &reader, "requests");
     return frame_end(turn, &html);
 }

@@ -15,8 +15,8 @@
 #include "hub/web/login/login.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/search/search.h"
-#include "hub/web/search/typed.h"
 #include "hub/web/today/today.h"
+#include "hub/web/typed.h"
 
 enum route_flag {
     ROUTE_PUBLIC = 1,    /* The handler also runs when nobody is signed in. */
