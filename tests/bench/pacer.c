@@ -113,6 +113,8 @@ static bool exchange_once(struct pacer *run, size_t kiosk, bool has_op)
 /* Until the script ends. False: a sync failed. */
 static bool sync_beside(struct pacer *run, int letters)
 {
+    const size_t kiosks = run->plan->kiosks;
+    assert(kiosks > 0);
     struct phase *phase = NULL;
     char letter = '\0'; /* of the phase that is next; '.': the script has ended */
     fcntl(letters, F_SETFL, O_NONBLOCK);
@@ -138,8 +140,8 @@ static bool sync_beside(struct pacer *run, int letters)
             sleep_for_ms((int)(1000 * early) + 1);
             due = seconds_now();
         }
-        bool has_op = phase != NULL && i >= run->plan->kiosks && run->plan->has_op(i);
-        if (!exchange_once(run, i % run->plan->kiosks, has_op)) {
+        bool has_op = phase != NULL && i >= kiosks && run->plan->has_op(i);
+        if (!exchange_once(run, i % kiosks, has_op)) {
             return false;
         }
         if (phase != NULL && phase->n < SAMPLES_MAX) {
@@ -182,7 +184,7 @@ static json_t *report(struct pacer *run)
 
 json_t *pacer_run(const struct pacer_plan *plan, unsigned port, const char *const *words)
 {
-    assert(plan->kiosks > 0 && strlen(plan->letters) <= PACER_PHASES_MAX);
+    assert(strlen(plan->letters) <= PACER_PHASES_MAX);
     struct pacer *run = xalloc(sizeof *run);
     int letters = -1;
     run->plan = plan;

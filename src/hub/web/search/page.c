@@ -7,7 +7,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/search/results.h"
 #include "hub/web/search/search.h"
-#include "hub/web/search/typed.h"
+#include "hub/web/typed.h"
 
 enum { ROWS_OF_EACH = 6, ROWS_A_PAGE = 30, PAGES_MAX = 20 };
 _Static_assert(RECORD_KINDS *ROWS_OF_EACH <= ACCESS_SHOWN_MAX &&
@@ -91,6 +91,7 @@ static void put_form(struct html *html, const char *typed)
               " autocomplete=\"off\" enterkeyhint=\"search\" aria-label=\"",
               text_get(html->lang, MSG_FIND_HINT), "\"");
     html_wrap(html, " value=\"", typed, "\"");
+    html_wrap(html, " data-sought=\"", typed, "\"");
     html_put(html, typed == NULL ? " autofocus>" : ">");
     html_wrap(html, "<button class=\"btn primary\">", text_get(html->lang, MSG_FIND_DO),
               "</button></form>\n");
@@ -146,6 +147,11 @@ static bool put_kind(const struct results_page *page, const struct asked *asked,
     buf_printf(&html->out, "<section id=\"found-%s\"><header%s>", kinds[kind].word,
                asked->kind == kind ? " class=\"unseen\"" : "");
     html_wrap(html, "<h2>", text_get(html->lang, kinds[kind].name), "</h2>");
+    if (kind == RECORD_REQUEST && asked->kind != kind) {
+        html_wrap(html, "<a href=\"" COUNTER_ROOT "/requests?view=all&amp;q=", asked->encrypted,
+                  "\">");
+        html_wrap(html, "", text_get(html->lang, MSG_FIND_FILTER), "</a>");
+    }
     if (asked->kind != kind && hits->has_more) {
         put_link(html, make_query(html->arena, asked, kind, 1), "", MSG_FIND_MORE);
     }

@@ -6,7 +6,7 @@
 
 /* Takes the form's field "find", and leads to the results or straight to a scanned request. */
 turn_handler search_take;
-/* /search[?q=WORDS[&kind=KIND[&page=N]]], where WORDS is encrypted (typed.h). */
+/* /search[?q=WORDS[&kind=KIND[&page=N]]], where WORDS is encrypted (hub/web/typed.h). */
 turn_handler search_show;
 
 #endif

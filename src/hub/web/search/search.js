@@ -1,4 +1,4 @@
-/* On the page of results, puts the words back into the top bar, and marks them in the rows. */
+/* On a page that a search has narrowed, puts the words back into the top bar, and marks them in the rows. */
 "use strict";
 {
   const markWords = (element, pattern) => {
@@ -11,11 +11,11 @@
     }
   };
 
-  const field = document.getElementById("sought"), typed = field ? field.value : "";
+  const holder = document.querySelector("[data-sought]"), typed = holder ? holder.dataset.sought : "";
   if (typed) document.getElementById("search").value = typed;
   /* Short numbers would mark dates too. Of a phone number, the rows show the last four digits. */
   const words = (typed.match(/[a-z\u00c0-\u1fff\u3400-\u9fff]+|\d{3,}/gi) || [])
     .map(word => /^\d/.test(word) ? word.slice(-4) : word);
-  const cells = words.length > 0 ? document.querySelectorAll(".results .grow") : [];
+  const cells = words.length > 0 ? document.querySelectorAll(".results .grow, main .table .open") : [];
   for (const cell of cells) markWords(cell, new RegExp("(" + words.join("|") + ")", "i"));
 }

@@ -76,6 +76,25 @@ static void test_slips_and_old_addresses(struct counter_world *home, struct brow
     CHECK(says(li, link));
 }
 
+static void test_words_in_the_list(struct browser *li)
+{
+    char path[300];
+    post(li, "/search", "find=H");
+    (void)snprintf(path, sizeof path, "/requests%s", strchr(li->location, '?'));
+    look(li, path);
+    CHECK(says(li, "含“H”") && says(li, "<tbody>"));
+    (void)snprintf(path, sizeof path, "/requests.xlsx%s", strchr(li->address, '?'));
+    look(li, path);
+    follow(li);
+    CHECK(li->status == 200 && str_starts(li->html, "PK"));
+    look(li, "/requests?q=abc");
+    CHECK(says(li, "notice warn") && says(li, "<tbody>"));
+    post(li, "/search", "find=nothing");
+    (void)snprintf(path, sizeof path, "/requests%s", strchr(li->location, '?'));
+    look(li, path);
+    CHECK(says(li, "含“nothing”") && strstr(li->html, "<tbody>") == NULL);
+}
+
 int main(void)
 {
     static struct counter_world home;
@@ -85,6 +104,7 @@ int main(void)
     look(&li, "/search");
     test_address_hides_the_words(&home, &li);
     test_bad_input(&li);
+    test_words_in_the_list(&li);
     test_slips_and_old_addresses(&home, &li);
     close_browser(&li);
     stop(&home);

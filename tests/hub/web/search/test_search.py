@@ -27,6 +27,7 @@ class SearchTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.head)
         self.ring_back(browser, 1366, 768, "#search", "138 1234 5678")
+        self.words_filter_the_list(browser)
         self.lists_go_on(browser)
         self.markup_stays_text(browser)
         self.ring_back(browser, 390, 844, ".top a[href$='/search']", "王阿姨")
@@ -79,6 +80,18 @@ class SearchTest(PageTest):
         self.assertTrue(self.hub.rows("SELECT n FROM op WHERE kind = 'read' AND body ->> 'path' ="
                                       " 'search' AND instr(body ->> 'shown', ?)", self.ticket))
 
+    def words_filter_the_list(self, browser):
+        rows = "document.querySelectorAll('.table tbody tr').length"
+        self.search(browser, "#search", "漏水")
+        browser.follow("#found-requests header a")
+        browser.follow(".filters button")
+        self.assertEqual(browser.value(rows), 1)
+        self.check(browser, "search-list")
+        browser.follow("#views [href*='view=open']")
+        self.assertEqual(browser.value(rows), 0)
+        browser.follow("[data-sought]")
+        self.assertEqual(browser.value(rows), 3)
+
     def lists_go_on(self, browser):
         rows = "document.querySelectorAll('#found-residents li').length"
         self.search(browser, "#search", "纺机新村")
@@ -110,7 +123,7 @@ class SearchTest(PageTest):
         self.check(browser, "search-none")
         history = urllib.parse.unquote(str(browser.ask("Page.getNavigationHistory")["entries"]))
         self.assertIn("/search?q=", history)
-        for typed in ("王阿姨", "纺机", "12345678", "1234+5678", "没有这个人"):
+        for typed in ("王阿姨", "漏水", "纺机", "12345678", "1234+5678", "没有这个人"):
             self.assertNotIn(typed, history)
 
 

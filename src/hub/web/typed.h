@@ -2,8 +2,8 @@
  * history and in the logs of proxies, so the words are encrypted under the login's cookie. Such an
  * address works in every tab and after the back button, and opens nothing once the login has ended.
  */
-#ifndef HUB_WEB_SEARCH_TYPED_H
-#define HUB_WEB_SEARCH_TYPED_H
+#ifndef HUB_WEB_TYPED_H
+#define HUB_WEB_TYPED_H
 
 #include "hub/web/counter_private.h"
 

@@ -1,4 +1,4 @@
-#include "hub/web/search/typed.h"
+#include "hub/web/typed.h"
 
 #include <string.h>
 
