@@ -67,6 +67,7 @@ static const struct {
     {NAV_TELL, MSG_WEB_NAV_TELL, "/tell", NULL},
     {NAV_LENDING, MSG_WEB_NAV_LENDING, "/shelf", NULL},
     {NAV_ACTIVITIES, MSG_WEB_COMING, "/sessions", may_call_off},
+    {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/participants", NULL},
     {NAV_FIGURES, MSG_TREND_TITLE, "/figures", may_see_figures},
     {NAV_CONTENT, MSG_WEB_NAV_CONTENT, COUNTER_STUDIO, may_edit},
     {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer},

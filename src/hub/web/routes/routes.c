@@ -14,6 +14,7 @@
 #include "hub/web/intake/intake.h"
 #include "hub/web/login/login.h"
 #include "hub/web/requests/requests.h"
+#include "hub/web/residents/residents.h"
 #include "hub/web/search/search.h"
 #include "hub/web/today/today.h"
 #include "hub/web/typed.h"
@@ -86,6 +87,10 @@ static const struct route {
     {"/receive", NULL, counter_take_hand_over, NAV_NONE, 0},
 
     /* Residents */
+    {"/resident/*", residents_show_one, NULL, NAV_RESIDENTS, 0},
+    {"/care_files", residents_show_new_files, residents_take_new_files, NAV_CARE, 0},
+    {"/participants", residents_show_sessions, NULL, NAV_ACTIVITIES, 0},
+    {"/participants/*", residents_show_participants, NULL, NAV_ACTIVITIES, 0},
     {COUNTER_IMPORT, NULL, counter_import_take, NAV_RESIDENTS, ROUTE_MULTIPART},
 
     /* Figures */
