@@ -169,7 +169,7 @@ void care_tool(struct ledger_call *call, const char *id, const char *icon, const
                          .kind = OUTLINE_TOOL, .id = id, .icon = icon, .label = label, .go = go});
 }
 
-static const char *notes_of(struct ledger_call *call, int64_t op)
+const char *care_read_notes(struct ledger_call *call, int64_t op)
 {
     json_t *sealed = ledger_open(call, op);
     const char *notes = care_join(
@@ -199,15 +199,15 @@ void care_put_entries(struct ledger_call *call, const struct care_case *one, int
         }
         const char *line = care_join(call, text_word(call->lang, "care_way", query_text(query, 3)),
                                      by[0] != '\0' ? ledger_member_name(call, by) : "");
-        ledger_add(call,
-                   (struct outline_part){
-                       .kind = OUTLINE_ROW,
-                       .label = care_join(
-                           call, care_day_words(call, (day_number)query_int(query, 2)),
-                           care_result_words(call, (enum care_way)way, (enum care_result)result)),
-                       .line = care_join(call, line,
-                                         with_notes ? notes_of(call, query_int(query, 1)) : ""),
-                       .is_personal = true});
+        ledger_add(
+            call, (struct outline_part){
+                      .kind = OUTLINE_ROW,
+                      .label = care_join(
+                          call, care_day_words(call, (day_number)query_int(query, 2)),
+                          care_result_words(call, (enum care_way)way, (enum care_result)result)),
+                      .line = care_join(
+                          call, line, with_notes ? care_read_notes(call, query_int(query, 1)) : ""),
+                      .is_personal = true});
         json_t *body =
             json_pack("{ssss}", "person", one->file.person.id, "op", query_text(query, 0));
         ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "features/residents/pages.h"
 
 struct cases {
     struct care_case *all;
@@ -386,6 +387,10 @@ bool care_page_files(struct ledger_call *call)
     }
     if (building[0] == '\0') {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARE_NO_FILES), NULL);
+    }
+    if (call->memory != NULL && people_may_any(call)) {
+        care_tool(call, "care.many", "users", LT(call, MSG_FILES_TITLE),
+                  LP(call, PEOPLE_TO_NEW_FILES "%s", call->station));
     }
     if (call->keys != NULL) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,

@@ -216,6 +216,9 @@ static bool show_person(struct ledger_call *call)
     const char *state = people_state_words(person.state, call->lang);
     call->page.up =
         has_ended ? building_path(call, &person) : LP(call, "people/home/%s", person.household);
+    if (call->memory != NULL) {
+        call->page.up = LP(call, PEOPLE_TO_RESIDENT "/%s", person.id);
+    }
     ledger_title(
         call, people_number_words(&person, call->lang, call->arena),
         person.state == PERSON_HERE

@@ -12,6 +12,9 @@
  * steps of its own page, to which 返回 then goes. */
 #define PEOPLE_IMPORT_PATH "people/import"
 #define PEOPLE_PERSON "people/person"
+/* Paths that lead out of the ledgers, to pages that only browsers have. */
+#define PEOPLE_TO_RESIDENT "out/resident"     /* and /ID */
+#define PEOPLE_TO_NEW_FILES "out/care_files/" /* and the station */
 
 extern const struct ledger people_ledger;
 

@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "features/residents/pages.h"
 
 enum { FOUND_MOST = 40, PAGE_ROWS = 100, PAGES_AROUND = 5 };
 
@@ -143,6 +144,9 @@ struct entries pick_entries(struct ledger_call *call, struct people_filter filte
 void pick_row(struct ledger_call *call, const struct entry *entry, const char *then)
 {
     const struct person *person = entry->person;
+    if (call->memory != NULL && str_equal(then, PEOPLE_PERSON)) {
+        then = PEOPLE_TO_RESIDENT;
+    }
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_ROW,
                          .id = person->number != 0 ? LP(call, "person.%d", (int)person->number)

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/crypto/keys.h"
 #include "core/pages/page.h"
+#include "features/residents/pages.h"
 #include "hub/web/files.h"
 
 const char *ledger_link(struct arena *arena, const char *path)
@@ -12,6 +13,13 @@ const char *ledger_link(struct arena *arena, const char *path)
     if (str_starts(path, LEDGER_TO_MATTER)) {
         return arena_printf(arena, COUNTER_ROOT "/matter/%s#matter",
                             path + strlen(LEDGER_TO_MATTER));
+    }
+    if (str_starts(path, PEOPLE_TO_RESIDENT)) {
+        return arena_printf(arena, COUNTER_ROOT "/resident%s", path + strlen(PEOPLE_TO_RESIDENT));
+    }
+    if (str_starts(path, PEOPLE_TO_NEW_FILES)) {
+        return arena_printf(arena, COUNTER_ROOT "/care_files?station=%s",
+                            path + strlen(PEOPLE_TO_NEW_FILES));
     }
     return str_equal(path, LEDGER_TO_JOT)         ? COUNTER_ROOT "/jot"
            : str_equal(path, LEDGER_TO_HAND_OVER) ? COUNTER_ROOT "/hand_over"

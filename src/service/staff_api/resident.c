@@ -35,7 +35,7 @@ enum status resident_open(const struct desk *desk, const char *id, enum lang lan
 void resident_describe_reading(const struct desk *desk, const struct resident *resident)
 {
     const char *path =
-        arena_printf(resident->call.arena, "people/person/%s", resident->care.file.person.id);
+        arena_printf(resident->call.arena, "resident/%s", resident->care.file.person.id);
     access_describe_reading(desk->member.id, resident->call.station, path, &resident->shown,
                             desk->access);
 }

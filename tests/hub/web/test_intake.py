@@ -5,12 +5,17 @@ import json
 import pathlib
 import re
 import shutil
+import sys
 
-from pages import ROOT, PageTest
+from pages import PATIENCE_S, ROOT, TESTS, PageTest
 from plain_client import Client, widen_content
 
 import ending
 from sealed import find_in_clear
+
+sys.path.append(str(TESTS / "support"))
+
+from messaging_server import MessagingServer  # noqa: E402
 
 PHONE = "13800000021"
 MARKUP = '"><b>x</b>'
@@ -29,7 +34,7 @@ def errors(page):
 
 def send(client, page, values, action=None):
     """Sends the page's main form with its hidden fields and these values."""
-    markup = re.search(r"<main.*?(<form.*?</form>)", text(page), re.DOTALL)[1]
+    markup = re.search(r'<main.*?(<form method="post".*?</form>)', text(page), re.DOTALL)[1]
     hidden = re.findall(r'type="hidden" name="([^"]+)" value="([^"]*)"', markup)
     form = next(one for one in page.forms if "turn" in one.fields and one.action in markup)
     form = type(form)(action or form.action, "POST", False)
@@ -45,6 +50,13 @@ class Station(PageTest):
         self.content = pathlib.Path(self.stage.folder, "content")
         widen_content(shutil.copytree(pathlib.Path(ROOT, "kiosk-config"), self.content))
         self.begin(count=0, content=str(self.content))
+
+    def import_residents(self, table):
+        """Returns their ids in the order of the table."""
+        path = pathlib.Path(self.stage.folder, "register.csv")
+        path.write_text(table, "utf-8")
+        self.hub.ctl("import", str(path), "--station", "demo", "--yes")
+        return [row["id"] for row in self.hub.rows("SELECT id FROM resident ORDER BY number")]
 
     def hire(self, name, role, *more):
         client = Client(self.hub.port)
@@ -83,6 +95,9 @@ class Intake(Station):
         return row
 
     def a_gas_smell_is_urgent(self):
+        robot = self.enterContext(MessagingServer(now=self.stage.clocks.now)).add("dingtalk")
+        self.hub.ctl("channel", "add", "--id", "chat", "--kind", "dingtalk", "--url", robot.url,
+                     "--secret", robot.secret)
         values = {"what": "楼道里燃气味很重", "phone": PHONE, "f.a.place.at": "estate/wanghe",
                   "f.a.place.building": "２"}
         page = send(self.clerk, self.clerk.get("/counter/new"), values)
@@ -94,6 +109,8 @@ class Intake(Station):
         self.assertEqual((self.count("request"), row["grid"], row["due_at"] - row["filed_at"]),
                          (1, "g3", 30 * 60))
         self.assertEqual(self.count("form_draft"), 0)
+        robot.wait_for(1, lambda message: "记一笔" in message.text, PATIENCE_S)
+        self.assertEqual(self.hub.rows("SELECT ref FROM ladder"), [{"ref": row["ticket"]}])
         self.assertIn("有急事，还没人接", text(self.clerk.get("/counter/alerts")))
 
     def the_old_form_is_taken(self):

@@ -2,7 +2,8 @@
  * need not tap them:  counter-visitor FOLDER PORT TOKEN COUNT WORDS [RECORDING]
  * FOLDER keeps its identity; TOKEN of yizhanctl enroll, or - when it has one. WORDS stand wherever
  * a visitor can type: answers, name, phone. Prints a line NUMBER NUMBER.TOKEN for each.
- * With COUNT 0 the visitor calls the desk instead, or raises an alarm if WORDS is "sos". */
+ * With COUNT 0 the visitor calls the desk instead, or raises an alarm if WORDS is "sos",
+ * or borrows an umbrella if WORDS is a phone number. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -67,6 +68,18 @@ static void fill(const struct catalogue *catalogue, size_t turn, const char *wor
     buf_fini(&person);
 }
 
+static bool borrow(struct op_maker maker, const char *phone, struct intent *intent)
+{
+    struct intent_answer answer;
+    *intent = (struct intent){.kind = OP_LEND,
+                              .thing = {.item = "umbrellas", .group = "umbr"},
+                              .person = {.json = "{}", .erase_days = 30}};
+    str_copy(intent->person.phone, sizeof intent->person.phone, phone);
+    maker.cost = &contact_cost_real;
+    intent_submit(&maker, intent, &answer);
+    return answer.status == OK;
+}
+
 int main(int argc, char **argv)
 {
     static struct kiosk kiosk;
@@ -105,6 +118,8 @@ int main(int argc, char **argv)
         str_copy(intent.whole.body, sizeof intent.whole.body, "{}");
         intent_submit(&maker, &intent, &answer);
         is_good = answer.status == OK;
+    } else if (is_good && count == 0 && phone_is_mobile(argv[5])) {
+        is_good = borrow(maker, argv[5], &intent);
     } else if (is_good && count == 0) {
         is_good = kiosk_call(&kiosk).code != VERDICT_REFUSED;
     }

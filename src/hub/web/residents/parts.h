@@ -1,0 +1,62 @@
+/* What the pages of this folder share. */
+#ifndef HUB_WEB_RESIDENTS_PARTS_H
+#define HUB_WEB_RESIDENTS_PARTS_H
+
+#include "hub/web/counter_private.h"
+#include "service/staff_api/resident.h"
+
+/* ---- parts.c ---- */
+
+/* In the turn's arena. What is described in its `access` is recorded before the page is sent. */
+struct desk *residents_make_desk(struct turn *turn);
+/* The member's station, or else the one that they have chosen; "": there is no content. */
+const char *residents_find_station(struct turn *turn);
+/* "?station=…" for a member who has a choice, and else "". */
+const char *residents_query_station(const struct turn *turn, const char *station);
+/* `link` follows COUNTER_ROOT. */
+void residents_put_link(struct html *html, const char *classes, const char *link,
+                        const char *label);
+/* Nothing if the text is empty. */
+void residents_put_fact(struct html *html, const char *label, const char *text);
+void residents_put_phone(struct html *html, const char *classes, const char *phone);
+/* `columns` are the headings of a table whose body follows. */
+void residents_begin_table(struct html *html, const char *classes, const char *caption,
+                           const enum msg *columns, size_t n);
+/* In whole years; -1: the date of birth is not known. */
+int residents_find_age(const struct person_details *details, instant now);
+/* One tag for each class of need. */
+void residents_put_classes(struct html *html, const struct person_details *details);
+
+/* ---- care_ops.c ---- */
+
+/* Adds an op of the member about a care file to the turn's job. It takes over `body`. The ops after
+ * a care_open are made only if that is accepted. */
+void care_ops_add(struct turn *turn, enum op_kind kind, struct json_t *body, const char *seed);
+/* Hands the ops to the writer. The browser then goes to `link` with `failed=1` added if they
+ * were not stored. After opening files it has `done=N`, where N is how many were opened. */
+enum counter_next care_ops_send(struct turn *turn, const char *link);
+
+/* ---- the cards of a resident's page ---- */
+
+struct resident_page {
+    struct turn *turn;
+    struct html html;
+    struct resident resident;
+    const char *path;  /* of the page, after COUNTER_ROOT */
+    const char *query; /* that the links to the ledgers need */
+    bool has_looked;   /* The look into the care file is on record, so its notes may be shown. */
+};
+
+/* The link to the ledgers' page at `path`/ID. */
+static inline const char *resident_link_ledger(const struct resident_page *page, const char *path)
+{
+    return arena_printf(page->turn->arena, COUNTER_LEDGER "/%s/%s%s", path,
+                        page->resident.care.file.person.id, page->query);
+}
+
+/* history.c: the care file's card, and the history's. */
+void resident_put_records(struct resident_page *page);
+/* … the link to the page with the part of the history that its address asks for. */
+const char *resident_link_here(const struct resident_page *page);
+
+#endif

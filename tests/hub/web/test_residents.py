@@ -1,0 +1,171 @@
+"""A resident's page, care files for many, and participant lists, without a script."""
+
+import re
+
+from pages import wait_until
+from test_intake import CALLER, DOOR, PHONE, Station, offered, send, text
+
+import ending
+
+REGISTER = """姓名,现住址,手机号码,性别,出生日期,困难类别,紧急联系人,联系人电话
+王秀兰,纺机新村3栋2单元501室,13800000021,女,1950-01-10,低保,李建华,13800000022
+李小寒,纺机新村3栋2单元501室,,男,1947-01-13,,,
+赵大勇,望河公寓1栋1单元101室,13800000031,男,1940-05-01,,,
+"""
+LEAP = "SELECT 1 FROM meta WHERE key = 'leapt'"
+NEIGHBOURS = "".join("邻居%s,高楼新城1栋1单元%d0%d室,,,1980-01-01,,,\n"
+                     % (chr(0x4E30 + i), i // 4 + 1, i % 4 + 1) for i in range(50))
+
+
+def counts(page):
+    """Of all records, requests, bookings, loans and visits."""
+    tabs = re.search(r'id="history">.*?</nav>', text(page))[0]
+    return [int(n) for n in re.findall(r"<small>(\d+)</small>", tabs)]
+
+
+def ticks(page):
+    return [name[2:] for form in page.forms for name in form.fields if name.startswith("p.")]
+
+
+def press(client, page, part):
+    form = next(one for one in page.forms if one.fields.get("part") == [part])
+    return client.submit(form, {name: values[0] for name, values in form.fields.items()})
+
+
+class Residents(Station):
+    def test_residents(self):
+        self.open_station()
+        self.her, self.him, self.far, *_ = self.import_residents(REGISTER + NEIGHBOURS)
+        self.officer = self.hire("liu", "officer", "--grids", "g1")
+        self.manager = self.hire("sun", "head")
+        self.greeter = self.hire("zhao", "greeter")
+        self.address = "/counter/resident/" + self.her
+        self.the_register_leads_to_the_page()
+        self.rights_hold()
+        self.the_form_knows_the_caller()
+        self.the_history_has_nothing_confidential()
+        self.many_files_are_opened_once()
+        self.a_look_into_the_file_is_recorded()
+        self.sessions_have_lists()
+        self.hub.ctl("rebuild")
+        self.erased_records_leave_the_history()
+
+    def looks(self, staff, subject):
+        return self.hub.rows("SELECT kind, shown FROM report_access"
+                             " WHERE staff = ? AND subject = ?", staff, subject)
+
+    def the_register_leads_to_the_page(self):
+        building = self.officer.get("/counter/ledger/people/at/fangji/3")
+        home = self.officer.get(next(one for one in building.links if "/home/" in one))
+        self.assertIn(self.address, home.links)
+        page = self.officer.get(self.address)
+        for words in ("<h1>王秀兰</h1>", "77 岁", "低保家庭", "tel:13800000022", "79 岁"):
+            self.assertIn(words, text(page))
+        self.assertIn("/counter/resident/" + self.him, page.links)
+        self.assertEqual(self.looks("liu", "resident/" + self.her),
+                         [{"kind": "read", "shown": self.her + " " + self.him}])
+        editing = self.officer.get("/counter/ledger/people/person/" + self.her)
+        self.assertIn(self.address, editing.links)
+
+    def rights_hold(self):
+        for client, path, status in ((self.greeter, self.address, 403),
+                                     (self.greeter, "/counter/care_files", 403),
+                                     (self.officer, "/counter/resident/" + self.far, 403),
+                                     (self.officer, "/counter/resident/%3Cb%3E", 404),
+                                     (self.greeter, "/counter/new?resident=" + self.her, 200)):
+            page = client.get(path)
+            self.assertEqual(page.status, status, path)
+            self.assertNotRegex(text(page), "王秀兰|赵大勇|138000000")
+
+    def the_form_knows_the_caller(self):
+        page = self.manager.get("/counter/new/request/home-repair?resident=" + self.her)
+        self.assertEqual([offered(page, name) for name in ("f.name", "phone", "f.a.door.room")],
+                         [["王秀兰"], [PHONE], ["501"]])
+        self.assertTrue(self.looks("sun", "resident/" + self.her))
+
+    def the_history_has_nothing_confidential(self):
+        repair = self.manager.get("/counter/new/request/home-repair")
+        send(self.manager, repair, {"f.a.what": "tap", **DOOR, **CALLER})
+        send(self.manager, repair, {"f.a.what": "power", **DOOR, **CALLER, "phone": "13800000031"})
+        secret = self.manager.get("/counter/new/request/legal")
+        fields = secret.forms[-1].fields
+        send(self.manager, secret,
+             {**{name: fields[name][0] for name in fields if name.startswith("f.a.")}, **CALLER})
+        for series in ("calligraphy", "law-thursday"):
+            self.book(self.manager, series, CALLER)
+        self.file("-", 0, PHONE)
+        self.assertEqual([self.count(one) for one in ("request", "booking", "loan")], [3, 2, 1])
+        for client in (self.officer, self.manager):
+            page = client.get(self.address)
+            self.assertEqual(counts(page), [3, 1, 1, 1, 0])
+            self.assertEqual(text(page).count('<th scope="row">'), 3)
+        self.assertIn("水龙头", text(page))
+        loans = self.officer.get(self.address + "?show=loans&page=7")
+        self.assertEqual((text(loans).count('<th scope="row">'), "还没还" in text(loans)), (1, True))
+        self.assertEqual(counts(self.officer.get("/counter/resident/" + self.him)), [0] * 5)
+
+    def many_files_are_opened_once(self):
+        start = next(one for one in self.officer.get("/counter/ledger/care/files").links
+                     if "/care_files" in one)
+        first, second = self.officer.get(start), self.officer.get(start + "&page=2")
+        self.assertEqual((len(ticks(first)), len(set(ticks(first) + ticks(second)))), (48, 52))
+        self.assertEqual(ticks(self.officer.get(start + "&class=low-income")), [self.her])
+        self.assertEqual(ticks(self.manager.get(start + "&age=80")), [self.far])
+        page = self.officer.get(start + "&estate=fangji&building=3")
+        self.assertEqual(ticks(page), [self.her, self.him])
+        values = {"p." + one: "1" for one in (self.her, self.him, self.far)}
+        self.assertIn("请先勾选", text(send(self.officer, page, {"to": "liu"})))
+        wrong = send(self.officer, page, {**values, "to": "zhao"})
+        self.assertEqual((text(wrong).count('" checked>'), self.count("care_file")), (2, 0))
+        for _ in range(2):
+            done = send(self.officer, page, {**values, "to": "sun", "k.weekly-visit": "1",
+                                             "k.daily-call": "1"})
+            self.assertRegex(text(done), "给 2 位居民建好了档案。 另有 1 位")
+        # A colleague's page from before must not take the files over.
+        late = send(self.officer, wrong, {**values, "to": "wang", "k.monthly-visit": "1"})
+        self.assertEqual((ticks(late), "给 0 位" in text(late)), ([], True))
+        self.assertEqual(self.hub.rows("SELECT steward, kind FROM care_file JOIN care_rhythm"
+                                       " USING(person)"),
+                         [{"steward": "sun", "kind": "weekly-visit"}] * 2)
+
+    def a_look_into_the_file_is_recorded(self):
+        entry = self.officer.get("/counter/ledger/care/enter/" + self.her)
+        press(self.officer, entry, next(one for one in offered(entry, "part") if "seen" in one))
+        self.assertIn("没能记下", text(self.manager.get(self.address + "?failed=1")))
+        self.assertEqual(self.looks("sun", self.her), [])
+        for _ in range(2):
+            page = self.manager.get(self.address + "?show=visits")
+            self.assertEqual(counts(page), [4, 1, 1, 1, 1])
+            self.assertRegex(text(page), "(?s)每周探访.*上次探访.*见到了")
+        self.assertEqual([one["kind"] for one in self.looks("sun", self.her)], ["care_look"])
+
+    def sessions_have_lists(self):
+        later = self.book(self.greeter, "calligraphy", {"phone": "13800000041", "f.name": "钱"}, -1)
+        self.assertIn("约好了", text(later))
+        first, secret, last = (row["session"] for row in
+                               self.hub.rows("SELECT session FROM booking ORDER BY op"))
+        self.assertIn("/counter/participants", self.greeter.get("/counter").links)
+        links = self.greeter.get("/counter/participants").links
+        self.assertEqual(["/counter/participants/" + one in links for one in (first, secret, last)],
+                         [True, False, True])
+        page = text(self.greeter.get("/counter/participants/" + first))
+        self.assertEqual(("tel:" + PHONE in page, "13800000041" in page), (True, False))
+        self.assertEqual(len(self.looks("zhao", "participants/" + first)), 1)
+        self.assertEqual([client.get("/counter/participants/" + secret).status
+                          for client in (self.greeter, self.officer, self.manager)],
+                         [403, 403, 200])
+        self.assertEqual(self.greeter.get("/counter/participants/choir.2027-02-30").status, 404)
+
+    def erased_records_leave_the_history(self):
+        for days in (120, 2):  # The hub believes a leap of its clock only after a day.
+            self.hub.stop()
+            self.stage.clocks.pass_s(days * 86400)
+            self.hub.start()
+            wait_until(lambda days=days: days == 2 or self.hub.rows(LEAP), "the hub's doubt")
+        wait_until(lambda: not self.hub.rows("SELECT 1 FROM envelope JOIN booking USING(op)"
+                                             " WHERE box IS NOT NULL"), "the erasure")
+        self.assertEqual(counts(self.hire("wu", "head").get(self.address)), [3, 1, 0, 1, 1])
+
+
+if __name__ == "__main__":
+    ending.main()
