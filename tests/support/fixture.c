@@ -179,7 +179,7 @@ static const char back_to_1[] =
     "DROP VIEW report_loan; DROP TABLE loan; DROP TABLE thing_act; DROP TABLE stock;"
     "DROP TABLE picture; DROP TABLE desk_order; DROP TABLE session_off;"
     "DROP TABLE desk_slip; DROP TABLE member; DROP TABLE told; DROP TABLE desk_copy;"
-    "DROP TABLE member_key;"
+    "DROP TABLE member_key; ALTER TABLE enrolment DROP COLUMN made_by;"
     "DROP INDEX request_to_ring; ALTER TABLE request DROP COLUMN agreed_at;"
     "ALTER TABLE request DROP COLUMN agreed_until;"
     "ALTER TABLE request DROP COLUMN door_word; ALTER TABLE request DROP COLUMN called_back;"
