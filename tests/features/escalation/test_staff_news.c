@@ -145,7 +145,8 @@ static void test_a_kiosk_in_trouble(void)
     set_printer(&stage, "out");
     stage_pass(&stage, 15 * MINUTE_S);
     CHECK_SENT(&stage, "hook kiosk.trouble, robot bundle");
-    CHECK(stage_has_said(&stage, "\"kiosk\":\"demo-1\",\"trouble\":\"paper_out\""));
+    CHECK(stage_has_said(
+        &stage, "\"kiosk\":\"demo-1\",\"kiosk_name\":\"Kiosk 1\",\"trouble\":\"paper_out\""));
     CHECK(stage_has_said(&stage, "Boss: ") && stage_has_said(&stage, "out of paper"));
 
     /* It is not told again when it comes and goes. */

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/fleet/manage.h"
+#include "core/migrations/migrations.h"
 #include "core/staff/account.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -334,6 +335,12 @@ static void test_kiosks(void)
     world_settle(world);
     CHECK_STR(kiosk_name(world->kiosks[0].store, &arena, LANG_ZH, "demo-1"), "Lobby");
     CHECK_STR(kiosk_name(stage.hub, &arena, LANG_ZH, second), "2 号机");
+    struct vitals vitals = {.version = "1", .printer = "out", .disk_free = DISK_LOW_BYTES};
+    CHECK_INT(vitals_keep(stage.hub, "demo-1", &vitals), OK);
+    look(head, "/admin");
+    CHECK(says(head, "Lobby没纸了") && says(head, "count due\">1<"));
+    look(head, "");
+    CHECK(says(head, "Lobby") && says(head, "没纸了") && strstr(head->html, "demo-1") == NULL);
     CHECK(world_holds(world)); /* it rebuilds */
     CHECK_STR(kiosk_name(stage.hub, &arena, LANG_EN, "demo-1"), "Lobby");
     post(head, "/admin/name/demo-1", "name=");
@@ -414,6 +421,36 @@ static void test_the_log(void)
     end(&stage);
 }
 
+/* The migration finds the same entries in the ops that are recorded when they happen. */
+static void test_looks_from_before_the_upgrade(void)
+{
+    static const char entries[] =
+        "SELECT group_concat(a.station || ':' || a.member, ' ') FROM audit a JOIN op o"
+        " ON o.n = a.op WHERE o.kind IN('open', 'read')";
+    static struct stage stage;
+    struct browser street;
+    char fields[64];
+    begin(&stage);
+    sign_in_new(&stage, &street, "", "street", MEMBER_HEAD);
+    (void)snprintf(fields, sizeof fields, "ticket=%s&why=1", stage.home.ticket);
+    post(&street, "/open", fields);
+    note_reading(&stage, "street", "all", "guests");
+    note_reading(&stage, "li", "demo", "guests");
+    for (int round = 0; round < 2; round++) {
+        struct query *query = db_query(stage.hub->db, entries, "");
+        CHECK(query_next(query));
+        CHECK_STR(query_text(query, 0), "demo:street :street demo:li");
+        query_end(query);
+        db_script(stage.hub->db, "DROP TABLE audit; DROP TABLE account_use;"
+                                 "ALTER TABLE enrolment DROP COLUMN made_by");
+        db_script(stage.hub->db, format_15_admin);
+    }
+    look(&stage.head, "/admin/log");
+    CHECK(says(&stage.head, "看了姓名和电话</td><td><a href=\"/counter/matter/"));
+    close_browser(&street);
+    end(&stage);
+}
+
 int main(void)
 {
     test_a_badge_is_made_and_shown_once();
@@ -424,5 +461,6 @@ int main(void)
     test_a_linked_phone_makes_no_badge();
     test_kiosks();
     test_the_log();
+    test_looks_from_before_the_upgrade();
     return check_done();
 }
