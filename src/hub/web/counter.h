@@ -37,6 +37,9 @@ struct counter;
 /* Of a path or a value of the query, in bytes. No link of these pages comes near it. */
 enum { COUNTER_ADDRESS_MAX = 1024, COUNTER_QUERY_MAX = 32 };
 enum { COUNTER_IMPORT_FORM_MAX = 17 * 1024 * 1024 };
+/* Before the address of a form: the same form with photos, of so many megabytes together. */
+#define COUNTER_PHOTOS "/photos"
+enum { COUNTER_PHOTOS_MB = 48, COUNTER_PHOTOS_FORM_MAX = COUNTER_PHOTOS_MB * 1024 * 1024 };
 
 struct counter_request {
     const char *path;         /* behind /counter: "", "/matter/NUMBER" */
@@ -91,6 +94,12 @@ struct job_steps {
 
 enum { ADMIN_VERSION_SIZE = 17, ADMIN_NONCE_SIZE = 25 };
 
+/* What is stored with a job's op, in the same transaction, if that op is accepted. */
+struct job_addition {
+    void (*store)(struct counter_job *job, struct store *store);
+    void (*destroy)(struct job_addition *addition);
+};
+
 enum login_way { LOGIN_BY_BADGE, LOGIN_BY_PHONE, LOGIN_BY_LINK };
 
 /* Zeroed by the caller; counter_finish or counter_drop ends it. */
@@ -98,6 +107,7 @@ struct counter_job {
     struct counter *counter;
     enum counter_next next;
     const struct job_steps *steps; /* NULL: those of jobs.c */
+    struct job_addition *addition; /* NULL: none */
     /* A step of a long job. It runs on a reader, holds up nobody, and must not touch a session.
      * It returns COUNTER_CHANGES for a slice of writing, or COUNTER_ANSWERS for counter_finish.
      * counter_change sets `next` to COUNTER_READS to have it called again after the commit; if

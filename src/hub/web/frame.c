@@ -7,6 +7,7 @@
 #include "core/fleet/trouble.h"
 #include "core/store/damage.h"
 #include "hub/web/alerts.h"
+#include "hub/web/outbox.h"
 #include "service/staff_api/news.h"
 
 /* Where the top bar's search and its button for a phone call lead. */
@@ -278,6 +279,7 @@ static void put_outside(const struct turn *turn, struct html *html)
     put_language(html, "btn plain end language");
     html_put(html, "</div>\n");
     counter_put_alerts(turn, html);
+    outbox_put_box(html);
     html_put(html, "</header>\n");
 }
 
@@ -296,6 +298,7 @@ static void put_inside(const struct turn *turn, struct html *html)
     put_top(turn, html, has_intake);
     counter_put_alerts(turn, html);
     put_stale(html);
+    outbox_put_box(html);
     html_put(html, "</header>\n");
     put_phone_tabs(turn, html, &navigation, has_intake);
     put_sections(turn, html, &navigation);

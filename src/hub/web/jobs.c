@@ -111,6 +111,9 @@ void counter_change(struct counter_job *job, struct store *store)
     enum verdict_code code = job->verdict.code;
     bool is_accepted = job->kind == OP_OPEN ? job->heard.len > 0
                                             : code == VERDICT_ACCEPTED || code == VERDICT_WAITING;
+    if (job->addition != NULL && job->status == OK && job->later.status == 0 && is_accepted) {
+        job->addition->store(job, store);
+    }
     drafts_store(store, &job->kept, job->uses_kept && job->status == OK && is_accepted);
 }
 
@@ -204,6 +207,9 @@ void counter_job_wipe(struct counter_job *job)
             keys_wipe(texts[i]->data, texts[i]->len);
         }
         buf_fini(texts[i]);
+    }
+    if (job->addition != NULL) {
+        job->addition->destroy(job->addition);
     }
     jot_fini(&job->jot);
     keys_wipe(job, sizeof *job);

@@ -12,6 +12,7 @@
 #include "hub/web/counter_private.h"
 #include "hub/web/form.h"
 #include "hub/web/html.h"
+#include "hub/web/outbox.h"
 #include "service/staff_api/desk.h"
 #include "service/staff_api/there.h"
 #include "service/staff_api/times.h"
@@ -80,6 +81,7 @@ static void end_op(struct turn *turn)
     char form_turn[24];
     form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
     make_id(turn, form_turn, job);
+    outbox_name_op(turn, &job->op);
     buf_putc(&job->said, '}');
     if (!submit_origin(turn->store, job->kind, job->origin)) {
         str_copy(job->origin, sizeof job->origin, COUNTER_ASKS_AS);

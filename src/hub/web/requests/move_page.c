@@ -3,6 +3,7 @@
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
+#include "hub/web/photos/photos.h"
 #include "hub/web/requests/parts.h"
 #include "service/staff_api/times.h"
 
@@ -148,6 +149,9 @@ static void put_form(const struct request_view *view, enum op_kind kind,
     struct html *html = view->html;
     request_view_begin_form(view, kind, "stack");
     draft_put_permit(html, draft);
+    if (kind == OP_DONE) {
+        photos_put_field(view->turn, html);
+    }
     html_put(html, "<div class=\"card\"><div class=\"body stack\">");
     if (kind == OP_TRANSFER) {
         put_colleagues(view, draft);
@@ -161,7 +165,11 @@ static void put_form(const struct request_view *view, enum op_kind kind,
     }
     html_put(html, "</div></div>\n");
     put_internal_note(view, draft);
-    html_put(html, "<div class=\"dock\"><button class=\"btn primary large\">");
+    html_put(html, "<div class=\"dock\"><button class=\"btn primary large\"");
+    if (kind == OP_DONE) {
+        photos_put_attributes(view->turn, html, view->summary.ticket, view->summary.kind);
+    }
+    html_put(html, ">");
     html_word(html, "requests_do", op_kind_word(kind));
     html_put(html, "</button></div></form>\n");
 }

@@ -10,6 +10,7 @@
 #include "core/staff/member.h"
 #include "hub/web/frame.h"
 #include "hub/web/matter.h"
+#include "hub/web/photos/photos.h"
 #include "hub/web/requests/parts.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/requests/rows.h"
@@ -223,6 +224,7 @@ static void put_page(const struct request_view *view)
     put_earlier_drafts(view);
     html_put(html, "<div class=\"split\"><div class=\"stack\">\n");
     put_facts(view);
+    photos_put_card(view->turn, html, view->summary.ticket);
     request_put_timeline(view);
     html_put(html, "</div><div class=\"stack\">\n");
     request_put_contact(view);

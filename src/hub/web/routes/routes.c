@@ -13,6 +13,9 @@
 #include "hub/web/frame.h"
 #include "hub/web/intake/intake.h"
 #include "hub/web/login/login.h"
+#include "hub/web/outbox.h"
+#include "hub/web/phone/phone.h"
+#include "hub/web/photos/photos.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/residents/residents.h"
 #include "hub/web/search/search.h"
@@ -54,6 +57,12 @@ static const struct route {
     {"/matter/*", requests_show_one, requests_take_form, NAV_REQUESTS, 0},
     {"/move", NULL, counter_take_move, NAV_REQUESTS, 0},
     {"/open", NULL, counter_take_move, NAV_REQUESTS, 0},
+
+    /* The officer's phone, and photos. dispatch takes the forms below COUNTER_PHOTOS. */
+    {"/visit", NULL, phone_take_visit, NAV_TODAY, 0},
+    {"/entry/*", outbox_answer_state, NULL, NAV_NONE, ROUTE_PUBLIC},
+    {"/photo/*", photos_show, NULL, NAV_REQUESTS, 0},
+    {COUNTER_LEDGER "/alarm/one/*", phone_show_alarm, NULL, NAV_NONE, 0},
 
     /* Searching */
     {"/search", search_show, search_take, NAV_NONE, ROUTE_NO_DRAFT},
@@ -198,6 +207,9 @@ static enum counter_next show_page(struct turn *turn, const struct route *route)
 static enum counter_next dispatch(struct turn *turn)
 {
     counter_find_place(turn);
+    if (turn->request->form != NULL && str_starts(turn->request->path, COUNTER_PHOTOS "/")) {
+        return photos_take_form(turn, dispatch);
+    }
     const struct route *route = find_route(turn);
     turn->entry = route != NULL ? route->entry : NAV_NONE;
     if (turn->request->form != NULL) {

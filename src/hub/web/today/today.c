@@ -8,6 +8,7 @@
 #include "features/notifications/pages.h"
 #include "hub/web/frame.h"
 #include "hub/web/page_studio.h"
+#include "hub/web/phone/phone.h"
 #include "hub/web/requests/requests.h"
 
 /* Only those who can set up a channel are warned. */
@@ -47,6 +48,9 @@ static void put_head(const struct turn *turn, struct html *html, const json_t *o
 
 enum counter_next today_show(struct turn *turn)
 {
+    if (phone_has_today(turn)) {
+        return phone_show_today(turn);
+    }
     struct html html;
     /* The list of requests used to have this address, and bookmarks still lead here. */
     if (turn_query(turn, "view") != NULL || turn_query(turn, "find") != NULL) {
