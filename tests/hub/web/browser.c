@@ -95,7 +95,8 @@ static void take_answer(struct browser *browser, const struct counter_answer *an
         keep_cookie(browser, answer->phone_cookie);
     }
     free(browser->html);
-    browser->html = xstrdup(answer->body);
+    browser->body_len = answer->body_len;
+    browser->html = memcpy(xalloc(answer->body_len + 1), answer->body, answer->body_len);
     const char *token = strstr(browser->html, "name=\"token\" value=\"");
     if (token != NULL) {
         snprintf(browser->token, sizeof browser->token, "%.32s", token + 20);
@@ -152,6 +153,7 @@ void ask(struct browser *browser, const char *path, const char *form, const char
     struct counter_request request = {.path = path,
                                       .cookies = browser->cookies,
                                       .form = form,
+                                      .form_len = browser->form_len,
                                       .is_secure = true,
                                       .memory_most = browser->memory_most,
                                       .is_by_itself = browser->is_by_itself,

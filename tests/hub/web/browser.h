@@ -28,6 +28,8 @@ struct browser {
     char token[64];
     char address[256]; /* of the last page that was asked for */
     char *html;
+    size_t body_len; /* of `html`, which may be a file */
+    size_t form_len; /* of the next form, if that has a file */
     bool is_by_itself, is_english;
     size_t memory_most;  /* of a page; 0: as usual */
     bool is_writer_busy; /* changes are turned away */

@@ -1,0 +1,90 @@
+#include "hub/web/outbox.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/query.h"
+#include "hub/web/form.h"
+
+enum { NAME_BYTES = 16 };
+
+static bool make_id(const struct turn *turn, const char *name, struct op_id *id)
+{
+    const struct env *env = turn->counter->env;
+    unsigned char bytes[NAME_BYTES], hash[HASH_SIZE];
+    if (!hex_decode(name, bytes, sizeof bytes)) {
+        return false;
+    }
+    const char *text = arena_printf(turn->arena, "yizhan entry 1 %s %s", turn->member.id, name);
+    env->hash(env->ctx, text, strlen(text), hash);
+    memcpy(id->bytes, hash, sizeof id->bytes);
+    return true;
+}
+
+void outbox_name_op(const struct turn *turn, struct op_id *id)
+{
+    char name[2 * NAME_BYTES + 1];
+    if (form_take(turn->request->form, "entry", name, sizeof name)) {
+        (void)make_id(turn, name, id);
+    }
+}
+
+static void put_state(struct turn *turn, struct buf *out)
+{
+    char token[COUNTER_TOKEN_SIZE];
+    struct op_id id;
+    struct verdict verdict;
+    bool is_final = false;
+    bool is_known =
+        make_id(turn, turn->rest, &id) && query_op_verdict(turn->store, &id, &verdict, &is_final);
+    bool is_accepted = is_known && verdict.code == VERDICT_ACCEPTED;
+    counter_make_token(turn, token);
+    buf_printf(out, "{\"state\":\"%s\"",
+               is_accepted ? "accepted"
+               : is_known  ? "refused"
+                           : "unknown");
+    put_text(out, "member", turn->member.id);
+    put_text(out, "token", token);
+    if (is_known && !is_accepted) {
+        /* The usual words for this reason point to the record, which may not be on the page. */
+        const char *why = verdict.reason == REASON_NOT_ALLOWED_NOW
+                              ? text_get(turn->lang, MSG_OUTBOX_CHANGED)
+                              : ledger_news(turn->lang, OK, &verdict, "").label;
+        put_text(out, "why", why != NULL ? why : "");
+    }
+    buf_putc(out, '}');
+}
+
+enum counter_next outbox_answer_state(struct turn *turn)
+{
+    struct buf text = {0};
+    if (turn->found != SESSION_IN) {
+        buf_puts(&text, "{}");
+    } else {
+        put_state(turn, &text);
+    }
+    if (turn->found == SESSION_IN && turn_query(turn, "quiet") != NULL) {
+        turn->session->outcome = OUTCOME_NOTHING;
+        turn->session->deed.is_there = false;
+    }
+    *turn->answer = (struct counter_answer){.status = 200,
+                                            .type = "application/json",
+                                            .body = arena_strdup(turn->arena, text.data),
+                                            .body_len = text.len};
+    buf_fini(&text);
+    return COUNTER_ANSWERS;
+}
+
+void outbox_put_box(struct html *html)
+{
+    static const char *const names[] = {"sending", "waiting", "locked", "foreign",
+                                        "sent",    "refused", "lost",   "old",
+                                        "no_room", "again",   "drop",   "list"};
+    html_put(html, "<div id=\"outbox\" role=\"status\" hidden");
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        buf_printf(&html->out, " data-%s=\"", names[i]);
+        html_word(html, "outbox", names[i]);
+        html_put(html, "\"");
+    }
+    html_put(html, "></div>\n");
+}

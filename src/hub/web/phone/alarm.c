@@ -1,0 +1,173 @@
+/* The words, the buttons and their ops all come from the ledger (features/emergency/alarm_pages.c).
+ * This file only arranges them. No alarm's button waits for a signal: the page offers phones. */
+#include <string.h>
+
+#include "base/str.h"
+#include "features/emergency/alarm.h"
+#include "features/escalation/on_duty.h"
+#include "hub/web/frame.h"
+#include "hub/web/page_studio.h"
+#include "hub/web/phone/phone.h"
+
+enum { NONCE_BYTES = 8 };
+
+struct alarm_view {
+    struct html *html;
+    struct studio_view ledger;
+    struct alarm alarm;
+};
+
+static bool is_untaken(const struct alarm *alarm)
+{
+    return alarm->closed_at == 0 && alarm->taken_at == 0;
+}
+
+static void put_siren(const struct alarm_view *view, const char *up)
+{
+    struct html *html = view->html;
+    const struct alarm *alarm = &view->alarm;
+    int64_t minutes = (html->now - alarm->raised_at) / MINUTE_S;
+    buf_printf(&html->out, "<div class=\"siren stack close%s\">", is_untaken(alarm) ? "" : " calm");
+    html_wrap(html, "<a class=\"back\" href=\"",
+              ledger_link_with(html->arena, up, view->ledger.query), "\">");
+    html_icon_as(html, "back", "i caret");
+    html_wrap(html, " ", text_get(html->lang, MSG_ALARM_TITLE), "</a>");
+    html_icon(html, is_untaken(alarm) ? "bell" : "check");
+    html_wrap(html, "<h1>", view->ledger.outline.title, "</h1>");
+    html_wrap(html, "<p><b>", view->ledger.outline.line, "</b></p>");
+    if (is_untaken(alarm) && minutes > 0) {
+        html_put(html, "<p>");
+        html_msg_with(html, MSG_PHONE_ALARM_WAITS, text_number(html->arena, minutes));
+        html_put(html, "</p>");
+    }
+    html_put(html, "</div>\n");
+}
+
+static void put_note(struct html *html, const struct outline_part *note)
+{
+    html_put(html, note->tone == OUTLINE_WRONG     ? "<p class=\"notice bad\" role=\"alert\">"
+                   : note->tone == OUTLINE_CAUTION ? "<p class=\"notice warn\" role=\"status\">"
+                                                   : "<p class=\"notice good\" role=\"status\">");
+    html_wrap(html, "<b>", note->label, "</b>");
+    html_wrap(html, " ", note->line, "");
+    html_put(html, "</p>\n");
+}
+
+/* Writes the run of facts that begins at `at` as a card, and returns its length. */
+static size_t put_facts(const struct alarm_view *view, size_t at)
+{
+    struct html *html = view->html;
+    const struct outline *outline = &view->ledger.outline;
+    size_t n = 0;
+    html_put(html, "<div class=\"card\">");
+    if (at > 0 && outline->parts[at - 1].kind == OUTLINE_HEADING) {
+        html_wrap(html, "<header><h2>", outline->parts[at - 1].label, "</h2></header>");
+    }
+    html_put(html, "<dl class=\"body facts\">");
+    for (; at + n < outline->n && outline->parts[at + n].kind == OUTLINE_FACT; n++) {
+        html_wrap(html, "<dt>", outline->parts[at + n].label, "</dt>");
+        html_wrap(html, "<dd>", outline->parts[at + n].line, "</dd>");
+    }
+    html_put(html, "</dl></div>\n");
+    return n;
+}
+
+static void put_action(const struct alarm_view *view, const struct outline_part *part,
+                       const char *classes)
+{
+    struct html *html = view->html;
+    if (part->deed != NULL) {
+        part_begin_form(html, &view->ledger, "");
+        html_hidden(html, "part", part->id);
+        html_hidden(html, "deed", ledger_deed_mark(html->arena, part));
+        html_put(html, "<button");
+    } else {
+        html_wrap(html, "<a href=\"", ledger_link_with(html->arena, part->go, view->ledger.query),
+                  "\"");
+    }
+    buf_printf(&html->out, " class=\"%s\"", classes);
+    html_wrap(html, " data-part=\"", part->id, "\">");
+    html_wrap(html, "", part->label, part->deed != NULL ? "</button></form>" : "</a>");
+}
+
+static void put_buttons(const struct alarm_view *view)
+{
+    struct html *html = view->html;
+    const struct outline *outline = &view->ledger.outline;
+    const struct outline_part *end = outline->parts + outline->n;
+    for (const struct outline_part *part = outline->parts; part < end; part++) {
+        if (part->kind == OUTLINE_MAIN) {
+            put_action(view, part, is_untaken(&view->alarm) ? "btn go" : "btn primary large full");
+        } else if (part->kind == OUTLINE_TOOL && part->deed != NULL) {
+            put_action(view, part, "btn full");
+        }
+    }
+    html_put(html, "<div class=\"line even\">");
+    phone_put_call(html,
+                   on_duty_phone(store_catalogue(html->store), view->alarm.station, html->now),
+                   text_get(html->lang, MSG_PHONE_CALL_DESK), false);
+    phone_put_call(html, "120", text_fmt(html->arena, html->lang, MSG_ALARM_LINK_CALL, "120"),
+                   false);
+    html_wrap(html, "</div><section class=\"closing\"><h2>", text_get(html->lang, MSG_ALARM_END),
+              "</h2>");
+    for (const struct outline_part *part = outline->parts; part < end; part++) {
+        if (part->kind == OUTLINE_TOOL && part->go != NULL) {
+            put_action(view, part, "btn plain");
+        }
+    }
+    html_put(html, "</section>\n");
+}
+
+/* The buttons follow the alarm's own facts, and come before the list of who was told. */
+static void put_parts(const struct alarm_view *view)
+{
+    const struct outline *outline = &view->ledger.outline;
+    bool needs_buttons = view->alarm.closed_at == 0;
+    for (size_t at = 0; at < outline->n; at++) {
+        if (outline->parts[at].kind == OUTLINE_NOTE) {
+            put_note(view->html, &outline->parts[at]);
+        } else if (outline->parts[at].kind == OUTLINE_FACT) {
+            at += put_facts(view, at) - 1;
+        } else if (needs_buttons) {
+            put_buttons(view);
+            needs_buttons = false;
+        }
+    }
+}
+
+enum counter_next phone_show_alarm(struct turn *turn)
+{
+    const char *path = turn->request->path + strlen(COUNTER_LEDGER "/");
+    struct html html;
+    struct alarm_view view = {.html = &html};
+    struct ledger_page page = ledger_page_at(turn, path);
+    if (!str_equal(page.path, path) || !alarm_find(turn->store, turn->rest, &view.alarm)) {
+        return counter_show_ledger(turn);
+    }
+    unsigned char bytes[NONCE_BYTES];
+    char nonce[2 * NONCE_BYTES + 1];
+    struct ledger_outcome *deed = &turn->session->deed;
+    turn->counter->env->random(turn->counter->env->ctx, bytes, sizeof bytes);
+    hex_encode(bytes, sizeof bytes, nonce);
+    turn->query = ledger_query(turn, &page, false);
+    view.ledger = (struct studio_view){.root = COUNTER_LEDGER,
+                                       .outline = page.outline,
+                                       .path = page.path,
+                                       .turn = nonce,
+                                       .query = turn->query,
+                                       .station = page.station};
+    frame_begin(turn, &html, NULL, "column one-alarm");
+    html_put(&html, "<div id=\"siren\" data-live>");
+    put_siren(&view, page.up);
+    html_put(&html, "</div><div class=\"stack loose\">");
+    if (deed->is_there && !turn->request->is_by_itself) {
+        struct outline_part news =
+            ledger_news(turn->lang, deed->status, &deed->verdict, deed->said);
+        put_note(&html, &news);
+        deed->is_there = false;
+    }
+    html_put(&html, "<div class=\"stack loose\" id=\"live\" data-live>");
+    put_parts(&view);
+    html_put(&html, "</div></div>\n");
+    return frame_end(turn, &html);
+}

@@ -1,0 +1,275 @@
+/* Entries that are made without a signal (hub/web/outbox.h). A form whose button has data-entry is
+   first written into this browser's storage, and is sent from there until the hub says that it has
+   it. WeChat closes a page when the member goes back to a chat, and has no service workers on an
+   iPhone, so every staff page of this browser goes on sending.
+
+   An entry is {name, member, at, label, subject, action, fields, photos}. It gets `why` when it
+   cannot be sent without the member's decision. Its label names no person. */
+"use strict";
+
+{
+  const PREFIX = "yizhan.entry.";
+  const RETRY_MS = 4000, SENT_SHOWN_MS = 8000, KEPT_DAYS = 7, TRIES_MAX = 3;
+  /* The patience for a form grows with its size, as for a line of 10 KB a second. */
+  const FORM_PATIENCE_MS = 15000, BYTES_PER_MS = 10;
+  const box = document.getElementById("outbox"), words = box.dataset;
+  const forms = new Map(); /* of this page, by the name of their entry, while they wait */
+  const tries = new Map(); /* how often the hub has answered an entry without taking it */
+  let sent = [], isSending = false, isCutOff = false, retryTimer = 0, shown = "";
+
+  /* ---- storage, which some web views do not have ---- */
+
+  const inMemory = new Map();
+  const warnOfLeaving = event => inMemory.size && event.preventDefault();
+
+  function listEntries() {
+    const all = new Map();
+    try {
+      for (const key of Object.keys(localStorage).filter(one => one.startsWith(PREFIX))) {
+        const entry = JSON.parse(localStorage.getItem(key));
+        if (entry) all.set(entry.name, entry);
+      }
+    } catch { /* Then only this page has entries. */ }
+    for (const entry of inMemory.values()) all.set(entry.name, entry);
+    return [...all.values()].sort((a, b) => a.at - b.at);
+  }
+
+  function keep(entry) {
+    try {
+      localStorage.setItem(PREFIX + entry.name, JSON.stringify(entry));
+    } catch {
+      inMemory.set(entry.name, entry);
+      addEventListener("beforeunload", warnOfLeaving);
+    }
+  }
+
+  function forget(entry) {
+    inMemory.delete(entry.name);
+    try {
+      localStorage.removeItem(PREFIX + entry.name);
+    } catch { /* It was never there. */ }
+  }
+
+  const makeName = () =>
+    [...crypto.getRandomValues(new Uint8Array(16))].map(byte => byte.toString(16).padStart(2, "0")).join("");
+
+  /* ---- saying what waits ---- */
+
+  function make(tag, className, text) {
+    return Object.assign(document.createElement(tag), {className, textContent: text});
+  }
+
+  const count = (text, entries) => text.replace("#", entries.length);
+  const describe = entry => new Date(entry.at).toTimeString().slice(0, 5) + " " + entry.label;
+
+  /* shell/live.js hides the page once the login must have ended, also without a signal. */
+  const isConcealed = () => document.body.classList.contains("concealed");
+
+  function putWaiting(waiting) {
+    const text = !isCutOff ? words.sending : waiting.some(one => inMemory.has(one.name)) ? words.no_room
+      : isConcealed() ? words.locked : words.waiting;
+    const part = box.appendChild(make("details", "waiting", ""));
+    part.append(make("summary", "", count(text, waiting) + " "));
+    part.firstChild.append(make("u", "", words.list));
+    for (const entry of waiting) part.append(make("p", "", describe(entry)));
+  }
+
+  function putRefused(entry) {
+    const part = box.appendChild(make("div", "refused line", ""));
+    part.append(make("p", "grow text", words.refused + describe(entry) + " · " + entry.why));
+    const addButton = (text, act) => part.appendChild(make("button", "btn little", text)).addEventListener("click", () => {
+      forget(entry);
+      act();
+      send();
+    });
+    /* The hub remembers a refusal, so another try needs another name. */
+    if (entry.fields) addButton(words.again, () => keep({...entry, why: "", name: entry.isJudged ? makeName() : entry.name}));
+    addButton(words.drop, () => {});
+  }
+
+  /* A row shows what was noted for it instead of its buttons. */
+  function markRows(entries) {
+    for (const row of document.querySelectorAll("[data-subject]")) {
+      const isFor = entry => entry.subject === row.dataset.subject;
+      const state = entries.some(isFor) ? "waiting" : sent.some(isFor) ? "sent" : "";
+      if ((row.dataset.entered || "") !== state) row.dataset.entered = state;
+    }
+  }
+
+  function show() {
+    const all = listEntries(), mine = all.filter(entry => entry.member === member);
+    const others = all.filter(entry => entry.member !== member && !entry.why);
+    const waiting = mine.filter(entry => !entry.why);
+    sent = sent.filter(entry => Date.now() - entry.sentAt < SENT_SHOWN_MS);
+    markRows(waiting);
+    const state = JSON.stringify([isCutOff, isConcealed(), all.map(entry => [entry.name, entry.why]), sent.map(entry => entry.name)]);
+    if (state === shown) return;
+    shown = state;
+    box.textContent = "";
+    if (waiting.length) putWaiting(waiting);
+    if (others.length) box.append(make("p", "waiting", count(member ? words.foreign : words.locked, others)));
+    for (const entry of mine.filter(one => one.why)) putRefused(entry);
+    if (sent.length) box.append(make("p", "sent", words.sent + sent.map(entry => entry.label).join(" / ")));
+    box.hidden = !box.firstChild;
+  }
+
+  /* ---- sending ---- */
+
+  /* The hub takes the day of an entry from its age, so the phone's clock may be wrong. */
+  function makeBody(entry, token) {
+    const fields = new URLSearchParams(entry.fields);
+    fields.set("token", token);
+    fields.set("entry", entry.name);
+    fields.set("age", Math.max(0, Math.round((Date.now() - entry.at) / 1000)));
+    if (!entry.photos.length) return fields;
+    const body = new FormData();
+    for (const [name, value] of fields) body.append(name, value);
+    for (const photo of entry.photos) {
+      const bytes = Uint8Array.from(atob(photo.split(",")[1]), letter => letter.charCodeAt(0));
+      body.append("photo", new Blob([bytes], {type: "image/jpeg"}), "photo.jpg");
+    }
+    return body;
+  }
+
+  async function post(entry, token) {
+    const control = new AbortController();
+    const timer = setTimeout(() => control.abort(), FORM_PATIENCE_MS + entry.photos.join("").length / BYTES_PER_MS);
+    const answer = await fetch(entry.action, {method: "POST", body: makeBody(entry, token), redirect: "manual",
+                                              signal: control.signal});
+    clearTimeout(timer);
+    if (answer.status >= 500 || answer.status === 429) throw new Error(answer.status);
+  }
+
+  const onwardOf = entry => forms.has(entry.name) && forms.get(entry.name).onward;
+  const askState = async (entry, isQuiet) =>
+    JSON.parse(await askHub(root + "/entry/" + entry.name + "?lang=" + lang + (isQuiet ? "&quiet" : "")));
+
+  function setWaiting(form, isWaiting) {
+    form.toggleAttribute("data-waits", isWaiting);
+    for (const control of form.querySelectorAll("fieldset, textarea, button")) control.disabled = isWaiting;
+  }
+
+  function finish(entry) {
+    const onward = onwardOf(entry);
+    forget(entry);
+    forms.delete(entry.name);
+    if (!onward) return sent.push({...entry, fields: "", photos: [], sentAt: Date.now()});
+    leftAt = Date.now();
+    location.replace(onward);
+  }
+
+  /* A form that is still on the page takes its entry back, with all that was put into it. */
+  function giveUp(entry, why, isJudged) {
+    const {form} = forms.get(entry.name) || {};
+    forms.delete(entry.name);
+    tries.delete(entry.name);
+    if (!form) return keep({...entry, why, isJudged});
+    forget(entry);
+    setWaiting(form, false);
+    complain(form, words.refused + why);
+    form.querySelector(".lost").scrollIntoView({block: "center"});
+  }
+
+  /* Returns whether the next entry may follow. The question before the form finds an entry whose
+     answer was lost, and brings the token of the present login. */
+  async function sendOne(entry) {
+    let answer = await askState(entry, !onwardOf(entry));
+    if (answer.member === member && answer.state === "unknown") {
+      await saving;
+      await post(entry, answer.token);
+      answer = await askState(entry, !onwardOf(entry));
+    }
+    if (answer.member !== member) return false; /* shell/live.js is about to ask for the PIN. */
+    if (answer.state === "accepted") {
+      finish(entry);
+    } else if (answer.state === "refused") {
+      await askState(entry, true);
+      giveUp(entry, answer.why, true);
+    } else {
+      tries.set(entry.name, (tries.get(entry.name) || 0) + 1);
+      if (tries.get(entry.name) < TRIES_MAX) return false;
+      giveUp(entry, words.lost, false);
+    }
+    return true;
+  }
+
+  const findNext = () => member && listEntries().find(entry => entry.member === member && !entry.why);
+
+  /* One at a time and in their order, because a later entry may correct an earlier one. */
+  async function send() {
+    show();
+    if (isSending) return;
+    isSending = true;
+    clearTimeout(retryTimer);
+    try {
+      for (let entry; (entry = findNext()) && await sendOne(entry);) show();
+      isCutOff = false;
+    } catch {
+      isCutOff = true;
+    }
+    isSending = false;
+    show();
+    /* Another tab may have sent the entry of a form on this page. */
+    for (const name of forms.keys()) {
+      if (!listEntries().some(entry => entry.name === name)) finish({name});
+    }
+    if (findNext() || sent.length) retryTimer = setTimeout(send, RETRY_MS);
+  }
+
+  /* ---- taking forms ---- */
+
+  async function take(form, button) {
+    if ("waits" in form.dataset) return;
+    form.dataset.waits = "";
+    await photosReady;
+    const fields = new URLSearchParams(encode(form)), photos = photosOf(form);
+    const row = form.closest("[data-subject]"), sheet = form.closest(".sheet");
+    if (button.name) fields.set(button.name, button.value);
+    const entry = {name: makeName(), member, at: Date.now(), label: button.dataset.entry, fields: String(fields), photos,
+                   subject: row ? row.dataset.subject : "",
+                   action: photos.length ? button.getAttribute("formaction") : form.getAttribute("action")};
+    keep(entry);
+    /* A draft that arrived after the entry would bring the text back. */
+    unsaved.delete(form);
+    if (permitOf(form)) sessionStorage.removeItem(copyName(form));
+    for (const line of form.querySelectorAll(".lost")) line.remove();
+    if (row) {
+      form.reset();
+      delete form.dataset.changed;
+      delete form.dataset.waits;
+      form.dispatchEvent(new Event("entered", {bubbles: true}));
+      if (!sheet) form.closest("details").open = false;
+    } else {
+      forms.set(entry.name, {form, onward: button.dataset.onward});
+      setWaiting(form, true);
+    }
+    send();
+  }
+
+  /* Older browsers do not say which button has sent a form. */
+  let pressed = null;
+  addEventListener("click", event => { pressed = event.target.closest("button"); }, true);
+  addEventListener("submit", event => {
+    const form = event.target;
+    const button = event.submitter || (pressed && pressed.form === form ? pressed : form.querySelector("[data-entry]"));
+    if (!button || !button.dataset.entry) return;
+    if ("photosOnly" in button.dataset && !form.querySelector(".photo-field img, .photo-field[aria-busy]")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    take(form, button);
+  }, true);
+
+  /* Words and photos do not stay on a phone for ever. The member is told what was not sent. */
+  for (const entry of listEntries()) {
+    if (entry.fields && Date.now() - entry.at > KEPT_DAYS * 24 * 3600 * 1000) {
+      keep({...entry, fields: "", photos: [], why: words.old});
+    }
+  }
+  new MutationObserver(() => (sent.length || !box.hidden) && show())
+    .observe(document.querySelector("main"), {childList: true, subtree: true});
+  addEventListener("online", send);
+  addEventListener("storage", event => (event.key || "").startsWith(PREFIX) && show());
+  document.addEventListener("visibilitychange", () => document.hidden || send());
+  /* The scripts after this one must have run. */
+  setTimeout(send);
+}

@@ -1,0 +1,27 @@
+/* Photos on the staff web page. They are re-encoded by lib/image/photo.h and stored by
+ * features/requests/photos.h. */
+#ifndef HUB_WEB_PHOTOS_PHOTOS_H
+#define HUB_WEB_PHOTOS_PHOTOS_H
+
+#include "hub/web/counter_private.h"
+
+#define PHOTOS_FIELD "photo"
+#define PHOTOS_PAGE_FIELD "photos_page" /* where the browser is sent if a photo is refused */
+
+/* upload.c: takes a form with photos at COUNTER_PHOTOS + PATH. `dispatch` gets its other fields as
+ * an ordinary form for PATH. If that settles a request, the photos are stored with it. If any photo
+ * cannot be used, nothing is changed. */
+enum counter_next photos_take_form(struct turn *turn, turn_handler *dispatch);
+
+/* pages.c: the card of the form in which photos are chosen. */
+void photos_put_field(const struct turn *turn, struct html *html);
+/* … the attributes that the button needs which settles this request. `kind` names the entry while
+ * it waits for a signal, and must hold nothing personal. */
+void photos_put_attributes(const struct turn *turn, struct html *html, const char *ticket,
+                           const char *kind);
+/* … the card of a request's photos, which is hidden if there are none. */
+void photos_put_card(const struct turn *turn, struct html *html, const char *ticket);
+/* … /photo/ID, the page of one photo, and /photo/ID.jpg. Sending the file is recorded as a look. */
+turn_handler photos_show;
+
+#endif

@@ -1,0 +1,96 @@
+/* Shrinks each chosen photo in the browser, which saves a slow line megabytes, and shows it as a
+   tile. phone/outbox.js sends the tiles' pictures. The hub re-encodes them all the same. */
+"use strict";
+
+/* Shows the tiles instead of the plain file fields. */
+function preparePhotoFields(within) {
+  for (const field of within.querySelectorAll(".photo-field")) {
+    for (const plain of field.querySelectorAll(".plain")) plain.remove();
+    field.querySelector(".photos").hidden = false;
+  }
+}
+
+const photosOf = form => [...form.querySelectorAll(".photo-field .photos img")].map(image => image.src);
+/* It is fulfilled when no photo is being shrunk any more. */
+let photosReady = Promise.resolve();
+
+{
+  const QUALITY = 0.85;
+
+  /* The browser turns the picture upright. The Content-Security-Policy allows no blob: address. */
+  async function decode(file) {
+    const image = new Image();
+    await new Promise((loaded, failed) => {
+      const reader = new FileReader();
+      image.onload = loaded;
+      image.onerror = reader.onerror = failed;
+      reader.onload = () => { image.src = reader.result; };
+      reader.readAsDataURL(file);
+    });
+    return image;
+  }
+
+  async function shrink(file, side) {
+    const image = await decode(file);
+    const scale = Math.min(1, side / Math.max(image.naturalWidth, image.naturalHeight));
+    const canvas = document.createElement("canvas");
+    canvas.width = Math.max(1, Math.round(image.naturalWidth * scale));
+    canvas.height = Math.max(1, Math.round(image.naturalHeight * scale));
+    const context = canvas.getContext("2d");
+    context.fillStyle = "#fff";
+    context.imageSmoothingQuality = "high";
+    context.fillRect(0, 0, canvas.width, canvas.height);
+    context.drawImage(image, 0, 0, canvas.width, canvas.height);
+    const address = canvas.toDataURL("image/jpeg", QUALITY);
+    if (!address.startsWith("data:image/jpeg;base64,")) throw new Error("no JPEG");
+    return address;
+  }
+
+  function showRoom(field) {
+    const count = field.querySelectorAll(".photos img").length;
+    const words = field.querySelector(".add span");
+    field.querySelector(".adding").hidden = count >= field.dataset.count;
+    words.textContent = words.dataset[count ? "another" : "first"];
+  }
+
+  async function addPhotos(field, files) {
+    const error = field.querySelector(".error"), adding = field.querySelector(".adding");
+    error.textContent = "";
+    field.setAttribute("aria-busy", "true");
+    for (const file of files) {
+      if (adding.hidden) {
+        error.textContent = field.dataset.full;
+        break;
+      }
+      try {
+        const tile = document.importNode(field.querySelector("template").content, true);
+        tile.querySelector("img").src = await shrink(file, field.dataset.side);
+        adding.before(tile);
+      } catch {
+        error.textContent = field.dataset.unreadable;
+      }
+      showRoom(field);
+    }
+    field.removeAttribute("aria-busy");
+  }
+
+  document.addEventListener("change", event => {
+    const input = event.target, field = input.closest(".photo-field");
+    if (!field) return;
+    const files = [...input.files];
+    /* An emptied field reports the same file again. Some browsers forget the files with it. */
+    photosReady = photosReady.then(() => addPhotos(field, files)).then(() => { input.value = ""; });
+  });
+
+  document.addEventListener("click", event => {
+    const button = event.target.closest(".photo-field .remove");
+    if (!button) return;
+    const field = button.closest(".photo-field");
+    button.parentNode.remove();
+    field.querySelector(".error").textContent = "";
+    showRoom(field);
+    field.querySelector(".add input").focus();
+  });
+
+  preparePhotoFields(document);
+}

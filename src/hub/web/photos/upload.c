@@ -1,0 +1,203 @@
+/* A form with photos. The photos are re-encoded as a long job, one at a time for the whole hub, and
+ * then stored in the transaction of the form's own op. */
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/staff/envelope.h"
+#include "core/store/submit.h"
+#include "features/requests/notes.h"
+#include "features/requests/photos.h"
+#include "features/residents/upload.h"
+#include "hub/web/form.h"
+#include "hub/web/photos/photos.h"
+#include "lib/image/photo.h"
+#include "service/staff_api/desk.h"
+
+#define LOG_MODULE "photos"
+#include "base/log.h"
+
+_Static_assert(PHOTO_BYTES_MAX + SEAL_OVERHEAD <= ENVELOPE_BOX_MAX, "a photo fits an envelope");
+
+enum { BAD_REQUEST = 400, SEE_OTHER = 303, FIELDS_MAX = 64, WORDS_BYTES_MAX = 8 * 1024 };
+
+struct sent_form {
+    struct buf fields; /* all but the photos, encoded like an ordinary form */
+    struct upload files[REQUEST_PHOTOS_MAX];
+    size_t n;
+};
+
+struct photo_batch {
+    struct job_addition addition; /* first, so that one leads to the other */
+    char page[DRAFT_LINK_SIZE];
+    int32_t erase_days;
+    struct pending_photo {
+        struct upload file; /* in the request's body, which outlives the job */
+        struct buf jpeg, body;
+        struct op_id op;
+    } photos[REQUEST_PHOTOS_MAX];
+    size_t n;
+};
+
+/* ---- the form ---- */
+
+static void put_encoded(struct buf *out, const char *text, size_t len)
+{
+    for (size_t i = 0; i < len; i++) {
+        unsigned char byte = (unsigned char)text[i];
+        if (byte < 0x80 && (isalnum(byte) || byte == '_')) {
+            buf_putc(out, text[i]);
+        } else {
+            buf_printf(out, "%%%02X", byte);
+        }
+    }
+}
+
+/* False: it has too many photos, fields or words. A file field that was left empty is no photo. */
+static bool split_form(const struct counter_request *request, struct sent_form *out)
+{
+    struct upload_part part = {.name = ""};
+    size_t words_len = 0;
+    for (size_t count = 1; upload_next(request->form, request->form_len, &part); count++) {
+        bool is_file = str_equal(part.name, PHOTOS_FIELD);
+        words_len += is_file ? 0 : part.value.len;
+        if (count > FIELDS_MAX || words_len > WORDS_BYTES_MAX ||
+            (is_file && part.value.len > 0 && out->n == REQUEST_PHOTOS_MAX)) {
+            return false;
+        }
+        if (!is_file) {
+            put_encoded(&out->fields, part.name, strlen(part.name));
+            buf_putc(&out->fields, '=');
+            put_encoded(&out->fields, part.value.data, part.value.len);
+            buf_putc(&out->fields, '&');
+        } else if (part.value.len > 0) {
+            out->files[out->n++] = part.value;
+        }
+    }
+    return out->fields.len > 0;
+}
+
+/* ---- the steps of the job ---- */
+
+/* Only the form's draft is stored, so the page comes back with the words that were typed. */
+static void send_back(struct counter_job *job, const char *page, enum status why)
+{
+    job->uses_kept = false;
+    job->later.status = SEE_OTHER;
+    job->later.type = "text/plain; charset=utf-8";
+    (void)snprintf(job->later.location, sizeof job->later.location, COUNTER_ROOT "%s?photo=%s",
+                   page, why == ERR_LIMIT ? "large" : "broken");
+}
+
+static enum counter_next encode_photos(struct counter_job *job, struct store *reader)
+{
+    (void)reader;
+    struct photo_batch *batch = (struct photo_batch *)job->addition;
+    for (size_t i = 0; i < batch->n && job->later.status == 0; i++) {
+        struct pending_photo *photo = &batch->photos[i];
+        enum status status = photo_encode(photo->file.data, photo->file.len, &photo->jpeg);
+        if (status != OK) {
+            send_back(job, batch->page, status);
+        }
+    }
+    return COUNTER_CHANGES;
+}
+
+static enum status store_photo(const struct counter *counter, struct store *store,
+                               const struct pending_photo *photo, int32_t erase_days)
+{
+    struct envelope envelope;
+    struct verdict verdict;
+    unsigned char *box = NULL;
+    enum status status = envelope_seal(store, counter->env, counter->costs->phone, &photo->jpeg, "",
+                                       &box, &envelope);
+    envelope.erase_days = erase_days;
+    if (status == OK) {
+        status = desk_submit(store, counter->env, OP_PHOTO, &photo->op, photo->body.data, &envelope,
+                             &verdict);
+    }
+    free(box);
+    if (status == OK && verdict.code != VERDICT_ACCEPTED) {
+        LOG_WARN("a photo of a settled request was refused: %s", reason_word(verdict.reason));
+    }
+    return status;
+}
+
+static void store_photos(struct counter_job *job, struct store *store)
+{
+    const struct photo_batch *batch = (const struct photo_batch *)job->addition;
+    for (size_t i = 0; i < batch->n && job->status == OK; i++) {
+        job->status = store_photo(job->counter, store, &batch->photos[i], batch->erase_days);
+    }
+}
+
+static void destroy_batch(struct job_addition *addition)
+{
+    struct photo_batch *batch = (struct photo_batch *)addition;
+    for (size_t i = 0; i < batch->n; i++) {
+        buf_wipe(&batch->photos[i].jpeg);
+        buf_fini(&batch->photos[i].body);
+    }
+    free(batch);
+}
+
+/* The id follows from that of the form's op, so a form that is sent twice has its photos once. */
+static void sign_photo(const struct turn *turn, size_t number, struct pending_photo *photo)
+{
+    const struct env *env = turn->counter->env;
+    const struct counter_job *job = turn->job;
+    unsigned char hash[HASH_SIZE];
+    struct buf text = {0};
+    buf_printf(&text, "yizhan photo 1 %zu ", number);
+    buf_append(&text, job->op.bytes, sizeof job->op.bytes);
+    env->hash(env->ctx, text.data, text.len, hash);
+    buf_fini(&text);
+    memcpy(photo->op.bytes, hash, sizeof photo->op.bytes);
+    request_photo_put_body(job->ticket, &job->op, turn->member.id, &photo->body);
+    member_sign(&turn->session->keys, &photo->op, job->origin, op_kind_word(OP_PHOTO),
+                &photo->body);
+}
+
+static enum counter_next add_photos(struct turn *turn, const struct sent_form *form)
+{
+    struct photo_batch *batch = xalloc(sizeof *batch);
+    batch->addition = (struct job_addition){store_photos, destroy_batch};
+    batch->erase_days = request_notes_erase_days(turn->store, turn->job->ticket);
+    batch->n = form->n;
+    if (!form_take(form->fields.data, PHOTOS_PAGE_FIELD, batch->page, sizeof batch->page) ||
+        !draft_link_is_good(batch->page)) {
+        batch->page[0] = '\0';
+    }
+    for (size_t i = 0; i < form->n; i++) {
+        batch->photos[i].file = form->files[i];
+        sign_photo(turn, i, &batch->photos[i]);
+    }
+    turn->job->addition = &batch->addition;
+    turn->job->read = encode_photos;
+    return COUNTER_READS;
+}
+
+enum counter_next photos_take_form(struct turn *turn, turn_handler *dispatch)
+{
+    const struct counter_request *request = turn->request;
+    struct sent_form form = {.n = 0};
+    enum counter_next next = COUNTER_ANSWERS;
+    if (split_form(request, &form)) {
+        struct counter_request plain = *request;
+        plain.path = request->path + strlen(COUNTER_PHOTOS);
+        plain.form = form.fields.data;
+        plain.form_len = form.fields.len;
+        turn->request = &plain;
+        next = dispatch(turn);
+        turn->request = request;
+    } else {
+        counter_refuse(turn, BAD_REQUEST, MSG_PHOTOS_TOO_MANY);
+    }
+    if (next == COUNTER_CHANGES && turn->job->kind == OP_DONE && form.n > 0) {
+        next = add_photos(turn, &form);
+    }
+    buf_wipe(&form.fields);
+    return next;
+}

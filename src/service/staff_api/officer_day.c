@@ -1,0 +1,79 @@
+#include "service/staff_api/officer_day.h"
+
+#include "base/str.h"
+#include "core/domain/calendar.h"
+#include "lib/sqlite/db.h"
+
+enum { AT_TICKET, AT_KIND, AT_URGENCY, AT_STATION, AT_STATE, AT_OWNER, AT_GRID, AT_DUE, AT_AGREED };
+
+/* The tickets of one list, by urgency. */
+struct found {
+    const char *tickets[URGENCY_URGENT + 1][OFFICER_LIST_MAX];
+    size_t n[URGENCY_URGENT + 1];
+};
+
+/* OFFICER_LISTS: the request is not hers. A discreet request must not give its grid away. */
+static enum officer_list choose_list(const struct request_reader *reader, struct query *row,
+                                     bool is_discreet, enum request_urgency urgency)
+{
+    bool is_own = str_equal(query_text(row, AT_OWNER), reader->member->id);
+    bool is_filed = str_equal(query_text(row, AT_STATE), request_state_word(REQUEST_FILED));
+    if (!is_own) {
+        return is_filed && !is_discreet && member_has_grid(reader->member, query_text(row, AT_GRID))
+                   ? OFFICER_WAITING
+                   : OFFICER_LISTS;
+    }
+    instant tonight = instant_of_day(day_of_instant(reader->now) + 1, 0);
+    instant due_at = query_int(row, AT_DUE), agreed_at = query_int(row, AT_AGREED);
+    bool is_today = urgency != URGENCY_USUAL || (due_at != 0 && due_at < tonight) ||
+                    (agreed_at != 0 && agreed_at < tonight);
+    return is_filed ? OFFICER_WAITING : is_today ? OFFICER_TODAY : OFFICER_LATER;
+}
+
+static void find_tickets(const struct request_reader *reader, struct found found[OFFICER_LISTS],
+                         struct officer_day *day)
+{
+    const struct catalogue *catalogue = store_catalogue(reader->store);
+    struct query *row = db_query(
+        store_db(reader->store),
+        "SELECT r.ticket, r.kind, r.urgency, k.station, r.state, r.owner, r.grid, r.due_at,"
+        " r.agreed_at FROM kiosk k JOIN request r ON r.kiosk = k.id WHERE r.closed_at IS NULL"
+        " AND (?1 = '' OR k.station = ?1) AND (r.owner = ?2 OR (r.owner = '' AND r.grid <> ''"
+        " AND instr(?3, r.grid) > 0)) ORDER BY r.due_at, r.op",
+        "sss", reader->member->station, reader->member->id, reader->member->grids);
+    while (query_next(row)) {
+        const struct request_kind *kind =
+            catalogue_find_request(catalogue, query_text(row, AT_KIND));
+        enum request_urgency urgency = request_urgency_of(
+            catalogue, kind, query_text(row, AT_URGENCY), query_text(row, AT_STATION));
+        enum officer_list list =
+            choose_list(reader, row, request_kind_is_discreet(catalogue, kind), urgency);
+        if (list == OFFICER_LISTS) {
+            continue;
+        }
+        struct found *into = &found[list];
+        day->lists[list].total++;
+        if (into->n[urgency] < OFFICER_LIST_MAX) {
+            into->tickets[urgency][into->n[urgency]++] =
+                arena_strdup(reader->arena, query_text(row, AT_TICKET));
+        }
+    }
+}
+
+struct officer_day officer_day_read(const struct request_reader *reader)
+{
+    struct officer_day day = {0};
+    struct found found[OFFICER_LISTS] = {0};
+    find_tickets(reader, found, &day);
+    for (size_t list = 0; list < OFFICER_LISTS; list++) {
+        struct officer_requests *out = &day.lists[list];
+        out->items = arena_array(reader->arena, OFFICER_LIST_MAX, sizeof *out->items);
+        for (int urgency = URGENCY_URGENT; urgency >= URGENCY_USUAL; urgency--) {
+            for (size_t i = 0; i < found[list].n[urgency] && out->n < OFFICER_LIST_MAX; i++) {
+                out->n += request_summary_read(reader, found[list].tickets[urgency][i],
+                                               &out->items[out->n]);
+            }
+        }
+    }
+    return day;
+}

@@ -1,0 +1,27 @@
+/* The requests of a grid officer's day. Hub only. */
+#ifndef SERVICE_STAFF_API_OFFICER_DAY_H
+#define SERVICE_STAFF_API_OFFICER_DAY_H
+
+#include "service/staff_api/request_summary.h"
+
+enum officer_list {
+    OFFICER_TODAY,   /* She has taken them, and they are urgent, or due or agreed by tonight. */
+    OFFICER_WAITING, /* They were passed to her, or are in her grids and are nobody's. */
+    OFFICER_LATER,   /* She has taken them, and they can wait. */
+    OFFICER_LISTS
+};
+
+enum { OFFICER_LIST_MAX = 6 };
+
+/* Each list has the urgent requests first, and the others by due time. */
+struct officer_day {
+    struct officer_requests {
+        struct request_summary *items;
+        size_t n;     /* of `items`; at most OFFICER_LIST_MAX */
+        size_t total; /* with those that were left out */
+    } lists[OFFICER_LISTS];
+};
+
+struct officer_day officer_day_read(const struct request_reader *reader);
+
+#endif
