@@ -10,6 +10,7 @@ yizhan_test(test_counter_limits SOURCES test_limits.c browser.c LINKS store_fixt
 yizhan_test(test_counter_logins SOURCES test_logins.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_pulses SOURCES test_pulses.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_phone SOURCES test_phone.c browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_requests SOURCES test_requests.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_stead SOURCES test_stead.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_studio SOURCES test_studio.c browser.c LINKS store_fixture hub)
 
